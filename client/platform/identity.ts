@@ -84,6 +84,14 @@ export class IdentityHolder implements Signer {
     return this.#ownKeys().hasSigned(id, text, proof);
   }
 
+  seal(to: NodeId, text: string): Uint8Array {
+    return this.#ownKeys().seal(to, text);
+  }
+
+  hasSealed(id: NodeId, text: string, proof: Uint8Array): boolean {
+    return this.#ownKeys().hasSealed(id, text, proof);
+  }
+
   choose(chosenName: string): void {
     this.#keep({ ...this.#identity, chosenName });
   }

@@ -31,12 +31,8 @@ export interface TransportListener {
   down(neighbour: NodeId, reason: string): void;
 }
 
-/** Signs in this node's name. A signature proves who has said something, whoever passes it on. */
-export interface Signer {
-  sign(text: string): Uint8Array;
-  /** False for anything that `id` hasn't signed. Never throws. */
-  hasSigned(id: NodeId, text: string, proof: Uint8Array): boolean;
-}
+/** Signs in this node's name. A signature proves who has said something, whoever passes it on. Checks never throw. */
+export type Signer = Pick<Host<never>, 'sign' | 'hasSigned' | 'seal' | 'hasSealed'>;
 
 /** Everything a `Node` needs from its surroundings: a browser tab, or the simulator. */
 export interface Environment extends Pick<Host<never>, 'incarnation' | 'monotonic' | 'wallClock' | 'random'> {

@@ -31,6 +31,12 @@ export interface Host<Message> {
   /** Whether that node has signed this, for the same protocol in this room. */
   hasSigned(id: NodeId, text: string, proof: Uint8Array): boolean;
 
+  /** Like a signature that only `to` can check. It takes a hundredth of the time, so it's for frequent messages. */
+  seal(to: NodeId, text: string): Uint8Array;
+
+  /** Whether that node has sealed this for this one. */
+  hasSealed(id: NodeId, text: string, proof: Uint8Array): boolean;
+
   /**
    * Best effort: the message can be lost, late, duplicated or out of order, and is lost without an open link.
    */

@@ -4,9 +4,12 @@ import { TraceHash } from './trace-hash.ts';
 
 /** These signatures take no time, since simulations check thousands of them. */
 export function simulatedSigner(self: NodeId): Signer {
+  const hasSigned: Signer['hasSigned'] = (id, text, proof) => proofOf(id, text).every((byte, i) => byte === proof[i]);
   return {
     sign: (text) => proofOf(self, text),
-    hasSigned: (id, text, proof) => proofOf(id, text).every((byte, i) => byte === proof[i]),
+    hasSigned,
+    seal: (to, text) => proofOf(self, `to ${to}: ${text}`),
+    hasSealed: (id, text, proof) => hasSigned(id, `to ${self}: ${text}`, proof),
   };
 }
 

@@ -36,6 +36,21 @@ test('no other bytes prove anything, nor do they throw', () => {
   fc.assert(
     fc.property(fc.oneof(changed, fc.uint8Array({ maxLength: 120 })), (bytes) => {
       expect(bob.hasSigned(ada.id(), 'hello', bytes)).toBe(false);
+      expect(bob.hasSealed(ada.id(), 'hello', bytes)).toBe(false);
     }),
   );
+});
+
+test('a seal convinces its receiver alone, and after the first one it needs no signature', () => {
+  const [cleo, dan] = [new KeyPair(randomBytes(32)), new KeyPair(randomBytes(32))];
+  const first = cleo.seal(dan.id(), 'hello');
+  expect(dan.hasSealed(cleo.id(), 'hello', first)).toBe(true);
+  const reply = dan.seal(cleo.id(), 'hello');
+  expect(reply.length).toBeLessThan(first.length);
+  expect(cleo.hasSealed(dan.id(), 'hello', reply)).toBe(true);
+  expect(cleo.hasSealed(dan.id(), 'goodbye', reply)).toBe(false);
+  expect(cleo.hasSealed(ada.id(), 'hello', reply)).toBe(false);
+  expect([ada.hasSealed(cleo.id(), 'hello', first), ada.hasSealed(dan.id(), 'hello', reply)]).toEqual([false, false]);
+  const sentBack = Uint8Array.of(...first.subarray(0, 32), ...reply.subarray(32));
+  expect(dan.hasSealed(cleo.id(), 'hello', sentBack)).toBe(false);
 });
