@@ -31,6 +31,8 @@ export interface RecordedLife extends RecordedPlay {
 
 interface RecordedNode {
   readonly lives: readonly RecordedLife[];
+  /** When it did something of its own accord, which is when its timers really fired. Old recordings lack this. */
+  readonly wokeMs?: readonly Milliseconds[];
   readonly failures: readonly {
     readonly atMs: Milliseconds;
     readonly act:
@@ -38,6 +40,9 @@ interface RecordedNode {
       | { readonly do: 'crash'; readonly forMs: Milliseconds; readonly keepDisk: boolean };
   }[];
 }
+
+/** Whatever a node does this soon after something else may be part of the same step, and have waited for the disk. */
+const STEP_MS: Milliseconds = 20;
 
 const MAX_CHOICES = 1_000;
 const MAX_CHOICE_TEXT = 2_000;
@@ -64,7 +69,8 @@ export function recordedRound(
   if (beganAt === undefined) return null;
   const state = new RoundState(lab, round);
   // A long lesson has a hundred thousand events before this round.
-  for (const event of [...notes, ...trace.between(beganAt, endedAt)]) state.add(event);
+  const events = trace.between(beganAt, endedAt);
+  for (const event of [...notes, ...events]) state.add(event);
   const groups = state.groups();
   if (groups.length === 0) return null;
   const ids = round.groups.flat();
@@ -87,7 +93,11 @@ export function recordedRound(
       seed: v.is(seedSchema, detail['seed']) ? detail['seed'] : '',
       choices: own.flatMap((note) => (note.incarnation === incarnation ? choiceOf(note) : [])).slice(0, MAX_CHOICES),
     }));
-    return { lives, failures: failuresOf(trace, id, beganAt, endedAt, begun) };
+    const wokeMs = events
+      .filter((event) => event.node === id && 'protocol' in event && event.protocol === lab.name)
+      .filter(({ type, at }, i, all) => type !== 'receive' && at - (all[i - 1]?.at ?? -Infinity) > STEP_MS)
+      .map(({ at }) => rounded(at - beganAt));
+    return { lives, wokeMs, failures: failuresOf(trace, id, beganAt, endedAt, begun) };
   };
   return {
     settings: round.settings,

@@ -68,13 +68,19 @@ export interface SteeringOptions {
  */
 const SAME_MS: Milliseconds = 100;
 
+/** An observer knows the time of an event no better than this. */
+const BLUR_MS: Milliseconds = 2;
+
+const isSoonAfter = (first: Milliseconds, then: Milliseconds) => first - BLUR_MS < then && then < first + SAME_MS;
+
 export class Steering {
   private readonly lab: AnyLab;
   private readonly faults: readonly MessageFault[];
   private readonly loss: number;
   private readonly luck: RandomByLabel;
-  /** By link, the next messages' journeys in the recorded round. */
-  private readonly journeys: ReadonlyMap<string, Iterator<Journey, undefined>>;
+  private readonly recorded: RecordedRound | undefined;
+  /** How many of the lab's messages each link has carried. */
+  private readonly carried = new Map<string, number>();
   beganAt: Milliseconds = 0;
   private readonly sent: Sent[] = [];
   /** By each sender's own count, which begins again when it restarts. */
@@ -82,9 +88,7 @@ export class Steering {
 
   constructor(lab: AnyLab, { faults = [], loss = 0, recorded }: SteeringOptions, luck: RandomByLabel) {
     this.lab = lab;
-    this.journeys = new Map(
-      Object.entries(recorded?.journeys ?? {}).map(([link, journeys]) => [link, journeys.values()]),
-    );
+    this.recorded = recorded;
     this.faults = faults;
     this.loss = loss;
     this.luck = luck;
@@ -101,7 +105,7 @@ export class Steering {
   readonly steer = (departure: Departure): readonly Milliseconds[] | null => {
     const protocol = this.protocolOf(departure.frame);
     const { from, to, lane, sentAt, arrivals, unlostAt, isBlackholed } = departure;
-    const journey = this.journeys.get(`${from} ${to} ${protocol}`)?.next().value;
+    const journey = this.journeyOf(departure, protocol);
     const usual = journey ? this.repeated(journey, sentAt) : arrivals;
     if (protocol !== this.lab.name) return journey ? usual : null;
     const number = this.sent.length;
@@ -116,6 +120,24 @@ export class Steering {
     this.sent.push({ number, key: '', from, to, type: '', sentAt, arrivedAt: null, dueAt });
     return isUnlucky || journey || faults.length > 0 ? times : null;
   };
+
+  /** Real timers fire a little late, and in a chain that adds up. So a timer waits until its node woke in reality. */
+  latenessOf(id: NodeId, dueAt: Milliseconds): Milliseconds {
+    const dueMs = dueAt - this.beganAt;
+    const wokeMs = this.recorded?.nodes[id]?.wokeMs?.find((ms) => isSoonAfter(dueMs, ms));
+    return Math.max(0, (wokeMs ?? dueMs) - dueMs);
+  }
+
+  /** The lab's messages are known by their order. A board syncs with random neighbours, so its messages by their time. */
+  private journeyOf({ from, to, sentAt }: Departure, protocol: string | null): Journey | undefined {
+    const link = `${from} ${to} ${protocol}`;
+    const journeys = this.recorded?.journeys[link];
+    if (journeys === undefined) return undefined;
+    if (protocol !== this.lab.name) return journeys.find((one) => isSoonAfter(sentAt - this.beganAt, one.sentAt));
+    const carried = this.carried.get(link) ?? 0;
+    this.carried.set(link, carried + 1);
+    return journeys[carried];
+  }
 
   private repeated({ sentAt, arrivesAt }: Journey, now: Milliseconds): readonly Milliseconds[] {
     if (arrivesAt === null) return [];

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import allOrNothing from '../../src/labs/all-or-nothing/lab.ts';
 import didItArrive from '../../src/labs/did-it-arrive/lab.ts';
-import { startingSettings } from '../../src/labs/lab.ts';
+import inspector from '../../src/labs/fool-the-inspector/lab.ts';
+import howLong from '../../src/labs/how-long/lab.ts';
+import { type AnyLab, startingSettings } from '../../src/labs/lab.ts';
 import { repeat } from '../../src/simulator/what-if.ts';
 import { recordRound } from '../support/record-round.ts';
 
@@ -14,6 +16,11 @@ test('WHATIF-6 a recorded round ends in the same way again, and one message chan
     ({ number, lost }) => repeat(didItArrive, recorded, [{ message: number, does: lost ? 'deliver' : 'lose' }])!.result,
   );
   expect(new Set(endings).size).toBeGreaterThan(1);
+});
+
+test.for<AnyLab>([howLong, inspector])('WHATIF-6 $name can be repeated although its timers were late', (lab) => {
+  const recorded = recordRound(lab, startingSettings(lab), 1, {}, (event) => ({ ...event, at: 1.005 * event.at }))!;
+  expect(repeat(lab, recorded, [])?.result).toBe(recorded.result);
 });
 
 test('WHATIF-6 a round that would end in another way can’t be repeated', () => {

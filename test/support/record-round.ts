@@ -21,8 +21,9 @@ export function recordRound(
     ...{ nodes, notesLost: 0, trouble: null, isBrief: !lab.protocol.simulates, loss: 0.05 },
     ...conditions,
     watch: (event) => {
-      trace.add(reported(event));
-      endedAt = event.at;
+      const told = reported(event);
+      trace.add(told);
+      endedAt = told.at;
     },
   });
   const secrets = groups.flat().flatMap(({ id, secret }) => (secret ? [[id, secret as Json]] : []));
