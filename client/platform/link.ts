@@ -30,6 +30,8 @@ export interface LinkOwner {
   readonly iceServers: RTCIceServer[];
   /** Calls queue up. Answers don't, because the caller has already waited. */
   readonly turns: Pacer;
+  /** How many times longer than usual to wait, in a class of this size. */
+  readonly pace: number;
   selfMember(): Member;
   /** Whether a lost link reconnects. */
   wants(to: NodeId): boolean;
@@ -246,7 +248,7 @@ export class Link {
   /** The caller waits before it calls again. The other gives it time to call, and then knocks. */
   #wait(): void {
     if (!this.calls && (this.failures > 0 || this.#mesh.mustKnock(this.id))) this.#knock();
-    const patienceMs = this.calls ? 0 : KNOCK_AFTER_MS;
+    const patienceMs = this.calls ? 0 : KNOCK_AFTER_MS * this.#mesh.pace;
     const unheardMs = this.#unheardUntil - this.#mesh.timers.now();
     this.#timer = this.#mesh.timers.after(Math.max(unheardMs, patienceMs + restMs(this.failures)), () => {
       if (!this.calls) this.failures++;
@@ -354,7 +356,7 @@ export class Link {
   #expectProgress(): void {
     if (this.phase !== 'connecting') return;
     this.#timer?.();
-    this.#timer = this.#mesh.timers.after(stepTimeoutMs(this.failures), () =>
+    this.#timer = this.#mesh.timers.after(stepTimeoutMs(this.failures, this.#mesh.pace), () =>
       this.#lose(this.rung === 'signaled' ? 'no-answer' : 'timeout'),
     );
   }
@@ -439,8 +441,8 @@ const KNOCK_AFTER_MS: Milliseconds = 1_500;
  * How long an attempt may go without progress. On a LAN, all of it takes well under a second. If two dozen tabs start
  * on one old laptop, attempts fail because the machine is slow, so the time doubles with each failure.
  */
-function stepTimeoutMs(failures: number): Milliseconds {
-  return Math.min(40_000, 10_000 * 2 ** failures);
+function stepTimeoutMs(failures: number, pace: number): Milliseconds {
+  return Math.min(40_000, 10_000 * pace * 2 ** failures);
 }
 
 /** Random, so a class doesn't call all at once. */

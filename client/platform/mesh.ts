@@ -1,6 +1,7 @@
 import type { Links } from '../../src/services/membership/overlay.ts';
 import { LinkRules } from '../../src/network/link-rule.ts';
 import type { Signer, Transport, TransportListener } from '../../src/runtime/environment.ts';
+import { paceOf } from '../../src/room/choices.ts';
 import { freeName } from '../../src/room/names.ts';
 import type { Json, Milliseconds, NodeId, RoomCode } from '../../src/vocabulary.ts';
 import type { Lane, SendOutcome } from '../../src/wire/lane.ts';
@@ -176,6 +177,14 @@ export class Mesh implements Transport, Links, LinkOwner {
 
   members(): readonly Member[] {
     return [...this.#members.values()];
+  }
+
+  get classSize(): number {
+    return [this.#self, ...this.#members.values()].filter(({ role }) => role === 'node').length;
+  }
+
+  get pace(): number {
+    return paceOf(this.classSize);
   }
 
   member(id: NodeId): Member | undefined {

@@ -38,8 +38,8 @@ export function minuteBefore(
 function messagesIn(second: number, traceIndex: TraceIndex): number | null {
   const end = (second + 1) * 1_000;
   if (end <= (traceIndex.span?.from ?? Infinity)) return null;
-  return traceIndex.between(end - 1_000, end).reduce((count, { type, node, at }) => {
-    return type === 'send' ? count + traceIndex.messagesPerToldOne(node, at) : count;
+  return traceIndex.between(end - 1_000, end).reduce((count, event) => {
+    return event.type === 'send' ? count + traceIndex.messagesPerToldOne(event) : count;
   }, 0);
 }
 

@@ -65,11 +65,14 @@ export interface VectorEntries {
 /** How two events are ordered. `concurrent`: neither can have known of the other. */
 export type Order = 'before' | 'after' | 'equal' | 'concurrent';
 
-/**
- * A lecture, or all tabs in a day's lessons: up to 5 kB in a frame. Further nodes are left out, so their order can be
- * missed (`concurrent`), but none is invented.
- */
+/** In a frame or an event. Older recordings have whole lectures in one vector. */
 export const MAX_VECTOR_ENTRIES = 256;
+
+/**
+ * A class, or a node's neighbours in a lecture: then a ping still fits one packet. What other nodes did before can be
+ * put together from the clocks on the way (Fowler and Zwaenepoel, 1990), as `trace/causality.ts` does.
+ */
+export const MAX_CLOCK_ENTRIES = 32;
 
 export class VectorClock {
   private readonly self: NodeId;
@@ -93,13 +96,23 @@ export class VectorClock {
     this.ticks.set(this.self, this.ticks.get(this.self)! + 1);
   }
 
+  /** Merges a message's vector. A full clock keeps the nodes that it has heard from last. */
+  receive(from: NodeId, vector: VectorEntries): void {
+    const { ticks, self } = this;
+    const tick = Math.max(ticks.get(from) ?? 0, vector.ticks[vector.ids.indexOf(from)] ?? 0);
+    this.merge(vector);
+    if (ticks.size < MAX_CLOCK_ENTRIES || from === self || tick === 0) return;
+    if (!ticks.delete(from)) ticks.delete([...ticks.keys()].find((id) => id !== self)!);
+    ticks.set(from, tick);
+  }
+
   /** Nobody knows more about a node than the node itself: a higher entry is damage. */
   merge({ ids, ticks }: VectorEntries): void {
     for (let i = 0; i < ids.length; i++) {
       const id = ids[i]!;
       const known = this.ticks.get(id);
       if (id === this.self || ticks[i]! <= (known ?? 0)) continue;
-      if (known !== undefined || this.ticks.size < MAX_VECTOR_ENTRIES) this.ticks.set(id, ticks[i]!);
+      if (known !== undefined || this.ticks.size < MAX_CLOCK_ENTRIES) this.ticks.set(id, ticks[i]!);
     }
   }
 }

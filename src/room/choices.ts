@@ -83,6 +83,15 @@ export type MeshChoices = Pick<RoomChoices, 'fullMeshUpTo'> & Partial<Pick<RoomC
 
 export const isFullMesh = (nodes: number, { fullMeshUpTo }: MeshChoices): boolean => nodes <= fullMeshUpTo;
 
+/** Slower than this, a lecture would wait too long for a new leader. */
+export const MAX_PACE = 3;
+
+/**
+ * How many times slower than usual a class does what it does all the time: pings, heartbeats, reports. A lecture
+ * shares one network, and if that's crowded, hasty timeouts only cause more messages.
+ */
+export const paceOf = (nodes: number): number => Math.min(MAX_PACE, Math.max(1, nodes / DEFAULT_CHOICES.fullMeshUpTo));
+
 export function chosen(before: RoomChoices, some: SomeChoices): RoomChoices {
   const said = Object.entries(some).filter(([, choice]) => choice !== undefined);
   return { ...before, ...Object.fromEntries(said) };

@@ -229,6 +229,8 @@ export class Node implements TransportListener {
       random: () => environment.random(),
       sign: (text) => signer.sign(inContext(text)),
       hasSigned: (id, text, proof) => signer.hasSigned(id, inContext(text), proof),
+      seal: (to, text) => signer.seal(to, inContext(text)),
+      hasSealed: (id, text, proof) => signer.hasSealed(id, inContext(text), proof),
       send: (to, message) => {
         if (this.alive) this.outbox.send(hosted(), to, message);
       },
@@ -268,7 +270,7 @@ export class Node implements TransportListener {
     } = arrival;
     const bytes = frame.length;
     hosted.counters.received(bytes);
-    this.stamper.received(lamport, vector);
+    this.stamper.received(from, lamport, vector);
     if (this.stamper.seen) this.stamper.emit({ type: 'receive', from, protocol: hosted.name, message: number, bytes });
     for (const { protocol } of this.protocols.values()) protocol.heard?.(from);
     hosted.protocol.receive(from, message);

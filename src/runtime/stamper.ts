@@ -1,6 +1,6 @@
 import { Lamport, type Tick, VectorClock, type VectorEntries, vectorToJson } from '../clocks/logical-clocks.ts';
 import type { Happening } from '../trace/event.ts';
-import type { Milliseconds } from '../vocabulary.ts';
+import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import type { Environment } from './environment.ts';
 
 export interface ClockReadings {
@@ -53,9 +53,9 @@ export class Stamper {
   }
 
   /** A message has arrived. `emit` must follow. */
-  received(lamport: number, vector: VectorEntries): void {
+  received(from: NodeId, lamport: number, vector: VectorEntries): void {
     this.lamportClock.receive(lamport);
-    this.vectorClock.merge(vector);
+    this.vectorClock.receive(from, vector);
     this.vectorClock.tick();
     this.sequence += 1;
   }

@@ -18,13 +18,15 @@ export interface NodeProtocols {
 /** This is the one place that connects the protocols of a node that hasn't started, for tabs and for the simulator. */
 export function addNodeProtocols(node: Node, links: Links): NodeProtocols {
   const members = node.add(membership);
-  return {
+  const protocols = {
     membership: members,
     gossip: node.add(gossip),
     overlay: node.add(overlayOver(links, (id) => members.view(id)?.verdict === 'dead')),
     consensus: null,
     timeSync: node.add(timeSync),
   };
+  protocols.timeSync.pace = () => members.pace;
+  return protocols;
 }
 
 export function choose(program: NodeProtocols, choices: RoomChoices): void {

@@ -70,6 +70,15 @@ export const MAX_SAMPLING_LEVEL = 16;
 const FNV_START = 0x811c9dc5;
 const FNV_PRIME = 0x01000193;
 
+/** These talk all the time, whatever people do. */
+export const isBackground = (protocol: string): boolean => ['membership', 'timesync', 'election'].includes(protocol);
+
+/** For how many more levels a protocol's messages are kept. A lab's are what its story is about. */
+export function headStartOf(protocol: string): number {
+  if (isBackground(protocol)) return 0;
+  return protocol === 'gossip' || protocol === 'channels' ? 6 : 8;
+}
+
 /** The highest level that still keeps this message. */
 export function levelOf(sender: NodeId, message: number): number {
   let hash = FNV_START;
@@ -91,5 +100,6 @@ export function isCommon(event: TraceEvent): event is MessageEvent {
 export type MessageEvent = Extract<TraceEvent, { type: 'send' | 'receive' }>;
 
 export function levelOfEvent(event: MessageEvent): number {
-  return levelOf(event.type === 'send' ? event.node : event.from, event.message);
+  const level = levelOf(event.type === 'send' ? event.node : event.from, event.message);
+  return Math.min(MAX_SAMPLING_LEVEL, level + headStartOf(event.protocol));
 }

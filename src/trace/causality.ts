@@ -1,5 +1,5 @@
-import { firstTick, lifeOf, type Order, type Tick } from '../clocks/logical-clocks.ts';
-import type { Incarnation, NodeId } from '../vocabulary.ts';
+import type { Order, Tick } from '../clocks/logical-clocks.ts';
+import type { NodeId } from '../vocabulary.ts';
 import type { TraceEvent } from './event.ts';
 import { Messages, type ReceiveEvent, type SendEvent } from './messages.ts';
 import { tickOf, Timeline } from './timeline.ts';
@@ -123,49 +123,42 @@ function isBefore(a: TraceEvent, b: TraceEvent, timelines: Timelines): boolean {
 }
 
 /**
- * An event's vector, plus what earlier incarnations of those nodes knew: they're one node, and only its clock forgot.
+ * An event's vector, plus what those nodes knew at the time. A clock forgets when its node restarts, and in a lecture it
+ * only has room for neighbours.
  */
 function knownTo(event: TraceEvent, timelines: Timelines): Map<string, Tick> {
   const known = new Map(Object.entries(event.vector));
   known.set(event.node, tickOf(event));
-  const heirs = new Map<string, Incarnation>();
-  const asked = [...known.keys()];
   // It grows during the loop: nodes that turn out to be known better are checked again.
-  for (const id of asked) {
-    const life = lifeOf(known.get(id)!);
-    const done = heirs.get(id) ?? 1;
-    if (life === done) continue;
-    heirs.set(id, life);
-    for (const end of timelines.get(id as NodeId)?.endsBefore(life) ?? []) {
-      if (end.incarnation < done) break;
-      for (const [other, tick] of Object.entries(end.vector)) {
-        if (tick <= (known.get(other) ?? 0)) continue;
+  const due = new Set(known.keys());
+  for (const id of due) {
+    due.delete(id);
+    for (const { vector } of timelines.get(id as NodeId)?.lastUpTo(known.get(id)!) ?? [])
+      for (const [other, tick] of Object.entries(vector)) {
+        if (other === event.node || tick <= (known.get(other) ?? 0)) continue;
         known.set(other, tick);
-        asked.push(other);
+        due.add(other);
       }
-    }
   }
   return known;
 }
 
 /** For each node, the first tick that knew of `event`: the reverse of `knownTo`. */
 function reachedFrom(event: TraceEvent, timelines: Timelines): Map<NodeId, Tick> {
-  const reached = new Map<NodeId, Tick>([[event.node, tickOf(event) + 1]]);
-  const bearers: { readonly id: NodeId; readonly tick: Tick }[] = [{ id: event.node, tick: tickOf(event) }];
-  // It grows during the loop: an incarnation that is reached passes its knowledge on to later ones.
-  for (const { id, tick } of bearers) {
+  const reached = new Map<NodeId, Tick>([[event.node, tickOf(event)]]);
+  const due = new Set([event.node]);
+  for (const id of due) {
+    due.delete(id);
+    const tick = reached.get(id)!;
     for (const [node, timeline] of timelines) {
       if (node === event.node) continue;
       const first = timeline.firstWhere(({ vector }) => (vector[id] ?? 0) >= tick);
       if (first === undefined || tickOf(first) >= (reached.get(node) ?? Infinity)) continue;
-      const life = lifeOf(reached.get(node) ?? Infinity);
       reached.set(node, tickOf(first));
-      if (first.incarnation < life) {
-        bearers.push({ id: node, tick: firstTick(first.incarnation + 1) });
-      }
+      due.add(node);
     }
   }
-  return reached;
+  return reached.set(event.node, tickOf(event) + 1);
 }
 
 class Newest<T> {

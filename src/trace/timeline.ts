@@ -1,5 +1,4 @@
 import { firstTick, type Tick } from '../clocks/logical-clocks.ts';
-import type { Incarnation } from '../vocabulary.ts';
 import { firstIndex } from './by-time.ts';
 import type { TraceEvent } from './event.ts';
 
@@ -33,13 +32,13 @@ export class Timeline {
     return firstIndex(events.length, (at) => tickOf(events[at]!) > tick);
   }
 
-  /** The last recorded event of each earlier incarnation, the newest first. */
-  *endsBefore(life: Incarnation): Generator<TraceEvent> {
+  /** The last recorded event of each incarnation up to this tick, the newest first. */
+  *lastUpTo(tick: Tick): Generator<TraceEvent> {
     for (;;) {
-      const end = this.events[this.countUpTo(firstTick(life)) - 1];
-      if (end === undefined) return;
-      yield end;
-      life = end.incarnation;
+      const last = this.events[this.countUpTo(tick) - 1];
+      if (last === undefined) return;
+      yield last;
+      tick = firstTick(last.incarnation);
     }
   }
 

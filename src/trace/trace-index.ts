@@ -7,7 +7,7 @@ import { StateNotes } from './state-notes.ts';
 import { type Flight, Flights, type ReceiveEvent, type SendEvent } from './messages.ts';
 import { Traffic } from './metrics.ts';
 import { type LifeInterval, type LifeState, Milestones } from './milestones.ts';
-import { type Account, levelOf, type BatchSummary, EventAccounts } from './batch-summary.ts';
+import { type Account, headStartOf, levelOf, type BatchSummary, EventAccounts } from './batch-summary.ts';
 
 /** On a LAN, a message that takes longer than this is lost. */
 export const GIVEN_UP_AFTER_MS: Milliseconds = 2_000;
@@ -93,9 +93,9 @@ export class TraceIndex {
   }
 
   /** How many messages each reported one stands for, because large classes only report a sample. */
-  messagesPerToldOne(node: NodeId, time: Milliseconds): number {
-    const level = this.telling.levelAt(node, time);
-    return level === Infinity ? 1 : 2 ** level;
+  messagesPerToldOne({ node, at, protocol }: SendEvent): number {
+    const level = this.telling.levelAt(node, at);
+    return level === Infinity ? 1 : 2 ** Math.max(0, level - headStartOf(protocol));
   }
 
   get size(): number {
@@ -172,8 +172,8 @@ export class TraceIndex {
   }
 
   /** If the receiver didn't report this message, nobody can say that it was lost. */
-  private isTold({ arrivesAt, from, to, message, sentAt }: Flight): boolean {
-    return arrivesAt !== null || levelOf(from, message) >= this.telling.levelAt(to, sentAt);
+  private isTold({ arrivesAt, from, to, message, protocol, sentAt }: Flight): boolean {
+    return arrivesAt !== null || levelOf(from, message) + headStartOf(protocol) >= this.telling.levelAt(to, sentAt);
   }
 
   private noted(note: NoteEvent): void {

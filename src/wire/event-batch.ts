@@ -109,12 +109,13 @@ function encodeEvent(event: TraceEvent, before: Before, ids: Map<string, number>
   const { node, type, incarnation, sequence, lamport, vector, at, wall, monotonic } = event;
   if (vector[node] !== tickOf(event)) throw new RangeError(`${node}: a vector without its tick`);
   const from = incarnation === before.incarnation ? before : beginningOf(incarnation);
-  // Entries only rise. The node's own entry isn't needed, because it follows from its tick.
+  // The node's own entry isn't needed, because it follows from its tick.
   const risen: number[] = [];
-  for (const id in vector) {
+  // A full clock drops entries: they fall to zero.
+  for (const id in { ...vector, ...from.vector }) {
     if (id === node || vector[id] === from.vector[id]) continue;
     if (!ids.has(id)) ids.set(id, ids.size);
-    risen.push(ids.get(id)!, vector[id]! - (from.vector[id] ?? 0));
+    risen.push(ids.get(id)!, (vector[id] ?? 0) - (from.vector[id] ?? 0));
   }
   const steps = [incarnation, sequence - from.sequence, lamport - from.lamport];
   const said = FIELDS[type].map((field) => (event as unknown as Record<string, unknown>)[field]);
@@ -157,7 +158,9 @@ function decodeEvent(bytes: Uint8Array, node: NodeId, before: Before, ids: reado
   for (let i = 0; i < risen.length; i += 2) {
     const id = ids[risen[i]];
     if (id === undefined || id === node) return undefined;
-    vector[id] = (vector[id] ?? 0) + risen[i + 1];
+    const tick = (vector[id] ?? 0) + risen[i + 1];
+    if (tick === 0 && id in vector) delete vector[id];
+    else vector[id] = tick;
   }
   vector[node] = firstTick(incarnation) + sequence;
   const event: { [field: string]: unknown } = {

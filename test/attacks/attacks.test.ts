@@ -68,7 +68,7 @@ describe('a class of four with a teacher, and a student who has the developer to
     expect(await put(victims[0]!, 'x', 'safe')).toEqual({ ok: true });
     const by = { id: hostile.id, life: 1 };
     const begins = { turn: 999_999, by, line: 'invented', term: 1_000_000, entriesBefore: 0 };
-    const next = withHash({ ...begins, members: [`${hostile.id}.1`], state: null });
+    const next = withHash({ ...begins, members: [`${hostile.id}.1`], pace: 1, state: null });
     const { hash, turn, line } = next;
     const begin = { type: 'begin', group: { turn, by, line, hash }, birth: 1, life: 1, mayStop: false, next };
     for (let i = 0; i < 20; i++)

@@ -82,7 +82,8 @@ describe('students’ own code in a class', () => {
     ]);
     await startLab(teacher, students, 'rumours');
     // A round can't do without its first node. If that's the one with the loop, the teacher starts over.
-    const { result } = await playToTheEnd(teacher, students, () => teacher.callConsole('next', []) as Promise<void>);
+    const startOver = () => teacher.callConsole('next', []) as Promise<void>;
+    const { result } = await playToTheEnd(teacher, students, { startOver });
     expect(result).toMatch(/\.$/);
     expect((await codeOf(last))?.problem).toMatch(/never ends/);
   });

@@ -4,9 +4,9 @@ import {
   countInLife,
   firstTick,
   Lamport,
+  MAX_CLOCK_ENTRIES,
   MAX_INCARNATION,
   MAX_LEAP,
-  MAX_VECTOR_ENTRIES,
   TICKS_PER_LIFE,
   type Vector,
   VectorClock,
@@ -84,14 +84,16 @@ describe('the clock of a node', () => {
     );
   });
 
-  test('CLOCK-6 beyond the limit new nodes are not taken in, and nobody knows more of it than it does', () => {
+  test('CLOCK-6 beyond the limit only senders are taken in, and nobody knows more of it than it does', () => {
     const clock = new VectorClock(self, 1);
     clock.tick();
     clock.merge({ ids: [self], ticks: [Number.MAX_SAFE_INTEGER] });
     expect(clock.now.get(self)).toBe(1);
-    const ids = Array.from({ length: MAX_VECTOR_ENTRIES + 50 }, (_, i) => testNodeId(i + 5));
+    const ids = Array.from({ length: MAX_CLOCK_ENTRIES + 50 }, (_, i) => testNodeId(i + 5));
     for (const tick of [1, 2]) clock.merge({ ids, ticks: ids.map(() => tick) });
-    expect(clock.now.size).toBe(MAX_VECTOR_ENTRIES);
+    expect(clock.now.size).toBe(MAX_CLOCK_ENTRIES);
     expect([clock.now.get(ids[0]!), clock.now.has(ids.at(-1)!)]).toEqual([2, false]);
+    for (const from of [ids[0]!, ids.at(-1)!]) clock.receive(from, { ids: [from], ticks: [3] });
+    expect([self, ids[0]!, ids[1]!, ids.at(-1)!].map((id) => clock.now.get(id))).toEqual([1, 3, undefined, 3]);
   });
 });

@@ -36,7 +36,7 @@ Tests in real tabs that take too long for npm test. Exit code 0 if all promises 
   sleep     a phone sleeps for 150 s, and its node returns by itself
   lessons   one lab after the other, while pages reload, devices sleep, students
             leave and the server dies (--first N begins with trial N)
-  lecture   36 nodes play one lab after the other in teams (--trials N labs)
+  lecture   60 nodes share a store, and play labs in teams (--trials 30 for all)
   what-if   a class plays each lab --trials N times: can the simulator repeat the
             round, and does one changed message change the ending?
   watch     the teacher's page watches a lecture of 150, real data channels included

@@ -51,11 +51,15 @@ test('SIG-1 every refusal of an entry has its name, and is counted under it', as
   expect([...own.tally.refusals]).toEqual(Object.keys(refused).map((why) => [why, 1]));
 });
 
-test('SIG-13 a class that enters at once costs each tab one delta for each that came after', async () => {
+test('SIG-13 a lecture enters at once from one address, and each tab gets one delta for each that came after', async () => {
   const { code } = await openRoom(server);
   const tabs = Array.from({ length: MAX_CAPACITY }, () => tab(server));
+  const before = process.cpuUsage();
   const answers = await Promise.all(tabs.map((each) => each.enter(code)));
   await settled(...tabs);
+  expect(new Set(answers.map(verdict))).toEqual(new Set(['ok']));
+  const { user, system } = process.cpuUsage(before);
+  expect((user + system) / 1e6, 'seconds of processor time, those of the tabs included').toBeLessThan(10);
   for (const [i, { heard }] of tabs.entries()) {
     const answer = answers[i]!;
     const listed = answer.ok ? answer.members : [];

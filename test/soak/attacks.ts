@@ -108,7 +108,7 @@ export const attacks: Soak = async ({ minutes, first, tell }) => {
           void startOver().catch(() => {});
         };
         const ending = setTimeout(endNow, PATIENCE_MS);
-        return playToTheEnd(teacher, students, startOver).finally(() => clearTimeout(ending));
+        return playToTheEnd(teacher, students, { startOver }).finally(() => clearTimeout(ending));
       };
       const end = await play().catch(String);
       const result = typeof end === 'string' ? null : end.result;

@@ -1,60 +1,68 @@
 import { LABS } from '../../src/labs/contents.ts';
 import { isDone } from '../../src/services/store/commands.ts';
+import type { AcquireOutcome } from '../../src/services/store/lock.ts';
 import type { NodeId, Milliseconds } from '../../src/vocabulary.ts';
-import { Classroom, withoutFrames } from '../support/classroom.ts';
-import { hostNodes, MOST_A_PAGE } from '../support/crowd.ts';
+import { Classroom, withoutFrames, type Student } from '../support/classroom.ts';
+import { hostNodes } from '../support/crowd.ts';
 import { playToTheEnd } from '../support/played-lab.ts';
-import { Teacher } from '../support/teacher.ts';
+import { type Observed, Teacher } from '../support/teacher.ts';
 import { put } from '../support/store-tabs.ts';
 import { until } from '../support/until.ts';
-import type { Soak } from './soak.ts';
+import type { Soak, SoakOptions } from './soak.ts';
 
 /** Together more than a full mesh takes, and as many as two cores carry. */
-const TABS = 12;
-const PAGES_OF_NODES = 2;
-const NODES = TABS + PAGES_OF_NODES * MOST_A_PAGE;
+const TABS = 5;
+const PAGES_OF_NODES = 5;
+const A_PAGE = 11;
+const NODES = TABS + PAGES_OF_NODES * A_PAGE;
 
 const LINKED_WITHIN_MS: Milliseconds = 30_000;
 
-/** A large class plays one lab after the other in teams. Each trial is a lab. */
+/** Asking sixty nodes keeps them busy. */
+const SLOWLY = { deadlineMs: 180_000, everyMs: 1_000 };
+
+const NO_RESULT = { result: null, teams: [] };
+
+/** A large class uses its store, plays one lab after the other in teams, and uses the store again. Each trial is a lab. */
 export const lecture: Soak = async ({ trials, first, tell }) => {
   const classroom = await Classroom.open();
   try {
     const teacher = new Teacher((await classroom.teach()).page);
     await teacher.is('joined');
-    const students = await classroom.join(TABS, undefined, withoutFrames);
-    for (let page = 0; page < PAGES_OF_NODES; page++) students.push(...(await hostNodes(classroom, MOST_A_PAGE)));
+    const crowds = Array.from({ length: PAGES_OF_NODES }, () => hostNodes(classroom, A_PAGE));
+    const students = (await Promise.all([classroom.join(TABS, undefined, withoutFrames), ...crowds])).flat();
+    // The others decide by themselves.
+    const inTabs = students.slice(0, TABS);
     await teacher.watches(NODES);
     tell(`${NODES} nodes have joined`);
-
-    // Each page first has to load the store, and the voters need links to each other.
-    const began = performance.now();
-    for (const student of students.filter((_, i) => i % MOST_A_PAGE === 0))
-      await until(async () => isDone(await put(student, 'begun', true)), { what: 'a store', deadlineMs: 120_000 });
-    tell(`the store answers after ${Math.round(performance.now() - began)} ms`);
-    const puts = await Promise.all(
-      students.map((student, i) => student.run((net, key) => net.kv.put(key, 1), `by ${i}`)),
-    );
-    const stored = puts.filter(isDone).length;
-    tell(`the store has taken ${stored} of ${NODES} writes`);
+    const refusedBefore = await useTheStore(students, tell);
 
     const linkedMs: Milliseconds[] = [];
+    const mendedMs: Milliseconds[] = [];
     const broken: string[] = [];
     for (const { name } of LABS.slice(first, first + trials)) {
+      // A lab may have crashed a third of the class. Its teacher would now talk about the result.
+      const endedAt = performance.now();
+      await until(async () => isCalm(await teacher.observe()), { what: 'links that are back', ...SLOWLY });
       const since = performance.now();
+      mendedMs.push(since - endedAt);
       await teacher.callConsole('open', [name]);
-      await until(async () => areLinked(await teacher.observe()), { what: 'linked teams', deadlineMs: 120_000 });
+      await until(async () => areLinked(await teacher.observe()), { what: 'linked teams', ...SLOWLY });
       linkedMs.push(performance.now() - since);
       await teacher.callConsole('next', []);
       await teacher.callConsole('next', []);
-      const { result, teams } = await playToTheEnd(teacher, students).catch(() => ({ result: null, teams: [] }));
+      const { result, teams } = await playToTheEnd(teacher, inTabs, SLOWLY).catch(() => NO_RESULT);
       if (result === null) broken.push(name);
-      tell(`${name}: linked after ${Math.round(linkedMs.at(-1)!)} ms; ${teams.length} teams: ${result}`);
+      tell(
+        `${name}: linked after ${Math.round(linkedMs.at(-1)!)} ms, over after ${Math.round((performance.now() - since) / 1_000)} s; ${teams.length} teams: ${result}`,
+      );
       await teacher.callConsole('close', []);
     }
+    const refused = refusedBefore + (await useTheStore(students, tell));
     return [
-      { figure: 'writes that the store refused', value: NODES - stored, unit: '', atMost: 0 },
+      { figure: 'calls that the store got wrong', value: refused, unit: '', atMost: 0 },
       { figure: 'from the question to all links', value: Math.max(...linkedMs), unit: 'ms', atMost: LINKED_WITHIN_MS },
+      { figure: 'before that, until broken links were back', value: Math.max(...mendedMs), unit: 'ms', atMost: null },
       { figure: 'labs without a result', value: broken.length, unit: broken.join(', '), atMost: 0 },
     ];
   } finally {
@@ -62,8 +70,46 @@ export const lecture: Soak = async ({ trials, first, tell }) => {
   }
 };
 
+/** Everybody writes, the leader crashes, and two want one lock. @returns how many calls ended wrongly */
+async function useTheStore(students: readonly Student[], tell: SoakOptions['tell']): Promise<number> {
+  let since = performance.now();
+  const took = (what: string) => {
+    tell(`${what} after ${Math.round(performance.now() - since)} ms`);
+    since = performance.now();
+  };
+  const crowned = async (all: readonly Student[]) => {
+    const states = await Promise.all(all.map((student) => student.run((net) => net.election.state())));
+    const isAgreed = new Set(states.map(({ leader }) => leader)).size === 1;
+    return isAgreed && all[states.findIndex(({ role }) => role === 'leader')];
+  };
+  const first = await put(students[0]!, 'begun', true);
+  took('the store answers');
+  const leader = await until(() => crowned(students), { what: 'a leader', ...SLOWLY });
+  took('everybody knows the leader');
+  const puts = await Promise.all(students.map((student, i) => put(student, `by ${i}`, i)));
+  took(`the store has taken ${puts.filter(isDone).length} of ${NODES} writes`);
+
+  await leader.call('crash');
+  const others = students.filter((student) => student !== leader);
+  await until(() => crowned(others), { what: 'another leader', ...SLOWLY });
+  took('the leader has crashed, and everybody knows the next one');
+  const [holder, rival] = [others[0]!, others.at(-1)!];
+  const acquire = (student: Student, waitMs: Milliseconds) =>
+    student.run((net, ms) => net.lock.acquire('chalk', { waitMs: ms }), waitMs);
+  const release = (student: Student, held: AcquireOutcome) =>
+    'token' in held ? student.run((net, token) => net.lock.release('chalk', token), held.token) : held;
+  const held = await acquire(holder, 10_000);
+  const isShared = isDone(await acquire(rival, 0));
+  const locks = [await release(holder, held), await release(rival, await acquire(rival, 10_000))];
+  took(`one lock has had ${locks.filter(isDone).length} holders, ${isShared ? 'at once' : 'one after the other'}`);
+  await leader.call('restart');
+  return [first, ...puts, ...locks].filter((outcome) => !isDone(outcome)).length + Number(isShared);
+}
+
+const isCalm = ({ links }: Observed) => links.every(({ fromA, fromB }) => ![fromA, fromB].includes('connecting'));
+
 /** Whether the members of each team report their links to each other as open. */
-function areLinked({ choices, links }: Awaited<ReturnType<Teacher['observe']>>): boolean {
+function areLinked({ choices, links }: Observed): boolean {
   const open = new Set(
     links.flatMap(({ a, b, fromA, fromB }) => (fromA === 'open' && fromB === 'open' ? [a + b] : [])),
   );

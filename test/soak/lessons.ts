@@ -72,7 +72,7 @@ export const lessons: Soak = async ({ trials, first, tell }) => {
       const student = students[random.below(STUDENTS)]!;
       const began = performance.now();
       await startLab(teacher, students, name);
-      const playing = playToTheEnd(teacher, students, startOver).catch(String);
+      const playing = playToTheEnd(teacher, students, { startOver }).catch(String);
       const afterMs = random.below(TROUBLE_WITHIN_MS);
       await delay(afterMs);
       await strike({ classroom, teacher, student, trial });

@@ -19,9 +19,6 @@ const LOWEST = 19;
 const LOOKED_FOR_MS = 10_000;
 const LONGEST_TASK_MS = 100;
 
-/** What the teacher looks at, by the name of its button. */
-const VIEWS = ['Picture', 'Links'];
-
 /** The teacher's page watches a lecture: 150 real data channels to peers that report as nodes do during a lab. */
 export const watch: Soak = async ({ tell }) => {
   const server = await startTestServer();
@@ -38,8 +35,9 @@ export const watch: Soak = async ({ tell }) => {
     await teacher.is('joined');
     const program = await bundled('bare-peers.ts');
     const began = performance.now();
+    const context = await others.newContext();
     for (let i = 0; i < PEERS / A_PAGE; i++) {
-      const peers = await (await others.newContext()).newPage();
+      const peers = await context.newPage();
       const order = encodeURIComponent(JSON.stringify([server.code, A_PAGE]));
       // Any address of this server will do, if no node lives there.
       await peers.goto(`${server.origin}/icon.svg#peers=${order}`);
@@ -52,22 +50,25 @@ export const watch: Soak = async ({ tell }) => {
     tell(`${PEERS} peers are linked to the teacher’s page after ${Math.round((performance.now() - began) / 1_000)} s`);
     await teacher.watches(PEERS);
 
-    if (process.env['SHOT']) await page.screenshot({ path: process.env['SHOT'] });
     const longest: number[] = [];
-    const look = async (what: string) => {
-      const { share, tasks } = await tasksOf(teaching, page, () => delay(LOOKED_FOR_MS));
+    let names = 0;
+    const look = async (what: string, act: () => Promise<unknown>) => {
+      const { share, tasks } = await tasksOf(teaching, page, () => act().then(() => delay(LOOKED_FOR_MS)));
+      const covered = await overlapping(page);
       longest.push(...tasks.ours);
-      tell(`${what}: longest task ${tasks.ours[0]!.toFixed(0)} ms, ${Math.round(100 * share)}% of a core`);
+      names += covered;
+      const work = `longest task ${tasks.ours[0]!.toFixed(0)} ms, ${Math.round(100 * share)}% of a core`;
+      tell(`${what}: ${work}, ${covered} names covered`);
     };
-    const names = await overlapping(page);
-    for (const view of VIEWS) {
-      await page.getByRole('button', { name: view, exact: true }).click();
-      await look(view);
-    }
-    await page.getByRole('button', { name: VIEWS[0]!, exact: true }).click();
+    const show = (name: string) => page.getByRole('button', { name, exact: true }).click();
     const ids = (await teacher.observe()).nodes.map(({ id }) => id);
-    await teacher.order('partition', [ids.slice(0, PEERS / 2), ids.slice(PEERS / 2)]);
-    await look('The class is split');
+    await look('The whole class', async () => {});
+    await look('The question', () => teacher.callConsole('open', ['did-it-arrive']));
+    // Nobody ever reports that it's ready, so the round goes on.
+    await look('Teams play', () => teacher.callConsole('next', []).then(() => teacher.callConsole('next', [])));
+    await look('The table of links', () => show('Links'));
+    await look('The picture again', () => show('Picture'));
+    await look('The class is split', () => teacher.order('partition', [ids.slice(0, PEERS / 2), ids.slice(PEERS / 2)]));
     return [
       { figure: 'the longest task', value: Math.max(...longest), unit: 'ms', atMost: LONGEST_TASK_MS },
       { figure: 'names on top of another', value: names, unit: '', atMost: 0 },

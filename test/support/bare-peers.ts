@@ -1,37 +1,48 @@
-import type { NodeId, RoomCode } from '../../src/vocabulary.ts';
-import { firstTick } from '../../src/clocks/logical-clocks.ts';
+import { nameOf, RoomConnection } from '../../client/session/room-connection.ts';
+import { Reporter } from '../../client/session/student/reporter.ts';
+import { type Telemetry, telemetryOf } from '../../client/session/student/telemetry.ts';
+import { MAX_CLOCK_ENTRIES } from '../../src/clocks/logical-clocks.ts';
+import { nextTo } from '../../src/services/membership/overlay.ts';
 import type { Happening } from '../../src/trace/event.ts';
 import { Recorder } from '../../src/trace/recorder.ts';
-import { nameOf, RoomConnection } from '../../client/session/room-connection.ts';
-import { type Telemetry, telemetryOf } from '../../client/session/student/telemetry.ts';
+import type { NodeId, RoomCode } from '../../src/vocabulary.ts';
 
 /**
- * Runs in a page: tabs without a node. Each has a real data channel to the teacher's page alone, and reports as if it were
- * linked to its team and played with it. So two cores can show a teacher's page 150 students.
+ * Runs in a page: tabs without a node. Each has a real data channel to the teacher's page alone, and reports as if it
+ * were linked to its neighbours and played with its team. So two cores can show a teacher's page 150 students.
  */
 
-const REPORT_EVERY_MS = 1_000;
-
-/** What a node sends in a lab, and what else it says: heartbeats, clocks, broadcasts. */
+/** Half of it is the lab's, which is more than in ‘Two kings’. */
 const SPEAK_EVERY_MS = 125;
-const ARRIVES_AFTER_MS = 12;
+
+type Sent = Omit<Extract<Happening, { type: 'send' }>, 'type'> & { readonly from: NodeId; readonly tick: number };
+
+/** The newest tick of everybody. */
+const ticks: { [id: string]: number } = {};
 
 class BarePeer {
   readonly connection: RoomConnection;
-  private readonly recorder = new Recorder();
+  private readonly recorder = new Recorder(1_000);
   private readonly telemetry: Telemetry;
-  private sequence = 0;
+  private readonly reporter: Reporter;
   private messages = 0;
 
   constructor(room: RoomCode, seat: number) {
     this.connection = new RoomConnection({
-      ...{ room, kind: 'node', name: nameOf, changed: () => {} },
+      ...{ room, kind: 'node', name: nameOf, changed: () => this.reporter.changed() },
       seat: { keptAs: `bare.${seat}`, rejoinAsNewNode: () => {} },
+      network: () => this.reporter.changed(),
       // It chooses no neighbours, so only observers want a link.
       willChoose: () => true,
       telemetry: { watched: (by, watch) => this.telemetry.watched(by, watch) },
     });
+    const { timers, mesh } = this.connection;
     this.telemetry = telemetryOf(this.connection, this.recorder);
+    this.reporter = new Reporter(
+      timers,
+      () => this.report(),
+      () => mesh.pace,
+    );
     this.connection.start();
   }
 
@@ -44,26 +55,40 @@ class BarePeer {
     return mesh.members().some(({ id, role }) => role === 'observer' && mesh.link(id)?.open);
   }
 
-  report(team: readonly NodeId[]): void {
-    const { mesh } = this.connection;
-    const others = mesh.members().filter(({ role }) => role === 'node');
-    const link = { link: 'open', path: 'host', queuedBytes: 0, overflowed: 0 } as const;
-    const links = team.filter((id) => id !== this.id).map((id) => ({ ...link, id, rttMs: 2 + 3 * Math.random() }));
-    const beliefs = others.map(({ id }) => ({ id, verdict: 'alive' as const }));
-    mesh.report({ type: 'report', state: 'joined', links, beliefs });
+  /** Nothing before a lab is open. */
+  speak(): Sent[] {
+    const { mates } = this;
+    const to = mates[Math.floor(Math.random() * mates.length)];
+    if (to === undefined) return [];
+    const protocol = Math.random() < 0.5 ? this.connection.document.choices.lesson!.lab! : 'membership';
+    const about = { to, protocol, kind: 'told', message: (this.messages += 1), bytes: 120 };
+    this.record({ type: 'send', ...about });
+    return [{ ...about, from: this.id, tick: ticks[this.id]! }];
   }
 
-  say(to: BarePeer, protocol: string): void {
-    const about = { protocol, kind: 'told', message: (this.messages += 1), bytes: 120 };
-    this.record({ type: 'send', to: to.id, ...about });
-    setTimeout(() => to.record({ type: 'receive', from: this.id, ...about } as Happening), ARRIVES_AFTER_MS);
-  }
-
-  private record(happening: Happening): void {
+  record(happening: Happening): void {
     const at = performance.timeOrigin + performance.now();
-    const sequence = (this.sequence += 1);
+    const sequence = (ticks[this.id] = (ticks[this.id] ?? 0) + 1);
     const stamp = { node: this.id, incarnation: 1, sequence, lamport: Math.round(at), at, wall: at, monotonic: at };
-    this.recorder.record({ ...stamp, vector: { [this.id]: firstTick(1) + sequence }, ...happening });
+    // In a lecture, every clock is full.
+    const known = new Set([this.id, ...this.mates, ...Object.keys(ticks)]);
+    const entries = [...known].filter((id) => id in ticks).slice(0, MAX_CLOCK_ENTRIES);
+    this.recorder.record({ ...stamp, vector: Object.fromEntries(entries.map((id) => [id, ticks[id]!])), ...happening });
+  }
+
+  private get mates(): readonly NodeId[] {
+    const { teams = [] } = this.connection.document.choices.lesson ?? {};
+    return teams.find((team) => team.includes(this.id))?.filter((id) => id !== this.id) ?? [];
+  }
+
+  private report(): boolean {
+    const { mesh } = this.connection;
+    const others = mesh.members().flatMap(({ id, role }) => (role === 'node' ? [id] : []));
+    const link = { link: 'open', path: 'host', queuedBytes: 0, overflowed: 0 } as const;
+    const linked = new Set([...this.mates, ...nextTo(this.id, others, { activeView: 8 }, () => true)]);
+    const links = [...linked].map((id) => ({ ...link, id, rttMs: 2 + 3 * Math.random() }));
+    mesh.report({ type: 'report', state: 'joined', links, beliefs: others.map((id) => ({ id, verdict: 'alive' })) });
+    return true;
   }
 }
 
@@ -73,24 +98,23 @@ declare global {
   }
 }
 
-/** @param count also the size of their team */
 function open(room: RoomCode, count: number): void {
   const peers = Array.from({ length: count }, (_, seat) => new BarePeer(room, seat));
-  const watched = () => peers.filter((peer) => peer.isWatched);
-  const any = (all: readonly BarePeer[]) => all[Math.floor(Math.random() * all.length)]!;
-  setInterval(() => {
-    const team = watched();
-    for (const peer of team) peer.report(team.map(({ id }) => id));
-  }, REPORT_EVERY_MS);
-  setInterval(() => {
-    const team = watched();
-    if (team.length < 2) return;
-    for (const peer of team) {
-      const to = any(team);
-      if (to !== peer) peer.say(to, Math.random() < 0.5 ? 'did-it-arrive' : 'membership');
+  // Teams reach across pages.
+  const air = new BroadcastChannel('bare peers');
+  const hear = (all: readonly Sent[]) => {
+    for (const { from, to, tick, protocol, message, bytes } of all) {
+      ticks[from] = Math.max(tick, ticks[from] ?? 0);
+      peers.find(({ id }) => id === to)?.record({ type: 'receive', from, protocol, message, bytes });
     }
+  };
+  air.onmessage = ({ data }: MessageEvent<Sent[]>) => hear(data);
+  setInterval(() => {
+    const sent = peers.flatMap((peer) => peer.speak());
+    air.postMessage(sent);
+    hear(sent);
   }, SPEAK_EVERY_MS);
-  window.testPeers = { watched: () => watched().length };
+  window.testPeers = { watched: () => peers.filter((peer) => peer.isWatched).length };
 }
 
 open(...(JSON.parse(new URLSearchParams(location.hash.slice(1)).get('peers')!) as [RoomCode, number]));

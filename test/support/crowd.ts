@@ -4,9 +4,6 @@ import { Student, type Classroom } from './classroom.ts';
 
 const ASSETS = join(import.meta.dirname, '../../client/dist/assets');
 
-/** As many as a page can hold. */
-export const MOST_A_PAGE = 12;
-
 interface Host {
   testCrowd?: readonly unknown[];
 }

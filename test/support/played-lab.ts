@@ -27,15 +27,18 @@ export interface LessonState {
 
 export const lessonOf = (teacher: Teacher) => teacher.callConsole('lesson', []) as Promise<LessonState | null>;
 
-/**
- * Every student takes the first choice on offer until there's a result.
- *
- * @param startOver what the teacher does when a round can't end because somebody it needs has left
- */
+interface Playing {
+  /** What the teacher does when a round can't end because somebody it needs has left. */
+  readonly startOver?: () => Promise<void>;
+  readonly deadlineMs?: number;
+  readonly everyMs?: number;
+}
+
+/** Every student takes the first choice on offer until there's a result. */
 export async function playToTheEnd(
   teacher: Teacher,
   students: readonly Student[],
-  startOver?: () => Promise<void>,
+  { startOver, deadlineMs = PLAYED_MS, everyMs = 500 }: Playing = {},
 ): Promise<LessonState> {
   const playAlong = () =>
     Promise.all(
@@ -52,7 +55,7 @@ export async function playToTheEnd(
     if (now?.canEnd === false) await startOver?.();
     return now?.phase === 'result' && now;
   };
-  const limits = { what: 'result', deadlineMs: PLAYED_MS, everyMs: 500 };
+  const limits = { what: 'result', deadlineMs, everyMs };
   return until(isOver, limits, () => lessonOf(teacher)).finally(() => clearInterval(playing));
 }
 

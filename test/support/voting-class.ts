@@ -10,7 +10,10 @@ export function votingClass(nodes: number, trace: (event: TraceEvent) => void = 
     nodes,
     seed: 1,
     protocols: (node) =>
-      addConsensus(node, { membership: node.add(membership), overlay: { voters: () => [], isPartial: false } }),
+      addConsensus(node, {
+        membership: node.add(membership),
+        overlay: { voters: () => [], isPartial: false, contacts: () => [] },
+      }),
     delay: () => 5,
     maxWriteMs: 1,
     trace,

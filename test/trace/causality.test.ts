@@ -1,9 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import type { Order } from '../../src/clocks/logical-clocks.ts';
+import { MAX_CLOCK_ENTRIES, type Order } from '../../src/clocks/logical-clocks.ts';
+import { Cluster } from '../../src/simulator/cluster.ts';
 import { Random } from '../../src/simulator/random.ts';
 import { Causality } from '../../src/trace/causality.ts';
 import type { TraceEvent } from '../../src/trace/event.ts';
 import { compareVectors, vectorFromJson } from '../support/compare-vectors.ts';
+import { flood } from '../support/flood.ts';
 import { Life, receiptFrom, sendTo } from '../support/life.ts';
 import { testNodeId } from '../support/node-ids.ts';
 import { randomExecution } from '../support/random-execution.ts';
@@ -107,4 +109,24 @@ describe('by hand', () => {
     ]);
     expect(index.sendOf(b2)).toBeUndefined();
   });
+});
+
+test('TRACE-7 in a lecture, a chain of messages shows the order although no clock holds all of it', () => {
+  const events: TraceEvent[] = [];
+  const nodes = MAX_CLOCK_ENTRIES + 5;
+  const cluster = new Cluster({
+    nodes,
+    seed: 1,
+    protocols: (node) => node.add(flood),
+    trace: (one) => events.push(one),
+  });
+  for (let i = 1; i < nodes; i++) cluster.link(i - 1, i);
+  cluster.time.runFor(0);
+  const [start, end] = [cluster.members[0]!, cluster.members.at(-1)!];
+  start.node.step(() => start.protocols.broadcast(1));
+  cluster.time.runFor(60_000);
+  const heard = events.find(({ type, node }) => type === 'receive' && node === end.id)!;
+  const sent = events.find(({ type, node }) => type === 'send' && !(node in heard.vector))!;
+  const index = indexOf(...events);
+  expect([index.order(sent, heard), index.cone(sent).orderOf(heard)]).toEqual(['before', 'after']);
 });

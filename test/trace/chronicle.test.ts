@@ -5,7 +5,7 @@ import type { Happening, TraceEvent } from '../../src/trace/event.ts';
 import { StateNotes } from '../../src/trace/state-notes.ts';
 import { MAX_COUNTED_NODES } from '../../src/trace/metrics.ts';
 import { ObservedClock } from '../../src/trace/recorder.ts';
-import { levelOf, type BatchSummary } from '../../src/trace/batch-summary.ts';
+import { headStartOf, levelOf, type BatchSummary } from '../../src/trace/batch-summary.ts';
 import { GIVEN_UP_AFTER_MS, TraceIndex } from '../../src/trace/trace-index.ts';
 import { Life, receiptFrom, sendTo } from '../support/life.ts';
 import { testNodeId } from '../support/node-ids.ts';
@@ -170,7 +170,7 @@ describe('messages', () => {
     const traceIndex = traceIndexOf([new Life(A).did(100, sendTo(B, message))]);
     traceIndex.account(B, told(50, 0));
     expect(flightsAt(traceIndex, 101)).toHaveLength(1);
-    traceIndex.account(B, told(150, 1));
+    traceIndex.account(B, told(150, 1 + headStartOf(sendTo(B, message).protocol)));
     expect(flightsAt(traceIndex, 101)).toHaveLength(0);
     expect(traceIndex.flightsDuring(0, 1e6)).toEqual([]);
   });

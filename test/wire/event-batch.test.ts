@@ -40,6 +40,14 @@ function written(events: readonly TraceEvent[]): Uint8Array {
 }
 
 describe('there and back', () => {
+  test('BATCH-1 an entry that a full clock has dropped, and takes in again, is no higher than it was', () => {
+    const events = [{ [B]: 9 }, {}, { [B]: 4 }].map((others, i) => {
+      const event = stamped({ type: 'start' }, i + 1);
+      return { ...event, vector: { [A]: tickOf(event), ...others } };
+    });
+    expect(decodeEventBatch(written(events), A)!.events).toEqual(events);
+  });
+
   test('BATCH-1 an event of every kind comes back, with its numbers to the last bit', () => {
     expect(decodeEventBatch(written(EVENTS), A)).toEqual({ ...HEAD, events: EVENTS });
   });

@@ -14,13 +14,15 @@ const REPORT_EVERY_MS: Milliseconds = 2_000;
 export class Reporter {
   #timers: Timers;
   #report: () => boolean;
+  #pace: () => number;
   #soon: Cancel | null = null;
   #later: Cancel | null = null;
 
   /** @param report returns whether anybody gets it */
-  constructor(timers: Timers, report: () => boolean) {
+  constructor(timers: Timers, report: () => boolean, pace: () => number) {
     this.#timers = timers;
     this.#report = report;
+    this.#pace = pace;
   }
 
   stop(): void {
@@ -29,7 +31,7 @@ export class Reporter {
   }
 
   changed(): void {
-    this.#soon ??= this.#timers.after(REPORT_DELAY_MS, () => {
+    this.#soon ??= this.#timers.after(REPORT_DELAY_MS * this.#pace(), () => {
       this.#soon = null;
       this.#reportNow();
     });
@@ -37,7 +39,7 @@ export class Reporter {
 
   #reportNow(): void {
     this.#later?.();
-    this.#later = this.#report() ? this.#timers.after(REPORT_EVERY_MS, () => this.#reportNow()) : null;
+    this.#later = this.#report() ? this.#timers.after(REPORT_EVERY_MS * this.#pace(), () => this.#reportNow()) : null;
   }
 }
 

@@ -94,7 +94,11 @@ export class StudentNode {
     });
     this.isSimulated = seat !== undefined;
     const { timers, mesh, holder } = this.roomConnection;
-    this.#reporter = new Reporter(timers, () => this.#report());
+    this.#reporter = new Reporter(
+      timers,
+      () => this.#report(),
+      () => mesh.pace,
+    );
     this.transport = new RuledTransport(mesh, timers, new Random(randomHex(16)));
     this.lifecycle = new NodeLifecycle<NodeProtocols>({
       ...{ room, transport: this.transport, signer: holder, timers },

@@ -1,9 +1,16 @@
 import { tickOf } from '../../../src/trace/timeline.ts';
 import type { TraceEvent } from '../../../src/trace/event.ts';
 import type { Recorder } from '../../../src/trace/recorder.ts';
-import { isCommon, levelOfEvent, MAX_SAMPLING_LEVEL, type MessageEvent } from '../../../src/trace/batch-summary.ts';
+import {
+  isBackground,
+  isCommon,
+  levelOfEvent,
+  MAX_SAMPLING_LEVEL,
+  type MessageEvent,
+} from '../../../src/trace/batch-summary.ts';
 import type { LeftOut } from '../../../src/trace/metrics.ts';
 import { LABS } from '../../../src/labs/contents.ts';
+import { DEFAULT_CHOICES, paceOf } from '../../../src/room/choices.ts';
 import type { Cancel } from '../../../src/runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../../src/vocabulary.ts';
 import { encodeEventBatch } from '../../../src/wire/event-batch.ts';
@@ -26,6 +33,7 @@ export interface TelemetryOptions {
   readonly timers: Timers;
   readonly recorder: Recorder;
   readonly trueTime: () => Milliseconds;
+  readonly classSize: () => number;
   readonly way: (to: NodeId) => LinkLoad;
   readonly tell: (to: NodeId, batch: Uint8Array) => void;
   /** Whether the server has confirmed that this observer is the teacher's page. */
@@ -40,6 +48,7 @@ export function telemetryOf(roomConnection: RoomConnection, recorder: Recorder):
     timers: roomConnection.timers,
     recorder,
     trueTime,
+    classSize: () => roomConnection.mesh.classSize,
     way: (to) => {
       const link = roomConnection.mesh.link(to);
       if (!link?.open) return 'gone';
@@ -82,22 +91,18 @@ export class Telemetry {
   #tell(to: NodeId, watcher: Watcher): void {
     const way = this.#options.way(to);
     if (way === 'gone') this.#watchers.delete(to);
-    if (way !== 'clear') return;
+    if (way !== 'clear' || !watcher.isDue()) return;
     for (const batch of watcher.batches(this.#options.teaches(to))) this.#options.tell(to, batch);
   }
 }
 
 /** What a lab notes is for the teacher alone: answers, choices, roles and students' code. */
-const isSecret = (event: TraceEvent) => event.type === 'note' && isOfLab(event);
+const isSecret = (event: TraceEvent) => event.type === 'note' && NAMES.has(event.protocol);
 
 const NAMES = new Set(LABS.map(({ name }) => name));
-const isOfLab = ({ protocol }: { readonly protocol: string }) => NAMES.has(protocol);
 
-/** By how many levels a lab’s own messages are preferred: they are what its story is about. */
-const LAB_LEVELS = 8;
-
-const levelIn = (event: MessageEvent) =>
-  Math.min(MAX_SAMPLING_LEVEL, levelOfEvent(event) + (isOfLab(event) ? LAB_LEVELS : 0));
+/** Twice as many nodes send twice as many events, each with a clock that's twice as long. */
+const leastLevelOf = (nodes: number) => Math.max(0, Math.ceil(2 * Math.log2(nodes / DEFAULT_CHOICES.fullMeshUpTo)));
 
 class Watcher {
   eventsPerSecond: number;
@@ -108,6 +113,8 @@ class Watcher {
   readonly #allowance: Allowance;
   #level = 0;
   #lost = 0;
+  /** How many turns it has sat out. */
+  #skipped = 0;
 
   constructor(options: TelemetryOptions, eventsPerSecond: number, after: number) {
     const { recorder, timers } = options;
@@ -118,6 +125,16 @@ class Watcher {
     const known = events.findLastIndex((event) => tickOf(event) <= after) + 1;
     this.#position = recorder.dropped + known;
     this.#watchedFrom = after === 0 ? recorder.end : this.#position;
+  }
+
+  /** In a large class, heartbeats and the like wait for up to a second. */
+  isDue(): boolean {
+    const { recorder, classSize } = this.#options;
+    const isDue =
+      this.#skipped >= Math.floor(2 * (paceOf(classSize()) - 1)) ||
+      !recorder.since(this.#position, Infinity).events.every((one) => 'protocol' in one && isBackground(one.protocol));
+    this.#skipped = isDue ? 0 : this.#skipped + 1;
+    return isDue;
   }
 
   *batches(teaches: boolean): Generator<Uint8Array> {
@@ -132,7 +149,7 @@ class Watcher {
     const leftOut = new Map<string, LeftOut>();
     let told = due.filter((event) => {
       if (!isCommon(event)) return true;
-      const isTold = levelIn(event) >= level;
+      const isTold = levelOfEvent(event) >= level;
       if (!isTold) leaveOut(leftOut, event);
       return isTold;
     });
@@ -155,7 +172,7 @@ class Watcher {
     const atLevel = new Array<number>(MAX_SAMPLING_LEVEL + 1).fill(0);
     let rare = 0;
     for (const event of events) {
-      if (isCommon(event)) atLevel[levelIn(event)]! += 1;
+      if (isCommon(event)) atLevel[levelOfEvent(event)]! += 1;
       else rare += 1;
     }
     let level = MAX_SAMPLING_LEVEL;
@@ -164,7 +181,7 @@ class Watcher {
       level -= 1;
       kept += atLevel[level]!;
     }
-    this.#level = Math.max(level, this.#level - 1);
+    this.#level = Math.max(level, this.#level - 1, leastLevelOf(this.#options.classSize()));
     return this.#level;
   }
 }

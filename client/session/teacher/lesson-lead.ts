@@ -17,6 +17,7 @@ import { lessonStorySchema, MAX_RECORDED } from '../../../src/room/lesson-schema
 import { type Ending, type Lesson, NO_LESSON, NOT_PLAYED, PHASES, type SharedCode } from '../../../src/room/lesson.ts';
 import type { NodeAct } from '../../../src/network/node-condition.ts';
 import { shuffled } from '../../../src/runtime/shuffled.ts';
+import { inRing } from '../../../src/services/membership/overlay.ts';
 import { type RecordedRound, recordedRound } from '../../../src/simulator/recorded-round.ts';
 import type { TraceEvent } from '../../../src/trace/event.ts';
 import type { Json, Milliseconds, NodeId, RoomCode } from '../../../src/vocabulary.ts';
@@ -107,13 +108,14 @@ export class LessonLead {
     this.#lab = lab;
     const settings = { ...startingSettings(lab), ...some };
     const { turn, number } = this.#lesson;
-    const here = this.#observer.observed().nodes.flatMap(({ id, present }) => (present ? [id] : []));
+    const here = this.#observer.nodes().flatMap(({ id, present }) => (present ? [id] : []));
     const all = Math.max(here.length, LEAST_NODES, sumOf(lab.groups?.(settings) ?? []));
     const missing = all - here.length;
     const isInTeams = this.#observer.network.choices.inTeams || this.#isLarge(all);
     const size = isInTeams && lab.groups === undefined ? teamSize(all) : all;
     const sizes = groupSizes(lab, settings, here.length, size);
-    const teams = isInTeams ? groupsOf(sizes, shuffled(here, randomUnit)) : [];
+    // Teams stay the same from lab to lab, so most of their links are still open.
+    const teams = isInTeams ? groupsOf(sizes, inRing(here)) : [];
     const { setup: before, question: ask, answers } = lab.question(settings, size);
     const variant = variantOf(lab, settings);
     const title = variant === null ? lab.title : `${lab.title} · ${variant}`;
@@ -166,7 +168,7 @@ export class LessonLead {
     if (lab === null) throw new Error('no-lab: No lab is open.');
     const text = id && this.#roundStateOf(lab, lesson).of(id)?.ownCode;
     if (id !== null && !text) throw new Error('This student’s code hasn’t played in this round.');
-    const by = this.#observer.observed().nodes.find((node) => node.id === id)?.name ?? '';
+    const by = this.#observer.nodes().find((node) => node.id === id)?.name ?? '';
     await this.#shared.update({ code: text ? { by, changed: JSON.parse(text) as SharedCode['changed'] } : null });
     await this.#play(lab, this.#lesson);
   }
@@ -199,12 +201,12 @@ export class LessonLead {
   #viewOf(lab: AnyLab, lesson: Lesson): TeacherLessonView {
     return leadView({
       ...{ lab, lesson, notes: this.#roundStateOf(lab, lesson), rounds: this.#played.all },
-      nodes: this.#observer.observed().nodes,
+      nodes: this.#observer.nodes(),
     });
   }
 
   #classmates(): NodeId[] {
-    return this.#observer.observed().nodes.flatMap(({ id, isClassmate }) => (isClassmate ? [id] : []));
+    return this.#observer.nodes().flatMap(({ id, isClassmate }) => (isClassmate ? [id] : []));
   }
 
   get #lesson(): Lesson {
@@ -218,8 +220,8 @@ export class LessonLead {
     const hasKey = (id: NodeId) => !signs || this.#keys.has(`${lab.name} ${id}`);
     const here = () =>
       this.#observer
-        .observed()
-        .nodes.filter(({ present, watched, state }) => present && watched && state === 'joined')
+        .nodes()
+        .filter(({ present, watched, state }) => present && watched && state === 'joined')
         .map(({ id }) => id);
     // A node that has just loaded the lab may not have sent its key yet.
     for (let tries = 0; tries < MAX_TRIES && !here().every(hasKey); tries++) await this.#sleep(LOOK_EVERY_MS);
@@ -310,7 +312,7 @@ export class LessonLead {
   }
 
   #names(): (id: NodeId) => string {
-    const names = new Map(this.#observer.observed().nodes.map(({ id, name }) => [id, name]));
+    const names = new Map(this.#observer.nodes().map(({ id, name }) => [id, name]));
     return (id) => names.get(id) ?? '';
   }
 
@@ -399,7 +401,7 @@ export class LessonLead {
   /** Records in the document when a step begins and when its orders are sent, so no other page repeats it. */
   async #advanceScript(lab: AnyLab, lesson: Lesson): Promise<void> {
     const notes = this.#roundStateOf(lab, lesson);
-    const { nodes } = this.#observer.observed();
+    const nodes = this.#observer.nodes();
     const { timers, signaling } = this.#observer.roomConnection;
     const gone = this.#absences.gone(lesson.groups.flat(), nodes, signaling.connected, timers.now());
     for (const id of gone) notes.leave(id);

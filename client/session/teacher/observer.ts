@@ -126,12 +126,12 @@ export class Observer {
   }
 
   observed(): Observed {
-    const nodes = this.#nodes();
+    const nodes = this.nodes();
     return { nodes, links: this.#links(nodes) };
   }
 
   /** Sorted by name. Also drops the reports of nodes that have left. */
-  #nodes(): ObservedNode[] {
+  nodes(): ObservedNode[] {
     const { mesh } = this.roomConnection;
     const members = mesh.members().filter((member) => member.role === 'node');
     const ids = new Set(members.map(({ id }) => id));

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { describeEvent } from '../../../src/trace/describe-event.ts';
+  import { MAX_CLOCK_ENTRIES } from '../../../src/clocks/logical-clocks.ts';
   import type { NodeId } from '../../../src/vocabulary.ts';
   import type { LinkQueue } from '../../session/snapshots.ts';
   import Button from '../../ui/Button.svelte';
@@ -54,6 +55,8 @@
     if (second === null) return 'Bold: what could have caused it. Faint: what it knew nothing of.';
     const order = traceIndex.causality.order(selected, second);
     const [a, b] = [selected, second].map((event) => labelOf(event, nameOf));
+    if (order === 'concurrent' && Object.keys(second.vector).length >= MAX_CLOCK_ENTRIES)
+      return `${a} and ${b} seem concurrent. In a class this large, the page may have missed a message between them.`;
     if (order === 'concurrent') return `${a} and ${b} are concurrent: neither could know of the other.`;
     return order === 'before' ? `${a} happened before ${b}.` : `${b} happened before ${a}.`;
   });

@@ -134,7 +134,7 @@ export class Beliefs {
   /** For suspects that didn't refute in time, and nodes without news. */
   age(): void {
     const now = this.now();
-    const staleAfter = staleAfterMs(this.roster.living);
+    const staleAfter = staleAfterMs(this.roster.living) * this.roster.pace;
     for (const member of this.roster) {
       if (member.state === 'suspect' && member.suspectedFor(now) >= this.patience(member)) {
         const waited = inSeconds(member.suspectedFor(now));
@@ -231,7 +231,7 @@ export class Beliefs {
 
   private patience(member: Member): Milliseconds {
     const others = [...this.roster].filter((other) => other !== member && !other.gone).length;
-    return suspicionMs(member.by.length - 1, others);
+    return suspicionMs(member.by.length - 1, others) * this.roster.pace;
   }
 }
 

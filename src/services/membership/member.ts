@@ -1,3 +1,4 @@
+import { paceOf } from '../../room/choices.ts';
 import type { Incarnation, Milliseconds, NodeId } from '../../vocabulary.ts';
 import { MAX_HEARD_MS, MAX_REFUTATIONS, type Claim, type MemberState } from './messages.ts';
 
@@ -92,6 +93,11 @@ export class Roster {
 
   get living(): number {
     return [...this.members.values()].filter((member) => !member.gone).length;
+  }
+
+  /** How many times longer than usual to wait, in a class of this size. */
+  get pace(): number {
+    return paceOf(this.living + 1);
   }
 
   [Symbol.iterator](): IterableIterator<Member> {

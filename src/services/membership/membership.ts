@@ -124,6 +124,10 @@ export class Membership implements Protocol<MembershipMessage> {
     this.excuse(Math.max(gapMs, this.stall() ?? 0));
   }
 
+  get pace(): number {
+    return this.beliefs.roster.pace;
+  }
+
   /** The dead included. */
   members(): readonly MemberView[] {
     const now = this.host.monotonic();
@@ -234,14 +238,14 @@ export class Membership implements Protocol<MembershipMessage> {
   }
 
   private tellSoon(): void {
-    const waitMs = Math.max(0, this.toldAt + this.newsGapMs - this.host.monotonic());
+    const waitMs = Math.max(0, this.toldAt + this.newsGapMs * this.beliefs.roster.pace - this.host.monotonic());
     this.cancelTelling ??= this.host.after(waitMs, () => {
       const now = this.host.monotonic();
-      const isMore = now - this.toldAt < 2 * MAX_NEWS_GAP_MS;
+      const isMore = now - this.toldAt < 2 * MAX_NEWS_GAP_MS * this.beliefs.roster.pace;
       this.newsGapMs = isMore ? Math.min(MAX_NEWS_GAP_MS, 2 * this.newsGapMs) : MIN_NEWS_GAP_MS;
       this.cancelTelling = null;
       this.toldAt = now;
-      this.sender.sayToAll({ type: 'news' });
+      this.sender.spreadNews();
     });
   }
 

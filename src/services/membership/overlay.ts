@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { DEFAULT_CHOICES, isFullMesh, type MeshChoices, type RoomChoices } from '../../room/choices.ts';
+import { DEFAULT_CHOICES, isFullMesh, paceOf, type MeshChoices, type RoomChoices } from '../../room/choices.ts';
 import type { Host } from '../../runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../runtime/protocol.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
@@ -15,8 +15,8 @@ export interface Links {
 
 export type OverlayChoices = MeshChoices & Pick<RoomChoices, 'activeView'>;
 
-/** To voters, for everybody else: two rings. */
-const STORE_LINKS = { activeView: 4 };
+/** To voters, for everybody else. */
+const STORE_LINKS = 2;
 
 const REVIEW_MS: Milliseconds = 500;
 
@@ -54,6 +54,10 @@ export class Overlay implements Protocol<never> {
     this.isDead = isDead;
   }
 
+  contacts(): readonly NodeId[] {
+    return this.links.contacts();
+  }
+
   start(): void {
     this.review();
     this.host.after(REVIEW_MS, () => this.start());
@@ -74,15 +78,20 @@ export class Overlay implements Protocol<never> {
     this.isPartial = now - this.largeAt < FULL_AGAIN_MS;
     if (!this.isPartial) return links.choose(null);
     const open = new Set(host.neighbours());
+    // If calls are slow because many are made, calling others as well only makes it worse.
+    const answerMs = ANSWER_MS * paceOf(contacts.length + 1) ** 2;
     const answers = (id: NodeId) =>
-      !this.isDead(id) && (open.has(id) || now - (wanted.get(id)?.since ?? now) < ANSWER_MS);
+      !this.isDead(id) && (open.has(id) || now - (wanted.get(id)?.since ?? now) < answerMs);
     const { groups = [], teams = [] } = choices.lesson ?? {};
     const mates = [...groups, ...teams].find((team) => team.includes(host.self)) ?? [];
     const voters = this.voters();
     const isHere = (id: NodeId) => contacts.includes(id);
+    // Links take time, so those that are open for another reason will do.
+    const near = voters.filter((id) => open.has(id));
+    const nearest = near.length < STORE_LINKS ? voters.filter(isHere) : near;
     const rings = [
       ...nextTo(host.self, contacts, choices, answers),
-      ...(voters.includes(host.self) ? voters : nextTo(host.self, voters.filter(isHere), STORE_LINKS, answers)),
+      ...(voters.includes(host.self) ? voters : nextTo(host.self, nearest, { activeView: 2 * STORE_LINKS }, answers)),
     ];
     for (const id of [...rings, ...mates].filter(isHere)) {
       const { since } = wanted.get(id) ?? { since: now };
@@ -112,6 +121,9 @@ export function nextTo(
   }
   return next;
 }
+
+/** In the order of the first ring, so each is already linked to the next. */
+export const inRing = (ids: readonly NodeId[]): NodeId[] => ids.toSorted((a, b) => placeOf(a, 0) - placeOf(b, 0));
 
 /** Everybody finds the same: FNV-1a, then mixed. */
 function placeOf(id: NodeId, ring: number): number {

@@ -85,7 +85,7 @@ export class Probes {
   /** Dead nodes aren't probed: they're told that they're dead. */
   inTurn(): void {
     const target = this.nextTarget(this.host.monotonic());
-    if (target !== null) this.probe(target, this.health.stretch);
+    if (target !== null) this.probe(target, this.health.stretch * this.roster.pace);
   }
 
   /**
@@ -102,7 +102,7 @@ export class Probes {
    * suspicion.
    */
   look(target: NodeId): void {
-    this.begin(target, DIRECT_MS, 0);
+    this.begin(target, DIRECT_MS * this.roster.pace, 0);
   }
 
   ping(target: NodeId): number {
@@ -163,6 +163,7 @@ export class Probes {
     const ring = [...living, this.host.self].toSorted();
     const own = ring.indexOf(this.host.self);
     const isCalm = living.every((id) => this.roster.get(id)!.state === 'alive');
+    const { pace } = this.roster;
     let target: NodeId | null = null;
     let most = 0;
     // Each starts after its own id, so nodes that joined together don't all ping in the same order.
@@ -171,10 +172,10 @@ export class Probes {
       const isClose = distance === 1 || distance === living.length;
       const { signAt, probedAt, rttAt } = this.roster.get(id)!;
       // A node with a bad link, for which others vouch, mustn't always come first.
-      const silentMs = now - Math.max(signAt, probedAt);
+      const silentMs = (now - Math.max(signAt, probedAt)) / pace;
       const waited = Math.max(
         silentMs / (isClose || !isCalm ? QUIET_MS : FAR_QUIET_MS),
-        Math.min(2, (now - Math.max(rttAt, probedAt)) / MEASURED_FOR_MS),
+        Math.min(2, (now - Math.max(rttAt, probedAt)) / pace / MEASURED_FOR_MS),
       );
       const urgency = isClose ? 2 * waited : waited;
       if (waited >= 1 && urgency > most && !this.open.has(id)) [target, most] = [id, urgency];

@@ -1,4 +1,5 @@
 import type { Host } from '../../runtime/host.ts';
+import { shuffled } from '../../runtime/shuffled.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { Beliefs } from './beliefs.ts';
 import type { OwnStanding } from './member.ts';
@@ -12,6 +13,9 @@ export const FULL_MESH_EXCHANGE_MS: Milliseconds = 10_000;
 
 /** How often a suspected or dead neighbour is told so, as long as its link is open. */
 export const REMIND_MS: Milliseconds = 2_000;
+
+/** If everybody tells this many, news misses 2%. They hear it with the next ping. */
+const LEAST_TOLD = 4;
 
 /** Once the node has left, it sends nothing. */
 export class Sender {
@@ -34,9 +38,18 @@ export class Sender {
     this.host.send(to, { ...message, life, refutation, claims: this.beliefs.claimsFor(to, news) });
   }
 
-  sayToAll(message: Bare): void {
+  sayToAll(message: Bare, ids = this.host.neighbours()): void {
     const news = this.beliefs.newsFor();
-    for (const id of this.host.neighbours()) this.say(id, message, news);
+    for (const id of ids) this.say(id, message, news);
+  }
+
+  /** In a lecture, a few will do: each of them passes it on. */
+  spreadNews(): void {
+    const { host, beliefs } = this;
+    const all = host.neighbours();
+    const count = Math.max(LEAST_TOLD, Math.ceil(all.length / beliefs.roster.pace ** 2));
+    const isForAll = count >= all.length || beliefs.isWhole;
+    this.sayToAll({ type: 'news' }, isForAll ? all : shuffled(all, () => host.random()).slice(0, count));
   }
 
   roster(to: NodeId, answer: boolean): void {
@@ -64,7 +77,7 @@ export class Sender {
       this.remindedAt.set(id, now);
       this.say(id, { type: 'news' });
     }
-    const everyMs = this.beliefs.isWhole ? FULL_MESH_EXCHANGE_MS : EXCHANGE_MS;
+    const everyMs = this.beliefs.isWhole ? FULL_MESH_EXCHANGE_MS : EXCHANGE_MS * this.beliefs.roster.pace ** 2;
     if (now - this.exchangedAt < everyMs) return;
     this.exchangedAt = now;
     this.exchanges += 1;

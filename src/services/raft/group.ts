@@ -16,12 +16,13 @@ import {
   messageSchema,
   nodeOf,
   type Answer,
+  type AnswerTo,
   type ElectionMessage,
   type Group,
   type GroupName,
 } from './messages.ts';
 import { Notes, type ElectionPicture, type ElectionState } from './notes.ts';
-import { Questions } from './questions.ts';
+import { ANSWER_MS, Questions } from './questions.ts';
 import ourRaft from './raft.ts';
 import { majorityOf } from './standings.ts';
 
@@ -36,6 +37,9 @@ const LOOK_EVERY_MS: Milliseconds = 150;
 
 /** A node without a group asks a neighbour for one. */
 const SEEK_EVERY_LOOKS = 10;
+
+/** Times the pace, since the members of a large class answer many. Twice as often if it has a lease. */
+const ASK_EVERY_LOOKS = 4;
 
 /** The leader, the network and another node may each be as late as this one, twice. */
 const AS_LATE = 6;
@@ -82,6 +86,9 @@ const MAX_LINES = 32;
 export const SEEK_MS: Milliseconds = 1_000;
 const MOST_SEEK_MS: Milliseconds = 4_000;
 
+/** How long those who begin a large class's first group wait until all of them are linked. */
+const GATHER_MS: Milliseconds = 15_000;
+
 /** Each stops a loop that somebody typed into the console. */
 export const MAX_WAITING = 256;
 const MAX_WATCHES = 4_096;
@@ -95,11 +102,13 @@ export type ElectionChoices = Pick<RoomChoices, 'election' | 'electionSlowness'>
 
 export class RaftGroup implements Protocol<ElectionMessage> {
   group: Group | null = null;
-  /** How many times slower than usual elections are. */
-  slowness = 1;
   /** A failure detector may be wrong. */
   isDead: (id: NodeId) => boolean = () => false;
   mostMembers: () => number = () => MAX_MEMBERS;
+  /** For the next group. */
+  pace: () => number = () => 1;
+  /** In a large class, only these begin the first group. Everybody finds the same, in the same order. */
+  founders: () => readonly NodeId[] | null = () => null;
   /** Whether this node may soon stop, like a phone in a pocket. */
   mayStop: () => boolean = () => false;
   readonly notes: Notes;
@@ -108,6 +117,8 @@ export class RaftGroup implements Protocol<ElectionMessage> {
   private readonly host: Host<ElectionMessage>;
   private readonly tree: Tree;
   private birth = 0;
+  /** The teacher's choice. */
+  private slowMotion = 1;
   private choices: ElectionChoices | null = null;
   /** The room's choice that this node has followed. */
   private chosen = 0;
@@ -143,7 +154,7 @@ export class RaftGroup implements Protocol<ElectionMessage> {
     const { incarnation: life } = host;
     this.notes = new Notes(host, () => ({ group: this.group, birth: this.birth, state: this.state() }));
     const signs = () => ({ group: nameOf(this.group), birth: this.birth, life, mayStop: this.mayStop() });
-    const isMember = (id: NodeId) => this.members.includes(id);
+    const isMember = (id: NodeId) => this.members.includes(id) && !this.isDead(id);
     this.questions = new Questions(host, signs, (from, message) => this.receive(from, message), isMember);
     tree.listeners.push(() => this.review());
   }
@@ -164,8 +175,8 @@ export class RaftGroup implements Protocol<ElectionMessage> {
   /** The node that the choices name leads next. */
   use(choices: ElectionChoices): void {
     this.choices = choices;
-    const isOther = this.slowness !== choices.electionSlowness;
-    this.slowness = choices.electionSlowness;
+    const isOther = this.slowMotion !== choices.electionSlowness;
+    this.slowMotion = choices.electionSlowness;
     // Timers that already run would go on at the old pace.
     if (isOther) this.stepDown();
     if (this.birth > 0) this.pursue();
@@ -192,7 +203,13 @@ export class RaftGroup implements Protocol<ElectionMessage> {
     }
     // The leader has gone since, but most others may still have one.
     else if (wish === 'lead') this.wish = null;
+    else if (this.group === null && this.founders() !== null) this.wantGroup();
     else if (this.leaderlessMs >= STUCK_MS) this.found();
+  }
+
+  /** How many times slower than usual elections are. */
+  get slowness(): number {
+    return this.slowMotion * (this.group?.pace ?? 1);
   }
 
   get members(): readonly NodeId[] {
@@ -202,6 +219,10 @@ export class RaftGroup implements Protocol<ElectionMessage> {
   /** The leader that this node hears, directly or not. */
   get leader(): NodeId | null {
     return this.member !== null ? this.member.hears : this.leaderlessMs < SCARCE_MS ? this.hearsay.leader : null;
+  }
+
+  private get answerMs(): Milliseconds {
+    return ANSWER_MS * (this.group?.pace ?? this.pace());
   }
 
   private get leaderlessMs(): Milliseconds {
@@ -214,7 +235,7 @@ export class RaftGroup implements Protocol<ElectionMessage> {
    * Without the old one's majority. Nothing is confirmed before others are members, so nothing ever lies on a single
    * disk.
    */
-  found(): void {
+  found(silentMs = SCARCE_MS): void {
     const { host, group, tree, member } = this;
     const by = { id: host.self, life: host.incarnation };
     for (const command of member?.uncommitted() ?? []) tree.apply(command);
@@ -222,14 +243,15 @@ export class RaftGroup implements Protocol<ElectionMessage> {
     const turn = (group?.turn ?? 0) + 1;
     const entriesBefore = (group?.entriesBefore ?? 0) + (member?.length ?? 0);
     const begins = { turn, by, line: groupOf({ turn, by }), term: this.state().term + 1, entriesBefore };
-    this.begin(withHash({ ...begins, members: this.chooseMembers(SCARCE_MS), state: tree.snapshot() }), true);
+    const members = this.chooseMembers(silentMs);
+    this.begin(withHash({ ...begins, members, pace: this.pace(), state: tree.snapshot() }), true);
   }
 
-  private stopped({ next: members, by }: StopSign, term: number): void {
+  private stopped({ next: members, by, pace }: StopSign, term: number): void {
     const { turn, line, entriesBefore } = this.group!;
     this.ledLast = this.member!.role === 'leader';
     const begins = { turn: turn + 1, by, line, term, entriesBefore: entriesBefore + this.member!.applied };
-    const next = withHash({ ...begins, members: [...members], state: this.tree.snapshot() });
+    const next = withHash({ ...begins, members: [...members], pace, state: this.tree.snapshot() });
     this.begin(next, this.ledLast || by.id === this.host.self);
   }
 
@@ -288,10 +310,10 @@ export class RaftGroup implements Protocol<ElectionMessage> {
   private differs(from: NodeId, its: GroupName | null): void {
     const { group, host, exchangedAt, questions } = this;
     const now = host.monotonic();
-    if (its === null || now - (exchangedAt.get(from) ?? -Infinity) < EXCHANGE_MS) return;
+    if (its === null || now - (exchangedAt.get(from) ?? -Infinity) < EXCHANGE_MS * (group?.pace ?? 1)) return;
     exchangedAt.set(from, now);
     if (this.mayFollow(from, its))
-      questions.ask(from, { what: 'group' }, ({ group: next }) => next && this.offered(from, next));
+      questions.ask(from, { what: 'group' }, ({ group: next }) => next && this.offered(from, next), this.answerMs);
     else if (group !== null && isNewer(group, its)) questions.tell(from, group);
     else this.wonder();
   }
@@ -318,7 +340,9 @@ export class RaftGroup implements Protocol<ElectionMessage> {
 
   private poll(): void {
     const { host, witnesses } = this;
-    for (const id of new Set([...host.neighbours(), ...witnesses.map(nodeOf)])) if (id !== host.self) this.askWho(id);
+    const { leader } = this.state();
+    const ids = new Set([...host.neighbours(), ...witnesses.map(nodeOf), leader ?? host.self]);
+    for (const id of ids) if (id !== host.self) this.askWho(id);
   }
 
   /**
@@ -350,7 +374,7 @@ export class RaftGroup implements Protocol<ElectionMessage> {
   private get witnesses(): readonly string[] {
     const members = this.group?.members ?? [];
     const near = members.filter((each) => this.host.neighbours().includes(nodeOf(each)));
-    return this.member === null && near.length >= 3 ? near : members;
+    return this.member === null && near.length >= 2 ? near : members;
   }
 
   // The leader's part
@@ -378,7 +402,9 @@ export class RaftGroup implements Protocol<ElectionMessage> {
   private form(member: Member): void {
     const { host, slowness } = this;
     host.after(FORM_AFTER_MS * slowness, () => {
-      if (member !== this.member || !member.isLeader) return;
+      if (member !== this.member || member.role !== 'leader') return;
+      // Its members may be slow to answer, and still follow it.
+      if (!member.isLeader) return this.form(member);
       const waitedMs = (host.monotonic() - this.leadsSince) / slowness;
       const silentMs = waitedMs + FORM_AFTER_MS;
       const enough = Math.min(3, 1 + host.neighbours().length);
@@ -391,16 +417,16 @@ export class RaftGroup implements Protocol<ElectionMessage> {
 
   /** @returns whether the next group begins, because its members, its log or its leader should change */
   private change(silentMs?: Milliseconds, heir?: Group['by']): boolean {
-    const { members } = this.group!;
+    const { members, pace } = this.group!;
     const next = this.chooseMembers(silentMs, heir?.id);
     const grows = members.every((each) => next.includes(each));
     const isYoung = this.host.monotonic() - this.beganAt < GROW_AFTER_MS * this.slowness;
     const mayGrow = silentMs !== undefined || members.length < 3 || !isYoung;
-    const isOther = !grows || (next.length > members.length && mayGrow);
+    const isOther = !grows || ((next.length > members.length || pace !== this.pace()) && mayGrow);
     if (!isOther && heir === undefined && this.member!.length < LONG_LOG) return false;
     this.isReady = false;
     const { self: id, incarnation: life } = this.host;
-    this.member!.propose({ next, by: heir ?? { id, life } });
+    this.member!.propose({ next, by: heir ?? { id, life }, pace: this.pace() });
     return true;
   }
 
@@ -415,25 +441,36 @@ export class RaftGroup implements Protocol<ElectionMessage> {
       questions.silentMs(id) < withinMs * slowness + this.excuseMs;
     const spare = members.filter((each) => isHeard(nodeOf(each), SCARCE_MS)).length - majorityOf(members.length);
     const patienceMs = silentMs ?? (spare <= 1 ? SCARCE_MS : SILENT_MS);
-    const here = [host.self, ...host.neighbours()].filter((id) =>
+    const founders = this.group === null ? this.founders() : null;
+    const here = (founders ?? [host.self, ...host.neighbours()]).filter((id) =>
       isHeard(id, this.isDead(id) ? Math.min(patienceMs, SCARCE_MS) : patienceMs),
     );
     const awake = here.filter((id) => !questions.signsOf(id)!.mayStop);
     const chosen = (awake.length >= 3 ? awake : here).map((id) => memberOf(id, questions.signsOf(id)!.birth));
     // Two need each other. With a silent third, either could still go on once that's back.
     if (members.length === 3 && chosen.length === 2 && chosen.every((each) => members.includes(each))) return members;
+    chosen.push(...this.awaited().filter((each) => !here.includes(nodeOf(each))));
     const rank = (each: string) => (nodeOf(each) === heir ? 0 : members.includes(each) ? 1 : 2);
     const most = chosen.sort((a, b) => rank(a) - rank(b)).slice(0, this.mostMembers());
     return most.length > 2 && most.length % 2 === 0 ? most.slice(0, -1) : most;
   }
 
+  /** In a large class, each new member needs a dozen links. So a new leader waits for the old ones, however slow. */
+  private awaited(): readonly string[] {
+    const { group, member, host, leadsSince, slowness, questions } = this;
+    if (member?.role !== 'leader' || group!.pace === 1) return [];
+    const silentMs = (id: NodeId) => Math.min(questions.silentMs(id), host.monotonic() - leadsSince);
+    const isAwaited = (id: NodeId) => !this.isDead(id) && !questions.signsOf(id)?.mayStop;
+    return group!.members.filter((each) => isAwaited(nodeOf(each)) && silentMs(nodeOf(each)) < SILENT_MS * slowness);
+  }
+
   /** Ephemeral places end with the incarnation of their node, or with its silence. */
   private expire(): void {
-    const { tree, questions, host, leadsSince, slowness } = this;
+    const { tree, questions, host, leadsSince, slowMotion } = this;
     for (const [owner, leaseMs] of tree.owners()) {
       const id = nodeOf(owner);
       const isOver = (questions.signsOf(id)?.life ?? 0) > Number(owner.slice(id.length + 1));
-      const heardMs = Math.min(questions.silentMs(id), host.monotonic() - leadsSince) / slowness;
+      const heardMs = Math.min(questions.silentMs(id), host.monotonic() - leadsSince) / slowMotion;
       const silentMs = isOver ? Number.MAX_SAFE_INTEGER : Math.floor(heardMs / LEASES_TO_WAIT);
       if (silentMs < leaseMs) continue;
       const client = `${host.self}.${host.incarnation}.expire`;
@@ -490,9 +527,10 @@ export class RaftGroup implements Protocol<ElectionMessage> {
         return;
       }
       case 'who': {
+        if (question.wants === 'a group' && this.founders()?.includes(this.host.self)) this.wantGroup();
         const commands = member?.committedAfter(question.applied) ?? [];
         answer({ to: 'who', leader, term: this.state().term, leads, commands });
-        if (question.wantsToLead && leads) this.change(undefined, { id: from, life });
+        if (question.wants === 'to lead' && leads) this.change(undefined, { id: from, life });
         return;
       }
       case 'group':
@@ -511,8 +549,8 @@ export class RaftGroup implements Protocol<ElectionMessage> {
     const { group, hearsay, host, tree } = this;
     const since = host.monotonic();
     const { applied } = this.member ?? hearsay;
-    const wantsToLead = this.wish !== null;
-    this.questions.ask(id, { what: 'who', applied, wantsToLead }, ({ leader, term, leads, commands }) => {
+    const wants = this.wish !== null ? 'to lead' : this.waiting.length > 0 ? 'a group' : 'to know';
+    const answered = ({ leader, term, leads, commands }: AnswerTo<'who'>) => {
       if (group === null) return this.seek();
       const isHere =
         isSame(this.questions.signsOf(id)!.group, group) && leader !== null && this.members.includes(leader);
@@ -524,7 +562,8 @@ export class RaftGroup implements Protocol<ElectionMessage> {
       for (const command of commands) if (command !== null) tree.apply(command);
       hearsay.applied += commands.length;
       if (commands.length > 0) this.notes.add('snapshot', { index: group.entriesBefore + hearsay.applied, term });
-    });
+    };
+    this.questions.ask(id, { what: 'who', applied, wants }, answered, this.answerMs);
   }
 
   neighbourUp(id: NodeId): void {
@@ -532,7 +571,7 @@ export class RaftGroup implements Protocol<ElectionMessage> {
   }
 
   private look(): void {
-    const { host, group, leader, tree } = this;
+    const { host, leader } = this;
     this.looks += 1;
     const dueAt = host.monotonic() + LOOK_EVERY_MS;
     host.after(LOOK_EVERY_MS, () => {
@@ -542,20 +581,35 @@ export class RaftGroup implements Protocol<ElectionMessage> {
     });
     this.notes.stands();
     this.review();
+    if (this.waiting.length > 0 && this.looks % SEEK_EVERY_LOOKS === 0) this.poll();
     this.seek();
     this.pursue();
     if (this.takesCommands) {
       this.expire();
       this.change();
-    } else if (group === null ? this.looks % SEEK_EVERY_LOOKS === 0 : this.member === null || leader === null) {
+    } else if (this.looks % this.asksEvery() === 0) {
       // Learners follow the log this way. The leader must hear from those who own a place in the tree.
       const ids = host.neighbours();
-      const asksLeader =
-        leader !== null && (ids.includes(leader) || [...tree.owners().keys()].map(nodeOf).includes(host.self));
-      const near = ids.filter((each) => leader === null || this.members.includes(each));
+      const asksLeader = leader !== null && (ids.includes(leader) || this.isOwner);
+      // Members know best, unless they've had no leader for a while.
+      const isLost = this.group === null || this.leaderlessMs >= SCARCE_MS;
+      const near = ids.filter((each) => isLost || this.members.includes(each));
       const id = asksLeader ? leader : near[Math.floor(host.random() * near.length)];
       if (id !== undefined) this.askWho(id);
     }
+  }
+
+  /** In looks. */
+  private asksEvery(): number {
+    const { group, leader, member } = this;
+    if (group === null) return SEEK_EVERY_LOOKS;
+    if (member !== null && leader !== null) return Infinity;
+    if (group.pace === 1 || leader === null) return group.pace;
+    return (group.pace * ASK_EVERY_LOOKS) / (this.isOwner ? 2 : 1);
+  }
+
+  private get isOwner(): boolean {
+    return [...this.tree.owners().keys()].map(nodeOf).includes(this.host.self);
   }
 
   // The first group
@@ -571,16 +625,28 @@ export class RaftGroup implements Protocol<ElectionMessage> {
     return true;
   }
 
+  private wantGroup(): void {
+    if (this.waiting.length === 0) this.whenKnown(() => {});
+  }
+
   /** If no neighbour knows any group, this node founds the first. */
   private seek(): void {
     const { host, questions, slowness } = this;
     if (this.group !== null || this.waiting.length === 0) return;
-    const ids = host.neighbours();
+    const founders = this.founders();
+    const ids = founders?.filter((id) => id !== host.self) ?? host.neighbours();
     const heard = ids.flatMap((id) => questions.signsOf(id) ?? []);
+    const isFirst = heard.every(({ group }) => group === null);
     const waitedMs = (host.monotonic() - this.seeksSince) / slowness;
-    const enough = waitedMs < SEEK_MS ? Math.max(1, ids.length) : ids.length / 2;
-    const isFirst = heard.length >= enough && heard.every(({ group }) => group === null);
-    if (isFirst || waitedMs >= MOST_SEEK_MS) this.found();
+    if (founders === null) {
+      const enough = waitedMs < SEEK_MS ? Math.max(1, ids.length) : ids.length / 2;
+      if ((isFirst && heard.length >= enough) || waitedMs >= MOST_SEEK_MS) this.found();
+      return;
+    }
+    // One after the other, and never without most of them: two groups could each confirm something.
+    const turn = founders.indexOf(host.self);
+    const enough = waitedMs < GATHER_MS + turn * SEEK_MS ? ids.length : founders.length / 2;
+    if (turn >= 0 && waitedMs >= turn * SEEK_MS && isFirst && heard.length >= enough) this.found(MOST_SEEK_MS);
   }
 
   // For pages, and for failure detectors
@@ -624,8 +690,8 @@ function nameOf(group: Group | null): GroupName | null {
 
 export const withHash = (group: Omit<Group, 'hash'>): Group => ({ ...group, hash: hashOf(group) });
 
-function hashOf({ members, term, entriesBefore, state }: Omit<Group, 'hash'>): string {
-  return bytesToHex(sha512(utf8ToBytes(JSON.stringify([members, term, entriesBefore, state])))).slice(0, 16);
+function hashOf({ members, pace, term, entriesBefore, state }: Omit<Group, 'hash'>): string {
+  return bytesToHex(sha512(utf8ToBytes(JSON.stringify([members, pace, term, entriesBefore, state])))).slice(0, 16);
 }
 
 function isSame(a: GroupName | null, b: GroupName | null): boolean {
@@ -633,7 +699,7 @@ function isSame(a: GroupName | null, b: GroupName | null): boolean {
 }
 
 export const groupOver = (tree: Tree): ProtocolDefinition<ElectionMessage, RaftGroup> => ({
-  ...{ name: 'election', version: 8, lane: 'stream' },
+  ...{ name: 'election', version: 9, lane: 'stream' },
   schema: messageSchema,
   create: (host) => new RaftGroup(host, tree),
 });

@@ -34,7 +34,7 @@ const QUORUM_MS: Milliseconds = 500;
 /** On a busy machine or a bad network, answers may take seconds. They still count. */
 const ANSWER_MS: Milliseconds = 5_000;
 
-const stopSignSchema = v.object({ next: membersSchema, by: groupSchema.entries.by });
+const stopSignSchema = v.object({ next: membersSchema, by: groupSchema.entries.by, pace: groupSchema.entries.pace });
 const meaningSchema = v.union([storeCommandSchema, stopSignSchema]);
 
 /** Null for an entry that means nothing: whoever leads could have put anything into the log. */

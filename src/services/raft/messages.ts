@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { MAX_PACE } from '../../room/choices.ts';
 import { versionedChoiceSchema } from '../../room/versioned-choice.ts';
 import { NODE_ID_LENGTH, type Incarnation, type NodeId } from '../../vocabulary.ts';
 import { bytesUpTo, jsonSchema, MAX_PROOF_BYTES } from '../../wire/schema.ts';
@@ -16,7 +17,7 @@ export const nodeOf = (of: string): NodeId => of.slice(0, NODE_ID_LENGTH) as Nod
 export const MAX_MEMBERS = 25;
 export const membersSchema = v.pipe(v.array(member), v.maxLength(MAX_MEMBERS));
 
-/** `hash` covers its members, term and first state, so nobody can pass on another state in its name. */
+/** `hash` covers its members, pace, term and first state, so nobody can pass on another state in its name. */
 export const groupNameSchema = v.object({
   ...versionedChoiceSchema.entries,
   /** The turn of the group without a predecessor that all this came from, and who founded it. */
@@ -28,6 +29,8 @@ export type GroupName = v.InferOutput<typeof groupNameSchema>;
 export const groupSchema = v.object({
   ...groupNameSchema.entries,
   ...{ members: membersSchema, state: jsonSchema },
+  /** How many times slower it is for the size of its class. Leases are only safe if all members agree on that. */
+  pace: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_PACE)), 1),
   /** These go on rising from group to group. */
   ...{ term: count, entriesBefore: count },
 });
@@ -49,7 +52,7 @@ const questionSchema = v.variant('what', [
   /** The leader adds the client's name. */
   v.object({ what: v.literal('command'), number: count, operation: operationSchema }),
   /** Who leads? I'm here, and have followed the log up to this entry. */
-  v.object({ what: v.literal('who'), applied: count, wantsToLead: v.boolean() }),
+  v.object({ what: v.literal('who'), applied: count, wants: v.picklist(['to know', 'to lead', 'a group']) }),
   /** I'm in another group. What is yours? */
   v.object({ what: v.literal('group') }),
 ]);
@@ -91,7 +94,7 @@ export const messageSchema = v.variant('type', [
   /** In a large class, a member passes messages between two nodes that have no link. */
   v.object({
     ...{ type: v.literal('pass'), from: nodeIdSchema, to: nodeIdSchema },
-    /** As JSON, word for word what its sender has signed. */
+    /** As JSON, word for word what its sender has sealed. */
     ...{ said: v.string(), proof: bytesUpTo(MAX_PROOF_BYTES) },
   }),
 ]);

@@ -20,7 +20,7 @@ type Ask = Extract<ElectionMessage, { type: 'ask' }>;
 const QUESTIONS_A_LIFE = 2 ** 24;
 
 /** A few milliseconds on a LAN, and as long as two writes to a slow disk. */
-const ANSWER_MS: Milliseconds = 400;
+export const ANSWER_MS: Milliseconds = 400;
 
 /** A lecture, and some who have left. */
 const MAX_ROUTES = 256;
@@ -109,7 +109,7 @@ export class Questions {
       return;
     }
     const message = this.isMember(by) ? parse(said) : null;
-    if (message === null || !this.isNew(from, message) || !host.hasSigned(from, signed(to, said), proof)) return;
+    if (message === null || !this.isNew(from, message) || !host.hasSealed(from, said, proof)) return;
     const numbers = [...(routes.get(from)?.numbers ?? []), message.number];
     const newest = Math.max(...numbers);
     routes.delete(from);
@@ -133,14 +133,12 @@ export class Questions {
     if (neighbours.includes(to) || message.type === 'begin') return void host.send(to, message);
     const members = neighbours.filter((id) => this.isMember(id));
     const [known, any] = [this.routes.get(to)?.by, members[Math.floor(host.random() * members.length)]];
-    const by = known !== undefined && neighbours.includes(known) ? known : any;
+    const by = known !== undefined && members.includes(known) ? known : any;
     if (by === undefined) return;
     const said = JSON.stringify(message);
-    host.send(by, { type: 'pass', from: host.self, to, said, proof: host.sign(signed(to, said)) });
+    host.send(by, { type: 'pass', from: host.self, to, said, proof: host.seal(to, said) });
   }
 }
-
-const signed = (to: NodeId, said: string) => `to ${to}: ${said}`;
 
 function parse(said: string) {
   try {

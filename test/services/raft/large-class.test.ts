@@ -10,7 +10,7 @@ import type { NodeId } from '../../../src/vocabulary.ts';
 
 const NODES = 32;
 
-test('GROUP-8 in a large class everybody reaches the store, though few are linked to its leader', () => {
+test('GROUP-8 GROUP-10 in a large class everybody reaches the store, though few are linked to its leader', () => {
   const cluster = new Cluster<ConsensusProtocols>({
     nodes: NODES,
     seed: 1,
@@ -40,13 +40,23 @@ test('GROUP-8 in a large class everybody reaches the store, though few are linke
   const agree = (old: NodeId | null) => leaders().size === 1 && !leaders().has(old);
 
   time.runFor(10_000);
-  members[0]!.node.step(() => members[0]!.protocols.elections.found());
+  members[0]!.node.step(() => members[0]!.protocols.elections.elect());
   until(() => agree(null) && members[0]!.protocols.elections.members.length > MAX_MEMBERS / 2);
   expect(Math.max(...members.map(({ transport }) => transport.neighbours().length))).toBeLessThan(NODES - 1);
 
   const puts = doneBy<KvOutcome>(({ kv }, onEnd) => kv.put(`from ${kv.host.self}`, 1, onEnd));
   time.runFor(5_000);
   expect(puts.filter((end) => 'ok' in end && end.ok)).toHaveLength(NODES);
+
+  // The leader's phone sleeps for a moment. That takes an election, but no new members, who would need new links.
+  const [sleeper] = leaders();
+  const voters = () => members.at(-1)!.protocols.elections.members;
+  const before = voters();
+  members.find(({ id }) => id === sleeper)!.pause();
+  time.runFor(4_000);
+  members.find(({ id }) => id === sleeper)!.resume();
+  until(() => agree(sleeper!));
+  expect(voters()).toEqual(before);
 
   // The leader's tab is closed.
   const [leader] = leaders();

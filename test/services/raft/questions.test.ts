@@ -7,7 +7,7 @@ import type { NodeId } from '../../../src/vocabulary.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 
 const [self, member, far, other] = [0, 1, 2, 3].map(testNodeId) as [NodeId, NodeId, NodeId, NodeId];
-const WHO: Question = { what: 'who', applied: 0, wantsToLead: false };
+const WHO: Question = { what: 'who', applied: 0, wants: 'to know' };
 const SIGNS = { group: null, birth: 1, life: 1, mayStop: false };
 
 type Node = ReturnType<typeof questionsOf>;

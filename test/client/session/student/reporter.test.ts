@@ -6,10 +6,11 @@ test('a node reports soon after a change, then regularly, and not at all once no
   const time = new VirtualTime();
   const reports: number[] = [];
   let isWatched = true;
-  const reporter = new Reporter(time, () => {
+  const report = () => {
     reports.push(time.now());
     return isWatched;
-  });
+  };
+  const reporter = new Reporter(time, report, () => 1);
   time.runFor(10_000);
   expect(reports).toEqual([]);
   reporter.changed();

@@ -50,6 +50,7 @@ class Tab {
   /** The state of its link to the observer. */
   way: LinkLoad = 'clear';
   isWatchedByTeacher = true;
+  classSize = 2;
   latencyMs = 2;
   aheadMs = 0;
   batches = 0;
@@ -62,6 +63,7 @@ class Tab {
       timers: time,
       recorder: this.recorder,
       trueTime: () => time.now() + this.aheadMs,
+      classSize: () => this.classSize,
       way: () => this.way,
       teaches: () => this.isWatchedByTeacher,
       tell: (_to, batch) => {
@@ -76,13 +78,13 @@ class Tab {
     this.recorder.record(told.events.at(-1)!);
   }
 
-  sends(to: NodeId, count = 1, protocol = 'p'): void {
+  sends(to: NodeId, count = 1, protocol = 'membership'): void {
     for (let i = 0; i < count; i++)
       this.did({ type: 'send', to, protocol, kind: 'k', message: ++this.#message, bytes: 10 });
   }
 
   receives(from: NodeId, message: number): void {
-    this.did({ type: 'receive', from, protocol: 'p', message, bytes: 10 });
+    this.did({ type: 'receive', from, protocol: 'membership', message, bytes: 10 });
   }
 }
 
@@ -108,6 +110,21 @@ test('TELL-1 TELL-2 nothing is told to nobody; then all that happens, and of wha
   settle();
   expect([ticks(a), seen.length]).toEqual([[1, 5, 6, 7], 4]);
   expect(accountOf(a)).toEqual({ told: 4, leftOut: 0, lost: 0, level: 0 });
+});
+
+test('TELL-11 in a lecture, heartbeats wait and are sampled, but a lab’s messages come at once, lost ones included', () => {
+  const [a, b] = [new Tab(0), new Tab(1)];
+  a.classSize = b.classSize = 150;
+  link(a, b);
+  b.did({ type: 'start' });
+  a.sends(b.node, 100);
+  settle();
+  expect(a.batches).toBe(0);
+  a.sends(b.node, 20, 'did-it-arrive');
+  settle();
+  const protocols = watching.traceIndex.flightsDuring(0, time.now()).map(({ protocol }) => protocol);
+  expect(protocols.filter((one) => one === 'did-it-arrive')).toHaveLength(20);
+  expect(accountOf(a)!.leftOut).toBeGreaterThan(90);
 });
 
 test('TELL-3 after a link was lost it goes on where it was', () => {
@@ -143,7 +160,7 @@ test('TELL-4 TELL-5 beyond the budget both ends keep the same half of the messag
   expect(eventsOf(a).length - sends!).toBe(messages / 100);
   // What was left out is counted, and the traffic includes it.
   expect(accountOf(a)).toMatchObject({ leftOut: messages - sends!, level: 1 });
-  expect(traffic.all()['p']).toMatchObject({
+  expect(traffic.all()['membership']).toMatchObject({
     messagesSent: messages,
     bytesSent: 10 * messages,
   });
