@@ -5,7 +5,7 @@
   import type { ClassSnapshot } from '../session/class-view.svelte.ts';
   import type { TeacherLessonView } from '../session/snapshots.ts';
   import { linkKey } from '../views/mesh/drawn.ts';
-  import { drawnMesh } from '../views/mesh/drawn-mesh.ts';
+  import { drawnMesh, nodesInTime } from '../views/mesh/drawn-mesh.ts';
   import MeshLegend from '../views/mesh/MeshLegend.svelte';
   import MeshView from '../views/mesh/MeshView.svelte';
   import { flightsIn, type MotionCount } from '../views/mesh/flight-source.ts';
@@ -55,6 +55,8 @@
   const motion = $derived(props.motion && flightsIn(traceIndex, props.motion, played));
   const { selection } = $derived(desk);
   const selectedNodes = $derived(new Set<string>(selection.nodes));
+  const ofEvents = $derived([desk.event, desk.second].flatMap((event) => event?.node ?? []));
+  const inTime = $derived(nodesInTime(mesh, lesson, selection.nodes, ofEvents));
   const selectedLinks = $derived(
     desk.pointed === null ? selection.linkKeys : new Set([...selection.linkKeys, desk.pointed]),
   );
@@ -132,7 +134,8 @@
       <SpaceTime
         {traceIndex}
         {version}
-        nodes={mesh.nodes}
+        nodes={inTime}
+        all={mesh.nodes}
         now={scene.at}
         {queues}
         selected={desk.event}

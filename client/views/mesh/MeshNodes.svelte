@@ -19,6 +19,15 @@
   }
   const { nodes, stage, selected, sides, onkey, onpress }: Props = $props();
 
+  /** A lecture appears within a few frames: in one, the page would stand still. */
+  const NEW_A_FRAME = 40;
+  let room = $state(NEW_A_FRAME);
+  $effect(() => {
+    if (room >= nodes.length) return;
+    const frame = requestAnimationFrame(() => (room += NEW_A_FRAME));
+    return () => cancelAnimationFrame(frame);
+  });
+
   const SIDE_WORDS = { one: 'on the first side', other: 'on the second side' } as const;
   /** Clockwise along the ring, from the upper right. */
   function hintAt(i: number, radius: number): string {
@@ -33,10 +42,10 @@
   }
 </script>
 
-{#each nodes as node (node.id)}
+{#each nodes.slice(0, room) as node (node.id)}
   {@const place = stage.places.get(node.id)}
   {@const name = stage.names.get(node.id)}
-  {#if place && name}
+  {#if place}
     {@const { x, y, radius } = place}
     <g
       style:--node={node.color}
@@ -57,6 +66,7 @@
           if (onkey(event, node.id)) event.preventDefault();
         }}
       >
+        {#if !name}<title>{node.name}: {node.words}</title>{/if}
         <circle class="reach" r={Math.max(radius + 3, 13)} />
         {#if sides}<circle class="side" r={radius + 6} />{/if}
         <NodeMark look={node.look} {radius} selected={selected.has(node.id)} />
@@ -68,7 +78,7 @@
           <g transform={hintAt(i, radius)}><HintMark {hint} /></g>
         {/each}
       </g>
-      <NodeName {node} {name} />
+      {#if name}<NodeName {node} {name} />{/if}
     </g>
   {/if}
 {/each}

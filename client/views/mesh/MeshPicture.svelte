@@ -38,7 +38,11 @@
         <g transform="translate({x.toFixed(1)} {y.toFixed(1)})">
           <NodeMark look={node.look} {radius} />
           {@render upon(node, radius)}
-          <NodeName {node} name={nameAround(node, place, box)} overLinks={node.id === centreId} />
+          {#if place.isNameless}
+            <title>{node.name}: {node.words}</title>
+          {:else}
+            <NodeName {node} name={nameAround(node, place, box)} overLinks={node.id === centreId} />
+          {/if}
         </g>
       {/each}
     </svg>

@@ -8,9 +8,9 @@ export function placeNames(nodes: readonly Named[], places: Places, box: Box): R
   const names = new Map<string, PlacedName>();
   for (const node of nodes) {
     const place = places.get(node.id);
-    if (place === undefined) continue;
+    if (place === undefined || place.isNameless) continue;
     if (place.ray !== null) {
-      names.set(node.id, nameAt(place.ray, node, place, box));
+      names.set(node.id, nameAt(place.ray, node, place, place.area ?? box));
       continue;
     }
     const at = (side: number): PlacedName => nameAt(side, node, place, box);

@@ -96,11 +96,13 @@ function divide(groups: readonly (readonly string[])[], box: Box, at: ReadonlyMa
 const TILE_SHAPE = 1.5;
 /** Enough for two discs with their names. */
 const NARROWEST_PX = 180;
+/** More than this many have no room for names anyway. */
+const MANY_TILES = 20;
 
 /** For groups without a wall between them. */
 function tile(groups: readonly (readonly string[])[], box: Box): Part[] {
   const shape = widthOf(box) / heightOf(box) / TILE_SHAPE;
-  const most = Math.min(groups.length, Math.floor(widthOf(box) / NARROWEST_PX));
+  const most = Math.min(groups.length, Math.floor(widthOf(box) / (groups.length > MANY_TILES ? 1 : NARROWEST_PX)));
   const columns = Math.max(1, Math.min(most, Math.round(Math.sqrt(groups.length * shape))));
   const [width, height] = [widthOf(box) / columns, heightOf(box) / Math.ceil(groups.length / columns)];
   return groups.map((members, i) => {

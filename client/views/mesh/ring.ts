@@ -9,6 +9,8 @@ export interface Place extends Disc {
   readonly ray: number | null;
   /** The distance to its neighbours. */
   readonly spacing: number;
+  /** In a lecture, there may be no room for names. */
+  readonly isNameless?: boolean;
 }
 
 export type Places = ReadonlyMap<string, Place>;
@@ -41,13 +43,24 @@ const FLATTEST = 2;
 /** A lecture needs every pixel around the edge. */
 const FLATTEST_CROWD = 4;
 const PAIR_PX = 130;
+/** Names that point outwards are this high. */
+const RAY_SPACING_PX = 12;
+/** With more, names that point outwards would reach into other groups. */
+const FEW_GROUPS = 4;
+/** Two rows of discs with their names. */
+const LOWEST_TEAM_PX = 170;
 
 /**
  * `wall` is the space to keep from a wall between the groups. Nodes in `at` move as little as possible; the others are
  * new.
  */
 export function placeGroups(groups: readonly Part[], wall = 0, at: ReadonlyMap<string, Point> = new Map()): Places {
-  const rings = groups.map(({ members, area }) => ({ members, area, ...ringIn(area, members.length, wall) }));
+  const named = groups.map(({ members, area }) => ringIn(area, members.length, wall, groups.length > FEW_GROUPS));
+  const isNamed = !named.includes(null);
+  const rings = groups.map(({ members, area }, i) => ({
+    ...{ members, area },
+    ...(isNamed ? named[i]! : ringWithoutNames(area, members.length, wall)),
+  }));
   const nearest = Math.min(...rings.map(({ ring, members }) => spacingOf(ring, members.length)));
   const least = Math.min(LEAST_RADIUS, nearest * TOUCHING);
   const radius = Math.max(least, Math.min(MOST_RADIUS, ...rings.map((ring) => ring.radius)));
@@ -56,7 +69,8 @@ export function placeGroups(groups: readonly Part[], wall = 0, at: ReadonlyMap<s
       around(ring, members, at).map(([id, point]): [string, Place] => {
         // At a right angle to the oval: names that all pointed away from its centre would meet.
         const ray = isCrowded ? Math.atan2((point.y - ring.y) / ring.ry ** 2, (point.x - ring.x) / ring.rx ** 2) : null;
-        return [id, { ...point, radius, area: wall > 0 ? area : null, ray, spacing: spacingOf(ring, members.length) }];
+        const spacing = spacingOf(ring, members.length);
+        return [id, { ...point, radius, area: wall > 0 ? area : null, ray, spacing, isNameless: !isNamed }];
       }),
     ),
   );
@@ -80,17 +94,32 @@ interface Oval extends Point {
   readonly ry: number;
 }
 
-/** A group's oval, and the largest radius for which all discs and names fit. */
-function ringIn(area: Box, count: number, wall: number): { ring: Oval; isCrowded: boolean; radius: number } {
+interface Ring {
+  readonly ring: Oval;
+  readonly isCrowded: boolean;
+  /** The largest for which all discs and names fit. */
+  readonly radius: number;
+}
+
+/** A group's oval. Null if there's no room for names. */
+function ringIn(area: Box, count: number, wall: number, isOneOfMany: boolean): Ring | null {
   const beside = Math.min(MARGIN.beside, widthOf(area) * 0.22) + wall;
-  const upright = ovalIn(area, beside, MARGIN.above + wall / 2, MARGIN.below);
+  const upright = ovalIn(area, beside, MARGIN.above + wall / 2, MARGIN.below, isOneOfMany ? FLATTEST_CROWD : FLATTEST);
   const spacing = spacingOf(upright, count);
-  if (spacing >= (widthOf(area) < NARROW_PX ? NARROW_SPACING_PX : UPRIGHT_SPACING_PX))
+  const isRoomy = !isOneOfMany || heightOf(area) >= (count > 2 ? LOWEST_TEAM_PX : LOWEST_TEAM_PX / 2);
+  if (isRoomy && spacing >= (widthOf(area) < NARROW_PX ? NARROW_SPACING_PX : UPRIGHT_SPACING_PX))
     return { ring: upright, isCrowded: false, radius: (Math.min(spacing, heightOf(area)) - NAME_PX) / 2 };
   const room = (side: number): number => Math.min(RAY_PX, 36 + side * 0.15) + wall / 2;
   const above = room(heightOf(area));
   const ring = ovalIn(area, room(widthOf(area)), above, above, FLATTEST_CROWD);
+  if (isOneOfMany || spacingOf(ring, count) < RAY_SPACING_PX) return null;
   return { ring, isCrowded: true, radius: spacingOf(ring, count) * CROWDING };
+}
+
+function ringWithoutNames(area: Box, count: number, wall: number): Ring {
+  const margin = Math.min(MOST_RADIUS + LEAST_RADIUS, Math.min(widthOf(area), heightOf(area)) / 4) + wall / 2;
+  const ring = ovalIn(area, 1.5 * margin, margin, margin);
+  return { ring, isCrowded: false, radius: Math.min(spacingOf(ring, count) * CROWDING, margin / 3) };
 }
 
 function ovalIn(

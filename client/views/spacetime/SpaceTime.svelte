@@ -15,9 +15,11 @@
 
   interface Props extends SpaceTimeProps {
     queues: readonly LinkQueue[] | null;
+    /** If only some of them have a line. */
+    all?: SpaceTimeProps['nodes'];
   }
   const props: Props = $props();
-  const { traceIndex, version, nodes, now, selected, second = null, queues } = $derived(props);
+  const { traceIndex, version, nodes, now, selected, second = null, queues, all = nodes } = $derived(props);
   const view = new SpaceTimeView(() => props);
 
   const PARTS = [
@@ -32,7 +34,7 @@
     if (at === 'events') view.follow(false);
   }
 
-  const nameOf = (id: NodeId): string => nodes.find((node) => node.id === id)?.name ?? id;
+  const nameOf = (id: NodeId): string => all.find((node) => node.id === id)?.name ?? id;
 
   const ready = $derived(view.width > 0);
   let box = $state<HTMLElement>();
@@ -48,6 +50,8 @@
 
   const words = $derived.by(() => {
     if (selected === null) {
+      if (nodes.length < all.length)
+        return `${nodes.length} of ${all.length} nodes. Select one to see those around it.`;
       const { messages, arrows } = view.picture;
       if (arrows.length < messages) return `One in ${Math.round(messages / arrows.length)} messages is drawn.`;
       return arrows.some(({ isLost }) => isLost) ? 'A message that ends in a cross was lost.' : '';

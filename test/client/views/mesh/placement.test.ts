@@ -105,6 +105,17 @@ describe('the placement of names', () => {
     }
   });
 
+  test('MESH-2 the teams of a lecture keep their names as long as there is room, and are rings either way', () => {
+    const ofTeams = (count: number) => {
+      const groups = Array.from({ length: count }, (_, team) => names(6).map((id) => `${team}${id}`));
+      const places = placeNodes({ groups, isPartitioned: false }, box(1_420, 540));
+      expectApartAndInside(places, box(1_420, 540));
+      const nodes = groups.flat().map((id) => ({ id, name: 'Weasel' }));
+      return placeNames(nodes, places, box(1_420, 540)).size;
+    };
+    expect([ofTeams(10), ofTeams(25)]).toEqual([60, 0]);
+  });
+
   test('a name that is too long for its room ends with an ellipsis, and half of no letter', () => {
     expect(fitText('Heron', 118, 15)).toBe('Heron');
     expect(fitText('Wilhelmina Mammoth-Wwwww', 118, 15)).toMatch(/^Wilhelm.*…$/);
