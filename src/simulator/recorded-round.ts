@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import type { AnyLab, AnyLabTypes, Groups } from '../labs/lab.ts';
 import type { RecordedChoice, RecordedPlay } from '../labs/lab-node.ts';
 import { type Round, RoundState } from '../labs/round.ts';
+import type { TraceEvent } from '../trace/event.ts';
 import type { NoteEvent, TraceIndex } from '../trace/trace-index.ts';
 import type { Json, Milliseconds, NodeId } from '../vocabulary.ts';
 import { isJson } from '../wire/schema.ts';
@@ -41,8 +42,8 @@ interface RecordedNode {
   }[];
 }
 
-/** Whatever a node does this soon after something else may be part of the same step, and have waited for the disk. */
-const STEP_MS: Milliseconds = 20;
+/** This soon after something else, an event belongs to the same step. Messages also wait for the disk. */
+const stepMsOf = ({ type }: TraceEvent): Milliseconds => (type === 'note' ? 0.3 : 20);
 
 const MAX_CHOICES = 1_000;
 const MAX_CHOICE_TEXT = 2_000;
@@ -95,7 +96,7 @@ export function recordedRound(
     }));
     const wokeMs = events
       .filter((event) => event.node === id && 'protocol' in event && event.protocol === lab.name)
-      .filter(({ type, at }, i, all) => type !== 'receive' && at - (all[i - 1]?.at ?? -Infinity) > STEP_MS)
+      .filter((one, i, all) => one.type !== 'receive' && one.at - (all[i - 1]?.at ?? -Infinity) > stepMsOf(one))
       .map(({ at }) => rounded(at - beganAt));
     return { lives, wokeMs, failures: failuresOf(trace, id, beganAt, endedAt, begun) };
   };

@@ -68,10 +68,14 @@ export interface SteeringOptions {
  */
 const SAME_MS: Milliseconds = 100;
 
+/** On a busy device, a message waits this long for the disk. */
+const DISK_MS: Milliseconds = 500;
+
 /** An observer knows the time of an event no better than this. */
 const BLUR_MS: Milliseconds = 2;
 
-const isSoonAfter = (first: Milliseconds, then: Milliseconds) => first - BLUR_MS < then && then < first + SAME_MS;
+const isSoonAfter = (first: Milliseconds, then: Milliseconds, withinMs: Milliseconds) =>
+  first - BLUR_MS < then && then < first + withinMs;
 
 export class Steering {
   private readonly lab: AnyLab;
@@ -124,7 +128,7 @@ export class Steering {
   /** Real timers fire a little late, and in a chain that adds up. So a timer waits until its node woke in reality. */
   latenessOf(id: NodeId, dueAt: Milliseconds): Milliseconds {
     const dueMs = dueAt - this.beganAt;
-    const wokeMs = this.recorded?.nodes[id]?.wokeMs?.find((ms) => isSoonAfter(dueMs, ms));
+    const wokeMs = this.recorded?.nodes[id]?.wokeMs?.find((ms) => isSoonAfter(dueMs, ms, SAME_MS));
     return Math.max(0, (wokeMs ?? dueMs) - dueMs);
   }
 
@@ -133,7 +137,8 @@ export class Steering {
     const link = `${from} ${to} ${protocol}`;
     const journeys = this.recorded?.journeys[link];
     if (journeys === undefined) return undefined;
-    if (protocol !== this.lab.name) return journeys.find((one) => isSoonAfter(sentAt - this.beganAt, one.sentAt));
+    if (protocol !== this.lab.name)
+      return journeys.find((one) => isSoonAfter(sentAt - this.beganAt, one.sentAt, DISK_MS));
     const carried = this.carried.get(link) ?? 0;
     this.carried.set(link, carried + 1);
     return journeys[carried];
@@ -141,7 +146,8 @@ export class Steering {
 
   private repeated({ sentAt, arrivesAt }: Journey, now: Milliseconds): readonly Milliseconds[] {
     if (arrivesAt === null) return [];
-    const isOnTime = Math.abs(now - this.beganAt - sentAt) < SAME_MS;
+    const earlyMs = this.beganAt + sentAt - now;
+    const isOnTime = -SAME_MS < earlyMs && earlyMs < DISK_MS;
     return [Math.max(now, isOnTime ? this.beganAt + arrivesAt : now + arrivesAt - sentAt)];
   }
 

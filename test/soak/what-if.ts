@@ -1,4 +1,5 @@
 import { LABS } from '../../src/labs/contents.ts';
+import { shuffled } from '../../src/runtime/shuffled.ts';
 import type { MessageFault } from '../../src/simulator/steering.ts';
 import type { WhatIf } from '../../src/simulator/what-if.ts';
 import { Classroom } from '../support/classroom.ts';
@@ -13,7 +14,7 @@ const CLASSMATES = 4;
 const MOST_TRIED = 60;
 
 /** Long rounds take long to repeat. */
-const TRIED_MS = 15_000;
+const TRIED_MS = 10_000;
 
 /** Its messages are those of the class’s store, which no round contains. */
 const WITHOUT_MESSAGES = 'one-lock-for-all';
@@ -56,20 +57,24 @@ export const whatIf: Soak = async ({ trials, first, tell }) => {
   }
 };
 
-/** The first ending that one changed message leads to. */
+/** The first ending that one changed message leads to, or else a reload after one. */
 async function otherEnding(
   { result, messages }: NonNullable<Told>,
   ask: (changes: readonly MessageFault[]) => Promise<Told>,
 ): Promise<string | null> {
-  const until = performance.now() + TRIED_MS;
   const step = Math.max(1, Math.floor(messages.length / MOST_TRIED));
-  for (const { number, lost, type } of messages.filter((_message, i) => i % step === 0)) {
-    const ways = lost ? (['deliver'] as const) : (['lose', 'delay', 'repeat'] as const);
-    const reload = { message: number, does: 'reload', node: 'sender' } as const;
-    for (const change of [...ways.map((does) => ({ message: number, does })), reload]) {
-      if (performance.now() > until) return null;
+  const some = messages.filter((_message, i) => i % step === 0);
+  const onTheWay = some.flatMap(({ number: message, lost }) =>
+    (lost ? (['deliver'] as const) : (['lose', 'delay', 'repeat'] as const)).map((does) => ({ message, does })),
+  );
+  const reloads = some.map(({ number: message }) => ({ message, does: 'reload', node: 'sender' }) as const);
+  for (const changes of [onTheWay, reloads]) {
+    const until = performance.now() + TRIED_MS;
+    for (const change of shuffled<MessageFault>(changes, Math.random)) {
+      if (performance.now() > until) break;
       const other = await ask([change]);
-      if (other?.result && other.result !== result) return `${change.does} ‘${type}’: ${other.result}`;
+      if (other?.result && other.result !== result)
+        return `${change.does} ‘${messages[change.message]!.type}’: ${other.result}`;
     }
   }
   return null;
