@@ -71,11 +71,11 @@ const FNV_START = 0x811c9dc5;
 const FNV_PRIME = 0x01000193;
 
 /** These talk all the time, whatever people do. */
-export const isBackground = (protocol: string): boolean => ['membership', 'timesync', 'election'].includes(protocol);
+export const isRoutine = (protocol: string): boolean => ['membership', 'timesync', 'election'].includes(protocol);
 
 /** For how many more levels a protocol's messages are kept. A lab's are what its story is about. */
 export function headStartOf(protocol: string): number {
-  if (isBackground(protocol)) return 0;
+  if (isRoutine(protocol)) return 0;
   return protocol === 'gossip' || protocol === 'channels' ? 6 : 8;
 }
 

@@ -2,7 +2,7 @@ import { tickOf } from '../../../src/trace/timeline.ts';
 import type { TraceEvent } from '../../../src/trace/event.ts';
 import type { Recorder } from '../../../src/trace/recorder.ts';
 import {
-  isBackground,
+  isRoutine,
   isCommon,
   levelOfEvent,
   MAX_SAMPLING_LEVEL,
@@ -101,7 +101,7 @@ const isSecret = (event: TraceEvent) => event.type === 'note' && NAMES.has(event
 
 const NAMES = new Set(LABS.map(({ name }) => name));
 
-/** Twice as many nodes send twice as many events, each with a clock that's twice as long. */
+/** A class of 60 reports one in eight heartbeats, and a lecture of 150 one in 64. */
 const leastLevelOf = (nodes: number) => Math.max(0, Math.ceil(2 * Math.log2(nodes / DEFAULT_CHOICES.fullMeshUpTo)));
 
 class Watcher {
@@ -132,7 +132,7 @@ class Watcher {
     const { recorder, classSize } = this.#options;
     const isDue =
       this.#skipped >= Math.floor(2 * (paceOf(classSize()) - 1)) ||
-      !recorder.since(this.#position, Infinity).events.every((one) => 'protocol' in one && isBackground(one.protocol));
+      !recorder.since(this.#position, Infinity).events.every((one) => 'protocol' in one && isRoutine(one.protocol));
     this.#skipped = isDue ? 0 : this.#skipped + 1;
     return isDue;
   }

@@ -19,7 +19,8 @@
     all?: SpaceTimeProps['nodes'];
   }
   const props: Props = $props();
-  const { traceIndex, version, nodes, now, selected, second = null, queues, all = nodes } = $derived(props);
+  const { traceIndex, version, nodes, now, selected, second = null, queues } = $derived(props);
+  const all = $derived(props.all ?? nodes);
   const view = new SpaceTimeView(() => props);
 
   const PARTS = [

@@ -458,7 +458,7 @@ export class RaftGroup implements Protocol<ElectionMessage> {
   /** In a large class, each new member needs a dozen links. So a new leader waits for the old ones, however slow. */
   private awaited(): readonly string[] {
     const { group, member, host, leadsSince, slowness, questions } = this;
-    if (member?.role !== 'leader' || group!.pace === 1) return [];
+    if (!member?.isLeader || group!.pace === 1) return [];
     const silentMs = (id: NodeId) => Math.min(questions.silentMs(id), host.monotonic() - leadsSince);
     const isAwaited = (id: NodeId) => !this.isDead(id) && !questions.signsOf(id)?.mayStop;
     return group!.members.filter((each) => isAwaited(nodeOf(each)) && silentMs(nodeOf(each)) < SILENT_MS * slowness);

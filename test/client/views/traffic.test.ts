@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { minuteBefore, pathOf, roundedUp, slowestDirection } from '../../../client/views/traffic.ts';
+import { headStartOf } from '../../../src/trace/batch-summary.ts';
 import type { TraceIndex } from '../../../src/trace/trace-index.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import { TraceBuilder, traceIndexOf } from '../trace-builder.ts';
@@ -50,7 +51,7 @@ test('where nodes tell of only one message in four, it counts as four', () => {
   const traceIndex = new Talk().sent(95_500, {}).traceIndex();
   const told = { events: 1, leftOut: new Map(), lost: 0 };
   traceIndex.account(A, { at: 95_000, level: 0, ...told });
-  traceIndex.account(A, { at: 96_000, level: 2, ...told });
+  traceIndex.account(A, { at: 96_000, level: 2 + headStartOf('gossip'), ...told });
   expect(minuteOf(traceIndex, 96).at(-1)!.messages).toBe(4);
 });
 

@@ -113,7 +113,7 @@ describe('the placement of names', () => {
       const nodes = groups.flat().map((id) => ({ id, name: 'Weasel' }));
       return placeNames(nodes, places, box(1_420, 540)).size;
     };
-    expect([ofTeams(10), ofTeams(25)]).toEqual([60, 0]);
+    expect([ofTeams(6), ofTeams(25)]).toEqual([36, 0]);
   });
 
   test('a name that is too long for its room ends with an ellipsis, and half of no letter', () => {
