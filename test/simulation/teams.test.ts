@@ -2,29 +2,43 @@ import { expect, test } from 'vitest';
 import { LABS } from '../../src/labs/contents.ts';
 import board from '../../src/labs/the-shared-board/lab.ts';
 import { startingSettings } from '../../src/labs/lab.ts';
-import { playRound, TROUBLES } from '../../src/simulator/lab-round.ts';
+import { measuredForTheory } from '../../src/labs/measure.ts';
+import { isOff } from '../../src/simulator/lab-proof.ts';
+import { playRound } from '../../src/simulator/lab-round.ts';
 
-/** Three teams of eight and nine, or of eight if the question is about numbers. */
-const NODES = 26;
-const TIMEOUT_MS = 600_000;
+const NODES = 150;
 
-test.each(LABS)(
-  'LAB-13 a large class plays $name in teams, and each team has its own result and story',
+test.for(LABS)(
+  'LAB-13 a lecture plays $name in teams while students leave and reload, and its numbers fit the theory',
+  { timeout: 600_000 },
   async ({ load }) => {
-    const lab = (await load()).default;
+    const { default: lab } = await load();
     const settings = startingSettings(lab);
-    let told = 0;
-    for (const [seed, trouble] of [null, ...TROUBLES].entries()) {
-      const conditions = { nodes: NODES, inTeams: true, notesLost: 0.1, trouble, tellsStory: true };
-      const { groups, stuckAt, story } = playRound(lab, settings, seed + 1, conditions);
-      expect(stuckAt, `seed ${seed + 1}`).toBeNull();
-      if (!lab.groups) expect(groups.length).toBeGreaterThanOrEqual(2);
-      for (const group of groups) expect(lab.result([group], settings)).toMatch(/\p{L}/u);
-      told += Number(story !== null);
+    const played = ([null, 'leaves', 'reloads'] as const).map((trouble, seed) =>
+      playRound(lab, settings, seed + 1, {
+        nodes: NODES,
+        inTeams: true,
+        notesLost: 0.1,
+        trouble,
+        tellsStory: trouble === null,
+      }),
+    );
+    expect(played.map(({ stuckAt }) => stuckAt)).toEqual([null, null, null]);
+    expect(played[0]!.story).not.toBeNull();
+    expect(played[0]!.groups.flat().length).toBeGreaterThan(0.95 * NODES);
+    const teams = played.flatMap(({ groups }) => groups);
+    for (const team of teams) {
+      expect(team.length).toBeLessThanOrEqual(12);
+      expect(lab.result([team], settings)).toMatch(/\p{L}/u);
     }
-    expect(told).toBeGreaterThan(0);
+    for (const [name, measure] of Object.entries(lab.measures)) {
+      const found = measuredForTheory(measure, settings, teams);
+      if (found === null || !isOff(measure, found)) continue;
+      // All teams share one store. A node that's slow to watch it now and then misses a notification.
+      const allowed = lab.name === 'one-lock-for-all' ? 0.1 : 0;
+      expect(Math.abs(found.value / found.theory! - 1), name).toBeLessThan(allowed);
+    }
   },
-  TIMEOUT_MS,
 );
 
 /** The first edit opens the round. */
