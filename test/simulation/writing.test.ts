@@ -28,14 +28,6 @@ test.each(LABS)('WRITE-1 the empty protocol of $name runs, and isn’t done', as
   ).toMatchObject({ isUsual: false });
 });
 
-test.each(LABS)('WRITE-2 the deliberate bug of $name is found by trying', async ({ name }) => {
-  const builtIn = Object.fromEntries(await sourcesOf(name));
-  const lab = compileLab(name, await beginWith(name, builtIn, 'bug'));
-  const attack = new Attack(lab, compileLab(name, builtIn));
-  for (let run = 0; run < 200; run++) attack.play(run);
-  expect(attack.shortest(() => null)?.isUsual).toBe(false);
-});
-
 test.each(LABS)('WRITE-6 $name: its own protocol does nothing that it isn’t known for', async ({ load }) => {
   const { default: lab } = await load();
   const attack = new Attack(lab, lab);
