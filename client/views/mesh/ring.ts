@@ -44,7 +44,7 @@ const FLATTEST = 2;
 const FLATTEST_CROWD = 4;
 const PAIR_PX = 130;
 /** Names that point outwards are this high. */
-const RAY_SPACING_PX = 11;
+const RAY_SPACING_PX = 10.5;
 /** With more, names that point outwards would reach into other groups. */
 const FEW_GROUPS = 4;
 /** Two rows of discs with their names. */
