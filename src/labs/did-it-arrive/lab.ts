@@ -38,6 +38,9 @@ function likely({ loss, remembers, falls }: LabTypes['settings'], buyers: number
   return happens(never) ? 0 : 1;
 }
 
+/** With a ticket, or after their last attempt. */
+const haveAllEnded = (all: Group<LabTypes>) => buyersOf(all).every(({ reported }) => reported.hasTicket !== undefined);
+
 export default {
   name: 'did-it-arrive',
   title: 'Did it arrive?',
@@ -67,7 +70,7 @@ export default {
     fate: { label: (fate) => SAYS[fate], classmate: (_from, random) => anyOf(FATES, random) },
   },
   script: ({ falls }) => [
-    { label: 'Everyone buys a ticket', until: (all) => allSold(all) > 0 },
+    { label: 'Everyone buys a ticket', until: (all) => allSold(all) > 0 || haveAllEnded(all) },
     ...(falls
       ? [
           {
@@ -79,7 +82,7 @@ export default {
       : []),
     {
       label: 'Buyers without a ticket try again',
-      until: (all) => buyersOf(all).every(({ reported }) => reported.hasTicket !== undefined),
+      until: haveAllEnded,
     },
     {
       label: 'What happened to your first request?',
