@@ -4,7 +4,7 @@ import type { StoryView } from '../room/story.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { sentenceOf } from './change-story.ts';
-import { type AimedClasses, aimedClasses, type CalmClass, fairFaults } from './fair-faults.ts';
+import { type AimedClass, type AimedClasses, aimedClasses, type CalmClass, fairFaults } from './fair-faults.ts';
 import { isOff } from './lab-proof.ts';
 import { type Conditions, type PlayedRound, playRound, TROUBLES } from './lab-round.ts';
 import { plainStory } from './plain-story.ts';
@@ -116,7 +116,12 @@ export class Attack {
 
   /** Always the same list, so several attacks can share it. */
   get aimed(): AimedClasses {
-    return (this.plan ??= aimedClasses(Object.keys(this.rounds).flatMap((round) => this.calmIn(round))));
+    return (this.plan ??= aimedClasses(this.calmClasses()));
+  }
+
+  /** Classes without faults, to choose messages from: the smallest ones of each variant that is meant to be safe. */
+  calmClasses(): CalmClass[] {
+    return Object.keys(this.rounds).flatMap((round) => this.calmIn(round));
   }
 
   /**
@@ -127,7 +132,6 @@ export class Attack {
     return this.usualClasses(round, FEW_TRIES).some(({ wrong }) => wrong.size > 0);
   }
 
-  /** Classes without faults, to choose messages from. */
   private calmIn(round: string): CalmClass[] {
     if (this.showsFailure(round)) return [];
     // In the smallest class, one fault can do what needs several in a larger one.
@@ -147,6 +151,11 @@ export class Attack {
     // The lab's own protocol has to survive the very same.
     const usual = one.wrong.size > 0 ? this.run(round, seed, conditions, this.usual).wrong : one.wrong;
     this.classes.push({ ...one, wrong: new Map([...one.wrong].filter(([name]) => !usual.has(name))) });
+  }
+
+  /** Says what goes wrong, even if the lab's own protocol does no better. */
+  brokenBy({ round, nodes, faults, isUneven, seed }: AimedClass): string[] {
+    return [...this.run(round, seed, { ...CALM, nodes, faults, isUneven }).wrong.values()];
   }
 
   /** Roles have nobody to talk to on their own. */

@@ -17,6 +17,8 @@ function baker(host: LabHost<LabTypes>): Player<LabTypes> {
   const [first, second, , ...customers] = host.group as [NodeId, NodeId, ...NodeId[]];
   let areAlone = false;
 
+  const open = () => void host.callWithRetry(customers, 'open', {}, () => {});
+
   const raise = (cake: number): void => {
     host.persist({ cake });
     const [isLast, askedAt] = [areAlone, host.monotonic()];
@@ -25,13 +27,13 @@ function baker(host: LabHost<LabTypes>): Player<LabTypes> {
       if (answers.get(first)?.counts) host.report({ cake, waitedMs });
       if (!isLast) return void host.after(EVERY_MS, () => raise(cake + 1));
       host.persist({ isOpen: true });
-      host.callWithRetry(customers, 'open', {}, () => {});
+      open();
     });
   };
 
   return {
     start() {
-      if (persisted.isOpen) return;
+      if (persisted.isOpen) return open();
       host.callWithRetry([first, second], 'decided', {}, () => (areAlone = true));
       raise(persisted.cake ?? PRICE + 1);
     },
@@ -42,6 +44,9 @@ function baker(host: LabHost<LabTypes>): Player<LabTypes> {
 function customer(host: LabHost<LabTypes>): Player<LabTypes> {
   const clerks = host.group.slice(0, 2);
   const heard: string[] = [];
+  let isDone = false;
+  /** Answers the baker, who opens the shop again after a reload. */
+  let answerBaker: (() => void) | null = null;
 
   const ask = (ware: Ware, left: readonly NodeId[], onEnd: () => void): void => {
     if (left.length === 0) return onEnd();
@@ -59,11 +64,15 @@ function customer(host: LabHost<LabTypes>): Player<LabTypes> {
 
   return {
     open(_from, _body, answer) {
+      if (isDone) return answer({});
       const end = () => {
-        host.report({ isDone: true });
-        answer({});
+        isDone = true;
+        host.report({ isDone });
+        answerBaker!();
       };
-      ask('cake', clerks, () => ask('bread', clerks, end));
+      const isAsking = answerBaker !== null;
+      answerBaker = () => answer({});
+      if (!isAsking) ask('cake', clerks, () => ask('bread', clerks, end));
     },
   };
 }
