@@ -33,10 +33,7 @@ test.for(LABS)(
     }
     for (const [name, measure] of Object.entries(lab.measures)) {
       const found = measuredForTheory(measure, settings, teams);
-      if (found === null || !isOff(measure, found)) continue;
-      // All teams share one store. A node that's slow to watch it now and then misses a notification.
-      const allowed = lab.name === 'one-lock-for-all' ? 0.1 : 0;
-      expect(Math.abs(found.value / found.theory! - 1), name).toBeLessThan(allowed);
+      if (found !== null) expect(isOff(measure, found), `${name}: ${found.value}, not ${found.theory}`).toBe(false);
     }
   },
 );

@@ -23,6 +23,10 @@ export type LabTypes = {
 /** How long each node keeps the lock. */
 const HOLD_MS = 600;
 
+/** A lecture's list answers slowly. Then a node keeps the lock for this many answers, so that all are waiting again. */
+const HOLD_ANSWERS = 4;
+const MAX_HOLD_MS = 8_000;
+
 /** Anyone who isn't here by then won't come. */
 const GATHERED_MS = 6_000;
 
@@ -76,13 +80,18 @@ const flashing = (host: LabHost<LabTypes>) => {
   return () => host.report({ flashes: ++flashes });
 };
 
-function hold({ settings, tree, report, after }: LabHost<LabTypes>, name: string): void {
+function hold({ settings, tree, report, after, monotonic }: LabHost<LabTypes>, name: string): void {
   // A leader leads until it crashes.
   if (settings.about === 'a leader') return report({ holds: true, serves: true });
   report({ holds: true });
-  after(HOLD_MS, () => {
-    report({ holds: false, hasHad: true });
-    tree.remove(name);
+  const since = monotonic();
+  tree.look(name, () => {
+    const tookMs = monotonic() - since;
+    const holdMs = Math.max(HOLD_MS, Math.min(MAX_HOLD_MS, HOLD_ANSWERS * tookMs));
+    after(Math.max(0, holdMs - tookMs), () => {
+      report({ holds: false, hasHad: true });
+      tree.remove(name);
+    });
   });
 }
 
