@@ -52,13 +52,15 @@ async function main() {
 
   const { parseCLI, startVitest } = await import('vitest/node');
   const { filter, options } = parseCLI(['vitest', 'run', ...args]);
+  // Passed on as it is, `--reporter` would replace the tally.
+  const { reporter = ['default'], ...others } = /** @type {typeof options & { reporter?: string[] }} */ (options);
   // A path may lie in any project.
   const asked = options.project ?? (filter.length > 0 ? ['*'] : projects);
   await startVitest('test', filter, {
-    ...options,
+    ...others,
     config: 'test/vitest.config.ts',
     project: asked,
-    reporters: ['default', tally],
+    reporters: [...reporter, tally],
   });
   clearTimeout(limit);
 
