@@ -111,12 +111,14 @@ function encodeEvent(event: TraceEvent, before: Before, ids: Map<string, number>
   const from = incarnation === before.incarnation ? before : beginningOf(incarnation);
   // The node's own entry isn't needed, because it follows from its tick.
   const risen: number[] = [];
-  // A full clock drops entries: they fall to zero.
-  for (const id in { ...vector, ...from.vector }) {
-    if (id === node || vector[id] === from.vector[id]) continue;
+  const compare = (id: string) => {
+    if (id === node || vector[id] === from.vector[id]) return;
     if (!ids.has(id)) ids.set(id, ids.size);
     risen.push(ids.get(id)!, (vector[id] ?? 0) - (from.vector[id] ?? 0));
-  }
+  };
+  for (const id in vector) compare(id);
+  // A full clock drops entries: they fall to zero.
+  for (const id in from.vector) if (vector[id] === undefined) compare(id);
   const steps = [incarnation, sequence - from.sequence, lamport - from.lamport];
   const said = FIELDS[type].map((field) => (event as unknown as Record<string, unknown>)[field]);
   return encodeBody([TYPES.indexOf(type), ...steps, at, wall, monotonic, risen, ...said]);

@@ -92,7 +92,9 @@ export class Roster {
   }
 
   get living(): number {
-    return [...this.members.values()].filter((member) => !member.gone).length;
+    let living = 0;
+    for (const { gone } of this.members.values()) if (!gone) living += 1;
+    return living;
   }
 
   /** How many times longer than usual to wait, in a class of this size. */
