@@ -4,8 +4,9 @@
   import { type Milliseconds, parseNodeId } from '../../src/vocabulary.ts';
   import type { ClassSnapshot } from '../session/class-view.svelte.ts';
   import type { TeacherLessonView } from '../session/snapshots.ts';
+  import Later from '../ui/Later.svelte';
   import { linkKey } from '../views/mesh/drawn.ts';
-  import { drawnMesh, nodesInTime } from '../views/mesh/drawn-mesh.ts';
+  import { drawnMesh, NEW_NODES_A_FRAME, someInTime } from '../views/mesh/drawn-mesh.ts';
   import MeshLegend from '../views/mesh/MeshLegend.svelte';
   import MeshView from '../views/mesh/MeshView.svelte';
   import { flightsIn, type MotionCount } from '../views/mesh/flight-source.ts';
@@ -52,11 +53,13 @@
     return new Set(flights.flatMap(({ protocol, from, to }) => (protocol === played ? linkKey(from, to) : [])));
   });
   const mesh = $derived(drawnMesh(scene, lesson, active));
+  /** A lecture appears piece by piece: the page, the picture, its nodes, and last the picture of time. */
+  const steps = $derived(Math.floor(mesh.nodes.length / NEW_NODES_A_FRAME));
   const motion = $derived(props.motion && flightsIn(traceIndex, props.motion, played));
   const { selection } = $derived(desk);
   const selectedNodes = $derived(new Set<string>(selection.nodes));
   const ofEvents = $derived([desk.event, desk.second].flatMap((event) => event?.node ?? []));
-  const inTime = $derived(nodesInTime(mesh, lesson, selection.nodes, ofEvents));
+  const some = $derived(someInTime(mesh, lesson, selection.nodes, ofEvents));
   const selectedLinks = $derived(
     desk.pointed === null ? selection.linkKeys : new Set([...selection.linkKeys, desk.pointed]),
   );
@@ -98,23 +101,26 @@
       {#if view}
         <div class="view scroll">{@render view()}</div>
       {:else}
-        <MeshView
-          {label}
-          {mesh}
-          {motion}
-          insets={{ top, bottom }}
-          {selectedNodes}
-          {selectedLinks}
-          {onnode}
-          {onnodekey}
-          onnothing={() => selection.clear()}
-          oncount={(now) => (count = now)}
-          {onlink}
-          sides={tools?.sides ?? null}
-          drawing={tools?.tool === 'wall' || tools?.tool === 'lasso'}
-          stroke={tools?.stroke ?? []}
-          onstroke={(...drawn) => tools?.draw(...drawn)}
-        />
+        <Later frames={Math.min(1, steps)}>
+          <MeshView
+            {label}
+            {mesh}
+            {motion}
+            insets={{ top, bottom }}
+            {selectedNodes}
+            {selectedLinks}
+            framed={some !== null && played !== null ? some.nodes : []}
+            {onnode}
+            {onnodekey}
+            onnothing={() => selection.clear()}
+            oncount={(now) => (count = now)}
+            {onlink}
+            sides={tools?.sides ?? null}
+            drawing={tools?.tool === 'wall' || tools?.tool === 'lasso'}
+            stroke={tools?.stroke ?? []}
+            onstroke={(...drawn) => tools?.draw(...drawn)}
+          />
+        </Later>
         <div class="legend" bind:offsetHeight={bottom}>
           {#if narrow}
             <details>
@@ -131,19 +137,21 @@
   {@render playback?.()}
   {#if !cover}
     <div class="time">
-      <SpaceTime
-        {traceIndex}
-        {version}
-        nodes={inTime}
-        all={mesh.nodes}
-        now={scene.at}
-        {queues}
-        selected={desk.event}
-        second={desk.second}
-        selectedNode={selection.nodes[0] ?? null}
-        onselect={(event) => desk.select(event)}
-        onselectnode={(id) => selection.node(id)}
-      />
+      <Later frames={2 * steps}>
+        <SpaceTime
+          {traceIndex}
+          {version}
+          nodes={mesh.nodes}
+          {some}
+          now={scene.at}
+          {queues}
+          selected={desk.event}
+          second={desk.second}
+          selectedNode={selection.nodes[0] ?? null}
+          onselect={(event) => desk.select(event)}
+          onselectnode={(id) => selection.node(id)}
+        />
+      </Later>
     </div>
   {/if}
 </section>

@@ -168,12 +168,11 @@ export class Observer {
   #pairs(ids: readonly NodeId[]): readonly (readonly [NodeId, NodeId])[] {
     const { rules, choices } = this.network;
     if (isFullMesh(ids.length, choices)) return ids.flatMap((a, i) => ids.slice(i + 1).map((b) => [a, b] as const));
-    const near = ids.flatMap((from) => [...(this.#ends.get(from)?.keys() ?? [])].map((to) => ({ from, to })));
-    const here = new Set(ids);
-    const pairs = [...near, ...rules, ...(choices.lesson?.links ?? [])].flatMap(({ from, to }) =>
-      here.has(from) && here.has(to) ? [from < to ? ([from, to] as const) : ([to, from] as const)] : [],
-    );
-    return [...new Map(pairs.map((pair) => [pair.join(' '), pair])).values()];
+    const later = new Map(ids.map((id) => [id, new Set<NodeId>()]));
+    const add = (a: NodeId, b: NodeId) => later.has(a) && later.has(b) && later.get(a < b ? a : b)!.add(a < b ? b : a);
+    for (const from of ids) for (const to of this.#ends.get(from)?.keys() ?? []) add(from, to);
+    for (const { from, to } of [...rules, ...(choices.lesson?.links ?? [])]) add(from, to);
+    return [...later].flatMap(([a, others]) => [...others].map((b) => [a, b] as const));
   }
 
   beliefs(nodes: readonly ObservedNode[]): Beliefs {

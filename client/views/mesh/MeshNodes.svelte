@@ -3,7 +3,7 @@
   import HintMark from '../marks/HintMark.svelte';
   import NodeMark from '../marks/NodeMark.svelte';
   import RoleMark from '../marks/RoleMark.svelte';
-  import type { MeshNode } from './drawn-mesh.ts';
+  import { type MeshNode, NEW_NODES_A_FRAME } from './drawn-mesh.ts';
   import type { MeshStage } from './mesh-stage.svelte.ts';
   import NodeName from './NodeName.svelte';
 
@@ -19,12 +19,10 @@
   }
   const { nodes, stage, selected, sides, onkey, onpress }: Props = $props();
 
-  /** A lecture appears within a few frames: in one, the page would stand still. */
-  const NEW_A_FRAME = 40;
-  let room = $state(NEW_A_FRAME);
+  let room = $state(NEW_NODES_A_FRAME);
   $effect(() => {
     if (room >= nodes.length) return;
-    const frame = requestAnimationFrame(() => (room += NEW_A_FRAME));
+    const frame = requestAnimationFrame(() => (room += NEW_NODES_A_FRAME));
     return () => cancelAnimationFrame(frame);
   });
 

@@ -18,6 +18,8 @@
     /** In pixels. No node is placed there. */
     insets: { readonly top: number; readonly bottom: number };
     selectedNodes: ReadonlySet<string>;
+    /** The team that the picture of time shows. */
+    framed: readonly { readonly id: string }[];
     /** Keys of links. */
     selectedLinks: ReadonlySet<string>;
     sides: ReadonlyMap<string, 'one' | 'other'> | null;
@@ -26,7 +28,7 @@
   }
   const props: Props = $props();
   const { label, mesh, motion, insets, selectedNodes, selectedLinks } = $derived(props);
-  const { sides, drawing, stroke, oncount } = $derived(props);
+  const { sides, framed, drawing, stroke, oncount } = $derived(props);
 
   const stage = new MeshStage();
   const hand = new MeshInput(stage, () => props);
@@ -47,6 +49,16 @@
   const plain = $derived(
     mesh.links.filter((link) => !isStrong(link) && (!link.walled || mesh.links.length <= MOST_WITH_STUBS)),
   );
+
+  const FRAME_PX = 6;
+  const frame = $derived.by(() => {
+    const places = framed.flatMap(({ id }) => stage.places.get(id) ?? []);
+    if (places.length === 0) return null;
+    const [xs, ys] = [places.map(({ x }) => x), places.map(({ y }) => y)];
+    const margin = places[0]!.radius + FRAME_PX;
+    const [x, y] = [Math.min(...xs) - margin, Math.min(...ys) - margin];
+    return { x, y, width: Math.max(...xs) + margin - x, height: Math.max(...ys) + margin - y, rx: margin };
+  });
 
   // An effect, not a derived value, because the stage remembers where everything was.
   $effect(() => {
@@ -75,7 +87,7 @@
       ondblclick={(event) => hand.twice(event)}
       class:over={pointed !== null}
     >
-      {#if mesh.isPartitioned}<Wall {stage} />{/if}
+      {#if mesh.isPartitioned}<Wall {stage} />{:else if frame}<rect class="framed" {...frame} />{/if}
       <MeshLinks links={plain} places={stage.places} look={strong.size > 0 ? 'faint' : undefined} />
       <MeshLinks links={mesh.links.filter(isStrong)} places={stage.places} look="strong" />
       <MeshNodes
@@ -111,6 +123,11 @@
 
   .over {
     cursor: pointer;
+  }
+
+  .framed {
+    fill: var(--accent);
+    opacity: 0.2;
   }
 
   .stroke {

@@ -167,22 +167,26 @@ export function wordsOfLink(
   return `${nameOf(link.a)} and ${nameOf(link.b)}: ${LINK_WORDS[lookOfLink(endsOf(link))]}`;
 }
 
+/** A lecture appears within a few frames: in one, the page would stand still. */
+export const NEW_NODES_A_FRAME = 25;
+
 /** With more lines in a picture of time, no arrow can be followed to its end. */
 const MOST_LINES = 40;
 
-/** All nodes, or in a lecture the selected ones, the team or the neighbours of the first, and those in `also`. */
-export function nodesInTime(
+/** In a lecture: the selected nodes, the team or the neighbours of the first, and those in `also`. Null if all fit. */
+export function someInTime(
   { nodes, links }: DrawnMesh,
   play: Pick<Play, 'groups'> | null,
   selected: readonly string[],
   also: readonly string[],
-): readonly MeshNode[] {
-  if (nodes.length <= MOST_LINES) return nodes;
+): { readonly title: string; readonly nodes: readonly MeshNode[] } | null {
+  if (nodes.length <= MOST_LINES) return null;
   const first = selected[0] ?? play?.groups[0]?.[0]?.id ?? nodes[0]!.id;
   const team = play?.groups.find((group) => group.some(({ id }) => id === first))?.map(({ id }) => id);
   const near = team ?? links.flatMap(({ a, b, walled }) => (!walled && (a === first || b === first) ? [a, b] : []));
   const shown = new Set([...new Set([first, ...also, ...selected, ...near])].slice(0, MOST_LINES));
-  return nodes.filter(({ id }) => shown.has(id));
+  const { name } = nodes.find(({ id }) => id === first) ?? nodes[0]!;
+  return { title: `${name}’s ${team ? 'team' : 'neighbours'}`, nodes: nodes.filter(({ id }) => shown.has(id)) };
 }
 
 /** The groups of each node, as indices. */

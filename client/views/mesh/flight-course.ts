@@ -102,30 +102,30 @@ export class FlightPainter {
       if (from === undefined || to === undefined) continue;
       const course = courseOf(flight, now);
       const line = lineBetween(from, to);
-      if (course.lost) this.#cross(placeOn(line, course), flight);
-      else if (this.#still) this.#light(line, flight);
-      else this.#disc(placeOn(line, course), flight);
+      const scale = scaleOf(flight.protocol, from);
+      if (course.lost) this.#cross(placeOn(line, course), scale);
+      else if (this.#still) this.#light(line, flight, scale);
+      else this.#disc(placeOn(line, course), flight, scale);
     }
   }
 
-  #disc({ x, y }: Point, { protocol, kind }: Flight): void {
+  #disc({ x, y }: Point, { protocol, kind }: Flight, scale: number): void {
     const context = this.#context;
     const hue = this.#colors.get(lookOfProtocol(protocol).color);
     context.beginPath();
-    context.arc(x, y, MARK_RADIUS * scaleOf(protocol), 0, 2 * Math.PI);
+    context.arc(x, y, MARK_RADIUS * scale, 0, 2 * Math.PI);
     // Background marks are too small to be hollow.
     const isHollow = isReply(kind) && !isBackground(protocol);
     context.fillStyle = isHollow ? this.#colors.get('var(--surface)') : hue;
     context.fill();
     if (!isHollow) return;
     context.strokeStyle = hue;
-    context.lineWidth = 1.8;
+    context.lineWidth = 1.8 * scale;
     context.stroke();
   }
 
-  #cross({ x, y }: Point, { protocol }: Flight): void {
+  #cross({ x, y }: Point, scale: number): void {
     const context = this.#context;
-    const scale = scaleOf(protocol);
     const radius = CROSS_RADIUS * scale;
     context.beginPath();
     context.moveTo(x - radius, y - radius);
@@ -137,21 +137,22 @@ export class FlightPainter {
     context.stroke();
   }
 
-  #light([from, to]: readonly [Point, Point], { protocol, kind }: Flight): void {
+  #light([from, to]: readonly [Point, Point], { protocol, kind }: Flight, scale: number): void {
     const context = this.#context;
     context.beginPath();
     context.moveTo(from.x, from.y);
     context.lineTo(to.x, to.y);
     context.strokeStyle = this.#colors.get(lookOfProtocol(protocol).color);
-    context.lineWidth = (isReply(kind) ? 2 : 4) * scaleOf(protocol);
+    context.lineWidth = (isReply(kind) ? 2 : 4) * scale;
     context.globalAlpha = 0.55;
     context.stroke();
     context.globalAlpha = 1;
   }
 }
 
-function scaleOf(protocol: string): number {
-  return isBackground(protocol) ? BACKGROUND_SCALE : 1;
+/** Between the small discs of a lecture, marks of the usual size would look like nodes. */
+function scaleOf(protocol: string, { radius }: Disc): number {
+  return Math.min(isBackground(protocol) ? BACKGROUND_SCALE : 1, radius / (2 * MARK_RADIUS));
 }
 
 function placeOn([from, to]: readonly [Point, Point], { along, fallenPx }: Course): Point {

@@ -1,6 +1,6 @@
 import type { Box, Point } from './geometry.ts';
 import { ABOVE, BELOW, LEFT, LINE_PX, type Named, nameAt, type PlacedName, RIGHT, textWidthPx } from './name.ts';
-import type { Places } from './ring.ts';
+import { FEW, type Places } from './ring.ts';
 
 /** Puts each name on a side of its disc where it's inside the picture and covers nothing. */
 export function placeNames(nodes: readonly Named[], places: Places, box: Box): ReadonlyMap<string, PlacedName> {
@@ -10,7 +10,7 @@ export function placeNames(nodes: readonly Named[], places: Places, box: Box): R
     const place = places.get(node.id);
     if (place === undefined || place.isNameless) continue;
     if (place.ray !== null) {
-      names.set(node.id, nameAt(place.ray, node, place, place.area ?? box));
+      names.set(node.id, nameAt(place.ray, node, place, (places.size > FEW.nodes && place.area) || box));
       continue;
     }
     const at = (side: number): PlacedName => nameAt(side, node, place, box);

@@ -1,6 +1,6 @@
 import { type DrawnMesh, sidesOf } from './drawn-mesh.ts';
 import { type Box, centreOf, distance, heightOf, middleOf, type Point, widthOf } from './geometry.ts';
-import { type Part, placeGroups, type Places } from './ring.ts';
+import { FEW, type Part, placeGroups, type Places } from './ring.ts';
 
 /** Between a group and the wall, and for bridges on the wall. */
 const WALL_PX = 14;
@@ -19,8 +19,10 @@ export function placeNodes(
   const bridges = [...sides.keys()].filter((id) => sides.get(id)!.length > 1).sort();
   const own = groups.map((group) => group.filter((id) => !bridges.includes(id))).filter(({ length }) => length > 0);
   const wall = isPartitioned ? WALL_PX + (bridges.length > 0 ? BRIDGE_PX : 0) : 0;
-  const parts = isPartitioned ? divide(own, box, at) : tile(own, box);
+  const parts = isPartitioned ? divide(own, box, at) : tile(own, box, NARROWEST_PX);
   const places = new Map(placeGroups(parts, wall, at));
+  // Without names, tiles may be as narrow as they like.
+  if (!isPartitioned && [...places.values()][0]?.isNameless) return placeGroups(tile(own, box, 1), wall, at);
   const radius = [...places.values()][0]?.radius ?? 0;
   for (const [i, id] of bridges.entries()) {
     const [a = box, b = box] = sides
@@ -96,15 +98,16 @@ function divide(groups: readonly (readonly string[])[], box: Box, at: ReadonlyMa
 const TILE_SHAPE = 1.5;
 /** Enough for two discs with their names. */
 const NARROWEST_PX = 180;
-/** More than this many have no room for names anyway. */
-const MANY_TILES = 20;
 
 /** For groups without a wall between them. */
-function tile(groups: readonly (readonly string[])[], box: Box): Part[] {
+function tile(groups: readonly (readonly string[])[], box: Box, narrowest: number): Part[] {
   const shape = widthOf(box) / heightOf(box) / TILE_SHAPE;
-  const most = Math.min(groups.length, Math.floor(widthOf(box) / (groups.length > MANY_TILES ? 1 : NARROWEST_PX)));
-  const columns = Math.max(1, Math.min(most, Math.round(Math.sqrt(groups.length * shape))));
-  const [width, height] = [widthOf(box) / columns, heightOf(box) / Math.ceil(groups.length / columns)];
+  const most = Math.min(groups.length, Math.floor(widthOf(box) / narrowest));
+  const fitting = Math.max(1, Math.min(most, Math.round(Math.sqrt(groups.length * shape))));
+  const rows = Math.ceil(groups.length / fitting);
+  // A lecture has no pixels to spare for an empty last row.
+  const columns = groups.flat().length > FEW.nodes ? Math.ceil(groups.length / rows) : fitting;
+  const [width, height] = [widthOf(box) / columns, heightOf(box) / rows];
   return groups.map((members, i) => {
     const left = box.left + (i % columns) * width;
     const top = box.top + Math.floor(i / columns) * height;

@@ -3,7 +3,7 @@ import { type Box, centreOf, type Disc, heightOf, middleOf, type Point, widthOf 
 /** On an oval, so that no link passes under a node. */
 
 export interface Place extends Disc {
-  /** Its side of the wall. Null for a bridge, and if there's no wall. */
+  /** Its side of the wall, or its team's tile. Null for a bridge, and if its name may go anywhere. */
   readonly area: Box | null;
   /** In a crowded group, names point outwards, like rays: this way, in radians clockwise from the right. */
   readonly ray: number | null;
@@ -45,35 +45,44 @@ const FLATTEST_CROWD = 4;
 const PAIR_PX = 130;
 /** Names that point outwards are this high. */
 const RAY_SPACING_PX = 10.5;
-/** With more, names that point outwards would reach into other groups. */
-const FEW_GROUPS = 4;
+/** With more nodes, and in more groups, names that point outwards would reach into other groups. */
+export const FEW = { nodes: 24, groups: 4 };
 /** Two rows of discs with their names. */
 const LOWEST_TEAM_PX = 170;
+/** A team in two columns: the room for a name on each side, for the discs between them, and for one row. */
+const COLUMNS_PX = { name: 72, shortestName: 50, between: 30, row: 14, around: 18 };
 
 /**
  * `wall` is the space to keep from a wall between the groups. Nodes in `at` move as little as possible; the others are
  * new.
  */
 export function placeGroups(groups: readonly Part[], wall = 0, at: ReadonlyMap<string, Point> = new Map()): Places {
-  const named = groups.map(({ members, area }) => ringIn(area, members.length, wall, groups.length > FEW_GROUPS));
+  const areMany = groups.length > FEW.groups && sum(groups.map(({ members }) => members.length)) > FEW.nodes;
+  const named = groups.map(
+    ({ members: { length }, area }) => ringIn(area, length, wall, areMany) ?? columnsIn(area, length, wall),
+  );
   const isNamed = !named.includes(null);
   const rings = groups.map(({ members, area }, i) => ({
     ...{ members, area },
     ...(isNamed ? named[i]! : ringWithoutNames(area, members.length, wall)),
   }));
-  const nearest = Math.min(...rings.map(({ ring, members }) => spacingOf(ring, members.length)));
-  const least = Math.min(LEAST_RADIUS, nearest * TOUCHING);
+  const nearest = Math.min(...rings.map(({ spacing }) => spacing));
+  const least = Math.min(LEAST_RADIUS, nearest * (areMany ? CROWDING : TOUCHING));
   const radius = Math.max(least, Math.min(MOST_RADIUS, ...rings.map((ring) => ring.radius)));
   return new Map(
-    rings.flatMap(({ members, area, ring, isCrowded }) =>
-      around(ring, members, at).map(([id, point]): [string, Place] => {
-        // At a right angle to the oval: names that all pointed away from its centre would meet.
-        const ray = isCrowded ? Math.atan2((point.y - ring.y) / ring.ry ** 2, (point.x - ring.x) / ring.rx ** 2) : null;
-        const spacing = spacingOf(ring, members.length);
-        return [id, { ...point, radius, area: wall > 0 ? area : null, ray, spacing, isNameless: !isNamed }];
-      }),
-    ),
+    rings.flatMap(({ members, area, ring, names, spacing }) => {
+      const isSideways = names === 'sideways';
+      const alike = { radius, area: wall > 0 || isSideways ? area : null, spacing, isNameless: !isNamed };
+      const points = isSideways ? inColumns(ring, members) : around(ring, members, at);
+      return points.map(([id, point]): [string, Place] => [id, { ...point, ...alike, ray: rayOf(point, ring, names) }]);
+    }),
   );
+}
+
+function rayOf({ x, y }: Point, ring: Oval, names: Ring['names']): number | null {
+  if (names === 'sideways') return x < ring.x ? Math.PI : 0;
+  // At a right angle to the oval: names that all pointed away from its centre would meet.
+  return names === 'rays' ? Math.atan2((y - ring.y) / ring.ry ** 2, (x - ring.x) / ring.rx ** 2) : null;
 }
 
 export function placeAround(centreId: string, ids: readonly string[], box: Box): Places {
@@ -96,7 +105,8 @@ interface Oval extends Point {
 
 interface Ring {
   readonly ring: Oval;
-  readonly isCrowded: boolean;
+  readonly names: 'upright' | 'rays' | 'sideways' | null;
+  readonly spacing: number;
   /** The largest for which all discs and names fit. */
   readonly radius: number;
 }
@@ -108,18 +118,32 @@ function ringIn(area: Box, count: number, wall: number, isOneOfMany: boolean): R
   const spacing = spacingOf(upright, count);
   const isRoomy = !isOneOfMany || heightOf(area) >= (count > 2 ? LOWEST_TEAM_PX : LOWEST_TEAM_PX / 2);
   if (isRoomy && spacing >= (widthOf(area) < NARROW_PX ? NARROW_SPACING_PX : UPRIGHT_SPACING_PX))
-    return { ring: upright, isCrowded: false, radius: (Math.min(spacing, heightOf(area)) - NAME_PX) / 2 };
+    return { ring: upright, names: 'upright', spacing, radius: (Math.min(spacing, heightOf(area)) - NAME_PX) / 2 };
   const room = (side: number): number => Math.min(RAY_PX, 36 + side * 0.15) + wall / 2;
   const above = room(heightOf(area));
   const ring = ovalIn(area, room(widthOf(area)), above, above, FLATTEST_CROWD);
-  if (isOneOfMany || spacingOf(ring, count) < RAY_SPACING_PX) return null;
-  return { ring, isCrowded: true, radius: spacingOf(ring, count) * CROWDING };
+  const crowded = spacingOf(ring, count);
+  if (isOneOfMany || crowded < RAY_SPACING_PX) return null;
+  return { ring, names: 'rays', spacing: crowded, radius: crowded * CROWDING };
+}
+
+/** An oval whose nodes are in two columns, with their names to the left and right. Null if there's no room for that. */
+function columnsIn(area: Box, count: number, wall: number): Ring | null {
+  const { name, shortestName, between, row, around } = COLUMNS_PX;
+  const rows = Math.ceil(count / 2);
+  const [width, height] = [widthOf(area) - wall, heightOf(area) - wall];
+  const spacing = Math.min((height - around) / rows, UPRIGHT_SPACING_PX);
+  if (spacing < row || width < 2 * shortestName + between) return null;
+  const ry = (rows * spacing) / 2;
+  const rx = Math.max(between / 2, Math.min(width / 2 - name - spacing / 4, FLATTEST * ry));
+  return { ring: { ...centreOf(area), rx, ry }, names: 'sideways', spacing, radius: Math.min(spacing, rx) / 4 };
 }
 
 function ringWithoutNames(area: Box, count: number, wall: number): Ring {
   const margin = Math.min(MOST_RADIUS + LEAST_RADIUS, Math.min(widthOf(area), heightOf(area)) / 4) + wall / 2;
   const ring = ovalIn(area, 1.5 * margin, margin, margin);
-  return { ring, isCrowded: false, radius: Math.min(spacingOf(ring, count) * CROWDING, margin / 3) };
+  const spacing = spacingOf(ring, count);
+  return { ring, names: null, spacing, radius: Math.min(spacing * CROWDING, margin / 3) };
 }
 
 function ovalIn(
@@ -193,6 +217,16 @@ function around(ring: Oval, ids: readonly string[], at: ReadonlyMap<string, Poin
   return order.map((id, i) => {
     const angle = edge.angleOf(start + i * step);
     return [id, { x: x + rx * Math.sin(angle), y: y - ry * Math.cos(angle) }];
+  });
+}
+
+/** Row by row. If the number is odd, the last row has a gap. */
+function inColumns({ x, y, rx, ry }: Oval, ids: readonly string[]): [string, Point][] {
+  const rows = Math.ceil(ids.length / 2);
+  return ids.toSorted().map((id, i) => {
+    const down = (2 * Math.floor(i / 2) + 1) / rows - 1;
+    const across = Math.sqrt(1 - down ** 2) * (i % 2 === 0 ? -1 : 1);
+    return [id, { x: x + rx * across, y: y + ry * down }];
   });
 }
 

@@ -15,13 +15,14 @@
 
   interface Props extends SpaceTimeProps {
     queues: readonly LinkQueue[] | null;
-    /** If only some of them have a line. */
-    all?: SpaceTimeProps['nodes'];
+    /** In a lecture, only these have a line at first. */
+    some?: { readonly title: string; readonly nodes: SpaceTimeProps['nodes'] } | null;
   }
-  const props: Props = $props();
-  const { traceIndex, version, nodes, now, selected, second = null, queues } = $derived(props);
-  const all = $derived(props.all ?? nodes);
-  const view = new SpaceTimeView(() => props);
+  const { some = null, queues, nodes, ...rest }: Props = $props();
+  let showsAll = $state(false);
+  const shown = $derived({ ...rest, nodes: some === null || showsAll ? nodes : some.nodes });
+  const { traceIndex, version, now, selected, second = null } = $derived(rest);
+  const view = new SpaceTimeView(() => shown);
 
   const PARTS = [
     { value: 'time', name: 'Time' },
@@ -35,7 +36,7 @@
     if (at === 'events') view.follow(false);
   }
 
-  const nameOf = (id: NodeId): string => all.find((node) => node.id === id)?.name ?? id;
+  const nameOf = (id: NodeId): string => nodes.find((node) => node.id === id)?.name ?? id;
 
   const ready = $derived(view.width > 0);
   let box = $state<HTMLElement>();
@@ -51,8 +52,7 @@
 
   const words = $derived.by(() => {
     if (selected === null) {
-      if (nodes.length < all.length)
-        return `${nodes.length} of ${all.length} nodes. Select one to see those around it.`;
+      if (some !== null && !showsAll) return `${some.title}. Select another node to see theirs.`;
       const { messages, arrows } = view.picture;
       if (arrows.length < messages) return `One in ${Math.round(messages / arrows.length)} messages is drawn.`;
       return arrows.some(({ isLost }) => isLost) ? 'A message that ends in a cross was lost.' : '';
@@ -82,6 +82,11 @@
         {@render tool('More detail', '+', '+', () => view.zoomBy(1))}
       </div>
       {#if part === 'time' && words !== ''}<p class="dim">{words}</p>{/if}
+      {#if some !== null}
+        <Button look="plain" onclick={() => (showsAll = !showsAll)}>
+          {showsAll ? `Only ${some.title}` : `Show all ${nodes.length}`}
+        </Button>
+      {/if}
       {#if !view.following}
         <Button look="plain" onclick={() => view.follow(true)}>Back to now</Button>
       {/if}
@@ -103,7 +108,7 @@
     />
   {:else if part === 'time'}
     <Diagram
-      {...props}
+      {...shown}
       {view}
       words={selected ? `${labelOf(selected, nameOf)} ${describeEvent(selected, nameOf)}` : ''}
     />

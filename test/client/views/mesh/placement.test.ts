@@ -105,15 +105,21 @@ describe('the placement of names', () => {
     }
   });
 
-  test('MESH-2 the teams of a lecture keep their names as long as there is room, and are rings either way', () => {
-    const ofTeams = (count: number) => {
-      const groups = Array.from({ length: count }, (_, team) => names(6).map((id) => `${team}${id}`));
-      const places = placeNodes({ groups, isPartitioned: false }, box(1_420, 540));
-      expectApartAndInside(places, box(1_420, 540));
-      const nodes = groups.flat().map((id) => ({ id, name: 'Weasel' }));
-      return placeNames(nodes, places, box(1_420, 540)).size;
-    };
-    expect([ofTeams(6), ofTeams(25)]).toEqual([36, 0]);
+  const [PHONE, PROJECTOR] = [box(382, 420), box(1_060, 390)];
+  test.for([
+    [10, 6, PROJECTOR, 'Weasel'],
+    [25, 6, PROJECTOR, 'Weasel'],
+    [12, 12, PROJECTOR, 'Weasel'],
+    [12, 2, PHONE, 'Weasel'],
+    [5, 6, PHONE, 'Weasel'],
+    [25, 6, PHONE, undefined],
+  ] as const)('MESH-2 %i teams of %i in %j have the name %s', ([teams, count, size, text]) => {
+    const groups = Array.from({ length: teams }, (_, team) => names(count).map((id) => `${team}${id}`));
+    const places = placeNodes({ groups, isPartitioned: false }, size);
+    expectApartAndInside(places, size);
+    const nodes = groups.flat().map((id) => ({ id, name: 'Weasel' }));
+    const placed = placeNames(nodes, places, size);
+    for (const { id } of nodes) expect(placed.get(id)?.text).toBe(text);
   });
 
   test('a name that is too long for its room ends with an ellipsis, and half of no letter', () => {

@@ -1,0 +1,16 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+
+  /** Appears some frames after what's around it, so that the page doesn't stand still while it builds both. */
+  const { frames, children }: { frames: number; children: Snippet } = $props();
+
+  let passed = $state(0);
+  const isShown = $derived(passed >= frames);
+  $effect(() => {
+    const next = isShown ? Infinity : passed + 1;
+    const frame = requestAnimationFrame(() => (passed = next));
+    return () => cancelAnimationFrame(frame);
+  });
+</script>
+
+{#if isShown}{@render children()}{/if}
