@@ -45,3 +45,21 @@ test.each(['the-shared-board', 'eight-fallacies'])(
     expect(stuck).toEqual([]);
   },
 );
+
+test.for([
+  [10_000, [1, 1]],
+  [60_000, [1]],
+] as const)('if one team gets its lock %i ms late, the round ends, and holders %j sleep', async ([lateMs, tokens]) => {
+  const lab = (await labNamed('sleeping-holder'))!;
+  let late: string | undefined;
+  const create: AnyLab['protocol']['create'] = (host) => {
+    const player = lab.protocol.create(host);
+    late ??= host.group[0];
+    return { ...player, start: () => void host.after(late === host.group[0] ? lateMs : 0, () => player.start?.()) };
+  };
+  const conditions = { nodes: 12, inTeams: true, notesLost: 0, trouble: null, isBrief: true };
+  const slow = { ...lab, protocol: { ...lab.protocol, create } };
+  const { stuckAt, groups } = playRound(slow, startingSettings(lab), 1, conditions);
+  const sleepers = groups.flat().filter(({ downAt }) => downAt !== null);
+  expect([stuckAt, sleepers.map(({ reported }) => reported['token'])]).toEqual([null, tokens]);
+});

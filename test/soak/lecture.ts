@@ -4,7 +4,7 @@ import type { AcquireOutcome } from '../../src/services/store/lock.ts';
 import type { NodeId, Milliseconds } from '../../src/vocabulary.ts';
 import { Classroom, withoutFrames, type Student } from '../support/classroom.ts';
 import { hostNodes } from '../support/crowd.ts';
-import { playToTheEnd } from '../support/played-lab.ts';
+import { lessonOf, playToTheEnd } from '../support/played-lab.ts';
 import { type Observed, Teacher } from '../support/teacher.ts';
 import { put } from '../support/store-tabs.ts';
 import { until } from '../support/until.ts';
@@ -18,10 +18,8 @@ const NODES = TABS + PAGES_OF_NODES * A_PAGE;
 
 const LINKED_WITHIN_MS: Milliseconds = 30_000;
 
-/** Asking sixty nodes keeps them busy. */
-const SLOWLY = { deadlineMs: 180_000, everyMs: 1_000 };
-
-const NO_RESULT = { result: null, teams: [] };
+/** Asking sixty nodes keeps them busy. The longest lab takes three minutes. */
+const SLOWLY = { deadlineMs: 300_000, everyMs: 1_000 };
 
 /** A large class uses its store, plays one lab after the other in teams, and uses the store again. Each trial is a lab. */
 export const lecture: Soak = async ({ trials, first, tell }) => {
@@ -51,7 +49,10 @@ export const lecture: Soak = async ({ trials, first, tell }) => {
       linkedMs.push(performance.now() - since);
       await teacher.callConsole('next', []);
       await teacher.callConsole('next', []);
-      const { result, teams } = await playToTheEnd(teacher, inTabs, SLOWLY).catch(() => NO_RESULT);
+      const { result, teams } = await playToTheEnd(teacher, inTabs, SLOWLY).catch(async () => {
+        tell(`${name} is stuck: ${JSON.stringify((await lessonOf(teacher))?.steps)}`);
+        return { result: null, teams: [] };
+      });
       if (result === null) broken.push(name);
       tell(
         `${name}: linked after ${Math.round(linkedMs.at(-1)!)} ms, over after ${Math.round((performance.now() - since) / 1_000)} s; ${teams.length} teams: ${result}`,

@@ -86,8 +86,10 @@ function worker(host: Host): Player<LabTypes> {
   const work = (name: string) => {
     const token = 1 + Number(name.slice('n-'.length));
     host.report({ token, holds: true });
+    // The first holder works until it would wake up anyway. That gives all teams of a lecture time to get their locks.
+    const worksMs = token === 1 ? Math.max(WORKS_MS, 1_000 * host.settings.sleepS) : WORKS_MS;
     // If the node is paused while it works, it goes on here, and can't know whether it still has the lock.
-    host.after(WORKS_MS, () =>
+    host.after(worksMs, () =>
       host.callWithRetry([group[0]!], 'write', { token }, () => {
         host.report({ holds: false, hasWritten: true });
         tree.remove(name);

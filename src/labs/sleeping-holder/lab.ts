@@ -11,6 +11,9 @@ const isWhole = (all: Group<LabTypes>) => isComplete(all) && all.every(({ report
 const hasWoken = ([, ...workers]: Group<LabTypes>) =>
   workers.some(({ downAt, upAt, at }) => downAt !== null && upAt !== null && at.hasWritten! >= upAt);
 
+/** The lock may have been changing hands when its holder should have fallen asleep. Other teams mustn't wait then. */
+const isOver = (all: Group<LabTypes>) => !isWhole(all) || all.slice(1).every(({ reported }) => reported.hasWritten);
+
 const ANSWERS = { saved: 'It is saved', depends: 'That depends on the storage' };
 
 export default {
@@ -29,16 +32,16 @@ export default {
     };
   },
   script: ({ sleepS }) => [
-    { label: 'Somebody gets the lock', until: (all) => all.some(({ reported }) => reported.holds) },
+    { label: 'Somebody gets the lock', until: (all) => all.some(({ reported }) => reported.token) },
     {
       label: 'The holder falls asleep',
       does: (room, all) => {
         const holder = all.find(({ reported }) => reported.holds);
         if (holder) room.pause(holder.id, 1_000 * sleepS);
       },
-      until: (all) => all.some(({ downAt }) => downAt !== null) || !isWhole(all),
+      until: (all) => all.some(({ downAt }) => downAt !== null) || isOver(all),
     },
-    { label: 'It wakes up and writes', until: (all) => hasWoken(all) || !isWhole(all) },
+    { label: 'It wakes up and writes', until: (all) => hasWoken(all) || isOver(all) },
   ],
   role: ({ place, reported }) => {
     if (place === 0)
