@@ -408,8 +408,8 @@ export class LessonLead {
     const { progress, orders, isOver } = nextMove(lab, lesson.settings, lesson, notes);
     if (isOver) await this.#endSoon(lab, lesson);
     else if (progress !== lesson) {
-      await this.#shared.update({ ...progress, ...(progress.step > lesson.step && { hasActed: orders.length === 0 }) });
-      await this.#act(orders);
+      const some = { ...progress, ...(progress.step > lesson.step && { hasActed: orders.length === 0 }) };
+      if (await this.#shared.supplement(some, ({ turn }) => turn === lesson.turn)) await this.#act(orders);
     } else if (!lesson.hasActed && !this.#isActing && this.#isOverdue(lesson, timers.now()))
       await this.#act(ordersOf(scriptOf(lab, lesson.settings, notes)[lesson.step]!, notes.groups()));
   }
@@ -431,7 +431,7 @@ export class LessonLead {
     const isStill = (now: Lesson) => now.number === number && now.step === step && !now.hasActed;
     // This page may be changing something else at the moment.
     while (isStill(this.#lesson) && this.#lesson.phase === 'play')
-      await this.#shared.update({ hasActed: true }).catch(() => this.#sleep(LOOK_EVERY_MS));
+      await this.#shared.supplement({ hasActed: true }, isStill).catch(() => this.#sleep(LOOK_EVERY_MS));
   }
 
   /** Retries, because the node's page may still be loading, or may not know the round yet. */

@@ -6,7 +6,7 @@ export class SharedLesson {
   readonly #room: Pick<Observer, 'network' | 'advanceLesson'>;
   readonly #changed: () => void;
   #ordered: Promise<void> = Promise.resolve();
-  #supplement: Promise<void> = Promise.resolve();
+  #supplement: Promise<unknown> = Promise.resolve();
   #changes = 0;
 
   constructor(room: Pick<Observer, 'network' | 'advanceLesson'>, changed: () => void) {
@@ -30,10 +30,10 @@ export class SharedLesson {
 
   /**
    * Adds what nobody has ordered, if it still belongs to the lesson then. It and the teacher's orders wait for each
-   * other, because each would make the other's turn outdated.
+   * other, because each would make the other's turn outdated. Returns whether it was added.
    */
-  supplement(some: Partial<Lesson>, belongs: (now: Lesson) => boolean): Promise<void> {
-    const done = this.#ordered.then(() => (belongs(this.now) ? this.#send(some) : undefined));
+  supplement(some: Partial<Lesson>, belongs: (now: Lesson) => boolean): Promise<boolean> {
+    const done = this.#ordered.then(() => belongs(this.now) && this.#send(some).then(() => true));
     this.#supplement = done.catch(() => {});
     return done;
   }
