@@ -50,7 +50,7 @@
     mesh.links.filter((link) => !isStrong(link) && (!link.walled || mesh.links.length <= MOST_WITH_STUBS)),
   );
 
-  const FRAME_PX = 6;
+  const FRAME_PX = 4;
   const frame = $derived.by(() => {
     const places = framed.flatMap(({ id }) => stage.places.get(id) ?? []);
     if (places.length === 0) return null;
