@@ -6,7 +6,7 @@ export default {
   explanation: 'The storage only rejects a lock number if it has already seen a higher one.',
   settings: { sleepS: 12 },
   nodes: 3,
-  seed: 2,
+  seed: 7,
   isSolved: ([[storage, ...workers]]) =>
     storage.reported.uncheckedLate === 0 && workers.some(({ reported }) => reported.token === 1 && reported.hasWritten),
   solution: [{ message: 0, does: 'delay' }],
