@@ -119,7 +119,7 @@ export class Attack {
     return (this.plan ??= aimedClasses(this.calmClasses()));
   }
 
-  /** Classes without faults, to choose messages from: the smallest ones of each variant that is meant to be safe. */
+  /** Classes without faults, to choose messages from: the smallest ones of each variant that doesn't show a failure. */
   calmClasses(): CalmClass[] {
     return Object.keys(this.rounds).flatMap((round) => this.calmIn(round));
   }

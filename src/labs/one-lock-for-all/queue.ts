@@ -23,7 +23,7 @@ export type LabTypes = {
 /** How long each node keeps the lock. */
 const HOLD_MS = 600;
 
-/** A lecture's list answers slowly. Then a node keeps the lock for this many answers, so that all are waiting again. */
+/** In a lecture, the list is slow. A node keeps the lock for this many round trips, so the others can watch it again. */
 const HOLD_ANSWERS = 4;
 const MAX_HOLD_MS = 8_000;
 
