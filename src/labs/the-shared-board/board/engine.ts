@@ -64,7 +64,7 @@ export function atomKey({ intent, index }: Atom): string {
 export interface Content {
   /** All concurrent values, the numbers that a counter adds up, the items, or the parts of a text. */
   readonly contents: readonly unknown[];
-  /** One that appears twice is listed twice. */
+  /** One that appears twice is listed twice. A long text has many, so it only lists them when asked. */
   readonly atoms: readonly Atom[];
   /** Groups of concurrent edits that compete. By default, these are the atoms of a value. */
   readonly rivals?: readonly (readonly Atom[])[];
@@ -107,13 +107,12 @@ export abstract class MergeEngine {
 
   /** Every field ever touched, even empty ones, sorted. */
   fields(): readonly Field[] {
-    const fields = [...this.touched].sort(([a], [b]) => (a < b ? -1 : 1));
-    return fields.map(([field, { kind, key }]) => ({ kind, key, ...this.read(field, kind) }));
+    return this.sorted.map(([field, { kind, key }]) => ({ kind, key, ...this.read(field, kind) }));
   }
 
   value(): BoardValue {
     const board = { value: new Map(), counter: new Map(), set: new Map(), text: new Map(), list: new Map() };
-    for (const { kind, key, contents } of this.fields()) board[kind].set(key, shown(kind, contents));
+    for (const [field, { kind, key }] of this.sorted) board[kind].set(key, shown(kind, this.read(field, kind)));
     return board;
   }
 
@@ -138,6 +137,10 @@ export abstract class MergeEngine {
   protected abstract make(intent: Intent): Operation | null;
   protected abstract take(intent: Intent, operation: Operation): boolean;
 
+  private get sorted() {
+    return [...this.touched].sort(([a], [b]) => (a < b ? -1 : 1));
+  }
+
   private touch(deed: BoardAction): void {
     this.touched.set(fieldOf(deed), { kind: kindOf(deed), key: deed.key });
   }
@@ -145,7 +148,7 @@ export abstract class MergeEngine {
 
 export const NOTHING: Content = { contents: [], atoms: [] };
 
-function shown(kind: Kind, contents: readonly unknown[]) {
+function shown(kind: Kind, { contents }: Content) {
   switch (kind) {
     case 'value': {
       const values = contents.map((value) => (isScalar(value) ? value : null));
@@ -180,7 +183,8 @@ function isScalar(value: unknown): value is Scalar {
  *
  * @param now the field's content before the edit
  */
-export function fitted(deed: BoardAction, { contents, atoms: { length } }: Content): BoardAction | null {
+export function fitted(deed: BoardAction, { contents }: Content): BoardAction | null {
+  const { length } = kindOf(deed) === 'text' ? contents.join('') : contents;
   switch (deed.do) {
     case 'remove':
       return contents.includes(deed.item) ? deed : null;

@@ -48,8 +48,11 @@ export class CrdtEngine extends MergeEngine {
       return { atoms, contents: atoms.map(({ content }) => content) };
     }
     const visible = this.sequences.get(field)?.visible ?? [];
+    const contents = visible.map(({ content }) => content);
+    // Only the items of a list can move, so a letter has one place.
+    if (kind === 'text') return { contents, atoms: visible.map(({ id }) => id) };
     const places = visible.map((element) => (element.item?.places ?? [element]).map(({ id }) => id));
-    return { contents: visible.map(({ content }) => content), atoms: places.flat(), rivals: places };
+    return { contents, atoms: places.flat(), rivals: places };
   }
 
   protected override make(intent: Intent): Operation | null {

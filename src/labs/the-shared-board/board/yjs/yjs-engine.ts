@@ -44,8 +44,16 @@ export class YjsEngine extends MergeEngine {
         const items = [...doc.getMap(field)._map].filter(([, { deleted }]) => !deleted).sort();
         return { contents: items.map(([name]) => name), atoms: items.flatMap(([, item]) => this.atomsOf(item)) };
       }
-      case 'text':
-        return { contents: [doc.getText(field).toString()], atoms: this.atomsIn(doc.getText(field)) };
+      case 'text': {
+        const text = doc.getText(field);
+        const atoms = () => this.atomsIn(text);
+        return {
+          contents: [text.toString()],
+          get atoms() {
+            return atoms();
+          },
+        };
+      }
       case 'list':
         return { contents: doc.getArray(field).toArray(), atoms: this.atomsIn(doc.getArray(field)) };
     }
@@ -113,10 +121,10 @@ export class YjsEngine extends MergeEngine {
   }
 
   private atomsIn({ _start }: { readonly _start: Y.Item | null }): readonly Atom[] {
-    const atoms: Atom[][] = [];
+    const atoms: Atom[] = [];
     for (let item = _start; item !== null; item = item.right)
-      if (!item.deleted && item.countable) atoms.push([...this.atomsOf(item)]);
-    return atoms.flat();
+      if (!item.deleted && item.countable) for (const atom of this.atomsOf(item)) atoms.push(atom);
+    return atoms;
   }
 
   /**
