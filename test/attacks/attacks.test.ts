@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { groupOver, withHash } from '../../src/services/raft/group.ts';
 import { Tree } from '../../src/services/store/tree.ts';
 import type { NodeId } from '../../src/vocabulary.ts';
-import { Classroom, fullMesh, type Student } from '../support/classroom.ts';
+import { Classroom, fullMesh, idsOf, type Student } from '../support/classroom.ts';
 import { get, put } from '../support/store-tabs.ts';
 import { story } from '../support/story.ts';
 import { Teacher } from '../support/teacher.ts';
@@ -32,13 +32,12 @@ describe('a class of four with a teacher, and a student who has the developer to
 
   beforeAll(async () => {
     classroom = await Classroom.open();
-    teacher = new Teacher((await classroom.teach()).page);
-    await teacher.is('joined');
+    teacher = await Teacher.of(classroom);
     victims = await classroom.join(3);
     hostile = await HostileTab.join(classroom);
     await fullMesh(classroom.students);
     await teacher.watches(4);
-    ids = await Promise.all(victims.map(async (victim) => (await victim.call('self')).id!));
+    ids = await idsOf(victims);
     teacherId = await teacher.page.evaluate('netsplit.self().id');
     for (const page of [teacher.page, ...victims.map((victim) => victim.page)]) await watchFreezes(page);
   });

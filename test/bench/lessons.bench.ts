@@ -1,7 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
-import { MAX_CLASSMATES } from '../../client/session/teacher/classmate-count.ts';
-import { SOLO_CLASSMATES } from '../../client/session/teacher/classmate-count.ts';
+import { MAX_CLASSMATES, SOLO_CLASSMATES } from '../../client/session/teacher/classmate-count.ts';
 import { LABS } from '../../src/labs/contents.ts';
 import { Classroom, withoutFrames } from '../support/classroom.ts';
 import { launchBrowser } from '../support/browser.ts';
@@ -35,17 +34,14 @@ async function tasks(tell: (line: string) => void): Promise<Row> {
   // It gets its own browser, because a teacher has their own computer.
   const browser = await launchBrowser();
   try {
-    const page = await (await browser.newContext({ viewport: PROJECTED })).newPage();
-    await page.goto(classroom.server.teachUrl);
-    const teacher = new Teacher(page);
-    await teacher.is('joined');
+    const teacher = await Teacher.in(browser, classroom.server.teachUrl, { viewport: PROJECTED });
     await teacher.classmates(MAX_CLASSMATES);
     const students = await classroom.join(2);
     await teacher.watches(MAX_CLASSMATES + students.length);
     await delay(SETTLED_MS);
     const all: { ours: number; baseline: number }[] = [];
     for (const { name } of LABS) {
-      const { tasks } = await tasksOf(browser, page, async () => {
+      const { tasks } = await tasksOf(browser, teacher.page, async () => {
         await playLab(teacher, students, name);
         await teacher.callConsole('close', []);
       });
@@ -101,11 +97,8 @@ type Seer = {
 
 /** Compared with the time until the phone's node has the document that contains the question. */
 async function question(classroom: Classroom): Promise<Row> {
-  const { browser, server } = classroom;
-  const page = await (await browser.newContext()).newPage();
-  await page.goto(server.teachUrl);
-  const teacher = new Teacher(page);
-  await teacher.is('joined');
+  const teacher = await Teacher.in(classroom.browser, classroom.server.teachUrl);
+  const { page } = teacher;
   const [phone] = await classroom.join(1);
   await classroom.join(TABS - 1, undefined, withoutFrames);
   await teacher.classmates(SOLO_CLASSMATES);

@@ -66,7 +66,7 @@ async function measure() {
   try {
     const page = await openPhone(browsers[0], server.joinUrl);
     const before = await tapsDuring(page, delay(3_000));
-    const crowds = [await openCrowd(browsers[1], server.teachUrl), await openCrowd(browsers[1], server.teachUrl)];
+    const crowds = [await Teacher.in(browsers[1], server.teachUrl), await Teacher.in(browsers[1], server.teachUrl)];
     const since = performance.now();
     const joined = joinInTurn(crowds);
     const during = await tapsDuring(page, joined);
@@ -76,14 +76,6 @@ async function measure() {
     await server.stop();
     await rm(folder, { recursive: true });
   }
-}
-
-/** A page that holds up to 12 nodes of the class. */
-async function openCrowd(browser: Browser, url: string): Promise<Teacher> {
-  const teacher = new Teacher(await (await browser.newContext()).newPage());
-  await teacher.page.goto(url);
-  await teacher.is('joined');
-  return teacher;
 }
 
 async function joinInTurn(crowds: readonly Teacher[]): Promise<void> {

@@ -2,11 +2,11 @@ import { readFile } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
 import { launchBrowser } from '../support/browser.ts';
-import type { Student } from '../support/classroom.ts';
+import { Classroom, fullMesh, idsOf, withoutFrames, type Student } from '../support/classroom.ts';
 import { waitForNetwork, Teacher, orderEventOf } from '../support/teacher.ts';
 import { compare, type Row } from './section.ts';
 import { tasksOf } from './tasks.ts';
-import { withClass } from './tabs.ts';
+import { buildPages } from './tabs.ts';
 
 /** The teacher's page with a large class: what it costs to watch, and how soon changes take effect. */
 
@@ -17,6 +17,10 @@ const CLASS = 8;
 
 /** Flooding a broadcast through a full mesh of 24 takes 529 messages: 23 at first, then 22 per receiver. */
 const BROADCAST_EVERY_MS = 1_000;
+
+/** A new tab is busy for a while: it fetches the rest of its page, and syncs its clock often. */
+const JOIN_EVERY_MS = 1_000;
+const SETTLED_MS = 10_000;
 
 const LOOKED_FOR_MS = 10_000;
 const SCRUBBED_FOR_MS = 4_000;
@@ -29,26 +33,32 @@ const SPLITS = 5;
 const VIEWPORT = { width: 1440, height: 900 };
 
 export async function run(): Promise<Row[]> {
+  buildPages();
   return [...(await withTeacher(CROWD, look)), ...(await withTeacher(CLASS, act))];
 }
 
 /** The teacher's page gets its own browser, because a teacher has their own computer. */
-function withTeacher(
+async function withTeacher(
   size: number,
   measure: (teacher: Teacher, students: readonly Student[], browser: Browser) => Promise<Row[]>,
 ): Promise<Row[]> {
-  return withClass(size, async (students, room) => {
-    const browser = await launchBrowser();
-    try {
-      const page = await (await browser.newContext({ viewport: VIEWPORT })).newPage();
-      await page.goto(room.server.teachUrl);
-      const teacher = new Teacher(page);
-      await teacher.watches(size);
-      return await measure(teacher, students, browser);
-    } finally {
-      await browser.close();
+  const room = await Classroom.open();
+  const browser = await launchBrowser();
+  try {
+    // If two cores can't keep up with the tabs, they suspect each other, and the page has a storm to show.
+    while (room.students.length < size) {
+      await room.join(1, undefined, withoutFrames);
+      await fullMesh(room.students);
+      await delay(JOIN_EVERY_MS);
     }
-  });
+    const teacher = await Teacher.in(browser, room.server.teachUrl, { viewport: VIEWPORT });
+    await teacher.watches(size);
+    await delay(SETTLED_MS);
+    return await measure(teacher, room.students, browser);
+  } finally {
+    await browser.close();
+    await room.close();
+  }
 }
 
 async function look({ page }: Teacher, students: readonly Student[], browser: Browser) {
@@ -106,7 +116,7 @@ async function scrub(forMs: number): Promise<void> {
 
 /** Measures the time from the click until the last tab obeys, and until the mesh is whole again. */
 async function act(teacher: Teacher, students: readonly Student[]): Promise<Row[]> {
-  const ids = (await Promise.all(students.map((each) => each.call('self')))).map(({ id }) => id!);
+  const ids = await idsOf(students);
   const felt: number[] = [];
   const healed: number[] = [];
   const broadcast: number[] = [];

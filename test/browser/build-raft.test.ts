@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { MODEL, withBug } from '../projects/bugs.ts';
@@ -12,11 +12,11 @@ import { tempFolder } from '../support/temp-folder.ts';
 const FOUND_MS = 3_000;
 
 /** Of a ZIP archive. */
-function* filesIn(zip: Buffer): Generator<readonly [name: string, text: Buffer]> {
+function* filesIn(zip: Buffer): Generator<readonly [name: string, text: string]> {
   for (let at = 0; zip.readUInt32LE(at) === 0x04034b50;) {
     const [packed, name] = [zip.readUInt32LE(at + 18), zip.readUInt16LE(at + 26)];
     const begins = at + 30 + name;
-    yield [zip.toString('utf8', at + 30, begins), inflateRawSync(zip.subarray(begins, begins + packed))];
+    yield [zip.toString('utf8', at + 30, begins), String(inflateRawSync(zip.subarray(begins, begins + packed)))];
     at = begins + packed;
   }
 }
@@ -74,11 +74,7 @@ test('students build Raft in the page, or with the folder that it offers', async
 
   const loading = page.waitForEvent('download');
   await page.getByRole('link', { name: 'Download the folder' }).click();
-  const folder = tempFolder();
-  for (const [name, text] of filesIn(readFileSync(await (await loading).path()))) {
-    mkdirSync(join(folder, dirname(name)), { recursive: true });
-    writeFileSync(join(folder, name), text);
-  }
+  const folder = tempFolder(Object.fromEntries(filesIn(readFileSync(await (await loading).path()))));
   const tryIt = (code: string) => {
     writeFileSync(join(folder, 'build-raft/raft.ts'), code);
     const began = performance.now();

@@ -2,7 +2,6 @@ import { networkInterfaces } from 'node:os';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lanAddresses } from '../../signaling/addresses.ts';
-import { launchBrowser } from '../support/browser.ts';
 import { concludes, openCheck } from '../support/check-pages.ts';
 import { Classroom } from '../support/classroom.ts';
 import { Lan, whyNoLan, WITHOUT_RELAY } from '../support/lan.ts';
@@ -41,25 +40,18 @@ const title = 'two laptops that the Wi-Fi keeps apart';
 
 describe.skipIf(excuse !== null)(excuse === null ? title : `${title} (skipped: ${excuse})`, () => {
   const lan = new Lan();
-  let laptops: { within: readonly string[]; browser: Browser }[] = [];
+  const laptops: { within: readonly string[]; browser: Browser }[] = [];
   let school: Pick<ServerOptions, 'host' | 'within'>;
 
   beforeAll(async () => {
     await lan.open();
-    const { address, within } = lan.addHost();
-    school = { host: address, within };
-    laptops = await Promise.all(
-      [lan.addHost(), lan.addHost()].map(async ({ within }) => {
-        lan.isolate(within);
-        const wrap = (executable: string) => lan.wrap(within, executable);
-        return { within, browser: await launchBrowser({ wrap }) };
-      }),
-    );
+    school = lan.addHost();
+    for (const { within } of [lan.addHost(), lan.addHost()]) {
+      lan.isolate(within);
+      laptops.push({ within, browser: await lan.launch(within) });
+    }
   });
-  afterAll(async () => {
-    await Promise.all(laptops.map(({ browser }) => browser.close()));
-    await lan.close();
-  });
+  afterAll(() => lan.close());
 
   /** Waits for the verdict on both pages, and for a line on one of them. */
   async function says(env: Readonly<Record<string, string>>, verdict: string, line: string) {

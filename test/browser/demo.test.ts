@@ -3,11 +3,10 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import puppeteer from 'puppeteer-core';
 import { build } from 'vite';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { launch, type AnyBrowser, type Tab } from '../support/both-browsers.ts';
 import { launchBrowser } from '../support/browser.ts';
-import { findOrInstallFirefox } from '../support/find-browser.js';
 import { until } from '../support/until.ts';
 
 /** A class without a server, on a host that only serves files. */
@@ -22,28 +21,6 @@ const TYPES: { readonly [extension: string]: string } = {
   '.css': 'text/css',
   '.svg': 'image/svg+xml',
   '.wasm': 'application/wasm',
-};
-
-/** The part of a tab that these tests need, in any browser. */
-interface Tab {
-  goto(url: string): Promise<unknown>;
-  reload(): Promise<unknown>;
-  evaluate(expression: string): Promise<unknown>;
-  close(): Promise<unknown>;
-}
-
-const firefox = findOrInstallFirefox();
-
-const BROWSERS = {
-  async Chromium() {
-    const browser = await launchBrowser();
-    const context = await browser.newContext();
-    return { open: () => context.newPage() as Promise<Tab>, close: () => browser.close() };
-  },
-  async Firefox() {
-    const browser = await puppeteer.launch({ browser: 'firefox', executablePath: firefox!, headless: true });
-    return { open: () => browser.newPage() as Promise<Tab>, close: () => browser.close() };
-  },
 };
 
 let host: Server;
@@ -92,16 +69,16 @@ const whole = (tab: Tab, nodes: number) =>
 const start = `document.querySelector('button.main, main button').click()`;
 
 describe.each(['Chromium', 'Firefox'] as const)('a class without a server in %s', (name) => {
-  let browser: Awaited<ReturnType<(typeof BROWSERS)[typeof name]>>;
+  let browser: AnyBrowser;
   let teacher: Tab;
   let student: Tab;
   let code: string;
 
-  beforeAll(async () => void (browser = await BROWSERS[name]()));
+  beforeAll(async () => void (browser = await launch(name)));
   afterAll(() => browser?.close());
 
   test('one click brings six linked nodes', async () => {
-    teacher = await browser.open();
+    teacher = await browser.newPage();
     await teacher.goto(address);
     await until(() => teacher.evaluate(`Boolean(document.querySelector('main button'))`), {
       what: 'the first page',
@@ -115,7 +92,7 @@ describe.each(['Chromium', 'Firefox'] as const)('a class without a server in %s'
   });
 
   test('a second tab joins as a student, and plays a lab to its result', async () => {
-    student = await browser.open();
+    student = await browser.newPage();
     await student.goto(`${address}student.html#${code}`);
     await whole(teacher, CLASS + 1);
     await teacher.evaluate(`netsplit.teacher.open('did-it-arrive').then(() => 1)`);
@@ -146,7 +123,7 @@ describe.each(['Chromium', 'Firefox'] as const)('a class without a server in %s'
   test('a reload brings everybody back, and without the first tab the others go on', async () => {
     await teacher.reload();
     await whole(teacher, CLASS + 1);
-    const other = await browser.open();
+    const other = await browser.newPage();
     await other.goto(`${address}student.html#${code}`);
     await whole(teacher, CLASS + 2);
     await teacher.close();
@@ -157,7 +134,7 @@ describe.each(['Chromium', 'Firefox'] as const)('a class without a server in %s'
     const isHeard = () => student.evaluate(`JSON.stringify(netsplit.delivered()).includes('hello')`);
     await until(isHeard, { what: 'a message', deadlineMs: 20_000 });
     // Somebody else can still join after that.
-    const third = await browser.open();
+    const third = await browser.newPage();
     await third.goto(`${address}student.html#${code}`);
     await until(async () => (await student.evaluate(peers)) === 2, { what: 'a third student', deadlineMs: 60_000 });
   });
@@ -170,55 +147,46 @@ describe('in a frame of another site', () => {
     ['for which the browser keeps nothing', 'sandbox=allow-scripts'],
   ])('one %s', async (_what, how) => {
     const browser = await launchBrowser();
-    try {
-      const page = await browser.newPage();
-      const errors: string[] = [];
-      page.on('pageerror', ({ message }) => errors.push(message));
-      const { port } = new URL(address);
-      await page.goto(`http://localhost:${port}/frame?${how}`);
-      await page.frameLocator('iframe').getByRole('button', { name: 'Start' }).click();
-      const frame = { evaluate: (code: string) => page.frames()[1]!.evaluate(code) } as Tab;
-      await whole(frame, CLASS);
-      expect(errors).toEqual([]);
-    } finally {
-      await browser.close();
-    }
+    onTestFinished(() => browser.close());
+    const page = await browser.newPage();
+    const errors: string[] = [];
+    page.on('pageerror', ({ message }) => errors.push(message));
+    const { port } = new URL(address);
+    await page.goto(`http://localhost:${port}/frame?${how}`);
+    await page.frameLocator('iframe').getByRole('button', { name: 'Start' }).click();
+    const frame = { evaluate: (code: string) => page.frames()[1]!.evaluate(code) } as Tab;
+    await whole(frame, CLASS);
+    expect(errors).toEqual([]);
   });
 });
 
 test('after ‘Back’, it starts again', async () => {
   // Outside tests, browsers keep the page that you leave, and show it again as it was.
   const browser = await launchBrowser({ without: ['--disable-back-forward-cache'] });
-  try {
-    const page = await (await browser.newContext()).newPage();
-    await page.goto(address);
-    for (const _time of ['first', 'second']) {
-      await page.getByRole('button', { name: 'Start' }).click();
-      await whole(page, CLASS);
-      await page.evaluate('history.back()');
-      await until(async () => page.url() === address, { what: 'the first page', deadlineMs: 20_000 });
-    }
-  } finally {
-    await browser.close();
+  onTestFinished(() => browser.close());
+  const page = await (await browser.newContext()).newPage();
+  await page.goto(address);
+  for (const _time of ['first', 'second']) {
+    await page.getByRole('button', { name: 'Start' }).click();
+    await whole(page, CLASS);
+    await page.evaluate('history.back()');
+    await until(async () => page.url() === address, { what: 'the first page', deadlineMs: 20_000 });
   }
 });
 
 test('after the first class, it works without a network', async () => {
   const browser = await launchBrowser();
-  try {
-    const context = await browser.newContext();
-    const page = await context.newPage();
-    await page.goto(address);
-    await page.getByRole('button', { name: 'Start' }).click();
-    await whole(page, CLASS);
-    await page.evaluate('navigator.serviceWorker.ready.then(() => 1)');
-    host.closeAllConnections();
-    await new Promise((resolve) => host.close(resolve));
-    await page.reload();
-    await whole(page, CLASS);
-    await page.goto(address);
-    await page.getByRole('button', { name: 'Start' }).waitFor();
-  } finally {
-    await browser.close();
-  }
+  onTestFinished(() => browser.close());
+  const context = await browser.newContext();
+  const page = await context.newPage();
+  await page.goto(address);
+  await page.getByRole('button', { name: 'Start' }).click();
+  await whole(page, CLASS);
+  await page.evaluate('navigator.serviceWorker.ready.then(() => 1)');
+  host.closeAllConnections();
+  await new Promise((resolve) => host.close(resolve));
+  await page.reload();
+  await whole(page, CLASS);
+  await page.goto(address);
+  await page.getByRole('button', { name: 'Start' }).waitFor();
 });

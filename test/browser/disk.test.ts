@@ -1,12 +1,10 @@
-import { fileURLToPath } from 'node:url';
-import type { Browser, BrowserContext, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { MAX_KEPT_DISKS } from '../../client/platform/disk/tab-disk.ts';
-import { launchBrowser } from '../support/browser.ts';
-import { Classroom, fullMesh, Student } from '../support/classroom.ts';
+import { Classroom, fullMesh, type Student } from '../support/classroom.ts';
 import { testNodeId } from '../support/node-ids.ts';
-import { type ServedPage, servePage } from '../support/served-page.ts';
 import { holds } from '../support/until.ts';
+import { served } from './pages/serve.ts';
 
 describe('a node whose browser keeps nothing', () => {
   let classroom: Classroom;
@@ -19,8 +17,8 @@ describe('a node whose browser keeps nothing', () => {
   afterAll(() => classroom?.close());
 
   test('that forbids storage: it is in the mesh all the same, and its page says what follows', async () => {
-    const student = await enterWith((context) =>
-      context.addInitScript(() =>
+    const student = await classroom.enter(undefined, (page) =>
+      page.addInitScript(() =>
         Object.defineProperty(window, 'indexedDB', {
           get() {
             throw new DOMException('The operation is insecure.', 'SecurityError');
@@ -38,8 +36,8 @@ describe('a node whose browser keeps nothing', () => {
   });
 
   test('that never opens its storage: the node waits no longer than it must', async () => {
-    const student = await enterWith((context) =>
-      context.addInitScript(() => {
+    const student = await classroom.enter(undefined, (page) =>
+      page.addInitScript(() => {
         IDBFactory.prototype.open = () =>
           Object.create(IDBOpenDBRequest.prototype, {
             addEventListener: { value: () => {} },
@@ -53,7 +51,7 @@ describe('a node whose browser keeps nothing', () => {
 
   test('that has no room left: the node dies with its disk, and lives on without', async () => {
     const { origin } = classroom.server;
-    const student = await enterWith(async (_context, page) => {
+    const student = await classroom.enter(undefined, async (page) => {
       const devtools = await page.context().newCDPSession(page);
       await devtools.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 });
     });
@@ -74,33 +72,12 @@ describe('a node whose browser keeps nothing', () => {
     await witness.hasDelivered(sent.id);
     await student.page.context().close();
   });
-
-  async function enterWith(prepare: (context: BrowserContext, page: Page) => Promise<unknown>) {
-    const context = await classroom.browser.newContext();
-    const page = await context.newPage();
-    await prepare(context, page);
-    const student = new Student(page);
-    await page.goto(classroom.server.joinUrl);
-    return student;
-  }
 });
 
 describe('the disks of a browser', () => {
-  let served: ServedPage;
-  let browser: Browser;
-  let context: BrowserContext;
+  const open = served('disk-shelf');
   let page: Page;
-
-  beforeAll(async () => {
-    served = await servePage(fileURLToPath(new URL('./pages/vite.config.ts', import.meta.url)));
-    browser = await launchBrowser();
-    context = await browser.newContext();
-    page = await openPage();
-  });
-  afterAll(async () => {
-    await browser?.close();
-    await served?.close();
-  });
+  beforeAll(async () => void (page = await open()));
 
   test('batches are durable in their order, and keys come back as they were first put', async () => {
     const batches: [string, number | null][][] = [
@@ -128,7 +105,7 @@ describe('the disks of a browser', () => {
   });
 
   test('of nodes that are gone the last used are kept, and of those that live all', async () => {
-    const living = await openPage();
+    const living = await open();
     const held = await living.evaluate(() => window.shelf!.hold());
     const others = Array.from({ length: MAX_KEPT_DISKS + 3 }, (_, i) => testNodeId(i));
     for (const id of others) await page.evaluate((each) => window.shelf!.leave(each), id);
@@ -143,11 +120,4 @@ describe('the disks of a browser', () => {
     // The living node's disk is listed too, so that a later tidy-up finds it.
     expect(await page.evaluate(() => localStorage.length)).toBe(names.length);
   });
-
-  async function openPage(): Promise<Page> {
-    const opened = await context.newPage();
-    await opened.goto(`${served.url}disk-shelf.html`);
-    await holds(opened, () => window.shelf !== undefined);
-    return opened;
-  }
 });

@@ -13,7 +13,7 @@ test('SIG-16 programs that fill a room without being tabs give way to students, 
   onTestFinished(() => classroom.close());
   const { origin } = classroom.server;
   const code = parseRoomCode(classroom.server.code)!;
-  const { page } = await classroom.teach();
+  const page = await classroom.teach();
   const programs = Array.from({ length: MAX_CAPACITY }, () => tab({ port: Number(new URL(origin).port) }));
   const entries = await Promise.all(programs.map((each, i) => each.enter(code, { name: `Program ${i}` })));
   expect(entries.every(({ ok }) => ok)).toBe(true);

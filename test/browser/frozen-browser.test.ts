@@ -4,7 +4,7 @@ import { MAX_SUSPICION_MS } from '../../src/services/membership/beliefs.ts';
 import { PAUSE_THRESHOLD_MS } from '../../src/runtime/node.ts';
 import { BrowserProcesses } from '../support/browser-processes.ts';
 import { launchBrowser } from '../support/browser.ts';
-import { Classroom, fullMesh, Student } from '../support/classroom.ts';
+import { Classroom, fullMesh, studentIn } from '../support/classroom.ts';
 
 /** Anybody else who was silent for this long would have been declared dead. */
 const FROZEN_MS = MAX_SUSPICION_MS + 2_000;
@@ -16,9 +16,7 @@ test('NODE-11 MEMBER-9 a laptop whose lid was closed notes one pause, and declar
   const frozen = await classroom.join(2);
   const awake = await launchBrowser();
   onTestFinished(() => awake.close());
-  const outsider = new Student(await awake.newPage());
-  await outsider.page.goto(classroom.server.joinUrl);
-  const all = [...frozen, outsider];
+  const all = [...frozen, await studentIn(awake, classroom.server.joinUrl)];
   await fullMesh(all);
   // Failure detectors start to work once they have measured a round trip.
   for (const student of all)

@@ -1,17 +1,11 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import type { Browser, BrowserContext, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { startStun, type StunServer } from '../../signaling/stun-server.ts';
+import type { Page } from 'playwright-core';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import type { Incarnation } from '../../src/vocabulary.ts';
 import type { Member } from '../../src/wire/signaling-messages.ts';
-import { launchBrowser, launchPersistent } from '../support/browser.ts';
-import { BrowserProcesses } from '../support/browser-processes.ts';
+import { Laptop } from '../support/laptop.ts';
 import { testNodeId } from '../support/node-ids.ts';
-import { servePage, type ServedPage } from '../support/served-page.ts';
 import { holds } from '../support/until.ts';
+import { served } from './pages/serve.ts';
 
 /** So many that some are left when the browser dies, however late a busy machine kills it. */
 const STEPS = 5_000;
@@ -25,54 +19,29 @@ const READER = 99;
  * Whatever another browser has received must be on the disk that the next incarnation finds.
  */
 describe('a browser that is killed while its node stores and sends', () => {
-  const processes = new BrowserProcesses();
-  let stun: StunServer;
-  let served: ServedPage;
-  let profile: string;
-  let readersBrowser: Browser;
-  let reader: Page;
+  const open = served('store-then-send');
 
-  beforeAll(async () => {
-    served = await servePage(fileURLToPath(new URL('./pages/vite.config.ts', import.meta.url)));
-    stun = (await startStun({
-      host: '127.0.0.1',
-      port: 0,
-      clock: () => performance.now(),
-      count: () => undefined,
-    }))!;
-    profile = await mkdtemp(join(tmpdir(), 'netsplit-profile-'));
-    readersBrowser = await launchBrowser();
-  });
-  afterAll(async () => {
-    await readersBrowser?.close();
-    await stun?.close();
-    await served?.close();
-    await rm(profile, { recursive: true, force: true });
-  });
-
-  /** Each has its own number, and so its own disk. */
   for (let writer = 1; writer <= KILLS; writer++)
     test(`STORE-1 kill ${writer} of ${KILLS}: nothing was received whose store is missing`, async () => {
       const killAt = 1 + Math.floor(Math.random() * LATEST_KILL);
-      const doomed = await openBrowser();
-      const page = await openKeeper(doomed, member(writer, 1));
-      reader = await openKeeper(readersBrowser, member(READER, 1));
-      await link(page, member(writer, 1), reader);
+      const laptop = await Laptop.buy();
+      onTestFinished(() => laptop.scrap());
+      const page = await open(await laptop.start());
+      const reader = await open();
+      await live(page, member(writer, 1));
+      await live(reader, member(READER + writer, 1));
+      await link(page, member(writer, 1), reader, member(READER + writer, 1));
 
-      const kill = processes.aim();
-      const gone = new Promise((resolve) => doomed.once('close', resolve));
+      const kill = laptop.aim();
       const reached = reader.evaluate((count) => window.keeper!.reached(count), killAt);
       page.evaluate((count) => window.keeper!.run(count), STEPS).catch(() => 'killed');
       await reached;
-      kill();
-      await gone;
+      await kill();
 
-      const next = await openBrowser();
-      const again = await openPage(next, member(writer, 2));
-      const stored = await again.evaluate(() => window.keeper!.live());
+      const again = await open(await laptop.start());
+      const stored = await live(again, member(writer, 2));
       const restarts = await again.evaluate(() => window.keeper!.restarts());
       const received = await reader.evaluate(() => window.keeper!.received());
-      await next.close();
       await reader.close();
 
       const told = `killed at ${killAt}: ${received.length} received, ${stored.length} stored`;
@@ -88,29 +57,17 @@ describe('a browser that is killed while its node stores and sends', () => {
       expect(restarts, told).toEqual([stored.length + 1]);
     });
 
-  function openBrowser(): Promise<BrowserContext> {
-    return launchPersistent(profile, { args: [processes.mark] });
-  }
-
-  async function openPage(browser: Browser | BrowserContext, self: Member): Promise<Page> {
-    const page = await browser.newPage();
-    await page.goto(`${served.url}store-then-send.html`);
-    await holds(page, () => window.makeKeeper !== undefined);
-    await page.evaluate(([who, port]) => window.makeKeeper!(who, port), [self, stun.port] as const);
-    return page;
-  }
-
-  async function openKeeper(browser: Browser | BrowserContext, self: Member): Promise<Page> {
-    const page = await openPage(browser, self);
-    await page.evaluate(() => window.keeper!.live());
-    return page;
+  /** @returns what it finds on its disk */
+  async function live(page: Page, self: Member) {
+    await page.evaluate((who) => window.makeKeeper!(who), self);
+    return page.evaluate(() => window.keeper!.live());
   }
 
   /** The test carries the signals between the two browsers. */
-  async function link(page: Page, self: Member, other: Page): Promise<void> {
+  async function link(page: Page, self: Member, other: Page, reader: Member): Promise<void> {
     await carryTo(page, other);
     await carryTo(other, page);
-    await page.evaluate((them) => window.keeper!.mesh.takeMember(them), member(READER, 1));
+    await page.evaluate((them) => window.keeper!.mesh.takeMember(them), reader);
     await other.evaluate((them) => window.keeper!.mesh.takeMember(them), self);
     for (const each of [page, other]) await holds(each, () => window.keeper!.mesh.neighbours().length === 1);
   }

@@ -19,8 +19,7 @@ describe('every lab, from the question to the result', () => {
 
   beforeAll(async () => {
     classroom = await Classroom.open();
-    teacher = new Teacher((await classroom.teach()).page);
-    await teacher.is('joined');
+    teacher = await Teacher.of(classroom);
     await teacher.classmates(SOLO_CLASSMATES);
     await teacher.watches(SOLO_CLASSMATES);
   }, 120_000);

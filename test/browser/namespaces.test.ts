@@ -1,7 +1,5 @@
-import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { launchBrowser } from '../support/browser.ts';
-import { fullMesh, Student } from '../support/classroom.ts';
+import { fullMesh, studentIn, type Student } from '../support/classroom.ts';
 import { Lan, whyNoLan, WITHOUT_RELAY } from '../support/lan.ts';
 import { whyWithout } from '../support/programs.ts';
 import { startTestServer, type TestServer } from '../support/server.ts';
@@ -16,7 +14,6 @@ type Within = readonly string[];
 class SchoolNetwork {
   readonly lan = new Lan();
   server!: TestServer;
-  #browsers: Browser[] = [];
 
   /** @param hinder puts obstacles between the laptops, given the command prefix of each */
   async open(
@@ -25,20 +22,13 @@ class SchoolNetwork {
     env: Readonly<Record<string, string>> = {},
   ): Promise<Student[]> {
     await this.lan.open();
-    const { address, within } = this.lan.addHost();
-    this.server = await startTestServer({ host: address, within, env });
+    this.server = await startTestServer({ ...this.lan.addHost(), env });
     const all = Array.from({ length: laptops }, () => this.lan.addHost().within);
     hinder(this.lan, all);
-    this.#browsers = await Promise.all(
-      all.map((laptop) => launchBrowser({ wrap: (executable) => this.lan.wrap(laptop, executable) })),
-    );
-    const students = await Promise.all(this.#browsers.map(async (browser) => new Student(await browser.newPage())));
-    await Promise.all(students.map(({ page }) => page.goto(this.server.joinUrl)));
-    return students;
+    return Promise.all(all.map(async (laptop) => studentIn(await this.lan.launch(laptop), this.server.joinUrl)));
   }
 
   async close(): Promise<void> {
-    await Promise.all(this.#browsers.map((browser) => browser.close()));
     await this.server?.stop();
     await this.lan.close();
   }

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { turnOf } from '../../src/room/versioned-choice.ts';
 import type { NodeId } from '../../src/vocabulary.ts';
-import { Classroom, fullMesh, type Student } from '../support/classroom.ts';
+import { Classroom, fullMesh, idsOf, type Student } from '../support/classroom.ts';
 import { ElectingTabs } from '../support/electing-tabs.ts';
 import { rendererOf } from '../support/renderer.ts';
 import { get, lastNote, put } from '../support/store-tabs.ts';
@@ -38,10 +38,10 @@ describe(`${VOTERS} tabs that vote`, () => {
 
   beforeAll(async () => {
     classroom = await Classroom.open();
-    teacher = new Teacher((await classroom.teach()).page);
+    teacher = await Teacher.of(classroom);
     students = await classroom.join(VOTERS);
     await fullMesh(students);
-    ids = await new ElectingTabs(students).idsOf();
+    ids = await idsOf(students);
     await teacher.watches(VOTERS);
   }, 180_000);
   afterAll(() => classroom?.close());

@@ -30,8 +30,7 @@ describe('students’ own code in a class', () => {
 
   beforeAll(async () => {
     classroom = await Classroom.open();
-    teacher = new Teacher((await classroom.teach()).page);
-    await teacher.is('joined');
+    teacher = await Teacher.of(classroom);
     students = await classroom.join(STUDENTS);
     await teacher.watches(STUDENTS);
     names = await Promise.all(students.map(async (student) => (await student.call('self')).name!));

@@ -1,12 +1,9 @@
-import { fileURLToPath } from 'node:url';
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { Page } from 'playwright-core';
+import { beforeAll, describe, expect, test } from 'vitest';
 import * as automerge from '@automerge/automerge';
 import { campaign, SIMULATIONS, WITH_AUTOMERGE } from '../scenarios/campaign.ts';
-import { launchBrowser } from '../support/browser.ts';
 import { sampleLatencies } from '../support/sample-latencies.ts';
-import { servePage, type ServedPage } from '../support/served-page.ts';
-import { holds } from '../support/until.ts';
+import { served } from './pages/serve.ts';
 
 const NODES = 5;
 /** Per scenario. If the two differ at all, it soon shows in every run. */
@@ -15,21 +12,9 @@ const DRAWS = 10_000;
 
 /** Recordings of a class are replayed elsewhere, and seeds from the command line are watched in a tab. */
 describe('the simulator in Chromium', () => {
-  let served: ServedPage;
-  let browser: Browser;
+  const open = served('same-trace');
   let page: Page;
-
-  beforeAll(async () => {
-    served = await servePage(fileURLToPath(new URL('./pages/vite.config.ts', import.meta.url)));
-    browser = await launchBrowser();
-    page = await browser.newPage();
-    await page.goto(`${served.url}same-trace.html`);
-    await holds(page, () => window.runSeeds !== undefined);
-  });
-  afterAll(async () => {
-    await browser?.close();
-    await served?.close();
-  });
+  beforeAll(async () => void (page = await open()));
 
   // Automerge's WebAssembly is the same in both, but its bindings aren't.
   for (const simulation of [...SIMULATIONS, WITH_AUTOMERGE.from(automerge)])

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { MODEL } from '../projects/bugs.ts';
-import { Classroom, fullMesh } from '../support/classroom.ts';
+import { Classroom, fullMesh, idsOf } from '../support/classroom.ts';
 import { ElectingTabs } from '../support/electing-tabs.ts';
 import { get, put, putUntilOne } from '../support/store-tabs.ts';
 import { Teacher } from '../support/teacher.ts';
@@ -15,9 +15,8 @@ test('the class’s store runs on a student’s Raft, and the page says which ru
 }) => {
   const classroom = await Classroom.open();
   onTestFinished(() => classroom.close());
-  const { page } = await classroom.teach();
-  const teacher = new Teacher(page);
-  await teacher.is('joined');
+  const teacher = await Teacher.of(classroom);
+  const { page } = teacher;
   const students = await classroom.join(STUDENTS);
   await fullMesh(students);
   await teacher.watches(STUDENTS);
@@ -41,7 +40,7 @@ test('the class’s store runs on a student’s Raft, and the page says which ru
   expect(await get(students[1]!, 'before')).toMatchObject({ ok: true, value: 'kept' });
 
   // The leader dies.
-  const ids = await tabs.idsOf();
+  const ids = await idsOf(students);
   const old = students[ids.indexOf(await tabs.agree())]!;
   const rest = students.filter((student) => student !== old);
   const killedAt = Date.now();
@@ -49,7 +48,7 @@ test('the class’s store runs on a student’s Raft, and the page says which ru
   await putUntilOne(rest[0]!, killedAt);
 
   // A wall is drawn and healed. Whatever was confirmed stays.
-  const others = await tabs.idsOf(rest);
+  const others = await idsOf(rest);
   await teacher.order('partition', [others.slice(0, 2), others.slice(2)]);
   const confirmed: number[] = [];
   for (let i = 0; i < 10; i++) {

@@ -1,16 +1,13 @@
-import puppeteer, { type Browser, type Page } from 'puppeteer-core';
+import type { Browser, Page } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
+import { firefox, launchFirefox } from '../support/both-browsers.ts';
 import { Classroom, type Student } from '../support/classroom.ts';
-import { findOrInstallFirefox } from '../support/find-browser.js';
 import { story } from '../support/story.ts';
 import { until } from '../support/until.ts';
-
-/** Firefox and Chromium share a class. Firefox is unmodified, and driven by WebDriver BiDi. */
 
 const STEP_MS = 60_000;
 const PROJECTOR = { width: 1920, height: 1080 };
 
-const firefox = findOrInstallFirefox();
 if (firefox === undefined) console.log('skipped: there is no Firefox on this computer');
 
 describe.skipIf(firefox === undefined)('a class of both browsers', () => {
@@ -38,11 +35,7 @@ describe.skipIf(firefox === undefined)('a class of both browsers', () => {
 
   beforeAll(async () => {
     classroom = await Classroom.open();
-    browser = await puppeteer.launch({
-      browser: 'firefox',
-      executablePath: firefox!,
-      headless: true,
-    });
+    browser = await launchFirefox();
     const { joinUrl } = classroom.server;
     tabs = [await open(joinUrl), await open(joinUrl)];
     chromium = await classroom.join(2);

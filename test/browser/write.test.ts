@@ -1,19 +1,11 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import puppeteer from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { launchBrowser } from '../support/browser.ts';
-import { findOrInstallFirefox } from '../support/find-browser.js';
+import { launch, type AnyBrowser, type Tab } from '../support/both-browsers.ts';
 import { startTestServer, type TestServer } from '../support/server.ts';
 import { until } from '../support/until.ts';
 import { ATTACKS, escapes } from '../write/attacks.ts';
 import { changed, EXERCISES } from '../write/exercises.ts';
-
-/** The part of a page that these tests need, in any browser. */
-interface Tab {
-  goto(url: string): Promise<unknown>;
-  evaluate(expression: string): Promise<unknown>;
-}
 
 interface Found {
   readonly runs: number;
@@ -25,29 +17,17 @@ interface Found {
 /** In messages: short enough for a student to follow. */
 const SHORT = 700;
 
-const firefox = findOrInstallFirefox();
-
-const BROWSERS = {
-  async Chromium() {
-    const browser = await launchBrowser();
-    return { tab: (await browser.newPage()) as Tab, close: () => browser.close() };
-  },
-  async Firefox() {
-    const browser = await puppeteer.launch({ browser: 'firefox', executablePath: firefox!, headless: true });
-    return { tab: (await browser.newPage()) as Tab, close: () => browser.close() };
-  },
-};
-
 describe.each(['Chromium', 'Firefox'] as const)('students’ code in %s', (name) => {
   let server: TestServer;
-  let browser: Awaited<ReturnType<(typeof BROWSERS)[typeof name]>>;
+  let browser: AnyBrowser;
+  let tab: Tab;
   /** Receives whatever gets out of the sandbox. */
   let outside: Server;
   let heard: string[] = [];
 
   const open = async (lab: string) => {
-    await browser.tab.goto(new URL(`/write/${lab}`, server.joinUrl).href);
-    await until(() => browser.tab.evaluate('Boolean(window.netsplit?.write)'), {
+    await tab.goto(new URL(`/write/${lab}`, server.joinUrl).href);
+    await until(() => tab.evaluate('Boolean(window.netsplit?.write)'), {
       what: 'the editor',
       deadlineMs: 60_000,
     });
@@ -56,14 +36,15 @@ describe.each(['Chromium', 'Firefox'] as const)('students’ code in %s', (name)
     const files = Object.entries(changes).map(
       ([file, text]) => `w.source(${JSON.stringify(text)}, ${JSON.stringify(file)});`,
     );
-    return (await browser.tab.evaluate(
+    return (await tab.evaluate(
       `(async () => { const w = netsplit.write; ${files.join('')} return JSON.parse(JSON.stringify(await w.try({ runs: ${runs} }))); })()`,
     )) as Found;
   };
 
   beforeAll(async () => {
     server = await startTestServer();
-    browser = await BROWSERS[name]();
+    browser = await launch(name);
+    tab = await browser.newPage();
     outside = createServer((request, response) => {
       heard.push(request.url!);
       response
@@ -85,13 +66,13 @@ describe.each(['Chromium', 'Firefox'] as const)('students’ code in %s', (name)
     'WRITE-3 $lab: a solution passes, and mistakes fail',
     async ({ lab, begin, solution, mistakes }) => {
       await open(lab);
-      await browser.tab.evaluate(`netsplit.write.begin('${begin}')`);
+      await tab.evaluate(`netsplit.write.begin('${begin}')`);
       const files = [...new Set([...solution, ...Object.values(mistakes).flat()].map(([file]) => file))];
       const code = Object.fromEntries(
         await Promise.all(
           files.map(async (file) => [
             file,
-            (await browser.tab.evaluate(`netsplit.write.source(undefined, '${file}')`)) as string,
+            (await tab.evaluate(`netsplit.write.source(undefined, '${file}')`)) as string,
           ]),
         ),
       ) as { [file: string]: string };
@@ -107,10 +88,10 @@ describe.each(['Chromium', 'Firefox'] as const)('students’ code in %s', (name)
   );
 
   test('a student who mends the bug is told so', async () => {
-    const shown = async () => (await browser.tab.evaluate('document.querySelector("h2").textContent')) as string;
+    const shown = async () => (await tab.evaluate('document.querySelector("h2").textContent')) as string;
     await open('did-it-arrive');
-    const builtIn = (await browser.tab.evaluate('netsplit.write.source()')) as string;
-    await browser.tab.evaluate("netsplit.write.begin('bug')");
+    const builtIn = (await tab.evaluate('netsplit.write.source()')) as string;
+    await tab.evaluate("netsplit.write.begin('bug')");
     await attempt({});
     expect(await shown()).toMatch('Buyers who got a ticket: 0%');
     await attempt({ 'ticket-shop.ts': builtIn });
@@ -121,7 +102,7 @@ describe.each(['Chromium', 'Firefox'] as const)('students’ code in %s', (name)
     await open('two-generals');
     heard = [];
     const { port } = outside.address() as AddressInfo;
-    const protocol = (await browser.tab.evaluate('netsplit.write.source()')) as string;
+    const protocol = (await tab.evaluate('netsplit.write.source()')) as string;
     const { problem, runs } = await attempt({ 'generals.ts': `${code(port)}\n${protocol}` }, 20);
     if (stops && !(mayPass && problem === null)) expect(problem?.message).toMatch(stops);
     else expect({ problem, runs }).toEqual({ problem: null, runs: 20 });
@@ -133,9 +114,9 @@ describe.each(['Chromium', 'Firefox'] as const)('students’ code in %s', (name)
 
   test('the same requests get through from a page without a sandbox', async () => {
     const { port } = outside.address() as AddressInfo;
-    await browser.tab.goto(`http://127.0.0.1:${port}/page`);
+    await tab.goto(`http://127.0.0.1:${port}/page`);
     heard = [];
-    await browser.tab.evaluate(escapes(port));
+    await tab.evaluate(escapes(port));
     await until(() => heard.length >= 2, { what: 'the requests', deadlineMs: 20_000 });
   });
 });

@@ -17,7 +17,7 @@ describe('the door of a room', () => {
 
   beforeAll(async () => {
     classroom = await Classroom.open();
-    teacher = (await classroom.teach()).page;
+    teacher = await classroom.teach();
     await teacher.getByRole('button', { name: /^Class/ }).click();
     await teacher.getByRole('heading', { name: 'Class' }).waitFor();
   });
@@ -42,13 +42,14 @@ describe('the door of a room', () => {
   });
 
   step('a wrong key opens no teacher’s page', async () => {
-    const { page } = await classroom.teach(`${classroom.server.joinUrl}/teach#${'0'.repeat(32)}`);
+    const page = await classroom.teach(`${classroom.server.joinUrl}/teach#${'0'.repeat(32)}`);
     await seen(page, 'Not the teacher’s key');
     await page.close();
   });
 
   step('the teacher’s key is not in the address, and its tab keeps it', async () => {
-    const { page, context } = await classroom.teach();
+    const page = await classroom.teach();
+    const context = page.context();
     const isTeachers = (page: Page) => page.getByRole('button', { name: /^Class/ }).waitFor();
     const address = `${classroom.server.joinUrl}/teach`;
     await isTeachers(page);

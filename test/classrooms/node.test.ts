@@ -26,7 +26,7 @@ describe('a node in a tab, over plain http', () => {
     const args = [`--host-resolver-rules=MAP ${HOST} 127.0.0.1`];
     classroom = await Classroom.open({ browser: { args }, server: { args: ['--allowed-hosts', HOST] } });
     url = named(classroom.server.joinUrl);
-    teacher = (await classroom.teach(named(classroom.server.teachUrl))).page;
+    teacher = await classroom.teach(named(classroom.server.teachUrl));
     [first, ...others] = (await classroom.join(3, url)) as [Student, ...Student[]];
     await fullMesh(classroom.students);
   });
@@ -219,7 +219,7 @@ describe('a node in a tab, over plain http', () => {
     for (const { page } of all()) await page.getByText('The server is gone').first().waitFor({ state: 'hidden' });
     const newcomer = await classroom.enter(url);
     await fullMesh([...all(), newcomer]);
-    teacher = (await classroom.teach(named(classroom.server.teachUrl))).page;
+    teacher = await classroom.teach(named(classroom.server.teachUrl));
     expect(await lives()).toEqual(before);
     expect(await openLinks(newcomer)).toEqual(before.map(([id]) => id).sort());
     for (const node of [...all(), newcomer]) await waitForShownState(teacher, node, 'in the mesh');

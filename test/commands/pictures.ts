@@ -35,17 +35,14 @@ buildIfStale(fileURLToPath(new URL('../..', import.meta.url)));
 const server = await startTestServer();
 const browser = await launchBrowser();
 try {
-  const context = await browser.newContext({
+  const teacher = await Teacher.in(browser, server.teachUrl, {
     viewport: SIZE,
     colorScheme: 'light',
     reducedMotion: 'reduce',
     // The loop adds styles to the page.
     bypassCSP: true,
   });
-  const page = await context.newPage();
-  await page.goto(server.teachUrl);
-  const teacher = new Teacher(page);
-  await teacher.is('joined');
+  const { page } = teacher;
   const students = await teacher.classmates(CLASS);
   await teacher.watches(CLASS);
   await split(teacher);

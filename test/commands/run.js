@@ -1,9 +1,10 @@
 import { fileURLToPath } from 'node:url';
 import { installMissing, LaunchError } from '../../signaling/launch/install.js';
 
-/** `npm run check`, `grade`, `pictures`, `sim` and `soak`: installs what's missing, then runs the command here. */
+/** Installs what's missing, then runs one of these commands. */
 
 const COMMANDS = {
+  bench: () => import('./bench.ts'),
   check: () => import('./check.ts'),
   grade: () => import('./grade.ts'),
   pictures: () => import('./pictures.ts'),

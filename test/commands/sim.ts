@@ -9,6 +9,7 @@ import { proveLab, showLab } from '../../src/simulator/lab-proof.ts';
 import { tryPuzzle } from '../../src/simulator/puzzle.ts';
 import { fewestMoves } from '../support/fewest-moves.ts';
 import { recordingOfSeed } from '../support/simulated-recording.ts';
+import { answer, BadQuestion, whole } from './question.ts';
 
 const USAGE = `npm run sim -- --scenario NAME [--nodes N] [--seed S] [--seeds K]
 
@@ -35,8 +36,6 @@ const MAX_SEEDS = 1_000_000;
 const MAX_MOVES = 3;
 
 const NAMES = [...SIMULATIONS, WITH_AUTOMERGE].map(({ name }) => name).sort();
-
-class BadQuestion extends Error {}
 
 async function main(): Promise<number> {
   const { values } = parseArgs({
@@ -125,7 +124,7 @@ async function prove(
       continue;
     }
     const counts = Object.entries(outcomes).sort(([, a], [, b]) => b - a);
-    const shown = counts.map(([answer, count]) => `${count} ‘${answer}’${right.includes(answer) ? ' ✓' : ''}`);
+    const shown = counts.map(([said, count]) => `${count} ‘${said}’${right.includes(said) ? ' ✓' : ''}`);
     console.log(
       `${round}: of ${rounds} rounds ${stories} tell a story and ${sentences.length} say why not; they show ${shown.join(', ')}`,
     );
@@ -169,16 +168,4 @@ async function load(file: string): Promise<Simulation> {
   return module.simulation;
 }
 
-function whole(option: string, text: string, min: number, max: number): number {
-  const number = Number(text);
-  if (/^\d+$/.test(text) && number >= min && number <= max) return number;
-  throw new BadQuestion(`--${option} must be a whole number from ${min} to ${max}, not '${text}'`);
-}
-
-try {
-  process.exitCode = await main();
-} catch (error) {
-  const isTheirs = error instanceof BadQuestion || (error as { code?: string }).code?.startsWith('ERR_PARSE_ARGS');
-  console.error(isTheirs ? (error as Error).message : error);
-  process.exitCode = 2;
-}
+await answer(main);

@@ -5,7 +5,7 @@ import { attacks } from '../soak/attacks.ts';
 import { kill } from '../soak/kill.ts';
 import { lecture } from '../soak/lecture.ts';
 import { lessons } from '../soak/lessons.ts';
-import { leader } from '../soak/leader.ts';
+import { leader, voters } from '../soak/leader.ts';
 import { lock } from '../soak/lock.ts';
 import { quiet } from '../soak/quiet.ts';
 import { reload } from '../soak/reload.ts';
@@ -13,11 +13,11 @@ import { keeps, type Finding, type Soak, type SoakOption, type SoakOptions } fro
 import { sleep } from '../soak/sleep.ts';
 import { suspend } from '../soak/suspend.ts';
 import { third } from '../soak/third.ts';
-import { voters } from '../soak/voters.ts';
 import { watch } from '../soak/watch.ts';
 import { whatIf } from '../soak/what-if.ts';
 import { writes } from '../soak/writes.ts';
 import { findOrFetchBrowser } from '../support/find-browser.js';
+import { answer, BadQuestion, whole } from './question.ts';
 
 const USAGE = `npm run soak -- NAME [--trials N]
 
@@ -68,8 +68,6 @@ const SOAKS: { readonly [name: string]: readonly [Soak, ...SoakOption[]] } = {
 const MAX_TRIALS = 10_000;
 const MAX_MINUTES = 24 * 60;
 
-class BadQuestion extends Error {}
-
 async function main(): Promise<number> {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
@@ -92,9 +90,9 @@ async function main(): Promise<number> {
   const ignored = Object.keys(values).find((option) => !taken.includes(option as SoakOption));
   if (ignored !== undefined) throw new BadQuestion(`${name} takes no --${ignored}, only --${taken.join(' and --')}`);
   const options: SoakOptions = {
-    trials: whole('trials', values.trials ?? '20', MAX_TRIALS),
-    minutes: whole('minutes', values.minutes ?? '10', MAX_MINUTES),
-    first: values.first === undefined ? 0 : whole('first', values.first, MAX_TRIALS),
+    trials: whole('trials', values.trials ?? '20', 1, MAX_TRIALS),
+    minutes: whole('minutes', values.minutes ?? '10', 1, MAX_MINUTES),
+    first: whole('first', values.first ?? '0', 0, MAX_TRIALS),
     split: splitOf(values.split),
     tell: (line) => console.log(line),
   };
@@ -118,16 +116,4 @@ function splitOf(text: string | undefined): SoakOptions['split'] {
   throw new BadQuestion(`--split must be cut or blackhole, not '${text}'`);
 }
 
-function whole(option: string, text: string, max: number): number {
-  const number = Number(text);
-  if (/^\d+$/.test(text) && number >= 1 && number <= max) return number;
-  throw new BadQuestion(`--${option} must be a whole number from 1 to ${max}, not '${text}'`);
-}
-
-try {
-  process.exitCode = await main();
-} catch (error) {
-  const isTheirs = error instanceof BadQuestion || (error as { code?: string }).code?.startsWith('ERR_PARSE_ARGS');
-  console.error(isTheirs ? (error as Error).message : error);
-  process.exitCode = 2;
-}
+await answer(main);

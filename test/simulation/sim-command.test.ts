@@ -1,12 +1,11 @@
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { simulation } from '../support/planted-bug.ts';
+import { tempFolder } from '../support/temp-folder.ts';
+import { REPOSITORY } from '../tools/run-tool.ts';
 
-const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const PLANTED = 'test/support/planted-bug.ts';
 
 interface Ended {
@@ -19,7 +18,7 @@ interface Ended {
 function command(name: string, ...options: string[]): Promise<Ended> {
   const args = ['test/commands/run.js', name, ...options];
   return new Promise((resolve) =>
-    execFile(process.execPath, args, { cwd: ROOT, timeout: 100_000 }, (error, stdout, stderr) =>
+    execFile(process.execPath, args, { cwd: REPOSITORY, timeout: 100_000 }, (error, stdout, stderr) =>
       resolve({ status: error?.code ?? 0, stderr, lines: stdout.trim().split('\n') }),
     ),
   );
@@ -52,9 +51,7 @@ test('SIM-9 a planted bug is found within 200 seeds, shrinks to the least faults
 });
 
 test('HISTORY-4 what the clients of a seed did is written down, and the checker reads it', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'netsplit-history-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const file = join(folder, 'history.txt');
+  const file = join(tempFolder(), 'history.txt');
   const run = ['--nodes', '5', '--seed', '2', '--seeds', '1', '--history', file];
   expect((await sim('--scenario', 'raft', ...run)).status).toBe(0);
   expect(readFileSync(file, 'utf8').split('\n').length).toBeGreaterThan(20);

@@ -12,7 +12,7 @@ import { Classroom, fullMesh, Student } from '../support/classroom.ts';
 import { lessonOf, playToTheEnd, startLab } from '../support/played-lab.ts';
 import { percentile } from '../support/percentile.ts';
 import { Teacher } from '../support/teacher.ts';
-import type { Soak } from './soak.ts';
+import { none, told, type Soak } from './soak.ts';
 
 const STUDENTS = 5;
 const MINUTE_MS: Milliseconds = 60_000;
@@ -40,9 +40,8 @@ const LABS = ['two-generals', 'did-it-arrive', 'two-kings', 'traitors', 'one-loc
 export const attacks: Soak = async ({ minutes, first, tell }) => {
   const classroom = await Classroom.open();
   try {
-    const teacher = new Teacher((await classroom.teach()).page);
+    const teacher = await Teacher.of(classroom);
     const observer = new Student(teacher.page);
-    await teacher.is('joined');
     const students = await classroom.join(STUDENTS);
     const hostile = await HostileTab.join(classroom);
     await fullMesh(classroom.students);
@@ -156,27 +155,22 @@ export const attacks: Soak = async ({ minutes, first, tell }) => {
     const usualMs = percentile(freezes.before, MOST);
     const stillThere = await Promise.all(students.map(async (student) => (await student.call('self')).state));
     return [
-      { figure: 'mutated messages to tabs', value: found.sent, unit: '', atMost: null },
-      { figure: 'freezes without an attack, p95', value: usualMs, unit: 'ms', atMost: null },
+      told('mutated messages to tabs', found.sent),
+      told('freezes without an attack, p95', usualMs, 'ms'),
       {
         figure: 'freezes under attack, p95',
         value: percentile(freezes.meanwhile, MOST),
         unit: 'ms',
         atMost: Math.max(FREEZE_MS, usualMs),
       },
-      { figure: 'the longest of them', value: Math.max(...freezes.meanwhile), unit: 'ms', atMost: null },
-      { figure: 'rounds', value: found.rounds, unit: '', atMost: null },
-      { figure: 'rounds that the teacher ended', value: found.endedByTeacher, unit: '', atMost: null },
-      { figure: 'rounds without a result', value: found.rounds - found.results, unit: '', atMost: 0 },
-      { figure: 'false names that were believed', value: found.falseNames, unit: '', atMost: 0 },
-      { figure: 'rounds with false answers', value: found.falseAnswers, unit: '', atMost: 0 },
-      { figure: 'errors that pages reported', value: found.errors, unit: '', atMost: 0 },
-      {
-        figure: 'students who were thrown out',
-        value: stillThere.filter((state) => state !== 'joined').length,
-        unit: '',
-        atMost: 0,
-      },
+      told('the longest of them', Math.max(...freezes.meanwhile), 'ms'),
+      told('rounds', found.rounds),
+      told('rounds that the teacher ended', found.endedByTeacher),
+      none('rounds without a result', found.rounds - found.results),
+      none('false names that were believed', found.falseNames),
+      none('rounds with false answers', found.falseAnswers),
+      none('errors that pages reported', found.errors),
+      none('students who were thrown out', stillThere.filter((state) => state !== 'joined').length),
     ];
   } finally {
     await classroom.close();

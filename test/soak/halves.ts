@@ -1,5 +1,5 @@
 import { KillableClass } from '../support/killable-class.ts';
-import type { Finding, Soak, SoakOptions } from './soak.ts';
+import { told, type Finding, type Soak, type SoakOptions } from './soak.ts';
 
 export const CLASS = 8;
 
@@ -34,7 +34,7 @@ export function alsoInHalves(trials: Trials): Soak {
       const after = await trials(room, options, whole);
       return [
         ...apart.map((finding) => ({ ...finding, figure: `in halves: ${finding.figure}` })),
-        { figure: 'healed, all alive for all', value: healedMs, unit: 'ms', atMost: null },
+        told('healed, all alive for all', healedMs, 'ms'),
         ...after.map((finding) => ({ ...finding, figure: `healed: ${finding.figure}` })),
       ];
     } finally {

@@ -1,5 +1,5 @@
 import { alsoInHalves } from './halves.ts';
-import { timed } from './soak.ts';
+import { none, timed } from './soak.ts';
 
 /** WebRTC itself takes 5 s to notice a killed tab, and 15 s to give up on it. */
 const DEAD_WITHIN_MS = 1_500;
@@ -19,9 +19,5 @@ export const kill = alsoInHalves(async (room, { trials, tell }, matesOf) => {
     await room.allAlive([victim, ...mates]);
   }
   const line = (share: number, atMost: number | null) => timed('killed, dead for all others', latest, share, atMost);
-  return [
-    line(0.5, null),
-    line(0.99, DEAD_WITHIN_MS),
-    { figure: 'living nodes held for dead', value: wronglyBuried, unit: '', atMost: 0 },
-  ];
+  return [line(0.5, null), line(0.99, DEAD_WITHIN_MS), none('living nodes held for dead', wronglyBuried)];
 });

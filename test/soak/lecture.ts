@@ -8,7 +8,7 @@ import { lessonOf, playToTheEnd } from '../support/played-lab.ts';
 import { type Observed, Teacher } from '../support/teacher.ts';
 import { put } from '../support/store-tabs.ts';
 import { until } from '../support/until.ts';
-import type { Soak, SoakOptions } from './soak.ts';
+import { none, told, type Soak, type SoakOptions } from './soak.ts';
 
 /** Together more than a full mesh takes, and as many as two cores carry. */
 const TABS = 5;
@@ -25,8 +25,7 @@ const SLOWLY = { deadlineMs: 300_000, everyMs: 1_000 };
 export const lecture: Soak = async ({ trials, first, tell }) => {
   const classroom = await Classroom.open();
   try {
-    const teacher = new Teacher((await classroom.teach()).page);
-    await teacher.is('joined');
+    const teacher = await Teacher.of(classroom);
     const crowds = Array.from({ length: PAGES_OF_NODES }, () => hostNodes(classroom, A_PAGE));
     const students = (await Promise.all([classroom.join(TABS, undefined, withoutFrames), ...crowds])).flat();
     // The others decide by themselves.
@@ -61,9 +60,9 @@ export const lecture: Soak = async ({ trials, first, tell }) => {
     }
     const refused = refusedBefore + (await useTheStore(students, tell));
     return [
-      { figure: 'calls that the store got wrong', value: refused, unit: '', atMost: 0 },
+      none('calls that the store got wrong', refused),
       { figure: 'from the question to all links', value: Math.max(...linkedMs), unit: 'ms', atMost: LINKED_WITHIN_MS },
-      { figure: 'before that, until broken links were back', value: Math.max(...mendedMs), unit: 'ms', atMost: null },
+      told('before that, until broken links were back', Math.max(...mendedMs), 'ms'),
       { figure: 'labs without a result', value: broken.length, unit: broken.join(', '), atMost: 0 },
     ];
   } finally {

@@ -5,7 +5,7 @@ import type { Milliseconds } from '../../src/vocabulary.ts';
 import { Classroom, Student } from '../support/classroom.ts';
 import { lessonOf, playToTheEnd, startLab } from '../support/played-lab.ts';
 import { Teacher } from '../support/teacher.ts';
-import type { Soak } from './soak.ts';
+import { none, told, type Soak } from './soak.ts';
 
 /** Simulated students fill the class up to the size that a lab needs. */
 const STUDENTS = 3;
@@ -51,11 +51,9 @@ const TROUBLES: { readonly [says: string]: (lesson: Lesson) => Promise<unknown> 
 export const lessons: Soak = async ({ trials, first, tell }) => {
   const classroom = await Classroom.open();
   try {
-    const { page } = await classroom.teach();
     const labs = LABS.map(({ name }) => name);
-    const teacher = new Teacher(page);
-    const observer = new Student(page);
-    await teacher.is('joined');
+    const teacher = await Teacher.of(classroom);
+    const observer = new Student(teacher.page);
     const students = await classroom.join(STUDENTS);
     const pages = [observer, ...students];
     let [results, startedOver, errors] = [0, 0, 0];
@@ -97,9 +95,9 @@ export const lessons: Soak = async ({ trials, first, tell }) => {
       if ((await lessonOf(teacher)) !== null) await teacher.callConsole('close', []);
     }
     return [
-      { figure: 'rounds without a result', value: trials - results, unit: '', atMost: 0 },
-      { figure: 'rounds that had to start over', value: startedOver, unit: '', atMost: null },
-      { figure: 'errors that pages reported', value: errors, unit: '', atMost: 0 },
+      none('rounds without a result', trials - results),
+      told('rounds that had to start over', startedOver),
+      none('errors that pages reported', errors),
     ];
   } finally {
     await classroom.close();

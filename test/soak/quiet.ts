@@ -1,4 +1,5 @@
 import { alsoInHalves } from './halves.ts';
+import { none, told } from './soak.ts';
 
 const MINUTE_MS = 60_000;
 
@@ -15,8 +16,8 @@ export const quiet = alsoInHalves(async (room, { minutes, tell }) => {
     tell(`minute ${minute} of ${minutes}`);
   }
   return [
-    { figure: 'quiet minutes', value: minutes, unit: '', atMost: null },
-    { figure: 'suspicions, by all of all', value: suspicions, unit: '', atMost: 0 },
-    { figure: 'verdicts of death', value: deaths, unit: '', atMost: 0 },
+    told('quiet minutes', minutes),
+    none('suspicions, by all of all', suspicions),
+    none('verdicts of death', deaths),
   ];
 });

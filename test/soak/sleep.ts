@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { launchBrowser } from '../support/browser.ts';
 import { BrowserProcesses } from '../support/browser-processes.ts';
-import { Classroom, fullMesh, Student } from '../support/classroom.ts';
-import { timed, type Soak } from './soak.ts';
+import { Classroom, fullMesh, studentIn, type Student } from '../support/classroom.ts';
+import { none, timed, type Soak } from './soak.ts';
 
 /** Longer than the server keeps the seat of a lost tab, and longer than any connection survives. */
 const ASLEEP_MS = 150_000;
@@ -16,13 +16,7 @@ export const sleep: Soak = async ({ trials, tell }) => {
   const awake = await launchBrowser();
   try {
     const [phone] = (await classroom.join(1)) as [Student];
-    const others = await Promise.all(
-      [1, 2].map(async () => {
-        const student = new Student(await (await awake.newContext()).newPage());
-        await student.page.goto(classroom.server.joinUrl);
-        return student;
-      }),
-    );
+    const others = await Promise.all([1, 2].map(() => studentIn(awake, classroom.server.joinUrl)));
     const all = [phone, ...others];
     await fullMesh(all);
     const { id } = await phone.call('self');
@@ -43,7 +37,7 @@ export const sleep: Soak = async ({ trials, tell }) => {
     }
     return [
       timed('awake, until all are linked and alive', took, 0.5, BACK_WITHIN_MS),
-      { figure: 'came back as somebody else', value: strangers, unit: '', atMost: 0 },
+      none('came back as somebody else', strangers),
     ];
   } finally {
     await awake.close();

@@ -26,17 +26,11 @@ export function timed(figure: string, took: readonly Milliseconds[], share: numb
   return { figure: `${figure}: p${100 * share}`, value, unit: 'ms', atMost };
 }
 
-/** How a store has survived its leaders. @param limits the share of the measurements that each is about, and the limit */
-export function survived(
-  took: readonly Milliseconds[],
-  limits: readonly (readonly [share: number, atMostMs: number])[],
-  forgotten: number,
-): Finding[] {
-  return [
-    ...limits.map(([share, atMost]) => timed('leader killed, a write committed', took, share, atMost)),
-    { figure: 'acknowledged writes forgotten', value: forgotten, unit: '', atMost: 0 },
-  ];
-}
+/** Something that must never happen, and how often it did. */
+export const none = (figure: string, value: number): Finding => ({ figure, value, unit: '', atMost: 0 });
+
+/** A figure without a limit. */
+export const told = (figure: string, value: number, unit = ''): Finding => ({ figure, value, unit, atMost: null });
 
 /** Runs real tabs for as long as it takes. */
 export type Soak = (options: SoakOptions) => Promise<Finding[]>;

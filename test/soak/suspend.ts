@@ -1,5 +1,5 @@
 import { alsoInHalves } from './halves.ts';
-import { timed } from './soak.ts';
+import { none, timed } from './soak.ts';
 
 const SUSPENDED_MS = 3_000;
 
@@ -30,7 +30,7 @@ export const suspend = alsoInHalves(async (room, { trials, tell }, matesOf) => {
   return [
     line(0.5, null),
     line(0.99, SUSPENDED_MS),
-    { figure: 'others that never suspected it', value: unsuspected, unit: '', atMost: 0 },
-    { figure: 'verdicts of death', value: buried, unit: '', atMost: 0 },
+    none('others that never suspected it', unsuspected),
+    none('verdicts of death', buried),
   ];
 });

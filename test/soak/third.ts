@@ -1,7 +1,6 @@
 import type { Milliseconds } from '../../src/vocabulary.ts';
 import { PartialClass } from '../support/partial-class.ts';
-import { percentile } from '../support/percentile.ts';
-import type { Soak } from './soak.ts';
+import { timed, type Soak } from './soak.ts';
 
 const TABS = 30;
 const ACTIVE_VIEW = 6;
@@ -25,8 +24,8 @@ export const third: Soak = async ({ trials, tell }) => {
   }
   const all = (what: keyof Trial) => found.map((trial) => trial[what]);
   const line = (figure: string, what: keyof Trial, atMost: number | null = null) => [
-    { figure: `${figure}: p50`, value: percentile(all(what), 0.5), unit: 'ms', atMost: null },
-    { figure: `${figure}: p99`, value: percentile(all(what), 0.99), unit: 'ms', atMost },
+    timed(figure, all(what), 0.5, null),
+    timed(figure, all(what), 0.99, atMost),
   ];
   return [
     {
@@ -43,7 +42,7 @@ export const third: Soak = async ({ trials, tell }) => {
 };
 
 async function killThird(trial: number, tell: (line: string) => void): Promise<Trial> {
-  const room = await PartialClass.open(TABS, ACTIVE_VIEW, { watched: false });
+  const room = await PartialClass.open(TABS, ACTIVE_VIEW);
   try {
     const links = [...(await room.filled()).values()].map(({ length }) => length);
     const meanLinks = links.reduce((sum, count) => sum + count) / TABS;

@@ -10,7 +10,7 @@ import { launchBrowser } from '../support/browser.ts';
 import { startTestServer } from '../support/server.ts';
 import { Teacher } from '../support/teacher.ts';
 import { until } from '../support/until.ts';
-import type { Soak } from './soak.ts';
+import { none, type Soak } from './soak.ts';
 
 const PEERS = 150;
 const A_PAGE = 10;
@@ -28,11 +28,9 @@ export const watch: Soak = async ({ tell }) => {
   const others = await launchBrowser();
   setPriority(0);
   try {
-    const page = await (await teaching.newContext({ viewport: { width: 1920, height: 1080 } })).newPage();
-    await page.addInitScript(NAMING_HELPER);
-    await page.goto(server.teachUrl);
-    const teacher = new Teacher(page);
-    await teacher.is('joined');
+    const teacher = await Teacher.in(teaching, server.teachUrl, { viewport: { width: 1920, height: 1080 } });
+    const { page } = teacher;
+    await page.evaluate(NAMING_HELPER);
     const program = await bundled('bare-peers.ts');
     const began = performance.now();
     const context = await others.newContext();
@@ -71,7 +69,7 @@ export const watch: Soak = async ({ tell }) => {
     await look('The class is split', () => teacher.order('partition', [ids.slice(0, PEERS / 2), ids.slice(PEERS / 2)]));
     return [
       { figure: 'the longest task', value: Math.max(...longest), unit: 'ms', atMost: LONGEST_TASK_MS },
-      { figure: 'names on top of another', value: names, unit: '', atMost: 0 },
+      none('names on top of another', names),
     ];
   } finally {
     await teaching.close();

@@ -5,7 +5,7 @@ import type { WhatIf } from '../../src/simulator/what-if.ts';
 import { Classroom } from '../support/classroom.ts';
 import { playLab } from '../support/played-lab.ts';
 import { Teacher } from '../support/teacher.ts';
-import type { Soak } from './soak.ts';
+import { told, type Soak } from './soak.ts';
 
 const TABS = 3;
 const CLASSMATES = 4;
@@ -25,8 +25,7 @@ type Told = Pick<WhatIf, 'result' | 'messages'> | null;
 export const whatIf: Soak = async ({ trials, first, tell }) => {
   const classroom = await Classroom.open();
   try {
-    const teacher = new Teacher((await classroom.teach()).page);
-    await teacher.is('joined');
+    const teacher = await Teacher.of(classroom);
     const students = await classroom.join(TABS);
     await teacher.classmates(CLASSMATES);
     await teacher.watches(TABS + CLASSMATES);
@@ -48,9 +47,9 @@ export const whatIf: Soak = async ({ trials, first, tell }) => {
       }
     const without = (count: number) => 100 * (1 - count / found.rounds);
     return [
-      { figure: 'rounds', value: found.rounds, unit: '', atMost: null },
+      told('rounds', found.rounds),
       { figure: 'rounds that can’t be repeated', value: without(found.repeated), unit: '%', atMost: 10 },
-      { figure: 'rounds that no message changes', value: without(found.changed), unit: '%', atMost: null },
+      told('rounds that no message changes', without(found.changed), '%'),
     ];
   } finally {
     await classroom.close();

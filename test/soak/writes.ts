@@ -1,7 +1,7 @@
 import { Classroom, fullMesh, withoutFrames } from '../support/classroom.ts';
 import { percentile } from '../support/percentile.ts';
 import { put } from '../support/store-tabs.ts';
-import type { Soak } from './soak.ts';
+import { told, type Soak } from './soak.ts';
 
 const TABS = 24;
 const FOR_MS = 10_000;
@@ -35,7 +35,7 @@ export const writes: Soak = async ({ trials, tell }) => {
       rates.push(rate);
       tell(`trial ${trial + 1}: ${Math.round(rate)} writes a second, ${Math.min(...written)} by the slowest tab`);
     }
-    return [{ figure: `writes a second by ${TABS} tabs`, value: percentile(rates, 0.5), unit: '', atMost: null }];
+    return [told(`writes a second by ${TABS} tabs`, percentile(rates, 0.5))];
   } finally {
     await classroom.close();
   }

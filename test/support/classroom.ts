@@ -1,5 +1,6 @@
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import type { NetsplitConsole } from '../../client/session/student/console.ts';
+import type { NodeId } from '../../src/vocabulary.ts';
 import { launchBrowser, type BrowserOptions } from './browser.ts';
 import { rendererOf } from './renderer.ts';
 import { Laptop } from './laptop.ts';
@@ -99,7 +100,7 @@ export class Classroom {
     return student;
   }
 
-  async teach(url = this.server.teachUrl): Promise<{ page: Page; context: BrowserContext }> {
+  async teach(url = this.server.teachUrl): Promise<Page> {
     const context = await this.browser.newContext(CALM);
     await context.addInitScript((everyMs) => {
       window.requestAnimationFrame = (draw) => window.setTimeout(() => draw(performance.now()), everyMs);
@@ -107,7 +108,7 @@ export class Classroom {
     }, 1_000 / FRAMES_A_SECOND);
     const page = await context.newPage();
     await page.goto(url);
-    return { page, context };
+    return page;
   }
 
   /** Opens the recording of a teacher's page at its end. That of a long lesson takes a while. */
@@ -278,14 +279,20 @@ export async function fullMesh(students: readonly Student[], timeout = STEP_MS):
   await Promise.all(students.map((student) => student.hasOpenLinks(students.length - 1, timeout)));
 }
 
-/** Two students in separate contexts, linked to each other. */
+export function idsOf(students: readonly Student[]): Promise<NodeId[]> {
+  return Promise.all(students.map(async (student) => (await student.call('self')).id!));
+}
+
+/** A student in a browser that no classroom owns. */
+export async function studentIn(browser: Browser, joinUrl: string): Promise<Student> {
+  const student = new Student(await (await browser.newContext()).newPage());
+  await student.page.goto(joinUrl);
+  return student;
+}
+
+/** Two of them, linked to each other. */
 export async function pairAt(joinUrl: string, browser: Browser): Promise<[Student, Student]> {
-  const join = async () => {
-    const student = new Student(await (await browser.newContext()).newPage());
-    await student.page.goto(joinUrl);
-    return student;
-  };
-  const pair = await Promise.all([join(), join()]);
+  const pair = await Promise.all([studentIn(browser, joinUrl), studentIn(browser, joinUrl)]);
   await fullMesh(pair);
   return pair;
 }

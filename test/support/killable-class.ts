@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Milliseconds, NodeId } from '../../src/vocabulary.ts';
-import { Classroom, fullMesh, type ClassroomOptions, type Session, type Student } from './classroom.ts';
+import { Classroom, fullMesh, idsOf, type ClassroomOptions, type Session, type Student } from './classroom.ts';
 import { rendererOf } from './renderer.ts';
 import { waitForNetwork, Teacher } from './teacher.ts';
 import { VerdictWatch, type Judgement } from './verdict-watch.ts';
@@ -40,10 +40,10 @@ export class KillableClass {
   /** Resolves when every node sees every other as alive. */
   static async open(size: number, options: ClassroomOptions = {}): Promise<KillableClass> {
     const classroom = await Classroom.open(options);
-    const teacher = new Teacher((await classroom.teach()).page);
+    const teacher = await Teacher.of(classroom);
     const students = await classroom.join(size);
     await fullMesh(students);
-    const ids = (await Promise.all(students.map((each) => each.call('self')))).map(({ id }) => id!);
+    const ids = await idsOf(students);
     const opened = new KillableClass(classroom, teacher, students, ids);
     await opened.allAlive();
     await opened.judgements();

@@ -2,7 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { writeWrapper } from './browser.ts';
+import type { Browser } from 'playwright-core';
+import { launchBrowser, writeWrapper } from './browser.ts';
 
 /** Nobody's real network: it exists only between the namespaces of one test. */
 const NETWORK = '10.77.0';
@@ -35,6 +36,7 @@ export class Lan {
   readonly #name = `netsplit${process.pid}`;
   #hosts = 0;
   #folder = '';
+  readonly #browsers: Browser[] = [];
 
   async open(): Promise<void> {
     this.#folder = await mkdtemp(join(tmpdir(), 'netsplit-lan-'));
@@ -44,13 +46,14 @@ export class Lan {
   }
 
   async close(): Promise<void> {
+    await Promise.all(this.#browsers.map((browser) => browser.close()));
     for (let host = 1; host <= this.#hosts; host++) ip('netns', 'del', this.#host(host));
     ip('netns', 'del', this.#switch());
     await rm(this.#folder, { recursive: true, force: true });
   }
 
   /** @returns its address, and the command prefix that runs a program on it */
-  addHost(): { address: string; within: readonly string[] } {
+  addHost(): { host: string; within: readonly string[] } {
     const number = ++this.#hosts;
     const host = this.#host(number);
     const port = `port${number}`;
@@ -61,7 +64,7 @@ export class Lan {
     ip('-n', host, 'link', 'set', 'lo', 'up');
     ip('-n', host, 'link', 'set', 'eth0', 'multicast', 'off', 'up');
     ip('-n', host, 'addr', 'add', `${address}/24`, 'dev', 'eth0');
-    return { address, within: ['ip', 'netns', 'exec', host] };
+    return { host: address, within: ['ip', 'netns', 'exec', host] };
   }
 
   /** Client isolation, as on many access points: isolated hosts can't reach each other. */
@@ -75,9 +78,12 @@ export class Lan {
     ip('-n', within.at(-1)!, 'rule', 'add', 'ipproto', 'udp', 'blackhole');
   }
 
-  /** Creates an executable that runs another one on that host, for programs that take only a path. */
-  wrap(within: readonly string[], executable: string): Promise<string> {
-    return writeWrapper(join(this.#folder, within.at(-1)!), `exec ${within.join(' ')}`, executable);
+  /** A browser on that host. */
+  async launch(within: readonly string[]): Promise<Browser> {
+    const path = join(this.#folder, within.at(-1)!);
+    const browser = await launchBrowser({ wrap: (program) => writeWrapper(path, `exec ${within.join(' ')}`, program) });
+    this.#browsers.push(browser);
+    return browser;
   }
 
   #switch(): string {

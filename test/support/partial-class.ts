@@ -1,23 +1,18 @@
 import { partsOf } from './parts.ts';
 import type { Json, Milliseconds, NodeId } from '../../src/vocabulary.ts';
-import { Classroom, type Student } from './classroom.ts';
+import { Classroom, idsOf, type Student } from './classroom.ts';
 import { rendererOf } from './renderer.ts';
 import { Teacher } from './teacher.ts';
 import { until } from './until.ts';
 
-/** How long one step may take in a class on a slow machine. */
-const SETTLED_MS = 90_000;
+/** On a slow machine. */
+const FILLED_MS = 270_000;
 
 /** So few that the classes of these tests are never a full mesh. */
 const FULL_MESH_UP_TO = 3;
 
 /** Reading the graph calls all tabs, which share one machine. */
 const LOOK_EVERY_MS = 500;
-
-export interface PartialClassOptions {
-  /** False closes the teacher's page before the class joins, to spare the machine. */
-  readonly watched?: boolean;
-}
 
 /** The neighbours of each place. */
 type Graph = ReadonlyMap<number, readonly number[]>;
@@ -39,20 +34,15 @@ export class PartialClass {
   }
 
   /** The teacher sets the size of the views when the first student is there. Then all others join at once. */
-  static async open(
-    tabs: number,
-    activeView: number,
-    { watched = true }: PartialClassOptions = {},
-  ): Promise<PartialClass> {
+  static async open(tabs: number, activeView: number): Promise<PartialClass> {
     const classroom = await Classroom.open();
     const [first] = await classroom.join(1);
-    const { page } = await classroom.teach();
-    const teacher = new Teacher(page);
-    await teacher.is('joined');
+    const teacher = await Teacher.of(classroom);
     await teacher.order('choose', { fullMeshUpTo: FULL_MESH_UP_TO, activeView });
-    if (!watched) await page.close();
+    // This spares the machine.
+    await teacher.page.close();
     const students = [first!, ...(await classroom.join(tabs - 1))];
-    const ids = (await Promise.all(students.map((each) => each.call('self')))).map(({ id }) => id!);
+    const ids = await idsOf(students);
     return new PartialClass(classroom, students, ids, activeView);
   }
 
@@ -76,19 +66,12 @@ export class PartialClass {
     );
   }
 
-  /** Waits until the living tabs are one mesh in which each has its share of links, and returns it. */
-  settled(): Promise<Graph> {
-    return this.#graphWhen('its share of links', SETTLED_MS, (graph) =>
-      [...graph.values()].every(({ length }) => length >= this.#share && length <= this.#activeView),
-    );
-  }
-
   /**
-   * Like `settled`, but only counts the links in total. With thirty tabs on two cores some tab always waits for
-   * its last link, and until none does takes minutes.
+   * Waits until the living tabs are one mesh with its share of links, and returns it. It only counts them in
+   * total: with thirty tabs on two cores some tab always waits for its last link.
    */
   filled(): Promise<Graph> {
-    return this.#graphWhen('links enough', 3 * SETTLED_MS, (graph) => {
+    return this.#graphWhen('links enough', FILLED_MS, (graph) => {
       const links = [...graph.values()].reduce((sum, { length }) => sum + length, 0);
       return links >= this.#share * graph.size;
     });

@@ -1,6 +1,6 @@
-import type { Page } from 'playwright-core';
+import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import type { TeacherConsole } from '../../client/session/teacher/console-teacher.ts';
-import { Student } from './classroom.ts';
+import { Student, type Classroom } from './classroom.ts';
 import { until } from './until.ts';
 
 type Orders = TeacherConsole['teacher'];
@@ -17,9 +17,16 @@ export class Teacher {
     this.page = page;
   }
 
-  /** Waits until the page has joined the room. */
-  async is(state: 'joined'): Promise<void> {
-    await this.#until(`a page that has ${state}`, `netsplit.self().state === '${state}'`);
+  /** Resolves when the page has joined the room. */
+  static async of(classroom: Classroom): Promise<Teacher> {
+    return new Teacher(await classroom.teach()).#joined();
+  }
+
+  /** The same with a page that draws every frame, as on a teacher's own computer. */
+  static async in(browser: Browser, url: string, options?: BrowserContextOptions): Promise<Teacher> {
+    const page = await (await browser.newContext(options)).newPage();
+    await page.goto(url);
+    return new Teacher(page).#joined();
   }
 
   /** A refusal rejects with its name and its message. */
@@ -61,6 +68,11 @@ export class Teacher {
   isAppliedByNodes(version: number, nodes: number): Promise<boolean> {
     const orders = `netsplit.trace({ limit: 100000 }).filter((event) => event.type === 'order' && event.version === ${version})`;
     return this.page.evaluate(`${orders}.length === ${nodes}`);
+  }
+
+  async #joined(): Promise<this> {
+    await this.#until('a page that has joined', `netsplit.self().state === 'joined'`);
+    return this;
   }
 
   async #until(what: string, condition: string): Promise<void> {

@@ -137,11 +137,11 @@ declare global {
   interface Window {
     /** Provided by the test: carries a signal to the other page. */
     carry?: (from: NodeId, relay: Relay) => Promise<void>;
-    makeKeeper?: (self: Member, stunPort: number) => void;
+    makeKeeper?: (self: Member) => void;
     keeper?: Keeper;
   }
 }
 
-window.makeKeeper = (self, stunPort) => {
-  window.keeper = new Keeper(self, stunPort);
+window.makeKeeper = (self) => {
+  window.keeper = new Keeper(self, Number(new URLSearchParams(location.search).get('stun')));
 };

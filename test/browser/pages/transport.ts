@@ -8,7 +8,7 @@ import type { Transport } from '../../../src/runtime/environment.ts';
 import type { Relay } from '../../../src/wire/signaling-messages.ts';
 import type { NodeId, RoomCode } from '../../../src/vocabulary.ts';
 import { testNodeId } from '../../support/node-ids.ts';
-import { transportCompliance, type TransportHarness } from '../transport.ts';
+import { transportCompliance, type TransportHarness } from '../../compliance/transport.ts';
 
 /**
  * The transport suite over real data channels: several meshes in one page, each with its own connections to

@@ -1,0 +1,30 @@
+import { join } from 'node:path';
+import type { Browser, BrowserContext, Page } from 'playwright-core';
+import { beforeAll } from 'vitest';
+import { startStun } from '../../../signaling/stun-server.ts';
+import { launchBrowser } from '../../support/browser.ts';
+import { servePage } from '../../support/served-page.ts';
+import { holds } from '../../support/until.ts';
+import type { PageName } from './main.ts';
+
+/** Serves one of these pages for a suite. @returns what opens it, by default in a browser that the suite shares */
+export function served(name: PageName): (elsewhere?: BrowserContext) => Promise<Page> {
+  let browser: Browser;
+  let shared: BrowserContext;
+  let url: string;
+  beforeAll(async () => {
+    const pages = await servePage(join(import.meta.dirname, 'vite.config.ts'));
+    // Without a default route, Chromium only gathers candidates if it has a STUN server to ask.
+    const stun = (await startStun({ host: '127.0.0.1', port: 0, clock: () => performance.now(), count: () => {} }))!;
+    url = `${pages.url}?page=${name}&stun=${stun.port}`;
+    browser = await launchBrowser();
+    shared = await browser.newContext();
+    return () => Promise.all([browser.close(), stun.close(), pages.close()]);
+  });
+  return async (context = shared) => {
+    const page = await context.newPage();
+    await page.goto(url);
+    await holds(page, () => document.title === 'ready');
+    return page;
+  };
+}

@@ -1,0 +1,124 @@
+import type { Locator, Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect } from 'vitest';
+import { Classroom, fullMesh, idsOf, type Student } from '../support/classroom.ts';
+import { playLab } from '../support/played-lab.ts';
+import { story } from '../support/story.ts';
+import { Teacher, waitForNetwork } from '../support/teacher.ts';
+
+function pane(page: Page, name: string): Locator {
+  return page.getByRole('article', { name, exact: true });
+}
+
+/** Writes into a field of the kind that the bar has selected. */
+async function write(page: Page, key: string, what: string, act: string): Promise<void> {
+  await page.getByLabel('Field', { exact: true }).fill(key);
+  await page.getByRole('form').locator('.what').fill(what);
+  await page.getByRole('button', { name: act, exact: true }).click();
+}
+
+describe('two tabs, some classmates and a teacher', () => {
+  let classroom: Classroom;
+  let teacher: Teacher;
+  let students: Student[];
+  let nodes: Student[];
+  let left: Page;
+  let right: Page;
+  const step = story();
+
+  beforeAll(async () => {
+    classroom = await Classroom.open();
+    teacher = await Teacher.of(classroom);
+    students = await classroom.join(2);
+    nodes = [...students, ...(await teacher.classmates(2))];
+    await fullMesh(nodes);
+    await teacher.watches(4);
+    [left, right] = students.map(({ page }) => page) as [Page, Page];
+  });
+  afterAll(() => classroom?.close());
+
+  const toggle = () => left.getByRole('switch', { name: 'See everything' });
+  const allow = () => teacher.page.getByRole('switch', { name: /room from above/ });
+
+  step('a student may not look from above until the teacher allows it', async () => {
+    expect(await toggle().count()).toBe(0);
+    await teacher.page.getByRole('button', { name: /^Class/ }).click();
+    await allow().click();
+    await toggle().click();
+  });
+
+  step('it sees both sides of a split, and its node still knows only its own', async () => {
+    const ids = await idsOf(nodes);
+    const { version } = await teacher.order('partition', [ids.slice(0, 2), ids.slice(2)], { style: 'cut' });
+    await waitForNetwork(nodes, version);
+    const picture = left.getByRole('group', { name: 'The room from above' });
+    for (const node of nodes) await picture.getByLabel(`${(await node.call('self')).name}:`).waitFor();
+    // The wall comes from cuts between other nodes. This node wasn't told of those rules.
+    await picture.locator('.wall').waitFor();
+    const links = (await students[0]!.call('peers')).map(({ link }) => link).sort();
+    expect(links).toEqual(['cut', 'cut', 'open']);
+    // The view from above isn't a node, so the class hasn't grown.
+    expect((await teacher.observe()).nodes).toHaveLength(4);
+  });
+
+  step('it is put out when the teacher ends that, and its node stays', async () => {
+    await teacher.order('heal');
+    await allow().click();
+    await toggle().waitFor({ state: 'hidden' });
+    await left.getByRole('heading', { name: 'The mesh as I know it' }).waitFor();
+    await fullMesh(nodes);
+    expect(students[0]!.errors).toEqual([]);
+  });
+
+  step('VIEW-3 after a round of the shared board, everybody can write on, and every engine shows it', async () => {
+    await playLab(teacher, students, 'the-shared-board');
+    await write(left, 'colour', 'green', 'Write');
+    for (const page of [left, right]) {
+      const panes = page.getByRole('article');
+      const shown = panes.getByRole('button', { name: 'green: change colour' });
+      await expect.poll(() => shown.count(), { timeout: 30_000 }).toBe(await panes.count());
+    }
+  });
+
+  step('a value is changed where it stands, and a text is typed into, from either tab', async () => {
+    await pane(right, 'Yjs').getByRole('button', { name: 'green: change colour' }).click();
+    await right.keyboard.type('blue');
+    await right.keyboard.press('Enter');
+    await pane(left, 'Siblings').getByRole('button', { name: 'blue: change colour' }).waitFor();
+    await left.getByRole('button', { name: 'Text', exact: true }).click();
+    await write(left, 'report', 'at half time', 'Type at the end');
+    await pane(right, 'Our CRDTs').getByRole('button', { name: 'Type into report' }).click();
+    await right.keyboard.press('Home');
+    await right.keyboard.type('we won ');
+    await right.keyboard.press('Escape');
+    await pane(left, 'Last write wins').getByText('we won at half time').waitFor();
+  });
+
+  step('a class that is too large for a full mesh plays in teams, and each has its own story', async () => {
+    await teacher.callConsole('close', []);
+    await teacher.classmates(11);
+    await teacher.watches(13);
+    await teacher.order('choose', { fullMeshUpTo: 5, activeView: 2 });
+    const { result, teams, story } = await playLab(teacher, students, 'did-it-arrive');
+    // The question is about six buyers, so one of the class watches.
+    expect(teams.map(({ members }) => members.length)).toEqual([6, 6]);
+    expect(result).toContain('The shop sold');
+    expect(story).not.toBeNull();
+    await Promise.any([left, right].map((page) => page.getByText('(you)').first().waitFor()));
+  });
+
+  step(
+    'students can write a lab’s protocol when it’s closed, and read why they can’t when the server is gone',
+    async () => {
+      const link = left.getByRole('link', { name: 'Write this protocol yourself' });
+      await link.waitFor();
+      await teacher.callConsole('close', []);
+      await left.getByRole('heading', { name: 'My clocks' }).waitFor();
+      await left.getByRole('heading', { name: 'Did it arrive?' }).waitFor();
+      expect(await link.getAttribute('href')).toMatch(/\/write\/did-it-arrive$/);
+
+      await classroom.server.kill();
+      await left.getByText('When the server is back, you can write this protocol yourself.').waitFor();
+      expect(await link.count()).toBe(0);
+    },
+  );
+});

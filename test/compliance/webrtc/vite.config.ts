@@ -1,9 +1,0 @@
-import { defineConfig } from 'vite';
-import { BROWSERS } from '../../../client/sandbox/bundled.ts';
-import { lightSimplePeer } from '../../../client/vite.config.ts';
-
-export default defineConfig({
-  root: import.meta.dirname,
-  plugins: [lightSimplePeer()],
-  build: { target: BROWSERS, modulePreload: { polyfill: false } },
-});
