@@ -245,7 +245,7 @@
       padding-inline: var(--gap-4);
     }
 
-    footer {
+    footer:not([hidden]) {
       grid-template-columns: minmax(0, 1fr);
     }
   }

@@ -33,6 +33,8 @@ const NARROW_SPACING_PX = 80;
 const MARGIN = { beside: 62, above: 42, below: 64 };
 /** A name below its disc, and the space around it. */
 const NAME_PX = 32;
+/** From a disc to the lower edge of its name. */
+const NAME_ENDS_PX = 25;
 /** Names that point outwards need up to this much all around, and discs this share of the distance. */
 const RAY_PX = 120;
 const CROWDING = 0.34;
@@ -117,8 +119,10 @@ function ringIn(area: Box, count: number, wall: number, isOneOfMany: boolean): R
   const upright = ovalIn(area, beside, MARGIN.above + wall / 2, MARGIN.below, isOneOfMany ? FLATTEST_CROWD : FLATTEST);
   const spacing = spacingOf(upright, count);
   const isRoomy = !isOneOfMany || heightOf(area) >= (count > 2 ? LOWEST_TEAM_PX : LOWEST_TEAM_PX / 2);
+  const aboveName = area.bottom - upright.y - upright.ry - NAME_ENDS_PX;
+  const radius = Math.min((Math.min(spacing, heightOf(area)) - NAME_PX) / 2, aboveName);
   if (isRoomy && spacing >= (widthOf(area) < NARROW_PX ? NARROW_SPACING_PX : UPRIGHT_SPACING_PX))
-    return { ring: upright, names: 'upright', spacing, radius: (Math.min(spacing, heightOf(area)) - NAME_PX) / 2 };
+    return { ring: upright, names: 'upright', spacing, radius };
   const room = (side: number): number => Math.min(RAY_PX, 36 + side * 0.15) + wall / 2;
   const above = room(heightOf(area));
   const ring = ovalIn(area, room(widthOf(area)), above, above, FLATTEST_CROWD);

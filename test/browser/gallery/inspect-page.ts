@@ -15,7 +15,9 @@ export function inspectPage(): readonly string[] {
     ...all.filter(hasOwnText).flatMap(textFaults),
     ...[...root.querySelectorAll('.picture > svg')].flatMap(pictureFaults),
     ...all
-      .filter((element) => element.matches('button, input, [role="button"], [role="switch"], nav a, .do a'))
+      .filter((element) =>
+        element.matches('button, input:not([aria-hidden]), [role="button"], [role="switch"], nav a, .do a'),
+      )
       .flatMap(controlFaults),
   ];
   return [...new Set(faults)];
