@@ -81,6 +81,8 @@ export class Link {
   /** The other end has received a call or a knock, so it believes that the link is wanted. */
   #asked = false;
   #calledAt: Milliseconds = -Infinity;
+  /** The other end has knocked since the last call. */
+  #isAwaited = false;
   /** The newest nonce with which the other end has called, knocked or changed its mind. */
   #heard = '';
   /** When the other end has asked for an answer or a call. */
@@ -160,7 +162,10 @@ export class Link {
     if (signal.type === 'knock') {
       if (!this.calls || !this.isNews(nonce) || !this.#mayAsk()) return false;
       if (this.#callIsUnheard()) this.#callAgain();
-      else this.#step('knock', 'replaced');
+      else {
+        this.#isAwaited = true;
+        this.#step('knock', 'replaced');
+      }
       return true;
     }
     if (signal.type === 'offer') {
@@ -234,7 +239,11 @@ export class Link {
       case 'waiting':
         return this.#wait();
       case 'connecting':
-        if (this.calls) this.#leaveTurn = this.#mesh.turns.enter(() => this.#call());
+        if (this.calls)
+          this.#leaveTurn = this.#mesh.turns.enter(
+            () => this.#call(),
+            () => this.#isAwaited,
+          );
         else this.#attempt();
         return;
       case 'open':
@@ -265,6 +274,7 @@ export class Link {
   }
 
   #call(): void {
+    this.#isAwaited = false;
     const route = this.#mesh.route(this.id);
     if (!route) return this.#loseSoon('no-route');
     this.#nonce = this.#makeNonce();

@@ -54,7 +54,7 @@ export interface MeshOptions {
 
 /**
  * All links of one tab, and the transport of its node. Observers are always linked to nodes. Two nodes are if no rule
- * cuts the link, both are plugged in and running, and either end wants it. LINKS-1 to 17 are in README.md.
+ * cuts the link, both are plugged in and running, and either end wants it. LINKS-1 to 18 are in README.md.
  */
 export class Mesh implements Transport, Links, LinkOwner {
   readonly room: RoomCode;

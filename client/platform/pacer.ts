@@ -26,7 +26,7 @@ export class Pacer {
   readonly #now: () => Milliseconds;
   #window = Infinity;
   #inside = 0;
-  #queue: (() => void)[] = [];
+  #queue: { readonly enter: () => void; readonly isAwaited: () => boolean }[] = [];
 
   /** @param most the limit while all calls are quick */
   constructor(most: () => number, now: () => Milliseconds) {
@@ -34,8 +34,11 @@ export class Pacer {
     this.#now = now;
   }
 
-  /** @returns call this when the call has ended, or is no longer needed */
-  enter(begin: () => void): Cancel {
+  /**
+   * @param isAwaited whether the other tab has asked for it. Then it goes before calls that may never be answered.
+   * @returns call this when the call has ended, or is no longer needed
+   */
+  enter(begin: () => void, isAwaited = () => false): Cancel {
     let state: 'queued' | 'inside' | 'left' = 'queued';
     let enteredAt: Milliseconds = 0;
     const enter = (): void => {
@@ -45,9 +48,9 @@ export class Pacer {
       begin();
     };
     if (this.#mayEnter()) enter();
-    else this.#queue.push(enter);
+    else this.#queue.push({ enter, isAwaited });
     return () => {
-      if (state === 'queued') this.#queue = this.#queue.filter((each) => each !== enter);
+      if (state === 'queued') this.#queue = this.#queue.filter((each) => each.enter !== enter);
       else if (state === 'inside') this.#leave(this.#now() - enteredAt);
       state = 'left';
     };
@@ -65,6 +68,9 @@ export class Pacer {
     this.#inside--;
     const limit = this.#limit;
     this.#window = tookMs > BRISK_MS ? Math.max(LEAST_CALLS_AT_ONCE, limit / 2) : limit + 1 / limit;
-    while (this.#queue.length > 0 && this.#mayEnter()) this.#queue.shift()!();
+    while (this.#queue.length > 0 && this.#mayEnter()) {
+      const awaited = this.#queue.findIndex(({ isAwaited }) => isAwaited());
+      this.#queue.splice(Math.max(0, awaited), 1)[0]!.enter();
+    }
   }
 }

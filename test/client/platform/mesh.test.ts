@@ -71,8 +71,8 @@ class Room {
       },
       signal: ({ to, nonce, signal }: Relay) => {
         this.signals.push(signal.type);
-        const target = this.meshes[this.#indexOf(to)]!;
-        const pass = () => target.takeSignal('server', self.id, nonce, signal);
+        const target = this.meshes[this.#indexOf(to)];
+        const pass = () => target?.takeSignal('server', self.id, nonce, signal);
         if (this.held) this.held.push(pass);
         else queueMicrotask(pass);
       },
@@ -116,6 +116,15 @@ test('LINKS-12 only whom the server calls a teacher is obeyed, whatever others s
   expect(await say('one')).toBe(false);
   node.takeMember(member(1, { teaches: true }));
   expect(await say('two')).toBe(true);
+});
+
+test('LINKS-18 calls to a hundred who never answer don’t keep a tab waiting that asks for one', async () => {
+  const room = new Room(2);
+  room.obey(cut(0, 1));
+  for (const mesh of room.meshes) for (let i = 2; i < 102; i++) mesh.takeMember(member(i));
+  room.obey(HEALED);
+  await room.runFor(60_000);
+  expect(room.links()).toEqual([[1], [0]]);
 });
 
 describe('LINKS-14 a call that a neighbour passes on', () => {
