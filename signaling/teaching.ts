@@ -23,14 +23,14 @@ export function settings(context: ServerContext, socket: TabSocket, change: Sett
   );
 }
 
-export function remove(context: ServerContext, socket: TabSocket, { id }: { id: NodeId }, reply: AnyReply): void {
+export function remove(context: ServerContext, socket: TabSocket, { ids }: { ids: NodeId[] }, reply: AnyReply): void {
   changeRoom(
     context,
     socket,
     reply,
-    (room) => room.remove(id),
-    (wasThere) => {
-      if (wasThere) reply({ ok: true });
+    (room) => ids.filter((id) => room.remove(id)),
+    (removed) => {
+      if (removed.length > 0) reply({ ok: true });
       else refuse(context, socket, 'unknown-node', reply);
     },
   );

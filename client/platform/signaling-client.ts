@@ -121,8 +121,8 @@ export class SignalingClient implements SignalPost {
     return this.#ask((reply) => this.#timed().emit('settings', settings, reply));
   }
 
-  remove(id: NodeId): Promise<Answer<object>> {
-    return this.#ask((reply) => this.#timed().emit('remove', { id }, reply));
+  remove(ids: readonly NodeId[]): Promise<Answer<object>> {
+    return this.#ask((reply) => this.#timed().emit('remove', { ids: [...ids] }, reply));
   }
 
   end(): Promise<Answer<object>> {

@@ -15,7 +15,7 @@ import type { RefusalCode } from './refusals.ts';
  */
 
 /** Raise it with every change of these messages. */
-export const SIGNALING_VERSION = 24;
+export const SIGNALING_VERSION = 25;
 
 export const nodeIdSchema = v.custom<NodeId>(isNodeId, 'not a node id');
 export const roomCodeSchema = v.custom<RoomCode>(
@@ -102,7 +102,8 @@ export const settingsSchema = v.object({
 });
 export type Settings = v.InferOutput<typeof settingsSchema>;
 
-export const removeSchema = v.object({ id: nodeIdSchema });
+/** All in one request: one for each would be refused as too fast. */
+export const removeSchema = v.object({ ids: v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_CAPACITY)) });
 
 export const memberSchema = v.object({
   id: nodeIdSchema,

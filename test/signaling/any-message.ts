@@ -75,7 +75,7 @@ export function anyMessage({ code, key }: OpenRoom, ids: readonly string[]): Any
     fc.tuple(fc.constant('enter'), fc.record({ ...claim, key: oneOf(key, 'bad') }), reply),
     fc.tuple(fc.constant('signal'), fc.record({ to: id, nonce: oneOf('a', 'b', 'Z'), signal })),
     fc.tuple(oneOf('present', 'settings'), settings, reply),
-    fc.tuple(oneOf('remove'), fc.record({ id }), reply),
+    fc.tuple(oneOf('remove'), fc.record({ ids: fc.array(id) }), reply),
     fc.tuple(event, argument),
     fc.tuple(event, argument, argument),
     fc.tuple(event, argument, argument, reply),

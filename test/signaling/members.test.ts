@@ -116,11 +116,11 @@ test('SIG-5 a lost socket shows as away, then as expired; SIG-8 its node can be 
   await settled(b);
   expect([b.heard.expired, b.heard.gone]).toEqual([[a.id], []]);
 
-  expect(verdict(await teacher.ask('remove', { id: a.id }))).toBe('ok');
+  expect(verdict(await teacher.ask('remove', { ids: [a.id] }))).toBe('ok');
   await settled(b);
   expect(b.heard.gone).toEqual([a.id]);
   expect(verdict(await tab(server, a).enter(code))).toBe('removed');
-  expect(verdict(await teacher.ask('remove', { id: a.id }))).toBe('unknown-node');
+  expect(verdict(await teacher.ask('remove', { ids: [a.id] }))).toBe('unknown-node');
 });
 
 test('SIG-5 a tab that says goodbye is gone at once', async () => {
@@ -183,7 +183,7 @@ test('SIG-14 only the holder of the key sets, removes, ends, and lays anything u
   await liar.enter(code, { role: 'observer', key: 'f'.repeat(32) });
   const orders: [string, ...object[]][] = [
     ['settings', { locked: true }],
-    ['remove', { id: b.id }],
+    ['remove', { ids: [b.id] }],
     ['end'],
     ['network', { do: 'node', condition: { id: b.id, slowMs: 5 } }],
     ['act', { id: b.id, do: 'crash' }],

@@ -75,7 +75,7 @@ test('SIG-60 killed in the middle of changes, it comes back with every one that 
       if (number % 5 === 0) acknowledged.rooms.push((await openRoom(at)).code);
       return change();
     };
-    expect(verdict(await teacher.ask('remove', { id: b.id }))).toBe('ok');
+    expect(verdict(await teacher.ask('remove', { ids: [b.id] }))).toBe('ok');
     // The server is killed before it answers the last ones.
     for (let i = 0; i < UNANSWERED; i++) change().catch(() => undefined);
     while (a.heard.network.length < 7 * life) await a.next('network');

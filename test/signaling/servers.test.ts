@@ -187,7 +187,7 @@ describe.skipIf(excuse !== null)(
       await until(areIn, { what: 'all tabs to enter', deadlineMs: 30_000 });
       for (const { tabs, removed } of classes) {
         const { client } = tabs[0]!;
-        expect(await client.remove(removed.id)).toMatchObject({ ok: true });
+        expect(await client.remove([removed.id])).toMatchObject({ ok: true });
         const rules = [{ from: tabs[1]!.id, to: tabs[2]!.id, loss: 0.5 }];
         const laid = await client.network({ do: 'links', rules });
         if (!laid.ok) expect.fail(laid.refusal.code);

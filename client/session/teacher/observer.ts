@@ -198,11 +198,8 @@ export class Observer {
   }
 
   async remove(ids: readonly NodeId[]): Promise<string | null> {
-    for (const id of ids) {
-      const answer = await this.roomConnection.signaling.remove(id);
-      if (!answer.ok) return answer.refusal.message;
-    }
-    return null;
+    const answer = await this.roomConnection.signaling.remove(ids);
+    return answer.ok ? null : answer.refusal.message;
   }
 
   async end(): Promise<string | null> {
