@@ -90,6 +90,7 @@ describe.each(['Chromium', 'Firefox'] as const)('students’ code in %s', (name)
   test('a student who mends the bug is told so', async () => {
     const shown = async () => (await tab.evaluate('document.querySelector("h2").textContent')) as string;
     await open('did-it-arrive');
+    await tab.evaluate("netsplit.write.begin('built-in')");
     const builtIn = (await tab.evaluate('netsplit.write.source()')) as string;
     await tab.evaluate("netsplit.write.begin('bug')");
     await attempt({});

@@ -145,7 +145,7 @@ function played(lab: AnyLab, way: Way, step: number): AnyLab {
 const isSame = (said: number, { value, isShare }: Measurement) => Math.abs(said - value) <= (isShare ? 0.0051 : 0.51);
 
 /** `npm test` plays a sample that has every variant, and `npm run test:all` plays every combination. */
-const EVERY = tries(13, 1);
+const EVERY = tries(17, 1);
 /** With so many nodes, rounds that need a leader or a board take seconds. */
 const isSlow = ({ protocol }: AnyLab, size: number) =>
   EVERY > 1 && size > 12 && (protocol.coordinates ?? protocol.shares) === true;
