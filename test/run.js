@@ -15,7 +15,7 @@ import { Tally } from './support/tally.js';
 
 /** What each command runs: projects of `vitest.config.ts`, and how long it may take before it hangs. */
 const RUNS = {
-  test: { projects: ['types', 'unit', 'client', 'scenarios', 'classrooms'], minutes: 20 },
+  test: { projects: ['unit', 'client', 'scenarios', 'classrooms'], minutes: 20 },
   lint: { projects: ['lint'], minutes: 20 },
   all: { projects: ['*'], minutes: 180 },
 };

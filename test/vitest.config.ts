@@ -61,7 +61,6 @@ export default defineConfig({
     maxConcurrency: availableParallelism(),
     setupFiles: WITH_MUTANT ? [here('mutants/setup.ts')] : [],
     projects: [
-      project('types', 'test/tools/types.test.ts', { testTimeout: 300_000 }),
       // What they import is pure and is read once, not once a file: half of the time. A mutant is put in
       // its place for each file anew.
       project('unit', 'test/**/*.test.ts', {

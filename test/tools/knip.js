@@ -28,7 +28,7 @@ export default {
   project: ['{src,signaling,client,demo,test}/**/*.{ts,js,svelte}'],
   vite: { config: ['client/vite.config.ts', 'demo/vite.config.ts', 'test/**/vite.config.ts'] },
   vitest: { config: ['test/vitest.config.ts'] },
-  // Started by its path in test/tools/types.test.ts; knip only finds commands that are written out.
+  // Started by its path in test/tools/lint.test.ts; knip only finds commands that are written out.
   ignoreDependencies: ['svelte-check'],
   // Part of the system, where it has them: for network namespaces, Redis, the relay and its process.
   ignoreBinaries: ['ip', 'redis-cli', 'turnutils_uclient', 'pgrep'],

@@ -3,10 +3,13 @@ import { REPOSITORY, runScript, runTool, type ToolRun } from './run-tool.ts';
 
 const ESLINT = ['--config', 'test/tools/eslint.config.js', '--max-warnings', '0'];
 const UNUSED = ['--report-unused-disable-directives-severity', 'error'];
+const SVELTE = ['--fail-on-warnings', '--output', 'human', '--tsconfig', 'client/tsconfig.json'];
 
-/** Checks that see what a reader would see and the compiler doesn't. */
+/** Checks that read the code, and don't run it. */
 test.concurrent.each<[string, () => Promise<ToolRun>]>([
   ['lint', () => runTool('eslint', [...ESLINT, ...UNUSED, '.'])],
+  ['types of the pages', () => runTool('svelte-check', SVELTE)],
+  ['types of everything else', () => runTool('typescript', ['-p', 'test'])],
   // Its own settings have no types of either.
   ['a core that needs neither a browser nor Node', () => runTool('typescript', ['-p', 'src'])],
   ['import directions', () => runScript('test/tools/import-directions.js', [], REPOSITORY)],
