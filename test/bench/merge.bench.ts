@@ -9,7 +9,7 @@ import {
   type BoardMessage,
   type Edit,
 } from '../../src/labs/the-shared-board/board/edit.ts';
-import { ENGINES, type EngineName, type MergeEngine } from '../../src/labs/the-shared-board/board/engine.ts';
+import type { EngineName, MergeEngine } from '../../src/labs/the-shared-board/board/engine.ts';
 import { idOf, keyOf, type ReplicaKey, type Seen } from '../../src/labs/the-shared-board/board/intent.ts';
 import { inParts } from '../../src/services/gossip/messages.ts';
 import { encodedBytes } from '../../src/wire/frame.ts';
@@ -112,10 +112,7 @@ function toldOf(engine: EngineName, traced: readonly TracedEdit[]): Edit[] {
   return traced.map(({ intent, operation }) => {
     const { author, number, deed } = intent;
     const took = deed.do === 'erase' ? packed([{ intent: idOf({ author, number }), index: 0 }]) : [];
-    const effects = ENGINES.map((name) => ({
-      ...{ engine: name, shown: true, took },
-      bytes: name === engine ? operation : null,
-    }));
+    const effects = [{ engine, bytes: operation, shown: true, took }];
     const edit = toEdit(intent, before.get(keyOf(author)) ?? new Map(), effects);
     before.set(keyOf(author), intent.seen);
     return edit;

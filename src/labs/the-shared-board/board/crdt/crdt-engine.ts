@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { encodeBody } from '../../../../wire/frame.ts';
-import { MergeEngine, readerOf, type Content, type Operation } from '../engine.ts';
+import { compareAtoms, MergeEngine, readerOf, type Content, type Operation } from '../engine.ts';
 import {
   fieldOf,
   idOf,
@@ -97,13 +97,6 @@ export class CrdtEngine extends MergeEngine {
   private perform(intent: Intent, { place, from, to }: Change): boolean {
     const { deed, seen } = intent;
     const [id, field] = [idOf(intent), fieldOf(deed)];
-    const keep = (pieces: readonly Piece[], ...fresh: Piece[]): true => {
-      this.pieces.set(
-        field,
-        [...pieces, ...fresh].sort((a, b) => (a.intent < b.intent ? -1 : 1)),
-      );
-      return true;
-    };
     const known = this.pieces.get(field) ?? [];
     const sequence = this.sequenceOf(field);
     if (place && !sequence.has(place)) return false;
@@ -111,18 +104,22 @@ export class CrdtEngine extends MergeEngine {
     switch (deed.do) {
       // A multi-value register keeps all concurrent values.
       case 'set':
-        return keep(
+        return this.keep(
+          field,
           known.filter(({ intent }) => !knowsId(seen, intent)),
           { intent: id, index: 0, content: deed.value },
         );
       // A counter is the sum of all increments.
       case 'increment':
-        return keep(known, { intent: id, index: 0, content: deed.by });
+        return this.keep(field, known, { intent: id, index: 0, content: deed.by });
       // An observed-remove set without tombstones: an item is there while it has any additions.
       case 'add':
-        return keep(known, { intent: id, index: 0, content: deed.item });
+        return this.keep(field, known, { intent: id, index: 0, content: deed.item });
       case 'remove':
-        return keep(known.filter(({ intent, content }) => content !== deed.item || !knowsId(seen, intent)));
+        return this.keep(
+          field,
+          known.filter(({ intent, content }) => content !== deed.item || !knowsId(seen, intent)),
+        );
       case 'type':
       case 'insert':
         if (!place) return false;
@@ -138,6 +135,11 @@ export class CrdtEngine extends MergeEngine {
         settle(first, seen, sequence.insert(id, place, [first.content]));
         return true;
     }
+  }
+
+  private keep(field: string, pieces: readonly Piece[], ...fresh: Piece[]): true {
+    this.pieces.set(field, [...pieces, ...fresh].sort(compareAtoms));
+    return true;
   }
 
   private sequenceOf(field: string): Sequence {

@@ -52,6 +52,7 @@ export class Sequence {
 
   /** Includes hidden ones. */
   between(first: Element, last: Element): readonly Element[] {
+    if (first === last) return [first];
     return this.elements.slice(this.elements.indexOf(first), this.elements.indexOf(last) + 1);
   }
 
