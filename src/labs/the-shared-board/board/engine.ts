@@ -64,7 +64,7 @@ export function atomKey({ intent, index }: Atom): string {
 export interface Content {
   /** All concurrent values, the numbers that a counter adds up, the items, or the parts of a text. */
   readonly contents: readonly unknown[];
-  /** One that appears twice is listed twice. A long text has many, so it only lists them when asked. */
+  /** One that appears twice is listed twice. They may only be listed when asked for: ask before the next edit. */
   readonly atoms: readonly Atom[];
   /** Groups of concurrent edits that compete. By default, these are the atoms of a value. */
   readonly rivals?: readonly (readonly Atom[])[];
