@@ -120,7 +120,7 @@ function ringIn(area: Box, count: number, wall: number, isOneOfMany: boolean): R
   const spacing = spacingOf(upright, count);
   const isRoomy = !isOneOfMany || heightOf(area) >= (count > 2 ? LOWEST_TEAM_PX : LOWEST_TEAM_PX / 2);
   const aboveName = area.bottom - upright.y - upright.ry - NAME_ENDS_PX;
-  const radius = Math.min((Math.min(spacing, heightOf(area)) - NAME_PX) / 2, aboveName);
+  const radius = Math.min((spacing - NAME_PX) / 2, aboveName);
   if (isRoomy && spacing >= (widthOf(area) < NARROW_PX ? NARROW_SPACING_PX : UPRIGHT_SPACING_PX))
     return { ring: upright, names: 'upright', spacing, radius };
   const room = (side: number): number => Math.min(RAY_PX, 36 + side * 0.15) + wall / 2;
