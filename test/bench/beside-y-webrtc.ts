@@ -3,11 +3,12 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
+import { NAMING_HELPER } from '../support/browser.ts';
+import buildPages from '../support/built-client.ts';
 import { servePage } from '../support/served-page.ts';
 import { startTestServer } from '../support/server.ts';
 import { holds } from '../support/until.ts';
 import type { Measured } from './section.ts';
-import { buildPages, NAMING_HELPER } from './tabs.ts';
 
 /** Compares our page with y-webrtc, which has one Y.Map and nothing else. */
 

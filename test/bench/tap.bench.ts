@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
 import { MAX_CLASSMATES } from '../../client/session/teacher/classmate-count.ts';
-import { launchBrowser, writeWrapper } from '../support/browser.ts';
+import { launchBrowser, writeWrapper, NAMING_HELPER } from '../support/browser.ts';
+import buildPages from '../support/built-client.ts';
 import { percentile } from '../support/percentile.ts';
 import { startTestServer } from '../support/server.ts';
 import { Teacher } from '../support/teacher.ts';
 import { compare, type Row } from './section.ts';
-import { buildPages, NAMING_HELPER } from './tabs.ts';
 
 /** How fast a student's page on an old phone answers a tap while the rest of the class joins. */
 

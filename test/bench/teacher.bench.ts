@@ -2,11 +2,11 @@ import { readFile } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
 import { launchBrowser } from '../support/browser.ts';
+import buildPages from '../support/built-client.ts';
 import { Classroom, fullMesh, idsOf, withoutFrames, type Student } from '../support/classroom.ts';
 import { waitForNetwork, Teacher, orderEventOf } from '../support/teacher.ts';
 import { compare, type Row } from './section.ts';
 import { tasksOf } from './tasks.ts';
-import { buildPages } from './tabs.ts';
 
 /** The teacher's page with a large class: what it costs to watch, and how soon changes take effect. */
 

@@ -37,12 +37,12 @@ describe('two tabs, some classmates and a teacher', () => {
   afterAll(() => classroom?.close());
 
   const toggle = () => left.getByRole('switch', { name: 'See everything' });
-  const allow = () => teacher.page.getByRole('switch', { name: /room from above/ });
+  const allow = (name: string) => teacher.page.getByRole('switch', { name: `${name} see the room from above` });
 
   step('a student may not look from above until the teacher allows it', async () => {
     expect(await toggle().count()).toBe(0);
     await teacher.page.getByRole('button', { name: /^Class/ }).click();
-    await allow().click();
+    await allow('Let students').click();
     await toggle().click();
   });
 
@@ -62,7 +62,8 @@ describe('two tabs, some classmates and a teacher', () => {
 
   step('it is put out when the teacher ends that, and its node stays', async () => {
     await teacher.order('heal');
-    await allow().click();
+    await allow('Students may').click();
+    await allow('Let students').waitFor();
     await toggle().waitFor({ state: 'hidden' });
     await left.getByRole('heading', { name: 'The mesh as I know it' }).waitFor();
     await fullMesh(nodes);
@@ -71,6 +72,7 @@ describe('two tabs, some classmates and a teacher', () => {
 
   step('VIEW-3 after a round of the shared board, everybody can write on, and every engine shows it', async () => {
     await playLab(teacher, students, 'the-shared-board');
+    await left.getByText('The whole class:').waitFor();
     await write(left, 'colour', 'green', 'Write');
     for (const page of [left, right]) {
       const panes = page.getByRole('article');
@@ -103,7 +105,10 @@ describe('two tabs, some classmates and a teacher', () => {
     expect(teams.map(({ members }) => members.length)).toEqual([6, 6]);
     expect(result).toContain('The shop sold');
     expect(story).not.toBeNull();
-    await Promise.any([left, right].map((page) => page.getByText('(you)').first().waitFor()));
+    for (const student of students) {
+      const { name } = await student.call('self');
+      if (teams.some(({ members }) => members.includes(name!))) await student.page.getByText('(you)').first().waitFor();
+    }
   });
 
   step(

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import gifenc from 'gifenc';
 import type { Page } from 'playwright-core';
 import { PNG } from 'pngjs';
-import { buildIfStale } from '../../signaling/launch/build.js';
+import buildPages from '../support/built-client.ts';
 import { launchBrowser } from '../support/browser.ts';
 import type { Student } from '../support/classroom.ts';
 import { findOrFetchBrowser } from '../support/find-browser.js';
@@ -31,7 +31,7 @@ const COLORS = 255;
 const SETTLE_MS = 3_000;
 
 findOrFetchBrowser();
-buildIfStale(fileURLToPath(new URL('../..', import.meta.url)));
+buildPages();
 const server = await startTestServer();
 const browser = await launchBrowser();
 try {

@@ -1,6 +1,5 @@
-import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { buildIfStale } from '../../signaling/launch/build.js';
+import buildPages from '../support/built-client.ts';
 import { attacks } from '../soak/attacks.ts';
 import { kill } from '../soak/kill.ts';
 import { lecture } from '../soak/lecture.ts';
@@ -97,7 +96,7 @@ async function main(): Promise<number> {
     tell: (line) => console.log(line),
   };
   findOrFetchBrowser();
-  buildIfStale(fileURLToPath(new URL('../..', import.meta.url)));
+  buildPages();
   const findings = await soak(options);
   for (const finding of findings) console.log(lineOf(finding));
   return findings.every(keeps) ? 0 : 1;

@@ -17,9 +17,8 @@ test.each([...SIMULATIONS, WITH_AUTOMERGE.from(automerge)])('SIM-10 scenario $na
 /** The first two seeds are classes in which somebody reloads or has played before. `labs/choices.test.ts` has others. */
 test.each(LABS)('LAB-1 the lab $name measures what theory says, and ends', async ({ load }) => {
   const lab: AnyLab = (await load()).default;
-  // A round of `pick-your-model` is 200 simulated classes.
-  const most = tries(lab.protocol.simulates ? 0 : 1, Infinity);
-  const variants = Object.fromEntries(Object.entries(lab.variants).slice(0, most));
+  // In `npm test`, only `headlines.test.ts` plays the variants.
+  const variants = Object.fromEntries(Object.entries(lab.variants).slice(0, tries(0, Infinity)));
   const { measures, problems } = proveLab({ ...lab, variants }, { nodes: 8, firstSeed: 2, seeds: tries(2, 200) });
   expect(problems).toEqual([]);
   expect(measures.filter(({ isOff }) => isOff)).toEqual([]);

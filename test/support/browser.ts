@@ -11,6 +11,8 @@ const WITHOUT = [
   'WebUIOmniboxPopup',
   'WebUIOmniboxAimPopup',
   'WebUIOmniboxFullPopup',
+  // A process that waits for the next page. It's thrown away if that page is another student's.
+  'SpareRendererForSitePerProcess',
   'AimEnabled',
   'AvoidUnnecessaryBeforeUnloadCheckSync',
   'DestroyProfileOnBrowserClose',
@@ -33,6 +35,9 @@ const QUIET = [
   '--disable-component-update',
   '--disable-sync',
 ];
+
+/** Our loader adds calls of this helper even to functions that run in a page, which lacks it. */
+export const NAMING_HELPER = 'globalThis.__name ??= (named) => named';
 
 export interface BrowserOptions {
   /** More switches, for example `--host-resolver-rules=MAP class.test 127.0.0.1`. */

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { buildIfStale } from '../../signaling/launch/build.js';
 
-/** Runs before the first browser test, so that the server serves pages built from the current source. */
-export function setup(): void {
+/** So that the server serves the pages of this very source. Vitest calls it before the first browser test. */
+export default function buildPages(): void {
   buildIfStale(fileURLToPath(new URL('../..', import.meta.url)));
 }

@@ -1,7 +1,7 @@
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import type { NetsplitConsole } from '../../client/session/student/console.ts';
 import type { NodeId } from '../../src/vocabulary.ts';
-import { launchBrowser, type BrowserOptions } from './browser.ts';
+import { launchBrowser, NAMING_HELPER, type BrowserOptions } from './browser.ts';
 import { rendererOf } from './renderer.ts';
 import { Laptop } from './laptop.ts';
 import { startTestServer, type ServerOptions, type TestServer } from './server.ts';
@@ -141,8 +141,7 @@ export class Classroom {
 }
 
 async function newPage(context: BrowserContext): Promise<Page> {
-  // Some compilers leave calls of this helper in functions that are sent to a page.
-  await context.addInitScript('globalThis.__name ??= (named) => named');
+  await context.addInitScript(NAMING_HELPER);
   await context.addInitScript(keepConnections);
   return context.newPage();
 }

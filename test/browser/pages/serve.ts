@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
-import { beforeAll } from 'vitest';
+import { afterAll, beforeAll } from 'vitest';
 import { startStun } from '../../../signaling/stun-server.ts';
 import { launchBrowser } from '../../support/browser.ts';
 import { servePage } from '../../support/served-page.ts';
@@ -12,14 +12,18 @@ export function served(name: PageName): (elsewhere?: BrowserContext) => Promise<
   let browser: Browser;
   let shared: BrowserContext;
   let url: string;
+  const started: { close(): unknown }[] = [];
+  afterAll(() => Promise.all(started.map((each) => each.close())));
   beforeAll(async () => {
     const pages = await servePage(join(import.meta.dirname, 'vite.config.ts'));
+    started.push(pages);
     // Without a default route, Chromium only gathers candidates if it has a STUN server to ask.
     const stun = (await startStun({ host: '127.0.0.1', port: 0, clock: () => performance.now(), count: () => {} }))!;
+    started.push(stun);
     url = `${pages.url}?page=${name}&stun=${stun.port}`;
     browser = await launchBrowser();
+    started.push(browser);
     shared = await browser.newContext();
-    return () => Promise.all([browser.close(), stun.close(), pages.close()]);
   });
   return async (context = shared) => {
     const page = await context.newPage();

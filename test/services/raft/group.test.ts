@@ -55,7 +55,7 @@ describe('GROUP-2 nothing is confirmed that lies on one disk alone', () => {
     const puts = [4, 5, 6].map((rank) => room.put(rank, `by ${rank}`, rank));
     room.runFor(SETTLED_MS);
     for (const [i, rank] of [4, 5, 6].entries())
-      if ('ok' in puts[i]![0]! && puts[i]![0].ok) expect(room.ended(room.get(5, `by ${rank}`))).toEqual(found(rank));
+      if (isDone(puts[i]![0]!)) expect(room.ended(room.get(5, `by ${rank}`))).toEqual(found(rank));
     expect(room.ended(room.get(5, 'x'))).toEqual(found('before'));
   });
 });

@@ -128,7 +128,8 @@ const HEADLINES: { readonly [lab: string]: readonly (readonly [sentence: RegExp,
 
 /** The teacher's page adds simulated students up to this number. */
 const LEAST_NODES = 7;
-const SIZES = [1, 2, 5, 12, 30];
+/** Rounds with 30 take seconds. */
+const SIZES = [1, 2, 5, 12, 30].slice(0, tries(4, 5));
 
 const WAYS = ['as usual', 'people decide', 'own code', 'ended early', 'somebody leaves'] as const;
 type Way = (typeof WAYS)[number];
@@ -146,9 +147,6 @@ const isSame = (said: number, { value, isShare }: Measurement) => Math.abs(said 
 
 /** `npm test` plays a sample that has every variant, and `npm run test:all` plays every combination. */
 const EVERY = tries(17, 1);
-/** With so many nodes, rounds that need a leader or a board take seconds. */
-const isSlow = ({ protocol }: AnyLab, size: number) =>
-  EVERY > 1 && size > 12 && (protocol.coordinates ?? protocol.shares) === true;
 
 test.each(LABS)('the headline and the table of $name count the same', async ({ name, load }) => {
   const lab: AnyLab = (await load()).default;
@@ -158,7 +156,7 @@ test.each(LABS)('the headline and the table of $name count the same', async ({ n
   const problems: string[] = [];
   let compared = 0;
   cases.forEach(({ variant, some, size, way }, i) => {
-    if ((i + LABS.findIndex((one) => one.name === name)) % EVERY > 0 || isSlow(lab, size)) return;
+    if ((i + LABS.findIndex((one) => one.name === name)) % EVERY > 0) return;
     const settings = { ...startingSettings(lab), ...some };
     const { groups } = playRound(played(lab, way, i), settings, i, {
       nodes: Math.max(size, LEAST_NODES, sumOf(lab.groups?.(settings) ?? [])),

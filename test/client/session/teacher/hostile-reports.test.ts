@@ -12,6 +12,7 @@ import { type Conditions, playRound } from '../../../../src/simulator/lab-round.
 import { Random } from '../../../../src/simulator/random.ts';
 import { Life } from '../../../support/life.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
+import { tries } from '../../../support/tries.ts';
 
 // Pages log what a lab couldn't handle, and go on.
 vi.stubGlobal('reportError', () => {});
@@ -19,7 +20,7 @@ vi.stubGlobal('reportError', () => {});
 /** Some labs play in groups of four. One of two groups goes on. */
 const CLASS = { nodes: 8, notesLost: 0, trouble: null, isBrief: true };
 
-/** No field of any lab may hold these. */
+/** No field of any lab may hold these. In `npm test`, each lab gets one of them. */
 const NONSENSE = ['x'.repeat(30_000), NaN, Infinity];
 
 /** Some fields may hold these, but no lab expects them. */
@@ -43,7 +44,8 @@ const answersOf = (lab: AnyLab) => lab.question(startingSettings(lab), CLASS.nod
 const problemsOf = (lesson: Lesson) => v.safeParse(lessonSchema, lesson).issues?.map(({ message }) => message) ?? [];
 
 test.each(LABS)('LAB-12 $name goes on without a node that reports nonsense', async ({ name }) => {
-  for (const nonsense of NONSENSE) {
+  const place = LABS.findIndex((lab) => lab.name === name);
+  for (const nonsense of NONSENSE.filter((_, i) => (place + i) % tries(NONSENSE.length, 1) === 0)) {
     const { stuckAt, groups, lesson } = await play(name, { lies: (reported) => changed(reported, () => nonsense) });
     expect([stuckAt, problemsOf(lesson), groups.length > 0]).toEqual([null, [], true]);
   }
