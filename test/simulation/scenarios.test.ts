@@ -19,7 +19,9 @@ test.each(LABS)('LAB-1 the lab $name measures what theory says, and ends', async
   const lab: AnyLab = (await load()).default;
   // In `npm test`, only `headlines.test.ts` plays the variants.
   const variants = Object.fromEntries(Object.entries(lab.variants).slice(0, tries(0, Infinity)));
-  const { measures, problems } = proveLab({ ...lab, variants }, { nodes: 8, firstSeed: 2, seeds: tries(2, 200) });
+  // A round of `pick-your-model` is 200 simulated classes.
+  const seeds = tries(lab.protocol.simulates ? 1 : 2, 200);
+  const { measures, problems } = proveLab({ ...lab, variants }, { nodes: 8, firstSeed: 2, seeds });
   expect(problems).toEqual([]);
   expect(measures.filter(({ isOff }) => isOff)).toEqual([]);
 });
