@@ -51,6 +51,7 @@ export function insertTurnCounters(code: string, call: string): string {
   const inserted: (readonly [at: number, text: string])[] = [];
   parse(code).iterate({
     enter: ({ name, node }) => {
+      if (!LOOPS.includes(name) && !FUNCTIONS.includes(name)) return;
       const count = `${call}(${lineAt(code, node.from)});`;
       if (LOOPS.includes(name)) {
         const body = name === 'DoStatement' ? node.firstChild?.nextSibling : node.lastChild;

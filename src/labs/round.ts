@@ -243,7 +243,10 @@ export class RoundState {
     const upAt = up?.at ?? null;
     const isOfRound = down !== undefined && down.tick > began;
     return {
-      ...{ id, group, place: group.indexOf(id), secret: this.round.secrets[id] },
+      id,
+      group,
+      place: group.indexOf(id),
+      secret: this.round.secrets[id],
       reported: Object.fromEntries([...reported].map(([field, { value }]) => [field, value])),
       at: Object.fromEntries([...reported].map(([field, { at }]) => [field, at])),
       ownCode: (other.get('own code')?.value as string | undefined) ?? null,

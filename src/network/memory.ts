@@ -132,8 +132,13 @@ export class MemoryNetwork {
       dropped: null,
     };
     if (dropped === 'overflow') return 'overflow';
+    // No spread here: in Node 20, it would take a twentieth of a simulation's time.
     const steered = this.steer({
-      ...{ from: way.from.self, to: way.to.self, lane, frame, sentAt: now },
+      from: way.from.self,
+      to: way.to.self,
+      lane,
+      frame,
+      sentAt: now,
       arrivals: copies.map(({ at }) => at + delay),
       unlostAt: now + delay + (way.rule?.latencyMs ?? 0),
       isBlackholed: dropped === 'blackhole',

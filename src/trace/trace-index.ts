@@ -194,7 +194,8 @@ export class TraceIndex {
     const { node, incarnation, to, protocol, kind, message, bytes, at } = send;
     this.fly(send, {
       key: `${node}.${incarnation}.${message}>${to}`,
-      ...{ send, receipts },
+      send,
+      receipts,
       from: node,
       to,
       protocol,

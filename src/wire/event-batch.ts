@@ -166,7 +166,15 @@ function decodeEvent(bytes: Uint8Array, node: NodeId, before: Before, ids: reado
   }
   vector[node] = firstTick(incarnation) + sequence;
   const event: { [field: string]: unknown } = {
-    ...{ node, incarnation, sequence, lamport, vector, at, wall, monotonic, type },
+    node,
+    incarnation,
+    sequence,
+    lamport,
+    vector,
+    at,
+    wall,
+    monotonic,
+    type,
   };
   FIELDS[type].forEach((field, i) => (event[field] = said[i]));
   const checked = checkEvent(event);

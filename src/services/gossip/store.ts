@@ -132,7 +132,9 @@ export class BroadcastStore {
 
   digest(): SourceDigest[] {
     return Array.from(this.known.values(), ({ origin, life, heard }) => ({
-      ...{ origin, life, upTo: heard.upTo },
+      origin,
+      life,
+      upTo: heard.upTo,
       beyond: heard.beyond.slice(0, MAX_RUNS_TOLD).map(({ first, last }) => ({ first, last })),
     }));
   }

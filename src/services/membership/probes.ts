@@ -193,8 +193,16 @@ export class Probes {
     this.roster.get(target)!.probedAt = now;
     const number = this.ping(target);
     const probe: Probe = {
-      ...{ number, target, at: now, endsAt, indirectMs, asked: new Set(), refused: 0 },
-      ...{ next: () => {}, dueAt: now, cancel: () => {} },
+      number,
+      target,
+      at: now,
+      endsAt,
+      indirectMs,
+      asked: new Set(),
+      refused: 0,
+      next: () => {},
+      dueAt: now,
+      cancel: () => {},
     };
     this.open.set(target, probe);
     this.arm(probe, directMs, () => (indirectMs > 0 ? this.askOthers(probe) : this.giveUp(probe)));
