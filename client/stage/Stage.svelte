@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import { onDestroy, type Snippet, untrack } from 'svelte';
   import { innerWidth } from 'svelte/reactivity/window';
   import { type Milliseconds, parseNodeId } from '../../src/vocabulary.ts';
   import type { ClassSnapshot } from '../session/class-view.svelte.ts';
@@ -11,6 +11,7 @@
   import MeshView from '../views/mesh/MeshView.svelte';
   import { flightsIn, type MotionCount } from '../views/mesh/flight-source.ts';
   import SpaceTime from '../views/spacetime/SpaceTime.svelte';
+  import { ElectionWatch } from './election-watch.ts';
   import ElectionProblems from './ElectionProblems.svelte';
   import type { NetworkTools } from './network-tools.svelte.ts';
   import type { StageState } from './stage-state.svelte.ts';
@@ -39,6 +40,11 @@
   const { label, seen, lesson, desk } = $derived(props);
   const { tools = null, toolbar, view = null, cover = null, playback } = $derived(props);
   const { scene, traceIndex, version, queues } = $derived(seen);
+
+  /** It goes on behind a cover, so the lesson is read once. A page never changes its trace index. */
+  const watch = new ElectionWatch(untrack(() => traceIndex));
+  watch.start();
+  onDestroy(() => watch.stop());
 
   /** Long enough that a link with a heartbeat every second stays visible. */
   const ACTIVE_MS = 1_500;
@@ -96,7 +102,7 @@
     <div class="picture" class:framed={view !== null}>
       <div class="over" bind:offsetHeight={top}>
         {@render toolbar?.()}
-        <ElectionProblems {traceIndex} {version} {scene} onshow={(events) => desk.showInTime(events)} />
+        <ElectionProblems {watch} {version} {scene} onshow={(events) => desk.showInTime(events)} />
       </div>
       {#if view}
         <div class="view scroll">{@render view()}</div>

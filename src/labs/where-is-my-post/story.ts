@@ -128,10 +128,10 @@ function reloadsOf({ id, reported }: PlayerView<LabTypes>, { messages, reports }
   const endOf = (number: number) =>
     reports.find((one) => one.id === id && one.reported.found?.length === number)?.at ?? -Infinity;
   return [...(reported.found ?? '')].map((_digit, i): Reload => {
-    const at = endOf(i + 1);
+    const [since, at] = [endOf(i), endOf(i + 1)];
     const hasIt = (one: NodeId) =>
       reports.findLast((report) => report.id === one && report.at < at)?.reported.keeps?.includes(id) === true;
-    const during = messages.filter(({ sentAt }) => sentAt > endOf(i) && sentAt <= at);
+    const during = messages.filter(({ sentAt }) => sentAt > since && sentAt <= at);
     const questions = during.filter(({ type, from }) => type === 'read' && from === id);
     const answers = during.filter(({ type, to }) => type === 'read-answer' && to === id);
     const asked = [...new Set(questions.map(({ to }) => to))];
