@@ -423,11 +423,18 @@ export class RaftGroup implements Protocol<ElectionMessage> {
     const isYoung = this.host.monotonic() - this.beganAt < GROW_AFTER_MS * this.slowness;
     const mayGrow = silentMs !== undefined || members.length < 3 || !isYoung;
     const isOther = !grows || ((next.length > members.length || pace !== this.pace()) && mayGrow);
-    if (!isOther && heir === undefined && this.member!.length < LONG_LOG) return false;
+    const overtakes = !isYoung && this.members.some((id) => this.isAstray(id));
+    if (!isOther && !overtakes && heir === undefined && this.member!.length < LONG_LOG) return false;
     this.isReady = false;
     const { self: id, incarnation: life } = this.host;
     this.member!.propose({ next, by: heir ?? { id, life }, pace: this.pace() });
     return true;
+  }
+
+  /** A student's Raft may be wrong, and end one group in two ways. Whoever is in the other only follows a later one. */
+  private isAstray(id: NodeId): boolean {
+    const [its, own] = [this.questions.signsOf(id)?.group, this.group!];
+    return its?.line === own.line && its.turn >= own.turn && !isSame(its, own);
   }
 
   /**

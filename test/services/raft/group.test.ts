@@ -148,6 +148,18 @@ describe('GROUP-5 a node follows its own group', () => {
     expect(room.ended(room.get(1, 'x'))).toEqual(found('safe'));
   });
 
+  test.each([0, 2])('which overtakes it if a wrong Raft has left it in another, %i turns ahead', (ahead) => {
+    const room = new StoreClass();
+    room.runFor(SETTLED_MS);
+    room.ended(room.put(0, 'x', 'by most'));
+    const group = room.of(4).elections.group!;
+    const next = withHash({ ...group, turn: group.turn + ahead, state: null });
+    room.step(4, ({ elections }) => elections['enter'](next, false));
+    room.runFor(SETTLED_MS);
+    expect(room.of(4).elections.state().role).toBe('follower');
+    expect(room.ended(room.get(4, 'x'))).toEqual(found('by most'));
+  });
+
   test('even if it was cut off while the others went on', () => {
     const room = new StoreClass();
     room.split([3, 4], { cut: true });
