@@ -107,7 +107,13 @@ describe('two tabs, some classmates and a teacher', () => {
     expect(story).not.toBeNull();
     for (const student of students) {
       const { name } = await student.call('self');
-      if (teams.some(({ members }) => members.includes(name!))) await student.page.getByText('(you)').first().waitFor();
+      const team = teams.find(({ members }) => members.includes(name!));
+      if (team === undefined) continue;
+      await student.page.getByText('Your team:').waitFor();
+      const names = team.members.map((each) => (each === name ? `${each} (you)` : each));
+      // A story shows two of the six.
+      for (const row of await student.page.locator('figure .name').allTextContents())
+        expect(names).toContain(row.split(',')[0]);
     }
   });
 
