@@ -1,5 +1,16 @@
 import type { Box, Point } from './geometry.ts';
-import { ABOVE, BELOW, LEFT, LINE_PX, type Named, nameAt, type PlacedName, RIGHT, textWidthPx } from './name.ts';
+import {
+  ABOVE,
+  BELOW,
+  fitText,
+  LEFT,
+  LINE_PX,
+  type Named,
+  nameAt,
+  type PlacedName,
+  RIGHT,
+  textWidthPx,
+} from './name.ts';
 import { FEW, type Places } from './ring.ts';
 
 /** Puts each name on a side of its disc where it's inside the picture and covers nothing. */
@@ -14,7 +25,7 @@ export function placeNames(nodes: readonly Named[], places: Places, box: Box): R
       continue;
     }
     const at = (side: number): PlacedName => nameAt(side, node, place, box);
-    const below = at(BELOW);
+    const below = withinRow(at(BELOW), place, places);
     const options = [below, { ...below, more: null }, at(ABOVE), at(RIGHT), at(LEFT)];
     const [best] = options
       .map((name) => {
@@ -29,6 +40,14 @@ export function placeNames(nodes: readonly Named[], places: Places, box: Box): R
     names.set(node.id, best!.name);
   }
   return names;
+}
+
+/** The line below a name goes halfway to the next disc in its row, whose own line takes the other half. */
+function withinRow(name: PlacedName, disc: Point, places: Places): PlacedName {
+  if (name.more === null) return name;
+  const row = [...places.values()].filter((other) => other !== disc && Math.abs(other.y - disc.y) < LINE_PX);
+  const widthPx = Math.min(...row.map(({ x }) => Math.abs(x - disc.x)));
+  return { ...name, more: fitText(name.more, widthPx, name.fontPx) };
 }
 
 function frameOf({ x, y, anchor, text, fontPx, more }: PlacedName, disc: Point): Box {

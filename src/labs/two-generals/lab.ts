@@ -57,7 +57,7 @@ export default {
           ? `You sent message ${sent}`
           : 'No message has reached you yet';
     return {
-      title: place === 0 ? 'Western general' : 'Eastern general',
+      title: place === 0 ? 'General A' : 'General B',
       text: `Your partner is ${partner}. The plan: attack if you have sent or received message ${messages}. ${newest}.`,
     };
   },

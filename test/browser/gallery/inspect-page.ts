@@ -61,7 +61,7 @@ function pictureFaults(svg: Element): string[] {
   const labels = [...svg.querySelectorAll('text')].map((label) => ({
     label,
     box: label.getBoundingClientRect(),
-    upright: /rotate\(0(\.0)?\)/.test(label.getAttribute('transform') ?? ''),
+    upright: /rotate\(0(\.0)?\)/.test(label.getAttribute('transform') ?? 'rotate(0)'),
   }));
   const discs = [...svg.querySelectorAll('.ring')].map((disc) => disc.getBoundingClientRect());
   return labels.flatMap(({ label, box, upright }, i) => {
