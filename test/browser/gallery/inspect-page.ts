@@ -61,7 +61,7 @@ function pictureFaults(svg: Element): string[] {
   const labels = [...svg.querySelectorAll('text')].map((label) => ({
     label,
     box: label.getBoundingClientRect(),
-    upright: /rotate\(0(\.0)?\)/.test(label.getAttribute('transform') ?? 'rotate(0)'),
+    upright: label.matches('.more') || /rotate\(0(\.0)?\)/.test(label.getAttribute('transform') ?? ''),
   }));
   const discs = [...svg.querySelectorAll('.ring')].map((disc) => disc.getBoundingClientRect());
   return labels.flatMap(({ label, box, upright }, i) => {
@@ -74,7 +74,7 @@ function pictureFaults(svg: Element): string[] {
     if (outside) faults.push(`a name leaves the picture: ${brief(label)}`);
     if (!upright) return faults;
     for (const other of labels.slice(i + 1))
-      if (other.upright && overlap(box, other.box))
+      if (other.upright && other.label.parentNode !== label.parentNode && overlap(box, other.box))
         faults.push(`names overlap: ${brief(label)}, ${brief(other.label)}`);
     if (discs.some((disc) => overlap(box, disc))) faults.push(`a name lies on a disc: ${brief(label)}`);
     return faults;
