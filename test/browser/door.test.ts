@@ -94,13 +94,16 @@ describe('the door of a room', () => {
 
   step('a full room says so, until the teacher makes it larger', async () => {
     await resize(teacher, 1);
-    await teacher.getByText('1 of 1', { exact: false }).first().waitFor();
+    await teacher
+      .getByText(/1 of 1\b/)
+      .first()
+      .waitFor();
     await outside.page.getByRole('button', { name: 'Try again' }).click();
     await seen(outside.page, 'The room is full');
     await expect(new Teacher(teacher).classmates(1)).rejects.toThrow('room-full: ');
     await expect(new Teacher(teacher).classmates(13)).rejects.toThrow('A page can hold 0 to 12');
     await resize(teacher, 12);
-    await teacher.getByText('1 of 12', { exact: false }).first().waitFor();
+    await teacher.getByText('1 of 12').first().waitFor();
     await outside.page.getByRole('button', { name: 'Try again' }).click();
     await fullMesh([inside, outside]);
   });
