@@ -132,7 +132,7 @@ export class MemoryNetwork {
       dropped: null,
     };
     if (dropped === 'overflow') return 'overflow';
-    // No spread here: in Node 20, it would take a twentieth of a simulation's time.
+    // This runs for every frame. In Node 20, an object that begins with a spread takes a hundred times as long.
     const steered = this.steer({
       from: way.from.self,
       to: way.to.self,

@@ -17,7 +17,7 @@ test.each([...SIMULATIONS, WITH_AUTOMERGE.from(automerge)])('SIM-10 scenario $na
 /** The first two seeds are classes in which somebody reloads or has played before. `labs/choices.test.ts` has others. */
 test.each(LABS)('LAB-1 the lab $name measures what theory says, and ends', async ({ load }) => {
   const lab: AnyLab = (await load()).default;
-  // In `npm test`, only `headlines.test.ts` plays the variants.
+  // In `npm test`, `headlines.test.ts` plays the variants.
   const variants = Object.fromEntries(Object.entries(lab.variants).slice(0, tries(0, Infinity)));
   // A round of `pick-your-model` is 200 simulated classes.
   const seeds = tries(lab.protocol.simulates ? 1 : 2, 200);
