@@ -98,6 +98,7 @@ describe('every lab, from the question to the result', () => {
       await replay.getByRole('status').filter({ hasText: text }).waitFor();
     }
     await replay.context().close();
+    await teacher.page.getByRole('button', { name: /^Labs?$/ }).click();
   });
 
   test('the hour of the guide ends with one page that has all of it', async () => {
