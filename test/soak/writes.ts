@@ -10,8 +10,11 @@ const FOR_MS = 10_000;
 export const writes: Soak = async ({ trials, tell }) => {
   const classroom = await Classroom.open();
   try {
-    const students = await classroom.join(TABS, undefined, withoutFrames);
-    await fullMesh(students);
+    const { students } = classroom;
+    while (students.length < TABS) {
+      await classroom.join(1, undefined, withoutFrames);
+      await fullMesh(students);
+    }
     await put(students[0]!, 'begun', true);
     const rates: number[] = [];
     for (let trial = 0; trial < trials; trial++) {
