@@ -22,7 +22,8 @@ export interface Move {
 export function nextMove(lab: AnyLab, settings: object, before: Progress, notes: RoundState): Move {
   const groups = notes.groups();
   const script = scriptOf(lab, settings, notes);
-  const hasEnded = groups.length > 0 && groups.every(script[before.step]?.until ?? (() => true));
+  // A page that was reloaded must hear from everybody again, or it takes silence for ‘nothing happened’.
+  const hasEnded = notes.areReady && groups.length > 0 && groups.every(script[before.step]?.until ?? (() => true));
   const isOver = hasEnded && before.step >= script.length - 1;
   if (isOver) return { progress: before, orders: [], isOver };
   const step = before.step + Number(hasEnded);

@@ -84,7 +84,8 @@ describe('every lab, from the question to the result', () => {
     });
     await teacher.page.reload();
     const { measures } = await played;
-    if (measures['broken']) expect(measures['broken'].value).toBe(0);
+    // The students may back out, and a classmate may coordinate.
+    expect(measures['paid']?.value).toBeGreaterThan(CLASSMATES - 2);
   });
 
   test('REC-2 the recording goes on after that reload, and shows each lab again', async () => {
