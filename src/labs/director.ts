@@ -21,7 +21,7 @@ export interface Move {
 
 export function nextMove(lab: AnyLab, settings: object, before: Progress, notes: RoundState): Move {
   const groups = notes.groups();
-  const script = scriptOf(lab, settings, notes);
+  const script = scriptOf(lab, settings);
   // A page that was reloaded must hear from everybody again, or it takes silence for ‘nothing happened’.
   const hasEnded = notes.areReady && groups.length > 0 && groups.every(script[before.step]?.until ?? (() => true));
   const isOver = hasEnded && before.step >= script.length - 1;
@@ -36,8 +36,9 @@ export function nextMove(lab: AnyLab, settings: object, before: Progress, notes:
   };
 }
 
-export const scriptOf = (lab: AnyLab, settings: object, notes: RoundState): readonly Step<AnyLabTypes>[] => [
-  { label: 'Everybody is here', until: () => notes.areReady },
+/** `nextMove` ends no step until everybody is ready, so the first one waits for nothing else. */
+export const scriptOf = (lab: AnyLab, settings: object): readonly Step<AnyLabTypes>[] => [
+  { label: 'Everybody is here', until: () => true },
   ...lab.script(settings),
 ];
 

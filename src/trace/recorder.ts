@@ -9,6 +9,8 @@ export class Recorder {
   private readonly ring: TraceEvent[] = [];
   private readonly capacity: number;
   end = 0;
+  /** Gets each event that has to make room for a newer one. */
+  onDrop: (event: TraceEvent) => void = () => {};
 
   constructor(capacity = MAX_RECORDED_EVENTS) {
     this.capacity = capacity;
@@ -20,7 +22,9 @@ export class Recorder {
   }
 
   readonly record = (event: TraceEvent): void => {
-    this.ring[this.end % this.capacity] = event;
+    const at = this.end % this.capacity;
+    if (this.end >= this.capacity) this.onDrop(this.ring[at]!);
+    this.ring[at] = event;
     this.end += 1;
   };
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import lab from '../../src/labs/all-or-nothing/lab.ts';
 import { labNamed, LABS } from '../../src/labs/contents.ts';
+import { nextMove } from '../../src/labs/director.ts';
 import { startingSettings } from '../../src/labs/lab.ts';
 import { groupsOf, groupSizes, newRound, RoundState } from '../../src/labs/round.ts';
 import { Random } from '../../src/simulator/random.ts';
@@ -36,6 +37,16 @@ test('a node whose page was reloaded has been down, though nobody was told', () 
   notes.add(life.did(5, { type: 'start' }));
   notes.add(life.did(6, ready(true)));
   expect(notes.of(A)).toMatchObject({ downAt: 5, upAt: 5, isUp: true });
+});
+
+test('a page that was reloaded in a later step waits until it has heard from everybody', () => {
+  const notes = notesOf();
+  const quick = { ...lab, script: () => [{ label: 'Nothing happens', until: () => true }] };
+  const isOver = () => nextMove(quick, {}, { step: 1, links: [], gone: [] }, notes).isOver;
+  notes.add(new Life(A).did(1, ready()));
+  expect(isOver()).toBe(false);
+  notes.add(new Life(B).did(1, ready()));
+  expect(isOver()).toBe(true);
 });
 
 test('LAB-7 a role’s title doesn’t give away its secret', async () => {

@@ -26,6 +26,9 @@ export const TELL_EVERY_MS: Milliseconds = 200;
 /** If a burst lasts longer, messages are sampled. */
 const BURST_SECONDS = 1;
 
+/** Far more than a node notes in one round. */
+const MAX_OLD_NOTES = 1_000;
+
 /** `busy`: too much is still queued. `gone`: the link is closed. */
 export type LinkLoad = 'clear' | 'busy' | 'gone';
 
@@ -63,15 +66,20 @@ export class Telemetry {
   #options: TelemetryOptions;
   #watchers = new Map<NodeId, Watcher>();
   #timer: Cancel | null = null;
+  /** A round can outlast the recorder, and a teacher's page that is reloaded needs all of its notes. */
+  #oldNotes: readonly Note[] = [];
 
   constructor(options: TelemetryOptions) {
     this.#options = options;
+    options.recorder.onDrop = (event) => {
+      if (isSecret(event)) this.#oldNotes = withNote(this.#oldNotes, event);
+    };
   }
 
   watched(by: NodeId, { eventsPerSecond, after }: Watch): void {
     const known = this.#watchers.get(by);
     if (known && after === null) known.eventsPerSecond = eventsPerSecond;
-    else this.#watchers.set(by, new Watcher(this.#options, eventsPerSecond, after ?? 0));
+    else this.#watchers.set(by, new Watcher(this.#options, eventsPerSecond, after ?? 0, this.#oldNotes));
     this.#timer ??= this.#tellLater();
   }
 
@@ -97,7 +105,15 @@ export class Telemetry {
 }
 
 /** What a lab notes is for the teacher alone: answers, choices, roles and students' code. */
-const isSecret = (event: TraceEvent) => event.type === 'note' && NAMES.has(event.protocol);
+const isSecret = (event: TraceEvent): event is Note => event.type === 'note' && NAMES.has(event.protocol);
+
+type Note = Extract<TraceEvent, { type: 'note' }>;
+
+/** A new round replaces the one before. A node's key belongs to no round, so it stays. */
+function withNote(notes: readonly Note[], note: Note): readonly Note[] {
+  const rounds = [undefined, note.detail['round']];
+  return [...notes.filter(({ detail }) => rounds.includes(detail['round'])), note].slice(-MAX_OLD_NOTES);
+}
 
 const NAMES = new Set(LABS.map(({ name }) => name));
 
@@ -110,17 +126,20 @@ class Watcher {
   #position: number;
   /** Messages before this position aren't reported: nobody was watching when they were sent. */
   #watchedFrom: number;
+  /** They go first. */
+  readonly #oldNotes: TraceEvent[];
   readonly #allowance: Allowance;
   #level = 0;
   #lost = 0;
   /** How many turns it has sat out. */
   #skipped = 0;
 
-  constructor(options: TelemetryOptions, eventsPerSecond: number, after: number) {
+  constructor(options: TelemetryOptions, eventsPerSecond: number, after: number, oldNotes: readonly Note[]) {
     const { recorder, timers } = options;
     this.#options = options;
     this.eventsPerSecond = eventsPerSecond;
     this.#allowance = new Allowance(eventsPerSecond * BURST_SECONDS, timers.now());
+    this.#oldNotes = oldNotes.filter((note) => tickOf(note) > after);
     const { events } = recorder.since(recorder.dropped, Infinity);
     const known = events.findLastIndex((event) => tickOf(event) <= after) + 1;
     this.#position = recorder.dropped + known;
@@ -145,6 +164,7 @@ class Watcher {
     const due = events.filter((event, index) =>
       isCommon(event) ? first + index >= this.#watchedFrom : teaches || !isSecret(event),
     );
+    if (teaches) due.unshift(...this.#oldNotes.splice(0));
     const level = this.#nextLevel(due);
     const leftOut = new Map<string, LeftOut>();
     let told = due.filter((event) => {

@@ -73,7 +73,7 @@ export function leadView({ lab, lesson, notes, nodes, rounds }: LessonNow): Teac
     missing: open.map(({ name }) => name),
     waitsFor: [...new Set(lesson.phase === 'play' ? notes.open.map(({ id }) => nameOf(id)) : [])],
     // A run in the simulator has no question and no script.
-    steps: (lesson.question ? scriptOf(lab, lesson.settings, notes) : []).map(({ label: says, howFar }, index) => ({
+    steps: (lesson.question ? scriptOf(lab, lesson.settings) : []).map(({ label: says, howFar }, index) => ({
       says,
       howFar: howFar && groups[0] ? howFar(groups[0]) : null,
       isDone: isOver || index < lesson.step,

@@ -271,7 +271,7 @@ export class LessonLead {
     const notes = this.#roundStateOf(lab, lesson);
     const groups = notes.groups();
     if (!hasGroups(groups)) return;
-    const script = scriptOf(lab, lesson.settings, notes);
+    const script = scriptOf(lab, lesson.settings);
     const isEarly = lesson.step < script.length - 1 || !groups.every(script.at(-1)!.until);
     // Pairs and the like belong together, but each large group is a class of its own.
     const teams: readonly Groups<AnyLabTypes>[] = lab.groups ? [groups] : groups.map((group) => [group]);
@@ -411,7 +411,7 @@ export class LessonLead {
       const some = { ...progress, ...(progress.step > lesson.step && { hasActed: orders.length === 0 }) };
       if (await this.#shared.supplement(some, ({ turn }) => turn === lesson.turn)) await this.#act(orders);
     } else if (!lesson.hasActed && !this.#isActing && this.#isOverdue(lesson, timers.now()))
-      await this.#act(ordersOf(scriptOf(lab, lesson.settings, notes)[lesson.step]!, notes.groups()));
+      await this.#act(ordersOf(scriptOf(lab, lesson.settings)[lesson.step]!, notes.groups()));
   }
 
   #isOverdue({ turn }: Lesson, now: Milliseconds): boolean {
