@@ -51,14 +51,14 @@ export function insertTurnCounters(code: string, call: string): string {
   const inserted: (readonly [at: number, text: string])[] = [];
   parse(code).iterate({
     enter: ({ name, node }) => {
-      if (!LOOPS.includes(name) && !FUNCTIONS.includes(name)) return;
-      const count = `${call}(${lineAt(code, node.from)});`;
+      // A function, because `lineAt` is too slow to call for every node.
+      const count = () => `${call}(${lineAt(code, node.from)});`;
       if (LOOPS.includes(name)) {
         const body = name === 'DoStatement' ? node.firstChild?.nextSibling : node.lastChild;
-        if (body) inserted.push([body.from, `{${count}`], [body.to, '}']);
+        if (body) inserted.push([body.from, `{${count()}`], [body.to, '}']);
       }
       const block = FUNCTIONS.includes(name) ? node.getChild('Block') : null;
-      if (block) inserted.push([block.from + 1, count]);
+      if (block) inserted.push([block.from + 1, count()]);
     },
   });
   // Nested loops without braces start at the same place. The sort is stable, so the outer one stays first.

@@ -431,7 +431,10 @@ export class RaftGroup implements Protocol<ElectionMessage> {
     return true;
   }
 
-  /** A student's Raft may be wrong, and end one group in two ways. Whoever is in the other only follows a later one. */
+  /**
+   * A student's Raft may be wrong, and give one group two successors. A node in the other successor ignores this
+   * leader until it begins a group with a higher turn.
+   */
   private isAstray(id: NodeId): boolean {
     const [its, own] = [this.questions.signsOf(id)?.group, this.group!];
     return its?.line === own.line && its.turn >= own.turn && !isSame(its, own);
