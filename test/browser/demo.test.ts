@@ -64,7 +64,7 @@ const isWhole = async (tab: Tab, nodes: number) => {
   return seen?.nodes === nodes && seen.links === (nodes * (nodes - 1)) / 2;
 };
 const whole = (tab: Tab, nodes: number) =>
-  until(() => isWhole(tab, nodes), { what: `${nodes} linked nodes`, deadlineMs: 60_000, everyMs: 50 });
+  until(() => isWhole(tab, nodes), { what: `${nodes} linked nodes`, everyMs: 50 });
 
 const start = `document.querySelector('button.main, main button').click()`;
 
@@ -80,10 +80,7 @@ describe.each(['Chromium', 'Firefox'] as const)('a class without a server in %s'
   test('one click brings six linked nodes', async () => {
     teacher = await browser.newPage();
     await teacher.goto(address);
-    await until(() => teacher.evaluate(`Boolean(document.querySelector('main button'))`), {
-      what: 'the first page',
-      deadlineMs: 20_000,
-    });
+    await until(() => teacher.evaluate(`Boolean(document.querySelector('main button'))`), { what: 'the first page' });
     const began = performance.now();
     await teacher.evaluate(start);
     await whole(teacher, CLASS);
@@ -96,17 +93,11 @@ describe.each(['Chromium', 'Firefox'] as const)('a class without a server in %s'
     await student.goto(`${address}student.html#${code}`);
     await whole(teacher, CLASS + 1);
     await teacher.evaluate(`netsplit.teacher.open('did-it-arrive').then(() => 1)`);
-    await until(() => student.evaluate(`Boolean(netsplit.lab.state()?.question)`), {
-      what: 'the question',
-      deadlineMs: 20_000,
-    });
+    await until(() => student.evaluate(`Boolean(netsplit.lab.state()?.question)`), { what: 'the question' });
     await teacher.evaluate('netsplit.teacher.next().then(() => netsplit.teacher.next()).then(() => 1)');
     const isOver = () => teacher.evaluate(`netsplit.teacher.lesson().then((one) => one.phase === 'result')`);
-    await until(isOver, { what: 'the result', deadlineMs: 60_000, everyMs: 200 });
-    await until(() => student.evaluate(`Boolean(netsplit.lab.state()?.result)`), {
-      what: 'the result at the student',
-      deadlineMs: 20_000,
-    });
+    await until(isOver, { what: 'the result', everyMs: 200 });
+    await until(() => student.evaluate(`Boolean(netsplit.lab.state()?.result)`), { what: 'the result at the student' });
     await teacher.evaluate('netsplit.teacher.close().then(() => 1)');
   });
 
@@ -115,7 +106,7 @@ describe.each(['Chromium', 'Firefox'] as const)('a class without a server in %s'
     const halves = JSON.stringify([ids.slice(0, 3), ids.slice(3)]);
     await teacher.evaluate(`netsplit.teacher.partition(${halves}).then(() => 1)`);
     const isSplit = async () => (await observed(teacher)).links === 3 + 6;
-    await until(isSplit, { what: 'two halves', deadlineMs: 30_000 });
+    await until(isSplit, { what: 'two halves' });
     await teacher.evaluate('netsplit.teacher.heal().then(() => 1)');
     await whole(teacher, CLASS + 1);
   });
@@ -129,14 +120,14 @@ describe.each(['Chromium', 'Firefox'] as const)('a class without a server in %s'
     await teacher.close();
     const peers = `netsplit.peers().filter(({ link }) => link === 'open').length`;
     const areAlone = async () => (await student.evaluate(peers)) === 1;
-    await until(areAlone, { what: 'two students that are left', deadlineMs: 60_000 });
+    await until(areAlone, { what: 'two students that are left' });
     await other.evaluate(`netsplit.broadcast('hello')`);
     const isHeard = () => student.evaluate(`JSON.stringify(netsplit.delivered()).includes('hello')`);
-    await until(isHeard, { what: 'a message', deadlineMs: 20_000 });
+    await until(isHeard, { what: 'a message' });
     // Somebody else can still join after that.
     const third = await browser.newPage();
     await third.goto(`${address}student.html#${code}`);
-    await until(async () => (await student.evaluate(peers)) === 2, { what: 'a third student', deadlineMs: 60_000 });
+    await until(async () => (await student.evaluate(peers)) === 2, { what: 'a third student' });
   });
 });
 
@@ -170,7 +161,7 @@ test('after ‘Back’, it starts again', async () => {
     await page.getByRole('button', { name: 'Start' }).click();
     await whole(page, CLASS);
     await page.evaluate('history.back()');
-    await until(async () => page.url() === address, { what: 'the first page', deadlineMs: 20_000 });
+    await until(async () => page.url() === address, { what: 'the first page' });
   }
 });
 

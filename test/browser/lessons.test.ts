@@ -3,9 +3,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { SOLO_CLASSMATES } from '../../client/session/teacher/classmate-count.ts';
 import { LABS } from '../../src/labs/contents.ts';
 import { Classroom, type Student } from '../support/classroom.ts';
-import { lessonOf, playLab, playToTheEnd } from '../support/played-lab.ts';
+import { playLab, playToTheEnd, stepEnds } from '../support/played-lab.ts';
 import { Teacher } from '../support/teacher.ts';
-import { until } from '../support/until.ts';
 
 /** Together with two students, they fill groups of two, three and four. */
 const CLASSMATES = 10;
@@ -77,15 +76,17 @@ describe('every lab, from the question to the result', () => {
     await teacher.callConsole('open', ['all-or-nothing']);
     await teacher.callConsole('next', []);
     await teacher.callConsole('next', []);
-    const played = playToTheEnd(teacher, students);
-    await until(async () => (await lessonOf(teacher))?.steps[1]?.done, {
-      what: 'a coordinator that has died',
-      deadlineMs: 60_000,
-    });
+    // They promise to pay, and never back out.
+    const votes = (student: Student) =>
+      student.until(
+        'a vote',
+        ({ lab }) => lab.state()?.role?.startsWith('The coordinator') || lab.choose('vote', true),
+      );
+    await Promise.all(students.map(votes));
+    await stepEnds(teacher, 1);
     await teacher.page.reload();
-    const { measures } = await played;
-    // The students may back out, and a classmate may coordinate.
-    expect(measures['paid']?.value).toBeGreaterThan(CLASSMATES - 2);
+    const { measures } = await playToTheEnd(teacher, []);
+    expect(measures['paid']?.value).toBe(CLASSMATES + 1);
   });
 
   test('REC-2 the recording goes on after that reload, and shows each lab again', async () => {

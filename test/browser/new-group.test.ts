@@ -31,7 +31,7 @@ describe(`${VOTERS} tabs that vote`, () => {
         said = await Promise.all(among.map((student) => lastNote(student, kind)));
         return said.every(isSo);
       },
-      { what: `${kind} of all`, deadlineMs: STEP_MS },
+      { what: `${kind} of all` },
       () => said,
     );
   }

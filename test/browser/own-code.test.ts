@@ -52,10 +52,10 @@ describe('students’ own code in a class', () => {
   test('it plays on after a reload', async () => {
     await startLab(teacher, students, 'two-kings');
     const [author] = students as [Student];
-    await until(() => codeOf(author), { what: 'own code', deadlineMs: 20_000 });
+    await until(() => codeOf(author), { what: 'own code' });
     await author.page.reload();
     await author.is('joined');
-    await until(() => codeOf(author), { what: 'own code after the reload', deadlineMs: 30_000 });
+    await until(() => codeOf(author), { what: 'own code after the reload' });
     const { result, authors } = await playToTheEnd(teacher, students);
     expect(result).toMatch(/\.$/);
     expect(authors).toContain(names[0]);
@@ -63,12 +63,12 @@ describe('students’ own code in a class', () => {
 
   test('the teacher lets everybody play one student’s code, and goes back', async () => {
     await teacher.page.getByRole('button', { name: `Let everybody play ${names[0]}’s code` }).click();
-    await until(async () => (await lessonOf(teacher))?.phase === 'play', { what: 'another round', deadlineMs: 20_000 });
+    await until(async () => (await lessonOf(teacher))?.phase === 'play', { what: 'another round' });
     const { sharedBy, isCounted } = await playToTheEnd(teacher, students);
     expect({ sharedBy, isCounted }).toEqual({ sharedBy: names[0], isCounted: false });
     for (const student of students) expect(await codeOf(student)).toEqual({ problem: null });
     await teacher.page.getByRole('button', { name: 'Play the lab’s own protocol' }).click();
-    await until(async () => (await lessonOf(teacher))?.phase === 'play', { what: 'another round', deadlineMs: 20_000 });
+    await until(async () => (await lessonOf(teacher))?.phase === 'play', { what: 'another round' });
     await playToTheEnd(teacher, students);
     await teacher.callConsole('close', []);
   });

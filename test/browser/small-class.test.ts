@@ -1,9 +1,11 @@
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { Classroom, fullMesh, idsOf, type Student } from '../support/classroom.ts';
-import { playLab } from '../support/played-lab.ts';
+import { playLab, playToTheEnd, startLab, stepEnds } from '../support/played-lab.ts';
 import { story } from '../support/story.ts';
 import { Teacher, waitForNetwork } from '../support/teacher.ts';
+
+const AHEAD_MS = 5_000;
 
 function pane(page: Page, name: string): Locator {
   return page.getByRole('article', { name, exact: true });
@@ -39,6 +41,22 @@ describe('two tabs, some classmates and a teacher', () => {
   const toggle = () => left.getByRole('switch', { name: 'See everything' });
   const allow = (name: string) => teacher.page.getByRole('switch', { name: `${name} see the room from above` });
 
+  const preset = async (name: string) => {
+    await teacher.page.getByRole('button', { name: 'Presets' }).click();
+    await teacher.page.getByRole('button', { name: new RegExp(`^${name}`) }).click();
+  };
+  const undo = () => teacher.page.getByRole('button', { name: 'Undo', exact: true }).click();
+  const haveCuts = (wanted: boolean) =>
+    Promise.all(
+      nodes.map((node) =>
+        node.until(
+          `${wanted ? 'a' : 'no'} link that is cut`,
+          (net, wanted) => net.peers().some(({ link }) => link === 'cut') === wanted,
+          wanted,
+        ),
+      ),
+    );
+
   step('a student may not look from above until the teacher allows it', async () => {
     expect(await toggle().count()).toBe(0);
     await teacher.page.getByRole('button', { name: /^Class/ }).click();
@@ -67,11 +85,58 @@ describe('two tabs, some classmates and a teacher', () => {
     await toggle().waitFor({ state: 'hidden' });
     await left.getByRole('heading', { name: 'The mesh as I know it' }).waitFor();
     await fullMesh(nodes);
-    expect(students[0]!.errors).toEqual([]);
   });
 
-  step('VIEW-3 after a round of the shared board, everybody can write on, and every engine shows it', async () => {
-    await playLab(teacher, students, 'the-shared-board');
+  step('a preset sets a clock ahead, and Undo sets it right', async () => {
+    const { name } = await nodes[1]!.call('self');
+    await teacher.page
+      .locator('aside')
+      .getByRole('button', { name: new RegExp(`^${name}`) })
+      .click();
+    const isAhead = (wanted: boolean) =>
+      nodes[1]!.until(
+        `a clock that is ${wanted ? 'ahead' : 'right'}`,
+        (net, [ms, ahead]) => Math.abs(net.clocks()!.wall - Date.now() - (ahead ? ms : 0)) < ms / 2,
+        [AHEAD_MS, wanted] as [number, boolean],
+      );
+    await preset('Clock 5 s ahead');
+    await isAhead(true);
+    await undo();
+    await isAhead(false);
+    await teacher.page.keyboard.press('Escape');
+  });
+
+  step('a class sees what last write wins has lost, while the teacher cuts and heals', async () => {
+    await teacher.page.getByRole('button', { name: /^Labs?$/ }).click();
+    await startLab(teacher, students, 'the-shared-board');
+    await stepEnds(teacher, 0);
+    await preset('Clean cut');
+    await haveCuts(true);
+    await teacher.page.getByText('this round won’t count in the plots').waitFor();
+    await undo();
+    await haveCuts(false);
+    const { result } = await playToTheEnd(teacher, students);
+    expect(result).toMatch(/^‘The last write wins’ lost \d+ of \d+ writes\./);
+    const ledgers = await Promise.all(
+      nodes.map((node) =>
+        node.run(async ({ board }) => {
+          const { lww, siblings, crdt, automerge } = await board.ledger();
+          return [lww, siblings, crdt, automerge].map((ledger) => ledger!.lost);
+        }),
+      ),
+    );
+    for (const [lww, ...others] of ledgers) {
+      expect(lww).toBeGreaterThan(0);
+      expect(others).toEqual([0, 0, 0]);
+    }
+    // The page shows the result first, which would cover a view that was opened a moment earlier.
+    await teacher.page.getByText(result!).waitFor();
+    await teacher.page.keyboard.press('m');
+    await teacher.page.getByText('Every node shows the same as the others.').waitFor();
+    await teacher.page.keyboard.press('m');
+  });
+
+  step('VIEW-3 after that round, everybody can write on, and every engine shows it', async () => {
     await left.getByText('The whole class:').waitFor();
     await write(left, 'colour', 'green', 'Write');
     for (const page of [left, right]) {
@@ -95,16 +160,25 @@ describe('two tabs, some classmates and a teacher', () => {
     await pane(left, 'Last write wins').getByText('we won at half time').waitFor();
   });
 
+  step('a student reloads while everybody waits for one lock, and the round still ends', async () => {
+    await startLab(teacher, students, 'one-lock-for-all');
+    await stepEnds(teacher, 1);
+    await left.reload();
+    const { result } = await playToTheEnd(teacher, students);
+    expect(result).toMatch(/^It took \d+ notifications?/);
+    await students[0]!.is('joined');
+    expect(await students[0]!.run((net) => net.election.state().algorithm)).toBe('raft');
+  });
+
   step('a class that is too large for a full mesh plays in teams, and each has its own story', async () => {
     await teacher.callConsole('close', []);
     await teacher.classmates(11);
     await teacher.watches(13);
     await teacher.order('choose', { fullMeshUpTo: 5, activeView: 2 });
-    const { result, teams, story } = await playLab(teacher, students, 'did-it-arrive');
+    const { result, teams } = await playLab(teacher, students, 'did-it-arrive');
     // The question is about six buyers, so one of the class watches.
     expect(teams.map(({ members }) => members.length)).toEqual([6, 6]);
     expect(result).toContain('The shop sold');
-    expect(story).not.toBeNull();
     for (const student of students) {
       const { name } = await student.call('self');
       const team = teams.find(({ members }) => members.includes(name!));
@@ -112,9 +186,14 @@ describe('two tabs, some classmates and a teacher', () => {
       await student.page.getByText('Your team:').waitFor();
       const names = team.members.map((each) => (each === name ? `${each} (you)` : each));
       // A story shows two of the six.
-      for (const row of await student.page.locator('figure .name').allTextContents())
-        expect(names).toContain(row.split(',')[0]);
+      const rows = student.page.locator('figure .name');
+      await rows.first().waitFor();
+      for (const row of await rows.allTextContents()) expect(names).toContain(row.split(',')[0]);
     }
+  });
+
+  step('no page has complained', async () => {
+    expect(nodes.flatMap(({ errors }) => errors)).toEqual([]);
   });
 
   step(

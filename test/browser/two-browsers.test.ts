@@ -5,7 +5,6 @@ import { Classroom, type Student } from '../support/classroom.ts';
 import { story } from '../support/story.ts';
 import { until } from '../support/until.ts';
 
-const STEP_MS = 60_000;
 const PROJECTOR = { width: 1920, height: 1080 };
 
 if (firefox === undefined) console.log('skipped: there is no Firefox on this computer');
@@ -30,7 +29,7 @@ describe.skipIf(firefox === undefined)('a class of both browsers', () => {
   };
   /** Waits until an expression is true in each of these pages. */
   const hold = (expression: string, pages = tabs) =>
-    Promise.all(pages.map((page) => until(() => page.evaluate(expression), { what: expression, deadlineMs: STEP_MS })));
+    Promise.all(pages.map((page) => until(() => page.evaluate(expression), { what: expression })));
   const seen = (text: string, pages = tabs) => hold(`document.body.innerText.includes(${JSON.stringify(text)})`, pages);
 
   beforeAll(async () => {

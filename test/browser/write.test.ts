@@ -27,10 +27,7 @@ describe.each(['Chromium', 'Firefox'] as const)('students’ code in %s', (name)
 
   const open = async (lab: string) => {
     await tab.goto(new URL(`/write/${lab}`, server.joinUrl).href);
-    await until(() => tab.evaluate('Boolean(window.netsplit?.write)'), {
-      what: 'the editor',
-      deadlineMs: 60_000,
-    });
+    await until(() => tab.evaluate('Boolean(window.netsplit?.write)'), { what: 'the editor' });
   };
   const attempt = async (changes: { readonly [file: string]: string }, runs = 200) => {
     const files = Object.entries(changes).map(
@@ -118,6 +115,6 @@ describe.each(['Chromium', 'Firefox'] as const)('students’ code in %s', (name)
     await tab.goto(`http://127.0.0.1:${port}/page`);
     heard = [];
     await tab.evaluate(escapes(port));
-    await until(() => heard.length >= 2, { what: 'the requests', deadlineMs: 20_000 });
+    await until(() => heard.length >= 2, { what: 'the requests' });
   });
 });

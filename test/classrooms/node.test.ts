@@ -199,10 +199,7 @@ describe('a node in a tab, over plain http', () => {
     expect(await first.page.evaluate(() => window.testConnections!.closeOne())).toBe(true);
     await Promise.any(
       others.map((node, i) =>
-        until(async () => (await eventsOf(node, 'down')).length > downs[i]!.length, {
-          what: 'a lost link',
-          deadlineMs: 60_000,
-        }),
+        until(async () => (await eventsOf(node, 'down')).length > downs[i]!.length, { what: 'a lost link' }),
       ),
     );
     await fullMesh(all());

@@ -64,7 +64,7 @@ async function split(teacher: Teacher): Promise<void> {
     const [left, right] = halves;
     return left!.every((by) => right!.every((other) => beliefs[by]?.[other] === 'dead'));
   };
-  await until(isBuried, { what: 'two halves', deadlineMs: 60_000, everyMs: 200 });
+  await until(isBuried, { what: 'two halves', everyMs: 200 });
 }
 
 /** A class talks, a wall splits it, each side believes the other dead, and a lab explains itself. */

@@ -39,10 +39,7 @@ export const watch: Soak = async ({ tell }) => {
       // Any address of this server will do, if no node lives there.
       await peers.goto(`${server.origin}/icon.svg#peers=${order}`);
       await peers.evaluate(program);
-      await until(() => peers.evaluate(() => window.testPeers!.watched() === 10), {
-        what: 'ten peers',
-        deadlineMs: 60_000,
-      });
+      await until(() => peers.evaluate(() => window.testPeers!.watched() === 10), { what: 'ten peers' });
     }
     tell(`${PEERS} peers are linked to the teacher’s page after ${Math.round((performance.now() - began) / 1_000)} s`);
     await teacher.watches(PEERS);

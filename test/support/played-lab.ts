@@ -27,6 +27,12 @@ export interface LessonState {
 
 export const lessonOf = (teacher: Teacher) => teacher.callConsole('lesson', []) as Promise<LessonState | null>;
 
+export const stepEnds = (teacher: Teacher, step: number) =>
+  until(async () => (await lessonOf(teacher))?.steps[step]?.done, {
+    what: `the end of step ${step}`,
+    deadlineMs: PLAYED_MS,
+  });
+
 interface Playing {
   /** What the teacher does when a round can't end because somebody it needs has left. */
   readonly startOver?: () => Promise<void>;

@@ -6,9 +6,6 @@ import { until } from './until.ts';
 type Orders = TeacherConsole['teacher'];
 export type Observed = ReturnType<Orders['observe']>;
 
-/** How long the teacher's changes may take to reach a busy class. */
-const STEP_MS = 60_000;
-
 /** The teacher's page, used through its console. */
 export class Teacher {
   readonly page: Page;
@@ -76,7 +73,7 @@ export class Teacher {
   }
 
   async #until(what: string, condition: string): Promise<void> {
-    await until(() => this.page.evaluate(condition), { what, deadlineMs: STEP_MS, everyMs: 100 });
+    await until(() => this.page.evaluate(condition), { what, everyMs: 100 });
   }
 }
 

@@ -3,10 +3,13 @@ import type { Page } from 'playwright-core';
 /** Short enough not to hold up a test, long enough to leave the CPU to the tabs. */
 const POLL_MS = 50;
 
+/** Even on a busy machine, a step that takes longer hangs. */
+const HANGS_MS = 60_000;
+
 export interface UntilOptions {
   /** What the test waits for, to follow 'waited … for'. */
   readonly what: string;
-  readonly deadlineMs: number;
+  readonly deadlineMs?: number;
   /** The pause between two calls, for a check that costs much. */
   readonly everyMs?: number;
 }
@@ -19,7 +22,7 @@ export function holds<Arg = undefined>(
   page: Page,
   condition: (arg: Arg) => unknown,
   arg?: Arg,
-  { timeout = 60_000 } = {},
+  { timeout = HANGS_MS } = {},
 ): Promise<unknown> {
   return page.waitForFunction(condition as () => unknown, arg, { timeout, polling: LOOK_EVERY_MS });
 }
@@ -31,7 +34,7 @@ export function holds<Arg = undefined>(
  */
 export async function until<Value>(
   ask: () => Value | Promise<Value>,
-  { what, deadlineMs, everyMs = POLL_MS }: UntilOptions,
+  { what, deadlineMs = HANGS_MS, everyMs = POLL_MS }: UntilOptions,
   see?: () => unknown,
 ): Promise<NonNullable<Exclude<Value, false>>> {
   const giveUpAt = performance.now() + deadlineMs;

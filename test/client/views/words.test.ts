@@ -12,6 +12,7 @@ const dead = { verdict: 'dead', state: 'dead', silentMs: 9_400 } as const;
 test.each<[string, string, Partial<PeerView>, boolean?]>([
   ['answers within 10 ms', 'joined', {}],
   ['answers in ~300 ms', 'joined', { rttMs: 312 }],
+  ['answers within 10 ms, ◇ relayed by the server', 'joined', { path: 'relay' }],
   ['no link to it', 'dead', { link: 'closed' }],
   ['there, as I hear', 'joined', { link: 'closed' }, true],
   ['silent for 9.4 s: I have declared it dead', 'dead', { link: 'closed', ...dead }, true],

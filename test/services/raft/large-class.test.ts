@@ -4,7 +4,7 @@ import { addConsensus, type ConsensusProtocols } from '../../../src/services/con
 import { addNodeProtocols, choose } from '../../../src/services/node-protocols.ts';
 import { MAX_MEMBERS } from '../../../src/services/raft/messages.ts';
 import type { AcquireOutcome } from '../../../src/services/store/lock.ts';
-import type { KvOutcome } from '../../../src/services/store/commands.ts';
+import { isDone, type KvOutcome } from '../../../src/services/store/commands.ts';
 import { Cluster } from '../../../src/simulator/cluster.ts';
 import type { NodeId } from '../../../src/vocabulary.ts';
 
@@ -46,7 +46,7 @@ test('GROUP-8 GROUP-10 in a large class everybody reaches the store, though few 
 
   const puts = doneBy<KvOutcome>(({ kv }, onEnd) => kv.put(`from ${kv.host.self}`, 1, onEnd));
   time.runFor(5_000);
-  expect(puts.filter((end) => 'ok' in end && end.ok)).toHaveLength(NODES);
+  expect(puts.filter(isDone)).toHaveLength(NODES);
 
   // The leader's phone sleeps for a moment. That takes an election, but no new members, who would need new links.
   const [sleeper] = leaders();
@@ -66,7 +66,7 @@ test('GROUP-8 GROUP-10 in a large class everybody reaches the store, though few 
     lock.acquire(`of ${lock.host.self}`, { leaseMs: 2_000 }, onEnd),
   );
   time.runFor(5_000);
-  expect(locks.filter((end) => 'ok' in end && end.ok)).toHaveLength(NODES - 1);
+  expect(locks.filter(isDone)).toHaveLength(NODES - 1);
   // They keep it, since the leader hears of them all.
   const lost = here().filter(({ protocols: { lock } }) => lock.state(`of ${lock.host.self}`).held === null);
   expect(lost.map(({ id }) => id)).toEqual([]);
