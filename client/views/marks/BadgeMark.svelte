@@ -7,7 +7,7 @@
   const { badge, radius }: Props = $props();
 
   const SHAPES: { readonly [badge: string]: string } = {
-    sword: 'M-7 7 7-7m-6 0h6v6M-7 2l5 5',
+    sword: 'M-4.5 1.5 4-7l4-1-1 4-8.5 8.5M-6.5-.5l7 7M-3 3l-4.5 4.5',
     lock: 'M-6-1H6V8H-6zM-3.5-1v-3a3.5 3.5 0 0 1 7 0v3',
     cup: 'M-8-4H3v7a4 4 0 0 1-4 4H-4a4 4 0 0 1-4-4zM3-2h2a2 2 0 0 1 0 4H3',
   };
