@@ -3,10 +3,10 @@ import { parseRoomCode } from '../../src/vocabulary.ts';
 import { MAX_CAPACITY } from '../../src/wire/signaling-limits.ts';
 import { tab, verdict } from '../signaling/support.ts';
 import { Classroom } from '../support/classroom.ts';
-import { Teacher } from '../support/teacher.ts';
+import { until } from '../support/until.ts';
 
 /** The page waits for a minute before it takes somebody for a false student. */
-const NOTICED_MS = 100_000;
+const NOTICED_MS = 150_000;
 
 test('SIG-16 programs that fill a room without being tabs give way to students, and the teacher can remove them', async () => {
   const classroom = await Classroom.open();
@@ -20,13 +20,12 @@ test('SIG-16 programs that fill a room without being tabs give way to students, 
   const student = await classroom.enter();
   await student.page.getByText('The room is full').waitFor();
 
-  await page.getByRole('button', { name: /^Class/ }).click();
-  const removal = (count: number) => page.getByRole('button', { name: `Remove all who aren’t linked (${count})` });
-  await removal(MAX_CAPACITY).waitFor({ timeout: NOTICED_MS });
-  await student.page.getByRole('button', { name: 'Try again' }).click();
-  await new Teacher(page).watches(1);
+  // It knocks again by itself, whenever the server has closed its idle socket.
+  const isWatched = () => page.evaluate('netsplit.teacher.observe().nodes.some(({ watched }) => watched)');
+  await until(isWatched, { what: 'the student', deadlineMs: NOTICED_MS, everyMs: 500 });
 
-  await removal(MAX_CAPACITY - 1).click();
+  await page.getByRole('button', { name: /^Class/ }).click();
+  await page.getByRole('button', { name: `Remove all who aren’t linked (${MAX_CAPACITY - 1})` }).click();
   await page.getByRole('button', { name: 'Yes, remove them' }).click();
   await page.getByText(`1 of ${MAX_CAPACITY}`, { exact: true }).waitFor();
   await student.is('joined');

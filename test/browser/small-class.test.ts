@@ -185,9 +185,9 @@ describe('two tabs, some classmates and a teacher', () => {
       if (team === undefined) continue;
       await student.page.getByText('Your team:').waitFor();
       const names = team.members.map((each) => (each === name ? `${each} (you)` : each));
-      // A story shows two of the six.
+      // A story shows two of the six, unless nobody in the team bought twice.
       const rows = student.page.locator('figure .name');
-      await rows.first().waitFor();
+      await rows.or(student.page.getByText('reached the shop twice this time')).first().waitFor();
       for (const row of await rows.allTextContents()) expect(names).toContain(row.split(',')[0]);
     }
   });
