@@ -41,7 +41,7 @@
   const { tools = null, toolbar, view = null, cover = null, playback } = $derived(props);
   const { scene, traceIndex, version, queues } = $derived(seen);
 
-  /** Lives as long as the stage, so it needn't read all elections again after each question. `traceIndex` never changes. */
+  /** Lives as long as the stage, so no question makes it read all elections again. `traceIndex` never changes. */
   const watch = new ElectionWatch(untrack(() => traceIndex));
   watch.start();
   onDestroy(() => watch.stop());

@@ -109,7 +109,7 @@ const isSecret = (event: TraceEvent): event is Note => event.type === 'note' && 
 
 type Note = Extract<TraceEvent, { type: 'note' }>;
 
-/** A new round replaces the one before. A node's key belongs to no round, so it stays. */
+/** Only the newest round is kept. A node's key belongs to no round, so it stays. */
 function withNote(notes: readonly Note[], note: Note): readonly Note[] {
   const rounds = [undefined, note.detail['round']];
   return [...notes.filter(({ detail }) => rounds.includes(detail['round'])), note].slice(-MAX_OLD_NOTES);
