@@ -63,8 +63,7 @@ const isWhole = async (tab: Tab, nodes: number) => {
   const seen = await observed(tab).catch(() => null);
   return seen?.nodes === nodes && seen.links === (nodes * (nodes - 1)) / 2;
 };
-const whole = (tab: Tab, nodes: number) =>
-  until(() => isWhole(tab, nodes), { what: `${nodes} linked nodes`, everyMs: 50 });
+const whole = (tab: Tab, nodes: number) => until(() => isWhole(tab, nodes), { what: `${nodes} linked nodes` });
 
 const start = `document.querySelector('button.main, main button').click()`;
 

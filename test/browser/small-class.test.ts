@@ -172,6 +172,7 @@ describe('two tabs, some classmates and a teacher', () => {
 
   step('a class that is too large for a full mesh plays in teams, and each has its own story', async () => {
     await teacher.callConsole('close', []);
+    await fullMesh(nodes);
     await teacher.classmates(11);
     await teacher.watches(13);
     await teacher.order('choose', { fullMeshUpTo: 5, activeView: 2 });

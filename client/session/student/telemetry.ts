@@ -1,6 +1,7 @@
 import { tickOf } from '../../../src/trace/timeline.ts';
 import type { TraceEvent } from '../../../src/trace/event.ts';
 import type { Recorder } from '../../../src/trace/recorder.ts';
+import type { NoteEvent } from '../../../src/trace/trace-index.ts';
 import {
   isRoutine,
   isCommon,
@@ -67,7 +68,7 @@ export class Telemetry {
   #watchers = new Map<NodeId, Watcher>();
   #timer: Cancel | null = null;
   /** A round can outlast the recorder, and a teacher's page that is reloaded needs all of its notes. */
-  #oldNotes: readonly Note[] = [];
+  #oldNotes: readonly NoteEvent[] = [];
 
   constructor(options: TelemetryOptions) {
     this.#options = options;
@@ -105,12 +106,10 @@ export class Telemetry {
 }
 
 /** What a lab notes is for the teacher alone: answers, choices, roles and students' code. */
-const isSecret = (event: TraceEvent): event is Note => event.type === 'note' && NAMES.has(event.protocol);
-
-type Note = Extract<TraceEvent, { type: 'note' }>;
+const isSecret = (event: TraceEvent): event is NoteEvent => event.type === 'note' && NAMES.has(event.protocol);
 
 /** Only the newest round is kept. A node's key belongs to no round, so it stays. */
-function withNote(notes: readonly Note[], note: Note): readonly Note[] {
+function withNote(notes: readonly NoteEvent[], note: NoteEvent): readonly NoteEvent[] {
   const rounds = [undefined, note.detail['round']];
   return [...notes.filter(({ detail }) => rounds.includes(detail['round'])), note].slice(-MAX_OLD_NOTES);
 }
@@ -126,7 +125,7 @@ class Watcher {
   #position: number;
   /** Messages before this position aren't reported: nobody was watching when they were sent. */
   #watchedFrom: number;
-  /** They go first. */
+  /** Older than anything in the recorder, so the first batch begins with them. */
   readonly #oldNotes: TraceEvent[];
   readonly #allowance: Allowance;
   #level = 0;
@@ -134,7 +133,7 @@ class Watcher {
   /** How many turns it has sat out. */
   #skipped = 0;
 
-  constructor(options: TelemetryOptions, eventsPerSecond: number, after: number, oldNotes: readonly Note[]) {
+  constructor(options: TelemetryOptions, eventsPerSecond: number, after: number, oldNotes: readonly NoteEvent[]) {
     const { recorder, timers } = options;
     this.#options = options;
     this.eventsPerSecond = eventsPerSecond;
