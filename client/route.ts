@@ -38,6 +38,8 @@ export interface Addresses {
 }
 
 export interface TabLink {
+  /** The server's name for this connection. Undefined while there is none. */
+  readonly id: string | undefined;
   readonly connected: boolean;
   on(event: string, listener: (...args: unknown[]) => void): unknown;
   connect(): unknown;

@@ -24,6 +24,7 @@ const BOARD_VIEW = 'src/labs/the-shared-board/view/Student.svelte';
 const TELEMETRY = 'client/session/student/telemetry.ts';
 const TEACHER_CHANGES = 'client/student/TeacherChanges.svelte';
 const ELECTIONS = 'src/services/consensus.ts';
+const SEALS = 'src/room/seals.ts';
 const ELECTED = 'client/student/elected.ts';
 /** As one file, it takes fewer requests while a class waits for a question. */
 const LESSON = 'client/session/student/tab-lesson.ts';
@@ -176,7 +177,7 @@ function sharedHead(): Plugin {
 
 const FOLLOWS = {
   document: 'student.html',
-  modules: [TELEMETRY, HELP, CONSOLE_HELP, TEACHER_CHANGES, ELECTIONS, ELECTED, LESSON, OWN_LESSON],
+  modules: [TELEMETRY, HELP, CONSOLE_HELP, TEACHER_CHANGES, ELECTIONS, SEALS, ELECTED, LESSON, OWN_LESSON],
 };
 
 /**

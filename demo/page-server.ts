@@ -10,6 +10,7 @@ import { sweep, welcome } from '../signaling/sockets.ts';
 import { newRoom } from '../signaling/stored-room.ts';
 import { Tally } from '../signaling/tally.ts';
 import { notifyTabs } from '../signaling/notify.ts';
+import { portableEd25519 } from '../src/runtime/key-pair.ts';
 import { makeMemoryStore, openBrowserStore } from './browser-store.ts';
 import { Channel } from './channel.ts';
 import { PageTabs } from './tabs.ts';
@@ -35,6 +36,7 @@ async function start() {
   });
   const context: ServerContext = {
     ...{ tabs, rooms, store, limits: LIMITS, clock, tally: new Tally(), waiting: new Map() },
+    ed25519: portableEd25519,
     ice: () => ({ stunPort: null, relay: null, servers: [] }),
     entering: new TokenBucket(LIMITS.enterRate, clock()),
     joinUrls: (_origin, code) => [new URL(site.student(code), location.href).href],

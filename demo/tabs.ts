@@ -48,6 +48,10 @@ export class PageLink implements TabLink {
     this.#server = server;
   }
 
+  get id(): string | undefined {
+    return this.#socket?.id;
+  }
+
   on(event: string, listener: Listener): void {
     this.#listeners.set(event, listener);
   }

@@ -1,7 +1,11 @@
-import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { hkdf } from '@noble/hashes/hkdf.js';
+import { sha512 } from '@noble/hashes/sha2.js';
+import { utf8ToBytes } from '@noble/hashes/utils.js';
 import type { Admission } from '../src/room/control-plane.ts';
 import { seenBy } from '../src/room/document.ts';
+import { challengeOf, issueTicket } from '../src/room/tickets.ts';
+import { idOfKey, isSignedWith, KeyPair, SECRET_KEY_BYTES } from '../src/runtime/key-pair.ts';
+import { fromBase64, toBase64 } from '../src/wire/base64.ts';
 import type { Answer, Enter, Present } from '../src/wire/signaling-messages.ts';
 import { type AnyReply, type ServerContext, refuse } from './server-context.ts';
 import { MAX_MESSAGE_BYTES, MAX_TEACHER_MESSAGE_BYTES } from './limits.ts';
@@ -17,10 +21,14 @@ export async function enter(context: ServerContext, socket: TabSocket, request: 
   if (!replica) return refuse(context, socket, replica === null ? 'not-saved' : 'unknown-room', reply);
 
   const { id } = request;
-  const claim = claimOf(request, replica.room);
-  // A duplicated tab has the same secret as the original. So has one that reconnects, but its old socket is silent.
-  const { secretHash, session } = replica.room.seat(id) ?? {};
-  const isCopy = session && session.socket !== socket.id && secretHash === claim.secretHash;
+  const publicKey = provenKeyOf(context, socket, request);
+  if (publicKey === null) return refuse(context, socket, 'bad-signature', reply);
+  const issuer = issuerOf(context, replica.room);
+  const ticket = issueTicket(issuer, publicKey);
+  const claim = claimOf(request, ticket, replica.room);
+  // A duplicated tab has the same key as the original. So has one that reconnects, but its old socket is silent.
+  const { publicKey: seatKey, session } = replica.room.seat(id) ?? {};
+  const isCopy = session && session.socket !== socket.id && seatKey === claim.publicKey;
   const there = isCopy ? await context.tabs.ask(session.socket, ['there'], context.limits.answerWithinMs) : [];
   if (there.length > 0) return refuse(context, socket, 'id-taken', reply);
   if (!socket.connected) return;
@@ -49,6 +57,9 @@ export async function enter(context: ServerContext, socket: TabSocket, request: 
         ok: true,
         room: room.info(),
         members: room.members(),
+        ticket,
+        issuerKey: toBase64(issuer.publicKey),
+        removed: room.removed,
         ice: context.ice(id),
         joinUrls: context.joinUrls(context.tabs.originOf(socket), room.code),
         network: teacher ? room.network : seenBy(id, room.network),
@@ -57,10 +68,25 @@ export async function enter(context: ServerContext, socket: TabSocket, request: 
   });
 }
 
-function claimOf({ secret, key, ...request }: Enter, room: Room): Claim {
+/** Null unless the id follows from this key, and the key has signed this connection's challenge. */
+function provenKeyOf({ ed25519 }: ServerContext, socket: TabSocket, request: Enter): Uint8Array | null {
+  // The schema has checked that both are base64.
+  const publicKey = fromBase64(request.publicKey)!;
+  const signature = fromBase64(request.signature)!;
+  if (idOfKey(publicKey) !== request.id) return null;
+  return isSignedWith(publicKey, challengeOf(request.room, socket.id), signature, ed25519) ? publicKey : null;
+}
+
+/** A room's keys follow from the teacher's key, so they are the same after a restart, and on every server. */
+function issuerOf({ ed25519 }: ServerContext, { key, code }: Room): KeyPair {
+  const purpose = utf8ToBytes('netsplit tickets');
+  return new KeyPair(hkdf(sha512, utf8ToBytes(key), utf8ToBytes(code), purpose, SECRET_KEY_BYTES), ed25519);
+}
+
+function claimOf({ key, ...request }: Enter, ticket: string, room: Room): Claim {
   return {
     ...request,
-    secretHash: bytesToHex(sha256(utf8ToBytes(secret))).slice(0, 32),
+    ticket,
     key: key === undefined ? 'none' : sameInConstantTime(key, room.key) ? 'right' : 'wrong',
   };
 }

@@ -14,6 +14,8 @@ export function notifyTabs(context: ServerContext, before: Room, after: Room): v
     if (member && !isSame(member, before.seat(id)?.member))
       tabs.tell(code, ['member', member], session ? [session.socket] : []);
   for (const id of after.gone) if (!before.gone.includes(id)) tabs.tell(code, ['gone', id]);
+  const removed = after.removed === before.removed ? [] : after.removed.filter((id) => !before.isRemoved(id));
+  if (removed.length > 0) tabs.tell(code, ['removed', removed]);
   for (const { id } of before.seats())
     if (!after.seat(id) && !after.gone.includes(id)) tabs.tell(code, ['expired', id]);
 

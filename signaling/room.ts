@@ -8,9 +8,9 @@ import type { Enter, Member, Present, RoomInfo, Settings } from '../src/wire/sig
 import type { Limits } from './limits.ts';
 import type { Post, RoomRecord, Seat, Session, StoredRoom } from './stored-room.ts';
 
-/** The secret is already hashed and the key checked, so the room stores neither. */
-export interface Claim extends Pick<Enter, 'id' | 'incarnation' | 'name' | 'role' | 'plugged'> {
-  readonly secretHash: string;
+/** The tab's signature and the teacher's key have already been checked. */
+export interface Claim extends Pick<Enter, 'id' | 'publicKey' | 'incarnation' | 'name' | 'role' | 'plugged'> {
+  readonly ticket: string;
   readonly key: 'none' | 'right' | 'wrong';
 }
 
@@ -107,6 +107,11 @@ export class Room {
     return [...this.nodes()].flatMap(([other, name]) => (other === id ? [] : [name]));
   }
 
+  /** The latest last. */
+  get removed(): readonly NodeId[] {
+    return this.#record.removed;
+  }
+
   isRemoved(id: NodeId): boolean {
     return this.#record.removed.includes(id);
   }
@@ -116,15 +121,15 @@ export class Room {
     const refusal = this.#objection(claim);
     if (refusal) return refusal;
     this.#makeWay(claim);
-    const { id, secretHash, role, incarnation, plugged } = claim;
+    const { id, publicKey, ticket, role, incarnation, plugged } = claim;
     const post = postOf(claim);
     const name = post === 'node' ? freeName(claim.name, this.#otherNames(id)) : claim.name;
-    if (this.#seats.get(id)?.post !== post) this.#remember({ id, secretHash, seatedAs: post }, now);
+    if (this.#seats.get(id)?.post !== post) this.#remember({ id, publicKey, seatedAs: post }, now);
     else if (now - this.#record.lastUsedAt > this.#limits.noteUseEveryMs) this.#keep({ lastUsedAt: now });
     const teaches = post === 'observer' ? { teaches: true } : {};
-    const member = { id, name, role, incarnation, plugged, present: true, ...teaches };
+    const member = { id, name, role, incarnation, plugged, present: true, ticket, ...teaches };
     this.#gone = this.#gone.filter((other) => other !== id);
-    this.#seat({ id, secretHash, post, member, session, awaySince: now });
+    this.#seat({ id, publicKey, post, member, session, awaySince: now });
     return null;
   }
 
@@ -135,10 +140,10 @@ export class Room {
     if (claim.key === 'wrong') return 'wrong-key';
     if (post === 'onlooker' && !godView) return 'god-view-off';
     if (this.isRemoved(claim.id)) return 'removed';
-    const seat = this.#seats.get(claim.id);
-    if (seat && seat.secretHash !== claim.secretHash) return 'id-taken';
-    if (seat?.post === post) return null;
-    const person = known.find((k) => k.id === claim.id && k.secretHash === claim.secretHash);
+    // Two keys can have the same id. It stays with the first one, even while that tab reloads.
+    const person = known.find(({ id }) => id === claim.id);
+    if (person && person.publicKey !== claim.publicKey) return 'id-taken';
+    if (this.#seats.get(claim.id)?.post === post) return null;
     if (locked && !person && claim.key !== 'right') return 'room-locked';
     // Otherwise, two tabs without links would take each other's seat forever.
     const needsSpace = person?.hasYielded && this.count('node') >= capacity;
@@ -218,15 +223,15 @@ export class Room {
     for (const { id, post } of [...this.#seats.values()]) if (post === 'onlooker') this.leave(id);
   }
 
-  /** False if this id was never a member. Others may still be linked to a node whose seat has expired. */
-  remove(id: NodeId): boolean {
-    if (!this.#free(id) && !this.#record.known.some((person) => person.id === id)) return false;
+  /** Works for any id: others may still be linked to a node that has lost its seat, and that this room has forgotten. */
+  remove(id: NodeId): void {
+    if (this.isRemoved(id)) return;
+    this.#free(id);
     this.#goes(id);
     this.#keep({
       known: this.#record.known.filter((person) => person.id !== id),
       removed: [...this.#record.removed, id].slice(-this.#limits.removals),
     });
-    return true;
   }
 
   end(): void {

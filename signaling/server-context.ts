@@ -1,3 +1,4 @@
+import type { Ed25519 } from '../src/runtime/key-pair.ts';
 import type { Milliseconds, NodeId } from '../src/vocabulary.ts';
 import { type RefusalCode, REFUSALS } from '../src/wire/refusals.ts';
 import type { IceAdvice, Refusal } from '../src/wire/signaling-messages.ts';
@@ -15,6 +16,7 @@ export interface ServerContext {
   readonly store: Store;
   readonly tally: Tally;
   readonly limits: Limits;
+  readonly ed25519: Ed25519;
   readonly clock: () => Milliseconds;
   /** Each tab's credentials are personal and expire. */
   ice(id: NodeId): IceAdvice;

@@ -25,6 +25,7 @@ import { sweep } from './sockets.ts';
 import type { Store } from './store.ts';
 import { DEFAULT_STUN_PORT, startStun } from './stun-server.ts';
 import { Tally } from './tally.ts';
+import { nativeEd25519 } from './native-ed25519.ts';
 import { notifyTabs } from './notify.ts';
 import { builtPages, makeWebHandler, type PageHandler } from './web.ts';
 
@@ -126,6 +127,7 @@ export async function startServer(options: ServerOptions) {
   if (store.adapter) io.adapter(store.adapter);
   const context: ServerContext = {
     tabs: tabsOf(io),
+    ed25519: nativeEd25519,
     rooms,
     store,
     tally,

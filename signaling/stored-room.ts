@@ -28,7 +28,8 @@ export const roomRecordSchema = v.object({
   known: v.array(
     v.object({
       id: nodeIdSchema,
-      secretHash: v.string(),
+      /** In base64. Old records lack it, and their tabs take a new id. */
+      publicKey: v.optional(v.string(), ''),
       seatedAs: v.nullable(postSchema),
       /** It lost its seat because nobody was linked to it. */
       hasYielded: v.optional(v.boolean()),
@@ -42,10 +43,10 @@ export type RoomRecord = v.InferOutput<typeof roomRecordSchema>;
 const sessionSchema = v.object({ server: v.string(), socket: v.string() });
 export type Session = v.InferOutput<typeof sessionSchema>;
 
-/** It belongs to the tab that knows the secret. */
+/** It belongs to the tab that has the secret key. */
 const seatSchema = v.object({
   id: nodeIdSchema,
-  secretHash: v.string(),
+  publicKey: v.optional(v.string(), ''),
   post: postSchema,
   /** Null after a restart, until its tab returns. */
   member: v.nullable(memberSchema),
@@ -75,8 +76,8 @@ export function newRoom(code: RoomCode, key: string, house: boolean, now: Millis
 
 /** Keeps all seats, as if their tabs had disconnected at `since`. */
 export function afterRestart(record: RoomRecord, since: Milliseconds): StoredRoom {
-  const seats = record.known.flatMap(({ id, secretHash, seatedAs }) =>
-    seatedAs ? { id, secretHash, post: seatedAs, member: null, session: null, awaySince: since } : [],
+  const seats = record.known.flatMap(({ id, publicKey, seatedAs }) =>
+    seatedAs ? { id, publicKey, post: seatedAs, member: null, session: null, awaySince: since } : [],
   );
   return { record, seats, gone: [] };
 }

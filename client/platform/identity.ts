@@ -1,9 +1,12 @@
 import * as v from 'valibot';
+import type { Admission } from '../../src/room/control-plane.ts';
+import type { Seals } from '../../src/room/seals.ts';
+import { TicketSigner } from '../../src/room/tickets.ts';
 import type { Signer } from '../../src/runtime/environment.ts';
-import { KeyPair } from '../../src/runtime/key-pair.ts';
+import { idOfKey, KeyPair, SECRET_KEY_BYTES } from '../../src/runtime/key-pair.ts';
 import type { Incarnation, NodeId } from '../../src/vocabulary.ts';
 import { fromBase64, toBase64 } from '../../src/wire/base64.ts';
-import { nameSchema, nodeIdSchema } from '../../src/wire/signaling-messages.ts';
+import { type Member, nameSchema, nodeIdSchema } from '../../src/wire/signaling-messages.ts';
 import type { Timers } from './timers.ts';
 import { randomBytes, randomHex } from './random.ts';
 
@@ -15,8 +18,6 @@ export interface Identity {
   readonly id: NodeId;
   /** The secret key that its id follows from, in base64. It never leaves this tab. */
   readonly key: string;
-  /** Proves to the server that a returning id is the same tab. */
-  readonly secret: string;
   readonly incarnation: Incarnation;
   /** Undefined while it's still an animal. */
   readonly chosenName: string | undefined;
@@ -31,13 +32,11 @@ const CHANNEL = 'netsplit.identity';
 /** Even a hidden tab answers within a few milliseconds, because messages aren't throttled. */
 const PROBE_MS = 120;
 
-const KEY_BYTES = 32;
-const KEY_LETTERS = Math.ceil((KEY_BYTES * 4) / 3);
+const KEY_LETTERS = Math.ceil((SECRET_KEY_BYTES * 4) / 3);
 
 const storedSchema = v.object({
   id: nodeIdSchema,
   key: v.pipe(v.string(), v.length(KEY_LETTERS)),
-  secret: v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/)),
   incarnation: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
   chosenName: v.optional(nameSchema),
   givenName: v.optional(nameSchema),
@@ -53,6 +52,10 @@ export class IdentityHolder implements Signer {
   #keptAs: string;
   #identity: Identity;
   #keys: KeyPair | undefined;
+  /** Null until the server has admitted this tab. */
+  #signer: TicketSigner | null = null;
+  #makeSeals: typeof Seals | null = null;
+  #seals: Seals | undefined;
   #instance = randomHex(8);
   #channel = new BroadcastChannel(CHANNEL);
   #lost: (() => void) | undefined;
@@ -76,20 +79,39 @@ export class IdentityHolder implements Signer {
     return this.#identity;
   }
 
+  get keys(): KeyPair {
+    return (this.#keys ??= new KeyPair(fromBase64(this.#identity.key)!));
+  }
+
+  /** Only from now on can this tab sign, and check what others have signed. A tab's ticket never changes. */
+  admitted({ ticket, issuerKey }: Admission): void {
+    this.#signer ??= new TicketSigner(this.keys, ticket, issuerKey);
+  }
+
+  /** Call it before `seal` and `hasSealed`. Their library is too large for a tab's first load. */
+  async loadSeals(): Promise<void> {
+    this.#makeSeals = (await import('../../src/room/seals.ts')).Seals;
+  }
+
+  /** Whether the server has admitted that member to this room. */
+  hasTicket({ id, ticket }: Member): boolean {
+    return ticket !== undefined && this.#admittedSigner().open(id, fromBase64(ticket)!) !== null;
+  }
+
   sign(text: string): Uint8Array {
-    return this.#ownKeys().sign(text);
+    return this.#admittedSigner().sign(text);
   }
 
   hasSigned(id: NodeId, text: string, proof: Uint8Array): boolean {
-    return this.#ownKeys().hasSigned(id, text, proof);
+    return this.#admittedSigner().hasSigned(id, text, proof);
   }
 
   seal(to: NodeId, text: string): Uint8Array {
-    return this.#ownKeys().seal(to, text);
+    return this.#loadedSeals().seal(to, text);
   }
 
   hasSealed(id: NodeId, text: string, proof: Uint8Array): boolean {
-    return this.#ownKeys().hasSealed(id, text, proof);
+    return this.#loadedSeals().hasSealed(id, text, proof);
   }
 
   choose(chosenName: string): void {
@@ -130,8 +152,15 @@ export class IdentityHolder implements Signer {
     sessionStorage.removeItem(storageKey(this.#keptAs));
   }
 
-  #ownKeys(): KeyPair {
-    return (this.#keys ??= new KeyPair(fromBase64(this.#identity.key)!));
+  #admittedSigner(): TicketSigner {
+    if (this.#signer === null) throw new Error('this tab has no ticket yet');
+    return this.#signer;
+  }
+
+  #loadedSeals(): Seals {
+    if (this.#makeSeals === null) throw new Error('this tab has not loaded its seals');
+    const { id, key } = this.#identity;
+    return (this.#seals ??= new this.#makeSeals(id, fromBase64(key)!, this.#admittedSigner()));
   }
 
   #keep(identity: Identity): void {
@@ -167,11 +196,10 @@ export class IdentityHolder implements Signer {
 }
 
 function fresh(): Identity {
-  const key = randomBytes(KEY_BYTES);
+  const key = randomBytes(SECRET_KEY_BYTES);
   return {
-    id: new KeyPair(key).id(),
+    id: idOfKey(new KeyPair(key).publicKey),
     key: toBase64(key),
-    secret: randomHex(16),
     incarnation: 1,
     chosenName: undefined,
     givenName: undefined,

@@ -42,6 +42,8 @@ export interface MeshOptions {
   readonly room: RoomCode;
   readonly timers: Timers;
   readonly signer: Signer;
+  /** Whether the member's ticket proves that the server has admitted it. */
+  readonly hasTicket: (member: Member) => boolean;
   readonly post: SignalPost;
   /** Called often, so draw at most once per frame. */
   readonly changed: () => void;
@@ -84,6 +86,8 @@ export class Mesh implements Transport, Links, LinkOwner {
   #wanted = new WantedLinks();
   /** Members that the server no longer lists, but that are still linked. */
   #unlisted = new Set<NodeId>();
+  /** Nobody can bring these back. They come from the server, which limits them. */
+  #removed = new Set<NodeId>();
   /** The names of former nodes, because their edits are still here. */
   #left = new Map<NodeId, string>();
   #node: TransportListener | null = null;
@@ -130,6 +134,14 @@ export class Mesh implements Transport, Links, LinkOwner {
     this.#links.delete(id);
     this.#members.delete(id);
     this.changed();
+  }
+
+  /** @returns whether any of them was a member until now */
+  takeRemoved(ids: readonly NodeId[]): boolean {
+    const members = ids.filter((id) => this.#members.has(id));
+    for (const id of ids) this.#removed.add(id);
+    for (const id of members) this.takeGone(id);
+    return members.length > 0;
   }
 
   takeSignal(route: Route, from: NodeId, nonce: string, signal: Signal): void {
@@ -379,8 +391,7 @@ export class Mesh implements Transport, Links, LinkOwner {
       case 'unreachable':
         return this.#links.get(message.to)?.unreachable(message.nonce);
       case 'roster':
-        for (const other of message.members) this.#heardOf(link.id, other);
-        return;
+        return this.#heardOf(link.id, message.members);
       case 'report':
         return reported?.(link.id, message);
       case 'watch':
@@ -421,12 +432,22 @@ export class Mesh implements Transport, Links, LinkOwner {
     return [this.room, from, to, nonce, signal.type, 'sdp' in signal ? signal.sdp : ''].join(' ');
   }
 
-  /** A tab may describe itself. About others, it may only say that a node exists: nobody becomes an observer that way. */
-  #heardOf(teller: NodeId, member: Member): void {
-    const isKnown = this.#members.has(member.id);
-    if (member.id === teller && isKnown) this.takeMember(this.#described(member));
-    else if (!isKnown && !this.#options.post.connected && member.role === 'node')
-      this.takeMember({ ...this.#described(member), present: false });
+  /**
+   * A tab may describe itself. About others, it may only say that the server has admitted a node, and must show its
+   * ticket. Nobody becomes an observer that way, and the node itself says the rest once its link opens.
+   */
+  #heardOf(teller: NodeId, members: readonly Member[]): void {
+    const { post, hasTicket } = this.#options;
+    for (const member of members) {
+      const { id, role } = member;
+      if (this.#members.has(id)) {
+        if (id === teller) this.takeMember(this.#described(member));
+      } else if (!post.connected && role === 'node' && id !== this.self) {
+        // Each check takes milliseconds, so the first forgery ends the list.
+        if (!hasTicket(member)) return;
+        this.takeMember({ ...this.#described(member), incarnation: 1, plugged: true, present: false });
+      }
+    }
   }
 
   /** Only the server says who teaches, and which names are taken. While it's down, this tab sees to the names. */
@@ -434,8 +455,8 @@ export class Mesh implements Transport, Links, LinkOwner {
     const known = this.#members.get(told.id);
     const names = [this.#self, ...this.members()].filter(({ id }) => id !== told.id).map(({ name }) => name);
     const name = known && this.#options.post.connected ? known.name : freeName(told.name, names);
-    const { role, present, teaches = false } = known ?? { ...told, teaches: false };
-    return { ...told, role, present, teaches, name };
+    const { role, present, teaches = false, ticket } = known ?? { ...told, teaches: false };
+    return { ...told, role, present, teaches, name, ...(ticket !== undefined && { ticket }) };
   }
 
   #tell(message: LinkMessage, role: Member['role']): void {
@@ -445,7 +466,7 @@ export class Mesh implements Transport, Links, LinkOwner {
 
   /** @returns false if nothing is new */
   #learn(member: Member): boolean {
-    if (member.id === this.self) return false;
+    if (member.id === this.self || this.#removed.has(member.id)) return false;
     const known = this.#members.get(member.id);
     if (!known && this.#members.size >= MAX_MEMBERS) return false;
     if (known && known.incarnation > member.incarnation) return false;

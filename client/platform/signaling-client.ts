@@ -3,7 +3,10 @@ import { site, type TabLink } from '../route.ts';
 import type { ActAnswer, Admission, ServerToTab, TabToServer } from '../../src/room/control-plane.ts';
 import { MAX_CHANGE_CHARACTERS, type NetworkChange, type NetworkDocument } from '../../src/room/document.ts';
 import type { NodeAct } from '../../src/network/node-condition.ts';
+import { challengeOf } from '../../src/room/tickets.ts';
+import type { KeyPair } from '../../src/runtime/key-pair.ts';
 import type { Milliseconds, NodeId, RoomCode } from '../../src/vocabulary.ts';
+import { toBase64 } from '../../src/wire/base64.ts';
 import { TOO_LARGE_TEXT } from '../../src/wire/refusals.ts';
 import type {
   Answer,
@@ -26,7 +29,7 @@ const LONGEST_RECONNECT_MS: Milliseconds = 3_000;
 
 export interface SignalingListener extends Pick<
   ServerToTab,
-  'member' | 'gone' | 'expired' | 'room' | 'network' | 'refused' | 'out'
+  'member' | 'gone' | 'removed' | 'expired' | 'room' | 'network' | 'refused' | 'out'
 > {
   /** The socket has connected or reconnected. Now `enter` the room. */
   connected(): void;
@@ -76,6 +79,7 @@ export class SignalingClient implements SignalPost {
     this.#socket.on('connect_error', () => listener.disconnected());
     this.#socket.on('member', (member) => listener.member(member));
     this.#socket.on('gone', (id) => listener.gone(id));
+    this.#socket.on('removed', (ids) => listener.removed(ids));
     this.#socket.on('expired', (id) => listener.expired(id));
     this.#socket.on('room', (room) => listener.room(room));
     this.#socket.on('signal', ({ from, nonce, signal }) => listener.signal(from, nonce, signal));
@@ -103,7 +107,12 @@ export class SignalingClient implements SignalPost {
     return this.#entered && this.#socket.connected;
   }
 
-  async enter(enter: Enter): Promise<Answer<Admission>> {
+  /** @param keys those that the id follows from */
+  async enter(request: Omit<Enter, 'publicKey' | 'signature'>, keys: KeyPair): Promise<Answer<Admission>> {
+    const { id: socketId } = this.#socket;
+    if (socketId === undefined) return { ok: false, refusal: NO_ANSWER };
+    const signature = toBase64(keys.sign(challengeOf(request.room, socketId)));
+    const enter = { ...request, publicKey: toBase64(keys.publicKey), signature };
     const answer = await this.#ask<Admission>((reply) => this.#timed().emit('enter', enter, reply));
     this.#entered = answer.ok;
     return answer;

@@ -56,6 +56,8 @@ export interface RoomConnectionOptions extends Pick<
   readonly act?: (act: NodeAct) => string | null | Promise<string | null>;
   /** The server has lost its connection to that node. */
   readonly lostSight?: (id: NodeId) => void;
+  /** The teacher has just removed somebody. */
+  readonly removed?: () => void;
   /** The page is closing. Messages sent now may still arrive. */
   readonly leaving?: () => void;
 }
@@ -77,6 +79,9 @@ export class RoomConnection implements SignalingListener {
   #isCertain = false;
   #retry: Cancel | null = null;
   #stopped = false;
+  #onAdmitted!: () => void;
+  /** Resolves once the tab has its ticket, and can sign. */
+  readonly whenAdmitted = new Promise<void>((resolve) => (this.#onAdmitted = resolve));
 
   constructor(options: RoomConnectionOptions) {
     const { room, kind, seat, changed, reported, telemetry, willChoose } = options;
@@ -87,6 +92,7 @@ export class RoomConnection implements SignalingListener {
     this.mesh = new Mesh({
       self: { id, incarnation, name: '', role: kind, plugged: true, present: true },
       ...{ room, timers: this.timers, signer: this.holder, post: this.signaling, changed },
+      hasTicket: (member) => this.holder.hasTicket(member),
       ...(reported && { reported }),
       ...(telemetry && { telemetry }),
       ...(willChoose && { willChoose }),
@@ -144,9 +150,8 @@ export class RoomConnection implements SignalingListener {
     if (!this.#isCertain || this.server !== 'connected' || this.phase.at === 'out') return;
     const { room, key } = this.#options;
     const { id, incarnation, name, role, plugged } = this.self;
-    const { secret } = this.holder.identity;
-    const who = { id, secret, incarnation, name, role, plugged };
-    const answer = await this.signaling.enter({ room, ...who, ...(key !== undefined && { key }) });
+    const request = { room, id, incarnation, name, role, plugged, ...(key !== undefined && { key }) };
+    const answer = await this.signaling.enter(request, this.holder.keys);
     if (this.#stopped) return;
     if (answer.ok) this.#admit(answer, name);
     else this.refused(answer.refusal);
@@ -173,6 +178,11 @@ export class RoomConnection implements SignalingListener {
   gone(id: NodeId): void {
     this.mesh.takeGone(id);
     this.#options.lostSight?.(id);
+  }
+
+  removed(ids: readonly NodeId[]): void {
+    this.mesh.takeRemoved(ids);
+    this.#options.removed?.();
   }
 
   /** Its lost connection was already reported. */
@@ -245,9 +255,12 @@ export class RoomConnection implements SignalingListener {
 
   #admit(admission: Admission, wanted: string): void {
     this.admission = admission;
+    this.holder.admitted(admission);
+    this.#onAdmitted();
     this.roomInfo = admission.room;
     this.mesh.iceServers = iceServersFor(admission.ice);
     this.network(admission.network);
+    if (this.mesh.takeRemoved(admission.removed)) this.#options.removed?.();
     this.mesh.takeRoster(admission.members);
     this.#at({ at: 'inside' });
     this.#options.admitted?.();

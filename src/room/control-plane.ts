@@ -19,6 +19,11 @@ import type { NodeAct } from '../network/node-condition.ts';
 export interface Admission {
   readonly room: RoomInfo;
   readonly members: readonly Member[];
+  /** This tab's ticket, and the public key that checks everybody's, in base64 (`tickets.ts`). */
+  readonly ticket: string;
+  readonly issuerKey: string;
+  /** The ids that the teacher has removed. Their tickets no longer let them in. */
+  readonly removed: readonly NodeId[];
   readonly ice: IceAdvice;
   /** Addresses where others on the network can open this room, the most likely first. */
   readonly joinUrls: readonly string[];
@@ -57,8 +62,10 @@ export interface TabToServer {
 
 export interface ServerToTab {
   member(member: Member): void;
-  /** This member left for good, or was removed. */
+  /** This member has left, or was removed. */
   gone(id: NodeId): void;
+  /** The teacher has removed these ids, whether or not they had a seat. */
+  removed(ids: readonly NodeId[]): void;
   /** This member was disconnected for so long that it lost its seat. It may still be in the mesh. */
   expired(id: NodeId): void;
   room(room: RoomInfo): void;
@@ -66,7 +73,7 @@ export interface ServerToTab {
   network(document: NetworkDocument): void;
   /** Only sent to the node it names. */
   act(act: NodeAct, reply: (answer: ActAnswer) => void): void;
-  /** Somebody else wants this tab's seat and knows its secret. A tab that is still open replies. */
+  /** Somebody else wants this tab's seat and has its key. A tab that is still open replies. */
   there(reply: () => void): void;
   refused(refusal: Refusal): void;
   /** This tab mustn't return by itself: removed, superseded, room-ended. */

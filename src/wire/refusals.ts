@@ -18,6 +18,7 @@ export const REFUSALS = {
   'wrong-key': 'This is not the teacher’s key of this room. Open the Teach link that the server printed.',
   'god-view-off':
     'Your teacher does not allow this room to be seen from above now. Reload this page when it is allowed.',
+  'bad-signature': 'This tab could not prove that its id is its own. Open the room in a new tab.',
   'id-taken': 'Another tab holds this node’s id. This tab takes a new one.',
   superseded: 'This node is now open in another tab. Close this one, or start here as a new node.',
   removed: 'Your teacher removed this node from the room.',

@@ -31,8 +31,8 @@ export function bytesUpTo(limit: number) {
   return v.custom<Uint8Array>((x) => x instanceof Uint8Array && x.length <= limit, `not up to ${limit} bytes`);
 }
 
-/** A public key, and what it has signed. */
-export const MAX_PROOF_BYTES = 96;
+/** A node's ticket (`room/tickets.ts`), and its signature. */
+export const MAX_PROOF_BYTES = 160;
 
 export function copyJson(value: Json): Json {
   return typeof value === 'string' ? value : (JSON.parse(JSON.stringify(value)) as Json);

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { MAX_INCARNATION } from '../clocks/logical-clocks.ts';
 import { isNodeId, type NodeId, ROOM_CODE_PATTERN, type RoomCode } from '../vocabulary.ts';
 import {
   MAX_CAPACITY,
@@ -15,15 +16,20 @@ import type { RefusalCode } from './refusals.ts';
  */
 
 /** Raise it with every change of these messages. */
-export const SIGNALING_VERSION = 25;
+export const SIGNALING_VERSION = 26;
 
 export const nodeIdSchema = v.custom<NodeId>(isNodeId, 'not a node id');
 export const roomCodeSchema = v.custom<RoomCode>(
   (x) => typeof x === 'string' && ROOM_CODE_PATTERN.test(x),
   'not a room code',
 );
-const incarnationSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
+export const incarnationSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_INCARNATION));
 const secretSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/));
+
+/** So many bytes in base64, without padding. */
+function base64Of(bytes: number) {
+  return v.pipe(v.string(), v.length(Math.ceil((bytes * 4) / 3)), v.regex(/^[A-Za-z0-9+/]+$/));
+}
 
 /** Trimmed visible text, without control characters or direction overrides. */
 export const nameSchema = v.pipe(
@@ -63,8 +69,9 @@ export type Role = v.InferOutput<typeof roleSchema>;
 export const enterSchema = v.object({
   room: roomCodeSchema,
   id: nodeIdSchema,
-  /** Only the tab and the server know it, so nobody else can enter under this id. */
-  secret: secretSchema,
+  /** The key that the id follows from, and its signature of the connection's challenge (`room/tickets.ts`). */
+  publicKey: base64Of(32),
+  signature: base64Of(64),
   incarnation: incarnationSchema,
   name: nameSchema,
   role: roleSchema,
@@ -115,6 +122,8 @@ export const memberSchema = v.object({
   present: v.boolean(),
   /** Has the teacher's key, as only the server can confirm, so nodes obey it while the server is down. */
   teaches: v.optional(v.boolean()),
+  /** Proves that the server has admitted it. A tab's description of itself has none. */
+  ticket: v.optional(base64Of(96)),
 });
 export type Member = v.InferOutput<typeof memberSchema>;
 

@@ -1,5 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { encode } from '@msgpack/msgpack';
+import type { VectorEntries } from '../../src/clocks/logical-clocks.ts';
+import { issueTicket, TicketSigner } from '../../src/room/tickets.ts';
 import { KeyPair } from '../../src/runtime/key-pair.ts';
 import type { NodeId, RoomCode } from '../../src/vocabulary.ts';
 import { encodeBody, encodeFrame, type FrameHeader } from '../../src/wire/frame.ts';
@@ -11,8 +13,9 @@ import { until } from '../support/until.ts';
 
 type AnyLane = Lane | 'management';
 
-/** It can only sign in its own name. */
-const OWN_PROOF = new KeyPair(randomBytes(32)).sign('I am somebody else');
+/** It can only sign with keys of its own. */
+const KEYS = new KeyPair(randomBytes(32));
+const OWN_PROOF = new TicketSigner(KEYS, issueTicket(KEYS, KEYS.publicKey), '').sign('I am somebody else');
 
 /** How long a link may take, or a page that is being attacked may take to answer. */
 const PATIENCE_MS = 30_000;
@@ -56,10 +59,16 @@ export class HostileTab {
   }
 
   /** A protocol's message in a valid frame, as it goes over the stream. */
-  frames(protocol: string, protocolVersion: number, body: unknown, some: Partial<FrameHeader> = {}): Uint8Array[] {
+  frames(
+    protocol: string,
+    protocolVersion: number,
+    body: unknown,
+    some: Partial<FrameHeader> = {},
+    vector: VectorEntries = { ids: [], ticks: [] },
+  ): Uint8Array[] {
     const message = ++this.#messages;
     const header = { sender: this.id, incarnation: 1, protocol, protocolVersion, message, lamport: 1, ...some };
-    const frame = encodeFrame(this.room, header, { ids: [], ticks: [] }, encodeBody(body))!;
+    const frame = encodeFrame(this.room, header, vector, encodeBody(body))!;
     const labelled = new Uint8Array(LABEL_BYTES + frame.length);
     labelled.set(frame, LABEL_BYTES);
     return chunksOf(labelled);

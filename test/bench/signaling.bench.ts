@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -7,7 +6,8 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { Server, type Socket as ServerSocket } from 'socket.io';
 import { io, type Socket } from 'socket.io-client';
-import { makeNodeId, type NodeId } from '../../src/vocabulary.ts';
+import type { NodeId, RoomCode } from '../../src/vocabulary.ts';
+import { newIdentity, proofOf } from '../support/entering.ts';
 import { Child, cpuMs, play } from './child.ts';
 import { type Bar, compare, type Row } from './section.ts';
 import { Redis, whyWithout } from '../support/programs.ts';
@@ -224,12 +224,12 @@ async function tabs() {
   }
   async function enter(room: string, origin: string): Promise<Seat> {
     const socket = io(origin, { transports: ['websocket'], forceNew: true, reconnection: false });
-    const id = makeNodeId(randomBytes(10));
-    const secret = randomBytes(16).toString('hex');
+    await new Promise<void>((resolve) => socket.once('connect', resolve));
+    const proof = proofOf(newIdentity(), room as RoomCode, socket.id!);
     const usual = { incarnation: 1, name: 'Otter', role: 'node', plugged: true };
-    const answer = await socket.emitWithAck('enter', { room, id, secret, ...usual });
+    const answer = await socket.emitWithAck('enter', { room, ...proof, ...usual });
     if (!answer.ok) throw new Error(JSON.stringify(answer));
-    return { id, socket };
+    return { id: proof.id, socket };
   }
   async function open({ count, perRoom, apart = false }: Opening): Promise<void> {
     let room = '';

@@ -8,7 +8,7 @@ import { MAX_SDP_LENGTH } from '../../src/wire/signaling-limits.ts';
 import type { Answer } from '../../src/wire/signaling-messages.ts';
 import { MAX_MESSAGE_BYTES, MAX_TEACHER_MESSAGE_BYTES } from '../../signaling/limits.ts';
 import { tries } from '../support/tries.ts';
-import { anyMessage, anyOrder, REPLY } from './any-message.ts';
+import { anyMessage, anyOrder, argumentsOn } from './any-message.ts';
 import { classroom, freeze, openRoom, serve, settled, tab, verdict } from './support.ts';
 
 /** Broken and hostile tabs, which nobody else may notice. */
@@ -133,8 +133,8 @@ test(`SIG-35 random messages (seed ${SEED}) leave the server up, small and hones
   const count = tries(300, 10_000);
   const server = await serve({ limits: { socketRate: UNLIMITED, enterRate: UNLIMITED } });
   const { a, b } = await classroom(server);
-  const ids = ['0000000001', '0000000002', '0000000003', a.id, b.id];
-  const random = anyMessage(await openRoom(server), ids);
+  const room = await openRoom(server);
+  const random = anyMessage(room, [a.id, b.id]);
   const messages = fc.sample(random, { seed: SEED, numRuns: count });
   const heapBefore = process.memoryUsage().heapUsed;
   const before = server.tally.messages;
@@ -142,7 +142,9 @@ test(`SIG-35 random messages (seed ${SEED}) leave the server up, small and hones
   for (const [i, [event, ...args]] of messages.entries()) {
     // Some messages end the connection, such as a removal or the end of the room. Then a new tab continues.
     if (i % 20 === 0 && !fuzzer.socket.connected) fuzzer = tab(server);
-    fuzzer.socket.emit(event, ...args.map((arg) => (arg === REPLY ? () => {} : arg)));
+    const { active } = fuzzer.socket;
+    const socketId = event === 'enter' && active ? await Promise.race([fuzzer.connected(), fuzzer.closed()]) : '';
+    fuzzer.socket.emit(event, ...argumentsOn(socketId, room, args));
     if (i % 20 !== 19) continue;
     await Promise.race([settled(fuzzer), fuzzer.closed()]);
     a.signal(b, String(i));

@@ -1,13 +1,14 @@
 import fc from 'fast-check';
 import { DEFAULT_CHOICES } from '../../src/room/choices.ts';
 import { MAX_SDP_LENGTH } from '../../src/wire/signaling-limits.ts';
+import { newIdentity, proofOf } from '../support/entering.ts';
 import type { OpenRoom } from './support.ts';
 
 /** Almost valid messages, and nonsense: an event and its arguments. */
 type AnyMessage = fc.Arbitrary<[event: string, ...args: unknown[]]>;
 
 /** Stands for a callback, which a generator can't print. */
-export const REPLY = '(reply)';
+const REPLY = '(reply)';
 
 const oneOf = (...all: string[]) => fc.constantFrom(...all);
 
@@ -35,12 +36,25 @@ export function anyOrder(id: fc.Arbitrary<string>): AnyMessage {
   );
 }
 
+/** The fuzzer has the keys of these ids, so that it gets into the room. */
+const OWN = [newIdentity(), newIdentity(), newIdentity()];
+
+/** A message's arguments as they are sent on this socket. */
+export function argumentsOn(socketId: string, { code }: OpenRoom, args: readonly unknown[]): unknown[] {
+  return args.map((arg) => {
+    if (arg === REPLY) return () => {};
+    const own = OWN.find(({ id }) => id === (arg as { id?: unknown } | null)?.id);
+    return own && 'signature' in (arg as object) ? { ...(arg as object), ...proofOf(own, code, socketId) } : arg;
+  });
+}
+
 export function anyMessage({ code, key }: OpenRoom, ids: readonly string[]): AnyMessage {
-  const id = oneOf(...ids, 'Otter');
+  const id = oneOf(...OWN.map(({ id }) => id), ...ids, 'Otter');
   const claim = {
     id,
     room: oneOf(code, code, 'ACDEFG'),
-    secret: oneOf('0'.repeat(32), 'f'.repeat(32)),
+    publicKey: oneOf('A'.repeat(43), '/'.repeat(43)),
+    signature: oneOf('A'.repeat(86), '/'.repeat(86)),
     incarnation: fc.nat(3),
     name: oneOf('Otter', 'Otter', '', 'O\u0000', 'x'.repeat(30)),
     role: oneOf('node', 'observer'),

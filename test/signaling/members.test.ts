@@ -2,7 +2,10 @@ import { expect, test } from 'vitest';
 import { DEFAULT_LIMITS } from '../../signaling/limits.ts';
 import { DEFAULT_ROOM_NAME } from '../../signaling/stored-room.ts';
 import { UNTOUCHED } from '../../src/room/document.ts';
+import { TicketSigner } from '../../src/room/tickets.ts';
+import { fromBase64 } from '../../src/wire/base64.ts';
 import { MAX_CAPACITY } from '../../src/wire/signaling-limits.ts';
+import { proofOf } from '../support/entering.ts';
 import { classroom, openRoom, serve, serveAll, settled, tab, verdict } from './support.ts';
 
 /** How the tabs of a class learn who joins, leaves or is removed. */
@@ -17,7 +20,7 @@ test('SIG-1 a tab that enters gets the roster, and the others get it as one delt
   const [first, second] = [tab(server), tab(server)];
   await first.enter(code, { name: ' Otter ' });
   const claim = { name: 'Lynx', role: 'node', incarnation: 3, plugged: false };
-  const lynx = { id: second.id, ...claim, present: true };
+  const lynx = { id: second.id, ...claim, present: true, ticket: expect.any(String) };
   expect(await second.enter(code, claim)).toEqual({
     ok: true,
     room: {
@@ -28,6 +31,9 @@ test('SIG-1 a tab that enters gets the roster, and the others get it as one delt
       godView: false,
     },
     members: [expect.objectContaining({ id: first.id, name: 'Otter' }), lynx],
+    ticket: expect.any(String),
+    issuerKey: expect.any(String),
+    removed: [],
     ice: { stunPort: server.stunPort, relay: null, servers: OWN_ICE },
     joinUrls: server.urls.map((url) => `${url}/r/${code}`),
     network: UNTOUCHED,
@@ -45,10 +51,33 @@ test('SIG-1 every refusal of an entry has its name, and is counted under it', as
     'bad-message': { room: 'toolong' },
     'wrong-key': { key: 'f'.repeat(32) },
     'god-view-off': { role: 'observer' },
-    'id-taken': { id: a.id },
+    'bad-signature': { id: a.id },
   };
   for (const [why, claim] of Object.entries(refused)) expect(verdict(await stranger.enter(code, claim))).toBe(why);
   expect([...own.tally.refusals]).toEqual(Object.keys(refused).map((why) => [why, 1]));
+});
+
+test('SIG-3 while a tab reloads, nobody gets its id: not with their own key, nor by repeating what it sent', async () => {
+  const { code, a, b } = await classroom(server);
+  const overheard = proofOf(a, code, await a.connected());
+  const gone = b.next('gone');
+  a.socket.emit('leave');
+  await gone;
+  const thief = tab(server);
+  for (const claim of [{ id: a.id }, { id: a.id, publicKey: overheard.publicKey }, overheard])
+    expect(verdict(await thief.enter(code, claim))).toBe('bad-signature');
+  expect(verdict(await tab(server, a).enter(code, { incarnation: 2 }))).toBe('ok');
+});
+
+test('SIG-18 a tab can check the tickets of its own room, and those of another room are worthless', async () => {
+  const [room, other] = [await openRoom(server), await openRoom(server)];
+  const [ada, ben, cleo] = [tab(server), tab(server), tab(server)];
+  const answers = [await ada.enter(room.code), await ben.enter(room.code), await cleo.enter(other.code)];
+  const [ofAda, ofBen, ofCleo] = answers.flatMap((answer) => (answer.ok ? answer : []));
+  const signer = new TicketSigner(ada.keys, ofAda!.ticket, ofAda!.issuerKey);
+  expect(signer.open(ben.id, fromBase64(ofBen!.ticket)!)).not.toBeNull();
+  expect(signer.open(cleo.id, fromBase64(ofBen!.ticket)!)).toBeNull();
+  expect(signer.open(cleo.id, fromBase64(ofCleo!.ticket)!)).toBeNull();
 });
 
 test('SIG-13 a lecture enters at once from one address, and each tab gets one delta for each that came after', async () => {
@@ -101,7 +130,7 @@ test('SIG-4 a socket may enter again, and leaves its seat when it enters as anot
   expect(twice.map(verdict)).toEqual(['ok', 'ok']);
   await settled(b);
   expect([a.heard.out, b.heard.gone]).toEqual([[], []]);
-  expect(verdict(await a.enter(code, { id: tab(server).id }))).toBe('ok');
+  expect(verdict(await a.enter(code, proofOf(tab(server), code, await a.connected())))).toBe('ok');
   await settled(b);
   expect(b.heard.gone).toEqual([a.id]);
 });
@@ -120,7 +149,9 @@ test('SIG-5 a lost socket shows as away, then as expired; SIG-8 its node can be 
   await settled(b);
   expect(b.heard.gone).toEqual([a.id]);
   expect(verdict(await tab(server, a).enter(code))).toBe('removed');
-  expect(verdict(await teacher.ask('remove', { ids: [a.id] }))).toBe('unknown-node');
+  expect(verdict(await teacher.ask('remove', { ids: [a.id] }))).toBe('ok');
+  expect(teacher.heard.removed).toEqual([[a.id]]);
+  expect(await tab(server).enter(code)).toMatchObject({ removed: [a.id] });
 });
 
 test('SIG-5 a tab that says goodbye is gone at once', async () => {

@@ -13,14 +13,15 @@ const GRACE = DEFAULT_LIMITS.awayGraceMs;
 const limits = { ...DEFAULT_LIMITS, acquaintances: 20, removals: 3 };
 const onlooker = { role: 'observer' } as const;
 const teacher = { role: 'observer', key: 'right' } as const;
-const stranger = { secretHash: 'other' };
+const stranger = { publicKey: 'other' };
 
 function makeRoom(stored: StoredRoom = newRoom('ACDEFG' as RoomCode, '0'.repeat(32), false, 0)) {
   const room = new Room(stored, limits);
   const enter = (index: number, more: Partial<Claim> = {}, at = 0) => {
     const claim: Claim = {
       id: testNodeId(index),
-      secretHash: `hash-${index}`,
+      publicKey: `key-${index}`,
+      ticket: 'A'.repeat(128),
       name: 'Otter',
       role: 'node',
       incarnation: 1,
@@ -82,14 +83,15 @@ describe('who comes in', () => {
     expect(room.members().map(({ id }) => id)).toEqual([1, 3].map(testNodeId));
   });
 
-  test('SIG-3 an id belongs to its secret while it has a seat', () => {
+  test('SIG-3 an id belongs to its first key, even while its tab reloads', () => {
     const { enter, lose, leave } = makeRoom();
     enter(1);
     expect(enter(1, stranger)).toBe('id-taken');
     lose(1);
     expect(enter(1, stranger)).toBe('id-taken');
     leave(1);
-    expect(enter(1, stranger)).toBe('ok');
+    expect(enter(1, stranger)).toBe('id-taken');
+    expect(enter(1)).toBe('ok');
   });
 
   test('SIG-5 a lost socket keeps its seat for the grace; SIG-7 so does everyone after a restart', () => {
@@ -144,19 +146,32 @@ describe('who comes in', () => {
     room.set({ locked: true });
     expect([enter(1), enter(2), enter(3, teacher)]).toEqual(['ok', 'room-locked', 'ok']);
     leave(1);
-    expect(enter(1, stranger)).toBe('room-locked');
+    expect(enter(1, stranger)).toBe('id-taken');
   });
 
   test('SIG-8 a removed id stays out, SIG-9 an ended room ended, over a restart too', () => {
     const { room, enter, restart } = makeRoom();
     for (const index of [1, 2, 3, 4]) enter(index);
-    expect([room.remove(testNodeId(1)), room.remove(testNodeId(9))]).toEqual([true, false]);
+    room.remove(testNodeId(1));
     expect([enter(1), restart().enter(1)]).toEqual(['removed', 'removed']);
     for (const index of [2, 3, 4]) room.remove(testNodeId(index));
     expect(room.stored().record.removed).toHaveLength(limits.removals);
     enter(5);
     room.end();
     expect([enter(5), restart().enter(6)]).toEqual(['room-ended', 'room-ended']);
+  });
+
+  test('SIG-8 a node can be removed even after it has made the room forget it', () => {
+    const { room, enter, lose, leave } = makeRoom();
+    enter(0);
+    lose(0);
+    room.expire(GRACE);
+    for (let visit = 1; visit <= limits.acquaintances; visit++) {
+      enter(visit);
+      leave(visit);
+    }
+    room.remove(testNodeId(0));
+    expect([room.gone.at(-1), enter(0)]).toEqual([testNodeId(0), 'removed']);
   });
 
   test('SIG-10 who was ever let in is remembered up to a limit, and those with a seat always', () => {
@@ -168,7 +183,7 @@ describe('who comes in', () => {
     }
     const { known } = room.stored().record;
     expect(known).toHaveLength(limits.acquaintances);
-    expect(known[0]).toEqual({ id: testNodeId(0), secretHash: 'hash-0', seatedAs: 'node' });
+    expect(known[0]).toEqual({ id: testNodeId(0), publicKey: 'key-0', seatedAs: 'node' });
   });
 
   test('SIG-11 coming back changes no record, but for the first use in an hour', () => {

@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import { json } from 'node:stream/consumers';
@@ -6,7 +5,8 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { SignalingClient } from '../../client/platform/signaling-client.ts';
 import type { Admission } from '../../src/room/control-plane.ts';
 import { type NetworkDocument, UNTOUCHED } from '../../src/room/document.ts';
-import { makeNodeId, type NodeId } from '../../src/vocabulary.ts';
+import type { NodeId } from '../../src/vocabulary.ts';
+import { newIdentity } from '../support/entering.ts';
 import type { Member, Refusal } from '../../src/wire/signaling-messages.ts';
 import { Balancer, Redis, whyWithout } from '../support/programs.ts';
 import { startTestServer, type TestServer } from '../support/server.ts';
@@ -22,8 +22,8 @@ const WHOLE_WITHIN_MS = 5_000;
 
 /** A tab, as far as the server can tell. It reconnects by itself, like the pages. */
 class Tab {
-  readonly id = makeNodeId(randomBytes(10));
-  readonly #secret = randomBytes(16).toString('hex');
+  readonly #identity = newIdentity();
+  readonly id = this.#identity.id;
   readonly #room: OpenRoom;
   readonly #teaches: boolean;
   readonly client: SignalingClient;
@@ -45,6 +45,7 @@ class Tab {
         disconnected: () => void (this.isInside = false),
         member: (member) => this.#hear(() => this.members.set(member.id, member)),
         gone: forget,
+        removed: () => undefined,
         expired: forget,
         room: () => undefined,
         signal: (_from, nonce) => void this.heard.push(nonce),
@@ -60,11 +61,18 @@ class Tab {
 
   async enter(): Promise<void> {
     const { code, key } = this.#room;
-    const answer = await this.client.enter({
-      ...{ room: code, id: this.id, secret: this.#secret, incarnation: 1, name: 'Otter' },
-      ...{ plugged: true, role: this.#teaches ? 'observer' : 'node' },
-      ...(this.#teaches ? { key } : {}),
-    });
+    const answer = await this.client.enter(
+      {
+        room: code,
+        id: this.id,
+        incarnation: 1,
+        name: 'Otter',
+        plugged: true,
+        role: this.#teaches ? 'observer' : 'node',
+        ...(this.#teaches ? { key } : {}),
+      },
+      this.#identity.keys,
+    );
     if (answer.ok) this.#admit(answer);
     // Like the pages when the server asks them to try later.
     else if (answer.refusal.code !== 'removed') setTimeout(() => void this.enter(), 1_000);

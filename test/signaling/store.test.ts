@@ -33,7 +33,7 @@ function makeRoom(): Room {
 }
 
 function admit(room: Room, index: number): void {
-  const who = { id: testNodeId(index), secretHash: `hash-${index}`, name: 'Otter' };
+  const who = { id: testNodeId(index), publicKey: `key-${index}`, ticket: 'A'.repeat(128), name: 'Otter' };
   const usual = { role: 'node', incarnation: 1, plugged: true, key: 'none' } as const;
   room.admit({ ...who, ...usual }, { server: 'here', socket: `s${index}` }, 0);
 }
@@ -105,7 +105,7 @@ describe.for([
 
     const { room: later } = await stored(await open(), room.code);
     expect(later.stored().record).toEqual(draft.stored().record);
-    expect([later.isRemoved(testNodeId(2)), later.seat(testNodeId(1))?.secretHash]).toEqual([true, 'hash-1']);
+    expect([later.isRemoved(testNodeId(2)), later.seat(testNodeId(1))?.publicKey]).toEqual([true, 'key-1']);
   });
 
   check(title('gives a code to one room alone'), async () => {

@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,10 +5,11 @@ import { io, type Socket } from 'socket.io-client';
 import { afterAll, onTestFinished } from 'vitest';
 import type { Admission, ServerToTab } from '../../src/room/control-plane.ts';
 import type { NetworkDocument } from '../../src/room/document.ts';
-import { makeNodeId, type NodeId, type RoomCode } from '../../src/vocabulary.ts';
+import type { NodeId, RoomCode } from '../../src/vocabulary.ts';
 import type { RefusalCode } from '../../src/wire/refusals.ts';
-import type { Answer, Enter } from '../../src/wire/signaling-messages.ts';
+import type { Answer } from '../../src/wire/signaling-messages.ts';
 import { startServer, type ServerOptions, type SignalingServer } from '../../signaling/server.ts';
+import { type Identity, newIdentity, proofOf } from '../support/entering.ts';
 
 /** Real servers and real sockets on loopback. Everything is closed at the end. */
 
@@ -56,17 +56,17 @@ export async function openRoom({ port }: Listening): Promise<OpenRoom> {
 }
 
 type Events = { [Name in keyof ServerToTab]: Parameters<ServerToTab[Name]>[0] };
-type Identity = Pick<Enter, 'id' | 'secret'>;
 
 /** A tab, as far as the server can tell: an identity, a socket, and everything that it received. */
 export class Tab {
   readonly id: NodeId;
-  readonly secret: string;
+  readonly keys: Identity['keys'];
   /** Its events have no types, because tests also send what no tab would. */
   readonly socket: Socket;
   readonly heard: { [Name in keyof Events]: Events[Name][] } = {
     member: [],
     gone: [],
+    removed: [],
     expired: [],
     room: [],
     signal: [],
@@ -77,9 +77,9 @@ export class Tab {
     out: [],
   };
 
-  constructor({ port }: Listening, { id, secret }: Identity) {
+  constructor({ port }: Listening, { id, keys }: Identity) {
     this.id = id;
-    this.secret = secret;
+    this.keys = keys;
     const url = `http://127.0.0.1:${port}`;
     this.socket = io(url, { transports: ['websocket'], forceNew: true, reconnection: false });
     for (const [event, all] of Object.entries(this.heard)) this.socket.on(event, (value) => all.push(value as never));
@@ -89,10 +89,16 @@ export class Tab {
     return new Promise((reply) => this.socket.emit(event, ...args, reply));
   }
 
-  enter(room: RoomCode, more: object = {}): Promise<Answer<Admission>> {
-    const { id, secret } = this;
+  /** Resolves with the socket's id. */
+  async connected(): Promise<string> {
+    if (this.socket.id === undefined) await new Promise<void>((resolve) => this.socket.once('connect', resolve));
+    return this.socket.id!;
+  }
+
+  async enter(room: RoomCode, more: object = {}): Promise<Answer<Admission>> {
+    const proof = proofOf(this, room, this.socket.id ?? (await this.connected()));
     const usual = { name: 'Otter', role: 'node', incarnation: 1, plugged: true };
-    return this.ask('enter', { room, id, secret, ...usual, ...more });
+    return this.ask('enter', { room, ...proof, ...usual, ...more });
   }
 
   change(change: object): Promise<Answer<{ document: NetworkDocument }>> {
@@ -121,8 +127,7 @@ export const OFFER = { type: 'offer', sdp: 'v=0\r\n' };
 
 /** @param like another tab, whose identity it shares */
 export function tab(server: Listening, like?: Identity): Tab {
-  const id = makeNodeId(randomBytes(10));
-  const opened = new Tab(server, like ?? { id, secret: randomBytes(16).toString('hex') });
+  const opened = new Tab(server, like ?? newIdentity());
   onTestFinished(() => void opened.socket.disconnect());
   return opened;
 }

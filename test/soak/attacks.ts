@@ -7,7 +7,7 @@ import { chunksOf } from '../../src/wire/lane.ts';
 import { HostileTab } from '../attacks/hostile-tab.ts';
 import { longestFreeze, watchFreezes } from '../attacks/freezes.ts';
 import { mutateFrame, mutateLinkMessage, noise } from '../attacks/mutations.ts';
-import { anyMessage, REPLY } from '../signaling/any-message.ts';
+import { anyMessage, argumentsOn } from '../signaling/any-message.ts';
 import { Classroom, fullMesh, Student } from '../support/classroom.ts';
 import { lessonOf, playToTheEnd, startLab } from '../support/played-lab.ts';
 import { percentile } from '../support/percentile.ts';
@@ -84,11 +84,13 @@ export const attacks: Soak = async ({ minutes, first, tell }) => {
 
     const attackServer = async () => {
       const { joinUrl, code, key } = classroom.server;
-      const messages = anyMessage({ code: code as never, key: key.replace(/./g, '0') }, ids);
+      const room = { code: code as never, key: key.replace(/./g, '0') };
+      const messages = anyMessage(room, ids);
       for (let seed = first; !isOver(); seed++) {
         const socket = io(new URL(joinUrl).origin, { transports: ['websocket'], forceNew: true, reconnection: false });
+        await new Promise((done) => socket.once('connect', () => done(null)).once('connect_error', done));
         for (const [event, ...args] of fc.sample(messages, { seed, numRuns: 100 }))
-          socket.emit(event, ...args.map((arg) => (arg === REPLY ? () => {} : arg)));
+          socket.emit(event, ...argumentsOn(socket.id ?? '', room, args));
         await delay(1_000);
         socket.disconnect();
       }

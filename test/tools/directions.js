@@ -70,7 +70,15 @@ function strangers(parent, folders) {
 }
 
 /** npm packages that the core may use. They're pure, so they run anywhere. */
-const CORE_PACKAGES = ['valibot', '@msgpack/msgpack', 'yjs', '@automerge/automerge', '@noble/ed25519', '@noble/hashes'];
+const CORE_PACKAGES = [
+  'valibot',
+  '@msgpack/msgpack',
+  'yjs',
+  '@automerge/automerge',
+  '@noble/curves',
+  '@noble/ed25519',
+  '@noble/hashes',
+];
 
 /** @type {Direction[]} */
 export const DIRECTIONS = [

@@ -46,7 +46,11 @@ export class OptionalProtocols {
     );
     this.elections = new LazyProtocol(
       tab,
-      async () => (await import('../../../src/services/consensus.ts')).addConsensus,
+      async () => {
+        const { holder } = tab.roomConnection;
+        const [consensus] = await Promise.all([import('../../../src/services/consensus.ts'), holder.loadSeals()]);
+        return consensus.addConsensus;
+      },
       (parts, node, program) => {
         const { elections, fencing } = (program.consensus = parts(node, program));
         elections.mayStop = mayFallAsleep;
@@ -115,6 +119,8 @@ export class OptionalProtocols {
 
   async #fetchBoard(): Promise<BoardParts> {
     const { roomConnection } = this.#tab;
+    // A board signs its edits.
+    await roomConnection.whenAdmitted;
     try {
       const { fetchEngines } = await import('./board-parts.ts');
       return await fetchEngines(roomConnection.timers, (progress) => {

@@ -86,6 +86,8 @@ export class StudentNode {
       admitted: () => this.#admitted(),
       network: (document) => this.takeNetwork(document),
       lostSight: (id) => this.#tell(({ membership }) => membership.witnessedGone(id)),
+      removed: () =>
+        this.#tell(({ consensus }) => consensus?.elections.afterRemoval(this.#others().map(({ id }) => id))),
       leaving: () => this.#tell(({ membership }) => membership.leave()),
       act: (act) => this.teacherOrders.act(act),
       changed: () => this.#somethingChanged(),
@@ -166,6 +168,7 @@ export class StudentNode {
 
   broadcast(payload: Json): { id: string; sentAt: Milliseconds } {
     const { node, protocols } = this.#requireRunning();
+    if (this.roomConnection.admission === null) throw new Error(NOT_YET);
     const sentAt = trueTime();
     const { self } = this.roomConnection.mesh;
     const recent = this.deliveries.filter(({ from, receivedAt }) => from === self && sentAt - receivedAt < 1_000);

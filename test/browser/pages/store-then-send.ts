@@ -67,6 +67,7 @@ class Keeper {
     const timers = new TabTimers();
     timers.start();
     this.mesh = new Mesh({
+      hasTicket: () => false,
       self,
       room: TEST_ROOM,
       timers,

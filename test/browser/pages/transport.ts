@@ -54,7 +54,15 @@ function addMesh(): Mesh {
     plugged: true,
     present: true,
   } as const;
-  const mesh = new Mesh({ self, room: ROOM, timers, signer: simulatedSigner(id), post, changed: () => {} });
+  const mesh = new Mesh({
+    hasTicket: () => false,
+    self,
+    room: ROOM,
+    timers,
+    signer: simulatedSigner(id),
+    post,
+    changed: () => {},
+  });
   mesh.iceServers = [{ urls: `stun:${location.hostname}:${stunPort}` }];
   meshes.set(id, mesh);
   return mesh;

@@ -18,6 +18,8 @@ function member(index: number, change: Partial<Member> = {}): Member {
   return { id, name: id, role: 'node', incarnation: 1, plugged: true, present: true, ...change };
 }
 
+const ticketOf = (id: NodeId) => id.padEnd(128, 'A');
+
 /** Tabs in one room. The server between them can be away, or hold signals back. */
 class Room {
   readonly time = new VirtualTime();
@@ -81,6 +83,7 @@ class Room {
     const mesh = new Mesh({
       ...{ self, room: TEST_ROOM, timers: time, post, changed() {}, willChoose },
       signer: simulatedSigner(self.id),
+      hasTicket: ({ id, ticket }) => ticket === ticketOf(id),
       teacherMessage: (what) => heard.push(`taught ${String(what)}`),
     });
     mesh.start({
@@ -369,8 +372,9 @@ describe('what a tab believes of the others', () => {
     says(member(1, { role: 'observer', name: 'Otter', plugged: false }), member(7));
     expect(mesh!.members()).toEqual([member(1, { plugged: false, teaches: false })]);
     room.server.connected = false;
-    says(member(7));
-    expect(mesh!.member(testNodeId(7))).toEqual(member(7, { present: false, teaches: false }));
+    const ticket = ticketOf(testNodeId(7));
+    says(member(7, { ticket }));
+    expect(mesh!.member(testNodeId(7))).toEqual(member(7, { present: false, teaches: false, ticket }));
     for (const [wanted, shown] of [
       ['Otter', 'Otter'],
       [self, `${self} 2`],
@@ -379,6 +383,27 @@ describe('what a tab believes of the others', () => {
       says(member(1, { name: wanted }));
       expect(mesh!.nameOf(other)).toBe(shown);
     }
+  });
+
+  test('LINKS-19 without a server, a tab can neither invent a member nor bring back one that was removed', () => {
+    const room = new Room(2);
+    const [mesh] = room.meshes as [Mesh];
+    mesh.takeRemoved([testNodeId(8)]);
+    room.server.connected = false;
+    const withTicketOf = (owner: number) => ({ ticket: ticketOf(testNodeId(owner)) });
+    for (const invented of [member(7), member(7, withTicketOf(1)), member(8, withTicketOf(8))])
+      mesh.management(mesh.link(testNodeId(1))!, { type: 'roster', members: [invented] });
+    expect(mesh.members()).toEqual([member(1)]);
+  });
+
+  test('LINKS-19 a rumour of a high incarnation doesn’t shut out the real node', () => {
+    const room = new Room(2);
+    const [mesh] = room.meshes as [Mesh];
+    room.server.connected = false;
+    const rumour = member(7, { ticket: ticketOf(testNodeId(7)), incarnation: 9_000_000, plugged: false });
+    mesh.management(mesh.link(testNodeId(1))!, { type: 'roster', members: [rumour] });
+    mesh.takeMember(member(7, { incarnation: 2 }));
+    expect(mesh.member(testNodeId(7))).toEqual(member(7, { incarnation: 2 }));
   });
 
   test('a bye of an earlier life does not end the present one; the names of those who left are known, of so many', () => {
