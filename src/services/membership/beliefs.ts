@@ -1,7 +1,7 @@
 import { naturalLog } from '../../network/distribution.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { Roster, type Member, type OwnStanding } from './member.ts';
-import { MAX_ACCUSERS, MAX_CLAIMS, outranks, type Claim, type MemberState } from './messages.ts';
+import { isSigned, MAX_ACCUSERS, MAX_CLAIMS, outranks, type Claim, type MemberState } from './messages.ts';
 
 /**
  * Nodes without a link know each other by hearsay, which neighbours repeat every second. If nobody saw a node die, the
@@ -185,7 +185,8 @@ export class Beliefs {
   private adopt(member: Member, claim: Claim, from: NodeId): void {
     const { state, life, refutation, by } = claim;
     const reborn = life > member.life && member.life > 0;
-    const rose = life > member.life || refutation > member.refutation;
+    const isCorrected = isSigned(claim) && !isSigned(member);
+    const rose = life > member.life || refutation > member.refutation || isCorrected;
     if (rose) member.goneAt = null;
     if (state === 'alive' && member.state !== 'alive') {
       member.refutedAt = this.now();
@@ -197,6 +198,8 @@ export class Beliefs {
     }
     member.life = life;
     member.refutation = refutation;
+    // A copy, so that the frame that brought it needn't stay in memory.
+    member.proof = claim.proof.slice();
     member.by = by;
     const isItsOwnWord = state === 'alive' || state === 'left';
     this.tell(member, isItsOwnWord ? member.id : (by[0] ?? from));

@@ -1,6 +1,6 @@
 import { paceOf } from '../../room/choices.ts';
 import type { Incarnation, Milliseconds, NodeId } from '../../vocabulary.ts';
-import { MAX_HEARD_MS, MAX_REFUTATIONS, type Claim, type MemberState } from './messages.ts';
+import { isSigned, MAX_HEARD_MS, outranks, UNSIGNED, type Claim, type MemberState, type Standing } from './messages.ts';
 
 export type Verdict = 'alive' | 'suspect' | 'dead';
 
@@ -12,6 +12,8 @@ export class Member {
   life: Incarnation = 0;
   /** How often it has refuted a suspicion in this incarnation. The higher count wins. */
   refutation = 0;
+  /** Its signature of these two numbers, which has been checked. */
+  proof = UNSIGNED;
   /** The nodes that suspect it, or that declared it dead. */
   by: readonly NodeId[] = [];
   /** Why, in words for a student. */
@@ -60,9 +62,9 @@ export class Member {
   }
 
   claim(now: Milliseconds): Claim {
-    const { id, state, life, refutation, by, freshAt } = this;
+    const { id, state, life, refutation, proof, by, freshAt } = this;
     const heardMs = Math.min(Math.max(0, now - freshAt), MAX_HEARD_MS);
-    return { id, state, life, refutation, by: [...by], heardMs };
+    return { id, state, life, refutation, proof, by: [...by], heardMs };
   }
 
   view(now: Milliseconds) {
@@ -145,21 +147,44 @@ export class OwnStanding {
   readonly life: Incarnation;
   refutation = 0;
   state: 'alive' | 'left' = 'alive';
+  /** Signatures cost every receiver milliseconds, so a node only begins to sign once somebody has lied about it. */
+  private mustSign = false;
+  private signed: { readonly refutation: number; readonly proof: Uint8Array } | null = null;
+  private readonly sign: (standing: Pick<Standing, 'life' | 'refutation'>) => Uint8Array;
 
-  constructor(life: Incarnation) {
+  constructor(life: Incarnation, sign: OwnStanding['sign']) {
     this.life = life;
+    this.sign = sign;
   }
 
-  /** If others wrongly claim that this node is suspect, dead or gone. False if it has refuted that already. */
-  contradict({ state, life, refutation }: Claim): boolean {
-    if (this.state === 'left' || state === 'alive') return false;
-    if (life !== this.life || refutation < this.refutation) return false;
-    this.refutation = Math.min(refutation + 1, MAX_REFUTATIONS);
-    return true;
+  get proof(): Uint8Array {
+    if (!this.mustSign) return UNSIGNED;
+    const { refutation } = this;
+    if (this.signed?.refutation !== refutation) this.signed = { refutation, proof: this.sign(this) };
+    return this.signed.proof;
+  }
+
+  /**
+   * Changes this node's standing so that it outranks a claim about it. False if it does so already.
+   *
+   * @param claim if it's signed and ahead of this node, its signature has been checked
+   */
+  contradict(claim: Claim): boolean {
+    const { life, refutation, state } = claim;
+    if (this.state === 'left' || (this.mustSign && !isSigned(claim))) return false;
+    const isAhead = life > this.life || (life === this.life && refutation > this.refutation);
+    if (isAhead && !isSigned(claim)) return (this.mustSign = true);
+    // An earlier incarnation has signed, so this one can only replace it by signing, too.
+    const beginsToSign = isSigned(claim) && !this.mustSign;
+    this.mustSign ||= beginsToSign;
+    const isAccused = life === this.life && refutation >= this.refutation && state !== 'alive';
+    if (isAccused) this.refutation = refutation + 1;
+    return isAccused || beginsToSign;
   }
 
   /** Whether it has refuted this claim already. */
-  answers({ state, life, refutation }: Claim): boolean {
-    return this.state === 'alive' && state !== 'alive' && life === this.life && refutation < this.refutation;
+  answers(claim: Claim): boolean {
+    const isAboutThisLife = claim.life === this.life || (this.mustSign && !isSigned(claim));
+    return this.state === 'alive' && claim.state !== 'alive' && isAboutThisLife && outranks(this, claim);
   }
 }

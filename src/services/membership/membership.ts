@@ -4,7 +4,7 @@ import type { Protocol, ProtocolDefinition } from '../../runtime/protocol.ts';
 import type { Json, Milliseconds, NodeId } from '../../vocabulary.ts';
 import { Beliefs } from './beliefs.ts';
 import { OwnStanding, type Member, type MemberView } from './member.ts';
-import { membershipSchema, type Claim, type MembershipMessage } from './messages.ts';
+import { isSigned, membershipSchema, outranks, signedTextOf, type Claim, type MembershipMessage } from './messages.ts';
 import { Health, Probes } from './probes.ts';
 import { Sender } from './sender.ts';
 
@@ -47,7 +47,7 @@ export class Membership implements Protocol<MembershipMessage> {
 
   constructor(host: Host<MembershipMessage>) {
     this.host = host;
-    this.own = new OwnStanding(host.incarnation);
+    this.own = new OwnStanding(host.incarnation, (standing) => host.sign(signedTextOf(host.self, standing)));
     this.beliefs = new Beliefs(
       host.self,
       this.own,
@@ -73,10 +73,14 @@ export class Membership implements Protocol<MembershipMessage> {
   }
 
   receive(from: NodeId, message: MembershipMessage): void {
-    const { type, life, refutation, claims } = message;
+    const { type, life, refutation, proof, claims } = message;
     const state = type === 'leave' ? 'left' : 'alive';
-    this.learn({ id: from, state, life, refutation, by: [], heardMs: 0 }, from);
-    for (const claim of claims) this.learn(claim, from);
+    const ofSender: Claim = { id: from, state, life, refutation, proof, by: [], heardMs: 0 };
+    for (const claim of [ofSender, ...claims]) {
+      // An honest node passes on no forgery, so the rest of this message isn't worth checking.
+      if (this.isForged(claim)) return;
+      this.learn(claim, from);
+    }
     // Only one part of a roster mentions this node.
     if (type !== 'roster') this.onClaims?.(from, claims);
     switch (type) {
@@ -206,6 +210,14 @@ export class Membership implements Protocol<MembershipMessage> {
     });
   }
 
+  /** A signature is only checked if its claim would change something. */
+  private isForged(claim: Claim): boolean {
+    if (!isSigned(claim)) return false;
+    const known = claim.id === this.host.self ? this.own : this.beliefs.roster.get(claim.id);
+    if (known !== undefined && !outranks(claim, known)) return false;
+    return !this.host.hasSigned(claim.id, signedTextOf(claim.id, claim), claim.proof);
+  }
+
   private learn(claim: Claim, from: NodeId): void {
     if (claim.id !== this.host.self) {
       this.beliefs.learn(claim, from);
@@ -275,7 +287,7 @@ function outlivesWitness(member: Member): void {
 
 export const membership: ProtocolDefinition<MembershipMessage, Membership> = {
   name: 'membership',
-  version: 3,
+  version: 4,
   schema: membershipSchema,
   lane: 'datagram',
   create: (host) => new Membership(host),

@@ -1,5 +1,7 @@
 import * as v from 'valibot';
 import { MAX_INCARNATION } from '../../clocks/logical-clocks.ts';
+import type { NodeId } from '../../vocabulary.ts';
+import { bytesUpTo, MAX_PROOF_BYTES } from '../../wire/schema.ts';
 import { nodeIdSchema } from '../../wire/signaling-messages.ts';
 
 /**
@@ -10,8 +12,8 @@ import { nodeIdSchema } from '../../wire/signaling-messages.ts';
 /** The first accuser, and those that can shorten the wait. */
 export const MAX_ACCUSERS = 4;
 
-/** One refutation a second takes eleven days to get here. */
-export const MAX_REFUTATIONS = 1_000_000;
+/** A node only ever adds 1 to its own count, so nobody can accuse it often enough to get here. */
+export const MAX_REFUTATIONS = Number.MAX_SAFE_INTEGER;
 
 /** A day. Beyond that, the exact age doesn't matter. */
 export const MAX_HEARD_MS = 86_400_000;
@@ -26,11 +28,16 @@ const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const lifeSchema = v.pipe(whole, v.maxValue(MAX_INCARNATION));
 const refutationSchema = v.pipe(whole, v.maxValue(MAX_REFUTATIONS));
 
+/** The node's own signature of its incarnation and refutation. Empty as long as nobody has lied about these. */
+const proofSchema = bytesUpTo(MAX_PROOF_BYTES);
+export const UNSIGNED: Uint8Array = new Uint8Array();
+
 const claimSchema = v.object({
   id: nodeIdSchema,
   state: v.picklist(STATES),
   life: lifeSchema,
   refutation: refutationSchema,
+  proof: proofSchema,
   /** Those that suspect it or declared it dead, not those that pass the claim on. */
   by: v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_ACCUSERS)),
   /** How long ago anybody last heard the node itself. */
@@ -39,23 +46,35 @@ const claimSchema = v.object({
 export type Claim = v.InferOutput<typeof claimSchema>;
 
 /** These decide between two claims on one node. */
-export type Standing = Pick<Claim, 'life' | 'refutation' | 'state'>;
+export type Standing = Pick<Claim, 'life' | 'refutation' | 'proof' | 'state'>;
+
+export function isSigned({ proof }: Pick<Standing, 'proof'>): boolean {
+  return proof.length > 0;
+}
+
+/** The state isn't signed, because others may suspect the node. It can refute that. */
+export function signedTextOf(id: NodeId, { life, refutation }: Pick<Standing, 'life' | 'refutation'>): string {
+  return `${id} is in incarnation ${life} after ${refutation} refutations`;
+}
 
 /**
- * A later incarnation wins, then a higher refutation: only the node itself can raise them. Otherwise bad news beats
+ * A later incarnation wins, then a higher refutation: only the node itself may raise them. Otherwise bad news beats
  * good news, and a node's own goodbye beats everything.
+ *
+ * Anybody could invent the highest numbers. So a signed claim wins against all unsigned ones, whatever their numbers.
  */
 export function outranks(a: Standing, b: Standing): boolean {
+  if (isSigned(a) !== isSigned(b)) return isSigned(a);
   if (a.life !== b.life) return a.life > b.life;
   if (a.refutation !== b.refutation) return a.refutation > b.refutation;
   return STATES.indexOf(a.state) > STATES.indexOf(b.state);
 }
 
-/** At most 2 KiB, so that a message fits a datagram with a vector clock. */
+/** At most 5 KiB, so that a message fits a datagram with a vector clock. */
 export const MAX_CLAIMS = 16;
 
 /** Rows of a roster in one message. With all fields at their longest they still fit a datagram. */
-export const MAX_ROWS = 64;
+export const MAX_ROWS = 40;
 
 /** Far beyond any delay that a teacher can set. */
 const MAX_ROUND_TRIP_MS = 3_600_000;
@@ -66,7 +85,7 @@ const number = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
 const claims = v.pipe(v.array(claimSchema), v.maxLength(MAX_CLAIMS));
 
 /** Every message says this about its sender. */
-const ofItself = { life: lifeSchema, refutation: refutationSchema };
+const ofItself = { life: lifeSchema, refutation: refutationSchema, proof: proofSchema };
 
 export const membershipSchema = v.variant('type', [
   /** Are you alive? */
@@ -98,4 +117,4 @@ export type MembershipMessage = v.InferOutput<typeof membershipSchema>;
 
 /** Without what the sender adds. */
 export type Bare = Unladen<MembershipMessage>;
-type Unladen<Message> = Message extends unknown ? Omit<Message, 'claims' | 'life' | 'refutation'> : never;
+type Unladen<Message> = Message extends unknown ? Omit<Message, 'claims' | keyof typeof ofItself> : never;

@@ -34,8 +34,8 @@ export class Sender {
 
   say(to: NodeId, message: Bare, news = this.beliefs.newsFor()): void {
     if (this.own.state === 'left') return;
-    const { life, refutation } = this.own;
-    this.host.send(to, { ...message, life, refutation, claims: this.beliefs.claimsFor(to, news) });
+    const { life, refutation, proof } = this.own;
+    this.host.send(to, { ...message, life, refutation, proof, claims: this.beliefs.claimsFor(to, news) });
   }
 
   sayToAll(message: Bare, ids = this.host.neighbours()): void {
@@ -54,11 +54,11 @@ export class Sender {
 
   roster(to: NodeId, answer: boolean): void {
     if (this.own.state === 'left') return;
-    const { life, refutation } = this.own;
+    const { life, refutation, proof } = this.own;
     const rows = this.beliefs.rows();
     for (let i = 0; i === 0 || i < rows.length; i += MAX_ROWS) {
       const claims = rows.slice(i, i + MAX_ROWS);
-      this.host.send(to, { type: 'roster', answer: answer && i === 0, life, refutation, claims });
+      this.host.send(to, { type: 'roster', answer: answer && i === 0, life, refutation, proof, claims });
     }
   }
 

@@ -9,17 +9,21 @@ import {
   type Claim,
   MAX_ROWS,
   membershipSchema,
+  UNSIGNED,
 } from '../../../src/services/membership/messages.ts';
 import { MAX_MEMBERS, OwnStanding } from '../../../src/services/membership/member.ts';
 import type { NodeId } from '../../../src/vocabulary.ts';
 import { MAX_DATAGRAM_BYTES } from '../../../src/wire/lane.ts';
 import { encodedBytes } from '../../../src/wire/frame.ts';
+import { MAX_PROOF_BYTES } from '../../../src/wire/schema.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 
 const [SELF, PEER, OTHER] = [testNodeId(0), testNodeId(1), testNodeId(2)];
 
+const SIGNED = new Uint8Array(MAX_PROOF_BYTES);
+
 function claim(change: Partial<Claim> = {}): Claim {
-  return { id: PEER, state: 'alive', life: 1, refutation: 0, by: [], heardMs: 0, ...change };
+  return { id: PEER, state: 'alive', life: 1, refutation: 0, proof: UNSIGNED, by: [], heardMs: 0, ...change };
 }
 
 /** One node's beliefs, with a clock that the test controls. */
@@ -27,7 +31,7 @@ function believer() {
   const clock = { now: 0 };
   const beliefs: Beliefs = new Beliefs(
     SELF,
-    new OwnStanding(1),
+    new OwnStanding(1, () => SIGNED),
     () => clock.now,
     () => {},
     // The suspected node never replies.
@@ -47,6 +51,9 @@ describe('the order of claims', () => {
       claim({ life: 1, refutation: 1 }),
       claim({ life: 1, refutation: 1, state: 'dead' }),
       claim({ life: 2, refutation: 0 }),
+      claim({ life: 1, refutation: 0, proof: SIGNED }),
+      claim({ life: 1, refutation: 0, proof: SIGNED, state: 'dead' }),
+      claim({ life: 1, refutation: 1, proof: SIGNED }),
     ];
     for (const [i, a] of rising.entries()) {
       for (const [j, b] of rising.entries()) expect(outranks(a, b)).toBe(i > j);
@@ -80,21 +87,22 @@ describe('the order of claims', () => {
 });
 
 test('SWIM-6 a node contradicts what is bad news of its present life, by a refutation that outranks it', () => {
-  const own = new OwnStanding(2);
+  const own = new OwnStanding(2, () => SIGNED);
   for (const [refutation, state] of (['suspect', 'dead', 'left'] as const).entries()) {
     const accusation = claim({ state, life: 2, refutation });
     expect(own.contradict(accusation)).toBe(true);
-    expect(outranks({ ...own, state: 'alive' }, accusation)).toBe(true);
+    expect(outranks(own, accusation)).toBe(true);
     // The same accusation again, from a node that doesn't know about the refutation yet.
     expect(own.contradict(accusation)).toBe(false);
   }
   expect(own.contradict(claim({ state: 'dead', life: 1, refutation: 9 }))).toBe(false);
-  expect(own.contradict(claim({ state: 'alive', life: 2, refutation: 9 }))).toBe(false);
-  // A forged number can't push it beyond the maximum that others accept.
-  own.contradict(claim({ state: 'dead', life: 2, refutation: MAX_REFUTATIONS }));
-  expect(own.refutation).toBe(MAX_REFUTATIONS);
+  expect(own.contradict(claim({ state: 'alive', life: 2, refutation: 3 }))).toBe(false);
+  expect(own.proof).toEqual(UNSIGNED);
+  // A forged number doesn't raise its own.
+  const forged = claim({ state: 'dead', life: 2, refutation: MAX_REFUTATIONS });
+  expect([own.contradict(forged), outranks(own, forged), own.refutation]).toEqual([true, true, 3]);
   own.state = 'left';
-  expect(own.contradict(claim({ state: 'dead', life: 2, refutation: MAX_REFUTATIONS }))).toBe(false);
+  expect(own.contradict(claim({ state: 'dead', life: 2, refutation: 3, proof: SIGNED }))).toBe(false);
 });
 
 describe('what a node makes of a claim', () => {
@@ -180,10 +188,11 @@ describe('messages', () => {
     state: 'suspect',
     life: 9_000_000,
     refutation: MAX_REFUTATIONS,
+    proof: SIGNED,
     by: [1, 2, 3, 4].map(testNodeId),
     heardMs: 86_399_999.5,
   });
-  const ofItself = { life: 9_000_000, refutation: MAX_REFUTATIONS };
+  const ofItself = { life: 9_000_000, refutation: MAX_REFUTATIONS, proof: SIGNED };
   const roster = (claims: readonly Claim[]) => ({
     type: 'roster',
     answer: true,

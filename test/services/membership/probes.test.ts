@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { UNSIGNED } from '../../../src/services/membership/messages.ts';
 import { NACK_MS, DIRECT_MS, HELPERS, INDIRECT_MS } from '../../../src/services/membership/probes.ts';
 import { LATE_MS, TICK_MS } from '../../../src/services/membership/membership.ts';
 import { membershipCluster, type MembershipClusterOptions, type Said } from '../../support/membership-cluster.ts';
@@ -64,8 +65,8 @@ describe('a node that doubts itself', () => {
       const [{ id: by }, { id, node, protocols }] = [room.members[0]!, room.members[1]!];
       const ping = { type: 'ping', number: 1, rttMs: null, life: 1 } as const;
       for (let refutation = 0; refutation < 8; refutation++) {
-        const claim = { id, state: 'suspect' as const, life: 1, refutation, by: [by], heardMs: 0 };
-        node.step(() => protocols.receive(by, { ...ping, refutation: 0, claims: [claim] }));
+        const claim = { id, state: 'suspect' as const, life: 1, refutation, proof: UNSIGNED, by: [by], heardMs: 0 };
+        node.step(() => protocols.receive(by, { ...ping, refutation: 0, proof: UNSIGNED, claims: [claim] }));
       }
       expect(room.health(1)).toBe(8);
       return room;
