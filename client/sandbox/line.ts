@@ -12,6 +12,9 @@ const LOADING_MS = 20_000;
 /** The busiest lab makes a tenth of them. */
 const MAX_CALLS_A_SECOND = 2_000;
 
+/** The code shares the node's timers with all other protocols, and mustn't use them up. */
+const MAX_PENDING = 2_000;
+
 /** `callback` is the one to run, or what to cancel. */
 export type Deeds = { readonly [call: string]: (callback: number, ...args: never[]) => unknown };
 
@@ -120,6 +123,7 @@ export function openLine({ sandbox, order, does, clocks, within, onFailed }: Lin
     try {
       if (!Object.hasOwn(deeds, call)) throw new Error('It sent something that I can’t read.');
       deeds[call]!(callback, ...(args as never[]));
+      if (cancels.size > MAX_PENDING) throw new Error('It has more than 2,000 timers and calls under way at once.');
     } catch (error) {
       fail(problem((error as Error).message));
     }

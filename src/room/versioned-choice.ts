@@ -2,8 +2,18 @@ import * as v from 'valibot';
 import { MAX_INCARNATION } from '../clocks/logical-clocks.ts';
 import { nodeIdSchema } from '../wire/signaling-messages.ts';
 
-/** No lesson has more changes, so a higher number was made up. */
+/** No lesson has more changes. Somebody may begin with the highest turn all the same, so after it comes 1 again. */
 export const MAX_TURN = 1_000_000;
+
+export function nextTurn(turn: number): number {
+  return (turn % MAX_TURN) + 1;
+}
+
+/** Serial number arithmetic (RFC 1982): turns lie on a circle, and the half that is ahead of `b` is later. */
+export function isLaterTurn(a: number, b: number): boolean {
+  const ahead = (a - b + MAX_TURN) % MAX_TURN;
+  return ahead > 0 && ahead < MAX_TURN / 2;
+}
 
 /** A choice that the class can make without a server. Each replaces the previous one. */
 export const versionedChoiceSchema = v.strictObject({
@@ -18,7 +28,8 @@ export type VersionedChoice = v.InferOutput<typeof versionedChoiceSchema>;
 
 /** Whether `a` replaces `b`: the later turn wins, then an order that all nodes agree on. */
 export function isNewer(a: VersionedChoice, b: VersionedChoice | null): boolean {
-  if (b === null || a.turn !== b.turn) return a.turn > (b?.turn ?? 0);
+  if (b === null) return true;
+  if (a.turn !== b.turn) return isLaterTurn(a.turn, b.turn);
   if (a.by.id !== b.by.id) return a.by.id > b.by.id;
   return a.by.life > b.by.life;
 }

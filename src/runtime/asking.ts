@@ -7,6 +7,38 @@ export const RETRY_MS: Milliseconds = 500;
 /** More requests than anybody sends while an old one can still be repeated. */
 export const MAX_REMEMBERED = 1_024;
 
+/**
+ * The requests that wait for their reply. A reply counts once, and only if it comes from the node that was asked and
+ * answers that type of request: ids are easy to guess, so anybody could send a reply with the right one.
+ */
+export class OpenRequests<Id, Reply> {
+  private readonly open = new Map<Id, { to: NodeId; type: string; onReply: (reply: Reply) => void }>();
+
+  get size(): number {
+    return this.open.size;
+  }
+
+  add(id: Id, to: NodeId, type: string, onReply: (reply: Reply) => void): void {
+    this.open.set(id, { to, type, onReply });
+  }
+
+  forget(id: Id): void {
+    this.open.delete(id);
+  }
+
+  awaits(from: NodeId, id: Id): boolean {
+    return this.open.get(id)?.to === from;
+  }
+
+  /** @param type of the request that this claims to answer */
+  replied(from: NodeId, id: Id, type: string, reply: Reply): void {
+    const request = this.open.get(id);
+    if (request?.to !== from || request.type !== type) return;
+    this.open.delete(id);
+    request.onReply(reply);
+  }
+}
+
 export interface AskingHost<Message> {
   readonly incarnation: Incarnation;
   after(delay: Milliseconds, callback: () => void): Cancel;
@@ -25,10 +57,10 @@ export interface AskingHost<Message> {
  *     | ---- request 1.1 ----------> |  remembers its reply
  *     | <---------------- reply ---- |
  */
-export class Asking<Message, Answer = Message> {
+export class Asking<Message extends { readonly type: string }, Answer = Message> {
   private readonly host: AskingHost<Message>;
   private questions = 0;
-  private readonly open = new Map<string, (answer: Answer) => void>();
+  private readonly open = new OpenRequests<string, Answer>();
   private readonly answers = new Map<string, Message | null>();
   private readonly reviews = new Set<() => void>();
 
@@ -43,15 +75,15 @@ export class Asking<Message, Answer = Message> {
     const id = `${host.incarnation}.${this.questions}`;
     let cancelRetry: Cancel = () => {};
     const stop = () => {
-      open.delete(id);
+      open.forget(id);
       cancelRetry();
     };
     const attempt = () => {
       host.send(to, id, question);
       cancelRetry = host.after(RETRY_MS, attempt);
     };
-    open.set(id, (answer) => {
-      stop();
+    open.add(id, to, question.type, (answer) => {
+      cancelRetry();
       onAnswer(answer);
     });
     attempt();
@@ -108,7 +140,8 @@ export class Asking<Message, Answer = Message> {
     });
   }
 
-  answered(id: string, answer: Answer): void {
-    this.open.get(id)?.(answer);
+  /** @param type of the request that this claims to answer */
+  answered(from: NodeId, id: string, type: string, answer: Answer): void {
+    this.open.replied(from, id, type, answer);
   }
 }

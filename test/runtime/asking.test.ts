@@ -8,6 +8,7 @@ const [A, B, C] = [testNodeId(1), testNodeId(2), testNodeId(3)];
 const DELAY_MS = 10;
 
 interface Message {
+  readonly type: 'count';
   readonly isAnswer: boolean;
   readonly text: string;
 }
@@ -37,16 +38,16 @@ class Room {
 
   private arrived(from: NodeId, to: NodeId, id: string, message: Message): void {
     const asking = this.nodes.get(to);
-    if (message.isAnswer) return asking?.answered(id, message);
+    if (message.isAnswer) return asking?.answered(from, id, message.type, message);
     asking?.asked(from, id, (answer) => {
       const count = (this.heard.get(to) ?? 0) + 1;
       this.heard.set(to, count);
-      answer({ isAnswer: true, text: `${count}` });
+      answer({ type: 'count', isAnswer: true, text: `${count}` });
     });
   }
 }
 
-const question = { isAnswer: false, text: '?' };
+const question = { type: 'count', isAnswer: false, text: '?' } as const;
 
 test.each([0, 1, 2])('a question is asked until it is answered, and heard once: %i losses', (lost) => {
   const room = new Room();
@@ -124,4 +125,15 @@ test('answers are forgotten in the end: a question that comes again after that i
   ask('one more');
   ask('first');
   expect(heard.slice(-2)).toEqual(['one more', 'first']);
+});
+
+test('a reply only counts if it comes from the node that was asked, and answers that type of request', () => {
+  const asking = new Room().add(A);
+  const replies: string[] = [];
+  asking.askOne(B, question, ({ text }) => replies.push(text));
+  const reply = (text: string) => ({ ...question, isAnswer: true, text });
+  asking.answered(C, '1.1', 'count', reply('in another’s name'));
+  asking.answered(B, '1.1', 'other', reply('to another request'));
+  asking.answered(B, '1.1', 'count', reply('true'));
+  expect(replies).toEqual(['true']);
 });

@@ -14,6 +14,11 @@ export const FALLACIES = [
 ] as const;
 export type Fallacy = (typeof FALLACIES)[number];
 
+export const THINGS = 50;
+
+/** A shop makes as many items as it's asked for. */
+const count = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(THINGS));
+
 const thing = v.object({
   number: v.number(),
   /** A number, but text in an old format. */
@@ -24,7 +29,7 @@ export type Thing = v.InferOutput<typeof thing>;
 
 export const messages = messagesOf({
   go: [{ round: v.number() }, { guess: v.picklist(FALLACIES) }],
-  get: [{ round: v.number(), from: v.number(), count: v.number() }, { things: v.array(thing) }],
+  get: [{ round: v.number(), from: v.number(), count }, { things: v.pipe(v.array(thing), v.minLength(1)) }],
   was: [{ round: v.number(), fallacy: v.picklist(FALLACIES) }, {}],
 });
 
@@ -60,8 +65,6 @@ export type LabTypes = {
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
-
-export const THINGS = 50;
 
 /** The correct total for all items: item n costs €n. */
 export const SUM = (THINGS * (THINGS + 1)) / 2;

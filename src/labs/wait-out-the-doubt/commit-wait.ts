@@ -108,6 +108,6 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
       choose(() => host.callWithRetry(host.others, 'ready', {}, start));
     },
     ready: (_from, _body, answer) => choose(() => answer({})),
-    chalk: (_from, last, answer) => takeChalk(last, () => answer({})),
+    chalk: (_from, last, answer) => choose(() => takeChalk(last, () => answer({}))),
   };
 }

@@ -2,15 +2,17 @@ import { sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
 import type { RoomChoices } from '../../room/choices.ts';
-import { groupOf, isNewer } from '../../room/versioned-choice.ts';
+import { groupOf, isLaterTurn, isNewer, nextTurn } from '../../room/versioned-choice.ts';
 import type { Cancel, Host } from '../../runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../runtime/protocol.ts';
 import type { Json, Milliseconds, NodeId } from '../../vocabulary.ts';
+import type { Reply } from '../store/commands.ts';
 import type { Tree } from '../store/tree.ts';
 import type { Raft } from './contract.ts';
-import { Member, type StopSign } from './member.ts';
+import { LONG_LOG, MAX_LOG_LENGTH, Member, type StopSign } from './member.ts';
 import {
   groupSchema,
+  MAX_CARRIED_OVER,
   MAX_MEMBERS,
   memberOf,
   messageSchema,
@@ -29,7 +31,7 @@ import { majorityOf } from './standings.ts';
 /**
  * The class's Raft groups, one after another. Whatever has to change, the leader begins the next group: if somebody
  * comes or is gone, if the log is long, or if somebody else should lead. README.md has an example, and GROUP-1 to
- * GROUP-9.
+ * GROUP-12.
  */
 
 /** As often as a leader's heartbeat. */
@@ -57,14 +59,17 @@ const FORM_AFTER_MS: Milliseconds = 100;
 const SCARCE_MS: Milliseconds = 1_000;
 const SILENT_MS: Milliseconds = 5_000;
 
-/** Then a new log begins. */
-export const LONG_LOG = 1_000;
-
 /** If nobody has been elected by then, most members are gone. */
 const STUCK_MS: Milliseconds = 3_000;
 
 /** Without a leader for so long, a node follows anybody who begins a new group. */
 export const LEADERLESS_MS: Milliseconds = 10_000;
+
+/** After a removal, the class has this long to elect a leader in the usual way. Then one node founds a new group. */
+const REPAIR_AFTER_MS: Milliseconds = 6_000;
+
+/** From then on, a class without a leader is no longer blamed on the removed node. */
+const REPAIR_FOR_MS: Milliseconds = 30_000;
 
 /** Then a neighbour's latest message no longer says which group it's in. */
 const FRESH_MS: Milliseconds = 5_000;
@@ -100,10 +105,21 @@ const LEASES_TO_WAIT = 1.125;
 
 export type ElectionChoices = Pick<RoomChoices, 'election' | 'electionSlowness'>;
 
+/** The time after the teacher has removed a node, which may have left the group unable to elect anybody. */
+interface Repair {
+  /** The nodes that are still in the room, this one included. */
+  readonly roster: readonly NodeId[];
+  readonly beganAt: Milliseconds;
+  /** When this node last heard a leader, or founded a group. Entering a group that nobody leads doesn't count. */
+  ledAt: Milliseconds;
+}
+
 export class RaftGroup implements Protocol<ElectionMessage> {
   group: Group | null = null;
   /** A failure detector may be wrong. */
   isDead: (id: NodeId) => boolean = () => false;
+  /** Neither suspected nor declared dead. */
+  isAlive: (id: NodeId) => boolean = (id) => this.host.neighbours().includes(id);
   mostMembers: () => number = () => MAX_MEMBERS;
   /** For the next group. */
   pace: () => number = () => 1;
@@ -141,6 +157,7 @@ export class RaftGroup implements Protocol<ElectionMessage> {
   private waiting: (() => void)[] = [];
   /** To lead the next group, or to found one if most members are gone. */
   private wish: 'lead' | 'found' | null = null;
+  private repair: Repair | null = null;
   private looks = 0;
   private isWondering = false;
   private wonderMs = WONDER_MS;
@@ -191,9 +208,9 @@ export class RaftGroup implements Protocol<ElectionMessage> {
   private pursue(): void {
     const { host, leader, wish } = this;
     const { turn = 0, by } = this.choices?.election ?? {};
-    if (turn > this.chosen) {
+    if (by !== undefined && turn !== this.chosen) {
       this.chosen = turn;
-      if (by!.id === host.self && by!.life === host.incarnation) return this.elect();
+      if (by.id === host.self && by.life === host.incarnation) return this.elect();
     }
     if (wish === null) return;
     // The leader hears of the wish, and begins a group for this node to lead.
@@ -205,6 +222,38 @@ export class RaftGroup implements Protocol<ElectionMessage> {
     else if (wish === 'lead') this.wish = null;
     else if (this.group === null && this.founders() !== null) this.wantGroup();
     else if (this.leaderlessMs >= STUCK_MS) this.found();
+  }
+
+  /**
+   * The teacher has removed a node. If nobody leads soon, that counts as pressing ‘Re-elect’ (GROUP-12).
+   *
+   * @param others the other nodes that are still in the room, whether or not this one can reach them
+   */
+  afterRemoval(others: readonly NodeId[]): void {
+    const now = this.host.monotonic();
+    this.repair = { roster: [this.host.self, ...others], beganAt: now, ledAt: now };
+  }
+
+  private repairIfLeaderless(): void {
+    const { repair, host, members } = this;
+    if (repair === null) return;
+    if (this.repairMsSince(repair.beganAt) > REPAIR_FOR_MS) return void (this.repair = null);
+    const isHere = (id: NodeId) => id === host.self || this.isAlive(id);
+    const here = repair.roster.filter(isHere);
+    // In a split class, the other side may have a leader, or the newest writes.
+    const maySplit =
+      here.length < majorityOf(repair.roster.length) || members.some((id) => repair.roster.includes(id) && !isHere(id));
+    if (this.group === null || this.leader !== null || maySplit) repair.ledAt = host.monotonic();
+    // One after the other, and members first, since they have the newest copies.
+    const inOrder = here.sort((a, b) => Number(members.includes(b)) - Number(members.includes(a)) || (a < b ? -1 : 1));
+    if (this.repairMsSince(repair.ledAt) < REPAIR_AFTER_MS + inOrder.indexOf(host.self) * SEEK_MS) return;
+    repair.ledAt = host.monotonic();
+    this.found();
+  }
+
+  /** At the pace of the class, not of the group, which the removed node may have chosen. */
+  private repairMsSince(moment: Milliseconds): Milliseconds {
+    return (this.host.monotonic() - moment) / (this.slowMotion * this.pace());
   }
 
   /** How many times slower than usual elections are. */
@@ -240,17 +289,20 @@ export class RaftGroup implements Protocol<ElectionMessage> {
     const by = { id: host.self, life: host.incarnation };
     for (const command of member?.uncommitted() ?? []) tree.apply(command);
     this.ledLast = false;
-    const turn = (group?.turn ?? 0) + 1;
-    const entriesBefore = (group?.entriesBefore ?? 0) + (member?.length ?? 0);
-    const begins = { turn, by, line: groupOf({ turn, by }), term: this.state().term + 1, entriesBefore };
+    const turn = nextTurn(group?.turn ?? 0);
+    const entriesBefore = carriedOver((group?.entriesBefore ?? 0) + (member?.length ?? 0));
+    const begins = { turn, by, line: groupOf({ turn, by }), term: carriedOver(this.state().term + 1), entriesBefore };
     const members = this.chooseMembers(silentMs);
     this.begin(withHash({ ...begins, members, pace: this.pace(), state: tree.snapshot() }), true);
   }
 
-  private stopped({ next: members, by, pace }: StopSign, term: number): void {
-    const { turn, line, entriesBefore } = this.group!;
+  private stopped({ next: members, by, pace, newLine }: StopSign, lastTerm: number): void {
+    const before = this.group!;
+    const turn = nextTurn(before.turn);
+    const line = newLine ? groupOf({ turn, by }) : before.line;
+    const entriesBefore = carriedOver(before.entriesBefore + this.member!.applied);
     this.ledLast = this.member!.role === 'leader';
-    const begins = { turn: turn + 1, by, line, term, entriesBefore: entriesBefore + this.member!.applied };
+    const begins = { turn, by, line, term: carriedOver(lastTerm), entriesBefore };
     const next = withHash({ ...begins, members: [...members], pace, state: this.tree.snapshot() });
     this.begin(next, this.ledLast || by.id === this.host.self);
   }
@@ -284,7 +336,7 @@ export class RaftGroup implements Protocol<ElectionMessage> {
     this.hearsay = { leader: null, term: group.term, at: host.monotonic(), applied: 0 };
     tree.restore(group.state);
     host.record('election', { algorithm: 'raft', turn, by: by.id, life: by.life });
-    const hasLeft = this.left.some(([line, last]) => line === group.line && last >= turn);
+    const hasLeft = this.left.some(([line, last]) => line === group.line && !isLaterTurn(turn, last));
     notes.add('snapshot', { index: group.entriesBefore, term: group.term });
     if (members.includes(memberOf(host.self, this.birth)) && !hasLeft) {
       notes.add('members', { voters: members.map(nodeOf).join(' '), learners: 0, entriesBefore: group.entriesBefore });
@@ -294,12 +346,19 @@ export class RaftGroup implements Protocol<ElectionMessage> {
         excuseMs: () => this.excuseMs,
         stopped: (stopSign: StopSign, term: number) => this.stopped(stopSign, term),
         leads: (leads: boolean) => this.leads(leads, isFirst),
+        diverged: () => this.replaySoon(),
       };
       this.member = new Member(group, options, isFirst);
     }
     notes.waits(0);
     notes.stands();
     this.member?.start();
+  }
+
+  /** Builds the tree again from the group's first state and its log, once Raft has finished its step. */
+  private replaySoon(): void {
+    const { member } = this;
+    this.host.after(0, () => member === this.member && this.stepDown());
   }
 
   /** The groups that it was a member of, by line and turn. It has forgotten its votes there, and in all before. */
@@ -346,25 +405,24 @@ export class RaftGroup implements Protocol<ElectionMessage> {
   }
 
   /**
-   * Anybody can claim that there is a newer group. So a node follows its leader, or most members of its own group. It
-   * only gives up a group for one that didn't come from it if most neighbours are there, or if nobody leads.
+   * Anybody can claim that there is a newer group. So a node follows its leader, or most members of its own group.
+   * Otherwise it only gives up its group for one of another line if most neighbours are there, or if nobody leads.
    */
   private mayFollow(from: NodeId, next: GroupName): boolean {
-    const { group, host, choices, questions } = this;
+    const { group, host, choices, questions, repair, witnesses } = this;
     if (group === null) return true;
     const isLater = isNewer(next, group);
     const isOrdered = next.by.id === choices?.election?.by.id && this.leader === null;
-    if (isLater && (isOrdered || this.leaderlessMs >= LEADERLESS_MS)) return true;
+    const needsRepair = repair !== null && this.repairMsSince(repair.ledAt) >= STUCK_MS;
+    if (isLater && (isOrdered || needsRepair || this.leaderlessMs >= LEADERLESS_MS)) return true;
     const placeOf = (id: NodeId) =>
       questions.silentMs(id) < FRESH_MS * this.slowness ? questions.signsOf(id)!.group : null;
-    if (next.line === group.line) {
-      const { witnesses } = this;
-      const gone = witnesses.filter((each) => {
-        const place = placeOf(nodeOf(each));
-        return place?.line === group.line && place.turn > group.turn;
-      });
-      return isLater && (from === this.state().leader || gone.length >= majorityOf(witnesses.length));
-    }
+    const gone = witnesses.filter((each) => {
+      const place = placeOf(nodeOf(each));
+      return place?.line === next.line && isLaterTurn(place.turn, group.turn);
+    });
+    if (isLater && (from === this.state().leader || gone.length >= majorityOf(witnesses.length))) return true;
+    if (next.line === group.line) return false;
     const lines = [host.self, ...host.neighbours()].map((id) => placeOf(id)?.line ?? group.line);
     const [there, here] = [next, group].map(({ line }) => lines.filter((each) => each === line).length);
     return there! > here! || (there === here && isLater);
@@ -423,21 +481,23 @@ export class RaftGroup implements Protocol<ElectionMessage> {
     const isYoung = this.host.monotonic() - this.beganAt < GROW_AFTER_MS * this.slowness;
     const mayGrow = silentMs !== undefined || members.length < 3 || !isYoung;
     const isOther = !grows || ((next.length > members.length || pace !== this.pace()) && mayGrow);
-    const overtakes = !isYoung && this.members.some((id) => this.isAstray(id));
-    if (!isOther && !overtakes && heir === undefined && this.member!.length < LONG_LOG) return false;
+    const newLine = !isYoung && this.members.some((id) => this.isAstray(id));
+    if (!isOther && !newLine && heir === undefined && this.member!.length < LONG_LOG) return false;
     this.isReady = false;
     const { self: id, incarnation: life } = this.host;
-    this.member!.propose({ next, by: heir ?? { id, life }, pace: this.pace() });
+    // Only a liar or a wrong Raft leaves a log without room for a stop sign.
+    if (this.member!.length >= MAX_LOG_LENGTH) this.found();
+    else this.member!.propose({ next, by: heir ?? { id, life }, pace: this.pace(), newLine });
     return true;
   }
 
   /**
-   * A student's Raft may be wrong, and give one group two successors. A node in the other successor ignores this
-   * leader until it begins a group with a higher turn.
+   * A liar or a wrong Raft can give one group two successors. A node in the other successor takes this leader's group
+   * for an older one, and ignores it until it begins a new line.
    */
   private isAstray(id: NodeId): boolean {
     const [its, own] = [this.questions.signsOf(id)?.group, this.group!];
-    return its?.line === own.line && its.turn >= own.turn && !isSame(its, own);
+    return its?.line === own.line && (its.turn === own.turn || isLaterTurn(its.turn, own.turn)) && !isSame(its, own);
   }
 
   /**
@@ -482,7 +542,7 @@ export class RaftGroup implements Protocol<ElectionMessage> {
       const isOver = (questions.signsOf(id)?.life ?? 0) > Number(owner.slice(id.length + 1));
       const heardMs = Math.min(questions.silentMs(id), host.monotonic() - leadsSince) / slowMotion;
       const silentMs = isOver ? Number.MAX_SAFE_INTEGER : Math.floor(heardMs / LEASES_TO_WAIT);
-      if (silentMs < leaseMs) continue;
+      if (silentMs < leaseMs || !this.hasRoom) continue;
       const client = `${host.self}.${host.incarnation}.expire`;
       this.member!.propose({ client, number: (this.expired += 1), operation: { kind: 'expire', owner, silentMs } });
     }
@@ -490,6 +550,10 @@ export class RaftGroup implements Protocol<ElectionMessage> {
 
   private get takesCommands(): boolean {
     return this.isReady && this.member!.isLeader;
+  }
+
+  private get hasRoom(): boolean {
+    return this.takesCommands && this.member!.length < LONG_LOG;
   }
 
   // Messages
@@ -515,7 +579,7 @@ export class RaftGroup implements Protocol<ElectionMessage> {
         return;
       case 'command': {
         const { number, operation } = question;
-        const said = (reply: Json) => answer({ to: 'command', reply, leader: this.leader });
+        const said = (reply: Reply | null) => answer({ to: 'command', reply, leader: this.leader });
         // The leader vouches for the node that has asked.
         const client = `${from}.${life}`;
         const isOwn = operation.kind !== 'create' || [null, client].includes(operation.owner);
@@ -523,17 +587,20 @@ export class RaftGroup implements Protocol<ElectionMessage> {
         if (operation.kind !== 'look' || operation.known === undefined) {
           const command = { client: `${client}.call`, number, operation };
           const [key, before] = [`${client} ${number}`, this.tree.replyTo(command)];
-          if (before !== null) return said(before as Json);
+          if (before !== null) return said(before);
           if (this.underWay.has(key)) return;
+          if (!this.hasRoom) return said(null);
           if (operation.kind !== 'look') this.underWay.add(key);
           return member!.propose(command, (reply) => {
             this.underWay.delete(key);
-            said(reply as Json);
+            said(reply);
           });
         }
         const { path, known } = operation;
         if ((this.tree.at(path)?.version ?? 0) !== known) said({ ok: true, value: null });
-        else if (this.watches.size < MAX_WATCHES) this.watches.set(`${from} ${path}`, () => this.asked(from, ask));
+        // A node that still watches asks again and again, so it's never silent.
+        else if (this.watches.size < MAX_WATCHES && this.questions.silentMs(from) < FRESH_MS * this.slowness)
+          this.watches.set(`${from} ${path}`, () => this.asked(from, ask));
         return;
       }
       case 'who': {
@@ -564,7 +631,9 @@ export class RaftGroup implements Protocol<ElectionMessage> {
       if (group === null) return this.seek();
       const isHere =
         isSame(this.questions.signsOf(id)!.group, group) && leader !== null && this.members.includes(leader);
-      if (this.hearsay !== hearsay || !isHere || term < hearsay.term) return;
+      // Once the leader of a higher term has gone silent, that term may have been a lie.
+      const isOutdated = term < hearsay.term && host.monotonic() - hearsay.at < STUCK_MS * this.slowness;
+      if (this.hearsay !== hearsay || !isHere || isOutdated) return;
       if (leads) onLeads?.(since);
       [hearsay.leader, hearsay.term, hearsay.at] = [leader, term, host.monotonic()];
       this.notes.stands();
@@ -594,9 +663,11 @@ export class RaftGroup implements Protocol<ElectionMessage> {
     if (this.waiting.length > 0 && this.looks % SEEK_EVERY_LOOKS === 0) this.poll();
     this.seek();
     this.pursue();
+    this.repairIfLeaderless();
     if (this.takesCommands) {
       this.expire();
-      this.change();
+      // One of those entries may have ended the group.
+      if (this.takesCommands) this.change();
     } else if (this.looks % this.asksEvery() === 0) {
       // Learners follow the log this way. The leader must hear from those who own a place in the tree.
       const ids = host.neighbours();
@@ -694,6 +765,11 @@ export class RaftGroup implements Protocol<ElectionMessage> {
   }
 }
 
+/** Terms and indexes only rise from group to group so that people can follow them. Raft doesn't need that. */
+function carriedOver(count: number): number {
+  return count <= MAX_CARRIED_OVER ? count : 0;
+}
+
 function nameOf(group: Group | null): GroupName | null {
   return group && { turn: group.turn, by: group.by, line: group.line, hash: group.hash };
 }
@@ -709,7 +785,7 @@ function isSame(a: GroupName | null, b: GroupName | null): boolean {
 }
 
 export const groupOver = (tree: Tree): ProtocolDefinition<ElectionMessage, RaftGroup> => ({
-  ...{ name: 'election', version: 9, lane: 'stream' },
+  ...{ name: 'election', version: 10, lane: 'stream' },
   schema: messageSchema,
   create: (host) => new RaftGroup(host, tree),
 });

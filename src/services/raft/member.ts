@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { groupOf } from '../../room/versioned-choice.ts';
 import type { Host as NodeHost } from '../../runtime/host.ts';
 import type { Json, Milliseconds, NodeId } from '../../vocabulary.ts';
+import { encodedBytes } from '../../wire/frame.ts';
 import { commandSchema as storeCommandSchema, type Reply, type StoreCommand } from '../store/commands.ts';
 import { digestOf, type Tree } from '../store/tree.ts';
 import type { Command, Entry, Host, Messages, Persisted, Player, Raft } from './contract.ts';
@@ -34,7 +35,28 @@ const QUORUM_MS: Milliseconds = 500;
 /** On a busy machine or a bad network, answers may take seconds. They still count. */
 const ANSWER_MS: Milliseconds = 5_000;
 
-const stopSignSchema = v.object({ next: membersSchema, by: groupSchema.entries.by, pace: groupSchema.entries.pace });
+/** Then the leader begins the next group, with a new log. */
+export const LONG_LOG = 1_000;
+
+/** Room for the stop signs of many leaders in a row. A member saves no longer log, so its disk can't be filled. */
+export const MAX_LOG_LENGTH = LONG_LOG + 250;
+
+/** The largest command has two values. The 50 entries that `raft.ts` sends together still fit into a frame. */
+export const MAX_ENTRY_BYTES = 18 * 1024;
+
+/**
+ * How far ahead of a member's own term another may be. A node that's cut off needs a week of failed elections to get
+ * there, and a liar needs billions of messages to use up the whole numbers.
+ */
+export const MAX_TERM_JUMP = 1_000_000;
+
+const stopSignSchema = v.object({
+  next: membersSchema,
+  by: groupSchema.entries.by,
+  pace: groupSchema.entries.pace,
+  /** The next group begins a line of its own, which nodes in any other successor of this group can join. */
+  newLine: v.optional(v.boolean(), false),
+});
 const meaningSchema = v.union([storeCommandSchema, stopSignSchema]);
 
 /** Null for an entry that means nothing: whoever leads could have put anything into the log. */
@@ -72,6 +94,8 @@ export interface MemberOptions {
   /** The tree has the state that the next group begins with. */
   readonly stopped: (stopSign: StopSign, term: number) => void;
   readonly leads: (leads: boolean) => void;
+  /** Entries that the tree has executed were replaced, which takes a liar or a wrong Raft. */
+  readonly diverged: () => void;
 }
 
 /**
@@ -153,8 +177,10 @@ export class Member {
     return this.isLeader ? 0 : this.now - this.heardLeaderAt;
   }
 
-  asked(from: NodeId, { what, ...body }: QuestionOf<'vote' | 'append'>, answer: (answer: Answer) => void): void {
+  asked(from: NodeId, question: QuestionOf<'vote' | 'append'>, answer: (answer: Answer) => void): void {
+    const { what, ...body } = question;
     const { term } = body;
+    if (!this.isCredible(term) || (question.what === 'append' && !maySave(question))) return;
     if (what === 'vote' && term > this.term && this.hears !== null) return;
     const reply = (said: Messages['vote' | 'append'][1]) => {
       if (this.isOver) return;
@@ -184,6 +210,10 @@ export class Member {
 
   private get now(): Milliseconds {
     return this.options.host.monotonic();
+  }
+
+  private isCredible(term: number): boolean {
+    return term <= this.term + MAX_TERM_JUMP;
   }
 
   private follow(leader: NodeId): void {
@@ -236,11 +266,13 @@ export class Member {
     const { questions, slowness } = this.options;
     const question = { what: type, ...body } as QuestionOf<'vote' | 'append'>;
     const answered = ({ term, yes }: Messages['vote' | 'append'][1]) => {
-      if (this.isOver) return;
+      if (this.isOver || !this.isCredible(term)) return;
       if (term <= this.term) this.answeredAt.set(to, this.now);
       if (type === 'vote' && yes && term === this.term) this.count();
       onAnswer({ term, yes });
     };
+    // Others would take such a message for garbage, and stop listening to this node.
+    if (question.what === 'append' && question.entries.length > MAX_ENTRIES) return;
     if (type === 'vote') this.stood(body.term);
     questions.ask(to, question, answered, ANSWER_MS * slowness());
   };
@@ -302,6 +334,11 @@ export class Member {
     const { disk } = this.options.host;
     const differs = log.findIndex((entry, i) => entry !== kept.log[i]);
     const first = differs === -1 ? log.length : differs;
+    // Only a student's Raft can fail these checks. It's stopped, and nothing is saved.
+    if (!this.isCredible(term)) throw new Error(`It jumped from term ${this.term} to term ${term}.`);
+    if (!maySave({ term: term + MAX_TERM_JUMP, prevIndex: first, entries: log.slice(first) }))
+      throw new Error('It saved a log that is too long, or an entry that is too large or from a future term.');
+    if (first < this.applied) this.options.diverged();
     for (let i = log.length; i < kept.log.length; i++) disk.delete(`e${i + 1}`);
     for (let i = first; i < log.length; i++)
       disk.put(`e${i + 1}`, { of: this.group, entry: log[i] as unknown as Json });
@@ -327,4 +364,9 @@ export class Member {
       this.options.notes.add('log', { from: first!, to: last!, term, digest: this.digests[to - 2]! });
     }
   }
+}
+
+function maySave({ term, prevIndex, entries }: Pick<Messages['append'][0], 'term' | 'prevIndex' | 'entries'>): boolean {
+  const fits = (entry: Entry) => entry.term <= term && encodedBytes(entry) <= MAX_ENTRY_BYTES;
+  return prevIndex + entries.length <= MAX_LOG_LENGTH && entries.every(fits);
 }

@@ -3,36 +3,52 @@ import { MAX_PACE } from '../../room/choices.ts';
 import { versionedChoiceSchema } from '../../room/versioned-choice.ts';
 import { NODE_ID_LENGTH, type Incarnation, type NodeId } from '../../vocabulary.ts';
 import { bytesUpTo, jsonSchema, MAX_PROOF_BYTES } from '../../wire/schema.ts';
-import { nodeIdSchema } from '../../wire/signaling-messages.ts';
-import { commandSchema as storeCommandSchema, operationSchema } from '../store/commands.ts';
+import { incarnationSchema, nodeIdSchema } from '../../wire/signaling-messages.ts';
+import {
+  commandSchema as storeCommandSchema,
+  nodeIncarnationSchema,
+  operationSchema,
+  replySchemaOf,
+} from '../store/commands.ts';
+import { snapshotSchema } from '../store/tree.ts';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
 /** The incarnation is the one in which its disk was new: without its disk, a node has forgotten its votes. */
-const member = v.pipe(v.string(), v.regex(/^[0-9a-z]{10}\.[1-9][0-9]{0,8}$/));
 export const memberOf = (id: NodeId, birth: Incarnation): string => `${id}.${birth}`;
 export const nodeOf = (of: string): NodeId => of.slice(0, NODE_ID_LENGTH) as NodeId;
 
 /** More would make each write slower, and a class that loses half of them has other worries. */
 export const MAX_MEMBERS = 25;
-export const membersSchema = v.pipe(v.array(member), v.maxLength(MAX_MEMBERS));
+export const membersSchema = v.pipe(
+  v.array(nodeIncarnationSchema),
+  v.minLength(1),
+  v.maxLength(MAX_MEMBERS),
+  v.check((members) => new Set(members.map(nodeOf)).size === members.length, 'a node is a member twice'),
+);
+
+/** A group begins with a term and an index up to this, far below the highest number that JavaScript can add 1 to. */
+export const MAX_CARRIED_OVER = 2 ** 40;
+const carriedOver = v.pipe(count, v.maxValue(MAX_CARRIED_OVER));
 
 /** `hash` covers its members, pace, term and first state, so nobody can pass on another state in its name. */
 export const groupNameSchema = v.object({
   ...versionedChoiceSchema.entries,
   /** The turn of the group without a predecessor that all this came from, and who founded it. */
-  line: v.pipe(v.string(), v.maxLength(64)),
+  line: v.pipe(v.string(), v.maxLength(64), v.regex(/^[\w.]*$/)),
   hash: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/)),
 });
 export type GroupName = v.InferOutput<typeof groupNameSchema>;
 
 export const groupSchema = v.object({
   ...groupNameSchema.entries,
-  ...{ members: membersSchema, state: jsonSchema },
+  members: membersSchema,
+  state: v.nullable(snapshotSchema),
   /** How many times slower it is for the size of its class. Leases are only safe if all members agree on that. */
   pace: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_PACE)), 1),
   /** These go on rising from group to group. */
-  ...{ term: count, entriesBefore: count },
+  term: carriedOver,
+  entriesBefore: carriedOver,
 });
 export type Group = v.InferOutput<typeof groupSchema>;
 
@@ -63,7 +79,7 @@ const leader = v.nullable(nodeIdSchema);
 const answerSchema = v.variant('to', [
   v.object({ to: v.picklist(['vote', 'append']), term: count, yes: v.boolean() }),
   /** Without a reply, it didn't happen, unless it still does. */
-  v.object({ to: v.literal('command'), reply: v.nullable(jsonSchema), leader }),
+  v.object({ to: v.literal('command'), reply: v.nullable(replySchemaOf(jsonSchema)), leader }),
   v.object({
     ...{ to: v.literal('who'), leader, term: count, leads: v.boolean() },
     /** If it leads: the commands after that entry. Null stands for any other entry. */
@@ -77,8 +93,8 @@ export type AnswerTo<What> = Extract<Answer, { to: What }>;
 /** Every message says this about its sender. */
 const signs = {
   group: v.nullable(groupNameSchema),
-  birth: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
-  life: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
+  birth: incarnationSchema,
+  life: incarnationSchema,
   /** It may soon stop, like a phone in a pocket. */
   mayStop: v.boolean(),
 };

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { OpenRequests } from '../../runtime/asking.ts';
 import type { Host } from '../../runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import {
@@ -22,17 +23,14 @@ const QUESTIONS_A_LIFE = 2 ** 24;
 /** A few milliseconds on a LAN, and as long as two writes to a slow disk. */
 export const ANSWER_MS: Milliseconds = 400;
 
+/** Each has a timer, and a student's Raft mustn't use up the node's timers. Further questions are lost. */
+const MAX_OPEN_QUESTIONS = 5_000;
+
 /** A lecture, and some who have left. */
 const MAX_ROUTES = 256;
 
 /** By how many later questions one can be overtaken if it takes another route. */
 const MOST_OVERTAKEN = 64;
-
-interface Open {
-  readonly to: NodeId;
-  readonly what: Question['what'];
-  readonly then: (answer: Answer) => void;
-}
 
 /** Questions to one node each, which may be this one, and what everybody's messages say about their sender. */
 export class Questions {
@@ -43,7 +41,7 @@ export class Questions {
   private readonly isMember: (id: NodeId) => boolean;
   /** For nodes without a link to this one: who has passed on their latest message, and the latest numbers. */
   private readonly routes = new Map<NodeId, { readonly by: NodeId; readonly numbers: readonly number[] }>();
-  private readonly open = new Map<number, Open>();
+  private readonly open = new OpenRequests<number, Answer>();
   private number: number;
 
   constructor(
@@ -74,9 +72,13 @@ export class Questions {
     then: (answer: AnswerTo<What>) => void,
     forMs: Milliseconds = ANSWER_MS,
   ): void {
+    if (this.open.size >= MAX_OPEN_QUESTIONS) return;
     const number = (this.number += 1);
-    this.open.set(number, { to, what: question.what, then: then as Open['then'] });
-    this.host.after(forMs, () => this.open.delete(number));
+    const cancelDeadline = this.host.after(forMs, () => this.open.forget(number));
+    this.open.add(number, to, question.what, (answer) => {
+      cancelDeadline();
+      then(answer as AnswerTo<What>);
+    });
     this.send(to, { type: 'ask', ...this.ownSigns(), number, question });
   }
 
@@ -92,12 +94,7 @@ export class Questions {
   take(from: NodeId, message: Said): void {
     const { group, birth, life, mayStop } = message;
     this.signs.set(from, { group, birth, life, mayStop, at: this.host.monotonic() });
-    if (message.type !== 'answer') return;
-    const open = this.open.get(message.number);
-    // It must answer this question, and come from the node that was asked.
-    if (open?.to !== from || open.what !== message.answer.to) return;
-    this.open.delete(message.number);
-    open.then(message.answer);
+    if (message.type === 'answer') this.open.replied(from, message.number, message.answer.to, message.answer);
   }
 
   /** Members are linked to each other, and everybody else to some of them. So one step is enough. */
@@ -120,7 +117,7 @@ export class Questions {
 
   /** Whoever passes a message on could do so again, much later. */
   private isNew(from: NodeId, { type, number }: Ask | Extract<Said, { type: 'answer' }>): boolean {
-    if (type === 'answer') return this.open.get(number)?.to === from;
+    if (type === 'answer') return this.open.awaits(from, number);
     const numbers = this.routes.get(from)?.numbers ?? [];
     return !numbers.includes(number) && number > Math.max(...numbers) - MOST_OVERTAKEN;
   }

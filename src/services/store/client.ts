@@ -3,7 +3,7 @@ import type { Cancel, Host } from '../../runtime/host.ts';
 import type { Node } from '../../runtime/node.ts';
 import type { Protocol, ProtocolDefinition } from '../../runtime/protocol.ts';
 import type { Json, Milliseconds, NodeId } from '../../vocabulary.ts';
-import { copyJson } from '../../wire/schema.ts';
+import { copyJson, jsonSchema } from '../../wire/schema.ts';
 import { groupOver, type RaftGroup } from '../raft/group.ts';
 import type { AnswerTo } from '../raft/messages.ts';
 import type { ElectionState } from '../raft/notes.ts';
@@ -21,7 +21,7 @@ import {
   type StoreOperation,
 } from './commands.ts';
 import { Holdings } from './holdings.ts';
-import { Tree, type Look } from './tree.ts';
+import { Tree, WRITE_WINDOW, type Look } from './tree.ts';
 
 export type OnEnd = (outcome: KvOutcome) => void;
 
@@ -162,7 +162,10 @@ export class Kv implements Protocol<never> {
     };
     const answered = ({ reply, leader }: AnswerTo<'command'>) => {
       call.unsettled -= 1;
-      if (reply !== null) return this.end(call, outcomeOf(reply as Reply));
+      if (reply !== null && isReplyTo(operation, reply)) return this.end(call, outcomeOf(reply));
+      // Somebody has lied about this node's writes, so its numbers move past the lie.
+      if (reply !== null && number > 0 && number === call.number && this.calls.has(call))
+        call.number = this.writes += WRITE_WINDOW;
       this.named = leader === to ? null : leader;
       again(this.named === null ? PAUSE_MS : HOP_MS);
     };
@@ -183,6 +186,22 @@ export class Kv implements Protocol<never> {
   after(delay: Milliseconds, callback: () => void): Cancel {
     return this.host.after(delay * this.group.slowness, callback);
   }
+}
+
+const lookSchema = v.nullable(
+  v.object({
+    value: jsonSchema,
+    version: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
+    children: v.array(v.string()),
+  }),
+);
+
+/** Callers rely on the kind of value that their operation ends with. An open write is never superseded. */
+function isReplyTo({ kind }: StoreOperation, reply: Reply): boolean {
+  if (!reply.ok) return reply.reason !== 'superseded';
+  if (kind === 'look') return v.is(lookSchema, reply.value);
+  if (kind === 'create') return isPath(reply.value);
+  return kind === 'guard' ? Number.isSafeInteger(reply.value) : reply.value === null;
 }
 
 function outcomeOf(reply: Reply): KvOutcome {

@@ -1,7 +1,8 @@
 import * as v from 'valibot';
-import type { Json } from '../../vocabulary.ts';
+import { MAX_INCARNATION } from '../../clocks/logical-clocks.ts';
+import { isNodeId, type Json } from '../../vocabulary.ts';
 import { encodedBytes } from '../../wire/frame.ts';
-import { isJson, isWhole } from '../../wire/schema.ts';
+import { isJson, isWhole, MAX_JSON_DEPTH } from '../../wire/schema.ts';
 
 export const MAX_PATH_LENGTH = 256;
 export const MAX_VALUE_BYTES = 4 * 1024;
@@ -13,10 +14,21 @@ export function isPath(path: unknown): path is string {
   return before === '' && (path === '/' || parts.every((part) => PART.test(part)));
 }
 
+/** A group's first state wraps each value in six more levels, and must itself be JSON that a disk takes. */
+export const MAX_VALUE_DEPTH = MAX_JSON_DEPTH - 6;
+
+/** In the log a value is text, which can be several times as long: `false` has five letters, and one byte. */
+const MAX_VALUE_TEXT_BYTES = 2 * MAX_VALUE_BYTES;
+
 export const isValue = (value: unknown): value is Json =>
-  isJson(value) && isWhole(value) && encodedBytes(value) <= MAX_VALUE_BYTES;
+  isJson(value, MAX_VALUE_DEPTH) &&
+  isWhole(value) &&
+  encodedBytes(value) <= MAX_VALUE_BYTES &&
+  encodedBytes(JSON.stringify(value)) <= MAX_VALUE_TEXT_BYTES;
 
 /** With ten digits, names sort like their numbers. */
+export const MAX_NUMBERED = 9_999_999_999;
+
 export const numberedPath = (path: string, number: number): string => path + String(number).padStart(10, '0');
 
 /** Reads what `numberedPath` wrote. */
@@ -27,11 +39,19 @@ export const keyPath = (key: string): string =>
   `/kv/${typeof key === 'string' ? key.replaceAll('%', '%25').replaceAll('/', '%2F') : ''}`;
 export const keyIn = (name: string): string => name.replaceAll('%2F', '/').replaceAll('%25', '%');
 
-const path = v.custom<string>(isPath, 'not a path');
+export const pathSchema = v.custom<string>(isPath, 'not a path');
+const path = pathSchema;
 const value = v.custom<Json>(isValue, 'not a value');
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
-const owner = v.pipe(v.string(), v.regex(/^[0-9a-z]{10}\.[1-9][0-9]{0,7}$/));
+/** A node's id, a full stop, and one of its incarnations. */
+export const nodeIncarnationSchema = v.custom<string>((text) => {
+  const [, id, incarnation] = (typeof text === 'string' && /^(.+)\.([1-9]\d*)$/.exec(text)) || [];
+  return isNodeId(id) && Number(incarnation) <= MAX_INCARNATION;
+}, 'not a node and its incarnation');
+const owner = nodeIncarnationSchema;
+
+export const clientSchema = v.pipe(v.string(), v.maxLength(64), v.regex(/^[\w.]*$/));
 
 export const operationSchema = v.variant('kind', [
   /** With `known`, it only ends once the place has another version, and doesn't say which. */
@@ -53,7 +73,7 @@ export const operationSchema = v.variant('kind', [
 export type StoreOperation = v.InferOutput<typeof operationSchema>;
 
 /** A retried command has the same number, and takes effect once. */
-export const commandSchema = v.object({ client: v.string(), number: count, operation: operationSchema });
+export const commandSchema = v.object({ client: clientSchema, number: count, operation: operationSchema });
 export type StoreCommand = v.InferOutput<typeof commandSchema>;
 
 /** Why an operation had no effect, and never will. */
@@ -64,14 +84,22 @@ export const WHY = {
   'no-place':
     'There’s nothing at that path, or above it. An entry that ends with its node can’t have others beneath it.',
   'not-empty': 'It has entries beneath it. Delete those first.',
+  superseded: 'The store has already taken a later write of this node.',
   'no-leader': 'Nobody who leads was found in time. Try again when there is a leader.',
   busy: 'Too much is under way. Wait for some of the answers, and try again.',
   'bad-key': 'A key is text of 1 to 128 characters.',
   'bad-path': 'A path begins with / and has parts of 1 to 128 characters, 256 in all.',
-  'bad-value': 'A value is plain JSON of at most 4 KiB.',
+  'bad-value': 'A value is plain JSON of at most 4 KiB, nested at most ten deep.',
   'declared-dead': 'Most nodes have declared this one dead. It can write again once they hear from it.',
 } as const;
 export type RefusalReason = keyof typeof WHY;
+
+export function replySchemaOf<Value extends Json>(valueSchema: v.GenericSchema<unknown, Value>) {
+  return v.variant('ok', [
+    v.object({ ok: v.literal(true), value: valueSchema }),
+    v.object({ ok: v.literal(false), reason: v.picklist(Object.keys(WHY) as RefusalReason[]) }),
+  ]);
+}
 
 export type Reply =
   { readonly ok: true; readonly value: Json } | { readonly ok: false; readonly reason: RefusalReason };

@@ -1,6 +1,21 @@
+import * as v from 'valibot';
 import type { Json, Milliseconds } from '../../vocabulary.ts';
 import { crc32, encodeBody, encodedBytes } from '../../wire/frame.ts';
-import { isPath, numberedPath, numberIn, type Reply, type StoreCommand, type StoreOperation } from './commands.ts';
+import { isJson, isWhole } from '../../wire/schema.ts';
+import {
+  clientSchema,
+  isPath,
+  MAX_NUMBERED,
+  MAX_VALUE_DEPTH,
+  nodeIncarnationSchema,
+  numberedPath,
+  numberIn,
+  pathSchema,
+  replySchemaOf,
+  type Reply,
+  type StoreCommand,
+  type StoreOperation,
+} from './commands.ts';
 
 export const MAX_PLACES = 1_000;
 
@@ -9,6 +24,15 @@ export const MAX_TREE_BYTES = 512 * 1024;
 
 /** A class of thirty that has opened each tab eight times. */
 export const MAX_CLIENTS = 256;
+
+/**
+ * No copy of a write arrives after this many later ones of its client. A number that is further behind counts as new,
+ * so a leader that lies about a client's last number can't shut it out.
+ */
+export const WRITE_WINDOW = 2 ** 20;
+
+/** Versions are only compared for equality, so after this one comes 1 again. */
+const MAX_VERSION = 2 ** 48;
 
 interface Place {
   readonly value: Json;
@@ -28,20 +52,43 @@ export interface Look {
   readonly children: readonly string[];
 }
 
-interface Image {
-  readonly places: readonly (readonly [path: string, place: Place])[];
-  readonly clients: readonly (readonly [client: string, answered: Answered])[];
-  readonly changes: number;
-  readonly digest: number;
-}
-
 interface Answered {
   readonly number: number;
   readonly reply: Reply;
 }
 
+const upTo = (max: number) => v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(max));
+const count = upTo(Number.MAX_SAFE_INTEGER);
+
+/** A hash covers the snapshot's text, so its fields are in the same order here and wherever a place is made. */
+const placeSchema = v.object({
+  // `guard` wraps a value in one more level.
+  value: v.custom<Json>((value) => isJson(value, MAX_VALUE_DEPTH + 1) && isWhole(value), 'not a place’s value'),
+  owner: v.nullable(nodeIncarnationSchema),
+  leaseMs: count,
+  version: upTo(MAX_VERSION),
+  numbers: upTo(MAX_NUMBERED),
+});
+
+/** A write is answered with a path, a token or nothing. */
+const answeredSchema = v.object({ number: count, reply: replySchemaOf(v.union([v.null(), pathSchema, count])) });
+
+/** Whatever commands a tree executes, it stays within this. So it can begin with any snapshot that fits. */
+export const snapshotSchema = v.object({
+  places: v.pipe(
+    v.array(v.tuple([pathSchema, placeSchema])),
+    v.maxLength(MAX_PLACES),
+    v.check((places) => bytesOf(places) <= MAX_TREE_BYTES, 'too many bytes'),
+    v.check((places) => new Map(places).get('/')?.owner === null, 'no lasting root'),
+  ),
+  clients: v.pipe(v.array(v.tuple([clientSchema, answeredSchema])), v.maxLength(MAX_CLIENTS)),
+  changes: upTo(MAX_VERSION),
+  digest: upTo(2 ** 32 - 1),
+});
+export type Snapshot = v.InferOutput<typeof snapshotSchema>;
+
 const BARE: Place = { value: null, owner: null, leaseMs: 0, version: 0, numbers: 0 };
-const EMPTY: Image = { places: [['/', BARE]], clients: [], changes: 0, digest: 0 };
+const EMPTY: Snapshot = { places: [['/', BARE]], clients: [], changes: 0, digest: 0 };
 const DONE: Reply = { ok: true, value: null };
 
 /** The state machine: a tree of small values, as in ZooKeeper. */
@@ -50,8 +97,8 @@ export class Tree {
   readonly listeners: ((path: string | null) => void)[] = [];
   /** Equal histories have equal digests. */
   digest = 0;
-  private places = new Map(EMPTY.places);
-  private clients = new Map(EMPTY.clients);
+  private places = new Map<string, Place>(EMPTY.places);
+  private clients = new Map<string, Answered>();
   private changes = 0;
   private bytes = 0;
 
@@ -63,6 +110,8 @@ export class Tree {
     if (before !== null) return before;
     const reply = this.execute(operation);
     this.digest = digestOf([this.digest, operation as Json, reply as Json]);
+    // Only the leader asks for this, and it never retries.
+    if (operation.kind === 'expire') return reply;
     this.clients.delete(client);
     this.clients.set(client, { number, reply });
     if (this.clients.size > MAX_CLIENTS) this.clients.delete(this.clients.keys().next().value!);
@@ -71,23 +120,24 @@ export class Tree {
 
   /** For a write that has been executed. Null for any other command. */
   replyTo({ client, number, operation }: StoreCommand): Reply | null {
-    const newest = operation.kind === 'look' ? undefined : this.clients.get(client);
-    return newest !== undefined && newest.number >= number ? newest.reply : null;
+    const newest = operation.kind === 'look' || operation.kind === 'expire' ? undefined : this.clients.get(client);
+    if (newest === undefined || number > newest.number || number <= newest.number - WRITE_WINDOW) return null;
+    return number === newest.number ? newest.reply : no('superseded');
   }
 
-  snapshot(): Json {
+  snapshot(): Snapshot {
     const { places, clients, changes, digest } = this;
-    return { places: [...places], clients: [...clients], changes, digest } satisfies Image as unknown as Json;
+    return { places: [...places], clients: [...clients], changes, digest } as Snapshot;
   }
 
-  /** @param state of a snapshot; null for an empty tree */
-  restore(state: Json): void {
-    const { places, clients, changes, digest } = (state ?? EMPTY) as unknown as Image;
+  /** @param snapshot null for an empty tree */
+  restore(snapshot: Snapshot | null): void {
+    const { places, clients, changes, digest } = snapshot ?? EMPTY;
     this.places = new Map(places);
     this.clients = new Map(clients);
     this.changes = changes;
     this.digest = digest;
-    this.bytes = places.reduce((sum, [path, { value }]) => sum + sizeOf(path, value), 0);
+    this.bytes = bytesOf([...this.places]);
     for (const listener of this.listeners) listener(null);
   }
 
@@ -130,6 +180,7 @@ export class Tree {
         const { path, value, from } = operation;
         if (from !== undefined && !isSame(this.get(path), from)) return no('no-match');
         if (value !== null) return this.set(path, value);
+        if (path === '/') return no('no-place');
         this.remove(path);
         return DONE;
       }
@@ -153,7 +204,8 @@ export class Tree {
     const place = this.places.get(path);
     const [first] = this.under(path);
     const newest = first === undefined ? (place?.numbers ?? 0) : numberIn(first) + 1;
-    if (place === undefined || token < 1 || token > newest) return no('no-place');
+    // `newest` is NaN if the first name isn't numbered.
+    if (place === undefined || !(token >= 1 && token <= newest && Number.isSafeInteger(newest))) return no('no-place');
     const before = place.value as { readonly value?: Json } | null;
     const guarded = token === newest ? value : (before?.value ?? null);
     const reply = this.set(path, { value: guarded, unchecked: value });
@@ -166,6 +218,7 @@ export class Tree {
     const parent = this.places.get(above);
     // There is nothing under an ephemeral place, since it would lose its parent.
     if (parent === undefined || parent.owner !== null) return no('no-place');
+    if (numbered && parent.numbers === MAX_NUMBERED) return no('full');
     const path = numbered ? numberedPath(operation.path, parent.numbers) : operation.path;
     if (!isPath(path)) return no('bad-path');
     if (this.places.has(path)) return no('exists');
@@ -182,7 +235,7 @@ export class Tree {
     if (growth > 0 && this.bytes + growth > MAX_TREE_BYTES) return no('full');
     if (before === undefined && this.places.size >= MAX_PLACES) return no('full');
     this.bytes += growth;
-    this.places.set(path, { ...place, value, version: (this.changes += 1) });
+    this.places.set(path, { ...place, value, version: this.nextVersion() });
     this.tell(path);
     return DONE;
   }
@@ -190,7 +243,7 @@ export class Tree {
   private remove(path: string): void {
     const gone = [...this.places].filter(([at]) => at === path || at.startsWith(`${path}/`));
     if (gone.length === 0) return;
-    this.changes += 1;
+    this.nextVersion();
     for (const [at, { value }] of gone) {
       this.bytes -= sizeOf(at, value);
       this.places.delete(at);
@@ -202,6 +255,11 @@ export class Tree {
     this.tell(above);
   }
 
+  private nextVersion(): number {
+    this.changes = (this.changes % MAX_VERSION) + 1;
+    return this.changes;
+  }
+
   private tell(path: string): void {
     for (const listener of this.listeners) listener(path);
   }
@@ -210,6 +268,10 @@ export class Tree {
 const no = (reason: (Reply & { ok: false })['reason']): Reply => ({ ok: false, reason });
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 const sizeOf = (path: string, value: Json): number => encodedBytes([path, value]);
+
+function bytesOf(places: readonly (readonly [string, Pick<Place, 'value'>])[]): number {
+  return places.reduce((sum, [path, { value }]) => sum + sizeOf(path, value), 0);
+}
 
 export const digestOf = (content: Json): number => crc32(encodeBody(content));
 

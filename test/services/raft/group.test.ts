@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CHOICES } from '../../../src/room/choices.ts';
-import { LONG_LOG, withHash } from '../../../src/services/raft/group.ts';
+import { withHash } from '../../../src/services/raft/group.ts';
+import { LONG_LOG } from '../../../src/services/raft/member.ts';
 import type { Group } from '../../../src/services/raft/messages.ts';
 import { isDone, type KvOutcome } from '../../../src/services/store/commands.ts';
 import type { Json, Milliseconds } from '../../../src/vocabulary.ts';
@@ -148,7 +149,7 @@ describe('GROUP-5 a node follows its own group', () => {
     expect(room.ended(room.get(1, 'x'))).toEqual(found('safe'));
   });
 
-  test.each([0, 2])('which overtakes it if a wrong Raft has left it in another, %i turns ahead', (ahead) => {
+  test.each([0, 2, 400_000])('and finds back to it if a wrong Raft has left it in another, %i turns ahead', (ahead) => {
     const room = new StoreClass();
     room.runFor(SETTLED_MS);
     room.ended(room.put(0, 'x', 'by most'));

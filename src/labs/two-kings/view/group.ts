@@ -1,5 +1,5 @@
 import type { RoomChoices } from '../../../room/choices.ts';
-import { isNewer, turnOf } from '../../../room/versioned-choice.ts';
+import { nextTurn } from '../../../room/versioned-choice.ts';
 import type { Scene, SceneNode } from '../../../../client/session/scene.ts';
 
 /** A teacher's summary of the leaders, and the new group that a click forms. */
@@ -23,7 +23,8 @@ export function isElecting(nodes: Scene['nodes']): boolean {
 }
 
 /**
- * A new group of everybody who is here, newer than any that a node is in. Null if nobody is here.
+ * The room's next order to elect. Its turn doesn't depend on what nodes report, so none of them can use turns up.
+ * Null if nobody is here.
  *
  * @param informed the node that knows most. It forms the group, which keeps its log.
  */
@@ -32,9 +33,6 @@ export function newGroup(nodes: Scene['nodes'], informed: Pick<SceneNode, 'id'> 
   const founder =
     nodes.find(({ id }) => id === informed?.id) ?? here.find(({ state }) => state === 'joined') ?? here[0];
   if (founder === undefined) return null;
-  const turns = nodes.map(({ standing }) => turnOf(standing?.group ?? ''));
-  const turn = Math.max(before?.turn ?? 0, ...turns) + 1;
   const by = { id: founder.id, life: founder.incarnation };
-  const group = { algorithm: 'raft', turn, by } as const;
-  return isNewer(group, before) ? group : null;
+  return { algorithm: 'raft', turn: nextTurn(before?.turn ?? 0), by };
 }
