@@ -2,13 +2,7 @@ import * as automerge from '@automerge/automerge';
 import * as Y from 'yjs';
 import { birthOf } from '../../src/labs/the-shared-board/board/automerge/automerge-engine.ts';
 import { boardOf } from '../../src/labs/the-shared-board/board/board.ts';
-import {
-  MAX_TOGETHER,
-  packed,
-  toEdit,
-  type BoardMessage,
-  type Edit,
-} from '../../src/labs/the-shared-board/board/edit.ts';
+import { packed, toEdit, type BoardMessage, type Edit, type Run } from '../../src/labs/the-shared-board/board/edit.ts';
 import type { EngineName, MergeEngine } from '../../src/labs/the-shared-board/board/engine.ts';
 import { idOf, keyOf, type ReplicaKey, type Seen } from '../../src/labs/the-shared-board/board/intent.ts';
 import { inParts } from '../../src/services/gossip/messages.ts';
@@ -16,6 +10,7 @@ import { encodedBytes } from '../../src/wire/frame.ts';
 import { Node } from '../../src/runtime/node.ts';
 import { frameFrom, TestEnvironment } from '../support/lone-node.ts';
 import { testNodeId } from '../support/node-ids.ts';
+import { signedRuns } from '../support/signed-runs.ts';
 import { Child, cpuMs, play } from './child.ts';
 import { BURST, editsOf, engineOf, factoryOf, KEY, type TracedEdit } from './merge-trace.ts';
 import { compare, type Bar, type Row } from './section.ts';
@@ -92,18 +87,34 @@ async function ours() {
 }
 
 function bursts(engine: EngineName, traced: readonly TracedEdit[]): number {
-  const edits = toldOf(engine, traced);
-  const messages: BoardMessage[] = [];
-  for (let at = 0; at < edits.length; at += BURST) messages.push({ type: 'tell', edits: edits.slice(at, at + BURST) });
-  return received(engine, messages);
+  return received(
+    engine,
+    burstsOf(engine, traced).map((runs) => ({ type: 'tell', runs })),
+  );
+}
+
+/** Within a burst, a run ends where the author changes. */
+function burstsOf(engine: EngineName, traced: readonly TracedEdit[]): Run[][] {
+  const parts: Edit[][] = [];
+  const burstOfPart: number[] = [];
+  for (const [i, edit] of toldOf(engine, traced).entries()) {
+    if (i % BURST === 0 || keyOf(parts.at(-1)![0]!) !== keyOf(edit)) {
+      parts.push([]);
+      burstOfPart.push(Math.floor(i / BURST));
+    }
+    parts.at(-1)!.push(edit);
+  }
+  const all: Run[][] = [];
+  for (const [i, run] of signedRuns(parts).entries()) (all[burstOfPart[i]!] ??= []).push(run);
+  return all;
 }
 
 /** Everything that somebody missed while away, as a node that has it sends it. */
 function compared(engine: EngineName, traced: readonly TracedEdit[]): number {
-  const parts = inParts(toldOf(engine, traced), encodedBytes, MAX_TOGETHER);
+  const parts = inParts(burstsOf(engine, traced).flat(), encodedBytes);
   return received(
     engine,
-    parts.map((edits) => ({ type: 'repair', edits, more: false })),
+    parts.map((runs) => ({ type: 'repair', runs, more: false })),
   );
 }
 

@@ -1,4 +1,5 @@
-import type { Edit } from '../../src/labs/the-shared-board/board/edit.ts';
+import { editsOf } from '../../src/labs/the-shared-board/board/edit.ts';
+import type * as runs from '../../src/labs/the-shared-board/board/runs.ts';
 import type * as engine from '../../src/labs/the-shared-board/board/engine.ts';
 import type * as log from '../../src/labs/the-shared-board/board/log.ts';
 import { scenario } from './checks.ts';
@@ -22,17 +23,17 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
   ),
 
   /** Syncs leave out the removals, so removed items come back. */
-  mutant<typeof log>(
+  mutant<typeof runs>(
     {
       name: 'repair-forgets-removals',
-      module: 'labs/the-shared-board/board/log.ts',
+      module: 'labs/the-shared-board/board/runs.ts',
       caughtBy: onTheBoard,
       withFaultsOff: 'missed',
     },
-    ({ EditLog }) => ({
-      EditLog: class extends EditLog {
-        override missing(digest: Parameters<log.EditLog['missing']>[0]): readonly Edit[] {
-          return super.missing(digest).filter(({ deed }) => deed.do !== 'remove');
+    ({ RunLog }) => ({
+      RunLog: class extends RunLog {
+        override missing(digest: Parameters<runs.RunLog['missing']>[0]) {
+          return super.missing(digest).filter((run) => editsOf(run)!.every(({ deed }) => deed.do !== 'remove'));
         }
       },
     }),

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { boardOf } from '../../src/labs/the-shared-board/board/board.ts';
+import { editSchema } from '../../src/labs/the-shared-board/board/edit.ts';
 import { timeSync } from '../../src/services/timesync/time-sync.ts';
 import { checkOf, REFUSED } from '../../src/wire/schema.ts';
 import { testNodeId } from '../support/node-ids.ts';
@@ -45,7 +45,7 @@ const parts = fc.oneof(
 
 test.each<[string, v.GenericSchema, unknown]>([
   ['time sync', timeSync.schema, answer],
-  ['a board', boardOf([]).schema, { type: 'repair', edits: [edit], more: false }],
+  ['an edit of the board', editSchema, edit],
   ['a list', v.object({ list: v.array(limited), flag: v.boolean() }), { list: ['a'], flag: true }],
   ['a field that may be missing', v.object({ a: v.optional(v.number(), 7) }), {}],
   ['a default for what is wrong', v.object({ a: v.fallback(v.number(), 7) }), { a: 'x' }],

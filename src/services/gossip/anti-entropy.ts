@@ -10,7 +10,7 @@ import {
   type SourceRun,
 } from './messages.ts';
 import { Rounds } from './rounds.ts';
-import { runsOf, toldOf, type BroadcastStore } from './store.ts';
+import { runsOf, textOf, toldOf, type Broadcast, type BroadcastStore } from './store.ts';
 
 /**
  * Anti-entropy: from time to time a node compares its broadcasts with those of one neighbour, and each asks the other
@@ -122,10 +122,20 @@ export class AntiEntropy {
 
   /** It gets what fits into one message, and hears what is no longer kept. */
   wanted(by: NodeId, runs: readonly SourceRun[]): void {
-    const parts = inParts(this.store.keptOf(runs), ({ bytes }) => bytes);
+    let parts = inParts(this.store.keptOf(runs), ({ bytes }) => bytes);
+    // It would refuse one without a signature, ask for it again and again, and never get those after it.
+    while (parts[0]?.every((broadcast) => this.checkSignature(broadcast)) === false)
+      parts = inParts(this.store.keptOf(runs), ({ bytes }) => bytes);
     const broadcasts = (parts[0] ?? []).map((broadcast) => toldOf(broadcast));
     const lost = runs.flatMap((run) => this.noLongerKept(run));
     this.host.send(by, { type: 'repair', broadcasts, more: parts.length > 1, lost });
+  }
+
+  /** If it's wrong, this broadcast is no longer kept, and neither are the others that its source may have forged. */
+  private checkSignature(broadcast: Broadcast): boolean {
+    broadcast.isChecked ||= this.host.hasSigned(broadcast.origin, textOf(broadcast), broadcast.proof);
+    if (!broadcast.isChecked) this.store.dropUnchecked(broadcast);
+    return broadcast.isChecked;
   }
 
   /**
@@ -184,9 +194,11 @@ export class AntiEntropy {
   private noLongerKept({ origin, life, first, last }: SourceRun): Past[] {
     const source = this.store.source({ origin, life });
     if (source === undefined) return [];
-    let upTo = Math.min(last, source.heard.newest);
-    while (upTo >= first && (source.kept.has(upTo) || !source.heard.has(upTo))) upTo -= 1;
-    return upTo >= first ? [{ origin, life, upTo }] : [];
+    // Run by run, because a gap between two of them can be a billion numbers wide.
+    for (const heard of runsOf(source.heard).toReversed())
+      for (let upTo = Math.min(last, heard.last); upTo >= Math.max(first, heard.first); upTo--)
+        if (!source.kept.has(upTo)) return [{ origin, life, upTo }];
+    return [];
   }
 
   private compareWith(id: NodeId): void {

@@ -7,15 +7,15 @@ import { AntiEntropy } from './anti-entropy.ts';
 import { deliveredPast, HoldBack, type Arrival, type Waited } from './causal.ts';
 import {
   gossipSchema,
+  MAX_HOPS,
   MAX_PAYLOAD_BYTES,
   inParts,
   MAX_TOGETHER_BYTES,
   type GossipMessage,
   type Kind,
-  type Numbered,
   type SentBroadcast,
 } from './messages.ts';
-import { type Broadcast, BroadcastStore, idOf, sourceKey, toldOf } from './store.ts';
+import { type Broadcast, BroadcastStore, idOf, textOf, toldOf } from './store.ts';
 import { Plumtree } from './tree.ts';
 
 export interface Delivery extends Waited {
@@ -174,10 +174,11 @@ export class Gossip implements Protocol<GossipMessage> {
       return false;
     }
     const { told: _told, ...rest } = told;
-    const copy = { ...rest, hops: told.hops + 1 };
-    const isTrue =
-      !store.isOwn(told) && (from === told.origin || this.host.hasSigned(told.origin, textOf(told), told.proof));
-    const broadcast = isTrue ? store.take(copy, how === 'repair' ? null : from) : null;
+    const copy = { ...rest, hops: Math.min(told.hops + 1, MAX_HOPS) };
+    // The link proves who its origin is, and checking a signature takes milliseconds.
+    const isDirect = from === told.origin;
+    const isTrue = !store.isOwn(told) && (isDirect || this.host.hasSigned(told.origin, textOf(told), told.proof));
+    const broadcast = isTrue ? store.take(copy, how === 'repair' ? null : from, !isDirect) : null;
     if (broadcast === null) {
       this.refused += 1;
       return false;
@@ -243,15 +244,9 @@ interface Queued {
   readonly to: readonly NodeId[];
 }
 
-/** Its origin signs this, since others may pass it on. */
-export function textOf(said: Numbered & Pick<SentBroadcast, 'payload' | 'after'>): string {
-  const after = said.after.map((past) => `${sourceKey(past)}.${past.upTo}`);
-  return `${idOf(said)} after ${after.join(',')}: ${JSON.stringify(said.payload)}`;
-}
-
 export const gossip: ProtocolDefinition<GossipMessage, Gossip> = {
   name: 'gossip',
-  version: 5,
+  version: 6,
   schema: gossipSchema,
   lane: 'stream',
   create: (host) => new Gossip(host),

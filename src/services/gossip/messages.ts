@@ -41,7 +41,8 @@ export const MAX_RUNS_TOLD = 8;
 /** A push names the others it goes to. */
 export const MAX_NAMED = MAX_CAPACITY;
 
-const MAX_HOPS = 65_535;
+/** Beyond this, hops are no longer counted. */
+export const MAX_HOPS = 65_535;
 
 const life = v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_INCARNATION));
 /** An incarnation has no more broadcasts than events. */

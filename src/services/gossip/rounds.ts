@@ -42,8 +42,8 @@ export class Rounds {
   }
 
   /** Any neighbour but the last one, if there are others. */
-  partner(): NodeId | undefined {
-    const neighbours = this.host.neighbours();
+  partner(isEligible: (id: NodeId) => boolean = () => true): NodeId | undefined {
+    const neighbours = this.host.neighbours().filter(isEligible);
     const others = neighbours.length > 1 ? neighbours.filter((id) => id !== this.last) : neighbours;
     return others[Math.floor(this.host.random() * others.length)];
   }

@@ -31,12 +31,14 @@ export const GIVEN_UP_AFTER_MS: Milliseconds = 5_000;
 export const MAX_GAPS = 64;
 
 /** Names of fields, ids, numbers, the signature. */
-const BYTES_OF_A_HEAD = 180;
+const BYTES_OF_A_HEAD = 244;
 const BYTES_OF_A_PAST = 32;
 
 export interface Broadcast extends Omit<SentBroadcast, 'told'> {
   /** The neighbour that pushed it; null if it came in any other way. */
   via: NodeId | null;
+  /** Whether its signature is known to be right. */
+  isChecked: boolean;
   readonly bytes: number;
 }
 
@@ -107,17 +109,27 @@ export class BroadcastStore {
   }
 
   /** Null if it is not new, of a forgotten incarnation, or would open one gap too many. */
-  take(told: Omit<SentBroadcast, 'told'>, via: NodeId | null): Broadcast | null {
+  take(told: Omit<SentBroadcast, 'told'>, via: NodeId | null, isChecked = true): Broadcast | null {
     const source = this.source(told) ?? this.begin(told);
     if (source?.heard.add(told.sequence) !== true) return null;
     const { payload, after } = told;
     const bytes = BYTES_OF_A_HEAD + encodedBytes(payload) + after.length * BYTES_OF_A_PAST;
-    const broadcast = { ...told, via, bytes };
+    const broadcast = { ...told, via, isChecked, bytes };
     source.freshness = ++this.news;
     source.kept.set(told.sequence, broadcast);
     this.counted(source, bytes, 1);
     while (this.count > MAX_KEPT || this.bytes > MAX_KEPT_BYTES) this.makeRoom();
     return broadcast;
+  }
+
+  /** They still count as heard, so they aren't taken again. */
+  dropUnchecked(of: Source): void {
+    const source = this.source(of)!;
+    for (const { sequence, bytes, isChecked } of source.kept.values()) {
+      if (isChecked) continue;
+      source.kept.delete(sequence);
+      this.counted(source, -bytes, -1);
+    }
   }
 
   /** The parts of `run` that others could send. */
@@ -250,8 +262,14 @@ export class BroadcastStore {
 
 /** @param named the others it is sent to, if that has changed */
 export function toldOf(broadcast: Broadcast, named: readonly NodeId[] = []): SentBroadcast {
-  const { via: _via, bytes: _bytes, ...rest } = broadcast;
+  const { via: _via, isChecked: _isChecked, bytes: _bytes, ...rest } = broadcast;
   return { ...rest, told: [...named] };
+}
+
+/** Its origin signs this, since others may pass it on. */
+export function textOf(said: Numbered & Pick<SentBroadcast, 'payload' | 'after'>): string {
+  const after = said.after.map((past) => `${sourceKey(past)}.${past.upTo}`);
+  return `${idOf(said)} after ${after.join(',')}: ${JSON.stringify(said.payload)}`;
 }
 
 export function sourceKey({ origin, life }: Source): string {

@@ -2,6 +2,7 @@ import type { Cancel, Host } from '../../runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { Arrival } from './causal.ts';
 import {
+  MAX_HOPS,
   MAX_NAMED,
   MAX_RUNS,
   MAX_SOURCES,
@@ -111,7 +112,7 @@ export class Plumtree {
     if (copy.origin === host.self) return this.prune(tree, copy.origin, from);
     if (kept === undefined) return;
     const first = kept.via !== null && host.neighbours().includes(kept.via) ? kept.via : null;
-    const hops = copy.hops + 1;
+    const hops = Math.min(copy.hops + 1, MAX_HOPS);
     if (first === from) return;
     if (first !== null) {
       const surplus = surplusLink(

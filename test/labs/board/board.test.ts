@@ -1,9 +1,15 @@
 import fc from 'fast-check';
+import * as v from 'valibot';
 import { describe, expect, test, vi } from 'vitest';
 import { boardOf, MAX_CONTENT_BYTES, type Board } from '../../../src/labs/the-shared-board/board/board.ts';
 import { CrdtEngine } from '../../../src/labs/the-shared-board/board/crdt/crdt-engine.ts';
-import type { BoardMessage, Edit } from '../../../src/labs/the-shared-board/board/edit.ts';
+import { boardSchema, type BoardMessage, type Edit } from '../../../src/labs/the-shared-board/board/edit.ts';
 import { OUR_ENGINES, type EngineFactory } from '../../../src/labs/the-shared-board/board/engines.ts';
+import {
+  MAX_REPLICAS,
+  MAX_WRITING_INCARNATION,
+  type Replica,
+} from '../../../src/labs/the-shared-board/board/intent.ts';
 import { EditStore, FULL_BOARD_BYTES, MAX_BOARD_BYTES } from '../../../src/labs/the-shared-board/board/log.ts';
 import { LastWriteWins } from '../../../src/labs/the-shared-board/board/lww.ts';
 import { TOGETHER_MS } from '../../../src/labs/the-shared-board/board/spreading.ts';
@@ -17,6 +23,7 @@ import { MAX_FRAME_BYTES } from '../../../src/wire/lane.ts';
 import { anyDeed, shown } from '../../support/merge-session.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import { RankedClass } from '../../support/ranked-class.ts';
+import { signedRuns } from '../../support/signed-runs.ts';
 import { tries } from '../../support/tries.ts';
 import { add, erase, set } from './deeds.ts';
 
@@ -186,7 +193,7 @@ describe('what was missed', () => {
     mesh.link(0, 1);
     mesh.runFor(1_000);
     for (const item of ['a', 'b']) mesh.board(0).edit(add(item));
-    const digest = { type: 'digest' as const, log: [], answer: true };
+    const digest = { type: 'digest' as const, log: [], forked: [], answer: true };
     mesh.step(0, (board) => board.receive(mesh.id(1), digest));
     mesh.runFor(TOGETHER_MS - 1);
     expect([mesh.notes('received').length, mesh.notes('repaired').length]).toEqual([2, 0]);
@@ -220,9 +227,9 @@ describe('what was missed', () => {
     mesh.runFor(1_000);
     const told = (has: number) => {
       const before = mesh.told('tell');
-      const log = [{ node: mesh.id(0), life: 1, count: has }];
+      const log = [{ node: mesh.id(0), life: 1, count: has, hash: new Uint8Array() }];
       mesh.step(0, (board) => {
-        board.receive(mesh.id(1), { type: 'digest', log, answer: true });
+        board.receive(mesh.id(1), { type: 'digest', log, forked: [], answer: true });
         board.edit(add('a'));
       });
       mesh.runFor(500);
@@ -242,6 +249,118 @@ describe('what was missed', () => {
     expect([mesh.notes('received', 2).length, mesh.board(2).seen.size]).toEqual([0, 0]);
     mesh.runFor(1_000);
     expect(mesh.board(2).seen).toEqual(mesh.board(1).seen);
+  });
+});
+
+describe('authors', () => {
+  const editOf = (author: Replica, number: number, item: string): Edit => {
+    const effects = [{ engine: 'crdt' as const, bytes: encodeBody({}), shown: true, took: [] }];
+    return { ...author, number, news: [], wall: 0, deed: add(item), effects };
+  };
+
+  /** Three linked boards, and a fourth node that says whatever the test wants, and can only sign in its own name. */
+  function withLiar(engines: readonly EngineFactory[] = [LWW, CRDT]) {
+    const mesh = new BoardClass(4, () => [...engines]);
+    mesh.crash(3);
+    mesh.link(0, 1);
+    mesh.link(1, 2);
+    const liar = { node: mesh.id(3), life: 1 };
+    const say = (to: number, message: BoardMessage) => mesh.step(to, (board) => board.receive(liar.node, message));
+    const tell = (to: number, ...edits: Edit[][]) => say(to, { type: 'tell', runs: signedRuns(edits, liar.node) });
+    const everybodysItems = () => [0, 1, 2].map((rank) => mesh.items(rank).join());
+    return { mesh, liar, say, tell, everybodysItems };
+  }
+
+  test('BOARD-12 an edit in another’s name is refused, and doesn’t displace the real one', () => {
+    const { mesh, tell, everybodysItems } = withLiar();
+    tell(1, [editOf({ node: mesh.id(0), life: 1 }, 1, 'forged')]);
+    mesh.board(0).edit(add('real'));
+    mesh.runFor(3_000);
+    expect(everybodysItems()).toEqual(['real', 'real', 'real']);
+    expect(mesh.notes('refused')).toMatchObject([{ detail: { what: 'signature' } }]);
+  });
+
+  test('BOARD-12 a node that passes a run on can’t change it', () => {
+    const { mesh, say } = withLiar();
+    const author = { node: mesh.id(0), life: 1 };
+    const [run] = signedRuns([[editOf(author, 1, 'real')]]);
+    say(1, { type: 'tell', runs: [{ ...run!, edits: [encodeBody(editOf(author, 1, 'changed'))] }] });
+    expect(mesh.items(1)).toEqual([]);
+    say(1, { type: 'tell', runs: [run!] });
+    expect(mesh.items(1)).toEqual(['real']);
+  });
+
+  test('BOARD-12 edits that a crash left unsigned are signed by the next incarnation', () => {
+    const mesh = new BoardClass(2, () => [CRDT], 0);
+    for (const item of ['a', 'b']) mesh.board(0).edit(add(item));
+    mesh.runFor(1);
+    mesh.crash(0);
+    mesh.restart(0);
+    mesh.link(0, 1);
+    mesh.runFor(2_000);
+    expect(mesh.items(1)).toEqual(['a', 'b']);
+  });
+
+  test.each([
+    ['one edit each', [['left']], [['right']]],
+    ['one branch is longer', [['left']], [['right'], ['more']]],
+    ['the same edits, cut into other runs', [['one', 'two']], [['one'], ['two']]],
+  ])('BOARD-13 an author that tells two boards different edits loses all of them: %s', (_how, ...branches) => {
+    const { mesh, liar, tell, everybodysItems } = withLiar([LWW, CRDT, (world) => new YjsEngine(world)]);
+    mesh.board(0).edit(add('before'));
+    for (const [i, branch] of branches.entries()) {
+      let number = 0;
+      tell(2 * i, ...branch.map((items) => items.map((item) => editOf(liar, ++number, item))));
+      mesh.board(2 * i).edit(add(`on top ${i}`));
+    }
+    mesh.runFor(5_000);
+    mesh.board(0).edit(add('after'));
+    mesh.crash(1);
+    mesh.restart(1);
+    mesh.runFor(5_000);
+    const all = 'after,before,on top 0,on top 1';
+    expect(everybodysItems()).toEqual([all, all, all]);
+    for (const rank of [0, 1, 2]) expect(mesh.board(rank).engine('yjs')!.engine.value().set.get('k')!.join()).toBe(all);
+  });
+
+  test('BOARD-13 nobody can make an honest author look as if it had forked', () => {
+    const { mesh, liar, say, everybodysItems } = withLiar();
+    mesh.board(0).edit(add('real'));
+    mesh.runFor(1_000);
+    const [forged] = signedRuns([[editOf({ node: mesh.id(0), life: 1 }, 1, 'forged')]], liar.node);
+    say(1, { type: 'evidence', heads: [forged!, { ...forged!, last: 2 }] });
+    mesh.runFor(3_000);
+    expect(everybodysItems()).toEqual(['real', 'real', 'real']);
+  });
+
+  test('BOARD-14 one node can’t fill the board with incarnations, and its last one is told why it can’t write', () => {
+    const { mesh, liar, say, everybodysItems } = withLiar();
+    for (let life = 1; life <= MAX_REPLICAS; life++) {
+      const message: BoardMessage = {
+        type: 'tell',
+        runs: signedRuns([[{ ...editOf({ ...liar, life }, 1, 'x'), effects: [] }]]),
+      };
+      if (v.is(boardSchema, message)) say(0, message);
+    }
+    mesh.runFor(3_000);
+    mesh.board(2).edit(add('real'));
+    mesh.runFor(1_000);
+    expect(everybodysItems()).toEqual(['real', 'real', 'real']);
+    mesh.machine(3).life = MAX_WRITING_INCARNATION;
+    mesh.restart(3);
+    expect(() => mesh.board(3).edit(add('late'))).toThrow('Join in a new tab to write.');
+  });
+
+  test('BOARD-15 a node that only watches a team catches up with what it has missed', () => {
+    const mesh = new BoardClass(3);
+    for (const rank of [0, 1]) mesh.board(rank).team = [mesh.id(0), mesh.id(1)];
+    mesh.link(0, 1);
+    mesh.board(0).edit(add('missed'));
+    mesh.board(2).edit(add('of the watcher'));
+    mesh.runFor(1_000);
+    mesh.link(1, 2);
+    mesh.runFor(3_000);
+    expect([mesh.items(1), mesh.items(2)]).toEqual([['missed'], ['missed', 'of the watcher']]);
   });
 });
 
@@ -365,7 +484,7 @@ describe('the disk', () => {
     });
     for (let from = 0; from < edits.length; from += 100) {
       const board = open();
-      expect(board.load()).toEqual(edits.slice(0, from));
+      expect(board.load()).toEqual(edits.slice(0, from).map((edit) => ({ edit, bytes: encodeBody(edit) })));
       for (const edit of edits.slice(from, from + 100)) board.keep([encodeBody(edit)]);
     }
     expect(disk.size).toBeLessThan(30);

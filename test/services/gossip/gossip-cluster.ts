@@ -1,5 +1,6 @@
-import { gossip, textOf, type Delivery, type Gossip, type GossipChoices } from '../../../src/services/gossip/gossip.ts';
+import { gossip, type Delivery, type Gossip, type GossipChoices } from '../../../src/services/gossip/gossip.ts';
 import type { GossipMessage, Kind, SentBroadcast } from '../../../src/services/gossip/messages.ts';
+import { textOf } from '../../../src/services/gossip/store.ts';
 import { DEFAULT_CHOICES } from '../../../src/room/choices.ts';
 import { Cluster } from '../../../src/simulator/cluster.ts';
 import { ROOM } from '../../../src/simulator/machine.ts';

@@ -1,10 +1,20 @@
 import type { Cancel, Host } from '../../../runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../../runtime/protocol.ts';
 import type { Json, Milliseconds, NodeId } from '../../../vocabulary.ts';
-import { inParts } from '../../../services/gossip/messages.ts';
+import { inParts, MAX_TOGETHER } from '../../../services/gossip/messages.ts';
 import { Rounds } from '../../../services/gossip/rounds.ts';
 import { encodeBody, encodedBytes } from '../../../wire/frame.ts';
-import { boardSchema, MAX_TOGETHER, toEdit, type BoardMessage, type Edit, type Effect, type Kind } from './edit.ts';
+import {
+  boardSchema,
+  editsOf,
+  MAX_RUN_EDITS,
+  toEdit,
+  type BoardMessage,
+  type Effect,
+  type Head,
+  type Kind,
+  type Run,
+} from './edit.ts';
 import type { EngineName } from './engine.ts';
 import { BoardEngine, type EngineFactory } from './engines.ts';
 import {
@@ -15,11 +25,15 @@ import {
   keyOf,
   MAX_INTENTS,
   MAX_REPLICAS,
+  MAX_WRITING_INCARNATION,
+  replicaOf,
   type BoardAction,
   type IntentId,
   type Replica,
+  type ReplicaKey,
   type Seen,
 } from './intent.ts';
+import { headOf, isFork, isSameHash, RunLog, signedTextOf, type Fork } from './runs.ts';
 import { EditSender } from './spreading.ts';
 import { ledgerOf, type ClockOff, type IntentRecord, type Ledger } from './ledger.ts';
 import { EditLog, EditStore, FULL_BOARD_BYTES, MAX_BOARD_BYTES } from './log.ts';
@@ -27,10 +41,10 @@ import { ShownFields, stateMark } from './tally.ts';
 
 /**
  * The board gives each edit to every engine, and sends it to the other nodes. Edits are on the disk
- * before anybody else hears of them. README.md has BOARD-1 to BOARD-11.
+ * before anybody else hears of them. README.md has BOARD-1 to BOARD-15.
  *
  *     a                                        b
- *     | -- tell: edits --------------------> |  new to b: stored, and passed on
+ *     | -- tell: signed runs of edits -----> |  new to b: stored, and passed on
  *     | -- digest: what a has -------------> |  once a second, with one neighbour
  *     | <---------- repair: what a lacks --- |  in parts; a asks again if there's more
  *     | <---------- digest: what b has ----- |  if b lacks something
@@ -45,9 +59,6 @@ export const MAX_CONTENT_BYTES = 128 * 1024;
 
 /** Engines keep every letter ever typed, even erased ones. This many take about 40 MB. */
 const FULL_BOARD_LETTERS = 200_000;
-
-/** A larger edit wouldn't fit into a node's storage. */
-const MAX_EDIT_BYTES = 640 * 1024;
 
 /**
  * The most messages in one reply: half a second on a link with 8 Mbit/s. A node that lacks more
@@ -65,12 +76,18 @@ const PERIOD_MS: Milliseconds = 1_000;
 const SOON_MS: Milliseconds = 150;
 
 export class Board implements Protocol<BoardMessage> {
-  /** While a team has a board of its own: its members. */
+  /** While a team has a board of its own: its members. Others may read that board, but not write on it. */
   team: readonly NodeId[] | null = null;
   private readonly host: Host<BoardMessage>;
   private readonly self: Replica;
-  private readonly engines: readonly BoardEngine[];
-  private readonly log = new EditLog();
+  private readonly factories: readonly EngineFactory[];
+  private engines: readonly BoardEngine[];
+  /** The authors whose edits were dropped, each with its proof. */
+  private readonly forks = new Map<ReplicaKey, Fork>();
+  private log = this.newLog();
+  private runs = new RunLog(this.forks);
+  /** Encoded edits that are in no run yet. Only this node's stay here beyond a step. */
+  private readonly unsigned = new Map<ReplicaKey, Uint8Array[]>();
   private readonly store: EditStore;
   private readonly rounds: Rounds;
   /** New neighbours, with a whole part of the room behind them, and others to sync with soon. */
@@ -89,17 +106,15 @@ export class Board implements Protocol<BoardMessage> {
   constructor(host: Host<BoardMessage>, factories: readonly EngineFactory[]) {
     this.host = host;
     this.self = { node: host.self, life: host.incarnation };
-    const world = { self: this.self, wallClock: () => host.wallClock() };
-    this.engines = factories.map((make) => new BoardEngine(make(world), () => host.monotonic()));
+    this.factories = factories;
+    this.engines = this.newEngines();
     this.store = new EditStore(host.disk);
     this.rounds = new Rounds(host, () => this.compare());
-    this.telling = new EditSender(host);
+    this.telling = new EditSender(host, () => this.signOwn());
   }
 
   start(): void {
-    const kept = this.store.load();
-    this.together(() => kept.forEach((edit) => this.log.take(edit) && this.merge()));
-    this.measure();
+    this.load();
     this.rounds.start(PERIOD_MS);
   }
 
@@ -126,10 +141,12 @@ export class Board implements Protocol<BoardMessage> {
       this.engines.map((one) => one.apply(intent)),
     );
     this.log.take(edit);
-    this.store.keep([encodeBody(edit)]);
+    const bytes = encodeBody(edit);
+    this.addUnsigned(edit, bytes);
+    this.store.keep([bytes]);
     this.edits += 1;
     this.host.record('edit', { intent: id, do: deed.do, key: deed.key });
-    this.telling.tell([edit]);
+    this.telling.tell([]);
     this.host.disk.whenDurable(() => {
       this.acknowledged += 1;
       this.host.record('acknowledged', { intent: id });
@@ -140,7 +157,7 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   receive(from: NodeId, message: BoardMessage): void {
-    if (this.team?.includes(from) === false) return;
+    if (!this.isInTeam(from) && message.type !== 'digest') return;
     switch (message.type) {
       case 'tell':
         return this.told(from, message);
@@ -148,6 +165,8 @@ export class Board implements Protocol<BoardMessage> {
         return this.compared(from, message);
       case 'repair':
         return this.repaired(from, message);
+      case 'evidence':
+        return this.examine(from, message.heads);
     }
   }
 
@@ -211,7 +230,69 @@ export class Board implements Protocol<BoardMessage> {
     } satisfies Json;
   }
 
+  private newEngines(): BoardEngine[] {
+    const { host, self } = this;
+    const world = { self, wallClock: () => host.wallClock() };
+    return this.factories.map((make) => new BoardEngine(make(world), () => host.monotonic()));
+  }
+
+  private newLog(): EditLog {
+    return new EditLog((author) => this.forks.has(keyOf(author)));
+  }
+
+  /** Gives everything on the disk to empty logs and engines. Its signatures were checked before it was stored. */
+  private load(): void {
+    const stored = this.store.load();
+    for (const entry of stored) if ('fork' in entry) this.forks.set(keyOf(entry.fork[0]), entry.fork);
+    this.together(() => {
+      for (const entry of stored) {
+        if ('head' in entry && this.unsigned.has(keyOf(entry.head))) this.closeRun(entry.head);
+        if (!('edit' in entry) || this.forks.has(keyOf(entry.edit)) || !this.log.take(entry.edit)) continue;
+        this.addUnsigned(entry.edit, entry.bytes);
+        this.merge();
+      }
+    });
+    // An earlier incarnation may have crashed before it could sign its last edits.
+    this.signOwn();
+    this.measure();
+  }
+
+  private addUnsigned(author: Replica, bytes: Uint8Array): void {
+    const edits = this.unsigned.get(keyOf(author)) ?? [];
+    this.unsigned.set(keyOf(author), edits);
+    edits.push(bytes);
+  }
+
+  /** The oldest of its author's unsigned edits become the run with this head. */
+  private closeRun(head: Head): Run {
+    const unsigned = this.unsigned.get(keyOf(head))!;
+    const run = { ...head, edits: unsigned.splice(0, head.last - head.first + 1) };
+    if (unsigned.length === 0) this.unsigned.delete(keyOf(head));
+    this.runs.add(run);
+    return run;
+  }
+
+  /** A head is on the disk before its run leaves, so no crash makes this node sign an edit twice. */
+  private signOwn(): Run[] {
+    return [...this.unsigned].flatMap(([key, unsigned]) =>
+      inParts(unsigned, ({ length }) => length, MAX_RUN_EDITS).map((edits) => {
+        const author = replicaOf(key);
+        const first = this.runs.countOf(author) + 1;
+        const said = { ...author, first, last: first + edits.length - 1, hash: this.runs.nextHash(author, edits) };
+        const head = { ...said, proof: this.host.sign(signedTextOf(said)) };
+        this.store.keep([encodeBody(head)]);
+        return this.closeRun(head);
+      }),
+    );
+  }
+
   private checkRoom(deed: BoardAction): void {
+    if (this.self.life > MAX_WRITING_INCARNATION)
+      throw new EditRefused(
+        `This node has started more than ${MAX_WRITING_INCARNATION} times, so it can only read. Join in a new tab to write.`,
+      );
+    if (this.forks.has(keyOf(this.self)))
+      throw new EditRefused('Two different edits of this node have the same number. Reload the page to write again.');
     const { records, letters } = this.log;
     const count = (most: number) => most.toLocaleString('en');
     const limits: readonly [isReached: boolean, why: string][] = [
@@ -239,68 +320,102 @@ export class Board implements Protocol<BoardMessage> {
     throw new EditRefused(`There is no more room on this board: it shows ${shown}. Take something away first.`);
   }
 
-  private told(from: NodeId, { edits }: Kind<'tell'>): void {
-    const fresh = this.receiveFrom(from, edits);
-    for (const edit of fresh) {
-      const intent = idOf({ author: edit, number: edit.number });
-      this.host.record('received', { intent, from });
-    }
+  private told(from: NodeId, { runs }: Kind<'tell'>): void {
+    const fresh = this.receiveFrom(from, runs);
+    for (const run of fresh)
+      for (let number = run.first; number <= run.last; number++)
+        this.host.record('received', { intent: idOf({ author: run, number }), from });
     if (fresh.length > 0) this.telling.tell(fresh);
   }
 
-  private compared(from: NodeId, { log, answer }: Kind<'digest'>): void {
-    this.telling.compared(from, log);
+  private compared(from: NodeId, digest: Kind<'digest'>): void {
+    this.telling.compared(from, digest.log);
     // Send waiting edits first. Otherwise the reply would repeat them.
     this.telling.flush();
-    const parts = inParts(this.log.missing(log), encodedBytes, MAX_TOGETHER);
-    for (const [i, edits] of parts.slice(0, MAX_ANSWER_PARTS).entries()) {
+    const heads = this.runs.evidenceFor(digest).slice(0, MAX_TOGETHER);
+    if (heads.length > 0) this.host.send(from, { type: 'evidence', heads });
+    const parts = inParts(this.runs.missing(digest), encodedBytes);
+    for (const [i, runs] of parts.slice(0, MAX_ANSWER_PARTS).entries()) {
       const more = i === MAX_ANSWER_PARTS - 1 && parts.length > MAX_ANSWER_PARTS;
-      this.host.send(from, { type: 'repair', edits, more });
+      this.host.send(from, { type: 'repair', runs, more });
     }
-    if (!answer && this.log.lacksOf(log)) this.sendDigest(from, true);
+    if (!digest.answer && this.isInTeam(from) && this.runs.lacksOf(digest)) this.sendDigest(from, true);
   }
 
-  private repaired(from: NodeId, { edits, more }: Kind<'repair'>): void {
+  private repaired(from: NodeId, { runs, more }: Kind<'repair'>): void {
     if (more) this.syncSoon(from);
-    const fresh = this.receiveFrom(from, edits);
+    const fresh = this.receiveFrom(from, runs);
     if (fresh.length === 0) return;
-    this.host.record('repaired', { from, edits: fresh.length });
+    this.host.record('repaired', { from, edits: fresh.reduce((sum, { edits }) => sum + edits.length, 0) });
     this.rounds.quicken(SOON_MS);
   }
 
-  /** Applies and stores edits that are new here, and returns them. */
-  private receiveFrom(from: NodeId, edits: readonly Edit[]): readonly Edit[] {
+  /** Applies and stores the runs that are new here, and returns them. */
+  private receiveFrom(from: NodeId, runs: readonly Run[]): readonly Run[] {
     if (this.store.bytes >= MAX_BOARD_BYTES || this.log.letters > 2 * FULL_BOARD_LETTERS) {
-      this.refuse(from, 'board', 'full', edits.length);
+      this.refuse(from, 'board', 'full', runs.length);
       return [];
     }
-    const written: Uint8Array[] = [];
-    const fresh = this.together(() => edits.filter((edit) => this.takesFrom(from, edit, written)));
+    const fresh = this.together(() => runs.flatMap((run) => this.takeRun(from, run) ?? []));
     if (fresh.length === 0) return [];
-    this.store.keep(written);
+    this.store.keep(fresh.flatMap((run) => [...run.edits, encodeBody(headOf(run))]));
     this.changed();
     return fresh;
   }
 
-  /** @param written gets the encoded edit if it's new, because encoding is what costs most */
-  private takesFrom(from: NodeId, edit: Edit, written: Uint8Array[]): boolean {
-    this.telling.has(from, edit);
+  /** Takes all of a run or nothing. Returns this node's own copy of it, or null. */
+  private takeRun(from: NodeId, sent: Run): Run | null {
+    this.telling.has(from, sent);
     // Nobody else can have edits of this node's incarnation that it doesn't know.
-    if (edit.node === this.self.node && edit.life >= this.self.life) return false;
-    const taking = this.log.judge(edit);
-    // An earlier edit is still on its way, or was lost. Syncing brings both.
-    if (taking === 'gap') this.syncSoon(from);
-    if (taking === 'full') this.refuse(from, 'board', 'full', 1);
-    if (taking !== 'new') return false;
-    const bytes = encodeBody(edit);
-    if (bytes.length > MAX_EDIT_BYTES) {
-      this.refuse(from, 'board', 'edit', bytes.length);
-      return false;
+    if (sent.node === this.self.node && sent.life >= this.self.life) return null;
+    if (this.forks.has(keyOf(sent)) || sent.last <= this.runs.countOf(sent)) return null;
+    const run = { ...headOf(sent), edits: sent.edits.map((bytes) => bytes.slice()) };
+    const edits = editsOf(run);
+    if (edits === null) return this.refuse(from, 'board', 'edit', encodedBytes(run));
+    const taking = this.log.judge({ ...run, number: run.first, news: edits.flatMap(({ news }) => news) });
+    if (taking === 'full' || this.log.records.length + edits.length > MAX_INTENTS)
+      return this.refuse(from, 'board', 'full', edits.length);
+    // An earlier edit is still on its way, or was lost, or its author has forked. Syncing finds out which.
+    if (taking !== 'new' || !isSameHash(run.hash, this.runs.nextHash(run, run.edits))) {
+      this.syncSoon(from);
+      return null;
     }
-    written.push(bytes);
-    this.log.take(edit);
-    for (const { engine, bytes } of this.merge()) this.refuse(from, engine, 'operation', bytes!.length);
-    return true;
+    if (!this.isSigned(run)) return this.refuse(from, 'board', 'signature', encodedBytes(run));
+    this.runs.add(run);
+    for (const edit of edits) {
+      this.log.take(edit);
+      for (const { engine, bytes } of this.merge()) this.refuse(from, engine, 'operation', bytes!.length);
+    }
+    return run;
+  }
+
+  private isSigned(head: Head): boolean {
+    return this.host.hasSigned(head.node, signedTextOf(head), head.proof);
+  }
+
+  /** Drops the edits of every author that these heads prove to have forked. */
+  private examine(from: NodeId, heads: readonly Head[]): void {
+    const before = this.forks.size;
+    for (const head of heads) {
+      if (this.forks.has(keyOf(head)) || this.forks.size === MAX_REPLICAS) continue;
+      // If the two branches were cut into runs differently, this head may end beyond this node's branch.
+      const own = this.runs.find(head, Math.min(head.last, this.runs.countOf(head)));
+      const other = [own ?? head, ...heads].find((each) => isFork(head, each));
+      if (other === undefined || !this.isSigned(head) || !this.isSigned(other)) continue;
+      const fork = [headOf(head), headOf(other)] as const;
+      this.forks.set(keyOf(head), fork);
+      this.store.keep([encodeBody(fork)]);
+      this.host.record('forked', { author: head.node, life: head.life, from });
+    }
+    if (this.forks.size === before) return;
+    // No engine can take an edit back, so all begin again without these.
+    this.telling.flush();
+    this.engines = this.newEngines();
+    this.log = this.newLog();
+    this.runs = new RunLog(this.forks);
+    this.load();
+    this.changed();
+    this.rounds.quicken(SOON_MS);
   }
 
   /** Gives the newest edit to all engines, and returns the effects whose operations are invalid. */
@@ -316,13 +431,18 @@ export class Board implements Protocol<BoardMessage> {
     return first ? first.engine.together(() => this.together(receive, rest)) : receive();
   }
 
+  private isInTeam(id: NodeId): boolean {
+    return this.team?.includes(id) ?? true;
+  }
+
   private syncSoon(neighbour: NodeId): void {
+    if (!this.isInTeam(neighbour)) return;
     this.urgent.add(neighbour);
     this.rounds.quicken(SOON_MS);
   }
 
   private compare(): Milliseconds {
-    const [partner = this.rounds.partner()] = this.urgent;
+    const [partner = this.rounds.partner((id) => this.isInTeam(id))] = this.urgent;
     if (partner !== undefined) {
       this.urgent.delete(partner);
       this.rounds.last = partner;
@@ -333,12 +453,13 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   private sendDigest(to: NodeId, answer: boolean): void {
-    this.host.send(to, { type: 'digest', log: this.log.digest(), answer });
+    this.host.send(to, { type: 'digest', ...this.runs.digest(), answer });
   }
 
-  private refuse(peer: NodeId, engine: string, what: string, bytes: number): void {
+  private refuse(peer: NodeId, engine: string, what: string, bytes: number): null {
     this.refused += 1;
     this.host.record('refused', { peer, engine, what, bytes });
+    return null;
   }
 
   private changed(): void {
@@ -356,7 +477,7 @@ export class Board implements Protocol<BoardMessage> {
 export function boardOf(factories: readonly EngineFactory[], name = 'board'): ProtocolDefinition<BoardMessage, Board> {
   return {
     name,
-    version: 4,
+    version: 5,
     schema: boardSchema,
     lane: 'stream',
     create: (host) => new Board(host, factories),

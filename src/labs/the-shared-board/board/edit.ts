@@ -1,6 +1,7 @@
 import * as v from 'valibot';
-import { checkOf, REFUSED } from '../../../wire/schema.ts';
-import { ENGINES, type Atom } from './engine.ts';
+import { MAX_TOGETHER } from '../../../services/gossip/messages.ts';
+import { bytesUpTo, checkOf, MAX_PROOF_BYTES, REFUSED } from '../../../wire/schema.ts';
+import { ENGINES, readerOf, type Atom } from './engine.ts';
 import {
   actionSchema,
   integer,
@@ -26,13 +27,19 @@ export const MAX_OPERATION_BYTES = 64 * 1024;
 const MAX_ATOMS = 2 * MAX_TAKEN;
 
 /** This many of the shortest edits make a message of the usual size. */
-export const MAX_TOGETHER = 2_048;
+export const MAX_RUN_EDITS = 2_048;
+
+/** A larger run wouldn't fit into a node's storage. */
+const MAX_RUN_BYTES = 640 * 1024;
+
+/** Nobody can find two runs with the same hash of this length. */
+export const HASH_BYTES = 16;
 
 const atMost = <Item>(item: v.GenericSchema<unknown, Item>, limit: number) => v.pipe(v.array(item), v.maxLength(limit));
 
 const replica = replicaSchema.entries;
 
-const countSchema = v.object({ ...replica, count: integer(0, MAX_INTENTS) });
+const countSchema = v.object({ ...replica, count: integer(1, MAX_INTENTS) });
 export type Count = Replica & { readonly count: number };
 
 /** Atoms of one edit with consecutive numbers: its id, the first and the last number. */
@@ -97,19 +104,48 @@ export const editSchema = v.object({
 });
 export type Edit = v.InferOutput<typeof editSchema>;
 
-const edits = atMost(editSchema, MAX_TOGETHER);
+export const readEdit = readerOf(editSchema);
+
+const hash = bytesUpTo(HASH_BYTES);
+
+/** Says which edits a run has, and is signed by their author. `runs.ts` explains it. */
+export const headSchema = v.object({
+  ...replica,
+  first: integer(1, MAX_INTENTS),
+  last: integer(1, MAX_INTENTS),
+  hash,
+  proof: bytesUpTo(MAX_PROOF_BYTES),
+});
+export type Head = v.InferOutput<typeof headSchema>;
+
+const runSchema = v.object({
+  ...headSchema.entries,
+  /** Each as its author encoded it, so that every node hashes and reads the same bytes. */
+  edits: v.pipe(
+    atMost(bytesUpTo(MAX_RUN_BYTES), MAX_RUN_EDITS),
+    v.check((edits) => edits.reduce((sum, { length }) => sum + length, 0) <= MAX_RUN_BYTES, 'too many bytes'),
+  ),
+});
+export type Run = v.InferOutput<typeof runSchema>;
+
+/** As many signatures in one message as gossip has. */
+const runs = atMost(runSchema, MAX_TOGETHER);
 
 export const boardSchema = v.variant('type', [
-  /** New edits, in causal order. Passed on by every node that hadn't heard of them. */
-  v.object({ type: v.literal('tell'), edits }),
-  /** The sender's edit counts, to get the edits it lacks. `answer` means that it replies to a digest. */
+  /** New runs, in causal order. Passed on by every node that hadn't heard of them. */
+  v.object({ type: v.literal('tell'), runs }),
+  /** What the sender has, to get what it lacks. `answer` means that it replies to a digest. */
   v.object({
     type: v.literal('digest'),
-    log: atMost(countSchema, MAX_REPLICAS),
+    log: atMost(v.object({ ...countSchema.entries, hash }), MAX_REPLICAS),
+    /** The authors whose edits it has dropped. */
+    forked: atMost(replicaSchema, MAX_REPLICAS),
     answer: v.boolean(),
   }),
-  /** Edits that the digest lacked, and whether there are more. */
-  v.object({ type: v.literal('repair'), edits, more: v.boolean() }),
+  /** Runs that the digest lacked, and whether there are more. */
+  v.object({ type: v.literal('repair'), runs, more: v.boolean() }),
+  /** Heads that contradict each other, or one that the digest named. */
+  v.object({ type: v.literal('evidence'), heads: atMost(headSchema, MAX_TOGETHER) }),
 ]);
 export type BoardMessage = v.InferOutput<typeof boardSchema>;
 export type Kind<Type extends BoardMessage['type']> = Extract<BoardMessage, { type: Type }>;
@@ -131,4 +167,11 @@ export function intentOf({ node, life, number, news, wall, deed }: Edit, before:
   const author = { node, life };
   const seen = new Map([...before, ...news.map((other) => [keyOf(other), other.count] as const)]);
   return { author, number, seen: seen.set(keyOf(author), number), wall, deed };
+}
+
+/** Null unless the run has exactly the edits that its head names. */
+export function editsOf({ node, life, first, last, edits }: Run): Edit[] | null {
+  const read = edits.map(readEdit).filter((edit) => edit !== null);
+  const isNamed = read.every((edit, i) => edit.node === node && edit.life === life && edit.number === first + i);
+  return isNamed && read.length > 0 && read.length === edits.length && last === first + read.length - 1 ? read : null;
 }

@@ -1,5 +1,4 @@
 import * as v from 'valibot';
-import { MAX_INCARNATION } from '../../../clocks/logical-clocks.ts';
 import type { Incarnation, Milliseconds, NodeId } from '../../../vocabulary.ts';
 import { checkOf, REFUSED } from '../../../wire/schema.ts';
 import { nodeIdSchema } from '../../../wire/signaling-messages.ts';
@@ -44,6 +43,11 @@ export const MAX_INCREMENT = 1_000_000_000;
 export const MAX_INTENTS = 100_000;
 /** Incarnations that have edited: a class of 30 that has reloaded each tab thirty times. */
 export const MAX_REPLICAS = 1_024;
+/**
+ * Later incarnations of a node can't write, so one node takes at most a tenth of the replicas. It limits their number,
+ * not how many have written: every board must decide alike, whichever of them it has heard of first.
+ */
+export const MAX_WRITING_INCARNATION = 100;
 
 export const integer = (least: number, most: number) =>
   v.pipe(v.number(), v.safeInteger(), v.minValue(least), v.maxValue(most));
@@ -142,7 +146,7 @@ export function knowsId(seen: Seen, id: IntentId): boolean {
 
 export const replicaSchema = v.object({
   node: nodeIdSchema,
-  life: integer(1, MAX_INCARNATION),
+  life: integer(1, MAX_WRITING_INCARNATION),
 });
 
 const checkReplica = checkOf(replicaSchema);

@@ -2,10 +2,11 @@ import * as v from 'valibot';
 import type { ProtocolDisk } from '../../../runtime/host.ts';
 import { fromBase64, toBase64 } from '../../../wire/base64.ts';
 import { encodeBody } from '../../../wire/frame.ts';
-import { editSchema, intentOf, type Count, type Edit } from './edit.ts';
+import { headSchema, intentOf, readEdit, type Edit, type Head } from './edit.ts';
 import { readerOf } from './engine.ts';
-import { keyOf, MAX_INTENTS, MAX_REPLICAS, replicaOf, type Replica, type ReplicaKey, type Seen } from './intent.ts';
+import { keyOf, MAX_INTENTS, MAX_REPLICAS, type Replica, type ReplicaKey, type Seen } from './intent.ts';
 import type { IntentRecord } from './ledger.ts';
+import type { Fork } from './runs.ts';
 
 interface Known extends IntentRecord {
   readonly edit: Edit;
@@ -23,6 +24,13 @@ export class EditLog {
   private readonly counts = new Map<ReplicaKey, number>();
   /** What each author had seen at its newest known edit. */
   private readonly newest = new Map<ReplicaKey, Seen>();
+
+  private readonly isDropped: (author: Replica) => boolean;
+
+  /** @param isDropped whether that author's edits no longer count, so that nothing waits for them */
+  constructor(isDropped: (author: Replica) => boolean) {
+    this.isDropped = isDropped;
+  }
 
   get seen(): Seen {
     return this.counts;
@@ -42,7 +50,7 @@ export class EditLog {
     const count = this.countOf(edit);
     if (number <= count) return 'known';
     // The previous edit had seen everything else.
-    if (number > count + 1 || news.some((one) => one.count > this.countOf(one))) return 'gap';
+    if (number > count + 1 || news.some((one) => one.count > this.countOf(one) && !this.isDropped(one))) return 'gap';
     return this.hasRoomFor(edit) && this.records.length < MAX_INTENTS ? 'new' : 'full';
   }
 
@@ -52,24 +60,9 @@ export class EditLog {
     const intent = intentOf(edit, this.seenBy(edit));
     this.counts.set(keyOf(edit), edit.number);
     this.newest.set(keyOf(edit), intent.seen);
-    // Copied, because the bytes can be part of a frame, which would stay in memory as a whole.
-    const effects = edit.effects.map((effect) => ({ ...effect, bytes: effect.bytes && effect.bytes.slice() }));
-    this.records.push({ intent, effects, edit: { ...edit, effects } });
+    this.records.push({ intent, effects: edit.effects, edit });
     if (edit.deed.do === 'type') this.letters += edit.deed.text.length;
     return true;
-  }
-
-  digest(): Count[] {
-    return Array.from(this.counts, ([key, count]) => ({ ...replicaOf(key), count }));
-  }
-
-  missing(digest: readonly Count[]): readonly Edit[] {
-    const has = new Map(digest.map(({ count, ...replica }) => [keyOf(replica), count]));
-    return this.records.map(({ edit }) => edit).filter((edit) => edit.number > (has.get(keyOf(edit)) ?? 0));
-  }
-
-  lacksOf(digest: readonly Count[]): boolean {
-    return digest.some((one) => one.count > this.countOf(one));
   }
 
   private countOf(author: Replica): number {
@@ -89,7 +82,21 @@ export const MAX_BOARD_BYTES = 28 * 1024 * 1024;
 export const FULL_BOARD_BYTES = 24 * 1024 * 1024;
 
 const readBlock = readerOf(v.array(v.instance(Uint8Array)));
-const readEdit = readerOf(editSchema);
+const readSigned = readerOf(v.union([headSchema, v.tuple([headSchema, headSchema])]));
+
+const KEY = 'runs ';
+
+/** An edit, the head of the run that its author's latest edits form, or the proof of a fork. */
+export type Stored =
+  { readonly edit: Edit; readonly bytes: Uint8Array } | { readonly head: Head } | { readonly fork: Fork };
+
+function readStored(bytes: Uint8Array): Stored[] {
+  const edit = readEdit(bytes);
+  if (edit !== null) return [{ edit, bytes }];
+  const signed = readSigned(bytes);
+  if (signed === null) return [];
+  return [Array.isArray(signed) ? { fork: signed } : { head: signed }];
+}
 
 export class EditStore {
   private readonly store: ProtocolDisk;
@@ -106,22 +113,20 @@ export class EditStore {
     return this.total;
   }
 
-  /** Loads all stored edits. Call it once, before `keep`. */
-  load(): Edit[] {
+  /** Loads everything, in the order in which it was stored. Call it before `keep`. */
+  load(): Stored[] {
+    // An earlier version used another format. Then this node's board starts empty.
+    for (const key of this.store.keys()) if (!key.startsWith(KEY)) this.store.delete(key);
     const keys = this.store.keys();
-    this.block = keys.reduce((most, key) => Math.max(most, Number(key.split(' ')[1])), 0) + 1;
-    return keys.flatMap((key) => {
-      const written = this.store.get(key);
-      const bytes = typeof written === 'string' ? fromBase64(written) : undefined;
-      const edits = (bytes && readBlock(bytes))?.map(readEdit);
-      // An earlier version used another format. Then this node's board starts empty.
-      if (!edits || edits.includes(null)) this.store.delete(key);
-      else this.total += bytes!.length;
-      return (edits ?? []).filter((edit) => edit !== null);
-    });
+    this.block = keys.reduce((most, key) => Math.max(most, Number(key.slice(KEY.length))), 0) + 1;
+    this.open = [];
+    this.openBytes = 0;
+    const blocks = keys.flatMap((key) => fromBase64(String(this.store.get(key))) ?? []);
+    this.total = blocks.reduce((sum, { length }) => sum + length, 0);
+    return blocks.flatMap((block) => readBlock(block) ?? []).flatMap(readStored);
   }
 
-  /** @param edits encoded by `encodeBody` */
+  /** @param edits or anything else that is `Stored`, encoded by `encodeBody` */
   keep(edits: readonly Uint8Array[]): void {
     for (const edit of edits) {
       if (this.openBytes + edit.length > BLOCK_BYTES) {
@@ -138,6 +143,6 @@ export class EditStore {
   }
 
   private write(): void {
-    if (this.open.length > 0) this.store.put(`edits ${this.block}`, toBase64(encodeBody(this.open)));
+    if (this.open.length > 0) this.store.put(`${KEY}${this.block}`, toBase64(encodeBody(this.open)));
   }
 }

@@ -6,6 +6,7 @@ import {
   idOf,
   keyOf,
   kindOf,
+  knowsId,
   type BoardAction,
   type Intent,
   type IntentId,
@@ -37,6 +38,8 @@ export class AutomergeEngine extends MergeEngine {
   private readonly changes: Uint8Array[] = [];
   /** The edits that wrote values and items of sets, by Automerge's operation id. */
   private readonly writers = new Map<string, IntentId>();
+  /** The edit that made each change, by the change's hash. */
+  private readonly intents = new Map<string, IntentId>();
   /** The atoms of texts, lists and counters, by field. */
   private readonly atoms = new Map<string, Atom[]>();
 
@@ -124,10 +127,10 @@ export class AutomergeEngine extends MergeEngine {
   }
 
   /**
-   * Whether this is a new change by its author, only refers to known ones, and only changes the
+   * Whether this is a new change by its author, only refers to ones that it had seen, and only changes the
    * intent's field.
    */
-  private isNext({ author, deed }: Intent, { actor, hash, deps, ops }: DecodedChange): boolean {
+  private isNext({ author, deed, seen }: Intent, { actor, hash, deps, ops }: DecodedChange): boolean {
     const { automerge, doc } = this;
     const field = fieldOf(deed);
     const isInField = ({ obj, key }: DecodedChange['ops'][number]) =>
@@ -135,6 +138,7 @@ export class AutomergeEngine extends MergeEngine {
     return (
       actor === actorOf(keyOf(author)) &&
       automerge.hasHeads(doc, deps) &&
+      deps.every((dep) => !this.intents.has(dep) || knowsId(seen, this.intents.get(dep)!)) &&
       !automerge.hasHeads(doc, [hash]) &&
       ops.every(isInField)
     );
@@ -161,9 +165,10 @@ export class AutomergeEngine extends MergeEngine {
     return atoms;
   }
 
-  private note(intent: Intent, { ops, startOp, actor }: DecodedChange): void {
+  private note(intent: Intent, { ops, startOp, actor, hash }: DecodedChange): void {
     const { deed } = intent;
     const id = idOf(intent);
+    this.intents.set(hash, id);
     if (deed.do === 'set' || deed.do === 'add')
       for (const nth of ops.keys()) this.writers.set(`${startOp + nth}@${actor}`, id);
     // A counter only stores the sum of its increments, not who made them.

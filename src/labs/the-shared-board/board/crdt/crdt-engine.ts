@@ -99,6 +99,8 @@ export class CrdtEngine extends MergeEngine {
     const [id, field] = [idOf(intent), fieldOf(deed)];
     const known = this.pieces.get(field) ?? [];
     const sequence = this.sequenceOf(field);
+    // Another node may or may not have such an edit yet, so the result would depend on the order of arrival.
+    if ([place?.parent, from, to].some((atom) => atom && !knowsId(seen, atom.intent))) return false;
     if (place && !sequence.has(place)) return false;
     const [first, last] = [from, to].map((atom) => atom && sequence.find(atom));
     switch (deed.do) {

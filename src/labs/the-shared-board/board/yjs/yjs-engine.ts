@@ -1,7 +1,23 @@
 import * as Y from 'yjs';
 import { crc32, encodeBody } from '../../../../wire/frame.ts';
 import { fitted, MergeEngine, NOTHING, type Atom, type Content, type EngineWorld, type Operation } from '../engine.ts';
-import { fieldOf, idOf, keyOf, kindOf, type BoardAction, type Intent, type Kind, type Replica } from '../intent.ts';
+import {
+  fieldOf,
+  idOf,
+  keyOf,
+  kindOf,
+  knowsId,
+  type BoardAction,
+  type Intent,
+  type Kind,
+  type Replica,
+} from '../intent.ts';
+
+/**
+ * The document's client id while it isn't writing. Yjs picks a random id if it receives updates with its own, as it
+ * does when a board is rebuilt.
+ */
+const NO_CLIENT = 0;
 
 /**
  * Yjs, used as in any application: an operation is its update. There's one map for values and
@@ -12,12 +28,14 @@ import { fieldOf, idOf, keyOf, kindOf, type BoardAction, type Intent, type Kind,
 export class YjsEngine extends MergeEngine {
   readonly name = 'yjs';
   private readonly doc = new Y.Doc({ guid: '' });
+  private readonly client: number;
   /** By client: the atoms of its items. Yjs numbers these from 0. */
   private readonly atoms = new Map<number, Atom[]>();
 
   constructor({ self }: Pick<EngineWorld, 'self'>) {
     super();
-    this.doc.clientID = clientOf(self);
+    this.client = clientOf(self);
+    this.doc.clientID = NO_CLIENT;
   }
 
   override together<Result>(receive: () => Result): Result {
@@ -62,13 +80,21 @@ export class YjsEngine extends MergeEngine {
   protected override make(intent: Intent): Operation | null {
     const well = wellFormed(intent.deed);
     const deed = fitted(well, this.read(fieldOf(well), kindOf(well)));
-    return deed && this.noted(this.doc.clientID, intent, () => updateBy(this.doc, () => this.perform(deed)));
+    if (deed === null) return null;
+    this.doc.clientID = this.client;
+    const update = this.noted(this.client, intent, () => updateBy(this.doc, () => this.perform(deed)));
+    this.doc.clientID = NO_CLIENT;
+    return update;
   }
 
   protected override take(intent: Intent, update: Operation): boolean {
     const { doc } = this;
     const client = clientOf(intent.author);
-    if (!isNextUpdate(doc, client, update)) return false;
+    const wasSeen = ({ client, clock }: Y.ID) => {
+      const atom = this.atoms.get(client)?.[clock];
+      return atom !== undefined && knowsId(intent.seen, atom.intent);
+    };
+    if (!isNextUpdate(doc, client, update, wasSeen)) return false;
     this.noted(client, intent, () => Y.applyUpdate(doc, update));
     return true;
   }
@@ -154,12 +180,12 @@ function updateBy(doc: Y.Doc, act: () => void): Uint8Array | null {
 }
 
 /**
- * Whether an update continues its client's previous ones, and only refers to known items. Yjs
+ * Whether an update continues its client's previous ones, and only refers to items that its author had seen. Yjs
  * itself throws halfway through unreadable updates, and keeps impossible ones waiting for ever.
  */
-function isNextUpdate(doc: Y.Doc, client: number, update: Uint8Array): boolean {
+function isNextUpdate(doc: Y.Doc, client: number, update: Uint8Array, wasSeen: (id: Y.ID) => boolean): boolean {
   let next = Y.getState(doc.store, client);
-  const isKnown = (id: Y.ID) => id.clock < (id.client === client ? next : Y.getState(doc.store, id.client));
+  const isKnown = (id: Y.ID) => (id.client === client ? id.clock < next : wasSeen(id));
   try {
     const { structs, ds } = Y.decodeUpdate(update);
     for (const struct of structs) {

@@ -1,0 +1,106 @@
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { encodeBody } from '../../../wire/frame.ts';
+import { HASH_BYTES, type Head, type Kind, type Run } from './edit.ts';
+import { keyOf, type Replica, type ReplicaKey } from './intent.ts';
+
+/**
+ * Edits travel in runs: what one author wrote between two messages, with one signature for all of it. Each run's hash
+ * covers the run before it, so an author's runs form a chain.
+ *
+ * An author can still sign two different edits with the same number, and send them to different nodes. That's a fork.
+ * Digests carry the end of each chain, so neighbours find it, and the two signed heads prove it to everybody. No node
+ * can tell which branch is right, so all of them drop that incarnation's edits.
+ */
+
+export type Fork = readonly [Head, Head];
+
+type Digest = Pick<Kind<'digest'>, 'log' | 'forked'>;
+
+export function signedTextOf(head: Omit<Head, 'proof'>): string {
+  return `${keyOf(head)} wrote ${head.first} to ${head.last}: ${bytesToHex(head.hash)}`;
+}
+
+export function headOf({ node, life, first, last, hash, proof }: Head): Head {
+  // Copies, because the bytes can be part of a frame, which would stay in memory as a whole.
+  return { node, life, first, last, hash: hash.slice(), proof: proof.slice() };
+}
+
+export function isSameHash(a: Uint8Array, b: Uint8Array): boolean {
+  return a.length === b.length && a.every((byte, i) => byte === b[i]);
+}
+
+/** An honest author signs each edit once, so its runs never overlap. */
+export function isFork(a: Head, b: Head): boolean {
+  const overlap = keyOf(a) === keyOf(b) && a.first <= b.last && b.first <= a.last;
+  return overlap && !(a.first === b.first && a.last === b.last && isSameHash(a.hash, b.hash));
+}
+
+/** The runs that a node has, exactly as their authors signed them. */
+export class RunLog {
+  /** In causal order. */
+  private readonly runs: Run[] = [];
+  /** Each from its first edit on, without a gap. */
+  private readonly chains = new Map<ReplicaKey, Run[]>();
+  private readonly forks: ReadonlyMap<ReplicaKey, Fork>;
+
+  constructor(forks: ReadonlyMap<ReplicaKey, Fork>) {
+    this.forks = forks;
+  }
+
+  /** How many of its edits are in runs. */
+  countOf(author: Replica): number {
+    return this.chains.get(keyOf(author))?.at(-1)?.last ?? 0;
+  }
+
+  /** The run that has its edit with this number. */
+  find(author: Replica, number: number): Run | undefined {
+    const run = this.chains.get(keyOf(author))?.findLast(({ first }) => first <= number);
+    return run !== undefined && number <= run.last ? run : undefined;
+  }
+
+  /** The hash of its next run, if that has these edits. */
+  nextHash(author: Replica, edits: readonly Uint8Array[]): Uint8Array {
+    const previous = this.chains.get(keyOf(author))?.at(-1)?.hash ?? null;
+    return sha256(encodeBody([previous, edits])).slice(0, HASH_BYTES);
+  }
+
+  /** @param run the next one of its author */
+  add(run: Run): void {
+    const chain = this.chains.get(keyOf(run)) ?? [];
+    this.chains.set(keyOf(run), chain);
+    chain.push(run);
+    this.runs.push(run);
+  }
+
+  digest(): Digest {
+    const ends = Array.from(this.chains.values(), (chain) => chain.at(-1)!);
+    return {
+      log: ends.map(({ node, life, last, hash }) => ({ node, life, count: last, hash })),
+      forked: Array.from(this.forks.values(), ([{ node, life }]) => ({ node, life })),
+    };
+  }
+
+  /** The runs that a node with this digest lacks. */
+  missing({ log, forked }: Digest): readonly Run[] {
+    const has = new Map(log.map((end) => [keyOf(end), end.count]));
+    for (const author of forked) has.set(keyOf(author), Infinity);
+    return this.runs.filter((run) => run.last > (has.get(keyOf(run)) ?? 0));
+  }
+
+  /** The heads that prove forks to a node with this digest: both, or the one that differs from its own. */
+  evidenceFor({ log, forked }: Digest): Head[] {
+    const known = new Set(forked.map(keyOf));
+    const proven = [...this.forks].flatMap(([key, fork]) => (known.has(key) ? [] : fork));
+    const differing = log.flatMap((end) => {
+      const own = this.find(end, end.count);
+      return own === undefined || isSameHash(own.hash, end.hash) ? [] : headOf(own);
+    });
+    return [...proven, ...differing];
+  }
+
+  lacksOf({ log, forked }: Digest): boolean {
+    const isNews = (author: Replica) => !this.forks.has(keyOf(author));
+    return forked.some(isNews) || log.some((end) => isNews(end) && end.count > this.countOf(end));
+  }
+}

@@ -1,0 +1,23 @@
+import type { Edit, Run } from '../../src/labs/the-shared-board/board/edit.ts';
+import { RunLog, signedTextOf } from '../../src/labs/the-shared-board/board/runs.ts';
+import { ROOM } from '../../src/simulator/machine.ts';
+import { simulatedSigner } from '../../src/simulator/signer.ts';
+import type { NodeId } from '../../src/vocabulary.ts';
+import { encodeBody } from '../../src/wire/frame.ts';
+
+/**
+ * Makes a run of each list of edits, as a board in the simulator does. Each author's first list begins its chain.
+ *
+ * @param signer the node that signs all of them; by default, each one's author
+ */
+export function signedRuns(lists: readonly (readonly Edit[])[], signer?: NodeId): Run[] {
+  const log = new RunLog(new Map());
+  return lists.map((list) => {
+    const { node, life, number: first } = list[0]!;
+    const edits = list.map(encodeBody);
+    const head = { node, life, first, last: first + list.length - 1, hash: log.nextHash({ node, life }, edits) };
+    const run = { ...head, proof: simulatedSigner(signer ?? node).sign(`${ROOM}/board ${signedTextOf(head)}`), edits };
+    log.add(run);
+    return run;
+  });
+}
