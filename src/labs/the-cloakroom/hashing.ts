@@ -70,11 +70,12 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   let hasSomebodyLeft = false;
   let stopAsking: Cancel = () => {};
 
+  /** If there's no place for it, which takes a lie, the coat stays here. */
   const keeperOf = (ticket: number): NodeId => {
-    if (settings.rule === 'remainder') return places[ticket % places.length]!.id;
+    if (settings.rule === 'remainder') return places[ticket % places.length]?.id ?? self;
     // After the last place, the clock begins again.
-    const next = places.find(({ at }) => at >= ticket) ?? places[0]!;
-    return next.id;
+    const next = places.find(({ at }) => at >= ticket) ?? places[0];
+    return next?.id ?? self;
   };
 
   const open = (all: readonly Place[], tickets: readonly number[]): void => {

@@ -91,7 +91,10 @@ function member(host: LabHost<LabTypes>): Player<LabTypes> {
     say(ME);
   };
 
-  const take = delivery(settings.order, list, read);
+  const deliver = delivery(settings.order, list, read);
+  const take = (message: ChatMessage) => {
+    if (group[message.by] !== undefined) deliver(message);
+  };
 
   return {
     start() {

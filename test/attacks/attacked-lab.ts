@@ -1,0 +1,40 @@
+import { definitionOf } from '../../src/labs/lab-node.ts';
+import type { AnyLab } from '../../src/labs/lab.ts';
+import type { Host } from '../../src/runtime/host.ts';
+import type { Protocol } from '../../src/runtime/protocol.ts';
+import { playRound, type PlayedRound } from '../../src/simulator/lab-round.ts';
+import { Liar, LIE_EVERY_MS } from './liar.ts';
+
+/** Without the hostile node. Some variants need more. */
+const MIN_NODES = 7;
+
+/** Everybody has the round's document by then. */
+const BEGUN_MS = 1_000;
+
+/**
+ * One player sends extreme messages to all others during a round, and is removed. Returns the round after that.
+ *
+ * @param place the hostile node's in the first group, which decides its role
+ */
+export function playAfterAttack(lab: AnyLab, settings: object, place: number): PlayedRound {
+  return playRound(lab, settings, place, {
+    nodes: 1 + Math.max(MIN_NODES, ...(lab.groups?.(settings) ?? [])),
+    notesLost: 0,
+    trouble: null,
+    isBrief: true,
+    roundBefore({ members, time }, { groups: [group] }) {
+      const hostile = members.find(({ id }) => id === group!.at(place))!;
+      const { node, protocols } = hostile;
+      const host = protocols['host'] as Host<unknown>;
+      const liar = new Liar(definitionOf(lab), host, protocols as Protocol<unknown>);
+      const others = members.filter((member) => member !== hostile).map(({ id }) => id);
+      time.runFor(BEGUN_MS);
+      for (const extreme of liar.extremes([...group!.slice(0, 2), hostile.id])) {
+        node.step(() => liar.lie(extreme, others));
+        time.runFor(LIE_EVERY_MS);
+      }
+      time.runFor(BEGUN_MS);
+      return hostile.id;
+    },
+  });
+}

@@ -1,0 +1,143 @@
+import * as v from 'valibot';
+import { editSchema, type Edit } from '../../src/labs/the-shared-board/board/edit.ts';
+import { RunLog, signedTextOf as signedHead } from '../../src/labs/the-shared-board/board/runs.ts';
+import { nextTurn } from '../../src/room/versioned-choice.ts';
+import type { Host } from '../../src/runtime/host.ts';
+import type { Node } from '../../src/runtime/node.ts';
+import type { Protocol } from '../../src/runtime/protocol.ts';
+import type { SentBroadcast } from '../../src/services/gossip/messages.ts';
+import { textOf } from '../../src/services/gossip/store.ts';
+import { withHash } from '../../src/services/raft/group.ts';
+import type { Group } from '../../src/services/raft/messages.ts';
+import { Tree } from '../../src/services/store/tree.ts';
+import type { Milliseconds, NodeId } from '../../src/vocabulary.ts';
+import { encodeBody } from '../../src/wire/frame.ts';
+import { extremesOf, Overheard, type Extreme } from './extremes.ts';
+
+interface Definition {
+  readonly name: string;
+  readonly version: number;
+  readonly schema: v.GenericSchema;
+}
+
+/** Long enough for a message and its reply, so that the next lie meets the effects of this one. */
+export const LIE_EVERY_MS: Milliseconds = 30;
+
+/** A store's state is too intricate to be guessed, so a liar knows one before it has heard any. */
+export function newOverheard(): Overheard {
+  return new Overheard().add({ state: new Tree().snapshot() });
+}
+
+/** One protocol of a hostile node. It goes on running, so the node keeps its place in the class and knows what it does. */
+export class Liar {
+  readonly definition: Definition;
+  /** How many of its lies have fitted the schema, and were sent. */
+  sent = 0;
+  readonly #host: Host<unknown>;
+  readonly #send: Host<unknown>['send'];
+  /** By neighbour, because each expects other numbers. */
+  readonly #overheard = new Map<NodeId, Overheard>();
+  #current: { readonly extreme: Extreme; readonly victims: readonly NodeId[] } | null = null;
+
+  constructor(definition: Definition, host: Host<unknown>, protocol: Protocol<unknown>) {
+    this.definition = definition;
+    this.#host = host;
+    this.#send = host.send;
+    const receive = protocol.receive.bind(protocol);
+    protocol.receive = (from, message) => {
+      this.#heardOf(from).add(message);
+      receive(from, message);
+    };
+    host.send = (to, message) => {
+      this.#heardOf(to).add(message);
+      // That way, its lies also answer open questions.
+      const { extreme, victims = [] } = this.#current ?? {};
+      if (victims.includes(to) && extreme?.replaces(message)) this.#sendExtreme(to, extreme);
+      else this.#send(to, message);
+    };
+  }
+
+  /** Makes a liar of every protocol that's added to this node from now on. */
+  static of(node: Node): Liar[] {
+    const liars: Liar[] = [];
+    const add = node.add.bind(node);
+    node.add = (definition) =>
+      add({
+        ...definition,
+        create(host) {
+          const protocol = definition.create(host);
+          liars.push(new Liar(definition, host as Host<unknown>, protocol as Protocol<unknown>));
+          return protocol;
+        },
+      });
+    return liars;
+  }
+
+  extremes(ids: readonly NodeId[]): Extreme[] {
+    const extremes = extremesOf(this.definition.schema, ids);
+    return this.definition.name === 'board' ? [...extremes, ...this.#extremeEdits(ids)] : extremes;
+  }
+
+  /** Sends it now, and in place of every real message of its type until the next lie. */
+  lie(extreme: Extreme, victims: readonly NodeId[]): void {
+    this.#current = { extreme, victims };
+    for (const to of victims) this.#sendExtreme(to, extreme);
+  }
+
+  #sendExtreme(to: NodeId, extreme: Extreme): void {
+    const message = extreme.build(this.#heardOf(to));
+    for (const each of [this.#disguised(message, extreme), message]) {
+      if (!v.is(this.definition.schema, each)) continue;
+      this.sent += 1;
+      this.#send(to, each);
+    }
+  }
+
+  /** With the hashes and signatures that anybody can make for their own lie. */
+  #disguised(message: unknown, { field }: Extreme): unknown {
+    const { self, incarnation, sign } = this.#host;
+    const said = message as { next?: Group; answer?: { group?: Group | null }; broadcasts?: SentBroadcast[] };
+    const asNext = (group: Group) =>
+      withHash(field.endsWith('.turn') ? group : { ...group, turn: nextTurn(group.turn) });
+    if (said.next) return { ...said, next: asNext(said.next) };
+    if (said.answer?.group) return { ...said, answer: { ...said.answer, group: asNext(said.answer.group) } };
+    if (!said.broadcasts) return null;
+    const asOwn = (broadcast: SentBroadcast) => {
+      const own = { ...broadcast, origin: self, life: field.endsWith('.life') ? broadcast.life : incarnation };
+      if (!field.endsWith('.sequence')) own.sequence = 100 + this.sent;
+      return { ...own, proof: sign(textOf(own)) };
+    };
+    return { ...said, broadcasts: said.broadcasts.map(asOwn) };
+  }
+
+  /** Edits travel as bytes, so they have a schema of their own. Each victim gets a chain of its own. */
+  #extremeEdits(ids: readonly NodeId[]): Extreme[] {
+    const chains = new Map<Overheard, RunLog>();
+    return extremesOf(editSchema, ids).map((extreme) => ({
+      ...extreme,
+      type: `edit ${extreme.type}`.trim(),
+      replaces: () => false,
+      build: (overheard) => {
+        const log = chains.get(overheard) ?? new RunLog(new Map());
+        chains.set(overheard, log);
+        // Its running board has the first incarnation.
+        const author = { node: this.#host.self, life: 2 };
+        const usual = { ...author, number: log.countOf(author) + 1, news: [], deed: { key: 'notes', position: 0 } };
+        const edit = extreme.build(new Overheard().add(usual)) as Edit;
+        if (!extreme.field.startsWith('.news')) edit.news = [];
+        const edits = [encodeBody(edit)];
+        const { node, life, number } = edit;
+        const head = { node, life, first: number, last: number, hash: log.nextHash(edit, edits) };
+        const run = { ...head, proof: this.#host.sign(signedHead(head)), edits };
+        if (edit.news.length === 0 && number === log.countOf(edit) + 1) log.add(run);
+        return { type: 'tell', runs: [run] };
+      },
+    }));
+  }
+
+  #heardOf(id: NodeId): Overheard {
+    const overheard = this.#overheard.get(id) ?? newOverheard();
+    this.#overheard.set(id, overheard);
+    return overheard;
+  }
+}

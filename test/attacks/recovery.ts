@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import { AttackedClass, POSITIONS, type Position } from './attacked-class.ts';
+import type { Extreme } from './extremes.ts';
+
+interface Campaign {
+  /** Each group meets a fresh class. Smaller groups take longer, but one lie can't hide what another does. */
+  readonly groupOf: (extreme: Extreme) => string;
+  /** How many of the four honest nodes hear the lies, in one class after the other. */
+  readonly victimCounts: readonly number[];
+}
+
+/** Adds a test for every protocol of a tab, and every group of its extreme messages. */
+export function testRecovery({ groupOf, victimCounts }: Campaign): void {
+  const sample = new AttackedClass('a follower');
+  for (const liar of sample.liars) {
+    const protocol = liar.definition.name;
+    // Only the store treats its nodes differently.
+    const positions: readonly Position[] = protocol === 'election' ? POSITIONS : ['a follower'];
+    for (const group of new Set(liar.extremes(sample.ids).map(groupOf)))
+      test.each(positions)(`a class recovers from ${protocol} (${group}), sent by a node that is %s`, (position) => {
+        for (const victims of victimCounts) {
+          const room = new AttackedClass(position);
+          const extremes = room
+            .liar(protocol)
+            .extremes(room.ids)
+            .filter((extreme) => groupOf(extreme) === group);
+          room.attack(protocol, extremes, victims);
+          expect(room.liar(protocol).sent, 'lies that fitted the schema').toBeGreaterThan(0);
+          room.removeHostile();
+          expect(room.problems(), `with ${victims} victims`).toEqual([]);
+          room.reloadLeader();
+          expect(room.problems(), `with ${victims} victims, after the leader has reloaded`).toEqual([]);
+          expect(room.playsLab(), 'a lab comes to its result').toBe(true);
+        }
+      });
+  }
+}
