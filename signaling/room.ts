@@ -223,15 +223,20 @@ export class Room {
     for (const { id, post } of [...this.#seats.values()]) if (post === 'onlooker') this.leave(id);
   }
 
-  /** Works for any id: others may still be linked to a node that has lost its seat, and that this room has forgotten. */
-  remove(id: NodeId): void {
-    if (this.isRemoved(id)) return;
+  /**
+   * Works for any id: others may still be linked to a node that has lost its seat, and that this room has forgotten.
+   *
+   * @returns false if it has been removed already
+   */
+  remove(id: NodeId): boolean {
+    if (this.isRemoved(id)) return false;
     this.#free(id);
     this.#goes(id);
     this.#keep({
       known: this.#record.known.filter((person) => person.id !== id),
       removed: [...this.#record.removed, id].slice(-this.#limits.removals),
     });
+    return true;
   }
 
   end(): void {

@@ -28,8 +28,11 @@ export function remove(context: ServerContext, socket: TabSocket, { ids }: { ids
     context,
     socket,
     reply,
-    (room) => ids.forEach((id) => room.remove(id)),
-    () => reply({ ok: true }),
+    (room) => ids.filter((id) => room.remove(id)),
+    (removed) => {
+      if (removed.length > 0) reply({ ok: true });
+      else refuse(context, socket, 'unknown-node', reply);
+    },
   );
 }
 

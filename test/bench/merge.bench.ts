@@ -20,6 +20,8 @@ import { compare, type Bar, type Row } from './section.ts';
  * Ours are frames that a whole board processes, with its ledger's records and what it stores on disk. They come
  * in bursts of twenty edits, as from people who type at once, or as a sync for somebody who was away. The
  * baseline is the bare library, which applies the same edits one by one.
+ *
+ * Signatures are the simulator's, and cost next to nothing. In a tab, each run adds one check of an Ed25519 signature.
  */
 
 const EDITS = 10_000;

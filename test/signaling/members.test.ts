@@ -149,7 +149,7 @@ test('SIG-5 a lost socket shows as away, then as expired; SIG-8 its node can be 
   await settled(b);
   expect(b.heard.gone).toEqual([a.id]);
   expect(verdict(await tab(server, a).enter(code))).toBe('removed');
-  expect(verdict(await teacher.ask('remove', { ids: [a.id] }))).toBe('ok');
+  expect(verdict(await teacher.ask('remove', { ids: [a.id] }))).toBe('unknown-node');
   expect(teacher.heard.removed).toEqual([[a.id]]);
   expect(await tab(server).enter(code)).toMatchObject({ removed: [a.id] });
 });
