@@ -380,7 +380,7 @@ export class Mesh implements Transport, Links, LinkOwner {
         if (!member || member.incarnation > link.incarnation) return;
         if (message.reason === 'unwanted') this.#takeWant(link.id, false);
         else if (message.reason === 'unplugged') this.takeMember({ ...member, plugged: false });
-        else this.takeGone(link.id);
+        else if (!this.#mustKeepInSight(member)) this.takeGone(link.id);
         return;
       case 'want':
         return this.#takeWant(link.id, message.wanted);
@@ -403,6 +403,11 @@ export class Mesh implements Transport, Links, LinkOwner {
       case 'teach':
         if (member?.teaches === true) teacherMessage?.(message.what);
     }
+  }
+
+  /** A node could say goodbye to the teacher's page alone, so that nobody can remove it. The server knows better. */
+  #mustKeepInSight({ present }: Member): boolean {
+    return this.#self.role === 'observer' && this.#options.post.connected && present;
   }
 
   #introduce(from: Link, { to, nonce, signal, proof }: Introduce): void {

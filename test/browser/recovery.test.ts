@@ -125,10 +125,7 @@ describe('a hostile tab that leads the store sends every extreme message over re
       .filter((message) => v.is(linkMessageSchema, message))
       .map(encodeBody)
       .filter(({ length }) => length <= MAX_LINK_MESSAGE_BYTES);
-    for (const id of ids) await hostile.send(id, 'management', messages);
-    // The teacher's page has to go on showing the node, or nobody could click on it.
-    const withoutGoodbyes = messages.filter((bytes) => !Buffer.from(bytes).includes('bye'));
-    await hostile.send(teacherId, 'management', withoutGoodbyes);
+    for (const id of [...ids, teacherId]) await hostile.send(id, 'management', messages);
   });
 
   step('once the teacher has removed it, the class works again', async () => {

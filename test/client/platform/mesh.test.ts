@@ -406,6 +406,18 @@ describe('what a tab believes of the others', () => {
     expect(mesh.member(testNodeId(7))).toEqual(member(7, { incarnation: 2 }));
   });
 
+  test('LINKS-20 a node can’t vanish from the teacher’s page by saying goodbye to it alone', async () => {
+    const room = new Room(1, 1);
+    await room.runFor(200);
+    const [node, observer] = room.meshes as [Mesh, Mesh];
+    const sayGoodbye = () => observer.management(observer.link(node.self)!, { type: 'bye', reason: 'leaving' });
+    sayGoodbye();
+    expect(observer.members()).toHaveLength(1);
+    room.server.connected = false;
+    sayGoodbye();
+    expect(observer.members()).toEqual([]);
+  });
+
   test('a bye of an earlier life does not end the present one; the names of those who left are known, of so many', () => {
     const [mesh] = new Room(1).meshes;
     for (let index = 1; index <= MAX_NAMES_KEPT + 1; index++) {
