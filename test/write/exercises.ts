@@ -87,8 +87,8 @@ export const EXERCISES: readonly Exercise[] = [
       ['commit.ts', 'hasBegun = true;', 'hasBegun = true;\n        host.persist({ yes: true });'],
       [
         'commit.ts',
-        'if (!hasBegun) answer({ commit: persisted.commit === true });',
-        'if (!hasBegun && persisted.yes === undefined) waiting.push(answer);\n      else if (!hasBegun) answer({ commit: persisted.commit === true });',
+        'if (!hasBegun) answer(recoverOutcome());',
+        'if (!hasBegun && persisted.yes === undefined) waiting.push(answer);\n      else if (!hasBegun) answer(recoverOutcome());',
       ],
     ],
     mistakes: {

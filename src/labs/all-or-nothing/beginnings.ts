@@ -27,6 +27,7 @@ export default {
     outcome(_from, _body, answer) {
       // 3. Somebody voted yes, and asks whether to pay: tell(answer, true) or tell(answer, false).
       //    Some ask before all votes are in. Others ask after you've crashed and restarted.
+      //    Once you've told anybody an outcome, it must never change, not even after another restart.
     },
   };
 `,

@@ -41,6 +41,7 @@ function coordinator(host: Host): Player<LabTypes> {
   /** Nodes that asked for the outcome before there was one. */
   const waiting: ((body: { commit: boolean }) => void)[] = [];
   let hasBegun = false;
+  let withdrawOffer = () => {};
   let freeAt = 0;
 
   const tell = (answer: (body: { commit: boolean }) => void) => {
@@ -50,9 +51,21 @@ function coordinator(host: Host): Player<LabTypes> {
     host.after(at - now, () => answer({ commit: persisted.commit === true }));
   };
 
+  /**
+   * If the coordinator hadn't saved an outcome before it restarted, it can't have told anyone to commit, so it aborts.
+   * (Unless it has lost its disk: then it can't know.) That is a decision like any other: it's saved, and it's final.
+   */
+  const recoverOutcome = () => {
+    withdrawOffer();
+    const commit = persisted.commit ?? false;
+    host.persist({ commit });
+    return { commit };
+  };
+
   return {
     start() {
-      host.choose('begin', [true], () => {
+      if (persisted.commit !== undefined) return;
+      withdrawOffer = host.choose('begin', [true], () => {
         hasBegun = true;
         host.callWithRetry(others, 'prepare', {}, (votes) => {
           const isAll = votes.size === others.length;
@@ -62,9 +75,8 @@ function coordinator(host: Host): Player<LabTypes> {
       });
     },
     outcome(_from, _body, answer) {
-      // The coordinator has restarted. If it hadn't saved an outcome, it can't have told anyone to commit, so
-      // 'no' is safe. (Unless it has lost its disk: then it can't know.)
-      if (!hasBegun) answer({ commit: persisted.commit === true });
+      // The coordinator has restarted since it asked for this node's vote.
+      if (!hasBegun) answer(recoverOutcome());
       else if (persisted.commit === undefined) waiting.push(answer);
       else tell(answer);
     },
@@ -73,6 +85,7 @@ function coordinator(host: Host): Player<LabTypes> {
 
 function participant(host: Host): Player<LabTypes> {
   const { persisted, group } = host;
+  let withdrawBallot = () => {};
 
   const end = (commit: boolean) => {
     host.persist({ commit });
@@ -109,7 +122,9 @@ function participant(host: Host): Player<LabTypes> {
         if (yes) lock();
         else end(false);
       };
-      host.choose('vote', [true, false], vote, {
+      // A coordinator that has restarted may ask again while the student still thinks. There is only one vote.
+      withdrawBallot();
+      withdrawBallot = host.choose('vote', [true, false], vote, {
         withinMs: VOTE_WITHIN_MS,
         otherwise: () => false,
       });
