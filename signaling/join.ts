@@ -50,7 +50,7 @@ export async function enter(context: ServerContext, socket: TabSocket, request: 
       const place = socket.data.place;
       if (place && (place.replica !== replica || place.id !== id)) leave(context, socket);
       const teacher = request.key !== undefined;
-      socket.data.place = { replica, id, teacher, knows: room.network.version };
+      socket.data.place = { replica, id, teacher };
       context.waiting.delete(socket);
       context.tabs.limitMessages(socket, seat.post === 'observer' ? MAX_TEACHER_MESSAGE_BYTES : MAX_MESSAGE_BYTES);
       reply({

@@ -27,19 +27,14 @@ export function notifyTabs(context: ServerContext, before: Room, after: Room): v
 /** The same code made both, so their fields have the same order. */
 const isSame = (one: object, other: object | null | undefined) => JSON.stringify(one) === JSON.stringify(other);
 
-/** Skips tabs that already got it in a reply. */
+/** Also tells the page that made the change, because a busy page may have stopped waiting for its reply. */
 function tellNetwork(context: ServerContext, room: Room): void {
   const { code, network } = room;
-  const tabs = connectedTabs(context, room);
-  const knowing = tabs.filter(({ data }) => data.place!.knows >= network.version);
   // Nobody gets another node's secret. But most documents have none, and can be sent to all at once.
-  if (isForAll(network)) {
-    const ids = knowing.map(({ id }) => id);
-    return context.tabs.tell(code, ['network', network], ids);
-  }
-  for (const socket of tabs) {
+  if (isForAll(network)) return context.tabs.tell(code, ['network', network]);
+  for (const socket of connectedTabs(context, room)) {
     const { id, teacher } = socket.data.place!;
-    if (!knowing.includes(socket)) socket.emit('network', teacher ? network : seenBy(id, network));
+    socket.emit('network', teacher ? network : seenBy(id, network));
   }
 }
 

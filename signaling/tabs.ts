@@ -43,8 +43,6 @@ interface Place {
   readonly replica: Replica;
   readonly id: NodeId;
   readonly teacher: boolean;
-  /** The newest network version that it got in a reply. */
-  knows: number;
 }
 
 /** Kept small, because there are thousands. */

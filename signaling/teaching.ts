@@ -57,7 +57,6 @@ export function network(context: ServerContext, socket: TabSocket, change: Netwo
       if (!laid.ok) return refuse(context, socket, laid.code, reply, laid.message);
       if (laid.document !== laid.before) context.tally.networkChanges++;
       reply({ ok: true, document: room.network });
-      if (socket.data.place) socket.data.place.knows = room.network.version;
     },
   );
 }

@@ -28,8 +28,8 @@ test('SIG-70 a change reaches everyone in the room, and whoever enters later; no
   };
   for (let i = 0; i < 2; i++)
     expect(await teacher.change({ do: 'links', rules })).toEqual({ ok: true, document: told });
-  await settled(a, screen);
-  expect([a, screen, teacher].map(({ heard }) => heard.network)).toEqual([[told], [told], []]);
+  await settled(a, screen, teacher);
+  expect([a, screen, teacher].map(({ heard }) => heard.network)).toEqual([[told], [told], [told]]);
   expect(await tab(server).enter(code)).toMatchObject({ network: told });
 });
 

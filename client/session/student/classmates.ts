@@ -23,6 +23,11 @@ export class Classmates {
     return this.#nodes.map(({ roomConnection }) => roomConnection.mesh.self);
   }
 
+  /** Those that are in the room or on their way: all but the ones that were removed. */
+  get expected(): readonly NodeId[] {
+    return this.#nodes.flatMap(({ roomConnection: { phase, mesh } }) => (phase.at === 'out' ? [] : mesh.self));
+  }
+
   /** Resolves once all have joined. If the room rejects one, it and those after it stop, and the promise rejects. */
   async setCount(count: number): Promise<NetsplitConsole[]> {
     if (!Number.isInteger(count) || count < 0 || count > MAX_CLASSMATES)

@@ -1,10 +1,11 @@
 import type { Lesson } from '../../../src/room/lesson.ts';
-import { type NetworkChange, type NetworkDocument, seenBy } from '../../../src/room/document.ts';
+import { type NetworkChange, type NetworkDocument, seenBy, UNTOUCHED } from '../../../src/room/document.ts';
 import type { NodeAct } from '../../../src/network/node-condition.ts';
 import { isFullMesh } from '../../../src/room/choices.ts';
 import type { TraceEvent } from '../../../src/trace/event.ts';
-import type { Json, NodeId, RoomCode } from '../../../src/vocabulary.ts';
+import type { Json, Milliseconds, NodeId, RoomCode } from '../../../src/vocabulary.ts';
 import type { Report } from '../../../src/wire/link-messages.ts';
+import type { RefusalCode } from '../../../src/wire/refusals.ts';
 import type { Refusal, Settings } from '../../../src/wire/signaling-messages.ts';
 import { openRecordingStore } from '../../platform/recording-store.ts';
 import { fileName, saveFile } from '../../platform/save-file.ts';
@@ -31,6 +32,12 @@ const NOBODY_ANSWERS: Refusal = {
   code: 'closing',
   message: 'The server does not answer. The node was told by this page.',
 };
+
+/** After these refusals, this page and the server may have different lessons. */
+const OUT_OF_STEP: ReadonlySet<RefusalCode> = new Set(['changed-meanwhile', 'closing', 'too-fast', 'not-saved']);
+
+/** A newer document that is on its way arrives within this time. */
+const RESYNC_AFTER_MS: Milliseconds = 1_000;
 
 export interface ObserverOptions {
   readonly room: RoomCode;
@@ -67,6 +74,10 @@ export class Observer {
   /** Includes those that are about to join. */
   classmatesHere = 0;
   #undo = new UndoStack();
+  /** The newest document, and the last one before the teacher's latest change. Steps of a lab don't count as changes. */
+  #documents = { newest: UNTOUCHED, beforeEdit: UNTOUCHED };
+  /** The document that this page had when the server last refused its lesson. Null if no resync is due. */
+  #doubted: NetworkDocument | null = null;
 
   constructor({ room, key, name, changed }: ObserverOptions) {
     this.room = room;
@@ -84,6 +95,10 @@ export class Observer {
       changed: () => {
         this.watching.review();
         changed();
+      },
+      network: (document) => {
+        const { newest, beforeEdit } = this.#documents;
+        this.#documents = { newest: document, beforeEdit: document.editedIn === newest.editedIn ? beforeEdit : newest };
       },
       admitted: () => {
         this.#tellUnlinked();
@@ -221,13 +236,14 @@ export class Observer {
   async changeNetwork(change: NetworkChange): Promise<Refusal | null> {
     // From a console, `rules` may not be a list. The server rejects that.
     if (change.do === 'links' && Array.isArray(change.rules) && change.rules.length === 0) return null;
+    const { editedIn } = this.network;
     const answer = await this.roomConnection.signaling.network(change);
     if (!answer.ok) return answer.refusal;
-    // Replies come in the order of the changes, so this is the document that the change applied to.
-    const before = this.network;
+    // The server also tells this page like any other, so the document may be here already.
     this.roomConnection.network(answer.document);
-    this.#undo.made(before, answer.document);
-    if (answer.document.editedIn !== before.editedIn) this.onChange();
+    if (answer.document.editedIn === editedIn) return null;
+    this.#undo.made(this.#documents.beforeEdit, answer.document);
+    this.onChange();
     return null;
   }
 
@@ -240,10 +256,26 @@ export class Observer {
       for (const id of this.#linkedNodes()) this.#teach(id);
       return null;
     }
-    const answer = await roomConnection.signaling.network({ do: 'choose', choices: { lesson } });
-    if (!answer.ok) return answer.refusal;
-    roomConnection.network(answer.document);
-    return null;
+    return this.#sendLesson({ do: 'choose', choices: { lesson } });
+  }
+
+  async #sendLesson(change: NetworkChange): Promise<Refusal | null> {
+    const { roomConnection, network } = this;
+    const answer = await roomConnection.signaling.network(change);
+    if (answer.ok) roomConnection.network(answer.document);
+    else if (OUT_OF_STEP.has(answer.refusal.code)) this.#resyncUnlessReplaced(network);
+    return answer.ok ? null : answer.refusal;
+  }
+
+  /** Entering the room again brings the server's document, and `#catchUp` sends this page's if that one is newer. */
+  #resyncUnlessReplaced(doubted: NetworkDocument): void {
+    const isDue = this.#doubted !== null;
+    this.#doubted = doubted;
+    if (isDue) return;
+    this.roomConnection.timers.after(RESYNC_AFTER_MS, () => {
+      if (this.network === this.#doubted) void this.roomConnection.enter();
+      this.#doubted = null;
+    });
   }
 
   #teach(id: NodeId): void {
@@ -255,14 +287,16 @@ export class Observer {
     this.roomConnection.mesh.link(id)?.manage({ type: 'teach', what: what as Json });
   }
 
-  /** After an outage, brings the server up to date if the class has advanced without it. */
+  /**
+   * After an outage, brings the server up to date if the class has advanced without it. Both may have counted up to the
+   * same version with different lessons, so it's the lessons that are compared.
+   */
   async #catchUp(): Promise<void> {
     const { network, roomConnection } = this;
-    const { lesson } = network.choices;
-    if (lesson === null || network.version <= (roomConnection.admission?.network.version ?? 0)) return;
-    const change = { do: 'choose', choices: { lesson }, since: network.version } as const;
-    const answer = await roomConnection.signaling.network(change);
-    if (answer.ok) roomConnection.network(answer.document);
+    const [own, servers] = [network.choices.lesson, roomConnection.admission?.network.choices.lesson];
+    if (own === null || JSON.stringify(own) === JSON.stringify(servers)) return;
+    const lesson = { ...own, turn: Math.max(own.turn, (servers?.turn ?? 0) + 1) };
+    await this.#sendLesson({ do: 'choose', choices: { lesson }, since: network.version });
   }
 
   areLinked(teams: readonly (readonly NodeId[])[]): boolean {
@@ -304,7 +338,7 @@ export class Observer {
 
   async classmates(count: number): Promise<NetsplitConsole[]> {
     this.#classmates ??= import('../student/classmates.ts').then(({ Classmates }) => new Classmates(this.room));
-    const classmates = await this.#classmates;
+    const classmates = this.#here ?? (await this.#classmates);
     this.#here = classmates;
     const coming = classmates.setCount(count);
     this.#countClassmates(classmates);
@@ -313,6 +347,13 @@ export class Observer {
     } finally {
       this.#countClassmates(classmates);
     }
+  }
+
+  /** Whether some of this page's simulated students are still loading, joining, or linking to this page. */
+  get areClassmatesArriving(): boolean {
+    if (this.#here === null) return this.#classmates !== null;
+    const arrived = this.nodes().filter(({ state }) => state !== null && state !== 'joining');
+    return this.#here.expected.some((id) => !arrived.some((node) => node.id === id));
   }
 
   #countClassmates({ count }: Classmates): void {
@@ -357,7 +398,7 @@ export class UndoStack {
   #editedIn = 0;
 
   made(before: NetworkDocument, after: NetworkDocument): void {
-    if (after.editedIn === before.editedIn) return;
+    if (after.editedIn === before.editedIn || after.editedIn === this.#editedIn) return;
     if (before.editedIn !== this.#editedIn) this.#before = [];
     this.#editedIn = after.editedIn;
     this.#before.push(before);
