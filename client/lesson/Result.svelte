@@ -35,6 +35,8 @@
   );
   const alike = $derived(endings.filter((each) => each.outcome === outcome).length);
 
+  const siteOf = (href: string) => new URL(href).hostname.replace(/^www\./, '');
+
   /** Longer headlines are smaller, so that the picture and what it's called fit below them. */
   const LONG = 120;
 
@@ -79,11 +81,14 @@
       <div role="status"><h2 class:long={(result?.length ?? 0) > LONG}>{result}</h2></div>
       {#if told}
         <p class="alike">
-          {alike === endings.length
-            ? `The same in ${alike === 2 ? 'both' : `all ${alike}`} teams.`
-            : alike === 1
-              ? `Only in this one of ${endings.length} teams.`
-              : `The same in ${alike} of ${endings.length} teams.`}
+          <!-- Teams that confirmed no answer, as in a round that ended early, needn't have ended alike. -->
+          {#if outcome !== null}
+            {alike === endings.length
+              ? `The same in ${alike === 2 ? 'both' : `all ${alike}`} teams.`
+              : alike === 1
+                ? `Only in this one of ${endings.length} teams.`
+                : `The same in ${alike} of ${endings.length} teams.`}
+          {/if}
           This is the story of {shortNameList(told.names)}.
         </p>
         <p class="dim">{lesson.ask}</p>
@@ -137,7 +142,8 @@
       <p>{lesson.why}</p>
       {#if concept}
         <p class="small dim">
-          Read on: <a href={concept.href} target="_blank" rel="noopener">{concept.read}</a>
+          Read on: <a href={concept.href} target="_blank" rel="noopener">{concept.read} ({siteOf(concept.href)})</a
+          >{concept.source ? `. See also ${concept.source}.` : ''}
         </p>
       {/if}
     </section>

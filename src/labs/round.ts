@@ -36,6 +36,13 @@ export function teamSize(classSize: number): number {
   return sizes.reduce((best, size) => (costOf(size) < costOf(best) ? size : best));
 }
 
+/** Whether groups of these two sizes get the same question, with the same right answer. */
+export const isSameQuestion = (lab: AnyLab, settings: object, size: number, other: number): boolean =>
+  JSON.stringify(lab.question(settings, size)) === JSON.stringify(lab.question(settings, other));
+
+/** The special roles need somebody to play with. */
+export const smallestGroup = (lab: AnyLab): number => Math.max(2, (lab.reservedRoles ?? 1) + 1);
+
 /**
  * The sizes of the groups for a class of this size. Leftover nodes watch.
  * @param size how many the question was about. If the whole class could be one group, these are its teams
@@ -45,9 +52,8 @@ export function groupSizes(lab: AnyLab, settings: object, classSize: number, siz
   if (fixed === undefined) {
     const count = Math.max(1, Math.round(classSize / size));
     const teams = Array.from({ length: count }, (_, i) => Math.floor((classSize + i) / count));
-    const asked = (of: number) => JSON.stringify(lab.question(settings, of));
     // Nobody has to watch, unless the question is about numbers.
-    if (count === 1 || teams.every((of) => asked(of) === asked(size))) return teams;
+    if (teams.every((of) => isSameQuestion(lab, settings, of, size))) return teams;
   }
   const sizes = fixed ?? [size];
   const all: number[] = [];
@@ -220,7 +226,7 @@ export class RoundState {
     return this.round.groups
       .filter((group) => (this.lab.groups ? group : group.slice(0, this.lab.reservedRoles ?? 1)).every(isHere))
       .map((group) => group.filter(isHere).map((id) => this.seen(id, group)))
-      .filter((group) => group.length > 1) as unknown as Group<AnyLabTypes>[];
+      .filter((group) => group.length >= smallestGroup(this.lab)) as unknown as Group<AnyLabTypes>[];
   }
 
   private known(id: NodeId): Known {

@@ -53,7 +53,8 @@ export function storyOf(round: Round, groups: readonly Group<AnyLabTypes>[]): St
   // A time that nobody reported would stretch the picture back to 1970.
   if (!story.moments.every(([, at]) => Number.isFinite(at)))
     return 'Some reports got lost, so nobody knows why it ended like this.';
-  const others = groups.flat().length - story.who.length;
+  // The picture may show nodes that have left since.
+  const others = groups.flat().filter(({ id }) => !rowsOf(story).includes(id)).length;
   return { ...drawStory(round, group, past, story), others };
 }
 

@@ -1,5 +1,6 @@
 import { type AnyLab, type AnyLabTypes, type Group, type Measure, startingSettings, type Story } from '../labs/lab.ts';
 import { measuredForTheory, type Measured } from '../labs/measure.ts';
+import { smallestGroup } from '../labs/round.ts';
 import type { StoryView } from '../room/story.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
@@ -160,7 +161,7 @@ export class Attack {
 
   /** Roles have nobody to talk to on their own. */
   private smallestIn(round: string): number {
-    return this.lab.groups ? this.inGroups(round) : Math.max(2, (this.lab.reservedRoles ?? 0) + 1);
+    return this.lab.groups ? this.inGroups(round) : smallestGroup(this.lab);
   }
 
   private leastIn(round: string): number {

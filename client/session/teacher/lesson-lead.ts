@@ -1,20 +1,19 @@
-import * as v from 'valibot';
 import type { Tick } from '../../../src/clocks/logical-clocks.ts';
-import {
-  type AnyLab,
-  type AnyLabTypes,
-  type Group,
-  type Groups,
-  startingSettings,
-  sumOf,
-  textOf,
-} from '../../../src/labs/lab.ts';
+import { type AnyLab, startingSettings, sumOf, textOf } from '../../../src/labs/lab.ts';
 import { LABS } from '../../../src/labs/contents.ts';
 import { linksOf, nextMove, ordersOf, scriptOf } from '../../../src/labs/director.ts';
-import { groupsOf, groupSizes, newRound, RoundState, teamSize } from '../../../src/labs/round.ts';
+import {
+  groupsOf,
+  groupSizes,
+  isSameQuestion,
+  newRound,
+  RoundState,
+  smallestGroup,
+  teamSize,
+} from '../../../src/labs/round.ts';
 import type { Assumptions } from '../../../src/labs/pick-your-model/assumptions.ts';
-import { lessonStorySchema, MAX_RECORDED } from '../../../src/room/lesson-schema.ts';
-import { type Ending, type Lesson, NO_LESSON, NOT_PLAYED, PHASES, type SharedCode } from '../../../src/room/lesson.ts';
+import { MAX_RECORDED } from '../../../src/room/lesson-schema.ts';
+import { type Lesson, NO_LESSON, NOT_PLAYED, type SharedCode } from '../../../src/room/lesson.ts';
 import type { NodeAct } from '../../../src/network/node-condition.ts';
 import { shuffled } from '../../../src/runtime/shuffled.ts';
 import { inRing } from '../../../src/services/membership/overlay.ts';
@@ -24,9 +23,11 @@ import type { Json, Milliseconds, NodeId, RoomCode } from '../../../src/vocabula
 import { randomUnit } from '../../platform/random.ts';
 import { trueTime } from '../../platform/true-time.ts';
 import { Absences } from './absences.ts';
-import { type AppliedRules, storyOf } from '../../../src/labs/story.ts';
-import { countsOf, leadView, playedRound, resultOf, typicalFirst, variantOf } from './lead-view.ts';
+import { MAX_CLASSMATES } from './classmate-count.ts';
+import type { AppliedRules } from '../../../src/labs/story.ts';
+import { countsOf, leadView, playedRound, variantOf } from './lead-view.ts';
 import type { Observer } from './observer.ts';
+import { endRound, hasGroups } from './round-end.ts';
 import { SharedLesson } from './shared-lesson.ts';
 import type { LessonNote } from '../replay/replayed-lesson.ts';
 import type { TeacherLessonView, PlayedRound } from '../snapshots.ts';
@@ -39,6 +40,12 @@ const LAST_REPORTS_TIMEOUT_MS: Milliseconds = 5_000;
 
 /** How often to retry a node that isn't ready: for ten seconds. */
 const MAX_TRIES = 50;
+
+/** A dozen simulated students are linked after a few seconds, but take much longer on a busy machine. */
+const ARRIVED_WITHIN_MS: Milliseconds = 30_000;
+
+/** Nodes that haven't sent their public key by then only watch. */
+const KEYS_WITHIN_MS: Milliseconds = 10_000;
 
 /** In a large class: then a round begins, even if somebody can't be linked to its team. */
 const LINKED_WITHIN_MS: Milliseconds = 20_000;
@@ -107,12 +114,17 @@ export class LessonLead {
         throw new Error(`bad-setting: ${name} has no setting ${setting}: ${JSON.stringify(value)}.`);
     this.#lab = lab;
     const settings = { ...startingSettings(lab), ...some };
-    const { turn, number } = this.#lesson;
-    const here = this.#observer.nodes().flatMap(({ id, present }) => (present ? [id] : []));
+    const here = this.#present();
     const all = Math.max(here.length, LEAST_NODES, sumOf(lab.groups?.(settings) ?? []));
-    const missing = all - here.length;
+    await this.#shared.update(this.#questionFor(lab, settings, here, all));
+    await this.#addClassmates(all - here.length);
+  }
+
+  /** @param all how many nodes will play, once simulated students have joined those who are here */
+  #questionFor(lab: AnyLab, settings: Lesson['settings'], here: readonly NodeId[], all: number) {
+    const { turn, number } = this.#lesson;
     const isInTeams = this.#observer.network.choices.inTeams || this.#isLarge(all);
-    const size = isInTeams && lab.groups === undefined ? teamSize(all) : all;
+    const size = isInTeams && lab.groups === undefined ? Math.min(all, teamSize(all)) : all;
     const sizes = groupSizes(lab, settings, here.length, size);
     // Teams stay the same from lab to lab, so most of their links are still open.
     const teams = isInTeams ? groupsOf(sizes, inRing(here)) : [];
@@ -120,13 +132,19 @@ export class LessonLead {
     const variant = variantOf(lab, settings);
     const title = variant === null ? lab.title : `${lab.title} · ${variant}`;
     const question = { title, before, ask, answers: answers.map(textOf) };
-    await this.#shared.update({
-      ...NO_LESSON,
-      ...{ turn, number: number + 1, lab: name, settings, question, size, teams },
-    });
-    if (missing <= 0) return;
-    this.#classmatesBefore ??= this.#observer.classmatesHere;
-    await this.#observer.classmates(this.#observer.classmatesHere + missing);
+    return { ...NO_LESSON, turn, number: number + 1, lab: lab.name, settings, question, size, teams } satisfies Lesson;
+  }
+
+  /** Without the server, nobody can join. */
+  async #addClassmates(count: number): Promise<void> {
+    const { classmatesHere, roomConnection } = this.#observer;
+    if (count <= 0 || !roomConnection.signaling.connected) return;
+    this.#classmatesBefore ??= classmatesHere;
+    await this.#observer.classmates(Math.min(MAX_CLASSMATES, classmatesHere + count));
+  }
+
+  #present(): NodeId[] {
+    return this.#observer.nodes().flatMap(({ id, present }) => (present ? [id] : []));
   }
 
   /** After the result, closes the lab. A round that can't end is played again. */
@@ -146,9 +164,18 @@ export class LessonLead {
   }
 
   async back(): Promise<void> {
-    const at = PHASES.indexOf(this.#lesson.phase);
-    if (at < 1) return;
-    await this.#shared.update(at === 1 ? { phase: 'ask', answers: null } : { ...NOT_PLAYED, phase: 'answers' });
+    const lesson = this.#lesson;
+    const lab = await this.#labOf(lesson);
+    if (lab === null || lesson.phase === 'ask') return;
+    if (lesson.phase !== 'answers') await this.#shared.update({ ...NOT_PLAYED, phase: 'answers' });
+    else if (this.#hasOutgrownQuestion(lab, lesson)) await this.open(lab.name, lesson.settings);
+    else await this.#shared.update({ phase: 'ask', answers: null });
+  }
+
+  /** Whether latecomers would have to watch, because the question names a smaller number. */
+  #hasOutgrownQuestion(lab: AnyLab, { settings, size, teams }: Lesson): boolean {
+    const here = this.#present().length;
+    return teams.length === 0 && here > size && !isSameQuestion(lab, settings, here, size);
   }
 
   /** So the class doesn't have to wait for somebody who has put the phone away. */
@@ -216,26 +243,19 @@ export class LessonLead {
   async #play(lab: AnyLab, lesson: Lesson): Promise<void> {
     this.#ending = null;
     this.#rules = [];
-    const signs = lab.protocol.signs?.(lesson.settings) ?? false;
-    const hasKey = (id: NodeId) => !signs || this.#keys.has(`${lab.name} ${id}`);
-    const here = () =>
-      this.#observer
-        .nodes()
-        .filter(({ present, watched, state }) => present && watched && state === 'joined')
-        .map(({ id }) => id);
-    // A node that has just loaded the lab may not have sent its key yet.
-    for (let tries = 0; tries < MAX_TRIES && !here().every(hasKey); tries++) await this.#sleep(LOOK_EVERY_MS);
-    const able = here().filter(hasKey);
+    const isStillDue = isAt(lesson);
+    const able = await this.#gather(lab, lesson);
+    if (!isStillDue(this.#lesson)) return;
+    const sizes = sizesFor(lab, lesson, able.length);
+    if (sizes.length === 0) return this.#askAgain(lab, lesson, able);
     const keys = Object.fromEntries(
       able.flatMap((id) => {
         const key = this.#keys.get(`${lab.name} ${id}`);
         return key === undefined ? [] : [[id, key]];
       }),
     );
-    const sizes = groupSizes(lab, lesson.settings, able.length, lesson.teams.length > 0 ? lesson.size : able.length);
     const groups = groupsOf(sizes, this.#playersOf(able, sumOf(sizes)), lesson.teams);
-    if (groups.length === 0) throw new Error('too-few: Too few nodes are here to play.');
-    if (this.#isLarge(able.length)) await this.#linkTeams(groups);
+    if (this.#isLarge(able.length)) await this.#linkTeams(groups, isStillDue);
     // A round that's played again gets a new number.
     const number = lesson.number + 1;
     const inOrder = groups.map((group) => shuffled(group, randomUnit));
@@ -243,7 +263,7 @@ export class LessonLead {
     const round = { number, settings: lesson.settings, groups: inOrder, gone: [], secrets, keys };
     // In the same change as the groups, so the rules apply from the first message.
     const links = linksOf(lab, new RoundState(lab, round).groups(), lesson.settings);
-    await this.#shared.update({ ...NOT_PLAYED, ...round, phase: 'play', links });
+    await this.#shared.update({ ...NOT_PLAYED, ...round, phase: 'play', links }, isStillDue);
   }
 
   /** Not everybody is linked to everybody. */
@@ -251,11 +271,46 @@ export class LessonLead {
     return nodes > this.#observer.network.choices.fullMeshUpTo;
   }
 
-  async #linkTeams(teams: Lesson['teams']): Promise<void> {
-    await this.#shared.update({ teams });
+  async #linkTeams(teams: Lesson['teams'], isStillDue: (now: Lesson) => boolean): Promise<void> {
+    await this.#shared.update({ teams }, isStillDue);
+    await this.#waitUntil(() => this.#observer.areLinked(teams), LINKED_WITHIN_MS);
+  }
+
+  /** Waits for the nodes that are on their way, and returns those that can play. */
+  async #gather(lab: AnyLab, lesson: Lesson): Promise<readonly NodeId[]> {
+    const observer = this.#observer;
+    const joined = () =>
+      observer.nodes().flatMap(({ id, present, state }) => (present && state === 'joined' ? id : []));
+    const haveArrived = () => !observer.areClassmatesArriving;
+    await this.#waitUntil(haveArrived, ARRIVED_WITHIN_MS);
+    // Simulated students take the places of those who have left, so that the question stays true.
+    if (isAt(lesson)(this.#lesson) && sizesFor(lab, lesson, joined().length).length === 0) {
+      // If the room rejects them, too few are ready, and the teacher is told that.
+      this.#addClassmates(lesson.size - joined().length).catch(() => {});
+      await this.#waitUntil(haveArrived, ARRIVED_WITHIN_MS);
+    }
+    // A node that has just loaded the lab may not have sent its key yet.
+    const signs = lab.protocol.signs?.(lesson.settings) ?? false;
+    const hasKey = (id: NodeId) => !signs || this.#keys.has(`${lab.name} ${id}`);
+    await this.#waitUntil(() => joined().every(hasKey), KEYS_WITHIN_MS);
+    return joined().filter(hasKey);
+  }
+
+  /** Too few are ready for the question that was asked, so the class gets the one for its real size, and reads why. */
+  async #askAgain(lab: AnyLab, lesson: Lesson, able: readonly NodeId[]): Promise<void> {
+    if (lab.groups || able.length < smallestGroup(lab)) throw new Error('too-few: Too few nodes are here to play.');
+    const asked = this.#questionFor(lab, lesson.settings, able, able.length);
+    const why = `Only ${able.length} of ${lesson.size} nodes are ready, so the question has changed.`;
+    const question = { ...asked.question, before: `${why} ${asked.question.before}` };
+    await this.#shared.update({ ...asked, question }, isAt(lesson));
+  }
+
+  /** Gives up after a while, or as soon as the lesson has moved on. */
+  async #waitUntil(isDone: () => boolean, withinMs: Milliseconds): Promise<void> {
     const { timers } = this.#observer.roomConnection;
-    const until = timers.now() + LINKED_WITHIN_MS;
-    while (!this.#observer.areLinked(teams) && timers.now() < until) await this.#sleep(LOOK_EVERY_MS);
+    const deadline = timers.now() + withinMs;
+    const isStillDue = isAt(this.#lesson);
+    while (!isDone() && isStillDue(this.#lesson) && timers.now() < deadline) await this.#sleep(LOOK_EVERY_MS);
   }
 
   /** If not everybody fits into the groups, simulated students watch rather than real ones. */
@@ -268,28 +323,22 @@ export class LessonLead {
 
   async #end(lab: AnyLab): Promise<void> {
     const lesson = this.#lesson;
-    const notes = this.#roundStateOf(lab, lesson);
-    const groups = notes.groups();
+    const groups = this.#roundStateOf(lab, lesson).groups();
     if (!hasGroups(groups)) return;
-    const script = scriptOf(lab, lesson.settings);
-    const isEarly = lesson.step < script.length - 1 || !groups.every(script.at(-1)!.until);
-    // Pairs and the like belong together, but each large group is a class of its own.
-    const teams: readonly Groups<AnyLabTypes>[] = lab.groups ? [groups] : groups.map((group) => [group]);
-    const endings: Ending[] = [];
-    for (const all of teams) {
-      const { outcome, result } = resultOf(lab, lesson, all, isEarly);
-      const team = lesson.groups.findIndex((ids) => ids.includes(all[0][0].id));
-      endings.push({ team, outcome, result, story: await this.#storyOf(lab, lesson, all) });
-    }
+    const { shown, typical } = await endRound({
+      lab,
+      lesson,
+      groups,
+      trace: this.#observer.watching.traceIndex,
+      rules: this.#rules,
+      nameOf: this.#names(),
+      storyOfRun: async (run) =>
+        (await import('../simulator.ts')).storyOfRun(lesson.settings as object as Assumptions, run),
+    });
     // Another page may have been faster, or the teacher has closed the lab.
-    if (this.#lesson.turn !== lesson.turn) return;
-    const inOrder = typicalFirst(endings);
-    const { result, outcome, story } = inOrder[0]!;
-    const shown = { result, outcome, story, endings: inOrder.length > 1 ? inOrder : [] };
-    await this.#shared.update({ phase: 'result', links: [], ...resultOf(lab, lesson, groups, isEarly), ...shown });
+    const isShown = await this.#shared.update({ phase: 'result', links: [], ...shown }, isAt(lesson));
     // The simulator only knows the lab's own protocol.
-    if (groups.flat().some(({ ownCode }) => ownCode !== null)) return;
-    const typical = teams.find(([[{ id }]]) => lesson.groups[inOrder[0]!.team]!.includes(id))!;
+    if (!isShown || typical.length === 0 || groups.flat().some(({ ownCode }) => ownCode !== null)) return;
     this.#offer = this.#offerWhatIf(lab, { ...lesson, groups: typical.map(([{ group }]) => group) }).catch(reportError);
   }
 
@@ -314,30 +363,6 @@ export class LessonLead {
   #names(): (id: NodeId) => string {
     const names = new Map(this.#observer.nodes().map(({ id, name }) => [id, name]));
     return (id) => names.get(id) ?? '';
-  }
-
-  /** If the story fails, perhaps because somebody has left, the round still gets its result. */
-  async #storyOf(lab: AnyLab, lesson: Lesson, groups: Groups<AnyLabTypes>): Promise<Lesson['story']> {
-    const { number, settings } = lesson;
-    try {
-      const run = lab.run?.(groups[0]);
-      if (run) {
-        const { storyOfRun } = await import('../simulator.ts');
-        return await storyOfRun(settings as object as Assumptions, run.number);
-      }
-      const story = storyOf(
-        {
-          ...{ lab, number, settings, rules: this.#rules },
-          trace: this.#observer.watching.traceIndex,
-          nameOf: this.#names(),
-        },
-        groups,
-      );
-      return v.is(lessonStorySchema, story) ? story : null;
-    } catch (error) {
-      reportError(error);
-      return null;
-    }
   }
 
   /** The teacher has cut a link, paused a node or the like. The lab's own steps don't count. */
@@ -471,7 +496,18 @@ export class LessonLead {
   }
 }
 
-const hasGroups = (groups: readonly Group<AnyLabTypes>[]): groups is Groups<AnyLabTypes> => groups.length > 0;
+/** Whether a lesson is still in the same phase of the same round. Its turn also changes with every step. */
+const isAt =
+  ({ number, phase }: Lesson) =>
+  (now: Lesson): boolean =>
+    now.number === number && now.phase === phase;
+
+/** The groups that this many nodes form. If the question names a number, each group has exactly that size. */
+function sizesFor(lab: AnyLab, { settings, size, teams }: Lesson, nodes: number): readonly number[] {
+  if (nodes < smallestGroup(lab)) return [];
+  const isOneGroup = teams.length === 0 && isSameQuestion(lab, settings, nodes, size);
+  return groupSizes(lab, settings, nodes, isOneGroup ? nodes : size);
+}
 
 /** A class's rounds, stored on the teacher's device. They outlive the page and the server. */
 

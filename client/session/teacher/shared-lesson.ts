@@ -5,7 +5,7 @@ import type { Observer } from './observer.ts';
 export class SharedLesson {
   readonly #room: Pick<Observer, 'network' | 'advanceLesson'>;
   readonly #changed: () => void;
-  #ordered: Promise<void> = Promise.resolve();
+  #ordered: Promise<unknown> = Promise.resolve();
   #supplement: Promise<unknown> = Promise.resolve();
   #changes = 0;
 
@@ -22,8 +22,13 @@ export class SharedLesson {
     return this.#changes > 0;
   }
 
-  update(some: Partial<Lesson>): Promise<void> {
-    const done = this.#supplement.then(() => this.#send(some));
+  /**
+   * Carries out what the teacher has ordered. Returns whether it did.
+   *
+   * @param belongs for a change that took time to prepare: whether the lesson is still the one that it was made for
+   */
+  update(some: Partial<Lesson>, belongs: (now: Lesson) => boolean = () => true): Promise<boolean> {
+    const done = this.#supplement.then(() => belongs(this.now) && this.#send(some).then(() => true));
     this.#ordered = done.catch(() => {});
     return done;
   }

@@ -83,11 +83,12 @@ export default {
   outcome: () => 'No',
   story,
   concept,
-  personalResult: ({ place, reported, at }, all) => {
-    if (place === 0) return 'You crashed before everyone knew the outcome.';
+  personalResult: ({ place, reported, at, downAt }, all) => {
+    if (place === 0) return downAt === null ? null : 'You crashed before everyone knew the outcome.';
     const others = paid(all).length > 0 ? 'although others paid' : 'and neither did anyone else';
     if (!reported.commits) return `You didn’t pay, ${others}.`;
-    const waited = Math.round((at.commits! - at.votes!) / 1_000);
+    const { votes: votedAt = Infinity, commits: paidAt = 0 } = at;
+    const waited = Math.round((paidAt - votedAt) / 1_000);
     return waited > 1 ? `You promised to pay, waited ${waited} seconds for the outcome, and paid.` : 'You paid.';
   },
   measures: {

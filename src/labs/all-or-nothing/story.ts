@@ -50,6 +50,7 @@ export const story: Teller<LabTypes> = (
 export const concept = (): Concept => ({
   name: 'two-phase commit',
   more: 'as long as you wait, you are in doubt',
-  read: 'Kleppmann, Designing Data-Intensive Applications, chapter 9',
+  read: 'Two-phase commit protocol',
   href: 'https://en.wikipedia.org/wiki/Two-phase_commit_protocol',
+  source: 'Kleppmann, Designing Data-Intensive Applications, chapter 9',
 });

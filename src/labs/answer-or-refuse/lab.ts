@@ -116,6 +116,8 @@ export default {
     const cake = reported.cake ?? heardBy(reported).find(({ ware, price }) => ware === 'cake' && price)?.price;
     return reported.policy === 'refuse' ? 'red' : cake ? `€${cake}` : null;
   },
+  hasResult: (all) =>
+    clerksOf(all).every(({ reported }) => reported.policy) && customersOf(all).some(({ reported }) => reported.isDone),
   result: ([all]) => {
     const [answer, refuse] = [placesOf(all, 'answer').length, placesOf(all, 'refuse').length];
     if (answer + refuse < 2) return 'The line between the clerks was never cut.';
@@ -136,6 +138,7 @@ export default {
     if (place === 2) return `You raised the price of cake to €${newest(all)}.`;
     if (place < 2)
       return `You were cut off, and ${reported.policy === 'answer' ? 'answered from your own list' : 'refused to answer'}.`;
+    if (!reported.isDone) return null;
     const cake = heardBy(reported).find(({ ware, price }) => ware === 'cake' && price)?.price;
     return cake
       ? `You heard that cake costs €${cake}. ${cake < newest(all) ? `By then, it cost €${newest(all)}` : 'That was right'}.`

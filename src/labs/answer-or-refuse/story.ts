@@ -17,15 +17,17 @@ export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }): Sto
   const newest = baker!.reported.cake ?? PRICE;
   const isOld = ({ ware, price }: Heard) => ware === 'cake' && price < newest;
   const [best] = customers
+    .filter(({ reported }) => reported.isDone)
     .map(({ id, reported }) => {
       const heard = heardBy(reported).sort((a, b) => Number(isOld(b)) - Number(isOld(a)));
       const [answered, refused] = [heard.find(({ price }) => price), heard.findLast(({ price }) => !price)];
       const shown = answered && refused ? [answered, refused] : heard.slice(0, 2);
       const complaints = shown.filter((each) => isOld(each) || !each.price).length;
-      return { id, shown, complaints, all: heard.length };
+      return { id, reported, shown, complaints, all: heard.length };
     })
     .sort((a, b) => b.complaints - a.complaints || a.all - b.all);
-  if (!cut || !best) return 'The line between the clerks was never cut. Play it again.';
+  if (!cut) return 'The line between the clerks was never cut. Play it again.';
+  if (!best) return 'No customer had finished asking. Play it again.';
 
   const customer = nameOf(best.id);
   const last = (type: Message<LabTypes>['type'], from: NodeId, to: NodeId, before: number) =>
@@ -37,12 +39,11 @@ export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }): Sto
         each.arrivesAt !== null &&
         each.arrivesAt < before + 5,
     );
-  const answers = best.shown.map((each) => {
-    const nth = heardBy(all.find(({ id }) => id === best.id)!.reported).findIndex(
-      ({ ware, place }) => ware === each.ware && place === each.place,
-    );
-    const { at } = reports.find(({ id, reported }) => id === best.id && heardBy(reported).length > nth)!;
-    const clerk = all[each.place]!.id;
+  const answers = best.shown.flatMap((each) => {
+    const nth = heardBy(best.reported).findIndex(({ ware, place }) => ware === each.ware && place === each.place);
+    const at = reports.find(({ id, reported }) => id === best.id && heardBy(reported).length > nth)?.at;
+    const clerk = all[each.place]?.id;
+    if (at === undefined || clerk === undefined) return [];
     const name = nameOf(clerk);
     const answer = last('price-answer', clerk, best.id, at);
     const says = each.price

@@ -90,6 +90,7 @@ export default {
     return { title: 'A customer', text };
   },
   badge: ({ isServed, isSilent }) => (isServed === false || isSilent ? 'red' : isServed ? 'green' : null),
+  hasResult: (all) => stuckOf(all) > 0 || all[0].reported.hasSign !== undefined,
   result: ([all]) => {
     const { stuck = 0, hasSign } = all[0].reported;
     if (hasSign !== undefined)

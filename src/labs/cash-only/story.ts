@@ -71,13 +71,15 @@ const CONCEPTS: { readonly [guard in LabTypes['settings']['guard']]: Concept } =
   'a till for cards': {
     name: 'a bulkhead',
     more: 'it’s named after the walls that keep a leaking ship afloat',
-    read: NYGARD,
+    read: 'Bulkhead pattern',
     href: 'https://learn.microsoft.com/en-us/azure/architecture/patterns/bulkhead',
+    source: NYGARD,
   },
   'a sign': {
     name: 'a circuit breaker',
-    read: NYGARD,
+    read: 'Fowler, Circuit Breaker, 2014',
     href: 'https://martinfowler.com/bliki/CircuitBreaker.html',
+    source: NYGARD,
   },
 };
 

@@ -98,6 +98,7 @@ export default {
     return { title: 'A buyer', text: `${text}${isAsked ? ' What happened to your first request?' : ''}` };
   },
   badge: ({ hasTicket }) => (hasTicket === undefined ? null : hasTicket ? 'green' : 'red'),
+  hasResult: (all) => allSold(all) > 0,
   result: ([all]) =>
     all ? `${buyersOf(all).length} of you wanted one ticket each. The shop sold ${allSold(all)}.` : '',
   outcome: ([all]) => answersFor(all[0].group.length - 1)[1 + Math.sign(allSold(all) - buyersOf(all).length)]!,

@@ -47,7 +47,7 @@ export const story: Teller<LabTypes> = (all, past, { remembers }): Story<LabType
 
 export const concept = ({ remembers }: LabTypes['settings']): Concept =>
   remembers
-    ? { name: 'idempotence', ...READ, href: 'https://en.wikipedia.org/wiki/Idempotence' }
+    ? { name: 'idempotence', ...READ, read: 'Idempotence', href: 'https://en.wikipedia.org/wiki/Idempotence' }
     : {
         name: 'at-least-once delivery',
         more: 'it does no harm if repeating a request changes nothing, which is called idempotence',
@@ -55,6 +55,7 @@ export const concept = ({ remembers }: LabTypes['settings']): Concept =>
       };
 
 const READ = {
-  read: 'Kleppmann, Designing Data-Intensive Applications, chapter 8',
+  read: 'Reliable messaging',
   href: 'https://en.wikipedia.org/wiki/Reliable_messaging',
+  source: 'Kleppmann, Designing Data-Intensive Applications, chapter 8',
 };

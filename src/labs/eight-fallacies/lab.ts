@@ -23,6 +23,8 @@ const customers = ([, , ...others]: Group<LabTypes>) => others;
 const haveGuessed = (all: Group<LabTypes>, rounds: number) =>
   customers(all).every(({ reported }) => (reported.guessed ?? 0) >= rounds);
 
+const faults = (count: number) => `${count} ${count === 1 ? 'fault' : 'faults'}`;
+
 const words = (all: readonly (string | false)[]) => all.filter((one) => one !== false).join(' ');
 
 /** Everything that a customer can see. */
@@ -103,14 +105,16 @@ export default {
       text: reported.things ? `What’s wrong? ${seen(self, nameOf)}` : words([before, lesson, fetches]),
     };
   },
+  hasResult: (all) => customers(all).some(({ reported }) => reported.guessed),
   result: ([all]) => {
     const best = Math.max(...customers(all).map(({ reported }) => reported.named ?? 0));
+    const shown = Math.max(...customers(all).map(({ reported }) => reported.guessed ?? 0));
     const [each, single] = [meanOf(all, 'latency'), meanOf(all, 'oneCall')];
     const times =
       single > 0
         ? `${THINGS} requests took ${each.toFixed(1)} s, a single one for all items ${single.toFixed(1)} s. `
         : '';
-    return `${times}The best of you spotted ${best} of ${FALLACIES.length} faults.`;
+    return `${times}The best of you spotted ${best} of ${faults(shown)}.`;
   },
   outcome: ([all]) => {
     const times = meanOf(all, 'latency') / meanOf(all, 'oneCall');
@@ -118,8 +122,8 @@ export default {
   },
   story,
   concept,
-  personalResult: ({ place, reported }) =>
-    place < 2 ? null : `You spotted ${reported.named ?? 0} of ${FALLACIES.length} faults.`,
+  personalResult: ({ reported: { named = 0, guessed } }) =>
+    guessed ? `You spotted ${named} of ${faults(guessed)}.` : null,
   measures: {
     named: {
       label: 'Faults spotted',

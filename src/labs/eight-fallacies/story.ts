@@ -8,8 +8,8 @@ const SHOWN = 3;
 export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }): Story<LabTypes> | string => {
   const [shop, , ...customers] = all;
   const measured = customers.find(({ reported }) => reported.latency && reported.oneCall);
-  const end = reports.find(({ id, reported }) => id === measured?.id && reported.was === 'latency')?.at;
-  const gets = messages.filter(({ type, from, sentAt }) => type === 'get' && from === measured?.id && sentAt < end!);
+  const end = reports.find(({ id, reported }) => id === measured?.id && reported.was === 'latency')?.at ?? -Infinity;
+  const gets = messages.filter(({ type, from, sentAt }) => type === 'get' && from === measured?.id && sentAt < end);
   const trips = gets
     .slice(-THINGS)
     .slice(0, SHOWN)
@@ -47,6 +47,6 @@ export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }): Sto
 export const concept = (): Concept => ({
   name: 'latency',
   more: 'ignoring it is one of the eight fallacies of distributed computing',
-  read: 'Fallacies of distributed computing, in Wikipedia',
+  read: 'Fallacies of distributed computing',
   href: 'https://en.wikipedia.org/wiki/Fallacies_of_distributed_computing',
 });

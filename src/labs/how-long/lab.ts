@@ -72,6 +72,7 @@ export default {
     };
   },
   badge: ({ suspects }) => (suspects ? 'red' : null),
+  hasResult: (all) => noticed(all).length > 0,
   result: ([all]) => {
     const alarms = falseAlarms(watchers(all).reduce((sum, self) => sum + alarmsOf(self), 0));
     const after = noticed(all).sort((a, b) => a - b);

@@ -60,6 +60,7 @@ export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }, { li
 
 export const concept = (): Concept => ({
   name: 'a failure detector',
-  read: 'Kleppmann, Designing Data-Intensive Applications, chapter 8',
+  read: 'Failure detector',
   href: 'https://en.wikipedia.org/wiki/Failure_detector',
+  source: 'Kleppmann, Designing Data-Intensive Applications, chapter 8',
 });

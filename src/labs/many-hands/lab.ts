@@ -1,13 +1,10 @@
 import { isComplete, oneOf, right, type Group, type Lab } from '../lab.ts';
 import { BOXES, countVotes, SLOWLY_MS, VOTES, type LabTypes } from './count-votes.ts';
-import { concept, story } from './story.ts';
+import { boxesFor, boxesOf, concept, secondsOf, story } from './story.ts';
 
 type Settings = LabTypes['settings'];
 
 const SLOWLY_S = SLOWLY_MS / 1_000;
-
-const boxesFor = (size: number) => BOXES * (size - 1);
-const boxesOf = ([office]: Group<LabTypes>) => boxesFor(office.group.length);
 
 /** How many whole seconds a class of this size takes, if a node counts a box in one second. */
 function secondsFor({ gives }: Settings, size: number): number {
@@ -81,8 +78,9 @@ export default {
     return { title: 'A counter', text };
   },
   badge: ({ box, boxes = 0 }) => (box === undefined ? null : `${boxes}`),
+  hasResult: ([office]) => (office.reported.boxes ?? 0) > 0,
   result: ([all]) => {
-    const [{ seconds, boxes: counted = 0 }, boxes] = [all[0].reported, boxesOf(all)];
+    const [seconds, counted, boxes] = [secondsOf(all), all[0].reported.boxes ?? 0, boxesOf(all)];
     if (seconds === undefined) return `You counted ${counted} of ${boxes} boxes.`;
     const alone = seconds > boxes ? ` One of you alone would have needed ${boxes}.` : '';
     return `It took ${seconds} seconds to count ${boxes} boxes, ${seconds < SLOWLY_S ? 'although' : 'because'} one phone was slow.${alone}`;
@@ -102,7 +100,7 @@ export default {
       theory: secondsFor,
       limits: ({ gives }) => ({ most: MOST_S[gives] }),
       covers: isUndisturbed,
-      mean: (all) => all[0].reported.seconds,
+      mean: secondsOf,
     },
     votes: {
       label: 'Votes for each box',

@@ -1,9 +1,16 @@
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import type { Concept, PlayerView, Story, Teller } from '../lab.ts';
-import { SLOWLY_MS, type LabTypes } from './count-votes.ts';
+import type { Concept, Group, PlayerView, Story, Teller } from '../lab.ts';
+import { BOXES, SLOWLY_MS, type LabTypes } from './count-votes.ts';
 
 /** A node saves what it reports before it sends anything. */
 const SAVES_MS: Milliseconds = 25;
+
+export const boxesFor = (size: number) => BOXES * (size - 1);
+export const boxesOf = ([office]: Group<LabTypes>) => boxesFor(office.group.length);
+
+/** How long it took to count all boxes. The office also reports how long it has taken so far. */
+export const secondsOf = (all: Group<LabTypes>) =>
+  all[0].reported.boxes === boxesOf(all) ? all[0].reported.seconds : undefined;
 
 const seconds = (ms: Milliseconds) => {
   const count = Math.round(ms / 1_000);
@@ -13,6 +20,7 @@ const seconds = (ms: Milliseconds) => {
 /** How long the others had to wait for the slow node, or who counted its box sooner. */
 export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }, { gives }): Story<LabTypes> | string => {
   const [office] = all;
+  if (secondsOf(all) === undefined) return 'The round ended before all boxes were counted. Play it again.';
   const slow = all.find(({ secret }) => secret.isSlow);
   const ofSlow = reports.filter(({ id }) => id === slow?.id);
   const isOther = ({ id }: PlayerView<LabTypes>) => id !== office.id && id !== slow?.id;
@@ -38,7 +46,7 @@ export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }, { gi
     ({ reported }) => typeof reported.box === 'number' && ofSlow.some((one) => one.reported.box === reported.box),
   );
   const copied = others.find(
-    ({ id, at, reported }) => id === copy?.id && reported.boxes! > (copy.reported.boxes ?? 0) && at > copy.at,
+    ({ id, at, reported }) => id === copy?.id && (reported.boxes ?? 0) > (copy.reported.boxes ?? 0) && at > copy.at,
   );
   if (gives === 'the last ones twice' && copy && copied) {
     const fast = nameOf(copy.id);

@@ -109,6 +109,7 @@ export default {
       return `It took ${count} ${count === 1 ? 'notification' : 'notifications'} to pass one lock around ${all.length} of you.`;
     const [some, of] = notifiedOf(all, settings);
     const isLeader = settings.about === 'a leader';
+    if (of === 0) return 'All customers had left, so there was nobody to notify.';
     return `${isLeader ? 'The leader' : 'A barista'} crashed. ${some} of ${of} ${isLeader ? 'others' : 'customers'} ${some === 1 ? 'was' : 'were'} notified${isLeader && some === 1 ? ' and took over' : ''}.`;
   },
   outcome: ([all], settings) => {

@@ -12,14 +12,13 @@ export const story: Teller<LabTypes> = (all, past, settings): Story<LabTypes> | 
 /** The lock passes from the first node to the second, while others wait. */
 function passed({ reports, nameOf }: Past<LabTypes>, { watches }: Settings): Story<LabTypes> | string {
   const [first, after] = reports.filter(({ reported }) => reported.hasHad);
-  const next = reports.find(({ id, reported }) => reported.holds && id === after?.id);
-  const notified = reports.filter(
-    ({ id, at, reported }) => reported.flashes && id !== after?.id && at > (first?.at ?? 0),
-  );
+  if (!first || !after) return 'The round ended before two of you had had the lock. Play it again.';
+  const next = reports.find(({ id, reported }) => reported.holds && id === after.id);
+  const notified = reports.filter(({ id, at, reported }) => reported.flashes && id !== after.id && at > first.at);
   const isCrowd = watches === 'the lock';
-  const woken = [...new Set(notified.flatMap(({ id, at }) => (at < after!.at ? id : [])))];
-  const third = notified.find(({ at }) => isCrowd || at > after!.at);
-  if (!first || !next || !after || !third) return GONE;
+  const woken = [...new Set(notified.flatMap(({ id, at }) => (at < after.at ? id : [])))];
+  const third = notified.find(({ at }) => isCrowd || at > after.at);
+  if (!next || !third) return GONE;
   const [a, b, c] = [first, next, third].map(({ id }) => nameOf(id));
   return {
     who: [...new Set([first.id, next.id, third.id, ...woken.slice(0, 3)])],

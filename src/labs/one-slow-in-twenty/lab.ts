@@ -45,6 +45,7 @@ export default {
     place === 0
       ? { title: 'The asker', text: 'You ask everyone, and need every reply.' }
       : { title: 'A replier', text: 'You reply whenever you are asked, sometimes slowly.' },
+  hasResult: ([asker]) => (asker.reported.asked ?? 0) > 0,
   result: ([all]) =>
     all[0].reported.asked ? `${requestsOf(all)} took a second.` : 'The first request was still waiting for replies.',
   outcome: ([all], settings) => {

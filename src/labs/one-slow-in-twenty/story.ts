@@ -35,7 +35,7 @@ export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }, { co
     messages: reply ? [...soon, reply] : soon,
     words: { 'question-answer': 'reply' },
     // The asker only counts a request when all replies have arrived.
-    shows: (id, { asked }) => (id === asker.id && asked === end.reported.asked! - 1 ? 'waits for replies' : null),
+    shows: (id, { asked }) => (id === asker.id && asked === (end.reported.asked ?? 0) - 1 ? 'waits for replies' : null),
     moments: reply
       ? [
           [

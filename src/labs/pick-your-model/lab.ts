@@ -74,6 +74,7 @@ export default {
     text: `Your device has simulated ${reported.runs ?? 0} of its ${shareOf(place, group.length)} classes.`,
   }),
   badge: ({ runs }) => (runs === undefined ? null : String(runs)),
+  hasResult: (all) => sum(all, 'runs') > 0,
   result: ([all], assumed) => {
     const [runs, safe, live] = [sum(all, 'runs'), sum(all, 'safe'), sum(all, 'live')];
     const [bad, good] = PROMISES[assumed.algorithm];
@@ -93,7 +94,9 @@ export default {
   story,
   concept,
   personalResult: ({ reported: { runs = 0, safe = 0 } }) =>
-    `Your device simulated ${runs} classes. ${safe < runs ? `${runs - safe} of them went wrong` : 'All stayed safe'}.`,
+    runs === 0
+      ? null
+      : `Your device simulated ${runs} classes. ${safe < runs ? `${runs - safe} of them went wrong` : 'All stayed safe'}.`,
   measures: {
     safe: {
       label: 'Runs that stayed safe',

@@ -33,6 +33,7 @@ export const story: Teller<LabTypes> = (_all, _past, { algorithm }): Story<LabTy
 export const concept = (): Concept => ({
   name: 'a system model',
   more: 'it’s what you assume about delays and failures',
-  read: 'Kleppmann, Designing Data-Intensive Applications, chapter 8',
+  read: 'Safety and liveness properties',
   href: 'https://en.wikipedia.org/wiki/Safety_and_liveness_properties',
+  source: 'Kleppmann, Designing Data-Intensive Applications, chapter 8',
 });

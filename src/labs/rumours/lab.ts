@@ -1,6 +1,6 @@
 import { isComplete, anyOf, between, oneOf, right, textOf, type Group, type Lab, type Question } from '../lab.ts';
 import { CALLS, gossip, type LabTypes } from './gossip.ts';
-import { callsOf, concept, heardIn, knownBy, lastHeard, story } from './story.ts';
+import { callsOf, concept, hasDiedOut, heardIn, knownBy, lastHeard, story } from './story.ts';
 
 type Settings = LabTypes['settings'];
 
@@ -122,8 +122,7 @@ export default {
     { label: 'One of you knows a rumour', until: ([first]) => first.reported.rumour !== undefined },
     {
       label: 'The rumour spreads',
-      until: (all) =>
-        unaware(all) === 0 || all.every(({ reported }) => (reported.now ?? 0) > lastHeard(all) + CALLS[way]),
+      until: (all) => unaware(all) === 0 || hasDiedOut(all, way),
       howFar: (all) => 1 - unaware(all) / all.length,
     },
   ],
@@ -135,10 +134,14 @@ export default {
     return { title, text: `${how}: ‘${rumour}’.` };
   },
   badge: ({ heardIn }) => (typeof heardIn === 'number' ? `${heardIn}` : null),
-  result: ([all]) =>
-    unaware(all) > 0
+  hasResult: (all) => knownBy(all, lastHeard(all)) > 1,
+  result: ([all], { way }) => {
+    if (unaware(all) === 0)
+      return `All ${all.length} of you knew the rumour after ${lastHeard(all)} rounds and ${callsOf(all)} calls.`;
+    return hasDiedOut(all, way)
       ? `${unaware(all)} of you never heard the rumour.`
-      : `All ${all.length} of you knew the rumour after ${lastHeard(all)} rounds and ${callsOf(all)} calls.`,
+      : `${all.length - unaware(all)} of you knew the rumour, and ${unaware(all)} hadn’t heard it yet.`;
+  },
   outcome: ([all], settings) => {
     const size = all[0].group.length;
     const [low, middle, high, most] = question(settings, size).answers.map(textOf);
@@ -151,7 +154,7 @@ export default {
   concept,
   personalResult: (self, all) => {
     if (self.place === 0) return 'You started the rumour.';
-    if (heardIn(self) === Infinity) return 'You never heard the rumour.';
+    if (heardIn(self) === Infinity) return 'The rumour didn’t reach you.';
     return `You heard the rumour in round ${heardIn(self)}. ${knownBy(all, heardIn(self) - 1)} of you knew it before you.`;
   },
   measures: {

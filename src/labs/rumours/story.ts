@@ -1,9 +1,13 @@
 import type { Concept, Group, PlayerView, Story, Teller } from '../lab.ts';
-import type { LabTypes } from './gossip.ts';
+import { CALLS, type LabTypes } from './gossip.ts';
 
 export const heardIn = ({ reported }: PlayerView<LabTypes>) => reported.heardIn ?? Infinity;
 export const knownBy = (all: Group<LabTypes>, round: number) => all.filter((self) => heardIn(self) <= round).length;
 export const lastHeard = (all: Group<LabTypes>) => Math.max(...all.map(({ reported }) => reported.heardIn ?? 0));
+
+/** Whether everyone who knows the rumour has stopped passing it on. */
+export const hasDiedOut = (all: Group<LabTypes>, way: LabTypes['settings']['way']) =>
+  all.every(({ reported }) => (reported.now ?? 0) > lastHeard(all) + CALLS[way]);
 
 /** Calls go on after everyone knows the rumour. Those don’t count. */
 export const callsOf = (all: Group<LabTypes>) =>
@@ -23,6 +27,9 @@ export const story: Teller<LabTypes> = (
     reports.find((report) => report.id === id && typeof report.reported.heardIn === 'number')?.at;
   const calls = messages.filter(({ type }) => type === 'tell' || type === 'ask');
   const unaware = all.length - knownBy(all, lastHeard(all));
+  if (unaware > 0 && !hasDiedOut(all, way)) return 'The rumour was still spreading. Play it again to see how it ends.';
+  const lastCall = calls.at(-1);
+  if (!lastCall) return 'No call was recorded, so nobody knows how the rumour spread. Play it again.';
   const half = inOrder.find(
     (one) => heardIn(one) > 1 && heardIn(one) < heardIn(last) && 2 * knownBy(all, heardIn(one)) >= all.length,
   );
@@ -40,14 +47,14 @@ export const story: Teller<LabTypes> = (
         [lost.from, lost.sentAt, `${from} knew the rumour and called ${to}, but the call got lost.`],
         [
           lost.to,
-          calls.at(-1)!.sentAt + 1_000,
+          lastCall.sentAt + 1_000,
           `The plan has only one call for each of you. So ${to} never heard the rumour, and couldn’t pass it on.`,
         ],
       ],
     };
   }
 
-  const end = heardAt(last) ?? calls.at(-1)!.sentAt;
+  const end = heardAt(last) ?? lastCall.sentAt;
   /** The last node, the one that told it, and so on back to the first. */
   const chain = [last];
   for (let { from } = last.reported; from && chain.length < all.length; from = chain.at(-1)!.reported.from)
@@ -65,7 +72,7 @@ export const story: Teller<LabTypes> = (
     who: inOrder.filter((one) => shown.includes(one)).map(({ id }) => id),
     ...{ messages: calls.filter(({ sentAt }) => sentAt <= end), words, shows },
     moments: [
-      ...(second === last
+      ...(second === last || heardIn(second) === Infinity
         ? []
         : [
             [
@@ -78,7 +85,7 @@ export const story: Teller<LabTypes> = (
         ? [
             [
               half.id,
-              heardAt(half)!,
+              heardAt(half) ?? end,
               `After ${heardIn(half)} rounds, ${knownBy(all, heardIn(half))} of you knew it.`,
             ] as const,
           ]
@@ -86,7 +93,9 @@ export const story: Teller<LabTypes> = (
       [
         last.id,
         end,
-        unaware === 0 ? says : `Everyone who knew it had told it twice, and stopped. Nobody had reached ${name}.`,
+        unaware === 0
+          ? says
+          : `Everyone who knew it had ${way === 'tell twice' ? 'told it twice, and stopped' : 'stopped calling'}. Nobody had reached ${name}.`,
       ],
     ],
   };
@@ -101,6 +110,7 @@ const NAMES: { readonly [way in LabTypes['settings']['way']]: Pick<Concept, 'nam
 
 export const concept = ({ way }: LabTypes['settings']): Concept => ({
   ...NAMES[way],
-  read: 'Demers et al., Epidemic Algorithms for Replicated Database Maintenance, 1987',
+  read: 'Gossip protocol',
   href: 'https://en.wikipedia.org/wiki/Gossip_protocol',
+  source: 'Demers et al., Epidemic Algorithms for Replicated Database Maintenance, 1987',
 });

@@ -8,7 +8,7 @@ export const SESSION_S = 3;
 export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }, { sleepS }): Story<LabTypes> | string => {
   const [storage, ...workers] = all;
   const writes = messages.filter(({ type, arrivesAt }) => type === 'write' && arrivesAt !== null);
-  const lateAt = reports.find(({ id, reported }) => id === storage.id && reported.uncheckedLate! > 0)?.at;
+  const lateAt = reports.find(({ id, reported }) => id === storage.id && (reported.uncheckedLate ?? 0) > 0)?.at;
   const offBy = ({ arrivesAt }: Message<LabTypes>) => Math.abs(arrivesAt! - lateAt!);
   const write =
     lateAt === undefined
@@ -21,7 +21,8 @@ export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }, { sl
   const { id, downAt, upAt, reported } = sleeper;
   // A phone that falls asleep by itself doesn't say when.
   const isKnown = downAt !== null && downAt < write.sentAt;
-  const asleepAt = isKnown ? downAt : sleeper.at.token!;
+  const asleepAt = isKnown ? downAt : sleeper.at.token;
+  if (asleepAt === undefined) return 'Some reports got lost, so nobody knows who held the lock. Play it again.';
   const next = reports.find((one) => one.reported.holds && one.id !== id && one.at > asleepAt && one.at < write.sentAt);
   const name = nameOf(id);
   return {

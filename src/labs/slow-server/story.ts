@@ -71,7 +71,7 @@ function aSpike([server]: Group<LabTypes>, past: Past<LabTypes>, { callers, refu
   const ofServer = reports.filter(({ id }) => id === server.id);
   const began = ofServer.find(({ reported }) => reported.second === RUSH.from);
   const silent = reports.find(({ at, reported }) => reported.newestMs === null && at > (began?.at ?? Infinity));
-  const long = ofServer.findLastIndex(({ reported }) => reported.waiting! >= LONG_QUEUE);
+  const long = ofServer.findLastIndex(({ reported }) => (reported.waiting ?? 0) >= LONG_QUEUE);
   if (!began || !silent || long < 0) return 'The load spike did no harm this time. Play it again.';
 
   const end = ofServer[long + 1];
@@ -107,7 +107,7 @@ export const concept = ({ callers, refuses }: Settings): Concept => {
   if (refuses) return { name: 'load shedding', read, href };
   if (callers === 'seldom ask again') return { name: 'a retry budget', read, href };
   return callers === 'wait'
-    ? { name: 'queueing', read: 'Queueing theory, on Wikipedia', href: 'https://en.wikipedia.org/wiki/Queueing_theory' }
+    ? { name: 'queueing', read: 'Queueing theory', href: 'https://en.wikipedia.org/wiki/Queueing_theory' }
     : {
         name: 'a metastable failure',
         read: 'Bronson et al., Metastable Failures in Distributed Systems, 2021',

@@ -5,7 +5,7 @@ import type { LabTypes } from './hashing.ts';
 export const coats = (count = 0) => (count === 0 ? 'no coats' : `${count} ${count === 1 ? 'coat' : 'coats'}`);
 
 const mostOf = (all: readonly PlayerView<LabTypes>[], field: 'had' | 'moved') =>
-  all.reduce((a, b) => (b.reported[field]! > a.reported[field]! ? b : a));
+  all.reduce((a, b) => ((b.reported[field] ?? 0) > (a.reported[field] ?? 0) ? b : a));
 
 /** Shows who got the coats of the person who went home, and who else gave some away or has too many. */
 export const story: Teller<LabTypes> = (all, { messages, nameOf }, { rule }): Story<LabTypes> | string => {
@@ -34,9 +34,9 @@ export const story: Teller<LabTypes> = (all, { messages, nameOf }, { rule }): St
 
   if (rule === 'remainder') {
     const giver = mostOf(others, 'moved');
-    const { had, moved } = giver.reported;
+    const { had, moved = 0 } = giver.reported;
     const gaveAt = moves.find(({ from }) => from === giver.id)?.sentAt ?? end;
-    const total = all.reduce((sum, { reported }) => sum + reported.moved!, 0);
+    const total = all.reduce((sum, { reported }) => sum + (reported.moved ?? 0), 0);
     return tell(
       [giver.id, ...takersFrom(giver).slice(0, 3)],
       [
@@ -69,8 +69,9 @@ export const story: Teller<LabTypes> = (all, { messages, nameOf }, { rule }): St
 };
 
 const READ = {
-  read: 'Karger et al., Consistent Hashing and Random Trees, 1997',
+  read: 'Consistent hashing',
   href: 'https://en.wikipedia.org/wiki/Consistent_hashing',
+  source: 'Karger et al., Consistent Hashing and Random Trees, 1997',
 };
 
 export const concept = ({ rule }: LabTypes['settings']): Concept =>

@@ -89,6 +89,7 @@ export default {
     };
   },
   badge: ({ colour }) => colour ?? null,
+  hasResult: (all) => chosen(all).size > 0,
   result: ([all]) => {
     const colours = [...chosen(all)].join(' and ') || 'no colour';
     return `You agreed on ${colours}. ${ballots(burned(all))} failed.`;
@@ -98,7 +99,7 @@ export default {
   concept,
   personalResult: ({ place, reported, downAt }) => {
     if (place < PROPOSERS)
-      return `${ballots(reported.burned ?? 0)} of yours failed. ${reported.colour ? `Then you agreed on ${reported.colour}` : 'You ran out of time'}.`;
+      return `${ballots(reported.burned ?? 0)} of yours failed. ${reported.colour ? `Then you agreed on ${reported.colour}` : reported.gaveUp ? 'You ran out of time' : 'You were still trying when the round ended'}.`;
     if (reported.delays) return 'You delayed messages. That can prevent agreement, but it can’t cause two colours.';
     return downAt === null ? null : 'You crashed, but your disk kept what you had promised and accepted.';
   },

@@ -22,7 +22,7 @@ export const story: Teller<LabTypes> = ([one, two], past): Story<LabTypes> | str
   // The proposer that asked first to accept the colour had the lower ballot.
   const [first] = [one, two]
     .flatMap(({ id, reported, at }) => {
-      const own = messages.filter(({ from, sentAt }) => from === id && sentAt < at.colour!);
+      const own = messages.filter(({ from, sentAt }) => from === id && sentAt < (at.colour ?? -Infinity));
       const prepared = own.findLast(({ type }) => type === 'prepare')?.sentAt ?? 0;
       const accepts = own.filter(({ type, sentAt }) => type === 'accept' && sentAt > prepared);
       return reported.colour && accepts[0] ? [{ id, accepts, since: accepts[0].sentAt, colour: reported.colour }] : [];
@@ -34,7 +34,8 @@ export const story: Teller<LabTypes> = ([one, two], past): Story<LabTypes> | str
     const c = failures.find(({ at }) => b && at > b.at);
     if (!a || !b || !c) return 'Too few replies arrived to choose a colour. Play it again, or in a larger class.';
     const refusals = [a, b, c].flatMap(
-      ({ id, at }) => messages.find(({ to, arrivesAt }) => to === id && Math.abs(arrivesAt! - at) < AT_ONCE_MS) ?? [],
+      ({ id, at }) =>
+        messages.find(({ to, arrivesAt }) => to === id && Math.abs((arrivesAt ?? Infinity) - at) < AT_ONCE_MS) ?? [],
     );
     const again = `${nameOf(a.id)} tried again with an even higher number, so ${nameOf(b.id)}’s ballot failed.`;
     return {

@@ -24,9 +24,10 @@ export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }): Sto
 
   const sent = all.reduce((sum, { reported }) => sum + (reported.sent ?? 0), 0);
   const lied = reports.find(({ reported }) => reported.lie);
-  if (lied) {
+  if (lied?.reported.lie) {
     const next = messages.find(({ type, from }) => type === 'lead' && from !== leader)?.from;
-    const end = reports.findLast(({ id, reported }) => id === (next ?? others[0]!.id) && reported.list)!;
+    const end = reports.findLast(({ id, reported }) => id === (next ?? others[0]!.id) && reported.list);
+    if (!end) return 'The round ended before the others could react to the lie. Play it again.';
     return {
       who: [[leader, 'the liar'], ...others.map(({ id }) => id)],
       messages: messages.filter(
@@ -36,7 +37,7 @@ export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }): Sto
       shows,
       moments: [
         [last.id, last.at, `After ${sent} messages, the first order is on all lists.`],
-        [leader, lied.at, `${name}, the leader, starts to cheat: it ${LIES[lied.reported.lie!]}.`],
+        [leader, lied.at, `${name}, the leader, starts to cheat: it ${LIES[lied.reported.lie]}.`],
         [
           end.id,
           end.at,
@@ -54,6 +55,8 @@ export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }): Sto
         !messages.slice(0, i).some(({ type, from, to }) => type === phase && from === each.from && to === each.to),
     ),
   ) as [Message<LabTypes>[], Message<LabTypes>[], Message<LabTypes>[]];
+  const [echo] = prepared;
+  if (!echo) return 'The messages of the first order weren’t recorded. Play it again.';
   return {
     who: [[leader, 'the leader'], ...others.map(({ id }) => id)],
     messages: [...proposed, ...prepared, ...committed],
@@ -61,11 +64,7 @@ export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }): Sto
     shows,
     moments: [
       [leader, proposal.sentAt, `${name} tells the others about an order: ${proposed.length} messages.`],
-      [
-        prepared[0]!.from,
-        prepared[0]!.sentAt,
-        `Each of them tells everyone what ${name} said: ${prepared.length} messages.`,
-      ],
+      [echo.from, echo.sentAt, `Each of them tells everyone what ${name} said: ${prepared.length} messages.`],
       [last.id, last.at, `Everyone confirms that it’s the same: ${committed.length} messages.`],
     ],
   };

@@ -49,7 +49,8 @@ export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }, { me
   return {
     who: [first.id, second.id],
     messages: messages.filter(
-      ({ type, to, arrivesAt }) => type === 'lacks' && to === merged.id && Math.abs(arrivesAt! - merged.at) < 5,
+      ({ type, to, arrivesAt }) =>
+        type === 'lacks' && to === merged.id && Math.abs((arrivesAt ?? Infinity) - merged.at) < 5,
     ),
     words: { lacks: 'merge' },
     shows: (_id, { captain, money }) => {
@@ -64,8 +65,9 @@ export const concept = ({ merge }: LabTypes['settings']): Concept =>
   ({
     'the last write wins': {
       name: 'last write wins',
-      read: 'Kleppmann, Designing Data-Intensive Applications, chapter 5',
+      read: 'Eventual consistency',
       href: 'https://en.wikipedia.org/wiki/Eventual_consistency',
+      source: 'Kleppmann, Designing Data-Intensive Applications, chapter 5',
     },
     'keep both': {
       name: 'keeping siblings',
@@ -75,7 +77,8 @@ export const concept = ({ merge }: LabTypes['settings']): Concept =>
     'a CRDT': {
       name: 'a CRDT',
       more: 'a data type whose copies merge by themselves',
-      read: 'Shapiro et al., Conflict-free Replicated Data Types, 2011',
+      read: 'About CRDTs',
       href: 'https://crdt.tech',
+      source: 'Shapiro et al., Conflict-free Replicated Data Types, 2011',
     },
   })[merge];

@@ -3,7 +3,7 @@ import type { LabTypes } from './terms.ts';
 
 const did = ({ reported }: PlayerView<LabTypes>) => (reported.attacks ? 'attacked' : 'stayed');
 
-const saidTo = ({ reported }: PlayerView<LabTypes>) => reported.heard!.split(', ');
+const saidTo = ({ reported }: PlayerView<LabTypes>) => reported.heard?.split(', ') ?? [];
 
 /** A loyal lieutenant that heard a lie, and what it decided. Groups of three have the most to tell. */
 export const story: Teller<LabTypes> = (
@@ -12,7 +12,9 @@ export const story: Teller<LabTypes> = (
   { signed, ties, traitors },
 ): Story<LabTypes> | string => {
   const [commander, ...lieutenants] = group;
-  const traitor = group.find(({ secret }) => secret.isTraitor)!;
+  const traitor = group.find(({ secret }) => secret.isTraitor);
+  if (!traitor || group.some(({ reported }) => reported.attacks === undefined))
+    return 'The round ended before everybody had decided. Play it again.';
   const loyal = lieutenants.filter((one) => one !== traitor);
   const [chief, liar] = [nameOf(commander.id), nameOf(traitor.id)];
   const sent = (from: PlayerView<LabTypes>, to: PlayerView<LabTypes>) =>
@@ -111,7 +113,7 @@ export const story: Teller<LabTypes> = (
       ...(group.length > 3 ? [] : [[commander.id, order.sentAt, `${chief} ordered: ${truth}.`] as const]),
       lied
         ? [traitor.id, lied.sentAt, `${liar}, the traitor, told ${name} the opposite: ${lie}.`]
-        : [traitor.id, order.arrivesAt!, `${liar}, the traitor, heard it and said nothing.`],
+        : [traitor.id, order.arrivesAt ?? order.sentAt, `${liar}, the traitor, heard it and said nothing.`],
       [victim.id, victim.at.attacks!, why],
     ],
   };

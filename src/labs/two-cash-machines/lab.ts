@@ -75,6 +75,7 @@ export default {
     return { title: 'A customer', text };
   },
   badge: ({ got }) => (got === undefined ? null : got > 0 ? 'green' : 'red'),
+  hasResult: (all) => paidBy(all) + refusedBy(all) > 0,
   result: ([all]) => {
     const [paid, refused] = [paidBy(all), refusedBy(all)];
     const end =

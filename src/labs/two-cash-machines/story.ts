@@ -6,17 +6,18 @@ import { ACCOUNT, WANTED, type LabTypes } from './account.ts';
 export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }, { limit }): Story<LabTypes> | string => {
   const machines = all.slice(0, 2).map(({ id }) => id);
   const end = reports.find(({ reported }) => reported.balance !== undefined);
-  const left = end?.reported.balance ?? 0;
+  if (!end) return 'The round ended before the machines were connected again. Play it again.';
+  const left = end.reported.balance ?? 0;
   const [first, second] = machines
-    .flatMap((id) => reports.find((one) => one.id === id && one.reported.paid! + WANTED > limit) ?? [])
+    .flatMap((id) => reports.find((one) => one.id === id && (one.reported.paid ?? -Infinity) + WANTED > limit) ?? [])
     .sort((a, b) => a.at - b.at);
   const shows = (id: NodeId, { balance, paid = 0, got }: Report<LabTypes>['reported']) => {
     if (!machines.includes(id)) return got ? `has €${got}` : null;
     const money = balance ?? ACCOUNT - paid;
     return money < 0 ? `−€${-money}` : `€${money} left`;
   };
-  const arrived = messages.filter(({ arrivesAt }) => arrivesAt !== null && arrivesAt <= (end?.at ?? 0) + 5);
-  if (end && left < 0 && first && second) {
+  const arrived = messages.filter(({ arrivesAt }) => arrivesAt !== null && arrivesAt <= end.at + 5);
+  if (left < 0 && first && second) {
     const [a, b] = [nameOf(first.id), nameOf(second.id)];
     return {
       who: machines.map((id) => [id, 'a cash machine']),
@@ -34,10 +35,10 @@ export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }, { li
     };
   }
 
-  const customer = reports.findLast(({ reported }) => reported.isDone && reported.refused! > 0);
+  const customer = reports.findLast(({ reported }) => reported.isDone && (reported.refused ?? 0) > 0);
   const asks = arrived.filter(({ from, type }) => from === customer?.id && type === 'withdraw');
   const [one, other] = asks.slice(-2);
-  if (!end || !customer || !one || !other) return 'The money was enough for everyone this time.';
+  if (!customer || !one || !other) return 'The money was enough for everyone this time.';
   const [a, b] = [nameOf(one.to), nameOf(other.to)];
   const paid = WANTED * Math.floor(limit / WANTED);
   return {
@@ -64,6 +65,7 @@ export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }, { li
 export const concept = ({ limit }: LabTypes['settings']): Concept => ({
   name: 'the CAP theorem',
   ...(limit > 0 && { more: 'a limit for each machine is called escrow' }),
-  read: 'Kleppmann, Designing Data-Intensive Applications, chapter 9',
+  read: 'CAP theorem',
   href: 'https://en.wikipedia.org/wiki/CAP_theorem',
+  source: 'Kleppmann, Designing Data-Intensive Applications, chapter 9',
 });

@@ -4,20 +4,23 @@ import type { LabTypes } from './generals.ts';
 /** The messenger that was caught or late, if there was one, and what the pair did at dawn. */
 export const story: Teller<LabTypes> = (pair, { messages, nameOf }, settings): Story<LabTypes> | string => {
   const { messages: last, isLate, loss } = settings;
+  const [first] = messages;
+  const [a, b] = pair.map(({ at }) => at.attacks);
+  if (a === undefined || b === undefined) return 'The round ended before both generals had decided. Play it again.';
   const caught = messages.findIndex(({ arrivesAt }) => arrivesAt === null);
   const number = caught < 0 ? last : caught + 1;
   // The generals take turns.
   const [sender, partner] = number % 2 === 1 ? pair : [pair[1], pair[0]];
   const name = nameOf(sender.id);
-  const dawn = Math.max(...pair.map(({ at }) => at.attacks!));
+  const dawn = Math.max(a, b);
   const attackers = pair.filter(({ reported }) => reported.attacks);
   const isLost = caught >= 0 || isLate;
 
   const moments: Story<LabTypes>['moments'][number][] = [];
-  if (number > 1 && (attackers.length === 1 || !isLost))
-    moments.push([pair[0].id, messages[0]!.sentAt, `The plan: exchange ${last} messages, then attack.`]);
-  if (isLost) {
-    const sentAt = messages[number - 1]?.sentAt ?? sender.at.sent!;
+  if (first && number > 1 && (attackers.length === 1 || !isLost))
+    moments.push([pair[0].id, first.sentAt, `The plan: exchange ${last} messages, then attack.`]);
+  const sentAt = messages[number - 1]?.sentAt ?? sender.at.sent;
+  if (isLost && sentAt !== undefined) {
     const fate = caught < 0 ? 'was late' : 'was caught';
     moments.push([sender.id, sentAt, `${name} sent message ${number}, but the messenger ${fate}.`]);
   }
@@ -49,6 +52,7 @@ export const story: Teller<LabTypes> = (pair, { messages, nameOf }, settings): S
 export const concept = ({ loss, isLate }: LabTypes['settings']): Concept => ({
   name: 'the Two Generals’ Problem',
   ...(loss === 0 && !isLate && { more: 'it only has a solution if no message can be lost' }),
-  read: 'Gray, Notes on Data Base Operating Systems, 1978',
+  read: 'Two Generals’ Problem',
   href: 'https://en.wikipedia.org/wiki/Two_Generals%27_Problem',
+  source: 'Gray, Notes on Data Base Operating Systems, 1978',
 });

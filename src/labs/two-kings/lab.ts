@@ -159,8 +159,10 @@ export default {
   /** Followers of the first leader are blue, and those of any other leader are green. */
   badge: ({ leader, leads, first = leader }) =>
     leads ? '♚' : leader ? (leader === first ? 'blue' : 'green') : leader === null ? 'red' : null,
+  /** Logs only show what was lost once the split is over. */
+  hasResult: (all, { asks }) => asks !== ASKS_LOG && hadLeader(all) && stayed(all).length > 0 && haveSeenIt(all),
   result: ([all], { by, breaks, asks }) => {
-    if (!haveSeenIt(all)) return 'Too many of you left to say how it ended.';
+    if (!haveSeenIt(all) || (asks === ASKS_LOG && isHalf(all))) return 'Too many of you left to say how it ended.';
     if (breaks === 'a pause')
       return takenOver(all)
         ? 'When the old leader woke up, it still believed that it led. By then, the others had a new one.'

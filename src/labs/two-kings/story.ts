@@ -100,8 +100,9 @@ export const concept = ({ by, breaks, asks }: LabTypes['settings']): Concept => 
     return {
       name: 'a process pause',
       more: 'a term number gives the old leader away',
-      read: 'Kleppmann, Designing Data-Intensive Applications, chapter 8',
+      read: 'Kleppmann, How to do distributed locking, 2016',
       href: 'https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html',
+      source: 'Kleppmann, Designing Data-Intensive Applications, chapter 8',
     };
   if (by === 'a majority' && asks === 'what’s in the log' && breaks === 'the class')
     return {
@@ -111,7 +112,7 @@ export const concept = ({ by, breaks, asks }: LabTypes['settings']): Concept => 
       href: 'https://raft.github.io/raft.pdf',
     };
   if (breaks === 'the leader')
-    return { name: 'failover', read: 'Failover, in Wikipedia', href: 'https://en.wikipedia.org/wiki/Failover' };
+    return { name: 'failover', read: 'Failover', href: 'https://en.wikipedia.org/wiki/Failover' };
   return by === 'a majority'
     ? { name: 'a quorum', read, href: 'https://raft.github.io/raft.pdf' }
     : {

@@ -20,9 +20,7 @@ const CLOCKS: { readonly [clocks in LabTypes['settings']['clocks']]: string } = 
   'all off': 'Each clock is up to half a second fast or slow.',
 };
 
-/** If somebody has left, nobody knows what their clock did. */
-
-/** For each answer, whether it seems to come before its question. */
+/** For each answer, whether it seems to come before its question. If somebody has left, nobody knows. */
 const reversed = (all: Group<LabTypes>, by: 'byWall' | 'byLamport') =>
   isComplete(all) ? all.flatMap(({ reported }) => outOf(reported[by] ?? 0, reported.answers ?? 0)) : [];
 
@@ -93,6 +91,7 @@ export default {
     };
   },
   badge: ({ guess, order }) => (guess === undefined ? null : guess === order ? 'green' : 'red'),
+  hasResult: (all) => all.some(({ reported }) => reported.answers),
   result: ([all]) => {
     const answers = reversed(all, 'byWall');
     return answers.length === 0

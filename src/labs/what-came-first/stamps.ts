@@ -40,6 +40,9 @@ const reports = {
   answers: v.number(),
   byWall: v.number(),
   byLamport: v.number(),
+  /** The answer that seems to come longest before its question: who gave it, and how much earlier its timestamp is. */
+  earliest: nodeIdSchema,
+  earlierMs: v.number(),
   /** How often the vector clock was wrong about two events whose order is known. */
   misjudged: v.number(),
   /** One of its own events, one of another node's, and which came first. */
@@ -83,6 +86,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   let answers = 0;
   let byWall = 0;
   let byLamport = 0;
+  let earlierMs = 0;
   let misjudged = 0;
 
   const happens = (did: Event['did'], whom: NodeId): Stamp => {
@@ -116,6 +120,10 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
         hear(answered);
         answers += 1;
         if (answered.wall < asked.wall) byWall += 1;
+        if (asked.wall - answered.wall > earlierMs) {
+          earlierMs = asked.wall - answered.wall;
+          host.report({ earliest: whom, earlierMs });
+        }
         if (answered.lamport <= asked.lamport) byLamport += 1;
         orderOf(asked, answered, 'before');
       }

@@ -1,41 +1,48 @@
-import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import type { Concept, Story, Teller } from '../lab.ts';
+import type { Milliseconds } from '../../vocabulary.ts';
+import { type Concept, isComplete, type PlayerView, type Story, type Teller } from '../lab.ts';
 import type { LabTypes } from './stamps.ts';
 
-/** The answer that came longest before its question, by the clocks of those two. */
+/** Devices whose clocks are set automatically agree at least this well. */
+const USUAL_SKEW_MS: Milliseconds = 100;
+
+/**
+ * The answer that came longest before its question. It's chosen by the timestamps that the nodes compared, as in the
+ * headline. The times of messages can't replace them: a question may have waited for the disk, or been retried.
+ */
 export const story: Teller<LabTypes> = (all, { messages, nameOf }, { clocks }): Story<LabTypes> | string => {
-  const fastBy = (id: NodeId): Milliseconds => {
-    const { one = 0, each = 0 } = all.find((seen) => seen.id === id)?.secret ?? {};
-    return { 'all right': 0, 'one ahead': one, 'all off': each }[clocks];
+  if (!isComplete(all)) return 'Play it again with everybody who is here.';
+  const [asker] = all
+    .filter(({ reported }) => reported.byWall)
+    .sort((a, b) => (b.reported.earlierMs ?? 0) - (a.reported.earlierMs ?? 0));
+  if (!asker) return 'The clocks agreed well enough: by timestamp, every answer came after its question.';
+  const { earliest, earlierMs = 0 } = asker.reported;
+  const answerer = all.find(({ id }) => id === earliest);
+  const arrived = messages.filter(({ arrivesAt }) => arrivesAt !== null);
+  const asked = arrived.find(({ type, from, to }) => type === 'ask' && from === asker.id && to === earliest);
+  const answered = arrived.find(({ type, from, to }) => type === 'ask-answer' && from === earliest && to === asker.id);
+  if (!answerer || !asked || !answered?.arrivesAt)
+    return 'Some messages weren’t recorded, so there is no picture of those answers. Play it again.';
+
+  const fastBy = ({ secret }: PlayerView<LabTypes>): Milliseconds =>
+    ({ 'all right': 0, 'one ahead': secret.one, 'all off': secret.each })[clocks];
+  // The lab only knows the errors that it has added. A device's own clock may be wrong, too.
+  const addedMs = fastBy(asker) - fastBy(answerer);
+  const isExplained = addedMs > 0 && earlierMs <= addedMs + USUAL_SKEW_MS;
+  const clockOf = (node: PlayerView<LabTypes>) => {
+    if (!isExplained) return node === asker ? 'ahead' : 'behind';
+    const time = seconds(Math.abs(fastBy(node)));
+    return time === '0 s' ? 'right' : `${time} ${fastBy(node) > 0 ? 'fast' : 'slow'}`;
   };
-  const pairs = messages.flatMap((asked) => {
-    const { from, to, type, sentAt, arrivesAt } = asked;
-    if (type !== 'ask' || arrivesAt === null) return [];
-    const answered = messages.find(
-      (one) => one.type === 'ask-answer' && one.from === to && one.to === from && one.arrivesAt !== null,
-    );
-    return answered ? [{ asked, answered, backMs: fastBy(from) - fastBy(to) - (answered.sentAt - sentAt) }] : [];
-  });
-  const [worst] = pairs.sort((a, b) => b.backMs - a.backMs);
-  if (!worst || worst.backMs <= 0) return 'The clocks agreed well enough: every answer came after its question.';
-  const { asked, answered, backMs } = worst;
-  const [name, other] = [nameOf(asked.from), nameOf(asked.to)];
-  const clockOf = (id: NodeId) => {
-    const time = seconds(Math.abs(fastBy(id)));
-    return time === '0 s' ? 'right' : `${time} ${fastBy(id) > 0 ? 'fast' : 'slow'}`;
-  };
+  const [name, other] = [nameOf(asker.id), nameOf(answerer.id)];
+  const earlier = seconds(earlierMs) === '0 s' ? 'a little' : seconds(earlierMs);
   return {
-    who: [asked.from, asked.to].map((id) => [id, `clock ${clockOf(id)}`] as const),
+    who: [asker, answerer].map((node) => [node.id, `clock ${clockOf(node)}`] as const),
     messages: [asked, answered],
     words: { ask: 'question', 'ask-answer': 'answer' },
     moments: [
-      [asked.from, asked.sentAt, `${name} asked ${other} a question. ${name}’s clock was ${clockOf(asked.from)}.`],
-      [asked.to, answered.sentAt, `${other} answered at once. ${other}’s clock was ${clockOf(asked.to)}.`],
-      [
-        asked.from,
-        answered.arrivesAt!,
-        `So the answer’s timestamp was ${seconds(backMs)} earlier than the question’s.`,
-      ],
+      [asker.id, asked.sentAt, `${name} asked ${other} a question. ${name}’s clock was ${clockOf(asker)}.`],
+      [answerer.id, answered.sentAt, `${other} answered at once. ${other}’s clock was ${clockOf(answerer)}.`],
+      [asker.id, answered.arrivesAt, `So the answer’s timestamp was ${earlier} earlier than the question’s.`],
     ],
   };
 };

@@ -114,6 +114,11 @@ export default {
     return { title, text: `Reload ${found.length}: your post is ${found.endsWith('0') ? 'gone' : 'there'}.` };
   },
   badge: ({ found }) => (found ? (found.endsWith('0') ? 'red' : 'green') : null),
+  /** The class needn’t wait for somebody who hasn’t begun. */
+  hasResult: (all, { reloads }) => {
+    const begun = all.filter(({ reported }) => reported.count !== undefined);
+    return reloads !== 'repair' && begun.length > 0 && begun.every((self) => reloadsOf(self) === RELOADS);
+  },
   result: ([all], settings) => {
     const authors = authorsOf(all);
     const missed = sumOf(all.map(missesOf));

@@ -30,11 +30,11 @@ type Scene = readonly (readonly [reload: Reload, says: string])[];
 function flicker({ name, reloads, of, lacked, nameOf }: Author): Scene {
   const at = reloads.findIndex(({ had }, i) => had.length === 0 && reloads[i + 1]?.had.length);
   const [miss, hit] = [reloads[at], reloads[at + 1]];
-  if (miss && hit) {
-    const [one, ...more] = miss.lacked;
+  const [one, ...more] = miss?.lacked ?? [];
+  if (miss && hit && one) {
     const whom =
       more.length === 0
-        ? `${nameOf(one!)}, who didn’t have the post`
+        ? `${nameOf(one)}, who didn’t have the post`
         : `${more.length + 1} others, but none of them had the post`;
     return [
       [miss, `${name} reloaded, and asked ${whom}. It was gone.`],

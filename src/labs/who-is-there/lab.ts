@@ -117,10 +117,13 @@ export default {
     if (isDead === undefined) return silentS < 2 ? null : `${silentS} s`;
     return isDead ? 'red' : 'green';
   },
+  hasResult: (all) => against(all) > 0 && (all[0].reported.leads === false || !isOutvoted(all)),
   result: ([all]) => {
     const { leads, believesDead } = all[0].reported;
     const thought = believesDead ? `thought that ${believesDead} of you were dead` : 'noticed nothing';
-    return `${against(all)} of ${all.length - 1} declared the leader dead. It was alive, ${thought}, and ${leads === false ? 'had to step down' : 'stayed the leader'}.`;
+    // Votes of those who have left aren't counted here, although they counted in the round.
+    const who = leads === false && !isOutvoted(all) ? 'A majority' : `${against(all)} of ${all.length - 1}`;
+    return `${who} declared the leader dead. It was alive, ${thought}, and ${leads === false ? 'had to step down' : 'stayed the leader'}.`;
   },
   personalResult: ({ place, reported: { leads, isSilent, isDead } }) => {
     if (place === 0)

@@ -112,6 +112,7 @@ export default {
     };
   },
   badge: ({ sets }) => (sets === undefined ? null : sets ? 'red' : 'green'),
+  hasResult: (all) => wallTimesOf(all).length + errorsOf(all).length > 0,
   result: ([all], { measures }) => {
     if (measures !== 'how fast it runs' && wallTimesOf(all).length + errorsOf(all).length === 0)
       return 'Nobody had their result yet.';

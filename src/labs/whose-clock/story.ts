@@ -20,9 +20,8 @@ export const story: Teller<LabTypes> = (all, past, { measures }): Story<LabTypes
 
   const [clock, ...askers] = all;
   const isStep = measures === 'how long it takes';
-  const asker =
-    askers.find(({ reported }) => reported.sets) ??
-    askers.find(({ reported }) => (isStep ? reported.byWall : reported.after) !== undefined);
+  const measured = askers.filter((one) => (isStep ? one.reported.byWall : errorOf(one)) !== undefined);
+  const asker = measured.find(({ reported }) => reported.sets) ?? measured[0];
   if (!asker) return 'Nobody got a reply this time. Play it again.';
   const { bound = 0, byWall = 0, byMonotonic = 0 } = asker.reported;
   const lasted = isStep ? byMonotonic : 2 * bound;
@@ -73,20 +72,22 @@ export const story: Teller<LabTypes> = (all, past, { measures }): Story<LabTypes
   };
 };
 
-const CONCEPTS: { readonly [measures in LabTypes['settings']['measures']]: Omit<Concept, 'read'> } = {
+const CONCEPTS: { readonly [measures in LabTypes['settings']['measures']]: Concept } = {
   'how wrong it is': {
     name: 'clock synchronisation',
+    read: 'Clock synchronization',
     href: 'https://en.wikipedia.org/wiki/Clock_synchronization',
   },
   'how long it takes': {
     name: 'a clock step',
     more: 'a monotonic clock never makes one',
+    read: 'The manual of clock_gettime',
     href: 'https://man7.org/linux/man-pages/man2/clock_gettime.2.html',
   },
-  'how fast it runs': { name: 'clock drift', href: 'https://en.wikipedia.org/wiki/Clock_drift' },
+  'how fast it runs': { name: 'clock drift', read: 'Clock drift', href: 'https://en.wikipedia.org/wiki/Clock_drift' },
 };
 
 export const concept = ({ measures }: LabTypes['settings']): Concept => ({
   ...CONCEPTS[measures],
-  read: 'Kleppmann, Designing Data-Intensive Applications, chapter 8',
+  source: 'Kleppmann, Designing Data-Intensive Applications, chapter 8',
 });

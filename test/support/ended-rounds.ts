@@ -1,0 +1,309 @@
+import * as v from 'valibot';
+import { vi } from 'vitest';
+import { figuresOf } from '../../client/lesson/figures.ts';
+import { aboutAnswer, withYou } from '../../client/lesson/own-result.ts';
+import { layoutOf } from '../../client/lesson/story-layout.ts';
+import { ReplayedLesson } from '../../client/session/replay/replayed-lesson.ts';
+import { leadView, playedRound } from '../../client/session/teacher/lead-view.ts';
+import { endRound, hasGroups } from '../../client/session/teacher/round-end.ts';
+import { fetchLab } from '../../client/session/tolerant-lab.ts';
+import { ticksOf } from '../../client/views/spacetime/clock.ts';
+import type { Progress } from '../../src/labs/director.ts';
+import { type AnyLab, startingSettings, sumOf, textOf } from '../../src/labs/lab.ts';
+import type { Assumptions } from '../../src/labs/pick-your-model/assumptions.ts';
+import { type Round, RoundState } from '../../src/labs/round.ts';
+import { type AppliedRules, storyOf } from '../../src/labs/story.ts';
+import { lessonSchema } from '../../src/room/lesson-schema.ts';
+import { type Lesson, NO_LESSON } from '../../src/room/lesson.ts';
+import type { StoryView } from '../../src/room/story.ts';
+import { type Conditions, playRound } from '../../src/simulator/lab-round.ts';
+import { storyOfRun } from '../../src/simulator/models/story.ts';
+import type { TraceEvent } from '../../src/trace/event.ts';
+import { TraceIndex } from '../../src/trace/trace-index.ts';
+import type { Json, Milliseconds, NodeId } from '../../src/vocabulary.ts';
+
+/**
+ * Plays a round in the simulator, and then ends it at many moments: each time, the teacher's page only knows the events
+ * up to then. The pages' own code makes the result, and everything that they show of it.
+ */
+
+export interface Plan extends Pick<Conditions, 'trouble' | 'troubled' | 'inTeams'> {
+  readonly variant: string;
+  /** At least as many as the lab's groups need. */
+  readonly nodes: number;
+  readonly seed: number;
+  /** How often the round is ended within each step, besides at its beginning. */
+  readonly endsPerStep: number;
+  /** The events of the node in this place only arrive by the next moment, as from a busy phone. */
+  readonly lagging?: number;
+  /** The page never gets the first half of the messages, as if it had been reloaded. */
+  readonly isReloaded?: boolean;
+  /** Saves the time for ending each moment again without some of the nodes. */
+  readonly nobodyLeaves?: boolean;
+}
+
+export interface Findings {
+  /** One sentence for each kind of trouble, with the first moment that had it. */
+  readonly problems: readonly string[];
+  readonly endings: number;
+  readonly pictures: number;
+  /** The result at each moment, if nobody has left. */
+  readonly results: readonly Lesson[];
+}
+
+/** The teacher's page after it has got this many events. */
+interface Moment {
+  readonly events: number;
+  readonly progress: Progress;
+}
+
+/** What is left of a missing value in a sentence. A name that is missing leaves two spaces, or one at an end. */
+const HOLE = /undefined|NaN|Infinity|\bnull\b|\[object| {2}|^ | [.,:]|\b0 of 0\b/;
+
+/** A phone and a projector. */
+const SCREENS = [
+  [358, 300],
+  [1_500, 520],
+] as const;
+
+export async function endEverywhere(name: string, plan: Plan): Promise<Findings> {
+  const problems = new Map<string, string>();
+  let where = 'while it was played';
+  const complain = (problem: string) => void (problems.has(problem) || problems.set(problem, where));
+  const complainOf = (error: unknown) => complain((error as Error).stack!.split('\n', 2).join(''));
+  // The pages catch what a lab throws, and report it like this.
+  vi.stubGlobal('reportError', complainOf);
+  const lab = (await fetchLab(name))!;
+  const results: Lesson[] = [];
+  let [endings, pictures] = [0, 0];
+  try {
+    const played = record(lab, plan);
+    checkEveryRole(lab, played, complain);
+    const page = new Page(lab, played, plan);
+    for (const moment of momentsOf(played, plan.endsPerStep)) {
+      page.advanceTo(moment);
+      for (const [who, leavers] of plan.nobodyLeaves ? [['nobody', []] as const] : page.waysToLeave()) {
+        where = `step ${moment.progress.step}, after ${moment.events} events, ${who} left`;
+        try {
+          const lesson = await page.end(leavers, complain);
+          endings += 1;
+          if (typeof lesson.story === 'object' && lesson.story !== null) pictures += 1;
+          if (leavers.length === 0) results.push(lesson);
+        } catch (error) {
+          complainOf(error);
+        }
+      }
+    }
+  } finally {
+    vi.unstubAllGlobals();
+  }
+  const [first] = results;
+  if (first?.phase === 'result' && (first.measures?.length || Object.keys(first.own).length > 0))
+    problems.set(`A round that hasn’t begun has a result: ${first.result}`, 'at its beginning');
+  const about = JSON.stringify(plan);
+  return { problems: [...problems].map(([problem, at]) => `${problem} (${at}; ${about})`), endings, pictures, results };
+}
+
+interface Played {
+  readonly round: Round;
+  readonly events: readonly TraceEvent[];
+  /** Whenever the teacher's page looked. */
+  readonly looks: readonly Moment[];
+  readonly nameOf: (id: NodeId) => string;
+}
+
+function record(lab: AnyLab, { variant, seed, nodes, ...plan }: Plan): Played {
+  const settings = { ...startingSettings(lab), ...lab.variants[variant] };
+  const events: TraceEvent[] = [];
+  const looks: Moment[] = [];
+  let round!: Round;
+  const { nameOf } = playRound(lab, settings, seed, {
+    ...plan,
+    nodes: Math.max(nodes, sumOf(lab.groups?.(settings) ?? [])),
+    notesLost: 0,
+    isBrief: true,
+    watch: (event) => void ((!('protocol' in event) || event.protocol === lab.name) && events.push(event)),
+    watchProgress: (now, progress) => {
+      round = now;
+      looks.push({ events: events.length, progress });
+    },
+  });
+  return { round, events, looks, nameOf };
+}
+
+/** The beginning of each step, moments that are spread over its events, and the end of the round. */
+function momentsOf({ looks, events }: Played, endsPerStep: number): Moment[] {
+  const beginnings = looks.filter(({ progress }, i) => progress.step !== looks[i - 1]?.progress.step);
+  const within = beginnings.flatMap(({ events: from, progress: { step } }, i) => {
+    const to = beginnings[i + 1]?.events ?? events.length;
+    return Array.from({ length: endsPerStep + 1 }, (_, nth) => {
+      const count = Math.floor(from + ((to - from) * nth) / (endsPerStep + 1));
+      const { progress } = looks.findLast((look) => look.events <= count && look.progress.step === step)!;
+      return { events: count, progress };
+    });
+  });
+  return [...within, { events: events.length, progress: looks.at(-1)!.progress }];
+}
+
+/** A student's page shows its node's role anew after every report. */
+function checkEveryRole(lab: AnyLab, { round, events, nameOf }: Played, complain: (problem: string) => void): void {
+  const notes = new RoundState(lab, round);
+  for (const event of events) {
+    notes.add(event);
+    const self = event.type === 'note' && notes.of(event.node);
+    if (!self) continue;
+    const shown = [lab.role(self, round.settings, nameOf), lab.badge?.(self.reported)];
+    for (const hole of holesIn(shown)) complain(`a student’s role: ${hole}`);
+  }
+}
+
+/** What the teacher's page knows, and what all pages make of it. */
+class Page {
+  readonly #lab: AnyLab;
+  readonly #played: Played;
+  readonly #lagging: NodeId | undefined;
+  readonly #reloadedAt: Milliseconds;
+  readonly #trace = new TraceIndex();
+  /** All but messages, which say nothing about a node's state. */
+  readonly #notes: TraceEvent[] = [];
+  readonly #rules: AppliedRules[] = [];
+  #late: TraceEvent[] = [];
+  #moment: Moment = { events: 0, progress: NO_LESSON };
+  #now: Milliseconds = 0;
+
+  constructor(lab: AnyLab, played: Played, { lagging, isReloaded = false }: Plan) {
+    this.#lab = lab;
+    this.#played = played;
+    this.#reloadedAt = isReloaded ? played.events[played.events.length >> 1]!.at : 0;
+    this.#lagging = lagging === undefined ? undefined : played.round.groups[0]!.at(lagging);
+  }
+
+  advanceTo(moment: Moment): void {
+    const events = this.#played.events.slice(this.#moment.events, moment.events);
+    const arrived = [...this.#late, ...events.filter(({ node }) => node !== this.#lagging)];
+    this.#late = events.filter(({ node }) => node === this.#lagging);
+    for (const event of arrived) {
+      const isMessage = 'protocol' in event && event.type !== 'note';
+      if (!isMessage) this.#notes.push(event);
+      if (!isMessage || event.at >= this.#reloadedAt) this.#trace.add(event);
+    }
+    this.#moment = moment;
+    this.#now = events.at(-1)?.at ?? this.#now;
+    const { links } = moment.progress;
+    if (this.#rules.at(-1)?.links !== links) this.#rules.push({ at: this.#now, links });
+  }
+
+  /** Nobody, and for each role: its first node, its last one, all but one, and all. */
+  waysToLeave(): ReadonlyMap<string, readonly NodeId[]> {
+    const { round, nameOf } = this.#played;
+    const notes = this.#stateOf(round);
+    const roles = new Map<string, NodeId[]>();
+    for (const id of round.groups.flat()) {
+      const { title } = this.#lab.role(notes.of(id)!, round.settings, nameOf);
+      roles.set(title, [...(roles.get(title) ?? []), id]);
+    }
+    const ways = [...roles.values()].flatMap((ids) => [ids.slice(0, 1), ids.slice(-1), ids.slice(1), ids]);
+    return new Map([[], ...ways].map((ids) => [ids.map(nameOf).join(', ') || 'nobody', ids]));
+  }
+
+  /** Presses ‘End it now’. If the round can't end without those who left, it stays as it is. */
+  async end(leavers: readonly NodeId[], complain: (problem: string) => void): Promise<Lesson> {
+    const [lab, trace, rules] = [this.#lab, this.#trace, this.#rules];
+    const { round, nameOf } = this.#played;
+    const playing = this.#lessonWithout(leavers);
+    const notes = this.#stateOf(playing);
+    const groups = notes.groups();
+    const nodes = round.groups.flat().map((id) => ({ id, name: nameOf(id), isClassmate: false }));
+    const check = (page: string, shown: unknown) => holesIn(shown).forEach((hole) => complain(`${page}: ${hole}`));
+    check('the teacher’s page', leadView({ lab, lesson: playing, notes, nodes, rounds: [] }));
+    if (!hasGroups(groups)) return playing;
+
+    // ‘What if …?’ and ‘Try it’ also ask for the story of a round that got stuck.
+    storyOf({ ...round, lab, trace, rules, nameOf }, groups);
+
+    const tell = async (run: number) => cachedStoryOfRun(round.settings as Assumptions, run);
+    const { shown } = await endRound({ lab, lesson: playing, groups, trace, rules, nameOf, storyOfRun: tell });
+    // If the server refused it, the round would never end.
+    const sent: unknown = JSON.parse(JSON.stringify({ ...playing, phase: 'result', links: [], ...shown }));
+    const lesson = v.parse(lessonSchema, sent);
+
+    const view = leadView({ lab, lesson, notes, nodes, rounds: [] });
+    check('the teacher’s page', view);
+    check('the saved lesson', figuresOf([playedRound(view, lab, this.#now)]));
+    const [chosen] = lesson.question!.answers as [string];
+    const right = view.answers.flatMap(({ text, isRight }) => (isRight ? text : []));
+    check('a student’s page', [lesson.own, aboutAnswer({ chosen, right, outcome: lesson.outcome, shown: null })]);
+    for (const { story } of [lesson, ...lesson.endings])
+      if (typeof story === 'object' && story !== null)
+        for (const problem of problemsOfPicture(story)) complain(problem);
+    if (leavers.length === 0) {
+      const turns = [playing, lesson].map((each, i) => ({ at: this.#now + i, is: { lesson: each, classmates: [] } }));
+      const names = new Map(nodes.map(({ id, name }) => [id, name]));
+      const replay = await ReplayedLesson.of(turns as never, trace, names);
+      check('the replay', [replay!.at(this.#now), replay!.at(Infinity)]);
+    }
+    return lesson;
+  }
+
+  #lessonWithout(leavers: readonly NodeId[]): Lesson {
+    const { round } = this.#played;
+    const { progress } = this.#moment;
+    const size = round.groups[0]!.length;
+    const { setup: before, question: ask, answers } = this.#lab.question(round.settings, size);
+    return {
+      ...NO_LESSON,
+      ...round,
+      ...progress,
+      lab: this.#lab.name,
+      phase: 'play',
+      settings: round.settings as { [name: string]: Json },
+      size,
+      question: { title: this.#lab.title, before, ask, answers: answers.map(textOf) },
+      gone: [...new Set([...progress.gone, ...leavers])],
+    };
+  }
+
+  #stateOf(round: Round): RoundState {
+    const notes = new RoundState(this.#lab, round);
+    for (const event of this.#notes) notes.add(event);
+    return notes;
+  }
+}
+
+const runs = new Map<string, StoryView>();
+
+function cachedStoryOfRun(assumed: Assumptions, run: number): StoryView {
+  const key = `${JSON.stringify(assumed)} ${run}`;
+  if (!runs.has(key)) runs.set(key, storyOfRun(assumed, run));
+  return runs.get(key)!;
+}
+
+/** Texts with a hole in them, and numbers that aren't any. What nodes reported is shown as it is. */
+function holesIn(value: unknown, path = ''): string[] {
+  if (typeof value === 'string') return HOLE.test(value) ? [`${path} is ‘${value}’`] : [];
+  if (typeof value === 'number') return Number.isFinite(value) ? [] : [`${path} is ${value}`];
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).flatMap(([key, each]) =>
+    key === 'fact' ? [] : holesIn(each, Array.isArray(value) ? path : `${path}.${key}`),
+  );
+}
+
+/** `StoryPicture.svelte` draws these lists by these keys, and Svelte throws if one of them comes twice. */
+function problemsOfPicture(story: StoryView): string[] {
+  return SCREENS.flatMap(([width, height]) => {
+    const layout = layoutOf(withYou(story, story.rows[0]!.id), width, height);
+    const keys = {
+      rows: [story.rows.map(({ id }) => id)],
+      ticks: [ticksOf(layout, 0).map(({ label }) => label)],
+      splits: [story.splits.map(({ is, from }) => `${is} ${from}`)],
+      states: story.rows.map(({ states }) => states.map(({ from }) => from)),
+      rests: story.rows.map(({ rests }) => rests.map(({ from }) => from)),
+      labels: story.rows.map((_row, row) => layout.labels(row).map(({ x }) => x)),
+    };
+    const twice = Object.entries(keys).filter(([, lists]) =>
+      lists.some((all) => new Set<unknown>(all).size < all.length),
+    );
+    const places = [layout.captions, layout.arrows.map(({ begin, end }) => [begin, end])];
+    return [...twice.map(([what]) => `two ${what} of the picture have the same key`), ...holesIn(places, 'picture')];
+  });
+}
