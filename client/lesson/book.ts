@@ -38,6 +38,15 @@ function stylesOf(target: Element): string {
       return false;
     }
   };
-  const rules = [...document.styleSheets].flatMap((sheet) => [...sheet.cssRules]);
+  const rules = [...document.styleSheets].flatMap(rulesOf);
   return rules.flatMap((rule) => (isUsed(rule) ? rule.cssText : [])).join('\n');
+}
+
+/** A sheet that failed to load, because the server was away, throws when it's read. */
+function rulesOf(sheet: CSSStyleSheet): CSSRule[] {
+  try {
+    return [...sheet.cssRules];
+  } catch {
+    return [];
+  }
 }

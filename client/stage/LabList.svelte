@@ -35,6 +35,7 @@
       >{played.size > 0 ? 'Go on' : 'Start'} with ‘{next.title}’</Button
     >
   </p>
+  {#if offline}<p class="dim">Labs are loaded from the server, so you can’t open one until it’s back.</p>{/if}
   {#if problem}<p class="alarm" role="alert">{problem}</p>{/if}
 </section>
 {#if snapshot.rounds.length > 0}<LessonDownloads {snapshot} />{/if}

@@ -13,9 +13,11 @@
     lesson: TeacherLessonView;
     /** Null in a recording. */
     actions: LessonActions | null;
+    /** The server is away, so no other lab can be loaded. */
+    offline?: boolean;
     children?: Snippet;
   }
-  const { lesson, actions, children }: Props = $props();
+  const { lesson, actions, offline = false, children }: Props = $props();
 
   const NEXT = { ask: 'Show the answers', answers: 'Play', play: 'End it now' } as const;
   const BACK = {
@@ -24,11 +26,14 @@
     result: 'Play it again',
   } as const;
 
-  let problem = $state<string | null>(null);
+  /** A problem is only shown until the lesson moves on: a change that got no reply in time may have worked after all. */
+  let problem = $state<{ readonly says: string | null; readonly at: string } | null>(null);
+  const position = $derived(`${lesson.round} ${lesson.phase}`);
   let isBusy = $state(false);
   async function act(done: Promise<string | null>): Promise<void> {
     isBusy = true;
-    problem = await done;
+    const says = await done;
+    problem = { says, at: position };
     isBusy = false;
   }
 
@@ -65,6 +70,8 @@
           ? 'Everybody is being linked to their team…'
           : `You play in ${lesson.teams} teams, all at the same time.`}
       </p>
+    {:else if isBusy && lesson.phase === 'answers'}
+      <p class="dim" role="status">Waiting until everybody is ready…</p>
     {/if}
   {:else if !lesson.canEnd}
     <p class="result" role="status">This round can’t finish</p>
@@ -182,7 +189,7 @@
         onclick={() => void act(actions.next())}>{lesson.canEnd ? NEXT[lesson.phase] : 'Start over'}</Button
       >
     {:else if nextLab}
-      <Button look="main" disabled={isBusy} onclick={() => void act(actions.open(nextLab.name))}
+      <Button look="main" disabled={isBusy || offline} onclick={() => void act(actions.open(nextLab.name))}
         >Next: {nextLab.title}</Button
       >
     {/if}
@@ -195,7 +202,8 @@
       disabled={isBusy}
       onclick={() => void act(actions.close())}>Close the lab</Button
     >
-    {#if problem}<p class="alarm" role="alert">{problem}</p>{/if}
+    {#if offline}<p class="dim small">Once you close this lab, you need the server to open one.</p>{/if}
+    {#if problem?.says && problem.at === position}<p class="alarm" role="alert">{problem.says}</p>{/if}
   </section>
 {/if}
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { bookOf } from '../lesson/book.ts';
   import { fileName, saveFile } from '../platform/save-file.ts';
   import type { TeacherSnapshot } from '../session/snapshots.ts';
   import Button from '../ui/Button.svelte';
@@ -9,19 +10,11 @@
   }
   const { snapshot, look = 'normal' }: Props = $props();
 
-  let problem = $state<string | null>(null);
-
+  /** Its code comes with the page, so a lesson can still be saved when the server has stopped. */
   async function save(): Promise<void> {
     const { code, room, rounds } = snapshot;
-    try {
-      const { bookOf } = await import('../lesson/book.ts');
-      saveFile(await bookOf(room?.name || `Room ${code}`, rounds), fileName(code, new Date(), 'html'));
-      problem = null;
-    } catch {
-      problem = 'It could not be made. Is the server away?';
-    }
+    saveFile(await bookOf(room?.name || `Room ${code}`, rounds), fileName(code, new Date(), 'html'));
   }
 </script>
 
 <Button {look} onclick={() => void save()}>Save the lesson</Button>
-{#if problem}<p class="alarm small" role="alert">{problem}</p>{/if}

@@ -150,7 +150,7 @@
       {/snippet}
     </PageHeader>
     <div class="notices">
-      <RoomNotices server={snapshot.server} withoutStun={snapshot.withoutStun} {linksMissing} />
+      <RoomNotices server={snapshot.server} withoutStun={snapshot.withoutStun} {linksMissing} isTeacher />
     </div>
     <main class="staged">
       <Stage
@@ -180,7 +180,7 @@
           {#if desk.panel === 'class'}
             <ClassPanel {snapshot} {actions} {desk} {offline} now={seen.scene.at} />
           {:else if lesson}
-            <LabPanel {lesson} actions={actions.lesson}>
+            <LabPanel {lesson} actions={actions.lesson} {offline}>
               {#if cover.what}
                 <Button look="plain" onclick={() => cover.show(!cover.isShown)}
                   >Show the {cover.isShown ? 'class' : cover.what}</Button

@@ -16,7 +16,7 @@
   <Part {...props} />
 {:catch}
   <p class="small alarm">
-    I could not fetch {what}. Close this, and open it again when the server is there.
+    I could not fetch {what}. Reload this page when the server is back.
   </p>
 {/await}
 

@@ -7,11 +7,18 @@
     withoutStun: boolean;
     /** Some links didn't open, so the missing STUN server matters. */
     linksMissing: boolean;
+    /** The teacher loses more with the server than students do, and can start it again. */
+    isTeacher?: boolean;
   }
-  const { server, withoutStun, linksMissing }: Props = $props();
+  const { server, withoutStun, linksMissing, isTeacher = false }: Props = $props();
 </script>
 
-{#if server === 'gone'}
+{#if server === 'gone' && isTeacher}
+  <Notice>
+    The server is gone. Nodes and an open lab go on, but you can’t change the network or open another lab, and nobody
+    can join or reload until you start it again.
+  </Notice>
+{:else if server === 'gone'}
   <Notice>The server is gone. The mesh goes on without it; nobody new can join.</Notice>
 {/if}
 {#if withoutStun && linksMissing}
