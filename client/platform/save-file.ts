@@ -27,9 +27,15 @@ export function csvText(rows: Rows): string {
   return rows.map((cells) => `${cells.map(cell).join(',')}\r\n`).join('');
 }
 
-/** Quotes commas and quotation marks, and stops spreadsheets from treating a name as a formula. */
+/**
+ * A sign that starts a formula, wherever a cell could begin. That's not only at the start of the text: a spreadsheet
+ * may split lines at semicolons, tabs, spaces or whatever else it's told to.
+ */
+const FORMULA = /(?<![\p{L}\p{N}])[=+\-@＝＋－＠]/gu;
+
+/** Quotes commas and quotation marks, and puts an apostrophe before anything that could become a formula. */
 function cell(content: string | number): string {
   if (typeof content === 'number') return String(content);
-  const text = /^[=+\-@\t\r]/.test(content) ? `'${content}` : content;
+  const text = content.replace(FORMULA, "'$&");
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
