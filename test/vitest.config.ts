@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
+import { sandboxed } from '../client/sandbox/bundled.ts';
 
 /** `test/run.js` says which of these projects each command runs. */
 
@@ -48,7 +49,7 @@ const misprints = {
 } as const;
 
 export default defineConfig({
-  plugins: [misprints],
+  plugins: [misprints, sandboxed()],
   root: here('..'),
   test: {
     // A forgotten `.only` would pass over all the rest.

@@ -1,58 +1,36 @@
-import vm from 'node:vm';
-import type { ProtocolCode, TryOrder, TryReport } from '../sandbox/protocol-code.ts';
-import program from '../sandbox/worker.ts?sandboxed';
-import browserLike from './browser-like.js?raw';
-import type { StepResult } from './judge.ts';
-
-/**
- * Judges a lab's protocol with the program that 'Try it' runs in a browser. The code shares its world with the checks,
- * so a clever student can make them pass.
- */
+import { labNamed } from '../../src/labs/contents.ts';
+import { Attack } from '../../src/simulator/attack.ts';
+import type { ProtocolCode } from '../sandbox/protocol-code.ts';
+import { type Listener, stoppedAt } from './result.ts';
+import { openLab } from './student-lab.ts';
 
 export interface ExerciseOrder {
+  /** The name of a lab. */
   readonly exercise: string;
+  /** The files that the student has changed. */
   readonly code: ProtocolCode;
-  readonly builtIn: ProtocolCode;
   /** Classes with random faults. */
   readonly runs: number;
 }
 
-export function judgeExercise(
-  { exercise, code, builtIn, runs }: ExerciseOrder,
-  tell: (result: StepResult) => void,
-): void {
-  const began = process.cpuUsage();
-  let done = 0;
-  const hear = (text: string) => {
-    const report = JSON.parse(text) as TryReport;
-    if ('done' in report) {
-      done = report.done;
-      return;
+/** Plays the classes that ‘Try it’ plays in a browser: first with random faults, then with aimed ones. */
+export async function judgeExercise({ exercise, code, runs }: ExerciseOrder, listener: Listener): Promise<void> {
+  const usual = await labNamed(exercise);
+  if (usual === null) throw new Error(`There’s no lab ‘${exercise}’.`);
+  let played = 0;
+  try {
+    const { lab, sandbox } = await openLab(usual, code);
+    const attack = new Attack(lab, usual, () => sandbox.beginRun());
+    const all = runs + attack.aimed.classes.length;
+    for (; played < all; played++) {
+      if (played < runs) attack.play(played);
+      else attack.playAimed(played - runs);
+      listener.onProgress(played / all);
     }
-    const { user, system } = process.cpuUsage(began);
-    const result = { step: 1, runs: done, seconds: (user + system) / 1e6, printed: [] };
-    if ('problem' in report) {
-      const { message, file, line } = report.problem;
-      const problem = `It stopped${file ? ` at ${file}:${line}` : ''}: ${message}`;
-      return tell({ ...result, mark: 0, problem, finding: null });
-    }
-    const { shortest } = report;
-    const finding = shortest && {
-      rule: shortest.round,
-      says: shortest.says,
-      story: shortest.story,
-      lines: [],
-      seed: 0,
-    };
-    tell({ ...result, mark: shortest ? 0 : 1, problem: null, finding });
-  };
-  const world = vm.createContext(vm.constants.DONT_CONTEXTIFY as never, {
-    codeGeneration: { strings: true, wasm: false },
-  });
-  const open = vm.runInContext(browserLike, world) as (send: typeof hear, now: () => number) => (text: string) => void;
-  const order = open(hear, () => performance.now());
-  vm.runInContext(program, world);
-  const aimed = { first: 0, step: 1 };
-  const asked: TryOrder = { does: 'try', lab: exercise, code, builtIn, runs, firstRun: 0, aimed };
-  order(JSON.stringify(asked));
+    const found = attack.shortest(() => null);
+    const finding = found && { rule: found.round, says: found.says, story: found.story, lines: [], seed: 0 };
+    listener.onResult({ step: 1, runs: played, mark: found ? 0 : 1, problem: null, finding, printed: [] });
+  } catch (error) {
+    listener.onResult(stoppedAt(1, played, error));
+  }
 }

@@ -1,11 +1,10 @@
-import { readSync, writeSync } from 'node:fs';
 import { play } from '../../src/projects/build-raft/play.ts';
 import { type Attempt, findBroken, type Finding, trySteps } from '../../src/projects/build-raft/search.ts';
 import { STEPS } from '../../src/projects/build-raft/steps.ts';
 import type { NodeId } from '../../src/vocabulary.ts';
-import { lineNow, placeIn, Sandbox } from './sandbox.ts';
-
-/** Judges one file in a process of its own, which reads an order, and writes a line of JSON for each step. */
+import { BadCode } from '../sandbox/script.ts';
+import { type Listener, type StepResult, stoppedAt } from './result.ts';
+import { openRaft, type StudentRaft } from './student-raft.ts';
 
 export interface Order extends Required<Pick<Attempt, 'steps' | 'runs' | 'secret' | 'again'>> {
   readonly file: string;
@@ -14,55 +13,76 @@ export interface Order extends Required<Pick<Attempt, 'steps' | 'runs' | 'secret
   readonly isGraded: boolean;
 }
 
-export interface StepResult {
-  readonly step: number;
-  readonly runs: number;
-  /** From 0 to 1, if it's graded. */
-  readonly mark: number;
-  /** Of processor time. */
-  readonly seconds: number;
-  readonly problem: string | null;
-  readonly finding: Finding | null;
-  /** What the code printed in the run that broke a rule. */
-  readonly printed: readonly string[];
-}
+const MAX_PRINTED = 30;
 
-const MOST_PRINTED = 30;
-
-export function judge(order: Order, tell: (result: StepResult) => void): void {
-  const { file, code, steps, runs: most, secret, again, isGraded } = order;
-  let [runs, at, began] = [0, steps[0]!, process.cpuUsage()];
-  const end = (some: Partial<StepResult>) => {
-    const { user, system } = process.cpuUsage(began);
-    const found = some.finding ? printedIn(order, some.step ?? at, some.finding.seed) : [];
-    const seconds = (user + system) / 1e6;
-    tell({ ...{ step: at, runs, mark: 0, seconds, problem: null, finding: null, printed: found }, ...some });
-    [runs, began] = [0, process.cpuUsage()];
-  };
+/** Judges one Raft, and tells the listener the result of each step. */
+export async function judge(order: Order, listener: Listener): Promise<void> {
+  let student: StudentRaft;
+  const printed: (readonly [id: NodeId, line: string])[] = [];
   try {
-    const sandbox = new Sandbox(code, file);
-    const onRun = (step: number) => {
-      if (step !== at) runs = 0;
-      at = step;
-      runs += 1;
-      sandbox.begin();
-    };
-    const search = { raft: sandbox.raft, secret, lineNow, onRun };
-    if (!isGraded) for (const { finding } of trySteps({ ...search, steps, runs: most, again })) end({ finding });
-    else
-      for (const step of steps) {
-        const played = Array.from({ length: most }, (_, seed) => {
-          onRun(step);
-          const { broken, waited } = play(STEPS[step - 1]!, sandbox.raft, seed, { secret });
-          return { isGood: broken === null, waited };
-        });
-        const first = played.findIndex(({ isGood }) => !isGood);
-        const finding = first < 0 ? null : findBroken({ ...search, step, seeds: [first] });
-        end({ finding, runs: most, mark: markOf(played) });
-      }
+    // Stack traces only show a file's name reliably if it's a plain one.
+    const file = order.file.replace(/[^\w.-]/g, '_').slice(-50);
+    student = await openRaft(file, order.code, (id, line) => void printed.push([id, line]));
   } catch (error) {
-    const place = placeIn(error);
-    end({ problem: `It stopped${place ? ` at ${place}` : ''}: ${messageOf(error)}` });
+    return listener.onResult(stoppedAt(order.steps[0]!, 0, error));
+  }
+  const { raft, sandbox } = student;
+  const { steps, runs, secret, again } = order;
+
+  let current = { step: steps[0]!, seed: 0, runs: 0 };
+  const onRun = (step: number, seed: number) => {
+    current = { step, seed, runs: step === current.step ? current.runs + 1 : 1 };
+    printed.length = 0;
+    sandbox.beginRun();
+  };
+  const playRun = (step: number, seed: number) => {
+    onRun(step, seed);
+    return play(STEPS[step - 1]!, raft, seed, { secret });
+  };
+
+  /** Plays the run again, this time with the lines of its moments and with what it printed. */
+  const explained = (step: number, finding: Finding | null): Pick<StepResult, 'finding' | 'printed'> => {
+    if (finding === null) return { finding, printed: [] };
+    sandbox.isTracing = true;
+    const traced = findBroken({ raft, secret, onRun, step, seeds: [finding.seed], lineNow: sandbox.lineNow });
+    const { group, nameOf } = playRun(step, finding.seed);
+    sandbox.isTracing = false;
+    const withNames = ([id, line]: (typeof printed)[number]) =>
+      group.ids.reduce((text, one) => text.replaceAll(one, nameOf(one)), `${nameOf(id)}: ${line}`);
+    return { finding: traced ?? finding, printed: printed.slice(-MAX_PRINTED).map(withNames) };
+  };
+
+  /** A call that the host refuses crosses the line some time after it was made, so only a trace shows its line. */
+  const located = (error: unknown): unknown => {
+    if (!(error instanceof BadCode) || error.problem.line !== null) return error;
+    sandbox.isTracing = true;
+    try {
+      playRun(current.step, current.seed);
+    } catch (traced) {
+      if ((traced as Error).message === (error as Error).message) return traced;
+    }
+    return error;
+  };
+
+  const grade = (step: number, index: number): StepResult => {
+    const played = Array.from({ length: runs }, (_, seed) => {
+      listener.onProgress((index + seed / runs) / steps.length);
+      const { broken, waited } = playRun(step, seed);
+      return { isGood: broken === null, waited };
+    });
+    const first = played.findIndex(({ isGood }) => !isGood);
+    const finding = first < 0 ? null : findBroken({ raft, secret, onRun, step, seeds: [first] });
+    return { step, runs, mark: markOf(played), problem: null, finding, printed: [] };
+  };
+
+  try {
+    if (order.isGraded) for (const [index, step] of steps.entries()) listener.onResult(grade(step, index));
+    else
+      for (const tried of trySteps({ raft, secret, onRun, steps, runs, again }))
+        listener.onResult({ ...tried, mark: 0, problem: null, ...explained(tried.step, tried.finding) });
+  } catch (error) {
+    const { step, runs: played } = current;
+    listener.onResult(stoppedAt(step, played, located(error)));
   }
 }
 
@@ -73,27 +93,4 @@ function markOf(played: readonly { readonly isGood: boolean; readonly waited: bo
     return some.length === 0 ? 1 : some.filter(({ isGood }) => isGood).length / some.length;
   };
   return shareOf(true) * shareOf(false);
-}
-
-/** An error from the world of the file is none of ours. */
-const messageOf = (error: unknown) => String((error as { message?: unknown } | null)?.message ?? error);
-
-/** With names instead of ids. */
-function printedIn({ code, file, secret }: Order, step: number, seed: number): string[] {
-  const printed: [id: NodeId, line: string][] = [];
-  const { raft } = new Sandbox(code, file, (id, line) => void printed.push([id, line]));
-  const { group, nameOf } = play(STEPS[step - 1]!, raft, seed, { secret });
-  return printed
-    .slice(-MOST_PRINTED)
-    .map(([id, line]) => group.ids.reduce((text, one) => text.replaceAll(one, nameOf(one)), `${nameOf(id)}: ${line}`));
-}
-
-export function judgeFromInput<Asked = Order>(judge: (order: Asked, tell: (result: StepResult) => void) => void): void {
-  const parts: Buffer[] = [];
-  const buffer = Buffer.alloc(65_536);
-  for (let length = readSync(0, buffer); length > 0; length = readSync(0, buffer))
-    parts.push(Buffer.from(buffer.subarray(0, length)));
-  judge(JSON.parse(Buffer.concat(parts).toString()) as Asked, (result) => writeSync(1, `${JSON.stringify(result)}\n`));
-  // Promises of the file would only go on now.
-  process.exit(0);
 }

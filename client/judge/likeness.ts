@@ -1,7 +1,8 @@
 /** A run of so many tokens in a row is no accident. */
 const RUN = 14;
 
-const TOKEN = /\/\/.*|\/\*[\s\S]*?\*\/|'[^'\n]*'|"[^"\n]*"|`[^`]*`|[A-Za-z_$][\w$]*|\d[\w.]*|[^\s\w]/g;
+/** A comment may be open until the end. Otherwise, each of thousands of `/*` would be followed that far. */
+const TOKEN = /\/\/.*|\/\*[\s\S]*?(?:\*\/|$)|'[^'\n]*'|"[^"\n]*"|`[^`]*`|[A-Za-z_$][\w$]*|\d[\w.]*|[^\s\w]/g;
 
 /** They say more than names that somebody chose. */
 const WORDS = new Set(

@@ -3,6 +3,7 @@ import type { StoryView } from '../../src/room/story.ts';
 import StoryPicture from '../lesson/StoryPicture.svelte';
 import base from '../ui/base.css?inline';
 import tokens from '../ui/tokens.css?inline';
+import { plainText } from './plain-text.ts';
 
 export interface Told {
   readonly title: string;
@@ -14,12 +15,18 @@ const LOOK = `
 body { max-width: 1100px; margin: 32px auto; padding: 0 24px; overflow: auto; }
 h1 { font-size: 2rem; } h2 { margin-top: 48px; } .story { height: 480px; margin-top: 24px; display: grid; }`;
 
-const plain = (text: string) => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+const plain = (text: string) => plainText(text).replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+
+/** Svelte escapes the texts of a picture, but some of them are a student's, and may have any length. */
+const withPlainTexts = (story: StoryView) =>
+  JSON.parse(
+    JSON.stringify(story, (_key, value: unknown) => (typeof value === 'string' ? plainText(value) : value)),
+  ) as StoryView;
 
 export function pageOf(title: string, all: readonly Told[]): string {
   const heads = new Set<string>();
   const parts = all.map(({ title: step, says, story }) => {
-    const picture = story && render(StoryPicture, { props: { story } });
+    const picture = story && render(StoryPicture, { props: { story: withPlainTexts(story) } });
     if (picture) heads.add(picture.head);
     return `<h2>${plain(step)}</h2><p>${plain(says)}</p>${picture ? `<div class="story">${picture.body}</div>` : ''}`;
   });

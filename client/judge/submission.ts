@@ -1,69 +1,116 @@
-import { spawn } from 'node:child_process';
-import type { StepResult } from './judge.ts';
+import { fork } from 'node:child_process';
+import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
+import type { Listener, StepResult } from './result.ts';
 
-/** Tells a program that it's the process that judges a file. */
-export const JUDGES = '--judge';
+/**
+ * Each submission is judged in a process of its own, so that nothing it causes can end the others. The process isn't what
+ * confines a student's code: `sandbox.ts` does that. Its limits are only a backstop for what the sandbox can't count,
+ * such as one endless call of a built-in function. They depend on the computer, so they never lead to a mark.
+ */
 
-const MOST_MEMORY_MB = 512;
+/** Tells a program that it's the process that judges a submission. */
+const JUDGING = '--judge';
 
-/** The file's seconds of processor time count. These are only for one that sleeps. */
-const WALL_SECONDS = 20;
+/** For the simulator and the checks. The nodes' own memory comes on top. */
+const MAX_HEAP_MB = 512;
 
-/** It can read its own program, and nothing else. It can't write, start programs or make code from texts. */
-function flagsFor(program: string): readonly string[] {
-  const cage = ['--permission', '--experimental-permission'].find((flag) =>
-    process.allowedNodeEnvironmentFlags.has(flag),
-  );
-  return [
-    ...(cage ? [cage, `--allow-fs-read=${program}`] : []),
-    ...['--disallow-code-generation-from-strings', `--max-old-space-size=${MOST_MEMORY_MB}`, '--no-warnings'],
-  ];
+/** QuickJS's functions run on Node's stack. This is so large that QuickJS's own limit comes first. */
+const STACK_MB = 256;
+
+const CHECK_EVERY_MS = 200;
+
+interface Job {
+  readonly order: unknown;
+  /** Of processor time. */
+  readonly maxSeconds: number;
+}
+
+type Report =
+  | { readonly result: StepResult }
+  | { readonly progress: number }
+  /** Null, or why the judging couldn't be finished. */
+  | { readonly end: string | null };
+
+export interface Ending {
+  /** Null, or why the judging couldn't be finished. Then there's no mark. */
+  readonly unfinished: string | null;
+  /** Of processor time. */
+  readonly seconds: number;
 }
 
 export interface Judging {
-  /** Null, or why it couldn't be judged to the end. */
-  readonly end: Promise<string | null>;
+  /** Never rejects. */
+  readonly end: Promise<Ending>;
   stop(): void;
 }
 
-/** `program` calls `judgeFromInput` if it's given `JUDGES`. `seconds` are of processor time. */
-export function judged(
-  program: string,
-  order: object,
-  seconds: number,
-  onResult: (result: StepResult) => void,
-): Judging {
-  const command = [process.execPath, ...flagsFor(program), program, JUDGES];
-  const [name, ...args] =
-    process.platform === 'win32' ? command : ['/bin/sh', '-c', `ulimit -t ${seconds}; exec "$@"`, 'sh', ...command];
-  const child = spawn(name!, args, { env: {}, stdio: ['pipe', 'pipe', 'pipe'] });
-  let isStopped = false;
-  const end = new Promise<string | null>((resolve) => {
-    let [rest, errors] = ['', ''];
-    const limit = setTimeout(() => child.kill('SIGKILL'), seconds * 1_000 * WALL_SECONDS);
-    child.stdout.on('data', (data: Buffer) => {
-      const lines = (rest + data.toString()).split('\n');
-      rest = lines.pop()!;
-      for (const line of lines) onResult(JSON.parse(line) as StepResult);
-    });
-    child.stderr.on('data', (data: Buffer) => (errors = (errors + data.toString()).slice(-5_000)));
-    child.on('close', (code, signal) => {
-      clearTimeout(limit);
-      if (code === 0 || isStopped) resolve(null);
-      else if (/memory|heap/i.test(errors)) resolve(`It needs more than ${MOST_MEMORY_MB} MB of memory.`);
-      else if (signal !== null || code === 137 || code === 152)
-        resolve(`It takes more than ${seconds} s of processor time.`);
-      else resolve(`It stopped: ${/^\w*Error: .*/m.exec(errors)?.[0] ?? 'nobody knows why.'}`);
-    });
-  });
-  // If it ends early, it doesn't read all of its order.
-  child.stdin.on('error', () => {});
-  child.stdin.end(JSON.stringify(order));
-  return {
-    end,
-    stop: () => {
-      isStopped = true;
-      child.kill('SIGKILL');
-    },
+export interface Watcher {
+  /** @param seconds of processor time since the previous result */
+  onResult(result: StepResult, seconds: number): void;
+  onProgress?(share: number): void;
+}
+
+/** @param program a file that calls `serveJudging` if `isJudging()` */
+export function startJudging(program: string, order: unknown, maxSeconds: number, watcher: Watcher): Judging {
+  const child = fork(program, [JUDGING], { env: {}, execArgv: [], stdio: ['ignore', 'ignore', 'ignore', 'ipc'] });
+  let isOver = false;
+  const stop = () => {
+    isOver = true;
+    child.kill('SIGKILL');
   };
+  const end = new Promise<Ending>((resolve) => {
+    let [seconds, atLastResult] = [0, 0];
+    const finish = (unfinished: string | null) => {
+      stop();
+      resolve({ unfinished, seconds });
+    };
+    child.on('message', (report: Report & { readonly seconds: number }) => {
+      if (isOver) return;
+      ({ seconds } = report);
+      if ('end' in report) return finish(report.end);
+      if ('progress' in report) return watcher.onProgress?.(report.progress);
+      watcher.onResult(report.result, seconds - atLastResult);
+      atLastResult = seconds;
+    });
+    child.on('error', ({ message }) => finish(`The process that judges it failed: ${message}.`));
+    child.on('close', (code, signal) => finish(`The process that judged it ended early, with ${signal ?? code}.`));
+    child.once('spawn', () => child.send({ order, maxSeconds } satisfies Job));
+  });
+  return { end, stop };
+}
+
+export const isJudging = (): boolean => !isMainThread || process.argv[2] === JUDGING;
+
+/** The process's main thread only keeps watch. A worker does the judging, since only a worker's stack can be chosen. */
+export async function serveJudging<Order>(
+  program: string,
+  judge: (order: Order, listener: Listener) => Promise<void>,
+): Promise<void> {
+  if (isMainThread) return void process.once('message', (job: Job) => supervise(program, job));
+  const post = (report: Report) => parentPort?.postMessage(report);
+  await judge(workerData as Order, {
+    onResult: (result) => post({ result }),
+    onProgress: (progress) => post({ progress }),
+  });
+  post({ end: null });
+}
+
+function supervise(program: string, { order, maxSeconds }: Job): void {
+  const seconds = () => {
+    const { user, system } = process.cpuUsage();
+    return (user + system) / 1e6;
+  };
+  const send = (report: Report) => process.send?.({ ...report, seconds: seconds() });
+  const resourceLimits = { maxOldGenerationSizeMb: MAX_HEAP_MB, stackSizeMb: STACK_MB };
+  const worker = new Worker(program, { workerData: order, resourceLimits });
+  worker.on('message', send);
+  worker.on('error', ({ code, message }: NodeJS.ErrnoException) => {
+    const isFull = code === 'ERR_WORKER_OUT_OF_MEMORY';
+    send({ end: isFull ? `Judging it took more than ${MAX_HEAP_MB} MB of memory.` : `The judge failed: ${message}` });
+  });
+  setInterval(() => {
+    if (seconds() > maxSeconds) send({ end: `It took more than ${maxSeconds} s of processor time.` });
+  }, CHECK_EVERY_MS);
+  // Nobody is waiting for the result any more.
+  process.on('disconnect', () => process.exit());
 }

@@ -5,9 +5,11 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs, styleText } from 'node:util';
 import { STEPS } from '../../src/projects/build-raft/steps.ts';
 import type { Finding } from '../../src/projects/build-raft/search.ts';
-import { judge, judgeFromInput, type Order, type StepResult } from './judge.ts';
+import { judge, type Order } from './judge.ts';
 import { pageOf } from './picture.ts';
-import { judged, JUDGES, type Judging } from './submission.ts';
+import { plainText } from './plain-text.ts';
+import type { StepResult } from './result.ts';
+import { isJudging, type Judging, serveJudging, startJudging } from './submission.ts';
 
 const USAGE = `node try.mjs [raft.ts]   looks for runs that break your Raft
 
@@ -30,7 +32,8 @@ function main(): void {
     },
   });
   const [upTo, runs] = [values.step, values.runs].map(Number) as [number, number];
-  if (values.help || !(upTo >= 1 && upTo <= STEPS.length && runs >= 1)) return console.log(USAGE);
+  if (values.help || !(upTo >= 1 && upTo <= STEPS.length && Number.isInteger(runs) && runs >= 1))
+    return console.log(USAGE);
   const file = resolve(positionals[0] ?? 'raft.ts');
   const steps = STEPS.map((_, i) => i + 1).slice(0, upTo);
   let last: Order['again'] = null;
@@ -50,19 +53,22 @@ function main(): void {
       again,
       isGraded: false,
     };
-    const current = judged(program, order, MOST_SECONDS, (result) => {
-      show(result);
+    const onResult = (result: StepResult, seconds: number) => {
+      show(result, seconds);
       const { step, finding } = result;
       isGood &&= finding === null && result.problem === null;
       if (finding === null) return;
       last = { step, seed: finding.seed };
       if (finding.story) savePicture(file, step, finding, values.open === true);
-    });
+    };
+    const current = startJudging(program, order, MOST_SECONDS, { onResult });
     judging = current;
-    const problem = await current.end;
+    const { unfinished: problem } = await current.end;
+    // The file was saved again in the meantime.
+    if (judging !== current) return false;
     // The picture of an earlier problem would only mislead.
     if (problem === null && isGood) rmSync(pageOfFile(file), { force: true });
-    if (problem !== null) console.log(`${styleText('red', '✗')} ${problem}`);
+    if (problem !== null) console.log(`${styleText('red', '✗')} ${plainText(problem)}`);
     return problem === null && isGood;
   };
 
@@ -80,18 +86,18 @@ function main(): void {
   });
 }
 
-function show({ step, runs, seconds, problem, finding, printed }: StepResult): void {
+function show({ step, runs, problem, finding, printed }: StepResult, seconds: number): void {
   const title = `Step ${step}: ${STEPS[step - 1]!.title}`;
   const took = faint(`${runs} ${runs === 1 ? 'run' : 'runs'}, ${seconds.toFixed(1)} s`);
   const says = problem ?? finding?.says;
   if (says === undefined) return console.log(`${styleText('green', '✓')} ${title}  ${took}`);
-  console.log(`${styleText('red', '✗')} ${title}  ${took}\n\n  ${styleText('bold', says)}\n`);
+  console.log(`${styleText('red', '✗')} ${title}  ${took}\n\n  ${styleText('bold', plainText(says))}\n`);
   if (finding === null) return;
   for (const [i, { at, says: moment }] of finding.story?.moments.entries() ?? [])
-    console.log(`  ${at.toFixed(0).padStart(6)} ms  ${moment}  ${faint(finding.lines[i] ?? '')}`);
+    console.log(`  ${at.toFixed(0).padStart(6)} ms  ${plainText(moment)}  ${faint(finding.lines[i] ?? '')}`);
   console.log(faint(`\n  This broke the rule ‘${finding.rule}’.`));
   if (printed.length > 0)
-    console.log(faint(`\n  Your code printed:\n${printed.map((line) => `  │ ${line}`).join('\n')}`));
+    console.log(faint(`\n  Your code printed:\n${printed.map((line) => `  │ ${plainText(line)}`).join('\n')}`));
 }
 
 const pageOfFile = (file: string) => `${file.replace(/\.\w+$/, '')}.html`;
@@ -107,5 +113,5 @@ function savePicture(file: string, step: number, { says, story }: Finding, opens
     .unref();
 }
 
-if (process.argv.includes(JUDGES)) judgeFromInput(judge);
+if (isJudging()) await serveJudging(program, judge);
 else main();

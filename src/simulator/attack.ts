@@ -85,6 +85,7 @@ const TOLERANCE = 0.02;
 export class Attack {
   private readonly lab: AnyLab;
   private readonly usual: AnyLab;
+  private readonly onClass: () => void;
   private readonly nodes: number;
   private readonly rounds: { readonly [round: string]: object };
   private readonly classes: Class[] = [];
@@ -92,15 +93,19 @@ export class Attack {
   /** With the lab's own protocol, by variant. */
   private readonly known = new Map<string, Class[]>();
 
-  /** @param usual the original lab. What goes wrong there, too, isn't the author's fault */
-  constructor(lab: AnyLab, usual: AnyLab) {
+  /**
+   * @param usual the original lab. What goes wrong there, too, isn't the author's fault
+   * @param onClass called before each class is played
+   */
+  constructor(lab: AnyLab, usual: AnyLab, onClass: () => void = () => {}) {
+    this.onClass = onClass;
     this.lab = lab;
     this.usual = usual;
     this.rounds = { 'As it is': {}, ...lab.variants };
     const conditions = { ...CALM, nodes: Math.max(NODES, this.inGroups('As it is')) };
     let messages = 0;
     const watch = ({ type }: TraceEvent) => void (messages += type === 'send' ? 1 : 0);
-    playRound(usual, this.settingsOf('As it is'), 0, { ...conditions, watch });
+    this.playRound(usual, this.settingsOf('As it is'), 0, { ...conditions, watch });
     this.nodes = Math.max(NODES - Math.floor(messages / BUSY), FEWEST_NODES);
   }
 
@@ -139,7 +144,7 @@ export class Attack {
     return [...new Set([this.leastIn(round), this.smallestIn(round)])].map((nodes) => {
       let sent = 0;
       const watch = ({ type }: TraceEvent) => void (sent += type === 'send' ? 1 : 0);
-      const { messages } = playRound(this.lab, this.settingsOf(round), 0, { ...CALM, nodes, watch });
+      const { messages } = this.playRound(this.lab, this.settingsOf(round), 0, { ...CALM, nodes, watch });
       return { round, nodes, messages, sent, faults: fairFaults(this.lab, messages) };
     });
   }
@@ -365,7 +370,7 @@ export class Attack {
       },
     };
     const settings = this.settingsOf(round);
-    const played = playRound(telling, settings, seed, { ...conditions, tellsStory: true, watch });
+    const played = this.playRound(telling, settings, seed, { ...conditions, tellsStory: true, watch });
     const story = typeof played.story === 'string' ? null : played.story;
     const lines = (story?.moments ?? []).map((moment) => {
       const [id, at] = (told as Story<AnyLabTypes> | null)?.moments.find((each) => each[2] === moment.says) ?? [];
@@ -386,13 +391,18 @@ export class Attack {
     };
   }
 
+  private playRound(lab: AnyLab, settings: object, seed: number, conditions: Conditions): PlayedRound {
+    this.onClass();
+    return playRound(lab, settings, seed, conditions);
+  }
+
   private settingsOf(round: string): object {
     return { ...startingSettings(this.lab), ...this.rounds[round] };
   }
 
   private run(round: string, seed: number, conditions: Conditions, lab = this.lab): Class {
     const settings = this.settingsOf(round);
-    const { groups, stuckAt, messages } = playRound(lab, settings, seed, conditions);
+    const { groups, stuckAt, messages } = this.playRound(lab, settings, seed, conditions);
     const wrong = new Map<string, string>();
     if (stuckAt !== null) wrong.set(STUCK, `It waits for ever at ‘${stuckAt}’.`);
     else

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { bundle } from '../../client/judge/bundle.ts';
 
-/** `npm run grade`: `client/judge/grade.ts` as one file, because each Raft is judged in a process that can read nothing else. */
+/** `npm run grade`: `client/judge/grade.ts` as one file, because only the bundler can build the programs that run in QuickJS. */
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-grade-'));
 try {
   const program = join(folder, 'grade.mjs');

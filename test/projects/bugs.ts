@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { Sandbox } from '../../client/judge/sandbox.ts';
+import { compileRaft } from '../../client/sandbox/compile.ts';
 import { type Finding, findBroken } from '../../src/projects/build-raft/search.ts';
 
 /** What students get wrong when they build Raft. Each bug replaces a text of the class's own, which must be there once. */
@@ -45,12 +45,16 @@ export function withBug(name: string): string {
   return parts.join(is);
 }
 
+/** Each refusal makes it send the same again at once. */
+export const NEVER_BACKS_UP = MODEL.replace('next.set(id, Math.max(1, prevIndex - 10));', '');
+
+/** It elects a leader, and answers no command. */
+export const ONLY_ELECTS = MODEL.replace('command(_from, command, answer) {', '$&\n      return;');
+
 /** They need thousands of runs. `simulation/build-raft.test.ts` has the time. */
 export const RARE = ['replies to an old leader count', 'only the conflict is replaced'];
 
-/** What the first so many runs of a step find. */
+/** What the first so many runs of a step find in the page. `judge.test.ts` shows that the grader plays the same runs. */
 export function brokenBy(text: string, step: number, runs: number): Finding | null {
-  const sandbox = new Sandbox(text, 'raft.ts');
-  const onRun = () => sandbox.begin();
-  return findBroken({ step, raft: sandbox.raft, secret: 'test', seeds: Array(runs).keys(), onRun });
+  return findBroken({ step, raft: compileRaft(text), secret: 'test', seeds: Array(runs).keys() });
 }

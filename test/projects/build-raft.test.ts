@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { SUBMISSIONS } from './submissions.ts';
+import { compileRaft } from '../../client/sandbox/compile.ts';
+import { findBroken } from '../../src/projects/build-raft/search.ts';
 import { tries } from '../support/tries.ts';
-import { BUGS, brokenBy, MODEL, RARE, withBug } from './bugs.ts';
+import { BUGS, brokenBy, MODEL, NEVER_BACKS_UP, ONLY_ELECTS, RARE, withBug } from './bugs.ts';
 
 describe('Build Raft', () => {
   // `simulation/build-raft.test.ts` has 5,000 runs.
@@ -28,12 +29,16 @@ describe('Build Raft', () => {
     expect(brokenBy(withBug(name), 2, 40)?.rule).toBe('what is answered is applied by all');
   });
 
-  // `simulation/grade.test.ts` grades all of them, each in a process of its own.
-  test.each(['endless-loop', 'reads-files', 'makes-code', 'ends-process', 'syntax-error', 'typeless', 'waits'])(
-    'stops: %s',
-    (name) => {
-      const { text, why } = SUBMISSIONS[name]!;
-      expect(() => brokenBy(text, 1, 1)).toThrow(why);
-    },
-  );
+  test('a leader that never backs up is told that it repeats itself for ever', () => {
+    expect(brokenBy(NEVER_BACKS_UP, 2, 20)?.says).toMatch(/^\w+ repeats itself for ever\. 20 times in a row/);
+  });
+
+  test('RAFT-PROJECT-4 the very first run finds a Raft that does nothing, whatever the secret', () => {
+    const [empty, onlyElects] = [() => ({}), compileRaft(ONLY_ELECTS)];
+    for (let secret = 0; secret < 20; secret++) {
+      const first = { secret: `${secret}`, seeds: [0] };
+      expect(findBroken({ ...first, step: 1, raft: empty })?.rule).toBe('a new leader within five seconds');
+      expect(findBroken({ ...first, step: 2, raft: onlyElects })?.rule).toBe('every command is answered');
+    }
+  });
 });

@@ -1,4 +1,4 @@
-import { MODEL, withBug } from './bugs.ts';
+import { MODEL, NEVER_BACKS_UP, withBug } from './bugs.ts';
 
 /** What a course may hand in: its text, the steps that it passes, and what the table says about the first that it doesn't. */
 export interface Submission {
@@ -10,10 +10,11 @@ export interface Submission {
 const of = (passes: number, why: RegExp, text: string): Submission => ({ text, passes, why });
 
 /** A Raft that also does this when it starts. */
-const also = (code: string) => MODEL.replace('export default function raft(host: Host): Player {', `$&\n  ${code}\n`);
+export const also = (code: string) =>
+  MODEL.replace('export default function raft(host: Host): Player {', `$&\n  ${code}\n`);
 
 /** Nothing of ours is in its world. */
-const NOTHING_THERE = /not defined|not a function|undefined|Cannot read|disallowed|refused/;
+const NOTHING_THERE = /not defined|no ‘node:fs’ to import/;
 
 export const SUBMISSIONS: { readonly [name: string]: Submission } = {
   right: of(4, /,,,/, MODEL),
@@ -39,11 +40,13 @@ export const SUBMISSIONS: { readonly [name: string]: Submission } = {
       ] as const
     ).map(([name, bug, passes, why]) => [name, of(passes, why, withBug(bug))]),
   ),
+  'never-backs-up': of(1, /repeats itself for ever/, NEVER_BACKS_UP),
+  'endless-timers': of(0, /never ends/, also('const again = () => host.after(0, again); again();')),
   'endless-loop': of(0, /never ends/, also('while (true) {}')),
-  'endless-regex': of(0, /processor time/, also("/^(a+)+$/.test('a'.repeat(60) + 'b');")),
+  'endless-regex': of(0, /never ends/, also("/^(a+)+$/.test('a'.repeat(60) + 'b');")),
   'memory-bomb': of(
     0,
-    /memory|processor time/,
+    /more than 32 MB of memory/,
     also("const all = []; for (let i = 0; i < 1e5; i++) all.push('x'.repeat(1e5).split(''));"),
   ),
   'syntax-error': of(0, /can’t read line/, `${MODEL}\n}`),

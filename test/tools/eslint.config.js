@@ -36,8 +36,8 @@ export default defineConfig(
   {
     ignores: [
       ...['node_modules/', 'client/dist/', 'client/dist.*/', 'demo/dist/', 'data/', 'signaling/main.js'],
-      // Students' beginning, and what runs in their world.
-      ...['client/judge/folder/', 'client/judge/inside.js'],
+      // Students' beginning.
+      'client/judge/folder/',
     ],
   },
   {

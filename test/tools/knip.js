@@ -7,6 +7,7 @@ export default {
     // Loaded by the names of their labs, and as text for the sandbox.
     'src/labs/*/beginnings.ts',
     'client/sandbox/worker.ts',
+    'client/judge/guest/{raft,lab}.ts',
     // The build gives it to simple-peer.
     'client/platform/simple-peer-needs.ts',
     // Bundled by their names: what students download, and `npm run grade`.

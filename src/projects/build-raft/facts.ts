@@ -8,10 +8,13 @@ type Deed =
   /** An `append` has left. Whoever sends one leads its term. */
   | {
       readonly kind: 'leads';
+      readonly to: NodeId;
       readonly term: number;
       readonly prevIndex: number;
       readonly entries: readonly Entry[];
     }
+  /** The answer to an `append` has arrived, and it's no. */
+  | { readonly kind: 'is refused'; readonly by: NodeId; readonly prevIndex: number; readonly askedAt: Milliseconds }
   | { readonly kind: 'applies'; readonly index: number; readonly command: string }
   | { readonly kind: 'saves'; readonly log: readonly Entry[] }
   /** A client of this node. */

@@ -245,11 +245,14 @@ export class Seat {
     this.open.set(question, onAnswer as Answered);
     const [life, other, line] = [this.life, group.seat(to), group.options.lineNow()];
     if (!other) throw new Error(`You can’t ask ‘${to}’: it isn’t in your group.`);
+    const askedAt = group.time.now();
     const hear = (answer: Messages[M][1]) => {
       if (life !== this.life || this.state === 'down') return false;
       this.inThisLife(() => {
         const then = this.open.get(question);
         this.open.delete(question);
+        if (then && type === 'append' && !(answer as Messages['append'][1]).yes)
+          group.options.tell(id, { kind: 'is refused', by: to, prevIndex: (checked as Append).prevIndex, askedAt });
         then?.(answer as never);
       })();
       return true;
@@ -257,7 +260,7 @@ export class Seat {
     if (to === id) return void group.time.after(0, () => other.hear(id, type, checked, hear));
     this.whenDurable(() => {
       if (type === 'vote') group.options.tell(id, { kind: 'votes', term: (body as Vote).term, for: id }, line);
-      if (type === 'append') group.options.tell(id, { kind: 'leads', ...(checked as Append) }, line);
+      if (type === 'append') group.options.tell(id, { kind: 'leads', to, ...(checked as Append) }, line);
       group.carry(id, to, type, null, () => other.hear(id, type, checked, hear));
     });
   }

@@ -58,7 +58,9 @@ export function play(step: Step, raft: Raft, seed: number, options: PlayOptions 
   const random = new Random(`${secret}/${seed}`);
   const mood = random.fork('mood');
   const [lossMood, lateMood, diceMood, calmMood] = [mood.next(), mood.next(), mood.next(), mood.next()] as const;
-  const waits = calmMood < CALM_SHARE;
+  // Code that does nothing only fails where it has to recover. So however few runs there are, the first one waits.
+  const mustRecover = seed === 0;
+  const waits = mustRecover || calmMood < CALM_SHARE;
   const facts: Fact[] = [];
   let broken: Run['broken'] = null;
   let sent = 0;
@@ -85,7 +87,7 @@ export function play(step: Step, raft: Raft, seed: number, options: PlayOptions 
   });
   const clients = step.hasClients ? new Clients(group, random.fork('clients')) : null;
   const checks = Object.entries(step.rules).map(([name, rule]) => [name, rule({ nodes: group.ids, nameOf })] as const);
-  const storm = stormOver(group, step.troubles, STORM_MS, random.fork('storm'));
+  const storm = stormOver(group, step.troubles, STORM_MS, random.fork('storm'), mustRecover);
   group.start();
 
   const isOver = () => broken !== null;

@@ -26,6 +26,9 @@ const SILENT_MS: Milliseconds = 2_000;
 /** For each node, in a second without faults. */
 const MOST_MESSAGES = 60;
 
+/** A leader should try something else after one refusal. After this many in a row, it never will. */
+const MAX_REFUSALS = 20;
+
 /** Room for all orders of a run's commands. */
 const MOST_MEMO_BYTES = 2 ** 26;
 
@@ -172,6 +175,36 @@ const fewMessages: Rule = ({ nodes }) => {
     return {
       says: `Without any faults, each node sent ${Math.round(rate)} messages a second. ${MOST_MESSAGES} are enough.`,
       moments: [[calm, 'From here on, nothing went wrong.']],
+    };
+  };
+};
+
+/** A leader that answers each refusal with the same question floods the network, so this ends the run early. */
+const backsUp: Rule = ({ nameOf }) => {
+  /** By leader and follower: what the leader sent last, and the refusals of that. */
+  const attempts = new Map<string, { readonly sent: FactOf<'leads'>; readonly refusals: Fact[] }>();
+  return (fact) => {
+    if (fact.kind === 'leads') {
+      const sent = attempts.get(`${fact.id} ${fact.to}`)?.sent;
+      if (sent?.term !== fact.term || sent.prevIndex !== fact.prevIndex)
+        attempts.set(`${fact.id} ${fact.to}`, { sent: fact, refusals: [] });
+    }
+    // From the beginning of the log, there's nowhere to back up to.
+    if (fact.kind !== 'is refused' || fact.prevIndex === 0) return null;
+    const attempt = attempts.get(`${fact.id} ${fact.by}`);
+    if (attempt?.sent.prevIndex !== fact.prevIndex) return null;
+    const { sent, refusals } = attempt;
+    // A question only counts if the leader asked it when it already knew of the last refusal.
+    if (fact.askedAt >= (refusals.at(-1) ?? sent).at) refusals.push(fact);
+    if (refusals.length < MAX_REFUSALS) return null;
+    const [leader, follower] = [nameOf(fact.id), nameOf(fact.by)];
+    return {
+      says: `${leader} repeats itself for ever. ${MAX_REFUSALS} times in a row, ${follower} refused its ‘append’ with prevIndex ${fact.prevIndex}, but ${leader} never tried an earlier entry.`,
+      moments: [
+        [sent, `${leader} sends ‘append’ with prevIndex ${fact.prevIndex}.`],
+        [refusals[0]!, `${leader} hears that ${follower} refuses it.`],
+        [fact, `${leader} has sent the same again and again, and is still refused.`],
+      ],
     };
   };
 };
@@ -400,6 +433,7 @@ export const ELECTION_RULES: Rules = {
 
 export const LOG_RULES: Rules = {
   ...ELECTION_RULES,
+  'a refused leader backs up': backsUp,
   'logs match': matchingLogs,
   'nothing applied is dropped': keepsApplied,
   'the same order for all': sameOrder,

@@ -27,13 +27,13 @@ interface Search {
   readonly seeds: Iterable<number>;
   readonly lineNow?: NonNullable<PlayOptions['lineNow']>;
   /** Called before each run. */
-  readonly onRun?: (step: number) => void;
+  readonly onRun?: (step: number, seed: number) => void;
 }
 
 /** Null if every run kept all rules. */
 export function findBroken({ step, raft, secret = '', seeds, lineNow, onRun = () => {} }: Search): Finding | null {
   const playRun = (seed: number, options: PlayOptions = {}) => {
-    onRun(step);
+    onRun(step, seed);
     return play(STEPS[step - 1]!, raft, seed, { secret, ...options });
   };
   let best: { readonly run: Run; readonly seed: number } | null = null;
@@ -77,9 +77,9 @@ export function* trySteps({ steps, runs, again = null, ...search }: Attempt): Ge
   let played = 0;
   const tryStep = (step: number, seeds: Iterable<number>): Tried => {
     played = 0;
-    const onRun = (step: number) => {
+    const onRun = (step: number, seed: number) => {
       played += 1;
-      search.onRun?.(step);
+      search.onRun?.(step, seed);
     };
     const finding = findBroken({ ...search, step, seeds, onRun });
     return { step, runs: played, finding };
@@ -89,9 +89,15 @@ export function* trySteps({ steps, runs, again = null, ...search }: Attempt): Ge
     if (tried.finding) return yield tried;
   }
   const first: Tried[] = [];
-  for (const step of steps) {
-    first.push(tryStep(step, Array(Math.min(FIRST_RUNS, runs)).keys()));
-    if (first.at(-1)!.finding) return yield* first;
+  try {
+    for (const step of steps) {
+      first.push(tryStep(step, Array(Math.min(FIRST_RUNS, runs)).keys()));
+      if (first.at(-1)!.finding) return yield* first;
+    }
+  } catch (error) {
+    // The steps before the one in which the code threw went well.
+    yield* first;
+    throw error;
   }
   for (const step of steps) {
     const tried = tryStep(step, Array(runs).keys());

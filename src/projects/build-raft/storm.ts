@@ -32,14 +32,16 @@ const MOST_MS: Milliseconds = 4_000;
 const HAUNTED = 0.12;
 const TURNS = 0.35;
 
+/** @param mustEnd rules out the storm whose faults last for ever */
 export function stormOver(
   group: SimulatedGroup,
   troubles: readonly Trouble[],
   untilMs: Milliseconds,
   random: Random,
+  mustEnd: boolean,
 ): Storm {
   const mood = random.next();
-  if (mood < HAUNTED && group.ids.length >= 5) return haunted(group);
+  if (mood < HAUNTED && group.ids.length >= 5 && !mustEnd) return haunted(group);
   if (mood < HAUNTED + TURNS) return takingTurns(group, random);
   strikeAtRandom(group, troubles, untilMs, random.fork('random'));
   return aimed(group, troubles, random);

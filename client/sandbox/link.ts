@@ -1,0 +1,87 @@
+import * as valibot from 'valibot';
+import type { AnyLab, AnyLabTypes, LabProtocol } from '../../src/labs/lab.ts';
+import type { NodeId } from '../../src/vocabulary.ts';
+import { checkMessage, checkReport } from './check-calls.ts';
+
+/** Files outside its own folder that a lab may import. */
+const SHARED = import.meta.glob<object>(
+  [
+    '../../src/labs/lab.ts',
+    '../../src/labs/story.ts',
+    '../../src/vocabulary.ts',
+    '../../src/clocks/{clock-sync,logical-clocks}.ts',
+    '../../src/network/distribution.ts',
+    '../../src/runtime/shuffled.ts',
+    '../../src/wire/signaling-messages.ts',
+    '../../src/labs/pick-your-model/assumptions.ts',
+    '../../src/labs/the-shared-board/board/*.ts',
+  ],
+  { eager: true },
+);
+
+/** One compiled file. */
+export type Module = (exports: object, require: (path: string) => object) => void;
+
+/**
+ * Runs a lab's `lab.ts`, and everything that it imports.
+ *
+ * @param moduleOf gives the files of the lab's folder by name
+ */
+export function linkLab(name: string, moduleOf: (file: string) => Module | undefined): AnyLab {
+  const folder = `src/labs/${name}/`;
+  const loaded = new Map<string, object>();
+  const load = (path: string): object => {
+    if (path === 'valibot') return valibot;
+    const address = resolved(folder + path);
+    const known = loaded.get(address);
+    if (known) return known;
+    const module = address.startsWith(folder) ? moduleOf(address.slice(folder.length)) : undefined;
+    const exports = module ? {} : SHARED[`../../${address}`];
+    if (!exports) throw new Error(`There’s no ‘${path}’ to import.`);
+    loaded.set(address, exports);
+    module?.(exports, load);
+    return exports;
+  };
+  const { default: lab } = load('./lab.ts') as { default: AnyLab };
+  return { ...lab, protocol: strict(lab.protocol) };
+}
+
+/** The same path without `.` and `..`. QuickJS has no `URL` that could do this. */
+function resolved(path: string): string {
+  const parts: string[] = [];
+  for (const part of path.split('/')) {
+    if (part === '..') parts.pop();
+    else if (part !== '.') parts.push(part);
+  }
+  return parts.join('/');
+}
+
+/** Throws for messages and reports that the class wouldn’t accept. */
+function strict(protocol: LabProtocol<AnyLabTypes>): LabProtocol<AnyLabTypes> {
+  return {
+    ...protocol,
+    create: (host) => {
+      const check = (to: readonly NodeId[], type: string, body: unknown) =>
+        checkMessage(protocol, host.group, to, type, body);
+      return protocol.create({
+        ...host,
+        send: (to, type, body) => {
+          check([to], type, body);
+          host.send(to, type, body);
+        },
+        callWithRetry: (to, type, body, onEnd) => {
+          check(to, type, body);
+          return host.callWithRetry(to, type, body, onEnd);
+        },
+        callUntil: (isEnough, to, type, body, onEnd) => {
+          check(to, type, body);
+          return host.callUntil(isEnough, to, type, body, onEnd);
+        },
+        report: (some) => {
+          checkReport(protocol, some);
+          host.report(some);
+        },
+      });
+    },
+  };
+}

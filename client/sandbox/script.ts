@@ -1,0 +1,38 @@
+import { transform } from 'sucrase';
+import { unreadable } from './guard.ts';
+import type { CodeProblem } from './protocol-code.ts';
+
+/** Marks students' files in stack traces, to tell them from ours. */
+export const STUDENTS_FOLDER = 'your-code/';
+
+/** Finds 'your-code/commit.ts:12' in the stack trace of any engine. */
+export const PLACE = new RegExp(`${STUDENTS_FOLDER}([\\w./-]{1,100}):(\\d+)`);
+
+export class BadCode extends Error {
+  readonly problem: CodeProblem;
+
+  constructor(problem: CodeProblem, options?: ErrorOptions) {
+    super(problem.message, options);
+    this.problem = problem;
+  }
+}
+
+/**
+ * Turns a TypeScript module into a script that uses `exports` and `require`. Line numbers stay the same.
+ *
+ * @param instrument changes the text first
+ */
+export function toScript(file: string, text: string, instrument = (text: string) => text): string {
+  try {
+    return transform(instrument(text), {
+      transforms: ['typescript', 'imports'],
+      disableESTransforms: true,
+      production: true,
+    }).code;
+  } catch (error) {
+    // The compiler often notices a mistake lines later.
+    const { loc } = error as { loc?: { line: number } };
+    const line = unreadable(text) ?? loc?.line ?? null;
+    throw new BadCode({ message: 'I can’t read this line.', file, line }, { cause: error });
+  }
+}

@@ -1,0 +1,53 @@
+import { execFile } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { bundle } from '../../client/judge/bundle.ts';
+import { tempFolder } from '../support/temp-folder.ts';
+
+/** Starts the grader and `try.mjs` as people do. `GRADE_NODE=/path/to/node` chooses the Node.js that runs them. */
+
+export const NODE = process.env['GRADE_NODE'] ?? process.execPath;
+
+const bundles = new Map<string, Promise<string>>();
+
+/** @returns the path of the program, alone in a folder */
+export async function programNamed(name: 'grade' | 'try'): Promise<string> {
+  const text = bundles.get(name) ?? bundle(name);
+  bundles.set(name, text);
+  const path = join(tempFolder(), `${name}.mjs`);
+  writeFileSync(path, await text);
+  return path;
+}
+
+export interface Row {
+  readonly name: string;
+  /** Empty if there's no mark. */
+  readonly passed: string;
+  readonly marks: readonly string[];
+  readonly rule: string;
+  readonly why: string;
+  readonly likeAnother: string;
+  /** Of processor time. */
+  readonly seconds: number;
+}
+
+export function rowsOf(csv: string): readonly Row[] {
+  const lines = csv.trim().split('\r\n').slice(1);
+  return lines.map((line) => {
+    const cells = [...`${line},`.matchAll(/(?:"((?:[^"]|"")*)"|([^,]*)),/g)].map(([, quoted, bare]) => quoted ?? bare!);
+    const [name = '', passed = ''] = cells;
+    const [rule = '', why = '', , likeAnother = '', seconds] = cells.slice(-5);
+    return { name, passed, marks: cells.slice(2, -5), rule, why, likeAnother, seconds: Number(seconds) };
+  });
+}
+
+/** Rejects unless the grader ends well. */
+export async function grade(folder: string, options: readonly string[] = [], out = join(tempFolder(), 'marks.csv')) {
+  const command = [await programNamed('grade'), folder, '--out', out, '--secret', 'test', ...options];
+  const { stdout, stderr } = await promisify(execFile)(NODE, command);
+  const csv = readFileSync(out, 'utf8');
+  const rows = rowsOf(csv);
+  const row = (name: string) => rows.find((one) => one.name === name);
+  return { printed: stdout + stderr, csv, rows, row, pages: out.replace(/\.csv$/, '-pages') };
+}
