@@ -1,4 +1,4 @@
-import { play } from '../../src/projects/build-raft/play.ts';
+import { onlyAddsRules, passesAlso, play } from '../../src/projects/build-raft/play.ts';
 import { type Attempt, findBroken, type Finding, trySteps } from '../../src/projects/build-raft/search.ts';
 import { STEPS } from '../../src/projects/build-raft/steps.ts';
 import type { NodeId } from '../../src/vocabulary.ts';
@@ -11,6 +11,12 @@ export interface Order extends Required<Pick<Attempt, 'steps' | 'runs' | 'secret
   readonly code: string;
   /** For marks, all runs of all steps count. Otherwise, the first problem ends it. */
   readonly isGraded: boolean;
+}
+
+/** How one run went. */
+interface Outcome {
+  readonly isGood: boolean;
+  readonly waited: boolean;
 }
 
 const MAX_PRINTED = 30;
@@ -64,12 +70,24 @@ export async function judge(order: Order, listener: Listener): Promise<void> {
     return error;
   };
 
-  const grade = (step: number, index: number): StepResult => {
-    const played = Array.from({ length: runs }, (_, seed) => {
+  /** By step. Where a step only adds rules to the one before, that one's runs serve both. */
+  const outcomes = new Map<number, Outcome[]>();
+  const playAll = (step: number, index: number): Outcome[] => {
+    const next = STEPS[step];
+    const forNext: Outcome[] = [];
+    const own = Array.from({ length: runs }, (_, seed) => {
       listener.onProgress((index + seed / runs) / steps.length);
-      const { broken, waited } = playRun(step, seed);
-      return { isGood: broken === null, waited };
+      const run = playRun(step, seed);
+      if (next && onlyAddsRules(STEPS[step - 1]!, next))
+        forNext.push({ isGood: passesAlso(run, next), waited: run.waited });
+      return { isGood: run.broken === null, waited: run.waited };
     });
+    if (forNext.length > 0) outcomes.set(step + 1, forNext);
+    return own;
+  };
+
+  const grade = (step: number, index: number): StepResult => {
+    const played = outcomes.get(step) ?? playAll(step, index);
     const first = played.findIndex(({ isGood }) => !isGood);
     const finding = first < 0 ? null : findBroken({ raft, secret, onRun, step, seeds: [first] });
     return { step, runs, mark: markOf(played), problem: null, finding, printed: [] };
@@ -87,7 +105,7 @@ export async function judge(order: Order, listener: Listener): Promise<void> {
 }
 
 /** Code that does nothing breaks no rule, except where it had to recover. So both kinds of runs must go well. */
-function markOf(played: readonly { readonly isGood: boolean; readonly waited: boolean }[]): number {
+function markOf(played: readonly Outcome[]): number {
   const shareOf = (waited: boolean) => {
     const some = played.filter((run) => run.waited === waited);
     return some.length === 0 ? 1 : some.filter(({ isGood }) => isGood).length / some.length;

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { compileRaft } from '../../client/sandbox/compile.ts';
+import { onlyAddsRules, passesAlso, play } from '../../src/projects/build-raft/play.ts';
+import { STEPS } from '../../src/projects/build-raft/steps.ts';
 import { findBroken } from '../../src/projects/build-raft/search.ts';
 import { tries } from '../support/tries.ts';
 import { BUGS, brokenBy, MODEL, NEVER_BACKS_UP, ONLY_ELECTS, RARE, withBug } from './bugs.ts';
@@ -31,6 +33,16 @@ describe('Build Raft', () => {
 
   test('a leader that never backs up is told that it repeats itself for ever', () => {
     expect(brokenBy(NEVER_BACKS_UP, 2, 20)?.says).toMatch(/^\w+ repeats itself for ever\. 20 times in a row/);
+  });
+
+  test('a run of step 3 says how the same run of step 4 would go', () => {
+    const raft = compileRaft(withBug('a retried command runs twice'));
+    const [three, four] = [STEPS[2]!, STEPS[3]!];
+    expect(STEPS.slice(1).map((later, i) => onlyAddsRules(STEPS[i]!, later))).toEqual([false, false, true]);
+    const seeds = [...Array(10).keys()];
+    const played = seeds.map((seed) => play(four, raft, seed).broken === null);
+    expect(new Set(played).size).toBe(2);
+    expect(seeds.map((seed) => passesAlso(play(three, raft, seed), four))).toEqual(played);
   });
 
   test('RAFT-PROJECT-4 the very first run finds a Raft that does nothing, whatever the secret', () => {

@@ -230,7 +230,7 @@ test('JUDGE-4 npm run grade gives the same marks with any number of jobs, and wi
   expect(rows).toEqual(first.map((row) => ({ ...row, seconds: expect.any(Number) })));
   // Marks of 0% or 100% would be the same for many different runs.
   for (const { marks } of rows) expect(marks.join(' ')).toMatch(/ [1-9]\d?%/);
-  expect(printed).toMatch(/█+░+ 50%, \d of 2 graded/);
+  expect(printed).toMatch(/█+░+ \d+%, 1 of 2 graded/);
 });
 
 describe('node try.mjs', () => {

@@ -111,3 +111,15 @@ export function play(step: Step, raft: Raft, seed: number, options: PlayOptions 
   tell(first, { kind: 'end', messages: sent });
   return { broken, facts, group, nameOf, waited: waits };
 }
+
+/** Whether `later` plays the same runs as `step`, and only has more rules. */
+export const onlyAddsRules = (step: Step, later: Step): boolean =>
+  later.hasClients === step.hasClients &&
+  later.troubles.join() === step.troubles.join() &&
+  Object.entries(step.rules).every(([name, rule]) => later.rules[name] === rule);
+
+/** Whether a run would also have gone well in a step that only adds rules. That's much faster than playing it again. */
+export function passesAlso({ broken, facts, group, nameOf }: Run, later: Step): boolean {
+  const checks = Object.values(later.rules).map((rule) => rule({ nodes: group.ids, nameOf }));
+  return broken === null && facts.every((fact) => checks.every((check) => check(fact) === null));
+}
