@@ -39,7 +39,7 @@ describe('Build Raft', () => {
     const raft = compileRaft(withBug('a retried command runs twice'));
     const [three, four] = [STEPS[2]!, STEPS[3]!];
     expect(STEPS.slice(1).map((later, i) => onlyAddsRules(STEPS[i]!, later))).toEqual([false, false, true]);
-    const seeds = [...Array(10).keys()];
+    const seeds = [...Array(25).keys()];
     const played = seeds.map((seed) => play(four, raft, seed).broken === null);
     expect(new Set(played).size).toBe(2);
     expect(seeds.map((seed) => passesAlso(play(three, raft, seed), four))).toEqual(played);

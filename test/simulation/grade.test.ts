@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { MODEL, NEVER_BACKS_UP, ONLY_ELECTS, withBug } from '../projects/bugs.ts';
 import { grade, NODE, programNamed, rowsOf } from '../projects/grading.ts';
 import { also } from '../projects/submissions.ts';
@@ -9,6 +9,9 @@ import { tempFolder } from '../support/temp-folder.ts';
 import { REPOSITORY } from '../tools/run-tool.ts';
 
 /** What students can't do to the grader. `grade-class.test.ts` grades a whole class with all runs. */
+
+// An exercise is always graded with all of its classes, which takes minutes on a busy computer.
+vi.setConfig({ testTimeout: 900_000 });
 
 const FEW_RUNS = ['--runs', '2'];
 const EMPTY = 'export default () => ({});';
