@@ -31,8 +31,8 @@ export default {
   vitest: { config: ['test/vitest.config.ts'] },
   // Started by its path in test/tools/lint.test.ts; knip only finds commands that are written out.
   ignoreDependencies: ['svelte-check'],
-  // Part of the system, where it has them: for network namespaces, Redis, the relay and its process.
-  ignoreBinaries: ['ip', 'redis-cli', 'turnutils_uclient', 'pgrep'],
+  // Part of the system, where it has them: for network namespaces, Redis, the relay, its process, and pipes.
+  ignoreBinaries: ['ip', 'redis-cli', 'turnutils_uclient', 'pgrep', 'mkfifo'],
   // An export that only its own file uses isn't dead: it's a name for readers and tests.
   ignoreExportsUsedInFile: true,
   // Two limits can have the same value and still be two limits.
