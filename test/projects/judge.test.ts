@@ -55,9 +55,12 @@ describe('the sandbox', () => {
     expect(await problemOf(also('try { new ArrayBuffer(2 ** 30); } catch {}'))).toMatch(/more than 32 MB of memory/);
   });
 
-  test.each(['Date.now()', 'Math.random()', 'performance.now()'])('JUDGE-4 there is no %s', async (call) => {
-    expect(await problemOf(also(`${call};`))).toMatch(/not defined|Use host.random/);
-  });
+  test.each(['Date.now()', 'new Date()', 'Math.random()', 'performance.now()'])(
+    'JUDGE-4 there is no %s',
+    async (call) => {
+      expect(await problemOf(also(`${call};`))).toMatch(/not defined|Use host\.(random|monotonic)/);
+    },
+  );
 
   test.each([
     ['send("{")', /can’t read/],

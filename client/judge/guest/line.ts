@@ -86,8 +86,19 @@ const refuse = (message: string) => () => {
   throw new Error(message);
 };
 
+const useClock = refuse('Use host.monotonic(): it knows the time of the simulation.');
+
+/** Libraries ask whether a value is an `instanceof Date`, so there has to be such a class. */
+class NoDate {
+  static readonly now = useClock;
+
+  constructor() {
+    useClock();
+  }
+}
+
 // These are QuickJS's only ways to learn something that differs from one computer or day to the next.
-Reflect.deleteProperty(globalThis, 'Date');
+Object.assign(globalThis, { Date: NoDate });
 Math.random = refuse('Use host.random(), so that a run can be played again.');
 
 const useAfter = refuse('Use host.after(ms, callback): it knows the time of the simulation.');
