@@ -56,3 +56,18 @@ export const memberThatReturns: Check = {
     return faults && elections.group!.hash === old.hash && elections.state().role !== 'learner';
   },
 };
+
+/** A client gets no reply, and retries its command after the next group has begun with a snapshot. */
+export const retryInTheNextGroup: Check = {
+  name: 'a command that is retried in the next group',
+  async finds(faults) {
+    const { Tree } = await import('../../src/services/store/tree.ts');
+    const operation = { kind: 'create', path: '/n-', value: null, numbered: true, owner: null, leaseMs: 0 } as const;
+    const command = { client: 'c', number: 1, operation };
+    const [tree, next] = [new Tree(), new Tree()];
+    tree.apply(command);
+    next.restore(tree.snapshot());
+    if (faults) next.apply(command);
+    return next.under('/').length > 1;
+  },
+};

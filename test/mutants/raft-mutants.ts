@@ -1,6 +1,6 @@
 import { scenario } from './checks.ts';
 import { textMutant, type Mutant } from './mutant.ts';
-import { memberThatReturns, olderTermCommitted, voteOverACrash } from './raft-checks.ts';
+import { memberThatReturns, olderTermCommitted, retryInTheNextGroup, voteOverACrash } from './raft-checks.ts';
 
 /** Each run is long and has many events. */
 const raft = scenario('raft', { seeds: 100, sample: 2 });
@@ -41,7 +41,12 @@ export const RAFT_MUTANTS: readonly Mutant[] = [
   ),
   /** The next group doesn't know which commands have been executed, so a retried one takes effect again. */
   textMutant(
-    { name: 'store-forgets-its-clients', module: 'services/store/tree.ts', caughtBy: raft, withFaultsOff: 'missed' },
+    {
+      name: 'store-forgets-its-clients',
+      module: 'services/store/tree.ts',
+      caughtBy: retryInTheNextGroup,
+      withFaultsOff: 'missed',
+    },
     'clients: [...clients]',
     'clients: []',
   ),
