@@ -785,7 +785,9 @@ function isSame(a: GroupName | null, b: GroupName | null): boolean {
 }
 
 export const groupOver = (tree: Tree): ProtocolDefinition<ElectionMessage, RaftGroup> => ({
-  ...{ name: 'election', version: 10, lane: 'stream' },
+  name: 'election',
+  version: 10,
+  lane: 'stream',
   schema: messageSchema,
   create: (host) => new RaftGroup(host, tree),
 });
