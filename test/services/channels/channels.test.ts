@@ -16,6 +16,10 @@ import { channelsCluster } from './channels-cluster.ts';
 /** A round trip and a delayed acknowledgement, with time to spare. */
 const SOON_MS = 100;
 const LONG_MS = 120_000;
+/** A thousand retransmissions. A message that takes longer is stuck, not unlucky. */
+const STUCK_MS = 4_000_000;
+
+type ValueOf<Arbitrary> = Arbitrary extends fc.Arbitrary<infer Value> ? Value : never;
 
 const text = (bytes: Uint8Array) => String.fromCharCode(...bytes);
 const bytesOf = (said: string) => Uint8Array.from(said, (letter) => letter.charCodeAt(0));
@@ -161,6 +165,17 @@ describe('what is sent', () => {
       minLength: 1,
       maxLength: 25,
     });
+    // This link loses so many parts and acknowledgements in a row that two messages take 144 seconds.
+    const unlucky: [ValueOf<typeof faults>, ValueOf<typeof said>, number] = [
+      { loss: 0.38122479012236005, duplicate: 0, corrupt: 0.08034802926704289, reorder: 0, reorderMs: 1, latencyMs: 0 },
+      [
+        [0, 0, 2],
+        [1, 0, 250],
+        [1, 0, 0],
+        [0, 15361, 0],
+      ],
+      564523822,
+    ];
     fc.assert(
       fc.property(faults, said, fc.nat(), (fault, messages, seed) => {
         const { a, b, id, rules, pass } = met({ seed });
@@ -172,13 +187,16 @@ describe('what is sent', () => {
           (from === 0 ? toB : toA)!.push(bytes);
           pass(waitMs);
         }
+        // Chance decides how long a lossy link takes, so this waits for the messages, and then for any that come twice.
+        const haveArrived = () => b.messages(0).length >= toB!.length && a.messages(1).length >= toA!.length;
+        for (let waitedMs = 0; waitedMs < STUCK_MS && !haveArrived(); waitedMs += HERE_MS) pass(HERE_MS);
         pass(LONG_MS);
         expect([b.messages(0).length, a.messages(1).length]).toEqual([toB!.length, toA!.length]);
         expect(b.messages(0).every((bytes, i) => Buffer.compare(bytes, toB![i]!) === 0)).toBe(true);
         expect(a.messages(1).every((bytes, i) => Buffer.compare(bytes, toA![i]!) === 0)).toBe(true);
         expect([...a.heard, ...b.heard].filter(({ what }) => what === 'down')).toEqual([]);
       }),
-      { numRuns: tries(15, 100) },
+      { numRuns: tries(15, 100), examples: [unlucky] },
     );
   });
 
