@@ -1,4 +1,4 @@
-import { MAX_OPERATION_BYTES } from '../../src/labs/the-shared-board/board/edit.ts';
+import { MAX_OPERATION_BYTES } from '../../src/labs/the-shared-board/board/effect.ts';
 import type { EngineWorld, MergeEngine, Operation } from '../../src/labs/the-shared-board/board/engine.ts';
 import {
   idOf,

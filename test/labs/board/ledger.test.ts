@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { packed } from '../../../src/labs/the-shared-board/board/edit.ts';
+import { packed } from '../../../src/labs/the-shared-board/board/effect.ts';
 import type { Atom } from '../../../src/labs/the-shared-board/board/engine.ts';
 import {
   idOf,

@@ -10,11 +10,11 @@ import {
   MAX_RUN_EDITS,
   toEdit,
   type BoardMessage,
-  type Effect,
   type Head,
   type Kind,
   type Run,
 } from './edit.ts';
+import type { Effect } from './effect.ts';
 import type { EngineName } from './engine.ts';
 import { BoardEngine, type EngineFactory } from './engines.ts';
 import {

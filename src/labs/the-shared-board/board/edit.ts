@@ -1,30 +1,22 @@
 import * as v from 'valibot';
 import { MAX_TOGETHER } from '../../../services/gossip/messages.ts';
-import { bytesUpTo, checkOf, MAX_PROOF_BYTES, REFUSED } from '../../../wire/schema.ts';
-import { ENGINES, readerOf, type Atom } from './engine.ts';
+import { bytesUpTo, MAX_PROOF_BYTES } from '../../../wire/schema.ts';
+import { atMost, effectSchema, type Effect } from './effect.ts';
+import { ENGINES, readerOf } from './engine.ts';
 import {
   actionSchema,
   integer,
-  intentIdSchema,
   keyOf,
   MAX_INTENTS,
   MAX_REPLICAS,
-  MAX_TAKEN,
   replicaOf,
   replicaSchema,
   type Intent,
-  type IntentId,
   type Replica,
   type Seen,
 } from './intent.ts';
 
 /** An edit as it's sent and stored, and the messages between neighbours. */
-
-/** All engines' operations together fit into a frame. */
-export const MAX_OPERATION_BYTES = 64 * 1024;
-
-/** When siblings are united, more can disappear than was erased. */
-const MAX_ATOMS = 2 * MAX_TAKEN;
 
 /** This many of the shortest edits make a message of the usual size. */
 export const MAX_RUN_EDITS = 2_048;
@@ -35,60 +27,10 @@ const MAX_RUN_BYTES = 640 * 1024;
 /** Nobody can find two runs with the same hash of this length. */
 export const HASH_BYTES = 16;
 
-const atMost = <Item>(item: v.GenericSchema<unknown, Item>, limit: number) => v.pipe(v.array(item), v.maxLength(limit));
-
 const replica = replicaSchema.entries;
 
 const countSchema = v.object({ ...replica, count: integer(1, MAX_INTENTS) });
 export type Count = Replica & { readonly count: number };
-
-/** Atoms of one edit with consecutive numbers: its id, the first and the last number. */
-const RUN = /^(\S+) \d{1,3} \d{1,3}$/;
-const checkId = checkOf(intentIdSchema);
-const isRun = (run: unknown) => typeof run === 'string' && checkId(RUN.exec(run)?.[1]) !== REFUSED;
-
-export function packed(atoms: readonly Atom[]): string[] {
-  const runs: [intent: IntentId, first: number, last: number][] = [];
-  for (const { intent, index } of atoms) {
-    const run = runs.at(-1);
-    if (run?.[0] === intent && run[2] === index - 1) run[2] = index;
-    else runs.push([intent, index, index]);
-  }
-  return runs.map((run) => run.join(' '));
-}
-
-export function unpacked(runs: readonly string[]): Atom[] {
-  return runs.flatMap((run) => {
-    const [intent, first] = run.split(' ') as [IntentId, string];
-    return Array.from({ length: atomsIn(run) }, (_, nth) => ({ intent, index: Number(first) + nth }));
-  });
-}
-
-function atomsIn(run: string): number {
-  const [, first, last] = run.split(' ');
-  return Math.max(0, Number(last) - Number(first) + 1);
-}
-
-const effect = v.object({
-  engine: v.picklist(ENGINES),
-  /** The engine's operation. Null if there was nothing to do. */
-  bytes: v.custom<Uint8Array | null>(
-    (value) => value === null || (value instanceof Uint8Array && value.length <= MAX_OPERATION_BYTES),
-    'not an operation',
-  ),
-  /**
-   * Whether its author's board showed everything that it made. With a slow clock, a write can be
-   * hidden immediately.
-   */
-  shown: v.boolean(),
-  /** What it removed from its author's board. */
-  took: v.pipe(
-    atMost(v.custom<string>(isRun, 'not a run of atoms'), MAX_ATOMS),
-    v.check((runs) => runs.reduce((sum, run) => sum + atomsIn(run), 0) <= MAX_ATOMS, 'too many atoms'),
-  ),
-});
-/** What an edit did in one of its author's engines. */
-export type Effect = v.InferOutput<typeof effect>;
 
 export const editSchema = v.object({
   ...replica,
@@ -100,7 +42,7 @@ export const editSchema = v.object({
     v.check((number: number) => Number.isFinite(number)),
   ),
   deed: actionSchema,
-  effects: atMost(effect, ENGINES.length),
+  effects: atMost(effectSchema, ENGINES.length),
 });
 export type Edit = v.InferOutput<typeof editSchema>;
 

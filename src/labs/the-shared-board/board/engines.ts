@@ -1,7 +1,7 @@
 import type { Milliseconds } from '../../../vocabulary.ts';
 import { encodedBytes } from '../../../wire/frame.ts';
 import { CrdtEngine } from './crdt/crdt-engine.ts';
-import { MAX_OPERATION_BYTES, type Effect } from './edit.ts';
+import { MAX_OPERATION_BYTES, type Effect } from './effect.ts';
 import { contentBytes, type EngineName, type EngineWorld, type MergeEngine } from './engine.ts';
 import { fieldOf, kindOf, type Intent } from './intent.ts';
 import { effectOf } from './ledger.ts';

@@ -1,0 +1,63 @@
+import * as v from 'valibot';
+import { checkOf, REFUSED } from '../../../wire/schema.ts';
+import { ENGINES, type Atom } from './engine.ts';
+import { intentIdSchema, MAX_TAKEN, type IntentId } from './intent.ts';
+
+/** What an edit did in one engine of its author. It travels with the edit, so that every ledger knows. */
+
+/** All engines' operations together fit into a frame. */
+export const MAX_OPERATION_BYTES = 64 * 1024;
+
+/** When siblings are united, more can disappear than was erased. */
+const MAX_ATOMS = 2 * MAX_TAKEN;
+
+export const atMost = <Item>(item: v.GenericSchema<unknown, Item>, limit: number) =>
+  v.pipe(v.array(item), v.maxLength(limit));
+
+/** Atoms of one edit with consecutive numbers: its id, the first and the last number. */
+const RUN = /^(\S+) \d{1,3} \d{1,3}$/;
+const checkId = checkOf(intentIdSchema);
+const isRun = (run: unknown) => typeof run === 'string' && checkId(RUN.exec(run)?.[1]) !== REFUSED;
+
+export function packed(atoms: readonly Atom[]): string[] {
+  const runs: [intent: IntentId, first: number, last: number][] = [];
+  for (const { intent, index } of atoms) {
+    const run = runs.at(-1);
+    if (run?.[0] === intent && run[2] === index - 1) run[2] = index;
+    else runs.push([intent, index, index]);
+  }
+  return runs.map((run) => run.join(' '));
+}
+
+export function unpacked(runs: readonly string[]): Atom[] {
+  return runs.flatMap((run) => {
+    const [intent, first] = run.split(' ') as [IntentId, string];
+    return Array.from({ length: atomsIn(run) }, (_, nth) => ({ intent, index: Number(first) + nth }));
+  });
+}
+
+function atomsIn(run: string): number {
+  const [, first, last] = run.split(' ');
+  return Math.max(0, Number(last) - Number(first) + 1);
+}
+
+export const effectSchema = v.object({
+  engine: v.picklist(ENGINES),
+  /** The engine's operation. Null if there was nothing to do. */
+  bytes: v.custom<Uint8Array | null>(
+    (value) => value === null || (value instanceof Uint8Array && value.length <= MAX_OPERATION_BYTES),
+    'not an operation',
+  ),
+  /**
+   * Whether its author's board showed everything that it made. With a slow clock, a write can be
+   * hidden immediately.
+   */
+  shown: v.boolean(),
+  /** What it removed from its author's board. */
+  took: v.pipe(
+    atMost(v.custom<string>(isRun, 'not a run of atoms'), MAX_ATOMS),
+    v.check((runs) => runs.reduce((sum, run) => sum + atomsIn(run), 0) <= MAX_ATOMS, 'too many atoms'),
+  ),
+});
+/** What an edit did in one of its author's engines. */
+export type Effect = v.InferOutput<typeof effectSchema>;
