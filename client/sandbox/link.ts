@@ -14,7 +14,8 @@ const SHARED = import.meta.glob<object>(
     '../../src/runtime/shuffled.ts',
     '../../src/wire/signaling-messages.ts',
     '../../src/labs/pick-your-model/assumptions.ts',
-    '../../src/labs/the-shared-board/board/*.ts',
+    '../../src/merge/*.ts',
+    '../../src/services/board/*.ts',
   ],
   { eager: true },
 );

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { editSchema, type Edit } from '../../src/labs/the-shared-board/board/edit.ts';
-import { RunLog, signedTextOf as signedHead } from '../../src/labs/the-shared-board/board/runs.ts';
+import { editSchema, type Edit } from '../../src/services/board/edit.ts';
+import { RunLog, signedTextOf as signedHead } from '../../src/services/board/runs.ts';
 import { nextTurn } from '../../src/room/versioned-choice.ts';
 import type { Host } from '../../src/runtime/host.ts';
 import type { Node } from '../../src/runtime/node.ts';

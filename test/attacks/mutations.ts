@@ -1,5 +1,5 @@
 import type { GenericSchema } from 'valibot';
-import { boardOf } from '../../src/labs/the-shared-board/board/board.ts';
+import { boardOf } from '../../src/services/board/board.ts';
 import { channels } from '../../src/services/channels/channels.ts';
 import { gossip } from '../../src/services/gossip/gossip.ts';
 import { membership } from '../../src/services/membership/membership.ts';

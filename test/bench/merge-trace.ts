@@ -1,15 +1,9 @@
 import * as automerge from '@automerge/automerge';
-import { AutomergeEngine } from '../../src/labs/the-shared-board/board/automerge/automerge-engine.ts';
-import type { EngineName, Operation } from '../../src/labs/the-shared-board/board/engine.ts';
-import { type EngineFactory, OUR_ENGINES } from '../../src/labs/the-shared-board/board/engines.ts';
-import {
-  keyOf,
-  type BoardAction,
-  type Intent,
-  type Replica,
-  type ReplicaKey,
-} from '../../src/labs/the-shared-board/board/intent.ts';
-import { YjsEngine } from '../../src/labs/the-shared-board/board/yjs/yjs-engine.ts';
+import { AutomergeEngine } from '../../src/merge/automerge/automerge-engine.ts';
+import type { EngineName, Operation } from '../../src/merge/engine.ts';
+import { type EngineFactory, OUR_ENGINES } from '../../src/merge/engines.ts';
+import { keyOf, type BoardAction, type Intent, type Replica, type ReplicaKey } from '../../src/merge/intent.ts';
+import { YjsEngine } from '../../src/merge/yjs/yjs-engine.ts';
 import { Random } from '../../src/simulator/random.ts';
 import { testNodeId } from '../support/node-ids.ts';
 

@@ -1,11 +1,11 @@
 import * as automerge from '@automerge/automerge';
 import * as Y from 'yjs';
-import { birthOf } from '../../src/labs/the-shared-board/board/automerge/automerge-engine.ts';
-import { boardOf } from '../../src/labs/the-shared-board/board/board.ts';
-import { toEdit, type BoardMessage, type Edit, type Run } from '../../src/labs/the-shared-board/board/edit.ts';
-import { packed } from '../../src/labs/the-shared-board/board/effect.ts';
-import type { EngineName, MergeEngine } from '../../src/labs/the-shared-board/board/engine.ts';
-import { idOf, keyOf, type ReplicaKey, type Seen } from '../../src/labs/the-shared-board/board/intent.ts';
+import { birthOf } from '../../src/merge/automerge/automerge-engine.ts';
+import { boardOf } from '../../src/services/board/board.ts';
+import { toEdit, type BoardMessage, type Edit, type Run } from '../../src/services/board/edit.ts';
+import { packed } from '../../src/merge/effect.ts';
+import type { EngineName, MergeEngine } from '../../src/merge/engine.ts';
+import { idOf, keyOf, type ReplicaKey, type Seen } from '../../src/merge/intent.ts';
 import { inParts } from '../../src/services/gossip/messages.ts';
 import { encodedBytes } from '../../src/wire/frame.ts';
 import { Node } from '../../src/runtime/node.ts';

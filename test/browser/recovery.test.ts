@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { ENGINES } from '../../src/labs/the-shared-board/board/engine.ts';
+import { ENGINES } from '../../src/merge/engine.ts';
 import { gossip } from '../../src/services/gossip/gossip.ts';
 import { idOf } from '../../src/services/gossip/store.ts';
 import { timeSync } from '../../src/services/timesync/time-sync.ts';

@@ -10,7 +10,7 @@ export const LIBRARY_MUTANTS: readonly Mutant[] = [
   textMutant(
     {
       name: 'yjs-client-outlives-its-disk',
-      module: 'labs/the-shared-board/board/yjs/yjs-engine.ts',
+      module: 'merge/yjs/yjs-engine.ts',
       caughtBy: onYjs,
       withFaultsOff: 'missed',
     },
@@ -22,7 +22,7 @@ export const LIBRARY_MUTANTS: readonly Mutant[] = [
   textMutant(
     {
       name: 'automerge-forgets-its-conflicts',
-      module: 'labs/the-shared-board/board/automerge/automerge-engine.ts',
+      module: 'merge/automerge/automerge-engine.ts',
       caughtBy: onAutomerge,
       withFaultsOff: 'caught',
     },

@@ -1,7 +1,7 @@
-import { editsOf } from '../../src/labs/the-shared-board/board/edit.ts';
-import type * as runs from '../../src/labs/the-shared-board/board/runs.ts';
-import type * as engine from '../../src/labs/the-shared-board/board/engine.ts';
-import type * as log from '../../src/labs/the-shared-board/board/log.ts';
+import { editsOf } from '../../src/services/board/edit.ts';
+import type * as runs from '../../src/services/board/runs.ts';
+import type * as engine from '../../src/merge/engine.ts';
+import type * as log from '../../src/services/board/log.ts';
 import { scenario } from './checks.ts';
 import { mutant, textMutant, type Mutant } from './mutant.ts';
 
@@ -14,7 +14,7 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
   textMutant(
     {
       name: 'lww-breaks-ties-by-arrival',
-      module: 'labs/the-shared-board/board/lww.ts',
+      module: 'merge/lww.ts',
       caughtBy: onTheBoard,
       withFaultsOff: 'caught',
     },
@@ -26,7 +26,7 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
   mutant<typeof runs>(
     {
       name: 'repair-forgets-removals',
-      module: 'labs/the-shared-board/board/runs.ts',
+      module: 'services/board/runs.ts',
       caughtBy: onTheBoard,
       withFaultsOff: 'missed',
     },
@@ -43,7 +43,7 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
   textMutant(
     {
       name: 'set-removes-what-was-not-seen',
-      module: 'labs/the-shared-board/board/crdt/crdt-engine.ts',
+      module: 'merge/crdt/crdt-engine.ts',
       caughtBy: onTheBoard,
       withFaultsOff: 'caught',
     },
@@ -55,7 +55,7 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
   mutant<typeof engine>(
     {
       name: 'sequence-without-a-tie-break',
-      module: 'labs/the-shared-board/board/engine.ts',
+      module: 'merge/engine.ts',
       caughtBy: onTheBoard,
       withFaultsOff: 'caught',
     },
@@ -68,7 +68,7 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
   mutant<typeof log>(
     {
       name: 'board-forgets-with-its-life',
-      module: 'labs/the-shared-board/board/log.ts',
+      module: 'services/board/log.ts',
       caughtBy: onTheBoard,
       withFaultsOff: 'missed',
     },
@@ -83,7 +83,7 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
   mutant<typeof log>(
     {
       name: 'board-takes-answers-first',
-      module: 'labs/the-shared-board/board/log.ts',
+      module: 'services/board/log.ts',
       caughtBy: onTheBoard,
       withFaultsOff: 'missed',
     },
@@ -103,7 +103,7 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
   textMutant(
     {
       name: 'ledger-misses-what-was-hidden',
-      module: 'labs/the-shared-board/board/ledger.ts',
+      module: 'merge/ledger.ts',
       caughtBy: onTheBoard,
       withFaultsOff: 'missed',
     },

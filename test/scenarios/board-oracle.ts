@@ -1,7 +1,7 @@
-import { clientOf } from '../../src/labs/the-shared-board/board/yjs/yjs-engine.ts';
-import type { EngineName } from '../../src/labs/the-shared-board/board/engine.ts';
-import type { BoardAction } from '../../src/labs/the-shared-board/board/intent.ts';
-import type { Fate } from '../../src/labs/the-shared-board/board/ledger.ts';
+import { clientOf } from '../../src/merge/yjs/yjs-engine.ts';
+import type { EngineName } from '../../src/merge/engine.ts';
+import type { BoardAction } from '../../src/merge/intent.ts';
+import type { Fate } from '../../src/merge/ledger.ts';
 import type { NodeId } from '../../src/vocabulary.ts';
 
 /**

@@ -3,15 +3,12 @@ import * as v from 'valibot';
 import type { Operation } from '../../src/checkers/history.ts';
 import type { Host } from '../../src/runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../src/runtime/protocol.ts';
-import {
-  AutomergeEngine,
-  type AutomergeLibrary,
-} from '../../src/labs/the-shared-board/board/automerge/automerge-engine.ts';
-import { type Board, boardOf } from '../../src/labs/the-shared-board/board/board.ts';
-import type { EngineName } from '../../src/labs/the-shared-board/board/engine.ts';
-import { type EngineFactory, OUR_ENGINES } from '../../src/labs/the-shared-board/board/engines.ts';
-import { type BoardAction, idOf } from '../../src/labs/the-shared-board/board/intent.ts';
-import { YjsEngine } from '../../src/labs/the-shared-board/board/yjs/yjs-engine.ts';
+import { AutomergeEngine, type AutomergeLibrary } from '../../src/merge/automerge/automerge-engine.ts';
+import { type Board, boardOf } from '../../src/services/board/board.ts';
+import type { EngineName } from '../../src/merge/engine.ts';
+import { type EngineFactory, OUR_ENGINES } from '../../src/merge/engines.ts';
+import { type BoardAction, idOf } from '../../src/merge/intent.ts';
+import { YjsEngine } from '../../src/merge/yjs/yjs-engine.ts';
 import type { Milliseconds } from '../../src/vocabulary.ts';
 import { ALL_FAULTS } from '../../src/simulator/fault.ts';
 import type { Random } from '../../src/simulator/random.ts';

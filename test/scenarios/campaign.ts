@@ -1,4 +1,4 @@
-import type { AutomergeLibrary } from '../../src/labs/the-shared-board/board/automerge/automerge-engine.ts';
+import type { AutomergeLibrary } from '../../src/merge/automerge/automerge-engine.ts';
 import type { TraceEvent } from '../../src/trace/event.ts';
 import { modelsSimulation } from './models.ts';
 import type { Scenario, Violation } from './scenario.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { EngineName } from '../../src/labs/the-shared-board/board/engine.ts';
+import type { EngineName } from '../../src/merge/engine.ts';
 import { boardScenario } from '../scenarios/board.ts';
 import { simulate } from '../scenarios/simulate.ts';
 

@@ -1,13 +1,6 @@
-import { MAX_OPERATION_BYTES } from '../../src/labs/the-shared-board/board/effect.ts';
-import type { EngineWorld, MergeEngine, Operation } from '../../src/labs/the-shared-board/board/engine.ts';
-import {
-  idOf,
-  keyOf,
-  knows,
-  type BoardAction,
-  type Intent,
-  type ReplicaKey,
-} from '../../src/labs/the-shared-board/board/intent.ts';
+import { MAX_OPERATION_BYTES } from '../../src/merge/effect.ts';
+import type { EngineWorld, MergeEngine, Operation } from '../../src/merge/engine.ts';
+import { idOf, keyOf, knows, type BoardAction, type Intent, type ReplicaKey } from '../../src/merge/intent.ts';
 import type { Milliseconds } from '../../src/vocabulary.ts';
 import { testNodeId } from './node-ids.ts';
 

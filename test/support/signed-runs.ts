@@ -1,5 +1,5 @@
-import type { Edit, Run } from '../../src/labs/the-shared-board/board/edit.ts';
-import { RunLog, signedTextOf } from '../../src/labs/the-shared-board/board/runs.ts';
+import type { Edit, Run } from '../../src/services/board/edit.ts';
+import { RunLog, signedTextOf } from '../../src/services/board/runs.ts';
 import { ROOM } from '../../src/simulator/machine.ts';
 import { simulatedSigner } from '../../src/simulator/signer.ts';
 import type { NodeId } from '../../src/vocabulary.ts';

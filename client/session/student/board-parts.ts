@@ -1,29 +1,14 @@
 import wasm from '@automerge/automerge/automerge.wasm?url';
 import * as automerge from '@automerge/automerge/slim';
 import type { Node } from '../../../src/runtime/node.ts';
-import {
-  AutomergeEngine,
-  type AutomergeLibrary,
-} from '../../../src/labs/the-shared-board/board/automerge/automerge-engine.ts';
-import { type Board, boardOf } from '../../../src/labs/the-shared-board/board/board.ts';
-import {
-  type BoardValue,
-  type Conflict,
-  type EngineName,
-  ENGINES,
-} from '../../../src/labs/the-shared-board/board/engine.ts';
-import { type BoardEngine, type EngineFactory, OUR_ENGINES } from '../../../src/labs/the-shared-board/board/engines.ts';
-import {
-  type BoardAction,
-  EditRefused,
-  idOf,
-  type IntentId,
-  KINDS,
-  type Scalar,
-} from '../../../src/labs/the-shared-board/board/intent.ts';
-import type { Fate } from '../../../src/labs/the-shared-board/board/ledger.ts';
-import { sentence } from '../../../src/labs/the-shared-board/board/sentence.ts';
-import { YjsEngine } from '../../../src/labs/the-shared-board/board/yjs/yjs-engine.ts';
+import { AutomergeEngine, type AutomergeLibrary } from '../../../src/merge/automerge/automerge-engine.ts';
+import { type Board, boardOf } from '../../../src/services/board/board.ts';
+import { type BoardValue, type Conflict, type EngineName, ENGINES } from '../../../src/merge/engine.ts';
+import { type BoardEngine, type EngineFactory, OUR_ENGINES } from '../../../src/merge/engines.ts';
+import { type BoardAction, EditRefused, idOf, type IntentId, KINDS, type Scalar } from '../../../src/merge/intent.ts';
+import type { Fate } from '../../../src/merge/ledger.ts';
+import { sentence } from '../../../src/merge/sentence.ts';
+import { YjsEngine } from '../../../src/merge/yjs/yjs-engine.ts';
 import type { TimeSync } from '../../../src/services/timesync/time-sync.ts';
 import type { Json, Milliseconds, NodeId } from '../../../src/vocabulary.ts';
 import { fetchBytes, type Fetched } from '../../platform/fetch-bytes.ts';

@@ -1,7 +1,7 @@
 import type { RoomChoices } from '../../../src/room/choices.ts';
 import type { NodeProtocols } from '../../../src/services/node-protocols.ts';
 import type { addConsensus } from '../../../src/services/consensus.ts';
-import type { Board } from '../../../src/labs/the-shared-board/board/board.ts';
+import type { Board } from '../../../src/services/board/board.ts';
 import type { Node } from '../../../src/runtime/node.ts';
 import type { Milliseconds } from '../../../src/vocabulary.ts';
 import type { Fetched } from '../../platform/fetch-bytes.ts';

@@ -6,7 +6,7 @@ import type { Cancel } from '../../../src/runtime/host.ts';
 import type { Node } from '../../../src/runtime/node.ts';
 import type { ConsensusProtocols } from '../../../src/services/consensus.ts';
 import type { MemberView } from '../../../src/services/membership/member.ts';
-import type { Board } from '../../../src/labs/the-shared-board/board/board.ts';
+import type { Board } from '../../../src/services/board/board.ts';
 import { addNodeProtocols, choose, type NodeProtocols } from '../../../src/services/node-protocols.ts';
 import { Random } from '../../../src/simulator/random.ts';
 import { Recorder } from '../../../src/trace/recorder.ts';

@@ -1,7 +1,7 @@
 import { definitionOf, type LabNode } from '../../../src/labs/lab-node.ts';
 import type { AnyLab, AnyLabTypes, PlayerView, Signer } from '../../../src/labs/lab.ts';
 import { assignmentOf, RoundState } from '../../../src/labs/round.ts';
-import type { Board } from '../../../src/labs/the-shared-board/board/board.ts';
+import type { Board } from '../../../src/services/board/board.ts';
 import type { ConsensusProtocols } from '../../../src/services/consensus.ts';
 import type { KvOutcome } from '../../../src/services/store/commands.ts';
 import type { Lesson } from '../../../src/room/lesson.ts';

@@ -9,8 +9,8 @@ import {
   type Player,
   type Reported,
 } from '../lab.ts';
-import { type BoardAction, idOf, type IntentId, knowsId, MAX_POSITION } from './board/intent.ts';
-import { stateMark } from './board/tally.ts';
+import { type BoardAction, idOf, type IntentId, knowsId, MAX_POSITION } from '../../merge/intent.ts';
+import { stateMark } from '../../services/board/tally.ts';
 
 const messages = messagesOf({
   begin: [{ opening: v.string() }, {}],

@@ -1,5 +1,5 @@
-import type { EngineName } from './board/engine.ts';
-import type { Fate } from './board/ledger.ts';
+import type { EngineName } from '../../merge/engine.ts';
+import type { Fate } from '../../merge/ledger.ts';
 
 /** Names for the ways of merging, and sentences about what they have lost. */
 

@@ -5,10 +5,10 @@ import type {
   OpenBoard,
 } from '../../../src/labs/the-shared-board/view/picture.ts';
 import { pictureOf } from '../../../src/labs/the-shared-board/view/picture-of.ts';
-import { boardOf, type Board } from '../../../src/labs/the-shared-board/board/board.ts';
-import { OUR_ENGINES } from '../../../src/labs/the-shared-board/board/engines.ts';
-import type { BoardAction } from '../../../src/labs/the-shared-board/board/intent.ts';
-import { YjsEngine } from '../../../src/labs/the-shared-board/board/yjs/yjs-engine.ts';
+import { boardOf, type Board } from '../../../src/services/board/board.ts';
+import { OUR_ENGINES } from '../../../src/merge/engines.ts';
+import type { BoardAction } from '../../../src/merge/intent.ts';
+import { YjsEngine } from '../../../src/merge/yjs/yjs-engine.ts';
 import { Cluster } from '../../../src/simulator/cluster.ts';
 import type { TraceEvent } from '../../../src/trace/event.ts';
 import type { LessonTrace } from '../../support/lesson-trace.ts';

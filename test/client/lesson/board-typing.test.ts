@@ -10,12 +10,7 @@ import {
   TextDesk,
   ValueDesk,
 } from '../../../src/labs/the-shared-board/view/editing.svelte.ts';
-import {
-  checkedAction,
-  KINDS,
-  type BoardAction,
-  type Scalar,
-} from '../../../src/labs/the-shared-board/board/intent.ts';
+import { checkedAction, KINDS, type BoardAction, type Scalar } from '../../../src/merge/intent.ts';
 
 test('every kind of field can be edited by the bar, with edits that a board takes', () => {
   expect(BAR_KINDS.map(({ value }) => value)).toEqual([...KINDS]);

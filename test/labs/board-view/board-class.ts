@@ -1,6 +1,6 @@
-import { boardOf, type Board } from '../../../src/labs/the-shared-board/board/board.ts';
-import { OUR_ENGINES } from '../../../src/labs/the-shared-board/board/engines.ts';
-import type { BoardAction } from '../../../src/labs/the-shared-board/board/intent.ts';
+import { boardOf, type Board } from '../../../src/services/board/board.ts';
+import { OUR_ENGINES } from '../../../src/merge/engines.ts';
+import type { BoardAction } from '../../../src/merge/intent.ts';
 import { Cluster } from '../../../src/simulator/cluster.ts';
 import type { TraceEvent } from '../../../src/trace/event.ts';
 

@@ -7,8 +7,8 @@ import {
   MAX_LOST_SHOWN,
   pictureOf,
 } from '../../../src/labs/the-shared-board/view/picture-of.ts';
-import type { EngineName } from '../../../src/labs/the-shared-board/board/engine.ts';
-import type { BoardAction } from '../../../src/labs/the-shared-board/board/intent.ts';
+import type { EngineName } from '../../../src/merge/engine.ts';
+import type { BoardAction } from '../../../src/merge/intent.ts';
 import { BoardClass } from './board-class.ts';
 
 const set = (value: string, key = 'captain'): BoardAction => ({ do: 'set', key, value });

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { scrollable } from '../../../../client/ui/scrollable.ts';
-  import type { IntentId } from '../board/intent.ts';
+  import type { IntentId } from '../../../merge/intent.ts';
   import EditBar from './EditBar.svelte';
   import LedgerList from './LedgerList.svelte';
   import Pane from './Pane.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { ENGINE_WORDS } from '../words.ts';
-  import type { EngineName } from '../board/engine.ts';
+  import type { EngineName } from '../../../merge/engine.ts';
   import type { ClassViewProps } from '../../../../client/stage/lab-view.ts';
   import Grid from '../../../../client/ui/Grid.svelte';
   import { boardsTable } from './boards-table.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { BoardAction } from '../board/intent.ts';
+  import type { BoardAction } from '../../../merge/intent.ts';
   import type { FieldPicture } from './picture.ts';
   import Button from '../../../../client/ui/Button.svelte';
   import Choice from '../../../../client/ui/Choice.svelte';

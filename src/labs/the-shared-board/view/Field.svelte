@@ -1,7 +1,7 @@
 <script lang="ts">
   import { ENGINE_WORDS } from '../words.ts';
-  import type { EngineName } from '../board/engine.ts';
-  import type { BoardAction, IntentId } from '../board/intent.ts';
+  import type { EngineName } from '../../../merge/engine.ts';
+  import type { BoardAction, IntentId } from '../../../merge/intent.ts';
   import { type FieldPicture, type BoardActions } from './picture.ts';
   import InPlace from './InPlace.svelte';
   import Items from './Items.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { ENGINE_WORDS, FATE_WORDS } from '../words.ts';
-  import { FATES, type Fate } from '../board/ledger.ts';
-  import type { IntentId } from '../board/intent.ts';
+  import { FATES, type Fate } from '../../../merge/ledger.ts';
+  import type { IntentId } from '../../../merge/intent.ts';
   import { type BoardPicture, type LedgerFocus, type LedgerLine } from './picture.ts';
   import Choice from '../../../../client/ui/Choice.svelte';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { ENGINE_WORDS } from '../words.ts';
-  import { fieldId, type IntentId } from '../board/intent.ts';
+  import { fieldId, type IntentId } from '../../../merge/intent.ts';
   import type { EnginePicture, BoardActions } from './picture.ts';
   import Field from './Field.svelte';
 

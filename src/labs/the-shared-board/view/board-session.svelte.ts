@@ -3,9 +3,9 @@ import type { Milliseconds } from '../../../vocabulary.ts';
 import { clockNotesOf } from '../../../../client/session/student/clock-notes.ts';
 import { NODE_SHARE, Publisher } from '../../../../client/session/publisher.ts';
 import type { StudentNode } from '../../../../client/session/student/student-node.ts';
-import type { Board } from '../board/board.ts';
-import type { EngineName } from '../board/engine.ts';
-import { type BoardAction, EditRefused } from '../board/intent.ts';
+import type { Board } from '../../../services/board/board.ts';
+import type { EngineName } from '../../../merge/engine.ts';
+import { type BoardAction, EditRefused } from '../../../merge/intent.ts';
 import { pictureOf } from './picture-of.ts';
 import type { BoardActions, BoardState, LedgerFocus } from './picture.ts';
 

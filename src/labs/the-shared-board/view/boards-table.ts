@@ -1,5 +1,5 @@
-import { ENGINES, type EngineName } from '../board/engine.ts';
-import { restOf } from '../board/tally.ts';
+import { ENGINES, type EngineName } from '../../../merge/engine.ts';
+import { restOf } from '../../../services/board/tally.ts';
 import { shortened } from '../../../trace/describe-event.ts';
 import type { NoteDetail } from '../../../trace/state-notes.ts';
 import type { NodeId } from '../../../vocabulary.ts';

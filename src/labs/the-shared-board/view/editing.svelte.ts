@@ -6,7 +6,7 @@ import {
   MAX_TAKEN,
   MAX_TYPED_LENGTH,
   type Scalar,
-} from '../board/intent.ts';
+} from '../../../merge/intent.ts';
 
 interface BarKind {
   readonly value: Kind;

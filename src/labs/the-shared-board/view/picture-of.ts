@@ -1,8 +1,17 @@
-import type { BoardValue } from '../board/engine.ts';
-import type { BoardEngine } from '../board/engines.ts';
-import { type BoardAction, fieldId, fieldOf, idOf, isRemoval, keyOf, KINDS, type Scalar } from '../board/intent.ts';
-import { type ClockOff, type IntentRecord, type LedgerEntry, ledgerOf } from '../board/ledger.ts';
-import { clipped, sentence } from '../board/sentence.ts';
+import type { BoardValue } from '../../../merge/engine.ts';
+import type { BoardEngine } from '../../../merge/engines.ts';
+import {
+  type BoardAction,
+  fieldId,
+  fieldOf,
+  idOf,
+  isRemoval,
+  keyOf,
+  KINDS,
+  type Scalar,
+} from '../../../merge/intent.ts';
+import { type ClockOff, type IntentRecord, type LedgerEntry, ledgerOf } from '../../../merge/ledger.ts';
+import { clipped, sentence } from '../../../merge/sentence.ts';
 import type { Milliseconds, NodeId } from '../../../vocabulary.ts';
 import {
   type BoardPicture,

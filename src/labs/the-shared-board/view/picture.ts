@@ -1,6 +1,6 @@
-import type { EngineName } from '../board/engine.ts';
-import type { BoardAction, IntentId, Kind, Scalar } from '../board/intent.ts';
-import type { Fate } from '../board/ledger.ts';
+import type { EngineName } from '../../../merge/engine.ts';
+import type { BoardAction, IntentId, Kind, Scalar } from '../../../merge/intent.ts';
+import type { Fate } from '../../../merge/ledger.ts';
 
 /** A node's board at one moment, as plain data for the views. */
 

@@ -1,5 +1,5 @@
 import type * as Automerge from '@automerge/automerge/slim';
-import { encodeBody } from '../../../../wire/frame.ts';
+import { encodeBody } from '../../wire/frame.ts';
 import { fitted, MergeEngine, NOTHING, type Atom, type Content, type EngineWorld, type Operation } from '../engine.ts';
 import {
   fieldOf,

@@ -1,7 +1,7 @@
 import type * as v from 'valibot';
-import type { Milliseconds } from '../../../vocabulary.ts';
-import { decodeBody, encodedBytes } from '../../../wire/frame.ts';
-import { checkOf, REFUSED } from '../../../wire/schema.ts';
+import type { Milliseconds } from '../vocabulary.ts';
+import { decodeBody, encodedBytes } from '../wire/frame.ts';
+import { checkOf, REFUSED } from '../wire/schema.ts';
 import {
   fieldOf,
   kindOf,

@@ -1,9 +1,9 @@
-import type { Cancel, Host } from '../../../runtime/host.ts';
-import type { Protocol, ProtocolDefinition } from '../../../runtime/protocol.ts';
-import type { Json, Milliseconds, NodeId } from '../../../vocabulary.ts';
-import { inParts, MAX_TOGETHER } from '../../../services/gossip/messages.ts';
-import { Rounds } from '../../../services/gossip/rounds.ts';
-import { encodeBody, encodedBytes } from '../../../wire/frame.ts';
+import type { Cancel, Host } from '../../runtime/host.ts';
+import type { Protocol, ProtocolDefinition } from '../../runtime/protocol.ts';
+import type { Json, Milliseconds, NodeId } from '../../vocabulary.ts';
+import { inParts, MAX_TOGETHER } from '../gossip/messages.ts';
+import { Rounds } from '../gossip/rounds.ts';
+import { encodeBody, encodedBytes } from '../../wire/frame.ts';
 import {
   boardSchema,
   editsOf,
@@ -14,9 +14,9 @@ import {
   type Kind,
   type Run,
 } from './edit.ts';
-import type { Effect } from './effect.ts';
-import type { EngineName } from './engine.ts';
-import { BoardEngine, type EngineFactory } from './engines.ts';
+import type { Effect } from '../../merge/effect.ts';
+import type { EngineName } from '../../merge/engine.ts';
+import { BoardEngine, type EngineFactory } from '../../merge/engines.ts';
 import {
   checkedAction,
   EditRefused,
@@ -32,10 +32,10 @@ import {
   type Replica,
   type ReplicaKey,
   type Seen,
-} from './intent.ts';
+} from '../../merge/intent.ts';
 import { headOf, isFork, isSameHash, RunLog, signedTextOf, type Fork } from './runs.ts';
 import { EditSender } from './spreading.ts';
-import { ledgerOf, type ClockOff, type IntentRecord, type Ledger } from './ledger.ts';
+import { ledgerOf, type ClockOff, type IntentRecord, type Ledger } from '../../merge/ledger.ts';
 import { EditLog, EditStore, FULL_BOARD_BYTES, MAX_BOARD_BYTES } from './log.ts';
 import { ShownFields, stateMark } from './tally.ts';
 

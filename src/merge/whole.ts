@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { MAX_LOGICAL, MAX_PHYSICAL, type HybridClock, type HybridTime } from '../../../clocks/hybrid.ts';
-import { encodeBody } from '../../../wire/frame.ts';
+import { MAX_LOGICAL, MAX_PHYSICAL, type HybridClock, type HybridTime } from '../clocks/hybrid.ts';
+import { encodeBody } from '../wire/frame.ts';
 import { atomKey, MergeEngine, readerOf, type Atom, type Content, type Operation } from './engine.ts';
 import {
   fieldOf,

@@ -1,4 +1,4 @@
-import type { Milliseconds } from '../../../vocabulary.ts';
+import type { Milliseconds } from '../vocabulary.ts';
 import { packed, unpacked, type Effect } from './effect.ts';
 import { atomKey, type Atom, type Content, type EngineName } from './engine.ts';
 import { fieldOf, idOf, isRemoval, knows, type BoardAction, type Intent } from './intent.ts';

@@ -1,6 +1,6 @@
-import type { Atom, MergeEngine } from '../../../src/labs/the-shared-board/board/engine.ts';
-import type { Kind, Scalar } from '../../../src/labs/the-shared-board/board/intent.ts';
-import type { MergeClass } from '../../support/merge-class.ts';
+import type { Atom, MergeEngine } from '../../src/merge/engine.ts';
+import type { Kind, Scalar } from '../../src/merge/intent.ts';
+import type { MergeClass } from '../support/merge-class.ts';
 
 /** Short names for edits. All of them are about the field 'k'. */
 

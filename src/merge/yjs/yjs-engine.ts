@@ -1,5 +1,5 @@
 import * as Y from 'yjs';
-import { crc32, encodeBody } from '../../../../wire/frame.ts';
+import { crc32, encodeBody } from '../../wire/frame.ts';
 import { fitted, MergeEngine, NOTHING, type Atom, type Content, type EngineWorld, type Operation } from '../engine.ts';
 import {
   fieldOf,

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { CrdtEngine } from '../../../src/labs/the-shared-board/board/crdt/crdt-engine.ts';
-import { idOf, keyOf } from '../../../src/labs/the-shared-board/board/intent.ts';
-import { encodeBody } from '../../../src/wire/frame.ts';
-import { MergeClass, newcomer } from '../../support/merge-class.ts';
-import { testNodeId } from '../../support/node-ids.ts';
+import { CrdtEngine } from '../../src/merge/crdt/crdt-engine.ts';
+import { idOf, keyOf } from '../../src/merge/intent.ts';
+import { encodeBody } from '../../src/wire/frame.ts';
+import { MergeClass, newcomer } from '../support/merge-class.ts';
+import { testNodeId } from '../support/node-ids.ts';
 import { add, atoms, drop, erase, plus, insert, move, remove, seen, set, type } from './deeds.ts';
 
 /** `test/compliance/merge-engine.ts` tests how all types behave together. */

@@ -1,9 +1,9 @@
-import type { Cancel, Host } from '../../../runtime/host.ts';
-import { inParts } from '../../../services/gossip/messages.ts';
-import type { Milliseconds, NodeId } from '../../../vocabulary.ts';
-import { encodedBytes } from '../../../wire/frame.ts';
+import type { Cancel, Host } from '../../runtime/host.ts';
+import { inParts } from '../gossip/messages.ts';
+import type { Milliseconds, NodeId } from '../../vocabulary.ts';
+import { encodedBytes } from '../../wire/frame.ts';
 import type { Count, Kind, Run } from './edit.ts';
-import { keyOf, type ReplicaKey } from './intent.ts';
+import { keyOf, type ReplicaKey } from '../../merge/intent.ts';
 
 /** Too short to notice, but a class of thirty that types makes several edits in this time. */
 export const TOGETHER_MS: Milliseconds = 20;

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { MAX_TOGETHER } from '../../../services/gossip/messages.ts';
-import { bytesUpTo, MAX_PROOF_BYTES } from '../../../wire/schema.ts';
-import { atMost, effectSchema, type Effect } from './effect.ts';
-import { ENGINES, readerOf } from './engine.ts';
+import { MAX_TOGETHER } from '../gossip/messages.ts';
+import { bytesUpTo, MAX_PROOF_BYTES } from '../../wire/schema.ts';
+import { atMost, effectSchema, type Effect } from '../../merge/effect.ts';
+import { ENGINES, readerOf } from '../../merge/engine.ts';
 import {
   actionSchema,
   integer,
@@ -14,7 +14,7 @@ import {
   type Intent,
   type Replica,
   type Seen,
-} from './intent.ts';
+} from '../../merge/intent.ts';
 
 /** An edit as it's sent and stored, and the messages between neighbours. */
 

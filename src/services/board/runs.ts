@@ -1,8 +1,8 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { encodeBody } from '../../../wire/frame.ts';
+import { encodeBody } from '../../wire/frame.ts';
 import { HASH_BYTES, type Head, type Kind, type Run } from './edit.ts';
-import { keyOf, type Replica, type ReplicaKey } from './intent.ts';
+import { keyOf, type Replica, type ReplicaKey } from '../../merge/intent.ts';
 
 /**
  * Edits travel in runs: what one author wrote between two messages, with one signature for all of it. Each run's hash

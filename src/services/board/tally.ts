@@ -1,7 +1,7 @@
-import type { NoteDetail } from '../../../trace/state-notes.ts';
-import { crc32, encodeBody } from '../../../wire/frame.ts';
-import type { BoardValue, EngineName } from './engine.ts';
-import { fieldId, type Kind, KINDS } from './intent.ts';
+import type { NoteDetail } from '../../trace/state-notes.ts';
+import { crc32, encodeBody } from '../../wire/frame.ts';
+import type { BoardValue, EngineName } from '../../merge/engine.ts';
+import { fieldId, type Kind, KINDS } from '../../merge/intent.ts';
 
 /** A fingerprint, so that a class sees at a glance whether it agrees. */
 export function stateMark(board: BoardValue): string {

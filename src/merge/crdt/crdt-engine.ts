@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { encodeBody } from '../../../../wire/frame.ts';
+import { encodeBody } from '../../wire/frame.ts';
 import { compareAtoms, MergeEngine, readerOf, type Content, type Operation } from '../engine.ts';
 import {
   fieldOf,

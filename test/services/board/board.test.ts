@@ -1,20 +1,16 @@
 import fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test, vi } from 'vitest';
-import { boardOf, MAX_CONTENT_BYTES, type Board } from '../../../src/labs/the-shared-board/board/board.ts';
-import { CrdtEngine } from '../../../src/labs/the-shared-board/board/crdt/crdt-engine.ts';
-import { boardSchema, type BoardMessage, type Edit } from '../../../src/labs/the-shared-board/board/edit.ts';
-import { OUR_ENGINES, type EngineFactory } from '../../../src/labs/the-shared-board/board/engines.ts';
-import {
-  MAX_REPLICAS,
-  MAX_WRITING_INCARNATION,
-  type Replica,
-} from '../../../src/labs/the-shared-board/board/intent.ts';
-import { EditStore, FULL_BOARD_BYTES, MAX_BOARD_BYTES } from '../../../src/labs/the-shared-board/board/log.ts';
-import { LastWriteWins } from '../../../src/labs/the-shared-board/board/lww.ts';
-import { TOGETHER_MS } from '../../../src/labs/the-shared-board/board/spreading.ts';
-import { MAX_TOLD_FIELDS, TOLD_CHARACTERS } from '../../../src/labs/the-shared-board/board/tally.ts';
-import { YjsEngine } from '../../../src/labs/the-shared-board/board/yjs/yjs-engine.ts';
+import { boardOf, MAX_CONTENT_BYTES, type Board } from '../../../src/services/board/board.ts';
+import { CrdtEngine } from '../../../src/merge/crdt/crdt-engine.ts';
+import { boardSchema, type BoardMessage, type Edit } from '../../../src/services/board/edit.ts';
+import { OUR_ENGINES, type EngineFactory } from '../../../src/merge/engines.ts';
+import { MAX_REPLICAS, MAX_WRITING_INCARNATION, type Replica } from '../../../src/merge/intent.ts';
+import { EditStore, FULL_BOARD_BYTES, MAX_BOARD_BYTES } from '../../../src/services/board/log.ts';
+import { LastWriteWins } from '../../../src/merge/lww.ts';
+import { TOGETHER_MS } from '../../../src/services/board/spreading.ts';
+import { MAX_TOLD_FIELDS, TOLD_CHARACTERS } from '../../../src/services/board/tally.ts';
+import { YjsEngine } from '../../../src/merge/yjs/yjs-engine.ts';
 import type { ProtocolDisk } from '../../../src/runtime/host.ts';
 import { MAX_STORED_BYTES, StableStore } from '../../../src/runtime/outbox.ts';
 import { Random } from '../../../src/simulator/random.ts';
@@ -25,7 +21,7 @@ import { testNodeId } from '../../support/node-ids.ts';
 import { RankedClass } from '../../support/ranked-class.ts';
 import { signedRuns } from '../../support/signed-runs.ts';
 import { tries } from '../../support/tries.ts';
-import { add, erase, set } from './deeds.ts';
+import { add, erase, set } from '../../merge/deeds.ts';
 
 const LWW: EngineFactory = (world) => new LastWriteWins('lww', world);
 const CRDT: EngineFactory = () => new CrdtEngine();

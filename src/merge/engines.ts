@@ -1,5 +1,5 @@
-import type { Milliseconds } from '../../../vocabulary.ts';
-import { encodedBytes } from '../../../wire/frame.ts';
+import type { Milliseconds } from '../vocabulary.ts';
+import { encodedBytes } from '../wire/frame.ts';
 import { CrdtEngine } from './crdt/crdt-engine.ts';
 import { MAX_OPERATION_BYTES, type Effect } from './effect.ts';
 import { contentBytes, type EngineName, type EngineWorld, type MergeEngine } from './engine.ts';

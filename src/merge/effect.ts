@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { checkOf, REFUSED } from '../../../wire/schema.ts';
+import { checkOf, REFUSED } from '../wire/schema.ts';
 import { ENGINES, type Atom } from './engine.ts';
 import { intentIdSchema, MAX_TAKEN, type IntentId } from './intent.ts';
 

@@ -1,11 +1,11 @@
 import * as v from 'valibot';
-import type { ProtocolDisk } from '../../../runtime/host.ts';
-import { fromBase64, toBase64 } from '../../../wire/base64.ts';
-import { encodeBody } from '../../../wire/frame.ts';
+import type { ProtocolDisk } from '../../runtime/host.ts';
+import { fromBase64, toBase64 } from '../../wire/base64.ts';
+import { encodeBody } from '../../wire/frame.ts';
 import { headSchema, intentOf, readEdit, type Edit, type Head } from './edit.ts';
-import { readerOf } from './engine.ts';
-import { keyOf, MAX_INTENTS, MAX_REPLICAS, type Replica, type ReplicaKey, type Seen } from './intent.ts';
-import type { IntentRecord } from './ledger.ts';
+import { readerOf } from '../../merge/engine.ts';
+import { keyOf, MAX_INTENTS, MAX_REPLICAS, type Replica, type ReplicaKey, type Seen } from '../../merge/intent.ts';
+import type { IntentRecord } from '../../merge/ledger.ts';
 import type { Fork } from './runs.ts';
 
 interface Known extends IntentRecord {

@@ -1,13 +1,7 @@
 import { expect, test } from 'vitest';
-import {
-  idOf,
-  keyOf,
-  MAX_POSITION,
-  type BoardAction,
-  type IntentId,
-} from '../../../src/labs/the-shared-board/board/intent.ts';
-import { carryOut, Versions, type Pieces } from '../../../src/labs/the-shared-board/board/whole.ts';
-import { testNodeId } from '../../support/node-ids.ts';
+import { idOf, keyOf, MAX_POSITION, type BoardAction, type IntentId } from '../../src/merge/intent.ts';
+import { carryOut, Versions, type Pieces } from '../../src/merge/whole.ts';
+import { testNodeId } from '../support/node-ids.ts';
 import { insert, move, type } from './deeds.ts';
 
 const id = (name: string | number) => String(name) as IntentId;

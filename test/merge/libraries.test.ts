@@ -1,9 +1,9 @@
 import * as automerge from '@automerge/automerge';
 import { describe, expect, test } from 'vitest';
-import { AutomergeEngine } from '../../../src/labs/the-shared-board/board/automerge/automerge-engine.ts';
-import { clientOf, YjsEngine } from '../../../src/labs/the-shared-board/board/yjs/yjs-engine.ts';
-import { MergeClass, type MakeEngine, type Member } from '../../support/merge-class.ts';
-import { testNodeId } from '../../support/node-ids.ts';
+import { AutomergeEngine } from '../../src/merge/automerge/automerge-engine.ts';
+import { clientOf, YjsEngine } from '../../src/merge/yjs/yjs-engine.ts';
+import { MergeClass, type MakeEngine, type Member } from '../support/merge-class.ts';
+import { testNodeId } from '../support/node-ids.ts';
 import { add, atoms, drop, erase, plus, insert, move, remove, seen, set, type } from './deeds.ts';
 
 const onYjs: MakeEngine = (world) => new YjsEngine(world);

@@ -1,4 +1,4 @@
-import type { Milliseconds, NodeId } from '../../../vocabulary.ts';
+import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { isRemoval, type BoardAction, type Intent } from './intent.ts';
 import type { LedgerEntry } from './ledger.ts';
 

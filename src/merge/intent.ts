@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { Incarnation, Milliseconds, NodeId } from '../../../vocabulary.ts';
-import { checkOf, REFUSED } from '../../../wire/schema.ts';
-import { nodeIdSchema } from '../../../wire/signaling-messages.ts';
+import type { Incarnation, Milliseconds, NodeId } from '../vocabulary.ts';
+import { checkOf, REFUSED } from '../wire/schema.ts';
+import { nodeIdSchema } from '../wire/signaling-messages.ts';
 
 /**
  * What somebody wanted to do, in terms that favour no merge rule: 'set title to Lab', not 'this

@@ -1,4 +1,4 @@
-import { compareHybrid, HybridClock } from '../../../clocks/hybrid.ts';
+import { compareHybrid, HybridClock } from '../clocks/hybrid.ts';
 import type { EngineWorld } from './engine.ts';
 import { kindOf, type BoardAction, type Kind } from './intent.ts';
 import { WholeValues, type Version } from './whole.ts';

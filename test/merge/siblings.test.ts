@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { Siblings } from '../../../src/labs/the-shared-board/board/siblings.ts';
-import { MAX_DOUBLED_LENGTH } from '../../../src/labs/the-shared-board/board/whole.ts';
-import { MergeClass } from '../../support/merge-class.ts';
+import { Siblings } from '../../src/merge/siblings.ts';
+import { MAX_DOUBLED_LENGTH } from '../../src/merge/whole.ts';
+import { MergeClass } from '../support/merge-class.ts';
 import { add, atoms, drop, erase, plus, insert, move, remove, seen, set, type } from './deeds.ts';
 
 /** Clocks don't matter here, so the first one is wrong. */
