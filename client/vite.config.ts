@@ -20,7 +20,7 @@ const HELP = 'client/views/Help.svelte';
 const CONSOLE_HELP = 'client/session/student/console-help.ts';
 /** A tab can run the shared board without showing it. */
 const BOARD = 'client/session/student/board-parts.ts';
-const BOARD_VIEW = 'src/labs/the-shared-board/view/Student.svelte';
+const BOARD_VIEW = 'client/labs/the-shared-board/Student.svelte';
 const TELEMETRY = 'client/session/student/telemetry.ts';
 const TEACHER_CHANGES = 'client/student/TeacherChanges.svelte';
 const ELECTIONS = 'src/services/consensus.ts';

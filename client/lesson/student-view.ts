@@ -5,9 +5,7 @@ export type StudentViewProps = {
   readonly studentNode: StudentNode;
 };
 
-const VIEWS = import.meta.glob<{ readonly default: Component<StudentViewProps> }>(
-  '../../src/labs/*/view/Student.svelte',
-);
+const VIEWS = import.meta.glob<{ readonly default: Component<StudentViewProps> }>('../labs/*/Student.svelte');
 
 /** Null if the lab has none. @param name the lab's folder */
-export const studentView = (name: string) => VIEWS[`../../src/labs/${name}/view/Student.svelte`] ?? null;
+export const studentView = (name: string) => VIEWS[`../labs/${name}/Student.svelte`] ?? null;

@@ -12,10 +12,10 @@ export type ClassViewProps = {
   readonly selection: Selection;
 };
 
-const VIEWS = import.meta.glob<{ readonly default: Component<ClassViewProps> }>('../../src/labs/*/view/Class.svelte');
+const VIEWS = import.meta.glob<{ readonly default: Component<ClassViewProps> }>('../labs/*/Class.svelte');
 
 /** @param name the lab's folder */
 export function loadView(name: string): Promise<{ readonly default: Component<ClassViewProps> }> {
-  const load = VIEWS[`../../src/labs/${name}/view/Class.svelte`];
+  const load = VIEWS[`../labs/${name}/Class.svelte`];
   return load ? load() : Promise.reject(new Error(`${name} has no view`));
 }

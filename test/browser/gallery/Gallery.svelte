@@ -4,11 +4,11 @@
   import StudentPage from '../../../client/student/StudentPage.svelte';
   import TeacherPage from '../../../client/stage/TeacherPage.svelte';
   import { CHECKS } from './check-fixtures.ts';
-  import LogsView from '../../../src/labs/two-kings/view/Logs.svelte';
+  import LogsView from '../../../client/labs/two-kings/Logs.svelte';
   import { LOGS } from './log-fixtures.ts';
   import { REPLAYS } from './replay-fixtures.ts';
   import ReplayStage from './ReplayStage.svelte';
-  import BoardView from '../../../src/labs/the-shared-board/view/BoardView.svelte';
+  import BoardView from '../../../client/labs/the-shared-board/BoardView.svelte';
   import { boardActions, BOARDS } from './board-fixtures.ts';
   import OwnLesson from '../../../client/lesson/OwnLesson.svelte';
   import { LESSONS, OWN_LESSONS } from './lesson-fixtures.ts';

@@ -3,8 +3,8 @@ import type {
   BoardPicture,
   EnginePicture,
   OpenBoard,
-} from '../../../src/labs/the-shared-board/view/picture.ts';
-import { pictureOf } from '../../../src/labs/the-shared-board/view/picture-of.ts';
+} from '../../../client/labs/the-shared-board/picture.ts';
+import { pictureOf } from '../../../client/labs/the-shared-board/picture-of.ts';
 import { boardOf, type Board } from '../../../src/services/board/board.ts';
 import { OUR_ENGINES } from '../../../src/merge/engines.ts';
 import type { BoardAction } from '../../../src/merge/intent.ts';

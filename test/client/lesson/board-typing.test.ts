@@ -9,7 +9,7 @@ import {
   rebased,
   TextDesk,
   ValueDesk,
-} from '../../../src/labs/the-shared-board/view/editing.svelte.ts';
+} from '../../../client/labs/the-shared-board/editing.svelte.ts';
 import { checkedAction, KINDS, type BoardAction, type Scalar } from '../../../src/merge/intent.ts';
 
 test('every kind of field can be edited by the bar, with edits that a board takes', () => {

@@ -1,0 +1,102 @@
+<script lang="ts">
+  import type { BoardAction } from '../../../src/merge/intent.ts';
+  import type { FieldPicture } from './picture.ts';
+
+  /** The items of a set or list. You can remove them, and move those of a list. */
+  interface Props {
+    field: FieldPicture;
+    onedit: (deed: BoardAction) => void;
+  }
+  const { field, onedit }: Props = $props();
+  const { key } = $derived(field);
+  const items = $derived((field.shown ?? []).map(String));
+  const isList = $derived(field.kind === 'list');
+
+  function take(item: string, position: number): void {
+    onedit(isList ? { do: 'drop', key, position } : { do: 'remove', key, item });
+  }
+</script>
+
+<ul class:list={isList}>
+  {#each items as item, n (isList ? n : item)}
+    <li>
+      <span>{item}</span>
+      <span class="do">
+        {#if isList && n > 0}
+          <button
+            type="button"
+            aria-label="Move {item} up"
+            title="Up"
+            onclick={() => onedit({ do: 'move', key, from: n, to: n - 1 })}>↑</button
+          >
+        {/if}
+        <button type="button" aria-label="Take {item} out of {key}" title="Take it out" onclick={() => take(item, n)}
+          >×</button
+        >
+      </span>
+    </li>
+  {:else}
+    <li class="dim">empty</li>
+  {/each}
+</ul>
+{#if field.more > 0}<p class="tiny dim">and {field.more} more</p>{/if}
+
+<style>
+  ul {
+    display: flex;
+    flex-wrap: wrap;
+  }
+
+  .list {
+    display: grid;
+    counter-reset: place;
+  }
+
+  li {
+    display: flex;
+    min-width: 0;
+    align-items: baseline;
+  }
+
+  .list li {
+    justify-content: space-between;
+    counter-increment: place;
+  }
+
+  .list li:not(.dim) > span:first-child::before {
+    content: counter(place) '. ';
+    color: var(--ink-2);
+  }
+
+  .do {
+    flex: none;
+    display: flex;
+  }
+
+  button {
+    width: 24px;
+    height: 28px;
+    color: var(--ink-2);
+  }
+
+  button:hover {
+    color: var(--ink);
+  }
+
+  @media (hover: hover) {
+    button:not(:focus-visible) {
+      opacity: 0;
+    }
+
+    li:hover button {
+      opacity: 1;
+    }
+  }
+
+  @media (pointer: coarse) {
+    button {
+      width: 32px;
+      height: 36px;
+    }
+  }
+</style>

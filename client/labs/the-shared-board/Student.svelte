@@ -1,0 +1,47 @@
+<script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import type { StudentViewProps } from '../../lesson/student-view.ts';
+  import Button from '../../ui/Button.svelte';
+  import { BoardSession } from './board-session.svelte.ts';
+  import BoardView from './BoardView.svelte';
+
+  /**
+   * The board on a student's page, by all ways of merging side by side. It keeps running while it's
+   * hidden.
+   */
+  const props: StudentViewProps = $props();
+  const session = untrack(() => new BoardSession(props.studentNode));
+  const { state: board } = $derived(session);
+
+  onMount(() => {
+    session.start();
+    return () => session.stop();
+  });
+</script>
+
+{#if board.at === 'open'}
+  <BoardView view={board} actions={session} />
+{:else}
+  <div class="stack">
+    {#if board.at === 'fetching'}
+      <p role="status">Fetching the board…</p>
+      <progress value={board.share} max="1" aria-label="Fetched so far"></progress>
+    {:else}
+      <p role="status">{board.sentence}</p>
+    {/if}
+    {#if board.at === 'failed'}
+      <p><Button look="main" onclick={() => session.retry()}>Try again</Button></p>
+    {/if}
+  </div>
+{/if}
+
+<style>
+  .stack {
+    padding: var(--gap-5);
+  }
+
+  progress {
+    width: 100%;
+    accent-color: var(--accent);
+  }
+</style>

@@ -1,0 +1,235 @@
+import { simpleDiffString, type SimpleDiff } from 'lib0/diff';
+import {
+  type BoardAction,
+  type Kind,
+  MAX_POSITION,
+  MAX_TAKEN,
+  MAX_TYPED_LENGTH,
+  type Scalar,
+} from '../../../src/merge/intent.ts';
+
+interface BarKind {
+  readonly value: Kind;
+  readonly name: string;
+  readonly example: string;
+  /** The label of its input, or null without one. */
+  readonly what: string | null;
+  /** By their labels. Enter does the first one. */
+  readonly acts: { readonly [label: string]: (key: string, what: string) => BoardAction };
+}
+
+/** In every engine, a position past the end means the end. */
+const END = MAX_POSITION;
+
+export const BAR_KINDS: readonly BarKind[] = [
+  {
+    ...{ value: 'value', name: 'Value', example: 'captain', what: 'a name, a colour …' },
+    acts: { Write: (key, value) => ({ do: 'set', key, value }) },
+  },
+  {
+    ...{ value: 'counter', name: 'Counter', example: 'goals', what: null },
+    acts: {
+      '+1': (key) => ({ do: 'increment', key, by: 1 }),
+      '−1': (key) => ({ do: 'increment', key, by: -1 }),
+    },
+  },
+  {
+    ...{ value: 'set', name: 'Set', example: 'fruit', what: 'an item' },
+    acts: {
+      Add: (key, item) => ({ do: 'add', key, item }),
+      Remove: (key, item) => ({ do: 'remove', key, item }),
+    },
+  },
+  {
+    ...{ value: 'text', name: 'Text', example: 'report', what: 'some words' },
+    acts: {
+      'Type at the end': (key, text) => ({ do: 'type', key, position: END, text: spaced(text) }),
+      'At the start': (key, text) => ({ do: 'type', key, position: 0, text: spaced(text) }),
+    },
+  },
+  {
+    ...{ value: 'list', name: 'List', example: 'order', what: 'an item' },
+    acts: {
+      'Add last': (key, item) => ({ do: 'insert', key, position: END, item }),
+      'Add first': (key, item) => ({ do: 'insert', key, position: 0, item }),
+    },
+  },
+];
+
+function spaced(text: string): string {
+  return text === '' || /\s$/.test(text) ? text : `${text} `;
+}
+
+/** A value that somebody is editing. Others' writes don't change the input. */
+export class ValueDesk {
+  draft = $state<string | null>(null);
+  /** Why it was refused. It's still in the input. */
+  refused = $state<string | null>(null);
+
+  readonly #save: (value: Scalar) => string | null;
+  #opened: { readonly value: Scalar; readonly choosing: boolean } = { value: null, choosing: false };
+
+  /** @param save returns null, or why it was refused */
+  constructor(save: (value: Scalar) => string | null) {
+    this.#save = save;
+  }
+
+  /** If it's `choosing` one of several values, saving it unchanged also counts. */
+  open(value: Scalar, choosing: boolean): void {
+    this.#opened = { value, choosing };
+    this.draft = String(value);
+  }
+
+  save(): void {
+    if (this.#isUntouched && !this.#opened.choosing) return this.close();
+    // An unchanged number or null stays one, and doesn't become text.
+    this.refused = this.#save(this.#isUntouched ? this.#opened.value : this.draft);
+    if (this.refused === null) this.close();
+  }
+
+  /** Saves changes when the input loses focus. Discards unchanged or refused ones. */
+  leave(): void {
+    if (this.draft === null) return;
+    if (this.#isUntouched || this.refused !== null) this.close();
+    else this.save();
+  }
+
+  close(): void {
+    this.draft = this.refused = null;
+  }
+
+  get #isUntouched(): boolean {
+    return this.draft === String(this.#opened.value);
+  }
+}
+
+/** An edit of a text: at one place, some UTF-16 units were removed and others inserted. */
+type TextChange = SimpleDiff<string>;
+
+export function applyChange(text: string, { index, remove, insert }: TextChange): string {
+  return text.slice(0, index) + insert + text.slice(index + remove);
+}
+
+/**
+ * Rebases an edit on somebody else's: what both erased is only erased once, and what the other
+ * typed next to it stays.
+ */
+export function rebased(change: TextChange, other: TextChange): TextChange {
+  const isBehind = change.remove > 0 && change.index === other.index;
+  const index = carried(change.index, other) + (isBehind ? other.insert.length : 0);
+  // Text that the other typed at the end of the erased part stays.
+  const end = change.index + change.remove;
+  const newEnd = end <= other.index + other.remove ? Math.min(end, other.index) : carried(end, other);
+  return { ...change, index, remove: Math.max(0, newEnd - index) };
+}
+
+/** Where a position is after an edit. A position in erased text moves to its end. */
+function carried(position: number, { index, remove, insert }: TextChange): number {
+  if (position <= index) return position;
+  return Math.max(position - remove, index) + insert.length;
+}
+
+/** Never ends in the middle of a character. */
+const PARTS = new RegExp(`[^]{1,${MAX_TYPED_LENGTH}}(?![\\udc00-\\udfff])`, 'g');
+
+export function deedsOf(key: string, { index, remove, insert }: TextChange): BoardAction[] {
+  const deeds: BoardAction[] = [];
+  for (let left = remove; left > 0; left -= MAX_TAKEN)
+    deeds.push({ do: 'erase', key, position: index, count: Math.min(left, MAX_TAKEN) });
+  for (const { 0: text, index: at } of insert.matchAll(PARTS))
+    deeds.push({ do: 'type', key, position: index + at, text });
+  return deeds;
+}
+
+/** After a pause this long, typed text becomes an edit: about a word at a time. */
+const PAUSE_MS = 400;
+
+/** Others see your text after this time, even if you never pause. */
+const MOST_WAIT_MS = 1_500;
+
+export type Area = Pick<HTMLTextAreaElement, 'value' | 'selectionStart' | 'selectionEnd'> & {
+  setSelectionRange(start: number, end: number): void;
+};
+
+interface TextSource {
+  readonly key: string;
+  readonly read: () => string;
+  /** Returns why it was refused, or null. */
+  readonly edit: (deeds: readonly BoardAction[]) => string | null;
+}
+
+/** Sends somebody's typing to the board in words, and inserts what others type. */
+export class TextDesk {
+  isOpen = $state(false);
+  refused = $state<string | null>(null);
+
+  readonly #source: TextSource;
+  /** The board's text that the input is based on. */
+  #base = '';
+  #draft = '';
+  #isComposing = false;
+  #pause: ReturnType<typeof setTimeout> | undefined;
+  #limit: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(source: TextSource) {
+    this.#source = source;
+  }
+
+  open(): string {
+    return (this.#base = this.#draft = this.#source.read());
+  }
+
+  typed(area: Area, isComposing: boolean): void {
+    this.#draft = area.value;
+    this.#isComposing = isComposing;
+    if (isComposing) return;
+    clearTimeout(this.#pause);
+    const flush = () => {
+      this.#flush();
+      this.#show(area);
+    };
+    this.#pause = setTimeout(flush, PAUSE_MS);
+    this.#limit ??= setTimeout(flush, MOST_WAIT_MS);
+  }
+
+  /** Keeps the caret between the same letters. */
+  changedElsewhere(area: Area): void {
+    if (this.#isComposing) return;
+    this.#rebase();
+    this.#show(area);
+  }
+
+  leave(): void {
+    if (!this.isOpen) return;
+    this.#flush();
+    this.isOpen = this.refused !== null && this.#draft !== this.#base;
+  }
+
+  #flush(): void {
+    clearTimeout(this.#pause);
+    clearTimeout(this.#limit);
+    this.#pause = this.#limit = undefined;
+    if (this.#draft === this.#base) return;
+    const { key, read, edit } = this.#source;
+    this.refused = edit(deedsOf(key, this.#rebase()));
+    // Refused text is still in the input.
+    if (this.refused === null) this.#base = this.#draft = read();
+  }
+
+  /** Takes in what others have typed, and returns what is typed here. */
+  #rebase(): TextChange {
+    const now = this.#source.read();
+    const change = rebased(simpleDiffString(this.#base, this.#draft), simpleDiffString(this.#base, now));
+    this.#base = now;
+    this.#draft = applyChange(now, change);
+    return change;
+  }
+
+  #show(area: Area): void {
+    const change = simpleDiffString(area.value, this.#draft);
+    const [start, end] = [area.selectionStart, area.selectionEnd];
+    if (area.value === this.#draft) return;
+    area.value = this.#draft;
+    area.setSelectionRange(carried(start, change), carried(end, change));
+  }
+}

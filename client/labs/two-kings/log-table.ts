@@ -1,0 +1,294 @@
+import { groupOf, turnOf } from '../../../src/room/versioned-choice.ts';
+import { majorityOf } from '../../../src/services/raft/standings.ts';
+import type { ElectionNotes, LogImage } from '../../../src/trace/election-notes.ts';
+import type { NoteDetail } from '../../../src/trace/state-notes.ts';
+import type { TraceIndex } from '../../../src/trace/trace-index.ts';
+import type { Milliseconds, NodeId } from '../../../src/vocabulary.ts';
+
+/** The logs of a class side by side, by what their nodes have said of them. */
+export interface LogTable {
+  /** The indexes that are shown, the newest last. */
+  readonly columns: readonly number[];
+  /** Voters first, then those who only learn. */
+  readonly rows: readonly LogRow[];
+  /** The voters, whether they're here or not. */
+  readonly voters: ReadonlySet<NodeId>;
+  /** A summary, in a sentence or two. */
+  readonly summary: string;
+  /** There are too few voters left to decide anything. */
+  readonly isStuck: boolean;
+}
+
+export interface LogRow extends LogStanding {
+  readonly id: NodeId;
+  readonly name: string;
+  readonly isVoter: boolean;
+  /** Where its log ends. */
+  readonly lastTerm: number;
+  readonly lastIndex: number;
+  /** One a column. */
+  readonly cells: readonly LogCell[];
+}
+
+export interface LogCell {
+  readonly index: number;
+  /** Null where it has nothing. */
+  readonly term: number | null;
+  readonly isCommitted: boolean;
+  /** No longer kept by itself: a snapshot stands for it. */
+  readonly isInSnapshot: boolean;
+}
+
+/** @param width how many entries fit */
+export function logTable(nodes: readonly Named[], traceIndex: TraceIndex, time: Milliseconds, width: number): LogTable {
+  const notes = new GroupNotes(nodes, traceIndex, time);
+  const voters = notes.voters();
+  const present = nodes.flatMap((node) => {
+    const log = notes.logOf(node.id);
+    return log === null ? [] : [{ ...node, log }];
+  });
+  const newest = Math.max(0, ...present.map(({ log }) => lastIndexOf(log)));
+  const first = Math.max(1, newest - width + 1);
+  const columns = Array.from({ length: newest - first + 1 }, (_, i) => first + i);
+  const rows = present.map(({ id, name, log }): LogRow => {
+    const commitIndex = numberIn(notes.last('committed', id), 'index');
+    return {
+      id,
+      name,
+      isVoter: voters.has(id),
+      lastIndex: lastIndexOf(log),
+      lastTerm: log.runs.at(-1)?.term ?? log.baseTerm,
+      cells: columns.map((index) => cellOf(log, index, commitIndex)),
+      ...standingIn(notes, id, voters.size),
+    };
+  });
+  const sorted = [...rows.filter((row) => row.isVoter), ...rows.filter((row) => !row.isVoter)];
+  const verdict = rows.length === 0 ? verdictWithoutLogs(notes) : verdictOn(sorted, voters.size);
+  return { columns, rows: sorted, voters, ...verdict };
+}
+
+/** The node whose log has everything that can have been committed. Null if no node with a log is running. */
+export function mostInformed({ rows }: LogTable): LogRow | null {
+  const survivors = rows.filter((row) => row.isUp);
+  const [most = null] = survivors.sort((a, b) => b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex);
+  return most;
+}
+
+function cellOf({ runs, baseIndex }: LogImage, index: number, commit: number): LogCell {
+  const term = runs.find((run) => run.from <= index && index <= run.to)?.term ?? null;
+  return { index, term, isCommitted: index <= commit, isInSnapshot: index <= baseIndex };
+}
+
+function lastIndexOf({ runs, baseIndex }: LogImage): number {
+  return runs.at(-1)?.to ?? baseIndex;
+}
+
+type Verdict = Pick<LogTable, 'summary' | 'isStuck'>;
+
+function verdictWithoutLogs(notes: GroupNotes): Verdict {
+  if (!notes.isElecting)
+    return {
+      summary: 'Nobody has a log yet. Elect a leader, and everybody keeps one.',
+      isStuck: false,
+    };
+  if (notes.isFounderThere) return { summary: 'The election has just begun: no node has a log yet.', isStuck: false };
+  const summary =
+    'Nobody of the group that decides is here, so nothing can be decided. Elect again, and those who are here form a new group.';
+  return { summary, isStuck: true };
+}
+
+function verdictOn(rows: readonly LogRow[], voters: number): Verdict {
+  const needed = majorityOf(voters);
+  const there = rows.filter((row) => row.isVoter && row.isUp).length;
+  const leaders = rows.filter((row) => row.isLeader).map(({ name }) => name);
+  const many = `${leaders.join(' and ')} hold themselves for the leader; only one can commit.`;
+  const who = leaders.length === 0 ? 'Nobody leads.' : leaders.length === 1 ? `${leaders[0]} leads.` : many;
+  const decides = `Of ${voters} voters ${needed} decide.`;
+  if (there >= needed) return { summary: `${who} ${decides}`, isStuck: false };
+  const left = there === 0 ? 'none is' : there === 1 ? 'only one is' : `only ${there} are`;
+  return { summary: `${who} ${decides} But ${left} there: nothing can be decided.`, isStuck: true };
+}
+
+/** A member's current role. */
+interface LogStanding {
+  readonly isLeader: boolean;
+  /** It runs: what it says of itself is so now. */
+  readonly isUp: boolean;
+  /** In a word. */
+  readonly role: string;
+  /** The role in words, with the leader that it follows or voted for. */
+  readonly words: string;
+}
+
+function standingIn(notes: GroupNotes, id: NodeId, voters: number): LogStanding {
+  const life = notes.lifeOf(id);
+  if (life !== 'up') return { isLeader: false, isUp: false, role: life, words: life };
+  const said = notes.last('roles', id);
+  const role = typeof said?.['role'] === 'string' ? said['role'] : 'silent';
+  const words = said === undefined ? 'says nothing' : wordsOf(notes, id, said, voters);
+  return { isLeader: role === 'leader', isUp: true, role, words };
+}
+
+function wordsOf(notes: GroupNotes, id: NodeId, said: NoteDetail, voters: number): string {
+  const term = numberIn(said, 'term');
+  const { role, leader } = said;
+  if (role === 'leader') return `leads term ${term}`;
+  if (role === 'learner') return leader === null ? 'learns, hears no leader' : 'learns';
+  if (role === 'candidate') return candidateWords(notes.last('counts', id), term, voters);
+  if (leader !== null) return `follows ${notes.nameOf(leader)}, term ${term}`;
+  const vote = notes.last('votes', id);
+  if (vote?.['term'] === term && vote['for'] !== id) return `voted for ${notes.nameOf(vote['for'])}, term ${term}`;
+  return `hears no leader, term ${term}`;
+}
+
+/** @param term the one on its disk: while the disk writes a new one, the count of votes is ahead */
+function candidateWords(count: NoteDetail | undefined, term: number, voters: number): string {
+  const votes = `${numberIn(count, 'granted')} of ${majorityOf(voters)} votes`;
+  return count?.['pre'] === true
+    ? `asks if it could lead: ${votes}`
+    : `wants term ${Math.max(term, numberIn(count, 'term'))}: ${votes}`;
+}
+
+/** The nodes that are drawn. */
+export interface Named {
+  readonly id: NodeId;
+  readonly name: string;
+  /** False for one whose tab is gone: it may not have said so. */
+  readonly present?: boolean;
+  /** Its latest report. Null if this page gets none. */
+  readonly state?: string | null;
+}
+
+type Kind = 'roles' | 'votes' | 'counts' | 'committed';
+
+/**
+ * What nodes have reported, up to a moment, about the newest election group. Reports about older groups don't
+ * count, because each group restarts its terms and log positions.
+ */
+class GroupNotes {
+  private readonly nodes: readonly Named[];
+  private readonly traceIndex: TraceIndex;
+  private readonly elections: ElectionNotes;
+  private readonly time: Milliseconds;
+  private readonly group: string;
+
+  constructor(nodes: readonly Named[], traceIndex: TraceIndex, time: Milliseconds) {
+    this.nodes = nodes;
+    this.traceIndex = traceIndex;
+    this.elections = traceIndex.elections;
+    this.time = time;
+    this.group = this.newestGroup();
+  }
+
+  /** The last of a kind that this node said of this run. */
+  last(kind: Kind, id: NodeId): NoteDetail | undefined {
+    const note = this.elections.last(this.elections[kind], id, this.time);
+    return note?.['group'] === this.group ? note : undefined;
+  }
+
+  /** Null for who has said nothing of a log. */
+  logOf(id: NodeId): LogImage | null {
+    const log = this.elections.logAt(id, this.time);
+    return log?.group === this.group ? log : null;
+  }
+
+  /** According to the node with the highest term, and among these, the latest report. */
+  voters(): ReadonlySet<NodeId> {
+    const said = this.nodes.flatMap(({ id }) => {
+      const [members] = this.elections.members.datedAt(id, this.time);
+      const { group, voters } = members?.value ?? {};
+      if (members === undefined || group !== this.group || typeof voters !== 'string') return [];
+      return [{ term: numberIn(this.last('roles', id), 'term'), at: members.at, voters }];
+    });
+    const [newest] = said.sort((a, b) => b.term - a.term || b.at - a.at);
+    return new Set((newest?.voters ?? '').split(' ').filter(Boolean) as NodeId[]);
+  }
+
+  /** `up`, or why it is not: one whose tab is gone may not have said so, and one without a server is still heard. */
+  lifeOf(id: NodeId): string {
+    const node = this.nodes.find((each) => each.id === id);
+    const isGone = node?.present === false && (node.state ?? null) === null;
+    return isGone ? 'gone' : this.traceIndex.stateAt(id, this.time);
+  }
+
+  /** Somebody who is here votes, or waits to be let in. */
+  get isElecting(): boolean {
+    return this.nodes.some(({ id }) => this.lifeOf(id) === 'up' && this.last('roles', id) !== undefined);
+  }
+
+  /** The node that began this run lives on since then. */
+  get isFounderThere(): boolean {
+    const turn = turnOf(this.group);
+    return this.nodes.some(({ id }) => {
+      const life = this.traceIndex.incarnationAt(id, this.time);
+      return this.lifeOf(id) === 'up' && groupOf({ turn, by: { id, life } }) === this.group;
+    });
+  }
+
+  nameOf(id: unknown): string {
+    return this.nodes.find((node) => node.id === id)?.name ?? 'someone who left';
+  }
+
+  /** Groups are named by their turn first; of two that were begun at once the higher id's stands. */
+  private newestGroup(): string {
+    const { elections, time } = this;
+    const groups = this.nodes.flatMap(({ id }) => {
+      const role = elections.last(elections.roles, id, time)?.['group'];
+      const log = elections.logAt(id, time)?.group;
+      return [role, log].filter((group) => typeof group === 'string');
+    });
+    const [newest] = groups.sort((a, b) => turnOf(b) - turnOf(a) || (a < b ? 1 : -1));
+    return newest ?? '';
+  }
+}
+
+function numberIn(note: NoteDetail | undefined, field: string): number {
+  const value = note?.[field];
+  return typeof value === 'number' ? value : 0;
+}
+
+/** The votes of the newest term that anybody voted in, by name, in the order in which they were given. */
+export interface Ballot {
+  readonly term: number;
+  /** How many votes elect. */
+  readonly needed: number;
+  /** The one with most votes first. */
+  readonly candidates: readonly BallotLine[];
+  /** Voters that have given no vote in this term, as far as is known. */
+  readonly others: readonly string[];
+}
+
+export interface BallotLine {
+  readonly name: string;
+  readonly voters: readonly string[];
+  readonly isElected: boolean;
+}
+
+/** @param rows the nodes, as the table of their logs has them. Null before the first vote */
+export function ballotOf(rows: readonly LogRow[], elections: ElectionNotes, time: Milliseconds): Ballot | null {
+  const votes = rows.flatMap((row) => {
+    const [given] = elections.votes.datedAt(row.id, time);
+    const { term, for: candidate, group } = given?.value ?? {};
+    if (given === undefined || typeof term !== 'number' || typeof candidate !== 'string') return [];
+    return [{ row, term, candidate, turn: turnOf(String(group)), at: given.at }];
+  });
+  const newest = votes.toSorted((a, b) => b.turn - a.turn || b.term - a.term)[0];
+  if (newest === undefined) return null;
+  const { term, turn } = newest;
+  const cast = votes.filter((vote) => vote.term === term && vote.turn === turn).sort((a, b) => a.at - b.at);
+  const voters = rows.filter(({ isVoter }) => isVoter);
+  const candidates = [...new Set(cast.map(({ candidate }) => candidate))].map((id): BallotLine => {
+    const role = elections.last(elections.roles, id as LogRow['id'], time);
+    return {
+      name: rows.find((row) => row.id === id)?.name ?? 'someone who left',
+      voters: cast.filter(({ candidate }) => candidate === id).map(({ row }) => row.name),
+      isElected: role?.['role'] === 'leader' && role['term'] === term,
+    };
+  });
+  return {
+    term,
+    needed: majorityOf(voters.length),
+    candidates: candidates.sort((a, b) => b.voters.length - a.voters.length),
+    others: voters.filter((row) => !cast.some((vote) => vote.row === row)).map(({ name }) => name),
+  };
+}

@@ -1,0 +1,24 @@
+import { boardOf, type Board } from '../../../../src/services/board/board.ts';
+import { OUR_ENGINES } from '../../../../src/merge/engines.ts';
+import type { BoardAction } from '../../../../src/merge/intent.ts';
+import { Cluster } from '../../../../src/simulator/cluster.ts';
+import type { TraceEvent } from '../../../../src/trace/event.ts';
+
+/** Nodes with a board, in virtual time. Tests link them. */
+export class BoardClass extends Cluster<Board> {
+  constructor(nodes: number, trace?: (event: TraceEvent) => void) {
+    super({
+      ...{ nodes, seed: 'boards', maxWriteMs: 5, ...(trace && { trace }) },
+      protocols: (node) => node.add(boardOf(OUR_ENGINES)),
+    });
+  }
+
+  board(index: number): Board {
+    return this.members[index]!.protocols;
+  }
+
+  edit(index: number, ...deeds: readonly BoardAction[]): void {
+    this.members[index]!.node.step(() => deeds.forEach((deed) => this.board(index).edit(deed)));
+    this.time.runFor(10);
+  }
+}
