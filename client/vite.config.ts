@@ -6,9 +6,9 @@ import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig, type Plugin, type Rolldown } from 'vite';
-import { bundle } from './judge/bundle.ts';
+import { bundle } from '../cli/grader/bundle.ts';
 import { BROWSERS, sandboxed } from './sandbox/bundled.ts';
-import { zipOf } from './judge/zip.ts';
+import { zipOf } from '../cli/grader/zip.ts';
 
 /** First the node, then what is drawn once its links are open. */
 const NODE = 'client/student/main.ts';
@@ -148,7 +148,7 @@ export function lightSimplePeer(): Plugin {
 
 /** What students download to build Raft in their own editor. */
 function raftFolder(): Plugin {
-  const folder = join(import.meta.dirname, 'judge/folder');
+  const folder = join(import.meta.dirname, 'write/raft-folder');
   const pack = async () => {
     const names = readdirSync(folder).sort();
     const texts = names.map((name) => [`build-raft/${name}`, readFileSync(join(folder, name), 'utf8')]);

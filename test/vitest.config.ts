@@ -26,7 +26,7 @@ const TABS = {
 
 const TOOLS = 'test/tools/*.test.ts';
 /** It starts whole runs. */
-const RUN = 'test/launch/run.test.ts';
+const RUN = 'test/test-run.test.ts';
 const SIMULATIONS = 'test/simulation/*.test.ts';
 const SCENARIOS = 'test/simulation/scenarios.test.ts';
 const CLASSROOMS = ['test/classrooms/*.test.ts', 'test/attacks/*.test.ts'];

@@ -1,6 +1,6 @@
 import type { Finding } from '../../src/projects/build-raft/search.ts';
 import { STEPS } from '../../src/projects/build-raft/steps.ts';
-import beginning from '../judge/folder/raft.ts?raw';
+import beginning from './raft-folder/raft.ts?raw';
 import { ownCode, saveOwnCode } from '../sandbox/own-code.ts';
 import {
   type CodeProblem,

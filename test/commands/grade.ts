@@ -2,9 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { bundle } from '../../client/judge/bundle.ts';
+import { bundle } from '../../cli/grader/bundle.ts';
 
-/** `npm run grade`: `client/judge/grade.ts` as one file, because only the bundler can build the programs that run in QuickJS. */
+/** `npm run grade`: `cli/grader/grade.ts` as one file, because only the bundler can build the programs that run in QuickJS. */
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-grade-'));
 try {
   const program = join(folder, 'grade.mjs');

@@ -1,5 +1,5 @@
 import type { Protocol, ProtocolDefinition } from '../../src/runtime/protocol.ts';
-import type { Simulation } from '../scenarios/campaign.ts';
+import type { Simulation } from '../../src/scenarios/campaign.ts';
 import type { Fault } from '../../src/simulator/fault.ts';
 import type { TraceEvent } from '../../src/trace/event.ts';
 
@@ -36,7 +36,7 @@ interface Search {
  */
 export function scenario(name: string, search: Search = {}): Check {
   return searched(name, search, async () => {
-    const { SIMULATIONS } = await import('../scenarios/campaign.ts');
+    const { SIMULATIONS } = await import('../../src/scenarios/campaign.ts');
     return SIMULATIONS.find((simulation) => simulation.name === name)!;
   });
 }
@@ -44,7 +44,7 @@ export function scenario(name: string, search: Search = {}): Check {
 /** This scenario's engine needs its library passed in. */
 export function scenarioWithAutomerge(search: Search = {}): Check {
   return searched('board-automerge', search, async () => {
-    const { WITH_AUTOMERGE } = await import('../scenarios/campaign.ts');
+    const { WITH_AUTOMERGE } = await import('../../src/scenarios/campaign.ts');
     return WITH_AUTOMERGE.from(await import('@automerge/automerge'));
   });
 }
@@ -123,7 +123,7 @@ export const newcomers: Check = {
   name: 'newcomers in a ring',
   async finds() {
     const { OverlayClass } = await import('../support/overlay-class.ts');
-    const { partsOf } = await import('../support/parts.ts');
+    const { partsOf } = await import('../../src/scenarios/parts.ts');
     let present = 8;
     const knows = (self: number, other: number) => Math.max(self, other) < present;
     const room = new OverlayClass({ nodes: 24, fullMeshUpTo: 0, activeView: 2, knows });

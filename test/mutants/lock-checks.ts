@@ -1,4 +1,4 @@
-import type { LockMember } from '../scenarios/lock.ts';
+import type { LockMember } from '../../src/scenarios/lock.ts';
 import type { Cluster } from '../../src/simulator/cluster.ts';
 import type { Milliseconds } from '../../src/vocabulary.ts';
 import type { Check } from './checks.ts';
@@ -15,7 +15,7 @@ export const setBackAndCutOff: Check = {
   name: 'a holder whose clock is set back, and that is cut off',
   async finds(faults) {
     const { Cluster: Made } = await import('../../src/simulator/cluster.ts');
-    const { lockScenario } = await import('../scenarios/lock.ts');
+    const { lockScenario } = await import('../../src/scenarios/lock.ts');
     const { Random } = await import('../../src/simulator/random.ts');
     const cluster: Cluster<LockMember> = new Made<LockMember>({
       nodes: 3,

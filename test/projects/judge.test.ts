@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { judge, type Order } from '../../client/judge/judge.ts';
-import { ProgressBar } from '../../client/judge/progress.ts';
-import type { StepResult } from '../../client/judge/result.ts';
-import { openRaft } from '../../client/judge/student-raft.ts';
+import { judge, type Order } from '../../cli/grader/judge.ts';
+import { ProgressBar } from '../../cli/grader/progress.ts';
+import type { StepResult } from '../../cli/grader/result.ts';
+import { openRaft } from '../../cli/grader/student-raft.ts';
 import { csvText } from '../../client/platform/save-file.ts';
 import { compileRaft } from '../../client/sandbox/compile.ts';
 import { play } from '../../src/projects/build-raft/play.ts';

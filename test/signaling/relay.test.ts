@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { parseIceServers } from '../../signaling/command-line.ts';
+import { parseIceServers } from '../../cli/start-options.ts';
 import { lanAddresses } from '../../signaling/addresses.ts';
 import { DEFAULT_RELAY_PORT } from '../../signaling/relay.ts';
 import type { IceAdvice } from '../../src/wire/signaling-messages.ts';

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { expect, test } from 'vitest';
-import { openLab } from '../../client/judge/student-lab.ts';
+import { openLab } from '../../cli/grader/student-lab.ts';
 import { sourcesOf } from '../../client/sandbox/sources.ts';
 import { beginWith } from '../../client/write/beginnings.ts';
 import { labNamed, LABS } from '../../src/labs/contents.ts';

@@ -1,6 +1,6 @@
 import * as automerge from '@automerge/automerge';
 import { expect, test } from 'vitest';
-import { campaign, SIMULATIONS, WITH_AUTOMERGE, type Failure } from '../scenarios/campaign.ts';
+import { campaign, SIMULATIONS, WITH_AUTOMERGE, type Failure } from '../../src/scenarios/campaign.ts';
 import { LABS } from '../../src/labs/contents.ts';
 import type { AnyLab } from '../../src/labs/lab.ts';
 import { proveLab } from '../../src/simulator/lab-proof.ts';

@@ -1,5 +1,5 @@
-import { simulation as simulationOf } from '../scenarios/campaign.ts';
-import { Keeper, keeperOf, type KeeperMessage, storeScenario } from '../scenarios/store.ts';
+import { simulation as simulationOf } from '../../src/scenarios/campaign.ts';
+import { Keeper, keeperOf, type KeeperMessage, storeScenario } from '../../src/scenarios/store.ts';
 import type { NodeId } from '../../src/vocabulary.ts';
 
 /**

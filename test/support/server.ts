@@ -111,7 +111,7 @@ export class TestServer {
   #command(): string[] {
     const { within = [], args = [] } = this.#options;
     const options = ['--host', this.#host(), '--port', String(this.#port), '--data', this.#data];
-    const words = ['--import', 'tsx', 'signaling/main.ts', ...options, ...args];
+    const words = ['--import', 'tsx', 'cli/main.ts', ...options, ...args];
     return [...within, process.execPath, ...words];
   }
 

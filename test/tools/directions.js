@@ -111,7 +111,7 @@ export const DIRECTIONS = [
     from: '^signaling/',
     to: '^(client|test)/',
     // The command that builds the pages.
-    fromNot: '^signaling/launch/',
+    fromNot: '^cli/setup/',
   },
   ...oneWay('client', CLIENT_LAYERS),
   ...strangers('client', PAGES),

@@ -37,7 +37,7 @@ export default defineConfig(
     ignores: [
       ...['node_modules/', 'client/dist/', 'client/dist.*/', 'demo/dist/', 'data/', 'signaling/main.js'],
       // Students' beginning.
-      'client/judge/folder/',
+      'client/write/raft-folder/',
     ],
   },
   {
@@ -130,7 +130,7 @@ export default defineConfig(
   },
   {
     // They talk to the person who started them.
-    files: ['demo/build.js', 'client/judge/*.ts', 'signaling/launch/*.js', 'signaling/run.ts', 'test/**/*.{ts,js}'],
+    files: ['demo/build.js', 'cli/grader/*.ts', 'cli/setup/*.js', 'cli/start.ts', 'test/**/*.{ts,js}'],
     rules: { 'no-console': 'off' },
   },
 );

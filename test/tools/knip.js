@@ -3,16 +3,16 @@
 /** @type {import('knip').KnipConfig} */
 export default {
   entry: [
-    'signaling/main.ts',
+    'cli/main.ts',
     // Loaded by the names of their labs, and as text for the sandbox.
     'src/labs/*/beginnings.ts',
     'client/sandbox/worker.ts',
-    'client/judge/guest/{raft,lab}.ts',
+    'cli/grader/guest/{raft,lab}.ts',
     // The build gives it to simple-peer.
     'client/platform/simple-peer-needs.ts',
     // Bundled by their names: what students download, and `npm run grade`.
-    'client/judge/{try,grade}.ts',
-    'client/judge/folder/*',
+    'cli/grader/{try,grade}.ts',
+    'client/write/raft-folder/*',
     // Written into each page of the demo.
     'demo/begin.ts',
     'demo/offline.js',

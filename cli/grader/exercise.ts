@@ -1,0 +1,36 @@
+import { labNamed } from '../../src/labs/contents.ts';
+import { Attack } from '../../src/simulator/attack.ts';
+import type { ProtocolCode } from '../../client/sandbox/protocol-code.ts';
+import { type Listener, stoppedAt } from './result.ts';
+import { openLab } from './student-lab.ts';
+
+export interface ExerciseOrder {
+  /** The name of a lab. */
+  readonly exercise: string;
+  /** The files that the student has changed. */
+  readonly code: ProtocolCode;
+  /** Classes with random faults. */
+  readonly runs: number;
+}
+
+/** Plays the classes that ‘Try it’ plays in a browser: first with random faults, then with aimed ones. */
+export async function judgeExercise({ exercise, code, runs }: ExerciseOrder, listener: Listener): Promise<void> {
+  const usual = await labNamed(exercise);
+  if (usual === null) throw new Error(`There’s no lab ‘${exercise}’.`);
+  let played = 0;
+  try {
+    const { lab, sandbox } = await openLab(usual, code);
+    const attack = new Attack(lab, usual, () => sandbox.beginRun());
+    const all = runs + attack.aimed.classes.length;
+    for (; played < all; played++) {
+      if (played < runs) attack.play(played);
+      else attack.playAimed(played - runs);
+      listener.onProgress(played / all);
+    }
+    const found = attack.shortest(() => null);
+    const finding = found && { rule: found.round, says: found.says, story: found.story, lines: [], seed: 0 };
+    listener.onResult({ step: 1, runs: played, mark: found ? 0 : 1, problem: null, finding, printed: [] });
+  } catch (error) {
+    listener.onResult(stoppedAt(1, played, error));
+  }
+}

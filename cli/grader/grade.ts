@@ -1,0 +1,218 @@
+import { randomBytes } from 'node:crypto';
+import { lstatSync, mkdirSync, realpathSync, statSync, unlinkSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { basename, dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { parseArgs, styleText } from 'node:util';
+import { csvText } from '../../client/platform/save-file.ts';
+import { type ExerciseOrder, judgeExercise } from './exercise.ts';
+import { RAFT, type Submission, submissionsIn, uniqueNames } from './handed-in.ts';
+import { judge, type Order } from './judge.ts';
+import { likeness, runsOf } from './likeness.ts';
+import { pageOf } from './picture.ts';
+import { plainText } from './plain-text.ts';
+import { ProgressBar } from './progress.ts';
+import type { StepResult } from './result.ts';
+import { isJudging, serveJudging, startJudging } from './submission.ts';
+import { MAX_SECONDS, type Task, taskOf } from './tasks.ts';
+
+const USAGE = `npm run grade -- FOLDER   grades everything in it: a file or a folder for each student
+
+The files are Rafts (.ts or .js), or were saved on the page /write/LAB of one lab (.json).
+
+  --out FILE     the table, instead of grades.csv. The pages lie beside it
+  --secret TEXT  the same text plays the same runs again, and gives the same marks
+  --runs N       runs for each step of Raft, instead of 100
+  --seconds N    of processor time, after which one of them is left without a mark,
+                 instead of ${MAX_SECONDS.raft} for a Raft and ${MAX_SECONDS.exercise} for an exercise
+  --jobs N       how many at the same time`;
+
+/** Below this, it's what all solutions have in common. */
+const ALIKE = 0.5;
+
+/** Even with four bytes for each character, a page's name fits any file system. */
+const MAX_PAGE_NAME = 56;
+
+interface Graded {
+  readonly name: string;
+  /** All of the code, to compare it with others'. */
+  readonly text: string;
+  readonly results: readonly StepResult[];
+  /** Why it wasn't judged, or not to the end. */
+  readonly problem: string | null;
+  /** False if the problem might not arise on another computer. */
+  readonly hasMark: boolean;
+  /** Of processor time. */
+  readonly seconds: number;
+}
+
+const program = fileURLToPath(import.meta.url);
+const percent = (share: number) => `${Math.floor(100 * share)}%`;
+const hasPassed = (result: StepResult) => result.finding === null && result.problem === null;
+const sayOf = ({ problem, finding }: StepResult): string | null => problem ?? finding?.says ?? null;
+
+class BadQuestion extends Error {}
+
+async function main(): Promise<void> {
+  const { values, positionals } = parseArgs({
+    allowPositionals: true,
+    options: {
+      out: { type: 'string', default: 'grades.csv' },
+      secret: { type: 'string', default: randomBytes(8).toString('hex') },
+      runs: { type: 'string', default: '100' },
+      seconds: { type: 'string' },
+      jobs: { type: 'string', default: `${availableParallelism()}` },
+      help: { type: 'boolean' },
+    },
+  });
+  const { out, secret } = values;
+  const [folder] = positionals;
+  const [runs, jobs] = [Number(values.runs), Number(values.jobs)];
+  const seconds = values.seconds === undefined ? null : Number(values.seconds);
+  if (values.help) return console.log(USAGE);
+  if (!folder || !(Number.isInteger(runs) && runs >= 1 && (seconds ?? 1) >= 1 && jobs >= 1))
+    throw new BadQuestion(USAGE);
+  if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
+    throw new BadQuestion(`There’s no folder ${folder}.`);
+
+  const pages = `${out.replace(/\.csv$/, '')}-pages`;
+  mkdirSync(dirname(out), { recursive: true });
+  const isAmongSubmissions = realpathSync(dirname(out)) === realpathSync(folder);
+  const isOurs = (name: string) => isAmongSubmissions && [basename(out), basename(pages)].includes(name);
+  const submissions = submissionsIn(folder, isOurs);
+  if (submissions.length === 0) throw new BadQuestion(`${folder} has no files that end with .ts, .js or .json.`);
+  if (isAmongSubmissions) [out, pages].forEach(removeLink);
+  mkdirSync(pages, { recursive: true });
+
+  const task = await taskOf(submissions, runs, secret);
+  const graded = await gradeAll(task, submissions, seconds ?? task.maxSeconds, jobs);
+  writeFileSync(out, `\ufeff${tableOf(task, graded)}`);
+  writePages(pages, task, graded);
+  console.log(`\n${out} has a line for each, and ${pages}/ a page.`);
+  if (task.name === RAFT) console.log(`To play the same runs again: --secret ${secret}`);
+}
+
+/** A student may have handed in a link with the name of our output. Writing would follow it to anywhere. */
+function removeLink(path: string): void {
+  if (lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink()) unlinkSync(path);
+}
+
+/** @returns them sorted by name */
+async function gradeAll(task: Task, all: readonly Submission[], seconds: number, jobs: number): Promise<Graded[]> {
+  const bar = new ProgressBar(all.length);
+  const graded: Graded[] = [];
+  // All jobs take from this one iterator.
+  const waiting = all.entries();
+  const work = async () => {
+    for (const [index, submission] of waiting) {
+      const one = await gradeOne(task, submission, seconds, (share) => bar.set(index, share));
+      graded[index] = one;
+      bar.print(`${summaryOf(task, one)}  ${one.name}`);
+      bar.set(index, 1);
+    }
+  };
+  await Promise.all(Array.from({ length: Math.min(jobs, all.length) }, work));
+  bar.erase();
+  return graded.sort((a, b) => a.name.localeCompare(b.name, 'en'));
+}
+
+async function gradeOne(
+  task: Task,
+  { name, works, trouble }: Submission,
+  maxSeconds: number,
+  onProgress: (share: number) => void,
+): Promise<Graded> {
+  const work = works.find((one) => one.task === task.name);
+  if (work === undefined) {
+    const { says = task.missing, isStudents = true } = trouble ?? {};
+    return {
+      name,
+      text: '',
+      results: [],
+      problem: isStudents ? says : `No mark. ${says}`,
+      hasMark: isStudents,
+      seconds: 0,
+    };
+  }
+  const text = Object.values(work.code).join('\n');
+  const results: StepResult[] = [];
+  const onResult = (result: StepResult) => void results.push(result);
+  const { unfinished, seconds } = await startJudging(program, task.orderOf(work.code), maxSeconds, {
+    onResult,
+    onProgress,
+  }).end;
+  if (unfinished === null) return { name, text, results, problem: null, hasMark: true, seconds };
+  // How many steps were done by then depends on the computer, so none of them counts.
+  return { name, text, results: [], problem: `No mark. ${unfinished}`, hasMark: false, seconds };
+}
+
+function summaryOf({ titles }: Task, { results, hasMark }: Graded): string {
+  if (!hasMark) return styleText('yellow', 'no mark');
+  const passed = results.filter(hasPassed).length;
+  return styleText(passed === titles.length ? 'green' : 'red', `${passed} of ${titles.length}`);
+}
+
+function tableOf({ titles, given, ours }: Task, graded: readonly Graded[]): string {
+  const common = runsOf(given);
+  const runs = new Map(graded.map(({ name, text }) => [name, runsOf(text)]));
+  const rows = graded.map(({ name, results, problem, hasMark, seconds }) => {
+    const marks = titles.map((_, i) => results.find(({ step }) => step === i + 1)?.mark ?? 0);
+    const first = results.find((result) => !hasPassed(result));
+    const [alike] = graded
+      .filter((other) => other.name !== name)
+      .map((other) => ({ name: other.name, share: likeness(runs.get(name)!, runs.get(other.name)!, common) }))
+      .sort((a, b) => b.share - a.share);
+    return [
+      name,
+      ...[results.filter(hasPassed).length, ...marks.map(percent)].map((mark) => (hasMark ? mark : '')),
+      first?.finding?.rule ?? '',
+      plainText(problem ?? (first && sayOf(first)) ?? ''),
+      ours === null ? '' : percent(likeness(runs.get(name)!, runsOf(ours), common)),
+      alike && alike.share >= ALIKE ? `${alike.name}: ${percent(alike.share)}` : '',
+      seconds.toFixed(1),
+    ];
+  });
+  const about = ['broken rule', 'why', 'like our own', 'like another', 'processor seconds'];
+  return csvText([['name', 'steps passed', ...titles, ...about], ...rows]);
+}
+
+function writePages(folder: string, task: Task, graded: readonly Graded[]): void {
+  const unique = uniqueNames();
+  for (const one of graded) {
+    const path = join(folder, `${unique(fileNameOf(one.name))}.html`);
+    try {
+      removeLink(path);
+      writeFileSync(path, pageFor(task, one));
+    } catch (error) {
+      console.log(`There’s no page for ${one.name}: ${plainText((error as Error).message)}`);
+    }
+  }
+}
+
+/** A name that means a plain file in this very folder, on any system. Windows takes `con` and the like for devices. */
+function fileNameOf(name: string): string {
+  const safe = name.replace(/[^\p{L}\p{M}\p{N} ()_.,'-]|^[.-]/gu, '_');
+  return [...safe.replace(/^(con|prn|aux|nul|com\d|lpt\d)\b/i, '_$&')].slice(0, MAX_PAGE_NAME).join('');
+}
+
+function pageFor({ titles }: Task, { name, results, problem }: Graded): string {
+  const told = results.map((result) => ({
+    title: `${hasPassed(result) ? '✓' : '✗'} ${titles[result.step - 1]}`,
+    says: sayOf(result) ?? `All ${result.runs} runs went well.`,
+    story: result.finding?.story ?? null,
+  }));
+  const last = problem === null ? [] : [{ title: '✗ It couldn’t be judged', says: problem, story: null }];
+  return pageOf(name, [...told, ...last]);
+}
+
+if (isJudging())
+  await serveJudging<Order | ExerciseOrder>(program, (order, listener) =>
+    'exercise' in order ? judgeExercise(order, listener) : judge(order, listener),
+  );
+else
+  await main().catch((error: unknown) => {
+    if (!(error instanceof BadQuestion) && !(error as { code?: string }).code?.startsWith('ERR_PARSE_ARGS'))
+      throw error;
+    console.error((error as Error).message);
+    process.exitCode = 2;
+  });

@@ -1,0 +1,90 @@
+import './text-coding.ts';
+import * as v from 'valibot';
+import type { AnyLab, AnyLabTypes, LabHost, Player } from '../../../src/labs/lab.ts';
+import type { NodeId } from '../../../src/vocabulary.ts';
+import { linkLab } from '../../../client/sandbox/link.ts';
+import { boardCopy } from '../board-copy.ts';
+import { call, cancelOf, keep, modules, once, serve } from './line.ts';
+
+/** Gives a student's protocol for a lab its host. `../student-lab.ts` carries out the calls. */
+
+type Host = LabHost<AnyLabTypes>;
+type About = Pick<Host, 'self' | 'group' | 'others' | 'settings' | 'secret' | 'persisted'>;
+type Answers = readonly (readonly [NodeId, object])[];
+
+let protocol: AnyLab['protocol'];
+let player: Player<AnyLabTypes>;
+
+/** Makes a call whose first argument is a callback, and returns what cancels it. */
+function begin(name: string, callback: number, ...args: readonly unknown[]) {
+  call(name, callback, ...args);
+  return cancelOf(callback);
+}
+
+const withMap =
+  <Result>(act: (answers: ReadonlyMap<NodeId, object>) => Result) =>
+  (answers: Answers) =>
+    act(new Map(answers));
+
+const hostOf = (about: About): Host => ({
+  ...about,
+  random: () => call('random'),
+  monotonic: () => call('monotonic'),
+  wallClock: () => call('wallClock'),
+  after: (delay, callback) => begin('after', once(callback), String(delay)),
+  persist(some) {
+    Object.assign(about.persisted, some);
+    call('persist', some);
+  },
+  report: (some) => call('report', some),
+  send: (to, type, body) => call('send', to, type, body),
+  callWithRetry: (to, type, body, onEnd) => begin('callWithRetry', once(withMap(onEnd)), to, type, body),
+  callUntil(isEnough, to, type, body, onEnd) {
+    const enough = keep(withMap((answers) => Boolean(isEnough(answers))));
+    return begin('callUntil', once(withMap(onEnd)), enough, to, type, body);
+  },
+  choose: (question, from, onChoice, until) =>
+    begin('choose', once(onChoice), question, from, until ? [String(until.withinMs), keep(until.otherwise)] : null),
+  sign: (text) => call('sign', text),
+  hasSigned: (id, text, signature) => call('hasSigned', id, text, signature),
+  simulate: (assumed, run, onEnd) => call('simulate', once(onEnd), assumed, run),
+  tree: {
+    create: (name, how, onEnd) => call('create', once(onEnd), name, how),
+    remove: (name) => call('remove', name),
+    look: (name, onEnd) => call('look', once(onEnd), name),
+    watch: (name, version, onChange) => call('watch', once(onChange), name, version),
+  },
+  board: boardCopy(
+    (known) => call('board', known),
+    (action) => call('edit', action),
+  ) as unknown as Host['board'],
+});
+
+serve({
+  /** @returns for each type of message, the names of its fields, and those of its answer's */
+  load(lab: string) {
+    ({ protocol } = linkLab(lab, (file) => modules.get(file)));
+    return Object.entries(protocol.messages).map(([type, [body, answer]]) => [
+      type,
+      Object.keys(body),
+      answer ? Object.keys(answer) : null,
+    ]);
+  },
+
+  create(about: About) {
+    const host = hostOf(about);
+    // The page ‘Try it’ allows it, so it mustn't cost a mark.
+    Math.random = host.random;
+    player = protocol.create(host);
+  },
+
+  start: () => void player.start?.(),
+
+  hear(type: string, from: NodeId, body: object, question: number) {
+    const answer = (said: object) => {
+      // The schemas are the student's own, so they're checked here. A node drops an answer that doesn't fit.
+      if (v.is(v.object(protocol.messages[type]?.[1] ?? {}), said)) call('answer', question, said);
+    };
+    player[type]?.(from, body, answer);
+  },
+});

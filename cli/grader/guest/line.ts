@@ -1,0 +1,115 @@
+import type { Cancel } from '../../../src/runtime/host.ts';
+import type { Module } from '../../../client/sandbox/link.ts';
+
+/**
+ * The end of the line that lies in QuickJS, next to the student's code. `../sandbox.ts` is the other end. That code can
+ * change anything here, and only ever harms itself.
+ */
+
+/** Sends JSON to the sandbox, and returns its answer. */
+declare function send(text: string): string;
+
+type Entry = (...args: never[]) => unknown;
+
+/** The student's files, by name. */
+export const modules = new Map<string, Module>();
+
+const entries = new Map<string | number, Entry>();
+let lastCallback = 0;
+let isTracing = false;
+
+/** The calls that haven't crossed yet, as JSON, with commas between them. */
+let posted = '';
+
+/** Crossing takes long, so calls that need no answer wait for the next one that does, or for the end of the step. */
+export function post(name: string, ...args: readonly unknown[]): void {
+  const trace = isTracing ? JSON.stringify(new Error().stack) : '""';
+  const call = `["${name}",${trace},${JSON.stringify(args)}]`;
+  posted = posted === '' ? call : `${posted},${call}`;
+}
+
+function output(result: unknown): string {
+  const text = result === undefined ? `[[${posted}]]` : `[[${posted}],${JSON.stringify(result)}]`;
+  posted = '';
+  return text;
+}
+
+/** Makes a call at once, after all that were posted. */
+export function call<Answer = void>(name: string, ...args: readonly unknown[]): Answer {
+  post(name, ...args);
+  return (JSON.parse(send(output(undefined))) as [Answer])[0];
+}
+
+/** @returns the number by which the sandbox can call this back, any number of times */
+export function keep(callback: Entry): number {
+  lastCallback += 1;
+  entries.set(lastCallback, callback);
+  return lastCallback;
+}
+
+/** Like `keep`, for one call whose result stays here. */
+export function once<Args extends never[]>(callback: (...args: Args) => void): number {
+  const number = keep((...args) => {
+    entries.delete(number);
+    callback(...(args as Args));
+  });
+  return number;
+}
+
+/** Cancels what was started with this callback. */
+export const cancelOf =
+  (callback: number): Cancel =>
+  () => {
+    if (entries.delete(callback)) post('cancel', callback);
+  };
+
+/** `load` runs once, before the snapshot. All others run in an incarnation. */
+export function serve(named: { readonly load: Entry; readonly [name: string]: Entry }): void {
+  for (const [name, entry] of Object.entries(named)) entries.set(name, entry);
+}
+
+entries.set('trace', () => void (isTracing = true));
+
+function shown(value: unknown): string {
+  try {
+    return typeof value === 'string' ? value : JSON.stringify(value);
+  } catch {
+    return '(circular)';
+  }
+}
+
+function print(...all: readonly unknown[]): void {
+  if (isTracing) post('print', all.map(shown).join(' '));
+}
+
+const refuse = (message: string) => () => {
+  throw new Error(message);
+};
+
+const useClock = refuse('Use host.monotonic(): it knows the time of the simulation.');
+
+/** Libraries ask whether a value is an `instanceof Date`, so there has to be such a class. */
+class NoDate {
+  static readonly now = useClock;
+
+  constructor() {
+    useClock();
+  }
+}
+
+// These are QuickJS's only ways to learn something that differs from one computer or day to the next.
+Object.assign(globalThis, { Date: NoDate });
+Math.random = refuse('Use host.random(), so that a run can be played again.');
+
+const useAfter = refuse('Use host.after(ms, callback): it knows the time of the simulation.');
+
+Object.assign(globalThis, {
+  setTimeout: useAfter,
+  setInterval: useAfter,
+  console: { log: print, info: print, debug: print, warn: print, error: print },
+  define: (file: string, module: Module) => void modules.set(file, module),
+  receive(text: string): string {
+    const input = JSON.parse(text) as never[];
+    return output(entries.get(input.shift()!)?.(...input));
+  },
+});

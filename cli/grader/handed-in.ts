@@ -1,0 +1,137 @@
+import { lstatSync, readdirSync, readFileSync } from 'node:fs';
+import { sep } from 'node:path';
+import * as v from 'valibot';
+import { LABS } from '../../src/labs/contents.ts';
+import type { ProtocolCode } from '../../client/sandbox/protocol-code.ts';
+import { plainText } from './plain-text.ts';
+
+/** Reads the folder with everybody's work. Students choose the names, kinds and sizes of everything in it. */
+
+/** More than thirty times the model solution. */
+const MAX_FILE_KB = 256;
+
+/** How many files of one student's folder are looked at, in search of a saved exercise. */
+const MAX_CANDIDATES = 20;
+
+/** They come with any project, and are nobody's work. */
+const TOOL_FILES = ['package.json', 'package-lock.json', 'tsconfig.json'];
+
+/** The task of `Work` that isn't a lab's exercise. */
+export const RAFT = 'build-raft';
+
+export interface Work {
+  /** `RAFT`, or the name of a lab. */
+  readonly task: string;
+  readonly code: ProtocolCode;
+}
+
+export interface Submission {
+  readonly name: string;
+  /** A folder can hold work for several tasks. */
+  readonly works: readonly Work[];
+  /** Why a file couldn't be used. */
+  readonly trouble: Trouble | null;
+}
+
+export interface Trouble {
+  readonly says: string;
+  /** False if it may be this computer's fault, so that there's no mark. */
+  readonly isStudents: boolean;
+}
+
+class Unusable extends Error {}
+
+/** The page `/write/LAB` saves this. */
+const savedSchema = v.object({
+  lab: v.picklist(LABS.map(({ name }) => name)),
+  code: v.record(v.pipe(v.string(), v.regex(/^[\w-]{1,50}\.ts$/)), v.string()),
+});
+
+interface Entry {
+  readonly name: string;
+  /** As bytes, because a name from an archive is often not valid UTF-8. */
+  readonly path: Buffer;
+}
+
+const entriesOf = (folder: Buffer): Entry[] =>
+  readdirSync(folder, 'buffer')
+    .sort(Buffer.compare)
+    .map((name) => ({ name: name.toString(), path: Buffer.concat([folder, Buffer.from(sep), name]) }));
+
+const isRaft = ({ name }: Entry) => /\.[jt]s$/.test(name) && !name.endsWith('.d.ts');
+const isExercise = ({ name }: Entry) => name.endsWith('.json') && !TOOL_FILES.includes(name);
+
+/**
+ * One for each student, who has either a file or a folder. Names are unique, and safe to print.
+ *
+ * @param isOurs tells the grader's own output, which may lie in the same folder
+ */
+export function submissionsIn(folder: string, isOurs: (name: string) => boolean): readonly Submission[] {
+  const unique = uniqueNames();
+  return entriesOf(Buffer.from(folder)).flatMap((entry) => {
+    const read = isOurs(entry.name) ? null : submissionAt(entry);
+    return read ? { ...read, name: unique(plainText(read.name).trim() || 'unnamed') } : [];
+  });
+}
+
+/** Numbers the names that it has seen before. Many file systems ignore case and how accents are encoded. */
+export function uniqueNames(): (name: string) => string {
+  const taken = new Set<string>();
+  const keyOf = (name: string) => name.normalize().toLowerCase();
+  return (wanted) => {
+    let name = wanted;
+    for (let number = 2; taken.has(keyOf(name)); number++) name = `${wanted} (${number})`;
+    taken.add(keyOf(name));
+    return name;
+  };
+}
+
+/** Null for a file of another kind, such as a list of the class. */
+function submissionAt(entry: Entry): Submission | null {
+  const works: Work[] = [];
+  const troubles: Trouble[] = [];
+  const attempt = <Result>(act: () => Result): Result | null => {
+    try {
+      return act();
+    } catch (error) {
+      const isStudents = error instanceof Unusable;
+      const { message, code } = error as NodeJS.ErrnoException;
+      troubles.push({ says: isStudents ? message : `It can’t be read: ${code ?? message}.`, isStudents });
+      return null;
+    }
+  };
+  const stats = attempt(() => lstatSync(entry.path));
+  if (stats?.isFile() && !isRaft(entry) && !isExercise(entry)) return null;
+  const isFolder = stats?.isDirectory() === true;
+  const files = isFolder ? attempt(() => candidatesIn(entry)) : [entry];
+  for (const file of files ?? []) attempt(() => works.push(workIn(file)));
+  const name = isFolder ? entry.name : entry.name.replace(/\.(ts|js|json)$/, '');
+  return { name, works, trouble: troubles[0] ?? null };
+}
+
+function candidatesIn(folder: Entry): readonly Entry[] {
+  const files = entriesOf(folder.path);
+  const named = (name: string) => files.find((file) => file.name === name);
+  const raft = named('raft.ts') ?? named('raft.js') ?? files.find(isRaft);
+  return [...(raft ? [raft] : []), ...files.filter(isExercise).slice(0, MAX_CANDIDATES)];
+}
+
+function workIn(file: Entry): Work {
+  const text = textOf(file);
+  if (isRaft(file)) return { task: RAFT, code: { [file.name]: text } };
+  try {
+    const { lab, code } = v.parse(savedSchema, JSON.parse(text));
+    return { task: lab, code };
+  } catch {
+    throw new Unusable(`${file.name} isn’t a file that ‘Save it to hand in’ has made.`);
+  }
+}
+
+function textOf({ name, path }: Entry): string {
+  const stats = lstatSync(path);
+  // A link could lead to a classmate's solution or to the teacher's own files, and a pipe never ends.
+  if (stats.isSymbolicLink()) throw new Unusable(`${name} is a link. Only real files are graded.`);
+  if (!stats.isFile()) throw new Unusable(`${name} isn’t a file.`);
+  if (stats.size > MAX_FILE_KB * 1024) throw new Unusable(`${name} is larger than ${MAX_FILE_KB} KB.`);
+  return readFileSync(path, 'utf8');
+}

@@ -1,0 +1,114 @@
+import { onlyAddsRules, passesAlso, play } from '../../src/projects/build-raft/play.ts';
+import { type Attempt, findBroken, type Finding, trySteps } from '../../src/projects/build-raft/search.ts';
+import { STEPS } from '../../src/projects/build-raft/steps.ts';
+import type { NodeId } from '../../src/vocabulary.ts';
+import { BadCode } from '../../client/sandbox/script.ts';
+import { type Listener, type StepResult, stoppedAt } from './result.ts';
+import { openRaft, type StudentRaft } from './student-raft.ts';
+
+export interface Order extends Required<Pick<Attempt, 'steps' | 'runs' | 'secret' | 'again'>> {
+  readonly file: string;
+  readonly code: string;
+  /** For marks, all runs of all steps count. Otherwise, the first problem ends it. */
+  readonly isGraded: boolean;
+}
+
+/** How one run went. */
+interface Outcome {
+  readonly isGood: boolean;
+  readonly waited: boolean;
+}
+
+const MAX_PRINTED = 30;
+
+/** Judges one Raft, and tells the listener the result of each step. */
+export async function judge(order: Order, listener: Listener): Promise<void> {
+  let student: StudentRaft;
+  const printed: (readonly [id: NodeId, line: string])[] = [];
+  try {
+    // Stack traces only show a file's name reliably if it's a plain one.
+    const file = order.file.replace(/[^\w.-]/g, '_').slice(-50);
+    student = await openRaft(file, order.code, (id, line) => void printed.push([id, line]));
+  } catch (error) {
+    return listener.onResult(stoppedAt(order.steps[0]!, 0, error));
+  }
+  const { raft, sandbox } = student;
+  const { steps, runs, secret, again } = order;
+
+  let current = { step: steps[0]!, seed: 0, runs: 0 };
+  const onRun = (step: number, seed: number) => {
+    current = { step, seed, runs: step === current.step ? current.runs + 1 : 1 };
+    printed.length = 0;
+    sandbox.beginRun();
+  };
+  const playRun = (step: number, seed: number) => {
+    onRun(step, seed);
+    return play(STEPS[step - 1]!, raft, seed, { secret });
+  };
+
+  /** Plays the run again, this time with the lines of its moments and with what it printed. */
+  const explained = (step: number, finding: Finding | null): Pick<StepResult, 'finding' | 'printed'> => {
+    if (finding === null) return { finding, printed: [] };
+    sandbox.isTracing = true;
+    const traced = findBroken({ raft, secret, onRun, step, seeds: [finding.seed], lineNow: sandbox.lineNow });
+    const { group, nameOf } = playRun(step, finding.seed);
+    sandbox.isTracing = false;
+    const withNames = ([id, line]: (typeof printed)[number]) =>
+      group.ids.reduce((text, one) => text.replaceAll(one, nameOf(one)), `${nameOf(id)}: ${line}`);
+    return { finding: traced ?? finding, printed: printed.slice(-MAX_PRINTED).map(withNames) };
+  };
+
+  /** A call that the host refuses crosses the line some time after it was made, so only a trace shows its line. */
+  const located = (error: unknown): unknown => {
+    if (!(error instanceof BadCode) || error.problem.line !== null) return error;
+    sandbox.isTracing = true;
+    try {
+      playRun(current.step, current.seed);
+    } catch (traced) {
+      if ((traced as Error).message === (error as Error).message) return traced;
+    }
+    return error;
+  };
+
+  /** By step. Where a step only adds rules to the one before, that one's runs serve both. */
+  const outcomes = new Map<number, Outcome[]>();
+  const playAll = (step: number, index: number): Outcome[] => {
+    const next = STEPS[step];
+    const forNext: Outcome[] = [];
+    const own = Array.from({ length: runs }, (_, seed) => {
+      listener.onProgress((index + seed / runs) / steps.length);
+      const run = playRun(step, seed);
+      if (next && onlyAddsRules(STEPS[step - 1]!, next))
+        forNext.push({ isGood: passesAlso(run, next), waited: run.waited });
+      return { isGood: run.broken === null, waited: run.waited };
+    });
+    if (forNext.length > 0) outcomes.set(step + 1, forNext);
+    return own;
+  };
+
+  const grade = (step: number, index: number): StepResult => {
+    const played = outcomes.get(step) ?? playAll(step, index);
+    const first = played.findIndex(({ isGood }) => !isGood);
+    const finding = first < 0 ? null : findBroken({ raft, secret, onRun, step, seeds: [first] });
+    return { step, runs, mark: markOf(played), problem: null, finding, printed: [] };
+  };
+
+  try {
+    if (order.isGraded) for (const [index, step] of steps.entries()) listener.onResult(grade(step, index));
+    else
+      for (const tried of trySteps({ raft, secret, onRun, steps, runs, again }))
+        listener.onResult({ ...tried, mark: 0, problem: null, ...explained(tried.step, tried.finding) });
+  } catch (error) {
+    const { step, runs: played } = current;
+    listener.onResult(stoppedAt(step, played, located(error)));
+  }
+}
+
+/** Code that does nothing breaks no rule, except where it had to recover. So both kinds of runs must go well. */
+function markOf(played: readonly Outcome[]): number {
+  const shareOf = (waited: boolean) => {
+    const some = played.filter((run) => run.waited === waited);
+    return some.length === 0 ? 1 : some.filter(({ isGood }) => isGood).length / some.length;
+  };
+  return shareOf(true) * shareOf(false);
+}

@@ -1,0 +1,44 @@
+import { render } from 'svelte/server';
+import type { StoryView } from '../../src/room/story.ts';
+import StoryPicture from '../../client/lesson/StoryPicture.svelte';
+import base from '../../client/ui/base.css?inline';
+import tokens from '../../client/ui/tokens.css?inline';
+import { plainText } from './plain-text.ts';
+
+export interface Told {
+  readonly title: string;
+  readonly says: string;
+  readonly story: StoryView | null;
+}
+
+const LOOK = `
+body { max-width: 1100px; margin: 32px auto; padding: 0 24px; overflow: auto; }
+h1 { font-size: 2rem; } h2 { margin-top: 48px; } .story { height: 480px; margin-top: 24px; display: grid; }`;
+
+const plain = (text: string) => plainText(text).replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+
+/** Svelte escapes the texts of a picture, but some of them are a student's, and may have any length. */
+const withPlainTexts = (story: StoryView) =>
+  JSON.parse(
+    JSON.stringify(story, (_key, value: unknown) => (typeof value === 'string' ? plainText(value) : value)),
+  ) as StoryView;
+
+export function pageOf(title: string, all: readonly Told[]): string {
+  const heads = new Set<string>();
+  const parts = all.map(({ title: step, says, story }) => {
+    const picture = story && render(StoryPicture, { props: { story: withPlainTexts(story) } });
+    if (picture) heads.add(picture.head);
+    return `<h2>${plain(step)}</h2><p>${plain(says)}</p>${picture ? `<div class="story">${picture.body}</div>` : ''}`;
+  });
+  return `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width">
+<title>${plain(title)}</title>
+<style>${tokens}${base}${LOOK}</style>
+${[...heads].join('')}
+<h1>${plain(title)}</h1>
+${parts.join('\n')}
+</html>
+`;
+}

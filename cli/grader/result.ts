@@ -1,0 +1,30 @@
+import type { Finding } from '../../src/projects/build-raft/search.ts';
+import { BadCode } from '../../client/sandbox/script.ts';
+import { dependsOnComputer } from './sandbox.ts';
+
+export interface StepResult {
+  readonly step: number;
+  readonly runs: number;
+  /** From 0 to 1, if it's graded. */
+  readonly mark: number;
+  /** Why the code stopped. Later steps aren't played then. */
+  readonly problem: string | null;
+  readonly finding: Finding | null;
+  /** What the code printed in the run that broke a rule. */
+  readonly printed: readonly string[];
+}
+
+/** Hears how the judging of one submission goes. */
+export interface Listener {
+  onResult(result: StepResult): void;
+  /** @param share of all runs, from 0 to 1 */
+  onProgress(share: number): void;
+}
+
+/** The result of a step in which the code stopped. Throws the error again if that depends on the computer. */
+export function stoppedAt(step: number, runs: number, error: unknown): StepResult {
+  if (dependsOnComputer(error)) throw error;
+  const place = error instanceof BadCode && error.problem.line !== null ? error.problem : null;
+  const problem = `It stopped${place ? ` at ${place.file}:${place.line}` : ''}: ${(error as Error).message}`;
+  return { step, runs, mark: 0, problem, finding: null, printed: [] };
+}

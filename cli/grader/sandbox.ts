@@ -1,0 +1,221 @@
+import * as v from 'valibot';
+import type { NodeId } from '../../src/vocabulary.ts';
+import { BadCode, PLACE, STUDENTS_FOLDER, toScript } from '../../client/sandbox/script.ts';
+import type { ProtocolCode } from '../../client/sandbox/protocol-code.ts';
+import { Engine, MAX_MEMORY_MB, type Outside, Thrown } from './quickjs.ts';
+
+/**
+ * Runs a student's code in QuickJS, with an engine for each node. Only JSON crosses, and nothing that comes out is
+ * trusted: the student's code can replace all of `guest/`. No limit here depends on time or on the computer.
+ */
+
+/** For all nodes of one run together. The model solution's busiest runs take less than a million. */
+const MAX_STEPS = 30_000_000;
+
+/** Crossing the line takes about as long as this many steps. Each character that comes out counts as one more. */
+const STEPS_PER_CROSSING = 100;
+
+/** What a node's code may call, by name. `takes` makes one. */
+export type Calls = { readonly [name: string]: (args: readonly unknown[]) => unknown };
+
+/** A call whose arguments must fit these schemas. */
+export function takes<const Items extends v.TupleItems>(
+  items: Items,
+  act: (...args: v.InferOutput<v.TupleSchema<Items, undefined>>) => unknown,
+): Calls[string] {
+  const schema = v.tuple(items);
+  return (args) => {
+    const { success, output, issues } = v.safeParse(schema, args);
+    if (!success) throw new Error(`The host can’t be called like this. ${issues[0].message}`);
+    return act(...output);
+  };
+}
+
+/** JSON has no Infinity, so delays cross as text. */
+export const delaySchema = v.pipe(v.string(), v.transform(Number));
+
+/** Calls a function of one incarnation: an entry point of the guest by its name, or a callback by its number. */
+export type Enter = (entry: string | number, ...args: readonly unknown[]) => unknown;
+
+/** The calls that the code has made since the line was last crossed, each with its stack trace, and a result. */
+const outputSchema = v.tuple([
+  v.array(v.tuple([v.string(), v.string(), v.array(v.unknown())])),
+  v.optional(v.unknown()),
+]);
+
+const GARBAGE = 'It sent something that I can’t read.';
+
+export interface SandboxOptions {
+  /** A program of `guest/`, as text. */
+  readonly guest: string;
+  readonly code: ProtocolCode;
+  /** The arguments of the guest's entry point `load`, which runs once before the snapshot. */
+  readonly load: readonly unknown[];
+  /** The most nodes that one run has. */
+  readonly nodes: number;
+}
+
+export class Sandbox {
+  /** Whether new incarnations print, and say which line makes each call. That's slow, so it's for explanations. */
+  isTracing = false;
+  private readonly options: SandboxOptions;
+  private readonly scripts: readonly (readonly [file: string, script: string])[];
+  private engines: readonly Engine[] = [];
+  /** What the guest's `load` returned, for the engines in which it has run. */
+  private readonly loaded = new Map<Engine, unknown>();
+  /** The nodes of this run. Each uses the engine with its index. */
+  private nodes: NodeId[] = [];
+  /** Those of each engine's current incarnation. */
+  private readonly calls = new Map<Engine, Calls>();
+  private steps = 0;
+  private trace = '';
+  /** The first thing that went wrong in this run. The code can't catch it: every later call throws it again. */
+  private failure: Error | null = null;
+
+  /** Throws if a file can't be compiled. */
+  static async open(options: SandboxOptions): Promise<Sandbox> {
+    const sandbox = new Sandbox(options);
+    const engines: Engine[] = await Promise.all(
+      Array.from({ length: options.nodes }, (_, i) => Engine.create(sandbox.outsideOf(() => engines[i]!))),
+    ).catch((cause: Error) => {
+      throw new NoEngine(`QuickJS can’t be started. ${cause.message}`, { cause });
+    });
+    sandbox.engines = engines;
+    return sandbox;
+  }
+
+  private constructor(options: SandboxOptions) {
+    this.options = options;
+    this.scripts = Object.entries(options.code).map(([file, text]) => [file, scriptOf(file, text)]);
+  }
+
+  /** What the guest's entry point `load` returns. */
+  describe(): unknown {
+    return this.load(this.engines[0]!);
+  }
+
+  /** Ends all incarnations, and counts steps from zero. */
+  beginRun(): void {
+    this.nodes = [];
+    this.calls.clear();
+    this.steps = 0;
+    this.failure = null;
+  }
+
+  /** Gives a node a fresh copy of the code, which shares nothing with other nodes or with its earlier incarnations. */
+  incarnate(id: NodeId, calls: Calls): Enter {
+    if (!this.nodes.includes(id)) this.nodes.push(id);
+    const engine = this.engines[this.nodes.indexOf(id)];
+    if (!engine) throw new RangeError(`This sandbox only has room for ${this.engines.length} nodes.`);
+    this.load(engine);
+    engine.restoreSnapshot();
+    this.calls.set(engine, calls);
+    const enter: Enter = (...input) => (this.calls.get(engine) === calls ? this.enter(engine, input) : undefined);
+    if (this.isTracing) enter('trace');
+    return enter;
+  }
+
+  /** While tracing, the line of the call that is being carried out, such as `raft.ts:57`. */
+  readonly lineNow = (): string | null => PLACE.exec(this.trace)?.slice(1).join(':') ?? null;
+
+  private load(engine: Engine): unknown {
+    if (this.loaded.has(engine)) return this.loaded.get(engine);
+    // Engines are loaded when they're first needed, and the run that happens to need one doesn't pay for that.
+    const { steps } = this;
+    this.steps = 0;
+    this.guarded(() => {
+      engine.evaluate(this.options.guest, 'guest.js');
+      for (const [file, script] of this.scripts) {
+        const module = `define(${JSON.stringify(file)}, function (exports, require) {${script}\n})`;
+        engine.evaluate(module, `${STUDENTS_FOLDER}${file}`);
+      }
+    });
+    const description = this.enter(engine, ['load', ...this.options.load]);
+    engine.takeSnapshot();
+    this.loaded.set(engine, description);
+    this.steps = steps;
+    return description;
+  }
+
+  private enter(engine: Engine, input: readonly unknown[]): unknown {
+    return this.guarded(() => this.carryOut(engine, engine.call(JSON.stringify(input))).result);
+  }
+
+  private outsideOf(engine: () => Engine): Outside {
+    return {
+      receive: (text) => this.guarded(() => JSON.stringify([this.carryOut(engine(), text).answer])),
+      countSteps: (steps) => this.countSteps(steps),
+      onOutOfMemory: () => this.fail(`It needs more than ${MAX_MEMORY_MB} MB of memory.`),
+    };
+  }
+
+  /** @returns what the last call answered, and the result that came with the calls */
+  private carryOut(engine: Engine, text: string): { readonly answer: unknown; readonly result: unknown } {
+    if (!this.countSteps(STEPS_PER_CROSSING + text.length)) throw this.failure;
+    const [made, result] = parseOutput(text);
+    const calls = this.calls.get(engine) ?? {};
+    let answer: unknown;
+    for (const [name, trace, args] of made) {
+      this.trace = trace;
+      if (!Object.hasOwn(calls, name)) throw new Error(GARBAGE);
+      answer = calls[name]!(args);
+    }
+    this.trace = '';
+    return { answer, result };
+  }
+
+  /** Returns false if the code must stop. */
+  private countSteps(steps: number): boolean {
+    this.steps += steps;
+    if (this.steps > MAX_STEPS) this.fail(`This never ends: one run took more than ${MAX_STEPS / 1e6} million steps.`);
+    return this.failure === null;
+  }
+
+  private fail(message: string): void {
+    this.failure ??= new BadCode({ message, file: null, line: null });
+  }
+
+  /** Turns whatever goes wrong in `act` into the run's failure, and throws that. */
+  private guarded<Result>(act: () => Result): Result {
+    try {
+      const result = this.failure === null ? act() : undefined;
+      if (this.failure === null) return result as Result;
+    } catch (error) {
+      this.failure = explained(this.failure ?? (error as Error), error instanceof Thrown ? error.trace : this.trace);
+    }
+    throw this.failure;
+  }
+}
+
+function scriptOf(file: string, text: string): string {
+  try {
+    return toScript(file, text);
+  } catch (error) {
+    if (!(error instanceof BadCode)) throw error;
+    if (dependsOnComputer(error.cause)) throw error.cause;
+    throw new Error(`I can’t read line ${error.problem.line ?? 1} of ${file}.`, { cause: error });
+  }
+}
+
+function parseOutput(text: string): v.InferOutput<typeof outputSchema> {
+  try {
+    return v.parse(outputSchema, JSON.parse(text));
+  } catch {
+    throw new Error(GARBAGE);
+  }
+}
+
+/** QuickJS couldn't be started. */
+class NoEngine extends Error {}
+
+/** Whether this might not happen on another computer. Unlike QuickJS's, Node's own stack and memory differ. */
+export const dependsOnComputer = (error: unknown): boolean =>
+  error instanceof NoEngine || (error instanceof RangeError && /call stack|allocation failed/.test(error.message));
+
+/** Adds the student's line, if the error has none yet and the trace shows one. */
+function explained(error: Error, trace: string): Error {
+  if (dependsOnComputer(error) || (error instanceof BadCode && error.problem.file !== null)) return error;
+  const [, file = null, line] = PLACE.exec(trace) ?? [];
+  const message = error instanceof WebAssembly.RuntimeError ? 'It crashed the JavaScript engine.' : error.message;
+  return new BadCode({ message, file, line: line === undefined ? null : Number(line) });
+}

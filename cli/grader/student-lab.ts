@@ -1,0 +1,115 @@
+import * as v from 'valibot';
+import type { AnyLab, AnyLabTypes, LabHost, Player, Schemas } from '../../src/labs/lab.ts';
+import { ALGORITHMS, DELAYS, FAILURES } from '../../src/labs/pick-your-model/assumptions.ts';
+import { reportedSchema } from '../../src/labs/round.ts';
+import type { Cancel } from '../../src/runtime/host.ts';
+import type { NodeId } from '../../src/vocabulary.ts';
+import { checkReport } from '../../client/sandbox/check-calls.ts';
+import type { ProtocolCode } from '../../client/sandbox/protocol-code.ts';
+import { DESCRIPTION_FILES, sourcesOf } from '../../client/sandbox/sources.ts';
+import { updateOf } from './board-copy.ts';
+import guest from './guest/lab.ts?sandboxed';
+import { delaySchema, Sandbox, takes } from './sandbox.ts';
+
+/** More than the largest class that ‘Try it’ plays in any lab. */
+const MAX_NODES = 16;
+
+const names = v.array(v.string());
+const messagesSchema = v.array(v.tuple([v.string(), names, v.nullable(names)]));
+
+const callback = v.number();
+const fields = v.record(v.string(), v.unknown());
+const assumptionsSchema = v.object({
+  algorithm: v.picklist(ALGORITHMS),
+  delays: v.picklist(DELAYS),
+  failures: v.picklist(FAILURES),
+});
+
+export interface StudentLab {
+  readonly lab: AnyLab;
+  readonly sandbox: Sandbox;
+}
+
+/**
+ * The same lab, but its nodes run a student's protocol in a sandbox. The student decides which messages there are, and
+ * what nodes do. The script, the faults, the lane, what may be reported and the measures remain the lab's own. Call
+ * `sandbox.beginRun()` before each class.
+ */
+export async function openLab(usual: AnyLab, changed: ProtocolCode): Promise<StudentLab> {
+  const own = Object.entries(changed).filter(([file]) => !DESCRIPTION_FILES.includes(file));
+  const code = Object.fromEntries([...(await sourcesOf(usual.name)), ...own]);
+  const sandbox = await Sandbox.open({ guest, code, load: [usual.name], nodes: MAX_NODES });
+  const anyValues = (all: readonly string[]) => Object.fromEntries(all.map((name) => [name, v.optional(v.unknown())]));
+  const messages: Schemas = Object.fromEntries(
+    v
+      .parse(messagesSchema, sandbox.describe())
+      .map(([type, body, answer]) => [type, answer ? [anyValues(body), anyValues(answer)] : [anyValues(body)]]),
+  );
+  const create = (host: LabHost<AnyLabTypes>) => playerOf(sandbox, usual, Object.keys(messages), host);
+  return { lab: { ...usual, protocol: { ...usual.protocol, messages, create } }, sandbox };
+}
+
+function playerOf(
+  sandbox: Sandbox,
+  { protocol }: AnyLab,
+  types: readonly string[],
+  host: LabHost<AnyLabTypes>,
+): Player<AnyLabTypes> {
+  const { self, group, others, settings, secret, persisted } = host;
+  const [member, type] = [v.picklist(group), v.picklist(types)];
+  const cancels = new Map<number, Cancel>();
+  const answers = new Map<number, (said: object) => void>();
+  const back =
+    (number: number) =>
+    (...args: readonly unknown[]) =>
+      enter(number, ...args);
+  const withAnswers = (number: number) => (all: ReadonlyMap<NodeId, object>) => enter(number, [...all]);
+  const enter = sandbox.incarnate(self, {
+    random: () => host.random(),
+    monotonic: () => host.monotonic(),
+    wallClock: () => host.wallClock(),
+    after: takes([callback, delaySchema], (then, delay) => void cancels.set(then, host.after(delay, back(then)))),
+    cancel: takes([callback], (then) => cancels.get(then)?.()),
+    persist: takes([fields], (some) => host.persist(some)),
+    report: takes([fields], (some) => {
+      checkReport(protocol, some);
+      host.report(v.parse(reportedSchema(protocol), some));
+    }),
+    send: takes([member, type, fields], (...message) => host.send(...message)),
+    answer: takes([v.number(), fields], (question, said) => answers.get(question)?.(said)),
+    callWithRetry: takes([callback, v.array(member), type, fields], (then, to, type, body) => {
+      cancels.set(then, host.callWithRetry(to, type, body, withAnswers(then)));
+    }),
+    callUntil: takes([callback, callback, v.array(member), type, fields], (then, enough, to, type, body) => {
+      const isEnough = (all: ReadonlyMap<NodeId, object>) => withAnswers(enough)(all) === true;
+      cancels.set(then, host.callUntil(isEnough, to, type, body, withAnswers(then)));
+    }),
+    choose: takes(
+      [callback, v.string(), v.array(v.unknown()), v.nullable(v.tuple([delaySchema, callback]))],
+      (then, question, from, limit) => {
+        const until = limit ? { withinMs: limit[0], otherwise: back(limit[1]) } : undefined;
+        cancels.set(then, host.choose(question, from, back(then), until));
+      },
+    ),
+    sign: takes([v.string()], (text) => host.sign(text)),
+    hasSigned: takes([v.string(), v.string(), v.string()], (id, ...signed) => host.hasSigned(id as NodeId, ...signed)),
+    simulate: takes([callback, assumptionsSchema, v.number()], (then, ...run) => host.simulate(...run, back(then))),
+    create: takes([callback, v.string(), v.object({ numbered: v.boolean() })], (then, name, how) =>
+      host.tree.create(name, how, back(then)),
+    ),
+    remove: takes([v.string()], (name) => host.tree.remove(name)),
+    look: takes([callback, v.string()], (then, name) => host.tree.look(name, back(then))),
+    watch: takes([callback, v.string(), v.number()], (then, name, version) =>
+      host.tree.watch(name, version, back(then)),
+    ),
+    board: takes([v.number()], (known) => updateOf(host.board, known)),
+    edit: takes([v.unknown()], (action) => host.board.edit(action)),
+  });
+  enter('create', { self, group, others, settings, secret, persisted });
+  const hear = (type: string) => (from: NodeId, body: object, answer: (said: object) => void) => {
+    const question = answers.size;
+    answers.set(question, answer);
+    enter('hear', type, from, body, question);
+  };
+  return { ...Object.fromEntries(types.map((type) => [type, hear(type)])), start: () => void enter('start') };
+}

@@ -1,0 +1,86 @@
+import { once } from 'node:events';
+import { createServer as createHttpServer } from 'node:http';
+import { fileURLToPath } from 'node:url';
+import { installMissing, LaunchError } from './install.js';
+
+/**
+ * `npm run dev`: the server, with live pages. If you change the server, it restarts, and the class reconnects by
+ * itself.
+ */
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+
+/** @typedef {typeof import('../start.ts')} Run */
+
+async function develop() {
+  const { createServer, createServerModuleRunner, normalizePath } = await import('vite');
+  // Vite's socket needs a separate server, because ours restarts.
+  const news = createHttpServer().listen(0);
+  await once(news, 'listening');
+  const { port: newsPort } = /** @type {import('node:net').AddressInfo} */ (news.address());
+  const vite = await createServer({
+    configFile: `${root}client/vite.config.ts`,
+    appType: 'mpa',
+    server: {
+      middlewareMode: true,
+      // The server itself refuses strange names.
+      allowedHosts: true,
+      ws: { server: news, clientPort: newsPort },
+      fs: { allow: [root] },
+    },
+  });
+  const { ssr } = vite.environments;
+
+  /** A runner caches modules, so each start needs a new one. */
+  const load = async () => {
+    const runner = createServerModuleRunner(/** @type {import('vite').DevEnvironment} */ (ssr), { hmr: false });
+    return /** @type {Run} */ (await runner.import(`${root}cli/start.ts`));
+  };
+
+  /** @type {import('../../signaling/web.ts').PageHandler} */
+  const pages = (request, response, next) => {
+    // This policy would block Vite's inline styles and its socket.
+    response.removeHeader('Content-Security-Policy');
+    vite.middlewares(request, response, next);
+  };
+
+  const run = await load();
+  let server = run.startFromOptions(pages);
+  run.stopOnSignal(async () => {
+    await (await server).close();
+    await vite.close();
+    news.close();
+  });
+  await run.announce(await server);
+
+  /** @param {import('../../signaling/server.ts').SignalingServer} old */
+  const startAgain = async (old) => {
+    const changed = await load().catch((error) => {
+      console.error('The server goes on as it was, because the new one can’t start:', error);
+    });
+    if (!changed) return old;
+    await old.close();
+    const server = await changed.startFromOptions(pages, old.port);
+    console.log(`The server has started again at ${server.urls[0]}`);
+    return server;
+  };
+
+  let isWaiting = false;
+  vite.watcher.on('change', (path) => {
+    if (isWaiting || !ssr?.moduleGraph.getModulesByFile(normalizePath(path))) return;
+    isWaiting = true;
+    server = server.then((old) => {
+      isWaiting = false;
+      return startAgain(old);
+    });
+  });
+}
+
+try {
+  installMissing(root);
+  await develop();
+} catch (error) {
+  if (!(error instanceof LaunchError)) throw error;
+  console.error(error.message);
+  process.exitCode = 1;
+}

@@ -1,0 +1,171 @@
+import { writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { inspect, parseArgs } from 'node:util';
+import { campaign, SIMULATIONS, WITH_AUTOMERGE, type Failure, type Simulation } from '../src/scenarios/campaign.ts';
+import { LABS, labNamed } from '../src/labs/contents.ts';
+import { PUZZLES } from '../src/labs/puzzles.ts';
+import { proveLab, showLab } from '../src/simulator/lab-proof.ts';
+import { tryPuzzle } from '../src/simulator/puzzle.ts';
+import { fewestMoves } from '../src/simulator/fewest-moves.ts';
+import { recordingOfSeed } from './simulated-recording.ts';
+import { answer, BadQuestion, whole } from './usage.ts';
+
+const USAGE = `npm run sim -- --scenario NAME [--nodes N] [--seed S] [--seeds K]
+
+NAME is a scenario or a lab. It plays K seeds in virtual time, starting from S. The
+defaults are 100 seeds from 1, with 5 nodes, or 12 for a lab.
+
+For each seed that fails, it prints what's wrong, the smallest set of faults that
+causes it, and the command that replays it. For a lab, it compares measures with
+theory. A value that chance would give less than once in a million times is a failure.
+Exit code 0 if all is well, 1 if something failed, 2 for wrong options.
+
+  --puzzles             looks for the fewest moves that solve each puzzle, or only that
+                        of the lab NAME, and compares them with its solution
+  --list                lists all scenarios and labs
+  --faults 0,3          only these of the seed's faults
+  --history FILE        saves what the clients of the first seed did,
+                        for: npm run check -- FILE --model kv
+  --recording FILE      saves what its nodes did: open it at /replay
+  --scenario-file FILE  plays the 'simulation' that a file exports`;
+
+const MAX_NODES = 1_000;
+const MAX_SEEDS = 1_000_000;
+/** Nobody should need more moves for a puzzle. */
+const MAX_MOVES = 3;
+
+const NAMES = [...SIMULATIONS, WITH_AUTOMERGE].map(({ name }) => name).sort();
+
+async function main(): Promise<number> {
+  const { values } = parseArgs({
+    options: {
+      scenario: { type: 'string' },
+      'scenario-file': { type: 'string' },
+      nodes: { type: 'string' },
+      seed: { type: 'string', default: '1' },
+      seeds: { type: 'string', default: '100' },
+      faults: { type: 'string' },
+      history: { type: 'string' },
+      recording: { type: 'string' },
+      puzzles: { type: 'boolean', default: false },
+      list: { type: 'boolean', default: false },
+      help: { type: 'boolean', default: false },
+    },
+  });
+  if (values.help) {
+    console.log(USAGE);
+    return 0;
+  }
+  if (values.list) {
+    console.log([...NAMES, ...LABS.map(({ name }) => name)].join('\n'));
+    return 0;
+  }
+  if (values.puzzles) return solvePuzzles(values.scenario);
+  const file = values['scenario-file'];
+  const lab = LABS.find(({ name }) => name === values.scenario);
+  if (lab && file === undefined) return prove(lab, values);
+  const simulation = await (file === undefined ? named(values.scenario) : load(file));
+  const nodes = whole('nodes', values.nodes ?? '5', 2, MAX_NODES);
+  const firstSeed = whole('seed', values.seed, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS);
+  const seeds = whole('seeds', values.seeds, 1, MAX_SEEDS);
+  const only = values.faults
+    ?.split(',')
+    .filter((text) => text !== '')
+    .map((text) => whole('faults', text, 0, Number.MAX_SAFE_INTEGER));
+
+  if (values.history !== undefined) {
+    if (simulation.history === undefined) throw new BadQuestion(`${simulation.name} has no history for a checker`);
+    writeFileSync(values.history, simulation.history(nodes, firstSeed, only));
+  }
+
+  if (values.recording !== undefined)
+    writeFileSync(values.recording, recordingOfSeed(simulation, nodes, firstSeed, only));
+
+  const choice = file === undefined ? `--scenario ${simulation.name}` : `--scenario-file ${file}`;
+  const onFailure = ({ seed, violations, faults }: Failure) => {
+    const numbers = faults.map(({ number }) => number).join(',');
+    const command = `npm run sim -- ${choice} --nodes ${nodes} --seed ${seed} --seeds 1 --faults=${numbers}`;
+    // All the violations are of one rule, so its name is printed once.
+    const [first, ...further] = violations.flatMap(({ text }) => text.split('\n'));
+    console.log(`seed ${seed}: ${violations[0]!.rule}: ${first}; ${command}`);
+    for (const line of further) console.log(`  ${line}`);
+    for (const { number, fault } of faults) console.log(`  fault ${number} ${JSON.stringify(fault)}`);
+  };
+  const { failed, hash } = campaign({ simulation, nodes, firstSeed, seeds, only, onFailure });
+  console.log(`seeds ${seeds} failed ${failed} hash ${hash}`);
+  return failed === 0 ? 0 : 1;
+}
+
+async function prove(
+  { load }: (typeof LABS)[number],
+  values: { readonly nodes?: string; readonly seed: string; readonly seeds: string },
+): Promise<number> {
+  const seeds = whole('seeds', values.seeds, 1, MAX_SEEDS);
+  const options = {
+    // With groups of three and four, some nodes are left over.
+    nodes: whole('nodes', values.nodes ?? '12', 4, MAX_NODES),
+    firstSeed: whole('seed', values.seed, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS),
+    seeds,
+  };
+  const lab = (await load()).default;
+  const { measures, problems, hash } = proveLab(lab, options);
+  const figure = (value: number | null) => (value === null ? 'none' : value.toFixed(4));
+  measures.forEach(({ round, measure, value, theory, isOff }, i) => {
+    if (round !== measures[i - 1]?.round) console.log(round);
+    const line = `measure ${measure} value ${figure(value)} theory ${figure(theory)}`;
+    console.log(`  ${line}${isOff ? '  OFF' : ''}`);
+  });
+  let unplayed = 0;
+  for (const { round, rounds, outcomes, right, stories, sentences } of showLab(lab, options)) {
+    if (rounds === 0) {
+      unplayed += 1;
+      console.log(`${round}: no round has ended. Does this lab need more than ${options.nodes} nodes?`);
+      continue;
+    }
+    const counts = Object.entries(outcomes).sort(([, a], [, b]) => b - a);
+    const shown = counts.map(([said, count]) => `${count} ‘${said}’${right.includes(said) ? ' ✓' : ''}`);
+    console.log(
+      `${round}: of ${rounds} rounds ${stories} tell a story and ${sentences.length} say why not; they show ${shown.join(', ')}`,
+    );
+  }
+  for (const problem of problems) console.log(problem);
+  const failed = unplayed + problems.length + measures.filter(({ isOff }) => isOff).length;
+  console.log(`seeds ${seeds} failed ${failed} hash ${hash}`);
+  return failed === 0 ? 0 : 1;
+}
+
+/** @param only the lab whose puzzle it is. If left out, all */
+async function solvePuzzles(only: string | undefined): Promise<number> {
+  const names = [...PUZZLES.keys()];
+  if (only !== undefined && !PUZZLES.has(only)) throw new BadQuestion(`Only these have puzzles: ${names.join(', ')}`);
+  let failed = 0;
+  for (const name of only === undefined ? names : [only]) {
+    const [{ default: puzzle }, lab] = [await PUZZLES.get(name)!(), (await labNamed(name))!];
+    const found = fewestMoves(puzzle, lab, MAX_MOVES);
+    const isRight = found?.length === puzzle.solution.length && tryPuzzle(puzzle, lab, puzzle.solution).isSolved;
+    if (!isRight) failed += 1;
+    console.log(`${name}: ${puzzle.goal}`);
+    console.log(
+      `  ${found ? `moves ${found.length} ${inspect(found, { breakLength: Infinity })}` : 'no solution'}${isRight ? '' : '  OFF'}`,
+    );
+  }
+  console.log(`puzzles ${only === undefined ? names.length : 1} failed ${failed}`);
+  return failed === 0 ? 0 : 1;
+}
+
+async function named(name: string | undefined): Promise<Simulation> {
+  // Loaded only if it's needed, so that nobody else waits for it.
+  if (name === WITH_AUTOMERGE.name) return WITH_AUTOMERGE.from(await import('@automerge/automerge'));
+  const found = SIMULATIONS.find((simulation) => simulation.name === name);
+  if (found !== undefined) return found;
+  throw new BadQuestion(`--scenario must be one of ${[...NAMES, ...LABS.map(({ name }) => name)].join(', ')}`);
+}
+
+async function load(file: string): Promise<Simulation> {
+  const module = (await import(pathToFileURL(resolve(file)).href)) as { simulation?: Simulation };
+  if (module.simulation === undefined) throw new BadQuestion(`${file} exports no 'simulation'`);
+  return module.simulation;
+}
+
+await answer(main);

@@ -1,0 +1,103 @@
+import { parseArgs } from 'node:util';
+import * as v from 'valibot';
+import type { SiteIceServer } from '../signaling/relay.ts';
+
+export const DEFAULT_PORT = 4000;
+
+export const NEXT_PORTS = 10;
+
+export interface Command {
+  /** Tried in order. Only one if the user named a port. */
+  readonly ports: readonly number[];
+  readonly host: string;
+  readonly data: string;
+  readonly allowedHosts: readonly string[];
+}
+
+export const USAGE = `npm start -- [--port N] [--host H] [--data DIR] [--allowed-hosts NAMES]
+
+  --port N    where to listen (PORT); ${DEFAULT_PORT}, or one of the next if that is taken
+  --host H    the address to listen at (HOST); all of them unless given
+  --data DIR  where rooms are kept (NETSPLIT_DATA); ./data unless given
+  --allowed-hosts NAMES
+              domain names that lead to this server (ALLOWED_HOSTS), such as class.example,class.test.
+              Addresses like 192.168.1.20, localhost and this machine's own name always work
+  --help      this text
+
+REDIS_URL: keeps rooms in a Redis that several servers share, such as redis://10.0.0.5:6379.
+BEHIND_PROXY=1: a proxy says from where each visitor comes. See signaling/HOSTING.md.
+ICE_SERVERS: a site's own STUN and TURN servers, as a JSON array. Where coturn runs with a
+  static-auth-secret, give that as "secret"; each tab gets credentials of its own.`;
+
+/** Options override the environment. */
+export function parseCommand(
+  args: readonly string[],
+  environment: Readonly<Record<string, string | undefined>>,
+): Command | 'help' | { readonly wrong: string } {
+  let values;
+  try {
+    ({ values } = parseArgs({
+      args: [...args],
+      options: {
+        port: { type: 'string' },
+        host: { type: 'string' },
+        data: { type: 'string' },
+        'allowed-hosts': { type: 'string' },
+        help: { type: 'boolean' },
+      },
+      strict: true,
+    }));
+  } catch (error) {
+    const [what] = (error as Error).message.split('. ', 1);
+    return { wrong: `${what}. The options are --port N, --host H, --data DIR and --allowed-hosts NAMES.` };
+  }
+  if (values.help) return 'help';
+  const port = values.port ?? environment.PORT;
+  if (port !== undefined && !(/^\d{1,5}$/.test(port) && Number(port) <= 65_535))
+    return { wrong: `The port must be a number from 0 to 65535, not "${port}".` };
+  const host = values.host ?? environment.HOST ?? '::';
+  const data = values.data ?? environment.NETSPLIT_DATA ?? './data';
+  if (host === '' || data === '') return { wrong: 'An option was given without a value.' };
+  const names = (values['allowed-hosts'] ?? environment.ALLOWED_HOSTS ?? '').toLowerCase().split(',');
+  const allowedHosts = names.map((name) => name.trim()).filter((name) => name !== '');
+  const wrong = allowedHosts.find((name) => !/^[\w.-]+$/.test(name));
+  if (wrong !== undefined) return { wrong: `An allowed host is a name such as class.example, not "${wrong}".` };
+  const ports = port === undefined ? Array.from({ length: NEXT_PORTS }, (_, i) => DEFAULT_PORT + i) : [Number(port)];
+  return { ports, host, data, allowedHosts };
+}
+
+export const url = v.pipe(v.string(), v.regex(/^(stuns?|turns?):[^\s]+$/), v.maxLength(256));
+
+/** Tabs ask every server in the list, so a few are enough. */
+export const MAX_ICE_SERVERS = 8;
+
+export const iceServersSchema = v.pipe(
+  v.array(
+    v.object({
+      urls: v.union([url, v.pipe(v.array(url), v.minLength(1))]),
+      username: v.exactOptional(v.string()),
+      credential: v.exactOptional(v.string()),
+      secret: v.exactOptional(v.string()),
+    }),
+  ),
+  v.maxLength(MAX_ICE_SERVERS),
+);
+
+/** Reads ICE_SERVERS. Returns an error message if it's wrong. */
+export function parseIceServers(text: string | undefined): readonly SiteIceServer[] | string {
+  if (text === undefined || text.trim() === '') return [];
+  const expected =
+    'ICE_SERVERS must be a JSON array such as [{"urls":"turn:turn.example.org","username":"u","credential":"c"}]';
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch {
+    return `${expected}, but it is not JSON.`;
+  }
+  const result = v.safeParse(iceServersSchema, value, { abortEarly: true });
+  if (!result.success) {
+    const [issue] = result.issues;
+    return `${expected}, but at "${v.getDotPath(issue) ?? 'the top'}": ${issue.message}.`;
+  }
+  return result.output;
+}

@@ -1,0 +1,78 @@
+import { readFileSync } from 'node:fs';
+import { renderUnicodeCompact } from 'uqr';
+import { parseCommand, parseIceServers, USAGE } from './start-options.ts';
+import { ListenError, type SignalingServer, startServer } from '../signaling/server.ts';
+import { StoreError } from '../signaling/store.ts';
+import { DEFAULT_STUN_PORT } from '../signaling/stun-server.ts';
+import type { PageHandler } from '../signaling/web.ts';
+
+function fail(sentence: string, exitCode: 1 | 2): never {
+  console.error(sentence);
+  process.exit(exitCode);
+}
+
+function failToStart(error: unknown): never {
+  if (error instanceof StoreError || error instanceof ListenError) return fail(error.message, 1);
+  throw error;
+}
+
+/**
+ * If the options from the command line or the environment are wrong, prints a sentence and exits.
+ *
+ * @param pages the folder of the built client, or a handler in its place
+ * @param port the port of its last run, where tabs look for it
+ */
+export async function startFromOptions(pages: string | PageHandler, port?: number): Promise<SignalingServer> {
+  const command = parseCommand(process.argv.slice(2), process.env);
+  if (command === 'help') {
+    console.log(USAGE);
+    process.exit(0);
+  }
+  if ('wrong' in command) return fail(command.wrong, 2);
+  const iceServers = parseIceServers(process.env.ICE_SERVERS);
+  if (typeof iceServers === 'string') return fail(iceServers, 2);
+  const { version } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8'));
+  try {
+    return await startServer({
+      ...command,
+      ...(port === undefined ? {} : { ports: [port] }),
+      iceServers,
+      redis: process.env.REDIS_URL || undefined,
+      behindProxy: process.env.BEHIND_PROXY === '1',
+      version,
+      pages,
+      report: (problem) => console.error(problem),
+    });
+  } catch (error) {
+    return failToStart(error);
+  }
+}
+
+export async function announce(server: SignalingServer): Promise<void> {
+  if (server.stunPort === null)
+    console.error('No UDP port could be opened, so tabs may not find each other on some networks.');
+  else if (server.stunPort !== DEFAULT_STUN_PORT)
+    console.error(`UDP port ${DEFAULT_STUN_PORT} is taken; tabs are told to use ${server.stunPort}.`);
+
+  const { joinUrls, teachUrl } = await server.house().catch(failToStart);
+  const [joinUrl, ...otherUrls] = joinUrls;
+  console.log(`Join   ${joinUrl}`);
+  for (const other of otherUrls) console.log(`   or  ${other}  if that does not open`);
+  console.log(`Teach  ${teachUrl}`);
+  console.log(renderUnicodeCompact(joinUrl!, { border: 2 }));
+}
+
+/** Shuts down cleanly at Ctrl+C, and immediately at a second one. */
+export function stopOnSignal(close: () => Promise<void>): void {
+  let isStopping = false;
+  const stop = async (): Promise<void> => {
+    if (isStopping) process.exit(1);
+    isStopping = true;
+    await close();
+    process.exit(0);
+  };
+  process.on('SIGINT', () => void stop());
+  process.on('SIGTERM', () => void stop());
+  // When Redis is down, its libraries leave rejected promises behind. That mustn't end any class.
+  process.on('unhandledRejection', (error) => console.error(error));
+}

@@ -1,0 +1,226 @@
+import { clientOf } from '../merge/yjs/yjs-engine.ts';
+import type { EngineName } from '../merge/engine.ts';
+import type { BoardAction } from '../merge/intent.ts';
+import type { Fate } from '../merge/ledger.ts';
+import type { NodeId } from '../vocabulary.ts';
+
+/**
+ * Computes what should become of every edit, from a simple model of each merge rule and from what each author
+ * wanted, knew and read on its clock. It uses neither the engines nor the ledger.
+ */
+
+/** An edit, as the scenario recorded it. */
+export interface RecordedEdit {
+  readonly id: string;
+  readonly node: NodeId;
+  readonly life: number;
+  readonly number: number;
+  readonly wall: number;
+  readonly deed: BoardAction;
+  /** The ids of all edits that its author's board had before. */
+  readonly knew: ReadonlySet<string>;
+}
+
+/** The contents of a field, in order. Each item is `id index`: one piece of an edit. */
+type Content = readonly string[];
+
+/** Leaves out the edits that it can't judge. */
+export type Oracle = (all: readonly RecordedEdit[]) => ReadonlyMap<string, Fate>;
+
+interface Outcome {
+  readonly took: ReadonlyMap<string, Content>;
+  readonly board: Content;
+  /** Edits that changed something. */
+  readonly done: ReadonlySet<string>;
+}
+
+/** Last write wins: sorts the edits by wall clock, and applies each to what its author saw. */
+export const lastWriteWins: Oracle = (all) => new Map(cellsOf(all).flatMap((cell) => [...fates(cell, byStamps(cell))]));
+
+/**
+ * For rules that lose nothing concurrent: only an author who knew of a value, increment or item can remove
+ * it.
+ */
+const keepsAll = (replacing: readonly BoardAction['do'][]) => ofCells((cell) => byKnowledge(cell, replacing));
+
+/** Doesn't judge texts and lists. */
+function ofCells(outcomeOf: (cell: readonly RecordedEdit[]) => Outcome): Oracle {
+  return (all) =>
+    new Map(
+      cellsOf(all)
+        .filter(([first]) => ['set', 'increment', 'add', 'remove'].includes(first!.deed.do))
+        .flatMap((cell) => [...fates(cell, outcomeOf(cell))]),
+    );
+}
+
+/** The oracle for each engine. Siblings have none: they only have to agree and lose nothing. */
+export const ORACLES: ReadonlyMap<EngineName, Oracle> = new Map([
+  ['lww', lastWriteWins],
+  ['crdt', keepsAll(['set', 'remove'])],
+  // Adding an item again replaces it.
+  ['automerge', keepsAll(['set', 'remove', 'add'])],
+  ['yjs', ofCells(byClients)],
+]);
+
+function byStamps(cell: readonly RecordedEdit[]): Outcome {
+  const writes: RecordedEdit[] = [];
+  const contents = new Map<string, Content>();
+  const took = new Map<string, Content>();
+  // Causal order: an author who knew of an edit also knew of everything before it.
+  for (const made of [...cell].sort((a, b) => a.knew.size - b.knew.size)) {
+    const known = writes.filter(({ id }) => made.knew.has(id));
+    const before = shownOf(known, contents);
+    const wanted = carriedOut(made, before);
+    if (wanted === null) continue;
+    contents.set(made.id, wanted);
+    writes.push(made);
+    const after = shownOf([...known, made], contents);
+    took.set(
+      made.id,
+      before.filter((atom) => !after.includes(atom)),
+    );
+  }
+  const done = new Set(writes.map(({ id }) => id));
+  return { took, board: shownOf(writes, contents), done };
+}
+
+/** For a set's item, all additions after the latest removal; otherwise the latest write. */
+function shownOf(writes: readonly RecordedEdit[], contents: ReadonlyMap<string, Content>): Content {
+  const sorted = [...writes].sort(byStamp);
+  if (!isItem(sorted[0]?.deed)) return contents.get(sorted.at(-1)?.id ?? '') ?? [];
+  const removal = sorted.findLastIndex(({ deed }) => deed.do === 'remove');
+  return sorted.slice(removal + 1).map(({ id }) => `${id} 0`);
+}
+
+function byStamp(a: RecordedEdit, b: RecordedEdit): number {
+  if (a.wall !== b.wall) return a.wall - b.wall;
+  if (a.node !== b.node) return a.node < b.node ? -1 : 1;
+  return a.life - b.life || a.number - b.number;
+}
+
+function byKnowledge(cell: readonly RecordedEdit[], replacing: readonly BoardAction['do'][]): Outcome {
+  const stands = (known: readonly RecordedEdit[]) =>
+    known
+      .filter(({ id, deed }) => isMaking(deed) && !known.some((other) => replaces(other, id)))
+      .map(({ id }) => `${id} 0`);
+  const replaces = ({ deed, knew }: RecordedEdit, id: string) => replacing.includes(deed.do) && knew.has(id);
+  const took = cell.map((made) => {
+    const known = cell.filter(({ id }) => made.knew.has(id));
+    const after = stands([...known, made]);
+    return [made.id, stands(known).filter((atom) => !after.includes(atom))] as const;
+  });
+  return { took: new Map(took), board: stands(cell), done: new Set(cell.map(({ id }) => id)) };
+}
+
+/**
+ * How a map in Yjs resolves conflicts. Each write follows the one that its author saw. If several follow the
+ * same one, that of the highest client wins, with what follows it. A removal deletes the current value, but
+ * later writes still follow it.
+ */
+function byClients(cell: readonly RecordedEdit[]): Outcome {
+  const upon = new Map<string, RecordedEdit[]>();
+  const contents = new Map<string, Content>();
+  const removed = new Map<string, string>();
+  const took = new Map<string, Content>();
+  const newestOf = (known: ReadonlySet<string>): string => {
+    let newest = '';
+    for (;;) {
+      const next = (upon.get(newest) ?? []).filter(({ id }) => known.has(id));
+      if (next.length === 0) return newest;
+      newest = next.reduce((a, b) => (clientOf(a) > clientOf(b) ? a : b)).id;
+    }
+  };
+  const shownTo = (known: ReadonlySet<string>): Content => {
+    const newest = newestOf(known);
+    const isRemoved = [...removed].some(([by, what]) => what === newest && known.has(by));
+    return isRemoved ? [] : (contents.get(newest) ?? []);
+  };
+  for (const made of [...cell].sort((a, b) => a.knew.size - b.knew.size)) {
+    const { id, deed, knew } = made;
+    const before = shownTo(knew);
+    const newest = newestOf(knew);
+    if (deed.do === 'remove') removed.set(id, newest);
+    else {
+      upon.set(newest, [...(upon.get(newest) ?? []), made]);
+      contents.set(id, [...(deed.do === 'increment' ? before : []), `${id} 0`]);
+    }
+    const after = shownTo(new Set([...knew, id]));
+    took.set(
+      id,
+      before.filter((atom) => !after.includes(atom)),
+    );
+  }
+  const all = new Set(cell.map(({ id }) => id));
+  return { took, board: shownTo(all), done: all };
+}
+
+function fates(cell: readonly RecordedEdit[], { took, board, done }: Outcome): ReadonlyMap<string, Fate> {
+  const taken = new Set([...took.values()].flat());
+  const times = (atom: string) => board.filter((other) => other === atom).length;
+  const fateOf = ({ id, deed }: RecordedEdit): Fate => {
+    const atoms = Array.from({ length: done.has(id) ? sizeOf(deed) : 0 }, (_, i) => `${id} ${i}`);
+    const gone = atoms.filter((atom) => times(atom) === 0);
+    if (gone.some((atom) => !taken.has(atom))) return 'lost';
+    if (atoms.some((atom) => times(atom) > 1)) return 'doubled';
+    if (took.get(id)?.some((atom) => times(atom) > 0)) return 'resurrected';
+    return gone.length > 0 ? 'superseded' : 'visible';
+  };
+  return new Map(cell.map((made) => [made.id, fateOf(made)]));
+}
+
+/** Null if there's nothing to do. */
+function carriedOut({ id, deed }: RecordedEdit, before: Content): Content | null {
+  const rest = [...before];
+  switch (deed.do) {
+    case 'set':
+      return [`${id} 0`];
+    case 'increment':
+      return [...before, `${id} 0`];
+    case 'add':
+    case 'remove':
+      return [];
+    case 'type':
+      rest.splice(deed.position, 0, ...Array.from({ length: deed.text.length }, (_, i) => `${id} ${i}`));
+      return rest;
+    case 'insert':
+      rest.splice(deed.position, 0, `${id} 0`);
+      return rest;
+    case 'erase':
+      return rest.splice(deed.position, deed.count).length > 0 ? rest : null;
+    case 'drop':
+      return rest.splice(deed.position, 1).length > 0 ? rest : null;
+    case 'move':
+      if (rest.splice(deed.from, 1).length === 0) return null;
+      rest.splice(deed.to, 0, `${id} 0`);
+      return rest;
+  }
+}
+
+/** Groups the edits by field, and in sets by item. */
+function cellsOf(all: readonly RecordedEdit[]): RecordedEdit[][] {
+  const cells = new Map<string, RecordedEdit[]>();
+  for (const made of all) {
+    const { deed } = made;
+    const name = JSON.stringify([KIND[deed.do], deed.key, isItem(deed) ? deed.item : null]);
+    cells.set(name, [...(cells.get(name) ?? []), made]);
+  }
+  return [...cells.values()];
+}
+
+const KIND: { readonly [Do in BoardAction['do']]: string } = {
+  ...{ set: 'value', increment: 'counter', add: 'set', remove: 'set' },
+  ...{ type: 'text', erase: 'text', insert: 'list', drop: 'list', move: 'list' },
+};
+
+function isItem(deed: BoardAction | undefined): deed is Extract<BoardAction, { do: 'add' | 'remove' }> {
+  return deed?.do === 'add' || deed?.do === 'remove';
+}
+
+function isMaking(deed: BoardAction): boolean {
+  return sizeOf(deed) > 0;
+}
+
+function sizeOf(deed: BoardAction): number {
+  if (deed.do === 'type') return deed.text.length;
+  return deed.do === 'remove' || deed.do === 'erase' || deed.do === 'drop' ? 0 : 1;
+}

@@ -1,0 +1,131 @@
+import { partsOf } from './parts.ts';
+import { DEFAULT_CHOICES, type RoomChoices } from '../room/choices.ts';
+import type { Delivery, GossipChoices } from '../services/gossip/gossip.ts';
+import { LINK_CLOSED } from '../services/membership/membership.ts';
+import { addNodeProtocols, choose, type NodeProtocols } from '../services/node-protocols.ts';
+import type { Milliseconds, NodeId } from '../vocabulary.ts';
+import { ALL_FAULTS } from '../simulator/fault.ts';
+import type { Random } from '../simulator/random.ts';
+import { linksOf, type Run, type Scenario, survivors, type Violation } from './scenario.ts';
+import { missingBroadcasts, alwaysHolds, type BroadcastAction, broadcastAndRecord } from './gossip.ts';
+import { membershipScenario } from './membership.ts';
+import { mostLinksOf, overlayScenario } from './overlay.ts';
+
+/** A node with everything that a tab runs, and what this scenario's checks remember about it. */
+interface Member extends NodeProtocols {
+  readonly choices: GossipChoices;
+  readonly delivered: Delivery[];
+  readonly seen: Map<NodeId, { readonly life: number; readonly refutation: number }>;
+  mostLinks: number;
+  /** Nodes that it suspected because a link closed, since the network became calm. */
+  readonly suspectedByLink: NodeId[];
+}
+
+type ClassRun = Run<Member, BroadcastAction>;
+
+/** Only up to this size is the class a full mesh, so all runs test partial views. */
+const FULL_MESH_UP_TO = 3;
+
+/** Values from here on are broadcast after the faults. */
+const FIRST_FINAL = 1_000_000;
+
+/** Going from the most to the fewest makes every node drop some links. */
+const FEWEST_NEIGHBOURS = 2;
+const MOST_NEIGHBOURS = 5;
+
+const CAUSAL = 0.3;
+
+/** Shares of the operations: the teacher changes the settings, or the server reports that a node has gone. */
+const CHOOSES = 0.15;
+const WITNESSES = 0.3;
+
+/** By then, the links of crashed nodes have closed. Links that close later were dropped on purpose. */
+const CALM_AFTER_MS: Milliseconds = 20_000;
+
+/**
+ * Everything that a tab runs, over a changing partial view. All guarantees must also hold when the protocols
+ * run together.
+ */
+export const classScenario: Scenario<Member, BroadcastAction> = {
+  name: 'class',
+  faults: ALL_FAULTS,
+  safetyMs: 30_000,
+  livenessMs: CALM_AFTER_MS + 30_000,
+  ownLinks: true,
+
+  protocols(node, _life, _index, setting, links) {
+    const choices = drawChoices(setting);
+    const program = addNodeProtocols(node, links);
+    const delivered: Delivery[] = [];
+    program.gossip.onDeliver((delivery) => delivered.push(delivery));
+    const suspectedByLink: NodeId[] = [];
+    program.membership.onVerdict(({ id, reason }) => {
+      if (reason === LINK_CLOSED) suspectedByLink.push(id);
+    });
+    choose(program, choices);
+    const mostLinks = mostLinksOf(choices);
+    return { ...program, choices, delivered, seen: new Map(), mostLinks, suspectedByLink };
+  },
+
+  operate(run, index, value) {
+    const chance = run.random.next();
+    if (chance < CHOOSES) return chooseForAll(run);
+    if (chance < WITNESSES) return membershipScenario.operate(run, index, value);
+    broadcastAndRecord(run, index, value);
+  },
+
+  healed(run) {
+    chooseForAll(run, MOST_NEIGHBOURS);
+    for (const { index } of survivors(run)) broadcastAndRecord(run, index, FIRST_FINAL + index);
+    run.cluster.time.after(CALM_AFTER_MS, () => {
+      for (const { protocols } of run.cluster.members) protocols.suspectedByLink.length = 0;
+      chooseForAll(run, FEWEST_NEIGHBOURS);
+    });
+  },
+
+  safety: (run) => [...membershipScenario.safety(run), ...alwaysHolds(run)],
+
+  liveness(run) {
+    const wrong = [...overlayScenario.liveness(run), ...membershipScenario.liveness(run)];
+    if (wrong.length > 0) return wrong;
+    return [...suspectedForNothing(run), ...undeliveredBroadcasts(run)];
+  },
+};
+
+function drawChoices(random: Random): RoomChoices {
+  return {
+    ...DEFAULT_CHOICES,
+    fullMeshUpTo: FULL_MESH_UP_TO,
+    activeView: FEWEST_NEIGHBOURS + random.below(1 + MOST_NEIGHBOURS - FEWEST_NEIGHBOURS),
+    causal: random.next() < CAUSAL,
+  };
+}
+
+/** The server tells all tabs. A paused one handles it when it resumes. */
+function chooseForAll({ cluster, random }: ClassRun, activeView?: number): void {
+  const drawn = drawChoices(random);
+  const choices = { ...drawn, activeView: activeView ?? drawn.activeView };
+  for (const { node, protocols, alive } of cluster.members) {
+    if (!alive) continue;
+    protocols.mostLinks = mostLinksOf(choices);
+    node.told(() => choose(protocols, choices));
+  }
+}
+
+/** A node that drops a link says so, and must not be suspected for it. */
+function suspectedForNothing(run: ClassRun): readonly Violation[] {
+  return survivors(run).flatMap(({ index, machine }) =>
+    machine.protocols.suspectedByLink.map((id) => ({
+      rule: 'a link that is let go makes nobody suspect',
+      text: `node ${index} suspected ${id}`,
+    })),
+  );
+}
+
+/** Neighbours sync, so everybody must get every broadcast that any of them has. */
+function undeliveredBroadcasts(run: ClassRun): readonly Violation[] {
+  return partsOf(linksOf(run)).flatMap((part) => {
+    const told = part.flatMap((index) => run.cluster.members[index]!.protocols.delivered);
+    return missingBroadcasts(run, part, new Set(told.map(({ id }) => id)));
+  });
+}

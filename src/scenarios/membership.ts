@@ -1,0 +1,135 @@
+import { MAX_NEWS } from '../services/membership/beliefs.ts';
+import { MAX_MEMBERS } from '../services/membership/member.ts';
+import { membership, type Membership } from '../services/membership/membership.ts';
+import type { NodeId } from '../vocabulary.ts';
+import { ALL_FAULTS } from '../simulator/fault.ts';
+import { reachable, type Run, type Scenario, survivors, type Violation } from './scenario.ts';
+
+interface Watching {
+  readonly membership: Membership;
+  /** The highest incarnation and refutation at which this node has seen each node, itself included. */
+  readonly seen: Map<NodeId, Standing>;
+}
+
+interface Standing {
+  readonly life: number;
+  readonly refutation: number;
+}
+
+/** How often the server wrongly reports a node as gone: its socket closed, but it's still running. */
+const FALSE_WITNESS = 0.2;
+
+/** Reports that come later than the slowest verdict would test nothing. */
+const MAX_WITNESS_DELAY_MS = 3_000;
+
+/**
+ * The slowest case: nobody who saw the node crash is left. Its last sign of life has to become stale (30 s),
+ * and then an unconfirmed suspicion has to time out (8 s). Most seeds are much faster, so this is checked
+ * repeatedly. That also forgives a failure detector that's wrong just at one moment.
+ */
+const AGREED_WITHIN_MS = 50_000;
+const LOOK_EVERY_MS = 250;
+
+/**
+ * Nodes watch each other, and sometimes the server reports that one has gone. During the faults, verdicts may
+ * be wrong, because no failure detector can tell slow from crashed. But incarnations and refutations never
+ * fall, and in the end all nodes agree on the truth.
+ */
+export const membershipScenario: Scenario<Watching> = {
+  name: 'membership',
+  faults: ALL_FAULTS,
+  safetyMs: 30_000,
+  livenessMs: 5_000,
+
+  protocols: (node) => ({ membership: node.add(membership), seen: new Map() }),
+
+  /** The server tells a node that another one has gone. */
+  operate({ cluster, dead, random }, index) {
+    const isWrong = random.next() < FALSE_WITNESS;
+    const [anyone, ofDead] = [random.below(cluster.members.length), random.next()];
+    const delay = random.below(MAX_WITNESS_DELAY_MS);
+    const gone = isWrong ? anyone : [...dead][Math.floor(ofDead * dead.size)];
+    if (gone === undefined || gone === index) return;
+    cluster.time.after(delay, () => {
+      const { node, protocols } = cluster.members[index]!;
+      node.step(() => protocols.membership.witnessedGone(cluster.members[gone]!.id));
+    });
+  },
+
+  healed() {},
+
+  safety({ cluster }) {
+    return cluster.members.flatMap(({ id, protocols: { membership, seen } }, index) => {
+      const { self, news, probes } = membership.inspect() as unknown as Inspection;
+      const members = membership.members();
+      const wrong: Violation[] = [];
+      for (const view of [{ ...self, id }, ...members]) {
+        const before = seen.get(view.id);
+        seen.set(view.id, view);
+        if (before === undefined || !fell(before, view)) continue;
+        const text = `node ${index} saw ${view.id} fall from ${formatStanding(before)} to ${formatStanding(view)}`;
+        wrong.push({ rule: 'lives and refutations only rise', text });
+      }
+      if (self.state !== 'alive' || members.some((view) => view.id === id)) {
+        const rule = 'nobody holds itself for suspect, dead or gone';
+        wrong.push({ rule, text: `node ${index} does` });
+      }
+      if (news > MAX_NEWS || members.length > MAX_MEMBERS || probes > members.length * 20) {
+        const text = `node ${index} holds ${news} news, ${probes} probes, ${members.length} members`;
+        wrong.push({ rule: 'queues stay bounded', text });
+      }
+      return wrong;
+    });
+  },
+
+  liveness(run) {
+    const { time } = run.cluster;
+    const end = time.now() + AGREED_WITHIN_MS;
+    let wrong = whatIsWrong(run);
+    for (; wrong.length > 0 && time.now() < end; wrong = whatIsWrong(run)) {
+      time.runFor(LOOK_EVERY_MS);
+    }
+    return wrong;
+  },
+};
+
+interface Inspection {
+  readonly self: Standing & { readonly state: string };
+  readonly news: number;
+  readonly probes: number;
+}
+
+function fell(before: Standing, after: Standing): boolean {
+  if (after.life !== before.life) return after.life < before.life;
+  return after.refutation < before.refutation;
+}
+
+function formatStanding({ life, refutation }: Standing): string {
+  return `${life}.${refutation}`;
+}
+
+/**
+ * Compares each survivor's view of every other node with the truth, and with the views of the nodes it's
+ * connected to.
+ */
+function whatIsWrong(run: Run<Watching>): readonly Violation[] {
+  const { members } = run.cluster;
+  return survivors(run).flatMap(({ index, machine }) => {
+    const { membership } = machine.protocols;
+    const mates = reachable(run, index);
+    const first = members[Math.min(...mates)]!;
+    return members.flatMap(({ id, life }, other): readonly Violation[] => {
+      if (other === index) return [];
+      const view = membership.view(id);
+      const text = `node ${index} holds node ${other} for ${view?.state}: ${view?.reason}`;
+      if (mates.has(other) && (view?.state !== 'alive' || view.life !== life))
+        return [{ rule: 'after the faults who lives is alive to all', text }];
+      if (run.dead.has(other) && view !== undefined && view.state !== 'dead')
+        return [{ rule: 'after the faults the killed are dead to all', text }];
+      const theirs = first.id === id ? view : first.protocols.membership.view(id);
+      if (view?.state !== theirs?.state)
+        return [{ rule: 'after the faults all hold the same', text: `${text}; others do not` }];
+      return [];
+    });
+  });
+}
