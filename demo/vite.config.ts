@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { defineConfig, type Plugin } from 'vite';
-import site, { isNeededBy, shareOf } from '../client/vite.config.ts';
+import site, { isNeededBy, shareOf } from '../vite.config.ts';
 
 /** Builds all pages as a folder of plain files, for any web host and any path. */
 

@@ -58,7 +58,7 @@ async function main() {
   const asked = options.project ?? (filter.length > 0 ? ['*'] : projects);
   await startVitest('test', filter, {
     ...others,
-    config: 'test/vitest.config.ts',
+    config: 'vitest.config.ts',
     project: asked,
     reporters: [...reporter, tally],
   });

@@ -146,7 +146,7 @@ export function buildIfStale(root) {
 async function build(outDir) {
   const vite = await import('vite');
   await vite.build({
-    configFile: fileURLToPath(new URL('../../client/vite.config.ts', import.meta.url)),
+    configFile: fileURLToPath(new URL('../../vite.config.ts', import.meta.url)),
     logLevel: 'warn',
     // The size budget needs the manifest, which lists the files that a page loads first.
     build: { outDir, emptyOutDir: true, manifest: true },

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import { build, type Rolldown } from 'vite';
-import { lightSimplePeer } from '../../client/vite.config.ts';
+import { lightSimplePeer } from '../../vite.config.ts';
 import { tasksOf } from '../bench/tasks.ts';
 import { launchBrowser, NAMING_HELPER } from '../support/browser.ts';
 import { startTestServer } from '../support/server.ts';

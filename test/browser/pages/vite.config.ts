@@ -1,6 +1,6 @@
 import { defineConfig } from 'vite';
 import { BROWSERS } from '../../../client/sandbox/bundled.ts';
-import { lightSimplePeer } from '../../../client/vite.config.ts';
+import { lightSimplePeer } from '../../../vite.config.ts';
 
 export default defineConfig({
   root: import.meta.dirname,

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import svelte from 'eslint-plugin-svelte';
 import { defineConfig } from 'eslint/config';
 import ts from 'typescript-eslint';
-import { svelteDirections } from './svelte-directions.js';
+import { svelteDirections } from './test/tools/directions-rule.js';
 
 /**
  * Finds what the compiler misses and a reader would notice. Prettier does the formatting, knip finds unused
@@ -47,8 +47,8 @@ export default defineConfig(
       parserOptions: {
         projectService: {
           // They're in no folder's own project: one needs Node's types, the others are plain JavaScript.
-          allowDefaultProject: ['client/vite.config.ts', 'demo/*.js', 'client/public/*.js'],
-          defaultProject: 'test/tsconfig.json',
+          allowDefaultProject: ['vite.config.ts', 'demo/*.js', 'client/public/*.js'],
+          defaultProject: 'tsconfig.json',
         },
         tsconfigRootDir: join(import.meta.dirname, '..', '..'),
         extraFileExtensions: ['.svelte'],

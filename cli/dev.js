@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer as createHttpServer } from 'node:http';
 import { fileURLToPath } from 'node:url';
-import { installMissing, LaunchError } from './install.js';
+import { installMissing, LaunchError } from './setup/install.js';
 
 /**
  * `npm run dev`: the server, with live pages. If you change the server, it restarts, and the class reconnects by
@@ -10,7 +10,7 @@ import { installMissing, LaunchError } from './install.js';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
-/** @typedef {typeof import('../start.ts')} Run */
+/** @typedef {typeof import('./start.ts')} Run */
 
 async function develop() {
   const { createServer, createServerModuleRunner, normalizePath } = await import('vite');
@@ -19,7 +19,7 @@ async function develop() {
   await once(news, 'listening');
   const { port: newsPort } = /** @type {import('node:net').AddressInfo} */ (news.address());
   const vite = await createServer({
-    configFile: `${root}client/vite.config.ts`,
+    configFile: `${root}vite.config.ts`,
     appType: 'mpa',
     server: {
       middlewareMode: true,
@@ -37,7 +37,7 @@ async function develop() {
     return /** @type {Run} */ (await runner.import(`${root}cli/start.ts`));
   };
 
-  /** @type {import('../../signaling/web.ts').PageHandler} */
+  /** @type {import('../signaling/web.ts').PageHandler} */
   const pages = (request, response, next) => {
     // This policy would block Vite's inline styles and its socket.
     response.removeHeader('Content-Security-Policy');
@@ -53,7 +53,7 @@ async function develop() {
   });
   await run.announce(await server);
 
-  /** @param {import('../../signaling/server.ts').SignalingServer} old */
+  /** @param {import('../signaling/server.ts').SignalingServer} old */
   const startAgain = async (old) => {
     const changed = await load().catch((error) => {
       console.error('The server goes on as it was, because the new one can’t start:', error);

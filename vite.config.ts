@@ -6,9 +6,9 @@ import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig, type Plugin, type Rolldown } from 'vite';
-import { bundle } from '../cli/grader/bundle.ts';
-import { BROWSERS, sandboxed } from './sandbox/bundled.ts';
-import { zipOf } from '../cli/grader/zip.ts';
+import { bundle } from './cli/grader/bundle.ts';
+import { BROWSERS, sandboxed } from './client/sandbox/bundled.ts';
+import { zipOf } from './cli/grader/zip.ts';
 
 /** First the node, then what is drawn once its links are open. */
 const NODE = 'client/student/main.ts';

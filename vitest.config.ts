@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
-import { sandboxed } from '../client/sandbox/bundled.ts';
+import { sandboxed } from './client/sandbox/bundled.ts';
 
 /** `test/run.js` says which of these projects each command runs. */
 

@@ -27,8 +27,8 @@ export default {
     'test/browser/gallery/shoot.ts',
   ],
   project: ['{src,signaling,client,demo,test}/**/*.{ts,js,svelte}'],
-  vite: { config: ['client/vite.config.ts', 'demo/vite.config.ts', 'test/**/vite.config.ts'] },
-  vitest: { config: ['test/vitest.config.ts'] },
+  vite: { config: ['vite.config.ts', 'demo/vite.config.ts', 'test/**/vite.config.ts'] },
+  vitest: { config: ['vitest.config.ts'] },
   // Started by its path in test/tools/lint.test.ts; knip only finds commands that are written out.
   ignoreDependencies: ['svelte-check'],
   // Part of the system, where it has them: for network namespaces, Redis, the relay, its process, and pipes.

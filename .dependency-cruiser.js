@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { cruise, format } from 'dependency-cruiser';
-import { DIRECTIONS } from './directions.js';
+import { DIRECTIONS } from './test/tools/directions.js';
 
 /**
  * Checks the import directions, cycles and leftovers with dependency-cruiser, in the current folder. A file
