@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { checkLinearizability, explain } from '../src/checkers/linearizability.ts';
-import { keyValueModel, registerModel } from '../src/checkers/models.ts';
-import { parseKeyValueHistory, parseRegisterHistory } from '../src/checkers/parse-history.ts';
+import { checkLinearizability, explain } from '#src/checkers/linearizability.ts';
+import { keyValueModel, registerModel } from '#src/checkers/models.ts';
+import { parseKeyValueHistory, parseRegisterHistory } from '#src/checkers/parse-history.ts';
 
 /** The exit codes are for scripts. */
 const EXIT = { linearizable: 0, notLinearizable: 1, unreadable: 2, undecided: 3 };

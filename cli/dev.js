@@ -37,7 +37,7 @@ async function develop() {
     return /** @type {Run} */ (await runner.import(`${root}cli/start.ts`));
   };
 
-  /** @type {import('../signaling/web.ts').PageHandler} */
+  /** @type {import('#signaling/web.ts').PageHandler} */
   const pages = (request, response, next) => {
     // This policy would block Vite's inline styles and its socket.
     response.removeHeader('Content-Security-Policy');
@@ -53,7 +53,7 @@ async function develop() {
   });
   await run.announce(await server);
 
-  /** @param {import('../signaling/server.ts').SignalingServer} old */
+  /** @param {import('#signaling/server.ts').SignalingServer} old */
   const startAgain = async (old) => {
     const changed = await load().catch((error) => {
       console.error('The server goes on as it was, because the new one can’t start:', error);

@@ -2,12 +2,12 @@ import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { inspect, parseArgs } from 'node:util';
-import { campaign, SIMULATIONS, WITH_AUTOMERGE, type Failure, type Simulation } from '../src/scenarios/campaign.ts';
-import { LABS, labNamed } from '../src/labs/contents.ts';
-import { PUZZLES } from '../src/labs/puzzles.ts';
-import { proveLab, showLab } from '../src/simulator/lab-proof.ts';
-import { tryPuzzle } from '../src/simulator/puzzle.ts';
-import { fewestMoves } from '../src/simulator/fewest-moves.ts';
+import { campaign, SIMULATIONS, WITH_AUTOMERGE, type Failure, type Simulation } from '#src/scenarios/campaign.ts';
+import { LABS, labNamed } from '#src/labs/contents.ts';
+import { PUZZLES } from '#src/labs/puzzles.ts';
+import { proveLab, showLab } from '#src/simulator/lab-proof.ts';
+import { tryPuzzle } from '#src/simulator/puzzle.ts';
+import { fewestMoves } from '#src/simulator/fewest-moves.ts';
 import { recordingOfSeed } from './simulated-recording.ts';
 import { answer, BadQuestion, whole } from './usage.ts';
 

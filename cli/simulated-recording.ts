@@ -1,5 +1,5 @@
-import type { Simulation } from '../src/scenarios/campaign.ts';
-import { recordingOf } from '../src/simulator/recording.ts';
+import type { Simulation } from '#src/scenarios/campaign.ts';
+import { recordingOf } from '#src/simulator/recording.ts';
 import { ANIMALS } from '../test/browser/gallery/names.ts';
 import { LESSON_BEGAN_AT } from '../test/support/lesson-trace.ts';
 

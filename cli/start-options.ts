@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util';
 import * as v from 'valibot';
-import type { SiteIceServer } from '../signaling/relay.ts';
+import type { SiteIceServer } from '#signaling/relay.ts';
 
 export const DEFAULT_PORT = 4000;
 

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { renderUnicodeCompact } from 'uqr';
 import { parseCommand, parseIceServers, USAGE } from './start-options.ts';
-import { ListenError, type SignalingServer, startServer } from '../signaling/server.ts';
-import { StoreError } from '../signaling/store.ts';
-import { DEFAULT_STUN_PORT } from '../signaling/stun-server.ts';
-import type { PageHandler } from '../signaling/web.ts';
+import { ListenError, type SignalingServer, startServer } from '#signaling/server.ts';
+import { StoreError } from '#signaling/store.ts';
+import { DEFAULT_STUN_PORT } from '#signaling/stun-server.ts';
+import type { PageHandler } from '#signaling/web.ts';
 
 function fail(sentence: string, exitCode: 1 | 2): never {
   console.error(sentence);

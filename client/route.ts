@@ -1,4 +1,4 @@
-import { type Milliseconds, parseRoomCode, type RoomCode } from '../src/vocabulary.ts';
+import { type Milliseconds, parseRoomCode, type RoomCode } from '#src/vocabulary.ts';
 
 export type Route =
   | { readonly page: 'lobby' }

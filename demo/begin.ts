@@ -1,7 +1,7 @@
-import { type Addresses, type Route, site } from '../client/route.ts';
-import { saveClassmateCount, loadClassmateCount } from '../client/session/teacher/classmate-count.ts';
-import { parseRoomCode, type RoomCode } from '../src/vocabulary.ts';
-import { REFUSALS } from '../src/wire/refusals.ts';
+import { type Addresses, type Route, site } from '#client/route.ts';
+import { saveClassmateCount, loadClassmateCount } from '#client/session/teacher/classmate-count.ts';
+import { parseRoomCode, type RoomCode } from '#src/vocabulary.ts';
+import { REFUSALS } from '#src/wire/refusals.ts';
 import { PageLink } from './tabs.ts';
 
 /**

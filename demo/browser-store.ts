@@ -1,10 +1,10 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 import * as v from 'valibot';
-import type { Limits } from '../signaling/limits.ts';
-import type { Room } from '../signaling/room.ts';
-import type { Store } from '../signaling/store.ts';
-import { type StoredRoom, storedRoomSchema } from '../signaling/stored-room.ts';
-import { type Milliseconds, parseRoomCode, type RoomCode } from '../src/vocabulary.ts';
+import type { Limits } from '#signaling/limits.ts';
+import type { Room } from '#signaling/room.ts';
+import type { Store } from '#signaling/store.ts';
+import { type StoredRoom, storedRoomSchema } from '#signaling/stored-room.ts';
+import { type Milliseconds, parseRoomCode, type RoomCode } from '#src/vocabulary.ts';
 import type { Channel } from './channel.ts';
 
 interface Kept {

@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { installMissing, LaunchError } from '../cli/setup/install.js';
+import { installMissing, LaunchError } from '#cli/setup/install.js';
 
 /** `npm run demo`: builds the pages as plain files, for a web host without Node.js. */
 try {

@@ -1,5 +1,5 @@
-import { randomHex } from '../client/platform/random.ts';
-import type { Milliseconds } from '../src/vocabulary.ts';
+import { randomHex } from '#client/platform/random.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 
 /** Messages between the tabs of one browser. Servers send each other the same ones through Redis. */
 type ChannelMessage =

@@ -1,8 +1,8 @@
-import { randomHex } from '../client/platform/random.ts';
-import type { TabLink } from '../client/route.ts';
-import type { Message, Question, Tabs, TabSocket, Visitor } from '../signaling/tabs.ts';
-import type { ServerToTab } from '../src/room/control-plane.ts';
-import type { Milliseconds } from '../src/vocabulary.ts';
+import { randomHex } from '#client/platform/random.ts';
+import type { TabLink } from '#client/route.ts';
+import type { Message, Question, Tabs, TabSocket, Visitor } from '#signaling/tabs.ts';
+import type { ServerToTab } from '#src/room/control-plane.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 import type { Channel } from './channel.ts';
 
 /** Connections between tabs and the server in the same page. Other pages are reached through the channel. */

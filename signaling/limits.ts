@@ -1,6 +1,6 @@
-import { MAX_CHANGE_CHARACTERS } from '../src/room/document.ts';
-import type { Milliseconds } from '../src/vocabulary.ts';
-import { MAX_CAPACITY, MAX_OBSERVERS, MAX_SDP_LENGTH } from '../src/wire/signaling-limits.ts';
+import { MAX_CHANGE_CHARACTERS } from '#src/room/document.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
+import { MAX_CAPACITY, MAX_OBSERVERS, MAX_SDP_LENGTH } from '#src/wire/signaling-limits.ts';
 
 /** Tests and benchmarks can replace some. */
 export type Limits = Readonly<typeof DEFAULT_LIMITS>;

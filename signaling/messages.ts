@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { lessonSchema } from '../src/room/lesson-schema.ts';
-import { nodeActSchema } from '../src/network/node-condition.ts';
-import { networkChangeSchema } from '../src/room/document.ts';
-import { refusalOf } from '../src/room/titles.ts';
-import type { RefusalCode } from '../src/wire/refusals.ts';
+import { lessonSchema } from '#src/room/lesson-schema.ts';
+import { nodeActSchema } from '#src/network/node-condition.ts';
+import { networkChangeSchema } from '#src/room/document.ts';
+import { refusalOf } from '#src/room/titles.ts';
+import type { RefusalCode } from '#src/wire/refusals.ts';
 import {
   enterSchema,
   presentSchema,
@@ -12,7 +12,7 @@ import {
   removeSchema,
   settingsSchema,
   type Signal,
-} from '../src/wire/signaling-messages.ts';
+} from '#src/wire/signaling-messages.ts';
 import { type AnyReply, type ServerContext, refuse } from './server-context.ts';
 import { COSTS, RULES_UNIT, SIGNAL_UNIT } from './limits.ts';
 import { enter, leave, present } from './join.ts';

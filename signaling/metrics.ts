@@ -1,5 +1,5 @@
 import { collectDefaultMetrics, Counter, Gauge, Registry } from 'prom-client';
-import { REFUSALS, type RefusalCode } from '../src/wire/refusals.ts';
+import { REFUSALS, type RefusalCode } from '#src/wire/refusals.ts';
 import type { Tally } from './tally.ts';
 
 /** Paths from outside never become labels in metrics. */

@@ -1,5 +1,5 @@
-import { isForAll, seenBy } from '../src/room/document.ts';
-import type { RefusalCode } from '../src/wire/refusals.ts';
+import { isForAll, seenBy } from '#src/room/document.ts';
+import type { RefusalCode } from '#src/wire/refusals.ts';
 import { type ServerContext, disconnectTab, seatedAt, connectedTabs } from './server-context.ts';
 import type { Room } from './room.ts';
 import type { Seat } from './stored-room.ts';

@@ -7,8 +7,8 @@ import { createServer, isIPv4 } from 'node:net';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import type { Writable } from 'node:stream';
-import type { NodeId } from '../src/vocabulary.ts';
-import type { IceAdvice, IceServer } from '../src/wire/signaling-messages.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import type { IceAdvice, IceServer } from '#src/wire/signaling-messages.ts';
 import { bindFamilies } from './stun-server.ts';
 
 /** Relays links between tabs that can't connect directly (TURN, RFC 8656), by coturn. */

@@ -1,10 +1,10 @@
-import { applyChange, type Changed } from '../src/room/change.ts';
-import { type NetworkChange, type NetworkDocument, UNTOUCHED } from '../src/room/document.ts';
-import { freeName, problemWithName } from '../src/room/names.ts';
-import type { Milliseconds, NodeId, RoomCode } from '../src/vocabulary.ts';
-import type { RefusalCode } from '../src/wire/refusals.ts';
-import { MAX_CAPACITY, MAX_ONLOOKERS, MAX_TEACHERS } from '../src/wire/signaling-limits.ts';
-import type { Enter, Member, Present, RoomInfo, Settings } from '../src/wire/signaling-messages.ts';
+import { applyChange, type Changed } from '#src/room/change.ts';
+import { type NetworkChange, type NetworkDocument, UNTOUCHED } from '#src/room/document.ts';
+import { freeName, problemWithName } from '#src/room/names.ts';
+import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
+import type { RefusalCode } from '#src/wire/refusals.ts';
+import { MAX_CAPACITY, MAX_ONLOOKERS, MAX_TEACHERS } from '#src/wire/signaling-limits.ts';
+import type { Enter, Member, Present, RoomInfo, Settings } from '#src/wire/signaling-messages.ts';
 import type { Limits } from './limits.ts';
 import type { Post, RoomRecord, Seat, Session, StoredRoom } from './stored-room.ts';
 

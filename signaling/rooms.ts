@@ -1,8 +1,8 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { type NetworkDocument, underLesson } from '../src/room/document.ts';
-import { LinkRules } from '../src/network/link-rule.ts';
-import { makeRoomCode, type Milliseconds, type NodeId, ROOM_CODE_LENGTH, type RoomCode } from '../src/vocabulary.ts';
-import { REFUSALS } from '../src/wire/refusals.ts';
+import { type NetworkDocument, underLesson } from '#src/room/document.ts';
+import { LinkRules } from '#src/network/link-rule.ts';
+import { makeRoomCode, type Milliseconds, type NodeId, ROOM_CODE_LENGTH, type RoomCode } from '#src/vocabulary.ts';
+import { REFUSALS } from '#src/wire/refusals.ts';
 import { Attempts } from './attempts.ts';
 import type { Limits } from './limits.ts';
 import { Room } from './room.ts';

@@ -1,7 +1,7 @@
-import type { Ed25519 } from '../src/runtime/key-pair.ts';
-import type { Milliseconds, NodeId } from '../src/vocabulary.ts';
-import { type RefusalCode, REFUSALS } from '../src/wire/refusals.ts';
-import type { IceAdvice, Refusal } from '../src/wire/signaling-messages.ts';
+import type { Ed25519 } from '#src/runtime/key-pair.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { type RefusalCode, REFUSALS } from '#src/wire/refusals.ts';
+import type { IceAdvice, Refusal } from '#src/wire/signaling-messages.ts';
 import type { Limits, TokenBucket } from './limits.ts';
 import type { Room } from './room.ts';
 import type { Rooms } from './rooms.ts';

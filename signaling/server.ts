@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import { type AddressInfo, isIP } from 'node:net';
 import { hostname, networkInterfaces } from 'node:os';
-import type { Milliseconds } from '../src/vocabulary.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 import { lanAddresses, publicOrigins } from './addresses.ts';
 import { Connections } from './connections.ts';
 import { type ServerContext, refusal, connectedTabs } from './server-context.ts';

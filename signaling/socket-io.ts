@@ -1,6 +1,6 @@
 import type { Server as HttpServer } from 'node:http';
 import { Server, type Socket } from 'socket.io';
-import type { ServerToTab, TabToServer } from '../src/room/control-plane.ts';
+import type { ServerToTab, TabToServer } from '#src/room/control-plane.ts';
 import type { Connections } from './connections.ts';
 import type { ServerContext } from './server-context.ts';
 import { isAllowedHost, sameOrigin } from './addresses.ts';

@@ -1,5 +1,5 @@
 import type { ServerOptions } from 'socket.io';
-import type { RoomCode } from '../src/vocabulary.ts';
+import type { RoomCode } from '#src/vocabulary.ts';
 import type { Room } from './room.ts';
 import type { StoredRoom } from './stored-room.ts';
 

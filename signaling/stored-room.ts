@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { networkDocumentSchema, UNTOUCHED } from '../src/room/document.ts';
-import type { Milliseconds, RoomCode } from '../src/vocabulary.ts';
-import { MAX_CAPACITY } from '../src/wire/signaling-limits.ts';
-import { memberSchema, nameSchema, nodeIdSchema, roomCodeSchema } from '../src/wire/signaling-messages.ts';
+import { networkDocumentSchema, UNTOUCHED } from '#src/room/document.ts';
+import type { Milliseconds, RoomCode } from '#src/vocabulary.ts';
+import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
+import { memberSchema, nameSchema, nodeIdSchema, roomCodeSchema } from '#src/wire/signaling-messages.ts';
 
 /** An `observer` has the teacher's key, an `onlooker` doesn't. */
 const postSchema = v.picklist(['node', 'observer', 'onlooker']);

@@ -1,6 +1,6 @@
-import type { ServerToTab } from '../src/room/control-plane.ts';
-import type { NodeAct } from '../src/network/node-condition.ts';
-import type { Milliseconds, NodeId, RoomCode } from '../src/vocabulary.ts';
+import type { ServerToTab } from '#src/room/control-plane.ts';
+import type { NodeAct } from '#src/network/node-condition.ts';
+import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { type Rate, TokenBucket } from './limits.ts';
 import type { Replica } from './rooms.ts';
 

@@ -1,4 +1,4 @@
-import type { RefusalCode } from '../src/wire/refusals.ts';
+import type { RefusalCode } from '#src/wire/refusals.ts';
 
 export class Tally {
   readonly refusals = new Map<RefusalCode, number>();

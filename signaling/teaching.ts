@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { actAnswerSchema } from '../src/room/control-plane.ts';
-import type { NetworkChange } from '../src/room/document.ts';
-import type { NodeAct } from '../src/network/node-condition.ts';
-import type { NodeId } from '../src/vocabulary.ts';
-import type { Settings } from '../src/wire/signaling-messages.ts';
+import { actAnswerSchema } from '#src/room/control-plane.ts';
+import type { NetworkChange } from '#src/room/document.ts';
+import type { NodeAct } from '#src/network/node-condition.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import type { Settings } from '#src/wire/signaling-messages.ts';
 import { type AnyReply, type ServerContext, refuse } from './server-context.ts';
 import type { Room } from './room.ts';
 import type { Replica } from './rooms.ts';

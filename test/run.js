@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { installMissing, LaunchError } from '../cli/setup/install.js';
+import { installMissing, LaunchError } from '#cli/setup/install.js';
 import { browserVersion, findOrFetchBrowser } from './support/find-browser.js';
 import { endStarted, markStarted } from './support/started-processes.js';
 import { Tally } from './support/tally.js';

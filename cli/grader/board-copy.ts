@@ -1,6 +1,6 @@
-import type { Board } from '../../src/services/board/board.ts';
-import type { BoardValue } from '../../src/merge/engine.ts';
-import { idOf, type Intent, type IntentId } from '../../src/merge/intent.ts';
+import type { Board } from '#src/services/board/board.ts';
+import type { BoardValue } from '#src/merge/engine.ts';
+import { idOf, type Intent, type IntentId } from '#src/merge/intent.ts';
 
 /** The shared board stays outside of the sandbox. A student's code reads a copy, which crosses as JSON. */
 

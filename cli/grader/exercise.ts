@@ -1,6 +1,6 @@
-import { labNamed } from '../../src/labs/contents.ts';
-import { Attack } from '../../src/simulator/attack.ts';
-import type { ProtocolCode } from '../../client/sandbox/protocol-code.ts';
+import { labNamed } from '#src/labs/contents.ts';
+import { Attack } from '#src/simulator/attack.ts';
+import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
 import { type Listener, stoppedAt } from './result.ts';
 import { openLab } from './student-lab.ts';
 

@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs, styleText } from 'node:util';
-import { csvText } from '../../client/platform/save-file.ts';
+import { csvText } from '#client/platform/save-file.ts';
 import { type ExerciseOrder, judgeExercise } from './exercise.ts';
 import { RAFT, type Submission, submissionsIn, uniqueNames } from './handed-in.ts';
 import { judge, type Order } from './judge.ts';

@@ -1,8 +1,8 @@
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { sep } from 'node:path';
 import * as v from 'valibot';
-import { LABS } from '../../src/labs/contents.ts';
-import type { ProtocolCode } from '../../client/sandbox/protocol-code.ts';
+import { LABS } from '#src/labs/contents.ts';
+import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
 import { plainText } from './plain-text.ts';
 
 /** Reads the folder with everybody's work. Students choose the names, kinds and sizes of everything in it. */

@@ -1,8 +1,8 @@
-import { onlyAddsRules, passesAlso, play } from '../../src/projects/build-raft/play.ts';
-import { type Attempt, findBroken, type Finding, trySteps } from '../../src/projects/build-raft/search.ts';
-import { STEPS } from '../../src/projects/build-raft/steps.ts';
-import type { NodeId } from '../../src/vocabulary.ts';
-import { BadCode } from '../../client/sandbox/script.ts';
+import { onlyAddsRules, passesAlso, play } from '#src/projects/build-raft/play.ts';
+import { type Attempt, findBroken, type Finding, trySteps } from '#src/projects/build-raft/search.ts';
+import { STEPS } from '#src/projects/build-raft/steps.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import { BadCode } from '#client/sandbox/script.ts';
 import { type Listener, type StepResult, stoppedAt } from './result.ts';
 import { openRaft, type StudentRaft } from './student-raft.ts';
 

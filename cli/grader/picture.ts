@@ -1,8 +1,8 @@
 import { render } from 'svelte/server';
-import type { StoryView } from '../../src/room/story.ts';
-import StoryPicture from '../../client/lesson/StoryPicture.svelte';
-import base from '../../client/ui/base.css?inline';
-import tokens from '../../client/ui/tokens.css?inline';
+import type { StoryView } from '#src/room/story.ts';
+import StoryPicture from '#client/lesson/StoryPicture.svelte';
+import base from '#client/ui/base.css?inline';
+import tokens from '#client/ui/tokens.css?inline';
 import { plainText } from './plain-text.ts';
 
 export interface Told {

@@ -1,5 +1,5 @@
-import type { Finding } from '../../src/projects/build-raft/search.ts';
-import { BadCode } from '../../client/sandbox/script.ts';
+import type { Finding } from '#src/projects/build-raft/search.ts';
+import { BadCode } from '#client/sandbox/script.ts';
 import { dependsOnComputer } from './sandbox.ts';
 
 export interface StepResult {

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { NodeId } from '../../src/vocabulary.ts';
-import { BadCode, PLACE, STUDENTS_FOLDER, toScript } from '../../client/sandbox/script.ts';
-import type { ProtocolCode } from '../../client/sandbox/protocol-code.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import { BadCode, PLACE, STUDENTS_FOLDER, toScript } from '#client/sandbox/script.ts';
+import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
 import { Engine, MAX_MEMORY_MB, type Outside, Thrown } from './quickjs.ts';
 
 /**

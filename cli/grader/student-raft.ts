@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { Cancel } from '../../src/runtime/host.ts';
-import type { Entry, Raft } from '../../src/services/raft/contract.ts';
-import type { NodeId } from '../../src/vocabulary.ts';
+import type { Cancel } from '#src/runtime/host.ts';
+import type { Entry, Raft } from '#src/services/raft/contract.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import guest from './guest/raft.ts?sandboxed';
 import { delaySchema, Sandbox, takes } from './sandbox.ts';
 

@@ -1,10 +1,10 @@
-import { LABS } from '../../src/labs/contents.ts';
-import { STEPS } from '../../src/projects/build-raft/steps.ts';
-import model from '../../src/services/raft/raft.ts?raw';
-import type { ProtocolCode } from '../../client/sandbox/protocol-code.ts';
-import { sourcesOf } from '../../client/sandbox/sources.ts';
+import { LABS } from '#src/labs/contents.ts';
+import { STEPS } from '#src/projects/build-raft/steps.ts';
+import model from '#src/services/raft/raft.ts?raw';
+import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
+import { sourcesOf } from '#client/sandbox/sources.ts';
 import type { ExerciseOrder } from './exercise.ts';
-import beginning from '../../client/write/raft-folder/raft.ts?raw';
+import beginning from '#client/write/raft-folder/raft.ts?raw';
 import { RAFT, type Submission } from './handed-in.ts';
 import type { Order } from './judge.ts';
 

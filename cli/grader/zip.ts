@@ -1,5 +1,5 @@
 import { deflateRawSync } from 'node:zlib';
-import { crc32 } from '../../src/wire/frame.ts';
+import { crc32 } from '#src/wire/frame.ts';
 
 /** So that two builds of the same files are the same: midnight of 1 January 1980. */
 const DATE = 0x21;

@@ -3,8 +3,8 @@ import * as encoding from 'lib0/encoding';
 import { ObservableV2 } from 'lib0/observable';
 import { applyAwarenessUpdate, Awareness, encodeAwarenessUpdate, removeAwarenessStates } from 'y-protocols/awareness';
 import * as Yjs from 'yjs';
-import type { Channel } from '../../src/services/channels/channels.ts';
-import type { Milliseconds, NodeId } from '../../src/vocabulary.ts';
+import type { Channel } from '#src/services/channels/channels.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { type ChannelSource, guarded } from './app-channels.ts';
 
 /** Syncing with the next peer costs a few bytes per author, and fetches missing updates. */

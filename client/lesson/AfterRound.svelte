@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { PUZZLES } from '../../src/labs/puzzles.ts';
+  import { PUZZLES } from '#src/labs/puzzles.ts';
   import type { LessonView } from '../session/snapshots.ts';
   import Button from '../ui/Button.svelte';
   import Puzzle from './Puzzle.svelte';

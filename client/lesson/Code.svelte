@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { shortened } from '../../src/trace/describe-event.ts';
+  import { shortened } from '#src/trace/describe-event.ts';
   import { site } from '../route.ts';
   import type { Fact } from '../session/snapshots.ts';
   import { scrollable } from '../ui/scrollable.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { PUZZLES } from '../../src/labs/puzzles.ts';
+  import { PUZZLES } from '#src/labs/puzzles.ts';
   import { playPuzzle } from '../session/simulator.ts';
   import WhatIf from './WhatIf.svelte';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, type Snippet, untrack } from 'svelte';
   import { fade } from 'svelte/transition';
-  import type { RecordedRound } from '../../src/simulator/recorded-round.ts';
+  import type { RecordedRound } from '#src/simulator/recorded-round.ts';
   import type { RoundResult } from '../session/snapshots.ts';
   import { usualOutcomes } from '../session/simulator.ts';
   import Button from '../ui/Button.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RecordedRound } from '../../src/simulator/recorded-round.ts';
+  import type { RecordedRound } from '#src/simulator/recorded-round.ts';
   import { playAgain } from '../session/simulator.ts';
   import WhatIf from './WhatIf.svelte';
 

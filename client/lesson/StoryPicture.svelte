@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { StoryView } from '../../src/room/story.ts';
+  import type { StoryView } from '#src/room/story.ts';
   import { ticksOf } from '../views/spacetime/clock.ts';
   import { layoutOf, MARK } from './story-layout.ts';
 

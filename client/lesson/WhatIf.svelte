@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { AnyPuzzle } from '../../src/labs/puzzle.ts';
-  import type { MessageFault } from '../../src/simulator/steering.ts';
-  import type { WhatIf } from '../../src/simulator/what-if.ts';
+  import type { AnyPuzzle } from '#src/labs/puzzle.ts';
+  import type { MessageFault } from '#src/simulator/steering.ts';
+  import type { WhatIf } from '#src/simulator/what-if.ts';
   import Button from '../ui/Button.svelte';
   import { alignStories } from './align-stories.ts';
   import StoryPicture from './StoryPicture.svelte';

@@ -1,5 +1,5 @@
 import type { Rows } from '../platform/save-file.ts';
-import type { Measurement } from '../../src/room/lesson.ts';
+import type { Measurement } from '#src/room/lesson.ts';
 import type { PlayedRound } from '../session/snapshots.ts';
 
 /** A measurement, as the class reads it. */

@@ -1,5 +1,5 @@
-import type { StoryView } from '../../src/room/story.ts';
-import type { Milliseconds } from '../../src/vocabulary.ts';
+import type { StoryView } from '#src/room/story.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 import { type Arrow, arrowsOf, type Layout, type Point } from '../views/spacetime/arrows.ts';
 
 /** A narrow page has the names above the rows, and the captions below the picture. */

@@ -1,6 +1,6 @@
-import type { StoryView } from '../../src/room/story.ts';
-import type { MessageFault } from '../../src/simulator/steering.ts';
-import type { WhatIf } from '../../src/simulator/what-if.ts';
+import type { StoryView } from '#src/room/story.ts';
+import type { MessageFault } from '#src/simulator/steering.ts';
+import type { WhatIf } from '#src/simulator/what-if.ts';
 import type { PlayAgain, PlayedAgain } from '../session/simulator.ts';
 
 interface Round {

@@ -1,6 +1,6 @@
-import type { RoomCode } from '../../src/vocabulary.ts';
-import type { Path } from '../../src/wire/link-messages.ts';
-import type { IceAdvice } from '../../src/wire/signaling-messages.ts';
+import type { RoomCode } from '#src/vocabulary.ts';
+import type { Path } from '#src/wire/link-messages.ts';
+import type { IceAdvice } from '#src/wire/signaling-messages.ts';
 import { findsAddress } from '../platform/find-address.ts';
 import { iceServersFor } from '../platform/ice.ts';
 import { lobby } from './lobby.ts';

@@ -1,5 +1,5 @@
-import { ROOM_ENDED_TEXT, ROOM_FULL_TEXT, ROOM_LOCKED_TEXT } from '../../src/wire/refusals.ts';
-import { parseRoomCode } from '../../src/vocabulary.ts';
+import { ROOM_ENDED_TEXT, ROOM_FULL_TEXT, ROOM_LOCKED_TEXT } from '#src/wire/refusals.ts';
+import { parseRoomCode } from '#src/vocabulary.ts';
 import { site } from '../route.ts';
 import type { LobbyActions } from './lobby.ts';
 

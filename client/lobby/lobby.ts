@@ -1,8 +1,8 @@
 import { type Outcome, site } from '../route.ts';
 import * as v from 'valibot';
-import { roomCodeSchema } from '../../src/wire/signaling-messages.ts';
+import { roomCodeSchema } from '#src/wire/signaling-messages.ts';
 import { saveClassmateCount } from '../session/teacher/classmate-count.ts';
-import type { RoomCode } from '../../src/vocabulary.ts';
+import type { RoomCode } from '#src/vocabulary.ts';
 
 export interface LobbyActions {
   setClassmateCount(room: RoomCode, classmates: number): void;

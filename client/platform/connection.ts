@@ -1,8 +1,8 @@
 import SimplePeer, { type SimplePeerSignal } from 'simple-peer';
-import type { Milliseconds } from '../../src/vocabulary.ts';
-import type { SendOutcome } from '../../src/wire/lane.ts';
-import type { Path } from '../../src/wire/link-messages.ts';
-import type { Signal } from '../../src/wire/signaling-messages.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
+import type { SendOutcome } from '#src/wire/lane.ts';
+import type { Path } from '#src/wire/link-messages.ts';
+import type { Signal } from '#src/wire/signaling-messages.ts';
 
 /**
  * One attempt to connect to another tab and, if it succeeds, the connection, with three lanes. No other file knows

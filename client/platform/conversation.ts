@@ -1,5 +1,5 @@
-import type { NodeId, RoomCode } from '../../src/vocabulary.ts';
-import { chunksOf, type Lane, MAX_CARRIED_BYTES, Reassembler, type SendOutcome } from '../../src/wire/lane.ts';
+import type { NodeId, RoomCode } from '#src/vocabulary.ts';
+import { chunksOf, type Lane, MAX_CARRIED_BYTES, Reassembler, type SendOutcome } from '#src/wire/lane.ts';
 import {
   decodeLinkMessage,
   encodeLinkMessage,
@@ -7,8 +7,8 @@ import {
   type LinkMessage,
   type Path,
   type Rung,
-} from '../../src/wire/link-messages.ts';
-import type { Member } from '../../src/wire/signaling-messages.ts';
+} from '#src/wire/link-messages.ts';
+import type { Member } from '#src/wire/signaling-messages.ts';
 import { type AttemptSignal, type CloseReason, Connection, type ConnectionLane } from './connection.ts';
 import { FairShare } from './fair-share.ts';
 import type { Timers } from './timers.ts';

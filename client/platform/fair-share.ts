@@ -1,4 +1,4 @@
-import type { Milliseconds } from '../../src/vocabulary.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 import type { Timers } from './timers.ts';
 
 /** A neighbour may take half of the tab's time. The rest is for the page, which never stands still, and for others. */

@@ -1,4 +1,4 @@
-import type { Milliseconds } from '../../src/vocabulary.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 
 /** An answer takes milliseconds. The rest is enough to resend a lost packet four times. */
 const TIMEOUT_MS: Milliseconds = 5_000;

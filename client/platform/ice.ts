@@ -1,4 +1,4 @@
-import type { IceAdvice } from '../../src/wire/signaling-messages.ts';
+import type { IceAdvice } from '#src/wire/signaling-messages.ts';
 
 /**
  * Our own servers, at the hostname that this page used, and those that the site adds. No others are contacted: a school

@@ -1,12 +1,12 @@
 import * as v from 'valibot';
-import type { Admission } from '../../src/room/control-plane.ts';
-import type { Seals } from '../../src/room/seals.ts';
-import { TicketSigner } from '../../src/room/tickets.ts';
-import type { Signer } from '../../src/runtime/environment.ts';
-import { idOfKey, KeyPair, SECRET_KEY_BYTES } from '../../src/runtime/key-pair.ts';
-import type { Incarnation, NodeId } from '../../src/vocabulary.ts';
-import { fromBase64, toBase64 } from '../../src/wire/base64.ts';
-import { type Member, nameSchema, nodeIdSchema } from '../../src/wire/signaling-messages.ts';
+import type { Admission } from '#src/room/control-plane.ts';
+import type { Seals } from '#src/room/seals.ts';
+import { TicketSigner } from '#src/room/tickets.ts';
+import type { Signer } from '#src/runtime/environment.ts';
+import { idOfKey, KeyPair, SECRET_KEY_BYTES } from '#src/runtime/key-pair.ts';
+import type { Incarnation, NodeId } from '#src/vocabulary.ts';
+import { fromBase64, toBase64 } from '#src/wire/base64.ts';
+import { type Member, nameSchema, nodeIdSchema } from '#src/wire/signaling-messages.ts';
 import type { Timers } from './timers.ts';
 import { randomBytes, randomHex } from './random.ts';
 
@@ -90,7 +90,7 @@ export class IdentityHolder implements Signer {
 
   /** Call it before `seal` and `hasSealed`. Their library is too large for a tab's first load. */
   async loadSeals(): Promise<void> {
-    this.#makeSeals = (await import('../../src/room/seals.ts')).Seals;
+    this.#makeSeals = (await import('#src/room/seals.ts')).Seals;
   }
 
   /** Whether the server has admitted that member to this room. */

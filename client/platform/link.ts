@@ -1,8 +1,8 @@
-import type { Cancel } from '../../src/runtime/host.ts';
-import type { Incarnation, Milliseconds, NodeId, RoomCode } from '../../src/vocabulary.ts';
-import type { Lane, SendOutcome } from '../../src/wire/lane.ts';
-import type { ByeReason, LinkMessage, Path, Rung } from '../../src/wire/link-messages.ts';
-import type { Member, Signal } from '../../src/wire/signaling-messages.ts';
+import type { Cancel } from '#src/runtime/host.ts';
+import type { Incarnation, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
+import type { Lane, SendOutcome } from '#src/wire/lane.ts';
+import type { ByeReason, LinkMessage, Path, Rung } from '#src/wire/link-messages.ts';
+import type { Member, Signal } from '#src/wire/signaling-messages.ts';
 import type { AttemptSignal, CloseReason } from './connection.ts';
 import { Conversation, type ManagementMessage, type Shares, sharesOf } from './conversation.ts';
 import type { Pacer } from './pacer.ts';

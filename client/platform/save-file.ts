@@ -1,4 +1,4 @@
-import type { RoomCode } from '../../src/vocabulary.ts';
+import type { RoomCode } from '#src/vocabulary.ts';
 
 /** By then, the browser has saved the file, however large it is. */
 const KEPT_MS = 60_000;

@@ -1,13 +1,13 @@
 import { io, type Socket } from 'socket.io-client';
 import { site, type TabLink } from '../route.ts';
-import type { ActAnswer, Admission, ServerToTab, TabToServer } from '../../src/room/control-plane.ts';
-import { MAX_CHANGE_CHARACTERS, type NetworkChange, type NetworkDocument } from '../../src/room/document.ts';
-import type { NodeAct } from '../../src/network/node-condition.ts';
-import { challengeOf } from '../../src/room/tickets.ts';
-import type { KeyPair } from '../../src/runtime/key-pair.ts';
-import type { Milliseconds, NodeId, RoomCode } from '../../src/vocabulary.ts';
-import { toBase64 } from '../../src/wire/base64.ts';
-import { TOO_LARGE_TEXT } from '../../src/wire/refusals.ts';
+import type { ActAnswer, Admission, ServerToTab, TabToServer } from '#src/room/control-plane.ts';
+import { MAX_CHANGE_CHARACTERS, type NetworkChange, type NetworkDocument } from '#src/room/document.ts';
+import type { NodeAct } from '#src/network/node-condition.ts';
+import { challengeOf } from '#src/room/tickets.ts';
+import type { KeyPair } from '#src/runtime/key-pair.ts';
+import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
+import { toBase64 } from '#src/wire/base64.ts';
+import { TOO_LARGE_TEXT } from '#src/wire/refusals.ts';
 import type {
   Answer,
   Enter,
@@ -17,7 +17,7 @@ import type {
   RoomInfo,
   Settings,
   Signal,
-} from '../../src/wire/signaling-messages.ts';
+} from '#src/wire/signaling-messages.ts';
 import type { SignalPost } from './mesh.ts';
 
 /** On a LAN, an answer takes a few milliseconds. */

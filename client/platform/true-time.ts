@@ -1,4 +1,4 @@
-import type { Milliseconds } from '../../src/vocabulary.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 
 /** Unaffected by faults of the node's clocks. */
 export function trueTime(): Milliseconds {

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { AnyLabTypes, LabProtocol } from '../../src/labs/lab.ts';
-import { reportedSchema } from '../../src/labs/round.ts';
-import type { NodeId } from '../../src/vocabulary.ts';
+import type { AnyLabTypes, LabProtocol } from '#src/labs/lab.ts';
+import { reportedSchema } from '#src/labs/round.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 
 /** The network silently drops invalid messages. This throws, so that a protocol's author notices. */
 export function checkMessage(

@@ -1,6 +1,6 @@
-import type { AnyLab } from '../../src/labs/lab.ts';
-import { type StudentHost, studentHost } from '../../src/projects/build-raft/ask-until.ts';
-import type { Player, Raft } from '../../src/services/raft/contract.ts';
+import type { AnyLab } from '#src/labs/lab.ts';
+import { type StudentHost, studentHost } from '#src/projects/build-raft/ask-until.ts';
+import type { Player, Raft } from '#src/services/raft/contract.ts';
 import { countTurn, EndlessLoop, restartTurns, insertTurnCounters } from './guard.ts';
 import { linkLab } from './link.ts';
 import { type CodeProblem, type ProtocolCode, RAFT_FILE } from './protocol-code.ts';

@@ -1,4 +1,4 @@
-import type { Cancel } from '../../src/runtime/host.ts';
+import type { Cancel } from '#src/runtime/host.ts';
 import { problemOf } from './compile.ts';
 import { restartTurns } from './guard.ts';
 import type { Call, FromPlayer, ToPlayer } from './player-messages.ts';

@@ -1,4 +1,4 @@
-import type { Cancel } from '../../src/runtime/host.ts';
+import type { Cancel } from '#src/runtime/host.ts';
 import type { FromPlayer, ToPlayer } from './player-messages.ts';
 import type { CodeProblem } from './protocol-code.ts';
 import type { Sandbox } from './sandbox.ts';

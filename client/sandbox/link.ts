@@ -1,6 +1,6 @@
 import * as valibot from 'valibot';
-import type { AnyLab, AnyLabTypes, LabProtocol } from '../../src/labs/lab.ts';
-import type { NodeId } from '../../src/vocabulary.ts';
+import type { AnyLab, AnyLabTypes, LabProtocol } from '#src/labs/lab.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import { checkMessage, checkReport } from './check-calls.ts';
 
 /** Files outside its own folder that a lab may import. */

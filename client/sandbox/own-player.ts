@@ -1,6 +1,6 @@
-import type { AnyLab, AnyLabTypes, LabHost, Player } from '../../src/labs/lab.ts';
-import type { SigningKeys } from '../../src/labs/lab-node.ts';
-import type { NodeId } from '../../src/vocabulary.ts';
+import type { AnyLab, AnyLabTypes, LabHost, Player } from '#src/labs/lab.ts';
+import type { SigningKeys } from '#src/labs/lab-node.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import { checkMessage, checkReport } from './check-calls.ts';
 import { type Deeds, type Line, type LineOptions, openLine } from './line.ts';
 import type { Call, PlayOrder } from './player-messages.ts';

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { checkedAnswer, checkedLog, checkedQuestion } from '../../src/projects/build-raft/checked-messages.ts';
-import type { Host, Messages, Persisted, Player, Raft } from '../../src/services/raft/contract.ts';
-import type { NodeId } from '../../src/vocabulary.ts';
+import { checkedAnswer, checkedLog, checkedQuestion } from '#src/projects/build-raft/checked-messages.ts';
+import type { Host, Messages, Persisted, Player, Raft } from '#src/services/raft/contract.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import { type Deeds, type Line, type LineOptions, openLine } from './line.ts';
 import type { RaftPlayOrder } from './player-messages.ts';
 import { Sandbox } from './sandbox.ts';

@@ -1,6 +1,6 @@
-import type { SigningKeys } from '../../src/labs/lab-node.ts';
-import type { Host as RaftHost } from '../../src/services/raft/contract.ts';
-import type { Json, Milliseconds, NodeId } from '../../src/vocabulary.ts';
+import type { SigningKeys } from '#src/labs/lab-node.ts';
+import type { Host as RaftHost } from '#src/services/raft/contract.ts';
+import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { ProtocolCode } from './protocol-code.ts';
 
 /** Messages between a node and the student's code in its sandbox. */

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { storySchema } from '../../src/room/story.ts';
-import type { Finding } from '../../src/projects/build-raft/search.ts';
-import type { Break, Verdict } from '../../src/simulator/attack.ts';
-import type { MessageFault } from '../../src/simulator/steering.ts';
-import type { SimulatedRound } from '../../src/simulator/what-if.ts';
+import { storySchema } from '#src/room/story.ts';
+import type { Finding } from '#src/projects/build-raft/search.ts';
+import type { Break, Verdict } from '#src/simulator/attack.ts';
+import type { MessageFault } from '#src/simulator/steering.ts';
+import type { SimulatedRound } from '#src/simulator/what-if.ts';
 
 /** Students' code could send anything instead of a report, so the page checks each one. */
 

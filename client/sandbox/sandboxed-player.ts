@@ -1,6 +1,6 @@
-import type { AnyLabTypes, LabHost } from '../../src/labs/lab.ts';
-import { isSignatureOf, signatureOf } from '../../src/labs/signer.ts';
-import type { NodeId } from '../../src/vocabulary.ts';
+import type { AnyLabTypes, LabHost } from '#src/labs/lab.ts';
+import { isSignatureOf, signatureOf } from '#src/labs/signer.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import { compileLab } from './compile.ts';
 import { InsideLine } from './inside-line.ts';
 import type { PlayOrder } from './player-messages.ts';

@@ -1,4 +1,4 @@
-import type { Milliseconds } from '../../src/vocabulary.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 
 /** Limits a node's events per second, and allows bursts. Both ends keep count. */
 export class Allowance {

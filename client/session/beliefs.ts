@@ -1,6 +1,6 @@
-import type { Verdict } from '../../src/services/membership/member.ts';
-import type { NodeId } from '../../src/vocabulary.ts';
-import type { Report } from '../../src/wire/link-messages.ts';
+import type { Verdict } from '#src/services/membership/member.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import type { Report } from '#src/wire/link-messages.ts';
 import { remembered } from './remembered.ts';
 import type { Beliefs, ObservedNode } from './snapshots.ts';
 

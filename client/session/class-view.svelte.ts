@@ -1,5 +1,5 @@
-import type { TraceIndex } from '../../src/trace/trace-index.ts';
-import type { Milliseconds, RoomCode } from '../../src/vocabulary.ts';
+import type { TraceIndex } from '#src/trace/trace-index.ts';
+import type { Milliseconds, RoomCode } from '#src/vocabulary.ts';
 import { trueTime } from '../platform/true-time.ts';
 import { Observer } from './teacher/observer.ts';
 import { Publisher } from './publisher.ts';

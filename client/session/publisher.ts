@@ -1,4 +1,4 @@
-import type { Milliseconds } from '../../src/vocabulary.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 import { randomUnit } from '../platform/random.ts';
 
 /** How often to redraw durations that grow without any event, such as a node's silence. */

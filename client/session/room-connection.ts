@@ -1,10 +1,10 @@
-import type { ActAnswer, Admission } from '../../src/room/control-plane.ts';
-import { type NetworkDocument, UNTOUCHED } from '../../src/room/document.ts';
-import type { NodeAct } from '../../src/network/node-condition.ts';
-import type { Cancel } from '../../src/runtime/host.ts';
-import type { Milliseconds, NodeId } from '../../src/vocabulary.ts';
-import type { RefusalCode } from '../../src/wire/refusals.ts';
-import type { Member, Present, Refusal, RoomInfo, Signal } from '../../src/wire/signaling-messages.ts';
+import type { ActAnswer, Admission } from '#src/room/control-plane.ts';
+import { type NetworkDocument, UNTOUCHED } from '#src/room/document.ts';
+import type { NodeAct } from '#src/network/node-condition.ts';
+import type { Cancel } from '#src/runtime/host.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { RefusalCode } from '#src/wire/refusals.ts';
+import type { Member, Present, Refusal, RoomInfo, Signal } from '#src/wire/signaling-messages.ts';
 import { animalName } from '../platform/animals.ts';
 import { webRtcSupported } from '../platform/connection.ts';
 import { iceServersFor } from '../platform/ice.ts';

@@ -1,18 +1,18 @@
-import type { Assumptions, Ending } from '../../src/labs/pick-your-model/assumptions.ts';
-import { labNamed } from '../../src/labs/contents.ts';
-import { PUZZLES } from '../../src/labs/puzzles.ts';
-import type { Lesson } from '../../src/room/lesson.ts';
-import type { StoryView } from '../../src/room/story.ts';
-import type { Outcomes } from '../../src/simulator/lab-proof.ts';
-import { runOf } from '../../src/simulator/models/run.ts';
-import type { PlayedPuzzle } from '../../src/simulator/puzzle.ts';
-import type { RecordedRound } from '../../src/simulator/recorded-round.ts';
-import type { MessageFault } from '../../src/simulator/steering.ts';
-import type { WhatIf } from '../../src/simulator/what-if.ts';
-import { storyOfRun } from '../../src/simulator/models/story.ts';
-import { recordingOf } from '../../src/simulator/recording.ts';
-import type { TraceEvent } from '../../src/trace/event.ts';
-import type { Milliseconds } from '../../src/vocabulary.ts';
+import type { Assumptions, Ending } from '#src/labs/pick-your-model/assumptions.ts';
+import { labNamed } from '#src/labs/contents.ts';
+import { PUZZLES } from '#src/labs/puzzles.ts';
+import type { Lesson } from '#src/room/lesson.ts';
+import type { StoryView } from '#src/room/story.ts';
+import type { Outcomes } from '#src/simulator/lab-proof.ts';
+import { runOf } from '#src/simulator/models/run.ts';
+import type { PlayedPuzzle } from '#src/simulator/puzzle.ts';
+import type { RecordedRound } from '#src/simulator/recorded-round.ts';
+import type { MessageFault } from '#src/simulator/steering.ts';
+import type { WhatIf } from '#src/simulator/what-if.ts';
+import { storyOfRun } from '#src/simulator/models/story.ts';
+import { recordingOf } from '#src/simulator/recording.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 
 export type Task = { readonly id: number } & (Run | Class | Again | Puzzle);
 
@@ -48,13 +48,13 @@ async function playPuzzle({ puzzleOf, changes, before }: Puzzle): Promise<Played
   const [lab, puzzle, simulator] = await Promise.all([
     labNamed(puzzleOf),
     PUZZLES.get(puzzleOf)?.(),
-    import('../../src/simulator/puzzle.ts'),
+    import('#src/simulator/puzzle.ts'),
   ]);
   return lab && puzzle ? simulator.playPuzzle(puzzle.default, lab, changes, before) : null;
 }
 
 async function playAgain({ lab: name, recorded, changes, before }: Again): Promise<WhatIf | null> {
-  const [lab, { repeat }] = await Promise.all([labNamed(name), import('../../src/simulator/what-if.ts')]);
+  const [lab, { repeat }] = await Promise.all([labNamed(name), import('#src/simulator/what-if.ts')]);
   return lab && repeat(lab, recorded, changes, before ?? []);
 }
 
@@ -63,7 +63,7 @@ const MAX_ROUNDS = 100;
 const MAX_PLAYING_MS: Milliseconds = 8_000;
 
 async function outcomesOf({ lab: name, settings, nodes }: Class): Promise<Outcomes | null> {
-  const [lab, { usualOutcomes }] = await Promise.all([labNamed(name), import('../../src/simulator/lab-proof.ts')]);
+  const [lab, { usualOutcomes }] = await Promise.all([labNamed(name), import('#src/simulator/lab-proof.ts')]);
   const end = performance.now() + MAX_PLAYING_MS;
   return lab && usualOutcomes(lab, settings, nodes, MAX_ROUNDS, () => performance.now() > end);
 }

@@ -1,11 +1,11 @@
-import type { Assumptions, Ending } from '../../src/labs/pick-your-model/assumptions.ts';
-import type { StoryView } from '../../src/room/story.ts';
-import type { Outcomes } from '../../src/simulator/lab-proof.ts';
-import type { Milliseconds } from '../../src/vocabulary.ts';
+import type { Assumptions, Ending } from '#src/labs/pick-your-model/assumptions.ts';
+import type { StoryView } from '#src/room/story.ts';
+import type { Outcomes } from '#src/simulator/lab-proof.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 import { trueTime } from '../platform/true-time.ts';
-import type { RecordedRound } from '../../src/simulator/recorded-round.ts';
-import type { MessageFault } from '../../src/simulator/steering.ts';
-import type { WhatIf } from '../../src/simulator/what-if.ts';
+import type { RecordedRound } from '#src/simulator/recorded-round.ts';
+import type { MessageFault } from '#src/simulator/steering.ts';
+import type { WhatIf } from '#src/simulator/what-if.ts';
 import type { Again, Class, Puzzle, Run, Task } from './simulator-worker.ts';
 
 /** The page's simulator, in a worker. Simulated students share it. */

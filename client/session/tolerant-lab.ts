@@ -1,5 +1,5 @@
-import { labNamed } from '../../src/labs/contents.ts';
-import type { AnyLab } from '../../src/labs/lab.ts';
+import { labNamed } from '#src/labs/contents.ts';
+import type { AnyLab } from '#src/labs/lab.ts';
 
 export async function fetchLab(name: string): Promise<AnyLab | null> {
   const lab = await labNamed(name).catch(() => {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Milliseconds } from '../../src/vocabulary.ts';
+  import type { Milliseconds } from '#src/vocabulary.ts';
   import type { TeacherActions, TeacherSnapshot } from '../session/snapshots.ts';
   import ConfirmButton from '../ui/ConfirmButton.svelte';
   import { lookOfObserved } from '../views/marks/node-look.ts';

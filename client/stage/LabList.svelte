@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { CHAPTERS, LABS } from '../../src/labs/contents.ts';
+  import { CHAPTERS, LABS } from '#src/labs/contents.ts';
   import type { LessonActions, TeacherSnapshot } from '../session/snapshots.ts';
   import Button from '../ui/Button.svelte';
   import LessonDownloads from './LessonDownloads.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { LABS } from '../../src/labs/contents.ts';
+  import { LABS } from '#src/labs/contents.ts';
   import Code from '../lesson/Code.svelte';
   import DotsView from '../lesson/Dots.svelte';
   import { figure, rightOf } from '../lesson/figures.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { LinkState } from '../../src/wire/link-messages.ts';
+  import type { LinkState } from '#src/wire/link-messages.ts';
   import type { ObservedLink } from '../session/snapshots.ts';
   import { duration, PATH_WORDS } from '../views/words.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { NodeAct } from '../../src/network/node-condition.ts';
-  import type { NodeId } from '../../src/vocabulary.ts';
+  import type { NodeAct } from '#src/network/node-condition.ts';
+  import type { NodeId } from '#src/vocabulary.ts';
   import type { SceneNode } from '../session/scene.ts';
   import Button from '../ui/Button.svelte';
   import NumberField from '../ui/NumberField.svelte';

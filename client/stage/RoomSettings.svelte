@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { MAX_CAPACITY, MAX_NAME_LENGTH } from '../../src/wire/signaling-limits.ts';
-  import type { RoomInfo, Settings } from '../../src/wire/signaling-messages.ts';
+  import { MAX_CAPACITY, MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
+  import type { RoomInfo, Settings } from '#src/wire/signaling-messages.ts';
   import { MAX_CLASSMATES } from '../session/teacher/classmate-count.ts';
   import type { TeacherActions } from '../session/snapshots.ts';
   import { site } from '../route.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { NodeId } from '../../src/vocabulary.ts';
+  import type { NodeId } from '#src/vocabulary.ts';
   import Code from '../lesson/Code.svelte';
   import type { ClassSnapshot } from '../session/class-view.svelte.ts';
   import type { TeacherLessonView } from '../session/snapshots.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy, type Snippet, untrack } from 'svelte';
   import { innerWidth } from 'svelte/reactivity/window';
-  import { type Milliseconds, parseNodeId } from '../../src/vocabulary.ts';
+  import { type Milliseconds, parseNodeId } from '#src/vocabulary.ts';
   import type { ClassSnapshot } from '../session/class-view.svelte.ts';
   import type { TeacherLessonView } from '../session/snapshots.ts';
   import Later from '../ui/Later.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RoomChoices } from '../../src/room/choices.ts';
+  import type { RoomChoices } from '#src/room/choices.ts';
   import type { TeacherActions } from '../session/snapshots.ts';
   import Button from '../ui/Button.svelte';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { site } from '../route.ts';
   import { onDestroy } from 'svelte';
-  import type { Milliseconds } from '../../src/vocabulary.ts';
+  import type { Milliseconds } from '#src/vocabulary.ts';
   import type { ClassSnapshot } from '../session/class-view.svelte.ts';
   import type { TeacherActions, TeacherSnapshot } from '../session/snapshots.ts';
   import Button from '../ui/Button.svelte';

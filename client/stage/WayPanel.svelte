@@ -2,7 +2,7 @@
   import Button from '../ui/Button.svelte';
   import Choice from '../ui/Choice.svelte';
   import NumberField from '../ui/NumberField.svelte';
-  import type { Rule } from '../../src/network/link-rule.ts';
+  import type { Rule } from '#src/network/link-rule.ts';
   import { ruleWords } from '../views/rule-words.ts';
   import { Edits } from './edits.svelte.ts';
   import type { NetworkTools } from './network-tools.svelte.ts';

@@ -1,10 +1,10 @@
-import { ValueOverTime } from '../../src/trace/by-time.ts';
-import type { TraceEvent } from '../../src/trace/event.ts';
-import { MAX_COUNTED_NODES } from '../../src/trace/metrics.ts';
-import { tickOf } from '../../src/trace/timeline.ts';
-import type { NoteEvent, TraceIndex } from '../../src/trace/trace-index.ts';
-import type { Milliseconds, NodeId } from '../../src/vocabulary.ts';
-import { RaftInvariants, raftNoteOf, type RaftViolation } from '../../src/services/raft/invariants.ts';
+import { ValueOverTime } from '#src/trace/by-time.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import { MAX_COUNTED_NODES } from '#src/trace/metrics.ts';
+import { tickOf } from '#src/trace/timeline.ts';
+import type { NoteEvent, TraceIndex } from '#src/trace/trace-index.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { RaftInvariants, raftNoteOf, type RaftViolation } from '#src/services/raft/invariants.ts';
 
 /** A group that is broken breaks a rule with every entry: the first ones say why. */
 export const MAX_FINDINGS = 100;

@@ -1,7 +1,7 @@
-import type { Rule } from '../../src/network/link-rule.ts';
-import type { NetworkChange } from '../../src/room/document.ts';
-import type { NodeAct } from '../../src/network/node-condition.ts';
-import type { NodeId } from '../../src/vocabulary.ts';
+import type { Rule } from '#src/network/link-rule.ts';
+import type { NetworkChange } from '#src/room/document.ts';
+import type { NodeAct } from '#src/network/node-condition.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import type { TeacherActions } from '../session/snapshots.ts';
 
 export interface LinkDirection {

@@ -1,5 +1,5 @@
-import type { NodeId } from '../../src/vocabulary.ts';
-import type { RulesDocument } from '../../src/network/link-rule.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import type { RulesDocument } from '#src/network/link-rule.ts';
 import { rulesOf } from '../session/scene.ts';
 import type { PartitionStyle } from '../session/snapshots.ts';
 import { groupsOf } from '../views/mesh/drawn-mesh.ts';

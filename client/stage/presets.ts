@@ -1,5 +1,5 @@
-import type { Milliseconds, NodeId } from '../../src/vocabulary.ts';
-import type { Rule } from '../../src/network/link-rule.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Rule } from '#src/network/link-rule.ts';
 import { bothWays, applyRule, directionsOf, type RuleOf, type Step, type LinkDirection } from './network-steps.ts';
 
 export interface Target {

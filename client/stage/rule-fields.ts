@@ -5,8 +5,8 @@ import {
   MAX_QUEUE_BYTES,
   MIN_BYTES_PER_SECOND,
   type Rule,
-} from '../../src/network/link-rule.ts';
-import { MAX_DRIFT_PPM, MAX_PAUSE_MS, MAX_SLOW_MS, MAX_WALL_OFFSET_MS } from '../../src/network/node-condition.ts';
+} from '#src/network/link-rule.ts';
+import { MAX_DRIFT_PPM, MAX_PAUSE_MS, MAX_SLOW_MS, MAX_WALL_OFFSET_MS } from '#src/network/node-condition.ts';
 import type { Field } from '../ui/field.ts';
 import type { Condition } from '../views/rule-words.ts';
 

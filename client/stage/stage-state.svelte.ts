@@ -1,5 +1,5 @@
-import type { TraceEvent } from '../../src/trace/event.ts';
-import type { NodeId } from '../../src/vocabulary.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import type { TeacherLessonView } from '../session/snapshots.ts';
 import { linkKey } from '../views/mesh/drawn.ts';
 import type { LinkDirection } from './network-steps.ts';

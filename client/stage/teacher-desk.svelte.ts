@@ -1,5 +1,5 @@
-import { LABS } from '../../src/labs/contents.ts';
-import type { NodeId } from '../../src/vocabulary.ts';
+import { LABS } from '#src/labs/contents.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import type { TeacherActions, TeacherSnapshot } from '../session/snapshots.ts';
 import { Announcer } from '../ui/announcer.svelte.ts';
 import { shortcut } from '../ui/shortcut.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import type { RoomCode } from '../../src/vocabulary.ts';
+  import type { RoomCode } from '#src/vocabulary.ts';
   import { GodView, liveMotion } from '../session/class-view.svelte.ts';
   import { StageState } from '../stage/stage-state.svelte.ts';
   import Stage from '../stage/Stage.svelte';

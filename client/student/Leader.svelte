@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { LEAST_WAIT_MS } from '../../src/trace/election-notes.ts';
+  import { LEAST_WAIT_MS } from '#src/trace/election-notes.ts';
   import type { StudentSnapshot } from '../session/snapshots.ts';
   import { leaderSentence } from './about-me.ts';
 

@@ -1,4 +1,4 @@
-import type { Milliseconds } from '../../src/vocabulary.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 import { linkedTo } from '../session/student/arrival.ts';
 import type { StudentSnapshot } from '../session/snapshots.ts';
 import { listOf } from '../ui/list.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Rung } from '../../src/wire/link-messages.ts';
+  import type { Rung } from '#src/wire/link-messages.ts';
   import { LADDER } from './words.ts';
 
   interface Props {

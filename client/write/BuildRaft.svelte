@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { STEPS } from '../../src/projects/build-raft/steps.ts';
+  import { STEPS } from '#src/projects/build-raft/steps.ts';
   import StoryPicture from '../lesson/StoryPicture.svelte';
   import WhatIf from '../lesson/WhatIf.svelte';
   import { saveFile } from '../platform/save-file.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { LABS } from '../../src/labs/contents.ts';
-  import { PUZZLES } from '../../src/labs/puzzles.ts';
-  import type { Verdict } from '../../src/simulator/attack.ts';
+  import { LABS } from '#src/labs/contents.ts';
+  import { PUZZLES } from '#src/labs/puzzles.ts';
+  import type { Verdict } from '#src/simulator/attack.ts';
   import StoryPicture from '../lesson/StoryPicture.svelte';
   import Puzzle from '../lesson/Puzzle.svelte';
   import WhatIf from '../lesson/WhatIf.svelte';

@@ -1,4 +1,4 @@
-import type { Beginnings } from '../../src/labs/writing.ts';
+import type { Beginnings } from '#src/labs/writing.ts';
 import { bodiesOf } from '../sandbox/guard.ts';
 import type { ProtocolCode } from '../sandbox/protocol-code.ts';
 

@@ -1,5 +1,5 @@
-import type { Finding } from '../../src/projects/build-raft/search.ts';
-import { STEPS } from '../../src/projects/build-raft/steps.ts';
+import type { Finding } from '#src/projects/build-raft/search.ts';
+import { STEPS } from '#src/projects/build-raft/steps.ts';
 import beginning from './raft-folder/raft.ts?raw';
 import { ownCode, saveOwnCode } from '../sandbox/own-code.ts';
 import {

@@ -1,6 +1,6 @@
-import type { Break, Verdict } from '../../src/simulator/attack.ts';
-import type { MessageFault } from '../../src/simulator/steering.ts';
-import type { SimulatedRound, WhatIf } from '../../src/simulator/what-if.ts';
+import type { Break, Verdict } from '#src/simulator/attack.ts';
+import type { MessageFault } from '#src/simulator/steering.ts';
+import type { SimulatedRound, WhatIf } from '#src/simulator/what-if.ts';
 import { DESCRIPTION_FILES, sourcesOf } from '../sandbox/sources.ts';
 import { type Beginning, beginWith } from './beginnings.ts';
 import { saveOwnCode, ownCode } from '../sandbox/own-code.ts';

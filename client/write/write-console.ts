@@ -1,5 +1,5 @@
-import { assertChanges } from '../../src/simulator/changes.ts';
-import type { MessageFault } from '../../src/simulator/steering.ts';
+import { assertChanges } from '#src/simulator/changes.ts';
+import type { MessageFault } from '#src/simulator/steering.ts';
 import type { Beginning } from './beginnings.ts';
 import type { Workbench } from './workbench.svelte.ts';
 

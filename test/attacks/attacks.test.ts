@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { groupOver, withHash } from '../../src/services/raft/group.ts';
-import { Tree } from '../../src/services/store/tree.ts';
-import type { NodeId } from '../../src/vocabulary.ts';
+import { groupOver, withHash } from '#src/services/raft/group.ts';
+import { Tree } from '#src/services/store/tree.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../support/classroom.ts';
 import { get, put } from '../support/store-tabs.ts';
 import { story } from '../support/story.ts';

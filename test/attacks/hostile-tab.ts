@@ -1,14 +1,14 @@
 import { randomBytes } from 'node:crypto';
 import { encode } from '@msgpack/msgpack';
-import type { VectorEntries } from '../../src/clocks/logical-clocks.ts';
-import { issueTicket, TicketSigner } from '../../src/room/tickets.ts';
-import { KeyPair } from '../../src/runtime/key-pair.ts';
-import type { NodeId, RoomCode } from '../../src/vocabulary.ts';
-import { encodeBody, encodeFrame, type FrameHeader } from '../../src/wire/frame.ts';
-import { chunksOf, LABEL_BYTES, type Lane } from '../../src/wire/lane.ts';
-import { decodeLinkMessage, LINK_VERSION, type LinkMessage } from '../../src/wire/link-messages.ts';
+import type { VectorEntries } from '#src/clocks/logical-clocks.ts';
+import { issueTicket, TicketSigner } from '#src/room/tickets.ts';
+import { KeyPair } from '#src/runtime/key-pair.ts';
+import type { NodeId, RoomCode } from '#src/vocabulary.ts';
+import { encodeBody, encodeFrame, type FrameHeader } from '#src/wire/frame.ts';
+import { chunksOf, LABEL_BYTES, type Lane } from '#src/wire/lane.ts';
+import { decodeLinkMessage, LINK_VERSION, type LinkMessage } from '#src/wire/link-messages.ts';
 import type { Classroom, Student } from '../support/classroom.ts';
-import { callsOther } from '../../client/platform/link.ts';
+import { callsOther } from '#client/platform/link.ts';
 import { until } from '../support/until.ts';
 
 type AnyLane = Lane | 'management';

@@ -1,17 +1,17 @@
 import * as v from 'valibot';
-import { editSchema, type Edit } from '../../src/services/board/edit.ts';
-import { RunLog, signedTextOf as signedHead } from '../../src/services/board/runs.ts';
-import { nextTurn } from '../../src/room/versioned-choice.ts';
-import type { Host } from '../../src/runtime/host.ts';
-import type { Node } from '../../src/runtime/node.ts';
-import type { Protocol } from '../../src/runtime/protocol.ts';
-import type { SentBroadcast } from '../../src/services/gossip/messages.ts';
-import { textOf } from '../../src/services/gossip/store.ts';
-import { withHash } from '../../src/services/raft/group.ts';
-import type { Group } from '../../src/services/raft/messages.ts';
-import { Tree } from '../../src/services/store/tree.ts';
-import type { Milliseconds, NodeId } from '../../src/vocabulary.ts';
-import { encodeBody } from '../../src/wire/frame.ts';
+import { editSchema, type Edit } from '#src/services/board/edit.ts';
+import { RunLog, signedTextOf as signedHead } from '#src/services/board/runs.ts';
+import { nextTurn } from '#src/room/versioned-choice.ts';
+import type { Host } from '#src/runtime/host.ts';
+import type { Node } from '#src/runtime/node.ts';
+import type { Protocol } from '#src/runtime/protocol.ts';
+import type { SentBroadcast } from '#src/services/gossip/messages.ts';
+import { textOf } from '#src/services/gossip/store.ts';
+import { withHash } from '#src/services/raft/group.ts';
+import type { Group } from '#src/services/raft/messages.ts';
+import { Tree } from '#src/services/store/tree.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { encodeBody } from '#src/wire/frame.ts';
 import { extremesOf, Overheard, type Extreme } from './extremes.ts';
 
 interface Definition {

@@ -1,17 +1,17 @@
 import type { GenericSchema } from 'valibot';
-import { boardOf } from '../../src/services/board/board.ts';
-import { channels } from '../../src/services/channels/channels.ts';
-import { gossip } from '../../src/services/gossip/gossip.ts';
-import { membership } from '../../src/services/membership/membership.ts';
-import { groupOver } from '../../src/services/raft/group.ts';
-import { Tree } from '../../src/services/store/tree.ts';
-import { timeSync } from '../../src/services/timesync/time-sync.ts';
-import type { Random } from '../../src/simulator/random.ts';
-import type { RoomCode } from '../../src/vocabulary.ts';
-import { decodeBody, decodeFrame, encodeBody, encodeFrame } from '../../src/wire/frame.ts';
-import { LABEL_BYTES } from '../../src/wire/lane.ts';
-import { linkMessageSchema } from '../../src/wire/link-messages.ts';
-import { checkOf, REFUSED } from '../../src/wire/schema.ts';
+import { boardOf } from '#src/services/board/board.ts';
+import { channels } from '#src/services/channels/channels.ts';
+import { gossip } from '#src/services/gossip/gossip.ts';
+import { membership } from '#src/services/membership/membership.ts';
+import { groupOver } from '#src/services/raft/group.ts';
+import { Tree } from '#src/services/store/tree.ts';
+import { timeSync } from '#src/services/timesync/time-sync.ts';
+import type { Random } from '#src/simulator/random.ts';
+import type { RoomCode } from '#src/vocabulary.ts';
+import { decodeBody, decodeFrame, encodeBody, encodeFrame } from '#src/wire/frame.ts';
+import { LABEL_BYTES } from '#src/wire/lane.ts';
+import { linkMessageSchema } from '#src/wire/link-messages.ts';
+import { checkOf, REFUSED } from '#src/wire/schema.ts';
 
 /**
  * Almost valid messages, made from real ones. A link closes after a few that are unreadable, so most of these still

@@ -1,10 +1,10 @@
 import * as automerge from '@automerge/automerge';
-import { AutomergeEngine } from '../../src/merge/automerge/automerge-engine.ts';
-import type { EngineName, Operation } from '../../src/merge/engine.ts';
-import { type EngineFactory, OUR_ENGINES } from '../../src/merge/engines.ts';
-import { keyOf, type BoardAction, type Intent, type Replica, type ReplicaKey } from '../../src/merge/intent.ts';
-import { YjsEngine } from '../../src/merge/yjs/yjs-engine.ts';
-import { Random } from '../../src/simulator/random.ts';
+import { AutomergeEngine } from '#src/merge/automerge/automerge-engine.ts';
+import type { EngineName, Operation } from '#src/merge/engine.ts';
+import { type EngineFactory, OUR_ENGINES } from '#src/merge/engines.ts';
+import { keyOf, type BoardAction, type Intent, type Replica, type ReplicaKey } from '#src/merge/intent.ts';
+import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
+import { Random } from '#src/simulator/random.ts';
 import { testNodeId } from '../support/node-ids.ts';
 
 /**

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { Server, type Socket as ServerSocket } from 'socket.io';
 import { io, type Socket } from 'socket.io-client';
-import type { NodeId, RoomCode } from '../../src/vocabulary.ts';
+import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import { newIdentity, proofOf } from '../support/entering.ts';
 import { Child, cpuMs, play } from './child.ts';
 import { type Bar, compare, type Row } from './section.ts';
@@ -143,7 +143,7 @@ function megabytes(): number {
 
 /** Our complete server, only without its rate limits. */
 async function ours(redis?: string) {
-  const { startServer } = await import('../../signaling/server.ts');
+  const { startServer } = await import('#signaling/server.ts');
   const data = mkdtempSync(join(tmpdir(), 'netsplit-bench-'));
   process.on('exit', () => rmSync(data, { recursive: true, force: true }));
   const unlimited = { burst: 1e9, perSecond: 1e9 };

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
-import { MAX_CLASSMATES } from '../../client/session/teacher/classmate-count.ts';
+import { MAX_CLASSMATES } from '#client/session/teacher/classmate-count.ts';
 import { launchBrowser, writeWrapper, NAMING_HELPER } from '../support/browser.ts';
 import buildPages from '../support/built-client.ts';
 import { percentile } from '../support/percentile.ts';

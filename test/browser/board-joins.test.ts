@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { FETCH_AGAIN_MS } from '../../client/session/student/optional-protocols.ts';
-import { ENGINES } from '../../src/merge/engine.ts';
+import { FETCH_AGAIN_MS } from '#client/session/student/optional-protocols.ts';
+import { ENGINES } from '#src/merge/engine.ts';
 import { Classroom, fullMesh, type Student } from '../support/classroom.ts';
 import { holds } from '../support/until.ts';
 

@@ -1,7 +1,7 @@
 import { networkInterfaces } from 'node:os';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { lanAddresses } from '../../signaling/addresses.ts';
+import { lanAddresses } from '#signaling/addresses.ts';
 import { concludes, openCheck } from '../support/check-pages.ts';
 import { Classroom } from '../support/classroom.ts';
 import { Lan, whyNoLan, WITHOUT_RELAY } from '../support/lan.ts';

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { parseRoomCode } from '../../src/vocabulary.ts';
-import { MAX_CAPACITY } from '../../src/wire/signaling-limits.ts';
+import { parseRoomCode } from '#src/vocabulary.ts';
+import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
 import { tab, verdict } from '../signaling/support.ts';
 import { Classroom } from '../support/classroom.ts';
 import { until } from '../support/until.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { MAX_SUSPICION_MS } from '../../src/services/membership/beliefs.ts';
-import { PAUSE_THRESHOLD_MS } from '../../src/runtime/node.ts';
+import { MAX_SUSPICION_MS } from '#src/services/membership/beliefs.ts';
+import { PAUSE_THRESHOLD_MS } from '#src/runtime/node.ts';
 import { BrowserProcesses } from '../support/browser-processes.ts';
 import { launchBrowser } from '../support/browser.ts';
 import { Classroom, fullMesh, studentIn } from '../support/classroom.ts';

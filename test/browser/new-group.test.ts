@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { turnOf } from '../../src/room/versioned-choice.ts';
-import type { NodeId } from '../../src/vocabulary.ts';
+import { turnOf } from '#src/room/versioned-choice.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../support/classroom.ts';
 import { ElectingTabs } from '../support/electing-tabs.ts';
 import { rendererOf } from '../support/renderer.ts';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
-import type { History, Operation, Outcome } from '../../src/checkers/history.ts';
-import { keyValueModel, registerModel, type CellAction } from '../../src/checkers/models.ts';
-import { parseKeyValueHistory, parseRegisterHistory } from '../../src/checkers/parse-history.ts';
-import * as words from '../../src/checkers/write-history.ts';
+import type { History, Operation, Outcome } from '#src/checkers/history.ts';
+import { keyValueModel, registerModel, type CellAction } from '#src/checkers/models.ts';
+import { parseKeyValueHistory, parseRegisterHistory } from '#src/checkers/parse-history.ts';
+import * as words from '#src/checkers/write-history.ts';
 
 export type CellOperation = Operation<CellAction>;
 type CellHistory = History<CellAction>;

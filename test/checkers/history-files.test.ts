@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { History } from '../../src/checkers/history.ts';
-import { checkLinearizability } from '../../src/checkers/linearizability.ts';
-import type { CellAction } from '../../src/checkers/models.ts';
+import type { History } from '#src/checkers/history.ts';
+import { checkLinearizability } from '#src/checkers/linearizability.ts';
+import type { CellAction } from '#src/checkers/models.ts';
 import { tries } from '../support/tries.ts';
 import { anyHistory, KEY_VALUE, parsed, REGISTER, type CellOperation } from './histories.ts';
 

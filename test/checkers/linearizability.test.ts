@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Outcome } from '../../src/checkers/history.ts';
-import { checkLinearizability } from '../../src/checkers/linearizability.ts';
-import { keyValueModel, registerModel, type Cell, type CellAction } from '../../src/checkers/models.ts';
+import type { Outcome } from '#src/checkers/history.ts';
+import { checkLinearizability } from '#src/checkers/linearizability.ts';
+import { keyValueModel, registerModel, type Cell, type CellAction } from '#src/checkers/models.ts';
 import { tries } from '../support/tries.ts';
 import { anyHistory, isLinearizable, KEY_VALUE, knownAt, REGISTER, type CellOperation } from './histories.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { checkCausalDelivery, type Broadcast } from '../../src/checkers/causal-delivery.ts';
+import { checkCausalDelivery, type Broadcast } from '#src/checkers/causal-delivery.ts';
 import { testNodeId } from '../support/node-ids.ts';
 
 describe('causal delivery', () => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import type { TraceEvent } from '../../src/trace/event.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
 import { Classroom, fullMesh, openLinks, waitForShownState, Student } from '../support/classroom.ts';
 import { story } from '../support/story.ts';
 import { until } from '../support/until.ts';

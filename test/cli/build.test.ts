@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { hashIngredients, isFresh, takePlace } from '../../cli/setup/build.js';
+import { hashIngredients, isFresh, takePlace } from '#cli/setup/build.js';
 import { addFiles, tempFolder } from '../support/temp-folder.ts';
 
 const SOURCE = {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { checkFile } from '../../cli/check-file.ts';
+import { checkFile } from '#cli/check-file.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-check-'));
 afterAll(() => rmSync(folder, { recursive: true }));

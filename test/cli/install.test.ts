@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { assertNodeVersion, installMissing, LaunchError, missingPackages } from '../../cli/setup/install.js';
+import { assertNodeVersion, installMissing, LaunchError, missingPackages } from '#cli/setup/install.js';
 import { addFiles, tempFolder } from '../support/temp-folder.ts';
 
 const MANIFEST = JSON.stringify({ engines: { node: '>=20.19' } });

@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { parseCommand, parseIceServers } from '../../cli/start-options.ts';
+import { parseCommand, parseIceServers } from '#cli/start-options.ts';
 import { startTestServer } from '../support/server.ts';
 import { tries } from '../support/tries.ts';
 import { classroom, freeze, openRoom, serve, tab, verdict } from '../signaling/support.ts';

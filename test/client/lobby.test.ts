@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { LobbyForm } from '../../client/lobby/lobby-form.svelte.ts';
-import { site } from '../../client/route.ts';
-import type { FoundRoom } from '../../client/lobby/lobby.ts';
-import type { RoomCode } from '../../src/vocabulary.ts';
-import { REFUSALS } from '../../src/wire/refusals.ts';
+import { LobbyForm } from '#client/lobby/lobby-form.svelte.ts';
+import { site } from '#client/route.ts';
+import type { FoundRoom } from '#client/lobby/lobby.ts';
+import type { RoomCode } from '#src/vocabulary.ts';
+import { REFUSALS } from '#src/wire/refusals.ts';
 
 const CODE = 'K7MHTA' as RoomCode;
 const KEY = '0123456789abcdef0123456789abcdef';

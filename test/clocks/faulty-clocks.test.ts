@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { MAX_RATE_PPM, MonotonicClock, WallClock } from '../../src/clocks/machine-clocks.ts';
+import { MAX_RATE_PPM, MonotonicClock, WallClock } from '#src/clocks/machine-clocks.ts';
 import { DAY, HOUR, TrueTime } from '../support/true-time.ts';
 
 const rates = fc.integer({ min: -MAX_RATE_PPM, max: MAX_RATE_PPM });

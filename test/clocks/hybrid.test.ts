@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { compareHybrid, HybridClock, MAX_AHEAD_MS, MAX_LOGICAL, type HybridTime } from '../../src/clocks/hybrid.ts';
+import { compareHybrid, HybridClock, MAX_AHEAD_MS, MAX_LOGICAL, type HybridTime } from '#src/clocks/hybrid.ts';
 import { TrueTime } from '../support/true-time.ts';
 import { tries } from '../support/tries.ts';
 

@@ -12,7 +12,7 @@ import {
   VectorClock,
   type VectorEntries,
   vectorToJson,
-} from '../../src/clocks/logical-clocks.ts';
+} from '#src/clocks/logical-clocks.ts';
 import { compareVectors } from '../support/compare-vectors.ts';
 import { testNodeId } from '../support/node-ids.ts';
 

@@ -1,7 +1,7 @@
 import { readdirSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import type { Bar, Row, Section } from '../bench/section.ts';
-import { answer, BadQuestion } from '../../cli/usage.ts';
+import { answer, BadQuestion } from '#cli/usage.ts';
 
 /** Every `*.bench.ts` is a section, and prints a table. The exit code is 1 if a bar was missed. */
 

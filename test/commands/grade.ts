@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { bundle } from '../../cli/grader/bundle.ts';
+import { bundle } from '#cli/grader/bundle.ts';
 
 /** `npm run grade`: `cli/grader/grade.ts` as one file, because only the bundler can build the programs that run in QuickJS. */
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-grade-'));

@@ -1,14 +1,14 @@
 import { fileURLToPath } from 'node:url';
-import { installMissing, LaunchError } from '../../cli/setup/install.js';
+import { installMissing, LaunchError } from '#cli/setup/install.js';
 
 /** Installs what's missing, then runs one of these commands. */
 
 const COMMANDS = {
   bench: () => import('./bench.ts'),
-  check: () => import('../../cli/check.ts'),
+  check: () => import('#cli/check.ts'),
   grade: () => import('./grade.ts'),
   pictures: () => import('./pictures.ts'),
-  sim: () => import('../../cli/sim.ts'),
+  sim: () => import('#cli/sim.ts'),
   soak: () => import('./soak.ts'),
 };
 

@@ -16,7 +16,7 @@ import { watch } from '../soak/watch.ts';
 import { whatIf } from '../soak/what-if.ts';
 import { writes } from '../soak/writes.ts';
 import { findOrFetchBrowser } from '../support/find-browser.js';
-import { answer, BadQuestion, whole } from '../../cli/usage.ts';
+import { answer, BadQuestion, whole } from '#cli/usage.ts';
 
 const USAGE = `npm run soak -- NAME [--trials N]
 

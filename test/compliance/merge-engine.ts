@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import type { BoardValue } from '../../src/merge/engine.ts';
-import { idOf, kindOf, MAX_INCREMENT, MAX_POSITION, type BoardAction, type Intent } from '../../src/merge/intent.ts';
-import { YjsEngine } from '../../src/merge/yjs/yjs-engine.ts';
+import type { BoardValue } from '#src/merge/engine.ts';
+import { idOf, kindOf, MAX_INCREMENT, MAX_POSITION, type BoardAction, type Intent } from '#src/merge/intent.ts';
+import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
 import { MergeClass, newcomer, type Edit, type MakeEngine, type Member } from '../support/merge-class.ts';
 import { anyDeed, anySession, play, REPLICAS, shown, type Session } from '../support/merge-session.ts';
 import { tries } from '../support/tries.ts';

@@ -1,9 +1,9 @@
 import * as automerge from '@automerge/automerge';
 import { describe, expect, test } from 'vitest';
-import { AutomergeEngine } from '../../src/merge/automerge/automerge-engine.ts';
-import { ENGINES } from '../../src/merge/engine.ts';
-import { OUR_ENGINES } from '../../src/merge/engines.ts';
-import { YjsEngine } from '../../src/merge/yjs/yjs-engine.ts';
+import { AutomergeEngine } from '#src/merge/automerge/automerge-engine.ts';
+import { ENGINES } from '#src/merge/engine.ts';
+import { OUR_ENGINES } from '#src/merge/engines.ts';
+import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
 import { newcomer, type MakeEngine } from '../support/merge-class.ts';
 import { mergeEngineCompliance } from './merge-engine.ts';
 

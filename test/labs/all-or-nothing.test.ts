@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import lab from '../../src/labs/all-or-nothing/lab.ts';
-import { definitionOf, type LabNode } from '../../src/labs/lab-node.ts';
-import { startingSettings } from '../../src/labs/lab.ts';
-import { assignmentOf, newRound, type Round, RoundState } from '../../src/labs/round.ts';
-import { Cluster } from '../../src/simulator/cluster.ts';
-import type { Json } from '../../src/vocabulary.ts';
+import lab from '#src/labs/all-or-nothing/lab.ts';
+import { definitionOf, type LabNode } from '#src/labs/lab-node.ts';
+import { startingSettings } from '#src/labs/lab.ts';
+import { assignmentOf, newRound, type Round, RoundState } from '#src/labs/round.ts';
+import { Cluster } from '#src/simulator/cluster.ts';
+import type { Json } from '#src/vocabulary.ts';
 
 const [COORDINATOR, ADA, BEN] = [0, 1, 2];
 

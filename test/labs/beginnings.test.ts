@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { compileLab } from '../../client/sandbox/compile.ts';
-import { unreadable } from '../../client/sandbox/guard.ts';
-import { sourcesOf } from '../../client/sandbox/sources.ts';
-import { beginWith } from '../../client/write/beginnings.ts';
-import { LABS } from '../../src/labs/contents.ts';
+import { compileLab } from '#client/sandbox/compile.ts';
+import { unreadable } from '#client/sandbox/guard.ts';
+import { sourcesOf } from '#client/sandbox/sources.ts';
+import { beginWith } from '#client/write/beginnings.ts';
+import { LABS } from '#src/labs/contents.ts';
 
 test.each(LABS)('$name can be written with a bug, and from nothing', async ({ name }) => {
   const builtIn = Object.fromEntries(await sourcesOf(name));

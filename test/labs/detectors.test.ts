@@ -5,7 +5,7 @@ import {
   PhiDetector,
   phiOf,
   type LearningDetector,
-} from '../../src/labs/how-long/detectors.ts';
+} from '#src/labs/how-long/detectors.ts';
 
 const BEAT_MS = 200;
 

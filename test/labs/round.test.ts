@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import lab from '../../src/labs/all-or-nothing/lab.ts';
-import { labNamed, LABS } from '../../src/labs/contents.ts';
-import { nextMove } from '../../src/labs/director.ts';
-import { startingSettings } from '../../src/labs/lab.ts';
-import { groupsOf, groupSizes, newRound, RoundState } from '../../src/labs/round.ts';
-import { Random } from '../../src/simulator/random.ts';
-import type { NodeId } from '../../src/vocabulary.ts';
+import lab from '#src/labs/all-or-nothing/lab.ts';
+import { labNamed, LABS } from '#src/labs/contents.ts';
+import { nextMove } from '#src/labs/director.ts';
+import { startingSettings } from '#src/labs/lab.ts';
+import { groupsOf, groupSizes, newRound, RoundState } from '#src/labs/round.ts';
+import { Random } from '#src/simulator/random.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import { Life } from '../support/life.ts';
 import { testNodeId } from '../support/node-ids.ts';
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { CrdtEngine } from '../../src/merge/crdt/crdt-engine.ts';
-import { idOf, keyOf } from '../../src/merge/intent.ts';
-import { encodeBody } from '../../src/wire/frame.ts';
+import { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
+import { idOf, keyOf } from '#src/merge/intent.ts';
+import { encodeBody } from '#src/wire/frame.ts';
 import { MergeClass, newcomer } from '../support/merge-class.ts';
 import { testNodeId } from '../support/node-ids.ts';
 import { add, atoms, drop, erase, plus, insert, move, remove, seen, set, type } from './deeds.ts';

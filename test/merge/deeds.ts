@@ -1,5 +1,5 @@
-import type { Atom, MergeEngine } from '../../src/merge/engine.ts';
-import type { Kind, Scalar } from '../../src/merge/intent.ts';
+import type { Atom, MergeEngine } from '#src/merge/engine.ts';
+import type { Kind, Scalar } from '#src/merge/intent.ts';
 import type { MergeClass } from '../support/merge-class.ts';
 
 /** Short names for edits. All of them are about the field 'k'. */

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { packed } from '../../src/merge/effect.ts';
-import type { Atom } from '../../src/merge/engine.ts';
-import { idOf, keyOf, type BoardAction, type Intent, type ReplicaKey } from '../../src/merge/intent.ts';
-import { ledgerOf, effectOf, type IntentRecord } from '../../src/merge/ledger.ts';
-import { sentence } from '../../src/merge/sentence.ts';
-import type { NodeId } from '../../src/vocabulary.ts';
+import { packed } from '#src/merge/effect.ts';
+import type { Atom } from '#src/merge/engine.ts';
+import { idOf, keyOf, type BoardAction, type Intent, type ReplicaKey } from '#src/merge/intent.ts';
+import { ledgerOf, effectOf, type IntentRecord } from '#src/merge/ledger.ts';
+import { sentence } from '#src/merge/sentence.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import { testNodeId } from '../support/node-ids.ts';
 import { add, erase, remove, set, type } from './deeds.ts';
 

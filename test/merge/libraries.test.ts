@@ -1,7 +1,7 @@
 import * as automerge from '@automerge/automerge';
 import { describe, expect, test } from 'vitest';
-import { AutomergeEngine } from '../../src/merge/automerge/automerge-engine.ts';
-import { clientOf, YjsEngine } from '../../src/merge/yjs/yjs-engine.ts';
+import { AutomergeEngine } from '#src/merge/automerge/automerge-engine.ts';
+import { clientOf, YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
 import { MergeClass, type MakeEngine, type Member } from '../support/merge-class.ts';
 import { testNodeId } from '../support/node-ids.ts';
 import { add, atoms, drop, erase, plus, insert, move, remove, seen, set, type } from './deeds.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { MAX_AHEAD_MS, MAX_PHYSICAL } from '../../src/clocks/hybrid.ts';
-import { compareStamps, LastWriteWins } from '../../src/merge/lww.ts';
-import { encodeBody } from '../../src/wire/frame.ts';
+import { MAX_AHEAD_MS, MAX_PHYSICAL } from '#src/clocks/hybrid.ts';
+import { compareStamps, LastWriteWins } from '#src/merge/lww.ts';
+import { encodeBody } from '#src/wire/frame.ts';
 import { MergeClass, newcomer, type MakeEngine } from '../support/merge-class.ts';
 import { testNodeId } from '../support/node-ids.ts';
 import { add, atoms, plus, remove, seen, set, type } from './deeds.ts';

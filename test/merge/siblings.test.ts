@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { Siblings } from '../../src/merge/siblings.ts';
-import { MAX_DOUBLED_LENGTH } from '../../src/merge/whole.ts';
+import { Siblings } from '#src/merge/siblings.ts';
+import { MAX_DOUBLED_LENGTH } from '#src/merge/whole.ts';
 import { MergeClass } from '../support/merge-class.ts';
 import { add, atoms, drop, erase, plus, insert, move, remove, seen, set, type } from './deeds.ts';
 

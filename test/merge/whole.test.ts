@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { idOf, keyOf, MAX_POSITION, type BoardAction, type IntentId } from '../../src/merge/intent.ts';
-import { carryOut, Versions, type Pieces } from '../../src/merge/whole.ts';
+import { idOf, keyOf, MAX_POSITION, type BoardAction, type IntentId } from '#src/merge/intent.ts';
+import { carryOut, Versions, type Pieces } from '#src/merge/whole.ts';
 import { testNodeId } from '../support/node-ids.ts';
 import { insert, move, type } from './deeds.ts';
 

@@ -1,7 +1,7 @@
-import type * as channels from '../../src/services/channels/channels.ts';
-import type { ChannelsMessage } from '../../src/services/channels/messages.ts';
-import type { Host } from '../../src/runtime/host.ts';
-import type { NodeId } from '../../src/vocabulary.ts';
+import type * as channels from '#src/services/channels/channels.ts';
+import type { ChannelsMessage } from '#src/services/channels/messages.ts';
+import type { Host } from '#src/runtime/host.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import { wordsOnChannels } from './checks.ts';
 import { textMutant, mutant, type Mutant } from './mutant.ts';
 

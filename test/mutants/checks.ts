@@ -1,7 +1,7 @@
-import type { Protocol, ProtocolDefinition } from '../../src/runtime/protocol.ts';
-import type { Simulation } from '../../src/scenarios/campaign.ts';
-import type { Fault } from '../../src/simulator/fault.ts';
-import type { TraceEvent } from '../../src/trace/event.ts';
+import type { Protocol, ProtocolDefinition } from '#src/runtime/protocol.ts';
+import type { Simulation } from '#src/scenarios/campaign.ts';
+import type { Fault } from '#src/simulator/fault.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
 
 /**
  * Looks for a bug, with or without faults, and returns whether it found one. Its imports must wait until it's
@@ -36,7 +36,7 @@ interface Search {
  */
 export function scenario(name: string, search: Search = {}): Check {
   return searched(name, search, async () => {
-    const { SIMULATIONS } = await import('../../src/scenarios/campaign.ts');
+    const { SIMULATIONS } = await import('#src/scenarios/campaign.ts');
     return SIMULATIONS.find((simulation) => simulation.name === name)!;
   });
 }
@@ -44,7 +44,7 @@ export function scenario(name: string, search: Search = {}): Check {
 /** This scenario's engine needs its library passed in. */
 export function scenarioWithAutomerge(search: Search = {}): Check {
   return searched('board-automerge', search, async () => {
-    const { WITH_AUTOMERGE } = await import('../../src/scenarios/campaign.ts');
+    const { WITH_AUTOMERGE } = await import('#src/scenarios/campaign.ts');
     return WITH_AUTOMERGE.from(await import('@automerge/automerge'));
   });
 }
@@ -88,8 +88,8 @@ export const vectorsAgainstTruth: Check = {
 export const deliveriesOneWay: Check = {
   name: 'deliveries over a link that fails one way',
   async finds(faults) {
-    const { timeSync } = await import('../../src/services/timesync/time-sync.ts');
-    const { Nemesis } = await import('../../src/simulator/nemesis.ts');
+    const { timeSync } = await import('#src/services/timesync/time-sync.ts');
+    const { Nemesis } = await import('#src/simulator/nemesis.ts');
     const { cluster, traces } = await traced(2, timeSync);
     const oneWay: Fault = { kind: 'one-way', at: 0, node: 0, other: 1, forMs: 20_000 };
     new Nemesis(cluster, faults ? [oneWay] : []);
@@ -123,7 +123,7 @@ export const newcomers: Check = {
   name: 'newcomers in a ring',
   async finds() {
     const { OverlayClass } = await import('../support/overlay-class.ts');
-    const { partsOf } = await import('../../src/scenarios/parts.ts');
+    const { partsOf } = await import('#src/scenarios/parts.ts');
     let present = 8;
     const knows = (self: number, other: number) => Math.max(self, other) < present;
     const room = new OverlayClass({ nodes: 24, fullMeshUpTo: 0, activeView: 2, knows });
@@ -153,7 +153,7 @@ export const wordsOnChannels: Check = {
 
 /** A full mesh, and the events of each of its nodes so far. */
 async function traced<Message, P extends Protocol<Message>>(nodes: number, definition: ProtocolDefinition<Message, P>) {
-  const { Cluster } = await import('../../src/simulator/cluster.ts');
+  const { Cluster } = await import('#src/simulator/cluster.ts');
   const events: TraceEvent[] = [];
   const cluster = new Cluster<P>({
     nodes,

@@ -1,5 +1,5 @@
-import type * as linearizability from '../../src/checkers/linearizability.ts';
-import type * as vector from '../../src/clocks/logical-clocks.ts';
+import type * as linearizability from '#src/checkers/linearizability.ts';
+import type * as vector from '#src/clocks/logical-clocks.ts';
 import { deliveriesOneWay, scenario, vectorsAgainstTruth } from './checks.ts';
 import { textMutant, mutant, type Mutant } from './mutant.ts';
 

@@ -1,6 +1,6 @@
-import type * as causal from '../../src/services/gossip/causal.ts';
-import type * as gossip from '../../src/services/gossip/gossip.ts';
-import type * as store from '../../src/services/gossip/store.ts';
+import type * as causal from '#src/services/gossip/causal.ts';
+import type * as gossip from '#src/services/gossip/gossip.ts';
+import type * as store from '#src/services/gossip/store.ts';
 import { scenario } from './checks.ts';
 import { mutant, type Mutant } from './mutant.ts';
 

@@ -1,6 +1,6 @@
-import type { LockMember } from '../../src/scenarios/lock.ts';
-import type { Cluster } from '../../src/simulator/cluster.ts';
-import type { Milliseconds } from '../../src/vocabulary.ts';
+import type { LockMember } from '#src/scenarios/lock.ts';
+import type { Cluster } from '#src/simulator/cluster.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 import type { Check } from './checks.ts';
 
 const LEASE_MS: Milliseconds = 1_000;
@@ -14,9 +14,9 @@ const SETTLED_MS: Milliseconds = 8_000;
 export const setBackAndCutOff: Check = {
   name: 'a holder whose clock is set back, and that is cut off',
   async finds(faults) {
-    const { Cluster: Made } = await import('../../src/simulator/cluster.ts');
-    const { lockScenario } = await import('../../src/scenarios/lock.ts');
-    const { Random } = await import('../../src/simulator/random.ts');
+    const { Cluster: Made } = await import('#src/simulator/cluster.ts');
+    const { lockScenario } = await import('#src/scenarios/lock.ts');
+    const { Random } = await import('#src/simulator/random.ts');
     const cluster: Cluster<LockMember> = new Made<LockMember>({
       nodes: 3,
       seed: 1,

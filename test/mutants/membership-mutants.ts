@@ -1,6 +1,6 @@
-import type * as claims from '../../src/services/membership/messages.ts';
-import type * as membership from '../../src/services/membership/membership.ts';
-import type * as ownStanding from '../../src/services/membership/member.ts';
+import type * as claims from '#src/services/membership/messages.ts';
+import type * as membership from '#src/services/membership/membership.ts';
+import type * as ownStanding from '#src/services/membership/member.ts';
 import { scenario } from './checks.ts';
 import { mutant, type Mutant } from './mutant.ts';
 

@@ -1,7 +1,7 @@
-import { editsOf } from '../../src/services/board/edit.ts';
-import type * as runs from '../../src/services/board/runs.ts';
-import type * as engine from '../../src/merge/engine.ts';
-import type * as log from '../../src/services/board/log.ts';
+import { editsOf } from '#src/services/board/edit.ts';
+import type * as runs from '#src/services/board/runs.ts';
+import type * as engine from '#src/merge/engine.ts';
+import type * as log from '#src/services/board/log.ts';
 import { scenario } from './checks.ts';
 import { mutant, textMutant, type Mutant } from './mutant.ts';
 

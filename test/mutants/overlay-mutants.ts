@@ -1,4 +1,4 @@
-import type * as overlay from '../../src/services/membership/overlay.ts';
+import type * as overlay from '#src/services/membership/overlay.ts';
 import { islandsMeet, newcomers } from './checks.ts';
 import { mutant, type Mutant } from './mutant.ts';
 

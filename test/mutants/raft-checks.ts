@@ -1,7 +1,7 @@
 import type { Check } from './checks.ts';
 
 const load = async () => {
-  const { default: raft } = await import('../../src/services/raft/raft.ts');
+  const { default: raft } = await import('#src/services/raft/raft.ts');
   return { raft, ...(await import('../support/raft-bench.ts')) };
 };
 
@@ -37,7 +37,7 @@ export const memberThatReturns: Check = {
   name: 'a member that leaves its group and comes back',
   async finds(faults) {
     const { StoreClass } = await import('../support/store-class.ts');
-    const { LEADERLESS_MS, withHash } = await import('../../src/services/raft/group.ts');
+    const { LEADERLESS_MS, withHash } = await import('#src/services/raft/group.ts');
     const room = new StoreClass({ nodes: 3 });
     const old = room.of(2).elections.group!;
     const by = { id: room.id(1), life: 1 };
@@ -61,7 +61,7 @@ export const memberThatReturns: Check = {
 export const retryInTheNextGroup: Check = {
   name: 'a command that is retried in the next group',
   async finds(faults) {
-    const { Tree } = await import('../../src/services/store/tree.ts');
+    const { Tree } = await import('#src/services/store/tree.ts');
     const operation = { kind: 'create', path: '/n-', value: null, numbered: true, owner: null, leaseMs: 0 } as const;
     const command = { client: 'c', number: 1, operation };
     const [tree, next] = [new Tree(), new Tree()];

@@ -14,8 +14,8 @@ import {
   partition,
   type Rule,
   rulesDocumentSchema,
-} from '../../src/network/link-rule.ts';
-import type { NodeId } from '../../src/vocabulary.ts';
+} from '#src/network/link-rule.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import { testNodeId } from '../support/node-ids.ts';
 import { rule } from './measure.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { MAX_QUEUE_BYTES } from '../../src/network/link-rule.ts';
-import type { Delay } from '../../src/network/memory.ts';
-import { MAX_FRAME_BYTES } from '../../src/wire/lane.ts';
+import { MAX_QUEUE_BYTES } from '#src/network/link-rule.ts';
+import type { Delay } from '#src/network/memory.ts';
+import { MAX_FRAME_BYTES } from '#src/wire/lane.ts';
 import { rule } from './measure.ts';
 import { Rig } from './rig.ts';
 

@@ -1,12 +1,12 @@
-import type { LinkRule } from '../../src/network/link-rule.ts';
-import { MemoryNetwork, type Delay, type MemoryTransport } from '../../src/network/memory.ts';
-import { UNTOUCHED, type NetworkDocument } from '../../src/room/document.ts';
-import { RuledTransport } from '../../src/network/ruled-transport.ts';
-import type { TransportListener } from '../../src/runtime/environment.ts';
-import { Random } from '../../src/simulator/random.ts';
-import { VirtualTime } from '../../src/simulator/virtual-time.ts';
-import type { Milliseconds, NodeId } from '../../src/vocabulary.ts';
-import type { Lane, SendOutcome } from '../../src/wire/lane.ts';
+import type { LinkRule } from '#src/network/link-rule.ts';
+import { MemoryNetwork, type Delay, type MemoryTransport } from '#src/network/memory.ts';
+import { UNTOUCHED, type NetworkDocument } from '#src/room/document.ts';
+import { RuledTransport } from '#src/network/ruled-transport.ts';
+import type { TransportListener } from '#src/runtime/environment.ts';
+import { Random } from '#src/simulator/random.ts';
+import { VirtualTime } from '#src/simulator/virtual-time.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Lane, SendOutcome } from '#src/wire/lane.ts';
 import { testNodeId } from '../support/node-ids.ts';
 
 interface HeardFrame {

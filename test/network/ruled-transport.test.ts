@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { MAX_QUEUE_BYTES } from '../../src/network/link-rule.ts';
-import { type NetworkDocument } from '../../src/room/document.ts';
-import { GRACE_MS, labelled, MAX_UNREAD_BYTES } from '../../src/network/ruled-transport.ts';
+import { MAX_QUEUE_BYTES } from '#src/network/link-rule.ts';
+import { type NetworkDocument } from '#src/room/document.ts';
+import { GRACE_MS, labelled, MAX_UNREAD_BYTES } from '#src/network/ruled-transport.ts';
 import { testNodeId } from '../support/node-ids.ts';
 import { tries } from '../support/tries.ts';
 import { errorOf, rule } from './measure.ts';

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { cosineOfTurn, drawLatency, exponential, naturalLog } from '../../src/network/distribution.ts';
-import type { Rule } from '../../src/network/link-rule.ts';
-import { type Fate, MAX_FLIPPED_BITS, Shaper } from '../../src/network/shaper.ts';
-import { Random } from '../../src/simulator/random.ts';
-import type { Lane } from '../../src/wire/lane.ts';
+import { cosineOfTurn, drawLatency, exponential, naturalLog } from '#src/network/distribution.ts';
+import type { Rule } from '#src/network/link-rule.ts';
+import { type Fate, MAX_FLIPPED_BITS, Shaper } from '#src/network/shaper.ts';
+import { Random } from '#src/simulator/random.ts';
+import type { Lane } from '#src/wire/lane.ts';
 import { tries } from '../support/tries.ts';
 import { errorOf, mean } from './measure.ts';
 

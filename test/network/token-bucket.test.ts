@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type Bandwidth, TokenBucket } from '../../src/network/shaper.ts';
+import { type Bandwidth, TokenBucket } from '#src/network/shaper.ts';
 
 /** 50 bytes per millisecond. */
 const lineOf = (more: Partial<Bandwidth> = {}) => new TokenBucket({ ...LINE, ...more }, 0);

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { compileRaft } from '../../client/sandbox/compile.ts';
-import { type Finding, findBroken } from '../../src/projects/build-raft/search.ts';
+import { compileRaft } from '#client/sandbox/compile.ts';
+import { type Finding, findBroken } from '#src/projects/build-raft/search.ts';
 
 /** What students get wrong when they build Raft. Each bug replaces a text of the class's own, which must be there once. */
 

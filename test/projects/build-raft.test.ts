@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { compileRaft } from '../../client/sandbox/compile.ts';
-import { onlyAddsRules, passesAlso, play } from '../../src/projects/build-raft/play.ts';
-import { STEPS } from '../../src/projects/build-raft/steps.ts';
-import { findBroken } from '../../src/projects/build-raft/search.ts';
+import { compileRaft } from '#client/sandbox/compile.ts';
+import { onlyAddsRules, passesAlso, play } from '#src/projects/build-raft/play.ts';
+import { STEPS } from '#src/projects/build-raft/steps.ts';
+import { findBroken } from '#src/projects/build-raft/search.ts';
 import { tries } from '../support/tries.ts';
 import { BUGS, brokenBy, MODEL, NEVER_BACKS_UP, ONLY_ELECTS, RARE, withBug } from './bugs.ts';
 

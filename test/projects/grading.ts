@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { bundle } from '../../cli/grader/bundle.ts';
+import { bundle } from '#cli/grader/bundle.ts';
 import { tempFolder } from '../support/temp-folder.ts';
 
 /** Starts the grader and `try.mjs` as people do. `GRADE_NODE=/path/to/node` chooses the Node.js that runs them. */

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { judge, type Order } from '../../cli/grader/judge.ts';
-import { ProgressBar } from '../../cli/grader/progress.ts';
-import type { StepResult } from '../../cli/grader/result.ts';
-import { openRaft } from '../../cli/grader/student-raft.ts';
-import { csvText } from '../../client/platform/save-file.ts';
-import { compileRaft } from '../../client/sandbox/compile.ts';
-import { play } from '../../src/projects/build-raft/play.ts';
-import { STEPS } from '../../src/projects/build-raft/steps.ts';
+import { judge, type Order } from '#cli/grader/judge.ts';
+import { ProgressBar } from '#cli/grader/progress.ts';
+import type { StepResult } from '#cli/grader/result.ts';
+import { openRaft } from '#cli/grader/student-raft.ts';
+import { csvText } from '#client/platform/save-file.ts';
+import { compileRaft } from '#client/sandbox/compile.ts';
+import { play } from '#src/projects/build-raft/play.ts';
+import { STEPS } from '#src/projects/build-raft/steps.ts';
 import { MODEL, ONLY_ELECTS, withBug } from './bugs.ts';
 import { also, SUBMISSIONS } from './submissions.ts';
 

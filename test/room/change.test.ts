@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import type { LinkRule } from '../../src/network/link-rule.ts';
-import { applyChange } from '../../src/room/change.ts';
+import type { LinkRule } from '#src/network/link-rule.ts';
+import { applyChange } from '#src/room/change.ts';
 import {
   MAX_DOCUMENT_CHARACTERS,
   networkChangeSchema,
@@ -10,12 +10,12 @@ import {
   UNTOUCHED,
   type NetworkChange,
   type NetworkDocument,
-} from '../../src/room/document.ts';
-import type { NodeCondition } from '../../src/network/node-condition.ts';
-import { DEFAULT_CHOICES, type SomeChoices } from '../../src/room/choices.ts';
-import { MAX_RULES } from '../../src/network/link-rule.ts';
-import type { NodeId } from '../../src/vocabulary.ts';
-import { NO_LESSON } from '../../src/room/lesson.ts';
+} from '#src/room/document.ts';
+import type { NodeCondition } from '#src/network/node-condition.ts';
+import { DEFAULT_CHOICES, type SomeChoices } from '#src/room/choices.ts';
+import { MAX_RULES } from '#src/network/link-rule.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import { NO_LESSON } from '#src/room/lesson.ts';
 import { testNodeId } from '../support/node-ids.ts';
 import { rule } from '../network/measure.ts';
 

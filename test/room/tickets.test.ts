@@ -1,13 +1,13 @@
 import { randomBytes } from 'node:crypto';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { nativeEd25519 } from '../../signaling/native-ed25519.ts';
-import { Seals } from '../../src/room/seals.ts';
-import { issueTicket, TicketSigner } from '../../src/room/tickets.ts';
-import { idOfKey, KeyPair } from '../../src/runtime/key-pair.ts';
-import { isNodeId } from '../../src/vocabulary.ts';
-import { toBase64 } from '../../src/wire/base64.ts';
-import { MAX_PROOF_BYTES } from '../../src/wire/schema.ts';
+import { nativeEd25519 } from '#signaling/native-ed25519.ts';
+import { Seals } from '#src/room/seals.ts';
+import { issueTicket, TicketSigner } from '#src/room/tickets.ts';
+import { idOfKey, KeyPair } from '#src/runtime/key-pair.ts';
+import { isNodeId } from '#src/vocabulary.ts';
+import { toBase64 } from '#src/wire/base64.ts';
+import { MAX_PROOF_BYTES } from '#src/wire/schema.ts';
 
 /** The server signs with Node's Ed25519 and tabs with a library's, so these tests also show that the two agree. */
 const ROOM = new KeyPair(randomBytes(32), nativeEd25519);

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { MAX_TITLE_LENGTH, type NetworkChange, networkChangeSchema, UNTOUCHED } from '../../src/room/document.ts';
-import { nodeActSchema } from '../../src/network/node-condition.ts';
-import { titleOfChange, whatIsWrong } from '../../src/room/titles.ts';
-import type { NodeId } from '../../src/vocabulary.ts';
+import { MAX_TITLE_LENGTH, type NetworkChange, networkChangeSchema, UNTOUCHED } from '#src/room/document.ts';
+import { nodeActSchema } from '#src/network/node-condition.ts';
+import { titleOfChange, whatIsWrong } from '#src/room/titles.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import { testNodeId } from '../support/node-ids.ts';
 import { rule } from '../network/measure.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { Asking, MAX_REMEMBERED, RETRY_MS } from '../../src/runtime/asking.ts';
-import { VirtualTime } from '../../src/simulator/virtual-time.ts';
-import type { NodeId } from '../../src/vocabulary.ts';
+import { Asking, MAX_REMEMBERED, RETRY_MS } from '#src/runtime/asking.ts';
+import { VirtualTime } from '#src/simulator/virtual-time.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import { testNodeId } from '../support/node-ids.ts';
 
 const [A, B, C] = [testNodeId(1), testNodeId(2), testNodeId(3)];

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { GARBAGE_LIMIT, GARBAGE_WINDOW_MS, QUARANTINE_MS } from '../../src/runtime/inbox.ts';
-import { parseRoomCode } from '../../src/vocabulary.ts';
-import { MAX_FRAME_BYTES } from '../../src/wire/lane.ts';
+import { GARBAGE_LIMIT, GARBAGE_WINDOW_MS, QUARANTINE_MS } from '#src/runtime/inbox.ts';
+import { parseRoomCode } from '#src/vocabulary.ts';
+import { MAX_FRAME_BYTES } from '#src/wire/lane.ts';
 import { frameFrom, loneNode } from '../support/lone-node.ts';
 import { testNodeId } from '../support/node-ids.ts';
 

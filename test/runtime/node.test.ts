@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { countInLife } from '../../src/clocks/logical-clocks.ts';
-import { Node } from '../../src/runtime/node.ts';
-import { decodeFrame } from '../../src/wire/frame.ts';
-import { MAX_FRAME_BYTES } from '../../src/wire/lane.ts';
+import { countInLife } from '#src/clocks/logical-clocks.ts';
+import { Node } from '#src/runtime/node.ts';
+import { decodeFrame } from '#src/wire/frame.ts';
+import { MAX_FRAME_BYTES } from '#src/wire/lane.ts';
 import { echo, frameFrom, loneNode, TestEnvironment } from '../support/lone-node.ts';
 import { TEST_ROOM, testNodeId } from '../support/node-ids.ts';
 import { SlowDisk } from '../support/slow-disk.ts';

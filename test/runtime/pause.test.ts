@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { MAX_FROZEN_BYTES, PAUSE_THRESHOLD_MS } from '../../src/runtime/node.ts';
+import { MAX_FROZEN_BYTES, PAUSE_THRESHOLD_MS } from '#src/runtime/node.ts';
 import { type EchoProtocol, frameFrom, loneNode } from '../support/lone-node.ts';
 import { testNodeId } from '../support/node-ids.ts';
 

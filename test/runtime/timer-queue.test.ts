@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { TimerQueue, type Timer } from '../../src/runtime/timer-queue.ts';
+import { TimerQueue, type Timer } from '#src/runtime/timer-queue.ts';
 
 test('TIMER-1 timers come out by deadline, equal ones as they were made, whatever is added and cancelled', () => {
   const steps = fc.array(

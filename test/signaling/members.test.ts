@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { DEFAULT_LIMITS } from '../../signaling/limits.ts';
-import { DEFAULT_ROOM_NAME } from '../../signaling/stored-room.ts';
-import { UNTOUCHED } from '../../src/room/document.ts';
-import { TicketSigner } from '../../src/room/tickets.ts';
-import { fromBase64 } from '../../src/wire/base64.ts';
-import { MAX_CAPACITY } from '../../src/wire/signaling-limits.ts';
+import { DEFAULT_LIMITS } from '#signaling/limits.ts';
+import { DEFAULT_ROOM_NAME } from '#signaling/stored-room.ts';
+import { UNTOUCHED } from '#src/room/document.ts';
+import { TicketSigner } from '#src/room/tickets.ts';
+import { fromBase64 } from '#src/wire/base64.ts';
+import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
 import { proofOf } from '../support/entering.ts';
 import { classroom, openRoom, serve, serveAll, settled, tab, verdict } from './support.ts';
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { Attempts } from '../../signaling/attempts.ts';
-import { DEFAULT_LIMITS } from '../../signaling/limits.ts';
-import { type Claim, Room } from '../../signaling/room.ts';
-import { afterRestart, newRoom, type StoredRoom } from '../../signaling/stored-room.ts';
-import type { RoomCode } from '../../src/vocabulary.ts';
-import { MAX_ONLOOKERS, MAX_TEACHERS } from '../../src/wire/signaling-limits.ts';
+import { Attempts } from '#signaling/attempts.ts';
+import { DEFAULT_LIMITS } from '#signaling/limits.ts';
+import { type Claim, Room } from '#signaling/room.ts';
+import { afterRestart, newRoom, type StoredRoom } from '#signaling/stored-room.ts';
+import type { RoomCode } from '#src/vocabulary.ts';
+import { MAX_ONLOOKERS, MAX_TEACHERS } from '#src/wire/signaling-limits.ts';
 import { testNodeId } from '../support/node-ids.ts';
 
 /** One room, without sockets. Time only passes when a test says so. */

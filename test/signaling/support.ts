@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { io, type Socket } from 'socket.io-client';
 import { afterAll, onTestFinished } from 'vitest';
-import type { Admission, ServerToTab } from '../../src/room/control-plane.ts';
-import type { NetworkDocument } from '../../src/room/document.ts';
-import type { NodeId, RoomCode } from '../../src/vocabulary.ts';
-import type { RefusalCode } from '../../src/wire/refusals.ts';
-import type { Answer } from '../../src/wire/signaling-messages.ts';
-import { startServer, type ServerOptions, type SignalingServer } from '../../signaling/server.ts';
+import type { Admission, ServerToTab } from '#src/room/control-plane.ts';
+import type { NetworkDocument } from '#src/room/document.ts';
+import type { NodeId, RoomCode } from '#src/vocabulary.ts';
+import type { RefusalCode } from '#src/wire/refusals.ts';
+import type { Answer } from '#src/wire/signaling-messages.ts';
+import { startServer, type ServerOptions, type SignalingServer } from '#signaling/server.ts';
 import { type Identity, newIdentity, proofOf } from '../support/entering.ts';
 
 /** Real servers and real sockets on loopback. Everything is closed at the end. */

@@ -1,11 +1,11 @@
 import { availableParallelism } from 'node:os';
 import { expect, test } from 'vitest';
-import { openLab } from '../../cli/grader/student-lab.ts';
-import { sourcesOf } from '../../client/sandbox/sources.ts';
-import { beginWith } from '../../client/write/beginnings.ts';
-import { labNamed, LABS } from '../../src/labs/contents.ts';
-import { type AnyLab, startingSettings } from '../../src/labs/lab.ts';
-import { playRound } from '../../src/simulator/lab-round.ts';
+import { openLab } from '#cli/grader/student-lab.ts';
+import { sourcesOf } from '#client/sandbox/sources.ts';
+import { beginWith } from '#client/write/beginnings.ts';
+import { labNamed, LABS } from '#src/labs/contents.ts';
+import { type AnyLab, startingSettings } from '#src/labs/lab.ts';
+import { playRound } from '#src/simulator/lab-round.ts';
 import { BUGS, MODEL, RARE, withBug } from '../projects/bugs.ts';
 import { grade } from '../projects/grading.ts';
 import { SUBMISSIONS } from '../projects/submissions.ts';

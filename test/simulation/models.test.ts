@@ -7,11 +7,11 @@ import {
   isLive,
   isSafe,
   type Assumptions,
-} from '../../src/labs/pick-your-model/assumptions.ts';
-import { RUNS } from '../../src/labs/pick-your-model/trials.ts';
-import { storySchema } from '../../src/room/story.ts';
-import { runOf } from '../../src/simulator/models/run.ts';
-import { storyOfRun } from '../../src/simulator/models/story.ts';
+} from '#src/labs/pick-your-model/assumptions.ts';
+import { RUNS } from '#src/labs/pick-your-model/trials.ts';
+import { storySchema } from '#src/room/story.ts';
+import { runOf } from '#src/simulator/models/run.ts';
+import { storyOfRun } from '#src/simulator/models/story.ts';
 import { tries } from '../support/tries.ts';
 
 const ALL: readonly Assumptions[] = ALGORITHMS.flatMap((algorithm) =>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { LABS } from '../../src/labs/contents.ts';
-import { startingSettings } from '../../src/labs/lab.ts';
-import { repeat } from '../../src/simulator/what-if.ts';
+import { LABS } from '#src/labs/contents.ts';
+import { startingSettings } from '#src/labs/lab.ts';
+import { repeat } from '#src/simulator/what-if.ts';
 import { recordRound } from '../support/record-round.ts';
 
 const ROUNDS = 10;

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { LABS } from '../../src/labs/contents.ts';
-import board from '../../src/labs/the-shared-board/lab.ts';
-import { startingSettings } from '../../src/labs/lab.ts';
-import { measuredForTheory } from '../../src/labs/measure.ts';
-import { isOff } from '../../src/simulator/lab-proof.ts';
-import { playRound } from '../../src/simulator/lab-round.ts';
+import { LABS } from '#src/labs/contents.ts';
+import board from '#src/labs/the-shared-board/lab.ts';
+import { startingSettings } from '#src/labs/lab.ts';
+import { measuredForTheory } from '#src/labs/measure.ts';
+import { isOff } from '#src/simulator/lab-proof.ts';
+import { playRound } from '#src/simulator/lab-round.ts';
 
 const NODES = 150;
 

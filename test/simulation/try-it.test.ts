@@ -1,10 +1,10 @@
 import { afterAll, expect, test } from 'vitest';
-import { compileLab } from '../../client/sandbox/compile.ts';
-import { sourcesOf } from '../../client/sandbox/sources.ts';
-import { beginWith } from '../../client/write/beginnings.ts';
-import { LABS } from '../../src/labs/contents.ts';
-import { Attack } from '../../src/simulator/attack.ts';
-import { whatIf } from '../../src/simulator/what-if.ts';
+import { compileLab } from '#client/sandbox/compile.ts';
+import { sourcesOf } from '#client/sandbox/sources.ts';
+import { beginWith } from '#client/write/beginnings.ts';
+import { LABS } from '#src/labs/contents.ts';
+import { Attack } from '#src/simulator/attack.ts';
+import { whatIf } from '#src/simulator/what-if.ts';
 import { changed, type Exercise, EXERCISES } from '../write/exercises.ts';
 import { SUBTLE_MISTAKES } from '../write/subtle-mistakes.ts';
 

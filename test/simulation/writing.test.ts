@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { beginWith } from '../../client/write/beginnings.ts';
-import { compileLab } from '../../client/sandbox/compile.ts';
-import { sourcesOf } from '../../client/sandbox/sources.ts';
-import { LABS } from '../../src/labs/contents.ts';
-import { Attack } from '../../src/simulator/attack.ts';
-import { proveLab } from '../../src/simulator/lab-proof.ts';
+import { beginWith } from '#client/write/beginnings.ts';
+import { compileLab } from '#client/sandbox/compile.ts';
+import { sourcesOf } from '#client/sandbox/sources.ts';
+import { LABS } from '#src/labs/contents.ts';
+import { Attack } from '#src/simulator/attack.ts';
+import { proveLab } from '#src/simulator/lab-proof.ts';
 
 /** Tries more and more seeds, until the bug shows. So few never make a correct protocol look wrong. */
 const SEEDS = [4, 12, 40];

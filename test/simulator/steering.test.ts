@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import didItArrive from '../../src/labs/did-it-arrive/lab.ts';
-import allOrNothing from '../../src/labs/all-or-nothing/lab.ts';
-import oneLockForAll from '../../src/labs/one-lock-for-all/lab.ts';
-import { type AnyLab, startingSettings } from '../../src/labs/lab.ts';
-import { type Conditions, playRound } from '../../src/simulator/lab-round.ts';
-import type { MessageFault, SentMessage } from '../../src/simulator/steering.ts';
+import didItArrive from '#src/labs/did-it-arrive/lab.ts';
+import allOrNothing from '#src/labs/all-or-nothing/lab.ts';
+import oneLockForAll from '#src/labs/one-lock-for-all/lab.ts';
+import { type AnyLab, startingSettings } from '#src/labs/lab.ts';
+import { type Conditions, playRound } from '#src/simulator/lab-round.ts';
+import type { MessageFault, SentMessage } from '#src/simulator/steering.ts';
 
 function messagesOf(lab: AnyLab, some: object, faults: readonly MessageFault[], more: Partial<Conditions> = {}) {
   const conditions = { nodes: 4, notesLost: 0, trouble: null, faults, ...more };

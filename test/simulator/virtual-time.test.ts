@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { MemoryDisk } from '../../src/simulator/machine.ts';
-import { Random } from '../../src/simulator/random.ts';
-import { VirtualTime } from '../../src/simulator/virtual-time.ts';
+import { MemoryDisk } from '#src/simulator/machine.ts';
+import { Random } from '#src/simulator/random.ts';
+import { VirtualTime } from '#src/simulator/virtual-time.ts';
 
 describe('time', () => {
   test('SIM-1 it stands at each call’s own moment, and at the end where it was told to stop', () => {

@@ -1,7 +1,7 @@
-import { LABS } from '../../src/labs/contents.ts';
-import { isDone } from '../../src/services/store/commands.ts';
-import type { AcquireOutcome } from '../../src/services/store/lock.ts';
-import type { NodeId, Milliseconds } from '../../src/vocabulary.ts';
+import { LABS } from '#src/labs/contents.ts';
+import { isDone } from '#src/services/store/commands.ts';
+import type { AcquireOutcome } from '#src/services/store/lock.ts';
+import type { NodeId, Milliseconds } from '#src/vocabulary.ts';
 import { Classroom, withoutFrames, type Student } from '../support/classroom.ts';
 import { hostNodes } from '../support/crowd.ts';
 import { lessonOf, playToTheEnd } from '../support/played-lab.ts';

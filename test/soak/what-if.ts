@@ -1,7 +1,7 @@
-import { LABS } from '../../src/labs/contents.ts';
-import { shuffled } from '../../src/runtime/shuffled.ts';
-import type { MessageFault } from '../../src/simulator/steering.ts';
-import type { WhatIf } from '../../src/simulator/what-if.ts';
+import { LABS } from '#src/labs/contents.ts';
+import { shuffled } from '#src/runtime/shuffled.ts';
+import type { MessageFault } from '#src/simulator/steering.ts';
+import type { WhatIf } from '#src/simulator/what-if.ts';
 import { Classroom } from '../support/classroom.ts';
 import { playLab } from '../support/played-lab.ts';
 import { Teacher } from '../support/teacher.ts';

@@ -1,11 +1,11 @@
-import { nameOf, RoomConnection } from '../../client/session/room-connection.ts';
-import { Reporter } from '../../client/session/student/reporter.ts';
-import { type Telemetry, telemetryOf } from '../../client/session/student/telemetry.ts';
-import { MAX_CLOCK_ENTRIES } from '../../src/clocks/logical-clocks.ts';
-import { nextTo } from '../../src/services/membership/overlay.ts';
-import type { Happening } from '../../src/trace/event.ts';
-import { Recorder } from '../../src/trace/recorder.ts';
-import type { NodeId, RoomCode } from '../../src/vocabulary.ts';
+import { nameOf, RoomConnection } from '#client/session/room-connection.ts';
+import { Reporter } from '#client/session/student/reporter.ts';
+import { type Telemetry, telemetryOf } from '#client/session/student/telemetry.ts';
+import { MAX_CLOCK_ENTRIES } from '#src/clocks/logical-clocks.ts';
+import { nextTo } from '#src/services/membership/overlay.ts';
+import type { Happening } from '#src/trace/event.ts';
+import { Recorder } from '#src/trace/recorder.ts';
+import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 
 /**
  * Runs in a page: tabs without a node. Each has a real data channel to the teacher's page alone, and reports as if it

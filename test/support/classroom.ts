@@ -1,6 +1,6 @@
 import type { Browser, BrowserContext, Page } from 'playwright-core';
-import type { NetsplitConsole } from '../../client/session/student/console.ts';
-import type { NodeId } from '../../src/vocabulary.ts';
+import type { NetsplitConsole } from '#client/session/student/console.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import { launchBrowser, NAMING_HELPER, type BrowserOptions } from './browser.ts';
 import { rendererOf } from './renderer.ts';
 import { Laptop } from './laptop.ts';

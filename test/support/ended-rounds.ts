@@ -1,26 +1,26 @@
 import * as v from 'valibot';
 import { vi } from 'vitest';
-import { figuresOf } from '../../client/lesson/figures.ts';
-import { aboutAnswer, withYou } from '../../client/lesson/own-result.ts';
-import { layoutOf } from '../../client/lesson/story-layout.ts';
-import { ReplayedLesson } from '../../client/session/replay/replayed-lesson.ts';
-import { leadView, playedRound } from '../../client/session/teacher/lead-view.ts';
-import { endRound, hasGroups } from '../../client/session/teacher/round-end.ts';
-import { fetchLab } from '../../client/session/tolerant-lab.ts';
-import { ticksOf } from '../../client/views/spacetime/clock.ts';
-import type { Progress } from '../../src/labs/director.ts';
-import { type AnyLab, startingSettings, sumOf, textOf } from '../../src/labs/lab.ts';
-import type { Assumptions } from '../../src/labs/pick-your-model/assumptions.ts';
-import { type Round, RoundState } from '../../src/labs/round.ts';
-import { type AppliedRules, storyOf } from '../../src/labs/story.ts';
-import { lessonSchema } from '../../src/room/lesson-schema.ts';
-import { type Lesson, NO_LESSON } from '../../src/room/lesson.ts';
-import type { StoryView } from '../../src/room/story.ts';
-import { type Conditions, playRound } from '../../src/simulator/lab-round.ts';
-import { storyOfRun } from '../../src/simulator/models/story.ts';
-import type { TraceEvent } from '../../src/trace/event.ts';
-import { TraceIndex } from '../../src/trace/trace-index.ts';
-import type { Json, Milliseconds, NodeId } from '../../src/vocabulary.ts';
+import { figuresOf } from '#client/lesson/figures.ts';
+import { aboutAnswer, withYou } from '#client/lesson/own-result.ts';
+import { layoutOf } from '#client/lesson/story-layout.ts';
+import { ReplayedLesson } from '#client/session/replay/replayed-lesson.ts';
+import { leadView, playedRound } from '#client/session/teacher/lead-view.ts';
+import { endRound, hasGroups } from '#client/session/teacher/round-end.ts';
+import { fetchLab } from '#client/session/tolerant-lab.ts';
+import { ticksOf } from '#client/views/spacetime/clock.ts';
+import type { Progress } from '#src/labs/director.ts';
+import { type AnyLab, startingSettings, sumOf, textOf } from '#src/labs/lab.ts';
+import type { Assumptions } from '#src/labs/pick-your-model/assumptions.ts';
+import { type Round, RoundState } from '#src/labs/round.ts';
+import { type AppliedRules, storyOf } from '#src/labs/story.ts';
+import { lessonSchema } from '#src/room/lesson-schema.ts';
+import { type Lesson, NO_LESSON } from '#src/room/lesson.ts';
+import type { StoryView } from '#src/room/story.ts';
+import { type Conditions, playRound } from '#src/simulator/lab-round.ts';
+import { storyOfRun } from '#src/simulator/models/story.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import { TraceIndex } from '#src/trace/trace-index.ts';
+import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
 
 /**
  * Plays a round in the simulator, and then ends it at many moments: each time, the teacher's page only knows the events

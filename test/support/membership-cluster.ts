@@ -1,10 +1,10 @@
-import { membership, type Membership } from '../../src/services/membership/membership.ts';
-import type { MembershipMessage, MemberState } from '../../src/services/membership/messages.ts';
-import type { MemberView, Verdict } from '../../src/services/membership/member.ts';
-import type { Detail, Host } from '../../src/runtime/host.ts';
-import { Cluster } from '../../src/simulator/cluster.ts';
-import { Random } from '../../src/simulator/random.ts';
-import type { Milliseconds, NodeId } from '../../src/vocabulary.ts';
+import { membership, type Membership } from '#src/services/membership/membership.ts';
+import type { MembershipMessage, MemberState } from '#src/services/membership/messages.ts';
+import type { MemberView, Verdict } from '#src/services/membership/member.ts';
+import type { Detail, Host } from '#src/runtime/host.ts';
+import { Cluster } from '#src/simulator/cluster.ts';
+import { Random } from '#src/simulator/random.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 
 export interface MembershipClusterOptions {
   readonly seed?: string | number;

@@ -1,7 +1,7 @@
-import { MAX_OPERATION_BYTES } from '../../src/merge/effect.ts';
-import type { EngineWorld, MergeEngine, Operation } from '../../src/merge/engine.ts';
-import { idOf, keyOf, knows, type BoardAction, type Intent, type ReplicaKey } from '../../src/merge/intent.ts';
-import type { Milliseconds } from '../../src/vocabulary.ts';
+import { MAX_OPERATION_BYTES } from '#src/merge/effect.ts';
+import type { EngineWorld, MergeEngine, Operation } from '#src/merge/engine.ts';
+import { idOf, keyOf, knows, type BoardAction, type Intent, type ReplicaKey } from '#src/merge/intent.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 import { testNodeId } from './node-ids.ts';
 
 export type MakeEngine = (world: EngineWorld) => MergeEngine;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import type { MergeEngine } from '../../src/merge/engine.ts';
-import { MAX_POSITION, type BoardAction } from '../../src/merge/intent.ts';
+import type { MergeEngine } from '#src/merge/engine.ts';
+import { MAX_POSITION, type BoardAction } from '#src/merge/intent.ts';
 import { MergeClass, type MakeEngine } from './merge-class.ts';
 
 export const REPLICAS = 3;

@@ -1,5 +1,5 @@
-import { partsOf } from '../../src/scenarios/parts.ts';
-import type { Json, Milliseconds, NodeId } from '../../src/vocabulary.ts';
+import { partsOf } from '#src/scenarios/parts.ts';
+import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { Classroom, idsOf, type Student } from './classroom.ts';
 import { rendererOf } from './renderer.ts';
 import { Teacher } from './teacher.ts';

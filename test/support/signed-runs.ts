@@ -1,9 +1,9 @@
-import type { Edit, Run } from '../../src/services/board/edit.ts';
-import { RunLog, signedTextOf } from '../../src/services/board/runs.ts';
-import { ROOM } from '../../src/simulator/machine.ts';
-import { simulatedSigner } from '../../src/simulator/signer.ts';
-import type { NodeId } from '../../src/vocabulary.ts';
-import { encodeBody } from '../../src/wire/frame.ts';
+import type { Edit, Run } from '#src/services/board/edit.ts';
+import { RunLog, signedTextOf } from '#src/services/board/runs.ts';
+import { ROOM } from '#src/simulator/machine.ts';
+import { simulatedSigner } from '#src/simulator/signer.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import { encodeBody } from '#src/wire/frame.ts';
 
 /**
  * Makes a run of each list of edits, as a board in the simulator does. Each author's first list begins its chain.

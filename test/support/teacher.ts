@@ -1,5 +1,5 @@
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
-import type { TeacherConsole } from '../../client/session/teacher/console-teacher.ts';
+import type { TeacherConsole } from '#client/session/teacher/console-teacher.ts';
 import { Student, type Classroom } from './classroom.ts';
 import { until } from './until.ts';
 

@@ -1,5 +1,5 @@
-import type { Verdict } from '../../src/services/membership/member.ts';
-import type { Milliseconds, NodeId } from '../../src/vocabulary.ts';
+import type { Verdict } from '#src/services/membership/member.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { Student } from './classroom.ts';
 
 /** One node changed its verdict on another, according to its trace. */

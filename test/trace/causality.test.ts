@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { MAX_CLOCK_ENTRIES, type Order } from '../../src/clocks/logical-clocks.ts';
-import { Cluster } from '../../src/simulator/cluster.ts';
-import { Random } from '../../src/simulator/random.ts';
-import { Causality } from '../../src/trace/causality.ts';
-import type { TraceEvent } from '../../src/trace/event.ts';
+import { MAX_CLOCK_ENTRIES, type Order } from '#src/clocks/logical-clocks.ts';
+import { Cluster } from '#src/simulator/cluster.ts';
+import { Random } from '#src/simulator/random.ts';
+import { Causality } from '#src/trace/causality.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
 import { compareVectors, vectorFromJson } from '../support/compare-vectors.ts';
 import { flood } from '../support/flood.ts';
 import { Life, receiptFrom, sendTo } from '../support/life.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { ElectionNotes } from '../../src/trace/election-notes.ts';
-import type { NoteDetail } from '../../src/trace/state-notes.ts';
+import { ElectionNotes } from '#src/trace/election-notes.ts';
+import type { NoteDetail } from '#src/trace/state-notes.ts';
 import { Life } from '../support/life.ts';
 import { testNodeId } from '../support/node-ids.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { flood, type Flood } from '../support/flood.ts';
-import { Cluster } from '../../src/simulator/cluster.ts';
-import { timeSync } from '../../src/services/timesync/time-sync.ts';
-import { Recorder } from '../../src/trace/recorder.ts';
-import { MAX_COUNTED_PROTOCOLS, Traffic } from '../../src/trace/metrics.ts';
+import { Cluster } from '#src/simulator/cluster.ts';
+import { timeSync } from '#src/services/timesync/time-sync.ts';
+import { Recorder } from '#src/trace/recorder.ts';
+import { MAX_COUNTED_PROTOCOLS, Traffic } from '#src/trace/metrics.ts';
 import { Life, sendTo } from '../support/life.ts';
 import { testNodeId } from '../support/node-ids.ts';
 

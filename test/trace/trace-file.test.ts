@@ -1,7 +1,7 @@
 import type * as v from 'valibot';
 import { describe, expect, expectTypeOf, test } from 'vitest';
-import type { eventSchema } from '../../src/trace/event-schema.ts';
-import type { TraceEvent } from '../../src/trace/event.ts';
+import type { eventSchema } from '#src/trace/event-schema.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
 import {
   lessonLine,
   MAX_LINE_CHARACTERS,
@@ -9,8 +9,8 @@ import {
   writeTraceFile,
   type SummaryBy,
   type TraceFileHead,
-} from '../../src/trace/trace-file.ts';
-import { TraceFileReader } from '../../src/trace/trace-reader.ts';
+} from '#src/trace/trace-file.ts';
+import { TraceFileReader } from '#src/trace/trace-reader.ts';
 import { readTraceFile } from '../support/read-trace-file.ts';
 import { Life } from '../support/life.ts';
 import { TEST_ROOM, testNodeId } from '../support/node-ids.ts';

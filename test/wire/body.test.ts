@@ -1,8 +1,8 @@
 import { encode } from '@msgpack/msgpack';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { decodeBody, encodeBody, encodedBytes, MAX_BODY_DEPTH } from '../../src/wire/frame.ts';
-import { copyJson, isJson, MAX_JSON_DEPTH } from '../../src/wire/schema.ts';
+import { decodeBody, encodeBody, encodedBytes, MAX_BODY_DEPTH } from '#src/wire/frame.ts';
+import { copyJson, isJson, MAX_JSON_DEPTH } from '#src/wire/schema.ts';
 import { tries } from '../support/tries.ts';
 
 /** Encodes and decodes a value. Also returns how many bytes it took. */

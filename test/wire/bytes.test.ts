@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { fromBase64, toBase64 } from '../../src/wire/base64.ts';
-import { crc32 } from '../../src/wire/frame.ts';
+import { fromBase64, toBase64 } from '#src/wire/base64.ts';
+import { crc32 } from '#src/wire/frame.ts';
 
 const ascii = (text: string) => new TextEncoder().encode(text);
 

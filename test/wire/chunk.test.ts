@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { CHUNK_BYTES, chunksOf, MAX_CARRIED_BYTES, Reassembler } from '../../src/wire/lane.ts';
+import { CHUNK_BYTES, chunksOf, MAX_CARRIED_BYTES, Reassembler } from '#src/wire/lane.ts';
 
 const PIECE = CHUNK_BYTES - 1;
 

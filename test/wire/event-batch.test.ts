@@ -1,19 +1,19 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { Random } from '../../src/simulator/random.ts';
-import { eventSchema } from '../../src/trace/event-schema.ts';
-import type { Happening, TraceEvent } from '../../src/trace/event.ts';
-import { tickOf } from '../../src/trace/timeline.ts';
-import { writeTraceFile } from '../../src/trace/trace-file.ts';
+import { Random } from '#src/simulator/random.ts';
+import { eventSchema } from '#src/trace/event-schema.ts';
+import type { Happening, TraceEvent } from '#src/trace/event.ts';
+import { tickOf } from '#src/trace/timeline.ts';
+import { writeTraceFile } from '#src/trace/trace-file.ts';
 import {
   decodeEventBatch,
   encodeEventBatch,
   MAX_BATCH_BYTES,
   MAX_BATCH_EVENTS,
   MAX_EVENT_BYTES,
-} from '../../src/wire/event-batch.ts';
-import { decodeBody, encodeBody } from '../../src/wire/frame.ts';
-import { decodeLinkMessage, encodeLinkMessage } from '../../src/wire/link-messages.ts';
+} from '#src/wire/event-batch.ts';
+import { decodeBody, encodeBody } from '#src/wire/frame.ts';
+import { decodeLinkMessage, encodeLinkMessage } from '#src/wire/link-messages.ts';
 import { TEST_ROOM, testNodeId } from '../support/node-ids.ts';
 import { ONE_OF_EACH } from '../support/one-of-each.ts';
 import { randomExecution } from '../support/random-execution.ts';

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { editSchema } from '../../src/services/board/edit.ts';
-import { timeSync } from '../../src/services/timesync/time-sync.ts';
-import { checkOf, REFUSED } from '../../src/wire/schema.ts';
+import { editSchema } from '#src/services/board/edit.ts';
+import { timeSync } from '#src/services/timesync/time-sync.ts';
+import { checkOf, REFUSED } from '#src/wire/schema.ts';
 import { testNodeId } from '../support/node-ids.ts';
 import { tries } from '../support/tries.ts';
 

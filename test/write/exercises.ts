@@ -1,4 +1,4 @@
-import type { Beginning } from '../../client/write/beginnings.ts';
+import type { Beginning } from '#client/write/beginnings.ts';
 
 /** The exercises of client/TEACHING.md: a solution of each, and three typical mistakes. */
 

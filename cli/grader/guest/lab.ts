@@ -1,8 +1,8 @@
 import './text-coding.ts';
 import * as v from 'valibot';
-import type { AnyLab, AnyLabTypes, LabHost, Player } from '../../../src/labs/lab.ts';
-import type { NodeId } from '../../../src/vocabulary.ts';
-import { linkLab } from '../../../client/sandbox/link.ts';
+import type { AnyLab, AnyLabTypes, LabHost, Player } from '#src/labs/lab.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import { linkLab } from '#client/sandbox/link.ts';
 import { boardCopy } from '../board-copy.ts';
 import { call, cancelOf, keep, modules, once, serve } from './line.ts';
 

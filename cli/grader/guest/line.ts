@@ -1,5 +1,5 @@
-import type { Cancel } from '../../../src/runtime/host.ts';
-import type { Module } from '../../../client/sandbox/link.ts';
+import type { Cancel } from '#src/runtime/host.ts';
+import type { Module } from '#client/sandbox/link.ts';
 
 /**
  * The end of the line that lies in QuickJS, next to the student's code. `../sandbox.ts` is the other end. That code can

@@ -1,6 +1,6 @@
-import { type StudentHost, studentHost } from '../../../src/projects/build-raft/ask-until.ts';
-import type { Entry, Host, Messages, Player } from '../../../src/services/raft/contract.ts';
-import type { NodeId } from '../../../src/vocabulary.ts';
+import { type StudentHost, studentHost } from '#src/projects/build-raft/ask-until.ts';
+import type { Entry, Host, Messages, Player } from '#src/services/raft/contract.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import { call, cancelOf, modules, once, post, serve } from './line.ts';
 
 /** Gives a student's Raft its host. `../student-raft.ts` carries out the calls. */

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { scrollable } from '../../ui/scrollable.ts';
-  import type { IntentId } from '../../../src/merge/intent.ts';
+  import type { IntentId } from '#src/merge/intent.ts';
   import EditBar from './EditBar.svelte';
   import LedgerList from './LedgerList.svelte';
   import Pane from './Pane.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { ENGINE_WORDS } from '../../../src/labs/the-shared-board/words.ts';
-  import type { EngineName } from '../../../src/merge/engine.ts';
+  import { ENGINE_WORDS } from '#src/labs/the-shared-board/words.ts';
+  import type { EngineName } from '#src/merge/engine.ts';
   import type { ClassViewProps } from '../../stage/lab-view.ts';
   import Grid from '../../ui/Grid.svelte';
   import { boardsTable } from './boards-table.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import type { Scalar } from '../../../src/merge/intent.ts';
+  import type { Scalar } from '#src/merge/intent.ts';
   import { ValueDesk } from './editing.svelte.ts';
 
   /** Text that becomes an input when it's pressed. A refused edit stays in it. */

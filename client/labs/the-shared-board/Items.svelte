@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { BoardAction } from '../../../src/merge/intent.ts';
+  import type { BoardAction } from '#src/merge/intent.ts';
   import type { FieldPicture } from './picture.ts';
 
   /** The items of a set or list. You can remove them, and move those of a list. */

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { ENGINE_WORDS, FATE_WORDS } from '../../../src/labs/the-shared-board/words.ts';
-  import { FATES, type Fate } from '../../../src/merge/ledger.ts';
-  import type { IntentId } from '../../../src/merge/intent.ts';
+  import { ENGINE_WORDS, FATE_WORDS } from '#src/labs/the-shared-board/words.ts';
+  import { FATES, type Fate } from '#src/merge/ledger.ts';
+  import type { IntentId } from '#src/merge/intent.ts';
   import { type BoardPicture, type LedgerFocus, type LedgerLine } from './picture.ts';
   import Choice from '../../ui/Choice.svelte';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { IntentId } from '../../../src/merge/intent.ts';
+  import type { IntentId } from '#src/merge/intent.ts';
   import type { LostPicture } from './picture.ts';
 
   /** Pieces that an engine has lost from a field, struck through. Press one to learn why. */

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import type { EngineName } from '../../../src/merge/engine.ts';
+  import type { EngineName } from '#src/merge/engine.ts';
   import type { BoardActions } from './picture.ts';
   import { TextDesk } from './editing.svelte.ts';
 

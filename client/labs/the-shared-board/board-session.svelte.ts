@@ -1,11 +1,11 @@
-import type { Cancel } from '../../../src/runtime/host.ts';
-import type { Milliseconds } from '../../../src/vocabulary.ts';
+import type { Cancel } from '#src/runtime/host.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 import { clockNotesOf } from '../../session/student/clock-notes.ts';
 import { NODE_SHARE, Publisher } from '../../session/publisher.ts';
 import type { StudentNode } from '../../session/student/student-node.ts';
-import type { Board } from '../../../src/services/board/board.ts';
-import type { EngineName } from '../../../src/merge/engine.ts';
-import { type BoardAction, EditRefused } from '../../../src/merge/intent.ts';
+import type { Board } from '#src/services/board/board.ts';
+import type { EngineName } from '#src/merge/engine.ts';
+import { type BoardAction, EditRefused } from '#src/merge/intent.ts';
 import { pictureOf } from './picture-of.ts';
 import type { BoardActions, BoardState, LedgerFocus } from './picture.ts';
 

@@ -1,8 +1,8 @@
-import { ENGINES, type EngineName } from '../../../src/merge/engine.ts';
-import { restOf } from '../../../src/services/board/tally.ts';
-import { shortened } from '../../../src/trace/describe-event.ts';
-import type { NoteDetail } from '../../../src/trace/state-notes.ts';
-import type { NodeId } from '../../../src/vocabulary.ts';
+import { ENGINES, type EngineName } from '#src/merge/engine.ts';
+import { restOf } from '#src/services/board/tally.ts';
+import { shortened } from '#src/trace/describe-event.ts';
+import type { NoteDetail } from '#src/trace/state-notes.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import { majorityOf } from './picture.ts';
 import { listOf } from '../../ui/list.ts';
 import { shortNameList } from '../../views/words.ts';

@@ -6,7 +6,7 @@ import {
   MAX_TAKEN,
   MAX_TYPED_LENGTH,
   type Scalar,
-} from '../../../src/merge/intent.ts';
+} from '#src/merge/intent.ts';
 
 interface BarKind {
   readonly value: Kind;

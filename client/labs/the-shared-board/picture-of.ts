@@ -1,18 +1,9 @@
-import type { BoardValue } from '../../../src/merge/engine.ts';
-import type { BoardEngine } from '../../../src/merge/engines.ts';
-import {
-  type BoardAction,
-  fieldId,
-  fieldOf,
-  idOf,
-  isRemoval,
-  keyOf,
-  KINDS,
-  type Scalar,
-} from '../../../src/merge/intent.ts';
-import { type ClockOff, type IntentRecord, type LedgerEntry, ledgerOf } from '../../../src/merge/ledger.ts';
-import { clipped, sentence } from '../../../src/merge/sentence.ts';
-import type { Milliseconds, NodeId } from '../../../src/vocabulary.ts';
+import type { BoardValue } from '#src/merge/engine.ts';
+import type { BoardEngine } from '#src/merge/engines.ts';
+import { type BoardAction, fieldId, fieldOf, idOf, isRemoval, keyOf, KINDS, type Scalar } from '#src/merge/intent.ts';
+import { type ClockOff, type IntentRecord, type LedgerEntry, ledgerOf } from '#src/merge/ledger.ts';
+import { clipped, sentence } from '#src/merge/sentence.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import {
   type BoardPicture,
   type EnginePicture,

@@ -1,6 +1,6 @@
-import type { EngineName } from '../../../src/merge/engine.ts';
-import type { BoardAction, IntentId, Kind, Scalar } from '../../../src/merge/intent.ts';
-import type { Fate } from '../../../src/merge/ledger.ts';
+import type { EngineName } from '#src/merge/engine.ts';
+import type { BoardAction, IntentId, Kind, Scalar } from '#src/merge/intent.ts';
+import type { Fate } from '#src/merge/ledger.ts';
 
 /** A node's board at one moment, as plain data for the views. */
 

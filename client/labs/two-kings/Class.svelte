@@ -4,7 +4,7 @@
   import Button from '../../ui/Button.svelte';
   import type { Field } from '../../ui/field.ts';
   import NumberField from '../../ui/NumberField.svelte';
-  import { MAX_SLOWNESS, type RoomChoices } from '../../../src/room/choices.ts';
+  import { MAX_SLOWNESS, type RoomChoices } from '#src/room/choices.ts';
   import { electionSummary, isElecting, newGroup } from './group.ts';
   import { logTable, mostInformed } from './log-table.ts';
   import Logs from './Logs.svelte';

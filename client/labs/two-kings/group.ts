@@ -1,5 +1,5 @@
-import type { RoomChoices } from '../../../src/room/choices.ts';
-import { nextTurn } from '../../../src/room/versioned-choice.ts';
+import type { RoomChoices } from '#src/room/choices.ts';
+import { nextTurn } from '#src/room/versioned-choice.ts';
 import type { Scene, SceneNode } from '../../session/scene.ts';
 
 /** A teacher's summary of the leaders, and the new group that a click forms. */

@@ -1,9 +1,9 @@
-import { groupOf, turnOf } from '../../../src/room/versioned-choice.ts';
-import { majorityOf } from '../../../src/services/raft/standings.ts';
-import type { ElectionNotes, LogImage } from '../../../src/trace/election-notes.ts';
-import type { NoteDetail } from '../../../src/trace/state-notes.ts';
-import type { TraceIndex } from '../../../src/trace/trace-index.ts';
-import type { Milliseconds, NodeId } from '../../../src/vocabulary.ts';
+import { groupOf, turnOf } from '#src/room/versioned-choice.ts';
+import { majorityOf } from '#src/services/raft/standings.ts';
+import type { ElectionNotes, LogImage } from '#src/trace/election-notes.ts';
+import type { NoteDetail } from '#src/trace/state-notes.ts';
+import type { TraceIndex } from '#src/trace/trace-index.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 
 /** The logs of a class side by side, by what their nodes have said of them. */
 export interface LogTable {

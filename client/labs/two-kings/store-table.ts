@@ -1,7 +1,7 @@
-import { shortened } from '../../../src/trace/describe-event.ts';
-import type { TraceIndex } from '../../../src/trace/trace-index.ts';
-import type { NoteDetail } from '../../../src/trace/state-notes.ts';
-import type { Milliseconds } from '../../../src/vocabulary.ts';
+import { shortened } from '#src/trace/describe-event.ts';
+import type { TraceIndex } from '#src/trace/trace-index.ts';
+import type { NoteDetail } from '#src/trace/state-notes.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 import { majorityOf } from '../the-shared-board/picture.ts';
 import type { LogRow } from './log-table.ts';
 

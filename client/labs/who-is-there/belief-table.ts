@@ -1,5 +1,5 @@
-import type { Verdict } from '../../../src/services/membership/member.ts';
-import type { NodeId } from '../../../src/vocabulary.ts';
+import type { Verdict } from '#src/services/membership/member.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import { type MajorityVerdict, majorityVerdicts } from '../../session/beliefs.ts';
 import type { Beliefs, ObservedNode } from '../../session/snapshots.ts';
 import { LOOK_WORDS, lookOfObserved, type NodeLook } from '../../views/marks/node-look.ts';

@@ -1,6 +1,6 @@
 import { type DBSchema, deleteDB, type IDBPDatabase, openDB } from 'idb';
-import type { Disk, DiskWrite } from '../../../src/runtime/environment.ts';
-import type { Json, Milliseconds, NodeId, RoomCode } from '../../../src/vocabulary.ts';
+import type { Disk, DiskWrite } from '#src/runtime/environment.ts';
+import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { IdentityHolder } from '../identity.ts';
 import type { Timers } from '../timers.ts';
 import { trueTime } from '../true-time.ts';

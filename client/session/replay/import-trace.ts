@@ -1,7 +1,7 @@
-import { TraceIndex } from '../../../src/trace/trace-index.ts';
-import { type LessonAt, MAX_FILE_EVENTS, type TraceFileHead } from '../../../src/trace/trace-file.ts';
-import { type Portion, TraceFileReader } from '../../../src/trace/trace-reader.ts';
-import type { NodeId } from '../../../src/vocabulary.ts';
+import { TraceIndex } from '#src/trace/trace-index.ts';
+import { type LessonAt, MAX_FILE_EVENTS, type TraceFileHead } from '#src/trace/trace-file.ts';
+import { type Portion, TraceFileReader } from '#src/trace/trace-reader.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import { nextTask } from '../../platform/timers.ts';
 
 /** A hundred events or more, which take a few milliseconds. */

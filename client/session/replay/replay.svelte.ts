@@ -1,7 +1,7 @@
-import { assumedIn } from '../../../src/labs/pick-your-model/assumptions.ts';
-import type { TraceFileHead } from '../../../src/trace/trace-file.ts';
-import type { TraceIndex } from '../../../src/trace/trace-index.ts';
-import type { Milliseconds, NodeId } from '../../../src/vocabulary.ts';
+import { assumedIn } from '#src/labs/pick-your-model/assumptions.ts';
+import type { TraceFileHead } from '#src/trace/trace-file.ts';
+import type { TraceIndex } from '#src/trace/trace-index.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { type Imported, importTrace } from './import-trace.ts';
 import { Playback, type Speed, SPEEDS } from './playback.ts';
 import { Publisher } from '../publisher.ts';

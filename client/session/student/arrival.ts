@@ -1,5 +1,5 @@
-import type { Milliseconds } from '../../../src/vocabulary.ts';
-import type { Cancel } from '../../../src/runtime/host.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Cancel } from '#src/runtime/host.ts';
 import type { Change } from './student-node.ts';
 import type { PeerView, Phase, ServerView } from '../snapshots.ts';
 

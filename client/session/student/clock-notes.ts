@@ -1,8 +1,8 @@
-import type { Board } from '../../../src/services/board/board.ts';
-import { idOf, type Intent, type IntentId } from '../../../src/merge/intent.ts';
-import type { IntentRecord } from '../../../src/merge/ledger.ts';
-import type { TimeSync } from '../../../src/services/timesync/time-sync.ts';
-import type { Milliseconds, NodeId } from '../../../src/vocabulary.ts';
+import type { Board } from '#src/services/board/board.ts';
+import { idOf, type Intent, type IntentId } from '#src/merge/intent.ts';
+import type { IntentRecord } from '#src/merge/ledger.ts';
+import type { TimeSync } from '#src/services/timesync/time-sync.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { soon, type Timers } from '../../platform/timers.ts';
 
 /** If two clocks differ, nobody can say which one is wrong. */

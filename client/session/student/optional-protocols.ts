@@ -1,12 +1,12 @@
-import type { RoomChoices } from '../../../src/room/choices.ts';
-import type { NodeProtocols } from '../../../src/services/node-protocols.ts';
-import type { addConsensus } from '../../../src/services/consensus.ts';
-import type { Board } from '../../../src/services/board/board.ts';
-import type { Node } from '../../../src/runtime/node.ts';
-import type { Milliseconds } from '../../../src/vocabulary.ts';
+import type { RoomChoices } from '#src/room/choices.ts';
+import type { NodeProtocols } from '#src/services/node-protocols.ts';
+import type { addConsensus } from '#src/services/consensus.ts';
+import type { Board } from '#src/services/board/board.ts';
+import type { Node } from '#src/runtime/node.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 import type { Fetched } from '../../platform/fetch-bytes.ts';
 import { mayFallAsleep } from '../../platform/screen.ts';
-import type { RaftGroup } from '../../../src/services/raft/group.ts';
+import type { RaftGroup } from '#src/services/raft/group.ts';
 import type { CodeProblem } from '../../sandbox/protocol-code.ts';
 import type { BoardParts } from './board-parts.ts';
 import type { NodeLifecycle } from './node-lifecycle.ts';
@@ -48,7 +48,7 @@ export class OptionalProtocols {
       tab,
       async () => {
         const { holder } = tab.roomConnection;
-        const [consensus] = await Promise.all([import('../../../src/services/consensus.ts'), holder.loadSeals()]);
+        const [consensus] = await Promise.all([import('#src/services/consensus.ts'), holder.loadSeals()]);
         return consensus.addConsensus;
       },
       (parts, node, program) => {

@@ -1,5 +1,5 @@
-import { ASSUMED_DRIFT_PPM } from '../../../src/clocks/clock-sync.ts';
-import type { ClockView, TimeSync } from '../../../src/services/timesync/time-sync.ts';
+import { ASSUMED_DRIFT_PPM } from '#src/clocks/clock-sync.ts';
+import type { ClockView, TimeSync } from '#src/services/timesync/time-sync.ts';
 import type { OtherClockView, PeerView } from '../snapshots.ts';
 
 export function otherClocks(peers: readonly PeerView[], timeSync: TimeSync | null): OtherClockView[] {

@@ -1,7 +1,7 @@
-import type { MemberView } from '../../../src/services/membership/member.ts';
-import type { LinkState } from '../../../src/wire/link-messages.ts';
-import type { Member } from '../../../src/wire/signaling-messages.ts';
-import type { NodeId } from '../../../src/vocabulary.ts';
+import type { MemberView } from '#src/services/membership/member.ts';
+import type { LinkState } from '#src/wire/link-messages.ts';
+import type { Member } from '#src/wire/signaling-messages.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import type { Link } from '../../platform/link.ts';
 import { troubleOf } from '../../platform/trouble.ts';
 import type { PeerView } from '../snapshots.ts';

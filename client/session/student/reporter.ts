@@ -1,7 +1,7 @@
-import type { RuledTransport } from '../../../src/network/ruled-transport.ts';
-import type { Cancel } from '../../../src/runtime/host.ts';
-import type { Milliseconds } from '../../../src/vocabulary.ts';
-import type { NodeState, Report } from '../../../src/wire/link-messages.ts';
+import type { RuledTransport } from '#src/network/ruled-transport.ts';
+import type { Cancel } from '#src/runtime/host.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
+import type { NodeState, Report } from '#src/wire/link-messages.ts';
 import type { Timers } from '../../platform/timers.ts';
 import type { PeerView } from '../snapshots.ts';
 

@@ -1,8 +1,8 @@
-import { countInLife } from '../../../src/clocks/logical-clocks.ts';
-import type { Cancel } from '../../../src/runtime/host.ts';
-import { cleanName, problemWithName } from '../../../src/room/names.ts';
-import type { Json, Milliseconds, NodeId } from '../../../src/vocabulary.ts';
-import { BAD_NAME_TEXT, NAME_TAKEN_TEXT } from '../../../src/wire/refusals.ts';
+import { countInLife } from '#src/clocks/logical-clocks.ts';
+import type { Cancel } from '#src/runtime/host.ts';
+import { cleanName, problemWithName } from '#src/room/names.ts';
+import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { BAD_NAME_TEXT, NAME_TAKEN_TEXT } from '#src/wire/refusals.ts';
 import { randomUnit } from '../../platform/random.ts';
 import { byName } from '../by-name.ts';
 import { otherClocks } from './other-clocks.ts';

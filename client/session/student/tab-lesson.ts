@@ -1,15 +1,15 @@
-import { definitionOf, type LabNode } from '../../../src/labs/lab-node.ts';
-import type { AnyLab, AnyLabTypes, PlayerView, Signer } from '../../../src/labs/lab.ts';
-import { assignmentOf, RoundState } from '../../../src/labs/round.ts';
-import type { Board } from '../../../src/services/board/board.ts';
-import type { ConsensusProtocols } from '../../../src/services/consensus.ts';
-import type { KvOutcome } from '../../../src/services/store/commands.ts';
-import type { Lesson } from '../../../src/room/lesson.ts';
-import type { Node } from '../../../src/runtime/node.ts';
-import { Random } from '../../../src/simulator/random.ts';
-import type { RecordedRound } from '../../../src/simulator/recorded-round.ts';
-import type { TraceEvent } from '../../../src/trace/event.ts';
-import type { Json, NodeId } from '../../../src/vocabulary.ts';
+import { definitionOf, type LabNode } from '#src/labs/lab-node.ts';
+import type { AnyLab, AnyLabTypes, PlayerView, Signer } from '#src/labs/lab.ts';
+import { assignmentOf, RoundState } from '#src/labs/round.ts';
+import type { Board } from '#src/services/board/board.ts';
+import type { ConsensusProtocols } from '#src/services/consensus.ts';
+import type { KvOutcome } from '#src/services/store/commands.ts';
+import type { Lesson } from '#src/room/lesson.ts';
+import type { Node } from '#src/runtime/node.ts';
+import { Random } from '#src/simulator/random.ts';
+import type { RecordedRound } from '#src/simulator/recorded-round.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import type { Json, NodeId } from '#src/vocabulary.ts';
 import { ownCode } from '../../sandbox/own-code.ts';
 import type { OwnPlayers } from '../../sandbox/own-player.ts';
 import type { ProtocolCode } from '../../sandbox/protocol-code.ts';
@@ -223,7 +223,7 @@ export class TabLesson {
   }
 
   async #fetchSigner(): Promise<void> {
-    this.#signer = await import('../../../src/labs/signer.ts').catch(() => null);
+    this.#signer = await import('#src/labs/signer.ts').catch(() => null);
     if (this.#signer !== null) this.#play();
   }
 

@@ -1,10 +1,10 @@
-import { type NetworkDocument, underLesson, UNTOUCHED } from '../../../src/room/document.ts';
-import type { NodeAct, NodeCondition } from '../../../src/network/node-condition.ts';
-import type { RoomChoices } from '../../../src/room/choices.ts';
-import type { RuledTransport } from '../../../src/network/ruled-transport.ts';
-import { burdensOn, titleOfAct } from '../../../src/room/titles.ts';
-import type { Node } from '../../../src/runtime/node.ts';
-import type { Json, Milliseconds, NodeId } from '../../../src/vocabulary.ts';
+import { type NetworkDocument, underLesson, UNTOUCHED } from '#src/room/document.ts';
+import type { NodeAct, NodeCondition } from '#src/network/node-condition.ts';
+import type { RoomChoices } from '#src/room/choices.ts';
+import type { RuledTransport } from '#src/network/ruled-transport.ts';
+import { burdensOn, titleOfAct } from '#src/room/titles.ts';
+import type { Node } from '#src/runtime/node.ts';
+import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { Mesh } from '../../platform/mesh.ts';
 import type { Timers } from '../../platform/timers.ts';
 import type { NodeLifecycle } from './node-lifecycle.ts';

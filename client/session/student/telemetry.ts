@@ -1,21 +1,15 @@
-import { tickOf } from '../../../src/trace/timeline.ts';
-import type { TraceEvent } from '../../../src/trace/event.ts';
-import type { Recorder } from '../../../src/trace/recorder.ts';
-import type { NoteEvent } from '../../../src/trace/trace-index.ts';
-import {
-  isRoutine,
-  isCommon,
-  levelOfEvent,
-  MAX_SAMPLING_LEVEL,
-  type MessageEvent,
-} from '../../../src/trace/batch-summary.ts';
-import type { LeftOut } from '../../../src/trace/metrics.ts';
-import { LABS } from '../../../src/labs/contents.ts';
-import { DEFAULT_CHOICES, paceOf } from '../../../src/room/choices.ts';
-import type { Cancel } from '../../../src/runtime/host.ts';
-import type { Milliseconds, NodeId } from '../../../src/vocabulary.ts';
-import { encodeEventBatch } from '../../../src/wire/event-batch.ts';
-import type { Watch } from '../../../src/wire/link-messages.ts';
+import { tickOf } from '#src/trace/timeline.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import type { Recorder } from '#src/trace/recorder.ts';
+import type { NoteEvent } from '#src/trace/trace-index.ts';
+import { isRoutine, isCommon, levelOfEvent, MAX_SAMPLING_LEVEL, type MessageEvent } from '#src/trace/batch-summary.ts';
+import type { LeftOut } from '#src/trace/metrics.ts';
+import { LABS } from '#src/labs/contents.ts';
+import { DEFAULT_CHOICES, paceOf } from '#src/room/choices.ts';
+import type { Cancel } from '#src/runtime/host.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { encodeEventBatch } from '#src/wire/event-batch.ts';
+import type { Watch } from '#src/wire/link-messages.ts';
 import type { Timers } from '../../platform/timers.ts';
 import { trueTime } from '../../platform/true-time.ts';
 import { Allowance } from '../allowance.ts';

@@ -1,4 +1,4 @@
-import type { Milliseconds, NodeId } from '../../../src/vocabulary.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { ObservedNode } from '../snapshots.ts';
 
 /** A reloaded page is back within this time. A closed one isn't. */

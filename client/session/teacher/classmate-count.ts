@@ -1,4 +1,4 @@
-import type { RoomCode } from '../../../src/vocabulary.ts';
+import type { RoomCode } from '#src/vocabulary.ts';
 
 /** A reload restarts the nodes in the teacher's page. */
 

@@ -1,19 +1,14 @@
 import * as v from 'valibot';
-import { CHAPTERS } from '../../../src/labs/contents.ts';
-import { flag, type LinkRule } from '../../../src/network/link-rule.ts';
-import type { NetworkChange } from '../../../src/room/document.ts';
-import {
-  type NodeAct,
-  nodeActSchema,
-  type NodeCondition,
-  nodeConditionSchema,
-} from '../../../src/network/node-condition.ts';
-import type { SomeChoices } from '../../../src/room/choices.ts';
-import { refusalOf } from '../../../src/room/titles.ts';
-import { assertChanges } from '../../../src/simulator/changes.ts';
-import type { MessageFault } from '../../../src/simulator/steering.ts';
-import type { Json, NodeId } from '../../../src/vocabulary.ts';
-import type { Refusal } from '../../../src/wire/signaling-messages.ts';
+import { CHAPTERS } from '#src/labs/contents.ts';
+import { flag, type LinkRule } from '#src/network/link-rule.ts';
+import type { NetworkChange } from '#src/room/document.ts';
+import { type NodeAct, nodeActSchema, type NodeCondition, nodeConditionSchema } from '#src/network/node-condition.ts';
+import type { SomeChoices } from '#src/room/choices.ts';
+import { refusalOf } from '#src/room/titles.ts';
+import { assertChanges } from '#src/simulator/changes.ts';
+import type { MessageFault } from '#src/simulator/steering.ts';
+import type { Json, NodeId } from '#src/vocabulary.ts';
+import type { Refusal } from '#src/wire/signaling-messages.ts';
 import { playAgain } from '../simulator.ts';
 import { majorityVerdicts } from '../beliefs.ts';
 import { help } from '../student/console.ts';

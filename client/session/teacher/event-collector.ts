@@ -1,12 +1,12 @@
-import { MAX_VECTOR_ENTRIES, type Tick } from '../../../src/clocks/logical-clocks.ts';
-import type { TraceEvent } from '../../../src/trace/event.ts';
-import { MAX_RECORDED_EVENTS, ObservedClock, Recorder } from '../../../src/trace/recorder.ts';
-import { tickOf } from '../../../src/trace/timeline.ts';
-import type { BatchSummary } from '../../../src/trace/batch-summary.ts';
-import { TraceIndex } from '../../../src/trace/trace-index.ts';
-import type { Milliseconds, NodeId } from '../../../src/vocabulary.ts';
-import { decodeEventBatch } from '../../../src/wire/event-batch.ts';
-import type { Watch } from '../../../src/wire/link-messages.ts';
+import { MAX_VECTOR_ENTRIES, type Tick } from '#src/clocks/logical-clocks.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import { MAX_RECORDED_EVENTS, ObservedClock, Recorder } from '#src/trace/recorder.ts';
+import { tickOf } from '#src/trace/timeline.ts';
+import type { BatchSummary } from '#src/trace/batch-summary.ts';
+import { TraceIndex } from '#src/trace/trace-index.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { decodeEventBatch } from '#src/wire/event-batch.ts';
+import type { Watch } from '#src/wire/link-messages.ts';
 import { Allowance } from '../allowance.ts';
 
 /** Enough for 24 nodes that send 500 messages a second, plus pings. */

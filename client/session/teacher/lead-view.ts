@@ -8,15 +8,15 @@ import {
   type PlayerView,
   type Setting,
   startingSettings,
-} from '../../../src/labs/lab.ts';
-import { scriptOf } from '../../../src/labs/director.ts';
-import { measured } from '../../../src/labs/measure.ts';
-import type { RoundState } from '../../../src/labs/round.ts';
-import type { Ending, Lesson, Measurement } from '../../../src/room/lesson.ts';
-import { MAX_LESSON_TEXT } from '../../../src/room/lesson-schema.ts';
-import type { RecordedRound } from '../../../src/simulator/recorded-round.ts';
-import { shortened } from '../../../src/trace/describe-event.ts';
-import type { Json, Milliseconds, NodeId } from '../../../src/vocabulary.ts';
+} from '#src/labs/lab.ts';
+import { scriptOf } from '#src/labs/director.ts';
+import { measured } from '#src/labs/measure.ts';
+import type { RoundState } from '#src/labs/round.ts';
+import type { Ending, Lesson, Measurement } from '#src/room/lesson.ts';
+import { MAX_LESSON_TEXT } from '#src/room/lesson-schema.ts';
+import type { RecordedRound } from '#src/simulator/recorded-round.ts';
+import { shortened } from '#src/trace/describe-event.ts';
+import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
 import {
   type Cell,
   type Dots,

@@ -1,7 +1,7 @@
-import type { Tick } from '../../../src/clocks/logical-clocks.ts';
-import { type AnyLab, startingSettings, sumOf, textOf } from '../../../src/labs/lab.ts';
-import { LABS } from '../../../src/labs/contents.ts';
-import { linksOf, nextMove, ordersOf, scriptOf } from '../../../src/labs/director.ts';
+import type { Tick } from '#src/clocks/logical-clocks.ts';
+import { type AnyLab, startingSettings, sumOf, textOf } from '#src/labs/lab.ts';
+import { LABS } from '#src/labs/contents.ts';
+import { linksOf, nextMove, ordersOf, scriptOf } from '#src/labs/director.ts';
 import {
   groupsOf,
   groupSizes,
@@ -10,21 +10,21 @@ import {
   RoundState,
   smallestGroup,
   teamSize,
-} from '../../../src/labs/round.ts';
-import type { Assumptions } from '../../../src/labs/pick-your-model/assumptions.ts';
-import { MAX_RECORDED } from '../../../src/room/lesson-schema.ts';
-import { type Lesson, NO_LESSON, NOT_PLAYED, type SharedCode } from '../../../src/room/lesson.ts';
-import type { NodeAct } from '../../../src/network/node-condition.ts';
-import { shuffled } from '../../../src/runtime/shuffled.ts';
-import { inRing } from '../../../src/services/membership/overlay.ts';
-import { type RecordedRound, recordedRound } from '../../../src/simulator/recorded-round.ts';
-import type { TraceEvent } from '../../../src/trace/event.ts';
-import type { Json, Milliseconds, NodeId, RoomCode } from '../../../src/vocabulary.ts';
+} from '#src/labs/round.ts';
+import type { Assumptions } from '#src/labs/pick-your-model/assumptions.ts';
+import { MAX_RECORDED } from '#src/room/lesson-schema.ts';
+import { type Lesson, NO_LESSON, NOT_PLAYED, type SharedCode } from '#src/room/lesson.ts';
+import type { NodeAct } from '#src/network/node-condition.ts';
+import { shuffled } from '#src/runtime/shuffled.ts';
+import { inRing } from '#src/services/membership/overlay.ts';
+import { type RecordedRound, recordedRound } from '#src/simulator/recorded-round.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { randomUnit } from '../../platform/random.ts';
 import { trueTime } from '../../platform/true-time.ts';
 import { Absences } from './absences.ts';
 import { MAX_CLASSMATES } from './classmate-count.ts';
-import type { AppliedRules } from '../../../src/labs/story.ts';
+import type { AppliedRules } from '#src/labs/story.ts';
 import { countsOf, leadView, playedRound, variantOf } from './lead-view.ts';
 import type { Observer } from './observer.ts';
 import { endRound, hasGroups } from './round-end.ts';

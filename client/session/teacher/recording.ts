@@ -1,9 +1,9 @@
-import type { Tick } from '../../../src/clocks/logical-clocks.ts';
-import type { Cancel } from '../../../src/runtime/host.ts';
-import type { TraceEvent } from '../../../src/trace/event.ts';
-import type { LeftOut } from '../../../src/trace/metrics.ts';
-import { tickOf } from '../../../src/trace/timeline.ts';
-import type { BatchSummary } from '../../../src/trace/batch-summary.ts';
+import type { Tick } from '#src/clocks/logical-clocks.ts';
+import type { Cancel } from '#src/runtime/host.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import type { LeftOut } from '#src/trace/metrics.ts';
+import { tickOf } from '#src/trace/timeline.ts';
+import type { BatchSummary } from '#src/trace/batch-summary.ts';
 import {
   endLine,
   eventLine,
@@ -12,8 +12,8 @@ import {
   lessonLine,
   MAX_FILE_EVENTS,
   toldLine,
-} from '../../../src/trace/trace-file.ts';
-import type { Milliseconds, NodeId, RoomCode } from '../../../src/vocabulary.ts';
+} from '#src/trace/trace-file.ts';
+import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { troubleOf } from '../../platform/disk/disk-trouble.ts';
 import type { Chunk, RecordingInfo, RecordingStore } from '../../platform/recording-store.ts';
 import type { Timers } from '../../platform/timers.ts';

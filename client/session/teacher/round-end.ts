@@ -1,10 +1,10 @@
 import * as v from 'valibot';
-import { scriptOf } from '../../../src/labs/director.ts';
-import type { AnyLabTypes, Group, Groups } from '../../../src/labs/lab.ts';
-import { type Round, storyOf } from '../../../src/labs/story.ts';
-import { lessonStorySchema } from '../../../src/room/lesson-schema.ts';
-import type { Ending, Lesson } from '../../../src/room/lesson.ts';
-import type { StoryView } from '../../../src/room/story.ts';
+import { scriptOf } from '#src/labs/director.ts';
+import type { AnyLabTypes, Group, Groups } from '#src/labs/lab.ts';
+import { type Round, storyOf } from '#src/labs/story.ts';
+import { lessonStorySchema } from '#src/room/lesson-schema.ts';
+import type { Ending, Lesson } from '#src/room/lesson.ts';
+import type { StoryView } from '#src/room/story.ts';
 import { resultOf, typicalFirst } from './lead-view.ts';
 
 /** What the teacher's page knows about a round at the moment when it ends. */

@@ -1,4 +1,4 @@
-import { type Lesson, NO_LESSON } from '../../../src/room/lesson.ts';
+import { type Lesson, NO_LESSON } from '#src/room/lesson.ts';
 import type { Observer } from './observer.ts';
 
 /** The lesson in the room's document. The server refuses a change by somebody who hasn't seen the latest turn. */

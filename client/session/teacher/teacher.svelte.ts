@@ -1,8 +1,8 @@
 import { site } from '../../route.ts';
-import type { NetworkChange } from '../../../src/room/document.ts';
-import type { NodeAct } from '../../../src/network/node-condition.ts';
-import type { NodeId, RoomCode } from '../../../src/vocabulary.ts';
-import type { Refusal, Settings } from '../../../src/wire/signaling-messages.ts';
+import type { NetworkChange } from '#src/room/document.ts';
+import type { NodeAct } from '#src/network/node-condition.ts';
+import type { NodeId, RoomCode } from '#src/vocabulary.ts';
+import type { Refusal, Settings } from '#src/wire/signaling-messages.ts';
 import type { LessonLead } from './lesson-lead.ts';
 import { openTeacherConsole } from './console-teacher.ts';
 import { Observer } from './observer.ts';

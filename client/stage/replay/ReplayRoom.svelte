@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { TraceEvent } from '../../../src/trace/event.ts';
+  import type { TraceEvent } from '#src/trace/event.ts';
   import type { Playback } from '../../session/replay/playback.ts';
   import type { Moment, OpenRecording } from '../../session/replay/replay.svelte.ts';
   import Button from '../../ui/Button.svelte';

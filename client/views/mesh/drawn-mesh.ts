@@ -1,6 +1,6 @@
-import type { LinkRule } from '../../../src/network/link-rule.ts';
-import type { Role } from '../../../src/services/raft/standings.ts';
-import type { NodeId } from '../../../src/vocabulary.ts';
+import type { LinkRule } from '#src/network/link-rule.ts';
+import type { Role } from '#src/services/raft/standings.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import type { Scene, SceneLink, SceneNode } from '../../session/scene.ts';
 import type { ObservedLink, TeacherLessonView } from '../../session/snapshots.ts';
 import { type Hint, hintsOf } from '../marks/hints.ts';

@@ -1,5 +1,5 @@
-import type { Flight } from '../../../src/trace/messages.ts';
-import type { Milliseconds } from '../../../src/vocabulary.ts';
+import type { Flight } from '#src/trace/messages.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 import { type CanvasColors, clearCanvas } from '../canvas.ts';
 import { isBackground, isReply, lookOfProtocol } from '../protocol-looks.ts';
 import { type Disc, lineBetween, type Point } from './geometry.ts';

@@ -1,6 +1,6 @@
-import type { Flight } from '../../../src/trace/messages.ts';
-import type { TraceIndex } from '../../../src/trace/trace-index.ts';
-import type { Milliseconds } from '../../../src/vocabulary.ts';
+import type { Flight } from '#src/trace/messages.ts';
+import type { TraceIndex } from '#src/trace/trace-index.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 
 export interface MotionCount {
   readonly drawn: number;

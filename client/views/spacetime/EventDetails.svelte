@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { describeEvent } from '../../../src/trace/describe-event.ts';
-  import type { TraceEvent } from '../../../src/trace/event.ts';
-  import type { Milliseconds, NodeId } from '../../../src/vocabulary.ts';
+  import { describeEvent } from '#src/trace/describe-event.ts';
+  import type { TraceEvent } from '#src/trace/event.ts';
+  import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
   import Button from '../../ui/Button.svelte';
   import { timeOfDay } from '../words.ts';
   import { clockLabel } from './clock.ts';

@@ -1,4 +1,4 @@
-import type { Milliseconds } from '../../../src/vocabulary.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 import type { Layout } from './arrows.ts';
 
 const STEPS: readonly Milliseconds[] = [

@@ -1,5 +1,5 @@
-import type { TraceEvent } from '../../../src/trace/event.ts';
-import type { Milliseconds, NodeId } from '../../../src/vocabulary.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { Layout } from './arrows.ts';
 import { isShown, type Past, type Picture, pictureOf } from './picture.ts';
 

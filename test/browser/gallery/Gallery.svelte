@@ -1,16 +1,16 @@
 <script lang="ts">
-  import CheckPage from '../../../client/lobby/CheckPage.svelte';
-  import LobbyPage from '../../../client/lobby/LobbyPage.svelte';
-  import StudentPage from '../../../client/student/StudentPage.svelte';
-  import TeacherPage from '../../../client/stage/TeacherPage.svelte';
+  import CheckPage from '#client/lobby/CheckPage.svelte';
+  import LobbyPage from '#client/lobby/LobbyPage.svelte';
+  import StudentPage from '#client/student/StudentPage.svelte';
+  import TeacherPage from '#client/stage/TeacherPage.svelte';
   import { CHECKS } from './check-fixtures.ts';
-  import LogsView from '../../../client/labs/two-kings/Logs.svelte';
+  import LogsView from '#client/labs/two-kings/Logs.svelte';
   import { LOGS } from './log-fixtures.ts';
   import { REPLAYS } from './replay-fixtures.ts';
   import ReplayStage from './ReplayStage.svelte';
-  import BoardView from '../../../client/labs/the-shared-board/BoardView.svelte';
+  import BoardView from '#client/labs/the-shared-board/BoardView.svelte';
   import { boardActions, BOARDS } from './board-fixtures.ts';
-  import OwnLesson from '../../../client/lesson/OwnLesson.svelte';
+  import OwnLesson from '#client/lesson/OwnLesson.svelte';
   import { LESSONS, OWN_LESSONS } from './lesson-fixtures.ts';
   import { LOBBIES } from './lobby-fixtures.ts';
   import { SPACE_TIMES } from './spacetime-fixtures.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import SpaceTime from '../../../client/views/spacetime/SpaceTime.svelte';
+  import SpaceTime from '#client/views/spacetime/SpaceTime.svelte';
   import type { SpaceTimeFixture } from './spacetime-fixtures.ts';
 
   /** The diagram as a page has it: beneath a mesh, or filling the window. */

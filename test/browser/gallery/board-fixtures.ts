@@ -1,16 +1,11 @@
-import type {
-  BoardActions,
-  BoardPicture,
-  EnginePicture,
-  OpenBoard,
-} from '../../../client/labs/the-shared-board/picture.ts';
-import { pictureOf } from '../../../client/labs/the-shared-board/picture-of.ts';
-import { boardOf, type Board } from '../../../src/services/board/board.ts';
-import { OUR_ENGINES } from '../../../src/merge/engines.ts';
-import type { BoardAction } from '../../../src/merge/intent.ts';
-import { YjsEngine } from '../../../src/merge/yjs/yjs-engine.ts';
-import { Cluster } from '../../../src/simulator/cluster.ts';
-import type { TraceEvent } from '../../../src/trace/event.ts';
+import type { BoardActions, BoardPicture, EnginePicture, OpenBoard } from '#client/labs/the-shared-board/picture.ts';
+import { pictureOf } from '#client/labs/the-shared-board/picture-of.ts';
+import { boardOf, type Board } from '#src/services/board/board.ts';
+import { OUR_ENGINES } from '#src/merge/engines.ts';
+import type { BoardAction } from '#src/merge/intent.ts';
+import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
+import { Cluster } from '#src/simulator/cluster.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
 import type { LessonTrace } from '../../support/lesson-trace.ts';
 import { ANIMALS, LONG_NAME } from './names.ts';
 

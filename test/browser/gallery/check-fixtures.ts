@@ -1,5 +1,5 @@
-import type { Findings } from '../../../client/lobby/connection-check.svelte.ts';
-import { REFUSALS } from '../../../src/wire/refusals.ts';
+import type { Findings } from '#client/lobby/connection-check.svelte.ts';
+import { REFUSALS } from '#src/wire/refusals.ts';
 
 /** One device for which everything works, including a relay. */
 const ALONE: Findings = {

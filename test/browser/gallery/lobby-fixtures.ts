@@ -1,6 +1,6 @@
-import { LobbyForm } from '../../../client/lobby/lobby-form.svelte.ts';
-import type { LobbyActions } from '../../../client/lobby/lobby.ts';
-import { REFUSALS } from '../../../src/wire/refusals.ts';
+import { LobbyForm } from '#client/lobby/lobby-form.svelte.ts';
+import type { LobbyActions } from '#client/lobby/lobby.ts';
+import { REFUSALS } from '#src/wire/refusals.ts';
 
 const unknown = { ok: false, problem: REFUSALS['unknown-room'] } as const;
 const actions: LobbyActions = {

@@ -1,7 +1,7 @@
-import type { Named } from '../../../client/labs/two-kings/log-table.ts';
-import type { TraceEvent } from '../../../src/trace/event.ts';
-import { TraceIndex } from '../../../src/trace/trace-index.ts';
-import type { NodeId } from '../../../src/vocabulary.ts';
+import type { Named } from '#client/labs/two-kings/log-table.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import { TraceIndex } from '#src/trace/trace-index.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import { StoreClass } from '../../support/store-class.ts';
 import { ANIMALS } from './names.ts';
 

@@ -1,8 +1,8 @@
 import '@fontsource-variable/atkinson-hyperlegible-mono';
 import '@fontsource-variable/atkinson-hyperlegible-next';
 import { flushSync, mount, unmount } from 'svelte';
-import '../../../client/ui/tokens.css';
-import '../../../client/ui/base.css';
+import '#client/ui/tokens.css';
+import '#client/ui/base.css';
 import { inspectPage } from './inspect-page.ts';
 import Gallery from './Gallery.svelte';
 

@@ -1,5 +1,5 @@
-import { OpenRecording } from '../../../client/session/replay/replay.svelte.ts';
-import { TraceIndex } from '../../../src/trace/trace-index.ts';
+import { OpenRecording } from '#client/session/replay/replay.svelte.ts';
+import { TraceIndex } from '#src/trace/trace-index.ts';
 import { LESSON_BEGAN_AT, splitLesson } from '../../support/lesson-trace.ts';
 import { ANIMALS, CODE } from './names.ts';
 

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import type { ObservedLink, ObservedNode, TeacherActions, TeacherSnapshot } from '../../../client/session/snapshots.ts';
-import { someChoicesSchema } from '../../../src/room/choices.ts';
-import { UNTOUCHED } from '../../../src/room/document.ts';
-import { REFUSALS, type RefusalCode } from '../../../src/wire/refusals.ts';
+import type { ObservedLink, ObservedNode, TeacherActions, TeacherSnapshot } from '#client/session/snapshots.ts';
+import { someChoicesSchema } from '#src/room/choices.ts';
+import { UNTOUCHED } from '#src/room/document.ts';
+import { REFUSALS, type RefusalCode } from '#src/wire/refusals.ts';
 import { ANIMALS, CODE, idOf, LONG_NAME, ROOM } from './names.ts';
 
 export function node(index: number, change: Partial<ObservedNode> = {}): ObservedNode {

@@ -1,7 +1,7 @@
-import { diskName, type TabDisk, takeDisk, deleteOldDisks } from '../../../client/platform/disk/tab-disk.ts';
-import { IdentityHolder } from '../../../client/platform/identity.ts';
-import { TabTimers } from '../../../client/platform/timers.ts';
-import type { Json, NodeId } from '../../../src/vocabulary.ts';
+import { diskName, type TabDisk, takeDisk, deleteOldDisks } from '#client/platform/disk/tab-disk.ts';
+import { IdentityHolder } from '#client/platform/identity.ts';
+import { TabTimers } from '#client/platform/timers.ts';
+import type { Json, NodeId } from '#src/vocabulary.ts';
 import { TEST_ROOM } from '../../support/node-ids.ts';
 
 /** The disks that a browser keeps, and their order, without any nodes. */

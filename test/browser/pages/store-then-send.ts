@@ -1,14 +1,14 @@
 import * as v from 'valibot';
-import { TabDisk } from '../../../client/platform/disk/tab-disk.ts';
-import { Mesh } from '../../../client/platform/mesh.ts';
-import { TabTimers } from '../../../client/platform/timers.ts';
-import { NodeLifecycle } from '../../../client/session/student/node-lifecycle.ts';
-import type { Host } from '../../../src/runtime/host.ts';
-import type { Protocol, ProtocolDefinition } from '../../../src/runtime/protocol.ts';
-import { simulatedSigner } from '../../../src/simulator/signer.ts';
-import { Recorder } from '../../../src/trace/recorder.ts';
-import type { NodeId } from '../../../src/vocabulary.ts';
-import type { Member, Relay } from '../../../src/wire/signaling-messages.ts';
+import { TabDisk } from '#client/platform/disk/tab-disk.ts';
+import { Mesh } from '#client/platform/mesh.ts';
+import { TabTimers } from '#client/platform/timers.ts';
+import { NodeLifecycle } from '#client/session/student/node-lifecycle.ts';
+import type { Host } from '#src/runtime/host.ts';
+import type { Protocol, ProtocolDefinition } from '#src/runtime/protocol.ts';
+import { simulatedSigner } from '#src/simulator/signer.ts';
+import { Recorder } from '#src/trace/recorder.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import type { Member, Relay } from '#src/wire/signaling-messages.ts';
 import { TEST_ROOM } from '../../support/node-ids.ts';
 
 /**

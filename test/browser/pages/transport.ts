@@ -1,12 +1,12 @@
-import { Mesh } from '../../../client/platform/mesh.ts';
-import { TabTimers } from '../../../client/platform/timers.ts';
-import { UNTOUCHED } from '../../../src/room/document.ts';
-import { RuledTransport } from '../../../src/network/ruled-transport.ts';
-import { simulatedSigner } from '../../../src/simulator/signer.ts';
-import { Random } from '../../../src/simulator/random.ts';
-import type { Transport } from '../../../src/runtime/environment.ts';
-import type { Relay } from '../../../src/wire/signaling-messages.ts';
-import type { NodeId, RoomCode } from '../../../src/vocabulary.ts';
+import { Mesh } from '#client/platform/mesh.ts';
+import { TabTimers } from '#client/platform/timers.ts';
+import { UNTOUCHED } from '#src/room/document.ts';
+import { RuledTransport } from '#src/network/ruled-transport.ts';
+import { simulatedSigner } from '#src/simulator/signer.ts';
+import { Random } from '#src/simulator/random.ts';
+import type { Transport } from '#src/runtime/environment.ts';
+import type { Relay } from '#src/wire/signaling-messages.ts';
+import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import { transportCompliance, type TransportHarness } from '../../compliance/transport.ts';
 

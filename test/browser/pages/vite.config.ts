@@ -1,5 +1,5 @@
 import { defineConfig } from 'vite';
-import { BROWSERS } from '../../../client/sandbox/bundled.ts';
+import { BROWSERS } from '#client/sandbox/bundled.ts';
 import { lightSimplePeer } from '../../../vite.config.ts';
 
 export default defineConfig({

@@ -1,7 +1,7 @@
 import { type PeerId, Repo } from '@automerge/automerge-repo';
 import { runNetworkAdapterTests } from '@automerge/automerge-repo/helpers/tests/network-adapter-tests.js';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { NetsplitNetworkAdapter, readAbout, readMessage, writeMessage } from '../../../client/apps/network-adapter.ts';
+import { NetsplitNetworkAdapter, readAbout, readMessage, writeMessage } from '#client/apps/network-adapter.ts';
 import { meshOfApps } from './mesh-of-apps.ts';
 
 type Adapter = NetsplitNetworkAdapter;

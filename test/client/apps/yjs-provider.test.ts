@@ -3,15 +3,15 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { Awareness } from 'y-protocols/awareness';
 import * as sync from 'y-protocols/sync';
 import * as Y from 'yjs';
-import type { ChannelSource } from '../../../client/apps/app-channels.ts';
+import type { ChannelSource } from '#client/apps/app-channels.ts';
 import {
   NetsplitProvider,
   type NetsplitProviderOptions,
   readMessage,
   RESYNC_MS,
   writeMessage,
-} from '../../../client/apps/yjs-provider.ts';
-import { MAX_MESSAGE_BYTES } from '../../../src/services/channels/meeting.ts';
+} from '#client/apps/yjs-provider.ts';
+import { MAX_MESSAGE_BYTES } from '#src/services/channels/meeting.ts';
 import { meshOfApps } from './mesh-of-apps.ts';
 
 /** The client id of the first node's document. */

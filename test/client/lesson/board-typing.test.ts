@@ -9,8 +9,8 @@ import {
   rebased,
   TextDesk,
   ValueDesk,
-} from '../../../client/labs/the-shared-board/editing.svelte.ts';
-import { checkedAction, KINDS, type BoardAction, type Scalar } from '../../../src/merge/intent.ts';
+} from '#client/labs/the-shared-board/editing.svelte.ts';
+import { checkedAction, KINDS, type BoardAction, type Scalar } from '#src/merge/intent.ts';
 
 test('every kind of field can be edited by the bar, with edits that a board takes', () => {
   expect(BAR_KINDS.map(({ value }) => value)).toEqual([...KINDS]);

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { Experiment } from '../../../client/lesson/what-if.svelte.ts';
-import { storySoFar } from '../../../client/lesson/story-so-far.ts';
-import type { PlayAgain } from '../../../client/session/simulator.ts';
-import type { MessageFault } from '../../../src/simulator/steering.ts';
+import { Experiment } from '#client/lesson/what-if.svelte.ts';
+import { storySoFar } from '#client/lesson/story-so-far.ts';
+import type { PlayAgain } from '#client/session/simulator.ts';
+import type { MessageFault } from '#src/simulator/steering.ts';
 
 const VOTE = { number: 3, from: 'Ada', to: 'Ben', type: 'vote' };
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { FairShare } from '../../../client/platform/fair-share.ts';
-import { VirtualTime } from '../../../src/simulator/virtual-time.ts';
+import { FairShare } from '#client/platform/fair-share.ts';
+import { VirtualTime } from '#src/simulator/virtual-time.ts';
 
 const MESSAGE_BYTES = 100;
 

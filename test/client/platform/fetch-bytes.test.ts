@@ -3,8 +3,8 @@ import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { fetchBytes, SILENT_MS, type Fetched } from '../../../client/platform/fetch-bytes.ts';
-import { VirtualTime } from '../../../src/simulator/virtual-time.ts';
+import { fetchBytes, SILENT_MS, type Fetched } from '#client/platform/fetch-bytes.ts';
+import { VirtualTime } from '#src/simulator/virtual-time.ts';
 
 const FILE = Uint8Array.from({ length: 1_000 }, (_, i) => i % 251);
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { callsOther, nextPhase, type LinkEvent, type LinkPhase } from '../../../client/platform/link.ts';
+import { callsOther, nextPhase, type LinkEvent, type LinkPhase } from '#client/platform/link.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 
 function run(calls: boolean, events: readonly LinkEvent[], from: LinkPhase = 'idle'): LinkPhase {

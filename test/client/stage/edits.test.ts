@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Edits } from '../../../client/stage/edits.svelte.ts';
+import { Edits } from '#client/stage/edits.svelte.ts';
 
 interface Values {
   loss?: number;

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { carryOut, type NetworkActions, type Step } from '../../../client/stage/network-steps.ts';
-import { canApply, type PresetId, PRESETS, type Target } from '../../../client/stage/presets.ts';
-import { networkChangeSchema } from '../../../src/room/document.ts';
-import { nodeActSchema } from '../../../src/network/node-condition.ts';
+import { carryOut, type NetworkActions, type Step } from '#client/stage/network-steps.ts';
+import { canApply, type PresetId, PRESETS, type Target } from '#client/stage/presets.ts';
+import { networkChangeSchema } from '#src/room/document.ts';
+import { nodeActSchema } from '#src/network/node-condition.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 
 const ids = Array.from({ length: 7 }, (_, i) => testNodeId(i));

@@ -1,8 +1,8 @@
-import { channels, type Channel, type Channels } from '../../../src/services/channels/channels.ts';
-import type { LinkRule } from '../../../src/network/link-rule.ts';
-import { Cluster } from '../../../src/simulator/cluster.ts';
-import type { TraceEvent } from '../../../src/trace/event.ts';
-import type { Milliseconds } from '../../../src/vocabulary.ts';
+import { channels, type Channel, type Channels } from '#src/services/channels/channels.ts';
+import type { LinkRule } from '#src/network/link-rule.ts';
+import { Cluster } from '#src/simulator/cluster.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 
 /** Far more than any of these tests needs, so that a storm of messages fails instead of hanging. */
 const STORM = 400_000;

@@ -1,15 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import {
-  channels,
-  HERE_MS,
-  MAX_WAITING_BYTES,
-  REST_MS,
-  UnfitForChannel,
-} from '../../../src/services/channels/channels.ts';
-import { MAX_MESSAGE_BYTES } from '../../../src/services/channels/meeting.ts';
-import { MAX_ABOUT_BYTES, MAX_CHANNELS, MAX_NAME_LENGTH } from '../../../src/services/channels/messages.ts';
-import { MAX_DATAGRAM_BYTES } from '../../../src/wire/lane.ts';
+import { channels, HERE_MS, MAX_WAITING_BYTES, REST_MS, UnfitForChannel } from '#src/services/channels/channels.ts';
+import { MAX_MESSAGE_BYTES } from '#src/services/channels/meeting.ts';
+import { MAX_ABOUT_BYTES, MAX_CHANNELS, MAX_NAME_LENGTH } from '#src/services/channels/messages.ts';
+import { MAX_DATAGRAM_BYTES } from '#src/wire/lane.ts';
 import { tries } from '../../support/tries.ts';
 import { channelsCluster } from './channels-cluster.ts';
 

@@ -1,13 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { NeighbourChannels } from '../../../src/services/channels/channels.ts';
-import {
-  Incoming,
-  MAX_MESSAGE_BYTES,
-  Outgoing,
-  type Sending,
-  WINDOW_PARTS,
-} from '../../../src/services/channels/meeting.ts';
-import { PART_BYTES } from '../../../src/services/channels/messages.ts';
+import { NeighbourChannels } from '#src/services/channels/channels.ts';
+import { Incoming, MAX_MESSAGE_BYTES, Outgoing, type Sending, WINDOW_PARTS } from '#src/services/channels/meeting.ts';
+import { PART_BYTES } from '#src/services/channels/messages.ts';
 
 const part = (number: number, more: Partial<Sending> = {}): Sending => ({
   ...{ number, sending: number, last: true, bytes: Uint8Array.of(number) },

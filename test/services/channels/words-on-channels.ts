@@ -1,5 +1,5 @@
-import { PART_BYTES } from '../../../src/services/channels/messages.ts';
-import type { LinkRule } from '../../../src/network/link-rule.ts';
+import { PART_BYTES } from '#src/services/channels/messages.ts';
+import type { LinkRule } from '#src/network/link-rule.ts';
 import { channelsCluster, type Heard } from './channels-cluster.ts';
 
 const MEETINGS = 6;

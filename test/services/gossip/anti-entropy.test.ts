@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { PERIOD_MS, SLOWEST_PERIOD_MS } from '../../../src/services/gossip/anti-entropy.ts';
-import { MAX_SOURCES, MAX_TOGETHER_BYTES } from '../../../src/services/gossip/messages.ts';
-import { GIVEN_UP_AFTER_MS, MAX_KEPT } from '../../../src/services/gossip/store.ts';
-import { DEFAULT_CHOICES } from '../../../src/room/choices.ts';
-import { encodedBytes } from '../../../src/wire/frame.ts';
+import { PERIOD_MS, SLOWEST_PERIOD_MS } from '#src/services/gossip/anti-entropy.ts';
+import { MAX_SOURCES, MAX_TOGETHER_BYTES } from '#src/services/gossip/messages.ts';
+import { GIVEN_UP_AFTER_MS, MAX_KEPT } from '#src/services/gossip/store.ts';
+import { DEFAULT_CHOICES } from '#src/room/choices.ts';
+import { encodedBytes } from '#src/wire/frame.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import { gossipCluster, HOPS_MS, LONG_MS, STRANGER, tell } from './gossip-cluster.ts';
 

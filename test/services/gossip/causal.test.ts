@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { MAX_HELD, MAX_HELD_MS } from '../../../src/services/gossip/causal.ts';
-import type { GossipChoices } from '../../../src/services/gossip/gossip.ts';
-import type { SentBroadcast } from '../../../src/services/gossip/messages.ts';
-import { DEFAULT_CHOICES } from '../../../src/room/choices.ts';
+import { MAX_HELD, MAX_HELD_MS } from '#src/services/gossip/causal.ts';
+import type { GossipChoices } from '#src/services/gossip/gossip.ts';
+import type { SentBroadcast } from '#src/services/gossip/messages.ts';
+import { DEFAULT_CHOICES } from '#src/room/choices.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import { ALONE, gossipCluster, HOPS_MS, LONG_MS, tell } from './gossip-cluster.ts';
 

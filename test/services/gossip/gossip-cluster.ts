@@ -1,12 +1,12 @@
-import { gossip, type Delivery, type Gossip, type GossipChoices } from '../../../src/services/gossip/gossip.ts';
-import type { GossipMessage, Kind, SentBroadcast } from '../../../src/services/gossip/messages.ts';
-import { textOf } from '../../../src/services/gossip/store.ts';
-import { DEFAULT_CHOICES } from '../../../src/room/choices.ts';
-import { Cluster } from '../../../src/simulator/cluster.ts';
-import { ROOM } from '../../../src/simulator/machine.ts';
-import { simulatedSigner } from '../../../src/simulator/signer.ts';
-import type { TraceEvent } from '../../../src/trace/event.ts';
-import type { Milliseconds, NodeId } from '../../../src/vocabulary.ts';
+import { gossip, type Delivery, type Gossip, type GossipChoices } from '#src/services/gossip/gossip.ts';
+import type { GossipMessage, Kind, SentBroadcast } from '#src/services/gossip/messages.ts';
+import { textOf } from '#src/services/gossip/store.ts';
+import { DEFAULT_CHOICES } from '#src/room/choices.ts';
+import { Cluster } from '#src/simulator/cluster.ts';
+import { ROOM } from '#src/simulator/machine.ts';
+import { simulatedSigner } from '#src/simulator/signer.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 
 /** Far more events than any of these tests needs, so that a storm fails instead of hanging. */

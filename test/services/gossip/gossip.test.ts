@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { GAP_MS } from '../../../src/services/gossip/gossip.ts';
-import { MAX_PAYLOAD_BYTES, MAX_SOURCES, MAX_TOGETHER_BYTES } from '../../../src/services/gossip/messages.ts';
-import type { Json } from '../../../src/vocabulary.ts';
-import { encodedBytes } from '../../../src/wire/frame.ts';
-import { UnfitPayload } from '../../../src/wire/schema.ts';
+import { GAP_MS } from '#src/services/gossip/gossip.ts';
+import { MAX_PAYLOAD_BYTES, MAX_SOURCES, MAX_TOGETHER_BYTES } from '#src/services/gossip/messages.ts';
+import type { Json } from '#src/vocabulary.ts';
+import { encodedBytes } from '#src/wire/frame.ts';
+import { UnfitPayload } from '#src/wire/schema.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import { gossipCluster, HOPS_MS, LONG_MS, STRANGER, tell, makeBroadcast } from './gossip-cluster.ts';
 

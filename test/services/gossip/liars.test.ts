@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { TICKS_PER_LIFE } from '../../../src/clocks/logical-clocks.ts';
-import { MAX_HOPS, MAX_TOGETHER } from '../../../src/services/gossip/messages.ts';
+import { TICKS_PER_LIFE } from '#src/clocks/logical-clocks.ts';
+import { MAX_HOPS, MAX_TOGETHER } from '#src/services/gossip/messages.ts';
 import { gossipCluster, STRANGER, tell } from './gossip-cluster.ts';
 
 test('GOSSIP-11 broadcasts without a signature don’t keep a late node from getting the others', () => {

@@ -1,15 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { MAX_SOURCES, type Run, type SentBroadcast } from '../../../src/services/gossip/messages.ts';
-import {
-  BroadcastStore,
-  MAX_KEPT,
-  MAX_KEPT_BYTES,
-  missing,
-  Numbers,
-  runsOf,
-} from '../../../src/services/gossip/store.ts';
-import type { NodeId } from '../../../src/vocabulary.ts';
+import { MAX_SOURCES, type Run, type SentBroadcast } from '#src/services/gossip/messages.ts';
+import { BroadcastStore, MAX_KEPT, MAX_KEPT_BYTES, missing, Numbers, runsOf } from '#src/services/gossip/store.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import { makeBroadcast } from './gossip-cluster.ts';
 

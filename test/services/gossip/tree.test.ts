@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { GRAFT_AFTER_MS, HAVE_AFTER_MS, NEXT_GRAFT_AFTER_MS } from '../../../src/services/gossip/tree.ts';
+import { GRAFT_AFTER_MS, HAVE_AFTER_MS, NEXT_GRAFT_AFTER_MS } from '#src/services/gossip/tree.ts';
 import { tries } from '../../support/tries.ts';
 import { ALONE, gossipCluster, HOPS_MS, LONG_MS, makeBroadcast } from './gossip-cluster.ts';
 

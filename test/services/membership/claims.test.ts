@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { Beliefs, MAX_STALE_MS, tellings, MIN_SUSPICION_MS } from '../../../src/services/membership/beliefs.ts';
+import { Beliefs, MAX_STALE_MS, tellings, MIN_SUSPICION_MS } from '#src/services/membership/beliefs.ts';
 import {
   MAX_HEARD_MS,
   MAX_REFUTATIONS,
@@ -10,12 +10,12 @@ import {
   MAX_ROWS,
   membershipSchema,
   UNSIGNED,
-} from '../../../src/services/membership/messages.ts';
-import { MAX_MEMBERS, OwnStanding } from '../../../src/services/membership/member.ts';
-import type { NodeId } from '../../../src/vocabulary.ts';
-import { MAX_DATAGRAM_BYTES } from '../../../src/wire/lane.ts';
-import { encodedBytes } from '../../../src/wire/frame.ts';
-import { MAX_PROOF_BYTES } from '../../../src/wire/schema.ts';
+} from '#src/services/membership/messages.ts';
+import { MAX_MEMBERS, OwnStanding } from '#src/services/membership/member.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import { MAX_DATAGRAM_BYTES } from '#src/wire/lane.ts';
+import { encodedBytes } from '#src/wire/frame.ts';
+import { MAX_PROOF_BYTES } from '#src/wire/schema.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 
 const [SELF, PEER, OTHER] = [testNodeId(0), testNodeId(1), testNodeId(2)];

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { MAX_STALE_MS, MAX_SUSPICION_MS } from '../../../src/services/membership/beliefs.ts';
+import { MAX_STALE_MS, MAX_SUSPICION_MS } from '#src/services/membership/beliefs.ts';
 import { membershipCluster, type MembershipClusterOptions } from '../../support/membership-cluster.ts';
 import { tries } from '../../support/tries.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { UNSIGNED } from '../../../src/services/membership/messages.ts';
-import { NACK_MS, DIRECT_MS, HELPERS, INDIRECT_MS } from '../../../src/services/membership/probes.ts';
-import { LATE_MS, TICK_MS } from '../../../src/services/membership/membership.ts';
+import { UNSIGNED } from '#src/services/membership/messages.ts';
+import { NACK_MS, DIRECT_MS, HELPERS, INDIRECT_MS } from '#src/services/membership/probes.ts';
+import { LATE_MS, TICK_MS } from '#src/services/membership/membership.ts';
 import { membershipCluster, type MembershipClusterOptions, type Said } from '../../support/membership-cluster.ts';
 
 /** A class that has run for a while. `since` has a node's messages of one type from then on. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { DOUBT_AGAIN_MS, MAX_SUSPICION_MS, MIN_SUSPICION_MS } from '../../../src/services/membership/beliefs.ts';
+import { DOUBT_AGAIN_MS, MAX_SUSPICION_MS, MIN_SUSPICION_MS } from '#src/services/membership/beliefs.ts';
 import { membershipCluster, type MembershipClusterOptions } from '../../support/membership-cluster.ts';
 
 /** A class that has run for a while. `verdicts` are those of one node on another, in order. */

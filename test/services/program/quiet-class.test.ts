@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { DEFAULT_CHOICES } from '../../../src/room/choices.ts';
-import { addNodeProtocols, choose, type NodeProtocols } from '../../../src/services/node-protocols.ts';
-import { Cluster } from '../../../src/simulator/cluster.ts';
+import { DEFAULT_CHOICES } from '#src/room/choices.ts';
+import { addNodeProtocols, choose, type NodeProtocols } from '#src/services/node-protocols.ts';
+import { Cluster } from '#src/simulator/cluster.ts';
 
 /** By then, all clocks are synced, and the partial views of a large class are full. */
 const SETTLED_MS = 40_000;

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { DEFAULT_CHOICES } from '../../../src/room/choices.ts';
-import { withHash } from '../../../src/services/raft/group.ts';
-import { LONG_LOG } from '../../../src/services/raft/member.ts';
-import type { Group } from '../../../src/services/raft/messages.ts';
-import { isDone, type KvOutcome } from '../../../src/services/store/commands.ts';
-import type { Json, Milliseconds } from '../../../src/vocabulary.ts';
+import { DEFAULT_CHOICES } from '#src/room/choices.ts';
+import { withHash } from '#src/services/raft/group.ts';
+import { LONG_LOG } from '#src/services/raft/member.ts';
+import type { Group } from '#src/services/raft/messages.ts';
+import { isDone, type KvOutcome } from '#src/services/store/commands.ts';
+import type { Json, Milliseconds } from '#src/vocabulary.ts';
 import { StoreClass } from '../../support/store-class.ts';
 import { tries } from '../../support/tries.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { MAX_GROUPS, RaftInvariants } from '../../../src/services/raft/invariants.ts';
-import type { TraceEvent } from '../../../src/trace/event.ts';
-import type { NodeId } from '../../../src/vocabulary.ts';
+import { MAX_GROUPS, RaftInvariants } from '#src/services/raft/invariants.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import { Life } from '../../support/life.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 

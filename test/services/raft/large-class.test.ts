@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { DEFAULT_CHOICES } from '../../../src/room/choices.ts';
-import { addConsensus, type ConsensusProtocols } from '../../../src/services/consensus.ts';
-import { addNodeProtocols, choose } from '../../../src/services/node-protocols.ts';
-import { MAX_MEMBERS } from '../../../src/services/raft/messages.ts';
-import type { AcquireOutcome } from '../../../src/services/store/lock.ts';
-import { isDone, type KvOutcome } from '../../../src/services/store/commands.ts';
-import { Cluster } from '../../../src/simulator/cluster.ts';
-import type { NodeId } from '../../../src/vocabulary.ts';
+import { DEFAULT_CHOICES } from '#src/room/choices.ts';
+import { addConsensus, type ConsensusProtocols } from '#src/services/consensus.ts';
+import { addNodeProtocols, choose } from '#src/services/node-protocols.ts';
+import { MAX_MEMBERS } from '#src/services/raft/messages.ts';
+import type { AcquireOutcome } from '#src/services/store/lock.ts';
+import { isDone, type KvOutcome } from '#src/services/store/commands.ts';
+import { Cluster } from '#src/simulator/cluster.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 
 const NODES = 32;
 

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { MAX_TURN } from '../../../src/room/versioned-choice.ts';
-import type { Raft } from '../../../src/services/raft/contract.ts';
-import { withHash } from '../../../src/services/raft/group.ts';
-import { MAX_LOG_LENGTH, MAX_TERM_JUMP } from '../../../src/services/raft/member.ts';
-import { MAX_CARRIED_OVER, MAX_ENTRIES, memberOf, type Group } from '../../../src/services/raft/messages.ts';
-import { MAX_VALUE_DEPTH } from '../../../src/services/store/commands.ts';
-import type { Json } from '../../../src/vocabulary.ts';
+import { MAX_TURN } from '#src/room/versioned-choice.ts';
+import type { Raft } from '#src/services/raft/contract.ts';
+import { withHash } from '#src/services/raft/group.ts';
+import { MAX_LOG_LENGTH, MAX_TERM_JUMP } from '#src/services/raft/member.ts';
+import { MAX_CARRIED_OVER, MAX_ENTRIES, memberOf, type Group } from '#src/services/raft/messages.ts';
+import { MAX_VALUE_DEPTH } from '#src/services/store/commands.ts';
+import type { Json } from '#src/vocabulary.ts';
 import { DELAY_MS } from '../../support/ranked-class.ts';
 import { StoreClass } from '../../support/store-class.ts';
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { Host } from '../../../src/runtime/host.ts';
-import type { Answer, ElectionMessage, Passed, Question } from '../../../src/services/raft/messages.ts';
-import { Questions } from '../../../src/services/raft/questions.ts';
-import { simulatedSigner } from '../../../src/simulator/signer.ts';
-import type { NodeId } from '../../../src/vocabulary.ts';
+import type { Host } from '#src/runtime/host.ts';
+import type { Answer, ElectionMessage, Passed, Question } from '#src/services/raft/messages.ts';
+import { Questions } from '#src/services/raft/questions.ts';
+import { simulatedSigner } from '#src/simulator/signer.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 
 const [self, member, far, other] = [0, 1, 2, 3].map(testNodeId) as [NodeId, NodeId, NodeId, NodeId];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import raft from '../../../src/services/raft/raft.ts';
+import raft from '#src/services/raft/raft.ts';
 import { A, B, command, entry, RaftBench } from '../../support/raft-bench.ts';
 
 const vote = (term: number, lastIndex = 0, lastTerm = 0) => ({ term, lastIndex, lastTerm });

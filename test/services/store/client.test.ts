@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { MAX_OPEN, TIMEOUT_MS } from '../../../src/services/store/client.ts';
-import { MAX_VALUE_BYTES, refusal } from '../../../src/services/store/commands.ts';
-import type { Json } from '../../../src/vocabulary.ts';
+import { MAX_OPEN, TIMEOUT_MS } from '#src/services/store/client.ts';
+import { MAX_VALUE_BYTES, refusal } from '#src/services/store/commands.ts';
+import type { Json } from '#src/vocabulary.ts';
 import { StoreClass } from '../../support/store-class.ts';
 
 const DONE = { ok: true };

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { MAX_TOLD_KEYS, TELL_EVERY_MS, TOLD_CHARACTERS } from '../../../src/services/store/holdings.ts';
-import { keyPath } from '../../../src/services/store/commands.ts';
-import { Tree } from '../../../src/services/store/tree.ts';
-import type { Json } from '../../../src/vocabulary.ts';
+import { MAX_TOLD_KEYS, TELL_EVERY_MS, TOLD_CHARACTERS } from '#src/services/store/holdings.ts';
+import { keyPath } from '#src/services/store/commands.ts';
+import { Tree } from '#src/services/store/tree.ts';
+import type { Json } from '#src/vocabulary.ts';
 import { StoreClass } from '../../support/store-class.ts';
 
 /** Returns what node 0 has reported about its copy since the last call. */

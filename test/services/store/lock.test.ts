@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { TIMEOUT_MS } from '../../../src/services/store/client.ts';
+import { TIMEOUT_MS } from '#src/services/store/client.ts';
 import {
   type AcquireOptions,
   type AcquireOutcome,
@@ -7,8 +7,8 @@ import {
   MAX_LOCKS,
   type ReleaseOutcome,
   type WriteOutcome,
-} from '../../../src/services/store/lock.ts';
-import type { Json } from '../../../src/vocabulary.ts';
+} from '#src/services/store/lock.ts';
+import type { Json } from '#src/vocabulary.ts';
 import { StoreClass } from '../../support/store-class.ts';
 
 const LEASE_MS = 1_000;

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { LEASE_MS, lookOf, type CreateOptions } from '../../../src/services/store/client.ts';
-import type { KvOutcome, StoreOperation } from '../../../src/services/store/commands.ts';
-import { MAX_CLIENTS, MAX_PLACES, Tree, type Look } from '../../../src/services/store/tree.ts';
-import type { Json } from '../../../src/vocabulary.ts';
+import { LEASE_MS, lookOf, type CreateOptions } from '#src/services/store/client.ts';
+import type { KvOutcome, StoreOperation } from '#src/services/store/commands.ts';
+import { MAX_CLIENTS, MAX_PLACES, Tree, type Look } from '#src/services/store/tree.ts';
+import type { Json } from '#src/vocabulary.ts';
 import { StoreClass } from '../../support/store-class.ts';
 
 const done = (value: string) => ({ ok: true, value });

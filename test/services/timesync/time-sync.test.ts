@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { WINDOW_SAMPLES } from '../../../src/clocks/clock-sync.ts';
-import { Random } from '../../../src/simulator/random.ts';
+import { WINDOW_SAMPLES } from '#src/clocks/clock-sync.ts';
+import { Random } from '#src/simulator/random.ts';
 import {
   ANSWER_TIMEOUT_MS,
   MAX_ASKS_PER_SECOND,
   PERIOD_MS,
   timeSync,
   type TimeSync,
-} from '../../../src/services/timesync/time-sync.ts';
-import { Cluster } from '../../../src/simulator/cluster.ts';
-import type { TraceEvent } from '../../../src/trace/event.ts';
-import type { Milliseconds } from '../../../src/vocabulary.ts';
+} from '#src/services/timesync/time-sync.ts';
+import { Cluster } from '#src/simulator/cluster.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 import { HOUR } from '../../support/true-time.ts';
 
 const MINUTE = 60_000;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { boardsTable, MAX_BOARDS_SHOWN } from '../../../../client/labs/the-shared-board/boards-table.ts';
-import type { NoteDetail } from '../../../../src/trace/state-notes.ts';
+import { boardsTable, MAX_BOARDS_SHOWN } from '#client/labs/the-shared-board/boards-table.ts';
+import type { NoteDetail } from '#src/trace/state-notes.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 
 const NAMES = ['Otter', 'Heron', 'Lynx'];

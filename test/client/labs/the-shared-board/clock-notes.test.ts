@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clockNotesOf, LOOK_AFTER_MS, trackAuthorClocks } from '../../../../client/session/student/clock-notes.ts';
+import { clockNotesOf, LOOK_AFTER_MS, trackAuthorClocks } from '#client/session/student/clock-notes.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { BoardClass } from './board-class.ts';
 

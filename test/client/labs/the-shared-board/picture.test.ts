@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import type { EnginePicture } from '../../../../client/labs/the-shared-board/picture.ts';
+import type { EnginePicture } from '#client/labs/the-shared-board/picture.ts';
 import {
   compared,
   MAX_ITEMS_SHOWN,
   MAX_LEDGER_LINES,
   MAX_LOST_SHOWN,
   pictureOf,
-} from '../../../../client/labs/the-shared-board/picture-of.ts';
-import type { EngineName } from '../../../../src/merge/engine.ts';
-import type { BoardAction } from '../../../../src/merge/intent.ts';
+} from '#client/labs/the-shared-board/picture-of.ts';
+import type { EngineName } from '#src/merge/engine.ts';
+import type { BoardAction } from '#src/merge/intent.ts';
 import { BoardClass } from './board-class.ts';
 
 const set = (value: string, key = 'captain'): BoardAction => ({ do: 'set', key, value });

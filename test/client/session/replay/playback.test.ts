@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import { Playback } from '../../../../client/session/replay/playback.ts';
+import { Playback } from '#client/session/replay/playback.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { TraceBuilder } from '../../trace-builder.ts';
 

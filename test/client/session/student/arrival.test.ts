@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { arrive } from '../../../../client/session/student/arrival.ts';
-import { anotherName } from '../../../../client/session/room-connection.ts';
-import type { Change } from '../../../../client/session/student/student-node.ts';
-import type { IdentityHolder } from '../../../../client/platform/identity.ts';
-import type { PeerView, Phase, ServerView } from '../../../../client/session/snapshots.ts';
-import type { Member } from '../../../../src/wire/signaling-messages.ts';
+import { arrive } from '#client/session/student/arrival.ts';
+import { anotherName } from '#client/session/room-connection.ts';
+import type { Change } from '#client/session/student/student-node.ts';
+import type { IdentityHolder } from '#client/platform/identity.ts';
+import type { PeerView, Phase, ServerView } from '#client/session/snapshots.ts';
+import type { Member } from '#src/wire/signaling-messages.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

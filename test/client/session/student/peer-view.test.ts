@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { viewPeer } from '../../../../client/session/student/peer-view.ts';
-import { Member } from '../../../../src/services/membership/member.ts';
-import type { MemberState } from '../../../../src/services/membership/messages.ts';
+import { viewPeer } from '#client/session/student/peer-view.ts';
+import { Member } from '#src/services/membership/member.ts';
+import type { MemberState } from '#src/services/membership/messages.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 
 /** @param state the membership's view of it; null if no node has reported on it */

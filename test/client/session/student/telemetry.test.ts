@@ -1,16 +1,16 @@
 import * as v from 'valibot';
 import { beforeEach, expect, test } from 'vitest';
-import { Telemetry, TELL_EVERY_MS, type LinkLoad } from '../../../../client/session/student/telemetry.ts';
-import { TOTAL_EVENTS_PER_SECOND, EventCollector } from '../../../../client/session/teacher/event-collector.ts';
-import { VirtualTime } from '../../../../src/simulator/virtual-time.ts';
-import { describeEvent } from '../../../../src/trace/describe-event.ts';
-import type { Happening, TraceEvent } from '../../../../src/trace/event.ts';
-import { eventSchema } from '../../../../src/trace/event-schema.ts';
-import { MAX_RECORDED_EVENTS, Recorder } from '../../../../src/trace/recorder.ts';
-import { isCommon } from '../../../../src/trace/batch-summary.ts';
-import { tickOf } from '../../../../src/trace/timeline.ts';
-import type { NodeId } from '../../../../src/vocabulary.ts';
-import { encodeEventBatch } from '../../../../src/wire/event-batch.ts';
+import { Telemetry, TELL_EVERY_MS, type LinkLoad } from '#client/session/student/telemetry.ts';
+import { TOTAL_EVENTS_PER_SECOND, EventCollector } from '#client/session/teacher/event-collector.ts';
+import { VirtualTime } from '#src/simulator/virtual-time.ts';
+import { describeEvent } from '#src/trace/describe-event.ts';
+import type { Happening, TraceEvent } from '#src/trace/event.ts';
+import { eventSchema } from '#src/trace/event-schema.ts';
+import { MAX_RECORDED_EVENTS, Recorder } from '#src/trace/recorder.ts';
+import { isCommon } from '#src/trace/batch-summary.ts';
+import { tickOf } from '#src/trace/timeline.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import { encodeEventBatch } from '#src/wire/event-batch.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { TraceBuilder } from '../../trace-builder.ts';
 

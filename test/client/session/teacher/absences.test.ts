@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { Absences, GONE_AFTER_MS } from '../../../../client/session/teacher/absences.ts';
-import type { NodeId } from '../../../../src/vocabulary.ts';
+import { Absences, GONE_AFTER_MS } from '#client/session/teacher/absences.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 
 test('LAB-5 who reloads is waited for, and who stays away has left', () => {
   const [a, b] = ['a', 'b'] as NodeId[] as [NodeId, NodeId];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type NodeFields, nodeOrders } from '../../../../client/session/teacher/console-teacher.ts';
+import { type NodeFields, nodeOrders } from '#client/session/teacher/console-teacher.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 
 const id = testNodeId(1);

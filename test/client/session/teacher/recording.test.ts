@@ -1,17 +1,12 @@
 import { readFile } from 'node:fs/promises';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { importTrace } from '../../../../client/session/replay/import-trace.ts';
-import {
-  MemoryStore,
-  Recording,
-  type RecordingOptions,
-  SAME_LESSON_MS,
-} from '../../../../client/session/teacher/recording.ts';
-import { VirtualTime } from '../../../../src/simulator/virtual-time.ts';
-import type { TraceEvent } from '../../../../src/trace/event.ts';
-import { writeTraceFile } from '../../../../src/trace/trace-file.ts';
+import { importTrace } from '#client/session/replay/import-trace.ts';
+import { MemoryStore, Recording, type RecordingOptions, SAME_LESSON_MS } from '#client/session/teacher/recording.ts';
+import { VirtualTime } from '#src/simulator/virtual-time.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import { writeTraceFile } from '#src/trace/trace-file.ts';
 import { readTraceFile } from '../../../support/read-trace-file.ts';
-import type { RoomCode } from '../../../../src/vocabulary.ts';
+import type { RoomCode } from '#src/vocabulary.ts';
 import { TEST_ROOM, testNodeId } from '../../../support/node-ids.ts';
 import { randomExecution } from '../../../support/random-execution.ts';
 import { traceIndexOf, TraceBuilder } from '../../trace-builder.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { UnlinkedNodes } from '../../../../client/session/teacher/unlinked-nodes.ts';
-import { VirtualTime } from '../../../../src/simulator/virtual-time.ts';
+import { UnlinkedNodes } from '#client/session/teacher/unlinked-nodes.ts';
+import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 
 test('a node counts as unlinked after a minute without any link, and those that came together are told at once', () => {

@@ -5,10 +5,10 @@ import {
   VisibleFlights,
   MAX_FLIGHTS_DRAWN,
   SHORTEST_FLIGHT_MS,
-} from '../../../../client/views/mesh/flight-course.ts';
-import { addLink, type LinkPaths, type LinkShape, combinedLookOf } from '../../../../client/views/mesh/link-paths.ts';
-import { lookOfProtocol } from '../../../../client/views/protocol-looks.ts';
-import type { Flight, SendEvent } from '../../../../src/trace/messages.ts';
+} from '#client/views/mesh/flight-course.ts';
+import { addLink, type LinkPaths, type LinkShape, combinedLookOf } from '#client/views/mesh/link-paths.ts';
+import { lookOfProtocol } from '#client/views/protocol-looks.ts';
+import type { Flight, SendEvent } from '#src/trace/messages.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { TraceBuilder } from '../../trace-builder.ts';
 

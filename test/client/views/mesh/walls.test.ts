@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { drawnMesh, groupsOf } from '../../../../client/views/mesh/drawn-mesh.ts';
-import type { Point } from '../../../../client/views/mesh/geometry.ts';
-import type { Place } from '../../../../client/views/mesh/ring.ts';
-import { splitByStroke, splitGroups, wallPath } from '../../../../client/views/mesh/wall.ts';
-import { partition } from '../../../../src/network/link-rule.ts';
+import { drawnMesh, groupsOf } from '#client/views/mesh/drawn-mesh.ts';
+import type { Point } from '#client/views/mesh/geometry.ts';
+import type { Place } from '#client/views/mesh/ring.ts';
+import { splitByStroke, splitGroups, wallPath } from '#client/views/mesh/wall.ts';
+import { partition } from '#src/network/link-rule.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 
 const ids = Array.from({ length: 8 }, (_, i) => testNodeId(i));
