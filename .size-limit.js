@@ -1,7 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fileSize from '@size-limit/file';
-import sizeLimit from 'size-limit';
 
 /**
  * Measures the JavaScript of a student's first load, compressed as it travels: the script that makes the tab a
@@ -9,9 +7,7 @@ import sizeLimit from 'size-limit';
  * start, which the manifest doesn't list. School Wi-Fi serves thirty of these at once.
  */
 
-const LIMIT_BYTES = 120_000;
-
-const dist = join(process.cwd(), 'client', 'dist');
+const dist = join(import.meta.dirname, 'client', 'dist');
 
 /**
  * @typedef {object} Chunk one entry of the manifest; only what is read here
@@ -32,22 +28,9 @@ const scripts = new Set(
 );
 for (const file of unlisted().filter(isMentioned)) scripts.add(file);
 
-const files = [...scripts];
-let total = 0;
-for (const file of files) {
-  const bytes = await compressedBytes(file);
-  console.log(`${String(bytes).padStart(8)}  ${file}`);
-  total += bytes;
-}
-console.log(`${String(total).padStart(8)}  bytes of at most ${LIMIT_BYTES}`);
-process.exitCode = total <= LIMIT_BYTES ? 0 : 1;
-
-/** @param {string} file */
-async function compressedBytes(file) {
-  const weighed = await sizeLimit(fileSize, [join(dist, file)]);
-  const [{ size }] = /** @type {[{ size: number }]} */ (weighed);
-  return size;
-}
+export default [
+  { name: 'A student’s first load', path: [...scripts].map((file) => join(dist, file)), limit: '120 kB' },
+];
 
 /** @param {Chunk} chunk */
 function isStudentNode(chunk) {

@@ -1,12 +1,11 @@
-import { join } from 'node:path';
 import svelte from 'eslint-plugin-svelte';
-import { defineConfig } from 'eslint/config';
+import { defineConfig, globalIgnores } from 'eslint/config';
 import ts from 'typescript-eslint';
-import { svelteDirections } from './test/tools/directions-rule.js';
+import { directionsRule } from './test/tools/directions-rule.js';
 
 /**
  * Finds what the compiler misses and a reader would notice. Prettier does the formatting, knip finds unused
- * code, and dependency-cruiser checks the import directions.
+ * code, and dependency-cruiser finds cycles.
  */
 
 /** Globals that would tie the core to this machine and this moment, and what to use instead. */
@@ -33,28 +32,23 @@ const INEXACT = ['acos', 'acosh', 'asin', 'asinh', 'atan', 'atan2', 'atanh', 'cb
   }));
 
 export default defineConfig(
-  {
-    ignores: [
-      ...['node_modules/', 'client/dist/', 'client/dist.*/', 'demo/dist/', 'data/', 'signaling/main.js'],
-      // Students' beginning.
-      'client/write/raft-folder/',
-    ],
-  },
+  // The last one is what students begin with.
+  globalIgnores(['**/dist/', '**/dist.*/', 'data/', 'client/write/raft-folder/']),
   {
     files: ['**/*.{ts,js,svelte}'],
     extends: [ts.configs.base, svelte.configs['flat/recommended']],
+    plugins: { netsplit: { rules: { 'import-directions': directionsRule } } },
+    linterOptions: { reportUnusedDisableDirectives: 'error' },
     languageOptions: {
       parserOptions: {
-        projectService: {
-          // They're in no folder's own project: one needs Node's types, the others are plain JavaScript.
-          allowDefaultProject: ['vite.config.ts', 'demo/*.js', 'client/public/*.js'],
-          defaultProject: 'tsconfig.json',
-        },
-        tsconfigRootDir: join(import.meta.dirname, '..', '..'),
+        // A service worker has other types than a page.
+        projectService: { allowDefaultProject: ['demo/offline.js'] },
+        tsconfigRootDir: import.meta.dirname,
         extraFileExtensions: ['.svelte'],
       },
     },
     rules: {
+      'netsplit/import-directions': 'error',
       eqeqeq: 'error',
       'no-console': 'error',
       'no-constant-condition': ['error', { checkLoops: 'allExceptWhileTrue' }],
@@ -94,18 +88,16 @@ export default defineConfig(
   {
     files: ['**/*.{svelte,svelte.ts}'],
     languageOptions: { parserOptions: { parser: ts.parser } },
-    plugins: { directions: { rules: { svelte: svelteDirections } } },
     // A runes class keeps plain collections inside and publishes whole snapshots of them.
     rules: { 'svelte/prefer-svelte-reactivity': 'off' },
   },
   {
     files: ['**/*.svelte'],
-    rules: { 'directions/svelte': 'error', 'svelte/no-at-html-tags': 'error' },
+    rules: { 'svelte/no-at-html-tags': 'error' },
   },
   {
-    // A seed must give the same run everywhere, so scenarios and checkers are as pure as the core.
-    files: ['src/**/*.ts', 'test/{scenarios,checkers}/*.ts'],
-    ignores: ['**/*.test.ts', 'src/labs/*/view/**'],
+    // A seed must give the same run everywhere, so the core knows neither the time nor the machine.
+    files: ['src/**/*.ts', 'test/checkers/histories.ts'],
     rules: {
       'no-restricted-globals': ['error', ...IMPURE],
       'no-restricted-properties': [
@@ -130,7 +122,7 @@ export default defineConfig(
   },
   {
     // They talk to the person who started them.
-    files: ['demo/build.js', 'cli/grader/*.ts', 'cli/setup/*.js', 'cli/start.ts', 'test/**/*.{ts,js}'],
+    files: ['cli/**/*.{ts,js}', 'demo/vite.config.ts', 'test/**/*.{ts,js}'],
     rules: { 'no-console': 'off' },
   },
 );

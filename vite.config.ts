@@ -6,9 +6,14 @@ import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig, type Plugin, type Rolldown } from 'vite';
-import { bundle } from './cli/grader/bundle.ts';
+import { bundleTry } from './cli/grader/bundle.ts';
 import { BROWSERS, sandboxed } from './client/sandbox/bundled.ts';
 import { zipOf } from './cli/grader/zip.ts';
+import { PAGES, stamp } from './cli/setup/build.js';
+
+/** Builds the pages into `client/dist`. `cli/vite.config.ts` builds the command, and `demo/vite.config.ts` the demo. */
+
+const CLIENT = join(import.meta.dirname, 'client');
 
 /** First the node, then what is drawn once its links are open. */
 const NODE = 'client/student/main.ts';
@@ -38,10 +43,12 @@ const HASHED_SCRIPT = 'assets/[name]-[hash:8].js';
 /** Pages show the progress of this download, and the server only gives its compressed size. */
 const AUTOMERGE = createRequire(import.meta.url).resolve('@automerge/automerge/automerge.wasm');
 
-const PAGES = ['index.html', 'student.html', 'teacher.html', 'replay.html', 'write.html'];
+const DOCUMENTS = ['index.html', 'student.html', 'teacher.html', 'replay.html', 'write.html'];
 
 export default defineConfig({
-  root: import.meta.dirname,
+  root: CLIENT,
+  // Otherwise a build lists its hundreds of files.
+  logLevel: 'warn',
   define: { AUTOMERGE_WASM_BYTES: statSync(AUTOMERGE).size },
   plugins: [
     svelte({ configFile: false, compilerOptions: { runes: true } }),
@@ -52,10 +59,13 @@ export default defineConfig({
     namesWhatFollows(),
     raftFolder(),
     precompress(),
+    stamp(PAGES),
   ],
   build: {
     outDir: 'dist',
     emptyOutDir: true,
+    // `.size-limit.js` reads in it which files a page loads first.
+    manifest: true,
     assetsDir: 'assets',
     target: BROWSERS,
     cssTarget: BROWSERS,
@@ -64,7 +74,7 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     rolldownOptions: {
       // Separate entry points, so that a student's tab never loads the teacher's code.
-      input: PAGES.map((page) => join(import.meta.dirname, page)),
+      input: DOCUMENTS.map((page) => join(CLIENT, page)),
       // Shared code comes in a few files, not a dozen, because each request delays a tab's start.
       output: {
         // Short hashes: they can't be compressed, and a tab's files name each other dozens of times.
@@ -122,7 +132,7 @@ function websocketOnly(): Plugin {
   };
 }
 
-const SIMPLE_PEER_NEEDS = join(import.meta.dirname, 'platform/simple-peer-needs.ts');
+const SIMPLE_PEER_NEEDS = join(CLIENT, 'platform/simple-peer-needs.ts');
 
 /** Gives simple-peer a small file of ours instead of seven packages. */
 export function lightSimplePeer(): Plugin {
@@ -148,11 +158,11 @@ export function lightSimplePeer(): Plugin {
 
 /** What students download to build Raft in their own editor. */
 function raftFolder(): Plugin {
-  const folder = join(import.meta.dirname, 'write/raft-folder');
+  const folder = join(CLIENT, 'write/raft-folder');
   const pack = async () => {
     const names = readdirSync(folder).sort();
     const texts = names.map((name) => [`build-raft/${name}`, readFileSync(join(folder, name), 'utf8')]);
-    return zipOf({ ...Object.fromEntries(texts), 'build-raft/try.mjs': await bundle('try') });
+    return zipOf({ ...Object.fromEntries(texts), 'build-raft/try.mjs': await bundleTry() });
   };
   return {
     name: 'raft-folder',
@@ -165,7 +175,7 @@ function raftFolder(): Plugin {
 }
 
 function sharedHead(): Plugin {
-  const head = readFileSync(join(import.meta.dirname, 'head.html'), 'utf8');
+  const head = readFileSync(join(CLIENT, 'head.html'), 'utf8');
   return {
     name: 'shared-head',
     transformIndexHtml: {

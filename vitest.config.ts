@@ -1,12 +1,17 @@
 import { availableParallelism } from 'node:os';
-import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
+import { parseCLI } from 'vitest/node';
 import { sandboxed } from './client/sandbox/bundled.ts';
+import { Tally } from './test/support/tally.js';
 
-/** `test/run.js` says which of these projects each command runs. */
+/**
+ * `npm test` and `npx vitest` run the quick projects. A path or `--project` finds tests in the slow ones, too, and
+ * `--mode all` runs everything, with many more seeds.
+ */
 
-const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
+/** A run that takes longer hangs. `NETSPLIT_TEST_MINUTES` gives a slow machine more time. */
+const MINUTES = { usual: 20, all: 180 };
 
 /** Those with a deliberate bug in them: see `mutants/README.md`. */
 const WITH_MUTANT = process.env['NETSPLIT_MUTANT'] !== undefined;
@@ -19,12 +24,11 @@ function project(name: string, include: string | string[], options: Options = {}
 
 /** Real tabs: they have the machine for themselves, and are given the pages of this very source. */
 const TABS = {
-  globalSetup: here('support/built-client.ts'),
+  globalSetup: 'test/support/prepare-tabs.ts',
   testTimeout: 120_000,
   hookTimeout: 180_000,
 } as const;
 
-const TOOLS = 'test/tools/*.test.ts';
 /** It starts whole runs. */
 const RUN = 'test/test-run.test.ts';
 const SIMULATIONS = 'test/simulation/*.test.ts';
@@ -48,47 +52,56 @@ const misprints = {
   },
 } as const;
 
+const QUICK = [
+  // What they import is pure and is read once, not once a file: half of the time. A mutant is put in
+  // its place for each file anew.
+  project('unit', 'test/**/*.test.ts', {
+    isolate: WITH_MUTANT,
+    exclude: [RUN, SIMULATIONS, ...CLASSROOMS, BROWSER, CLIENT, MUTANTS],
+  }),
+  {
+    // Compiled as for a browser, so that runes react.
+    ...project('client', CLIENT, { isolate: WITH_MUTANT }),
+    plugins: [svelte({ configFile: false })],
+    resolve: { conditions: ['browser'] },
+  },
+  project('scenarios', SCENARIOS, { testTimeout: 600_000 }),
+  project('classrooms', CLASSROOMS, { ...TABS, sequence: { groupOrder: 1 } }),
+];
+
+const SLOW = [
+  project('run', RUN),
+  project('simulation', SIMULATIONS, { exclude: [SCENARIOS], testTimeout: 120_000 }),
+  project('mutants', MUTANTS, { testTimeout: 180_000 }),
+  project('browser', BROWSER, {
+    ...TABS,
+    // Dozens of tabs share the machine; two files at once would measure each other.
+    fileParallelism: false,
+    sequence: { groupOrder: 2 },
+  }),
+];
+
+const { filter, options } = parseCLI(['vitest', ...process.argv.slice(2)], { allowUnknownOptions: true });
+const isAll = options.mode === 'all';
+// An editor lists every test, and runs those that are clicked.
+const isChosen = filter.length > 0 || options.project !== undefined || process.env['VITEST_VSCODE'] !== undefined;
+const limitMinutes = Number(process.env['NETSPLIT_TEST_MINUTES'] ?? (isAll ? MINUTES.all : MINUTES.usual));
+
 export default defineConfig({
   plugins: [misprints, sandboxed()],
-  root: here('..'),
   test: {
-    // A forgotten `.only` would pass over all the rest.
-    allowOnly: false,
+    projects: isAll || isChosen ? [...QUICK, ...SLOW] : QUICK,
+    env: isAll ? { NETSPLIT_TEST_ALL: 'yes' } : {},
+    reporters: ['default', new Tally(limitMinutes)],
+    globalSetup: 'test/support/leave-nothing-behind.ts',
+    setupFiles: WITH_MUTANT ? ['test/mutants/setup.ts'] : [],
     // For what hangs, not for what is slow: a busy machine fails nothing.
     testTimeout: 60_000,
     hookTimeout: 60_000,
     // Unless told it leaves one core to whoever watches, which of two is half.
     maxWorkers: availableParallelism(),
     maxConcurrency: availableParallelism(),
-    setupFiles: WITH_MUTANT ? [here('mutants/setup.ts')] : [],
-    projects: [
-      // What they import is pure and is read once, not once a file: half of the time. A mutant is put in
-      // its place for each file anew.
-      project('unit', 'test/**/*.test.ts', {
-        isolate: WITH_MUTANT,
-        exclude: [TOOLS, RUN, SIMULATIONS, ...CLASSROOMS, BROWSER, CLIENT, MUTANTS],
-      }),
-      {
-        // Compiled as for a browser, so that runes react.
-        ...project('client', CLIENT, { isolate: WITH_MUTANT }),
-        plugins: [svelte({ configFile: false })],
-        resolve: { conditions: ['browser'] },
-      },
-      project('scenarios', SCENARIOS, { testTimeout: 600_000 }),
-      project('classrooms', CLASSROOMS, { ...TABS, sequence: { groupOrder: 1 } }),
-      project('lint', 'test/tools/lint.test.ts', {
-        globalSetup: here('support/built-client.ts'),
-        testTimeout: 300_000,
-      }),
-      project('run', RUN),
-      project('simulation', SIMULATIONS, { exclude: [SCENARIOS], testTimeout: 120_000 }),
-      project('mutants', MUTANTS, { testTimeout: 180_000 }),
-      project('browser', BROWSER, {
-        ...TABS,
-        // Dozens of tabs share the machine; two files at once would measure each other.
-        fileParallelism: false,
-        sequence: { groupOrder: 2 },
-      }),
-    ],
+    // A forgotten `.only` would pass over all the rest.
+    allowOnly: false,
   },
 });

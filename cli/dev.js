@@ -1,19 +1,19 @@
 import { once } from 'node:events';
 import { createServer as createHttpServer } from 'node:http';
 import { fileURLToPath } from 'node:url';
-import { installMissing, LaunchError } from './setup/install.js';
+import { createServer, createServerModuleRunner, normalizePath } from 'vite';
 
 /**
  * `npm run dev`: the server, with live pages. If you change the server, it restarts, and the class reconnects by
  * itself.
  */
 
-const root = fileURLToPath(new URL('../..', import.meta.url));
+const root = fileURLToPath(new URL('..', import.meta.url));
+const options = process.argv.slice(2);
 
 /** @typedef {typeof import('./start.ts')} Run */
 
 async function develop() {
-  const { createServer, createServerModuleRunner, normalizePath } = await import('vite');
   // Vite's socket needs a separate server, because ours restarts.
   const news = createHttpServer().listen(0);
   await once(news, 'listening');
@@ -45,7 +45,7 @@ async function develop() {
   };
 
   const run = await load();
-  let server = run.startFromOptions(pages);
+  let server = run.startFromOptions(options, pages);
   run.stopOnSignal(async () => {
     await (await server).close();
     await vite.close();
@@ -60,7 +60,7 @@ async function develop() {
     });
     if (!changed) return old;
     await old.close();
-    const server = await changed.startFromOptions(pages, old.port);
+    const server = await changed.startFromOptions(options, pages, old.port);
     console.log(`The server has started again at ${server.urls[0]}`);
     return server;
   };
@@ -76,11 +76,4 @@ async function develop() {
   });
 }
 
-try {
-  installMissing(root);
-  await develop();
-} catch (error) {
-  if (!(error instanceof LaunchError)) throw error;
-  console.error(error.message);
-  process.exitCode = 1;
-}
+await develop();

@@ -1,6 +1,30 @@
-import { fileURLToPath } from 'node:url';
-import { announce, startFromOptions, stopOnSignal } from './start.ts';
+#!/usr/bin/env node
+import { commandLine, runCommand, UsageError } from './usage.ts';
 
-const server = await startFromOptions(fileURLToPath(new URL('../client/dist/', import.meta.url)));
-stopOnSignal(() => server.close());
-await announce(server);
+/** The `netsplit` command. It only loads the code of the command that was asked for. */
+
+/** Gets its options, and returns the exit code. */
+type Command = (args: string[]) => number | Promise<number>;
+
+const COMMANDS = new Map<string, () => Promise<Command>>([
+  ['start', async () => (await import('./start.ts')).start],
+  ['grade', async () => (await import('./grade.ts')).grade],
+  ['sim', async () => (await import('./sim.ts')).sim],
+  ['check', async () => (await import('./check.ts')).check],
+]);
+
+/** @returns the exit code */
+async function netsplit(args: string[]): Promise<number> {
+  const [first, ...rest] = args;
+  const [name, options] = first === undefined || first.startsWith('-') ? ['start', args] : [first, rest];
+  const load = COMMANDS.get(name);
+  if (load === undefined) {
+    const names = [...COMMANDS.keys()].join(', ');
+    throw new UsageError(`There’s no command ‘${name}’, only ${names}. For more: ${commandLine('start')} --help`);
+  }
+  const command = await load();
+  // npm removes this separator. Without npm, it may still be there.
+  return command(options[0] === '--' ? options.slice(1) : options);
+}
+
+void runCommand(() => netsplit(process.argv.slice(2)));

@@ -1,6 +1,5 @@
-import { writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { inspect, parseArgs } from 'node:util';
 import { campaign, SIMULATIONS, WITH_AUTOMERGE, type Failure, type Simulation } from '#src/scenarios/campaign.ts';
 import { LABS, labNamed } from '#src/labs/contents.ts';
@@ -8,10 +7,11 @@ import { PUZZLES } from '#src/labs/puzzles.ts';
 import { proveLab, showLab } from '#src/simulator/lab-proof.ts';
 import { tryPuzzle } from '#src/simulator/puzzle.ts';
 import { fewestMoves } from '#src/simulator/fewest-moves.ts';
-import { recordingOfSeed } from './simulated-recording.ts';
-import { answer, BadQuestion, whole } from './usage.ts';
+import { recordingOf } from '#src/simulator/recording.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import { commandLine, UsageError, wholeNumber } from './usage.ts';
 
-const USAGE = `npm run sim -- --scenario NAME [--nodes N] [--seed S] [--seeds K]
+const USAGE = `${commandLine('sim')} --scenario NAME [--nodes N] [--seed S] [--seeds K]
 
 NAME is a scenario or a lab. It plays K seeds in virtual time, starting from S. The
 defaults are 100 seeds from 1, with 5 nodes, or 12 for a lab.
@@ -26,7 +26,7 @@ Exit code 0 if all is well, 1 if something failed, 2 for wrong options.
   --list                lists all scenarios and labs
   --faults 0,3          only these of the seed's faults
   --history FILE        saves what the clients of the first seed did,
-                        for: npm run check -- FILE --model kv
+                        for: ${commandLine('check')} FILE --model kv
   --recording FILE      saves what its nodes did: open it at /replay
   --scenario-file FILE  plays the 'simulation' that a file exports`;
 
@@ -35,10 +35,15 @@ const MAX_SEEDS = 1_000_000;
 /** Nobody should need more moves for a puzzle. */
 const MAX_MOVES = 3;
 
+/** When a recording says that it began. It's fixed, so that the same seed gives the same file. */
+const RECORDED_AT = Date.UTC(2026, 2, 2, 10, 42, 7);
+
 const NAMES = [...SIMULATIONS, WITH_AUTOMERGE].map(({ name }) => name).sort();
 
-async function main(): Promise<number> {
+/** `netsplit sim`. Returns the exit code. */
+export async function sim(args: string[]): Promise<number> {
   const { values } = parseArgs({
+    args,
     options: {
       scenario: { type: 'string' },
       'scenario-file': { type: 'string' },
@@ -50,7 +55,7 @@ async function main(): Promise<number> {
       recording: { type: 'string' },
       puzzles: { type: 'boolean', default: false },
       list: { type: 'boolean', default: false },
-      help: { type: 'boolean', default: false },
+      help: { type: 'boolean', short: 'h', default: false },
     },
   });
   if (values.help) {
@@ -66,16 +71,16 @@ async function main(): Promise<number> {
   const lab = LABS.find(({ name }) => name === values.scenario);
   if (lab && file === undefined) return prove(lab, values);
   const simulation = await (file === undefined ? named(values.scenario) : load(file));
-  const nodes = whole('nodes', values.nodes ?? '5', 2, MAX_NODES);
-  const firstSeed = whole('seed', values.seed, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS);
-  const seeds = whole('seeds', values.seeds, 1, MAX_SEEDS);
+  const nodes = wholeNumber('nodes', values.nodes ?? '5', 2, MAX_NODES);
+  const firstSeed = wholeNumber('seed', values.seed, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS);
+  const seeds = wholeNumber('seeds', values.seeds, 1, MAX_SEEDS);
   const only = values.faults
     ?.split(',')
     .filter((text) => text !== '')
-    .map((text) => whole('faults', text, 0, Number.MAX_SAFE_INTEGER));
+    .map((text) => wholeNumber('faults', text, 0, Number.MAX_SAFE_INTEGER));
 
   if (values.history !== undefined) {
-    if (simulation.history === undefined) throw new BadQuestion(`${simulation.name} has no history for a checker`);
+    if (simulation.history === undefined) throw new UsageError(`${simulation.name} has no history for a checker`);
     writeFileSync(values.history, simulation.history(nodes, firstSeed, only));
   }
 
@@ -85,7 +90,7 @@ async function main(): Promise<number> {
   const choice = file === undefined ? `--scenario ${simulation.name}` : `--scenario-file ${file}`;
   const onFailure = ({ seed, violations, faults }: Failure) => {
     const numbers = faults.map(({ number }) => number).join(',');
-    const command = `npm run sim -- ${choice} --nodes ${nodes} --seed ${seed} --seeds 1 --faults=${numbers}`;
+    const command = `${commandLine('sim')} ${choice} --nodes ${nodes} --seed ${seed} --seeds 1 --faults=${numbers}`;
     // All the violations are of one rule, so its name is printed once.
     const [first, ...further] = violations.flatMap(({ text }) => text.split('\n'));
     console.log(`seed ${seed}: ${violations[0]!.rule}: ${first}; ${command}`);
@@ -97,15 +102,23 @@ async function main(): Promise<number> {
   return failed === 0 ? 0 : 1;
 }
 
+function recordingOfSeed({ run }: Simulation, nodes: number, seed: number, only?: readonly number[]): string {
+  const untilTheEnd = (onEvent: (event: TraceEvent) => void) => {
+    run(nodes, seed, only, onEvent);
+    return Infinity;
+  };
+  return recordingOf(untilTheEnd, [], RECORDED_AT);
+}
+
 async function prove(
   { load }: (typeof LABS)[number],
   values: { readonly nodes?: string; readonly seed: string; readonly seeds: string },
 ): Promise<number> {
-  const seeds = whole('seeds', values.seeds, 1, MAX_SEEDS);
+  const seeds = wholeNumber('seeds', values.seeds, 1, MAX_SEEDS);
   const options = {
     // With groups of three and four, some nodes are left over.
-    nodes: whole('nodes', values.nodes ?? '12', 4, MAX_NODES),
-    firstSeed: whole('seed', values.seed, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS),
+    nodes: wholeNumber('nodes', values.nodes ?? '12', 4, MAX_NODES),
+    firstSeed: wholeNumber('seed', values.seed, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS),
     seeds,
   };
   const lab = (await load()).default;
@@ -138,7 +151,7 @@ async function prove(
 /** @param only the lab whose puzzle it is. If left out, all */
 async function solvePuzzles(only: string | undefined): Promise<number> {
   const names = [...PUZZLES.keys()];
-  if (only !== undefined && !PUZZLES.has(only)) throw new BadQuestion(`Only these have puzzles: ${names.join(', ')}`);
+  if (only !== undefined && !PUZZLES.has(only)) throw new UsageError(`Only these have puzzles: ${names.join(', ')}`);
   let failed = 0;
   for (const name of only === undefined ? names : [only]) {
     const [{ default: puzzle }, lab] = [await PUZZLES.get(name)!(), (await labNamed(name))!];
@@ -159,13 +172,14 @@ async function named(name: string | undefined): Promise<Simulation> {
   if (name === WITH_AUTOMERGE.name) return WITH_AUTOMERGE.from(await import('@automerge/automerge'));
   const found = SIMULATIONS.find((simulation) => simulation.name === name);
   if (found !== undefined) return found;
-  throw new BadQuestion(`--scenario must be one of ${[...NAMES, ...LABS.map(({ name }) => name)].join(', ')}`);
+  throw new UsageError(`--scenario must be one of ${[...NAMES, ...LABS.map(({ name }) => name)].join(', ')}`);
 }
 
 async function load(file: string): Promise<Simulation> {
-  const module = (await import(pathToFileURL(resolve(file)).href)) as { simulation?: Simulation };
-  if (module.simulation === undefined) throw new BadQuestion(`${file} exports no 'simulation'`);
+  if (!existsSync(file)) throw new UsageError(`There’s no file ${file}.`);
+  // Node.js 20 can't read TypeScript by itself.
+  const { runnerImport } = await import('vite');
+  const { module } = await runnerImport<{ simulation?: Simulation }>(resolve(file));
+  if (module.simulation === undefined) throw new UsageError(`${file} exports no 'simulation'`);
   return module.simulation;
 }
-
-await answer(main);

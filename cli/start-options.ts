@@ -1,6 +1,7 @@
 import { parseArgs } from 'node:util';
 import * as v from 'valibot';
 import type { SiteIceServer } from '#signaling/relay.ts';
+import { commandLine } from './usage.ts';
 
 export const DEFAULT_PORT = 4000;
 
@@ -14,7 +15,9 @@ export interface Command {
   readonly allowedHosts: readonly string[];
 }
 
-export const USAGE = `npm start -- [--port N] [--host H] [--data DIR] [--allowed-hosts NAMES]
+export const USAGE = `${commandLine('start')} [--port N] [--host H] [--data DIR] [--allowed-hosts NAMES]
+
+Starts a class's server, and prints the links for students and for the teacher.
 
   --port N    where to listen (PORT); ${DEFAULT_PORT}, or one of the next if that is taken
   --host H    the address to listen at (HOST); all of them unless given
@@ -22,18 +25,28 @@ export const USAGE = `npm start -- [--port N] [--host H] [--data DIR] [--allowed
   --allowed-hosts NAMES
               domain names that lead to this server (ALLOWED_HOSTS), such as class.example,class.test.
               Addresses like 192.168.1.20, localhost and this machine's own name always work
+  --version   the version of Netsplit
   --help      this text
 
 REDIS_URL: keeps rooms in a Redis that several servers share, such as redis://10.0.0.5:6379.
 BEHIND_PROXY=1: a proxy says from where each visitor comes. See signaling/HOSTING.md.
 ICE_SERVERS: a site's own STUN and TURN servers, as a JSON array. Where coturn runs with a
-  static-auth-secret, give that as "secret"; each tab gets credentials of its own.`;
+  static-auth-secret, give that as "secret"; each tab gets credentials of its own.
+
+The other commands explain themselves with --help:
+
+  ${commandLine('grade')} FOLDER
+              marks for the Rafts or exercises that students have handed in
+  ${commandLine('sim')} --scenario NAME
+              plays a protocol or a lab under faults, with many seeds, in virtual time
+  ${commandLine('check')} FILE --model register|kv
+              says whether a saved history is linearizable`;
 
 /** Options override the environment. */
 export function parseCommand(
   args: readonly string[],
   environment: Readonly<Record<string, string | undefined>>,
-): Command | 'help' | { readonly wrong: string } {
+): Command | 'help' | 'version' | { readonly wrong: string } {
   let values;
   try {
     ({ values } = parseArgs({
@@ -43,7 +56,8 @@ export function parseCommand(
         host: { type: 'string' },
         data: { type: 'string' },
         'allowed-hosts': { type: 'string' },
-        help: { type: 'boolean' },
+        help: { type: 'boolean', short: 'h' },
+        version: { type: 'boolean', short: 'v' },
       },
       strict: true,
     }));
@@ -52,6 +66,7 @@ export function parseCommand(
     return { wrong: `${what}. The options are --port N, --host H, --data DIR and --allowed-hosts NAMES.` };
   }
   if (values.help) return 'help';
+  if (values.version) return 'version';
   const port = values.port ?? environment.PORT;
   if (port !== undefined && !(/^\d{1,5}$/.test(port) && Number(port) <= 65_535))
     return { wrong: `The port must be a number from 0 to 65535, not "${port}".` };

@@ -1,10 +1,21 @@
-import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { renderUnicodeCompact } from 'uqr';
+import manifest from '../package.json' with { type: 'json' };
 import { parseCommand, parseIceServers, USAGE } from './start-options.ts';
 import { ListenError, type SignalingServer, startServer } from '#signaling/server.ts';
 import { StoreError } from '#signaling/store.ts';
 import { DEFAULT_STUN_PORT } from '#signaling/stun-server.ts';
 import type { PageHandler } from '#signaling/web.ts';
+
+/** `netsplit`: starts the server, which keeps the process alive until a signal ends it. */
+export async function start(args: readonly string[]): Promise<number> {
+  // By its subpath, because this code runs from `cli/` in tests, and from `cli/dist/` otherwise.
+  const pages = fileURLToPath(new URL('.', import.meta.resolve('#client/dist/index.html')));
+  const server = await startFromOptions(args, pages);
+  stopOnSignal(() => server.close());
+  await announce(server);
+  return 0;
+}
 
 function fail(sentence: string, exitCode: 1 | 2): never {
   console.error(sentence);
@@ -22,16 +33,23 @@ function failToStart(error: unknown): never {
  * @param pages the folder of the built client, or a handler in its place
  * @param port the port of its last run, where tabs look for it
  */
-export async function startFromOptions(pages: string | PageHandler, port?: number): Promise<SignalingServer> {
-  const command = parseCommand(process.argv.slice(2), process.env);
+export async function startFromOptions(
+  args: readonly string[],
+  pages: string | PageHandler,
+  port?: number,
+): Promise<SignalingServer> {
+  const command = parseCommand(args, process.env);
   if (command === 'help') {
     console.log(USAGE);
+    process.exit(0);
+  }
+  if (command === 'version') {
+    console.log(manifest.version);
     process.exit(0);
   }
   if ('wrong' in command) return fail(command.wrong, 2);
   const iceServers = parseIceServers(process.env.ICE_SERVERS);
   if (typeof iceServers === 'string') return fail(iceServers, 2);
-  const { version } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8'));
   try {
     return await startServer({
       ...command,
@@ -39,7 +57,7 @@ export async function startFromOptions(pages: string | PageHandler, port?: numbe
       iceServers,
       redis: process.env.REDIS_URL || undefined,
       behindProxy: process.env.BEHIND_PROXY === '1',
-      version,
+      version: manifest.version,
       pages,
       report: (problem) => console.error(problem),
     });

@@ -1,19 +1,27 @@
 /** Wrong options. The command says so without a stack, and ends with exit code 2. */
-export class BadQuestion extends Error {}
+export class UsageError extends Error {}
 
-export function whole(option: string, text: string, min: number, max: number): number {
+export function wholeNumber(option: string, text: string, min: number, max: number): number {
   const number = Number(text);
   if (/^\d+$/.test(text) && number >= min && number <= max) return number;
-  throw new BadQuestion(`--${option} must be a whole number from ${min} to ${max}, not '${text}'`);
+  throw new UsageError(`--${option} must be a whole number from ${min} to ${max}, not '${text}'`);
 }
 
-/** @param main returns the exit code */
-export async function answer(main: () => Promise<number>): Promise<void> {
+/** What this user types to run a command, up to its options. That depends on how they started this one. */
+export function commandLine(name: 'start' | 'grade' | 'sim' | 'check'): string {
+  const { npm_lifecycle_event: script, npm_package_name: project } = process.env;
+  if (script !== 'npx' && project === 'netsplit') return name === 'start' ? 'npm start --' : `npm run ${name} --`;
+  const program = script === 'npx' ? 'npx netsplit' : 'netsplit';
+  return name === 'start' ? program : `${program} ${name}`;
+}
+
+/** @param command returns the exit code */
+export async function runCommand(command: () => Promise<number>): Promise<void> {
   try {
-    process.exitCode = await main();
+    process.exitCode = await command();
   } catch (error) {
-    const isTheirs = error instanceof BadQuestion || (error as { code?: string }).code?.startsWith('ERR_PARSE_ARGS');
-    console.error(isTheirs ? (error as Error).message : error);
+    const isUsage = error instanceof UsageError || (error as { code?: string }).code?.startsWith('ERR_PARSE_ARGS');
+    console.error(isUsage ? (error as Error).message : error);
     process.exitCode = 2;
   }
 }

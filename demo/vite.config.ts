@@ -55,15 +55,29 @@ function worksOffline(): Plugin {
   };
 }
 
-/** Leaves out the compressed copies, which only our own server uses. */
-const others = (site.plugins ?? []).filter((plugin) => !(plugin && 'name' in plugin && plugin.name === 'precompress'));
+function saysWhatToDo(): Plugin {
+  return {
+    name: 'says-what-to-do',
+    apply: 'build',
+    writeBundle: () =>
+      console.log(`demo/dist is ready. Copy it to any web host, into any folder.
+To look at it here: npx vite preview --config demo/vite.config.ts`),
+  };
+}
+
+/** Only our own server uses the compressed copies and the stamp. */
+const FOR_SERVER = ['precompress', 'stamp'];
+const others = (site.plugins ?? []).filter(
+  (plugin) => !(plugin && 'name' in plugin && FOR_SERVER.includes(plugin.name)),
+);
 
 export default defineConfig({
   ...site,
   base: './',
-  plugins: [beginsWithoutServer(), packsLargeFiles(), ...others, worksOffline()],
+  plugins: [beginsWithoutServer(), packsLargeFiles(), ...others, worksOffline(), saysWhatToDo()],
   build: {
     ...site.build,
+    manifest: false,
     outDir: join(import.meta.dirname, 'dist'),
     rolldownOptions: {
       ...site.build!.rolldownOptions,

@@ -38,7 +38,7 @@ const refusedName = (
   host: string,
 ) => `Netsplit can't be used under the name ${host}. Ask your teacher for another address.
 
-If this is your server, and the name is its own, allow it: npm start -- --allowed-hosts ${host}
+If this is your server, and the name is its own, allow it: start with the option --allowed-hosts ${host}
 `;
 
 /** Programs that watch the server may use any name for it. */

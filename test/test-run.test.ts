@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { expect, onTestFinished, test } from 'vitest';
 import { started } from './support/started-processes.js';
 import { until } from './support/until.ts';
-import { REPOSITORY } from './tools/run-tool.ts';
+import { REPOSITORY } from './support/repository.ts';
 
 const TIMEOUT_MS = 60_000;
 
@@ -11,7 +11,7 @@ const MANY = 3;
 
 /** Starts a test run with real tabs, and collects what it prints. */
 function run(env: NodeJS.ProcessEnv = {}) {
-  const args = ['test/run.js', 'test', 'test/classrooms/lesson'];
+  const args = ['node_modules/vitest/vitest.mjs', 'run', 'test/classrooms/lesson'];
   const child = spawn(process.execPath, args, { cwd: REPOSITORY, env: { ...process.env, ...env } });
   onTestFinished(() => void child.kill('SIGKILL'));
   const said = { text: '', code: null as number | null };

@@ -1,18 +1,19 @@
-import { svelte } from '@sveltejs/vite-plugin-svelte';
-import { build, type Rolldown } from 'vite';
-import { sandboxed } from '../../client/sandbox/bundled.ts';
+import { build, mergeConfig, type Rolldown } from 'vite';
+import { nodeProgram } from '../vite.config.ts';
 
-/** Bundles a program of this folder, such as 'try', into one file that only needs Node.js. */
-export async function bundle(name: string): Promise<string> {
-  const built = await build({
-    ...{ configFile: false, root: import.meta.dirname, logLevel: 'warn', publicDir: false },
-    plugins: [sandboxed(), svelte({ configFile: false, compilerOptions: { runes: true, css: 'injected' } })],
-    ssr: { noExternal: true },
-    build: {
-      ...{ ssr: `${name}.ts`, write: false, target: 'node20', minify: true, reportCompressedSize: false },
-      rolldownOptions: { output: { codeSplitting: false } },
-    },
-  });
+/** The text of `try.mjs`, which students download: `try.ts` with all that it imports. */
+export async function bundleTry(): Promise<string> {
+  const built = await build(
+    mergeConfig(nodeProgram(), {
+      configFile: false,
+      logLevel: 'warn',
+      build: {
+        write: false,
+        minify: true,
+        rolldownOptions: { input: 'grader/try.ts', output: { codeSplitting: false } },
+      },
+    }),
+  );
   const { output } = built as Rolldown.RolldownOutput;
   return output[0].code;
 }

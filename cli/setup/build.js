@@ -1,17 +1,37 @@
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { LaunchError } from './install.js';
 
 /**
- * Builds the client if its sources have changed. The build replaces `client/dist` as a whole, so even if two commands
- * start at once, neither sees half a build.
+ * Builds the pages or the command if their sources have changed. A build replaces its folder `dist` as a whole, so even if
+ * two commands start at once, neither sees half a build.
+ *
+ * @typedef {object} Build
+ * @property {string} name for people
+ * @property {string} config Vite's
+ * @property {string} folder where its `dist` is
+ * @property {readonly string[]} ingredients everything that affects it
  */
 
-/** Everything that affects the build. */
-const INGREDIENTS = ['client', 'src', 'package-lock.json'];
+/** @type {Build} */
+export const PAGES = {
+  name: 'the pages',
+  config: 'vite.config.ts',
+  folder: 'client',
+  // Students download a part of the grader.
+  ingredients: ['client', 'src', 'cli/grader', 'vite.config.ts', 'package-lock.json'],
+};
+
+/** @type {Build} */
+export const COMMAND = {
+  name: 'the command',
+  config: 'cli/vite.config.ts',
+  folder: 'cli',
+  ingredients: ['cli', 'client', 'signaling', 'src', 'package.json', 'package-lock.json'],
+};
 
 /** `dist`, and `dist.*` in progress. */
 const RESULT = /^dist(\.|$)/;
@@ -20,13 +40,35 @@ const RESULT = /^dist(\.|$)/;
 const STAMP = '.ingredients';
 
 /**
+ * A plugin for Vite that writes the stamp, so that `npm run build` saves the next start from building again.
+ *
+ * @param {Build} build
+ * @returns {import('vite').Plugin}
+ */
+export function stamp(build) {
+  let source = '';
+  return {
+    name: 'stamp',
+    apply: 'build',
+    // Before the sources are read: one that is saved during the build makes it stale.
+    buildStart() {
+      source = hashIngredients(fileURLToPath(new URL('../..', import.meta.url)), build);
+    },
+    generateBundle() {
+      this.emitFile({ type: 'asset', fileName: STAMP, source });
+    },
+  };
+}
+
+/**
  * Depends only on the files' contents, because a fresh clone changes all their times.
  *
  * @param {string} root of the repository
+ * @param {Build} build
  */
-export function hashIngredients(root) {
+export function hashIngredients(root, { ingredients }) {
   const hash = createHash('sha256');
-  for (const ingredient of INGREDIENTS) addToHash(hash, root, ingredient);
+  for (const ingredient of ingredients) addToHash(hash, root, ingredient);
   return hash.digest('hex');
 }
 
@@ -43,7 +85,7 @@ function addToHash(hash, root, path) {
     return;
   }
   for (const name of entries.sort()) {
-    if (path === 'client' && RESULT.test(name)) continue;
+    if (RESULT.test(name)) continue;
     addToHash(hash, root, `${path}/${name}`);
   }
 }
@@ -62,28 +104,26 @@ function listFolder(path) {
 }
 
 /**
- * @param {string} root
+ * @param {string} dist the folder of a build
  * @param {string} ingredients as `hashIngredients` gives them
  */
-export function isFresh(root, ingredients) {
-  const stamp = join(root, 'client', 'dist', STAMP);
-  return existsSync(stamp) && readFileSync(stamp, 'utf8') === ingredients;
+export function isFresh(dist, ingredients) {
+  const file = join(dist, STAMP);
+  return existsSync(file) && readFileSync(file, 'utf8') === ingredients;
 }
 
 /**
- * Moves a finished build to `client/dist`, unless another command has just done the same.
+ * Moves a finished build to `dist`, unless another command has just done the same.
  *
- * @param {string} root
- * @param {string} built the folder of the finished build, next to `client/dist`
+ * @param {string} dist
+ * @param {string} built the folder of the finished build, next to `dist`
  * @param {string} ingredients
  */
-export function takePlace(root, built, ingredients) {
-  writeFileSync(join(built, STAMP), ingredients);
-  const place = join(root, 'client', 'dist');
+export function takePlace(dist, built, ingredients) {
   const former = `${built}.former`;
-  if (!isFresh(root, ingredients)) {
-    moveIfThere(place, former);
-    moveUnlessTaken(built, place);
+  if (!isFresh(dist, ingredients)) {
+    moveIfThere(dist, former);
+    moveUnlessTaken(built, dist);
   }
   rmSync(built, { recursive: true, force: true });
   rmSync(former, { recursive: true, force: true });
@@ -116,16 +156,18 @@ function moveUnlessTaken(from, to) {
 
 /**
  * @param {string} root
- * @returns {boolean} whether there was anything to build
+ * @param {Build} build
  */
-export function buildIfStale(root) {
-  const ingredients = hashIngredients(root);
-  if (isFresh(root, ingredients)) return false;
-  console.log('Building the pages …');
-  const folder = `dist.${process.pid}`;
-  const built = join(root, 'client', folder);
+export function buildIfStale(root, build) {
+  const dist = join(root, build.folder, 'dist');
+  const ingredients = hashIngredients(root, build);
+  if (isFresh(dist, ingredients)) return;
+  // Standard output belongs to the command, and scripts read it.
+  console.error(`Building ${build.name} …`);
+  const built = `${dist}.${process.pid}`;
+  const vite = join(root, 'node_modules', 'vite', 'bin', 'vite.js');
   // In a separate process, so that the server doesn't keep the bundler's memory all day.
-  const child = spawnSync(process.execPath, [fileURLToPath(import.meta.url), folder], {
+  const child = spawnSync(process.execPath, [vite, 'build', '--config', build.config, '--outDir', built], {
     cwd: root,
     // Even a test runner gets the same pages as a class.
     env: { ...process.env, NODE_ENV: 'production' },
@@ -134,24 +176,9 @@ export function buildIfStale(root) {
   });
   if (child.status !== 0) {
     rmSync(built, { recursive: true, force: true });
-    throw new LaunchError(`The pages could not be built:\n${child.stdout}${child.stderr}${child.error?.message ?? ''}`);
+    throw new LaunchError(
+      `Building ${build.name} failed:\n${child.stdout}${child.stderr}${child.error?.message ?? ''}`,
+    );
   }
-  takePlace(root, built, ingredients);
-  return true;
+  takePlace(dist, built, ingredients);
 }
-
-/**
- * @param {string} outDir in the client's folder
- */
-async function build(outDir) {
-  const vite = await import('vite');
-  await vite.build({
-    configFile: fileURLToPath(new URL('../../vite.config.ts', import.meta.url)),
-    logLevel: 'warn',
-    // The size budget needs the manifest, which lists the files that a page loads first.
-    build: { outDir, emptyOutDir: true, manifest: true },
-  });
-}
-
-const asked = process.argv[2];
-if (process.argv[1] === fileURLToPath(import.meta.url) && asked !== undefined) await build(asked);

@@ -1,20 +1,46 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 
 /** A fresh clone only needs Node and npm, so this only imports Node's own modules. */
+
+const FLAGS = {
+  // Without the second flag, npm also installs TypeScript and tsx, because libraries name them as optional peers.
+  product: ['--omit=dev', '--legacy-peer-deps'],
+  // Even if NODE_ENV is 'production'.
+  all: ['--include=dev'],
+};
 
 /** The message is enough for people, so it's printed without a stack. */
 export class LaunchError extends Error {}
 
 /**
+ * Runs these steps of the setup. If they fail, says why and ends the process.
+ *
+ * @param {(root: string) => void} steps get the root of the repository
+ */
+export function setUp(steps) {
+  try {
+    steps(fileURLToPath(new URL('../..', import.meta.url)));
+  } catch (error) {
+    if (!(error instanceof LaunchError)) throw error;
+    console.error(error.message);
+    process.exit(1);
+  }
+}
+
+/**
  * @typedef {object} LockedPackage what a lock file says of one package; only what is read here
  * @property {string} [version]
  * @property {string} [integrity]
+ * @property {boolean} [dev] only tests and tools need it
  * @property {boolean} [optional] may be absent, for example because it is for another system
  * @property {boolean} [devOptional]
  *
  * @typedef {{ [path: string]: LockedPackage }} LockedPackages
+ *
+ * @typedef {'product' | 'all'} Scope only `dependencies`, or `devDependencies` as well
  */
 
 /**
@@ -35,11 +61,12 @@ export function assertNodeVersion(running, needed) {
  *
  * @param {LockedPackages} wanted
  * @param {LockedPackages} installed
+ * @param {Scope} scope
  */
-export function missingPackages(wanted, installed) {
+export function missingPackages(wanted, installed, scope) {
   const missing = [];
   for (const [path, locked] of Object.entries(wanted)) {
-    if (path === '') continue;
+    if (path === '' || (scope === 'product' && locked.dev === true)) continue;
     const found = installed[path];
     if (found === undefined) {
       if (locked.optional !== true && locked.devOptional !== true) missing.push(path);
@@ -50,18 +77,22 @@ export function missingPackages(wanted, installed) {
   return missing;
 }
 
-/** @param {string} root of the repository */
-export function installMissing(root) {
+/**
+ * @param {string} root of the repository
+ * @param {Scope} needed
+ */
+export function installMissing(root, needed) {
   const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   assertNodeVersion(process.versions.node, manifest.engines.node);
 
   const wanted = readPackages(join(root, 'package-lock.json'));
   const installed = readPackages(join(root, 'node_modules', '.package-lock.json'));
-  const count = missingPackages(wanted, installed).length;
-  if (count === 0) return;
+  if (missingPackages(wanted, installed, needed).length === 0) return;
 
-  console.log(`Installing ${count} packages that are missing (npm ci) …`);
-  npmCi(root);
+  // `npm ci` begins with an empty folder, and a developer who starts the server must keep their tools.
+  const scope = Object.values(installed).some(({ dev }) => dev) ? 'all' : needed;
+  console.log(`Installing ${scope === 'all' ? 'all packages' : 'the packages that Netsplit needs'} (npm ci) …`);
+  npmCi(root, scope);
 }
 
 /**
@@ -79,9 +110,12 @@ function readPackages(file) {
   return JSON.parse(text).packages;
 }
 
-/** @param {string} root */
-function npmCi(root) {
-  const flags = ['ci', '--no-audit', '--no-fund', '--loglevel=error'];
+/**
+ * @param {string} root
+ * @param {Scope} scope
+ */
+function npmCi(root, scope) {
+  const flags = ['ci', ...FLAGS[scope], '--no-audit', '--no-fund', '--loglevel=error'];
   // Every system starts npm differently. Under `npm start`, this variable has the path of its script.
   const npm = process.env['npm_execpath'];
   const [command, args] = npm?.endsWith('.js') ? [process.execPath, [npm, ...flags]] : ['npm', flags];

@@ -37,7 +37,7 @@ export function linkLab(name: string, moduleOf: (file: string) => Module | undef
     const known = loaded.get(address);
     if (known) return known;
     const module = address.startsWith(folder) ? moduleOf(address.slice(folder.length)) : undefined;
-    const exports = module ? {} : SHARED[`../../${address}`];
+    const exports = module ? {} : sharedModule(address);
     if (!exports) throw new Error(`There’s no ‘${path}’ to import.`);
     loaded.set(address, exports);
     module?.(exports, load);
@@ -45,6 +45,18 @@ export function linkLab(name: string, moduleOf: (file: string) => Module | undef
   };
   const { default: lab } = load('./lab.ts') as { default: AnyLab };
   return { ...lab, protocol: strict(lab.protocol) };
+}
+
+/** Code that students have saved, or have handed in, may still import the board from here. */
+const FORMER_BOARD = 'src/labs/the-shared-board/board/';
+
+function sharedModule(address: string): object | undefined {
+  const places = [
+    address,
+    address.replace(FORMER_BOARD, 'src/merge/'),
+    address.replace(FORMER_BOARD, 'src/services/board/'),
+  ];
+  return places.map((place) => SHARED[`../../${place}`]).find((module) => module !== undefined);
 }
 
 /** The same path without `.` and `..`. QuickJS has no `URL` that could do this. */

@@ -4,7 +4,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { NAMING_HELPER } from '../support/browser.ts';
-import buildPages from '../support/built-client.ts';
+import prepareTabs from '../support/prepare-tabs.ts';
 import { servePage } from '../support/served-page.ts';
 import { startTestServer } from '../support/server.ts';
 import { holds } from '../support/until.ts';
@@ -60,7 +60,7 @@ export async function besideYWebrtc<Run>(
   measure: (side: Side) => Promise<Run>,
   withEmpty = false,
 ): Promise<(figure: (run: Run) => number) => Measured> {
-  buildPages();
+  prepareTabs();
   const server = await startTestServer();
   const { stunPort } = (await (await fetch(`${server.origin}/health`)).json()) as {
     stunPort: number;

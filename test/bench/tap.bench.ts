@@ -5,7 +5,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
 import { MAX_CLASSMATES } from '#client/session/teacher/classmate-count.ts';
 import { launchBrowser, writeWrapper, NAMING_HELPER } from '../support/browser.ts';
-import buildPages from '../support/built-client.ts';
+import prepareTabs from '../support/prepare-tabs.ts';
 import { percentile } from '../support/percentile.ts';
 import { startTestServer } from '../support/server.ts';
 import { Teacher } from '../support/teacher.ts';
@@ -42,7 +42,7 @@ declare global {
 }
 
 export async function run(tell: (line: string) => void): Promise<Row[]> {
-  buildPages();
+  prepareTabs();
   const quiet: number[][] = [];
   const busy: number[][] = [];
   for (let i = 0; i < RUNS; i++) {

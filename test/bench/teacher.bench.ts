@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
 import { launchBrowser } from '../support/browser.ts';
-import buildPages from '../support/built-client.ts';
+import prepareTabs from '../support/prepare-tabs.ts';
 import { Classroom, fullMesh, idsOf, withoutFrames, type Student } from '../support/classroom.ts';
 import { waitForNetwork, Teacher, orderEventOf } from '../support/teacher.ts';
 import { compare, type Row } from './section.ts';
@@ -33,7 +33,7 @@ const SPLITS = 5;
 const VIEWPORT = { width: 1440, height: 900 };
 
 export async function run(): Promise<Row[]> {
-  buildPages();
+  prepareTabs();
   return [...(await withTeacher(CROWD, look)), ...(await withTeacher(CLASS, act))];
 }
 

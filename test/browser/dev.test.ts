@@ -6,9 +6,18 @@ import { fullMesh, pairAt } from '../support/classroom.ts';
 import { printedJoinUrl } from '../support/printed-address.ts';
 import { tempFolder } from '../support/temp-folder.ts';
 import { until } from '../support/until.ts';
-import { REPOSITORY } from '../tools/run-tool.ts';
+import { REPOSITORY } from '../support/repository.ts';
 
-const INGREDIENTS = ['client', 'src', 'signaling', 'package.json', 'package-lock.json'];
+const INGREDIENTS = [
+  'cli',
+  'client',
+  'signaling',
+  'src',
+  'package.json',
+  'package-lock.json',
+  'tsconfig.json',
+  'vite.config.ts',
+];
 
 /** From a saved file to a visible change. On an idle machine that's at most a second. */
 const SEEN_MS = 20_000;

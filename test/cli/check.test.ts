@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { checkFile } from '#cli/check-file.ts';
+import { checkFile } from '#cli/check.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-check-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -22,9 +22,9 @@ const WRITE = ['0 :invoke :write 1', '0 :ok :write 1'];
 const READ = ['1 :invoke :read nil', '1 :ok :read 1'];
 
 test('a linearizable history: the command says so, exit 0', () => {
-  const command = fileURLToPath(new URL('run.js', import.meta.url));
+  const command = fileURLToPath(new URL('../../cli/main.ts', import.meta.url));
   // npm removes this separator. Without npm, it may still be there.
-  const args = [command, 'check', '--', ...question(...WRITE, ...READ)];
+  const args = ['--import', 'tsx', command, 'check', '--', ...question(...WRITE, ...READ)];
   const { status, stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   expect([status, stdout]).toEqual([0, 'linearizable\n']);
 });

@@ -16,27 +16,31 @@ describe('which packages are missing', () => {
   const wanted = {
     '': { version: '1.0.0' },
     'node_modules/ws': { version: '8.0.0', integrity: 'sha512-a' },
-    'node_modules/vitest': { version: '4.0.0', integrity: 'sha512-b' },
+    'node_modules/vitest': { version: '4.0.0', integrity: 'sha512-b', dev: true },
     'node_modules/fsevents': { version: '2.0.0', integrity: 'sha512-c', optional: true },
   };
   const whole = {
     'node_modules/ws': { version: '8.0.0', integrity: 'sha512-a' },
-    'node_modules/vitest': { version: '4.0.0', integrity: 'sha512-b' },
+    'node_modules/vitest': { version: '4.0.0', integrity: 'sha512-b', dev: true },
   };
 
   test('none, when all are there but one that is for another system', () => {
-    expect(missingPackages(wanted, whole)).toEqual([]);
+    expect(missingPackages(wanted, whole, 'all')).toEqual([]);
   });
 
   test('another version and other contents are as good as absent', () => {
     const older = { ...whole, 'node_modules/ws': { version: '7.0.0', integrity: 'sha512-a' } };
     const forged = { ...whole, 'node_modules/ws': { version: '8.0.0', integrity: 'sha512-x' } };
-    expect(missingPackages(wanted, older)).toEqual(['node_modules/ws']);
-    expect(missingPackages(wanted, forged)).toEqual(['node_modules/ws']);
+    expect(missingPackages(wanted, older, 'all')).toEqual(['node_modules/ws']);
+    expect(missingPackages(wanted, forged, 'all')).toEqual(['node_modules/ws']);
   });
 
   test('everything, in a fresh clone', () => {
-    expect(missingPackages(wanted, {})).toHaveLength(2);
+    expect(missingPackages(wanted, {}, 'all')).toHaveLength(2);
+  });
+
+  test('the product lacks nothing that only tests need', () => {
+    expect(missingPackages(wanted, {}, 'product')).toEqual(['node_modules/ws']);
   });
 });
 
@@ -59,22 +63,37 @@ describe('installing', () => {
 
   test('says in one line that it installs, and asks npm for what is locked', () => {
     const root = treeWithNpm(0);
-    installMissing(root);
-    expect(readFileSync(join(root, 'asked'), 'utf8')).toMatch(/^ci /);
-    expect(console.log).toHaveBeenCalledExactlyOnceWith('Installing 1 packages that are missing (npm ci) …');
+    installMissing(root, 'all');
+    expect(readFileSync(join(root, 'asked'), 'utf8')).toMatch(/^ci --include=dev /);
+    expect(console.log).toHaveBeenCalledExactlyOnceWith('Installing all packages (npm ci) …');
+  });
+
+  test('a teacher’s first start installs no tools', () => {
+    const root = treeWithNpm(0);
+    installMissing(root, 'product');
+    expect(readFileSync(join(root, 'asked'), 'utf8')).toMatch(/^ci --omit=dev /);
+  });
+
+  test('a developer who starts the server keeps their tools', () => {
+    const root = treeWithNpm(0);
+    addFiles(root, {
+      'node_modules/.package-lock.json': lock({ 'node_modules/vitest': { version: '4.0.0', dev: true } }),
+    });
+    installMissing(root, 'product');
+    expect(readFileSync(join(root, 'asked'), 'utf8')).toMatch(/^ci --include=dev /);
   });
 
   test('asks nobody for anything when nothing is missing', () => {
     const root = treeWithNpm(0);
     addFiles(root, { 'node_modules/.package-lock.json': lock(ws) });
-    installMissing(root);
+    installMissing(root, 'all');
     expect(existsSync(join(root, 'asked'))).toBe(false);
     expect(console.log).not.toHaveBeenCalled();
   });
 
   test('tells a failure as a sentence, and what npm said', () => {
     const root = treeWithNpm(1, 'npm error code ENOTFOUND');
-    expect(() => installMissing(root)).toThrow(
+    expect(() => installMissing(root, 'all')).toThrow(
       /Connect this computer to the internet once[^]*npm error code ENOTFOUND/,
     );
   });

@@ -1,7 +1,7 @@
 import { readdirSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import type { Bar, Row, Section } from '../bench/section.ts';
-import { answer, BadQuestion } from '#cli/usage.ts';
+import { runCommand, UsageError } from '#cli/usage.ts';
 
 /** Every `*.bench.ts` is a section, and prints a table. The exit code is 1 if a bar was missed. */
 
@@ -11,7 +11,7 @@ const SECTIONS = readdirSync(FOLDER).flatMap((file) => (file.endsWith(SUFFIX) ? 
 
 const USAGE = `npm run bench -- [SECTION…] [--json FILE]\n\nSections: ${SECTIONS.join(', ')}`;
 
-await answer(async () => {
+await runCommand(async () => {
   const { positionals, values } = parseArgs({
     allowPositionals: true,
     options: { json: { type: 'string' }, help: { type: 'boolean' } },
@@ -21,7 +21,7 @@ await answer(async () => {
     return 0;
   }
   const unknown = positionals.find((name) => !SECTIONS.includes(name));
-  if (unknown !== undefined) throw new BadQuestion(`There is no section ${unknown}.\n\n${USAGE}`);
+  if (unknown !== undefined) throw new UsageError(`There is no section ${unknown}.\n\n${USAGE}`);
 
   const results: { [section: string]: Row[] } = {};
   for (const name of positionals.length === 0 ? SECTIONS : positionals) {

@@ -4,10 +4,9 @@ import { fileURLToPath } from 'node:url';
 import gifenc from 'gifenc';
 import type { Page } from 'playwright-core';
 import { PNG } from 'pngjs';
-import buildPages from '../support/built-client.ts';
+import prepareTabs from '../support/prepare-tabs.ts';
 import { launchBrowser } from '../support/browser.ts';
 import type { Student } from '../support/classroom.ts';
-import { findOrFetchBrowser } from '../support/find-browser.js';
 import { playLab } from '../support/played-lab.ts';
 import { startTestServer } from '../support/server.ts';
 import { Teacher } from '../support/teacher.ts';
@@ -30,8 +29,7 @@ const COLORS = 255;
 /** Enough for healed halves to move together, or for a result to be drawn. */
 const SETTLE_MS = 3_000;
 
-findOrFetchBrowser();
-buildPages();
+prepareTabs();
 const server = await startTestServer();
 const browser = await launchBrowser();
 try {

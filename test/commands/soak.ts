@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import buildPages from '../support/built-client.ts';
+import prepareTabs from '../support/prepare-tabs.ts';
 import { attacks } from '../soak/attacks.ts';
 import { kill } from '../soak/kill.ts';
 import { lecture } from '../soak/lecture.ts';
@@ -15,8 +15,7 @@ import { third } from '../soak/third.ts';
 import { watch } from '../soak/watch.ts';
 import { whatIf } from '../soak/what-if.ts';
 import { writes } from '../soak/writes.ts';
-import { findOrFetchBrowser } from '../support/find-browser.js';
-import { answer, BadQuestion, whole } from '#cli/usage.ts';
+import { runCommand, UsageError, wholeNumber } from '#cli/usage.ts';
 
 const USAGE = `npm run soak -- NAME [--trials N]
 
@@ -84,19 +83,18 @@ async function main(): Promise<number> {
   }
   const [name = '', ...further] = positionals;
   if (!Object.hasOwn(SOAKS, name) || further.length > 0)
-    throw new BadQuestion(`Say which: ${Object.keys(SOAKS).join(', ')}`);
+    throw new UsageError(`Say which: ${Object.keys(SOAKS).join(', ')}`);
   const [soak, ...taken] = SOAKS[name]!;
   const ignored = Object.keys(values).find((option) => !taken.includes(option as SoakOption));
-  if (ignored !== undefined) throw new BadQuestion(`${name} takes no --${ignored}, only --${taken.join(' and --')}`);
+  if (ignored !== undefined) throw new UsageError(`${name} takes no --${ignored}, only --${taken.join(' and --')}`);
   const options: SoakOptions = {
-    trials: whole('trials', values.trials ?? '20', 1, MAX_TRIALS),
-    minutes: whole('minutes', values.minutes ?? '10', 1, MAX_MINUTES),
-    first: whole('first', values.first ?? '0', 0, MAX_TRIALS),
+    trials: wholeNumber('trials', values.trials ?? '20', 1, MAX_TRIALS),
+    minutes: wholeNumber('minutes', values.minutes ?? '10', 1, MAX_MINUTES),
+    first: wholeNumber('first', values.first ?? '0', 0, MAX_TRIALS),
     split: splitOf(values.split),
     tell: (line) => console.log(line),
   };
-  findOrFetchBrowser();
-  buildPages();
+  prepareTabs();
   const findings = await soak(options);
   for (const finding of findings) console.log(lineOf(finding));
   return findings.every(keeps) ? 0 : 1;
@@ -112,7 +110,7 @@ function lineOf(finding: Finding): string {
 function splitOf(text: string | undefined): SoakOptions['split'] {
   if (text === undefined) return null;
   if (text === 'cut' || text === 'blackhole') return text;
-  throw new BadQuestion(`--split must be cut or blackhole, not '${text}'`);
+  throw new UsageError(`--split must be cut or blackhole, not '${text}'`);
 }
 
-await answer(main);
+await runCommand(main);

@@ -2,21 +2,27 @@ import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { bundle } from '#cli/grader/bundle.ts';
+import { bundleTry } from '#cli/grader/bundle.ts';
+import { buildIfStale, COMMAND } from '#cli/setup/build.js';
+import { REPOSITORY } from '../support/repository.ts';
 import { tempFolder } from '../support/temp-folder.ts';
 
 /** Starts the grader and `try.mjs` as people do. `GRADE_NODE=/path/to/node` chooses the Node.js that runs them. */
 
 export const NODE = process.env['GRADE_NODE'] ?? process.execPath;
 
-const bundles = new Map<string, Promise<string>>();
+/** @returns the arguments with which Node.js runs `netsplit grade`, as built from this very source */
+export function gradeCommand(): string[] {
+  buildIfStale(REPOSITORY, COMMAND);
+  return [join(REPOSITORY, 'cli', 'dist', 'netsplit.js'), 'grade'];
+}
 
-/** @returns the path of the program, alone in a folder */
-export async function programNamed(name: 'grade' | 'try'): Promise<string> {
-  const text = bundles.get(name) ?? bundle(name);
-  bundles.set(name, text);
-  const path = join(tempFolder(), `${name}.mjs`);
-  writeFileSync(path, await text);
+let tryText: Promise<string> | undefined;
+
+/** @returns the path of `try.mjs`, alone in a folder */
+export async function tryProgram(): Promise<string> {
+  const path = join(tempFolder(), 'try.mjs');
+  writeFileSync(path, await (tryText ??= bundleTry()));
   return path;
 }
 
@@ -44,7 +50,7 @@ export function rowsOf(csv: string): readonly Row[] {
 
 /** Rejects unless the grader ends well. */
 export async function grade(folder: string, options: readonly string[] = [], out = join(tempFolder(), 'marks.csv')) {
-  const command = [await programNamed('grade'), folder, '--out', out, '--secret', 'test', ...options];
+  const command = [...gradeCommand(), folder, '--out', out, '--secret', 'test', ...options];
   const { stdout, stderr } = await promisify(execFile)(NODE, command);
   const csv = readFileSync(out, 'utf8');
   const rows = rowsOf(csv);

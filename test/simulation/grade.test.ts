@@ -3,10 +3,10 @@ import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { MODEL, NEVER_BACKS_UP, ONLY_ELECTS, withBug } from '../projects/bugs.ts';
-import { grade, NODE, programNamed, rowsOf } from '../projects/grading.ts';
+import { grade, gradeCommand, NODE, rowsOf, tryProgram } from '../projects/grading.ts';
 import { also } from '../projects/submissions.ts';
 import { tempFolder } from '../support/temp-folder.ts';
-import { REPOSITORY } from '../tools/run-tool.ts';
+import { REPOSITORY } from '../support/repository.ts';
 
 /** What students can't do to the grader. `grade-class.test.ts` grades a whole class with all runs. */
 
@@ -154,7 +154,7 @@ describe('JUDGE-5 one submission’s trouble is one line of the table', () => {
   test('a judging process that is killed leaves its submission without any mark', async () => {
     const out = join(tempFolder(), 'marks.csv');
     const folder = tempFolder({ 'anna.ts': EMPTY, 'slow.ts': also('[].indexOf.call({ length: 2 ** 53 - 1 }, 1);') });
-    const command = [NODE, await programNamed('grade'), folder, '--out', out, ...FEW_RUNS];
+    const command = [NODE, ...gradeCommand(), folder, '--out', out, ...FEW_RUNS];
     execFileSync('/bin/sh', ['-c', 'ulimit -t 5; exec "$@"', 'sh', ...command]);
     expect(rowsOf(readFileSync(out, 'utf8'))).toMatchObject([
       { name: 'anna', passed: '0' },
@@ -239,7 +239,7 @@ test('JUDGE-4 npm run grade gives the same marks with any number of jobs, and wi
 describe('node try.mjs', () => {
   async function tryIt(code: string, ...options: string[]) {
     const cwd = tempFolder({ 'raft.ts': code });
-    const { stdout, status } = spawnSync(NODE, [await programNamed('try'), ...options], { cwd, encoding: 'utf8' });
+    const { stdout, status } = spawnSync(NODE, [await tryProgram(), ...options], { cwd, encoding: 'utf8' });
     return { status, stdout, verdicts: stdout.match(/[✓✗] Step \d/g) };
   }
 

@@ -1,10 +1,11 @@
 import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
+import { buildIfStale, COMMAND } from '#cli/setup/build.js';
 import { simulation } from '../support/planted-bug.ts';
 import { tempFolder } from '../support/temp-folder.ts';
-import { REPOSITORY } from '../tools/run-tool.ts';
+import { REPOSITORY } from '../support/repository.ts';
 
 const PLANTED = 'test/support/planted-bug.ts';
 
@@ -14,11 +15,12 @@ interface Ended {
   readonly lines: readonly string[];
 }
 
-/** Runs the command as `npm run NAME --` does. */
+beforeAll(() => buildIfStale(REPOSITORY, COMMAND));
+
 function command(name: string, ...options: string[]): Promise<Ended> {
-  const args = ['test/commands/run.js', name, ...options];
+  const args = ['run', '--silent', name, '--', ...options];
   return new Promise((resolve) =>
-    execFile(process.execPath, args, { cwd: REPOSITORY, timeout: 100_000 }, (error, stdout, stderr) =>
+    execFile('npm', args, { cwd: REPOSITORY, timeout: 100_000 }, (error, stdout, stderr) =>
       resolve({ status: error?.code ?? 0, stderr, lines: stdout.trim().split('\n') }),
     ),
   );

@@ -3,10 +3,8 @@ import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { REPOSITORY } from './repository.ts';
 import { until } from './until.ts';
-
-const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url));
 
 /** A cold start compiles the server's sources, which takes seconds on a busy machine. */
 const START_LIMIT_MS = 30_000;

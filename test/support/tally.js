@@ -1,4 +1,4 @@
-/** @import { Reporter, TestCase, TestModule } from 'vitest/node' */
+/** @import { Reporter, TestCase, TestModule, Vitest } from 'vitest/node' */
 
 /**
  * Counts a Vitest run and ends it with a summary: what was skipped, what failed, and how many. A test may only
@@ -18,11 +18,13 @@ export class Tally {
   #underWay = new Set();
   /** Files that have not ended yet. @type {Set<string>} */
   #waiting = new Set();
-  #isFiltered;
+  /** Whether tests are chosen by their titles, so that the others are skipped. */
+  #isFiltered = false;
+  #limitMinutes;
 
-  /** @param {boolean} isFiltered whether tests are chosen by their titles, so that the others are skipped */
-  constructor(isFiltered = false) {
-    this.#isFiltered = isFiltered;
+  /** @param {number} limitMinutes after which the run is stopped */
+  constructor(limitMinutes) {
+    this.#limitMinutes = limitMinutes;
   }
 
   get isGood() {
@@ -53,6 +55,25 @@ export class Tally {
   }
 
   // --- Called by Vitest ---
+
+  /** @param {Vitest} vitest */
+  onInit({ config }) {
+    // Somebody who watches has many runs, for as long as they like.
+    if (config.watch) return;
+    this.#isFiltered = config.testNamePattern !== undefined;
+    // At the very end, whatever causes it, so that these lines are the last.
+    process.on('exit', () => {
+      console.log(this.lastLines());
+      if (!this.isGood) process.exitCode = 1;
+    });
+    for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP']))
+      process.prependOnceListener(signal, () => this.stopped(`it was ended by ${signal}`));
+    const giveUp = () => {
+      this.stopped(`it may take ${this.#limitMinutes} minutes, and these are over`);
+      process.exit(1);
+    };
+    setTimeout(giveUp, this.#limitMinutes * 60_000).unref();
+  }
 
   /** @param {TestModule} module */
   onTestModuleQueued(module) {

@@ -1,34 +1,41 @@
 import { dirname, relative, resolve } from 'node:path';
 import { DIRECTIONS } from './directions.js';
 
+const ROOT = resolve(import.meta.dirname, '..', '..');
+
 /**
- * The import directions for imports in `.svelte` files. dependency-cruiser reads what Svelte has
- * compiled, from which type imports have vanished.
+ * ESLint's rule for `directions.js`. It sees every way to name another module, also for types alone.
  *
  * @type {import('eslint').Rule.RuleModule}
  */
-export const svelteDirections = {
-  meta: { type: 'problem', schema: [], messages: { wrongWay: '{{name}}: {{comment}}' } },
+export const directionsRule = {
+  meta: { type: 'problem', schema: [], messages: { wrongWay: '{{from}} may not import {{to}}: {{comment}}.' } },
   create(context) {
-    const from = slashed(relative(context.cwd, context.filename));
-    return {
-      ImportDeclaration(node) {
-        const specifier = String(node.source.value);
-        const to = specifier.startsWith('.')
-          ? slashed(relative(context.cwd, resolve(dirname(context.filename), specifier)))
-          : specifier;
-        const broken = DIRECTIONS.find((direction) => forbids(direction, from, to));
-        if (broken === undefined) return;
-        const { name, comment } = broken;
-        context.report({ node, messageId: 'wrongWay', data: { name, comment } });
-      },
+    const from = fromRoot(context.filename);
+    /** @param {import('eslint').Rule.Node & { value?: unknown }} node */
+    const check = (node) => {
+      const to = targetOf(String(node.value), context.filename);
+      const broken = DIRECTIONS.find((direction) => forbids(direction, from, to));
+      if (broken) context.report({ node, messageId: 'wrongWay', data: { from, to, comment: broken.comment } });
     };
+    const imports = 'ImportDeclaration, ImportExpression, ExportAllDeclaration, ExportNamedDeclaration, TSImportType';
+    return { [`:matches(${imports}) > Literal.source`]: check };
   },
 };
 
+/**
+ * @param {string} specifier
+ * @param {string} importer
+ * @returns {string} a path from the repository's root, or the name of a package
+ */
+function targetOf(specifier, importer) {
+  if (specifier.startsWith('#')) return fromRoot(resolve(ROOT, specifier.slice(1)));
+  return specifier.startsWith('.') ? fromRoot(resolve(dirname(importer), specifier)) : specifier;
+}
+
 /** @param {string} path */
-function slashed(path) {
-  return path.replaceAll('\\', '/');
+function fromRoot(path) {
+  return relative(ROOT, path).replaceAll('\\', '/');
 }
 
 /**
@@ -37,12 +44,6 @@ function slashed(path) {
  * @param {string} to
  */
 function forbids(direction, from, to) {
-  /** @param {string | undefined} pattern */
-  const spares = (pattern, /** @type {string} */ path) => pattern !== undefined && new RegExp(pattern).test(path);
-  return (
-    new RegExp(direction.from).test(from) &&
-    new RegExp(direction.to).test(to) &&
-    !spares(direction.fromNot, from) &&
-    !spares(direction.toNot, to)
-  );
+  const isSpared = direction.toNot !== undefined && new RegExp(direction.toNot).test(to);
+  return new RegExp(direction.from).test(from) && new RegExp(direction.to).test(to) && !isSpared;
 }

@@ -2,22 +2,21 @@ import { randomBytes } from 'node:crypto';
 import { lstatSync, mkdirSync, realpathSync, statSync, unlinkSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { parseArgs, styleText } from 'node:util';
 import { csvText } from '#client/platform/save-file.ts';
-import { type ExerciseOrder, judgeExercise } from './exercise.ts';
-import { RAFT, type Submission, submissionsIn, uniqueNames } from './handed-in.ts';
-import { judge, type Order } from './judge.ts';
-import { likeness, runsOf } from './likeness.ts';
-import { pageOf } from './picture.ts';
-import { plainText } from './plain-text.ts';
-import { ProgressBar } from './progress.ts';
-import type { StepResult } from './result.ts';
-import { isJudging, serveJudging, startJudging } from './submission.ts';
-import { MAX_SECONDS, type Task, taskOf } from './tasks.ts';
+import { RAFT, type Submission, submissionsIn, uniqueNames } from './grader/handed-in.ts';
+import { likeness, runsOf } from './grader/likeness.ts';
+import { pageOf } from './grader/picture.ts';
+import { plainText } from './grader/plain-text.ts';
+import { ProgressBar } from './grader/progress.ts';
+import type { StepResult } from './grader/result.ts';
+import { startJudging } from './grader/submission.ts';
+import { MAX_SECONDS, type Task, taskOf } from './grader/tasks.ts';
+import { commandLine, UsageError } from './usage.ts';
 
-const USAGE = `npm run grade -- FOLDER   grades everything in it: a file or a folder for each student
+const USAGE = `${commandLine('grade')} FOLDER
 
+Grades everything in the folder: a file or a folder for each student.
 The files are Rafts (.ts or .js), or were saved on the page /write/LAB of one lab (.json).
 
   --out FILE     the table, instead of grades.csv. The pages lie beside it
@@ -46,15 +45,17 @@ interface Graded {
   readonly seconds: number;
 }
 
-const program = fileURLToPath(import.meta.url);
+/** `grader/judging.ts`. The build puts it beside this file. */
+const JUDGING = join(import.meta.dirname, 'judging.js');
+
 const percent = (share: number) => `${Math.floor(100 * share)}%`;
 const hasPassed = (result: StepResult) => result.finding === null && result.problem === null;
 const sayOf = ({ problem, finding }: StepResult): string | null => problem ?? finding?.says ?? null;
 
-class BadQuestion extends Error {}
-
-async function main(): Promise<void> {
+/** `netsplit grade`. Returns the exit code. */
+export async function grade(args: string[]): Promise<number> {
   const { values, positionals } = parseArgs({
+    args,
     allowPositionals: true,
     options: {
       out: { type: 'string', default: 'grades.csv' },
@@ -62,25 +63,27 @@ async function main(): Promise<void> {
       runs: { type: 'string', default: '100' },
       seconds: { type: 'string' },
       jobs: { type: 'string', default: `${availableParallelism()}` },
-      help: { type: 'boolean' },
+      help: { type: 'boolean', short: 'h' },
     },
   });
   const { out, secret } = values;
   const [folder] = positionals;
   const [runs, jobs] = [Number(values.runs), Number(values.jobs)];
   const seconds = values.seconds === undefined ? null : Number(values.seconds);
-  if (values.help) return console.log(USAGE);
+  if (values.help) {
+    console.log(USAGE);
+    return 0;
+  }
   if (!folder || !(Number.isInteger(runs) && runs >= 1 && (seconds ?? 1) >= 1 && jobs >= 1))
-    throw new BadQuestion(USAGE);
-  if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
-    throw new BadQuestion(`There’s no folder ${folder}.`);
+    throw new UsageError(USAGE);
+  if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) throw new UsageError(`There’s no folder ${folder}.`);
 
   const pages = `${out.replace(/\.csv$/, '')}-pages`;
   mkdirSync(dirname(out), { recursive: true });
   const isAmongSubmissions = realpathSync(dirname(out)) === realpathSync(folder);
   const isOurs = (name: string) => isAmongSubmissions && [basename(out), basename(pages)].includes(name);
   const submissions = submissionsIn(folder, isOurs);
-  if (submissions.length === 0) throw new BadQuestion(`${folder} has no files that end with .ts, .js or .json.`);
+  if (submissions.length === 0) throw new UsageError(`${folder} has no files that end with .ts, .js or .json.`);
   if (isAmongSubmissions) [out, pages].forEach(removeLink);
   mkdirSync(pages, { recursive: true });
 
@@ -90,6 +93,7 @@ async function main(): Promise<void> {
   writePages(pages, task, graded);
   console.log(`\n${out} has a line for each, and ${pages}/ a page.`);
   if (task.name === RAFT) console.log(`To play the same runs again: --secret ${secret}`);
+  return 0;
 }
 
 /** A student may have handed in a link with the name of our output. Writing would follow it to anywhere. */
@@ -137,7 +141,7 @@ async function gradeOne(
   const text = Object.values(work.code).join('\n');
   const results: StepResult[] = [];
   const onResult = (result: StepResult) => void results.push(result);
-  const { unfinished, seconds } = await startJudging(program, task.orderOf(work.code), maxSeconds, {
+  const { unfinished, seconds } = await startJudging(JUDGING, task.orderOf(work.code), maxSeconds, {
     onResult,
     onProgress,
   }).end;
@@ -204,15 +208,3 @@ function pageFor({ titles }: Task, { name, results, problem }: Graded): string {
   const last = problem === null ? [] : [{ title: '✗ It couldn’t be judged', says: problem, story: null }];
   return pageOf(name, [...told, ...last]);
 }
-
-if (isJudging())
-  await serveJudging<Order | ExerciseOrder>(program, (order, listener) =>
-    'exercise' in order ? judgeExercise(order, listener) : judge(order, listener),
-  );
-else
-  await main().catch((error: unknown) => {
-    if (!(error instanceof BadQuestion) && !(error as { code?: string }).code?.startsWith('ERR_PARSE_ARGS'))
-      throw error;
-    console.error((error as Error).message);
-    process.exitCode = 2;
-  });

@@ -1,0 +1,49 @@
+import { join } from 'node:path';
+import { ESLint } from 'eslint';
+import { expect, test } from 'vitest';
+import { REPOSITORY } from '../support/repository.ts';
+
+// The repository's own settings, without the rules that need types: those take half a minute to start.
+const eslint = new ESLint({
+  cwd: REPOSITORY,
+  overrideConfig: { languageOptions: { parserOptions: { projectService: false } } },
+  ruleFilter: ({ ruleId }) => ruleId === 'netsplit/import-directions',
+});
+
+async function complaints(file: string, code: string): Promise<string[]> {
+  const [result] = await eslint.lintText(code, { filePath: join(REPOSITORY, file) });
+  return result!.messages.map(({ message }) => message);
+}
+
+test.each([
+  "import { words } from '#client/views/words.ts';",
+  "import type { Words } from '../../client/views/words.ts';",
+  "import '#src/../client/views/words.ts';",
+  "export * from '#client/views/words.ts';",
+  "export { words } from '#client/views/words.ts';",
+  "await import('#client/views/words.ts');",
+  "type Words = import('#client/views/words.ts').Words;",
+])('src/ imports nothing from client/: %s', async (code) => {
+  expect(await complaints('src/merge/new.ts', code)).toEqual([
+    expect.stringMatching(/^src\/merge\/new.ts may not import client\/views\/words.ts: the core knows neither/),
+  ]);
+});
+
+test.each([
+  ['src/clocks/new.ts', "import '../merge/lww.ts';", 'what is built on it'],
+  ['src/merge/new.ts', "import 'svelte';", 'packages that run anywhere'],
+  [
+    'client/ui/New.svelte',
+    '<script lang="ts">import type { Json } from \'#src/vocabulary.ts\';</script>',
+    'only know Svelte',
+  ],
+  ['client/session/new.ts', "import '#signaling/room.ts';", 'over the wire'],
+  ['cli/new.ts', "import 'vitest/node';", 'no devDependencies'],
+])('%s may not say %s', async (file, code, why) => {
+  expect(await complaints(file, code)).toEqual([expect.stringContaining(why)]);
+});
+
+test('imports in the right direction pass', async () => {
+  expect(await complaints('client/views/new.ts', "import '#src/merge/lww.ts'; import 'svelte';")).toEqual([]);
+  expect(await complaints('src/merge/new.ts', "import '../clocks/hybrid.ts'; import 'yjs';")).toEqual([]);
+});
