@@ -72,7 +72,11 @@ export default defineConfig({
     // The pages' Content-Security-Policy allows no data: addresses.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
+    // The editor and the simulator are large, and only loaded by those who open them. `.size-limit.js` guards the rest.
+    chunkSizeWarningLimit: 1_000,
     rolldownOptions: {
+      // Compressing takes most of a build's time, and that's as it should be.
+      checks: { pluginTimings: false },
       // Separate entry points, so that a student's tab never loads the teacher's code.
       input: DOCUMENTS.map((page) => join(CLIENT, page)),
       // Shared code comes in a few files, not a dozen, because each request delays a tab's start.
@@ -81,7 +85,7 @@ export default defineConfig({
         ...{ entryFileNames: HASHED_SCRIPT, chunkFileNames: HASHED_SCRIPT },
         assetFileNames: 'assets/[name]-[hash:8][extname]',
         codeSplitting: {
-          groups: [{ name: shareOf, minShareCount: 2 }],
+          groups: [{ name: shareOf, debugName: 'shared', minShareCount: 2 }],
           // Each dependency goes into the file that `shareOf` picks for it, not into its importer's.
           includeDependenciesRecursively: false,
         },

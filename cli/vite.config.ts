@@ -11,7 +11,12 @@ export function nodeProgram(): InlineConfig {
     // The grader draws stories with the pages' own components, and carries the programs that run in QuickJS as text.
     plugins: [sandboxed(), svelte({ configFile: false, compilerOptions: { runes: true, css: 'injected' } })],
     ssr: { noExternal: true },
-    build: { ssr: true, target: 'node20', reportCompressedSize: false },
+    build: {
+      ssr: true,
+      target: 'node20',
+      reportCompressedSize: false,
+      rolldownOptions: { checks: { pluginTimings: false } },
+    },
   };
 }
 

@@ -88,6 +88,7 @@ export default defineConfig({
             {
               name: (id, modules) =>
                 FIRST_PAGE.some((root) => isNeededBy(root, id, modules)) ? 'first' : shareOf(id, modules),
+              debugName: 'shared',
               minShareCount: 2,
             },
           ],

@@ -33,7 +33,7 @@ function netsplit(cwd: string, ...args: string[]) {
   return spawnSync(NETSPLIT, args, { cwd, env: { PATH: process.env['PATH'] }, encoding: 'utf8' });
 }
 
-test('it brings no sources that it could build, and no tools for tests', () => {
+test('CLI-4 it brings no sources that it could build, and no tools for tests', () => {
   expect(readdirSync(join(installed, 'cli'))).toEqual(['dist']);
   expect(existsSync(join(installed, 'src'))).toBe(false);
   // A library of the server needs the types of Node.
@@ -81,7 +81,7 @@ test('netsplit sim finds Automerge, which isn’t bundled', () => {
   expect([stdout, stderr]).toEqual([expect.stringMatching(/^seeds 1 failed 0 /), '']);
 });
 
-test('it knows its version, explains each command by its own name, and refuses others', () => {
+test('CLI-5 it knows its version, explains each command by its own name, and refuses others', () => {
   expect(netsplit(home, '--version').stdout).toBe(`${manifest.version}\n`);
   expect(netsplit(home, '--help').stdout).toMatch(
     /^netsplit \[--port N\][^]*netsplit grade[^]*netsplit sim[^]*netsplit check/,

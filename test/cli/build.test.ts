@@ -41,7 +41,7 @@ test('what a build has written does not make it stale', () => {
   expect(hashIngredients(root, PAGES)).toBe(before);
 });
 
-test('a build is fresh for what it was made of, and for nothing else', () => {
+test('CLI-2 a build is fresh for what it was made of, and for nothing else', () => {
   const root = tempFolder({ 'client/dist.1/index.html': 'first', 'client/dist.1/.ingredients': 'a' });
   expect(isFresh(join(root, 'client/dist'), 'a')).toBe(false);
   takePlace(join(root, 'client/dist'), join(root, 'client/dist.1'), 'a');
@@ -49,7 +49,7 @@ test('a build is fresh for what it was made of, and for nothing else', () => {
   expect(isFresh(join(root, 'client/dist'), 'b')).toBe(false);
 });
 
-test('a newer build takes the place of the older one whole', () => {
+test('CLI-3 a newer build takes the place of the older one whole', () => {
   const root = tempFolder({
     'client/dist.1/old.js': '',
     'client/dist.1/.ingredients': 'a',
@@ -62,7 +62,7 @@ test('a newer build takes the place of the older one whole', () => {
   expect(readdirSync(join(root, 'client/dist')).sort()).toEqual(['.ingredients', 'new.js']);
 });
 
-test('of two commands that built the same at once, the second steps aside', () => {
+test('CLI-3 of two commands that built the same at once, the second steps aside', () => {
   const root = tempFolder({
     'client/dist.1/index.html': 'first',
     'client/dist.1/.ingredients': 'a',

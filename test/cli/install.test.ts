@@ -68,13 +68,13 @@ describe('installing', () => {
     expect(console.log).toHaveBeenCalledExactlyOnceWith('Installing all packages (npm ci) …');
   });
 
-  test('a teacher’s first start installs no tools', () => {
+  test('CLI-1 a teacher’s first start installs no tools', () => {
     const root = treeWithNpm(0);
     installMissing(root, 'product');
     expect(readFileSync(join(root, 'asked'), 'utf8')).toMatch(/^ci --omit=dev /);
   });
 
-  test('a developer who starts the server keeps their tools', () => {
+  test('CLI-1 a developer who starts the server keeps their tools', () => {
     const root = treeWithNpm(0);
     addFiles(root, {
       'node_modules/.package-lock.json': lock({ 'node_modules/vitest': { version: '4.0.0', dev: true } }),
@@ -83,7 +83,7 @@ describe('installing', () => {
     expect(readFileSync(join(root, 'asked'), 'utf8')).toMatch(/^ci --include=dev /);
   });
 
-  test('asks nobody for anything when nothing is missing', () => {
+  test('CLI-2 asks nobody for anything when nothing is missing', () => {
     const root = treeWithNpm(0);
     addFiles(root, { 'node_modules/.package-lock.json': lock(ws) });
     installMissing(root, 'all');

@@ -30,6 +30,15 @@ test('a commit ends if the coordinator reloads, with the lab’s protocol and wi
   expect(stuckIn(solved, 4)).toEqual([]);
 });
 
+test('code that a student saved when the board was in the lab’s folder still runs', async () => {
+  const sources = Object.fromEntries(await sourcesOf('the-shared-board'));
+  const saved = sources['sharing.ts']!.replace('../../merge/', './board/').replace('../../services/board/', './board/');
+  expect(saved).toMatch(/'.\/board\/intent.ts'[^]*'.\/board\/tally.ts'/);
+  const lab = compileLab('the-shared-board', { ...sources, 'sharing.ts': saved });
+  const conditions = { nodes: 3, notesLost: 0, trouble: null, isBrief: true };
+  expect(playRound(lab, startingSettings(lab), 1, conditions).stuckAt).toBeNull();
+});
+
 test.each(['the-shared-board', 'eight-fallacies'])(
   '%s ends if a node reloads right after it has sent or received one of the first messages',
   async (name) => {
