@@ -11,7 +11,7 @@ interface Entry {
   /** Labs are loaded when they are opened. */
   readonly load: () => Promise<{ readonly default: AnyLab }>;
   /**
-   * Another way to show the class on the teacher's stage, opened by a key. It's in `view/Class.svelte`,
+   * Another way to show the class on the teacher's stage, opened by a key. It's in `client/labs/NAME/Class.svelte`,
    * and also works without the lab.
    */
   readonly view?: { readonly title: string; readonly key: string };
