@@ -39,7 +39,7 @@ export interface ServerOptions {
   readonly data: string;
   /** The address of a Redis that several servers share. */
   readonly redis?: string | undefined;
-  /** A proxy reports each visitor's address. */
+  /** A proxy serves https for the first of `allowedHosts`, and reports each visitor's address. */
   readonly behindProxy?: boolean;
   /** The folder of the built client, or a handler in its place. */
   readonly pages: string | PageHandler;
@@ -165,7 +165,9 @@ export async function startServer(options: ServerOptions) {
     census,
     async house() {
       const room = await rooms.house(clock());
-      const joinUrls = context.joinUrls(undefined, room.code);
+      // Behind a proxy, nobody can open the server's own addresses.
+      const domain = options.behindProxy ? options.allowedHosts?.[0] : undefined;
+      const joinUrls = context.joinUrls(domain && `https://${domain}`, room.code);
       return { joinUrls, teachUrl: `${joinUrls[0]}/teach#${room.key}` };
     },
     /** Runs every second by itself. */

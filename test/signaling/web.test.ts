@@ -312,4 +312,13 @@ describe('SIG-55 the address that is handed out', () => {
     const named = 'https://netsplit.school.example';
     expect(publicOrigins(named, [wifi, cable])).toEqual([named]);
   });
+
+  test.each([
+    ['the first allowed name behind a proxy', true, ['class.example', 'class.test'], 'https://class.example/'],
+    ['its own behind a proxy if no name is allowed', true, [], 'http://localhost:'],
+    ['its own without a proxy', false, ['class.example'], 'http://localhost:'],
+  ])('is, in the printed links, %s', async (_what, behindProxy, allowedHosts, start) => {
+    const { joinUrls, teachUrl } = await (await serve({ behindProxy, allowedHosts })).house();
+    expect([...joinUrls, teachUrl].map((url) => url.slice(0, start.length))).toEqual([start, start]);
+  });
 });
