@@ -1,0 +1,58 @@
+name: Test
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: test-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  lint:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      - run: npm run lint
+
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        node: ['20.19', '22', '24', '26']
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: ${{ matrix.node }}
+          cache: npm
+      - name: Install Redis and nginx, for the tests of several servers
+        run: |
+          sudo apt-get update
+          sudo apt-get install --yes --no-install-recommends redis-server nginx
+      - run: npm ci
+      - run: npm test
+      - run: npm test -- browser/door browser/small-class browser/recovery browser/leading browser/package
+      - run: npm test -- simulation/grade.test simulation/ended-rounds simulation/attacked-labs
+      # This comes last, because every server starts a relay once coturn is installed.
+      - name: Test the relay with coturn
+        run: |
+          sudo apt-get install --yes --no-install-recommends coturn
+          sudo systemctl stop coturn
+          npm test -- signaling/relay
