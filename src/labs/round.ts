@@ -3,7 +3,6 @@ import type { TraceEvent } from '../trace/event.ts';
 import type { Tick } from '../clocks/logical-clocks.ts';
 import { tickOf } from '../trace/timeline.ts';
 import type { Json, Milliseconds, NodeId } from '../vocabulary.ts';
-import { type Check, checkOf, REFUSED } from '../wire/schema.ts';
 import type { AnyLab, AnyLabTypes, Group, LabProtocol, PlayerView } from './lab.ts';
 
 /** A round of a lab, as the teacher's page and the server know it. */
@@ -141,13 +140,13 @@ export class RoundState {
   private readonly round: Round;
   private readonly nodes = new Map<NodeId, Known>();
   private readonly left: Set<NodeId>;
-  private readonly checkReport: Check;
+  private readonly reportSchema: ReturnType<typeof reportedSchema>;
 
   constructor(lab: AnyLab, round: Round) {
     this.lab = lab;
     this.round = round;
     this.left = new Set(round.gone);
-    this.checkReport = checkOf(reportedSchema(lab.protocol));
+    this.reportSchema = reportedSchema(lab.protocol);
   }
 
   add(event: TraceEvent): void {
@@ -178,10 +177,10 @@ export class RoundState {
     if (event.kind === 'asked' && Object.hasOwn(this.lab.choices ?? {}, question))
       keep(known.asked, question, reported['isOpen']);
     if (event.kind !== 'told') return;
-    const report = this.checkReport(reported);
+    const report = v.safeParse(this.reportSchema, reported, { abortEarly: true });
     // Nobody waits for a node that reports nonsense, as if it had left.
-    if (report === REFUSED) this.left.add(node);
-    else for (const [field, value] of Object.entries(report as object)) keep(known.reported, field, value);
+    if (!report.success) this.left.add(node);
+    else for (const [field, value] of Object.entries(report.output)) keep(known.reported, field, value);
   }
 
   /** Everyone's latest answer to the question of this round, if it's one of those on offer. */

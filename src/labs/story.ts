@@ -1,9 +1,9 @@
+import * as v from 'valibot';
 import type { LinkRule } from '../network/link-rule.ts';
 import { MAX_ARROWS, MAX_STATES, type StoryView } from '../room/story.ts';
 import type { Flight } from '../trace/messages.ts';
 import type { NoteEvent, TraceIndex } from '../trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
-import { checkOf, REFUSED } from '../wire/schema.ts';
 import type { AnyLab, AnyLabTypes, Group, Message, Past, Report, PlayerView, Story } from './lab.ts';
 import { reportedSchema } from './round.ts';
 
@@ -67,14 +67,14 @@ function pastOf(
   const events = notes.filter(({ node }) => group.includes(node));
   const [first] = events;
   if (first === undefined) return null;
-  const check = checkOf(reportedSchema(lab.protocol));
+  const schema = reportedSchema(lab.protocol);
   const known = new Map<NodeId, object>();
   const all: Report<AnyLabTypes>[] = [];
   for (const { node: id, at, kind, detail } of events) {
     if (kind !== 'told') continue;
-    const report = check(detail);
-    if (report === REFUSED) continue;
-    const reported = { ...known.get(id), ...(report as object) };
+    const report = v.safeParse(schema, detail, { abortEarly: true });
+    if (!report.success) continue;
+    const reported = { ...known.get(id), ...report.output };
     known.set(id, reported);
     all.push({ id, at, reported });
   }

@@ -1,5 +1,4 @@
 import * as v from 'valibot';
-import { checkOf, REFUSED } from '../wire/schema.ts';
 import { ENGINES, type Atom } from './engine.ts';
 import { intentIdSchema, MAX_TAKEN, type IntentId } from './intent.ts';
 
@@ -16,8 +15,7 @@ export const atMost = <Item>(item: v.GenericSchema<unknown, Item>, limit: number
 
 /** Atoms of one edit with consecutive numbers: its id, the first and the last number. */
 const RUN = /^(\S+) \d{1,3} \d{1,3}$/;
-const checkId = checkOf(intentIdSchema);
-const isRun = (run: unknown) => typeof run === 'string' && checkId(RUN.exec(run)?.[1]) !== REFUSED;
+const isRun = (run: unknown) => typeof run === 'string' && v.is(intentIdSchema, RUN.exec(run)?.[1]);
 
 export function packed(atoms: readonly Atom[]): string[] {
   const runs: [intent: IntentId, first: number, last: number][] = [];

@@ -1,7 +1,6 @@
-import type * as v from 'valibot';
+import * as v from 'valibot';
 import type { Milliseconds } from '../vocabulary.ts';
 import { decodeBody, encodedBytes } from '../wire/frame.ts';
-import { checkOf, REFUSED } from '../wire/schema.ts';
 import {
   fieldOf,
   kindOf,
@@ -206,11 +205,11 @@ export function fitted(deed: BoardAction, { contents }: Content): BoardAction | 
 
 /** Reads what `encodeBody` has written, or returns null if it doesn't fit the schema. */
 export function readerOf<Content>(schema: v.GenericSchema<unknown, Content>): (operation: Operation) => Content | null {
-  const check = checkOf(schema);
   return (operation) => {
     const body = decodeBody(operation);
-    const read = body.ok ? check(body.value) : REFUSED;
-    return read === REFUSED ? null : (read as Content);
+    if (!body.ok) return null;
+    const parsed = v.safeParse(schema, body.value, { abortEarly: true });
+    return parsed.success ? parsed.output : null;
   };
 }
 

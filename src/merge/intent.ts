@@ -1,6 +1,5 @@
 import * as v from 'valibot';
 import type { Incarnation, Milliseconds, NodeId } from '../vocabulary.ts';
-import { checkOf, REFUSED } from '../wire/schema.ts';
 import { nodeIdSchema } from '../wire/signaling-messages.ts';
 
 /**
@@ -149,12 +148,11 @@ export const replicaSchema = v.object({
   life: integer(1, MAX_WRITING_INCARNATION),
 });
 
-const checkReplica = checkOf(replicaSchema);
 const PARTS = /^([^/]+)\/([1-9]\d{0,15})\/([1-9]\d{0,5})$/;
 
 export const intentIdSchema = v.custom<IntentId>((text) => {
   const parts = typeof text === 'string' ? PARTS.exec(text) : null;
-  return parts !== null && checkReplica({ node: parts[1], life: Number(parts[2]) }) !== REFUSED;
+  return parts !== null && v.is(replicaSchema, { node: parts[1], life: Number(parts[2]) });
 }, 'not an intent id');
 
 /** The message says why, and what to do. */

@@ -1,3 +1,4 @@
+import * as v from 'valibot';
 import type { DropReason } from '../trace/event.ts';
 import { Counters } from '../trace/metrics.ts';
 import type { Incarnation, Milliseconds, NodeId, RoomCode } from '../vocabulary.ts';
@@ -10,7 +11,6 @@ import {
   PROTOCOL_NAME_PATTERN,
 } from '../wire/frame.ts';
 import type { Lane } from '../wire/lane.ts';
-import { type Check, checkOf, REFUSED } from '../wire/schema.ts';
 import type { Protocol, ProtocolDefinition } from './protocol.ts';
 
 /** Senders whose newest incarnation is remembered. The one that restarted longest ago goes first. */
@@ -56,9 +56,9 @@ export class Inbox {
     if ('reason' in hosted) return hosted;
     const body = decodeBody(frame.body);
     if (!body.ok) return refused('malformed', hosted);
-    const message = hosted.check(body.value);
-    if (message === REFUSED) return refused('schema', hosted);
-    return { ok: true, frame, hosted, message };
+    const parsed = v.safeParse(hosted.schema, body.value, { abortEarly: true });
+    if (!parsed.success) return refused('schema', hosted);
+    return { ok: true, frame, hosted, message: parsed.output };
   }
 
   private addressee(from: NodeId, header: FrameHeader): Hosted | Refusal {
@@ -89,7 +89,7 @@ export interface Hosted {
   readonly name: string;
   readonly version: number;
   readonly lane: Lane;
-  readonly check: Check;
+  readonly schema: v.GenericSchema;
   readonly protocol: Protocol<unknown>;
   readonly counters: Counters;
 }
@@ -106,9 +106,8 @@ export function hostedOf<Message, P extends Protocol<Message>>(
     throw new Error(`'${name}' is no protocol name: it must match ${PROTOCOL_NAME_PATTERN}`);
   if (!Number.isInteger(version) || version < 1 || version > MAX_PROTOCOL_VERSION)
     throw new Error(`${name}: version ${version} is not 1 to ${MAX_PROTOCOL_VERSION}`);
-  const check = checkOf(schema);
   const counters = new Counters();
-  return { name, version, lane, check, protocol: protocol as Protocol<unknown>, counters };
+  return { name, version, lane, schema, protocol: protocol as Protocol<unknown>, counters };
 }
 
 /** A link that damages one frame in twenty stays below this, but a broken or hostile program doesn't. */

@@ -7,7 +7,6 @@ import { tickOf } from '../trace/timeline.ts';
 import { MAX_SAMPLING_LEVEL } from '../trace/batch-summary.ts';
 import { type Milliseconds, NODE_ID_LENGTH, type NodeId } from '../vocabulary.ts';
 import { decodeBody, encodeBody, encodedBytes } from './frame.ts';
-import { checkOf, REFUSED } from './schema.ts';
 
 /** Events of one node on their way to an observer. */
 export interface EventBatch {
@@ -55,17 +54,14 @@ const TYPES = Object.keys(FIELDS) as readonly Happening['type'][];
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const untold = v.object({ sent: count, sentBytes: count, received: count, receivedBytes: count });
-const checkBatch = checkOf(
-  v.object({
-    sentAt: v.pipe(v.number(), v.finite()),
-    level: v.pipe(count, v.maxValue(MAX_SAMPLING_LEVEL)),
-    lost: count,
-    leftOut: v.pipe(v.array(v.tuple([v.string(), untold])), v.maxLength(MAX_COUNTED_PROTOCOLS)),
-    ids: v.array(v.string()),
-    events: v.pipe(v.array(v.instance(Uint8Array)), v.maxLength(MAX_BATCH_EVENTS)),
-  }),
-);
-const checkEvent = checkOf(eventSchema);
+const batchSchema = v.object({
+  sentAt: v.pipe(v.number(), v.finite()),
+  level: v.pipe(count, v.maxValue(MAX_SAMPLING_LEVEL)),
+  lost: count,
+  leftOut: v.pipe(v.array(v.tuple([v.string(), untold])), v.maxLength(MAX_COUNTED_PROTOCOLS)),
+  ids: v.array(v.string()),
+  events: v.pipe(v.array(v.instance(Uint8Array)), v.maxLength(MAX_BATCH_EVENTS)),
+});
 
 /** Each event is written as a difference to the previous one of its incarnation. */
 type Before = Pick<TraceEvent, 'incarnation' | 'sequence' | 'lamport' | 'vector'>;
@@ -127,9 +123,10 @@ function encodeEvent(event: TraceEvent, before: Before, ids: Map<string, number>
 /** Undefined for anything malformed. Valid events also fit into a trace file. */
 export function decodeEventBatch(bytes: Uint8Array, node: NodeId): EventBatch | undefined {
   const body = decodeBody(bytes);
-  const batch = body.ok ? checkBatch(body.value) : REFUSED;
-  if (batch === REFUSED) return undefined;
-  const { leftOut, ids, events: written, ...head } = batch as WireBatch;
+  if (!body.ok) return undefined;
+  const batch = v.safeParse(batchSchema, body.value, { abortEarly: true });
+  if (!batch.success) return undefined;
+  const { leftOut, ids, events: written, ...head } = batch.output;
   const events: TraceEvent[] = [];
   let before = beginningOf(0);
   for (const bytes of written) {
@@ -139,12 +136,6 @@ export function decodeEventBatch(bytes: Uint8Array, node: NodeId): EventBatch | 
   }
   return { ...head, leftOut: new Map(leftOut), events };
 }
-
-type WireBatch = Omit<EventBatch, 'leftOut' | 'events'> & {
-  readonly leftOut: readonly (readonly [string, LeftOut])[];
-  readonly ids: readonly string[];
-  readonly events: readonly Uint8Array[];
-};
 
 function decodeEvent(bytes: Uint8Array, node: NodeId, before: Before, ids: readonly string[]): TraceEvent | undefined {
   const body = decodeBody(bytes);
@@ -177,6 +168,6 @@ function decodeEvent(bytes: Uint8Array, node: NodeId, before: Before, ids: reado
     type,
   };
   FIELDS[type].forEach((field, i) => (event[field] = said[i]));
-  const checked = checkEvent(event);
-  return checked === REFUSED ? undefined : (checked as TraceEvent);
+  const parsed = v.safeParse(eventSchema, event, { abortEarly: true });
+  return parsed.success ? parsed.output : undefined;
 }

@@ -1,4 +1,4 @@
-import type { GenericSchema } from 'valibot';
+import * as v from 'valibot';
 import { boardOf } from '#src/services/board/board.ts';
 import { channels } from '#src/services/channels/channels.ts';
 import { gossip } from '#src/services/gossip/gossip.ts';
@@ -11,7 +11,6 @@ import type { RoomCode } from '#src/vocabulary.ts';
 import { decodeBody, decodeFrame, encodeBody, encodeFrame } from '#src/wire/frame.ts';
 import { LABEL_BYTES } from '#src/wire/lane.ts';
 import { linkMessageSchema } from '#src/wire/link-messages.ts';
-import { checkOf, REFUSED } from '#src/wire/schema.ts';
 
 /**
  * Almost valid messages, made from real ones. A link closes after a few that are unreadable, so most of these still
@@ -19,8 +18,8 @@ import { checkOf, REFUSED } from '#src/wire/schema.ts';
  */
 
 const definitions = [membership, gossip, timeSync, channels, boardOf([])];
-const SCHEMAS: ReadonlyMap<string, GenericSchema> = new Map<string, GenericSchema>(
-  [...definitions, groupOver(new Tree())].map(({ name, schema }) => [name, schema as GenericSchema]),
+const SCHEMAS: ReadonlyMap<string, v.GenericSchema> = new Map<string, v.GenericSchema>(
+  [...definitions, groupOver(new Tree())].map(({ name, schema }) => [name, schema as v.GenericSchema]),
 );
 
 const TRIES = 20;
@@ -62,14 +61,14 @@ export function noise(random: Random): Uint8Array {
 
 function mutateUntilValid(
   value: unknown,
-  schema: GenericSchema | undefined,
+  schema: v.GenericSchema | undefined,
   ids: readonly string[],
   random: Random,
 ): unknown {
   for (let tried = 0; tried < TRIES; tried++) {
     let changed = value;
     for (let changes = 1 + random.below(3); changes > 0; changes--) changed = mutate(changed, ids, random);
-    if (schema === undefined || checkOf(schema)(changed) !== REFUSED) return changed;
+    if (schema === undefined || v.is(schema, changed)) return changed;
   }
   return null;
 }

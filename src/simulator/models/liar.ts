@@ -1,7 +1,7 @@
+import * as v from 'valibot';
 import type { Node } from '../../runtime/node.ts';
 import type { ProtocolDefinition } from '../../runtime/protocol.ts';
 import type { NodeId } from '../../vocabulary.ts';
-import { checkOf, REFUSED } from '../../wire/schema.ts';
 import type { Random } from '../random.ts';
 
 /** The share of a liar's messages that are true. If it always lied, it would soon be found out. */
@@ -41,14 +41,13 @@ export class Liar {
       ...definition,
       create: (host) => {
         const protocol = definition.create(host);
-        const check = checkOf(definition.schema);
         const receive = protocol.receive.bind(protocol);
         protocol.receive = (from: NodeId, message: unknown) => {
           this.listen(definition.name, message);
           const lies = this.isLiar(from) && this.random.next() >= TRUE;
           if (lies && saysNothing(message)) return;
           const said = lies ? this.lieFor(definition.name, message) : message;
-          if (check(said) === REFUSED) return;
+          if (!v.is(definition.schema, said)) return;
           try {
             receive(from, said);
           } catch {
