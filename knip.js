@@ -10,8 +10,8 @@ export default {
     'src/labs/*/beginnings.ts',
     'client/sandbox/worker.ts',
     'cli/grader/guest/{raft,lab}.ts',
-    // The build gives it to simple-peer.
-    'client/platform/simple-peer-needs.ts',
+    // The build gives them to simple-peer.
+    'client/platform/simple-peer/*.ts',
     // Written into each page of the demo.
     'demo/begin.ts',
     'demo/offline.js',

@@ -45,15 +45,23 @@ const AUTOMERGE = createRequire(import.meta.url).resolve('@automerge/automerge/a
 
 const DOCUMENTS = ['index.html', 'student.html', 'teacher.html', 'replay.html', 'write.html'];
 
+/** simple-peer brings Node's streams and buffers along, which every phone would load. It gets small files of ours. */
+export const SIMPLE_PEER_ALIASES = {
+  buffer: join(CLIENT, 'platform/simple-peer/buffer.ts'),
+  debug: join(CLIENT, 'platform/simple-peer/debug.ts'),
+  randombytes: join(CLIENT, 'platform/simple-peer/randombytes.ts'),
+  'readable-stream': join(CLIENT, 'platform/simple-peer/readable-stream.ts'),
+};
+
 export default defineConfig({
   root: CLIENT,
   // Otherwise a build lists its hundreds of files.
   logLevel: 'warn',
   define: { AUTOMERGE_WASM_BYTES: statSync(AUTOMERGE).size },
+  resolve: { alias: SIMPLE_PEER_ALIASES },
   plugins: [
     svelte({ configFile: false, compilerOptions: { runes: true } }),
     websocketOnly(),
-    lightSimplePeer(),
     sandboxed(),
     sharedHead(),
     namesWhatFollows(),
@@ -117,7 +125,10 @@ export function isNeededBy(root: string, id: string, modules: Pick<Rolldown.Plug
   return false;
 }
 
-/** The server only speaks WebSocket, so this removes the rest of engine.io. */
+/**
+ * The server only speaks WebSocket, so this removes the rest of engine.io: 1.9 kB of a first load. socket.io's option
+ * `transports: [WebSocket]` can't do that, because engine.io imports all its transports as defaults.
+ */
 function websocketOnly(): Plugin {
   return {
     name: 'websocket-only',
@@ -132,30 +143,6 @@ function websocketOnly(): Plugin {
               map: null,
             }
           : { code, map: null, moduleSideEffects: false },
-    },
-  };
-}
-
-const SIMPLE_PEER_NEEDS = join(CLIENT, 'platform/simple-peer-needs.ts');
-
-/** Gives simple-peer a small file of ours instead of seven packages. */
-export function lightSimplePeer(): Plugin {
-  return {
-    name: 'light-simple-peer',
-    // Packages that the development server bundles in advance would miss this.
-    config: () => ({ optimizeDeps: { exclude: ['simple-peer'] } }),
-    transform: {
-      // The development server adds a version to the address.
-      filter: { id: /simple-peer[\\/]index\.js(\?|$)/ },
-      handler(code) {
-        const needs: string[] = [];
-        const rest = code.replaceAll(/^const \{? ?(\w+) ?\}? = require\(.*$/gm, (_, name: string) => {
-          needs.push(name);
-          return '';
-        });
-        const imports = `import { ${needs.join(', ')} } from ${JSON.stringify(SIMPLE_PEER_NEEDS)};`;
-        return { code: imports + rest.replace('module.exports =', 'export default'), map: null };
-      },
     },
   };
 }

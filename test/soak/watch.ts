@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import { build, type Rolldown } from 'vite';
-import { lightSimplePeer } from '../../vite.config.ts';
+import { SIMPLE_PEER_ALIASES } from '../../vite.config.ts';
 import { tasksOf } from '../bench/tasks.ts';
 import { launchBrowser, NAMING_HELPER } from '../support/browser.ts';
 import { startTestServer } from '../support/server.ts';
@@ -76,7 +76,7 @@ export const watch: Soak = async ({ tell }) => {
 
 async function bundled(name: string): Promise<string> {
   const built = await build({
-    ...{ configFile: false, logLevel: 'error', publicDir: false, plugins: [lightSimplePeer()] },
+    ...{ configFile: false, logLevel: 'error', publicDir: false, resolve: { alias: SIMPLE_PEER_ALIASES } },
     build: {
       ...{ write: false, reportCompressedSize: false },
       rolldownOptions: { input: join(import.meta.dirname, '../support', name), output: { format: 'iife' } },

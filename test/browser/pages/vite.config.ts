@@ -1,9 +1,9 @@
 import { defineConfig } from 'vite';
 import { BROWSERS } from '#client/sandbox/bundled.ts';
-import { lightSimplePeer } from '../../../vite.config.ts';
+import { SIMPLE_PEER_ALIASES } from '../../../vite.config.ts';
 
 export default defineConfig({
   root: import.meta.dirname,
-  plugins: [lightSimplePeer()],
+  resolve: { alias: SIMPLE_PEER_ALIASES },
   build: { target: BROWSERS, modulePreload: { polyfill: false } },
 });

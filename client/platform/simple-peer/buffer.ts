@@ -1,0 +1,2 @@
+/** simple-peer only uses it to wrap the bytes that arrive. */
+export const Buffer = { from: (bytes: ArrayBuffer) => new Uint8Array(bytes) };

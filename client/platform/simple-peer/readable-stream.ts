@@ -1,0 +1,12 @@
+import { EventEmitter } from 'eventemitter3';
+
+/** A stream that passes each message on at once. Connections write to their channels themselves. */
+export class Duplex extends EventEmitter {
+  /** Nothing is left to end when simple-peer closes. */
+  readonly _readableState = { ended: true };
+  readonly _writableState = { finished: true };
+
+  push(message: unknown): void {
+    this.emit('data', message);
+  }
+}
