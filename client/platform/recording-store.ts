@@ -1,5 +1,5 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
-import type { Tick } from '#src/clocks/logical-clocks.ts';
+import type { Tick } from '#src/clocks/vector-clock.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 
 export interface RecordingInfo {

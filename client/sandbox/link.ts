@@ -9,7 +9,7 @@ const SHARED = import.meta.glob<object>(
     '../../src/labs/lab.ts',
     '../../src/labs/story.ts',
     '../../src/vocabulary.ts',
-    '../../src/clocks/{clock-sync,logical-clocks}.ts',
+    '../../src/clocks/{clock-sync,lamport-clock,vector-clock}.ts',
     '../../src/network/distribution.ts',
     '../../src/runtime/shuffled.ts',
     '../../src/wire/signaling-messages.ts',
@@ -47,16 +47,17 @@ export function linkLab(name: string, moduleOf: (file: string) => Module | undef
   return { ...lab, protocol: strict(lab.protocol) };
 }
 
-/** Code that students have saved, or have handed in, may still import the board from here. */
-const FORMER_BOARD = 'src/labs/the-shared-board/board/';
+/** Code that students have saved, or have handed in, may still import from these former places. */
+const MOVED = [
+  ['src/labs/the-shared-board/board/', 'src/merge/'],
+  ['src/labs/the-shared-board/board/', 'src/services/board/'],
+  ['src/clocks/logical-clocks.ts', 'src/clocks/lamport-clock.ts'],
+  ['src/clocks/logical-clocks.ts', 'src/clocks/vector-clock.ts'],
+] as const;
 
 function sharedModule(address: string): object | undefined {
-  const places = [
-    address,
-    address.replace(FORMER_BOARD, 'src/merge/'),
-    address.replace(FORMER_BOARD, 'src/services/board/'),
-  ];
-  return places.map((place) => SHARED[`../../${place}`]).find((module) => module !== undefined);
+  const parts = MOVED.flatMap(([was, is]) => SHARED[`../../${address.replace(was, is)}`] ?? []);
+  return SHARED[`../../${address}`] ?? (parts.length > 0 ? (Object.assign({}, ...parts) as object) : undefined);
 }
 
 /** The same path without `.` and `..`. QuickJS has no `URL` that could do this. */

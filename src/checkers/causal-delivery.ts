@@ -1,4 +1,4 @@
-import type { Vector } from '../clocks/logical-clocks.ts';
+import type { Vector } from '../clocks/vector-clock.ts';
 import type { NodeId } from '../vocabulary.ts';
 
 export interface Broadcast {

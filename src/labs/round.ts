@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { TraceEvent } from '../trace/event.ts';
-import type { Tick } from '../clocks/logical-clocks.ts';
+import type { Tick } from '../clocks/vector-clock.ts';
 import { tickOf } from '../trace/timeline.ts';
 import type { Json, Milliseconds, NodeId } from '../vocabulary.ts';
 import type { AnyLab, AnyLabTypes, Group, LabProtocol, PlayerView } from './lab.ts';

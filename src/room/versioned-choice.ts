@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { MAX_INCARNATION } from '../clocks/logical-clocks.ts';
+import { MAX_INCARNATION } from '../clocks/vector-clock.ts';
 import { nodeIdSchema } from '../wire/signaling-messages.ts';
 
 /** No lesson has more changes. Somebody may begin with the highest turn all the same, so after it comes 1 again. */

@@ -1,4 +1,5 @@
-import { Lamport, type Tick, VectorClock, type VectorEntries, vectorToJson } from '../clocks/logical-clocks.ts';
+import { Lamport } from '../clocks/lamport-clock.ts';
+import { type Tick, VectorClock, type VectorEntries, vectorToJson } from '../clocks/vector-clock.ts';
 import type { Happening } from '../trace/event.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import type { Environment } from './environment.ts';

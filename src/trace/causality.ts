@@ -1,4 +1,4 @@
-import type { Order, Tick } from '../clocks/logical-clocks.ts';
+import type { Order, Tick } from '../clocks/vector-clock.ts';
 import type { NodeId } from '../vocabulary.ts';
 import type { TraceEvent } from './event.ts';
 import { Messages, type ReceiveEvent, type SendEvent } from './messages.ts';

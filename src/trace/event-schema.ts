@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { MAX_INCARNATION, MAX_VECTOR_ENTRIES, TICKS_PER_LIFE } from '../clocks/logical-clocks.ts';
+import { MAX_INCARNATION, MAX_VECTOR_ENTRIES, TICKS_PER_LIFE } from '../clocks/vector-clock.ts';
 import { NODE_ID_PATTERN, type NodeId } from '../vocabulary.ts';
 import { type AppliedFaults, DROP_REASONS, type TraceEvent } from './event.ts';
 

@@ -1,4 +1,4 @@
-import { firstTick, type Tick } from '../clocks/logical-clocks.ts';
+import { firstTick, type Tick } from '../clocks/vector-clock.ts';
 import { firstIndex } from './by-time.ts';
 import type { TraceEvent } from './event.ts';
 

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { firstTick } from '../clocks/logical-clocks.ts';
+import { firstTick } from '../clocks/vector-clock.ts';
 import { eventSchema } from '../trace/event-schema.ts';
 import type { Happening, TraceEvent } from '../trace/event.ts';
 import { MAX_COUNTED_PROTOCOLS, type LeftOut } from '../trace/metrics.ts';

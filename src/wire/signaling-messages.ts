@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { MAX_INCARNATION } from '../clocks/logical-clocks.ts';
+import { MAX_INCARNATION } from '../clocks/vector-clock.ts';
 import { isNodeId, type NodeId, ROOM_CODE_PATTERN, type RoomCode } from '../vocabulary.ts';
 import {
   MAX_CAPACITY,

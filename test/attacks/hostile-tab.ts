@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { encode } from '@msgpack/msgpack';
-import type { VectorEntries } from '#src/clocks/logical-clocks.ts';
+import type { VectorEntries } from '#src/clocks/vector-clock.ts';
 import { issueTicket, TicketSigner } from '#src/room/tickets.ts';
 import { KeyPair } from '#src/runtime/key-pair.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';

@@ -1,5 +1,5 @@
 import type * as linearizability from '#src/checkers/linearizability.ts';
-import type * as vector from '#src/clocks/logical-clocks.ts';
+import type * as vector from '#src/clocks/vector-clock.ts';
 import { deliveriesOneWay, scenario, vectorsAgainstTruth } from './checks.ts';
 import { textMutant, mutant, type Mutant } from './mutant.ts';
 
@@ -21,7 +21,7 @@ export const CORE_MUTANTS: readonly Mutant[] = [
   mutant<typeof vector>(
     {
       name: 'vector-forgets-to-merge',
-      module: 'clocks/logical-clocks.ts',
+      module: 'clocks/vector-clock.ts',
       caughtBy: vectorsAgainstTruth,
       withFaultsOff: 'caught',
     },

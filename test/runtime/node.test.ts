@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { countInLife } from '#src/clocks/logical-clocks.ts';
+import { countInLife } from '#src/clocks/vector-clock.ts';
 import { Node } from '#src/runtime/node.ts';
 import { decodeFrame } from '#src/wire/frame.ts';
 import { MAX_FRAME_BYTES } from '#src/wire/lane.ts';

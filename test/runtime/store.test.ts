@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { MAX_ENTRIES, MAX_HELD_BYTES, MAX_KEY_LENGTH, MAX_VALUE_BYTES, RESERVED_AT_ONCE } from '#src/runtime/outbox.ts';
-import { MAX_LEAP } from '#src/clocks/logical-clocks.ts';
+import { MAX_LEAP } from '#src/clocks/lamport-clock.ts';
 import { frameFrom, loneNode } from '../support/lone-node.ts';
 import { testNodeId } from '../support/node-ids.ts';
 import { SlowDisk } from '../support/slow-disk.ts';

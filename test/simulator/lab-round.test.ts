@@ -30,11 +30,13 @@ test('a commit ends if the coordinator reloads, with the lab’s protocol and wi
   expect(stuckIn(solved, 4)).toEqual([]);
 });
 
-test('code that a student saved when the board was in the lab’s folder still runs', async () => {
-  const sources = Object.fromEntries(await sourcesOf('the-shared-board'));
-  const saved = sources['sharing.ts']!.replace('../../merge/', './board/').replace('../../services/board/', './board/');
-  expect(saved).toMatch(/'.\/board\/intent.ts'[^]*'.\/board\/tally.ts'/);
-  const lab = compileLab('the-shared-board', { ...sources, 'sharing.ts': saved });
+test.each([
+  ['the-shared-board', 'sharing.ts', /\.\.\/\.\.\/(merge|services\/board)\//g, './board/'],
+  ['what-came-first', 'stamps.ts', /lamport-clock/g, 'logical-clocks'],
+])('code for %s that a student saved before its imports moved still runs', async (name, file, is, was) => {
+  const sources = Object.fromEntries(await sourcesOf(name));
+  expect(sources[file]).toMatch(is);
+  const lab = compileLab(name, { ...sources, [file]: sources[file]!.replaceAll(is, was) });
   const conditions = { nodes: 3, notesLost: 0, trouble: null, isBrief: true };
   expect(playRound(lab, startingSettings(lab), 1, conditions).stuckAt).toBeNull();
 });

@@ -1,7 +1,7 @@
 import { nameOf, RoomConnection } from '#client/session/room-connection.ts';
 import { Reporter } from '#client/session/student/reporter.ts';
 import { type Telemetry, telemetryOf } from '#client/session/student/telemetry.ts';
-import { MAX_CLOCK_ENTRIES } from '#src/clocks/logical-clocks.ts';
+import { MAX_CLOCK_ENTRIES } from '#src/clocks/vector-clock.ts';
 import { nextTo } from '#src/services/membership/overlay.ts';
 import type { Happening } from '#src/trace/event.ts';
 import { Recorder } from '#src/trace/recorder.ts';

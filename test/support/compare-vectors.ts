@@ -1,4 +1,4 @@
-import type { Order, Tick, Vector } from '#src/clocks/logical-clocks.ts';
+import type { Order, Tick, Vector } from '#src/clocks/vector-clock.ts';
 import { isNodeId, type NodeId } from '#src/vocabulary.ts';
 
 /** `before` if `b` knew everything that `a` knew, and more. */

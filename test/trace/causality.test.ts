@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { MAX_CLOCK_ENTRIES, type Order } from '#src/clocks/logical-clocks.ts';
+import { MAX_CLOCK_ENTRIES, type Order } from '#src/clocks/vector-clock.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 import { Random } from '#src/simulator/random.ts';
 import { Causality } from '#src/trace/causality.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { MAX_VECTOR_ENTRIES, type VectorEntries } from '#src/clocks/logical-clocks.ts';
+import { MAX_VECTOR_ENTRIES, type VectorEntries } from '#src/clocks/vector-clock.ts';
 import { type NodeId, parseRoomCode } from '#src/vocabulary.ts';
 import { crc32, decodeFrame, encodeFrame, type FrameHeader } from '#src/wire/frame.ts';
 import { MAX_FRAME_BYTES } from '#src/wire/lane.ts';

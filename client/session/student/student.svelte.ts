@@ -1,4 +1,4 @@
-import { countInLife } from '#src/clocks/logical-clocks.ts';
+import { countInLife } from '#src/clocks/vector-clock.ts';
 import type { Cancel } from '#src/runtime/host.ts';
 import { cleanName, problemWithName } from '#src/room/names.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';

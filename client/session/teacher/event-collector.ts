@@ -1,4 +1,4 @@
-import { MAX_VECTOR_ENTRIES, type Tick } from '#src/clocks/logical-clocks.ts';
+import { MAX_VECTOR_ENTRIES, type Tick } from '#src/clocks/vector-clock.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import { MAX_RECORDED_EVENTS, ObservedClock, Recorder } from '#src/trace/recorder.ts';
 import { tickOf } from '#src/trace/timeline.ts';

@@ -1,4 +1,4 @@
-import type { Tick } from '#src/clocks/logical-clocks.ts';
+import type { Tick } from '#src/clocks/vector-clock.ts';
 import { type AnyLab, startingSettings, sumOf, textOf } from '#src/labs/lab.ts';
 import { LABS } from '#src/labs/contents.ts';
 import { linksOf, nextMove, ordersOf, scriptOf } from '#src/labs/director.ts';

@@ -1,4 +1,4 @@
-import type { Tick } from '#src/clocks/logical-clocks.ts';
+import type { Tick } from '#src/clocks/vector-clock.ts';
 import type { Cancel } from '#src/runtime/host.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { LeftOut } from '#src/trace/metrics.ts';

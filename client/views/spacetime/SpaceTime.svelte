@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { describeEvent } from '#src/trace/describe-event.ts';
-  import { MAX_CLOCK_ENTRIES } from '#src/clocks/logical-clocks.ts';
+  import { MAX_CLOCK_ENTRIES } from '#src/clocks/vector-clock.ts';
   import type { NodeId } from '#src/vocabulary.ts';
   import type { LinkQueue } from '../../session/snapshots.ts';
   import Button from '../../ui/Button.svelte';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { Lamport } from '../../clocks/logical-clocks.ts';
+import { Lamport } from '../../clocks/lamport-clock.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { nodeIdSchema } from '../../wire/signaling-messages.ts';
 import {

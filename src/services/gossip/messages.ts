@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { MAX_INCARNATION, TICKS_PER_LIFE } from '../../clocks/logical-clocks.ts';
+import { MAX_INCARNATION, TICKS_PER_LIFE } from '../../clocks/vector-clock.ts';
 import { bytesUpTo, MAX_PROOF_BYTES, payloadSchema } from '../../wire/schema.ts';
 import { MAX_CAPACITY } from '../../wire/signaling-limits.ts';
 import { nodeIdSchema } from '../../wire/signaling-messages.ts';

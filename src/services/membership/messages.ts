@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { MAX_INCARNATION } from '../../clocks/logical-clocks.ts';
+import { MAX_INCARNATION } from '../../clocks/vector-clock.ts';
 import type { NodeId } from '../../vocabulary.ts';
 import { bytesUpTo, MAX_PROOF_BYTES } from '../../wire/schema.ts';
 import { nodeIdSchema } from '../../wire/signaling-messages.ts';

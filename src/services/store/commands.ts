@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { MAX_INCARNATION } from '../../clocks/logical-clocks.ts';
+import { MAX_INCARNATION } from '../../clocks/vector-clock.ts';
 import { isNodeId, type Json } from '../../vocabulary.ts';
 import { encodedBytes } from '../../wire/frame.ts';
 import { isJson, isWhole, MAX_JSON_DEPTH } from '../../wire/schema.ts';

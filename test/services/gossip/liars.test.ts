@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { TICKS_PER_LIFE } from '#src/clocks/logical-clocks.ts';
+import { TICKS_PER_LIFE } from '#src/clocks/vector-clock.ts';
 import { MAX_HOPS, MAX_TOGETHER } from '#src/services/gossip/messages.ts';
 import { gossipCluster, STRANGER, tell } from './gossip-cluster.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { MAX_INCARNATION } from '#src/clocks/logical-clocks.ts';
+import { MAX_INCARNATION } from '#src/clocks/vector-clock.ts';
 import { MAX_REFUTATIONS, UNSIGNED, type Claim } from '#src/services/membership/messages.ts';
 import { membershipCluster } from '../../support/membership-cluster.ts';
 

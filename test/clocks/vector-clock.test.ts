@@ -1,18 +1,17 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { Lamport, MAX_LEAP } from '#src/clocks/lamport-clock.ts';
 import {
   countInLife,
   firstTick,
-  Lamport,
   MAX_CLOCK_ENTRIES,
   MAX_INCARNATION,
-  MAX_LEAP,
   TICKS_PER_LIFE,
   type Vector,
   VectorClock,
   type VectorEntries,
   vectorToJson,
-} from '#src/clocks/logical-clocks.ts';
+} from '#src/clocks/vector-clock.ts';
 import { compareVectors } from '../support/compare-vectors.ts';
 import { testNodeId } from '../support/node-ids.ts';
 
