@@ -13,7 +13,7 @@ export async function findsAddress(kind: 'srflx' | 'relay', iceServers: RTCIceSe
     connection.onicecandidate = ({ candidate }) => {
       if (candidate === null) resolve(kind === 'srflx' && isShown && iceServers.length > 0);
       else if (candidate.type === kind) resolve(true);
-      else isShown ||= !candidate.address?.endsWith('.local');
+      else if (candidate.type === 'host') isShown ||= !candidate.address?.endsWith('.local');
     };
   });
   connection.createDataChannel('');
