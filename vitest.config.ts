@@ -101,7 +101,7 @@ export default defineConfig({
     // Unless told it leaves one core to whoever watches, which of two is half.
     maxWorkers: availableParallelism(),
     maxConcurrency: availableParallelism(),
-    // A forgotten `.only` would pass over all the rest.
-    allowOnly: false,
+    // In a whole run, a forgotten `.only` would pass over all the rest.
+    allowOnly: isChosen && !process.env['CI'],
   },
 });

@@ -48,8 +48,7 @@ jobs:
           sudo apt-get install --yes --no-install-recommends redis-server nginx
       - run: npm ci
       - run: npm test
-      - run: npm test -- browser/door browser/small-class browser/recovery browser/leading browser/package
-      - run: npm test -- simulation/grade.test simulation/ended-rounds simulation/attacked-labs
+      - run: npm run test:more
       # This comes last, because every server starts a relay once coturn is installed.
       - name: Test the relay with coturn
         run: |

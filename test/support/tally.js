@@ -16,9 +16,11 @@ export class Tally {
   #notes = [];
   /** @type {Set<TestCase>} */
   #underWay = new Set();
+  /** The ids of tests. @type {Set<string>} */
+  #counted = new Set();
   /** Files that have not ended yet. @type {Set<string>} */
   #waiting = new Set();
-  /** Whether tests are chosen by their titles, so that the others are skipped. */
+  /** Whether tests are chosen by their titles or by `.only`, so that the others are skipped. */
   #isFiltered = false;
   #limitMinutes;
 
@@ -60,7 +62,7 @@ export class Tally {
   onInit({ config }) {
     // Somebody who watches has many runs, for as long as they like.
     if (config.watch) return;
-    this.#isFiltered = config.testNamePattern !== undefined;
+    this.#isFiltered = config.testNamePattern !== undefined || config.allowOnly;
     // At the very end, whatever causes it, so that these lines are the last.
     process.on('exit', () => {
       console.log(this.lastLines());
@@ -88,7 +90,14 @@ export class Tally {
   /** @param {TestCase} test */
   onTestCaseResult(test) {
     this.#underWay.delete(test);
+    this.#count(test);
+  }
+
+  /** @param {TestCase} test */
+  #count(test) {
     const { state, errors } = test.result();
+    if (this.#counted.has(test.id)) return;
+    this.#counted.add(test.id);
     if (state === 'passed') this.#passed += 1;
     else if (state === 'failed') this.failed(`${nameOf(test)}: ${firstLine(errors?.[0])}`);
   }
@@ -99,6 +108,8 @@ export class Tally {
     const tests = [...module.children.allTests()];
     for (const test of tests) {
       const result = test.result();
+      // A test that Vitest refuses, such as a forgotten `.only`, fails without ever being reported.
+      this.#count(test);
       if (result.state !== 'skipped') continue;
       // A group that's skipped as a whole has the reason in its title.
       const reason = result.note ?? /\(skipped: (.*?)\)/.exec(test.fullName)?.[1];
