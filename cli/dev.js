@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer as createHttpServer } from 'node:http';
 import { fileURLToPath } from 'node:url';
-import { createServer, createServerModuleRunner, normalizePath } from 'vite';
+import { createServer, createServerModuleRunner } from 'vite';
 
 /**
  * `npm run dev`: the server, with live pages. If you change the server, it restarts, and the class reconnects by
@@ -18,9 +18,19 @@ async function develop() {
   const news = createHttpServer().listen(0);
   await once(news, 'listening');
   const { port: newsPort } = /** @type {import('node:net').AddressInfo} */ (news.address());
+  let onServerChange = () => {};
   const vite = await createServer({
     configFile: `${root}vite.config.ts`,
     appType: 'mpa',
+    plugins: [
+      {
+        name: 'restart-server',
+        // Vite calls this once it has forgotten the old text. Its watcher's event comes before that.
+        hotUpdate({ modules }) {
+          if (this.environment.name === 'ssr' && modules.length > 0) onServerChange();
+        },
+      },
+    ],
     server: {
       middlewareMode: true,
       // The server itself refuses strange names.
@@ -66,14 +76,14 @@ async function develop() {
   };
 
   let isWaiting = false;
-  vite.watcher.on('change', (path) => {
-    if (isWaiting || !ssr?.moduleGraph.getModulesByFile(normalizePath(path))) return;
+  onServerChange = () => {
+    if (isWaiting) return;
     isWaiting = true;
     server = server.then((old) => {
       isWaiting = false;
       return startAgain(old);
     });
-  });
+  };
 }
 
 await develop();
