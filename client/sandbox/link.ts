@@ -14,7 +14,7 @@ const SHARED = import.meta.glob<object>(
     '../../src/runtime/shuffled.ts',
     '../../src/wire/signaling-messages.ts',
     '../../src/labs/pick-your-model/assumptions.ts',
-    '../../src/merge/*.ts',
+    '../../src/merge/{effect,engine,engines,intent,ledger,lww,sentence,siblings,whole,words}.ts',
     '../../src/services/board/*.ts',
   ],
   { eager: true },

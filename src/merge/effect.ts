@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { ENGINES, type Atom } from './engine.ts';
+import { ALL_ENGINES, type Atom } from './engine.ts';
 import { intentIdSchema, MAX_TAKEN, type IntentId } from './intent.ts';
 
 /** What an edit did in one engine of its author. It travels with the edit, so that every ledger knows. */
@@ -40,7 +40,7 @@ function atomsIn(run: string): number {
 }
 
 export const effectSchema = v.object({
-  engine: v.picklist(ENGINES),
+  engine: v.picklist(ALL_ENGINES),
   /** The engine's operation. Null if there was nothing to do. */
   bytes: v.custom<Uint8Array | null>(
     (value) => value === null || (value instanceof Uint8Array && value.length <= MAX_OPERATION_BYTES),

@@ -3,7 +3,10 @@ import type { Milliseconds } from '../vocabulary.ts';
 import { decodeBody, encodedBytes } from '../wire/frame.ts';
 import {
   fieldOf,
+  integer,
+  intentIdSchema,
   kindOf,
+  MAX_TYPED_LENGTH,
   type BoardAction,
   type Intent,
   type IntentId,
@@ -18,8 +21,12 @@ import {
  * (`test/compliance/merge-engine.ts`). README.md has MERGE-1 to MERGE-7.
  */
 
+/** Every node's board has these. */
 export const ENGINES = ['lww', 'lww-hybrid', 'siblings', 'crdt', 'yjs', 'automerge'] as const;
-export type EngineName = (typeof ENGINES)[number];
+
+/** The others only run in a page that compares them (`replay.ts`), so they cost a class nothing. */
+export const ALL_ENGINES = [...ENGINES, 'lww-paragraph', 'yjs-read-write', 'loro'] as const;
+export type EngineName = (typeof ALL_ENGINES)[number];
 
 /** What other replicas need besides the intent. */
 export type Operation = Uint8Array;
@@ -49,6 +56,8 @@ export interface Atom {
   readonly index: number;
 }
 
+export const atomSchema = v.object({ intent: intentIdSchema, index: integer(0, MAX_TYPED_LENGTH) });
+
 /** Not their order on the board. */
 export function compareAtoms(a: Atom, b: Atom): number {
   if (a.intent !== b.intent) return a.intent < b.intent ? -1 : 1;
@@ -65,6 +74,10 @@ export interface Content {
   readonly contents: readonly unknown[];
   /** One that appears twice is listed twice. They may only be listed when asked for: ask before the next edit. */
   readonly atoms: readonly Atom[];
+  /** Those of `atoms` that are kept, but not shown: the other places of an item that two people have moved. */
+  readonly hidden?: readonly Atom[];
+  /** If the engine keeps whole versions side by side, the atoms of each. */
+  readonly versions?: readonly (readonly Atom[])[];
   /** Groups of concurrent edits that compete. By default, these are the atoms of a value. */
   readonly rivals?: readonly (readonly Atom[])[];
 }
@@ -127,6 +140,17 @@ export abstract class MergeEngine {
   together<Result>(receive: () => Result): Result {
     return receive();
   }
+
+  /**
+   * How many removed letters and items it still keeps a trace of, to merge edits that come late. Null if it keeps its
+   * whole history instead.
+   */
+  get tombstones(): number | null {
+    return null;
+  }
+
+  /** Frees what a library holds in WebAssembly's memory. The engine can't be used afterwards. */
+  dispose(): void {}
 
   /** Only for libraries. Our own engines don't save a document, but are rebuilt from edits. */
   savedBytes?(): number;
@@ -201,6 +225,15 @@ export function fitted(deed: BoardAction, { contents }: Content): BoardAction | 
     default:
       return deed;
   }
+}
+
+/** Replaces half characters, which no encoding preserves. */
+export function wellFormed(deed: BoardAction): BoardAction {
+  const entries = Object.entries(deed).map(([name, value]: [string, unknown]) => [
+    name,
+    typeof value === 'string' ? value.replace(/\p{Surrogate}/gu, '\ufffd') : value,
+  ]);
+  return Object.fromEntries(entries) as BoardAction;
 }
 
 /** Reads what `encodeBody` has written, or returns null if it doesn't fit the schema. */

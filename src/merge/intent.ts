@@ -138,6 +138,11 @@ export function knows(seen: Seen, { author, number }: Pick<Intent, 'author' | 'n
   return (seen.get(keyOf(author)) ?? 0) >= number;
 }
 
+/** Whether neither author had seen the other's edit. */
+export function areConcurrent(a: Intent, b: Intent): boolean {
+  return !knows(a.seen, b) && !knows(b.seen, a);
+}
+
 export function knowsId(seen: Seen, id: IntentId): boolean {
   const at = id.lastIndexOf('/');
   return (seen.get(id.slice(0, at) as ReplicaKey) ?? 0) >= Number(id.slice(at + 1));

@@ -16,6 +16,11 @@ export class LastWriteWins extends WholeValues {
     this.name = name;
   }
 
+  /** The removals from sets. Everything else is simply overwritten. */
+  override get tombstones(): number {
+    return [...this.kept.values()].flat().filter(({ intent }) => intent.deed.do === 'remove').length;
+  }
+
   /** Values and items of a set are written without reading what was there. */
   protected override reads(kind: Kind): boolean {
     return kind !== 'value' && kind !== 'set';

@@ -20,7 +20,12 @@ export class Siblings extends WholeValues {
 
   override read(field: string, kind: Kind): Content {
     const siblings = this.keptOf(field).map(({ id }) => ({ intent: id, index: 0 }));
-    return { ...super.read(field, kind), rivals: [siblings] };
+    return { ...super.read(field, kind), rivals: [siblings], versions: this.keptOf(field).map(({ pieces }) => pieces) };
+  }
+
+  /** A sibling is a whole version, so a removal leaves no trace. That's why removed items can return. */
+  override get tombstones(): number {
+    return 0;
   }
 
   protected override reads(): boolean {

@@ -52,7 +52,7 @@ export abstract class WholeValues extends MergeEngine {
   private readonly clock: HybridClock | null;
   private readonly versions = new Versions();
   /** By field. */
-  private readonly kept = new Map<string, readonly Version[]>();
+  protected readonly kept = new Map<string, readonly Version[]>();
 
   constructor(clock: HybridClock | null) {
     super();

@@ -59,7 +59,8 @@ export const ORACLES: ReadonlyMap<EngineName, Oracle> = new Map([
   ['crdt', keepsAll(['set', 'remove'])],
   // Adding an item again replaces it.
   ['automerge', keepsAll(['set', 'remove', 'add'])],
-  ['yjs', ofCells(byClients)],
+  // Each client has a sum of its own in a counter, so nothing can replace an increment.
+  ['yjs', ofCells((cell) => (cell[0]!.deed.do === 'increment' ? byKnowledge(cell, []) : byClients(cell)))],
 ]);
 
 function byStamps(cell: readonly RecordedEdit[]): Outcome {
@@ -142,7 +143,7 @@ function byClients(cell: readonly RecordedEdit[]): Outcome {
     if (deed.do === 'remove') removed.set(id, newest);
     else {
       upon.set(newest, [...(upon.get(newest) ?? []), made]);
-      contents.set(id, [...(deed.do === 'increment' ? before : []), `${id} 0`]);
+      contents.set(id, [`${id} 0`]);
     }
     const after = shownTo(new Set([...knew, id]));
     took.set(
@@ -157,15 +158,42 @@ function byClients(cell: readonly RecordedEdit[]): Outcome {
 function fates(cell: readonly RecordedEdit[], { took, board, done }: Outcome): ReadonlyMap<string, Fate> {
   const taken = new Set([...took.values()].flat());
   const times = (atom: string) => board.filter((other) => other === atom).length;
-  const fateOf = ({ id, deed }: RecordedEdit): Fate => {
-    const atoms = Array.from({ length: done.has(id) ? sizeOf(deed) : 0 }, (_, i) => `${id} ${i}`);
-    const gone = atoms.filter((atom) => times(atom) === 0);
-    if (gone.some((atom) => !taken.has(atom))) return 'lost';
-    if (atoms.some((atom) => times(atom) > 1)) return 'doubled';
-    if (took.get(id)?.some((atom) => times(atom) > 0)) return 'resurrected';
-    return gone.length > 0 ? 'superseded' : 'visible';
+  const byWall = cell.toSorted((a, b) => a.wall - b.wall || (a.id < b.id ? -1 : 1));
+  /** An item stays the same item however often it's moved. */
+  const itemOf = (atom: string): string => {
+    const move = cell.find(({ id, deed }) => deed.do === 'move' && atom === `${id} 0`);
+    const from = move && took.get(move.id)?.[0];
+    return from === undefined ? atom : itemOf(from);
+  };
+  const atomsOf = ({ id, deed }: RecordedEdit) =>
+    Array.from({ length: done.has(id) ? sizeOf(deed) : 0 }, (_, i) => `${id} ${i}`);
+  const isGoneUnseen = (made: RecordedEdit) => atomsOf(made).some((atom) => times(atom) === 0 && !taken.has(atom));
+  const fateIfKept = (made: RecordedEdit): Fate =>
+    atomsOf(made).some((atom) => times(atom) === 0) ? 'superseded' : 'visible';
+  const fateOf = (made: RecordedEdit): Fate => {
+    if (isGoneUnseen(made)) {
+      const wasSeenByTaker = (atom: string) => byWall.find(({ id }) => took.get(id)?.includes(atom))?.knew.has(made.id);
+      const twin = byWall.find(
+        (other) =>
+          didTheSame(made, other) &&
+          done.has(other.id) &&
+          atomsOf(other).every((atom) => times(atom) > 0 || wasSeenByTaker(atom)),
+      );
+      return twin ? fateIfKept(twin) : 'lost';
+    }
+    if (atomsOf(made).some((atom) => times(atom) > 1)) return 'doubled';
+    const isBack = (atom: string) =>
+      made.deed.do === 'drop' ? board.some((other) => itemOf(other) === itemOf(atom)) : times(atom) > 0;
+    return took.get(made.id)?.some(isBack) ? 'resurrected' : fateIfKept(made);
   };
   return new Map(cell.map((made) => [made.id, fateOf(made)]));
+}
+
+/** Two people wrote the same value or item without knowing of each other, or made the same change to the same board. */
+function didTheSame(a: RecordedEdit, b: RecordedEdit): boolean {
+  const isSameDeed = a !== b && a.deed.do !== 'increment' && JSON.stringify(a.deed) === JSON.stringify(b.deed);
+  if (a.deed.do === 'set' || a.deed.do === 'add') return isSameDeed && !a.knew.has(b.id) && !b.knew.has(a.id);
+  return isSameDeed && a.knew.size === b.knew.size && [...a.knew].every((id) => b.knew.has(id));
 }
 
 /** Null if there's nothing to do. */

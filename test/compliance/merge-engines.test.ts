@@ -1,22 +1,13 @@
-import * as automerge from '@automerge/automerge';
 import { describe, expect, test } from 'vitest';
-import { AutomergeEngine } from '#src/merge/automerge/automerge-engine.ts';
-import { ENGINES } from '#src/merge/engine.ts';
-import { OUR_ENGINES } from '#src/merge/engines.ts';
-import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
-import { newcomer, type MakeEngine } from '../support/merge-class.ts';
+import { ALL_ENGINES } from '#src/merge/engine.ts';
+import { EVERY_ENGINE } from '../support/every-engine.ts';
+import { newcomer } from '../support/merge-class.ts';
 import { mergeEngineCompliance } from './merge-engine.ts';
 
-const ALL: readonly MakeEngine[] = [
-  ...OUR_ENGINES,
-  (world) => new YjsEngine(world),
-  (world) => new AutomergeEngine(world, automerge),
-];
-
-const named = ALL.map((make) => ({ name: newcomer(make).engine.name, make }));
+const named = Object.values(EVERY_ENGINE).map((make) => ({ name: newcomer(make).engine.name, make }));
 
 test('every engine that can be chosen is in the suite, under a name of its own', () => {
-  expect(named.map(({ name }) => name).sort()).toEqual([...ENGINES].sort());
+  expect(named.map(({ name }) => name).sort()).toEqual([...ALL_ENGINES].sort());
 });
 
 describe.each(named)('$name:', ({ make }) => {

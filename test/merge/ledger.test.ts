@@ -6,7 +6,7 @@ import { ledgerOf, effectOf, type IntentRecord } from '#src/merge/ledger.ts';
 import { sentence } from '#src/merge/sentence.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { testNodeId } from '../support/node-ids.ts';
-import { add, erase, remove, set, type } from './deeds.ts';
+import { add, drop, erase, insert, move, plus, remove, set, type } from './deeds.ts';
 
 const [OTTER, HERON, LYNX, OWL] = [1, 2, 3, 4].map(testNodeId) as [NodeId, NodeId, NodeId, NodeId];
 const NAMES = new Map([
@@ -112,6 +112,54 @@ describe('what becomes of an intent', () => {
     const [one, other] = [records, records.toReversed()].map((each) => ledgerOf('lww', each, board()));
     expect(other).toEqual(one);
     expect(one!.entries).toHaveLength(2);
+  });
+});
+
+describe('what two people did at the same time', () => {
+  test('LEDGER-8 the same value is not lost, and shares the fate of the one that stayed', () => {
+    const alsoRed = intent(HERON, 7, set('red'));
+    expect(judged([record(red, 1), record(alsoRed, 1)], atom(alsoRed)).fates).toEqual(['visible', 'visible']);
+    const green = intent(LYNX, 9, set('green'), red, alsoRed);
+    const later = judged([record(red, 1), record(alsoRed, 1), record(green, 1, [atom(alsoRed)])], atom(green));
+    expect(later.entryOf(red)).toMatchObject({ fate: 'superseded', by: green });
+    // Heron replaces its own red without knowing of Otter’s, which is then really gone.
+    const grey = intent(HERON, 9, set('grey'), alsoRed);
+    expect(judged([record(red, 1), record(alsoRed, 1), record(grey, 1, [atom(alsoRed)])], atom(grey)).fates[0]).toBe(
+      'lost',
+    );
+  });
+
+  test('LEDGER-8 equal increments are two, and so are equal letters on different boards', () => {
+    const [one, other] = [intent(OTTER, 1, plus(1)), intent(HERON, 2, plus(1))];
+    expect(judged([record(one, 1), record(other, 1)], atom(other)).fates).toEqual(['lost', 'visible']);
+    const [typed, same, elsewhere] = [
+      intent(OTTER, 6, type(0, 'l')),
+      intent(HERON, 7, type(0, 'l')),
+      intent(LYNX, 8, type(0, 'l'), blue),
+    ];
+    expect(judged([record(typed, 1), record(same, 1)], atom(same)).fates[0]).toBe('visible');
+    expect(judged([record(typed, 1), record(elsewhere, 1)], atom(elsewhere)).fates[0]).toBe('lost');
+  });
+
+  const song = intent(LYNX, 1, insert(0, 'Waterloo'));
+  const moved = intent(OTTER, 2, move(0, 1), song);
+  const before = [record(song, 1), record(moved, 1, [atom(song)])];
+
+  test('LEDGER-9 an item that both moved is doubled if it shows in both places', () => {
+    const again = intent(OTTER, 3, move(1, 2), moved);
+    const other = intent(HERON, 4, move(0, 3), song);
+    const records = [...before, record(again, 1, [atom(moved)]), record(other, 1, [atom(song)])];
+    const atoms = [atom(again), atom(other)];
+    expect(judged(records, ...atoms).fates).toEqual(['superseded', 'superseded', 'doubled', 'doubled']);
+    expect(ledgerOf('lww', records, [{ atoms, hidden: [atom(again)] }]).counts.doubled).toBe(0);
+  });
+
+  test('LEDGER-10 a removal is undone if a move keeps its item on the board', () => {
+    const dropped = intent(HERON, 3, drop(0), song);
+    expect(judged([...before, record(dropped, 0, [atom(song)])], atom(moved)).entryOf(dropped)).toMatchObject({
+      fate: 'resurrected',
+      by: moved,
+    });
   });
 });
 

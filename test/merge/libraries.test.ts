@@ -2,7 +2,7 @@ import * as automerge from '@automerge/automerge';
 import { describe, expect, test } from 'vitest';
 import { AutomergeEngine } from '#src/merge/automerge/automerge-engine.ts';
 import { clientOf, YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
-import { MergeClass, type MakeEngine, type Member } from '../support/merge-class.ts';
+import { MergeClass, newcomer, type MakeEngine, type Member } from '../support/merge-class.ts';
 import { testNodeId } from '../support/node-ids.ts';
 import { add, atoms, drop, erase, plus, insert, move, remove, seen, set, type } from './deeds.ts';
 
@@ -14,7 +14,7 @@ describe.each([
   ['yjs', onYjs],
   ['automerge', onAutomerge],
 ])('%s', (_, make) => {
-  test('YJS-3, AUTOMERGE-3 words that were typed at once at one place do not interleave', () => {
+  test('YJS-3, AUTOMERGE-3 words that were typed forwards at once at one place do not interleave', () => {
     const mesh = two(make);
     for (const [who, word] of ['cat', 'dog'].entries())
       for (const [position, letter] of [...word].entries()) mesh.at(who).edit(type(position, letter));
@@ -51,8 +51,8 @@ describe.each([
 
 describe('Yjs', () => {
   /** Two members, ordered by their client numbers. */
-  function pair() {
-    const mesh = two(onYjs);
+  function pair(make = onYjs) {
+    const mesh = two(make);
     const client = ({ world }: Member) => clientOf(world.self);
     const [lower, higher] = mesh.members.toSorted((a, b) => client(a) - client(b));
     return { mesh, lower: lower!, higher: higher! };
@@ -70,15 +70,28 @@ describe('Yjs', () => {
     expect(seen(mesh, 'value')).toEqual(['green', 'green']);
   });
 
-  test('YJS-2 a counter counts the chain of writes that the present one came upon', () => {
-    const { mesh, lower, higher } = pair();
+  test.each([
+    ['YJS-2 with an entry for each client, a counter adds all increments', 'an entry for each client', 33, 4],
+    ['YJS-6 read and written, it only counts those behind the higher client’s write', 'read and write', 23, 3],
+  ] as const)('%s', (_, counting, total, increments) => {
+    const { mesh, lower, higher } = pair((world) => new YjsEngine(world, counting));
     for (const by of [1, 2]) lower.edit(plus(by));
     mesh.meet();
     lower.edit(plus(10));
     higher.edit(plus(20));
     mesh.meet();
-    expect(seen(mesh, 'counter')).toEqual([23, 23]);
-    expect(atoms(lower.engine, 'counter')).toHaveLength(3);
+    expect(seen(mesh, 'counter')).toEqual([total, total]);
+    expect(atoms(lower.engine, 'counter')).toHaveLength(increments);
+  });
+
+  test('YJS-2 a board of an earlier version, which read and wrote its counters, goes on from its count', () => {
+    const earlier = two((world) => new YjsEngine(world, 'read and write')).at(0);
+    for (const by of [1, 2]) earlier.edit(plus(by));
+    const reloaded = newcomer(onYjs);
+    reloaded.syncFrom(earlier);
+    reloaded.edit(plus(4));
+    expect(reloaded.engine.value().counter.get('k')).toBe(7);
+    expect(atoms(reloaded.engine, 'counter')).toHaveLength(3);
   });
 
   test('YJS-5 the same replica has the same client number, another another', () => {

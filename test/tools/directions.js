@@ -45,6 +45,7 @@ const CORE_PACKAGES = [
   'valibot',
   '@msgpack/msgpack',
   'yjs',
+  'loro-crdt',
   '@automerge/automerge',
   '@noble/curves',
   '@noble/ed25519',

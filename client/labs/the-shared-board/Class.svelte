@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { ENGINE_WORDS } from '#src/labs/the-shared-board/words.ts';
+  import { ENGINE_WORDS } from '#src/merge/words.ts';
   import type { EngineName } from '#src/merge/engine.ts';
   import type { ClassViewProps } from '../../stage/lab-view.ts';
   import Grid from '../../ui/Grid.svelte';

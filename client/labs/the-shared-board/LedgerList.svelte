@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { ENGINE_WORDS, FATE_WORDS } from '#src/labs/the-shared-board/words.ts';
+  import { FATE_WORDS } from '#src/labs/the-shared-board/words.ts';
+  import { ENGINE_WORDS } from '#src/merge/words.ts';
   import { FATES, type Fate } from '#src/merge/ledger.ts';
   import type { IntentId } from '#src/merge/intent.ts';
   import { type BoardPicture, type LedgerFocus, type LedgerLine } from './picture.ts';

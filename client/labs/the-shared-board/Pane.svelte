@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { ENGINE_WORDS } from '#src/labs/the-shared-board/words.ts';
+  import { ENGINE_WORDS } from '#src/merge/words.ts';
   import { fieldId, type IntentId } from '#src/merge/intent.ts';
   import type { EnginePicture, BoardActions } from './picture.ts';
   import Field from './Field.svelte';

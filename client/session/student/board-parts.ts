@@ -3,7 +3,7 @@ import * as automerge from '@automerge/automerge/slim';
 import type { Node } from '#src/runtime/node.ts';
 import { AutomergeEngine, type AutomergeLibrary } from '#src/merge/automerge/automerge-engine.ts';
 import { type Board, boardOf } from '#src/services/board/board.ts';
-import { type BoardValue, type Conflict, type EngineName, ENGINES } from '#src/merge/engine.ts';
+import { type BoardValue, type Conflict, type EngineName } from '#src/merge/engine.ts';
 import { type BoardEngine, type EngineFactory, OUR_ENGINES } from '#src/merge/engines.ts';
 import { type BoardAction, EditRefused, idOf, type IntentId, KINDS, type Scalar } from '#src/merge/intent.ts';
 import type { Fate } from '#src/merge/ledger.ts';
@@ -200,7 +200,7 @@ export class BoardConsole {
   #engine(name: EngineName) {
     const engine = this.#board.engine(name);
     if (engine) return engine;
-    if (ENGINES.includes(name) && this.#lacks !== null) throw new Error(this.#lacks);
+    if (name === 'automerge' && this.#lacks !== null) throw new Error(this.#lacks);
     const names = this.#board.engineNames.join(', ');
     throw new Error(`There is no engine '${name}'. There are: ${names}.`);
   }

@@ -13,7 +13,7 @@ export default {
     for (const [engine, { entries }] of board.ledger()) {
       // 1. Count the edits that are gone: their fate is 'lost'. For now, you count all of them.
       // 2. Leave out edits from before this round: there, knowsId(intent.seen, opening) is false.
-      if (engine !== 'lww-hybrid') lost[engine] = entries.length;
+      if (engine in lost) lost[engine as keyof LostBy] = entries.length;
       edits = entries.length;
       // 3. For 'lww', where the last write wins, also count your own lost edits in ownLost. An edit
       //    is yours if intent.author.node === self.

@@ -1,7 +1,8 @@
+import { ENGINE_WORDS } from '../../merge/words.ts';
 import { isComplete, anyOf, oneOf, right, type Group, type Lab } from '../lab.ts';
 import { sharing, type LabTypes } from './sharing.ts';
 import { concept, story } from './story.ts';
-import { ENGINE_WORDS, lossWords } from './words.ts';
+import { lossWords } from './words.ts';
 
 /** One for a word, one for a list, and one for a counter. */
 const EDITS_EACH = 3;

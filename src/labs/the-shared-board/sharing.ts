@@ -117,7 +117,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     for (const [engine, { entries }] of board.ledger()) {
       const ofRound = entries.filter(({ intent }) => knowsId(intent.seen, opening));
       const gone = ofRound.filter(({ fate }) => fate === 'lost');
-      if (engine !== 'lww-hybrid') lost[engine] = gone.length;
+      if (engine in lost) lost[engine as keyof LostBy] = gone.length;
       edits = ofRound.length;
       if (engine === 'lww') ownLost = gone.filter(({ intent }) => intent.author.node === self).length;
     }

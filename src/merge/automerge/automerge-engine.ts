@@ -53,6 +53,10 @@ export class AutomergeEngine extends MergeEngine {
     return this.automerge.save(this.doc).length;
   }
 
+  override dispose(): void {
+    this.automerge.free(this.doc);
+  }
+
   override read(field: string, kind: Kind): Content {
     const present = this.doc[field];
     if (present === undefined) return NOTHING;

@@ -1,28 +1,16 @@
 import * as v from 'valibot';
 import { encodeBody } from '../../wire/frame.ts';
-import { compareAtoms, MergeEngine, readerOf, type Content, type Operation } from '../engine.ts';
-import {
-  fieldOf,
-  idOf,
-  integer,
-  intentIdSchema,
-  knowsId,
-  MAX_TYPED_LENGTH,
-  type Intent,
-  type Kind,
-} from '../intent.ts';
+import { atomSchema, compareAtoms, MergeEngine, readerOf, type Atom, type Content, type Operation } from '../engine.ts';
+import { fieldOf, idOf, knowsId, type Intent, type Kind } from '../intent.ts';
 import type { Piece } from '../whole.ts';
 import { Sequence, settle } from './sequence.ts';
 
-const atomSchema = v.object({
-  intent: intentIdSchema,
-  index: integer(0, MAX_TYPED_LENGTH),
-});
+export const placeSchema = v.object({ parent: v.nullable(atomSchema), side: v.picklist(['lefts', 'rights']) });
 
 /** An intent may say 'the third item'. The operation says which one that was for its author. */
 const changeSchema = v.strictObject({
   /** Where a text or a list's item is inserted. */
-  place: v.optional(v.object({ parent: v.nullable(atomSchema), side: v.picklist(['lefts', 'rights']) })),
+  place: v.optional(placeSchema),
   /** The first and last letter to erase, or the item to drop or move. */
   from: v.optional(atomSchema),
   to: v.optional(atomSchema),
@@ -52,7 +40,16 @@ export class CrdtEngine extends MergeEngine {
     // Only the items of a list can move, so a letter has one place.
     if (kind === 'text') return { contents, atoms: visible.map(({ id }) => id) };
     const places = visible.map((element) => (element.item?.places ?? [element]).map(({ id }) => id));
-    return { contents, atoms: places.flat(), rivals: places };
+    return { contents, atoms: places.flat(), rivals: places, hidden: places.flatMap((ofItem) => ofItem.slice(0, -1)) };
+  }
+
+  /** All letters or items that a text or list has ever had, in order. */
+  everyPlace(field: string): readonly Atom[] {
+    return this.sequences.get(field)?.all.map(({ id }) => id) ?? [];
+  }
+
+  override get tombstones(): number {
+    return [...this.sequences.values()].reduce((sum, { all, visible }) => sum + all.length - visible.length, 0);
   }
 
   protected override make(intent: Intent): Operation | null {

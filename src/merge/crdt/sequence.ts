@@ -42,6 +42,11 @@ export class Sequence {
   private readonly elements: Element[] = [];
   private readonly byIntent = new Map<IntentId, readonly Element[]>();
 
+  /** Includes hidden ones. */
+  get all(): readonly Element[] {
+    return this.elements;
+  }
+
   get visible(): readonly Element[] {
     return this.elements.filter(({ isVisible }) => isVisible);
   }

@@ -1,6 +1,15 @@
 import * as Y from 'yjs';
 import { crc32, encodeBody } from '../../wire/frame.ts';
-import { fitted, MergeEngine, NOTHING, type Atom, type Content, type EngineWorld, type Operation } from '../engine.ts';
+import {
+  fitted,
+  MergeEngine,
+  NOTHING,
+  wellFormed,
+  type Atom,
+  type Content,
+  type EngineWorld,
+  type Operation,
+} from '../engine.ts';
 import {
   fieldOf,
   idOf,
@@ -19,27 +28,38 @@ import {
  */
 const NO_CLIENT = 0;
 
+/** How an application counts, because Yjs has no counter of its own. */
+type Counting =
+  // The usual way: a map in which each client only writes its own sum.
+  | 'an entry for each client'
+  // The usual mistake: one number that everybody reads, changes and writes back.
+  | 'read and write';
+
 /**
- * Yjs, used as in any application: an operation is its update. There's one map for values and
- * counters, and a separate type for each set, text and list. Yjs has no counter, so one is read and
- * written. Its arrays can't move an item, so it's deleted and inserted. README.md has YJS-1 to
- * YJS-5.
+ * Yjs, used as in any application: an operation is its update. There's one map for values, and a separate type for each
+ * counter, set, text and list. Its arrays can't move an item, so it's deleted and inserted. README.md has YJS-1 to YJS-6.
  */
 export class YjsEngine extends MergeEngine {
-  readonly name = 'yjs';
+  readonly name: 'yjs' | 'yjs-read-write';
   private readonly doc = new Y.Doc({ guid: '' });
   private readonly client: number;
   /** By client: the atoms of its items. Yjs numbers these from 0. */
   private readonly atoms = new Map<number, Atom[]>();
 
-  constructor({ self }: Pick<EngineWorld, 'self'>) {
+  constructor({ self }: Pick<EngineWorld, 'self'>, counting: Counting = 'an entry for each client') {
     super();
+    this.name = counting === 'read and write' ? 'yjs-read-write' : 'yjs';
     this.client = clientOf(self);
     this.doc.clientID = NO_CLIENT;
   }
 
   override together<Result>(receive: () => Result): Result {
     return this.doc.transact(receive);
+  }
+
+  override get tombstones(): number {
+    const structs = [...this.doc.store.clients.values()].flat();
+    return structs.reduce((sum, { deleted, length }) => sum + (deleted ? length : 0), 0);
   }
 
   override savedBytes(): number {
@@ -49,13 +69,17 @@ export class YjsEngine extends MergeEngine {
   override read(field: string, kind: Kind): Content {
     const { doc, values } = this;
     switch (kind) {
-      case 'value':
-      case 'counter': {
+      case 'value': {
         const newest = values._map.get(field);
-        if (!newest) return NOTHING;
+        return newest ? { contents: [values.get(field)], atoms: this.atomsOf(newest) } : NOTHING;
+      }
+      case 'counter': {
+        const entries = [...doc.getMap(field)._map].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, item]) => item);
+        // Boards of earlier versions counted by reading and writing, and that number still counts.
+        const sums = [values._map.get(field), ...entries].filter((item): item is Y.Item => item?.deleted === false);
         return {
-          contents: [values.get(field)],
-          atoms: kind === 'value' ? this.atomsOf(newest) : this.increments(newest),
+          contents: sums.map(({ content }): unknown => content.getContent().at(-1)),
+          atoms: sums.flatMap((sum) => this.increments(sum)),
         };
       }
       case 'set': {
@@ -109,8 +133,10 @@ export class YjsEngine extends MergeEngine {
     switch (deed.do) {
       case 'set':
         return values.set(field, deed.value);
-      case 'increment':
-        return values.set(field, (Number(values.get(field)) || 0) + deed.by);
+      case 'increment': {
+        const [map, key] = this.name === 'yjs' ? [doc.getMap(field), String(this.client)] : [values, field];
+        return map.set(key, (Number(map.get(key)) || 0) + deed.by);
+      }
       case 'add':
         return doc.getMap(field).set(deed.item, true);
       case 'remove':
@@ -154,7 +180,7 @@ export class YjsEngine extends MergeEngine {
   }
 
   /**
-   * A counter is read, changed and written, so it includes all increments behind the value that
+   * A sum is read, changed and written, so it includes all increments behind the number that
    * each write read. Yjs stores which item each write replaced.
    */
   private increments(newest: Y.Item): readonly Atom[] {
@@ -201,15 +227,6 @@ function isNextUpdate(doc: Y.Doc, client: number, update: Uint8Array, wasSeen: (
   } catch {
     return false;
   }
-}
-
-/** Replaces half characters, which no encoding preserves. */
-function wellFormed(deed: BoardAction): BoardAction {
-  const entries = Object.entries(deed).map(([name, value]: [string, unknown]) => [
-    name,
-    typeof value === 'string' ? value.replace(/\p{Surrogate}/gu, '\ufffd') : value,
-  ]);
-  return Object.fromEntries(entries) as BoardAction;
 }
 
 /**

@@ -477,7 +477,7 @@ export class Board implements Protocol<BoardMessage> {
 export function boardOf(factories: readonly EngineFactory[], name = 'board'): ProtocolDefinition<BoardMessage, Board> {
   return {
     name,
-    version: 5,
+    version: 6,
     schema: boardSchema,
     lane: 'stream',
     create: (host) => new Board(host, factories),

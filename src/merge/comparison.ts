@@ -1,0 +1,309 @@
+import type { NodeId } from '../vocabulary.ts';
+import type { CrdtEngine } from './crdt/crdt-engine.ts';
+import { atomKey, type Atom, type Content, type EngineName } from './engine.ts';
+import { areConcurrent, fieldId, fieldOf, idOf, KINDS, type Intent, type IntentId, type Kind } from './intent.ts';
+import { areTwins, judgeEdits, type Ledger, type Mark, type Marks } from './ledger.ts';
+import type { Merged } from './replay.ts';
+
+/**
+ * What several engines have made of the same edits, as plain data that a page can draw. The ledger decides every mark,
+ * and this only puts the pieces in order. README.md has COMPARE-1 to COMPARE-6.
+ */
+
+/** The worst first. If several apply, the first one counts. */
+export const VERDICTS = [
+  'lost',
+  // Siblings: all versions are there, and somebody has to merge them.
+  'unmerged',
+  'doubled',
+  'resurrected',
+  // Words that were typed at the same time have their letters mixed.
+  'interleaved',
+  // Of two values, or of two places for one item, only one can count.
+  'chosen',
+  // Two people made the same edit, and both are there.
+  'repeated',
+  // A register that holds all concurrent values.
+  'all values',
+  'kept',
+] as const;
+export type Verdict = (typeof VERDICTS)[number];
+
+/** Letters in a row, an item, a value, or somebody's increments. */
+export interface Part {
+  readonly text: string;
+  readonly author: NodeId;
+  readonly mark: Mark;
+}
+
+/** Stands for letters or items in which no engine has anything to mark. */
+export interface Fold {
+  readonly count: number;
+}
+
+export interface FieldResult {
+  /** Only siblings have more than one. */
+  readonly versions: readonly (readonly (Part | Fold)[])[];
+  /** Only for counters. */
+  readonly total: number | null;
+  readonly verdict: Verdict;
+  /** The authors of the edits that the verdict is about. */
+  readonly authors: readonly NodeId[];
+  /** Whether a write was lost to one that its author had seen, which only a wrong clock can cause. */
+  readonly byClock: boolean;
+}
+
+export interface ComparedField {
+  readonly kind: Kind;
+  readonly key: string;
+  /** One for each engine, in their order. */
+  readonly results: readonly FieldResult[];
+}
+
+export interface Comparison {
+  readonly engines: readonly EngineName[];
+  /** Those with the worst verdicts first. */
+  readonly fields: readonly ComparedField[];
+}
+
+/** Up to this many letters or items are always shown whole. */
+export const UNFOLDED = { text: 160, list: 12, set: 12 };
+
+/** How many letters or items stay on each side of a mark. */
+export const CONTEXT = { text: 30, list: 2, set: 2 };
+
+interface Piece extends Part {
+  readonly atom: Atom;
+  readonly intent: Intent;
+}
+
+/**
+ * @param order our own CRDT with the same edits. It never forgets a letter's place, so it knows where a lost one stood
+ * @param folds whether long texts and lists are cut down to the places where something is marked
+ */
+export function compare(all: readonly Merged[], order: Pick<CrdtEngine, 'everyPlace'>, folds = true): Comparison {
+  const judged = all.map(({ engine, records }) => {
+    const fields = engine.fields();
+    const contents = new Map(fields.map((field) => [fieldId(field), field]));
+    return { fields, contents, ...judgeEdits(engine.name, records, fields) };
+  });
+  const intents = new Map(all.flatMap(({ records }) => records.map(({ intent }) => [idOf(intent), intent] as const)));
+  const names = new Map(
+    judged.flatMap(({ fields }) => fields.map(({ kind, key }) => [fieldId({ kind, key }), { kind, key }] as const)),
+  );
+
+  const fields = Array.from(names, ([field, { kind, key }]): ComparedField => {
+    const places = order.everyPlace(field);
+    const results = judged.map(({ contents, ledger, marks }) => {
+      const content = contents.get(field) ?? { contents: [], atoms: [] };
+      const { versions, hidden } = piecesOf(field, kind, content, marks, intents, places);
+      return { versions, content, ...verdictOf(field, kind, versions, hidden, ledger, marks) };
+    });
+    const marked = new Set(results.flatMap(({ notable }) => notable.map(({ atom }) => atomKey(atom))));
+    return {
+      kind,
+      key,
+      results: results.map(({ versions, content, verdict, authors, byClock }) => ({
+        versions: versions.map((pieces) => joined(kind, folds ? folded(kind, pieces, marked) : pieces)),
+        total: kind === 'counter' ? content.contents.reduce((sum: number, by) => sum + (Number(by) || 0), 0) : null,
+        verdict,
+        authors,
+        byClock,
+      })),
+    };
+  });
+  const rank = ({ results }: ComparedField) => VERDICTS.indexOf(worstOf(results));
+  fields.sort((a, b) => rank(a) - rank(b) || KINDS.indexOf(b.kind) - KINDS.indexOf(a.kind) || (a.key < b.key ? -1 : 1));
+  return { engines: all.map(({ engine }) => engine.name), fields };
+}
+
+export function worstOf(results: readonly Pick<FieldResult, 'verdict'>[]): Verdict {
+  return VERDICTS.find((one) => results.some(({ verdict }) => verdict === one)) ?? 'kept';
+}
+
+/** Each version of the field, with what is lost put back in its place. */
+function piecesOf(
+  field: string,
+  kind: Kind,
+  content: Content,
+  marks: Marks,
+  intents: ReadonlyMap<IntentId, Intent>,
+  places: readonly Atom[],
+): { readonly versions: Piece[][]; readonly hidden: Piece[] } {
+  const pieceOf = (atom: Atom): Piece[] => {
+    // A hostile tab can make a library show what no edit has made.
+    const [intent, origin] = [intents.get(atom.intent), intents.get(marks.originOf(atom).intent)];
+    if (!intent || !origin) return [];
+    return [{ atom, intent, text: textOf(origin, atom.index), author: intent.author.node, mark: marks.markOf(atom) }];
+  };
+  const hidden = new Set(content.hidden?.map(atomKey));
+  const lost = marks.lostAtoms.filter(({ intent }) => fieldOf(intents.get(intent)!.deed) === field).flatMap(pieceOf);
+  const hasOrder = kind === 'text' || kind === 'list';
+  const versions = (kind === 'text' && content.versions ? content.versions : [content.atoms]).map((atoms, nth) => {
+    const shown = atoms.filter((atom) => !hidden.has(atomKey(atom))).flatMap(pieceOf);
+    if (nth > 0) return shown;
+    return hasOrder ? inPlace(shown, lost, places) : [...shown, ...lost];
+  });
+  return { versions, hidden: content.hidden?.flatMap(pieceOf) ?? [] };
+}
+
+function textOf({ deed }: Intent, index: number): string {
+  if (deed.do === 'type') return deed.text.charAt(index);
+  if (deed.do === 'set') return String(deed.value);
+  if (deed.do === 'increment') return String(deed.by);
+  return 'item' in deed ? deed.item : '';
+}
+
+/** Puts each lost piece behind the nearest shown one that is before it among all places. Without a place, it comes last. */
+function inPlace(shown: readonly Piece[], lost: readonly Piece[], places: readonly Atom[]): Piece[] {
+  if (lost.length === 0) return [...shown];
+  const waiting = new Map(lost.map((piece) => [atomKey(piece.atom), piece]));
+  const shownKeys = new Set(shown.map(({ atom }) => atomKey(atom)));
+  const first: Piece[] = [];
+  const behind = new Map<string, Piece[]>();
+  let gap = first;
+  for (const key of places.map(atomKey)) {
+    if (shownKeys.has(key)) behind.set(key, (gap = []));
+    const piece = waiting.get(key);
+    if (piece) gap.push(piece);
+    waiting.delete(key);
+  }
+  const rest = shown.flatMap((piece) => {
+    const following = behind.get(atomKey(piece.atom)) ?? [];
+    // Only once, even if this piece is doubled.
+    behind.delete(atomKey(piece.atom));
+    return [piece, ...following];
+  });
+  return [...first, ...rest, ...waiting.values()];
+}
+
+/** `notable`: the pieces that the verdicts are about, which no fold may hide. */
+function verdictOf(
+  field: string,
+  kind: Kind,
+  versions: readonly (readonly Piece[])[],
+  hidden: readonly Piece[],
+  ledger: Ledger,
+  marks: Marks,
+) {
+  const pieces = versions.flat();
+  const shown = pieces.filter(({ mark }) => mark !== 'lost');
+  const withMark = (wanted: Mark) => pieces.filter(({ mark }) => mark === wanted);
+  const entries = ledger.entries.filter(({ intent }) => fieldOf(intent.deed) === field);
+  const neverShown = new Set(
+    entries.filter((entry) => entry.fate === 'lost' && !entry.shown).map(({ intent }) => intent),
+  );
+  const shownItems = new Set(kind === 'list' ? shown.map(({ atom }) => atomKey(marks.originOf(atom))) : []);
+  const isOverruled = ({ atom, intent }: Piece) =>
+    !neverShown.has(intent) &&
+    (kind === 'value' || (intent.deed.do === 'move' && shownItems.has(atomKey(marks.originOf(atom)))));
+  const isSingle = versions.length === 1;
+
+  const found: { readonly [One in Exclude<Verdict, 'kept'>]: readonly Piece[] } = {
+    lost: withMark('lost').filter((piece) => !isOverruled(piece)),
+    unmerged: isSingle ? [] : withMark('kept'),
+    doubled: isSingle ? withMark('doubled') : [],
+    resurrected: withMark('resurrected'),
+    interleaved: kind === 'text' && isSingle ? interleaved(shown) : [],
+    chosen: [...withMark('lost').filter(isOverruled), ...hidden],
+    repeated: (kind === 'text' || kind === 'list') && isSingle ? repeated(shown) : [],
+    'all values': kind === 'value' && new Set(shown.map(({ text }) => text)).size > 1 ? shown : [],
+  };
+  const applies = (one: Verdict) => one === 'kept' || found[one].length > 0 || (one === 'unmerged' && !isSingle);
+  const verdict = VERDICTS.find(applies)!;
+  // What is back was typed by one person, and removed in vain by another.
+  const about =
+    verdict === 'resurrected'
+      ? entries.filter(({ fate }) => fate === verdict)
+      : verdict === 'kept'
+        ? []
+        : found[verdict];
+  return {
+    verdict,
+    authors: [...new Set(about.map(({ intent }) => intent.author.node))],
+    byClock: neverShown.size > 0,
+    notable: Object.values(found).flat(),
+  };
+}
+
+/** Letters of one author that stand in the middle of another's, although neither had seen the other's. */
+function interleaved(letters: readonly Piece[]): Piece[] {
+  const runs = runsOf(letters, (a, b) => a.author === b.author);
+  return runs.flatMap((run, nth) => {
+    const [before, after] = [runs[nth - 1]?.at(-1), runs[nth + 1]?.[0]];
+    if (!before || before.author !== after?.author) return [];
+    const isStranger = ({ intent, text }: Piece) =>
+      text !== '\n' && areConcurrent(intent, before.intent) && areConcurrent(intent, after.intent);
+    return run.every(isStranger) ? [before, ...run, after] : [];
+  });
+}
+
+/** Twins were made at the same place, so they end up next to each other. */
+function repeated(pieces: readonly Piece[]): Piece[] {
+  const edits = runsOf(pieces, (a, b) => a.intent === b.intent);
+  return edits.flatMap((edit, nth) => {
+    const next = edits[nth + 1];
+    return next && areTwins(edit[0]!.intent, next[0]!.intent) ? [...edit, ...next] : [];
+  });
+}
+
+/** Replaces long stretches without a mark in any engine. If nothing is marked, the beginning and the end stay. */
+function folded(kind: Kind, pieces: readonly Piece[], marked: ReadonlySet<string>): readonly (Piece | Fold)[] {
+  if (kind === 'value' || kind === 'counter' || pieces.length <= UNFOLDED[kind]) return pieces;
+  const isMarked = ({ atom }: Piece) => marked.has(atomKey(atom));
+  const stretches = runsOf(pieces, (a, b) => isMarked(a) === isMarked(b));
+  const context = stretches.length === 1 ? UNFOLDED[kind] / 2 : CONTEXT[kind];
+  return stretches.flatMap((stretch, nth): readonly (Piece | Fold)[] => {
+    if (isMarked(stretch[0]!)) return stretch;
+    const isAlone = stretches.length === 1;
+    let from = nth > 0 || isAlone ? context : 0;
+    let to = stretch.length - (nth < stretches.length - 1 || isAlone ? context : 0);
+    // A fold that hides less than it takes to say so isn't worth it.
+    if (to - from <= CONTEXT[kind]) return stretch;
+    if (kind === 'text') [from, to] = [startOfWord(stretch, from), startOfWord(stretch, to)];
+    return [...stretch.slice(0, from), { count: to - from }, ...stretch.slice(to)];
+  });
+}
+
+/** Longer words are cut, but never between the two UTF-16 units of a character. */
+const LONGEST_WORD = 12;
+
+function startOfWord(letters: readonly Piece[], position: number): number {
+  if (position === letters.length) return position;
+  for (let at = position; at > position - LONGEST_WORD; at--)
+    if (at === 0 || /\s/.test(letters[at - 1]!.text)) return at;
+  return /[\udc00-\udfff]/.test(letters[position]!.text) ? position - 1 : position;
+}
+
+/** Joins letters in a row, adds up each author's increments, and lists equal values and items of a set once. */
+function joined(kind: Kind, pieces: readonly (Piece | Fold)[]): (Part | Fold)[] {
+  const parts: (Part | Fold)[] = [];
+  const byKey = new Map<string, number>();
+  for (const piece of pieces) {
+    if ('count' in piece) {
+      parts.push(piece);
+      continue;
+    }
+    const { text, author, mark } = piece;
+    const key = JSON.stringify(kind === 'counter' ? [author, mark] : [text, mark]);
+    const at = kind === 'text' ? parts.length - 1 : kind === 'list' ? -1 : (byKey.get(key) ?? -1);
+    const earlier = parts[at];
+    if (!earlier || 'count' in earlier || (kind === 'text' && (earlier.author !== author || earlier.mark !== mark))) {
+      if (kind !== 'text') byKey.set(key, parts.length);
+      parts.push({ text, author, mark });
+    } else if (kind === 'text') parts[at] = { ...earlier, text: earlier.text + text };
+    else if (kind === 'counter') parts[at] = { ...earlier, text: String(Number(earlier.text) + Number(text)) };
+  }
+  return parts;
+}
+
+/** Cuts a list wherever two neighbours don't belong together. */
+function runsOf<Item>(items: readonly Item[], belongTogether: (a: Item, b: Item) => boolean): Item[][] {
+  const runs: Item[][] = [];
+  for (const item of items) {
+    const run = runs.at(-1);
+    if (run && belongTogether(run.at(-1)!, item)) run.push(item);
+    else runs.push([item]);
+  }
+  return runs;
+}

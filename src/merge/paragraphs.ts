@@ -1,0 +1,174 @@
+import * as v from 'valibot';
+import { encodeBody } from '../wire/frame.ts';
+import { placeSchema } from './crdt/crdt-engine.ts';
+import { type Element, Sequence } from './crdt/sequence.ts';
+import {
+  atomSchema,
+  MergeEngine,
+  readerOf,
+  type Atom,
+  type Content,
+  type EngineWorld,
+  type Operation,
+} from './engine.ts';
+import { fieldOf, idOf, kindOf, type BoardAction, type Intent, type Kind } from './intent.ts';
+import { compareStamps, LastWriteWins } from './lww.ts';
+import { carryOut, type Piece } from './whole.ts';
+
+/** Letters that were typed together, and still stand together. */
+const runSchema = v.object({ ...atomSchema.entries, text: v.string() });
+type Run = v.InferOutput<typeof runSchema>;
+
+const changeSchema = v.strictObject({
+  /** The new contents of paragraphs that exist. The first paragraph of a text has no id. */
+  writes: v.array(v.object({ id: v.nullable(atomSchema), runs: v.array(runSchema) })),
+  /** Paragraphs that this edit begins, one after the other. */
+  fresh: v.nullable(v.object({ place: placeSchema, contents: v.pipe(v.array(v.array(runSchema)), v.minLength(1)) })),
+});
+type Change = v.InferOutput<typeof changeSchema>;
+const read = readerOf(changeSchema);
+
+/** A paragraph's latest write. Every paragraph but the first begins with its line break, and an erased one is empty. */
+interface Written {
+  readonly intent: Intent;
+  readonly letters: readonly Piece[];
+}
+
+interface Text {
+  /** The order of all paragraphs after the first. It's a CRDT, so two new paragraphs never replace each other. */
+  readonly order: Sequence;
+  readonly latest: Map<Element | null, Written>;
+}
+
+/**
+ * Last write wins for each paragraph of a text, as in many products for notes. People seldom write in one paragraph at
+ * the same time, so this loses far less than one value for the whole text. README.md has PARAGRAPH-1 to PARAGRAPH-3.
+ */
+export class LastWriteWinsByParagraph extends MergeEngine {
+  readonly name = 'lww-paragraph';
+  /** For all fields that aren't texts. */
+  private readonly whole: LastWriteWins;
+  private readonly texts = new Map<string, Text>();
+
+  constructor(world: EngineWorld) {
+    super();
+    this.whole = new LastWriteWins('lww', world);
+  }
+
+  override get tombstones(): number {
+    const paragraphs = [...this.texts.values()].flatMap(({ latest }) => [...latest]);
+    return this.whole.tombstones + paragraphs.filter(([id, { letters }]) => id && letters.length === 0).length;
+  }
+
+  override read(field: string, kind: Kind): Content {
+    if (kind !== 'text') return this.whole.read(field, kind);
+    const atoms = this.paragraphsOf(field).flatMap(({ letters }) => letters);
+    return { atoms, contents: atoms.map(({ content }) => content) };
+  }
+
+  protected override make(intent: Intent): Operation | null {
+    const { deed } = intent;
+    if (deed.do !== 'type' && deed.do !== 'erase') return this.whole.apply(intent);
+    const change = this.changeBy(intent, deed);
+    if (change === null) return null;
+    // Half a character may not survive the encoding, so the author reads the same bytes as everybody else.
+    const operation = encodeBody(change);
+    this.take(intent, operation);
+    return operation;
+  }
+
+  protected override take(intent: Intent, operation: Operation): boolean {
+    if (kindOf(intent.deed) !== 'text') return this.whole.receive(intent, operation);
+    const change = read(operation);
+    return change !== null && this.perform(intent, change);
+  }
+
+  /** Joins the paragraphs that the edit touches, edits them as one text, and cuts that at its line breaks again. */
+  private changeBy(intent: Intent, deed: Extract<BoardAction, { do: 'type' | 'erase' }>): Change | null {
+    const field = fieldOf(deed);
+    const paragraphs = this.paragraphsOf(field);
+    const end = deed.position + (deed.do === 'erase' ? deed.count : 0);
+    // A position between two paragraphs is the end of the first.
+    const lastBefore = (position: number) =>
+      Math.max(
+        0,
+        paragraphs.findLastIndex(({ start, letters }) => start < position && letters.length > 0),
+      );
+    const first = lastBefore(deed.position);
+    const touched = paragraphs.slice(first, lastBefore(end) + 1);
+    const before = touched.flatMap(({ letters }) => letters);
+    const after = carryOut({ ...deed, position: deed.position - touched[0]!.start }, idOf(intent), before);
+    if (after === before) return null;
+
+    const [own = [], ...others] = cutAtBreaks(after, first > 0);
+    const writes = touched
+      .map(({ element, letters }, nth) => ({ element, was: letters, is: nth === 0 ? own : [] }))
+      .filter(({ was, is }) => was.length !== is.length || was.some((letter, at) => letter !== is[at]))
+      .map(({ element, is }) => ({ id: element?.id ?? null, runs: runsOf(is) }));
+    const place = this.textOf(field).order.placeAt(first);
+    return { writes, fresh: others.length === 0 ? null : { place, contents: others.map(runsOf) } };
+  }
+
+  /** Returns false, without any effect, if it names a paragraph that doesn't exist. */
+  private perform(intent: Intent, { writes, fresh }: Change): boolean {
+    const { order, latest } = this.textOf(fieldOf(intent.deed));
+    if (writes.some(({ id }) => id && !order.find(id)) || (fresh && !order.has(fresh.place))) return false;
+    const write = (element: Element | null, runs: readonly Run[]): void => {
+      const rival = latest.get(element)?.intent;
+      const wins = !rival || compareStamps({ intent, at: null }, { intent: rival, at: null }) > 0;
+      if (wins) latest.set(element, { intent, letters: lettersOf(runs) });
+    };
+    for (const { id, runs } of writes) write(id && order.find(id)!, runs);
+    if (fresh) {
+      const elements = order.insert(
+        idOf(intent),
+        fresh.place,
+        fresh.contents.map(() => '\n'),
+      );
+      for (const [nth, element] of elements.entries()) write(element, fresh.contents[nth]!);
+    }
+    return true;
+  }
+
+  private paragraphsOf(field: string) {
+    const { order, latest } = this.textOf(field);
+    let end = 0;
+    return [null, ...order.visible].map((element) => {
+      const letters = latest.get(element)?.letters ?? [];
+      end += letters.length;
+      return { element, letters, start: end - letters.length };
+    });
+  }
+
+  private textOf(field: string): Text {
+    const text = this.texts.get(field) ?? { order: new Sequence(), latest: new Map() };
+    this.texts.set(field, text);
+    return text;
+  }
+}
+
+/** @param hasOwnBreak whether the first letter is the line break that its paragraph began with */
+function cutAtBreaks(letters: readonly Piece[], hasOwnBreak: boolean): Piece[][] {
+  const paragraphs: Piece[][] = [[]];
+  for (const [at, letter] of letters.entries()) {
+    if (letter.content === '\n' && !(hasOwnBreak && at === 0)) paragraphs.push([]);
+    paragraphs.at(-1)!.push(letter);
+  }
+  return paragraphs;
+}
+
+function runsOf(letters: readonly Piece[]): Run[] {
+  const runs: (Atom & { text: string })[] = [];
+  for (const { intent, index, content } of letters) {
+    const run = runs.at(-1);
+    if (run?.intent === intent && run.index + run.text.length === index) run.text += String(content);
+    else runs.push({ intent, index, text: String(content) });
+  }
+  return runs;
+}
+
+function lettersOf(runs: readonly Run[]): Piece[] {
+  return runs.flatMap(({ intent, index, text }) =>
+    text.split('').map((content, nth) => ({ intent, index: index + nth, content })),
+  );
+}

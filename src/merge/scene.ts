@@ -1,0 +1,114 @@
+import * as v from 'valibot';
+import { makeNodeId, NODE_ID_LENGTH, type Milliseconds, type NodeId } from '../vocabulary.ts';
+import { compare, type Comparison } from './comparison.ts';
+import { CrdtEngine } from './crdt/crdt-engine.ts';
+import type { EngineFactory } from './engines.ts';
+import { checkedAction, EditRefused, keyOf, type BoardAction, type Intent, type ReplicaKey } from './intent.ts';
+import { replay, type Merged } from './replay.ts';
+
+/** A split in its simplest form: all have the same board, each edits a copy of it alone, and then they merge. */
+export interface Scene {
+  readonly before: readonly BoardAction[];
+  /** By writer. They write one after the other, so the last one's edits are the latest. */
+  readonly apart: { readonly [writer: string]: readonly BoardAction[] };
+  /** The writer whose clock is `SLOW_MS` behind. */
+  readonly slow?: string;
+}
+
+/** As many as there are colours. */
+export const MAX_WRITERS = 5;
+
+/** Together. A page replays them through every engine in about a second. */
+export const MAX_SCENE_EDITS = 500;
+
+/** More than all edits of a scene take, and less than what a hybrid clock refuses to follow. */
+export const SLOW_MS: Milliseconds = 30_000;
+
+const MAX_WRITER_LENGTH = 24;
+
+/** Any time will do, as long as the same scene always gives the same boards. */
+const BEGINS_AT: Milliseconds = 1_800_000_000_000;
+const EDIT_TAKES_MS: Milliseconds = 10;
+
+const shapeSchema = v.strictObject({
+  before: v.optional(v.array(v.unknown()), []),
+  apart: v.record(v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_WRITER_LENGTH)), v.array(v.unknown())),
+  slow: v.exactOptional(v.string()),
+});
+
+/** Throws an `EditRefused` that says what is wrong. */
+export function checkedScene(input: unknown): Scene {
+  const shape = v.safeParse(shapeSchema, input);
+  if (!shape.success)
+    throw new EditRefused(
+      `A scene looks like { before: [edit, …], apart: { Dove: [edit, …], Swift: [edit, …] } }, with names of up to ${MAX_WRITER_LENGTH} characters.`,
+    );
+  const { before, apart, slow } = shape.output;
+  const writers = Object.entries(apart);
+  if (writers.length === 0 || writers.length > MAX_WRITERS)
+    throw new EditRefused(`A scene has 1 to ${MAX_WRITERS} writers, and this one has ${writers.length}.`);
+  const count = before.length + writers.reduce((sum, [, edits]) => sum + edits.length, 0);
+  if (count > MAX_SCENE_EDITS)
+    throw new EditRefused(`A scene has at most ${MAX_SCENE_EDITS} edits, and this one has ${count}. Leave some out.`);
+  if (slow !== undefined && !Object.hasOwn(apart, slow))
+    throw new EditRefused('The slow clock must belong to one of the writers.');
+  return {
+    before: before.map(checkedAction),
+    apart: Object.fromEntries(writers.map(([writer, edits]) => [writer, edits.map(checkedAction)])),
+    ...(slow === undefined ? {} : { slow }),
+  };
+}
+
+/** The id of the nth writer, from 0. Later writers have higher ids. */
+export function writerId(nth: number): NodeId {
+  return makeNodeId(new Uint8Array(NODE_ID_LENGTH).fill(nth + 1));
+}
+
+/** The author of what was there before the split. */
+export const EVERYBODY: NodeId = writerId(-1);
+
+/** In causal order. */
+export function intentsOf({ before, apart, slow }: Scene): Intent[] {
+  const intents: Intent[] = [];
+  const write = (
+    node: NodeId,
+    edits: readonly BoardAction[],
+    known: [ReplicaKey, number][],
+    behindMs: Milliseconds,
+  ) => {
+    const author = { node, life: 1 };
+    for (const [nth, deed] of edits.entries()) {
+      const seen = new Map([...known, [keyOf(author), nth + 1]]);
+      intents.push({
+        author,
+        number: nth + 1,
+        seen,
+        wall: BEGINS_AT + intents.length * EDIT_TAKES_MS - behindMs,
+        deed,
+      });
+    }
+  };
+  write(EVERYBODY, before, [], 0);
+  const shared = [...(intents.at(-1)?.seen ?? [])];
+  for (const [nth, [writer, edits]] of Object.entries(apart).entries())
+    write(writerId(nth), edits, shared, writer === slow ? SLOW_MS : 0);
+  return intents;
+}
+
+/**
+ * Plays a scene through these engines, and lets `read` look at them before their memory is freed.
+ */
+export function playScene<Result>(
+  scene: Scene,
+  engines: readonly EngineFactory[],
+  read: (merged: readonly Merged[], compared: (folds?: boolean) => Comparison) => Result,
+): Result {
+  const intents = intentsOf(scene);
+  const order = replay(() => new CrdtEngine(), intents).engine as CrdtEngine;
+  const merged = engines.map((make) => replay(make, intents));
+  try {
+    return read(merged, (folds) => compare(merged, order, folds));
+  } finally {
+    for (const { engine } of merged) engine.dispose();
+  }
+}
