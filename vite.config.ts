@@ -40,10 +40,10 @@ const SOURCES = 'client/sandbox/sources.ts';
 
 const HASHED_SCRIPT = 'assets/[name]-[hash:8].js';
 
-/** Pages show the progress of this download, and the server only gives its compressed size. */
-const AUTOMERGE = createRequire(import.meta.url).resolve('@automerge/automerge/automerge.wasm');
+/** Pages show the progress of large downloads, and the server only gives their compressed size. */
+const sizeOf = (file: string) => statSync(createRequire(import.meta.url).resolve(file)).size;
 
-const DOCUMENTS = ['index.html', 'student.html', 'teacher.html', 'replay.html', 'write.html'];
+const DOCUMENTS = ['index.html', 'student.html', 'teacher.html', 'replay.html', 'write.html', 'merge.html'];
 
 /** simple-peer brings Node's streams and buffers along, which every phone would load. It gets small files of ours. */
 export const SIMPLE_PEER_ALIASES = {
@@ -57,7 +57,10 @@ export default defineConfig({
   root: CLIENT,
   // Otherwise a build lists its hundreds of files.
   logLevel: 'warn',
-  define: { AUTOMERGE_WASM_BYTES: statSync(AUTOMERGE).size },
+  define: {
+    AUTOMERGE_WASM_BYTES: sizeOf('@automerge/automerge/automerge.wasm'),
+    LORO_WASM_BYTES: sizeOf('loro-crdt/web/loro_wasm_bg.wasm'),
+  },
   resolve: { alias: SIMPLE_PEER_ALIASES },
   plugins: [
     svelte({ configFile: false, compilerOptions: { runes: true } }),

@@ -26,6 +26,7 @@ export interface Addresses {
   readonly home: string;
   readonly replay: string;
   readonly check: string;
+  readonly playground: string;
   readonly sandbox: string;
   readonly student: (code: string) => string;
   readonly teacher: (code: string, key: string) => string;
@@ -63,6 +64,7 @@ export const site: Site = {
   home: '/',
   replay: '/replay',
   check: '/check',
+  playground: '/merge',
   sandbox: '/sandbox.html',
   student: (code) => `/r/${code}`,
   teacher: (code, key) => `/r/${code}/teach#${key}`,

@@ -42,6 +42,7 @@ const addresses: Addresses = {
   home: './index.html',
   replay: './replay.html',
   check: './index.html',
+  playground: './merge.html',
   sandbox: './sandbox.html',
   student: (code) => `./student.html#${code}`,
   teacher: (code, key) => `./teacher.html#${code}.${key}.${loadClassmateCount(code as RoomCode) ?? 0}`,

@@ -74,6 +74,7 @@
           <p class="alarm" role="alert">{form.makeProblem ?? ''}</p>
           <p class="small"><a href={site.replay}>Open a recording</a> of an earlier lesson.</p>
           <p class="small"><a href={site.check}>Check this network</a> the day before a lesson.</p>
+          <p class="small"><a href={site.playground}>Merge edits on your own</a>, with last write wins and CRDTs.</p>
         </section>
       {:else}
         <h2>Try a class</h2>
@@ -89,6 +90,7 @@
         <section class="small">
           <JoinHere />
           <p><a href={site.replay}>Open a recording</a> of an earlier lesson.</p>
+          <p><a href={site.playground}>Merge edits on your own</a>, with last write wins and CRDTs.</p>
         </section>
       {/if}
     </div>

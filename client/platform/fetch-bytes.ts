@@ -18,7 +18,7 @@ export interface Fetched {
 export async function fetchBytes(
   address: string,
   total: number,
-  timers: Timers,
+  timers: Pick<Timers, 'after'>,
   tell: (fetched: Fetched) => void,
 ): Promise<Uint8Array<ArrayBuffer>> {
   const control = new AbortController();

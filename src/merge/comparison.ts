@@ -1,6 +1,7 @@
 import type { NodeId } from '../vocabulary.ts';
 import type { CrdtEngine } from './crdt/crdt-engine.ts';
-import { atomKey, type Atom, type Content, type EngineName } from './engine.ts';
+import { atomKey, compareAtoms, type Atom, type Content, type EngineName } from './engine.ts';
+import type { EngineFactory } from './engines.ts';
 import { areConcurrent, fieldId, fieldOf, idOf, KINDS, type Intent, type IntentId, type Kind } from './intent.ts';
 import { areTwins, judgeEdits, type Ledger, type Mark, type Marks } from './ledger.ts';
 import type { Merged } from './replay.ts';
@@ -64,7 +65,24 @@ export interface Comparison {
   readonly engines: readonly EngineName[];
   /** Those with the worst verdicts first. */
   readonly fields: readonly ComparedField[];
+  /** Null unless they were asked for. */
+  readonly costs: readonly EngineCosts[] | null;
 }
+
+export interface EngineCosts extends Pick<Merged, 'sentBytes' | 'storedBytes'> {
+  readonly engine: EngineName;
+  readonly tombstones: number | null;
+}
+
+export interface CompareOptions {
+  /** Whether long texts and lists are cut down to the places where something is marked. By default they are. */
+  readonly folds?: boolean;
+  /** Libraries save their whole document to measure it. */
+  readonly costs?: boolean;
+}
+
+/** Compares these engines on some edits. It only needs a factory for an engine that hasn't got the edits yet. */
+export type Comparer = (engines: ReadonlyMap<EngineName, EngineFactory>, options: CompareOptions) => Comparison;
 
 /** Up to this many letters or items are always shown whole. */
 export const UNFOLDED = { text: 160, list: 12, set: 12 };
@@ -79,9 +97,12 @@ interface Piece extends Part {
 
 /**
  * @param order our own CRDT with the same edits. It never forgets a letter's place, so it knows where a lost one stood
- * @param folds whether long texts and lists are cut down to the places where something is marked
  */
-export function compare(all: readonly Merged[], order: Pick<CrdtEngine, 'everyPlace'>, folds = true): Comparison {
+export function compare(
+  all: readonly Merged[],
+  order: Pick<CrdtEngine, 'everyPlace'>,
+  { folds = true, costs = false }: CompareOptions = {},
+): Comparison {
   const judged = all.map(({ engine, records }) => {
     const fields = engine.fields();
     const contents = new Map(fields.map((field) => [fieldId(field), field]));
@@ -114,7 +135,11 @@ export function compare(all: readonly Merged[], order: Pick<CrdtEngine, 'everyPl
   });
   const rank = ({ results }: ComparedField) => VERDICTS.indexOf(worstOf(results));
   fields.sort((a, b) => rank(a) - rank(b) || KINDS.indexOf(b.kind) - KINDS.indexOf(a.kind) || (a.key < b.key ? -1 : 1));
-  return { engines: all.map(({ engine }) => engine.name), fields };
+  return { engines: all.map(({ engine }) => engine.name), fields, costs: costs ? all.map(costsOf) : null };
+}
+
+function costsOf({ engine, sentBytes, storedBytes }: Merged): EngineCosts {
+  return { engine: engine.name, sentBytes, storedBytes, tombstones: engine.tombstones };
 }
 
 export function worstOf(results: readonly Pick<FieldResult, 'verdict'>[]): Verdict {
@@ -142,10 +167,14 @@ function piecesOf(
   const versions = (kind === 'text' && content.versions ? content.versions : [content.atoms]).map((atoms, nth) => {
     const shown = atoms.filter((atom) => !hidden.has(atomKey(atom))).flatMap(pieceOf);
     if (nth > 0) return shown;
-    return hasOrder ? inPlace(shown, lost, places) : [...shown, ...lost];
+    // Engines list increments and values in any order, and equal results should look equal.
+    return hasOrder ? inPlace(shown, lost, places) : [...shown, ...lost].sort(kind === 'set' ? byText : byAuthor);
   });
   return { versions, hidden: content.hidden?.flatMap(pieceOf) ?? [] };
 }
+
+const byAuthor = (a: Piece, b: Piece) => compareAtoms(a.atom, b.atom);
+const byText = (a: Piece, b: Piece) => (a.text === b.text ? byAuthor(a, b) : a.text < b.text ? -1 : 1);
 
 function textOf({ deed }: Intent, index: number): string {
   if (deed.do === 'type') return deed.text.charAt(index);

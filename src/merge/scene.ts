@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { makeNodeId, NODE_ID_LENGTH, type Milliseconds, type NodeId } from '../vocabulary.ts';
-import { compare, type Comparison } from './comparison.ts';
+import { compare, type CompareOptions, type Comparison } from './comparison.ts';
 import { CrdtEngine } from './crdt/crdt-engine.ts';
 import type { EngineFactory } from './engines.ts';
 import { checkedAction, EditRefused, keyOf, type BoardAction, type Intent, type ReplicaKey } from './intent.ts';
@@ -95,19 +95,17 @@ export function intentsOf({ before, apart, slow }: Scene): Intent[] {
   return intents;
 }
 
-/**
- * Plays a scene through these engines, and lets `read` look at them before their memory is freed.
- */
+/** Plays a scene through these engines, and lets `read` look at them before their memory is freed. */
 export function playScene<Result>(
   scene: Scene,
   engines: readonly EngineFactory[],
-  read: (merged: readonly Merged[], compared: (folds?: boolean) => Comparison) => Result,
+  read: (merged: readonly Merged[], compared: (options?: CompareOptions) => Comparison) => Result,
 ): Result {
   const intents = intentsOf(scene);
   const order = replay(() => new CrdtEngine(), intents).engine as CrdtEngine;
   const merged = engines.map((make) => replay(make, intents));
   try {
-    return read(merged, (folds) => compare(merged, order, folds));
+    return read(merged, (options) => compare(merged, order, options));
   } finally {
     for (const { engine } of merged) engine.dispose();
   }

@@ -27,7 +27,7 @@ describe.each(ALL_ENGINES)('%s, for random edits', (name) => {
         const order = replay(() => new CrdtEngine(), intents).engine as CrdtEngine;
         const board = merged.engine.value();
         const { entries } = ledgerOf(name, merged.records, merged.engine.fields());
-        for (const { kind, key, results } of compare([merged], order, false).fields) {
+        for (const { kind, key, results } of compare([merged], order, { folds: false }).fields) {
           const [result] = results as [FieldResult];
           const parts = partsOf(result);
           const texts = parts.filter(({ mark }) => mark !== 'lost').map(({ text }) => text);
@@ -103,7 +103,11 @@ test('COMPARE-5 a long text is folded down to the same places in every engine', 
     `…${context}[MINE ]${context}…`,
     `…${context}MINE ${context}…`,
   ]);
-  const whole = playScene(scene, [EVERY_ENGINE.crdt], (_, compared) => compared(false).fields[0]!.results[0]!);
+  const whole = playScene(
+    scene,
+    [EVERY_ENGINE.crdt],
+    (_, compared) => compared({ folds: false }).fields[0]!.results[0]!,
+  );
   expect(written(whole)).toHaveLength(2_000);
 });
 

@@ -31,14 +31,14 @@ const CLIENT_LAYERS = [
   ['platform'],
   ['apps', 'sandbox'],
   ['session'],
-  ['views'],
+  ['views', 'board'],
   ['lesson'],
   ['stage'],
   ['labs'],
-  ['student', 'lobby', 'write'],
+  ['student', 'lobby', 'write', 'merge'],
 ];
 
-const PAGES = ['student', 'lobby', 'write'];
+const PAGES = ['student', 'lobby', 'write', 'merge'];
 
 /** npm packages that the core may use. They're pure, so they run anywhere. */
 const CORE_PACKAGES = [

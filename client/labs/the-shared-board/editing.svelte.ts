@@ -1,12 +1,6 @@
 import { simpleDiffString, type SimpleDiff } from 'lib0/diff';
-import {
-  type BoardAction,
-  type Kind,
-  MAX_POSITION,
-  MAX_TAKEN,
-  MAX_TYPED_LENGTH,
-  type Scalar,
-} from '#src/merge/intent.ts';
+import { type BoardAction, type Kind, MAX_POSITION, type Scalar } from '#src/merge/intent.ts';
+import { deedsOf } from '../../board/text-edits.ts';
 
 interface BarKind {
   readonly value: Kind;
@@ -127,18 +121,6 @@ export function rebased(change: TextChange, other: TextChange): TextChange {
 function carried(position: number, { index, remove, insert }: TextChange): number {
   if (position <= index) return position;
   return Math.max(position - remove, index) + insert.length;
-}
-
-/** Never ends in the middle of a character. */
-const PARTS = new RegExp(`[^]{1,${MAX_TYPED_LENGTH}}(?![\\udc00-\\udfff])`, 'g');
-
-export function deedsOf(key: string, { index, remove, insert }: TextChange): BoardAction[] {
-  const deeds: BoardAction[] = [];
-  for (let left = remove; left > 0; left -= MAX_TAKEN)
-    deeds.push({ do: 'erase', key, position: index, count: Math.min(left, MAX_TAKEN) });
-  for (const { 0: text, index: at } of insert.matchAll(PARTS))
-    deeds.push({ do: 'type', key, position: index + at, text });
-  return deeds;
 }
 
 /** After a pause this long, typed text becomes an edit: about a word at a time. */

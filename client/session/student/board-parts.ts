@@ -1,17 +1,17 @@
-import wasm from '@automerge/automerge/automerge.wasm?url';
-import * as automerge from '@automerge/automerge/slim';
 import type { Node } from '#src/runtime/node.ts';
-import { AutomergeEngine, type AutomergeLibrary } from '#src/merge/automerge/automerge-engine.ts';
+import { AutomergeEngine } from '#src/merge/automerge/automerge-engine.ts';
 import { type Board, boardOf } from '#src/services/board/board.ts';
-import { type BoardValue, type Conflict, type EngineName } from '#src/merge/engine.ts';
+import type { Conflict, EngineName } from '#src/merge/engine.ts';
 import { type BoardEngine, type EngineFactory, OUR_ENGINES } from '#src/merge/engines.ts';
-import { type BoardAction, EditRefused, idOf, type IntentId, KINDS, type Scalar } from '#src/merge/intent.ts';
+import { type BoardAction, EditRefused, idOf, type IntentId, type Scalar } from '#src/merge/intent.ts';
 import type { Fate } from '#src/merge/ledger.ts';
+import { plainState } from '#src/merge/plain-state.ts';
 import { sentence } from '#src/merge/sentence.ts';
 import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
 import type { TimeSync } from '#src/services/timesync/time-sync.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
-import { fetchBytes, type Fetched } from '../../platform/fetch-bytes.ts';
+import type { Fetched } from '../../platform/fetch-bytes.ts';
+import { loadAutomerge } from '../../platform/load-automerge.ts';
 import { soon, type Timers } from '../../platform/timers.ts';
 import { trueTime } from '../../platform/true-time.ts';
 import { trackAuthorClocks, offsetsOf } from './clock-notes.ts';
@@ -38,7 +38,7 @@ const SMALL_ENGINES: readonly EngineFactory[] = [...OUR_ENGINES, (world) => new 
 /** If Automerge can't be loaded, the board works without it. */
 export async function fetchEngines(timers: Timers, tell: (fetched: Fetched) => void): Promise<BoardParts> {
   try {
-    const automerge = await readyAutomerge(timers, tell);
+    const automerge = await loadAutomerge(timers, tell);
     return partsOf([...SMALL_ENGINES, (world) => new AutomergeEngine(world, automerge)], null);
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
@@ -204,30 +204,4 @@ export class BoardConsole {
     const names = this.#board.engineNames.join(', ');
     throw new Error(`There is no engine '${name}'. There are: ${names}.`);
   }
-}
-
-/** The fields by key. If two kinds share a key, the second one's kind is added: `title` and `title (text)`. */
-function plainState(board: BoardValue): { [key: string]: Json } {
-  const state = new Map<string, Json>();
-  for (const kind of KINDS) {
-    for (const [key, value] of board[kind]) state.set(state.has(key) ? `${key} (${kind})` : key, value);
-  }
-  return Object.fromEntries(state);
-}
-
-/** Shared by all nodes in this page. Initialising Automerge again would free the memory of open documents. */
-let ready: Promise<AutomergeLibrary> | null = null;
-
-/** `tell` is only called for the first caller. */
-function readyAutomerge(timers: Timers, tell: (fetched: Fetched) => void): Promise<AutomergeLibrary> {
-  ready ??= start(timers, tell).catch((error: unknown) => {
-    ready = null;
-    throw error;
-  });
-  return ready;
-}
-
-async function start(timers: Timers, tell: (fetched: Fetched) => void): Promise<AutomergeLibrary> {
-  await automerge.initializeWasm(await fetchBytes(wasm, AUTOMERGE_WASM_BYTES, timers, tell));
-  return automerge;
 }

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { simpleDiffString } from 'lib0/diff';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { deedsOf } from '#client/board/text-edits.ts';
 import {
   applyChange,
   type Area,
   BAR_KINDS,
-  deedsOf,
   rebased,
   TextDesk,
   ValueDesk,

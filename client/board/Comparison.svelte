@@ -1,0 +1,81 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { Comparer } from '#src/merge/comparison.ts';
+  import type { EngineName } from '#src/merge/engine.ts';
+  import { ENGINE_WORDS } from '#src/merge/words.ts';
+  import Button from '../ui/Button.svelte';
+  import Choice from '../ui/Choice.svelte';
+  import type { AuthorOf } from './authors.ts';
+  import Costs from './Costs.svelte';
+  import type { PageEngines } from './engines.svelte.ts';
+  import Results from './Results.svelte';
+  import { IN_ORDER } from './verdicts.ts';
+
+  /** What the ways of merging have made of the same edits: last write wins beside a CRDT, all of them, or their costs. */
+  interface Props {
+    /** A new function whenever the edits have changed. */
+    comparer: Comparer;
+    engines: PageEngines;
+    authorOf: AuthorOf;
+    /** Shown from the start, beside the usual two. */
+    also?: EngineName | undefined;
+  }
+  const { comparer, engines, authorOf, also }: Props = $props();
+
+  const VIEWS = [
+    { value: 'few', name: 'Side by side' },
+    { value: 'all', name: 'All ways of merging' },
+    { value: 'costs', name: 'Costs' },
+  ] as const;
+  let view = $state<(typeof VIEWS)[number]['value']>('few');
+  let folds = $state(true);
+
+  const wanted = $derived(IN_ORDER.filter((name) => view !== 'few' || ['lww', 'crdt', also].includes(name)));
+  const ready = $derived(
+    new Map(wanted.flatMap((name) => (engines.get(name) ? [[name, engines.get(name)!] as const] : []))),
+  );
+  const comparison = $derived(comparer(ready, { folds, costs: view === 'costs' }));
+  const isFolded = $derived(
+    comparison.fields.some(({ results }) =>
+      results.some(({ versions }) => versions.flat().some((part) => 'count' in part)),
+    ),
+  );
+
+  $effect(() => {
+    const names = wanted;
+    untrack(() => engines.want(names));
+  });
+</script>
+
+<div class="stack">
+  <div class="beside wrap">
+    <Choice label="What to compare" options={VIEWS} chosen={view} onchoose={(value) => (view = value)} />
+    {#if view !== 'costs' && (isFolded || !folds)}
+      <Button look="plain" onclick={() => (folds = !folds)}>{folds ? 'Show everything' : 'Show the differences'}</Button
+      >
+    {/if}
+  </div>
+  {#if comparison.costs}
+    <Costs costs={comparison.costs} />
+  {:else}
+    <Results {comparison} {authorOf} large={view === 'few'} />
+  {/if}
+  {#each wanted.filter((name) => !ready.has(name)) as engine (engine)}
+    {@const missing = engines.whyMissing(engine)}
+    {@const { name } = ENGINE_WORDS[engine]}
+    {#if 'failed' in missing}
+      <p class="beside wrap" role="alert">
+        {name} couldn’t be loaded: {missing.failed}.
+        <Button onclick={() => engines.want([engine])}>Try again</Button>
+      </p>
+    {:else}
+      <label class="beside dim">Loading {name}… <progress value={missing.share}></progress></label>
+    {/if}
+  {/each}
+</div>
+
+<style>
+  progress {
+    accent-color: var(--accent);
+  }
+</style>

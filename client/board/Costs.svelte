@@ -1,0 +1,73 @@
+<script lang="ts">
+  import type { EngineCosts } from '#src/merge/comparison.ts';
+  import { ENGINE_WORDS } from '#src/merge/words.ts';
+
+  /** What each way of merging has cost for the same edits. */
+  const { costs }: { costs: readonly EngineCosts[] } = $props();
+
+  const COLUMNS = [
+    { name: 'Bytes sent', of: ({ sentBytes }: EngineCosts) => sentBytes },
+    { name: 'Bytes stored', of: ({ storedBytes }: EngineCosts) => storedBytes },
+    { name: 'Tombstones', of: ({ tombstones }: EngineCosts) => tombstones },
+  ];
+  const most = $derived(COLUMNS.map(({ of }) => Math.max(1, ...costs.map((each) => of(each) ?? 0))));
+</script>
+
+<table class="ruled">
+  <thead>
+    <tr class="dim">
+      <td></td>
+      {#each COLUMNS as { name } (name)}<th scope="col">{name}</th>{/each}
+    </tr>
+  </thead>
+  <tbody>
+    {#each costs as each (each.engine)}
+      <tr>
+        <th scope="row">{ENGINE_WORDS[each.engine].name}</th>
+        {#each COLUMNS as { name, of }, nth (name)}
+          {@const count = of(each)}
+          <td>
+            {#if count === null}
+              <span class="dim">its whole history</span>
+            {:else}
+              {count.toLocaleString('en')}
+              <span class="bar" style:width="{(100 * count) / most[nth]!}%"></span>
+            {/if}
+          </td>
+        {/each}
+      </tr>
+    {/each}
+  </tbody>
+</table>
+<p class="dim small">
+  A tombstone is the trace of something that was removed. It’s kept so that edits which come late still find their
+  place. Yjs, Automerge and Loro store a packed document. The others store their edits as they were sent, and except for
+  paragraphs, they send a change instead of the whole value.
+</p>
+
+<style>
+  table {
+    width: 100%;
+    table-layout: fixed;
+    font-size: clamp(var(--size-small), 1.4 * var(--vw), var(--size-large));
+  }
+
+  th,
+  td {
+    padding: 6px var(--gap-3) 6px 0;
+  }
+
+  tbody th {
+    font-weight: 650;
+  }
+
+  .bar {
+    display: block;
+    height: 4px;
+    background: var(--accent);
+  }
+
+  p {
+    max-width: 75ch;
+  }
+</style>

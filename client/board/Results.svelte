@@ -1,0 +1,157 @@
+<script lang="ts">
+  import type { ComparedField, Comparison } from '#src/merge/comparison.ts';
+  import { ENGINE_WORDS } from '#src/merge/words.ts';
+  import type { AuthorOf } from './authors.ts';
+  import Parts from './Parts.svelte';
+  import { isOfInterest, verdictWords } from './verdicts.ts';
+
+  /** A table for each field, with a row for each way of merging. */
+  interface Props {
+    comparison: Comparison;
+    authorOf: AuthorOf;
+    /** For the last row of a lecture hall. It's meant for two or three engines. */
+    large: boolean;
+  }
+  const { comparison, authorOf, large }: Props = $props();
+  const { engines, fields } = $derived(comparison);
+
+  /** Up to this many letters fill one line in the largest type. */
+  const LINE_LETTERS = 44;
+
+  function rowsOf({ kind, results }: ComparedField) {
+    const rows = results.map((result, nth) => ({ engine: engines[nth]!, result }));
+    return rows.filter(({ engine }) => isOfInterest(engine, kind));
+  }
+
+  /** Longer results get smaller type, so that they cover about the same area. */
+  function scaleOf({ results }: ComparedField): number {
+    const letters = results.map(({ versions }) =>
+      versions.flat().reduce((sum, part) => sum + ('text' in part ? part.text.length : LINE_LETTERS / 4), 0),
+    );
+    return Math.min(1, Math.sqrt(LINE_LETTERS / Math.max(1, ...letters)));
+  }
+</script>
+
+<div class="results" class:large>
+  {#each fields as field (`${field.kind} ${field.key}`)}
+    {@const { kind, key } = field}
+    <section aria-label={key} style:--scale={scaleOf(field)}>
+      {#if fields.length > 1}<h3>{key}</h3>{/if}
+      {#each rowsOf(field) as { engine, result } (engine)}
+        {@const { word, whose, why, isHarm } = verdictWords(engine, kind, result, authorOf)}
+        <article aria-label={ENGINE_WORDS[engine].name}>
+          <p class="name">{ENGINE_WORDS[engine].name}</p>
+          <div class="result">
+            {#each result.versions as parts, nth (nth)}
+              <p>
+                {#if result.total !== null}<b class="total">{result.total}</b>{/if}
+                <span class:summands={result.total !== null}>
+                  <Parts {kind} {parts} {authorOf} marksCopies={result.versions.length === 1} />
+                </span>
+              </p>
+            {/each}
+          </div>
+          <p class="verdict" class:alarm={isHarm} class:good={result.verdict === 'kept'}>
+            <b>{word}{whose && ':'}</b>
+            {whose}
+          </p>
+          <p class="why dim">{why}</p>
+        </article>
+      {/each}
+    </section>
+  {/each}
+</div>
+
+<style>
+  .results {
+    container-type: inline-size;
+    display: grid;
+    gap: var(--gap-5);
+  }
+
+  h3 {
+    padding-bottom: var(--gap-1);
+    font-size: var(--size-large);
+  }
+
+  article {
+    display: grid;
+    grid-template: 'name verdict' 'result result' 'why why' / auto minmax(0, 1fr);
+    align-items: baseline;
+    gap: 2px var(--gap-4);
+    padding-block: var(--gap-2);
+    border-top: 1px solid var(--line);
+  }
+
+  .name {
+    grid-area: name;
+    font-weight: 650;
+  }
+
+  .result {
+    grid-area: result;
+    font-size: max(var(--size-text), 1.4rem * var(--scale));
+    line-height: 1.45;
+  }
+
+  .result > p + p {
+    margin-top: 0.15em;
+    border-top: 1px dashed var(--line);
+  }
+
+  .total {
+    margin-inline-end: 0.5em;
+  }
+
+  .summands {
+    font-size: 0.75em;
+  }
+
+  .verdict {
+    grid-area: verdict;
+    text-align: end;
+  }
+
+  .good {
+    color: var(--good);
+  }
+
+  .why {
+    grid-area: why;
+    font-size: var(--size-small);
+  }
+
+  @container (min-width: 800px) {
+    .results:not(.large) article {
+      grid-template: 'name result verdict why' / 10.5rem minmax(0, 4fr) 9rem minmax(0, 3fr);
+      align-items: center;
+      padding-block: 6px;
+    }
+
+    .results:not(.large) .verdict {
+      text-align: start;
+    }
+  }
+
+  .large article {
+    padding-block: clamp(var(--gap-2), 1.1cqw, var(--gap-5));
+  }
+
+  .large :is(.name, .verdict) {
+    font-size: clamp(var(--size-text), 2.5cqw, 2rem);
+  }
+
+  .large .result {
+    font-size: max(1.25rem, min(4.3cqw, 3.5rem) * var(--scale));
+  }
+
+  .large .why {
+    font-size: clamp(var(--size-small), 1.8cqw, 1.5rem);
+  }
+
+  @container (min-width: 600px) {
+    .large .verdict {
+      text-align: start;
+    }
+  }
+</style>

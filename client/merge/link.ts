@@ -1,0 +1,45 @@
+import { EXAMPLES, type Example } from '#src/merge/examples.ts';
+import { EditRefused, type BoardAction, type Kind } from '#src/merge/intent.ts';
+import { checkedScene, type Scene } from '#src/merge/scene.ts';
+
+/** The playground's address says what it shows. It's all in the fragment, so no server sees people's edits. */
+
+export interface Shown {
+  readonly scene: Scene;
+  /** Null for somebody's own edits. */
+  readonly example: Example | null;
+}
+
+/** For `#new-text` and so on: what a board of one's own begins with. */
+export const BEGINNINGS: { readonly [Of in Kind]: readonly BoardAction[] } = {
+  text: [{ do: 'type', key: 'note', position: 0, text: 'The exam is on Monday.' }],
+  list: ['wake up', 'eat', 'study'].map((item, position) => ({ do: 'insert', key: 'plan', position, item })),
+  set: ['bread', 'milk'].map((item) => ({ do: 'add', key: 'cart', item })),
+  counter: [{ do: 'increment', key: 'goals', by: 0 }],
+  value: [{ do: 'set', key: 'captain', value: 'nobody' }],
+};
+
+const EDITS = 'edits=';
+
+export function fragmentOf({ scene, example }: Shown): string {
+  return `#${example?.name ?? EDITS + encodeURIComponent(JSON.stringify(scene))}`;
+}
+
+/** Throws an `EditRefused` if the link is damaged. */
+export function shownAt(fragment: string): Shown {
+  const text = fragment.slice(1);
+  const example = text === '' ? EXAMPLES[0] : EXAMPLES.find(({ name }) => name === text);
+  if (example) return { scene: example.scene, example };
+  const [, before] = Object.entries(BEGINNINGS).find(([kind]) => text === `new-${kind}`) ?? [];
+  if (before) return { scene: { before, apart: { Dove: [], Swift: [] } }, example: null };
+  if (!text.startsWith(EDITS)) throw new EditRefused('There’s no example with that name.');
+  return { scene: checkedScene(parsed(text.slice(EDITS.length))), example: null };
+}
+
+function parsed(text: string): unknown {
+  try {
+    return JSON.parse(decodeURIComponent(text));
+  } catch {
+    throw new EditRefused('A part of it seems to be missing. Ask for the whole link.');
+  }
+}
