@@ -25,7 +25,8 @@ const HELP = 'client/views/Help.svelte';
 const CONSOLE_HELP = 'client/session/student/console-help.ts';
 /** A tab can run the shared board without showing it. */
 const BOARD = 'client/session/student/board-parts.ts';
-const BOARD_VIEW = 'client/labs/the-shared-board/Student.svelte';
+const BOARD_VIEW = 'client/board/own/OwnBoard.svelte';
+const CLASS_BOARD = 'client/board/ClassBoard.svelte';
 const TELEMETRY = 'client/session/student/telemetry.ts';
 const TEACHER_CHANGES = 'client/student/TeacherChanges.svelte';
 const ELECTIONS = 'src/services/consensus.ts';
@@ -115,7 +116,7 @@ export function shareOf(id: string, modules: Pick<Rolldown.PluginContext, 'getMo
   if (isNeededBy(BOARD, id, modules)) return 'board';
   if (isNeededBy(OWN_PLAYER, id, modules)) return 'sandbox';
   if (id.replaceAll('\\', '/').endsWith(SOURCES)) return 'sources';
-  return [BOARD_VIEW, HELP].some((root) => isNeededBy(root, id, modules)) ? null : 'sight';
+  return [BOARD_VIEW, CLASS_BOARD, HELP].some((root) => isNeededBy(root, id, modules)) ? null : 'sight';
 }
 
 /** Directly or indirectly. */

@@ -36,7 +36,7 @@
   );
   const comparison = $derived(comparer(ready, { folds, costs: view === 'costs' }));
   const isFolded = $derived(
-    comparison.fields.some(({ results }) =>
+    comparison?.fields.some(({ results }) =>
       results.some(({ versions }) => versions.flat().some((part) => 'count' in part)),
     ),
   );
@@ -55,7 +55,9 @@
       >
     {/if}
   </div>
-  {#if comparison.costs}
+  {#if comparison === null}
+    <p class="dim" role="status">Merging…</p>
+  {:else if comparison.costs}
     <Costs costs={comparison.costs} />
   {:else}
     <Results {comparison} {authorOf} large={view === 'few'} />

@@ -13,28 +13,42 @@
   }
   const { kind, parts, authorOf, marksCopies = true }: Props = $props();
 
-  const TAGS = { lost: 'lost', doubled: 'twice', resurrected: 'back', kept: '' };
+  /** What is lost gets its author's name. */
+  const TAGS = { doubled: 'twice', resurrected: 'removed, but back' };
 
-  function textOf({ text }: Part): string {
-    if (kind !== 'counter') return text === '' ? '‘’' : text;
+  /** What a counter had before the split. */
+  const isStart = ({ isShared }: Part) => kind === 'counter' && isShared;
+
+  function textOf(part: Part): string {
+    const { text } = part;
+    if (kind !== 'counter') return text.slice(0, text.length - spaceAfter(part).length) || (text === '' ? '‘’' : '');
+    if (isStart(part)) return `${text} before`;
     return Number(text) < 0 ? `−${-Number(text)}` : `+${text}`;
+  }
+
+  /** It comes after the tag, so that no line breaks between a word and its tag. */
+  function spaceAfter({ text, mark }: Part): string {
+    return kind === 'text' && mark !== 'kept' && text.trim() !== '' ? text.slice(text.trimEnd().length) : '';
   }
 </script>
 
 <!-- No white space between the parts: in a text, it would show. -->
 <span class="parts" class:items={kind !== 'text'}
   >{#each parts as part, nth (nth)}{#if 'count' in part}<span class="fold"
-        >… {part.count.toLocaleString('en')} {kind === 'text' ? 'letters' : 'items'} …</span
-      >{:else}{@const author = authorOf(part.author)}{@const mark =
-        marksCopies || part.mark === 'lost' ? part.mark : 'kept'}<span class="whole"
+        >… {part.count.toLocaleString('en')} more {kind === 'text' ? 'letters' : 'items'} …</span
+      >{:else}{@const author = isStart(part) ? null : authorOf(part.author)}{@const mark =
+        marksCopies || part.mark === 'lost' ? part.mark : 'kept'}<span
         ><svelte:element
           this={mark === 'lost' ? 'del' : 'span'}
           class="part {mark}"
           class:authored={author !== null}
+          class:shared={part.isShared}
           style:--colour={author?.colour}
-          style:--line={author?.line}
+          style:--underline={author?.line}
           title={author?.name}>{textOf(part)}</svelte:element
-        >{#if mark !== 'kept'}<small class="tag" class:unseen={mark === 'lost'}>{TAGS[mark]}</small>{/if}</span
+        >{#if mark !== 'kept'}<small class="tag" style:color={mark === 'lost' ? author?.colour : null}
+            >{mark === 'lost' ? author?.name : TAGS[mark]}</small
+          >{/if}{spaceAfter(part)}</span
       >{/if}{:else}<span class="dim">empty</span>{/each}</span
 >
 
@@ -50,20 +64,20 @@
     gap: 0.15em 0.55em;
   }
 
-  .whole {
-    position: relative;
-  }
-
   .authored {
     color: var(--colour);
     background: color-mix(in srgb, var(--colour) 7%, transparent);
-    border-bottom: max(2px, 0.06em) var(--line) var(--colour);
+    border-bottom: max(2px, 0.06em) var(--underline) var(--colour);
   }
 
+  .shared,
   .lost {
     background: none;
     border-bottom: 0;
-    text-decoration: line-through max(2px, 0.09em) var(--alarm);
+  }
+
+  .lost {
+    text-decoration: line-through max(1.5px, 0.06em) var(--alarm);
   }
 
   .doubled,
@@ -73,7 +87,7 @@
   }
 
   .tag {
-    margin-inline: 0.25em;
+    margin-inline: 0.15em 0.6em;
     color: var(--alarm);
     font-size: max(var(--size-tiny), 0.45em);
     font-weight: 650;

@@ -32,7 +32,7 @@
   }
 </script>
 
-<div class="results" class:large>
+<div class="results" class:large class:several={large && fields.length > 1}>
   {#each fields as field (`${field.kind} ${field.key}`)}
     {@const { kind, key } = field}
     <section aria-label={key} style:--scale={scaleOf(field)}>
@@ -44,7 +44,7 @@
           <div class="result">
             {#each result.versions as parts, nth (nth)}
               <p>
-                {#if result.total !== null}<b class="total">{result.total}</b>{/if}
+                {#if result.total !== null}<b class="total">{result.total}</b><span class="summands dim">=</span>{/if}
                 <span class:summands={result.total !== null}>
                   <Parts {kind} {parts} {authorOf} marksCopies={result.versions.length === 1} />
                 </span>
@@ -100,7 +100,7 @@
   }
 
   .total {
-    margin-inline-end: 0.5em;
+    margin-inline-end: 0.3em;
   }
 
   .summands {
@@ -142,7 +142,7 @@
   }
 
   .large .result {
-    font-size: max(1.25rem, min(4.3cqw, 3.5rem) * var(--scale));
+    font-size: max(1.25rem, clamp(1.6rem, 4.3cqw, 3.5rem) * var(--scale));
   }
 
   .large .why {
@@ -152,6 +152,51 @@
   @container (min-width: 600px) {
     .large .verdict {
       text-align: start;
+    }
+  }
+
+  /* Several fields only fit on one screen as a table: a row for each field, and a column for each engine. */
+  @container (min-width: 860px) {
+    .several section {
+      display: grid;
+      grid-template-columns: 7cqw;
+      grid-auto-flow: column;
+      grid-auto-columns: minmax(0, 1fr);
+      column-gap: var(--gap-6);
+      border-top: 1px solid var(--line);
+    }
+
+    .several section + section {
+      margin-top: calc(-1 * var(--gap-5));
+    }
+
+    .several h3 {
+      align-self: center;
+      color: var(--ink-2);
+      font-weight: 400;
+    }
+
+    .several article {
+      align-content: start;
+      padding-block: 6px;
+      border-top: 0;
+    }
+
+    .several :is(.name, .verdict) {
+      font-size: clamp(var(--size-text), 1.6cqw, 1.4rem);
+    }
+
+    .several .result {
+      font-size: max(1.25rem, min(2.4cqw, 2.2rem) * var(--scale));
+    }
+
+    .several .why {
+      font-size: clamp(var(--size-small), 1.4cqw, 1.2rem);
+    }
+
+    /* The first field is the worst. Its reason will do, and the others are under 'All ways of merging'. */
+    .several section + section .why {
+      display: none;
     }
   }
 </style>

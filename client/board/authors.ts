@@ -1,13 +1,9 @@
 import type { NodeId } from '#src/vocabulary.ts';
 
-/** Each colour has its own kind of underline, so that nobody has to tell colours apart. */
-const LOOKS = [
-  { colour: 'var(--hue-blue)', line: 'solid' },
-  { colour: 'var(--hue-pink)', line: 'dotted' },
-  { colour: 'var(--hue-green)', line: 'dashed' },
-  { colour: 'var(--hue-olive)', line: 'double' },
-  { colour: 'var(--hue-amber)', line: 'solid' },
-] as const;
+const COLOURS = ['blue', 'pink', 'green', 'olive', 'amber'].map((hue) => `var(--hue-${hue})`);
+
+/** So that nobody has to tell colours apart. With the colours, they make twenty different looks. */
+const UNDERLINES = ['solid', 'dotted', 'dashed', 'double'];
 
 export interface Author {
   readonly name: string;
@@ -20,5 +16,12 @@ export type AuthorOf = (node: NodeId) => Author | null;
 
 /** In a class, colours repeat. That's why verdicts name people. */
 export function nthAuthor(nth: number, name: string): Author {
-  return { name, ...LOOKS[nth % LOOKS.length]! };
+  return { name, colour: COLOURS[nth % COLOURS.length]!, line: UNDERLINES[nth % UNDERLINES.length]! };
+}
+
+/** Every page that knows the same nodes gives them the same colours. Those who have left are grey. */
+export function classAuthors(names: ReadonlyMap<NodeId, string>): AuthorOf {
+  const byName = [...names].sort(([, a], [, b]) => (a < b ? -1 : 1));
+  const authors = new Map(byName.map(([id, name], nth) => [id, nthAuthor(nth, name)]));
+  return (node) => authors.get(node) ?? { name: 'somebody', colour: 'var(--ink-2)', line: 'solid' };
 }

@@ -21,7 +21,7 @@ const WORDS: { readonly [One in Verdict]: readonly [word: string, isHarm: boolea
   interleaved: ['Mixed up', true],
   chosen: ['Chose one', false],
   repeated: ['Done twice', true],
-  'all values': ['Keeps all', false],
+  'all values': ['Keeps all values', false],
   kept: ['All kept', false],
 };
 
@@ -59,7 +59,6 @@ function whose(kind: Kind, { verdict, authors }: FieldResult, authorOf: AuthorOf
   const owners = names.length > MAX_NAMED ? `${names.length} people’s` : LIST.format(names.map((name) => `${name}’s`));
   const plural = names.length > 1 ? 's' : '';
   if (verdict === 'resurrected') return `${owners} removal${plural}`;
-  if (verdict === 'chosen') return `not ${owners}`;
   if (verdict !== 'lost') return '';
   const thing = {
     text: 'words',
@@ -119,7 +118,7 @@ function onlyTheLatest(engine: EngineName, kind: Kind): string {
     value: 'value',
     set: 'edit of each item',
   };
-  return `Only the latest ${whole[kind]} stays.`;
+  return `Somebody else wrote later, and only the latest ${whole[kind]} stays.`;
 }
 
 function tieBreaker(engine: EngineName): string {
@@ -140,8 +139,8 @@ function whyKept(engine: EngineName, kind: Kind): string {
       ? 'A write replaces what its author had seen, whatever the clocks say.'
       : 'It keeps each version, and the reader unites them.';
   const whys = {
-    text: 'Each letter has an id, and is tied to its neighbours.',
-    list: 'Each item has an id, and is tied to its neighbours.',
+    text: 'It merges letter by letter, so no version replaces another.',
+    list: 'It merges item by item, so no version replaces another.',
     set: 'Each item is merged on its own.',
     value: 'A write replaces what its author had seen, whatever the clocks say.',
     counter:

@@ -116,6 +116,7 @@
     display: flex;
     align-items: center;
     border: 1px solid var(--line);
+    background: var(--sunk);
     border-radius: var(--radius);
   }
 

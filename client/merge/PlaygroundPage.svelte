@@ -81,7 +81,7 @@
 
     <div class="copies">
       {#each writers as { name, colour, line } (name)}
-        <section class="stack" aria-label="{name}’s copy" style:--colour={colour} style:--line={line}>
+        <section class="stack" aria-label="{name}’s copy" style:--colour={colour} style:--underline={line}>
           <h3><span class="writer">{name}</span></h3>
           {@render editors(name, [...scene.before, ...scene.apart[name]!])}
         </section>
@@ -100,7 +100,7 @@
         {#if prediction !== null}
           <b>{prediction === answer ? 'You were right.' : `You expected ‘${prediction}’.`}</b>
         {/if}
-        {#if example}Look up <b>{example.term}</b>: <span class="dim">{example.source}.</span>{/if}
+        {#if example}The term for it is <b>{example.term}</b>. <span class="dim">Read {example.source}.</span>{/if}
       </p>
     {:else if hasEdits && answer === null && 'failed' in missing}
       <p role="alert">{engine} couldn’t be loaded: {missing.failed}. You can merge without it.</p>
@@ -209,7 +209,7 @@
 
   .writer {
     color: var(--colour);
-    border-bottom: 2px var(--line) var(--colour);
+    border-bottom: 2px var(--underline) var(--colour);
   }
 
   fieldset {

@@ -1,14 +1,18 @@
 <script lang="ts">
   import Result from '../lesson/Result.svelte';
   import TableView from '../lesson/Table.svelte';
+  import type { ClassSnapshot } from '../session/class-view.svelte.ts';
   import type { TeacherLessonView } from '../session/snapshots.ts';
+  import Fetched from '../ui/Fetched.svelte';
 
   interface Props {
     lesson: TeacherLessonView;
+    seen: ClassSnapshot;
     /** Null in a recording. */
     open: ((settings: TeacherLessonView['again'][number]['settings']) => unknown) | null;
   }
-  const { lesson, open }: Props = $props();
+  const { lesson, seen, open }: Props = $props();
+  const loadBoard = () => import('../board/ClassBoard.svelte');
 
   const most = $derived(Math.max(1, ...lesson.answers.map(({ count }) => count)));
 </script>
@@ -31,6 +35,9 @@
     </ol>
   </section>
 {:else}
+  {#if lesson.shares}
+    <div class="boards"><Fetched what="the boards" from={loadBoard} props={{ seen, edition: null }} /></div>
+  {/if}
   <Result {lesson} recorded={lesson.recorded}>
     {#if lesson.table}
       <TableView table={lesson.table} onopen={open && ((settings) => void open(settings))} />
@@ -39,6 +46,11 @@
 {/if}
 
 <style>
+  .boards {
+    padding: var(--gap-4) clamp(20px, 2.5 * var(--vw), 40px);
+    border-bottom: 1px solid var(--line);
+  }
+
   section {
     padding: clamp(20px, 5 * var(--vh), 64px) clamp(20px, 5 * var(--vw), 72px);
     max-width: 66rem;

@@ -8,8 +8,9 @@
     snapshot: TeacherSnapshot;
     actions: LessonActions;
     offline: boolean;
+    onboard: () => void;
   }
-  const { snapshot, actions, offline }: Props = $props();
+  const { snapshot, actions, offline, onboard }: Props = $props();
 
   let opening = $state<string | null>(null);
   let problem = $state<string | null>(null);
@@ -37,6 +38,10 @@
   </p>
   {#if offline}<p class="dim">Labs are loaded from the server, so you can’t open one until it’s back.</p>{/if}
   {#if problem}<p class="alarm" role="alert">{problem}</p>{/if}
+</section>
+<section class="stack" aria-label="Free play">
+  <p class="dim">Or play freely: split the class, write on both sides, and see what last write wins loses.</p>
+  <p><Button disabled={disabled || snapshot.nodes.length === 0} onclick={onboard}>Open the board</Button></p>
 </section>
 {#if snapshot.rounds.length > 0}<LessonDownloads {snapshot} />{/if}
 <nav aria-label="Labs">

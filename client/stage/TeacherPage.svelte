@@ -45,6 +45,10 @@
   const wrongKey = $derived(snapshot.phase.at === 'refused' && snapshot.phase.code === 'wrong-key');
   const linksMissing = $derived(seen.scene.links.some(({ fromA }) => fromA !== 'open' && fromA !== 'cut'));
   const { cover } = desk;
+  const showsBoard = $derived(desk.view === 'board' && !cover.isShown && snapshot.nodes.length > 0);
+  const loadBoard = () => import('./BoardStage.svelte');
+  // While the server is there: the board must also work without it.
+  $effect(() => void ((snapshot.network.choices.boardOpen || lesson?.shares) && loadBoard().catch(() => {})));
 
   const PHASES = {
     ask: 'what do you expect?',
@@ -102,8 +106,12 @@
 
 {#snippet question()}
   {#if lesson}
-    <LabCover {lesson} open={(settings) => actions.lesson.open(lesson.name, settings)} />
+    <LabCover {lesson} {seen} open={(settings) => actions.lesson.open(lesson.name, settings)} />
   {/if}
+{/snippet}
+
+{#snippet board()}
+  <Fetched what="the board" from={loadBoard} props={{ seen, snapshot, actions, desk }} />
 {/snippet}
 
 {#snippet toolbar()}
@@ -162,37 +170,42 @@
         tools={desk.networkTools}
         {toolbar}
         view={desk.view === null ? null : view}
-        cover={cover.isShown ? question : snapshot.nodes.length === 0 ? arrival : null}
+        cover={cover.isShown ? question : snapshot.nodes.length === 0 ? arrival : showsBoard ? board : null}
       />
-      <aside>
-        {#if desk.selection.now.kind !== 'nothing'}
-          <SelectionPanel {seen} {desk} {lesson} {offline} />
-        {:else}
-          <Choice
-            label="Beside the stage"
-            options={[
-              { value: 'lab', name: lesson ? 'Lab' : 'Labs' },
-              { value: 'class', name: `Class (${snapshot.nodes.length})`, title: 'Class (C)' },
-            ]}
-            chosen={desk.panel}
-            onchoose={(panel) => (desk.panel = panel)}
-          />
-          {#if desk.panel === 'class'}
-            <ClassPanel {snapshot} {actions} {desk} {offline} now={seen.scene.at} />
-          {:else if lesson}
-            <LabPanel {lesson} actions={actions.lesson} {offline}>
-              {#if cover.what}
-                <Button look="plain" onclick={() => cover.show(!cover.isShown)}
-                  >Show the {cover.isShown ? 'class' : cover.what}</Button
-                >
-              {/if}
-              {#if lesson.phase === 'result'}<SaveLesson {snapshot} look="plain" />{/if}
-            </LabPanel>
+      {#if !showsBoard || lesson || desk.panel === 'class'}
+        <aside>
+          {#if desk.selection.now.kind !== 'nothing'}
+            <SelectionPanel {seen} {desk} {lesson} {offline} />
           {:else}
-            <LabList {snapshot} actions={actions.lesson} {offline} />
+            <Choice
+              label="Beside the stage"
+              options={[
+                { value: 'lab', name: lesson ? 'Lab' : 'Labs' },
+                { value: 'class', name: `Class (${snapshot.nodes.length})`, title: 'Class (C)' },
+              ]}
+              chosen={desk.panel}
+              onchoose={(panel) => (desk.panel = panel)}
+            />
+            {#if desk.panel === 'class'}
+              <ClassPanel {snapshot} {actions} {desk} {offline} now={seen.scene.at} />
+            {:else if lesson}
+              <LabPanel {lesson} actions={actions.lesson} {offline}>
+                {#if cover.what}
+                  <Button look="plain" onclick={() => cover.show(!cover.isShown)}
+                    >Show the {cover.isShown ? 'class' : cover.what}</Button
+                  >
+                {/if}
+                {#if lesson.shares && lesson.phase === 'play' && !showsBoard}
+                  <Button onclick={() => desk.show('board')}>Show the boards</Button>
+                {/if}
+                {#if lesson.phase === 'result'}<SaveLesson {snapshot} look="plain" />{/if}
+              </LabPanel>
+            {:else}
+              <LabList {snapshot} actions={actions.lesson} {offline} onboard={() => void desk.openBoard()} />
+            {/if}
           {/if}
-        {/if}
-      </aside>
+        </aside>
+      {/if}
     </main>
   </div>
   <p class="unseen" aria-live="polite">{desk.announcer.sentence}</p>

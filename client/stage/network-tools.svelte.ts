@@ -53,6 +53,8 @@ export class NetworkTools {
   readonly selection: Selection;
   readonly #network: () => RulesDocument;
   readonly #actions: () => NetworkActions;
+  /** The teacher has drawn a wall, and the server has taken it. */
+  readonly #onSplit: () => void;
 
   /** Sorted by name. */
   readonly ids: readonly NodeId[] = $derived.by(() => this.#nodes().map(({ id }) => id));
@@ -73,7 +75,9 @@ export class NetworkTools {
     nodes: () => readonly { readonly id: NodeId }[],
     network: () => RulesDocument,
     actions: () => NetworkActions,
+    onSplit: () => void = () => {},
   ) {
+    this.#onSplit = onSplit;
     this.selection = selection;
     this.#nodes = nodes;
     this.#network = network;
@@ -169,6 +173,7 @@ export class NetworkTools {
     const problem = await this.do([{ do: 'partition', groups, style: this.style }]);
     // If it was rejected, the teacher can retry without drawing the line again.
     if (problem !== null && this.sides === null) this.sides = sides;
+    if (problem === null) this.#onSplit();
   }
 
   /** Returns false if the key does nothing there. */

@@ -7,6 +7,7 @@ import { NetworkTools, type Tool, TOOLS } from './network-tools.svelte.ts';
 import { Cover, StageState } from './stage-state.svelte.ts';
 
 export const VIEWS = [
+  { name: 'board', title: 'Board', key: 'm' },
   { name: 'links', title: 'Links', key: 't' },
   ...LABS.flatMap(({ name, view }) => (view ? [{ name, ...view }] : [])),
 ] as const;
@@ -24,6 +25,8 @@ export class TeacherDesk extends StageState {
   readonly announcer = new Announcer();
   readonly #actions: () => TeacherActions;
   readonly #snapshot: () => TeacherSnapshot;
+  /** A wall that was begun from the board leads back to it. */
+  #afterWall: 'board' | null = null;
   #known = new Map<NodeId, string>();
   /** The first roster isn't announced. */
   #greeted = false;
@@ -37,6 +40,7 @@ export class TeacherDesk extends StageState {
       () => snapshot().nodes,
       () => snapshot().network,
       actions,
+      () => this.#split(),
     );
   }
 
@@ -67,13 +71,31 @@ export class TeacherDesk extends StageState {
     this.#known = now;
   }
 
+  /** Puts the board on the phones and on the projector. */
+  async openBoard(): Promise<void> {
+    this.view = 'board';
+    this.networkTools.problem = await this.#actions().change({ do: 'choose', choices: { boardOpen: true } });
+  }
+
+  #split(): void {
+    if (this.#afterWall === null) return;
+    this.networkTools.selectTool('select');
+    this.show(this.#afterWall);
+  }
+
   look(view: string | null): void {
-    this.view = view === this.view ? null : view;
+    this.show(view === this.view ? null : view);
+  }
+
+  show(view: string | null): void {
+    this.#afterWall = null;
+    this.view = view;
     this.cover.show(false);
   }
 
   hold(tool: Tool): void {
     this.cover.show(false);
+    if (this.view !== null) this.#afterWall = this.view === 'board' ? 'board' : null;
     this.view = null;
     this.networkTools.selectTool(tool);
   }

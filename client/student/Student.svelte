@@ -1,6 +1,5 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { studentView } from '../lesson/student-view.ts';
   import type { StudentNode } from '../session/student/student-node.ts';
   import { StudentSession } from '../session/student/student.svelte.ts';
   import Fetched from '../ui/Fetched.svelte';
@@ -11,11 +10,11 @@
   const session = untrack(() => new StudentSession(props.studentNode));
 
   const lesson = $derived(session.snapshot.lesson);
-  const name = $derived(lesson?.name ?? null);
   const isAsking = $derived(lesson?.phase === 'ask' || lesson?.phase === 'answers');
-  const view = $derived(name === null ? null : studentView(name));
+  const needsBoard = $derived(lesson ? lesson.shares : session.snapshot.boardOpen);
+  const loadBoard = () => import('../board/own/OwnBoard.svelte');
   // Loads the view while everybody thinks about the question. Later, the server may be down.
-  $effect(() => void view?.().catch(() => {}));
+  $effect(() => void (needsBoard && loadBoard().catch(() => {})));
 
   onMount(() => {
     session.start();
@@ -30,9 +29,15 @@
       from={() => import('../lesson/OwnLesson.svelte')}
       props={{ lesson, actions: session, server: session.snapshot.server }}
     />
-    {#if view && !isAsking}
-      <Fetched what="the lab" from={view} props={{ studentNode: props.studentNode }} />
-    {/if}
+  {:else if needsBoard}
+    <Fetched
+      what="the board"
+      from={() => import('./BoardHeader.svelte')}
+      props={{ snapshot: session.snapshot, actions: session }}
+    />
+  {/if}
+  {#if needsBoard && !isAsking}
+    <Fetched what="the board" from={loadBoard} props={{ studentNode: props.studentNode }} />
   {/if}
 {/snippet}
 

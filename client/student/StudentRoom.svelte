@@ -47,19 +47,21 @@
         () => {},
       );
   });
-  /** Whenever the lesson advances, the page switches to the lab. */
-  const turn = $derived(snapshot.lesson && `${snapshot.lesson.round} ${snapshot.lesson.phase}`);
+  /** What the class does together, if anything. It takes the place of all other parts. */
+  const together = $derived(snapshot.lesson ? 'Lab' : snapshot.boardOpen ? 'Board' : null);
+  /** Whenever the lesson advances, or the teacher brings the board, the page switches to it. */
+  const turn = $derived(snapshot.lesson ? `${snapshot.lesson.round} ${snapshot.lesson.phase}` : together);
   /** The latest lab, which students can still write when the teacher has closed it. */
   let latest = $state.raw<{ readonly name: string; readonly title: string } | null>(null);
   $effect(() => {
     if (turn !== null) desk.part = 'lab';
-    else if (latest !== null) desk.part = 'me';
+    else if (untrack(() => latest !== null || desk.part === 'lab')) desk.part = 'me';
     latest = untrack(() => snapshot.lesson) ?? untrack(() => latest);
   });
   const reachesNobody = $derived(
     snapshot.self.state === 'isolated' && snapshot.peers.some(({ link }) => link !== 'cut'),
   );
-  const parts = $derived(PARTS.filter(({ part }) => part !== 'lab' || snapshot.lesson !== null));
+  const parts = $derived(together === null ? PARTS : [...PARTS, { part: 'lab', label: together } as const]);
   const linksMissing = $derived(mesh.links.some(({ ends }) => ends.a !== 'open'));
 </script>
 
@@ -76,9 +78,9 @@
 <div class="page">
   <PageHeader {code} about={snapshot.room?.name ?? ''} onhelp={() => (desk.helpOpen = true)}>
     <div class="wide">
-      {#if snapshot.lesson}
+      {#if together !== null}
         <Button onclick={() => desk.toggleLab()}>
-          {desk.part === 'lab' ? 'Back to my node' : 'Lab'}
+          {desk.part === 'lab' ? 'Back to my node' : together}
         </Button>
       {/if}
     </div>

@@ -1,14 +1,13 @@
 import type { StudentActions, StudentSnapshot } from '../session/snapshots.ts';
 import { shortcut } from '../ui/shortcut.ts';
 
-/** A phone shows one part at a time. Larger screens show the lab, or everything else. */
+/** A phone shows one part at a time. Larger screens show the lab or the board, or everything else. */
 export const PARTS = [
   { part: 'me', label: 'Me' },
   { part: 'mesh', label: 'Mesh' },
   { part: 'say', label: 'Say' },
-  { part: 'lab', label: 'Lab' },
 ] as const;
-export type Part = (typeof PARTS)[number]['part'];
+export type Part = (typeof PARTS)[number]['part'] | 'lab';
 
 /** In characters. */
 export const MAX_SAY_LENGTH = 280;
@@ -38,7 +37,8 @@ export class StudentDesk {
   }
 
   toggleLab(): void {
-    if (this.#snapshot().lesson === null) return;
+    const { lesson, boardOpen } = this.#snapshot();
+    if (lesson === null && !boardOpen) return;
     this.part = this.part === 'lab' ? 'me' : 'lab';
   }
 

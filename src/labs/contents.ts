@@ -192,7 +192,6 @@ export const CHAPTERS: readonly Chapter[] = [
         title: 'The shared board',
         teaser: 'What happens to edits made on both sides of a split?',
         load: () => import('./the-shared-board/lab.ts'),
-        view: { title: 'Boards', key: 'm' },
       },
       {
         name: 'where-is-my-post',

@@ -2,7 +2,7 @@ import type { NodeId } from '../vocabulary.ts';
 import type { CrdtEngine } from './crdt/crdt-engine.ts';
 import { atomKey, compareAtoms, type Atom, type Content, type EngineName } from './engine.ts';
 import type { EngineFactory } from './engines.ts';
-import { areConcurrent, fieldId, fieldOf, idOf, KINDS, type Intent, type IntentId, type Kind } from './intent.ts';
+import { areConcurrent, fieldId, fieldOf, idOf, type Intent, type IntentId, type Kind } from './intent.ts';
 import { areTwins, judgeEdits, type Ledger, type Mark, type Marks } from './ledger.ts';
 import type { Merged } from './replay.ts';
 
@@ -35,6 +35,8 @@ export interface Part {
   readonly text: string;
   readonly author: NodeId;
   readonly mark: Mark;
+  /** Whether all sides had it before a split. */
+  readonly isShared: boolean;
 }
 
 /** Stands for letters or items in which no engine has anything to mark. */
@@ -77,12 +79,14 @@ export interface EngineCosts extends Pick<Merged, 'sentBytes' | 'storedBytes'> {
 export interface CompareOptions {
   /** Whether long texts and lists are cut down to the places where something is marked. By default they are. */
   readonly folds?: boolean;
+  /** After a split: whether all sides had this edit. No fold hides the others, even if nothing has happened to them. */
+  readonly wasShared?: (intent: Intent) => boolean;
   /** Libraries save their whole document to measure it. */
   readonly costs?: boolean;
 }
 
-/** Compares these engines on some edits. It only needs a factory for an engine that hasn't got the edits yet. */
-export type Comparer = (engines: ReadonlyMap<EngineName, EngineFactory>, options: CompareOptions) => Comparison;
+/** Compares these engines on some edits. Null while one of them is still replaying the edits. */
+export type Comparer = (engines: ReadonlyMap<EngineName, EngineFactory>, options: CompareOptions) => Comparison | null;
 
 /** Up to this many letters or items are always shown whole. */
 export const UNFOLDED = { text: 160, list: 12, set: 12 };
@@ -90,7 +94,10 @@ export const UNFOLDED = { text: 160, list: 12, set: 12 };
 /** How many letters or items stay on each side of a mark. */
 export const CONTEXT = { text: 30, list: 2, set: 2 };
 
-interface Piece extends Part {
+/** Among fields with equal verdicts, those that show the most come first. */
+const KIND_ORDER: readonly Kind[] = ['text', 'list', 'set', 'counter', 'value'];
+
+interface Piece extends Omit<Part, 'isShared'> {
   readonly atom: Atom;
   readonly intent: Intent;
 }
@@ -101,7 +108,7 @@ interface Piece extends Part {
 export function compare(
   all: readonly Merged[],
   order: Pick<CrdtEngine, 'everyPlace'>,
-  { folds = true, costs = false }: CompareOptions = {},
+  { folds = true, wasShared, costs = false }: CompareOptions = {},
 ): Comparison {
   const judged = all.map(({ engine, records }) => {
     const fields = engine.fields();
@@ -121,11 +128,12 @@ export function compare(
       return { versions, content, ...verdictOf(field, kind, versions, hidden, ledger, marks) };
     });
     const marked = new Set(results.flatMap(({ notable }) => notable.map(({ atom }) => atomKey(atom))));
+    const stays = ({ atom, intent }: Piece) => wasShared?.(intent) === false || marked.has(atomKey(atom));
     return {
       kind,
       key,
       results: results.map(({ versions, content, verdict, authors, byClock }) => ({
-        versions: versions.map((pieces) => joined(kind, folds ? folded(kind, pieces, marked) : pieces)),
+        versions: versions.map((pieces) => joined(kind, folds ? folded(kind, pieces, stays) : pieces, wasShared)),
         total: kind === 'counter' ? content.contents.reduce((sum: number, by) => sum + (Number(by) || 0), 0) : null,
         verdict,
         authors,
@@ -134,7 +142,9 @@ export function compare(
     };
   });
   const rank = ({ results }: ComparedField) => VERDICTS.indexOf(worstOf(results));
-  fields.sort((a, b) => rank(a) - rank(b) || KINDS.indexOf(b.kind) - KINDS.indexOf(a.kind) || (a.key < b.key ? -1 : 1));
+  fields.sort(
+    (a, b) => rank(a) - rank(b) || KIND_ORDER.indexOf(a.kind) - KIND_ORDER.indexOf(b.kind) || (a.key < b.key ? -1 : 1),
+  );
   return { engines: all.map(({ engine }) => engine.name), fields, costs: costs ? all.map(costsOf) : null };
 }
 
@@ -277,9 +287,8 @@ function repeated(pieces: readonly Piece[]): Piece[] {
 }
 
 /** Replaces long stretches without a mark in any engine. If nothing is marked, the beginning and the end stay. */
-function folded(kind: Kind, pieces: readonly Piece[], marked: ReadonlySet<string>): readonly (Piece | Fold)[] {
+function folded(kind: Kind, pieces: readonly Piece[], isMarked: (piece: Piece) => boolean): readonly (Piece | Fold)[] {
   if (kind === 'value' || kind === 'counter' || pieces.length <= UNFOLDED[kind]) return pieces;
-  const isMarked = ({ atom }: Piece) => marked.has(atomKey(atom));
   const stretches = runsOf(pieces, (a, b) => isMarked(a) === isMarked(b));
   const context = stretches.length === 1 ? UNFOLDED[kind] / 2 : CONTEXT[kind];
   return stretches.flatMap((stretch, nth): readonly (Piece | Fold)[] => {
@@ -304,26 +313,40 @@ function startOfWord(letters: readonly Piece[], position: number): number {
   return /[\udc00-\udfff]/.test(letters[position]!.text) ? position - 1 : position;
 }
 
-/** Joins letters in a row, adds up each author's increments, and lists equal values and items of a set once. */
-function joined(kind: Kind, pieces: readonly (Piece | Fold)[]): (Part | Fold)[] {
-  const parts: (Part | Fold)[] = [];
-  const byKey = new Map<string, number>();
-  for (const piece of pieces) {
-    if ('count' in piece) {
-      parts.push(piece);
+/** Joins letters in a row, adds up increments, and lists equal values and items of a set once. */
+function joined(
+  kind: Kind,
+  pieces: readonly (Piece | Fold)[],
+  wasShared: CompareOptions['wasShared'],
+): (Part | Fold)[] {
+  const parts = pieces.map((piece): Part | Fold => {
+    if ('count' in piece) return piece;
+    const { text, author, mark, intent } = piece;
+    return { text, author, mark, isShared: mark === 'kept' && wasShared?.(intent) === true };
+  });
+  if (kind === 'list') return parts;
+  if (kind === 'text') {
+    const look = (part: Part | Fold) => ('count' in part ? null : `${part.author} ${part.mark} ${part.isShared}`);
+    return runsOf(parts, (a, b) => look(a) !== null && look(a) === look(b)).map(([first, ...rest]) =>
+      'count' in first! ? first : { ...first!, text: first!.text + rest.map((part) => (part as Part).text).join('') },
+    );
+  }
+  const merged = new Map<unknown, Part | Fold>();
+  for (const part of parts) {
+    if ('count' in part) {
+      merged.set(part, part);
       continue;
     }
-    const { text, author, mark } = piece;
-    const key = JSON.stringify(kind === 'counter' ? [author, mark] : [text, mark]);
-    const at = kind === 'text' ? parts.length - 1 : kind === 'list' ? -1 : (byKey.get(key) ?? -1);
-    const earlier = parts[at];
-    if (!earlier || 'count' in earlier || (kind === 'text' && (earlier.author !== author || earlier.mark !== mark))) {
-      if (kind !== 'text') byKey.set(key, parts.length);
-      parts.push({ text, author, mark });
-    } else if (kind === 'text') parts[at] = { ...earlier, text: earlier.text + text };
-    else if (kind === 'counter') parts[at] = { ...earlier, text: String(Number(earlier.text) + Number(text)) };
+    // What a counter had before the split is one number, whoever counted it.
+    const key = kind !== 'counter' ? `${part.mark} ${part.text}` : part.isShared || `${part.mark} ${part.author}`;
+    const earlier = merged.get(key) as Part | undefined;
+    if (!earlier) merged.set(key, part);
+    else if (kind === 'counter')
+      merged.set(key, { ...earlier, text: String(Number(earlier.text) + Number(part.text)) });
   }
-  return parts;
+  const before = merged.get(true);
+  merged.delete(true);
+  return [...(before ? [before] : []), ...merged.values()];
 }
 
 /** Cuts a list wherever two neighbours don't belong together. */

@@ -1,10 +1,10 @@
 import type { Milliseconds } from '../vocabulary.ts';
 import type { MergeEngine } from './engine.ts';
 import { BoardEngine, type EngineFactory } from './engines.ts';
-import { keyOf, knows, type Intent, type Replica, type ReplicaKey } from './intent.ts';
+import { keyOf, knows, type Intent, type Replica, type ReplicaKey, type Seen } from './intent.ts';
 import type { IntentRecord } from './ledger.ts';
 
-/** An engine that has got all edits, and what each of them did on its author's board. */
+/** An engine that has got some edits, and what each of them did on its author's board. */
 export interface Merged {
   readonly engine: MergeEngine;
   readonly records: readonly IntentRecord[];
@@ -16,37 +16,86 @@ export interface Merged {
 /** Only reads, so its id decides nothing. */
 const READER = { node: 'zzzzzzzzzz', life: 1 } as Replica;
 
+interface Follower {
+  readonly replica: BoardEngine;
+  /** The edits that it has made or received. */
+  readonly records: IntentRecord[];
+  /** All others, in causal order. */
+  unseen: IntentRecord[];
+}
+
 /**
- * Plays edits again through an engine that their authors didn't have. Each author gets a replica, which receives
- * exactly what the author had seen before each edit. So the result is what the class would have got with this engine.
- *
- * @param intents in causal order. Call `engine.dispose()` when you no longer need the result
+ * Plays edits again through an engine that their authors didn't have, or in a page that has no board. Each author gets a
+ * replica, which receives exactly what the author had seen before each edit. So the result is what the class has got, or
+ * would have got, with this engine.
  */
-export function replay(make: EngineFactory, intents: readonly Intent[]): Merged {
-  let wall: Milliseconds = 0;
-  const newReplica = (self: Replica) => new BoardEngine(make({ self, wallClock: () => wall }), () => 0);
-  const deliver = (replica: BoardEngine, { intent, effects: [effect] }: IntentRecord): void => {
-    if (effect?.bytes) replica.receive(intent, effect.bytes);
-  };
+export class Replay {
+  private readonly make: EngineFactory;
+  private readonly records: IntentRecord[] = [];
+  private readonly authors = new Map<ReplicaKey, Follower>();
+  private readonly readers = new Map<string, Follower>();
+  private wall: Milliseconds = 0;
 
-  const records: IntentRecord[] = [];
-  const reader = newReplica(READER);
-  /** `unseen`: others' edits that it hasn't received yet, in causal order. */
-  const authors = new Map<ReplicaKey, { readonly replica: BoardEngine; unseen: IntentRecord[] }>();
-  for (const intent of intents) {
-    ({ wall } = intent);
-    const author = authors.get(keyOf(intent.author)) ?? { replica: newReplica(intent.author), unseen: [...records] };
-    authors.set(keyOf(intent.author), author);
-    for (const record of author.unseen) if (knows(intent.seen, record.intent)) deliver(author.replica, record);
-    author.unseen = author.unseen.filter((record) => !knows(intent.seen, record.intent));
-
-    const record = { intent, effects: [author.replica.apply(intent)] };
-    records.push(record);
-    deliver(reader, record);
-    for (const other of authors.values()) if (other !== author) other.unseen.push(record);
+  constructor(make: EngineFactory) {
+    this.make = make;
   }
-  for (const { replica } of authors.values()) replica.engine.dispose();
-  return mergedOf(reader, records);
+
+  get length(): number {
+    return this.records.length;
+  }
+
+  /** Edits must come in causal order. */
+  add(intent: Intent): void {
+    this.wall = intent.wall;
+    const author = this.authors.get(keyOf(intent.author)) ?? this.newFollower(intent.author);
+    this.authors.set(keyOf(intent.author), author);
+    catchUp(author, intent.seen);
+    const record = { intent, effects: [author.replica.apply(intent)] };
+    this.records.push(record);
+    for (const other of [...this.authors.values(), ...this.readers.values()])
+      if (other !== author) other.unseen.push(record);
+  }
+
+  /**
+   * The board of somebody who has these edits, or all if `seen` is null. It's only valid until the next call.
+   *
+   * @param name of a reader. One that is asked again only has to get what is new
+   */
+  read(seen: Seen | null = null, name = ''): Merged {
+    let reader = this.readers.get(name);
+    if (!reader || (seen !== null && reader.records.some(({ intent }) => !knows(seen, intent)))) {
+      reader?.replica.engine.dispose();
+      this.readers.set(name, (reader = this.newFollower(READER)));
+    }
+    catchUp(reader, seen);
+    return mergedOf(reader.replica, reader.records);
+  }
+
+  dispose(): void {
+    for (const { replica } of [...this.authors.values(), ...this.readers.values()]) replica.engine.dispose();
+  }
+
+  private newFollower(self: Replica): Follower {
+    const engine = this.make({ self, wallClock: () => this.wall });
+    return { replica: new BoardEngine(engine, () => 0), records: [], unseen: [...this.records] };
+  }
+}
+
+function catchUp(follower: Follower, seen: Seen | null): void {
+  const isDue = ({ intent }: IntentRecord) => seen === null || knows(seen, intent);
+  for (const record of follower.unseen.filter(isDue)) {
+    const bytes = record.effects[0]?.bytes;
+    if (bytes) follower.replica.receive(record.intent, bytes);
+    follower.records.push(record);
+  }
+  follower.unseen = follower.unseen.filter((record) => !isDue(record));
+}
+
+/** @param intents in causal order */
+export function replay(make: EngineFactory, intents: readonly Intent[]): Replay {
+  const played = new Replay(make);
+  for (const intent of intents) played.add(intent);
+  return played;
 }
 
 export function mergedOf(replica: BoardEngine, records: readonly IntentRecord[]): Merged {

@@ -102,11 +102,12 @@ export function playScene<Result>(
   read: (merged: readonly Merged[], compared: (options?: CompareOptions) => Comparison) => Result,
 ): Result {
   const intents = intentsOf(scene);
-  const order = replay(() => new CrdtEngine(), intents).engine as CrdtEngine;
-  const merged = engines.map((make) => replay(make, intents));
+  const order = replay(() => new CrdtEngine(), intents).read().engine as CrdtEngine;
+  const replays = engines.map((make) => replay(make, intents));
   try {
+    const merged = replays.map((each) => each.read());
     return read(merged, (options) => compare(merged, order, options));
   } finally {
-    for (const { engine } of merged) engine.dispose();
+    for (const each of replays) each.dispose();
   }
 }

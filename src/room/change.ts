@@ -119,8 +119,13 @@ function resultOf(before: NetworkDocument, change: NetworkChange): Laid {
   }
 }
 
-/** Nodes follow the newest election they know, and the lesson doesn't go back either. */
-const choicesAgain = ({ election, lesson }: RoomChoices, before: RoomChoices) => ({ ...before, election, lesson });
+/** Nodes follow the newest election they know, and neither the lesson nor a wiped board goes back. */
+const choicesAgain = ({ election, lesson, boardEdition }: RoomChoices, before: RoomChoices) => ({
+  ...before,
+  election,
+  lesson,
+  boardEdition,
+});
 
 const directionOf = ({ from, to }: LinkRule) => `${from}${to}`;
 

@@ -16,6 +16,8 @@ export const MAX_SLOWNESS = 20;
 /** In letters. Every tab gets it. The class's own has 8,000. */
 export const MAX_RAFT_CODE = 60_000;
 
+export const MAX_BOARD_EDITION = 1_000_000;
+
 /** A change keeps the choices that it leaves out. */
 const choices = {
   fullMeshUpTo: whole('fullMeshUpTo', 0, MAX_CAPACITY),
@@ -50,6 +52,10 @@ const choices = {
     ),
     null,
   ),
+  /** Whether phones show the shared board while no lab is open. */
+  boardOpen: v.optional(v.boolean('boardOpen must be true or false'), false),
+  /** How often the board was wiped. It only rises, because no node can get a wiped board back. */
+  boardEdition: v.optional(whole('boardEdition', 0, MAX_BOARD_EDITION), 0),
   /** Null before the first lab. The server checks it (`lesson-schema.ts`). */
   lesson: v.optional(v.custom<Lesson | null>(isJson), null),
 };
@@ -76,6 +82,8 @@ export const DEFAULT_CHOICES: RoomChoices = {
   election: null,
   electionSlowness: 1,
   raft: null,
+  boardOpen: false,
+  boardEdition: 0,
   lesson: null,
 };
 
@@ -94,5 +102,9 @@ export const paceOf = (nodes: number): number => Math.min(MAX_PACE, Math.max(1, 
 
 export function chosen(before: RoomChoices, some: SomeChoices): RoomChoices {
   const said = Object.entries(some).filter(([, choice]) => choice !== undefined);
-  return { ...before, ...Object.fromEntries(said) };
+  return {
+    ...before,
+    ...Object.fromEntries(said),
+    boardEdition: Math.max(before.boardEdition, some.boardEdition ?? 0),
+  };
 }

@@ -139,6 +139,8 @@ const CHOSEN: {
   readonly [Choice in keyof RoomChoices]: (now: RoomChoices) => string;
 } = {
   lesson: ({ lesson }) => (lesson?.lab ? LESSON_AT[lesson.phase] : 'closes the lab'),
+  boardOpen: ({ boardOpen }) => (boardOpen ? 'puts the board on the phones' : 'takes the board away'),
+  boardEdition: () => 'begins a new board',
   fullMeshUpTo: ({ fullMeshUpTo }) => `links all to all up to ${fullMeshUpTo} nodes`,
   activeView: ({ activeView }) => `gives each node ${activeView} neighbours`,
   antiEntropy: ({ antiEntropy }) =>

@@ -1,4 +1,4 @@
-import { partsOf } from './parts.ts';
+import { partsOf } from '../network/parts.ts';
 import * as v from 'valibot';
 import type { Operation } from '../checkers/history.ts';
 import type { Host } from '../runtime/host.ts';

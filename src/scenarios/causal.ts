@@ -2,7 +2,7 @@ import { type Broadcast, checkCausalDelivery } from '../checkers/causal-delivery
 import { MAX_HELD_MS } from '../services/gossip/causal.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { ALL_FAULTS } from '../simulator/fault.ts';
-import { partsOf } from './parts.ts';
+import { partsOf } from '../network/parts.ts';
 import { linksOf, type Scenario, survivors, type Violation } from './scenario.ts';
 import {
   missingBroadcasts,

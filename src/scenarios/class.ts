@@ -1,4 +1,4 @@
-import { partsOf } from './parts.ts';
+import { partsOf } from '../network/parts.ts';
 import { DEFAULT_CHOICES, type RoomChoices } from '../room/choices.ts';
 import type { Delivery, GossipChoices } from '../services/gossip/gossip.ts';
 import { LINK_CLOSED } from '../services/membership/membership.ts';

@@ -1,5 +1,5 @@
 import type { Operation } from '../checkers/history.ts';
-import { partsOf, spanned } from './parts.ts';
+import { partsOf, spanned } from '../network/parts.ts';
 import type { Node } from '../runtime/node.ts';
 import { MAX_HELD, MAX_HELD_MS } from '../services/gossip/causal.ts';
 import { type Delivery, gossip, type Gossip, type GossipChoices } from '../services/gossip/gossip.ts';

@@ -3,7 +3,7 @@ import type { Node } from '../runtime/node.ts';
 import type { Links } from '../services/membership/overlay.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { Incarnation, Milliseconds, NodeId } from '../vocabulary.ts';
-import { spanned } from './parts.ts';
+import { spanned } from '../network/parts.ts';
 import type { Cluster } from '../simulator/cluster.ts';
 import type { Fault, FaultKind } from '../simulator/fault.ts';
 import type { Machine } from '../simulator/machine.ts';

@@ -3,7 +3,6 @@ import { ByTime } from './by-time.ts';
 import { Causality, MAX_INDEXED_EVENTS } from './causality.ts';
 import { ElectionNotes } from './election-notes.ts';
 import type { ActiveFaults, AppliedFaults, TraceEvent } from './event.ts';
-import { StateNotes } from './state-notes.ts';
 import { type Flight, Flights, type ReceiveEvent, type SendEvent } from './messages.ts';
 import { Traffic } from './metrics.ts';
 import { type LifeInterval, type LifeState, Milestones } from './milestones.ts';
@@ -39,10 +38,6 @@ export interface Order {
 export class TraceIndex {
   readonly causality: Causality;
   readonly traffic = new Traffic();
-  /** Counts of each node's edits and their fates, by merge engine. */
-  readonly tallies = new StateNotes('board', 'tally', 'engine');
-  /** The content of each node's board, by field. */
-  readonly boards = new StateNotes('board', 'shows', 'field');
   readonly elections = new ElectionNotes();
   changes = 0;
   private readonly events = new ByTime<TraceEvent>(({ at }) => at);
@@ -66,8 +61,6 @@ export class TraceIndex {
     this.events.add(event);
     this.traffic.add(event);
     this.milestones.add(event);
-    this.tallies.add(event);
-    this.boards.add(event);
     this.elections.add(event);
     if (event.type === 'note') this.noted(event);
     if (event.type === 'send') this.sent(event);

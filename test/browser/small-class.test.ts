@@ -1,5 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
+import { ENGINES } from '#src/merge/engine.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../support/classroom.ts';
 import { playLab, playToTheEnd, startLab, stepEnds } from '../support/played-lab.ts';
 import { story } from '../support/story.ts';
@@ -7,8 +8,8 @@ import { Teacher, waitForNetwork } from '../support/teacher.ts';
 
 const AHEAD_MS = 5_000;
 
-function pane(page: Page, name: string): Locator {
-  return page.getByRole('article', { name, exact: true });
+function pane(field: Locator, name: string): Locator {
+  return field.getByRole('article', { name, exact: true });
 }
 
 /** Writes into a field of the kind that the bar has selected. */
@@ -129,35 +130,38 @@ describe('two tabs, some classmates and a teacher', () => {
       expect(lww).toBeGreaterThan(0);
       expect(others).toEqual([0, 0, 0]);
     }
-    // The page shows the result first, which would cover a view that was opened a moment earlier.
     await teacher.page.getByText(result!).waitFor();
-    await teacher.page.keyboard.press('m');
-    await teacher.page.getByText('Every node shows the same as the others.').waitFor();
-    await teacher.page.keyboard.press('m');
+    const snacks = teacher.page.getByRole('region', { name: 'snacks' });
+    await pane(snacks, 'Last write wins').getByText('Lost:').waitFor();
+    await pane(snacks, 'Our CRDTs').locator('.parts').waitFor();
+    expect(await pane(snacks, 'Our CRDTs').locator('del').count()).toBe(0);
   });
 
   step('VIEW-3 after that round, everybody can write on, and every engine shows it', async () => {
     await left.getByText('The whole class:').waitFor();
+    await left.getByText('Add another field').click();
     await write(left, 'colour', 'green', 'Write');
     for (const page of [left, right]) {
-      const panes = page.getByRole('article');
-      const shown = panes.getByRole('button', { name: 'green: change colour' });
-      await expect.poll(() => shown.count(), { timeout: 30_000 }).toBe(await panes.count());
+      await page.getByRole('button', { name: 'All ways of merging' }).click();
+      const shown = page.getByRole('region', { name: 'colour' }).getByRole('article').getByText('green');
+      await expect.poll(() => shown.count(), { timeout: 30_000 }).toBe(ENGINES.length + ['loro'].length);
     }
   });
 
   step('a value is changed where it stands, and a text is typed into, from either tab', async () => {
-    await pane(right, 'Yjs').getByRole('button', { name: 'green: change colour' }).click();
+    await right.getByRole('button', { name: 'green: change colour' }).click();
     await right.keyboard.type('blue');
     await right.keyboard.press('Enter');
-    await pane(left, 'Siblings').getByRole('button', { name: 'blue: change colour' }).waitFor();
+    await pane(left.getByRole('region', { name: 'colour' }), 'Siblings')
+      .getByText('blue')
+      .waitFor();
     await left.getByRole('button', { name: 'Text', exact: true }).click();
     await write(left, 'report', 'at half time', 'Type at the end');
-    await pane(right, 'Our CRDTs').getByRole('button', { name: 'Type into report' }).click();
-    await right.keyboard.press('Home');
+    await right.getByRole('textbox', { name: 'report' }).press('Home');
     await right.keyboard.type('we won ');
-    await right.keyboard.press('Escape');
-    await pane(left, 'Last write wins').getByText('we won at half time').waitFor();
+    await pane(left.getByRole('region', { name: 'report' }), 'Last write wins')
+      .getByText('we won at half time')
+      .waitFor();
   });
 
   step('a student reloads while everybody waits for one lock, and the round still ends', async () => {

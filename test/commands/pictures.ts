@@ -6,8 +6,7 @@ import type { Page } from 'playwright-core';
 import { PNG } from 'pngjs';
 import prepareTabs from '../support/prepare-tabs.ts';
 import { launchBrowser } from '../support/browser.ts';
-import type { Student } from '../support/classroom.ts';
-import { playLab } from '../support/played-lab.ts';
+import { idsOf, type Student } from '../support/classroom.ts';
 import { startTestServer } from '../support/server.ts';
 import { Teacher } from '../support/teacher.ts';
 import { until } from '../support/until.ts';
@@ -18,9 +17,9 @@ const FOLDER = fileURLToPath(new URL('../../client/pictures/', import.meta.url))
 const SIZE = { width: 1280, height: 800 };
 const CLASS = 6;
 
-/** The loop shows only the stage. On a page of this size it is 800 pixels wide, so text stays sharp. */
-const LOOP = { x: 0, y: 56, width: 800, height: 436 };
-const LOOP_PAGE = { width: 1130, height: 724 };
+/** The loop leaves out the page's header. */
+const LOOP = { x: 0, y: 56, width: 800, height: 520 };
+const LOOP_PAGE = { width: 800, height: 760 };
 /** Longer than a screenshot takes, so messages are slow enough to follow. */
 const FRAME_MS = 130;
 const RESULT_MS = 4_200;
@@ -65,55 +64,71 @@ async function split(teacher: Teacher): Promise<void> {
   await until(isBuried, { what: 'two halves', everyMs: 200 });
 }
 
-/** A class talks, a wall splits it, each side believes the other dead, and a lab explains itself. */
+/** A wall splits a class, both sides write on the board, and they meet again. */
 async function film(teacher: Teacher, students: readonly Student[]): Promise<Uint8Array> {
   const { page } = teacher;
   const frames: Buffer[] = [];
   const shoot = async (count: number) => {
     for (let i = 0; i < count; i++) frames.push(await page.screenshot({ clip: LOOP }));
   };
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  const append = (student: Student, text: string) =>
+    student.run(({ board }, words) => board.type('note', 1_000, words), text);
+
+  await press('Open the board');
   await page.setViewportSize(LOOP_PAGE);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  for (const student of students)
-    await student.run((net) => {
-      setInterval(() => void net.broadcast('Hello'), 600 + 800 * Math.random());
-    });
-
+  await append(students[0]!, 'The exam is');
+  await press('Draw a wall');
   await showTitle(page, 'Every student is a node.');
   await page.waitForTimeout(SETTLE_MS);
   await shoot(9);
 
   await showTitle(page, 'A wall splits the class.');
-  await page.keyboard.press('w');
-  await page.mouse.move(LOOP.width / 2, 120);
+  // At a slant, so that it passes between the nodes at the top and the bottom.
+  const wallAt = (y: number) => page.mouse.move(LOOP.width / 2 + (350 - y) / 2, y);
+  await wallAt(120);
   await page.mouse.down();
-  for (const y of [190, 280, 370, 460]) {
-    await page.mouse.move(LOOP.width / 2, y);
-    await shoot(1);
+  for (const y of [190, 280, 370, 460, 550]) {
+    await wallAt(y);
+    await shoot(2);
   }
   await page.mouse.up();
-  await shoot(5);
+  await page.getByText('The class is split.').waitFor();
 
-  await split(teacher);
-  await showTitle(page, 'Each side believes the other dead.');
-  await shoot(11);
+  const beyondTheWall = (await students[1]!.call('peers')).filter(({ link }) => link === 'cut').map(({ id }) => id);
+  const ids = await idsOf(students);
+  const other = students.findLast((_, place) => beyondTheWall.includes(ids[place]!))!;
+  const turns = [
+    [students[1]!, [' on', ' Monday']],
+    [other, [' in', ' room', ' 10']],
+  ] as const;
+  for (const [student, words] of turns)
+    for (const word of words) {
+      await append(student, word);
+      await page
+        .getByRole('region', { name: /^Side/ })
+        .getByText(new RegExp(`${word}$`))
+        .waitFor();
+      await shoot(3);
+    }
+  await shoot(8);
 
-  await teacher.order('heal');
-  // Plays until the shop sells too many tickets: otherwise there may be nothing to explain.
-  while (!(await playLab(teacher, students, 'did-it-arrive')).outcome?.startsWith('More'));
+  await page.waitForTimeout(SETTLE_MS);
+  await press('Heal');
+  await page.getByText('What each side had').waitFor();
   await page.waitForTimeout(SETTLE_MS);
   await shoot(1);
   return encode(frames);
 }
 
-/** Shows a title in place of the tools, where a lab has the headline of its result. */
+/** Shows a title in place of the picture's tools. */
 async function showTitle(page: Page, title: string): Promise<void> {
   const content = `
-    .legend, .over > *, article header button, figcaption { display: none !important }
+    .legend, .over > * { display: none !important }
     .over { padding: 20px 32px !important }
     .over::before { content: '${title}'; background: var(--surface); letter-spacing: -0.02em }
-    .over::before { font: 700 1.84rem/1.12 var(--font-text) }
-    figure { --tells: 0s !important }`;
+    .over::before { font: 700 1.84rem/1.12 var(--font-text) }`;
   await page.addStyleTag({ content });
 }
 

@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { compare, CONTEXT, type FieldResult, type Part } from '#src/merge/comparison.ts';
 import { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
 import { ALL_ENGINES, type EngineName } from '#src/merge/engine.ts';
-import { fieldId, fieldOf } from '#src/merge/intent.ts';
+import { fieldId, fieldOf, type Intent } from '#src/merge/intent.ts';
 import { ledgerOf } from '#src/merge/ledger.ts';
 import { replay } from '#src/merge/replay.ts';
-import { checkedScene, playScene, writerId, type Scene } from '#src/merge/scene.ts';
+import { checkedScene, EVERYBODY, playScene, writerId, type Scene } from '#src/merge/scene.ts';
 import { EVERY_ENGINE } from '../support/every-engine.ts';
 import { anySession, play, shown } from '../support/merge-session.ts';
 import { tries } from '../support/tries.ts';
@@ -21,10 +21,10 @@ describe.each(ALL_ENGINES)('%s, for random edits', (name) => {
         const mesh = play(EVERY_ENGINE[name], session);
         mesh.meet();
         const intents = mesh.at(0).known.map(({ intent }) => intent);
-        const merged = replay(EVERY_ENGINE[name], intents);
+        const merged = replay(EVERY_ENGINE[name], intents).read();
         if (name !== 'lww-hybrid') expect(shown(merged.engine)).toEqual(shown(mesh.at(0).engine));
 
-        const order = replay(() => new CrdtEngine(), intents).engine as CrdtEngine;
+        const order = replay(() => new CrdtEngine(), intents).read().engine as CrdtEngine;
         const board = merged.engine.value();
         const { entries } = ledgerOf(name, merged.records, merged.engine.fields());
         for (const { kind, key, results } of compare([merged], order, { folds: false }).fields) {
@@ -109,6 +109,22 @@ test('COMPARE-5 a long text is folded down to the same places in every engine', 
     (_, compared) => compared({ folds: false }).fields[0]!.results[0]!,
   );
   expect(written(whole)).toHaveLength(2_000);
+});
+
+test('COMPARE-5 after a split, its edits are never folded, and a counter begins with what all sides had', () => {
+  const before = [type(0, 'word '.repeat(200)), plus(2), plus(3)];
+  const wasShared = ({ author }: Intent) => author.node === EVERYBODY;
+  const { fields } = playScene(
+    { before, apart: { Dove: [type(500, 'MINE '), plus(1)] } },
+    [EVERY_ENGINE.crdt],
+    (_, compared) => compared({ wasShared }),
+  );
+  const [text, counter] = fields.map(({ results }) => results[0]!);
+  expect(written(text!)).toMatch(/^…(word )+MINE (word )+…$/);
+  expect(partsOf(counter!)).toMatchObject([
+    { text: '5', isShared: true },
+    { text: '1', isShared: false },
+  ]);
 });
 
 test.each([

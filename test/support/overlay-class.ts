@@ -1,7 +1,7 @@
 import { membership } from '#src/services/membership/membership.ts';
 import { type Overlay, type OverlayChoices, overlayOver } from '#src/services/membership/overlay.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
-import { partsOf } from '#src/scenarios/parts.ts';
+import { partsOf } from '#src/network/parts.ts';
 import { linksOf } from '#src/scenarios/scenario.ts';
 import type { ConnectingMs } from '#src/simulator/wanted-links.ts';
 import type { TraceEvent } from '#src/trace/event.ts';

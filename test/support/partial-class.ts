@@ -1,4 +1,4 @@
-import { partsOf } from '#src/scenarios/parts.ts';
+import { partsOf } from '#src/network/parts.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { Classroom, idsOf, type Student } from './classroom.ts';
 import { rendererOf } from './renderer.ts';

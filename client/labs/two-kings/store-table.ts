@@ -2,7 +2,6 @@ import { shortened } from '#src/trace/describe-event.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';
 import type { NoteDetail } from '#src/trace/state-notes.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
-import { majorityOf } from '../the-shared-board/picture.ts';
 import type { LogRow } from './log-table.ts';
 
 /** Each node's copy of the store, by key. */
@@ -66,4 +65,11 @@ function holds(note: NoteDetail | undefined): boolean {
 
 function markOf(note: NoteDetail | undefined): string {
   return holds(note) ? String(note!['sum']) : NOTHING;
+}
+
+/** The value of more than half of them, or null. */
+function majorityOf(marks: readonly string[]): string | null {
+  const counts = new Map<string, number>();
+  for (const mark of marks) counts.set(mark, (counts.get(mark) ?? 0) + 1);
+  return [...counts].find(([, count]) => 2 * count > marks.length)?.[0] ?? null;
 }

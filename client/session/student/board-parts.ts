@@ -21,7 +21,6 @@ interface BoardHost {
   readonly timeSync: TimeSync;
   readonly self: NodeId;
   readonly timers: Timers;
-  readonly isWatched: () => boolean;
 }
 
 export interface BoardParts {
@@ -59,9 +58,10 @@ function partsOf(engines: readonly EngineFactory[], lacks: string | null): Board
   };
 }
 
-function startBackgroundTasks(board: Board, { node, timeSync, self, timers, isWatched }: BoardHost): void {
-  reportTallies(board, node, timers, isWatched);
+/** Returns a function to call when a teacher's page begins to watch. */
+function startBackgroundTasks(board: Board, { node, timeSync, self, timers }: BoardHost): () => void {
   trackAuthorClocks(board, () => offsetsOf(self, timeSync), timers);
+  return reportHoldings(board, node, timers);
 }
 
 /** Stops at the first edit that's rejected. Resolves once the others are acknowledged: to null, or to the reason. */
@@ -95,34 +95,30 @@ function promised(): { readonly promise: Promise<void>; readonly resolve: () => 
   return { promise, resolve };
 }
 
-/** A ledger is computed from all edits, so once a second is often enough for observers. */
-export const TALLY_EVERY_MS: Milliseconds = 1_000;
+/** Well below `KEPT_AWAY_MS`, so that an observer doesn't take an edit for late because its note was. */
+export const HOLDING_EVERY_MS: Milliseconds = 400;
 
-/** Counting takes longer on a board with many edits, and may use up to this share of the time. */
-const TALLY_SHARE = 1 / 20;
-
-/** Tells observers what became of the edits. */
-function reportTallies(
-  board: Pick<Board, 'onChange' | 'noteTally' | 'seen'>,
-  node: Pick<Node, 'told'>,
-  timers: Timers,
-  isWatched: () => boolean,
-): void {
-  let waitMs = TALLY_EVERY_MS;
-  const tally = soon(
+/** Tells observers which edits this node has. Returns a function to call when a teacher's page begins to watch. */
+function reportHoldings(board: Board, node: Pick<Node, 'told'>, timers: Timers): () => void {
+  let repeatsEdits = true;
+  const report = soon(
     timers,
-    () => waitMs,
+    () => HOLDING_EVERY_MS,
     () => {
-      if (!isWatched()) return true;
-      const began = timers.now();
-      node.told(() => board.noteTally());
-      waitMs = Math.max(TALLY_EVERY_MS, (timers.now() - began) / TALLY_SHARE);
+      node.told(() => {
+        if (repeatsEdits) board.noteOwnEditsAgain();
+        repeatsEdits = false;
+        board.noteHolding();
+      });
       return false;
     },
   );
-  board.onChange(tally);
-  // A running node has already loaded these from the disk.
-  if (board.seen.size > 0) tally();
+  board.onChange(report);
+  report();
+  return () => {
+    repeatsEdits = true;
+    report();
+  };
 }
 
 interface EditReceipt {

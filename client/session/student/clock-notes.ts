@@ -71,10 +71,14 @@ export function trackAuthorClocks(board: Board, offsets: () => Offsets, timers: 
   let notes = new AuthorClockOffsets();
   // The node starts later in this task, and only then reads its edits from the disk.
   queueMicrotask(() => NOTES.set(board, (notes = new AuthorClockOffsets(board.records.length))));
+  let { edition } = board;
   const look = soon(
     timers,
     () => LOOK_AFTER_MS,
     () => {
+      // A new board numbers its edits from 1 again.
+      if (edition !== board.edition) NOTES.set(board, (notes = new AuthorClockOffsets()));
+      ({ edition } = board);
       notes.look(board.records, offsets());
       return notes.isWaiting;
     },

@@ -15,7 +15,6 @@ import type { LessonTab, TabLesson } from './tab-lesson.ts';
 interface Tab extends LessonTab {
   readonly lifecycle: Pick<NodeLifecycle<NodeProtocols>, 'node' | 'protocols'>;
   readonly choices: RoomChoices;
-  readonly isWatched: boolean;
 }
 
 /** Protocols that a tab's node only loads when they're needed. */
@@ -28,7 +27,7 @@ export class OptionalProtocols {
   #tab: Tab;
   /** The student's Raft that this incarnation runs on. */
   #raft: { readonly node: Node; readonly code: string | null; end: () => void } | null = null;
-  #board: { readonly node: Node; readonly board: Board } | null = null;
+  #board: { readonly node: Node; readonly board: Board; readonly onWatched: () => void } | null = null;
 
   constructor(tab: Tab) {
     this.#tab = tab;
@@ -38,10 +37,13 @@ export class OptionalProtocols {
       () => this.#fetchBoard(),
       (parts, node, program) => {
         const { timeSync } = program;
-        const board = node.extend(() => node.add(parts.definition));
-        this.#board = { node, board };
+        const board = node.extend(() => {
+          const added = node.add(parts.definition);
+          added.turnTo(tab.choices.boardEdition);
+          return added;
+        });
         const { timers, mesh } = tab.roomConnection;
-        parts.accompany(board, { node, timeSync, self: mesh.self, timers, isWatched: () => tab.isWatched });
+        this.#board = { node, board, onWatched: parts.accompany(board, { node, timeSync, self: mesh.self, timers }) };
       },
     );
     this.elections = new LazyProtocol(
@@ -87,7 +89,16 @@ export class OptionalProtocols {
     if (protocol === 'election') this.elections.loadInBackground();
   }
 
-  seekChosen({ election, lesson, raft }: RoomChoices): void {
+  /** A teacher's page has begun to watch this node, perhaps after a reload. */
+  watchedByTeacher(): void {
+    this.#board?.onWatched();
+  }
+
+  seekChosen({ election, lesson, raft, boardOpen, boardEdition }: RoomChoices): void {
+    if (boardOpen) this.board.loadInBackground();
+    // Before the lesson, whose round may need the new board.
+    const board = this.currentBoard;
+    if (board && board.edition < boardEdition) this.#tab.node?.told(() => board.turnTo(boardEdition));
     if (lesson?.lab) this.lesson.loadInBackground();
     this.lesson.parts?.take(lesson);
     if (election !== null || raft !== null) this.elections.loadInBackground();

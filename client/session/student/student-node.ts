@@ -351,6 +351,7 @@ export class StudentNode {
   }
 
   async #watched(by: NodeId, watch: Watch): Promise<void> {
+    if (watch.after !== null && this.roomConnection.mesh.member(by)?.teaches) this.#parts.watchedByTeacher();
     this.#telemetry ??= import('./telemetry.ts').then(({ telemetryOf }) =>
       telemetryOf(this.roomConnection, this.recorder),
     );

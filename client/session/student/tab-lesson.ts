@@ -122,6 +122,7 @@ export class TabLesson {
         ...lesson.question,
         self,
         name: lesson.lab,
+        shares: lab?.protocol.shares === true,
         round,
         phase,
         result: ending.result,

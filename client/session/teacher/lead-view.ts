@@ -56,6 +56,7 @@ export function leadView({ lab, lesson, notes, nodes, rounds }: LessonNow): Teac
     ...{
       name: lab.name,
       title: lab.title,
+      shares: lab.protocol.shares === true,
       variant: variantOf(lab, lesson.settings),
       phase: lesson.phase,
       round: lesson.number,

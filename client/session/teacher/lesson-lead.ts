@@ -256,6 +256,10 @@ export class LessonLead {
     );
     const groups = groupsOf(sizes, this.#playersOf(able, sumOf(sizes)), lesson.teams);
     if (this.#isLarge(able.length)) await this.#linkTeams(groups, isStillDue);
+    // Each round begins on an empty board. Without the server, it adds to the old one.
+    const boardEdition = this.#observer.network.choices.boardEdition + 1;
+    if (lab.protocol.shares && this.#observer.roomConnection.signaling.connected)
+      await this.#observer.changeNetwork({ do: 'choose', choices: { boardEdition } });
     // A round that's played again gets a new number.
     const number = lesson.number + 1;
     const inOrder = groups.map((group) => shuffled(group, randomUnit));

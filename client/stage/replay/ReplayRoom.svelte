@@ -3,6 +3,7 @@
   import type { Playback } from '../../session/replay/playback.ts';
   import type { Moment, OpenRecording } from '../../session/replay/replay.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import Fetched from '../../ui/Fetched.svelte';
   import { shortcut } from '../../ui/shortcut.ts';
   import LabPanel from '../LabPanel.svelte';
   import LabCover from '../LabCover.svelte';
@@ -33,6 +34,10 @@
   const { lesson } = $derived(moment);
   const { traceIndex } = $derived(opened);
   const cover = new Cover(() => moment.lesson);
+  const seen = $derived({ scene: moment.scene, traceIndex, version: traceIndex.changes, queues: null });
+  const hasBoard = $derived(traceIndex.notesOf('board').some(({ kind }) => kind === 'has'));
+  const loadBoard = () => import('../../board/ClassBoard.svelte');
+  let showsBoard = $state(false);
 
   function seek(at: number): void {
     onturn((playback) => {
@@ -54,17 +59,29 @@
 
 <svelte:window onkeydown={key} />
 
-{#snippet playback()}<PlaybackBar {opened} {moment} {onturn} />{/snippet}
-{#snippet question()}{#if lesson}<LabCover {lesson} open={null} />{/if}{/snippet}
+{#snippet playback()}
+  <div>
+    {#if hasBoard}
+      <p class="switch">
+        <Button aria-pressed={showsBoard} onclick={() => (showsBoard = !showsBoard)}>Show the board</Button>
+      </p>
+    {/if}
+    <PlaybackBar {opened} {moment} {onturn} />
+  </div>
+{/snippet}
+{#snippet board()}
+  <div class="board"><Fetched what="the board" from={loadBoard} props={{ seen, edition: null }} /></div>
+{/snippet}
+{#snippet question()}{#if lesson}<LabCover {lesson} {seen} open={null} />{/if}{/snippet}
 
 <main class="staged">
   <Stage
     label="The mesh as it was"
-    seen={{ scene: moment.scene, traceIndex, version: traceIndex.changes, queues: null }}
+    {seen}
     motion={() => opened.playback.position}
     {lesson}
     {desk}
-    cover={cover.isShown ? question : null}
+    cover={showsBoard ? board : cover.isShown ? question : null}
     {playback}
   />
   {#if opened.lesson}
@@ -82,3 +99,15 @@
     </aside>
   {/if}
 </main>
+
+<style>
+  .switch {
+    padding: var(--gap-1) var(--gap-5);
+  }
+
+  .board {
+    display: flex;
+    min-height: 100%;
+    padding: var(--gap-4) var(--gap-5);
+  }
+</style>

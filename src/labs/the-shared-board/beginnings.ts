@@ -12,6 +12,7 @@ export default {
     // The board merges in several ways at once. For each way, the ledger has a list of all edits.
     for (const [engine, { entries }] of board.ledger()) {
       // 1. Count the edits that are gone: their fate is 'lost'. For now, you count all of them.
+      //    Leave out captains, where intent.deed.do is 'set': a register that keeps one has only chosen.
       // 2. Leave out edits from before this round: there, knowsId(intent.seen, opening) is false.
       if (engine in lost) lost[engine as keyof LostBy] = entries.length;
       edits = entries.length;

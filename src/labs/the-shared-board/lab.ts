@@ -95,7 +95,7 @@ export default {
     lww: lostBy('lww'),
     siblings: lostBy('siblings', 0),
     crdt: lostBy('crdt', 0),
-    yjs: lostBy('yjs'),
+    yjs: lostBy('yjs', 0),
     automerge: lostBy('automerge', 0),
     written: {
       label: 'Edits that the lab asked for',
@@ -105,5 +105,5 @@ export default {
     },
   },
   explanation:
-    'While you’re apart, you can’t see each other’s edits. If the last write wins, one version of each field stays and the rest vanish silently. CRDTs are data types made for merging. Ours keep every edit. Yjs is one, too, but keeps only one captain and one score.',
+    'While you’re apart, you can’t see each other’s edits. If the last write wins, one version of each field stays and the rest vanish silently. CRDTs are data types made for merging: they keep every snack and every goal. Of several captains, some choose one, and others keep all.',
 } satisfies Lab<LabTypes>;

@@ -116,7 +116,8 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     let [edits, ownLost] = [0, 0];
     for (const [engine, { entries }] of board.ledger()) {
       const ofRound = entries.filter(({ intent }) => knowsId(intent.seen, opening));
-      const gone = ofRound.filter(({ fate }) => fate === 'lost');
+      // Of two captains, a register has to choose one. That isn't counted as a loss.
+      const gone = ofRound.filter(({ fate, intent }) => fate === 'lost' && intent.deed.do !== 'set');
       if (engine in lost) lost[engine as keyof LostBy] = gone.length;
       edits = ofRound.length;
       if (engine === 'lww') ownLost = gone.filter(({ intent }) => intent.author.node === self).length;

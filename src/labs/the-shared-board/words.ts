@@ -5,7 +5,7 @@ import { ENGINE_WORDS } from '../../merge/words.ts';
 /** Sentences about what the ways of merging have lost. */
 
 /**
- * For example: ‘The last write wins’ lost 31 of 212 writes. Yjs lost 6. The rest lost none.
+ * For example: ‘The last write wins’ lost 31 of 212 writes. Siblings and CRDTs lost none.
  * @param lost how many writes each way of merging has lost
  */
 export function lossWords(lost: readonly (readonly [EngineName, number])[], writes: number): string {
@@ -16,7 +16,7 @@ export function lossWords(lost: readonly (readonly [EngineName, number])[], writ
   const reported = losers.map(([name, count], nth) => {
     return `${ENGINE_WORDS[name].subject} lost ${count}${nth === 0 ? ` of ${all}` : ''}.`;
   });
-  if (losers.length < lost.length) reported.push('The rest lost none.');
+  if (losers.every(([name]) => name === 'lww')) reported.push('Siblings and CRDTs lost none.');
   return reported.join(' ');
 }
 

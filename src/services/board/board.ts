@@ -37,11 +37,11 @@ import { headOf, isFork, isSameHash, RunLog, signedTextOf, type Fork } from './r
 import { EditSender } from './spreading.ts';
 import { ledgerOf, type ClockOff, type IntentRecord, type Ledger } from '../../merge/ledger.ts';
 import { EditLog, EditStore, FULL_BOARD_BYTES, MAX_BOARD_BYTES } from './log.ts';
-import { ShownFields, stateMark } from './tally.ts';
+import { editDetail, hasDetail, NODE_LIMITS } from './notes.ts';
 
 /**
  * The board gives each edit to every engine, and sends it to the other nodes. Edits are on the disk
- * before anybody else hears of them. README.md has BOARD-1 to BOARD-15.
+ * before anybody else hears of them. README.md has BOARD-1 to BOARD-17.
  *
  *     a                                        b
  *     | -- tell: signed runs of edits -----> |  new to b: stored, and passed on
@@ -93,8 +93,10 @@ export class Board implements Protocol<BoardMessage> {
   /** New neighbours, with a whole part of the room behind them, and others to sync with soon. */
   private readonly urgent = new Set<NodeId>();
   private comparisons = 0;
-  private readonly telling: EditSender;
-  private readonly shown = new ShownFields();
+  private telling: EditSender;
+  /** The latest edition that the room has asked for. */
+  private wanted = 0;
+  private hasStarted = false;
   private readonly listeners = new Set<() => void>();
   /** An engine whose visible content has reached the limit. */
   private crowded: EngineName | undefined;
@@ -110,10 +112,12 @@ export class Board implements Protocol<BoardMessage> {
     this.engines = this.newEngines();
     this.store = new EditStore(host.disk);
     this.rounds = new Rounds(host, () => this.compare());
-    this.telling = new EditSender(host, () => this.signOwn());
+    this.telling = this.newSender();
   }
 
   start(): void {
+    this.hasStarted = true;
+    if (this.wanted > this.edition) this.store.wipe(this.wanted);
     this.load();
     this.rounds.start(PERIOD_MS);
   }
@@ -121,6 +125,23 @@ export class Board implements Protocol<BoardMessage> {
   stop(): void {
     this.rounds.stop();
     this.telling.stop();
+  }
+
+  /** How often the class's board has been wiped. Nodes with different editions ignore each other. */
+  get edition(): number {
+    return this.store.edition;
+  }
+
+  /** Begins an empty board, unless this node has this edition or a later one already. It may come before `start`. */
+  turnTo(edition: number): void {
+    this.wanted = Math.max(this.wanted, edition);
+    if (!this.hasStarted || edition <= this.edition) return;
+    this.telling.stop();
+    this.telling = this.newSender();
+    this.unsigned.clear();
+    this.forks.clear();
+    this.store.wipe(edition);
+    this.reload();
   }
 
   /**
@@ -145,7 +166,7 @@ export class Board implements Protocol<BoardMessage> {
     this.addUnsigned(edit, bytes);
     this.store.keep([bytes]);
     this.edits += 1;
-    this.host.record('edit', { intent: id, do: deed.do, key: deed.key });
+    this.host.record('edit', editDetail(this.edition, intent, 0));
     this.telling.tell([]);
     this.host.disk.whenDurable(() => {
       this.acknowledged += 1;
@@ -157,6 +178,7 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   receive(from: NodeId, message: BoardMessage): void {
+    if ((message.edition ?? 0) !== this.edition) return;
     if (!this.isInTeam(from) && message.type !== 'digest') return;
     switch (message.type) {
       case 'tell':
@@ -205,14 +227,16 @@ export class Board implements Protocol<BoardMessage> {
     return new Map(this.engines.map((one) => [one.name, ledgerOf(one.name, records, one.engine.fields(), clockOff)]));
   }
 
-  /** For pages that watch the whole class. */
-  noteTally(): void {
-    const boards = new Map(this.engines.map(({ name, engine }) => [name, engine.value()]));
-    for (const [engine, { counts, entries }] of this.ledger()) {
-      const state = stateMark(boards.get(engine)!);
-      this.host.record('tally', { engine, edits: entries.length, ...counts, state });
-    }
-    for (const field of this.shown.changed(boards)) this.host.record('shows', field);
+  /** Tells observers which edits this node has. */
+  noteHolding(): void {
+    this.host.record('has', hasDetail(this.edition, this.seen));
+  }
+
+  /** For a page that has just begun to watch: the recorder may have forgotten them, or never have known them. */
+  noteOwnEditsAgain(): void {
+    const own = this.records.filter(({ intent }) => intent.author.node === this.self.node);
+    for (const { intent } of own.slice(0, NODE_LIMITS.edits))
+      this.host.record('edit', editDetail(this.edition, intent, Math.max(0, this.host.wallClock() - intent.wall)));
   }
 
   onChange(listener: () => void): Cancel {
@@ -234,6 +258,24 @@ export class Board implements Protocol<BoardMessage> {
     const { host, self } = this;
     const world = { self, wallClock: () => host.wallClock() };
     return this.factories.map((make) => new BoardEngine(make(world), () => host.monotonic()));
+  }
+
+  private newSender(): EditSender {
+    const { host } = this;
+    return new EditSender(
+      {
+        neighbours: () => host.neighbours(),
+        after: (ms, act) => host.after(ms, act),
+        send: (to, message) => this.send(to, message),
+      },
+      () => this.signOwn(),
+    );
+  }
+
+  private send(to: NodeId, message: BoardMessage): void {
+    // In place, because a message that goes to several neighbours is only encoded once.
+    if (this.edition > 0) message.edition = this.edition;
+    this.host.send(to, message);
   }
 
   private newLog(): EditLog {
@@ -279,7 +321,7 @@ export class Board implements Protocol<BoardMessage> {
         const author = replicaOf(key);
         const first = this.runs.countOf(author) + 1;
         const said = { ...author, first, last: first + edits.length - 1, hash: this.runs.nextHash(author, edits) };
-        const head = { ...said, proof: this.host.sign(signedTextOf(said)) };
+        const head = { ...said, proof: this.host.sign(signedTextOf(said, this.edition)) };
         this.store.keep([encodeBody(head)]);
         return this.closeRun(head);
       }),
@@ -314,7 +356,7 @@ export class Board implements Protocol<BoardMessage> {
       ],
     ];
     const full = limits.find(([isReached]) => isReached);
-    if (full) throw new EditRefused(`This board is full: ${full[1]}. Ask for a new room.`);
+    if (full) throw new EditRefused(`This board is full: ${full[1]}. Ask your teacher for a new board.`);
     if (this.crowded === undefined || isRemoval(deed)) return;
     const shown = `${MAX_CONTENT_BYTES / 1024} KiB (by ${this.crowded})`;
     throw new EditRefused(`There is no more room on this board: it shows ${shown}. Take something away first.`);
@@ -333,11 +375,11 @@ export class Board implements Protocol<BoardMessage> {
     // Send waiting edits first. Otherwise the reply would repeat them.
     this.telling.flush();
     const heads = this.runs.evidenceFor(digest).slice(0, MAX_TOGETHER);
-    if (heads.length > 0) this.host.send(from, { type: 'evidence', heads });
+    if (heads.length > 0) this.send(from, { type: 'evidence', heads });
     const parts = inParts(this.runs.missing(digest), encodedBytes);
     for (const [i, runs] of parts.slice(0, MAX_ANSWER_PARTS).entries()) {
       const more = i === MAX_ANSWER_PARTS - 1 && parts.length > MAX_ANSWER_PARTS;
-      this.host.send(from, { type: 'repair', runs, more });
+      this.send(from, { type: 'repair', runs, more });
     }
     if (!digest.answer && this.isInTeam(from) && this.runs.lacksOf(digest)) this.sendDigest(from, true);
   }
@@ -390,7 +432,7 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   private isSigned(head: Head): boolean {
-    return this.host.hasSigned(head.node, signedTextOf(head), head.proof);
+    return this.host.hasSigned(head.node, signedTextOf(head, this.edition), head.proof);
   }
 
   /** Drops the edits of every author that these heads prove to have forked. */
@@ -410,6 +452,12 @@ export class Board implements Protocol<BoardMessage> {
     if (this.forks.size === before) return;
     // No engine can take an edit back, so all begin again without these.
     this.telling.flush();
+    this.reload();
+  }
+
+  /** Begins again with what is on the disk. */
+  private reload(): void {
+    for (const { engine } of this.engines) engine.dispose();
     this.engines = this.newEngines();
     this.log = this.newLog();
     this.runs = new RunLog(this.forks);
@@ -453,7 +501,7 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   private sendDigest(to: NodeId, answer: boolean): void {
-    this.host.send(to, { type: 'digest', ...this.runs.digest(), answer });
+    this.send(to, { type: 'digest', ...this.runs.digest(), answer });
   }
 
   private refuse(peer: NodeId, engine: string, what: string, bytes: number): null {

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { MAX_BOARD_EDITION } from '../../room/choices.ts';
 import { MAX_TOGETHER } from '../gossip/messages.ts';
 import { bytesUpTo, MAX_PROOF_BYTES } from '../../wire/schema.ts';
 import { atMost, effectSchema, type Effect } from '../../merge/effect.ts';
@@ -73,21 +74,27 @@ export type Run = v.InferOutput<typeof runSchema>;
 /** As many signatures in one message as gossip has. */
 const runs = atMost(runSchema, MAX_TOGETHER);
 
+export const editionSchema = integer(0, MAX_BOARD_EDITION);
+
+/** Which board a message is about. It's left out for a room's first. */
+const edition = v.exactOptional(editionSchema);
+
 export const boardSchema = v.variant('type', [
   /** New runs, in causal order. Passed on by every node that hadn't heard of them. */
-  v.object({ type: v.literal('tell'), runs }),
+  v.object({ type: v.literal('tell'), edition, runs }),
   /** What the sender has, to get what it lacks. `answer` means that it replies to a digest. */
   v.object({
     type: v.literal('digest'),
+    edition,
     log: atMost(v.object({ ...countSchema.entries, hash }), MAX_REPLICAS),
     /** The authors whose edits it has dropped. */
     forked: atMost(replicaSchema, MAX_REPLICAS),
     answer: v.boolean(),
   }),
   /** Runs that the digest lacked, and whether there are more. */
-  v.object({ type: v.literal('repair'), runs, more: v.boolean() }),
+  v.object({ type: v.literal('repair'), edition, runs, more: v.boolean() }),
   /** Heads that contradict each other, or one that the digest named. */
-  v.object({ type: v.literal('evidence'), heads: atMost(headSchema, MAX_TOGETHER) }),
+  v.object({ type: v.literal('evidence'), edition, heads: atMost(headSchema, MAX_TOGETHER) }),
 ]);
 export type BoardMessage = v.InferOutput<typeof boardSchema>;
 export type Kind<Type extends BoardMessage['type']> = Extract<BoardMessage, { type: Type }>;

@@ -85,6 +85,7 @@ const readBlock = readerOf(v.array(v.instance(Uint8Array)));
 const readSigned = readerOf(v.union([headSchema, v.tuple([headSchema, headSchema])]));
 
 const KEY = 'runs ';
+const EDITION_KEY = 'edition';
 
 /** An edit, the head of the run that its author's latest edits form, or the proof of a fork. */
 export type Stored =
@@ -113,11 +114,22 @@ export class EditStore {
     return this.total;
   }
 
+  /** Which board is stored. */
+  get edition(): number {
+    return Number(this.store.get(EDITION_KEY) ?? 0);
+  }
+
+  /** Deletes all edits, in the same write as it stores the new edition. Call `load` afterwards. */
+  wipe(edition: number): void {
+    for (const key of this.store.keys()) this.store.delete(key);
+    this.store.put(EDITION_KEY, edition);
+  }
+
   /** Loads everything, in the order in which it was stored. Call it before `keep`. */
   load(): Stored[] {
     // An earlier version used another format. Then this node's board starts empty.
-    for (const key of this.store.keys()) if (!key.startsWith(KEY)) this.store.delete(key);
-    const keys = this.store.keys();
+    for (const key of this.store.keys()) if (!key.startsWith(KEY) && key !== EDITION_KEY) this.store.delete(key);
+    const keys = this.store.keys().filter((key) => key.startsWith(KEY));
     this.block = keys.reduce((most, key) => Math.max(most, Number(key.slice(KEY.length))), 0) + 1;
     this.open = [];
     this.openBytes = 0;

@@ -17,8 +17,10 @@ export type Fork = readonly [Head, Head];
 
 type Digest = Pick<Kind<'digest'>, 'log' | 'forked'>;
 
-export function signedTextOf(head: Omit<Head, 'proof'>): string {
-  return `${keyOf(head)} wrote ${head.first} to ${head.last}: ${bytesToHex(head.hash)}`;
+/** It names the board. Otherwise a run of a wiped board would prove that its author has forked on the new one. */
+export function signedTextOf(head: Omit<Head, 'proof'>, edition = 0): string {
+  const board = edition === 0 ? '' : ` on board ${edition}`;
+  return `${keyOf(head)} wrote ${head.first} to ${head.last}${board}: ${bytesToHex(head.hash)}`;
 }
 
 export function headOf({ node, life, first, last, hash, proof }: Head): Head {

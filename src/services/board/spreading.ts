@@ -8,13 +8,15 @@ import { keyOf, type ReplicaKey } from '../../merge/intent.ts';
 /** Too short to notice, but a class of thirty that types makes several edits in this time. */
 export const TOGETHER_MS: Milliseconds = 20;
 
+type SenderHost = Pick<Host<Kind<'tell'>>, 'neighbours' | 'after' | 'send'>;
+
 /**
  * Sends edits to the neighbours that lack them. After a pause, an edit leaves immediately. Those
  * that follow within `TOGETHER_MS` are sent together, because a message and its signature cost more
  * than most edits in it.
  */
 export class EditSender {
-  private readonly host: Host<Kind<'tell'>>;
+  private readonly host: SenderHost;
   /** How many edits of each author a neighbour has, known from the messages that it sends anyway. */
   private readonly known = new Map<NodeId, Map<ReplicaKey, number>>();
   private readonly signOwn: () => readonly Run[];
@@ -24,7 +26,7 @@ export class EditSender {
   private pause: Cancel | null = null;
 
   /** @param signOwn makes runs of this node's edits since the last message */
-  constructor(host: Host<Kind<'tell'>>, signOwn: () => readonly Run[]) {
+  constructor(host: SenderHost, signOwn: () => readonly Run[]) {
     this.host = host;
     this.signOwn = signOwn;
   }

@@ -8,7 +8,7 @@
   import { LOGS } from './log-fixtures.ts';
   import { REPLAYS } from './replay-fixtures.ts';
   import ReplayStage from './ReplayStage.svelte';
-  import BoardView from '#client/labs/the-shared-board/BoardView.svelte';
+  import BoardView from '#client/board/own/BoardView.svelte';
   import { boardActions, BOARDS } from './board-fixtures.ts';
   import OwnLesson from '#client/lesson/OwnLesson.svelte';
   import { LESSONS, OWN_LESSONS } from './lesson-fixtures.ts';

@@ -1,5 +1,6 @@
-import type { BoardActions, BoardPicture, EnginePicture, OpenBoard } from '#client/labs/the-shared-board/picture.ts';
-import { pictureOf } from '#client/labs/the-shared-board/picture-of.ts';
+import { openBoardOf } from '#client/board/own/open-board.ts';
+import type { BoardActions, OpenBoard } from '#client/board/own/picture.ts';
+import { Replays } from '#client/board/replays.ts';
 import { boardOf, type Board } from '#src/services/board/board.ts';
 import { OUR_ENGINES } from '#src/merge/engines.ts';
 import type { BoardAction } from '#src/merge/intent.ts';
@@ -36,6 +37,7 @@ class BoardClass {
 
   pass(ms: number): void {
     this.cluster.time.runFor(ms);
+    for (const { node, protocols } of this.cluster.members) node.step(() => protocols.noteHolding());
   }
 
   /** Applies the edits a moment apart. */
@@ -54,35 +56,17 @@ class BoardClass {
   }
 
   heal(): void {
+    this.pass(3_000);
     this.cluster.linkAll();
     this.pass(5_000);
   }
 
-  /** The second member's board. The pane for Automerge shows the same as our CRDTs. */
-  picture(focus: BoardPicture['focus'] = { engine: 'lww', fate: 'lost' }): BoardPicture {
+  /** The second member's board. */
+  picture(lacks: string | null = null): OpenBoard {
     const { protocols: board, id: self } = this.cluster.members[1]!;
-    const ids = this.cluster.members.map(({ id }) => id);
-    const making = pictureOf(
-      board.engineNames.map((name) => board.engine(name)!),
-      {
-        ...{ records: board.records, self, focus, clockOff: () => null },
-        nameOf: (node) => this.names[ids.indexOf(node)] ?? node,
-        timeOf: (wall) => new Date(wall).toISOString().slice(11, 19),
-      },
-    );
-    for (;;) {
-      const { done, value } = making.next();
-      if (done === true) return { ...value, engines: [...value.engines, asAutomerge(value)] };
-    }
+    const names = new Map(this.cluster.members.map(({ id }, nth) => [id, this.names[nth]!]));
+    return openBoardOf(board, { self, names, replays: new Replays(() => {}), lacks });
   }
-}
-
-function asAutomerge({ engines }: BoardPicture): EnginePicture {
-  return { ...engines.find(({ name }) => name === 'crdt')!, name: 'automerge' };
-}
-
-function withoutAutomerge(picture: BoardPicture): BoardPicture {
-  return { ...picture, engines: picture.engines.filter(({ name }) => name !== 'automerge') };
 }
 
 const set = (key: string, value: string): BoardAction => ({ do: 'set', key, value });
@@ -157,35 +141,24 @@ function flood(): BoardClass {
 /** The events from which the teacher's page draws all four boards. */
 export function boardEvents(when: 'split' | 'healed'): LessonTrace {
   const { cluster, notes } = when === 'split' ? parted() : healed();
-  for (const { node, protocols } of cluster.members) node.step(() => protocols.noteTally());
   return { events: notes, nodes: cluster.members.map(({ id }) => id) };
 }
 
-const open = (picture: BoardPicture, lacks: string | null = null): OpenBoard => ({
-  ...{ at: 'open', picture, lacks },
-});
+const LACKS =
+  'This tab’s board goes without Automerge, which could not be loaded: it did not come within 60 s. Reload the page to try again.';
 
 export const BOARDS = new Map<string, () => OpenBoard>([
-  ['empty', () => open(new BoardClass(ANIMALS.slice(0, 4)).picture())],
-  [
-    'lacks',
-    () =>
-      open(
-        withoutAutomerge(begun().picture()),
-        'This tab’s board goes without Automerge, which could not be loaded: it did not come within 60 s. Reload the page to try again.',
-      ),
-  ],
-  ['begun', () => open(begun().picture())],
-  ['split', () => open(parted().picture())],
-  ['healed', () => open(healed().picture())],
-  ['doubled', () => open(healed().picture({ engine: 'siblings', fate: 'doubled' }))],
-  ['long', () => open(long().picture())],
-  ['flood', () => open(flood().picture())],
+  ['empty', () => new BoardClass(ANIMALS.slice(0, 4)).picture()],
+  ['lacks', () => begun().picture(LACKS)],
+  ['begun', () => begun().picture()],
+  ['split', () => parted().picture()],
+  ['healed', () => healed().picture()],
+  ['long', () => long().picture()],
+  ['flood', () => flood().picture()],
 ]);
 
 /** Rejects every edit. */
 export const boardActions: BoardActions = {
   edit: () => 'There is no more room on this board: it shows 128 KiB (by siblings). Take something away first.',
   textNow: () => 'it rained at half time ',
-  focusOn: () => {},
 };

@@ -94,7 +94,16 @@ const { question, counts: shown, result } = generals;
 const general = generals.groups[0]![1];
 const role = twoGenerals.role(general as never, generals.settings as never, nameOf);
 const asked: LessonView = {
-  ...{ ...question, self: general.id, name: twoGenerals.name, round: 1, phase: 'ask', chosen: null, shown: null },
+  ...{
+    ...question,
+    self: general.id,
+    name: twoGenerals.name,
+    shares: false,
+    round: 1,
+    phase: 'ask',
+    chosen: null,
+    shown: null,
+  },
   ...{ role: null, choices: [], result: null, own: null, isInTeam: false, why: null },
   ...{ right: [], outcome: null, story: null, recorded: null, concept: null, ownCode: null },
 };

@@ -144,11 +144,10 @@ const NETWORK: readonly Scene[] = [
 ];
 
 const BOARD: readonly Scene[] = [
-  ...acted('board', ['healed'], 'selected', async (page) => {
-    await page.locator('del').first().click();
-    await page.locator('ol [aria-pressed="true"]').scrollIntoViewIfNeeded();
-  }),
+  ...acted('board', ['healed'], 'all', press('All ways of merging')),
+  ...acted('board', ['healed'], 'ledger', (page) => page.getByText('What became of each edit').click()),
   ...acted('board', ['begun'], 'refused', async (page) => {
+    await page.getByText('Add another field').click();
     await page.getByLabel('Field', { exact: true }).fill('captain');
     await page.getByLabel('a name, a colour …').fill('Noor');
     await press('Write')(page);
@@ -161,8 +160,7 @@ const BOARD: readonly Scene[] = [
     await page.getByRole('alert').waitFor();
   }),
   ...acted('board', ['begun'], 'text', async (page) => {
-    const texts = page.getByRole('button', { name: /^Type into report/ });
-    await texts.nth(2).click();
+    await page.getByRole('textbox', { name: 'report' }).click();
     await page.keyboard.type('and we won');
     await page.getByRole('alert').waitFor();
   }),

@@ -9,7 +9,6 @@ import { MAX_REPLICAS, MAX_WRITING_INCARNATION, type Replica } from '#src/merge/
 import { EditStore, FULL_BOARD_BYTES, MAX_BOARD_BYTES } from '#src/services/board/log.ts';
 import { LastWriteWins } from '#src/merge/lww.ts';
 import { TOGETHER_MS } from '#src/services/board/spreading.ts';
-import { MAX_TOLD_FIELDS, TOLD_CHARACTERS } from '#src/services/board/tally.ts';
 import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
 import type { ProtocolDisk } from '#src/runtime/host.ts';
 import { MAX_STORED_BYTES, StableStore } from '#src/runtime/outbox.ts';
@@ -406,50 +405,44 @@ describe('engines', () => {
   });
 });
 
-describe('what a board tells whoever looks at a whole class', () => {
-  /** The events that a board records when it's asked for its tally. */
-  function tallied(mesh: BoardClass, kind: 'tally' | 'shows', rank = 0) {
-    const before = mesh.notes(kind).length;
-    mesh.board(rank).noteTally();
-    return mesh
-      .notes(kind)
-      .slice(before)
-      .map(({ detail }) => detail);
+describe('a new board', () => {
+  function written(nodes: number): BoardClass {
+    const mesh = new BoardClass(nodes);
+    mesh.chain();
+    mesh.step(0, (board) => board.edit(add('old')));
+    mesh.runFor(500);
+    return mesh;
   }
 
-  test('is what has become of the edits, and who shows the same', () => {
-    const mesh = new BoardClass();
-    for (const rank of [0, 1]) mesh.board(rank).edit(add(`${rank}`));
-    const apart = [0, 1].map((rank) => tallied(mesh, 'tally', rank));
-    expect(apart[0]).toMatchObject([
-      { engine: 'lww', edits: 1, visible: 1 },
-      { engine: 'crdt', edits: 1 },
-    ]);
-    expect(apart[0]![0]!['state']).not.toBe(apart[1]![0]!['state']);
-    mesh.link(0, 1);
-    mesh.runFor(2_000);
-    expect(tallied(mesh, 'tally')).toEqual(tallied(mesh, 'tally', 1));
+  test('BOARD-16 is empty, stays so over a restart, and takes nothing from a node that still has the old one', () => {
+    const mesh = written(3);
+    for (const rank of [0, 1]) mesh.step(rank, (board) => board.turnTo(1));
+    mesh.step(0, (board) => board.edit(add('new')));
+    mesh.runFor(3_000);
+    expect(mesh.ranks.map((rank) => mesh.items(rank))).toEqual([['new'], ['new'], ['old']]);
+    mesh.crash(1);
+    mesh.restart(1);
+    mesh.step(1, (board) => board.turnTo(0));
+    expect([mesh.board(1).edition, mesh.items(1)]).toEqual([1, ['new']]);
+    mesh.step(2, (board) => board.turnTo(1));
+    mesh.chain();
+    mesh.runFor(3_000);
+    expect(mesh.items(2)).toEqual(['new']);
   });
 
-  test('is each field as each engine shows it, again when that has changed, and so many of many', () => {
-    const mesh = new BoardClass(1);
-    const edit = (deed: unknown) => mesh.board(0).edit(deed);
-    edit(set('Mia'));
-    edit(add('milk'));
-    expect(tallied(mesh, 'shows')).toEqual([
-      { field: 'value k', fields: 2, lww: 'Mia', crdt: 'Mia' },
-      { field: 'set k', fields: 2, lww: 'milk', crdt: 'milk' },
-    ]);
-    // A long text is reported as its beginning, and a checksum of the rest.
-    const rests = ['a', 'b'].map((end) => {
-      edit(set('🦦'.repeat(TOLD_CHARACTERS) + end));
-      const [told, ...others] = tallied(mesh, 'shows');
-      expect([told!['lww'], others]).toEqual(['🦦'.repeat(TOLD_CHARACTERS), []]);
-      return told!['lww rest'];
-    });
-    expect(rests[0]).not.toBe(rests[1]);
-    for (let i = 0; i < MAX_TOLD_FIELDS; i++) edit({ ...set(i), key: `${i}` });
-    expect(tallied(mesh, 'shows')).toHaveLength(MAX_TOLD_FIELDS - 2);
+  test('BOARD-17 a run of the old board neither gets onto the new one, nor proves that its author has forked', () => {
+    const mesh = written(3);
+    const [{ edit }] = mesh.board(0).records as unknown as [{ edit: Edit }];
+    const [old] = signedRuns([[edit]]);
+    for (const rank of mesh.ranks) mesh.step(rank, (board) => board.turnTo(1));
+    const say = (message: BoardMessage) =>
+      mesh.step(1, (board) => board.receive(mesh.id(2), { ...message, edition: 1 }));
+    say({ type: 'tell', runs: [old!] });
+    expect(mesh.items(1)).toEqual([]);
+    mesh.step(0, (board) => board.edit(add('new')));
+    mesh.runFor(500);
+    say({ type: 'evidence', heads: [old!] });
+    expect([mesh.items(1), mesh.notes('forked')]).toEqual([['new'], []]);
   });
 });
 

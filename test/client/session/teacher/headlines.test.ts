@@ -75,7 +75,7 @@ const HEADLINES: { readonly [lab: string]: readonly (readonly [sentence: RegExp,
   ],
   'the-shared-board': [
     [/‘The last write wins’ lost (\d+)/, ([lww]) => ({ lww: lww! })],
-    [/Yjs lost (\d+)/, ([yjs]) => ({ yjs: yjs! })],
+    [/Siblings and CRDTs lost none/, () => ({ siblings: 0, crdt: 0, yjs: 0 })],
   ],
   'the-vanished-write': [
     [/(\d+) of \d+ writes are lost/, ([lost]) => ({ lost: lost! })],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { clockNotesOf, LOOK_AFTER_MS, trackAuthorClocks } from '#client/session/student/clock-notes.ts';
-import { testNodeId } from '../../../support/node-ids.ts';
+import { testNodeId } from '../../support/node-ids.ts';
 import { BoardClass } from './board-class.ts';
 
 /** A board in its second incarnation, with one edit from the first. */

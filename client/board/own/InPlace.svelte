@@ -40,8 +40,9 @@
     class="in-place"
     bind:this={opener}
     title={choosing ? `Choose this ${label}, or write another` : `Change ${label}`}
-    aria-label="{text}: change {label}"
-    onclick={() => desk.open(value, choosing)}>{text === '' ? '“”' : text}</button
+    aria-label="{text || 'Empty'}: change {label}"
+    onclick={() => desk.open(value, choosing)}
+    >{#if text === ''}<span class="dim">Write a name…</span>{:else}{text}{/if}</button
   >
 {:else}
   <input

@@ -1,6 +1,6 @@
 import { simpleDiffString, type SimpleDiff } from 'lib0/diff';
 import { type BoardAction, type Kind, MAX_POSITION, type Scalar } from '#src/merge/intent.ts';
-import { deedsOf } from '../../board/text-edits.ts';
+import { deedsOf } from '../text-edits.ts';
 
 interface BarKind {
   readonly value: Kind;
@@ -142,7 +142,6 @@ interface TextSource {
 
 /** Sends somebody's typing to the board in words, and inserts what others type. */
 export class TextDesk {
-  isOpen = $state(false);
   refused = $state<string | null>(null);
 
   readonly #source: TextSource;
@@ -167,7 +166,7 @@ export class TextDesk {
     if (isComposing) return;
     clearTimeout(this.#pause);
     const flush = () => {
-      this.#flush();
+      this.flush();
       this.#show(area);
     };
     this.#pause = setTimeout(flush, PAUSE_MS);
@@ -181,19 +180,23 @@ export class TextDesk {
     this.#show(area);
   }
 
-  leave(): void {
-    if (!this.isOpen) return;
-    this.#flush();
-    this.isOpen = this.refused !== null && this.#draft !== this.#base;
+  /** Drops what wasn't sent yet: its field has gone, and it mustn't land on a new board. */
+  close(): void {
+    clearTimeout(this.#pause);
+    clearTimeout(this.#limit);
   }
 
-  #flush(): void {
+  flush(): void {
     clearTimeout(this.#pause);
     clearTimeout(this.#limit);
     this.#pause = this.#limit = undefined;
     if (this.#draft === this.#base) return;
     const { key, read, edit } = this.#source;
-    this.refused = edit(deedsOf(key, this.#rebase()));
+    const change = this.#rebase();
+    // Another engine's text may be longer or shorter, but the end is the end in all of them.
+    const appends = change.remove === 0 && change.index === this.#base.length;
+    const deeds = deedsOf(key, change).map((deed) => (appends ? { ...deed, position: END } : deed));
+    this.refused = edit(deeds);
     // Refused text is still in the input.
     if (this.refused === null) this.#base = this.#draft = read();
   }

@@ -1,13 +1,11 @@
 import type { Cancel } from '#src/runtime/host.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
-import { clockNotesOf } from '../../session/student/clock-notes.ts';
 import { NODE_SHARE, Publisher } from '../../session/publisher.ts';
 import type { StudentNode } from '../../session/student/student-node.ts';
 import type { Board } from '#src/services/board/board.ts';
-import type { EngineName } from '#src/merge/engine.ts';
-import { type BoardAction, EditRefused } from '#src/merge/intent.ts';
-import { pictureOf } from './picture-of.ts';
-import type { BoardActions, BoardState, LedgerFocus } from './picture.ts';
+import { type BoardAction, EditRefused, fieldId } from '#src/merge/intent.ts';
+import { Replays } from '../replays.ts';
+import { openBoardOf } from './open-board.ts';
+import type { BoardActions, BoardState } from './picture.ts';
 
 const NO_NODE = 'Your node has crashed, and its board with it. Restart it to get back what was stored.';
 const PAUSED = 'Your node is paused. You can write again when it goes on.';
@@ -17,15 +15,16 @@ export class BoardSession implements BoardActions {
   state: BoardState = $state.raw({ at: 'fetching', share: null });
 
   #studentNode: StudentNode;
-  #publisher = new Publisher(() => this.#drawNext(), { share: NODE_SHARE });
+  #publisher = new Publisher(() => this.#draw(), { share: NODE_SHARE });
   #unsubscribe: Cancel = () => {};
   /** The board it listens to. */
   #board: Board | null = null;
   #offChange: Cancel = () => {};
-  /** The unfinished picture. It takes one frame per engine. */
-  #work: ReturnType<typeof pictureOf> | null = null;
+  #replays = new Replays(() => {
+    this.#isStale = true;
+    this.#publisher.atOnce();
+  });
   #isStale = true;
-  #focus: LedgerFocus = { engine: 'lww', fate: 'lost' };
   #problem: string | null = null;
 
   constructor(studentNode: StudentNode) {
@@ -41,6 +40,7 @@ export class BoardSession implements BoardActions {
   stop(): void {
     this.#unsubscribe();
     this.#publisher.stop();
+    this.#replays.stop();
     this.#follow(null);
   }
 
@@ -65,15 +65,13 @@ export class BoardSession implements BoardActions {
     }
   }
 
-  textNow(engine: EngineName, key: string): string {
-    return this.#studentNode.board?.engine(engine)?.engine.value().text.get(key) ?? '';
-  }
-
-  focusOn(focus: LedgerFocus): void {
-    this.#focus = focus;
-    this.#isStale = true;
-    this.#work = null;
-    this.#publisher.atOnce();
+  textNow(key: string): string {
+    return (
+      this.#studentNode.board
+        ?.engine('crdt')
+        ?.engine.read(fieldId({ kind: 'text', key }), 'text')
+        .contents.join('') ?? ''
+    );
   }
 
   async #open(): Promise<void> {
@@ -85,20 +83,17 @@ export class BoardSession implements BoardActions {
     this.#publisher.atOnce();
   }
 
-  /** Draws one engine per frame, and publishes the picture after the last one. */
-  #drawNext(): void {
+  #draw(): void {
     const { board } = this.#studentNode;
     if (board !== this.#board) this.#follow(board);
     if (!board) return void (this.state = this.#without());
-    if (this.#work === null) {
-      if (!this.#isStale) return;
-      this.#isStale = false;
-      this.#work = this.#picture(board);
-    }
-    const { done, value } = this.#work.next();
-    if (done !== true) return this.#publisher.atOnce();
-    this.#work = null;
-    this.state = { at: 'open', picture: value, lacks: this.#studentNode.boardLacks };
+    if (!this.#isStale) return;
+    this.#isStale = false;
+    const { nameOf, roomConnection, boardLacks } = this.#studentNode;
+    const { self } = roomConnection.mesh;
+    const nodes = roomConnection.mesh.members().flatMap(({ id, role }) => (role === 'node' ? id : []));
+    const names = new Map([self, ...nodes].map((id) => [id, nameOf(id)]));
+    this.state = openBoardOf(board, { self, names, replays: this.#replays, lacks: boardLacks });
   }
 
   #without(): BoardState {
@@ -112,7 +107,6 @@ export class BoardSession implements BoardActions {
   #follow(board: Board | null): void {
     this.#offChange();
     this.#board = board;
-    this.#work = null;
     this.#isStale = true;
     const changed = (): void => {
       this.#isStale = true;
@@ -120,20 +114,4 @@ export class BoardSession implements BoardActions {
     };
     this.#offChange = board?.onChange(changed) ?? (() => {});
   }
-
-  #picture(board: Board) {
-    const { nameOf, roomConnection } = this.#studentNode;
-    return pictureOf(
-      board.engineNames.map((name) => board.engine(name)!),
-      {
-        ...{ records: board.records, nameOf, self: roomConnection.self!.id, timeOf },
-        ...{ clockOff: clockNotesOf(board).off, focus: this.#focus },
-      },
-    );
-  }
-}
-
-/** Local time: '10:42:07'. */
-function timeOf(wall: Milliseconds): string {
-  return new Date(wall).toTimeString().slice(0, 8);
 }

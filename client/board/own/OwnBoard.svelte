@@ -1,15 +1,12 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import type { StudentViewProps } from '../../lesson/student-view.ts';
+  import type { StudentNode } from '../../session/student/student-node.ts';
   import Button from '../../ui/Button.svelte';
   import { BoardSession } from './board-session.svelte.ts';
   import BoardView from './BoardView.svelte';
 
-  /**
-   * The board on a student's page, by all ways of merging side by side. It keeps running while it's
-   * hidden.
-   */
-  const props: StudentViewProps = $props();
+  /** The board on a student's page. Its node keeps the board while this isn't shown. */
+  const props: { studentNode: StudentNode } = $props();
   const session = untrack(() => new BoardSession(props.studentNode));
   const { state: board } = $derived(session);
 

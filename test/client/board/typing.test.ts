@@ -2,14 +2,7 @@ import fc from 'fast-check';
 import { simpleDiffString } from 'lib0/diff';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { deedsOf } from '#client/board/text-edits.ts';
-import {
-  applyChange,
-  type Area,
-  BAR_KINDS,
-  rebased,
-  TextDesk,
-  ValueDesk,
-} from '#client/labs/the-shared-board/editing.svelte.ts';
+import { applyChange, type Area, BAR_KINDS, rebased, TextDesk, ValueDesk } from '#client/board/own/editing.svelte.ts';
 import { checkedAction, KINDS, type BoardAction, type Scalar } from '#src/merge/intent.ts';
 
 test('every kind of field can be edited by the bar, with edits that a board takes', () => {
@@ -72,7 +65,6 @@ describe('a text that is typed into', () => {
         return board.refuses;
       },
     });
-    desk.isOpen = true;
     desk.open();
     const type = (added: string, isComposing = false) => {
       const at = area.selectionEnd;
@@ -114,14 +106,14 @@ describe('a text that is typed into', () => {
     const { board, area, desk, type } = typing('we won');
     board.refuses = 'This board is full.';
     type(' 3:1');
-    desk.leave();
+    desk.flush();
     board.text = 'We won';
     desk.changedElsewhere(area);
-    expect([area.value, desk.refused, desk.isOpen]).toEqual(['We won 3:1', board.refuses, true]);
+    expect([area.value, desk.refused]).toEqual(['We won 3:1', board.refuses]);
     board.refuses = null;
     type('.');
-    desk.leave();
-    expect([board.text, desk.refused, desk.isOpen]).toEqual(['We won 3:1.', null, false]);
+    desk.flush();
+    expect([board.text, desk.refused]).toEqual(['We won 3:1.', null]);
   });
 });
 

@@ -1,16 +1,28 @@
 <script lang="ts">
-  import type { BoardAction } from '#src/merge/intent.ts';
+  import { MAX_POSITION, type BoardAction } from '#src/merge/intent.ts';
+  import Button from '../../ui/Button.svelte';
   import type { FieldPicture } from './picture.ts';
 
-  /** The items of a set or list. You can remove them, and move those of a list. */
+  /** The items of a set or list. You can add and remove them, and move those of a list. */
   interface Props {
     field: FieldPicture;
-    onedit: (deed: BoardAction) => void;
+    /** Returns why it was refused, or null. */
+    onedit: (deed: BoardAction) => string | null;
   }
   const { field, onedit }: Props = $props();
   const { key } = $derived(field);
-  const items = $derived((field.shown ?? []).map(String));
+  const items = $derived(field.shown.map(String));
   const isList = $derived(field.kind === 'list');
+
+  let fresh = $state('');
+
+  function add(event: SubmitEvent): void {
+    event.preventDefault();
+    const item = fresh.trim();
+    if (item === '') return;
+    if (onedit(isList ? { do: 'insert', key, position: MAX_POSITION, item } : { do: 'add', key, item }) === null)
+      fresh = '';
+  }
 
   function take(item: string, position: number): void {
     onedit(isList ? { do: 'drop', key, position } : { do: 'remove', key, item });
@@ -35,11 +47,13 @@
         >
       </span>
     </li>
-  {:else}
-    <li class="dim">empty</li>
   {/each}
 </ul>
 {#if field.more > 0}<p class="tiny dim">and {field.more} more</p>{/if}
+<form class="beside" onsubmit={add}>
+  <input class="in-place" aria-label="Add to {key}" placeholder="Another item…" autocomplete="off" bind:value={fresh} />
+  <Button type="submit">Add</Button>
+</form>
 
 <style>
   ul {
@@ -63,7 +77,7 @@
     counter-increment: place;
   }
 
-  .list li:not(.dim) > span:first-child::before {
+  .list li > span:first-child::before {
     content: counter(place) '. ';
     color: var(--ink-2);
   }

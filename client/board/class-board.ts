@@ -1,0 +1,71 @@
+import type { Seen } from '#src/merge/intent.ts';
+import { partsOf } from '#src/network/parts.ts';
+import { WatchedBoards, type Side, type WatchedBoard } from '#src/services/board/watched.ts';
+import type { TraceIndex } from '#src/trace/trace-index.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import type { Scene, SceneLink } from '../session/scene.ts';
+
+const BOARDS = new WeakMap<TraceIndex, WatchedBoards>();
+
+/** From the first call on, it follows the index for as long as that lives. So it keeps edits that the index forgets. */
+export function boardsOf(traceIndex: TraceIndex): WatchedBoards {
+  const known = BOARDS.get(traceIndex);
+  if (known) return known;
+  const boards = new WatchedBoards();
+  for (const note of traceIndex.notesOf('board')) boards.add(note);
+  traceIndex.follow((event) => void (event.type === 'note' && boards.add(event)));
+  BOARDS.set(traceIndex, boards);
+  return boards;
+}
+
+/** Which act of the scene the class is in: it writes together, it's split, or it has merged. */
+export type Act =
+  | { readonly is: 'together'; readonly seen: Seen }
+  | { readonly is: 'apart'; readonly sides: readonly Side[] }
+  /** `away`: nodes that are still cut off. */
+  | { readonly is: 'merged'; readonly seen: Seen; readonly sides: readonly Side[]; readonly away: readonly NodeId[] };
+
+/** More don't fit side by side. */
+export const MAX_SIDES = 4;
+
+/** A few students whose plug is out mustn't keep a merge from the rest. */
+const FEW = 1 / 3;
+
+export function actOf(board: WatchedBoard, scene: Scene): Act {
+  const sides = groupsOf(scene).map((nodes) => ({ nodes, seen: board.seenBy(nodes, scene.at) }));
+  const [main = { nodes: [], seen: new Map() }, ...others] = sides;
+  const away = others.flatMap(({ nodes }) => nodes);
+  const writtenAwayAt = Math.max(...others.map(({ seen }) => board.latestBeyond(seen, main.seen)));
+  const areFew = away.length <= FEW * (away.length + main.nodes.length);
+  const merge = board.lastMerge(scene.at);
+  if (merge && areFew && writtenAwayAt < merge.at)
+    return { is: 'merged', seen: main.seen, sides: inOrder(merge.sides, scene), away };
+  return others.length > 0 ? { is: 'apart', sides: inOrder(sides, scene) } : { is: 'together', seen: main.seen };
+}
+
+/** By name, so that a side stays where it is when the class heals. If there are many, the largest come first. */
+function inOrder(sides: readonly Side[], scene: Scene): Side[] {
+  const places = new Map(scene.nodes.map(({ id }, place) => [id, place]));
+  const byName = (a: NodeId, b: NodeId) => (places.get(a) ?? places.size) - (places.get(b) ?? places.size);
+  return sides
+    .map(({ nodes, seen }) => ({ nodes: nodes.toSorted(byName), seen }))
+    .sort(
+      (a, b) => (sides.length > MAX_SIDES ? b.nodes.length - a.nodes.length : 0) || byName(a.nodes[0]!, b.nodes[0]!),
+    );
+}
+
+/** Nodes that can reach each other, also through others. The largest group first. */
+function groupsOf({ nodes, links }: Scene): readonly NodeId[][] {
+  const running = nodes.filter(({ state }) => state !== null && state !== 'crashed' && state !== 'joining');
+  const graph = new Map(running.map(({ id }): [NodeId, NodeId[]] => [id, []]));
+  for (const { a, b } of links.filter(carries)) {
+    if (!graph.has(a) || !graph.has(b)) continue;
+    graph.get(a)!.push(b);
+    graph.get(b)!.push(a);
+  }
+  return partsOf(graph).toSorted((a, b) => b.length - a.length);
+}
+
+function carries({ fromA, fromB, aToB, bToA }: SceneLink): boolean {
+  return fromA === 'open' && fromB === 'open' && [aToB, bToA].every(({ cut, blackhole }) => !cut && !blackhole);
+}

@@ -1,0 +1,83 @@
+<script lang="ts">
+  import { fieldId } from '#src/merge/intent.ts';
+  import Button from '../../ui/Button.svelte';
+  import Comparison from '../Comparison.svelte';
+  import { PageEngines } from '../engines.svelte.ts';
+  import EditBar from './EditBar.svelte';
+  import Field from './Field.svelte';
+  import LedgerList from './LedgerList.svelte';
+  import type { BoardActions, OpenBoard } from './picture.ts';
+
+  /** A node's own board: the fields to write in, and what the ways of merging have made of all edits that it has. */
+  interface Props {
+    view: OpenBoard;
+    actions: BoardActions;
+  }
+  const { view, actions }: Props = $props();
+  const { fields, comparer, authorOf } = $derived(view);
+  const engines = new PageEngines();
+  const twice = $derived(new Set(fields.map(({ key }) => key).filter((key, nth, all) => all.indexOf(key) !== nth)));
+  let merged: HTMLElement;
+  let isLedgerOpen = $state(false);
+</script>
+
+<div class="board">
+  <div class="stack" role="group" aria-label="Write on the board">
+    <p class="onward">
+      <Button look="plain" disabled={comparer === null} onclick={() => merged.scrollIntoView()}
+        >See how it has merged ↓</Button
+      >
+    </p>
+    {#key view.edition}
+      {#each fields as field (fieldId(field))}
+        <Field {field} {actions} ambiguous={twice.has(field.key)} />
+      {/each}
+    {/key}
+    <details>
+      <summary>Add another field</summary>
+      <EditBar {fields} onedit={(deed) => actions.edit([deed])} />
+    </details>
+  </div>
+  <div class="stack merged" bind:this={merged}>
+    {#if view.lacks !== null}<p class="small dim">{view.lacks}</p>{/if}
+    <h2>How the edits that I have were merged</h2>
+    {#if comparer}
+      <Comparison {comparer} {engines} {authorOf} />
+    {:else}
+      <p class="dim">There’s nothing to merge until two of you have written.</p>
+    {/if}
+    <details bind:open={isLedgerOpen}>
+      <summary>What became of each edit</summary>
+      {#if isLedgerOpen}<LedgerList {view} />{/if}
+    </details>
+  </div>
+</div>
+
+<style>
+  .board {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--gap-5) var(--gap-6);
+    padding: var(--gap-3) var(--gap-5) var(--gap-5);
+  }
+
+  .onward {
+    margin-block: calc(-1 * var(--gap-3));
+    text-align: end;
+  }
+
+  @media (min-width: 1000px) {
+    .onward {
+      display: none;
+    }
+
+    .board {
+      grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
+    }
+  }
+
+  /* This page's sections have margins, but the board already has some. */
+  .board .merged :global(section) {
+    padding: 0;
+  }
+</style>

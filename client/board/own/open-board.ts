@@ -1,0 +1,47 @@
+import { compare, type Comparer } from '#src/merge/comparison.ts';
+import type { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
+import { ledgerOf } from '#src/merge/ledger.ts';
+import { mergedOf } from '#src/merge/replay.ts';
+import type { Board } from '#src/services/board/board.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import { clockNotesOf } from '../../session/student/clock-notes.ts';
+import { classAuthors } from '../authors.ts';
+import type { Replays } from '../replays.ts';
+import { fieldsOf, ledgerPicture, type OpenBoard } from './picture.ts';
+
+export interface BoardContext {
+  readonly self: NodeId;
+  /** Of all nodes in the room. */
+  readonly names: ReadonlyMap<NodeId, string>;
+  /** For the engines that the board doesn't have. */
+  readonly replays: Replays;
+  readonly lacks: string | null;
+}
+
+/** Ledgers and comparisons take a while, so they're only made if a view asks for them. */
+export function openBoardOf(board: Board, { self, names, replays, lacks }: BoardContext): OpenBoard {
+  const crdt = () => board.engine('crdt')!.engine as CrdtEngine;
+  const authorOf = classAuthors(names);
+  const comparer: Comparer = (wanted, options) => {
+    const others = new Map([...wanted].filter(([name]) => !board.engine(name)));
+    const replayed = replays.of(others, board.records, ({ intent }) => intent);
+    if (replayed === null) return null;
+    const merged = Array.from(wanted.keys(), (name) =>
+      others.has(name) ? replayed.get(name)!.read() : mergedOf(board.engine(name)!, board.records),
+    );
+    return compare(merged, crdt(), options);
+  };
+  return {
+    at: 'open',
+    edition: board.edition,
+    fields: fieldsOf(crdt().value()),
+    engines: board.engineNames,
+    comparer: board.seen.size > 1 ? comparer : null,
+    authorOf,
+    ledgerOf({ engine, fate }) {
+      const ledger = ledgerOf(engine, board.records, board.engine(engine)!.engine.fields(), clockNotesOf(board).off);
+      return ledgerPicture(ledger, fate, self, (node) => authorOf(node)!.name);
+    },
+    lacks,
+  };
+}

@@ -1,0 +1,113 @@
+import type { Comparer } from '#src/merge/comparison.ts';
+import type { BoardValue, EngineName } from '#src/merge/engine.ts';
+import { idOf, KINDS, type BoardAction, type IntentId, type Kind, type Scalar } from '#src/merge/intent.ts';
+import type { Fate, Ledger } from '#src/merge/ledger.ts';
+import { sentence } from '#src/merge/sentence.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { AuthorOf } from '../authors.ts';
+import { USUAL_KEYS } from '../usual-fields.ts';
+
+/** A node's board at one moment, for the views. */
+
+/** More are counted. */
+export const MAX_ITEMS_SHOWN = 100;
+export const MAX_LEDGER_LINES = 100;
+
+export interface FieldPicture {
+  readonly kind: Kind;
+  readonly key: string;
+  /** Only the first items of a long list. */
+  readonly shown: readonly Scalar[];
+  readonly more: number;
+}
+
+export interface LedgerFocus {
+  readonly engine: EngineName;
+  readonly fate: Fate;
+}
+
+export interface LedgerLine {
+  readonly intent: IntentId;
+  readonly key: string;
+  readonly sentence: string;
+  readonly mine: boolean;
+}
+
+export interface LedgerPicture {
+  readonly counts: Ledger['counts'];
+  /** Those with one fate, the newest first. */
+  readonly lines: readonly LedgerLine[];
+  readonly moreLines: number;
+}
+
+/** This tab's board, or why there's none. */
+export type BoardState =
+  /** How much has been loaded, and of how much. Null if unknown. */
+  | { readonly at: 'fetching'; readonly share: number | null }
+  | { readonly at: 'failed'; readonly sentence: string }
+  | { readonly at: 'away'; readonly sentence: string }
+  | OpenBoard;
+
+export interface OpenBoard {
+  readonly at: 'open';
+  /** Another for each new board, so that no draft outlives its board. */
+  readonly edition: number;
+  /** As our CRDTs have them. People edit these, and all engines get the edits. */
+  readonly fields: readonly FieldPicture[];
+  readonly engines: readonly EngineName[];
+  /** Null until two people have written. */
+  readonly comparer: Comparer | null;
+  readonly authorOf: AuthorOf;
+  readonly ledgerOf: (focus: LedgerFocus) => LedgerPicture;
+  /** Why this tab's board lacks an engine, in a sentence. Null if it has all. */
+  readonly lacks: string | null;
+}
+
+export interface BoardActions {
+  /** Makes these edits in order. Returns null, or why one was refused. Those before it stay. */
+  edit(deeds: readonly BoardAction[]): string | null;
+  textNow(key: string): string;
+}
+
+const EMPTY = { text: '', list: [], counter: 0, value: '' };
+
+/** The usual fields first, also if they're empty, and then all others by kind and by name. */
+export function fieldsOf(board: BoardValue): FieldPicture[] {
+  const usual = (Object.keys(USUAL_KEYS) as (keyof typeof USUAL_KEYS)[]).map((kind) => {
+    const key = USUAL_KEYS[kind];
+    return pictured(kind, key, board[kind].has(key) ? board[kind].get(key)! : EMPTY[kind]);
+  });
+  const all = KINDS.flatMap((kind) => Array.from(board[kind], ([key, content]) => pictured(kind, key, content)));
+  return [...usual, ...all.filter((field) => !usual.some(({ kind, key }) => kind === field.kind && key === field.key))];
+}
+
+function pictured(kind: Kind, key: string, content: Scalar | readonly Scalar[]): FieldPicture {
+  const all: readonly Scalar[] = [content].flat();
+  // Two people who wrote the same value have nothing to choose from.
+  const shown = kind === 'value' ? [...new Set(all)] : all;
+  return { kind, key, shown: shown.slice(0, MAX_ITEMS_SHOWN), more: Math.max(0, shown.length - MAX_ITEMS_SHOWN) };
+}
+
+export function ledgerPicture(
+  { counts, entries }: Ledger,
+  fate: Fate,
+  self: NodeId,
+  nameOf: (node: NodeId) => string,
+): LedgerPicture {
+  const fitting = entries.filter((entry) => entry.fate === fate).reverse();
+  const lines = fitting.slice(0, MAX_LEDGER_LINES).map((entry) => {
+    const { intent } = entry;
+    return {
+      intent: idOf(intent),
+      key: intent.deed.key,
+      sentence: sentence(entry, nameOf, timeOf),
+      mine: intent.author.node === self,
+    };
+  });
+  return { counts, lines, moreLines: fitting.length - lines.length };
+}
+
+/** Local time: '10:42:07'. */
+function timeOf(wall: Milliseconds): string {
+  return new Date(wall).toTimeString().slice(0, 8);
+}

@@ -1,0 +1,96 @@
+<script lang="ts">
+  import type { SomeChoices } from '#src/room/choices.ts';
+  import ClassBoard from '../board/ClassBoard.svelte';
+  import { simulatedEdits } from '../board/simulated-edits.ts';
+  import type { ClassSnapshot } from '../session/class-view.svelte.ts';
+  import type { TeacherActions, TeacherSnapshot } from '../session/snapshots.ts';
+  import Button from '../ui/Button.svelte';
+  import ConfirmButton from '../ui/ConfirmButton.svelte';
+  import { PRESETS } from './presets.ts';
+  import type { TeacherDesk } from './teacher-desk.svelte.ts';
+
+  /** The class's board on the projector, with all that the teacher needs for it. */
+  interface Props {
+    seen: ClassSnapshot;
+    snapshot: TeacherSnapshot;
+    actions: TeacherActions;
+    desk: TeacherDesk;
+  }
+  const { seen, snapshot, actions, desk }: Props = $props();
+  const { networkTools } = $derived(desk);
+  const { boardOpen, boardEdition } = $derived(snapshot.network.choices);
+  const offline = $derived(snapshot.server !== 'connected');
+  const isInLab = $derived(snapshot.lesson !== null);
+  const cannotSplit = $derived(offline || snapshot.nodes.length < 2);
+  const classmates = $derived(
+    snapshot.nodes.filter(({ isClassmate, state }) => isClassmate && state !== 'crashed' && state !== 'paused'),
+  );
+  let turn = 0;
+
+  async function choose(choices: SomeChoices): Promise<void> {
+    networkTools.problem = await actions.change({ do: 'choose', choices });
+  }
+
+  /** The first and the last by name, who are on different sides of a clean cut. Then their neighbours, and so on. */
+  function letThemWrite(): void {
+    const writers = new Set([
+      classmates.at(turn % classmates.length)!,
+      classmates.at(-1 - (turn % classmates.length))!,
+    ]);
+    const steps = [...writers].map(
+      ({ id }, nth) => ({ do: 'act', act: { do: 'edit', id, deeds: simulatedEdits(2 * turn + nth) } }) as const,
+    );
+    turn += 1;
+    void networkTools.do(steps);
+  }
+
+  const hint = $derived(
+    boardOpen || isInLab
+      ? 'Write something on your phones. Then split the class, go on writing on both sides, and heal it.'
+      : 'Put it on the phones, and everybody can write.',
+  );
+</script>
+
+<div class="stage">
+  <div class="beside wrap" role="toolbar" aria-label="Tools for the board">
+    {#if !boardOpen && !isInLab}
+      <Button look="main" disabled={offline} onclick={() => void choose({ boardOpen: true })}
+        >Put it on the phones</Button
+      >
+    {/if}
+    <Button disabled={cannotSplit} onclick={() => networkTools.apply(PRESETS.find(({ id }) => id === 'clean-cut')!)}
+      >Split in two</Button
+    >
+    <Button disabled={cannotSplit} title="Draw a wall (W)" onclick={() => desk.hold('wall')}>Draw a wall</Button>
+    <Button disabled={offline} title="Heal all links (H)" onclick={() => void networkTools.heal()}>Heal</Button>
+    {#if classmates.length > 0}<Button onclick={letThemWrite}>Let simulated students write</Button>{/if}
+    {#if !isInLab}
+      <ConfirmButton
+        label="New board"
+        question="This wipes the board on every phone."
+        confirm="Wipe it"
+        disabled={offline}
+        onconfirm={() => void choose({ boardEdition: boardEdition + 1 })}
+      />
+    {/if}
+    {#if boardOpen}
+      <Button
+        look="plain"
+        disabled={offline}
+        onclick={() => void choose({ boardOpen: false }).then(() => desk.look(null))}>Take it away</Button
+      >
+    {/if}
+  </div>
+  {#if networkTools.problem}<p class="alarm" role="alert">{networkTools.problem}</p>{/if}
+  <ClassBoard {seen} edition={boardEdition} {hint} />
+</div>
+
+<style>
+  .stage {
+    display: flex;
+    flex-direction: column;
+    gap: var(--gap-3);
+    min-height: 100%;
+    padding: var(--gap-3) clamp(var(--gap-4), 2.5 * var(--vw), 40px) var(--gap-4);
+  }
+</style>

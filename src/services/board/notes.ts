@@ -1,0 +1,91 @@
+import * as v from 'valibot';
+import {
+  actionSchema,
+  idOf,
+  integer,
+  keyOf,
+  MAX_INTENTS,
+  MAX_REPLICAS,
+  replicaOf,
+  replicaSchema,
+  type Intent,
+  type ReplicaKey,
+  type Seen,
+} from '../../merge/intent.ts';
+import type { NoteDetail } from '../../trace/state-notes.ts';
+import type { NoteEvent } from '../../trace/trace-index.ts';
+import type { Milliseconds } from '../../vocabulary.ts';
+import { editionSchema } from './edit.ts';
+
+/**
+ * What a node tells observers about its board: each of its own edits (`edit`), and which edits it has (`has`). It only
+ * speaks of itself, so no signature is needed, and no node can put words into another's mouth.
+ */
+
+/** What one node can make an observer replay, on one board. Far more than anybody writes in a lesson. */
+export const NODE_LIMITS = { edits: 3_000, letters: 30_000, fields: 16 };
+
+export type BoardNote = { readonly edition: number } & (
+  { readonly intent: Intent; readonly madeAt: Milliseconds } | { readonly seen: Seen }
+);
+
+/** @param agoMs 0, unless it repeats an old edit for a page that has just begun to watch */
+export function editDetail(edition: number, intent: Intent, agoMs: Milliseconds): NoteDetail {
+  const { author, number, wall, deed, seen } = intent;
+  return {
+    intent: idOf(intent),
+    edition,
+    life: author.life,
+    number,
+    wall,
+    agoMs,
+    deed: JSON.stringify(deed),
+    seen: seenText(seen),
+  };
+}
+
+export function hasDetail(edition: number, seen: Seen): NoteDetail {
+  return { edition, seen: seenText(seen) };
+}
+
+function seenText(seen: Seen): string {
+  return JSON.stringify(Array.from(seen, ([key, count]) => [replicaOf(key).node, replicaOf(key).life, count]));
+}
+
+const { node, life } = replicaSchema.entries;
+const count = integer(1, MAX_INTENTS);
+
+const seenSchema = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.array(v.tuple([node, life, count])),
+  v.maxLength(MAX_REPLICAS),
+  v.transform(
+    (counts) => new Map<ReplicaKey, number>(counts.map(([node, life, count]) => [keyOf({ node, life }), count])),
+  ),
+);
+
+const hasSchema = v.object({ edition: editionSchema, seen: seenSchema });
+
+const editSchema = v.object({
+  ...hasSchema.entries,
+  life,
+  number: count,
+  wall: v.pipe(v.number(), v.finite()),
+  agoMs: v.pipe(v.number(), v.finite(), v.minValue(0)),
+  deed: v.pipe(v.string(), v.parseJson(), actionSchema),
+});
+
+/** Null for other notes, for damaged ones, and for those of recordings from before edits were noted whole. */
+export function readBoardNote({ protocol, kind, detail, node, at }: NoteEvent): BoardNote | null {
+  if (protocol !== 'board') return null;
+  if (kind === 'has') {
+    const has = v.safeParse(hasSchema, detail);
+    return has.success ? has.output : null;
+  }
+  const edit = kind === 'edit' ? v.safeParse(editSchema, detail) : null;
+  if (!edit?.success) return null;
+  const { edition, life, number, wall, agoMs, deed, seen } = edit.output;
+  const author = { node, life };
+  return { edition, madeAt: at - agoMs, intent: { author, number, wall, deed, seen: seen.set(keyOf(author), number) } };
+}

@@ -1,0 +1,267 @@
+import {
+  fieldOf,
+  idOf,
+  keyOf,
+  knows,
+  type Intent,
+  type IntentId,
+  type ReplicaKey,
+  type Seen,
+} from '../../merge/intent.ts';
+import type { NoteEvent } from '../../trace/trace-index.ts';
+import type { Milliseconds, NodeId } from '../../vocabulary.ts';
+import { NODE_LIMITS, readBoardNote, type BoardNote } from './notes.ts';
+
+/**
+ * The class's board as an observer knows it from the nodes' notes, live or from a recording. Notes can come in any
+ * order, twice, or not at all. README.md has WATCHED-1 to WATCHED-5.
+ */
+
+/** An edit that hasn't reached a node after this long was kept from it. Notes take a part of this time, too. */
+export const KEPT_AWAY_MS: Milliseconds = 1_500;
+
+/** After a split, a node may need several steps to get everything, and all nodes get it within this time. */
+const MERGE_TAKES_MS: Milliseconds = 5_000;
+
+/** Of each node. Beyond them, an observer forgets the oldest. */
+const MAX_HOLDINGS = 20_000;
+
+/** Of each node. A lesson has a few dozen boards at most. */
+const MAX_EDITIONS = 200;
+
+interface NotedEdit {
+  readonly intent: Intent;
+  readonly madeAt: Milliseconds;
+}
+
+interface Holding {
+  readonly at: Milliseconds;
+  readonly seen: Seen;
+}
+
+/** Nodes that could reach each other, and the edits that they had. */
+export interface Side {
+  readonly nodes: readonly NodeId[];
+  readonly seen: Seen;
+}
+
+export interface Merge {
+  readonly at: Milliseconds;
+  /** At least two, just before they met. Each had edits that another lacked. */
+  readonly sides: readonly Side[];
+}
+
+export class WatchedBoards {
+  private readonly editions = new Map<number, WatchedBoard>();
+  /** When each node first spoke of each edition. */
+  private readonly firstNotes = new Map<NodeId, Map<number, Milliseconds>>();
+
+  add(event: NoteEvent): void {
+    const note = readBoardNote(event);
+    if (note === null) return;
+    const firsts = this.firstNotes.get(event.node) ?? new Map<number, Milliseconds>();
+    if (!firsts.has(note.edition) && firsts.size >= MAX_EDITIONS) return;
+    this.firstNotes.set(event.node, firsts.set(note.edition, Math.min(event.at, firsts.get(note.edition) ?? Infinity)));
+    this.edition(note.edition).add(event.node, event.at, note);
+  }
+
+  edition(number: number): WatchedBoard {
+    const board = this.editions.get(number) ?? new WatchedBoard();
+    this.editions.set(number, board);
+    return board;
+  }
+
+  /** The edition that most nodes had by then, for a recording, which lacks the room's document. Null if none had one. */
+  editionAt(time: Milliseconds): number | null {
+    const votes = new Map<number, number>();
+    for (const firsts of this.firstNotes.values()) {
+      const had = [...firsts].flatMap(([edition, at]) => (at <= time ? edition : []));
+      if (had.length > 0) votes.set(Math.max(...had), (votes.get(Math.max(...had)) ?? 0) + 1);
+    }
+    return [...votes].sort(([a, votesA], [b, votesB]) => votesB - votesA || b - a)[0]?.[0] ?? null;
+  }
+}
+
+export class WatchedBoard {
+  private readonly noted = new Map<IntentId, NotedEdit>();
+  private readonly holdings = new Map<NodeId, Holding[]>();
+  private readonly written = new Map<NodeId, { edits: NotedEdit[]; letters: number; readonly fields: Set<string> }>();
+  private order = new CausalOrder([]);
+
+  add(node: NodeId, at: Milliseconds, note: BoardNote): void {
+    if ('seen' in note) {
+      const holdings = this.holdings.get(node) ?? [];
+      holdings.splice(holdings.findLastIndex((other) => other.at <= at) + 1, 0, { at, seen: note.seen });
+      if (holdings.length > MAX_HOLDINGS) holdings.shift();
+      this.holdings.set(node, holdings);
+    } else if (!this.noted.has(idOf(note.intent)) && this.admits(node, note)) {
+      this.noted.set(idOf(note.intent), note);
+      if (!this.order.add(note)) this.order = new CausalOrder([...this.noted.values()]);
+    }
+  }
+
+  /** In causal order. It's the same array, and only grows, until an edit comes that was given up. */
+  intents(now: Milliseconds): readonly Intent[] {
+    return this.order.settle(now);
+  }
+
+  /** The edits that any of these nodes had by then. */
+  seenBy(nodes: readonly NodeId[], time: Milliseconds): Seen {
+    const seen = new Map<ReplicaKey, number>();
+    for (const node of nodes) {
+      raise(seen, this.holdings.get(node)?.findLast(({ at }) => at <= time)?.seen);
+      // An edit is noted at once, and a holding a moment later.
+      raise(seen, this.written.get(node)?.edits.findLast(({ madeAt }) => madeAt <= time)?.intent.seen);
+    }
+    return seen;
+  }
+
+  /** How many edits most of these nodes have had for a while, but this observer was never told of. */
+  untold(nodes: readonly NodeId[], time: Milliseconds): number {
+    const counts = nodes.map((node) => {
+      const seen = this.seenBy([node], time - KEPT_AWAY_MS);
+      return sizeOf(seen) - [...this.noted.values()].filter(({ intent }) => knows(seen, intent)).length;
+    });
+    return counts.sort((a, b) => a - b)[(counts.length - 1) >> 1] ?? 0;
+  }
+
+  /** When the latest edit was made that `seen` has and `other` lacks. */
+  latestBeyond(seen: Seen, other: Seen): Milliseconds {
+    let latest = -Infinity;
+    for (const { intent, madeAt } of this.noted.values())
+      if (knows(seen, intent) && !knows(other, intent)) latest = Math.max(latest, madeAt);
+    return latest;
+  }
+
+  /**
+   * The latest time that nodes got edits which had been kept from them, in both directions. It needs no knowledge of
+   * links, so it finds a wall, a pulled plug and a very slow link alike.
+   */
+  lastMerge(time: Milliseconds): Merge | null {
+    const catchUps = [...this.holdings].flatMap(([node, holdings]) =>
+      holdings.flatMap(({ at, seen }, nth) => {
+        // Nothing was kept from a node that has only just come.
+        const before = holdings[nth - 1]?.seen;
+        const authors = before && at <= time ? this.authorsKeptAway(before, seen, at) : [];
+        return authors.length > 0 ? [{ node, at, authors, before: before! }] : [];
+      }),
+    );
+    catchUps.sort((a, b) => a.at - b.at);
+    while (catchUps.length > 0) {
+      const first = catchUps.findLastIndex(({ at }, nth) => nth === 0 || at - catchUps[nth - 1]!.at > MERGE_TAKES_MS);
+      const together = catchUps.splice(first);
+      const sides = sidesOf(together);
+      const lacksOf = (one: Side, other: Side) =>
+        [...other.seen].some(([key, count]) => count > (one.seen.get(key) ?? 0));
+      const writers = sides.filter((one) => sides.some((other) => lacksOf(one, other) && lacksOf(other, one)));
+      if (writers.length > 1) return { at: together.at(-1)!.at, sides: writers };
+    }
+    return null;
+  }
+
+  private authorsKeptAway(before: Seen, after: Seen, at: Milliseconds): NodeId[] {
+    return [...after].flatMap(([key, count]) => {
+      const had = before.get(key) ?? 0;
+      const oldest = count > had ? this.noted.get(`${key}/${had + 1}` as IntentId) : undefined;
+      return oldest && at - oldest.madeAt > KEPT_AWAY_MS ? oldest.intent.author.node : [];
+    });
+  }
+
+  private admits(node: NodeId, edit: NotedEdit): boolean {
+    const { deed } = edit.intent;
+    const written = this.written.get(node) ?? { edits: [], letters: 0, fields: new Set<string>() };
+    const letters = written.letters + (deed.do === 'type' ? deed.text.length : 0);
+    const hasField = written.fields.has(fieldOf(deed)) || written.fields.size < NODE_LIMITS.fields;
+    if (written.edits.length >= NODE_LIMITS.edits || letters > NODE_LIMITS.letters || !hasField) return false;
+    written.edits.splice(written.edits.findLastIndex(({ madeAt }) => madeAt <= edit.madeAt) + 1, 0, edit);
+    written.letters = letters;
+    written.fields.add(fieldOf(deed));
+    this.written.set(node, written);
+    return true;
+  }
+}
+
+interface CatchUp {
+  readonly node: NodeId;
+  /** Whose edits it got. */
+  readonly authors: readonly NodeId[];
+  readonly before: Seen;
+}
+
+/** Nodes were on one side if the same authors were kept from them. @param catchUps sorted by time */
+function sidesOf(catchUps: readonly CatchUp[]): Side[] {
+  const sides = new Map<string, { nodes: NodeId[]; seen: Map<ReplicaKey, number> }>();
+  for (const node of new Set(catchUps.map((each) => each.node))) {
+    const own = catchUps.filter((each) => each.node === node);
+    const authors = [...new Set(own.flatMap((each) => each.authors))].sort().join();
+    const side = sides.get(authors) ?? { nodes: [], seen: new Map<ReplicaKey, number>() };
+    side.nodes.push(node);
+    raise(side.seen, own[0]!.before);
+    sides.set(authors, side);
+  }
+  return [...sides.values()];
+}
+
+/** Puts edits behind those that their authors had seen. An edit waits for these for a while, and then goes without. */
+class CausalOrder {
+  private waiting: NotedEdit[];
+  private readonly ordered: Intent[] = [];
+  /** By author: its ordered edits, with rising numbers. */
+  private readonly byAuthor = new Map<ReplicaKey, Intent[]>();
+  /** Edits that went without something. */
+  private readonly impatient: NotedEdit[] = [];
+
+  constructor(edits: NotedEdit[]) {
+    this.waiting = edits;
+  }
+
+  /** False if it's too late, because an edit that had seen this one has gone without it. */
+  add(edit: NotedEdit): boolean {
+    // Nobody can have seen an edit before it was made, whatever they claim.
+    const wasSeenBy = ({ intent, madeAt }: NotedEdit) =>
+      knows(intent.seen, edit.intent) && edit.madeAt < madeAt + KEPT_AWAY_MS;
+    if (this.impatient.some(wasSeenBy)) return false;
+    this.waiting.push(edit);
+    return true;
+  }
+
+  settle(now: Milliseconds): readonly Intent[] {
+    // An author has seen more edits at a later one, so this is a causal order.
+    this.waiting.sort((a, b) => sizeOf(a.intent.seen) - sizeOf(b.intent.seen));
+    this.waiting = this.waiting.filter((edit) => {
+      const { author, seen } = edit.intent;
+      const isReady = [...seen].every(([key, count]) => count - Number(key === keyOf(author)) <= this.countOf(key));
+      if (!isReady && now < edit.madeAt + KEPT_AWAY_MS) return true;
+      if (!isReady) this.impatient.push(edit);
+      this.append(edit.intent);
+      return false;
+    });
+    return this.ordered;
+  }
+
+  /** Whatever it claims, the edit has seen only edits that are here, and with each of them all that that one had seen. */
+  private append(intent: Intent): void {
+    const own = keyOf(intent.author);
+    if (intent.number <= this.countOf(own)) return;
+    const seen = new Map<ReplicaKey, number>();
+    for (const [key, count] of intent.seen)
+      raise(seen, this.byAuthor.get(key)?.findLast(({ number }) => number <= count)?.seen);
+    const sound = { ...intent, seen: seen.set(own, intent.number) };
+    this.ordered.push(sound);
+    const earlier = this.byAuthor.get(own) ?? [];
+    earlier.push(sound);
+    this.byAuthor.set(own, earlier);
+  }
+
+  private countOf(key: ReplicaKey): number {
+    return this.byAuthor.get(key)?.at(-1)?.number ?? 0;
+  }
+}
+
+function raise(seen: Map<ReplicaKey, number>, other: Seen | undefined): void {
+  for (const [key, count] of other ?? []) seen.set(key, Math.max(count, seen.get(key) ?? 0));
+}
+
+function sizeOf(seen: Seen): number {
+  return [...seen.values()].reduce((sum, count) => sum + count, 0);
+}

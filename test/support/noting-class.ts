@@ -1,0 +1,40 @@
+import { OUR_ENGINES } from '#src/merge/engines.ts';
+import type { BoardAction } from '#src/merge/intent.ts';
+import { boardOf, type Board } from '#src/services/board/board.ts';
+import { WatchedBoards } from '#src/services/board/watched.ts';
+import type { NoteEvent } from '#src/trace/trace-index.ts';
+import { RankedClass } from './ranked-class.ts';
+
+/** Real boards in virtual time, which note what they have as tabs do. */
+export class NotingClass extends RankedClass<Board> {
+  constructor(nodes: number) {
+    super({ nodes, protocols: (node) => node.add(boardOf(OUR_ENGINES)) });
+    this.pass(400);
+  }
+
+  pass(ms: number): void {
+    for (let left = ms; left > 0; left -= 400) {
+      this.runFor(400);
+      for (const rank of this.ranks) this.step(rank, (board) => board.noteHolding());
+    }
+  }
+
+  write(rank: number, deed: BoardAction): void {
+    this.step(rank, (board) => board.edit(deed));
+    this.pass(400);
+  }
+
+  get boardNotes(): NoteEvent[] {
+    return this.events.filter((event) => event.type === 'note');
+  }
+
+  watched(notes = this.boardNotes): WatchedBoards {
+    const boards = new WatchedBoards();
+    for (const note of notes) {
+      boards.add(note);
+      // As a page does, which draws between the notes.
+      boards.edition(0).intents(this.time.now());
+    }
+    return boards;
+  }
+}
