@@ -1,7 +1,9 @@
 import { readdirSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Bar, Row, Section } from '../bench/section.ts';
-import { runCommand, UsageError } from '#cli/usage.ts';
+import { runCommand, UsageError, wholeNumber } from '#cli/usage.ts';
+import { MAX_INTENTS } from '#src/merge/intent.ts';
 
 /** Every `*.bench.ts` is a section, and prints a table. The exit code is 1 if a bar was missed. */
 
@@ -9,30 +11,57 @@ const FOLDER = new URL('../bench/', import.meta.url);
 const SUFFIX = '.bench.ts';
 const SECTIONS = readdirSync(FOLDER).flatMap((file) => (file.endsWith(SUFFIX) ? file.slice(0, -SUFFIX.length) : []));
 
-const USAGE = `npm run bench -- [SECTION…] [--json FILE]\n\nSections: ${SECTIONS.join(', ')}`;
+const USAGE = `npm run bench -- [SECTION…] [--json FILE]
+npm run bench -- traces FILE [--only NAME,…] [--first COUNT] [--json FILE]
+
+Sections: ${SECTIONS.join(', ')}
+
+‘traces’ replays an editing trace (.json or .json.gz) from github.com/josephg/editing-traces, which takes minutes.
+--only chooses among the engines and ‘board’, and --first stops after so many transactions.`;
 
 await runCommand(async () => {
   const { positionals, values } = parseArgs({
     allowPositionals: true,
-    options: { json: { type: 'string' }, help: { type: 'boolean' } },
+    options: {
+      json: { type: 'string' },
+      only: { type: 'string' },
+      first: { type: 'string' },
+      help: { type: 'boolean' },
+    },
   });
   if (values.help) {
     console.log(USAGE);
     return 0;
   }
-  const unknown = positionals.find((name) => !SECTIONS.includes(name));
+  const isTrace = positionals[0] === 'traces';
+  const names = isTrace ? ['traces'] : positionals.length === 0 ? SECTIONS : positionals;
+  const unknown = names.find((name) => !isTrace && !SECTIONS.includes(name));
   if (unknown !== undefined) throw new UsageError(`There is no section ${unknown}.\n\n${USAGE}`);
 
   const results: { [section: string]: Row[] } = {};
-  for (const name of positionals.length === 0 ? SECTIONS : positionals) {
+  for (const name of names) {
     console.log(`\n${name} …`);
-    const section = (await import(new URL(name + SUFFIX, FOLDER).href)) as Section;
-    results[name] = await section.run(console.log);
+    results[name] = await (isTrace ? runTrace(positionals.slice(1), values) : runSection(name));
     console.log(table(results[name]));
   }
   if (values.json !== undefined) writeFileSync(values.json, `${JSON.stringify(results, null, 2)}\n`);
   return Object.values(results).every((rows) => rows.every(({ met }) => met)) ? 0 : 1;
 });
+
+async function runSection(name: string): Promise<Row[]> {
+  const section = (await import(new URL(name + SUFFIX, FOLDER).href)) as Section;
+  return section.run(console.log);
+}
+
+async function runTrace([file, ...others]: readonly string[], options: { only?: string; first?: string }) {
+  if (file === undefined || others.length > 0) throw new UsageError(`Name one trace.\n\n${USAGE}`);
+  const { OURS, readTrace, run } = await import('../bench/traces.ts');
+  const only = options.only?.split(',');
+  if (only?.some((name) => !OURS.has(name))) throw new UsageError(`--only takes ${[...OURS.keys()].join(', ')}.`);
+  const first = options.first === undefined ? undefined : wholeNumber('first', options.first, 1, MAX_INTENTS);
+  // npm runs scripts in the project's root, and says where it was called.
+  return run(readTrace(resolve(process.env['INIT_CWD'] ?? '.', file)), { only, first });
+}
 
 function table(rows: readonly Row[]): string {
   const lines = rows.map(({ figure, value, baseline, empty, unit, ratio, bar, met }) => [
