@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Incarnation, Milliseconds, NodeId } from '../vocabulary.ts';
+import { isNodeId, type Incarnation, type Milliseconds, type NodeId } from '../vocabulary.ts';
 import { nodeIdSchema } from '../wire/signaling-messages.ts';
 
 /**
@@ -157,7 +157,7 @@ const PARTS = /^([^/]+)\/([1-9]\d{0,15})\/([1-9]\d{0,5})$/;
 
 export const intentIdSchema = v.custom<IntentId>((text) => {
   const parts = typeof text === 'string' ? PARTS.exec(text) : null;
-  return parts !== null && v.is(replicaSchema, { node: parts[1], life: Number(parts[2]) });
+  return parts !== null && isNodeId(parts[1]) && Number(parts[2]) <= MAX_WRITING_INCARNATION;
 }, 'not an intent id');
 
 /** The message says why, and what to do. */

@@ -52,6 +52,10 @@ export const OURS = new Map<string, MakeWriter>([
 /** Replayed once before the measurement, so that the compilers have done most of their work. */
 const WARM_UP_TRANSACTIONS = 500;
 
+/** Short replays are noisy, so ours and the baseline take turns until one of these is reached. */
+const MAX_RUNS = 5;
+const ENOUGH_MS = 15_000;
+
 export function readTrace(file: string): Trace {
   try {
     const bytes = readFileSync(file);
@@ -86,16 +90,15 @@ export function run(trace: Trace, { only = [...OURS.keys()], first = Infinity }:
     }
     return seconds;
   };
-  const measured = new Map<Library, number>();
-  const secondsOf = (library: Library): number => {
-    if (!measured.has(library)) measured.set(library, measure(`bare ${library}`, LIBRARIES[library]));
-    return measured.get(library)!;
-  };
   return only.map((name) => {
     const { libraries, bar } = BASELINES[name] ?? { libraries: ['Yjs'], bar: null };
-    const baseline = libraries.reduce((sum, library) => sum + secondsOf(library), 0);
-    const figure = `${name}: bare ${libraries.join(' + ')}, ${transactions.length} transactions`;
-    return compare(figure, 's', { ours: [measure(name, OURS.get(name)!)], baseline: [baseline] }, bar);
+    const times = { ours: [] as number[], baseline: [] as number[] };
+    const startedMs = cpuMs();
+    do {
+      times.baseline.push(libraries.reduce((sum, library) => sum + measure(`bare ${library}`, LIBRARIES[library]), 0));
+      times.ours.push(measure(name, OURS.get(name)!));
+    } while (times.ours.length < MAX_RUNS && cpuMs() - startedMs < ENOUGH_MS);
+    return compare(`${name}: bare ${libraries.join(' + ')}, ${transactions.length} transactions`, 's', times, bar);
   });
 }
 

@@ -44,24 +44,27 @@ function actionsOf([position, erased, typed]: Patch): BoardAction[] {
   return actions;
 }
 
-export function inEngine(name: EngineName): MakeWriter<{ intent: Intent; operation: Operation | null }> {
+export function inEngine(
+  name: EngineName,
+): MakeWriter<{ from: ReplicaKey; intent: Intent; operation: Operation | null }> {
   return (index, wallClock) => {
     const author = { node: testNodeId(index), life: 1 };
     const engine = EVERY_ENGINE[name]({ self: author, wallClock });
+    const self = keyOf(author);
     const seen = new Map<ReplicaKey, number>();
     let number = 0;
     return {
       write: (patches) =>
         patches.flatMap(actionsOf).map((deed) => {
-          seen.set(keyOf(author), ++number);
+          seen.set(self, ++number);
           const intent = { author, number, seen: new Map(seen), wall: wallClock(), deed };
-          return { intent, operation: engine.apply(intent) };
+          return { from: self, intent, operation: engine.apply(intent) };
         }),
       receive: (edits) =>
         engine.together(() => {
-          for (const { intent, operation } of edits) {
+          for (const { from, intent, operation } of edits) {
             if (operation && !engine.receive(intent, operation)) throw new Error(`${name} refused an operation`);
-            seen.set(keyOf(intent.author), intent.number);
+            seen.set(from, intent.number);
           }
         }),
       texts: () => new Map([[name, engine.value().text.get(KEY) ?? '']]),

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { encodeBody } from '../../wire/frame.ts';
 import { atomSchema, compareAtoms, MergeEngine, readerOf, type Atom, type Content, type Operation } from '../engine.ts';
-import { fieldOf, idOf, knowsId, type Intent, type Kind } from '../intent.ts';
+import { fieldOf, idOf, knowsId, type Intent, type Kind, type Seen } from '../intent.ts';
 import type { Piece } from '../whole.ts';
 import { Sequence, settle } from './sequence.ts';
 
@@ -49,7 +49,7 @@ export class CrdtEngine extends MergeEngine {
   }
 
   override get tombstones(): number {
-    return [...this.sequences.values()].reduce((sum, { all, visible }) => sum + all.length - visible.length, 0);
+    return [...this.sequences.values()].reduce((sum, { all, length }) => sum + all.length - length, 0);
   }
 
   protected override make(intent: Intent): Operation | null {
@@ -76,12 +76,12 @@ export class CrdtEngine extends MergeEngine {
       case 'erase':
       case 'drop': {
         const count = deed.do === 'erase' ? deed.count : 1;
-        const gone = sequence.visible.slice(deed.position, deed.position + count);
+        const gone = sequence.slice(deed.position, deed.position + count);
         return gone.length === 0 ? null : { from: gone[0]!.id, to: gone.at(-1)!.id };
       }
       case 'move': {
         const { from, to } = deed;
-        const item = sequence.visible[from];
+        const [item] = sequence.slice(from, from + 1);
         // The position after the item is removed.
         return item ? { from: item.id, place: sequence.placeAt(to > from ? to + 1 : to) } : null;
       }
@@ -93,13 +93,15 @@ export class CrdtEngine extends MergeEngine {
   /** Returns false if it refers to something that its author can't have seen. */
   private perform(intent: Intent, { place, from, to }: Change): boolean {
     const { deed, seen } = intent;
-    const [id, field] = [idOf(intent), fieldOf(deed)];
+    const id = idOf(intent);
+    const field = fieldOf(deed);
     const known = this.pieces.get(field) ?? [];
     const sequence = this.sequenceOf(field);
     // Another node may or may not have such an edit yet, so the result would depend on the order of arrival.
-    if ([place?.parent, from, to].some((atom) => atom && !knowsId(seen, atom.intent))) return false;
+    if (isUnseen(place?.parent, seen) || isUnseen(from, seen) || isUnseen(to, seen)) return false;
     if (place && !sequence.has(place)) return false;
-    const [first, last] = [from, to].map((atom) => atom && sequence.find(atom));
+    const first = from && sequence.find(from);
+    const last = to && sequence.find(to);
     switch (deed.do) {
       // A multi-value register keeps all concurrent values.
       case 'set':
@@ -142,8 +144,11 @@ export class CrdtEngine extends MergeEngine {
   }
 
   private sequenceOf(field: string): Sequence {
-    const sequence = this.sequences.get(field) ?? new Sequence();
-    this.sequences.set(field, sequence);
-    return sequence;
+    if (!this.sequences.has(field)) this.sequences.set(field, new Sequence());
+    return this.sequences.get(field)!;
   }
+}
+
+function isUnseen(atom: Atom | null | undefined, seen: Seen): boolean {
+  return !!atom && !knowsId(seen, atom.intent);
 }

@@ -20,9 +20,23 @@ export interface Element {
   /** The present places of the item, if it has ever moved. All its elements share this. */
   item: { places: readonly Element[] } | null;
   /** Both sorted by id. */
-  readonly lefts: Element[];
-  readonly rights: Element[];
+  lefts: readonly Element[];
+  rights: readonly Element[];
+  block: Block;
 }
+
+/** Shared by all elements without children on a side, because a text has an element for every letter. */
+const NONE: readonly Element[] = [];
+
+/** Elements that follow each other. A search for a position skips whole blocks, so it never reads a whole text. */
+interface Block {
+  readonly elements: Element[];
+  /** How many of them are visible. */
+  visible: number;
+}
+
+/** An edit goes through the list of blocks and through one block. In a text of ten pages, they're about equally long. */
+const MAX_BLOCK_LENGTH = 128;
 
 /**
  * Fugue (Weidner and Kleppmann, 2023): the elements are nodes of a tree, and the sequence is the
@@ -37,18 +51,42 @@ export interface Element {
  * must come in causal order, each once.
  */
 export class Sequence {
-  private readonly root: Pick<Element, Side> = { lefts: [], rights: [] };
-  /** The tree from left to right. */
-  private readonly elements: Element[] = [];
+  private readonly root: Pick<Element, Side> = { lefts: NONE, rights: NONE };
+  /** The tree from left to right. Only an empty sequence has an empty block. */
+  private readonly blocks: Block[] = [{ elements: [], visible: 0 }];
   private readonly byIntent = new Map<IntentId, readonly Element[]>();
 
   /** Includes hidden ones. */
   get all(): readonly Element[] {
-    return this.elements;
+    return this.blocks.flatMap(({ elements }) => elements);
   }
 
   get visible(): readonly Element[] {
-    return this.elements.filter(({ isVisible }) => isVisible);
+    return this.slice(0, Infinity);
+  }
+
+  /** How many elements are visible. */
+  get length(): number {
+    return this.blocks.reduce((sum, { visible }) => sum + visible, 0);
+  }
+
+  /** The visible elements from one position up to another, as in an array. */
+  slice(from: number, to: number): Element[] {
+    const found: Element[] = [];
+    let position = 0;
+    for (const { elements, visible } of this.blocks) {
+      if (position >= to) break;
+      if (visible === 0 || position + visible <= from) {
+        position += visible;
+        continue;
+      }
+      for (const element of elements) {
+        if (!element.isVisible) continue;
+        if (from <= position && position < to) found.push(element);
+        position += 1;
+      }
+    }
+    return found;
   }
 
   find({ intent, index }: Atom): Element | undefined {
@@ -58,14 +96,22 @@ export class Sequence {
   /** Includes hidden ones. */
   between(first: Element, last: Element): readonly Element[] {
     if (first === last) return [first];
-    return this.elements.slice(this.elements.indexOf(first), this.elements.indexOf(last) + 1);
+    const blocks = this.blocks.slice(this.blocks.indexOf(first.block), this.blocks.indexOf(last.block) + 1);
+    return blocks.flatMap((block) =>
+      block.elements.slice(
+        block === first.block ? indexOf(first) : 0,
+        block === last.block ? indexOf(last) + 1 : Infinity,
+      ),
+    );
   }
 
   /** The place for inserting at a visible position. Past the end means the end. */
   placeAt(position: number): Place {
-    const before = this.visible.slice(0, position).at(-1);
+    const [before] = this.slice(position - 1, position);
+    if (!before && position > 0) return this.placeAt(this.length);
     if ((before ?? this.root).rights.length === 0) return { parent: before?.id ?? null, side: 'rights' };
-    const next = this.elements[before === undefined ? 0 : this.elements.indexOf(before) + 1]!;
+    const { block, index } = this.gapAfter(before);
+    const next = block.elements[index] ?? this.blocks[this.blocks.indexOf(block) + 1]!.elements[0]!;
     return { parent: next.id, side: 'lefts' };
   }
 
@@ -75,32 +121,70 @@ export class Sequence {
 
   /** Inserts elements at an existing place, each as the right child of the previous one. */
   insert(intent: IntentId, { parent, side }: Place, contents: readonly string[]): readonly Element[] {
-    const node = parent === null ? this.root : this.find(parent)!;
-    const fresh = contents.map((content, index): Element => {
-      return { id: { intent, index }, content, isVisible: true, item: null, lefts: [], rights: [] };
-    });
-    for (const [i, element] of fresh.slice(1).entries()) fresh[i]!.rights.push(element);
-    this.byIntent.set(intent, fresh);
-
-    const siblings = node[side];
-    const later = siblings.findIndex(({ id }) => compareAtoms(id, fresh[0]!.id) > 0);
+    const node = parent === null ? undefined : this.find(parent)!;
+    const siblings = (node ?? this.root)[side];
+    const later = siblings.findIndex(({ id }) => compareAtoms(id, { intent, index: 0 }) > 0);
     const at = later === -1 ? siblings.length : later;
-    this.elements.splice(this.indexOfChild(node, side, at), 0, ...fresh);
-    siblings.splice(at, 0, fresh[0]!);
+    const { block, index } = this.gapOfChild(node, side, at > 0 ? siblings[at - 1] : undefined);
+
+    const fresh = contents.map((content, index): Element => {
+      return { id: { intent, index }, content, isVisible: true, item: null, lefts: NONE, rights: NONE, block };
+    });
+    for (let i = 1; i < fresh.length; i++) fresh[i - 1]!.rights = [fresh[i]!];
+    this.byIntent.set(intent, fresh);
+    (node ?? this.root)[side] = siblings.toSpliced(at, 0, fresh[0]!);
+    block.elements.splice(index, 0, ...fresh);
+    block.visible += fresh.length;
+    while (block.elements.length > MAX_BLOCK_LENGTH) this.split(block);
     return fresh;
   }
 
-  /** The index in the sequence for a new child, the `at`th on its side. */
-  private indexOfChild(parent: Pick<Element, Side>, side: Side, at: number): number {
-    // The root isn't in the list, so its index is -1, and the first place after it is 0.
-    const indexOf = (element: object) => this.elements.indexOf(element as Element);
-    if (at > 0) return indexOf(outermost(parent[side][at - 1]!, 'rights')) + 1;
-    return side === 'rights' ? indexOf(parent) + 1 : indexOf(outermost(parent, 'lefts'));
+  /**
+   * Where a new child goes in the sequence.
+   *
+   * @param parent undefined for the root
+   * @param sibling the child before it on its side, if there is one
+   */
+  private gapOfChild(parent: Element | undefined, side: Side, sibling: Element | undefined): Gap {
+    if (sibling) return this.gapAfter(outermost(sibling, 'rights'));
+    if (!parent || side === 'rights') return this.gapAfter(parent);
+    const next = outermost(parent, 'lefts');
+    return { block: next.block, index: indexOf(next) };
+  }
+
+  /** Without an element, it's the beginning of the sequence. */
+  private gapAfter(element: Element | undefined): Gap {
+    return element ? { block: element.block, index: indexOf(element) + 1 } : { block: this.blocks[0]!, index: 0 };
+  }
+
+  /** Moves the end of a block into a new one. */
+  private split(block: Block): void {
+    const elements = block.elements.splice(-MAX_BLOCK_LENGTH / 2);
+    const next = { elements, visible: elements.filter(({ isVisible }) => isVisible).length };
+    for (const element of elements) element.block = next;
+    block.visible -= next.visible;
+    this.blocks.splice(this.blocks.indexOf(block) + 1, 0, next);
   }
 }
 
+/** The place before the element with this index, or the end of the block. */
+interface Gap {
+  readonly block: Block;
+  readonly index: number;
+}
+
+/** In its block. */
+function indexOf(element: Element): number {
+  return element.block.elements.indexOf(element);
+}
+
+function setVisible(element: Element, isVisible: boolean): void {
+  element.block.visible += Number(isVisible) - Number(element.isVisible);
+  element.isVisible = isVisible;
+}
+
 /** The first or last element of this subtree, in the order of the sequence. */
-function outermost(node: Pick<Element, Side>, side: Side): object {
+function outermost(node: Element, side: Side): Element {
   let outer = node;
   for (;;) {
     const next = outer[side].at(side === 'lefts' ? 0 : -1);
@@ -115,14 +199,15 @@ function outermost(node: Pick<Element, Side>, side: Side): object {
  * register. A change only removes the places that its author had seen, so an item that is moved at
  * the same time stays. Of several places, people see the last.
  */
-export function settle(element: Element, seen: Seen, fresh: readonly Element[] = []): void {
+export function settle(element: Element, seen: Seen, fresh = NONE): void {
   const item = element.item ?? { places: [element] };
+  if (item.places.length === 0 && fresh.length === 0) return;
   const unseen = item.places.filter(({ id }) => !knowsId(seen, id.intent));
   for (const place of [...item.places, ...fresh]) {
-    place.isVisible = false;
+    setVisible(place, false);
     place.item = item;
   }
   item.places = [...unseen, ...fresh].sort((a, b) => compareAtoms(a.id, b.id));
   const shown = item.places.at(-1);
-  if (shown) shown.isVisible = true;
+  if (shown) setVisible(shown, true);
 }
