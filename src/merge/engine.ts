@@ -18,7 +18,7 @@ import {
 /**
  * The contract of a merge engine: one replica of the board, with one rule for concurrent edits. The
  * log gives it each edit once, after everything its author had seen. All engines pass one suite
- * (`test/compliance/merge-engine.ts`). README.md has MERGE-1 to MERGE-7.
+ * (`test/compliance/merge-engine.ts`). README.md has MERGE-1 to MERGE-8.
  */
 
 /** Every node's board has these. */
@@ -68,6 +68,30 @@ export function atomKey({ intent, index }: Atom): string {
   return `${intent} ${index}`;
 }
 
+/** Those of `had` that aren't among `has`, in their order. */
+export function missingFrom<Item extends Atom>(has: readonly Atom[], had: readonly Item[]): Item[] {
+  // An edit leaves most of a long text alone, and comparing objects is quick.
+  const same = new Set(has);
+  const changed = had.filter((atom) => !same.has(atom));
+  const here = new Set(changed.length > 0 ? has.map(atomKey) : []);
+  return changed.filter((atom) => !here.has(atomKey(atom)));
+}
+
+/**
+ * How a field has changed. An atom that is in both lists has stayed, so all atoms before and all atoms after are always
+ * a correct answer, but a slow one.
+ */
+export interface Difference<Item extends Atom = Atom> {
+  /** In the order that they had on the board. */
+  readonly removed: readonly Item[];
+  readonly added: readonly Item[];
+}
+
+/** What a local edit has done. */
+export interface Outcome extends Difference {
+  readonly operation: Operation | null;
+}
+
 /** What a field consists of now. */
 export interface Content {
   /** All concurrent values, the numbers that a counter adds up, the items, or the parts of a text. */
@@ -108,6 +132,17 @@ export abstract class MergeEngine {
   }
 
   /**
+   * Like `apply`, but also says what the edit added and removed. This lists the whole field twice, so the engines
+   * that run at every keystroke have a quicker way for texts.
+   */
+  applyWithDifference(intent: Intent): Outcome {
+    const atoms = () => this.read(fieldOf(intent.deed), kindOf(intent.deed)).atoms;
+    const removed = atoms();
+    const operation = this.apply(intent);
+    return { operation, removed, added: atoms() };
+  }
+
+  /**
    * Applies another replica's edit. Returns false, without any effect, if this isn't a valid
    * operation of this engine for this intent.
    */
@@ -126,6 +161,26 @@ export abstract class MergeEngine {
     const board = { value: new Map(), counter: new Map(), set: new Map(), text: new Map(), list: new Map() };
     for (const [field, { kind, key }] of this.sorted) board[kind].set(key, shown(kind, this.read(field, kind)));
     return board;
+  }
+
+  /** In UTF-16 units. The engines that run at every keystroke know it without reading the text. */
+  textLength(field: string): number {
+    return this.read(field, 'text').contents.join('').length;
+  }
+
+  /** The size of everything visible: texts, items and values. */
+  get contentBytes(): number {
+    return encodedBytes(this.sorted.map(([field, { kind }]) => this.shownAsText(field, kind)).join(''));
+  }
+
+  /** Only reads the texts if they are long enough to make a difference. */
+  showsMoreThan(bytes: number): boolean {
+    const units = this.sorted.reduce(
+      (sum, [field, { kind }]) =>
+        sum + (kind === 'text' ? this.textLength(field) : this.shownAsText(field, kind).length),
+      0,
+    );
+    return MAX_HEADER_BYTES + MAX_UNIT_BYTES * units > bytes && this.contentBytes > bytes;
   }
 
   conflicts(): readonly Conflict[] {
@@ -164,10 +219,18 @@ export abstract class MergeEngine {
     return [...this.touched].sort(([a], [b]) => (a < b ? -1 : 1));
   }
 
+  private shownAsText(field: string, kind: Kind): string {
+    return [shown(kind, this.read(field, kind))].flat().join('');
+  }
+
   private touch(deed: BoardAction): void {
     this.touched.set(fieldOf(deed), { kind: kindOf(deed), key: deed.key });
   }
 }
+
+/** An encoded string has a header with its length, and then UTF-8 for each of its UTF-16 units. */
+const MAX_HEADER_BYTES = 5;
+const MAX_UNIT_BYTES = 3;
 
 export const NOTHING: Content = { contents: [], atoms: [] };
 
@@ -201,13 +264,11 @@ function isScalar(value: unknown): value is Scalar {
   return value === null || RANKS.includes(typeof value);
 }
 
-/**
- * For libraries that only accept positions that exist. Null if there's nothing to do.
- *
- * @param now the field's content before the edit
- */
-export function fitted(deed: BoardAction, { contents }: Content): BoardAction | null {
-  const { length } = kindOf(deed) === 'text' ? contents.join('') : contents;
+/** For libraries that only accept positions that exist. Null if there's nothing to do. */
+export function fitted(deed: BoardAction, engine: MergeEngine): BoardAction | null {
+  const [field, kind] = [fieldOf(deed), kindOf(deed)];
+  const { contents } = kind === 'set' || kind === 'list' ? engine.read(field, kind) : NOTHING;
+  const length = kind === 'text' ? engine.textLength(field) : contents.length;
   switch (deed.do) {
     case 'remove':
       return contents.includes(deed.item) ? deed : null;
@@ -244,10 +305,4 @@ export function readerOf<Content>(schema: v.GenericSchema<unknown, Content>): (o
     const parsed = v.safeParse(schema, body.value, { abortEarly: true });
     return parsed.success ? parsed.output : null;
   };
-}
-
-/** The size of everything visible: texts, items and values. */
-export function contentBytes({ value, counter, set, text, list }: BoardValue): number {
-  const shown = [value, counter, set, text, list].flatMap((fields) => [...fields.values()].flat());
-  return encodedBytes(shown.join(''));
 }

@@ -2,8 +2,8 @@ import type { Milliseconds } from '../vocabulary.ts';
 import { encodedBytes } from '../wire/frame.ts';
 import { CrdtEngine } from './crdt/crdt-engine.ts';
 import { MAX_OPERATION_BYTES, type Effect } from './effect.ts';
-import { contentBytes, type EngineName, type EngineWorld, type MergeEngine } from './engine.ts';
-import { fieldOf, kindOf, type Intent } from './intent.ts';
+import type { EngineName, EngineWorld, MergeEngine } from './engine.ts';
+import type { Intent } from './intent.ts';
 import { effectOf } from './ledger.ts';
 import { LastWriteWins } from './lww.ts';
 import { Siblings } from './siblings.ts';
@@ -49,19 +49,17 @@ export class BoardEngine {
   }
 
   get contentBytes(): number {
-    return contentBytes(this.engine.value());
+    return this.engine.contentBytes;
   }
 
   apply(intent: Intent): Effect {
-    const atoms = () => this.engine.read(fieldOf(intent.deed), kindOf(intent.deed)).atoms;
-    const before = atoms();
-    const bytes = this.timed(() => this.engine.apply(intent));
+    const { operation: bytes, removed, added } = this.timed(() => this.engine.applyWithDifference(intent));
     if (bytes !== null) {
       if (bytes.length > MAX_OPERATION_BYTES) throw new Error(`an operation of ${bytes.length} bytes`);
       this.edits += 1;
       this.editBytes += this.toldOf(intent, bytes);
     }
-    return { engine: this.name, ...effectOf(intent, bytes, before, atoms()) };
+    return { engine: this.name, ...effectOf(intent, bytes, removed, added) };
   }
 
   receive(intent: Intent, bytes: Uint8Array): boolean {

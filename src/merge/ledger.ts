@@ -1,6 +1,6 @@
 import type { Milliseconds } from '../vocabulary.ts';
 import { packed, unpacked, type Effect } from './effect.ts';
-import { atomKey, type Atom, type Content, type EngineName } from './engine.ts';
+import { atomKey, missingFrom, type Atom, type Content, type EngineName } from './engine.ts';
 import {
   areConcurrent,
   fieldOf,
@@ -25,8 +25,8 @@ export interface IntentRecord {
 }
 
 /**
- * Finds an edit's effect by comparing its field on its author's board before and after. So it works
- * for every engine.
+ * Finds an edit's effect by comparing its field on its author's board before and after. The lists may leave out what
+ * the edit didn't touch (`Difference`).
  */
 export function effectOf(
   intent: Intent,
@@ -43,14 +43,6 @@ export function effectOf(
 /** How many atoms an edit makes. Typed text has one for each UTF-16 unit, like positions. */
 function atomsBy(deed: BoardAction): number {
   return isRemoval(deed) ? 0 : deed.do === 'type' ? deed.text.length : 1;
-}
-
-function missingFrom(has: readonly Atom[], had: readonly Atom[]): Atom[] {
-  // An edit leaves most of a long text alone, and comparing objects is quick.
-  const same = new Set(has);
-  const changed = had.filter((atom) => !same.has(atom));
-  const here = new Set(changed.length > 0 ? has.map(atomKey) : []);
-  return changed.filter((atom) => !here.has(atomKey(atom)));
 }
 
 /** The worst first. If several apply, the first one counts. */

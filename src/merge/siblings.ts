@@ -20,7 +20,8 @@ export class Siblings extends WholeValues {
 
   override read(field: string, kind: Kind): Content {
     const siblings = this.keptOf(field).map(({ id }) => ({ intent: id, index: 0 }));
-    return { ...super.read(field, kind), rivals: [siblings], versions: this.keptOf(field).map(({ pieces }) => pieces) };
+    const versions = this.keptOf(field).map(({ pieces }) => pieces.toArray());
+    return { ...super.read(field, kind), rivals: [siblings], versions };
   }
 
   /** A sibling is a whole version, so a removal leaves no trace. That's why removed items can return. */

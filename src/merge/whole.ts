@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { MAX_LOGICAL, MAX_PHYSICAL, type HybridClock, type HybridTime } from '../clocks/hybrid.ts';
 import { encodeBody } from '../wire/frame.ts';
-import { atomKey, MergeEngine, readerOf, type Atom, type Content, type Operation } from './engine.ts';
+import { MergeEngine, readerOf, type Atom, type Content, type Operation, type Outcome } from './engine.ts';
 import {
   fieldOf,
   idOf,
@@ -17,6 +17,7 @@ import {
   type Kind,
   type Scalar,
 } from './intent.ts';
+import { Rope } from './rope.ts';
 
 /**
  * A UTF-16 unit of a text, an increment of a counter, an item of a list or set, or a whole value.
@@ -32,7 +33,7 @@ export interface Version {
   readonly intent: Intent;
   /** The hybrid time. The wall clock's time is in the intent. */
   readonly at: HybridTime | null;
-  readonly pieces: Pieces;
+  readonly pieces: Rope<Piece>;
 }
 
 const read = readerOf(
@@ -46,7 +47,7 @@ const read = readerOf(
 /**
  * What `lww` and `siblings` have in common: to both, a text or a counter is one value that is read,
  * changed and written back. They differ in which versions they keep. README.md has WHOLE-1 to
- * WHOLE-3.
+ * WHOLE-4.
  */
 export abstract class WholeValues extends MergeEngine {
   private readonly clock: HybridClock | null;
@@ -70,15 +71,26 @@ export abstract class WholeValues extends MergeEngine {
   }
 
   override read(field: string, kind: Kind): Content {
-    const atoms = this.piecesOf(field, kind);
+    const atoms = this.piecesOf(field, kind).toArray();
     return { atoms, contents: atoms.map(({ content }) => content) };
+  }
+
+  override textLength(field: string): number {
+    return this.piecesOf(field, 'text').length;
+  }
+
+  override applyWithDifference(intent: Intent): Outcome {
+    const pieces = () => this.piecesOf(fieldOf(intent.deed), kindOf(intent.deed));
+    const before = pieces();
+    const operation = this.apply(intent);
+    return { operation, ...before.differenceTo(pieces()) };
   }
 
   protected override make(intent: Intent): Operation | null {
     const { deed } = intent;
     const [field, kind] = [fieldOf(deed), kindOf(deed)];
     const before = this.piecesOf(field, kind);
-    if (this.reads(kind) && carryOut(deed, idOf(intent), before) === before) return null;
+    if (this.reads(kind) && edited(deed, idOf(intent), before) === before) return null;
     const over = this.reads(kind) ? this.keptOf(field).map(({ id }) => id) : [];
     const at = this.clock && this.clock.tick();
     this.write(intent, over, at);
@@ -93,7 +105,7 @@ export abstract class WholeValues extends MergeEngine {
     return true;
   }
 
-  private piecesOf(field: string, kind: Kind): Pieces {
+  private piecesOf(field: string, kind: Kind): Rope<Piece> {
     return unite(
       kind,
       this.keptOf(field).map(({ pieces }) => pieces),
@@ -110,42 +122,41 @@ export abstract class WholeValues extends MergeEngine {
 
 /** Applies an edit. Returns the same pieces if there's nothing to do. */
 export function carryOut(deed: BoardAction, intent: IntentId, before: Pieces): Pieces {
+  const rope = Rope.of(before, true);
+  const after = edited(deed, intent, rope);
+  return after === rope ? before : after.toArray();
+}
+
+/** `carryOut` for a rope. */
+function edited(deed: BoardAction, intent: IntentId, before: Rope<Piece>): Rope<Piece> {
   const piece = (content: Scalar, index = 0): Piece => ({ intent, index, content });
   switch (deed.do) {
     case 'set':
-      return [piece(deed.value)];
+      return Rope.of([piece(deed.value)]);
     case 'increment':
-      return [...before, piece(deed.by)];
+      return before.spliced(before.length, 0, [piece(deed.by)]);
     case 'add':
-      return [...before, piece(deed.item)];
-    case 'remove': {
-      const rest = before.filter(({ content }) => content !== deed.item);
-      return rest.length === before.length ? before : rest;
-    }
+      return before.spliced(before.length, 0, [piece(deed.item)]);
+    case 'remove':
+      return before.filter(({ content }) => content !== deed.item);
     case 'type': {
       const room = Math.max(0, MAX_POSITION - before.length);
       // By UTF-16 units, like positions.
       const typed = deed.text.slice(0, room).split('').map(piece);
-      return spliced(before, deed.position, 0, typed);
+      return before.spliced(deed.position, 0, typed);
     }
     case 'erase':
-      return spliced(before, deed.position, deed.count, []);
+      return before.spliced(deed.position, deed.count, []);
     case 'insert':
-      return spliced(before, deed.position, 0, before.length < MAX_POSITION ? [piece(deed.item)] : []);
+      return before.spliced(deed.position, 0, before.length < MAX_POSITION ? [piece(deed.item)] : []);
     case 'drop':
-      return spliced(before, deed.position, 1, []);
+      return before.spliced(deed.position, 1, []);
     case 'move': {
-      const moved = before[deed.from];
+      const moved = before.at(deed.from);
       if (moved === undefined) return before;
-      return spliced(before.toSpliced(deed.from, 1), deed.to, 0, [piece(moved.content)]);
+      return before.spliced(deed.from, 1, []).spliced(deed.to, 0, [piece(moved.content)]);
     }
   }
-}
-
-/** Positions past the end mean the end. */
-function spliced(before: Pieces, position: number, count: number, typed: Pieces): Pieces {
-  const isNothing = typed.length === 0 && (count === 0 || position >= before.length);
-  return isNothing ? before : before.toSpliced(position, count, ...typed);
 }
 
 /**
@@ -156,11 +167,12 @@ function spliced(before: Pieces, position: number, count: number, typed: Pieces)
 export const MAX_DOUBLED_LENGTH = 4_000;
 
 /** Unites all versions of a field. Nothing is left out. */
-function unite(kind: Kind, versions: readonly Pieces[]): Pieces {
+function unite(kind: Kind, versions: readonly Rope<Piece>[]): Rope<Piece> {
   if (versions.length === 1) return versions[0]!;
-  const pieces = versions.flat();
-  if (kind === 'text' && pieces.length <= MAX_DOUBLED_LENGTH) return pieces;
-  return [...new Map(pieces.map((piece) => [atomKey(piece), piece])).values()];
+  const length = versions.reduce((sum, version) => sum + version.length, 0);
+  if (kind !== 'text' || length > MAX_DOUBLED_LENGTH) return Rope.union(versions);
+  const pieces = versions.flatMap((version) => version.toArray());
+  return Rope.of(pieces, length > 0);
 }
 
 /** Most writes read some replica's newest version, and a class of thirty has one or two for each. */
@@ -179,7 +191,7 @@ interface Write {
 export class Versions {
   private readonly writes = new Map<IntentId, Write>();
   /** The least recently used comes first. */
-  private readonly kept = new Map<IntentId, Pieces>();
+  private readonly kept = new Map<IntentId, Rope<Piece>>();
 
   add(intent: Intent, over: readonly IntentId[]): boolean {
     const { deed, seen } = intent;
@@ -192,7 +204,7 @@ export class Versions {
     return true;
   }
 
-  of(id: IntentId): Pieces {
+  of(id: IntentId): Rope<Piece> {
     const version = this.kept.get(id) ?? this.remade(id);
     this.kept.delete(id);
     this.kept.set(id, version);
@@ -200,7 +212,7 @@ export class Versions {
     return version;
   }
 
-  private remade(id: IntentId): Pieces {
+  private remade(id: IntentId): Rope<Piece> {
     const lacking = new Set([id]);
     // The loop also visits ids added during it.
     for (const each of lacking)
@@ -210,10 +222,10 @@ export class Versions {
     /** Versions are freed after their last use, so a long history doesn't fill the memory. */
     const lastReader = new Map<IntentId, IntentId>();
     for (const { id: reader, over } of steps) for (const read of over) lastReader.set(read, reader);
-    const made = new Map<IntentId, Pieces>();
+    const made = new Map<IntentId, Rope<Piece>>();
     for (const { id: step, deed, over } of steps) {
       const read = over.map((each) => (this.kept.get(each) ?? made.get(each))!);
-      made.set(step, carryOut(deed, step, unite(kindOf(deed), read)));
+      made.set(step, edited(deed, step, unite(kindOf(deed), read)));
       for (const each of over) if (lastReader.get(each) === step) made.delete(each);
     }
     return made.get(id)!;

@@ -1,13 +1,22 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import type { BoardValue } from '#src/merge/engine.ts';
-import { idOf, kindOf, MAX_INCREMENT, MAX_POSITION, type BoardAction, type Intent } from '#src/merge/intent.ts';
+import type { BoardValue, MergeEngine, Operation } from '#src/merge/engine.ts';
+import {
+  fieldOf,
+  idOf,
+  kindOf,
+  MAX_INCREMENT,
+  MAX_POSITION,
+  type BoardAction,
+  type Intent,
+} from '#src/merge/intent.ts';
+import { effectOf } from '#src/merge/ledger.ts';
 import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
 import { MergeClass, newcomer, type Edit, type MakeEngine, type Member } from '../support/merge-class.ts';
-import { anyDeed, anySession, play, REPLICAS, shown, type Session } from '../support/merge-session.ts';
+import { anyDeed, anySession, anyWriting, play, REPLICAS, shown, type Session } from '../support/merge-session.ts';
 import { tries } from '../support/tries.ts';
 
-/** What every merge engine must pass: MERGE-1 to MERGE-7 in `src/merge/README.md`. */
+/** What every merge engine must pass: MERGE-1 to MERGE-8 in `src/merge/README.md`. */
 interface MergeEngineCase {
   readonly title: string;
   run(make: MakeEngine): void;
@@ -77,6 +86,18 @@ function checkProvenance({ engine, known }: Member): void {
   const listed = fields.map(({ kind, key }) => `${kind} ${key}`);
   for (const [kind, ofKind] of Object.entries(board) as [string, ReadonlyMap<string, unknown>][])
     for (const key of ofKind.keys()) expect(listed).toContain(`${kind} ${key}`);
+}
+
+function applyAndCompare(engine: MergeEngine, intent: Intent): Operation | null {
+  const [field, kind] = [fieldOf(intent.deed), kindOf(intent.deed)];
+  const before = [...engine.read(field, kind).atoms];
+  const { operation, removed, added } = engine.applyWithDifference(intent);
+  const { atoms, contents } = engine.read(field, kind);
+  expect(effectOf(intent, operation, removed, added)).toEqual(effectOf(intent, operation, before, atoms));
+  if (kind === 'text') expect(engine.textLength(field)).toBe(contents.join('').length);
+  const bytes = engine.contentBytes;
+  expect([engine.showsMoreThan(bytes - 1), engine.showsMoreThan(bytes)]).toEqual([true, false]);
+  return operation;
 }
 
 export const mergeEngineCompliance: readonly MergeEngineCase[] = [
@@ -205,6 +226,16 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
         expect(shown(anew.engine)).toEqual(shown(second.engine));
         checkProvenance(anew);
       });
+    },
+  },
+  {
+    title: 'MERGE-8 it says what an edit added and removed, and how long a text is, as reading the whole field does',
+    run(make) {
+      for (const sessions of [anySession, anyWriting])
+        fc.assert(
+          fc.property(sessions, (session) => void play(make, session, applyAndCompare)),
+          RUNS,
+        );
     },
   },
 ];

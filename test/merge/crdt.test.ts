@@ -4,7 +4,9 @@ import { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
 import { idOf, keyOf } from '#src/merge/intent.ts';
 import { encodeBody } from '#src/wire/frame.ts';
 import { MergeClass, newcomer } from '../support/merge-class.ts';
+import { anyWriting, play, shown } from '../support/merge-session.ts';
 import { testNodeId } from '../support/node-ids.ts';
+import { tries } from '../support/tries.ts';
 import { add, atoms, drop, erase, plus, insert, move, remove, seen, set, type } from './deeds.ts';
 
 /** `test/compliance/merge-engine.ts` tests how all types behave together. */
@@ -68,6 +70,27 @@ test.each([false, true])('CRDT-6 words typed at once stay whole, backward: %j', 
     const read = isBackward ? [...text].reverse().join('') : text;
     for (const word of words) expect(read).toContain(word);
   }
+});
+
+test('MERGE-1 MERGE-2 in a text of many blocks, each edit does what it does to a string, and all replicas agree', () => {
+  const check = fc.property(anyWriting, (session) => {
+    const mesh = play(
+      () => new CrdtEngine(),
+      session,
+      (engine, intent) => {
+        const { deed } = intent;
+        const letters = [...(engine.value().text.get(deed.key) ?? '')];
+        if (deed.do === 'type') letters.splice(deed.position, 0, deed.text);
+        if (deed.do === 'erase') letters.splice(deed.position, deed.count);
+        const operation = engine.apply(intent);
+        expect(engine.value().text.get(deed.key) ?? '').toBe(letters.join(''));
+        return operation;
+      },
+    );
+    mesh.meet();
+    for (const { engine } of mesh.members) expect(shown(engine)).toEqual(shown(mesh.at(0).engine));
+  });
+  fc.assert(check, { numRuns: tries(15, 100) });
 });
 
 describe('a list', () => {

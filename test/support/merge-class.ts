@@ -6,6 +6,9 @@ import { testNodeId } from './node-ids.ts';
 
 export type MakeEngine = (world: EngineWorld) => MergeEngine;
 
+/** How a member gives its own edit to its engine. */
+export type Apply = (engine: MergeEngine, intent: Intent) => Operation | null;
+
 export interface MergeClassOptions {
   readonly make: MakeEngine;
   readonly replicas: number;
@@ -81,12 +84,12 @@ export class Member {
     return new Member(this.make, { self: { ...self, life: self.life + 1 }, wallClock });
   }
 
-  edit(deed: BoardAction): Edit {
+  edit(deed: BoardAction, apply: Apply = (engine, intent) => engine.apply(intent)): Edit {
     const { self, wallClock } = this.world;
     const number = (this.seen.get(keyOf(self)) ?? 0) + 1;
     const seen = new Map(this.seen).set(keyOf(self), number);
     const intent: Intent = { author: self, number, seen, wall: wallClock(), deed };
-    const edit = { intent, operation: this.engine.apply(intent) };
+    const edit = { intent, operation: apply(this.engine, intent) };
     if ((edit.operation?.length ?? 0) > MAX_OPERATION_BYTES) throw new Error('too long');
     this.note(edit);
     return edit;

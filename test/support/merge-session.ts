@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import type { MergeEngine } from '#src/merge/engine.ts';
 import { MAX_POSITION, type BoardAction } from '#src/merge/intent.ts';
-import { MergeClass, type MakeEngine } from './merge-class.ts';
+import { MergeClass, type Apply, type MakeEngine } from './merge-class.ts';
 
 export const REPLICAS = 3;
 
@@ -45,26 +45,46 @@ export interface Session {
   readonly skewMs: readonly number[];
 }
 
-export const anySession: fc.Arbitrary<Session> = fc.record({
-  steps: fc.array(
-    fc.oneof(
-      { weight: 5, arbitrary: fc.record({ who, passMs, deed: anyDeed() }) },
-      { weight: 2, arbitrary: fc.record({ who, passMs, hears: who }) },
+function sessionsOf(deed: fc.Arbitrary<BoardAction>): fc.Arbitrary<Session> {
+  return fc.record({
+    steps: fc.array(
+      fc.oneof(
+        { weight: 5, arbitrary: fc.record({ who, passMs, deed }) },
+        { weight: 2, arbitrary: fc.record({ who, passMs, hears: who }) },
+      ),
+      { minLength: 10, maxLength: 80, size: 'max' },
     ),
-    { minLength: 10, maxLength: 80, size: 'max' },
-  ),
-  /** Some clocks are right, some a little off, and some too far off for a hybrid clock to follow. */
-  skewMs: fc.array(fc.constantFrom(0, -300, 200, 90_000), {
-    minLength: REPLICAS,
-    maxLength: REPLICAS,
-  }),
-});
+    /** Some clocks are right, some a little off, and some too far off for a hybrid clock to follow. */
+    skewMs: fc.array(fc.constantFrom(0, -300, 200, 90_000), {
+      minLength: REPLICAS,
+      maxLength: REPLICAS,
+    }),
+  });
+}
 
-export function play(make: MakeEngine, { steps, skewMs }: Session): MergeClass {
+export const anySession = sessionsOf(anyDeed());
+
+const caret = fc.noBias(fc.nat(900));
+const key = fc.constant('a');
+
+/** Edits of one text, which grows to many chunks of a rope and blocks of a sequence. */
+export const anyWriting = sessionsOf(
+  fc.oneof(
+    fc.record({
+      do: fc.constant('type'),
+      key,
+      position: caret,
+      text: fc.constantFrom('€', 'two words', '0123456789'.repeat(13), 'a whole line\n'.repeat(30)),
+    }),
+    fc.record({ do: fc.constant('erase'), key, position: caret, count: fc.constantFrom(1, 20, 300) }),
+  ),
+);
+
+export function play(make: MakeEngine, { steps, skewMs }: Session, apply?: Apply): MergeClass {
   const mesh = new MergeClass({ make, replicas: REPLICAS, skewMs });
   for (const step of steps) {
     const member = mesh.at(step.who);
-    if ('deed' in step) member.edit(step.deed);
+    if ('deed' in step) member.edit(step.deed, apply);
     else member.syncFrom(mesh.at(step.hears));
     mesh.pass(step.passMs);
   }

@@ -1,6 +1,16 @@
 import type * as Automerge from '@automerge/automerge/slim';
 import { encodeBody } from '../../wire/frame.ts';
-import { fitted, MergeEngine, NOTHING, type Atom, type Content, type EngineWorld, type Operation } from '../engine.ts';
+import {
+  fitted,
+  MergeEngine,
+  NOTHING,
+  type Atom,
+  type Content,
+  type EngineWorld,
+  type Operation,
+  type Outcome,
+  type Difference,
+} from '../engine.ts';
 import {
   fieldOf,
   idOf,
@@ -42,6 +52,8 @@ export class AutomergeEngine extends MergeEngine {
   private readonly intents = new Map<string, IntentId>();
   /** The atoms of texts, lists and counters, by field. */
   private readonly atoms = new Map<string, Atom[]>();
+  /** What the latest edit did to the atoms of its text or list. */
+  private latest: Difference = { removed: [], added: [] };
 
   constructor({ self }: Pick<EngineWorld, 'self'>, automerge: AutomergeLibrary) {
     super();
@@ -71,10 +83,19 @@ export class AutomergeEngine extends MergeEngine {
     return { contents: kind === 'list' ? (present as unknown[]) : [present], atoms: [...this.atomsOf(field)] };
   }
 
+  override textLength(field: string): number {
+    return (this.doc[field] as string | undefined)?.length ?? 0;
+  }
+
+  override applyWithDifference(intent: Intent): Outcome {
+    if (kindOf(intent.deed) !== 'text') return super.applyWithDifference(intent);
+    const operation = this.apply(intent);
+    return { operation, ...(operation === null ? { removed: [], added: [] } : this.latest) };
+  }
+
   protected override make(intent: Intent): Operation | null {
     const { automerge } = this;
-    const field = fieldOf(intent.deed);
-    const deed = fitted(intent.deed, this.read(field, kindOf(intent.deed)));
+    const deed = fitted(intent.deed, this);
     if (deed === null) return null;
     this.bear(deed);
     // Automerge only stores whole seconds, and nothing depends on them.
@@ -82,7 +103,8 @@ export class AutomergeEngine extends MergeEngine {
     this.doc = automerge.change(this.doc, options, (draft) => void perform(automerge, draft, deed));
     const change = automerge.getLastLocalChange(this.doc)!;
     this.changes.push(change);
-    this.note(intent, automerge.decodeChange(change));
+    // A local change depends on all earlier ones, so it's the only head.
+    this.note(intent, automerge.getHeads(this.doc)[0]!, () => automerge.decodeChange(change));
     return change;
   }
 
@@ -92,7 +114,7 @@ export class AutomergeEngine extends MergeEngine {
     this.bear(intent.deed);
     if (change === null || !this.isNext(intent, change)) return false;
     if (!this.add(operation, this.follow(intent))) return false;
-    this.note(intent, change);
+    this.note(intent, change.hash, () => change);
     return true;
   }
 
@@ -152,13 +174,16 @@ export class AutomergeEngine extends MergeEngine {
   private follow(intent: Intent): Automerge.PatchCallback<Draft> {
     const id = idOf(intent);
     const atoms = this.atomsOf(fieldOf(intent.deed));
+    const [removed, added]: [Atom[], Atom[]] = [[], []];
+    this.latest = { removed, added };
     return (patches) => {
-      let made = 0;
       for (const patch of patches) {
         const at = Number(patch.path[1]);
         const fresh = patch.action === 'splice' ? patch.value : patch.action === 'insert' ? patch.values : [];
         const gone = patch.action === 'del' ? (patch.length ?? 1) : 0;
-        atoms.splice(at, gone, ...Array.from({ length: fresh.length }, () => ({ intent: id, index: made++ })));
+        const made = Array.from({ length: fresh.length }, (_, nth) => ({ intent: id, index: added.length + nth }));
+        for (const atom of atoms.splice(at, gone, ...made)) removed.push(atom);
+        added.push(...made);
       }
     };
   }
@@ -169,12 +194,15 @@ export class AutomergeEngine extends MergeEngine {
     return atoms;
   }
 
-  private note(intent: Intent, { ops, startOp, actor, hash }: DecodedChange): void {
+  /** @param decode is slow, and texts don't need it */
+  private note(intent: Intent, hash: string, decode: () => DecodedChange): void {
     const { deed } = intent;
     const id = idOf(intent);
     this.intents.set(hash, id);
-    if (deed.do === 'set' || deed.do === 'add')
+    if (deed.do === 'set' || deed.do === 'add') {
+      const { ops, startOp, actor } = decode();
       for (const nth of ops.keys()) this.writers.set(`${startOp + nth}@${actor}`, id);
+    }
     // A counter only stores the sum of its increments, not who made them.
     if (deed.do === 'increment') {
       const atoms = this.atomsOf(fieldOf(deed));
@@ -187,7 +215,8 @@ export class AutomergeEngine extends MergeEngine {
 /** Only for an edit that changes something, at positions that exist. */
 function perform(automerge: AutomergeLibrary, draft: Draft, deed: BoardAction): unknown {
   const field = fieldOf(deed);
-  const list = draft[field] as unknown[];
+  // Reading a text from a draft would rebuild all of it.
+  const list = (kindOf(deed) === 'list' ? draft[field] : []) as unknown[];
   switch (deed.do) {
     case 'set':
       return write(draft, field, asValue(automerge, deed.value));

@@ -1,6 +1,15 @@
 import * as v from 'valibot';
 import { encodeBody } from '../../wire/frame.ts';
-import { atomSchema, compareAtoms, MergeEngine, readerOf, type Atom, type Content, type Operation } from '../engine.ts';
+import {
+  atomSchema,
+  compareAtoms,
+  MergeEngine,
+  readerOf,
+  type Atom,
+  type Content,
+  type Operation,
+  type Outcome,
+} from '../engine.ts';
 import { fieldOf, idOf, knowsId, type Intent, type Kind, type Seen } from '../intent.ts';
 import type { Piece } from '../whole.ts';
 import { Sequence, settle } from './sequence.ts';
@@ -50,6 +59,20 @@ export class CrdtEngine extends MergeEngine {
 
   override get tombstones(): number {
     return [...this.sequences.values()].reduce((sum, { all, length }) => sum + all.length - length, 0);
+  }
+
+  override textLength(field: string): number {
+    return this.sequences.get(field)?.length ?? 0;
+  }
+
+  override applyWithDifference(intent: Intent): Outcome {
+    const { deed } = intent;
+    if (deed.do !== 'type' && deed.do !== 'erase') return super.applyWithDifference(intent);
+    const sequence = this.sequenceOf(fieldOf(deed));
+    const erased = deed.do === 'erase' ? sequence.slice(deed.position, deed.position + deed.count) : [];
+    const operation = this.apply(intent);
+    const typed = sequence.insertedBy(idOf(intent));
+    return { operation, removed: erased.map(({ id }) => id), added: typed.map(({ id }) => id) };
   }
 
   protected override make(intent: Intent): Operation | null {

@@ -89,8 +89,12 @@ export class Sequence {
     return found;
   }
 
+  insertedBy(intent: IntentId): readonly Element[] {
+    return this.byIntent.get(intent) ?? [];
+  }
+
   find({ intent, index }: Atom): Element | undefined {
-    return this.byIntent.get(intent)?.[index];
+    return this.insertedBy(intent)[index];
   }
 
   /** Includes hidden ones. */

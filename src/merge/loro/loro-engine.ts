@@ -88,9 +88,13 @@ export class LoroEngine extends MergeEngine {
     }
   }
 
+  override textLength(field: string): number {
+    return this.atomsOf(field).length;
+  }
+
   protected override make(intent: Intent): Operation | null {
     const well = wellFormed(intent.deed);
-    const deed = fitted(well, this.read(fieldOf(well), kindOf(well)));
+    const deed = fitted(well, this);
     if (deed === null) return null;
     const from = this.doc.oplogVersion();
     this.following(intent, () => {

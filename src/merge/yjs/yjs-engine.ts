@@ -9,6 +9,7 @@ import {
   type Content,
   type EngineWorld,
   type Operation,
+  type Outcome,
 } from '../engine.ts';
 import {
   fieldOf,
@@ -101,9 +102,29 @@ export class YjsEngine extends MergeEngine {
     }
   }
 
+  override textLength(field: string): number {
+    return this.doc.getText(field).length;
+  }
+
+  override applyWithDifference(intent: Intent): Outcome {
+    if (kindOf(intent.deed) !== 'text') return super.applyWithDifference(intent);
+    const { doc, client } = this;
+    const text = doc.getText(fieldOf(intent.deed));
+    const firstClock = Y.getState(doc.store, client);
+    let removed: readonly Atom[] = [];
+    // Afterwards, Yjs merges the deleted items with their deleted neighbours.
+    const listener = (transaction: Y.Transaction) => {
+      removed = deletedFrom(text, transaction).flatMap((item) => this.atomsOf(item));
+    };
+    doc.on('beforeObserverCalls', listener);
+    const operation = this.apply(intent);
+    doc.off('beforeObserverCalls', listener);
+    return { operation, removed, added: this.atoms.get(client)?.slice(firstClock) ?? [] };
+  }
+
   protected override make(intent: Intent): Operation | null {
     const well = wellFormed(intent.deed);
-    const deed = fitted(well, this.read(fieldOf(well), kindOf(well)));
+    const deed = fitted(well, this);
     if (deed === null) return null;
     this.doc.clientID = this.client;
     const update = this.noted(this.client, intent, () => updateBy(this.doc, () => this.perform(deed)));
@@ -193,6 +214,25 @@ export class YjsEngine extends MergeEngine {
     }
     return atoms.reverse();
   }
+}
+
+/** The items that a transaction has deleted from a text, from left to right. */
+function deletedFrom(text: Y.Text, transaction: Y.Transaction): Y.Item[] {
+  const deleted = new Set<Y.Item>();
+  Y.iterateDeletedStructs(transaction, transaction.deleteSet, (struct) => {
+    if (struct instanceof Y.Item && struct.parent === text && struct.parentSub === null && struct.countable)
+      deleted.add(struct);
+  });
+  // Yjs lists them by client. They stand close together, so a walk in both directions from any of them soon finds all.
+  const [lefts, rights]: [Y.Item[], Y.Item[]] = [[], []];
+  let [right = null] = deleted;
+  let left = right?.left ?? null;
+  while (lefts.length + rights.length < deleted.size && (left || right)) {
+    if (left && deleted.has(left)) lefts.push(left);
+    if (right && deleted.has(right)) rights.push(right);
+    [left, right] = [left?.left ?? null, right?.right ?? null];
+  }
+  return [...lefts.reverse(), ...rights];
 }
 
 /** Only listens during the change, because Yjs would encode even others' updates for a listener. */

@@ -337,26 +337,17 @@ export class Board implements Protocol<BoardMessage> {
       throw new EditRefused('Two different edits of this node have the same number. Reload the page to write again.');
     const { records, letters } = this.log;
     const count = (most: number) => most.toLocaleString('en');
-    const limits: readonly [isReached: boolean, why: string][] = [
-      [
-        records.length >= FULL_BOARD_INTENTS,
-        `it has had ${count(FULL_BOARD_INTENTS)} edits, and keeps them all to count what was lost`,
-      ],
-      [
-        this.store.bytes >= FULL_BOARD_BYTES,
+    const full = (why: string) => new EditRefused(`This board is full: ${why}. Ask your teacher for a new board.`);
+    if (records.length >= FULL_BOARD_INTENTS)
+      throw full(`it has had ${count(FULL_BOARD_INTENTS)} edits, and keeps them all to count what was lost`);
+    if (this.store.bytes >= FULL_BOARD_BYTES)
+      throw full(
         `its edits take ${FULL_BOARD_BYTES / 1024 ** 2} MiB, and each tab keeps them all to count what was lost`,
-      ],
-      [
-        letters >= FULL_BOARD_LETTERS,
-        `${count(FULL_BOARD_LETTERS)} letters were typed on it, and it keeps what was erased, too`,
-      ],
-      [
-        !this.log.hasRoomFor(this.self),
-        `${count(MAX_REPLICAS)} tabs have written on it, and one that was reloaded counts as another`,
-      ],
-    ];
-    const full = limits.find(([isReached]) => isReached);
-    if (full) throw new EditRefused(`This board is full: ${full[1]}. Ask your teacher for a new board.`);
+      );
+    if (letters >= FULL_BOARD_LETTERS)
+      throw full(`${count(FULL_BOARD_LETTERS)} letters were typed on it, and it keeps what was erased, too`);
+    if (!this.log.hasRoomFor(this.self))
+      throw full(`${count(MAX_REPLICAS)} tabs have written on it, and one that was reloaded counts as another`);
     if (this.crowded === undefined || isRemoval(deed)) return;
     const shown = `${MAX_CONTENT_BYTES / 1024} KiB (by ${this.crowded})`;
     throw new EditRefused(`There is no more room on this board: it shows ${shown}. Take something away first.`);
@@ -517,7 +508,7 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   private measure(): void {
-    this.crowded = this.engines.find((one) => one.contentBytes > MAX_CONTENT_BYTES)?.name;
+    this.crowded = this.engines.find(({ engine }) => engine.showsMoreThan(MAX_CONTENT_BYTES))?.name;
   }
 }
 
