@@ -27,16 +27,10 @@ export function packed(atoms: readonly Atom[]): string[] {
   return runs.map((run) => run.join(' '));
 }
 
-export function unpacked(runs: readonly string[]): Atom[] {
-  return runs.flatMap((run) => {
-    const [intent, first] = run.split(' ') as [IntentId, string];
-    return Array.from({ length: atomsIn(run) }, (_, nth) => ({ intent, index: Number(first) + nth }));
-  });
-}
-
-function atomsIn(run: string): number {
-  const [, first, last] = run.split(' ');
-  return Math.max(0, Number(last) - Number(first) + 1);
+/** Reads one of the runs that `packed` has made. */
+export function runOf(run: string): { readonly intent: IntentId; readonly first: number; readonly length: number } {
+  const [intent, first, last] = run.split(' ');
+  return { intent: intent as IntentId, first: Number(first), length: Math.max(0, Number(last) - Number(first) + 1) };
 }
 
 export const effectSchema = v.object({
@@ -54,7 +48,7 @@ export const effectSchema = v.object({
   /** What it removed from its author's board. */
   took: v.pipe(
     atMost(v.custom<string>(isRun, 'not a run of atoms'), MAX_ATOMS),
-    v.check((runs) => runs.reduce((sum, run) => sum + atomsIn(run), 0) <= MAX_ATOMS, 'too many atoms'),
+    v.check((runs) => runs.reduce((sum, run) => sum + runOf(run).length, 0) <= MAX_ATOMS, 'too many atoms'),
   ),
 });
 /** What an edit did in one of its author's engines. */

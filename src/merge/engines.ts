@@ -4,7 +4,7 @@ import { CrdtEngine } from './crdt/crdt-engine.ts';
 import { MAX_OPERATION_BYTES, type Effect } from './effect.ts';
 import type { EngineName, EngineWorld, MergeEngine } from './engine.ts';
 import type { Intent } from './intent.ts';
-import { effectOf } from './ledger.ts';
+import { effectOf, LedgerKeeper } from './ledger.ts';
 import { LastWriteWins } from './lww.ts';
 import { Siblings } from './siblings.ts';
 
@@ -18,9 +18,11 @@ export const OUR_ENGINES: readonly EngineFactory[] = [
   () => new CrdtEngine(),
 ];
 
-/** An engine with its costs. */
+/** An engine with its costs and its ledger. */
 export class BoardEngine {
   readonly engine: MergeEngine;
+  /** Its owner adds the records, because an edit without an operation never reaches the engine. */
+  readonly keeper: LedgerKeeper;
   private readonly now: () => Milliseconds;
   private operations = 0;
   private totalMs: Milliseconds = 0;
@@ -31,6 +33,7 @@ export class BoardEngine {
   /** @param now a clock that never jumps */
   constructor(engine: MergeEngine, now: () => Milliseconds) {
     this.engine = engine;
+    this.keeper = new LedgerKeeper(engine.name);
     this.now = now;
   }
 

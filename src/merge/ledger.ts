@@ -1,5 +1,5 @@
 import type { Milliseconds } from '../vocabulary.ts';
-import { packed, unpacked, type Effect } from './effect.ts';
+import { packed, runOf, type Effect } from './effect.ts';
 import { atomKey, missingFrom, type Atom, type Content, type EngineName } from './engine.ts';
 import {
   areConcurrent,
@@ -11,12 +11,14 @@ import {
   knowsId,
   type BoardAction,
   type Intent,
+  type IntentId,
   type ReplicaKey,
 } from './intent.ts';
+import { withoutCommonEnds } from './rope.ts';
 
 /**
  * Decides what happened to every edit in one engine, from its effect on its author's board and from
- * what the board consists of now. README.md has LEDGER-1 to LEDGER-10.
+ * what the board consists of now. README.md has LEDGER-1 to LEDGER-11.
  */
 
 export interface IntentRecord {
@@ -68,7 +70,7 @@ export type Mark = 'lost' | 'doubled' | 'resurrected' | 'kept';
 
 export interface Ledger {
   readonly counts: Readonly<Record<Fate, number>>;
-  /** Sorted by their authors' wall clocks. */
+  /** Sorted by their authors' wall clocks. They're only listed when asked for, which takes longer than the rest. */
   readonly entries: readonly LedgerEntry[];
 }
 
@@ -82,14 +84,38 @@ export interface Marks {
   originOf(atom: Atom): Atom;
 }
 
-/** Atoms are listed by their keys. */
+type Fields = readonly Pick<Content, 'atoms' | 'hidden'>[];
+
+/** What an edit did in one engine. */
 interface Write {
+  /** Counts the writes in order of arrival. */
+  readonly nth: number;
   readonly intent: Intent;
   readonly shown: boolean;
-  readonly made: readonly string[];
-  readonly took: readonly string[];
-  /** For a move: where the item was before. */
-  readonly from: Atom | null;
+  readonly atoms: AtomsOfEdit;
+  /** How many of them it made. */
+  readonly made: number;
+  took: readonly Taking[];
+  /** The writes that asked for exactly the same, including this one. */
+  alike: readonly Write[];
+}
+
+/** What is known about the atoms of one edit. Something can name them before that edit has come. */
+interface AtomsOfEdit {
+  readonly id: IntentId;
+  /** By index: how often it's on the board. */
+  readonly times: (number | undefined)[];
+  /** One, unless the edit is forged or hasn't come. */
+  makers: Write[] | null;
+  takings: Taking[] | null;
+}
+
+/** A write has knowingly removed these atoms, which follow each other. */
+interface Taking {
+  readonly by: Write;
+  readonly atoms: AtomsOfEdit;
+  readonly first: number;
+  readonly length: number;
 }
 
 /**
@@ -112,149 +138,327 @@ export function ledgerOf(...what: Parameters<typeof judgeEdits>): Ledger {
 export function judgeEdits(
   engine: EngineName,
   records: Iterable<IntentRecord>,
-  fields: readonly Pick<Content, 'atoms' | 'hidden'>[],
-  clockOff: ClockOff = () => null,
+  fields: Fields,
+  clockOff?: ClockOff,
 ): { readonly ledger: Ledger; readonly marks: Marks } {
-  const board = new Map<string, number>();
-  const times = (atom: string) => board.get(atom) ?? 0;
-  for (const atom of fields.flatMap(({ atoms }) => atoms.map(atomKey))) board.set(atom, times(atom) + 1);
+  const keeper = new LedgerKeeper(engine);
+  for (const record of records) keeper.add(record);
+  return { ledger: keeper.ledger(fields, clockOff), marks: keeper.marks() };
+}
 
-  const writes = [...records]
-    .flatMap(({ intent, effects }) => {
-      const id = idOf(intent);
-      return effects
-        .filter((effect) => effect.engine === engine)
-        .map(({ bytes, shown, took }): Write => {
-          const length = bytes === null ? 0 : atomsBy(intent.deed);
-          const made = Array.from({ length }, (_, index) => atomKey({ intent: id, index }));
-          const taken = unpacked(took);
-          // Only an earlier edit's atom, so that no forged move leads in a circle.
-          const isEarlier = (atom: Atom) => atom.intent !== id && knowsId(intent.seen, atom.intent);
-          const from = intent.deed.do === 'move' ? (taken.find(isEarlier) ?? null) : null;
-          return { intent, shown, made, took: taken.map(atomKey), from };
-        });
-    })
-    .sort((a, b) => byWall(a.intent, b.intent));
-  /** The first edit, by clock, that knowingly removed each atom. */
-  const takers = new Map<string, Intent>();
-  const cells = new Map<string, Write[]>();
-  for (const write of writes) {
-    const { intent, took } = write;
-    for (const atom of took) if (!takers.has(atom)) takers.set(atom, intent);
-    const cell = cells.get(cellOf(intent.deed));
-    if (cell) cell.push(write);
-    else cells.set(cellOf(intent.deed), [write]);
+/**
+ * Keeps one engine's ledger up to date. A write's fate only depends on the atoms that it made and took, so it's only
+ * judged again when one of them comes, goes or is taken. Moves and twins are the exceptions: they tie edits together,
+ * and are looked at every time.
+ */
+export class LedgerKeeper {
+  private readonly engine: EngineName;
+  private readonly edits = new Map<IntentId, AtomsOfEdit>();
+  /** By the edit's action, as JSON. */
+  private readonly alike = new Map<string, Write[]>();
+  private readonly writes: Write[] = [];
+  /** Each with the atom at which its item was before. */
+  private readonly moves: { readonly write: Write; readonly from: Atom }[] = [];
+  /** The writes whose fates may be out of date. */
+  private readonly stale = new Set<Write>();
+
+  // The rest is as of the latest call of `ledger`.
+  private board: readonly Atom[] = [];
+  /** For the atom of each move, by its key, the atom with which its item was inserted. */
+  private origins = new Map<string, Atom>();
+  /** By key: the atoms that are hidden or belong to a moved item, and how often that item is shown in any place. */
+  private places = new Map<string, { readonly atom: Atom; readonly item: { shown: number } }>();
+  /** The writes with an atom that is gone although nobody took it. They're lost, unless a twin stands for them. */
+  private readonly vanished = new Set<Write>();
+  /** By `nth`. */
+  private readonly fates: (Fate | null)[] = [];
+  /** By `nth`: who replaced a write that is superseded. */
+  private readonly replacers: (Intent | null)[] = [];
+  private readonly counts = { lost: 0, doubled: 0, resurrected: 0, superseded: 0, visible: 0 };
+
+  constructor(engine: EngineName) {
+    this.engine = engine;
   }
 
-  const origins = originsOf(writes);
-  const itemOf = (atom: string) => (origins.has(atom) ? atomKey(origins.get(atom)!) : atom);
-  /** How often each item is shown, in whichever of its places. */
-  const items = new Map<string, number>();
-  const hidden = new Set(fields.flatMap(({ hidden = [] }) => hidden.map(atomKey)));
-  for (const [atom, count] of board)
-    if (!hidden.has(atom)) items.set(itemOf(atom), (items.get(itemOf(atom)) ?? 0) + count);
-  const dropped = new Set(writes.flatMap(({ intent, took }) => (intent.deed.do === 'drop' ? took.map(itemOf) : [])));
-  const isDoubled = (atom: string) => times(atom) > 0 && (items.get(itemOf(atom)) ?? 0) > 1;
-  const isGoneUnseen = (atom: string) => times(atom) === 0 && !takers.has(atom);
+  /** In any order, each once. */
+  add({ intent, effects }: IntentRecord): void {
+    for (const { engine, bytes, shown, took } of effects) {
+      if (engine !== this.engine) continue;
+      const atoms = this.atomsOf(idOf(intent));
+      const made = bytes === null ? 0 : atomsBy(intent.deed);
+      const deed = JSON.stringify(intent.deed);
+      const write: Write = { nth: this.writes.length, intent, shown, atoms, made, took: [], alike: [] };
+      const alike = appended(this.alike.get(deed), write);
+      this.alike.set(deed, alike);
+      write.alike = alike;
+      write.took = took
+        .map(runOf)
+        .filter(({ length }) => length > 0)
+        .map(({ intent, first, length }) => ({ by: write, atoms: this.atomsOf(intent), first, length }));
+      atoms.makers = appended(atoms.makers, write);
+      for (const taking of write.took) {
+        taking.atoms.takings = appended(taking.atoms.takings, taking);
+        for (const maker of taking.atoms.makers ?? []) this.stale.add(maker);
+      }
+      // Only an earlier edit's atom, so that no forged move leads in a circle.
+      const isEarlier = (taking: Taking) => taking.atoms !== atoms && knowsId(intent.seen, taking.atoms.id);
+      const from = intent.deed.do === 'move' && made > 0 ? write.took.find(isEarlier) : undefined;
+      if (from) this.moves.push({ write, from: { intent: from.atoms.id, index: from.first } });
+      this.writes.push(write);
+      this.fates.push(null);
+      this.replacers.push(null);
+      this.stale.add(write);
+    }
+  }
 
-  const fateOf = ({ intent, made, took }: Write): Fate => {
-    if (made.some(isGoneUnseen)) return 'lost';
-    if (made.some(isDoubled)) return 'doubled';
-    const isBack = (atom: string) => times(atom) > 0 || (intent.deed.do === 'drop' && items.has(itemOf(atom)));
-    if (took.some(isBack)) return 'resurrected';
-    return made.some((atom) => times(atom) === 0) ? 'superseded' : 'visible';
-  };
-  const fates = new Map(writes.map((write) => [write, fateOf(write)]));
+  /** Edits that are added later don't change the result. */
+  ledger(fields: Fields, clockOff: ClockOff = () => null): Ledger {
+    this.followBoard(fields);
+    this.followItems(fields);
+    for (const write of this.stale) this.judge(write);
+    this.stale.clear();
+    for (const write of this.vanished) if (write.alike.length > 1) this.judgeByTwin(write);
+
+    const [writes, fates, replacers] = [this.writes.slice(), this.fates.slice() as Fate[], this.replacers.slice()];
+    let entries: readonly LedgerEntry[] | undefined;
+    return {
+      counts: { ...this.counts },
+      get entries() {
+        return (entries ??= entriesOf(writes.sort(byWall), fates, replacers, clockOff));
+      },
+    };
+  }
+
+  /** For the latest ledger, and only valid until the next edit. */
+  marks(): Marks {
+    const itemOf = (atom: Atom) => atomKey(this.originOf(atom));
+    const drops = this.writes.filter(({ intent }) => intent.deed.do === 'drop').flatMap(({ took }) => took);
+    const dropped = new Set(
+      drops.flatMap(({ atoms, first, length }) =>
+        indexes(first, length).map((index) => itemOf({ intent: atoms.id, index })),
+      ),
+    );
+    const lost = [...this.vanished].filter(({ nth }) => this.fates[nth] === 'lost').sort(byWall);
+    return {
+      lostAtoms: lost.flatMap((write) => {
+        const takers = takersOf(write);
+        return goneOf(write).flatMap((index) => (takers[index] ? [] : [{ intent: write.atoms.id, index }]));
+      }),
+      markOf: (atom) => {
+        const { index } = atom;
+        const atoms = this.atomsOf(atom.intent);
+        if (!atoms.times[index]) return 'lost';
+        if (this.timesOfItem(atoms, index) > 1) return 'doubled';
+        const isTaken = atoms.takings?.some(({ first, length }) => first <= index && index < first + length);
+        return isTaken || (dropped.size > 0 && dropped.has(itemOf(atom))) ? 'resurrected' : 'kept';
+      },
+      originOf: (atom) => this.originOf(atom),
+    };
+  }
+
+  /** Counts the atoms that have come and gone. An engine lists the same objects as long as they stay. */
+  private followBoard(fields: Fields): void {
+    const board: Atom[] = [];
+    for (const { atoms } of fields) for (const atom of atoms) board.push(atom);
+    const [before, after] = withoutCommonEnds(this.board, board);
+    const changes = new Map<Atom, number>();
+    for (const atom of before) changes.set(atom, (changes.get(atom) ?? 0) - 1);
+    for (const atom of after) changes.set(atom, (changes.get(atom) ?? 0) + 1);
+    const changed = new Set<AtomsOfEdit>();
+    changes.forEach((change, atom) => {
+      if (change === 0) return;
+      const atoms = this.atomsOf(atom.intent);
+      atoms.times[atom.index] = (atoms.times[atom.index] ?? 0) + change;
+      changed.add(atoms);
+    });
+    for (const atoms of changed) this.markStale(atoms);
+    this.board = board;
+  }
+
+  /** Finds out which atoms are places of the same item. */
+  private followItems(fields: Fields): void {
+    // An author has seen more edits at a later one, so this is a causal order.
+    const known = ({ intent }: Write) => [...intent.seen.values()].reduce((sum, count) => sum + count, 0);
+    this.moves.sort((a, b) => known(a.write) - known(b.write) || byWall(a.write, b.write));
+    const hidden = fields.flatMap(({ hidden = [] }) => hidden);
+    const atoms = [...hidden];
+    this.origins = new Map();
+    for (const { write, from } of this.moves) {
+      const atom = { intent: write.atoms.id, index: 0 };
+      this.origins.set(atomKey(atom), this.originOf(from));
+      atoms.push(atom, this.originOf(atom));
+    }
+
+    const before = this.places;
+    const hiddenKeys = new Set(hidden.map(atomKey));
+    const items = new Map<string, { shown: number }>();
+    this.places = new Map();
+    for (const [key, atom] of new Map(atoms.map((atom) => [atomKey(atom), atom]))) {
+      const origin = atomKey(this.originOf(atom));
+      const item = items.get(origin) ?? { shown: 0 };
+      items.set(origin, item);
+      if (!hiddenKeys.has(key)) item.shown += this.atomsOf(atom.intent).times[atom.index] ?? 0;
+      this.places.set(key, { atom, item });
+    }
+    for (const { atom } of [...before.values(), ...this.places.values()]) this.markStale(this.atomsOf(atom.intent));
+  }
+
+  private judge(write: Write): void {
+    const { intent, atoms, made, took } = write;
+    const gone = goneOf(write);
+    const takers = gone.length > 0 ? takersOf(write) : [];
+    if (gone.some((index) => !takers[index])) {
+      this.vanished.add(write);
+      return this.decide(write, 'lost');
+    }
+    this.vanished.delete(write);
+    if (indexes(0, made).some((index) => atoms.times[index] && this.timesOfItem(atoms, index) > 1))
+      return this.decide(write, 'doubled');
+    const isBack = ({ atoms, first, length }: Taking) =>
+      indexes(first, length).some(
+        (index) => atoms.times[index] || (intent.deed.do === 'drop' && this.timesOfItem(atoms, index) > 0),
+      );
+    if (took.some(isBack)) return this.decide(write, 'resurrected');
+    if (gone.length > 0) return this.decide(write, 'superseded', takers[gone[0]!]!.intent);
+    this.decide(write, 'visible');
+  }
+
   /** A twin that was replaced only stands for another write if the person who replaced it had seen both. */
-  const standsFor = (twin: Write, { intent }: Write) =>
-    areTwins(twin.intent, intent) &&
-    twin.made.every((atom) => times(atom) > 0 || knows(takers.get(atom)!.seen, intent));
-  const twins = twinsOf(writes, (write) => fates.get(write) === 'lost', standsFor);
-  for (const [write, twin] of twins)
-    fates.set(write, twin.made.some((atom) => times(atom) === 0) ? 'superseded' : 'visible');
-  const isLost = (write: Write) => fates.get(write) === 'lost';
+  private judgeByTwin(write: Write): void {
+    const { intent, alike } = write;
+    // They have no twins, and there can be thousands alike.
+    if (intent.deed.do === 'increment') return;
+    const twins = alike.filter(
+      (other) => other.made > 0 && !this.vanished.has(other) && areTwins(other.intent, intent),
+    );
+    for (const twin of twins.sort(byWall)) {
+      const takers = takersOf(twin);
+      const replacers = goneOf(twin).map((index) => takers[index]!.intent);
+      if (replacers.every(({ seen }) => knows(seen, intent)))
+        return this.decide(write, replacers.length > 0 ? 'superseded' : 'visible', replacers[0]);
+    }
+    this.decide(write, 'lost');
+  }
 
-  const byOf = (write: Write): Intent | null => {
-    const { intent, made, shown } = write;
-    const fate = fates.get(write)!;
-    if (fate === 'visible' || fate === 'doubled') return null;
-    if (fate === 'superseded') return takers.get((twins.get(write)?.made ?? made).find((atom) => times(atom) === 0)!)!;
+  private decide({ nth }: Write, fate: Fate, replacer: Intent | null = null): void {
+    const before = this.fates[nth];
+    if (before) this.counts[before] -= 1;
+    this.counts[fate] += 1;
+    this.fates[nth] = fate;
+    this.replacers[nth] = replacer;
+  }
+
+  private markStale({ makers, takings }: AtomsOfEdit): void {
+    for (const write of makers ?? []) this.stale.add(write);
+    for (const { by } of takings ?? []) this.stale.add(by);
+  }
+
+  /** How often this atom's item is shown, in whichever of its places. */
+  private timesOfItem({ id, times }: AtomsOfEdit, index: number): number {
+    const place = this.places.size > 0 ? this.places.get(atomKey({ intent: id, index })) : undefined;
+    return place?.item.shown ?? times[index] ?? 0;
+  }
+
+  private originOf(atom: Atom): Atom {
+    return this.origins.get(atomKey(atom)) ?? atom;
+  }
+
+  private atomsOf(id: IntentId): AtomsOfEdit {
+    // Most edits make one atom.
+    if (!this.edits.has(id)) this.edits.set(id, { id, times: [0], makers: null, takings: null });
+    return this.edits.get(id)!;
+  }
+}
+
+/** Most of these lists only ever have one item. An empty array that is pushed to would reserve room for many. */
+function appended<Item>(list: Item[] | null | undefined, item: Item): Item[] {
+  list?.push(item);
+  return list ?? [item];
+}
+
+function indexes(first: number, length: number): number[] {
+  return new Array<number>(length).fill(first).map((first, nth) => first + nth);
+}
+
+/** The indexes of the atoms that it made and that aren't on the board. */
+function goneOf({ atoms, made }: Write): number[] {
+  return indexes(0, made).filter((index) => !atoms.times[index]);
+}
+
+/** By index: the first write, by clock, that knowingly removed each atom that this one made. */
+function takersOf({ atoms, made }: Write): (Write | undefined)[] {
+  const takers = new Array<Write | undefined>(made);
+  for (const { by, first, length } of atoms.takings ?? [])
+    for (let index = first; index < Math.min(first + length, made); index++) {
+      const other = takers[index];
+      if (!other || byWall(by, other) < 0) takers[index] = by;
+    }
+  return takers;
+}
+
+/** @param writes sorted by clock. The two other lists are by `nth` */
+function entriesOf(
+  writes: readonly Write[],
+  fates: readonly Fate[],
+  replacers: readonly (Intent | null)[],
+  clockOff: ClockOff,
+): LedgerEntry[] {
+  const isLost = ({ nth }: Write) => fates[nth] === 'lost';
+  let cells: ReadonlyMap<string, readonly Write[]> | undefined;
+  /** The edit because of which a write is lost, or what it removed is back. */
+  const causeOf = (write: Write): Intent | null => {
+    const { intent, shown } = write;
+    cells ??= cellsOf(writes);
     const cell = cells.get(cellOf(intent.deed))!.filter((other) => other !== write);
     const rivals = cell.filter((other) => areConcurrent(intent, other.intent));
     const rival = nearest(
-      intent,
-      rivals.filter((other) => other.made.length + other.took.length > 0 && !isLost(other)),
+      write,
+      rivals.filter((other) => other.made + other.took.length > 0 && !isLost(other)),
     );
-    if (fate === 'resurrected') return rival;
+    if (!isLost(write)) return rival;
     // A write that never showed on its author's own board lost because of a clock, to a write that its
     // author had seen. That may be a removal that found nothing to remove.
     const older = nearest(
-      intent,
+      write,
       cell.filter((other) => knows(intent.seen, other.intent) && !isLost(other)),
     );
-    const eraser = rival ?? nearest(intent, rivals);
+    const eraser = rival ?? nearest(write, rivals);
     return shown ? (eraser ?? older) : (older ?? eraser);
   };
 
-  const counts = { lost: 0, doubled: 0, resurrected: 0, superseded: 0, visible: 0 };
-  const entries = writes.map((write): LedgerEntry => {
-    const { intent, shown } = write;
-    const fate = fates.get(write)!;
-    counts[fate] += 1;
-    let by: Intent | null | undefined;
+  return writes.map((write): LedgerEntry => {
+    const { nth, intent, shown } = write;
+    const fate = fates[nth]!;
+    const clockOffMs = clockOff(intent);
+    if (fate !== 'lost' && fate !== 'resurrected') {
+      const by = replacers[nth] ?? null;
+      return { intent, fate, shown, clockOffMs, by, byClockOffMs: by && clockOff(by) };
+    }
+    let cause: Intent | null | undefined;
     return {
-      ...{ intent, fate, shown, clockOffMs: clockOff(intent) },
+      intent,
+      fate,
+      shown,
+      clockOffMs,
       // Only computed when needed, because it searches all edits of the same cell.
       get by() {
-        return by === undefined ? (by = byOf(write)) : by;
+        return cause === undefined ? (cause = causeOf(write)) : cause;
       },
       get byClockOffMs() {
         return this.by && clockOff(this.by);
       },
     };
   });
-  const lostAtoms = writes
-    .filter(isLost)
-    .flatMap(({ intent, made }) =>
-      made.flatMap((atom, index) => (isGoneUnseen(atom) ? [{ intent: idOf(intent), index }] : [])),
-    );
-  const markOf = (atom: Atom): Mark => {
-    const key = atomKey(atom);
-    if (times(key) === 0) return 'lost';
-    if (isDoubled(key)) return 'doubled';
-    return takers.has(key) || dropped.has(itemOf(key)) ? 'resurrected' : 'kept';
-  };
-  const originOf = (atom: Atom) => origins.get(atomKey(atom)) ?? atom;
-  return { ledger: { counts, entries }, marks: { lostAtoms, markOf, originOf } };
 }
 
-/** For the atom of each move, the atom with which its item was inserted. */
-function originsOf(writes: readonly Write[]): ReadonlyMap<string, Atom> {
-  // An author has seen more edits at a later one, so this is a causal order.
-  const known = ({ intent }: Write) => [...intent.seen.values()].reduce((sum, count) => sum + count, 0);
-  const moves = writes.filter(({ from }) => from !== null).sort((a, b) => known(a) - known(b));
-  const origins = new Map<string, Atom>();
-  for (const { made, from } of moves) for (const atom of made) origins.set(atom, origins.get(atomKey(from!)) ?? from!);
-  return origins;
-}
-
-/** For each write that is gone although nobody took it: one that did the same, and stands for it. */
-function twinsOf(
-  writes: readonly Write[],
-  isGone: (write: Write) => boolean,
-  standsFor: (twin: Write, gone: Write) => boolean,
-): ReadonlyMap<Write, Write> {
-  const gone = writes.filter(isGone);
-  const stayed = new Map<string, Write[]>(gone.map(({ intent }) => [JSON.stringify(intent.deed), []]));
-  if (gone.length > 0)
-    for (const write of writes)
-      if (!isGone(write) && write.made.length > 0) stayed.get(JSON.stringify(write.intent.deed))?.push(write);
-  const twins = new Map<Write, Write>();
-  for (const write of gone) {
-    const twin = stayed.get(JSON.stringify(write.intent.deed))!.find((other) => standsFor(other, write));
-    if (twin) twins.set(write, twin);
+function cellsOf(writes: readonly Write[]): ReadonlyMap<string, readonly Write[]> {
+  const cells = new Map<string, Write[]>();
+  for (const write of writes) {
+    const cell = cellOf(write.intent.deed);
+    if (!cells.has(cell)) cells.set(cell, []);
+    cells.get(cell)!.push(write);
   }
-  return twins;
+  return cells;
 }
 
 /** What a write can overwrite as a whole in some engine: a field, or one item of a set. */
@@ -267,13 +471,12 @@ function cellOf(deed: BoardAction): string {
  *
  * @param writes sorted by clock
  */
-function nearest(intent: Intent, writes: readonly Write[]): Intent | null {
-  const later = writes.find((other) => byWall(other.intent, intent) > 0);
+function nearest(write: Write, writes: readonly Write[]): Intent | null {
+  const later = writes.find((other) => byWall(other, write) > 0);
   return (later ?? writes.at(-1))?.intent ?? null;
 }
 
-function byWall(a: Intent, b: Intent): number {
-  if (a.wall !== b.wall) return a.wall - b.wall;
-  const [idA, idB] = [idOf(a), idOf(b)];
-  return idA < idB ? -1 : idA > idB ? 1 : 0;
+function byWall(a: Write, b: Write): number {
+  if (a.intent.wall !== b.intent.wall) return a.intent.wall - b.intent.wall;
+  return a.atoms.id < b.atoms.id ? -1 : a.atoms.id > b.atoms.id ? 1 : 0;
 }

@@ -99,14 +99,19 @@ function joined<Item>(chunks: readonly (readonly Item[])[]): Item[] {
   return ([] as Item[]).concat(...chunks);
 }
 
-/** Both lists without the objects that are in both. */
-function unshared<Part>(a: readonly Part[], b: readonly Part[]): [Part[], Part[]] {
-  // Most edits leave both ends alone, and skipping these is quicker than putting them into sets.
+/** Both lists without the objects that both begin with, and those that both end with. */
+export function withoutCommonEnds<Part>(a: readonly Part[], b: readonly Part[]): [Part[], Part[]] {
   const shortest = Math.min(a.length, b.length);
   let [head, tail] = [0, 0];
   while (head < shortest && a[head] === b[head]) head++;
   while (head + tail < shortest && a[a.length - 1 - tail] === b[b.length - 1 - tail]) tail++;
-  const [restOfA, restOfB] = [a.slice(head, a.length - tail), b.slice(head, b.length - tail)];
+  return [a.slice(head, a.length - tail), b.slice(head, b.length - tail)];
+}
+
+/** Both lists without the objects that are in both. */
+function unshared<Part>(a: readonly Part[], b: readonly Part[]): [Part[], Part[]] {
+  // Most edits leave both ends alone, and skipping these is quicker than putting them into sets.
+  const [restOfA, restOfB] = withoutCommonEnds(a, b);
   if (restOfA.length === 0 || restOfB.length === 0) return [restOfA, restOfB];
   const [inA, inB] = [new Set(restOfA), new Set(restOfB)];
   return [restOfA.filter((part) => !inB.has(part)), restOfB.filter((part) => !inA.has(part))];

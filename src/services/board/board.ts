@@ -10,6 +10,7 @@ import {
   MAX_RUN_EDITS,
   toEdit,
   type BoardMessage,
+  type Edit,
   type Head,
   type Kind,
   type Run,
@@ -35,7 +36,7 @@ import {
 } from '../../merge/intent.ts';
 import { headOf, isFork, isSameHash, RunLog, signedTextOf, type Fork } from './runs.ts';
 import { EditSender } from './spreading.ts';
-import { ledgerOf, type ClockOff, type IntentRecord, type Ledger } from '../../merge/ledger.ts';
+import type { ClockOff, IntentRecord, Ledger } from '../../merge/ledger.ts';
 import { EditLog, EditStore, FULL_BOARD_BYTES, MAX_BOARD_BYTES } from './log.ts';
 import { editDetail, hasDetail, NODE_LIMITS } from './notes.ts';
 
@@ -161,7 +162,7 @@ export class Board implements Protocol<BoardMessage> {
       this.log.seenBy(this.self),
       this.engines.map((one) => one.apply(intent)),
     );
-    this.log.take(edit);
+    this.take(edit);
     const bytes = encodeBody(edit);
     this.addUnsigned(edit, bytes);
     this.store.keep([bytes]);
@@ -223,8 +224,7 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   ledger(clockOff?: ClockOff): ReadonlyMap<EngineName, Ledger> {
-    const { records } = this.log;
-    return new Map(this.engines.map((one) => [one.name, ledgerOf(one.name, records, one.engine.fields(), clockOff)]));
+    return new Map(this.engines.map(({ name, engine, keeper }) => [name, keeper.ledger(engine.fields(), clockOff)]));
   }
 
   /** Tells observers which edits this node has. */
@@ -289,7 +289,7 @@ export class Board implements Protocol<BoardMessage> {
     this.together(() => {
       for (const entry of stored) {
         if ('head' in entry && this.unsigned.has(keyOf(entry.head))) this.closeRun(entry.head);
-        if (!('edit' in entry) || this.forks.has(keyOf(entry.edit)) || !this.log.take(entry.edit)) continue;
+        if (!('edit' in entry) || this.forks.has(keyOf(entry.edit)) || !this.take(entry.edit)) continue;
         this.addUnsigned(entry.edit, entry.bytes);
         this.merge();
       }
@@ -297,6 +297,13 @@ export class Board implements Protocol<BoardMessage> {
     // An earlier incarnation may have crashed before it could sign its last edits.
     this.signOwn();
     this.measure();
+  }
+
+  /** Adds an edit to the log and the ledgers. Returns false, without any effect, if it isn't new. */
+  private take(edit: Edit): boolean {
+    if (!this.log.take(edit)) return false;
+    for (const { keeper } of this.engines) keeper.add(this.log.records.at(-1)!);
+    return true;
   }
 
   private addUnsigned(author: Replica, bytes: Uint8Array): void {
@@ -416,7 +423,7 @@ export class Board implements Protocol<BoardMessage> {
     if (!this.isSigned(run)) return this.refuse(from, 'board', 'signature', encodedBytes(run));
     this.runs.add(run);
     for (const edit of edits) {
-      this.log.take(edit);
+      this.take(edit);
       for (const { engine, bytes } of this.merge()) this.refuse(from, engine, 'operation', bytes!.length);
     }
     return run;

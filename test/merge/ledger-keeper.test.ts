@@ -1,0 +1,96 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { ALL_ENGINES, type Atom, type Content, type EngineName } from '#src/merge/engine.ts';
+import { idOf, type Intent } from '#src/merge/intent.ts';
+import { effectOf, LedgerKeeper, type IntentRecord, type Ledger, type Marks } from '#src/merge/ledger.ts';
+import { EVERY_ENGINE } from '../support/every-engine.ts';
+import { newcomer } from '../support/merge-class.ts';
+import { anySession, play, type Session } from '../support/merge-session.ts';
+import { tries } from '../support/tries.ts';
+import { judgeFromScratch } from './ledger-oracle.ts';
+
+type Fields = readonly Pick<Content, 'atoms' | 'hidden'>[];
+
+const clockOff = ({ number }: Intent) => number;
+
+/** In the order in which they were made. */
+function recordsOf(name: EngineName, session: Session): IntentRecord[] {
+  const records: IntentRecord[] = [];
+  play(EVERY_ENGINE[name], session, (engine, intent) => {
+    const { operation, removed, added } = engine.applyWithDifference(intent);
+    records.push({ intent, effects: [{ engine: name, ...effectOf(intent, operation, removed, added) }] });
+    return operation;
+  });
+  return records;
+}
+
+function entriesOf({ counts, entries }: Ledger) {
+  return {
+    counts,
+    entries: entries.map(({ intent, by, ...rest }) => ({ intent: idOf(intent), by: by && idOf(by), ...rest })),
+  };
+}
+
+function marksOf(marks: Marks, fields: Fields): string[] {
+  const atoms = [...fields.flatMap(({ atoms }) => atoms), ...marks.lostAtoms];
+  return atoms.map((atom) => [atom.intent, atom.index, marks.markOf(atom), marks.originOf(atom).intent].join());
+}
+
+/**
+ * Adds the records one by one, and compares the keeper with the oracle whenever `boardAfter` gives a board. The ledgers
+ * are only read at the end, so later edits must have left them alone.
+ */
+function follow(
+  name: EngineName,
+  records: readonly IntentRecord[],
+  boardAfter: (record: IntentRecord) => Fields | null,
+): void {
+  const keeper = new LedgerKeeper(name);
+  const ledgers = records.flatMap((record, nth) => {
+    keeper.add(record);
+    const fields = boardAfter(record);
+    if (fields === null) return [];
+    const oracle = judgeFromScratch(name, records.slice(0, nth + 1), fields, clockOff);
+    const ledger = keeper.ledger(fields, clockOff);
+    expect(marksOf(keeper.marks(), fields)).toEqual(marksOf(oracle.marks, fields));
+    return [{ ledger, expected: oracle.ledger }];
+  });
+  for (const { ledger, expected } of ledgers) expect(entriesOf(ledger)).toEqual(entriesOf(expected));
+}
+
+const anyPicks = fc.infiniteStream(fc.noBias(fc.nat()));
+
+test.each(ALL_ENGINES)('LEDGER-11 a ledger that follows the edits of %s is the one made from scratch', (name) => {
+  const check = fc.property(anySession, anyPicks, (session, picks) => {
+    const { engine } = newcomer(EVERY_ENGINE[name]);
+    follow(name, recordsOf(name, session), ({ intent, effects: [effect] }) => {
+      if (effect?.bytes) engine.receive(intent, effect.bytes);
+      return picks.next().value! % 2 === 0 ? engine.fields() : null;
+    });
+  });
+  fc.assert(check, { numRuns: tries(8, 100) });
+});
+
+test('LEDGER-11 it is also the same for forged effects, for atoms that no edit made, and in any order', () => {
+  const check = fc.property(anySession, anyPicks, (session, picks) => {
+    const below = (limit: number) => picks.next().value! % limit;
+    const honest = recordsOf('crdt', session);
+    fc.pre(honest.length > 0);
+    const anyId = () => idOf(honest[below(honest.length)]!.intent);
+    const anyAtoms = (length: number): Atom[] => Array.from({ length }, () => ({ intent: anyId(), index: below(2) }));
+    const forged = ({ intent, effects }: IntentRecord): IntentRecord => ({
+      intent,
+      effects: Array.from({ length: below(3) }, () => ({
+        ...effects[0]!,
+        took: Array.from({ length: below(3) }, () => `${anyId()} ${below(3)} ${below(9)}`),
+      })),
+    });
+    const records = honest.filter(() => below(9) > 0).map(forged);
+    let atoms = anyAtoms(40);
+    follow('crdt', below(2) === 0 ? records : records.reverse(), () => {
+      atoms = atoms.toSpliced(below(40), 3, ...anyAtoms(2), atoms[below(40)]!);
+      return below(4) === 0 ? [{ atoms, hidden: anyAtoms(3) }] : null;
+    });
+  });
+  fc.assert(check, { numRuns: tries(30, 500) });
+});

@@ -1,0 +1,213 @@
+import { runOf } from '#src/merge/effect.ts';
+import { atomKey, type Atom, type Content, type EngineName } from '#src/merge/engine.ts';
+import {
+  areConcurrent,
+  fieldOf,
+  idOf,
+  isRemoval,
+  knows,
+  knowsId,
+  type BoardAction,
+  type Intent,
+} from '#src/merge/intent.ts';
+import {
+  areTwins,
+  type ClockOff,
+  type Fate,
+  type IntentRecord,
+  type Ledger,
+  type LedgerEntry,
+  type Mark,
+  type Marks,
+} from '#src/merge/ledger.ts';
+
+/** The ledger's rules, with every atom in a map under its name. That's slow, but it shows what `LedgerKeeper` must find. */
+
+/** Atoms are listed by their keys. */
+interface Write {
+  readonly intent: Intent;
+  readonly shown: boolean;
+  readonly made: readonly string[];
+  readonly took: readonly string[];
+  /** For a move: where the item was before. */
+  readonly from: Atom | null;
+}
+
+export function judgeFromScratch(
+  engine: EngineName,
+  records: Iterable<IntentRecord>,
+  fields: readonly Pick<Content, 'atoms' | 'hidden'>[],
+  clockOff: ClockOff = () => null,
+): { readonly ledger: Ledger; readonly marks: Marks } {
+  const board = new Map<string, number>();
+  const times = (atom: string) => board.get(atom) ?? 0;
+  for (const atom of fields.flatMap(({ atoms }) => atoms.map(atomKey))) board.set(atom, times(atom) + 1);
+
+  const writes = [...records]
+    .flatMap(({ intent, effects }) => {
+      const id = idOf(intent);
+      return effects
+        .filter((effect) => effect.engine === engine)
+        .map(({ bytes, shown, took }): Write => {
+          const length = bytes === null ? 0 : atomsBy(intent.deed);
+          const made = Array.from({ length }, (_, index) => atomKey({ intent: id, index }));
+          const taken = unpacked(took);
+          // Only an earlier edit's atom, so that no forged move leads in a circle.
+          const isEarlier = (atom: Atom) => atom.intent !== id && knowsId(intent.seen, atom.intent);
+          const from = intent.deed.do === 'move' ? (taken.find(isEarlier) ?? null) : null;
+          return { intent, shown, made, took: taken.map(atomKey), from };
+        });
+    })
+    .sort((a, b) => byWall(a.intent, b.intent));
+  /** The first edit, by clock, that knowingly removed each atom. */
+  const takers = new Map<string, Intent>();
+  const cells = new Map<string, Write[]>();
+  for (const write of writes) {
+    const { intent, took } = write;
+    for (const atom of took) if (!takers.has(atom)) takers.set(atom, intent);
+    const cell = cells.get(cellOf(intent.deed));
+    if (cell) cell.push(write);
+    else cells.set(cellOf(intent.deed), [write]);
+  }
+
+  const origins = originsOf(writes);
+  const itemOf = (atom: string) => (origins.has(atom) ? atomKey(origins.get(atom)!) : atom);
+  /** How often each item is shown, in whichever of its places. */
+  const items = new Map<string, number>();
+  const hidden = new Set(fields.flatMap(({ hidden = [] }) => hidden.map(atomKey)));
+  for (const [atom, count] of board)
+    if (!hidden.has(atom)) items.set(itemOf(atom), (items.get(itemOf(atom)) ?? 0) + count);
+  const dropped = new Set(writes.flatMap(({ intent, took }) => (intent.deed.do === 'drop' ? took.map(itemOf) : [])));
+  const isDoubled = (atom: string) => times(atom) > 0 && (items.get(itemOf(atom)) ?? 0) > 1;
+  const isGoneUnseen = (atom: string) => times(atom) === 0 && !takers.has(atom);
+
+  const fateOf = ({ intent, made, took }: Write): Fate => {
+    if (made.some(isGoneUnseen)) return 'lost';
+    if (made.some(isDoubled)) return 'doubled';
+    const isBack = (atom: string) => times(atom) > 0 || (intent.deed.do === 'drop' && items.has(itemOf(atom)));
+    if (took.some(isBack)) return 'resurrected';
+    return made.some((atom) => times(atom) === 0) ? 'superseded' : 'visible';
+  };
+  const fates = new Map(writes.map((write) => [write, fateOf(write)]));
+  /** A twin that was replaced only stands for another write if the person who replaced it had seen both. */
+  const standsFor = (twin: Write, { intent }: Write) =>
+    areTwins(twin.intent, intent) &&
+    twin.made.every((atom) => times(atom) > 0 || knows(takers.get(atom)!.seen, intent));
+  const twins = twinsOf(writes, (write) => fates.get(write) === 'lost', standsFor);
+  for (const [write, twin] of twins)
+    fates.set(write, twin.made.some((atom) => times(atom) === 0) ? 'superseded' : 'visible');
+  const isLost = (write: Write) => fates.get(write) === 'lost';
+
+  const byOf = (write: Write): Intent | null => {
+    const { intent, made, shown } = write;
+    const fate = fates.get(write)!;
+    if (fate === 'visible' || fate === 'doubled') return null;
+    if (fate === 'superseded') return takers.get((twins.get(write)?.made ?? made).find((atom) => times(atom) === 0)!)!;
+    const cell = cells.get(cellOf(intent.deed))!.filter((other) => other !== write);
+    const rivals = cell.filter((other) => areConcurrent(intent, other.intent));
+    const rival = nearest(
+      intent,
+      rivals.filter((other) => other.made.length + other.took.length > 0 && !isLost(other)),
+    );
+    if (fate === 'resurrected') return rival;
+    // A write that never showed on its author's own board lost because of a clock, to a write that its
+    // author had seen. That may be a removal that found nothing to remove.
+    const older = nearest(
+      intent,
+      cell.filter((other) => knows(intent.seen, other.intent) && !isLost(other)),
+    );
+    const eraser = rival ?? nearest(intent, rivals);
+    return shown ? (eraser ?? older) : (older ?? eraser);
+  };
+
+  const counts = { lost: 0, doubled: 0, resurrected: 0, superseded: 0, visible: 0 };
+  const entries = writes.map((write): LedgerEntry => {
+    const { intent, shown } = write;
+    const fate = fates.get(write)!;
+    counts[fate] += 1;
+    let by: Intent | null | undefined;
+    return {
+      ...{ intent, fate, shown, clockOffMs: clockOff(intent) },
+      // Only computed when needed, because it searches all edits of the same cell.
+      get by() {
+        return by === undefined ? (by = byOf(write)) : by;
+      },
+      get byClockOffMs() {
+        return this.by && clockOff(this.by);
+      },
+    };
+  });
+  const lostAtoms = writes
+    .filter(isLost)
+    .flatMap(({ intent, made }) =>
+      made.flatMap((atom, index) => (isGoneUnseen(atom) ? [{ intent: idOf(intent), index }] : [])),
+    );
+  const markOf = (atom: Atom): Mark => {
+    const key = atomKey(atom);
+    if (times(key) === 0) return 'lost';
+    if (isDoubled(key)) return 'doubled';
+    return takers.has(key) || dropped.has(itemOf(key)) ? 'resurrected' : 'kept';
+  };
+  const originOf = (atom: Atom) => origins.get(atomKey(atom)) ?? atom;
+  return { ledger: { counts, entries }, marks: { lostAtoms, markOf, originOf } };
+}
+
+/** For the atom of each move, the atom with which its item was inserted. */
+function originsOf(writes: readonly Write[]): ReadonlyMap<string, Atom> {
+  // An author has seen more edits at a later one, so this is a causal order.
+  const known = ({ intent }: Write) => [...intent.seen.values()].reduce((sum, count) => sum + count, 0);
+  const moves = writes.filter(({ from }) => from !== null).sort((a, b) => known(a) - known(b));
+  const origins = new Map<string, Atom>();
+  for (const { made, from } of moves) for (const atom of made) origins.set(atom, origins.get(atomKey(from!)) ?? from!);
+  return origins;
+}
+
+/** For each write that is gone although nobody took it: one that did the same, and stands for it. */
+function twinsOf(
+  writes: readonly Write[],
+  isGone: (write: Write) => boolean,
+  standsFor: (twin: Write, gone: Write) => boolean,
+): ReadonlyMap<Write, Write> {
+  const gone = writes.filter(isGone);
+  const stayed = new Map<string, Write[]>(gone.map(({ intent }) => [JSON.stringify(intent.deed), []]));
+  if (gone.length > 0)
+    for (const write of writes)
+      if (!isGone(write) && write.made.length > 0) stayed.get(JSON.stringify(write.intent.deed))?.push(write);
+  const twins = new Map<Write, Write>();
+  for (const write of gone) {
+    const twin = stayed.get(JSON.stringify(write.intent.deed))!.find((other) => standsFor(other, write));
+    if (twin) twins.set(write, twin);
+  }
+  return twins;
+}
+
+/** What a write can overwrite as a whole in some engine: a field, or one item of a set. */
+function cellOf(deed: BoardAction): string {
+  return JSON.stringify([fieldOf(deed), deed.do === 'add' || deed.do === 'remove' ? deed.item : '']);
+}
+
+/**
+ * The first edit with a later clock, or else the last one: most engines decide by clocks.
+ *
+ * @param writes sorted by clock
+ */
+function nearest(intent: Intent, writes: readonly Write[]): Intent | null {
+  const later = writes.find((other) => byWall(other.intent, intent) > 0);
+  return (later ?? writes.at(-1))?.intent ?? null;
+}
+
+function byWall(a: Intent, b: Intent): number {
+  if (a.wall !== b.wall) return a.wall - b.wall;
+  const [idA, idB] = [idOf(a), idOf(b)];
+  return idA < idB ? -1 : idA > idB ? 1 : 0;
+}
+
+function atomsBy(deed: BoardAction): number {
+  return isRemoval(deed) ? 0 : deed.do === 'type' ? deed.text.length : 1;
+}
+
+function unpacked(runs: readonly string[]): Atom[] {
+  return runs
+    .map(runOf)
+    .flatMap(({ intent, first, length }) => Array.from({ length }, (_, nth) => ({ intent, index: first + nth })));
+}
