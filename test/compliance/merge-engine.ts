@@ -231,6 +231,7 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
   {
     title: 'MERGE-8 it says what an edit added and removed, and how long a text is, as reading the whole field does',
     run(make) {
+      play(make, ERASING_ACROSS_EDITS, applyAndCompare);
       for (const sessions of [anySession, anyWriting])
         fc.assert(
           fc.property(sessions, (session) => void play(make, session, applyAndCompare)),
@@ -239,6 +240,23 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
     },
   },
 ];
+
+/** Two people type backwards into one text. One erases a letter that siblings show twice, and then all the rest. */
+const ERASING_ACROSS_EDITS: Session = {
+  skewMs: [],
+  steps: (
+    [
+      { who: 0, deed: { do: 'type', key: 'a', position: 0, text: 'ef' } },
+      { who: 1, hears: 0 },
+      { who: 1, deed: { do: 'type', key: 'a', position: 0, text: 'cd' } },
+      { who: 0, deed: { do: 'type', key: 'a', position: 0, text: 'b' } },
+      { who: 0, hears: 1 },
+      { who: 0, deed: { do: 'type', key: 'a', position: 0, text: 'a' } },
+      { who: 0, deed: { do: 'erase', key: 'a', position: 2, count: 1 } },
+      { who: 0, deed: { do: 'erase', key: 'a', position: 0, count: 99 } },
+    ] as const
+  ).map((step) => ({ ...step, passMs: 1 })),
+};
 
 const far = MAX_POSITION;
 
