@@ -35,12 +35,19 @@ export type MakeWriter<Sent = unknown> = (index: number, wallClock: () => Millis
 const KEY = 'notes';
 
 /** A board only takes so many letters in one edit. */
-function actionsOf([position, erased, typed]: Patch): BoardAction[] {
+function actionsOf(patches: readonly Patch[]): BoardAction[] {
   const actions: BoardAction[] = [];
-  for (let done = 0; done < erased; done += MAX_TAKEN)
-    actions.push({ do: 'erase', key: KEY, position, count: Math.min(MAX_TAKEN, erased - done) });
-  for (let done = 0; done < typed.length; done += MAX_TYPED_LENGTH)
-    actions.push({ do: 'type', key: KEY, position: position + done, text: typed.slice(done, done + MAX_TYPED_LENGTH) });
+  for (const [position, erased, typed] of patches) {
+    for (let done = 0; done < erased; done += MAX_TAKEN)
+      actions.push({ do: 'erase', key: KEY, position, count: Math.min(MAX_TAKEN, erased - done) });
+    for (let done = 0; done < typed.length; done += MAX_TYPED_LENGTH)
+      actions.push({
+        do: 'type',
+        key: KEY,
+        position: position + done,
+        text: typed.slice(done, done + MAX_TYPED_LENGTH),
+      });
+  }
   return actions;
 }
 
@@ -55,7 +62,7 @@ export function inEngine(
     let number = 0;
     return {
       write: (patches) =>
-        patches.flatMap(actionsOf).map((deed) => {
+        actionsOf(patches).map((deed) => {
           seen.set(self, ++number);
           const intent = { author, number, seen: new Map(seen), wall: wallClock(), deed };
           return { from: self, intent, operation: engine.apply(intent) };
@@ -105,7 +112,7 @@ export const onBoard: MakeWriter<Run> = (index, wallClock) => {
   const board = new Board(host, factories);
   return {
     write(patches) {
-      for (const action of patches.flatMap(actionsOf)) board.edit(action);
+      for (const action of actionsOf(patches)) board.edit(action);
       // The board sends its edits when its pause is over.
       while (timers.length > 0) timers.shift()!();
       return own.splice(0);
