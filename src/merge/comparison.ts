@@ -3,7 +3,7 @@ import type { CrdtEngine } from './crdt/crdt-engine.ts';
 import { atomKey, compareAtoms, type Atom, type Content, type EngineName } from './engine.ts';
 import type { EngineFactory } from './engines.ts';
 import { areConcurrent, fieldId, fieldOf, idOf, type Intent, type IntentId, type Kind } from './intent.ts';
-import { areTwins, judgeEdits, type Ledger, type Mark, type Marks } from './ledger.ts';
+import { areTwins, type Ledger, type Mark, type Marks } from './ledger.ts';
 import type { Merged } from './replay.ts';
 
 /**
@@ -110,10 +110,10 @@ export function compare(
   order: Pick<CrdtEngine, 'everyPlace'>,
   { folds = true, wasShared, costs = false }: CompareOptions = {},
 ): Comparison {
-  const judged = all.map(({ engine, records }) => {
+  const judged = all.map(({ engine, keeper }) => {
     const fields = engine.fields();
     const contents = new Map(fields.map((field) => [fieldId(field), field]));
-    return { fields, contents, ...judgeEdits(engine.name, records, fields) };
+    return { fields, contents, ledger: keeper.ledger(fields), marks: keeper.marks() };
   });
   const intents = new Map(all.flatMap(({ records }) => records.map(({ intent }) => [idOf(intent), intent] as const)));
   const names = new Map(
@@ -338,7 +338,8 @@ function joined(
       continue;
     }
     // What a counter had before the split is one number, whoever counted it.
-    const key = kind !== 'counter' ? `${part.mark} ${part.text}` : part.isShared || `${part.mark} ${part.author}`;
+    const whose = kind === 'counter' || part.mark === 'lost' ? part.author : '';
+    const key = kind === 'counter' ? part.isShared || `${part.mark} ${whose}` : `${part.mark} ${whose} ${part.text}`;
     const earlier = merged.get(key) as Part | undefined;
     if (!earlier) merged.set(key, part);
     else if (kind === 'counter')

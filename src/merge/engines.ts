@@ -1,7 +1,7 @@
 import type { Milliseconds } from '../vocabulary.ts';
 import { encodedBytes } from '../wire/frame.ts';
 import { CrdtEngine } from './crdt/crdt-engine.ts';
-import { MAX_OPERATION_BYTES, type Effect } from './effect.ts';
+import type { Effect } from './effect.ts';
 import type { EngineName, EngineWorld, MergeEngine } from './engine.ts';
 import type { Intent } from './intent.ts';
 import { effectOf, LedgerKeeper } from './ledger.ts';
@@ -58,7 +58,6 @@ export class BoardEngine {
   apply(intent: Intent): Effect {
     const { operation: bytes, removed, added } = this.timed(() => this.engine.applyWithDifference(intent));
     if (bytes !== null) {
-      if (bytes.length > MAX_OPERATION_BYTES) throw new Error(`an operation of ${bytes.length} bytes`);
       this.edits += 1;
       this.editBytes += this.toldOf(intent, bytes);
     }

@@ -119,37 +119,21 @@ interface Taking {
 }
 
 /**
- * Whether two people did the same at the same time. Two increments are never the same: each was meant to count. An edit
- * at a position only means the same as another if both began with the same board.
+ * Whether `a` did what `b` wanted. Two increments are never the same: each was meant to count. A value or an item may
+ * also be written again later. An edit at a position only means the same as another if both began with the same board.
  */
 export function areTwins(a: Intent, b: Intent): boolean {
-  if (a.deed.do === 'increment' || !areConcurrent(a, b) || JSON.stringify(a.deed) !== JSON.stringify(b.deed))
-    return false;
+  if (a.deed.do === 'increment' || knows(b.seen, a) || JSON.stringify(a.deed) !== JSON.stringify(b.deed)) return false;
   if (a.deed.do === 'set' || a.deed.do === 'add') return true;
+  if (knows(a.seen, b)) return false;
   const before = ({ seen, author }: Intent, key: ReplicaKey) => (seen.get(key) ?? 0) - Number(key === keyOf(author));
   return [...a.seen.keys(), ...b.seen.keys()].every((key) => before(a, key) === before(b, key));
-}
-
-/** Ignores edits whose authors lack this engine. */
-export function ledgerOf(...what: Parameters<typeof judgeEdits>): Ledger {
-  return judgeEdits(...what).ledger;
-}
-
-export function judgeEdits(
-  engine: EngineName,
-  records: Iterable<IntentRecord>,
-  fields: Fields,
-  clockOff?: ClockOff,
-): { readonly ledger: Ledger; readonly marks: Marks } {
-  const keeper = new LedgerKeeper(engine);
-  for (const record of records) keeper.add(record);
-  return { ledger: keeper.ledger(fields, clockOff), marks: keeper.marks() };
 }
 
 /**
  * Keeps one engine's ledger up to date. A write's fate only depends on the atoms that it made and took, so it's only
  * judged again when one of them comes, goes or is taken. Moves and twins are the exceptions: they tie edits together,
- * and are looked at every time.
+ * and are looked at every time. It ignores edits whose authors lack this engine.
  */
 export class LedgerKeeper {
   private readonly engine: EngineName;

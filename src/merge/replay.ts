@@ -2,11 +2,12 @@ import type { Milliseconds } from '../vocabulary.ts';
 import type { MergeEngine } from './engine.ts';
 import { BoardEngine, type EngineFactory } from './engines.ts';
 import { keyOf, knows, type Intent, type Replica, type ReplicaKey, type Seen } from './intent.ts';
-import type { IntentRecord } from './ledger.ts';
+import type { IntentRecord, LedgerKeeper } from './ledger.ts';
 
 /** An engine that has got some edits, and what each of them did on its author's board. */
 export interface Merged {
   readonly engine: MergeEngine;
+  readonly keeper: LedgerKeeper;
   readonly records: readonly IntentRecord[];
   /** Of all operations, each counted once. */
   readonly sentBytes: number;
@@ -18,7 +19,7 @@ const READER = { node: 'zzzzzzzzzz', life: 1 } as Replica;
 
 interface Follower {
   readonly replica: BoardEngine;
-  /** The edits that it has made or received. */
+  /** The edits that it has received. */
   readonly records: IntentRecord[];
   /** All others, in causal order. */
   unseen: IntentRecord[];
@@ -67,7 +68,7 @@ export class Replay {
       reader?.replica.engine.dispose();
       this.readers.set(name, (reader = this.newFollower(READER)));
     }
-    catchUp(reader, seen);
+    for (const record of catchUp(reader, seen)) reader.replica.keeper.add(record);
     return mergedOf(reader.replica, reader.records);
   }
 
@@ -81,14 +82,17 @@ export class Replay {
   }
 }
 
-function catchUp(follower: Follower, seen: Seen | null): void {
+/** Returns the edits that were new to it. */
+function catchUp(follower: Follower, seen: Seen | null): readonly IntentRecord[] {
   const isDue = ({ intent }: IntentRecord) => seen === null || knows(seen, intent);
-  for (const record of follower.unseen.filter(isDue)) {
+  const fresh = follower.unseen.filter(isDue);
+  for (const record of fresh) {
     const bytes = record.effects[0]?.bytes;
     if (bytes) follower.replica.receive(record.intent, bytes);
     follower.records.push(record);
   }
   follower.unseen = follower.unseen.filter((record) => !isDue(record));
+  return fresh;
 }
 
 /** @param intents in causal order */
@@ -101,6 +105,7 @@ export function replay(make: EngineFactory, intents: readonly Intent[]): Replay 
 export function mergedOf(replica: BoardEngine, records: readonly IntentRecord[]): Merged {
   return {
     engine: replica.engine,
+    keeper: replica.keeper,
     records,
     // Libraries save their whole document for this, so it's only done if somebody asks.
     get sentBytes() {

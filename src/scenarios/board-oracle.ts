@@ -189,10 +189,10 @@ function fates(cell: readonly RecordedEdit[], { took, board, done }: Outcome): R
   return new Map(cell.map((made) => [made.id, fateOf(made)]));
 }
 
-/** Two people wrote the same value or item without knowing of each other, or made the same change to the same board. */
+/** `b` wrote the same value or item as `a`, but not before it. Or both made the same change to the same board. */
 function didTheSame(a: RecordedEdit, b: RecordedEdit): boolean {
   const isSameDeed = a !== b && a.deed.do !== 'increment' && JSON.stringify(a.deed) === JSON.stringify(b.deed);
-  if (a.deed.do === 'set' || a.deed.do === 'add') return isSameDeed && !a.knew.has(b.id) && !b.knew.has(a.id);
+  if (a.deed.do === 'set' || a.deed.do === 'add') return isSameDeed && !a.knew.has(b.id);
   return isSameDeed && a.knew.size === b.knew.size && [...a.knew].every((id) => b.knew.has(id));
 }
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
 import { MAX_CLASSMATES } from '#client/session/teacher/classmate-count.ts';
-import { launchBrowser, writeWrapper, NAMING_HELPER } from '../support/browser.ts';
+import { GIVE_WAY, launchBrowser, writeWrapper, NAMING_HELPER } from '../support/browser.ts';
 import prepareTabs from '../support/prepare-tabs.ts';
 import { percentile } from '../support/percentile.ts';
 import { startTestServer } from '../support/server.ts';
@@ -17,13 +17,6 @@ const RUNS = 3;
 
 /** They run in two pages. */
 const JOINING = 2 * MAX_CLASSMATES;
-
-/**
- * Starts the browser of the other 24, who'd have devices of their own. So they only get the processor time that
- * the phone leaves. Linux first shares it out among sessions, and then among the processes of each.
- */
-const GIVE_WAY = `[ -w /proc/self/autogroup ] && echo 19 > /proc/self/autogroup
-exec nice -n 19`;
 
 /** An old phone is about four times slower than this machine. */
 const SLOWER = 4;

@@ -4,12 +4,12 @@ import { compare, CONTEXT, type FieldResult, type Part } from '#src/merge/compar
 import { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
 import { ALL_ENGINES, type EngineName } from '#src/merge/engine.ts';
 import { fieldId, fieldOf, type Intent } from '#src/merge/intent.ts';
-import { ledgerOf } from '#src/merge/ledger.ts';
 import { replay } from '#src/merge/replay.ts';
 import { checkedScene, EVERYBODY, playScene, writerId, type Scene } from '#src/merge/scene.ts';
 import { EVERY_ENGINE } from '../support/every-engine.ts';
 import { anySession, play, shown } from '../support/merge-session.ts';
 import { tries } from '../support/tries.ts';
+import { ledgerOf } from './judge-edits.ts';
 import { erase, plus, set, type } from './deeds.ts';
 
 const partsOf = ({ versions }: FieldResult) => versions.flat().filter((part): part is Part => 'text' in part);

@@ -2,10 +2,11 @@ import { describe, expect, test } from 'vitest';
 import { packed } from '#src/merge/effect.ts';
 import type { Atom } from '#src/merge/engine.ts';
 import { idOf, keyOf, type BoardAction, type Intent, type ReplicaKey } from '#src/merge/intent.ts';
-import { ledgerOf, effectOf, type IntentRecord } from '#src/merge/ledger.ts';
+import { effectOf, type IntentRecord } from '#src/merge/ledger.ts';
 import { sentence } from '#src/merge/sentence.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { testNodeId } from '../support/node-ids.ts';
+import { ledgerOf } from './judge-edits.ts';
 import { add, drop, erase, insert, move, plus, remove, set, type } from './deeds.ts';
 
 const [OTTER, HERON, LYNX, OWL] = [1, 2, 3, 4].map(testNodeId) as [NodeId, NodeId, NodeId, NodeId];
@@ -127,6 +128,11 @@ describe('what two people did at the same time', () => {
     expect(judged([record(red, 1), record(alsoRed, 1), record(grey, 1, [atom(alsoRed)])], atom(grey)).fates[0]).toBe(
       'lost',
     );
+  });
+
+  test('LEDGER-8 nor is a value that somebody wrote again after it was gone', () => {
+    const again = intent(LYNX, 9, set('red'), red, blue);
+    expect(judged([record(red, 1), record(blue, 1), record(again, 1, [atom(blue)])], atom(again)).counts.lost).toBe(0);
   });
 
   test('LEDGER-8 equal increments are two, and so are equal letters on different boards', () => {

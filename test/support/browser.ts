@@ -94,3 +94,10 @@ function executable(): string {
 function sandboxSwitch(): string[] {
   return process.getuid?.() === 0 ? ['--no-sandbox'] : [];
 }
+
+/**
+ * Starts the browser of the rest of a class, who'd have devices of their own. So they only get the processor time that
+ * the phone leaves. Linux first shares it out among sessions, and then among the processes of each.
+ */
+export const GIVE_WAY = `[ -w /proc/self/autogroup ] && echo 19 > /proc/self/autogroup
+exec nice -n 19`;

@@ -55,6 +55,8 @@ export class BoardSession implements BoardActions {
     if (!node || !board) return NO_NODE;
     if (lives?.state === 'paused') return PAUSED;
     try {
+      // These were meant for a board that has just been wiped.
+      if (this.state.at === 'open' && this.state.edition !== board.edition) return null;
       for (const deed of deeds) node.step(() => board.edit(deed));
       return null;
     } catch (error) {

@@ -1,6 +1,5 @@
 import { compare, type Comparer } from '#src/merge/comparison.ts';
 import type { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
-import { ledgerOf } from '#src/merge/ledger.ts';
 import { mergedOf } from '#src/merge/replay.ts';
 import type { Board } from '#src/services/board/board.ts';
 import type { NodeId } from '#src/vocabulary.ts';
@@ -38,8 +37,9 @@ export function openBoardOf(board: Board, { self, names, replays, lacks }: Board
     engines: board.engineNames,
     comparer: board.seen.size > 1 ? comparer : null,
     authorOf,
-    ledgerOf({ engine, fate }) {
-      const ledger = ledgerOf(engine, board.records, board.engine(engine)!.engine.fields(), clockNotesOf(board).off);
+    ledgerOf({ engine: name, fate }) {
+      const { engine, keeper } = board.engine(name)!;
+      const ledger = keeper.ledger(engine.fields(), clockNotesOf(board).off);
       return ledgerPicture(ledger, fate, self, (node) => authorOf(node)!.name);
     },
     lacks,

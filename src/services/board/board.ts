@@ -15,7 +15,7 @@ import {
   type Kind,
   type Run,
 } from './edit.ts';
-import type { Effect } from '../../merge/effect.ts';
+import { MAX_OPERATION_BYTES, type Effect } from '../../merge/effect.ts';
 import type { EngineName } from '../../merge/engine.ts';
 import { BoardEngine, type EngineFactory } from '../../merge/engines.ts';
 import {
@@ -157,11 +157,10 @@ export class Board implements Protocol<BoardMessage> {
     const seen = new Map(this.log.seen).set(keyOf(this.self), number);
     const intent = { author: this.self, number, seen, wall: this.host.wallClock(), deed };
     const id = idOf(intent);
-    const edit = toEdit(
-      intent,
-      this.log.seenBy(this.self),
-      this.engines.map((one) => one.apply(intent)),
-    );
+    const effects = this.engines.map((one) => one.apply(intent));
+    const tooLarge = effects.find(({ bytes }) => (bytes?.length ?? 0) > MAX_OPERATION_BYTES);
+    if (tooLarge) throw new Error(`an operation of ${tooLarge.bytes?.length} bytes`);
+    const edit = toEdit(intent, this.log.seenBy(this.self), effects);
     this.take(edit);
     const bytes = encodeBody(edit);
     this.addUnsigned(edit, bytes);

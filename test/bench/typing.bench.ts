@@ -1,0 +1,127 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { USUAL_KEYS } from '#client/board/usual-fields.ts';
+import { GIVE_WAY, launchBrowser, NAMING_HELPER, writeWrapper } from '../support/browser.ts';
+import { Student } from '../support/classroom.ts';
+import prepareTabs from '../support/prepare-tabs.ts';
+import { startTestServer } from '../support/server.ts';
+import { Teacher } from '../support/teacher.ts';
+import { compare, type Row } from './section.ts';
+
+/** Typing on the board in a real tab of a phone's size, in a long text. The baseline is the same in a short one. */
+
+const LETTERS = { baseline: 1_000, ours: 20_000 };
+const RUNS = 3;
+
+const SENTENCE = 'and we shall meet again after the exam, at ten ';
+const KEY_EVERY_MS = 120;
+
+/** The others type a word this often each. */
+const WORD_EVERY_MS = 1_500;
+
+const CASES = [
+  { name: 'alone', typists: 0, slower: 1 },
+  { name: 'old phone, 12 others type', typists: 12, slower: 4 },
+];
+
+declare global {
+  interface Window {
+    longestTaskMs?: number;
+  }
+}
+
+export async function run(): Promise<Row[]> {
+  prepareTabs();
+  const rows: Row[] = [];
+  for (const { name, typists, slower } of CASES) {
+    const { keystrokes, tasks } = await measure(typists, slower);
+    rows.push(compare(`${name}: main thread for a keystroke`, 'ms', keystrokes, { atMost: 2 }));
+    rows.push(compare(`${name}: longest task, or 50 if none is longer`, 'ms', tasks, { under: 100 }));
+  }
+  return rows;
+}
+
+async function measure(typists: number, slower: number) {
+  const server = await startTestServer();
+  const folder = await mkdtemp(join(tmpdir(), 'netsplit-typing-'));
+  const wrap = (executable: string) => writeWrapper(join(folder, 'give-way'), GIVE_WAY, executable);
+  const browsers = [await launchBrowser(), await launchBrowser({ wrap })] as const;
+  try {
+    const teacher = await Teacher.in(browsers[1], server.teachUrl);
+    const [author, ...others] = (await teacher.classmates(Math.max(1, typists))) as [Student, ...Student[]];
+    const context = await browsers[0].newContext({ viewport: { width: 390, height: 844 } });
+    await context.addInitScript(NAMING_HELPER);
+    const phone = new Student(await context.newPage());
+    await phone.page.goto(server.joinUrl);
+    await phone.is('joined');
+
+    const keystrokes = { ours: [] as number[], baseline: [] as number[] };
+    const tasks = { ours: [] as number[], baseline: [] as number[] };
+    for (let nth = 0; nth < 2 * RUNS; nth++) {
+      const which = nth % 2 === 0 ? 'baseline' : 'ours';
+      await teacher.order('choose', { boardOpen: true, boardEdition: nth + 1 });
+      await fill(author, phone, LETTERS[which]);
+      const typing = typists > 0 ? [author, ...others] : [];
+      const timers = await Promise.all(typing.map(keepsTyping));
+      const { keystrokeMs, longestTaskMs } = await typeOn(phone.page, slower);
+      await teacher.page.evaluate((all) => all.forEach((timer) => clearInterval(timer)), timers);
+      keystrokes[which].push(keystrokeMs);
+      tasks[which].push(longestTaskMs);
+    }
+    return { keystrokes, tasks };
+  } finally {
+    for (const browser of browsers) await browser.close();
+    await server.stop();
+    await rm(folder, { recursive: true });
+  }
+}
+
+/** On an empty board, in lines of fifty letters. */
+async function fill(author: Student, phone: Student, letters: number): Promise<void> {
+  const key = USUAL_KEYS.text;
+  for (const node of [author, phone])
+    await node.until('an empty board', async ({ board }, key) => !(key in (await board.state('crdt'))), key);
+  await author.run(
+    async ({ board }, { key, letters }) => {
+      for (let at = 0; at < letters; at += 50)
+        await board.type(key, at, 'The exam is on Monday at ten, and it is in room 2\n');
+    },
+    { key, letters },
+  );
+  await phone.page.waitForFunction((length) => document.querySelector('textarea')?.value.length === length, letters, {
+    polling: 200,
+    timeout: 300_000,
+  });
+}
+
+function keepsTyping(student: Student): Promise<number> {
+  return student.run(
+    ({ board }, { key, everyMs }) =>
+      window.setInterval(() => void board.type(key, Math.floor(500 * Math.random()), 'word '), everyMs),
+    { key: USUAL_KEYS.text, everyMs: WORD_EVERY_MS },
+  );
+}
+
+async function typeOn(page: Page, slower: number) {
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('Performance.enable', { timeDomain: 'threadTicks' });
+  const busyMs = async () =>
+    1_000 * (await devtools.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration')!.value;
+  await page.getByRole('textbox', { name: USUAL_KEYS.text }).press('Control+End');
+  await devtools.send('Emulation.setCPUThrottlingRate', { rate: slower });
+  await page.evaluate(() => {
+    window.longestTaskMs = 50;
+    new PerformanceObserver((list) => {
+      for (const { duration } of list.getEntries()) window.longestTaskMs = Math.max(window.longestTaskMs!, duration);
+    }).observe({ type: 'longtask' });
+  });
+  const before = await busyMs();
+  await page.keyboard.type(SENTENCE, { delay: KEY_EVERY_MS });
+  const keystrokeMs = ((await busyMs()) - before) / SENTENCE.length;
+  const longestTaskMs = await page.evaluate(() => window.longestTaskMs!);
+  await devtools.send('Emulation.setCPUThrottlingRate', { rate: 1 });
+  await devtools.detach();
+  return { keystrokeMs, longestTaskMs };
+}
