@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { PlayedRound } from '../session/snapshots.ts';
   import DotsView from './Dots.svelte';
   import { figure } from './figures.ts';
@@ -8,8 +9,10 @@
   interface Props {
     title: string;
     rounds: readonly PlayedRound[];
+    /** Draws a round's merged boards, if it has any. */
+    boards?: Snippet<[round: PlayedRound]>;
   }
-  const { title, rounds }: Props = $props();
+  const { title, rounds, boards }: Props = $props();
   const DAY = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long' });
   const TIME = new Intl.DateTimeFormat('en-GB', { timeStyle: 'short' });
 </script>
@@ -33,6 +36,7 @@
     <Result lesson={round} isLive={false}>
       {#if round.dots}<div class="dots"><DotsView dots={round.dots} /></div>{/if}
     </Result>
+    {@render boards?.(round)}
     {#if round.measures.length > 0}
       <table class="ruled small">
         <thead>

@@ -1,4 +1,4 @@
-import { mount, tick, unmount } from 'svelte';
+import { mount, type Snippet, tick, unmount } from 'svelte';
 import type { PlayedRound } from '../session/snapshots.ts';
 import Book from './Book.svelte';
 
@@ -6,11 +6,15 @@ import Book from './Book.svelte';
 const WIDTH = '60rem';
 
 /** One file that any browser opens, without a network. It looks like the page that made it. */
-export async function bookOf(title: string, rounds: readonly PlayedRound[]): Promise<Blob> {
+export async function bookOf(
+  title: string,
+  rounds: readonly PlayedRound[],
+  boards: Snippet<[round: PlayedRound]>,
+): Promise<Blob> {
   const target = document.createElement('main');
   Object.assign(target.style, { position: 'absolute', left: '-200rem', width: WIDTH });
   document.body.append(target);
-  const book = mount(Book, { target, props: { title, rounds } });
+  const book = mount(Book, { target, props: { title, rounds, boards } });
   await tick();
   // Pictures are measured in one frame, and drawn in the next.
   for (const _frame of ['laid out', 'drawn']) await new Promise(requestAnimationFrame);

@@ -2,6 +2,7 @@
   import type { SomeChoices } from '#src/room/choices.ts';
   import ClassBoard from '../board/ClassBoard.svelte';
   import { simulatedEdits } from '../board/simulated-edits.ts';
+  import { site } from '../route.ts';
   import type { ClassSnapshot } from '../session/class-view.svelte.ts';
   import type { TeacherActions, TeacherSnapshot } from '../session/snapshots.ts';
   import Button from '../ui/Button.svelte';
@@ -73,6 +74,7 @@
         onconfirm={() => void choose({ boardEdition: boardEdition + 1 })}
       />
     {/if}
+    <a href={site.playground} target="_blank">Classic examples</a>
     {#if boardOpen}
       <Button
         look="plain"
@@ -86,6 +88,11 @@
 </div>
 
 <style>
+  a {
+    padding: var(--gap-2);
+    color: var(--ink-2);
+  }
+
   .stage {
     display: flex;
     flex-direction: column;

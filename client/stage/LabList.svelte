@@ -1,16 +1,18 @@
 <script lang="ts">
   import { CHAPTERS, LABS } from '#src/labs/contents.ts';
+  import type { ClassSnapshot } from '../session/class-view.svelte.ts';
   import type { LessonActions, TeacherSnapshot } from '../session/snapshots.ts';
   import Button from '../ui/Button.svelte';
   import LessonDownloads from './LessonDownloads.svelte';
 
   interface Props {
     snapshot: TeacherSnapshot;
+    seen: ClassSnapshot;
     actions: LessonActions;
     offline: boolean;
     onboard: () => void;
   }
-  const { snapshot, actions, offline, onboard }: Props = $props();
+  const { snapshot, seen, actions, offline, onboard }: Props = $props();
 
   let opening = $state<string | null>(null);
   let problem = $state<string | null>(null);
@@ -43,7 +45,7 @@
   <p class="dim">Or play freely: split the class, write on both sides, and see what last write wins loses.</p>
   <p><Button disabled={disabled || snapshot.nodes.length === 0} onclick={onboard}>Open the board</Button></p>
 </section>
-{#if snapshot.rounds.length > 0}<LessonDownloads {snapshot} />{/if}
+{#if snapshot.rounds.length > 0}<LessonDownloads {snapshot} {seen} />{/if}
 <nav aria-label="Labs">
   {#each CHAPTERS as { title, labs } (title)}
     <h3>{title}</h3>

@@ -1,11 +1,13 @@
 <script lang="ts">
   import { csvFile, fileName, saveFile } from '../platform/save-file.ts';
+  import type { ClassSnapshot } from '../session/class-view.svelte.ts';
   import type { TeacherSnapshot } from '../session/snapshots.ts';
   import Button from '../ui/Button.svelte';
   import { figuresOf } from '../lesson/figures.ts';
   import SaveLesson from './SaveLesson.svelte';
 
-  const { snapshot }: { snapshot: Pick<TeacherSnapshot, 'code' | 'room' | 'rounds'> } = $props();
+  const { snapshot, seen }: { snapshot: Pick<TeacherSnapshot, 'code' | 'room' | 'rounds'>; seen: ClassSnapshot } =
+    $props();
   const { code, rounds } = $derived(snapshot);
 </script>
 
@@ -13,7 +15,7 @@
   <h3 id="memory">{rounds.length === 1 ? '1 round' : `${rounds.length} rounds`} played</h3>
   <p class="small dim">Questions, answers, results and plots, to keep or to hand out.</p>
   <p class="beside wrap">
-    <SaveLesson {snapshot} />
+    <SaveLesson {snapshot} {seen} />
     <Button look="plain" onclick={() => saveFile(csvFile(figuresOf(rounds)), fileName(code, new Date(), 'csv'))}
       >Figures</Button
     >

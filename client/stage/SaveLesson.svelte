@@ -1,20 +1,33 @@
 <script lang="ts">
   import { bookOf } from '../lesson/book.ts';
   import { fileName, saveFile } from '../platform/save-file.ts';
-  import type { TeacherSnapshot } from '../session/snapshots.ts';
+  import type { ClassSnapshot } from '../session/class-view.svelte.ts';
+  import type { PlayedRound, TeacherSnapshot } from '../session/snapshots.ts';
   import Button from '../ui/Button.svelte';
 
   interface Props {
     snapshot: Pick<TeacherSnapshot, 'code' | 'room' | 'rounds'>;
+    seen: ClassSnapshot;
     look?: 'normal' | 'plain';
   }
-  const { snapshot, look = 'normal' }: Props = $props();
+  const { snapshot, seen, look = 'normal' }: Props = $props();
+  let SavedBoard = $state.raw<typeof import('../board/SavedBoard.svelte').default | null>(null);
+
+  // As soon as there's such a round, because the server may be gone when the lesson is saved.
+  const hasBoards = $derived(snapshot.rounds.some(({ shares }) => shares));
+  const loading = $derived(hasBoards ? import('../board/SavedBoard.svelte').catch(() => null) : null);
+  $effect(() => void loading);
 
   /** Its code comes with the page, so a lesson can still be saved when the server has stopped. */
   async function save(): Promise<void> {
     const { code, room, rounds } = snapshot;
-    saveFile(await bookOf(room?.name || `Room ${code}`, rounds), fileName(code, new Date(), 'html'));
+    SavedBoard = (await loading)?.default ?? null;
+    saveFile(await bookOf(room?.name || `Room ${code}`, rounds, boards), fileName(code, new Date(), 'html'));
   }
 </script>
+
+{#snippet boards({ shares, at }: PlayedRound)}
+  {#if shares && SavedBoard}<SavedBoard {seen} {at} />{/if}
+{/snippet}
 
 <Button {look} onclick={() => void save()}>Save the lesson</Button>

@@ -198,10 +198,10 @@
                 {#if lesson.shares && lesson.phase === 'play' && !showsBoard}
                   <Button onclick={() => desk.show('board')}>Show the boards</Button>
                 {/if}
-                {#if lesson.phase === 'result'}<SaveLesson {snapshot} look="plain" />{/if}
+                {#if lesson.phase === 'result'}<SaveLesson {snapshot} {seen} look="plain" />{/if}
               </LabPanel>
             {:else}
-              <LabList {snapshot} actions={actions.lesson} {offline} onboard={() => void desk.openBoard()} />
+              <LabList {snapshot} {seen} actions={actions.lesson} {offline} onboard={() => void desk.openBoard()} />
             {/if}
           {/if}
         </aside>

@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { ENGINES } from '#src/merge/engine.ts';
@@ -135,6 +136,9 @@ describe('two tabs, some classmates and a teacher', () => {
     await pane(snacks, 'Last write wins').getByText('Lost:').waitFor();
     await pane(snacks, 'Our CRDTs').locator('.parts').waitFor();
     expect(await pane(snacks, 'Our CRDTs').locator('del').count()).toBe(0);
+    const download = teacher.page.waitForEvent('download');
+    await teacher.page.getByRole('button', { name: 'Save the lesson' }).click();
+    expect(await readFile(await (await download).path(), 'utf8')).toMatch(/aria-label="snacks"[^]*<del /);
   });
 
   step('VIEW-3 after that round, everybody can write on, and every engine shows it', async () => {

@@ -1,8 +1,8 @@
 import type { Beginnings } from '../writing.ts';
 
 export default {
-  // Edits count as lost even if somebody saw them and replaced them on purpose.
-  bug: { file: 'sharing.ts', was: "fate === 'lost'", is: "fate !== 'visible'" },
+  // A captain counts as lost, although the register has only chosen another.
+  bug: { file: 'sharing.ts', was: "fate === 'lost' && intent.deed.do !== 'set'", is: "fate === 'lost'" },
   empty: {
     'sharing.ts': {
       count: `

@@ -1,14 +1,6 @@
 import * as v from 'valibot';
 import type { Milliseconds } from '../../vocabulary.ts';
-import {
-  anyOf,
-  messagesOf,
-  type LabHost,
-  type LabProtocol,
-  type Messages,
-  type Player,
-  type Reported,
-} from '../lab.ts';
+import { messagesOf, type LabHost, type LabProtocol, type Messages, type Player, type Reported } from '../lab.ts';
 import { type BoardAction, idOf, type IntentId, knowsId, MAX_POSITION } from '../../merge/intent.ts';
 import { stateMark } from '../../services/board/tally.ts';
 
@@ -24,7 +16,9 @@ type LostBy = Reported<typeof lostBy>;
 
 const reports = {
   hasBegun: v.boolean(),
+  /** Of the three edits that it was asked for: how many it has made or let pass, and how many it has made. */
   written: v.number(),
+  made: v.number(),
   /** The edits of this round that its board knows, and a fingerprint of what it shows. */
   edits: v.number(),
   shows: v.string(),
@@ -35,8 +29,9 @@ const reports = {
 
 export type LabTypes = {
   settings: { apart: 'two sides' | 'everybody' };
-  choices: { captain: string; snack: string; goal: true };
-  persisted: { opening: string; wrote: readonly string[] };
+  /** Null if the student lets it pass. */
+  choices: { captain: string | null; snack: string | null; goal: true | null };
+  persisted: { opening: string; wrote: readonly string[]; made: number };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
@@ -49,7 +44,7 @@ const offered = (all: readonly string[], place: number) => [0, 1].map((i) => all
 /** By then, the class is split. */
 const SPLIT_MS: Milliseconds = 2_000;
 
-/** Long enough to find the buttons. After that, the node chooses for its student. */
+/** Long enough to find the buttons. After that, the round goes on without this student's edits. */
 const WRITE_WITHIN_MS: Milliseconds = 15_000;
 
 /** The ledger goes through all edits, so it's only made once a second. */
@@ -93,17 +88,17 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     const choose = <Q extends keyof LabTypes['choices']>(
       question: Q,
       from: readonly LabTypes['choices'][Q][],
-      edit: (choice: LabTypes['choices'][Q]) => BoardAction,
+      edit: (choice: NonNullable<LabTypes['choices'][Q]>) => BoardAction,
     ): void => {
       if (persisted.wrote?.includes(question)) return;
       const done = (choice: LabTypes['choices'][Q]): void => {
-        board.edit(edit(choice));
+        if (choice !== null) board.edit(edit(choice));
+        const made = (persisted.made ?? 0) + (choice === null ? 0 : 1);
         const wrote = [...(persisted.wrote ?? []), question];
-        host.persist({ wrote });
-        host.report({ written: wrote.length });
+        host.persist({ wrote, made });
+        host.report({ written: wrote.length, made });
       };
-      const otherwise = () => anyOf(from, () => host.random());
-      host.choose(question, from, done, { withinMs: WRITE_WITHIN_MS, otherwise });
+      host.choose(question, from, done, { withinMs: WRITE_WITHIN_MS, otherwise: () => null });
     };
     choose('captain', captains!, (value) => ({ do: 'set', key: 'captain', value }));
     choose('snack', snacks!, (item) => ({ do: 'insert', key: 'snacks', position: MAX_POSITION, item }));

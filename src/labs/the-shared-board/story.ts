@@ -12,6 +12,7 @@ export const story: Teller<LabTypes> = (all, { reports, nameOf }, { apart }): St
   const doneBy = (id: string) => reports.find((one) => one.id === id && one.reported.written === written);
   const mine = doneBy(loser.id);
   const [other] = all
+    .filter(({ reported }) => (reported.made ?? reported.written ?? 0) > 0)
     .filter((one) => (apart === 'everybody' ? one !== loser : side(one) !== side(loser)))
     .flatMap(({ id }) => doneBy(id) ?? [])
     .sort((a, b) => b.at - a.at);
@@ -27,11 +28,11 @@ export const story: Teller<LabTypes> = (all, { reports, nameOf }, { apart }): St
       // Before the boards merge, a side may already have overwritten edits of its own.
       reported.ownLost && reported.edits === edits
         ? `${reported.ownLost} lost`
-        : reported.written
-          ? `${reported.written} written`
+        : (reported.made ?? reported.written)
+          ? `${reported.made ?? reported.written} written`
           : null,
     moments: [
-      [first.id, first.at, `${nameOf(first.id)} has named a captain, added a snack and counted a goal.`],
+      [first.id, first.at, `${nameOf(first.id)} has written on the board.`],
       [second.id, second.at, `So has ${nameOf(second.id)}. Neither can see what the other wrote.`],
       [
         merged.id,
