@@ -28,6 +28,11 @@ export class Rope<Item extends Atom> {
     return new Rope(inChunks(items), items.length, mayRepeat);
   }
 
+  /** One rope after the other. */
+  static concat<Item extends Atom>(ropes: readonly Rope<Item>[]): Rope<Item> {
+    return Rope.of(joined(ropes.map((rope) => rope.toArray())), ropes.length > 0);
+  }
+
   /** One rope after the other, but each atom only where it comes first. */
   static union<Item extends Atom>([first = Rope.of<Item>([]), ...others]: readonly Rope<Item>[]): Rope<Item> {
     const start = first.mayRepeat ? Rope.of(distinct(first.toArray())) : first;

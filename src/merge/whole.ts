@@ -170,9 +170,7 @@ export const MAX_DOUBLED_LENGTH = 4_000;
 function unite(kind: Kind, versions: readonly Rope<Piece>[]): Rope<Piece> {
   if (versions.length === 1) return versions[0]!;
   const length = versions.reduce((sum, version) => sum + version.length, 0);
-  if (kind !== 'text' || length > MAX_DOUBLED_LENGTH) return Rope.union(versions);
-  const pieces = versions.flatMap((version) => version.toArray());
-  return Rope.of(pieces, length > 0);
+  return kind === 'text' && length <= MAX_DOUBLED_LENGTH ? Rope.concat(versions) : Rope.union(versions);
 }
 
 /** Most writes read some replica's newest version, and a class of thirty has one or two for each. */

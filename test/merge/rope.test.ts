@@ -33,7 +33,7 @@ test('WHOLE-4 ropes give what arrays give, however they were made from each othe
         const [made, expected] = (
           {
             splice: [rope.spliced(position, count, fresh), before.toSpliced(position, count, ...fresh)],
-            join: [Rope.of(all, true), all],
+            join: [Rope.concat(from), all],
             unite: [Rope.union(from), [...new Map(all.map((atom) => [atomKey(atom), atom])).values()]],
             // A version that is rebuilt has equal atoms, but shares nothing.
             copy: [Rope.of(copy, new Set(copy.map(atomKey)).size < copy.length), before],
