@@ -3,8 +3,14 @@
  * editors show it: see `test/tools/directions.js`.
  */
 
-/** Started by a command, or by an address. */
-const STARTED = '^demo/(begin\\.ts|offline\\.js)$|^client/(.*worker\\.ts$|public/)|^test/|\\.d\\.ts$';
+/** Files that nothing imports by name: a command, an address or an alias in `vite.config.ts` leads to them. */
+const STARTED = [
+  '^demo/(begin\\.ts|offline\\.js)$',
+  '^client/(.*worker\\.ts$|public/)',
+  '^client/platform/simple-peer/',
+  '^test/',
+  '\\.d\\.ts$',
+];
 
 /** @type {import('dependency-cruiser').IConfiguration} */
 export default {
