@@ -36,6 +36,8 @@ const SCENARIOS = 'test/simulation/scenarios.test.ts';
 const CLASSROOMS = ['test/classrooms/*.test.ts', 'test/attacks/*.test.ts'];
 const BROWSER = 'test/browser/**/*.test.ts';
 const CLIENT = 'test/client/**/*.test.ts';
+/** It replaces a module with `vi.mock`, which only works if no other test has loaded that module. */
+const MESH = 'test/client/platform/mesh.test.ts';
 const MUTANTS = 'test/mutants/*.test.ts';
 
 /** Puts a bug into the text of a module that is imported with one: see `mutants/mutant.ts`. */
@@ -61,10 +63,11 @@ const QUICK = [
   }),
   {
     // Compiled as for a browser, so that runes react.
-    ...project('client', CLIENT, { isolate: WITH_MUTANT }),
+    ...project('client', CLIENT, { isolate: WITH_MUTANT, exclude: [MESH] }),
     plugins: [svelte({ configFile: false })],
     resolve: { conditions: ['browser'] },
   },
+  project('mesh', MESH),
   project('scenarios', SCENARIOS, { testTimeout: 600_000 }),
   project('classrooms', CLASSROOMS, { ...TABS, sequence: { groupOrder: 1 } }),
 ];

@@ -131,6 +131,7 @@ class Generator {
       case 'nullish':
         return [constant(null), ...this.vary(schema.wrapped, path)];
       case 'optional':
+      case 'exact_optional':
         return this.vary(schema.wrapped, path);
       case 'array': {
         const length = requirementOf(schema, 'max_length') ?? LONG;
@@ -211,6 +212,7 @@ class Generator {
       case 'nullish':
         return null;
       case 'optional':
+      case 'exact_optional':
         return this.#ordinary(schema.wrapped, path, heard);
       case 'array':
         return [this.#ordinary(schema.item, `${path}[]`, heard)];

@@ -60,8 +60,8 @@ describe('a node in a tab, over plain http', () => {
     const all = new Set([...own, ...ofTeacher]);
     const explained = new Set(reference.match(/\.\w+/g));
     expect([...all].filter((call) => !explained.has(call.slice(call.lastIndexOf('.'))))).toEqual([]);
-    // `netsplit.write` is on another page.
-    const named = reference.match(/netsplit(\.\w+)+(?=\()/g)!.filter((call) => !call.includes('.write.'));
+    // `netsplit.write` and `netsplit.merge` are on other pages.
+    const named = reference.match(/netsplit(\.\w+)+(?=\()/g)!.filter((call) => !/\.(write|merge)\./.test(call));
     expect(named.filter((call) => !all.has(call))).toEqual([]);
   });
 
