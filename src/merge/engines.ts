@@ -70,6 +70,18 @@ export class BoardEngine {
     return true;
   }
 
+  /** What the engine does at the end of the transaction counts as part of its operations. */
+  together<Result>(receive: () => Result): Result {
+    let ended = 0;
+    const result = this.engine.together(() => {
+      const result = receive();
+      ended = this.now();
+      return result;
+    });
+    this.totalMs += this.now() - ended;
+    return result;
+  }
+
   private timed<Result>(act: () => Result): Result {
     const began = this.now();
     const result = act();

@@ -86,11 +86,13 @@ export class Replay {
 function catchUp(follower: Follower, seen: Seen | null): readonly IntentRecord[] {
   const isDue = ({ intent }: IntentRecord) => seen === null || knows(seen, intent);
   const fresh = follower.unseen.filter(isDue);
-  for (const record of fresh) {
-    const bytes = record.effects[0]?.bytes;
-    if (bytes) follower.replica.receive(record.intent, bytes);
-    follower.records.push(record);
-  }
+  follower.replica.together(() => {
+    for (const record of fresh) {
+      const bytes = record.effects[0]?.bytes;
+      if (bytes) follower.replica.receive(record.intent, bytes);
+      follower.records.push(record);
+    }
+  });
   follower.unseen = follower.unseen.filter((record) => !isDue(record));
   return fresh;
 }

@@ -135,6 +135,19 @@ describe('Automerge', () => {
     expect(atoms(mesh.at(0).engine, 'set')).toEqual(['1.1#0']);
   });
 
+  test('AUTOMERGE-7 a forged change among others of one message is dropped, and the rest count', () => {
+    const mesh = new MergeClass({ make: onAutomerge, replicas: 3 });
+    mesh.editAndSync(0, type(0, 'ab'));
+    // The same author in a second document, which numbers its changes in the same way.
+    const twin = new MergeClass({ make: onAutomerge, replicas: 2 }).at(1);
+    twin.syncFrom(mesh.at(0));
+    const edits = [mesh.at(1).edit(type(1, '😀x')), twin.edit(type(0, 'forged')), mesh.at(0).edit(type(2, 'c'))];
+    const { engine } = mesh.at(2);
+    engine.together(() => edits.forEach(({ intent, operation }) => engine.receive(intent, operation!)));
+    expect(engine.value().text.get('k')).toBe('a😀xbc');
+    expect(atoms(engine, 'text')).toEqual(['0.1#0', '1.1#0', '1.1#1', '1.1#2', '0.1#1', '0.2#0']);
+  });
+
   test('AUTOMERGE-6 what changes another field than its intent names is refused and changes nothing', () => {
     const mesh = two(onAutomerge);
     const { engine } = mesh.at(1);

@@ -111,9 +111,11 @@ export class Member {
     this.note(edit);
   }
 
-  /** Takes every edit that the other has and this one lacks. */
+  /** Takes every edit that the other has and this one lacks, as one message. */
   syncFrom(other: Member): void {
-    for (const edit of other.known) if (!knows(this.seen, edit.intent)) this.take(edit);
+    this.engine.together(() => {
+      for (const edit of other.known) if (!knows(this.seen, edit.intent)) this.take(edit);
+    });
   }
 
   private note(edit: Edit): void {

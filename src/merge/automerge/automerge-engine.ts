@@ -35,11 +35,18 @@ type DecodedChange = ReturnType<AutomergeLibrary['decodeChange']>;
 /** The board: each field by its name. A set is a map of its items. */
 type Draft = { [field: string]: unknown };
 
+/** Another replica's edit. */
+interface Received {
+  readonly intent: Intent;
+  readonly operation: Operation;
+  readonly change: DecodedChange;
+}
+
 const ROOT = '_root';
 
 /**
  * Automerge, used as in any application: an operation is its change. For concurrent values, it
- * shows one and keeps both. README.md has AUTOMERGE-1 to AUTOMERGE-6.
+ * shows one and keeps both. README.md has AUTOMERGE-1 to AUTOMERGE-7.
  */
 export class AutomergeEngine extends MergeEngine {
   readonly name = 'automerge';
@@ -48,8 +55,13 @@ export class AutomergeEngine extends MergeEngine {
   private readonly changes: Uint8Array[] = [];
   /** The edits that wrote values and items of sets, by Automerge's operation id. */
   private readonly writers = new Map<string, IntentId>();
-  /** The edit that made each change, by the change's hash. */
-  private readonly intents = new Map<string, IntentId>();
+  /** The edit that made each change, by the change's hash. Null for a change that creates a field's object. */
+  private readonly intents = new Map<string, IntentId | null>();
+  /**
+   * Edits of texts that the document doesn't have yet, or null outside `together`. Automerge reads a whole text
+   * whenever it receives changes, however few, so it gets all of a message at once.
+   */
+  private waiting: Received[] | null = null;
   /** The atoms of texts, lists and counters, by field. */
   private readonly atoms = new Map<string, Atom[]>();
   /** What the latest edit did to the atoms of its text or list. */
@@ -69,7 +81,18 @@ export class AutomergeEngine extends MergeEngine {
     this.automerge.free(this.doc);
   }
 
+  override together<Result>(receive: () => Result): Result {
+    this.waiting = [];
+    try {
+      return receive();
+    } finally {
+      this.flush();
+      this.waiting = null;
+    }
+  }
+
   override read(field: string, kind: Kind): Content {
+    this.flush();
     const present = this.doc[field];
     if (present === undefined) return NOTHING;
     if (kind === 'value') return this.written(ROOT, field);
@@ -84,6 +107,7 @@ export class AutomergeEngine extends MergeEngine {
   }
 
   override textLength(field: string): number {
+    this.flush();
     return (this.doc[field] as string | undefined)?.length ?? 0;
   }
 
@@ -95,6 +119,7 @@ export class AutomergeEngine extends MergeEngine {
 
   protected override make(intent: Intent): Operation | null {
     const { automerge } = this;
+    this.flush();
     const deed = fitted(intent.deed, this);
     if (deed === null) return null;
     this.bear(deed);
@@ -113,8 +138,60 @@ export class AutomergeEngine extends MergeEngine {
     // The author's document already had this object.
     this.bear(intent.deed);
     if (change === null || !this.isNext(intent, change)) return false;
-    if (!this.add(operation, this.follow(intent))) return false;
+    const received = { intent, operation, change };
+    // A field's first edit can't wait, because the answer decides whether the field is on the board.
+    if (this.waiting && kindOf(intent.deed) === 'text' && this.atomsOf(fieldOf(intent.deed)).length > 0) {
+      this.waiting.push(received);
+      this.note(intent, change.hash, () => change);
+      return true;
+    }
+    this.flush();
+    return this.addOne(received);
+  }
+
+  private flush(): void {
+    const waiting = this.waiting?.splice(0) ?? [];
+    if (waiting.length === 0 || this.addToTexts(waiting)) return;
+    // One of them is forged. Find out which.
+    for (const { change } of waiting) this.intents.delete(change.hash);
+    for (const received of waiting) this.addOne(received);
+  }
+
+  private addOne(received: Received): boolean {
+    const { intent, operation, change } = received;
+    // A change on which it depends may have been dropped since it came.
+    if (!this.isNext(intent, change)) return false;
+    const isText = kindOf(intent.deed) === 'text';
+    if (!(isText ? this.addToTexts([received]) : this.add([operation], this.follow(intent)))) return false;
     this.note(intent, change.hash, () => change);
+    return true;
+  }
+
+  /** Patches don't say which change a new letter is from. The letter's cursor does: it's the id of its operation. */
+  private addToTexts(edits: readonly Received[]): boolean {
+    const { automerge } = this;
+    const unknown: Atom = { intent: idOf(edits[0]!.intent), index: 0 };
+    const fields = new Set<string>();
+    const isAdded = this.add(
+      edits.map(({ operation }) => operation),
+      (patches) => {
+        for (const patch of patches) {
+          const [field, at] = patch.path as [string, number];
+          fields.add(field);
+          if (patch.action === 'del') this.atomsOf(field).splice(at, patch.length ?? 1);
+          if (patch.action === 'splice') insertInto(this.atomsOf(field), at, patch.value.length, unknown);
+        }
+      },
+    );
+    if (!isAdded) return false;
+
+    const letters = new Map(edits.flatMap(lettersOf));
+    for (const field of fields) {
+      const atoms = this.atomsOf(field);
+      for (let at = atoms.indexOf(unknown); at !== -1; at = atoms.indexOf(unknown, at + 1))
+        for (const [unit, atom] of (letters.get(automerge.getCursor(this.doc, [field], at)) ?? []).entries())
+          atoms[at + unit] = atom;
+    }
     return true;
   }
 
@@ -134,21 +211,25 @@ export class AutomergeEngine extends MergeEngine {
    */
   private bear(deed: BoardAction): void {
     const field = fieldOf(deed);
-    if (this.doc[field] === undefined && deed.do !== 'set') this.add(birthOf(this.automerge, field, kindOf(deed)));
+    if (this.doc[field] !== undefined || deed.do === 'set') return;
+    const birth = birthOf(this.automerge, field, kindOf(deed));
+    this.add([birth]);
+    this.intents.set(this.automerge.decodeChange(birth).hash, null);
   }
 
-  private add(change: Uint8Array, patchCallback?: Automerge.PatchCallback<Draft>): boolean {
+  /** Adds all of these changes, or none. */
+  private add(fresh: Uint8Array[], patchCallback?: Automerge.PatchCallback<Draft>): boolean {
     const { automerge, changes } = this;
     try {
-      [this.doc] = automerge.applyChanges(this.doc, [change], patchCallback && { patchCallback });
+      [this.doc] = automerge.applyChanges(this.doc, fresh, patchCallback && { patchCallback });
     } catch {
-      // It's readable, but contradicts its author's other changes, and has corrupted the document.
+      // One is readable, but contradicts its author's other changes, and has corrupted the document.
       // Rebuild that.
       const actor = automerge.getActorId(this.doc);
       [this.doc] = automerge.applyChanges(automerge.init<Draft>({ actor }), changes);
       return false;
     }
-    changes.push(change);
+    for (const change of fresh) changes.push(change);
     return true;
   }
 
@@ -157,16 +238,19 @@ export class AutomergeEngine extends MergeEngine {
    * intent's field.
    */
   private isNext({ author, deed, seen }: Intent, { actor, hash, deps, ops }: DecodedChange): boolean {
-    const { automerge, doc } = this;
     const field = fieldOf(deed);
     const isInField = ({ obj, key }: DecodedChange['ops'][number]) =>
       deed.do === 'set' || deed.do === 'increment' ? obj === ROOT && key === field : obj === objectOf(field);
+    const isSeen = (dep: string) => {
+      const id = this.intents.get(dep);
+      return id === null || (id !== undefined && knowsId(seen, id));
+    };
     return (
       actor === actorOf(keyOf(author)) &&
-      automerge.hasHeads(doc, deps) &&
-      deps.every((dep) => !this.intents.has(dep) || knowsId(seen, this.intents.get(dep)!)) &&
-      !automerge.hasHeads(doc, [hash]) &&
-      ops.every(isInField)
+      deps.every(isSeen) &&
+      !this.intents.has(hash) &&
+      ops.every(isInField) &&
+      (kindOf(deed) !== 'text' || ops.every((op) => op.action === 'del' || letterOf(op) !== ''))
     );
   }
 
@@ -210,6 +294,28 @@ export class AutomergeEngine extends MergeEngine {
       atoms.sort((a, b) => (a.intent < b.intent ? -1 : 1));
     }
   }
+}
+
+/** What an operation inserts into a text. Empty if it does anything else. */
+function letterOf(op: DecodedChange['ops'][number]): string {
+  return op.action === 'set' && 'insert' in op && op.insert && typeof op.value === 'string' ? op.value : '';
+}
+
+/** The atoms of each letter that an edit typed, by the id of its operation. An emoji has several. */
+function lettersOf({ intent, change }: Received): [string, Atom[]][] {
+  const id = idOf(intent);
+  let index = 0;
+  return change.ops.map((op, nth) => [
+    `${change.startOp + nth}@${change.actor}`,
+    Array.from({ length: letterOf(op).length }, () => ({ intent: id, index: index++ })),
+  ]);
+}
+
+/** Like `splice`, which can't take as many arguments as a long text has letters. */
+function insertInto<Item>(list: Item[], at: number, count: number, item: Item): void {
+  const step = 1_000;
+  for (let done = 0; done < count; done += step)
+    list.splice(at, 0, ...new Array<Item>(Math.min(step, count - done)).fill(item));
 }
 
 /** Only for an edit that changes something, at positions that exist. */

@@ -42,7 +42,7 @@ import { editDetail, hasDetail, NODE_LIMITS } from './notes.ts';
 
 /**
  * The board gives each edit to every engine, and sends it to the other nodes. Edits are on the disk
- * before anybody else hears of them. README.md has BOARD-1 to BOARD-17.
+ * before anybody else hears of them. README.md has BOARD-1 to BOARD-18.
  *
  *     a                                        b
  *     | -- tell: signed runs of edits -----> |  new to b: stored, and passed on
@@ -473,7 +473,7 @@ export class Board implements Protocol<BoardMessage> {
 
   /** Runs `receive` as one transaction in every engine. */
   private together<Result>(receive: () => Result, [first, ...rest] = this.engines): Result {
-    return first ? first.engine.together(() => this.together(receive, rest)) : receive();
+    return first ? first.together(() => this.together(receive, rest)) : receive();
   }
 
   private isInTeam(id: NodeId): boolean {

@@ -81,7 +81,7 @@ export const MAX_BOARD_BYTES = 28 * 1024 * 1024;
 
 export const FULL_BOARD_BYTES = 24 * 1024 * 1024;
 
-const readBlock = readerOf(v.array(v.instance(Uint8Array)));
+const readList = readerOf(v.array(v.instance(Uint8Array)));
 const readSigned = readerOf(v.union([headSchema, v.tuple([headSchema, headSchema])]));
 
 const KEY = 'runs ';
@@ -101,7 +101,8 @@ function readStored(bytes: Uint8Array): Stored[] {
 
 export class EditStore {
   private readonly store: ProtocolDisk;
-  private open: Uint8Array[] = [];
+  /** The newest block: lists of edits in base64, separated by spaces. */
+  private open = '';
   private openBytes = 0;
   private block = 0;
   private total = 0;
@@ -131,11 +132,13 @@ export class EditStore {
     for (const key of this.store.keys()) if (!key.startsWith(KEY) && key !== EDITION_KEY) this.store.delete(key);
     const keys = this.store.keys().filter((key) => key.startsWith(KEY));
     this.block = keys.reduce((most, key) => Math.max(most, Number(key.slice(KEY.length))), 0) + 1;
-    this.open = [];
+    this.open = '';
     this.openBytes = 0;
-    const blocks = keys.flatMap((key) => fromBase64(String(this.store.get(key))) ?? []);
-    this.total = blocks.reduce((sum, { length }) => sum + length, 0);
-    return blocks.flatMap((block) => readBlock(block) ?? []).flatMap(readStored);
+    const stored = keys
+      .flatMap((key) => String(this.store.get(key)).split(' '))
+      .flatMap((text) => readList(fromBase64(text) ?? new Uint8Array()) ?? []);
+    this.total = stored.reduce((sum, { length }) => sum + length, 0);
+    return stored.flatMap(readStored);
   }
 
   /** @param edits or anything else that is `Stored`, encoded by `encodeBody` */
@@ -143,11 +146,11 @@ export class EditStore {
     for (const edit of edits) {
       if (this.openBytes + edit.length > BLOCK_BYTES) {
         this.write();
-        this.open = [];
+        this.open = '';
         this.openBytes = 0;
         this.block += 1;
       }
-      this.open.push(edit);
+      this.open += (this.open === '' ? '' : ' ') + toBase64(encodeBody([edit]));
       this.openBytes += edit.length;
       this.total += edit.length;
     }
@@ -155,6 +158,6 @@ export class EditStore {
   }
 
   private write(): void {
-    if (this.open.length > 0) this.store.put(`${KEY}${this.block}`, toBase64(encodeBody(this.open)));
+    if (this.open !== '') this.store.put(`${KEY}${this.block}`, this.open);
   }
 }
