@@ -88,11 +88,8 @@
       const all = replayed(wanted);
       if (all === null) return null;
       const order = all.get('crdt')!.read(seen).engine as CrdtEngine;
-      return compare(
-        Array.from(wanted.keys(), (name) => all.get(name)!.read(seen)),
-        order,
-        { ...options, ...split },
-      );
+      const merged = Array.from(wanted.keys(), (name) => all.get(name)!.read(seen));
+      return replays.areJudged(merged) ? compare(merged, order, { ...options, ...split }) : null;
     };
   });
   /** Edits also collide without a split: if two type at once, or if a clock is wrong. */

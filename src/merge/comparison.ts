@@ -2,8 +2,8 @@ import type { NodeId } from '../vocabulary.ts';
 import type { CrdtEngine } from './crdt/crdt-engine.ts';
 import { atomKey, compareAtoms, type Atom, type Content, type EngineName } from './engine.ts';
 import type { EngineFactory } from './engines.ts';
-import { areConcurrent, fieldId, fieldOf, idOf, type Intent, type IntentId, type Kind } from './intent.ts';
-import { areTwins, type Ledger, type Mark, type Marks } from './ledger.ts';
+import { areConcurrent, fieldId, fieldOf, type Intent, type IntentId, type Kind, type Replica } from './intent.ts';
+import { areTwins, type Mark, type Marks } from './ledger.ts';
 import type { Merged } from './replay.ts';
 
 /**
@@ -113,22 +113,22 @@ export function compare(
   const judged = all.map(({ engine, keeper }) => {
     const fields = engine.fields();
     const contents = new Map(fields.map((field) => [fieldId(field), field]));
-    return { fields, contents, ledger: keeper.ledger(fields), marks: keeper.marks() };
+    keeper.ledger(fields);
+    return { fields, contents, marks: keeper.marks() };
   });
-  const intents = new Map(all.flatMap(({ records }) => records.map(({ intent }) => [idOf(intent), intent] as const)));
   const names = new Map(
     judged.flatMap(({ fields }) => fields.map(({ kind, key }) => [fieldId({ kind, key }), { kind, key }] as const)),
   );
 
   const fields = Array.from(names, ([field, { kind, key }]): ComparedField => {
-    const places = order.everyPlace(field);
-    const results = judged.map(({ contents, ledger, marks }) => {
+    const places = () => order.everyPlace(field);
+    const results = judged.map(({ contents, marks }) => {
       const content = contents.get(field) ?? { contents: [], atoms: [] };
-      const { versions, hidden } = piecesOf(field, kind, content, marks, intents, places);
-      return { versions, content, ...verdictOf(field, kind, versions, hidden, ledger, marks) };
+      const { versions, hidden } = piecesOf(field, kind, content, marks, places);
+      return { versions, content, ...verdictOf(field, kind, versions, hidden, marks) };
     });
-    const marked = new Set(results.flatMap(({ notable }) => notable.map(({ atom }) => atomKey(atom))));
-    const stays = ({ atom, intent }: Piece) => wasShared?.(intent) === false || marked.has(atomKey(atom));
+    const marked = new AtomMap(results.flatMap(({ notable }) => notable.map(({ atom }) => [atom, true] as const)));
+    const stays = ({ atom, intent }: Piece) => wasShared?.(intent) === false || marked.get(atom) === true;
     return {
       kind,
       key,
@@ -162,25 +162,30 @@ function piecesOf(
   kind: Kind,
   content: Content,
   marks: Marks,
-  intents: ReadonlyMap<IntentId, Intent>,
-  places: readonly Atom[],
+  places: () => readonly Atom[],
 ): { readonly versions: Piece[][]; readonly hidden: Piece[] } {
-  const pieceOf = (atom: Atom): Piece[] => {
-    // A hostile tab can make a library show what no edit has made.
-    const [intent, origin] = [intents.get(atom.intent), intents.get(marks.originOf(atom).intent)];
-    if (!intent || !origin) return [];
-    return [{ atom, intent, text: textOf(origin, atom.index), author: intent.author.node, mark: marks.markOf(atom) }];
+  const piecesFrom = (atoms: readonly Atom[]): Piece[] => {
+    const pieces: Piece[] = [];
+    for (const atom of atoms) {
+      const intent = marks.intentOf(atom);
+      const origin = kind === 'list' ? marks.intentOf(marks.originOf(atom)) : intent;
+      if (!intent || !origin) continue;
+      const [text, mark] = [textOf(origin, atom.index), marks.markOf(atom)];
+      pieces.push({ atom, intent, text, author: intent.author.node, mark });
+    }
+    return pieces;
   };
-  const hidden = new Set(content.hidden?.map(atomKey));
-  const lost = marks.lostAtoms.filter(({ intent }) => fieldOf(intents.get(intent)!.deed) === field).flatMap(pieceOf);
-  const hasOrder = kind === 'text' || kind === 'list';
+  const hidden = new AtomMap(content.hidden?.map((atom) => [atom, true] as const));
+  const lost = piecesFrom(marks.lostAtoms.filter((atom) => fieldOf(marks.intentOf(atom)!.deed) === field));
+  const isShown = (atom: Atom) => marks.markOf(atom) !== 'lost' && !hidden.get(atom);
   const versions = (kind === 'text' && content.versions ? content.versions : [content.atoms]).map((atoms, nth) => {
-    const shown = atoms.filter((atom) => !hidden.has(atomKey(atom))).flatMap(pieceOf);
+    const shown = piecesFrom(content.hidden ? atoms.filter((atom) => !hidden.get(atom)) : atoms);
     if (nth > 0) return shown;
+    if (kind === 'text' || kind === 'list') return lost.length === 0 ? shown : inPlace(shown, lost, places(), isShown);
     // Engines list increments and values in any order, and equal results should look equal.
-    return hasOrder ? inPlace(shown, lost, places) : [...shown, ...lost].sort(kind === 'set' ? byText : byAuthor);
+    return [...shown, ...lost].sort(kind === 'set' ? byText : byAuthor);
   });
-  return { versions, hidden: content.hidden?.flatMap(pieceOf) ?? [] };
+  return { versions, hidden: piecesFrom(content.hidden ?? []) };
 }
 
 const byAuthor = (a: Piece, b: Piece) => compareAtoms(a.atom, b.atom);
@@ -194,26 +199,30 @@ function textOf({ deed }: Intent, index: number): string {
 }
 
 /** Puts each lost piece behind the nearest shown one that is before it among all places. Without a place, it comes last. */
-function inPlace(shown: readonly Piece[], lost: readonly Piece[], places: readonly Atom[]): Piece[] {
-  if (lost.length === 0) return [...shown];
-  const waiting = new Map(lost.map((piece) => [atomKey(piece.atom), piece]));
-  const shownKeys = new Set(shown.map(({ atom }) => atomKey(atom)));
-  const first: Piece[] = [];
-  const behind = new Map<string, Piece[]>();
-  let gap = first;
-  for (const key of places.map(atomKey)) {
-    if (shownKeys.has(key)) behind.set(key, (gap = []));
-    const piece = waiting.get(key);
-    if (piece) gap.push(piece);
-    waiting.delete(key);
+function inPlace(
+  shown: readonly Piece[],
+  lost: readonly Piece[],
+  places: readonly Atom[],
+  isShown: (atom: Atom) => boolean,
+): Piece[] {
+  const lostAt = new AtomMap(lost.map((piece) => [piece.atom, piece] as const));
+  const all: Piece[] = [];
+  const behind = new AtomMap<Piece[]>();
+  let previous: Atom | null = null;
+  for (const place of places) {
+    const piece = lostAt.get(place);
+    if (!piece) previous = isShown(place) ? place : previous;
+    else if (previous === null) all.push(piece);
+    else if (behind.get(previous)) behind.get(previous)!.push(piece);
+    else behind.set(previous, [piece]);
   }
-  const rest = shown.flatMap((piece) => {
-    const following = behind.get(atomKey(piece.atom)) ?? [];
+  for (const piece of shown) {
+    all.push(piece);
     // Only once, even if this piece is doubled.
-    behind.delete(atomKey(piece.atom));
-    return [piece, ...following];
-  });
-  return [...first, ...rest, ...waiting.values()];
+    for (const following of behind.get(piece.atom)?.splice(0) ?? []) all.push(following);
+  }
+  const placed = new Set(all.filter(({ mark }) => mark === 'lost'));
+  return all.concat(lost.filter((piece) => !placed.has(piece)));
 }
 
 /** `notable`: the pieces that the verdicts are about, which no fold may hide. */
@@ -222,16 +231,13 @@ function verdictOf(
   kind: Kind,
   versions: readonly (readonly Piece[])[],
   hidden: readonly Piece[],
-  ledger: Ledger,
   marks: Marks,
 ) {
-  const pieces = versions.flat();
+  const pieces = versions.length === 1 ? versions[0]! : versions.flat();
   const shown = pieces.filter(({ mark }) => mark !== 'lost');
   const withMark = (wanted: Mark) => pieces.filter(({ mark }) => mark === wanted);
-  const entries = ledger.entries.filter(({ intent }) => fieldOf(intent.deed) === field);
-  const neverShown = new Set(
-    entries.filter((entry) => entry.fate === 'lost' && !entry.shown).map(({ intent }) => intent),
-  );
+  const isInField = ({ deed }: Intent) => fieldOf(deed) === field;
+  const neverShown = new Set(marks.neverShown.filter(isInField));
   const shownItems = new Set(kind === 'list' ? shown.map(({ atom }) => atomKey(marks.originOf(atom))) : []);
   const isOverruled = ({ atom, intent }: Piece) =>
     !neverShown.has(intent) &&
@@ -253,13 +259,13 @@ function verdictOf(
   // What is back was typed by one person, and removed in vain by another.
   const about =
     verdict === 'resurrected'
-      ? entries.filter(({ fate }) => fate === verdict)
+      ? marks.undone.filter(isInField)
       : verdict === 'kept'
         ? []
-        : found[verdict];
+        : found[verdict].map(({ intent }) => intent);
   return {
     verdict,
-    authors: [...new Set(about.map(({ intent }) => intent.author.node))],
+    authors: [...new Set(about.map(({ author }) => author.node))],
     byClock: neverShown.size > 0,
     notable: Object.values(found).flat(),
   };
@@ -279,11 +285,16 @@ function interleaved(letters: readonly Piece[]): Piece[] {
 
 /** Twins were made at the same place, so they end up next to each other. */
 function repeated(pieces: readonly Piece[]): Piece[] {
-  const edits = runsOf(pieces, (a, b) => a.intent === b.intent);
-  return edits.flatMap((edit, nth) => {
-    const next = edits[nth + 1];
-    return next && areTwins(edit[0]!.intent, next[0]!.intent) ? [...edit, ...next] : [];
-  });
+  const twins = new Set<Intent>();
+  for (let at = 1; at < pieces.length; at++) {
+    const [one, next] = [pieces[at - 1]!.intent, pieces[at]!.intent];
+    if (!isSameReplica(one.author, next.author) && areTwins(one, next)) twins.add(one).add(next);
+  }
+  return twins.size === 0 ? [] : pieces.filter(({ intent }) => twins.has(intent));
+}
+
+function isSameReplica(a: Replica, b: Replica): boolean {
+  return a.node === b.node && a.life === b.life;
 }
 
 /** Replaces long stretches without a mark in any engine. If nothing is marked, the beginning and the end stay. */
@@ -348,6 +359,25 @@ function joined(
   const before = merged.get(true);
   merged.delete(true);
   return [...(before ? [before] : []), ...merged.values()];
+}
+
+/** Asked about every letter of a text, so it doesn't make a key for each. */
+class AtomMap<Value> {
+  private readonly byIntent = new Map<IntentId, Value[]>();
+
+  constructor(entries: Iterable<readonly [Atom, Value]> = []) {
+    for (const [atom, value] of entries) this.set(atom, value);
+  }
+
+  get({ intent, index }: Atom): Value | undefined {
+    return this.byIntent.get(intent)?.[index];
+  }
+
+  set({ intent, index }: Atom, value: Value): void {
+    const values = this.byIntent.get(intent) ?? [];
+    this.byIntent.set(intent, values);
+    values[index] = value;
+  }
 }
 
 /** Cuts a list wherever two neighbours don't belong together. */

@@ -18,7 +18,7 @@ import { withoutCommonEnds } from './rope.ts';
 
 /**
  * Decides what happened to every edit in one engine, from its effect on its author's board and from
- * what the board consists of now. README.md has LEDGER-1 to LEDGER-11.
+ * what the board consists of now. README.md has LEDGER-1 to LEDGER-12.
  */
 
 export interface IntentRecord {
@@ -78,11 +78,20 @@ export interface Ledger {
 export interface Marks {
   /** In the order of the ledger's entries. */
   readonly lostAtoms: readonly Atom[];
+  /** The lost edits that not even their authors' boards showed. */
+  readonly neverShown: readonly Intent[];
+  /** The removals that were undone, in the order of the ledger's entries. */
+  readonly undone: readonly Intent[];
+  /** The edit that made an atom. A hostile tab can make a library show one that no edit has made. */
+  intentOf(atom: Atom): Intent | undefined;
   /** For an atom that is on the board, or one of `lostAtoms`. */
   markOf(atom: Atom): Mark;
   /** A move makes a new atom. This gives the one with which its item was inserted; for all others, the atom itself. */
   originOf(atom: Atom): Atom;
 }
+
+/** About 5 ms on a laptop. */
+const EDITS_IN_A_PART = 500;
 
 type Fields = readonly Pick<Content, 'atoms' | 'hidden'>[];
 
@@ -137,6 +146,8 @@ export function areTwins(a: Intent, b: Intent): boolean {
  */
 export class LedgerKeeper {
   private readonly engine: EngineName;
+  /** The edits that it hasn't looked at yet. Most ledgers are never asked for, so they cost nothing. */
+  private readonly backlog: IntentRecord[] = [];
   private readonly edits = new Map<IntentId, AtomsOfEdit>();
   /** By the edit's action, as JSON. */
   private readonly alike = new Map<string, Write[]>();
@@ -165,7 +176,26 @@ export class LedgerKeeper {
   }
 
   /** In any order, each once. */
-  add({ intent, effects }: IntentRecord): void {
+  add(record: IntentRecord): void {
+    this.backlog.push(record);
+  }
+
+  /**
+   * Does a part of the work of `ledger`, so that a page can answer in between. Returns true, and does nothing, if what
+   * is left is no more than a part.
+   */
+  prepare(fields: () => Fields): boolean {
+    if (this.backlog.length + this.stale.size <= EDITS_IN_A_PART) return true;
+    if (this.backlog.length > EDITS_IN_A_PART) {
+      for (const record of this.backlog.splice(0, EDITS_IN_A_PART)) this.enter(record);
+    } else {
+      this.follow(fields());
+      this.judgeStale(EDITS_IN_A_PART);
+    }
+    return false;
+  }
+
+  private enter({ intent, effects }: IntentRecord): void {
     for (const { engine, bytes, shown, took } of effects) {
       if (engine !== this.engine) continue;
       const atoms = this.atomsOf(idOf(intent));
@@ -197,10 +227,8 @@ export class LedgerKeeper {
 
   /** Edits that are added later don't change the result. */
   ledger(fields: Fields, clockOff: ClockOff = () => null): Ledger {
-    this.followBoard(fields);
-    this.followItems(fields);
-    for (const write of this.stale) this.judge(write);
-    this.stale.clear();
+    this.follow(fields);
+    this.judgeStale(Infinity);
     for (const write of this.vanished) if (write.alike.length > 1) this.judgeByTwin(write);
 
     const [writes, fates, replacers] = [this.writes.slice(), this.fates.slice() as Fate[], this.replacers.slice()];
@@ -224,6 +252,12 @@ export class LedgerKeeper {
     );
     const lost = [...this.vanished].filter(({ nth }) => this.fates[nth] === 'lost').sort(byWall);
     return {
+      neverShown: lost.filter(({ shown }) => !shown).map(({ intent }) => intent),
+      undone: this.writes
+        .filter(({ nth }) => this.fates[nth] === 'resurrected')
+        .sort(byWall)
+        .map(({ intent }) => intent),
+      intentOf: (atom) => this.edits.get(atom.intent)?.makers?.[0]?.intent,
       lostAtoms: lost.flatMap((write) => {
         const takers = takersOf(write);
         return goneOf(write).flatMap((index) => (takers[index] ? [] : [{ intent: write.atoms.id, index }]));
@@ -238,6 +272,21 @@ export class LedgerKeeper {
       },
       originOf: (atom) => this.originOf(atom),
     };
+  }
+
+  private follow(fields: Fields): void {
+    for (const record of this.backlog.splice(0)) this.enter(record);
+    this.followBoard(fields);
+    this.followItems(fields);
+  }
+
+  private judgeStale(limit: number): void {
+    let judged = 0;
+    for (const write of this.stale) {
+      if (judged++ === limit) return;
+      this.judge(write);
+      this.stale.delete(write);
+    }
   }
 
   /** Counts the atoms that have come and gone. An engine lists the same objects as long as they stay. */
@@ -344,13 +393,14 @@ export class LedgerKeeper {
   }
 
   private originOf(atom: Atom): Atom {
-    return this.origins.get(atomKey(atom)) ?? atom;
+    return this.origins.size === 0 ? atom : (this.origins.get(atomKey(atom)) ?? atom);
   }
 
   private atomsOf(id: IntentId): AtomsOfEdit {
+    let atoms = this.edits.get(id);
     // Most edits make one atom.
-    if (!this.edits.has(id)) this.edits.set(id, { id, times: [0], makers: null, takings: null });
-    return this.edits.get(id)!;
+    if (!atoms) this.edits.set(id, (atoms = { id, times: [0], makers: null, takings: null }));
+    return atoms;
   }
 }
 

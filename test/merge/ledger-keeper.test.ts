@@ -2,12 +2,13 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ALL_ENGINES, type Atom, type Content, type EngineName } from '#src/merge/engine.ts';
 import { idOf, type Intent } from '#src/merge/intent.ts';
-import { effectOf, LedgerKeeper, type IntentRecord, type Ledger, type Marks } from '#src/merge/ledger.ts';
+import { effectOf, LedgerKeeper, type IntentRecord, type Ledger } from '#src/merge/ledger.ts';
 import { EVERY_ENGINE } from '../support/every-engine.ts';
-import { newcomer } from '../support/merge-class.ts';
+import { MergeClass, newcomer } from '../support/merge-class.ts';
 import { anySession, play, type Session } from '../support/merge-session.ts';
 import { tries } from '../support/tries.ts';
-import { judgeFromScratch } from './ledger-oracle.ts';
+import { erase, type } from './deeds.ts';
+import { judgeFromScratch, type OracleMarks } from './ledger-oracle.ts';
 
 type Fields = readonly Pick<Content, 'atoms' | 'hidden'>[];
 
@@ -31,7 +32,7 @@ function entriesOf({ counts, entries }: Ledger) {
   };
 }
 
-function marksOf(marks: Marks, fields: Fields): string[] {
+function marksOf(marks: OracleMarks, fields: Fields): string[] {
   const atoms = [...fields.flatMap(({ atoms }) => atoms), ...marks.lostAtoms];
   return atoms.map((atom) => [atom.intent, atom.index, marks.markOf(atom), marks.originOf(atom).intent].join());
 }
@@ -93,4 +94,28 @@ test('LEDGER-11 it is also the same for forged effects, for atoms that no edit m
     });
   });
   fc.assert(check, { numRuns: tries(30, 500) });
+});
+
+test('LEDGER-12 a long ledger is prepared in several parts, and is the same for it', () => {
+  const mesh = new MergeClass({ make: EVERY_ENGINE.lww, replicas: 2 });
+  const records: IntentRecord[] = [];
+  for (let nth = 0; nth < 1_700; nth++) {
+    mesh.pass(1);
+    mesh.at(nth % 2).edit(nth % 7 === 6 ? erase(3, 1) : type(nth, 'x'), (engine, intent) => {
+      const { operation, removed, added } = engine.applyWithDifference(intent);
+      records.push({ intent, effects: [{ engine: 'lww', ...effectOf(intent, operation, removed, added) }] });
+      return operation;
+    });
+    if (nth % 100 === 99) mesh.meet();
+  }
+  const fields = mesh.at(0).engine.fields();
+  const [inParts, atOnce] = [new LedgerKeeper('lww'), new LedgerKeeper('lww')];
+  for (const keeper of [inParts, atOnce]) records.forEach((record) => keeper.add(record));
+  let parts = 0;
+  while (!inParts.prepare(() => fields)) parts += 1;
+  expect(parts).toBeGreaterThan(4);
+  const ledger = inParts.ledger(fields);
+  expect(ledger.counts.lost).toBeGreaterThan(0);
+  expect(ledger.counts).toEqual(atOnce.ledger(fields).counts);
+  expect(marksOf(inParts.marks(), fields)).toEqual(marksOf(atOnce.marks(), fields));
 });

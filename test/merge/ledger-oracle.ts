@@ -21,6 +21,8 @@ import {
   type Marks,
 } from '#src/merge/ledger.ts';
 
+export type OracleMarks = Pick<Marks, 'lostAtoms' | 'markOf' | 'originOf'>;
+
 /** The ledger's rules, with every atom in a map under its name. That's slow, but it shows what `LedgerKeeper` must find. */
 
 /** Atoms are listed by their keys. */
@@ -38,7 +40,7 @@ export function judgeFromScratch(
   records: Iterable<IntentRecord>,
   fields: readonly Pick<Content, 'atoms' | 'hidden'>[],
   clockOff: ClockOff = () => null,
-): { readonly ledger: Ledger; readonly marks: Marks } {
+): { readonly ledger: Ledger; readonly marks: OracleMarks } {
   const board = new Map<string, number>();
   const times = (atom: string) => board.get(atom) ?? 0;
   for (const atom of fields.flatMap(({ atoms }) => atoms.map(atomKey))) board.set(atom, times(atom) + 1);

@@ -3,16 +3,17 @@
   import { ENGINE_WORDS } from '#src/merge/words.ts';
   import { FATES, type Fate } from '#src/merge/ledger.ts';
   import Choice from '../../ui/Choice.svelte';
-  import type { LedgerFocus, OpenBoard } from './picture.ts';
+  import type { LedgerFocus, LedgerPicture, OpenBoard } from './picture.ts';
 
   /** Says in sentences what happened to the edits in one engine. */
   const { view }: { view: OpenBoard } = $props();
   let focus = $state.raw<LedgerFocus>({ engine: 'lww', fate: 'lost' });
-  const { counts, lines, moreLines } = $derived(view.ledgerOf(focus));
+  const ledger = $derived(view.ledgerOf(focus));
+  const { counts, lines = [], moreLines = 0 } = $derived<Partial<LedgerPicture>>(ledger ?? {});
   const options = $derived(
-    FATES.filter((fate) => fate === 'lost' || fate === focus.fate || counts[fate] > 0).map((value) => ({
+    FATES.filter((fate) => fate === 'lost' || fate === focus.fate || (counts?.[fate] ?? 0) > 0).map((value) => ({
       value,
-      name: `${FATE_WORDS[value].name} ${counts[value]}`,
+      name: `${FATE_WORDS[value].name} ${counts?.[value] ?? '…'}`,
     })),
   );
 </script>
@@ -46,7 +47,7 @@
       </li>
     {/each}
   </ol>
-  {#if lines.length === 0}<p class="small">None.</p>{/if}
+  {#if lines.length === 0}<p class="small">{ledger ? 'None.' : 'Reading the edits…'}</p>{/if}
   {#if moreLines > 0}<p class="small dim">and {moreLines} earlier ones</p>{/if}
 </section>
 

@@ -28,7 +28,7 @@ export function openBoardOf(board: Board, { self, names, replays, lacks }: Board
     const merged = Array.from(wanted.keys(), (name) =>
       others.has(name) ? replayed.get(name)!.read() : mergedOf(board.engine(name)!, board.records),
     );
-    return compare(merged, crdt(), options);
+    return replays.areJudged(merged) ? compare(merged, crdt(), options) : null;
   };
   return {
     at: 'open',
@@ -39,6 +39,7 @@ export function openBoardOf(board: Board, { self, names, replays, lacks }: Board
     authorOf,
     ledgerOf({ engine: name, fate }) {
       const { engine, keeper } = board.engine(name)!;
+      if (!replays.areJudged([{ engine, keeper }])) return null;
       const ledger = keeper.ledger(engine.fields(), clockNotesOf(board).off);
       return ledgerPicture(ledger, fate, self, (node) => authorOf(node)!.name);
     },

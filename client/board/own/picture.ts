@@ -58,7 +58,8 @@ export interface OpenBoard {
   /** Null until two people have written. */
   readonly comparer: Comparer | null;
   readonly authorOf: AuthorOf;
-  readonly ledgerOf: (focus: LedgerFocus) => LedgerPicture;
+  /** Null while it's being worked out. */
+  readonly ledgerOf: (focus: LedgerFocus) => LedgerPicture | null;
   /** Why this tab's board lacks an engine, in a sentence. Null if it has all. */
   readonly lacks: string | null;
 }

@@ -137,6 +137,30 @@ interface ToldEntry {
 
 type LedgerView = Readonly<Record<Fate, number>> & { readonly entries: readonly ToldEntry[] };
 
+type LedgerViews = { [engine: string]: LedgerView };
+
+const MAX_EDITS_AT_ONCE = 500;
+
+/** After this long, the tab's other tasks get their turn. */
+const SLICE_MS: Milliseconds = 15;
+
+function atOnce<Result>(steps: Generator<void, Result>): Result {
+  for (;;) {
+    const step = steps.next();
+    if (step.done) return step.value;
+  }
+}
+
+async function inSlices<Result>(steps: Generator<void, Result>): Promise<Result> {
+  for (;;) {
+    await new Promise((resume) => setTimeout(resume));
+    for (const until = performance.now() + SLICE_MS; performance.now() < until;) {
+      const step = steps.next();
+      if (step.done) return step.value;
+    }
+  }
+}
+
 /** `netsplit.board`. All values are JSON. */
 export class BoardConsole {
   #board: Board;
@@ -172,17 +196,31 @@ export class BoardConsole {
     return this.#engine(engine).engine.conflicts();
   }
 
-  ledger(): { [engine: string]: LedgerView } {
-    const ledgers = Array.from(this.#board.ledger(), ([engine, { counts, entries }]) => {
-      const told = entries.map((entry): ToldEntry => {
+  /** A long board's takes seconds. Then this returns a promise, and the node goes on running meanwhile. */
+  ledger(): LedgerViews | Promise<LedgerViews> {
+    const steps = this.#ledgerInSteps();
+    return this.#board.records.length > MAX_EDITS_AT_ONCE ? inSlices(steps) : atOnce(steps);
+  }
+
+  *#ledgerInSteps(): Generator<void, LedgerViews> {
+    const views: LedgerViews = {};
+    for (const name of this.#board.engineNames) {
+      // Asked for each time, because the board may be wiped between two steps.
+      const fields = () => this.#engine(name).engine.fields();
+      while (!this.#engine(name).keeper.prepare(fields)) yield;
+      const ledger = this.#engine(name).keeper.ledger(fields());
+      yield;
+      const entries: ToldEntry[] = [];
+      for (const entry of ledger.entries) {
         const { intent, fate, by } = entry;
         const { do: what, key } = intent.deed;
         const said = sentence(entry, this.#nameOf);
-        return { intent: idOf(intent), do: what, key, fate, by: by && idOf(by), sentence: said };
-      });
-      return [engine, { ...counts, entries: told }] as const;
-    });
-    return Object.fromEntries(ledgers);
+        entries.push({ intent: idOf(intent), do: what, key, fate, by: by && idOf(by), sentence: said });
+        yield;
+      }
+      views[name] = { ...ledger.counts, entries };
+    }
+    return views;
   }
 
   costs(): { [engine: string]: BoardEngine['costs'] } {

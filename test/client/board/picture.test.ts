@@ -51,7 +51,7 @@ test('a long list and a long ledger show their beginning, and say how much more 
   );
   const { shown, more } = view.fields.at(-1)!;
   expect([shown.length, more]).toEqual([MAX_ITEMS_SHOWN, 2]);
-  const { lines, moreLines } = view.ledgerOf({ engine: 'lww', fate: 'lost' });
+  const { lines, moreLines } = view.ledgerOf({ engine: 'lww', fate: 'lost' })!;
   expect([lines.length, moreLines]).toEqual([MAX_LEDGER_LINES, 1]);
   expect(lines[0]).toMatchObject({ mine: true, sentence: expect.stringMatching(/^Otter’s “x” .* erased Heron’s/) });
 });
