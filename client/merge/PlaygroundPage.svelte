@@ -1,22 +1,12 @@
 <script lang="ts">
-  import { EXAMPLES } from '#src/merge/examples.ts';
-  import { fieldId, type BoardAction } from '#src/merge/intent.ts';
-  import { ENGINE_WORDS } from '#src/merge/words.ts';
-  import Comparison from '../board/Comparison.svelte';
-  import Button from '../ui/Button.svelte';
   import CopyButton from '../ui/CopyButton.svelte';
   import PageHeader from '../views/PageHeader.svelte';
-  import { contentsOf } from './copy.ts';
+  import Copies from './Copies.svelte';
   import Examples from './Examples.svelte';
-  import FieldEditor from './FieldEditor.svelte';
   import { fragmentOf } from './link.ts';
   import type { Playground } from './playground.svelte.ts';
 
   const { playground }: { playground: Playground } = $props();
-  const { scene, example, fields, writers, nextWriter, hasEdits, options, prediction, answer } = $derived(playground);
-  const { name: engine } = $derived(ENGINE_WORDS[playground.about]);
-  const next = $derived(example && EXAMPLES[EXAMPLES.indexOf(example) + 1]);
-  const missing = $derived(playground.engines.whyMissing(playground.about));
 
   /** Browsers limit how often a page may change its address. */
   const ADDRESS_AFTER_MS = 400;
@@ -41,109 +31,22 @@
 <svelte:window onhashchange={follow} />
 <svelte:head><title>Merge playground · Netsplit</title></svelte:head>
 
-{#snippet editors(writer: string | null, edits: readonly BoardAction[])}
-  {#each fields as field (fieldId(field))}
-    {#if fields.length > 1}<p class="small dim">{field.key}</p>{/if}
-    <FieldEditor
-      {field}
-      contents={contentsOf(field, edits)}
-      label={writer === null ? `The ${field.key} before the split` : `${writer}’s ${field.key}`}
-      onedit={(more) => playground.edit(writer, more)}
-    />
-  {/each}
-{/snippet}
-
 <div class="page">
   <PageHeader code="" about="Merge playground" />
   <main bind:this={main}>
-    <div class="stack">
-      <h2 class="title">{example?.title ?? 'Your own edits'}</h2>
-      <p class="story dim">
-        {example?.story ??
-          'The copies can’t reach each other. Edit them, predict, and merge. By the clocks, the last copy’s edits are the latest.'}
-        {#if !example && scene.slow !== undefined}But {scene.slow}’s clock is slow.{/if}
-      </p>
-    </div>
-
-    {#if hasEdits}
-      <p class="before">
-        <span class="dim">Before the split</span>
-        {#each fields as field (fieldId(field))}
-          <span class="was">{contentsOf(field, scene.before).join(field.kind === 'text' ? '' : ', ') || 'empty'}</span>
-        {/each}
-      </p>
-    {:else}
-      <section class="stack" aria-label="Before the split">
-        <h3 class="dim">Before the split</h3>
-        {@render editors(null, scene.before)}
-      </section>
-    {/if}
-
-    <div class="copies">
-      {#each writers as { name, colour, line } (name)}
-        <section class="stack" aria-label="{name}’s copy" style:--colour={colour} style:--underline={line}>
-          <h3><span class="writer">{name}</span></h3>
-          {@render editors(name, [...scene.before, ...scene.apart[name]!])}
-        </section>
-      {/each}
-    </div>
-    {#if playground.problem !== null}<p class="alarm" role="alert">{playground.problem}</p>{/if}
-
-    {#if playground.isMerged}
-      <Comparison
-        comparer={playground.comparer}
-        engines={playground.engines}
-        authorOf={playground.authorOf}
-        also={example?.about}
-      />
-      <p class="lesson" role="status">
-        {#if prediction !== null}
-          <b>{prediction === answer ? 'You were right.' : `You expected ‘${prediction}’.`}</b>
-        {/if}
-        {#if example}The term for it is <b>{example.term}</b>. <span class="dim">Read {example.source}.</span>{/if}
-      </p>
-    {:else if hasEdits && answer === null && 'failed' in missing}
-      <p role="alert">{engine} couldn’t be loaded: {missing.failed}. You can merge without it.</p>
-    {:else if hasEdits && answer === null}
-      <p class="dim" role="status">Loading {engine}…</p>
-    {:else if hasEdits && options.length > 1}
-      <fieldset class="stack">
-        <legend>What will ‘{engine}’ make of these copies?</legend>
-        {#each options as option (option)}
-          <label class="beside">
-            <input type="radio" name="prediction" value={option} bind:group={playground.prediction} />
-            <span>{option || 'nothing'}</span>
-          </label>
-        {/each}
-      </fieldset>
-    {/if}
-
-    <div class="beside wrap">
-      {#if !playground.isMerged}
-        <Button look="main" disabled={!hasEdits} onclick={() => (playground.isMerged = true)}>Merge</Button>
-      {:else if next}
-        <Button look="main" onclick={() => (location.hash = next.name)}>Next: {next.title}</Button>
-      {/if}
-      <Button look="plain" disabled={!hasEdits} onclick={() => playground.clearEdits()}>Clear the edits</Button>
-      {#if nextWriter !== undefined}
-        <Button look="plain" onclick={() => playground.addWriter(nextWriter)}>Add a copy</Button>
-      {/if}
+    <Copies {playground} onnext={(name) => (location.hash = name)}>
       <CopyButton
         text={() => new URL(fragmentOf(playground.shown), location.href).href}
         copied="Copied. The link carries these edits."
         refused="Your browser didn’t copy it. Copy this page’s address instead.">Copy a link</CopyButton
       >
-    </div>
+    </Copies>
   </main>
-  <aside><Examples current={example} /></aside>
+  <aside><Examples current={playground.example} /></aside>
 </div>
 
 <style>
   main {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    align-content: start;
-    gap: var(--gap-3);
     padding: var(--gap-4) clamp(var(--gap-4), 2.5 * var(--vw), 40px) var(--gap-5);
   }
 
@@ -171,69 +74,5 @@
       border-top: 0;
       border-inline-start: 1px solid var(--line);
     }
-  }
-
-  .title {
-    font-size: var(--size-title);
-    font-weight: 700;
-    color: var(--ink);
-  }
-
-  .story,
-  .lesson,
-  .before,
-  h3 {
-    font-size: var(--size-large);
-  }
-
-  h3.dim {
-    font-weight: 400;
-  }
-
-  .before {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--gap-4);
-  }
-
-  .was,
-  label span {
-    white-space: pre-wrap;
-  }
-
-  .copies {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(15rem, 100%), 1fr));
-    gap: var(--gap-3) var(--gap-5);
-  }
-
-  .writer {
-    color: var(--colour);
-    border-bottom: 2px var(--underline) var(--colour);
-  }
-
-  fieldset {
-    margin-top: var(--gap-3);
-    padding: 0;
-    border: 0;
-    font-size: clamp(var(--size-large), 1.7 * var(--vw), 1.5rem);
-  }
-
-  legend {
-    padding: 0 0 var(--gap-2);
-    font-weight: 650;
-  }
-
-  label {
-    min-height: var(--touch);
-    gap: var(--gap-3);
-    cursor: pointer;
-  }
-
-  input {
-    flex: none;
-    width: 24px;
-    height: 24px;
-    accent-color: var(--accent);
   }
 </style>

@@ -1,8 +1,9 @@
 <script lang="ts">
+  import { EXAMPLE_GROUPS } from '#src/merge/examples.ts';
   import type { SomeChoices } from '#src/room/choices.ts';
   import ClassBoard from '../board/ClassBoard.svelte';
   import { simulatedEdits } from '../board/simulated-edits.ts';
-  import { site } from '../route.ts';
+  import ProjectedExample from '../merge/ProjectedExample.svelte';
   import type { ClassSnapshot } from '../session/class-view.svelte.ts';
   import type { TeacherActions, TeacherSnapshot } from '../session/snapshots.ts';
   import Button from '../ui/Button.svelte';
@@ -27,6 +28,8 @@
     snapshot.nodes.filter(({ isClassmate, state }) => isClassmate && state !== 'crashed' && state !== 'paused'),
   );
   let turn = 0;
+  /** The name of the example that is shown instead of the class's board. Empty for none. */
+  let example = $state('');
 
   async function choose(choices: SomeChoices): Promise<void> {
     networkTools.problem = await actions.change({ do: 'choose', choices });
@@ -54,43 +57,63 @@
 
 <div class="stage">
   <div class="beside wrap" role="toolbar" aria-label="Tools for the board">
-    {#if !boardOpen && !isInLab}
-      <Button look="main" disabled={offline} onclick={() => void choose({ boardOpen: true })}
-        >Put it on the phones</Button
+    {#if example !== ''}
+      <Button onclick={() => (example = '')}>Back to the class’s board</Button>
+    {:else}
+      {#if !boardOpen && !isInLab}
+        <Button look="main" disabled={offline} onclick={() => void choose({ boardOpen: true })}
+          >Put it on the phones</Button
+        >
+      {/if}
+      <Button disabled={cannotSplit} onclick={() => networkTools.apply(PRESETS.find(({ id }) => id === 'clean-cut')!)}
+        >Split in two</Button
       >
+      <Button disabled={cannotSplit} title="Draw a wall (W)" onclick={() => desk.hold('wall')}>Draw a wall</Button>
+      <Button disabled={offline} title="Heal all links (H)" onclick={() => void networkTools.heal()}>Heal</Button>
+      {#if classmates.length > 0}<Button onclick={letThemWrite}>Let simulated students write</Button>{/if}
+      {#if !isInLab}
+        <ConfirmButton
+          label="New board"
+          question="This wipes the board on every phone."
+          confirm="Wipe it"
+          disabled={offline}
+          onconfirm={() => void choose({ boardEdition: boardEdition + 1 })}
+        />
+      {/if}
+      {#if boardOpen}
+        <Button
+          look="plain"
+          disabled={offline}
+          onclick={() => void choose({ boardOpen: false }).then(() => desk.look(null))}>Take it away</Button
+        >
+      {/if}
     {/if}
-    <Button disabled={cannotSplit} onclick={() => networkTools.apply(PRESETS.find(({ id }) => id === 'clean-cut')!)}
-      >Split in two</Button
-    >
-    <Button disabled={cannotSplit} title="Draw a wall (W)" onclick={() => desk.hold('wall')}>Draw a wall</Button>
-    <Button disabled={offline} title="Heal all links (H)" onclick={() => void networkTools.heal()}>Heal</Button>
-    {#if classmates.length > 0}<Button onclick={letThemWrite}>Let simulated students write</Button>{/if}
-    {#if !isInLab}
-      <ConfirmButton
-        label="New board"
-        question="This wipes the board on every phone."
-        confirm="Wipe it"
-        disabled={offline}
-        onconfirm={() => void choose({ boardEdition: boardEdition + 1 })}
-      />
-    {/if}
-    <a href={site.playground} target="_blank">Classic examples</a>
-    {#if boardOpen}
-      <Button
-        look="plain"
-        disabled={offline}
-        onclick={() => void choose({ boardOpen: false }).then(() => desk.look(null))}>Take it away</Button
-      >
-    {/if}
+    <select aria-label="Classic examples" bind:value={example}>
+      <option value="">Classic examples…</option>
+      {#each EXAMPLE_GROUPS as { title, examples } (title)}
+        <optgroup label={title}>
+          {#each examples as { name, title } (name)}<option value={name}>{title}</option>{/each}
+        </optgroup>
+      {/each}
+    </select>
   </div>
   {#if networkTools.problem}<p class="alarm" role="alert">{networkTools.problem}</p>{/if}
-  <ClassBoard {seen} edition={boardEdition} {hint} />
+  {#if example === ''}
+    <ClassBoard {seen} edition={boardEdition} {hint} />
+  {:else}
+    <ProjectedExample bind:name={example} />
+  {/if}
 </div>
 
 <style>
-  a {
-    padding: var(--gap-2);
-    color: var(--ink-2);
+  select {
+    min-height: max(30px, var(--finger));
+    max-width: 11rem;
+    border: 1px solid var(--mark);
+    border-radius: var(--radius);
+    background: var(--raised);
+    color: inherit;
+    font: inherit;
   }
 
   .stage {

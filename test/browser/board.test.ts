@@ -90,6 +90,14 @@ describe('the board as free play, by clicks alone', () => {
     await projector.getByRole('row', { name: /^Loro \d+ \d+/ }).waitFor();
   });
 
+  step('a classic example goes on the projector, and the class’s board comes back as it was', async () => {
+    await projector.getByRole('combobox', { name: 'Classic examples' }).selectOption('typed-backwards');
+    await press(projector, 'Merge');
+    await row(projector, 'Automerge').getByText('Mixed up').waitFor();
+    await press(projector, 'Back to the class’s board');
+    await expect.poll(() => struckOut(row(projector, 'Last write wins')), PATIENT).toEqual([' on Monday']);
+  });
+
   step('a teacher’s page that is reloaded shows the same, even if the author has reloaded, too', async () => {
     await first.page.reload();
     await expect.poll(() => note(first).inputValue(), PATIENT).toContain('on Monday');

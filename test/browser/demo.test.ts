@@ -110,6 +110,18 @@ describe.each(['Chromium', 'Firefox'] as const)('a class without a server in %s'
     await whole(teacher, CLASS + 1);
   });
 
+  test('the playground merges with every library', async () => {
+    const page = await browser.newPage();
+    await page.goto(`${address}merge.html`);
+    await until(() => page.evaluate(`'netsplit' in window`), { what: 'the playground' });
+    const goal = { do: 'increment', key: 'goals', by: 1 };
+    const scene = JSON.stringify({ before: [], apart: { Dove: [goal], Swift: [goal] } });
+    const played = await page.evaluate(`netsplit.merge.play(${scene})`);
+    const [lost, kept] = [{ verdict: 'lost' }, { verdict: 'kept' }];
+    expect(played).toMatchObject({ lww: lost, yjs: kept, automerge: kept, loro: kept });
+    await page.close();
+  });
+
   test('a reload brings everybody back, and without the first tab the others go on', async () => {
     await teacher.reload();
     await whole(teacher, CLASS + 1);
