@@ -224,7 +224,8 @@ export abstract class MergeEngine {
   }
 
   private touch(deed: BoardAction): void {
-    this.touched.set(fieldOf(deed), { kind: kindOf(deed), key: deed.key });
+    const field = fieldOf(deed);
+    if (!this.touched.has(field)) this.touched.set(field, { kind: kindOf(deed), key: deed.key });
   }
 }
 

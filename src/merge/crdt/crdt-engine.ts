@@ -14,18 +14,25 @@ import { fieldOf, idOf, knowsId, type Intent, type Kind, type Seen } from '../in
 import type { Piece } from '../whole.ts';
 import { Sequence, settle } from './sequence.ts';
 
+/** Any id will do here, because `perform` only accepts the elements that it has. */
+const referenceSchema = v.custom<Atom>(
+  (value) => isObject(value) && typeof value['intent'] === 'string' && Number.isInteger(value['index']),
+);
+
 export const placeSchema = v.object({ parent: v.nullable(atomSchema), side: v.picklist(['lefts', 'rights']) });
 
 /** An intent may say 'the third item'. The operation says which one that was for its author. */
 const changeSchema = v.strictObject({
   /** Where a text or a list's item is inserted. */
-  place: v.optional(placeSchema),
+  place: v.optional(v.object({ ...placeSchema.entries, parent: v.nullable(referenceSchema) })),
   /** The first and last letter to erase, or the item to drop or move. */
-  from: v.optional(atomSchema),
-  to: v.optional(atomSchema),
+  from: v.optional(referenceSchema),
+  to: v.optional(referenceSchema),
 });
 type Change = v.InferOutput<typeof changeSchema>;
 const read = readerOf<Change>(changeSchema);
+
+const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;
 
 /**
  * Conflict-free replicated data types (CRDTs): each field has a fitting type, so that concurrent
@@ -167,8 +174,9 @@ export class CrdtEngine extends MergeEngine {
   }
 
   private sequenceOf(field: string): Sequence {
-    if (!this.sequences.has(field)) this.sequences.set(field, new Sequence());
-    return this.sequences.get(field)!;
+    let sequence = this.sequences.get(field);
+    if (!sequence) this.sequences.set(field, (sequence = new Sequence()));
+    return sequence;
   }
 }
 
