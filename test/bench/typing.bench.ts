@@ -32,18 +32,18 @@ declare global {
   }
 }
 
-export async function run(): Promise<Row[]> {
+export async function run(say: (line: string) => void): Promise<Row[]> {
   prepareTabs();
   const rows: Row[] = [];
   for (const { name, typists, slower } of CASES) {
-    const { keystrokes, tasks } = await measure(typists, slower);
+    const { keystrokes, tasks } = await measure(typists, slower, say);
     rows.push(compare(`${name}: main thread for a keystroke`, 'ms', keystrokes, { atMost: 2 }));
     rows.push(compare(`${name}: longest task, or 50 if none is longer`, 'ms', tasks, { under: 100 }));
   }
   return rows;
 }
 
-async function measure(typists: number, slower: number) {
+async function measure(typists: number, slower: number, say: (line: string) => void) {
   const server = await startTestServer();
   const folder = await mkdtemp(join(tmpdir(), 'netsplit-typing-'));
   const wrap = (executable: string) => writeWrapper(join(folder, 'give-way'), GIVE_WAY, executable);
@@ -67,6 +67,7 @@ async function measure(typists: number, slower: number) {
       const timers = await Promise.all(typing.map(keepsTyping));
       const { keystrokeMs, longestTaskMs } = await typeOn(phone.page, slower);
       await teacher.page.evaluate((all) => all.forEach((timer) => clearInterval(timer)), timers);
+      say(`${LETTERS[which]} letters: ${keystrokeMs.toFixed(1)} ms a keystroke, longest task ${longestTaskMs} ms`);
       keystrokes[which].push(keystrokeMs);
       tasks[which].push(longestTaskMs);
     }

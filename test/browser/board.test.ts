@@ -108,9 +108,12 @@ describe('the board as free play, by clicks alone', () => {
 
   step('a new board is empty everywhere, also for a student who was unplugged', async () => {
     await press(second.page, 'Unplug me');
+    await press(first.page, 'Empty: change captain');
+    await first.page.keyboard.type('a draft for the old board');
     await press(projector, 'New board');
     await press(projector, 'Wipe it');
     for (const student of [first, second]) await expect.poll(() => note(student).inputValue(), PATIENT).toBe('');
+    expect(await first.run(({ board }) => board.state('crdt'))).toEqual({});
   });
 
   step('that student writes alone, and comes back', async () => {

@@ -30,12 +30,12 @@
     </p>
     {#key view.edition}
       {#each fields as field (fieldId(field))}
-        <Field {field} {actions} ambiguous={twice.has(field.key)} />
+        <Field {field} edition={view.edition} {actions} ambiguous={twice.has(field.key)} />
       {/each}
     {/key}
     <details>
       <summary>Add another field</summary>
-      <EditBar {fields} onedit={(deed) => actions.edit([deed])} />
+      <EditBar {fields} onedit={(deed) => actions.edit([deed], view.edition)} />
     </details>
   </div>
   <div class="stack merged" bind:this={merged}>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import type { BoardAction } from '#src/merge/intent.ts';
   import Button from '../../ui/Button.svelte';
   import InPlace from './InPlace.svelte';
@@ -9,17 +10,20 @@
   /** A field of the board, to write in. */
   interface Props {
     field: FieldPicture;
+    edition: number;
     actions: BoardActions;
     /** A field of another kind has the same name. */
     ambiguous: boolean;
   }
-  const { field, actions, ambiguous }: Props = $props();
+  const { field, edition, actions, ambiguous }: Props = $props();
+  /** An input saves its draft when it loses the focus, even if that's because a new board has replaced it. */
+  const ownEdition = untrack(() => edition);
   const { kind, key, shown } = $derived(field);
   const siblings = $derived(kind === 'value' && shown.length > 1);
   let refused = $state<string | null>(null);
 
   function edit(deed: BoardAction): string | null {
-    return actions.edit([deed]);
+    return actions.edit([deed], ownEdition);
   }
 </script>
 
@@ -43,7 +47,12 @@
       {/each}
     </div>
   {:else if kind === 'text'}
-    <TextInPlace fieldKey={key} text={String(shown[0])} {actions} />
+    <TextInPlace
+      fieldKey={key}
+      text={String(shown[0])}
+      read={() => actions.textNow(key)}
+      edit={(deeds) => actions.edit(deeds, ownEdition)}
+    />
   {:else}
     <Items {field} onedit={(deed) => (refused = edit(deed))} />
   {/if}

@@ -1,21 +1,24 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
+  import type { BoardAction } from '#src/merge/intent.ts';
   import { TextDesk } from './editing.svelte.ts';
-  import type { BoardActions } from './picture.ts';
 
   /** An editable text. Other people's typing appears while you type. */
   interface Props {
     fieldKey: string;
     text: string;
-    actions: BoardActions;
+    /** The text as the board has it now, which may be newer than `text`. */
+    read: () => string;
+    /** Returns null, or why an edit was refused. */
+    edit: (deeds: readonly BoardAction[]) => string | null;
   }
   const props: Props = $props();
   const { fieldKey, text } = $derived(props);
 
   const desk = new TextDesk({
     key: untrack(() => props.fieldKey),
-    read: () => props.actions.textNow(props.fieldKey),
-    edit: (deeds) => props.actions.edit(deeds),
+    read: () => props.read(),
+    edit: (deeds) => props.edit(deeds),
   });
   let area = $state<HTMLTextAreaElement>();
 

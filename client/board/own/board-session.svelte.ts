@@ -50,13 +50,12 @@ export class BoardSession implements BoardActions {
     this.#publisher.atOnce();
   }
 
-  edit(deeds: readonly BoardAction[]): string | null {
+  edit(deeds: readonly BoardAction[], edition: number): string | null {
     const { lifecycle: lives, node, board } = this.#studentNode;
     if (!node || !board) return NO_NODE;
     if (lives?.state === 'paused') return PAUSED;
     try {
-      // These were meant for a board that has just been wiped.
-      if (this.state.at === 'open' && this.state.edition !== board.edition) return null;
+      if (edition !== board.edition) return null;
       for (const deed of deeds) node.step(() => board.edit(deed));
       return null;
     } catch (error) {

@@ -65,8 +65,12 @@ export interface OpenBoard {
 }
 
 export interface BoardActions {
-  /** Makes these edits in order. Returns null, or why one was refused. Those before it stay. */
-  edit(deeds: readonly BoardAction[]): string | null;
+  /**
+   * Makes these edits in order. Returns null, or why one was refused. Those before it stay.
+   *
+   * @param edition the board that they were meant for. If it has been wiped, they're dropped
+   */
+  edit(deeds: readonly BoardAction[], edition: number): string | null;
   textNow(key: string): string;
 }
 
