@@ -20,6 +20,7 @@ const KEY_EVERY_MS = 120;
 
 /** The others type a word this often each. */
 const WORD_EVERY_MS = 1_500;
+const WORD = 'word ';
 
 const CASES = [
   { name: 'alone', typists: 0, slower: 1 },
@@ -62,12 +63,15 @@ async function measure(typists: number, slower: number, say: (line: string) => v
     for (let nth = 0; nth < 2 * RUNS; nth++) {
       const which = nth % 2 === 0 ? 'baseline' : 'ours';
       await teacher.order('choose', { boardOpen: true, boardEdition: nth + 1 });
-      await fill(author, phone, LETTERS[which]);
+      await fill(author, [phone, ...others], LETTERS[which]);
       const typing = typists > 0 ? [author, ...others] : [];
       const timers = await Promise.all(typing.map(keepsTyping));
       const { keystrokeMs, longestTaskMs } = await typeOn(phone.page, slower);
+      const words = (await noteOn(phone.page).inputValue()).split(WORD).length - 1;
       await teacher.page.evaluate((all) => all.forEach((timer) => clearInterval(timer)), timers);
-      say(`${LETTERS[which]} letters: ${keystrokeMs.toFixed(1)} ms a keystroke, longest task ${longestTaskMs} ms`);
+      say(
+        `${LETTERS[which]} letters: ${keystrokeMs.toFixed(1)} ms a keystroke, longest task ${longestTaskMs} ms, ${words} words of others`,
+      );
       keystrokes[which].push(keystrokeMs);
       tasks[which].push(longestTaskMs);
     }
@@ -79,29 +83,35 @@ async function measure(typists: number, slower: number, say: (line: string) => v
   }
 }
 
-/** On an empty board, in lines of fifty letters. */
-async function fill(author: Student, phone: Student, letters: number): Promise<void> {
+/** On an empty board, in edits of four lines. */
+async function fill(author: Student, readers: readonly Student[], letters: number): Promise<void> {
   const key = USUAL_KEYS.text;
-  for (const node of [author, phone])
-    await node.until('an empty board', async ({ board }, key) => !(key in (await board.state('crdt'))), key);
+  const allHave = async (length: number) => {
+    for (const node of [author, ...readers])
+      await node.until(
+        `a text of ${length} letters`,
+        async ({ board }, { key, length }) => String((await board.state('crdt'))[key] ?? '').length === length,
+        { key, length },
+      );
+  };
+  await allHave(0);
   await author.run(
     async ({ board }, { key, letters }) => {
-      for (let at = 0; at < letters; at += 50)
-        await board.type(key, at, 'The exam is on Monday at ten, and it is in room 2\n');
+      const lines = 'The exam is on Monday at ten, and it is in room 2\n'.repeat(4);
+      for (let at = 0; at < letters; at += lines.length) await board.type(key, at, lines);
     },
     { key, letters },
   );
-  await phone.page.waitForFunction((length) => document.querySelector('textarea')?.value.length === length, letters, {
-    polling: 200,
-    timeout: 300_000,
-  });
+  await allHave(letters);
 }
+
+const noteOn = (page: Page) => page.getByRole('textbox', { name: USUAL_KEYS.text });
 
 function keepsTyping(student: Student): Promise<number> {
   return student.run(
-    ({ board }, { key, everyMs }) =>
-      window.setInterval(() => void board.type(key, Math.floor(500 * Math.random()), 'word '), everyMs),
-    { key: USUAL_KEYS.text, everyMs: WORD_EVERY_MS },
+    ({ board }, { key, word, everyMs }) =>
+      window.setInterval(() => void board.type(key, Math.floor(500 * Math.random()), word), everyMs),
+    { key: USUAL_KEYS.text, word: WORD, everyMs: WORD_EVERY_MS },
   );
 }
 
@@ -110,7 +120,7 @@ async function typeOn(page: Page, slower: number) {
   await devtools.send('Performance.enable', { timeDomain: 'threadTicks' });
   const busyMs = async () =>
     1_000 * (await devtools.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration')!.value;
-  await page.getByRole('textbox', { name: USUAL_KEYS.text }).press('Control+End');
+  await noteOn(page).press('Control+End');
   await devtools.send('Emulation.setCPUThrottlingRate', { rate: slower });
   await page.evaluate(() => {
     window.longestTaskMs = 50;

@@ -1,6 +1,8 @@
 <script lang="ts">
+  import { tick } from 'svelte';
   import { fieldId } from '#src/merge/intent.ts';
   import Button from '../../ui/Button.svelte';
+  import { inSight } from '../../ui/in-sight.ts';
   import Comparison from '../Comparison.svelte';
   import { PageEngines } from '../engines.svelte.ts';
   import EditBar from './EditBar.svelte';
@@ -14,18 +16,29 @@
     actions: BoardActions;
   }
   const { view, actions }: Props = $props();
-  const { fields, comparer, authorOf } = $derived(view);
+  const { fields, comparer } = $derived(view);
   const engines = new PageEngines();
   const twice = $derived(new Set(fields.map(({ key }) => key).filter((key, nth, all) => all.indexOf(key) !== nth)));
   let merged: HTMLElement;
   let isLedgerOpen = $state(false);
+  let isMergeInSight = $state(false);
+  /** On a phone, the merge is below the fields. It isn't worked out again while somebody types up there. */
+  let shown: OpenBoard | null = $state.raw(null);
+  $effect.pre(() => {
+    if (isMergeInSight) shown = view;
+  });
+
+  async function showMerge(): Promise<void> {
+    shown = view;
+    await tick();
+    merged.scrollIntoView();
+  }
 </script>
 
 <div class="board">
   <div class="stack" role="group" aria-label="Write on the board">
     <p class="onward">
-      <Button look="plain" disabled={comparer === null} onclick={() => merged.scrollIntoView()}
-        >See how it has merged ↓</Button
+      <Button look="plain" disabled={comparer === null} onclick={() => void showMerge()}>See how it has merged ↓</Button
       >
     </p>
     {#key view.edition}
@@ -41,15 +54,19 @@
   <div class="stack merged" bind:this={merged}>
     {#if view.lacks !== null}<p class="small dim">{view.lacks}</p>{/if}
     <h2>How the edits that I have were merged</h2>
-    {#if comparer}
-      <Comparison {comparer} {engines} {authorOf} />
-    {:else}
-      <p class="dim">There’s nothing to merge until two of you have written.</p>
-    {/if}
-    <details bind:open={isLedgerOpen}>
-      <summary>What became of each edit</summary>
-      {#if isLedgerOpen}<LedgerList {view} />{/if}
-    </details>
+    <div class="stack" {@attach inSight((isSeen) => (isMergeInSight = isSeen))}>
+      {#if shown?.comparer}
+        <Comparison comparer={shown.comparer} {engines} authorOf={shown.authorOf} />
+      {:else if comparer}
+        <p class="dim">Merging…</p>
+      {:else}
+        <p class="dim">There’s nothing to merge until two of you have written.</p>
+      {/if}
+      <details bind:open={isLedgerOpen}>
+        <summary>What became of each edit</summary>
+        {#if isLedgerOpen && shown}<LedgerList view={shown} />{/if}
+      </details>
+    </div>
   </div>
 </div>
 
