@@ -32,7 +32,12 @@
   }
 </script>
 
-<div class="results" class:large class:several={large && fields.length > 1}>
+<div
+  class="results"
+  class:large
+  class:several={large && fields.length > 1}
+  class:three={large && fields.length === 1 && engines.length > 2}
+>
   {#each fields as field (`${field.kind} ${field.key}`)}
     {@const { kind, key } = field}
     <section aria-label={key} style:--scale={scaleOf(field)}>
@@ -152,6 +157,27 @@
   @container (min-width: 600px) {
     .large .verdict {
       text-align: start;
+    }
+  }
+
+  /* Three rows only fit on one screen if the names stand beside the results. */
+  @container (min-width: 860px) {
+    .three article {
+      grid-template: 'name result' 'verdict result' 'verdict why' / 24cqw minmax(0, 1fr);
+      align-items: start;
+      padding-block: var(--gap-2);
+    }
+
+    .three :is(.name, .verdict) {
+      font-size: min(2.1cqw, 1.7rem);
+    }
+
+    .three .result {
+      font-size: max(1.25rem, min(3.8cqw, 3.2rem) * var(--scale));
+    }
+
+    .three .why {
+      font-size: clamp(var(--size-small), 1.5cqw, 1.3rem);
     }
   }
 

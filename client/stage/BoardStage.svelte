@@ -108,7 +108,9 @@
 <style>
   select {
     min-height: max(30px, var(--finger));
-    max-width: 11rem;
+    max-width: 12rem;
+    align-self: stretch;
+    padding-inline: var(--gap-2);
     border: 1px solid var(--mark);
     border-radius: var(--radius);
     background: var(--raised);
