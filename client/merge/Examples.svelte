@@ -1,6 +1,6 @@
 <script lang="ts">
   import { EXAMPLE_GROUPS, type Example } from '#src/merge/examples.ts';
-  import { BEGINNINGS } from './link.ts';
+  import { BEGINNINGS } from '../board/playground/link.ts';
 
   const { current }: { current: Example | null } = $props();
 </script>

@@ -1,10 +1,10 @@
 <script lang="ts">
   import CopyButton from '../ui/CopyButton.svelte';
   import PageHeader from '../views/PageHeader.svelte';
-  import Copies from './Copies.svelte';
+  import Copies from '../board/playground/Copies.svelte';
   import Examples from './Examples.svelte';
-  import { fragmentOf } from './link.ts';
-  import type { Playground } from './playground.svelte.ts';
+  import { fragmentOf } from '../board/playground/link.ts';
+  import type { Playground } from '../board/playground/playground.svelte.ts';
 
   const { playground }: { playground: Playground } = $props();
 

@@ -1,5 +1,5 @@
 import { showPage } from '../ui/show-page.ts';
-import { Playground } from './playground.svelte.ts';
+import { Playground } from '../board/playground/playground.svelte.ts';
 import PlaygroundPage from './PlaygroundPage.svelte';
 
 const playground = new Playground();

@@ -3,7 +3,7 @@
   import type { SomeChoices } from '#src/room/choices.ts';
   import ClassBoard from '../board/ClassBoard.svelte';
   import { simulatedEdits } from '../board/simulated-edits.ts';
-  import ProjectedExample from '../merge/ProjectedExample.svelte';
+  import ProjectedExample from '../board/playground/ProjectedExample.svelte';
   import type { ClassSnapshot } from '../session/class-view.svelte.ts';
   import type { TeacherActions, TeacherSnapshot } from '../session/snapshots.ts';
   import Button from '../ui/Button.svelte';

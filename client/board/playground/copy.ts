@@ -2,7 +2,7 @@ import { simpleDiffStringWithCursor } from 'lib0/diff';
 import { fieldId, fieldOf, kindOf, type BoardAction, type IntentId, type Kind } from '#src/merge/intent.ts';
 import type { Scene } from '#src/merge/scene.ts';
 import { carryOut, type Pieces } from '#src/merge/whole.ts';
-import { deedsOf } from '../board/text-edits.ts';
+import { deedsOf } from '../text-edits.ts';
 
 export interface FieldName {
   readonly kind: Kind;

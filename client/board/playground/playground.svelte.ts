@@ -6,8 +6,8 @@ import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
 import { plainState } from '#src/merge/plain-state.ts';
 import { checkedScene, playScene, writerId, type Scene } from '#src/merge/scene.ts';
 import type { Json } from '#src/vocabulary.ts';
-import { nthAuthor, type Author, type AuthorOf } from '../board/authors.ts';
-import { PageEngines } from '../board/engines.svelte.ts';
+import { nthAuthor, type Author, type AuthorOf } from '../authors.ts';
+import { PageEngines } from '../engines.svelte.ts';
 import { contentsOf, fieldsOf, withEdits } from './copy.ts';
 import { shownAt, type Shown } from './link.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { MAX_POSITION, type BoardAction } from '#src/merge/intent.ts';
-  import Button from '../ui/Button.svelte';
+  import Button from '../../ui/Button.svelte';
   import { typed, type FieldName } from './copy.ts';
 
   /** One field of one copy. It only shows `contents`: what somebody does is reported, and may be refused. */

@@ -3,8 +3,8 @@
   import { EXAMPLES } from '#src/merge/examples.ts';
   import { fieldId, type BoardAction } from '#src/merge/intent.ts';
   import { ENGINE_WORDS } from '#src/merge/words.ts';
-  import Comparison from '../board/Comparison.svelte';
-  import Button from '../ui/Button.svelte';
+  import Comparison from '../Comparison.svelte';
+  import Button from '../../ui/Button.svelte';
   import { contentsOf } from './copy.ts';
   import FieldEditor from './FieldEditor.svelte';
   import type { Playground } from './playground.svelte.ts';

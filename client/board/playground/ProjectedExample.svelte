@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { site } from '../route.ts';
+  import { site } from '../../route.ts';
   import Copies from './Copies.svelte';
   import { fragmentOf } from './link.ts';
   import { Playground } from './playground.svelte.ts';
