@@ -1,5 +1,6 @@
 <script lang="ts">
   import { CHAPTERS, LABS } from '#src/labs/contents.ts';
+  import type { Watch } from '#src/room/choices.ts';
   import type { ClassSnapshot } from '../session/class-view.svelte.ts';
   import type { LessonActions, TeacherSnapshot } from '../session/snapshots.ts';
   import Button from '../ui/Button.svelte';
@@ -10,9 +11,16 @@
     seen: ClassSnapshot;
     actions: LessonActions;
     offline: boolean;
-    onboard: () => void;
+    onwatch: (name: Watch) => void;
   }
-  const { snapshot, seen, actions, offline, onboard }: Props = $props();
+  const { snapshot, seen, actions, offline, onwatch }: Props = $props();
+
+  const FREE_PLAY = [
+    ['board', 'Open the board'],
+    ['gossip', 'Spread a rumour'],
+    ['clocks', 'Pass notes'],
+    ['leader', 'Watch the leader'],
+  ] as const;
 
   let opening = $state<string | null>(null);
   let problem = $state<string | null>(null);
@@ -42,8 +50,12 @@
   {#if problem}<p class="alarm" role="alert">{problem}</p>{/if}
 </section>
 <section class="stack" aria-label="Free play">
-  <p class="dim">Or play freely: split the class, write on both sides, and see what last write wins loses.</p>
-  <p><Button disabled={disabled || snapshot.nodes.length === 0} onclick={onboard}>Open the board</Button></p>
+  <p class="dim">Or play freely, while students pull plugs and cut links. The phones follow.</p>
+  <p class="beside wrap">
+    {#each FREE_PLAY as [name, label] (name)}
+      <Button disabled={disabled || snapshot.nodes.length === 0} onclick={() => onwatch(name)}>{label}</Button>
+    {/each}
+  </p>
 </section>
 {#if snapshot.rounds.length > 0}<LessonDownloads {snapshot} {seen} />{/if}
 <nav aria-label="Labs">

@@ -1,18 +1,17 @@
 <script lang="ts">
   import { onDestroy, type Snippet, untrack } from 'svelte';
-  import { innerWidth } from 'svelte/reactivity/window';
-  import { type Milliseconds, parseNodeId } from '#src/vocabulary.ts';
+  import type { Milliseconds } from '#src/vocabulary.ts';
   import type { ClassSnapshot } from '../session/class-view.svelte.ts';
   import type { TeacherLessonView } from '../session/snapshots.ts';
   import Later from '../ui/Later.svelte';
   import { linkKey } from '../views/mesh/drawn.ts';
   import { drawnMesh, NEW_NODES_A_FRAME, someInTime } from '../views/mesh/drawn-mesh.ts';
   import MeshLegend from '../views/mesh/MeshLegend.svelte';
-  import MeshView from '../views/mesh/MeshView.svelte';
   import { flightsIn, type MotionCount } from '../views/mesh/flight-source.ts';
   import SpaceTime from '../views/spacetime/SpaceTime.svelte';
   import { ElectionWatch } from './election-watch.ts';
   import ElectionProblems from './ElectionProblems.svelte';
+  import MeshArea from './MeshArea.svelte';
   import type { NetworkTools } from './network-tools.svelte.ts';
   import type { StageState } from './stage-state.svelte.ts';
 
@@ -63,36 +62,13 @@
   const steps = $derived(Math.floor(mesh.nodes.length / NEW_NODES_A_FRAME));
   const motion = $derived(props.motion && flightsIn(traceIndex, props.motion, played));
   const { selection } = $derived(desk);
-  const selectedNodes = $derived(new Set<string>(selection.nodes));
   const ofEvents = $derived([desk.event, desk.second].flatMap((event) => event?.node ?? []));
   const some = $derived(someInTime(mesh, lesson, selection.nodes, ofEvents));
-  const selectedLinks = $derived(
-    desk.pointed === null ? selection.linkKeys : new Set([...selection.linkKeys, desk.pointed]),
-  );
-  let count = $state.raw<MotionCount | null>(null);
   let top = $state(0);
-  let bottom = $state(0);
-  /** On a phone, there's no room for the legend next to the picture. */
-  const narrow = $derived((innerWidth.current ?? Infinity) < 600);
-
-  function onnode(id: string, more: boolean): void {
-    const node = parseNodeId(id);
-    if (node !== undefined) (tools ?? selection).node(node, more);
-  }
-
-  function onlink(key: string): void {
-    const [a, b] = key.split(' ').map(parseNodeId);
-    if (a !== undefined && b !== undefined) tools?.link(a, b);
-  }
-
-  function onnodekey(key: string, id: string): boolean {
-    const node = parseNodeId(id);
-    return node !== undefined && tools?.nodeKey(key, node) === true;
-  }
 </script>
 
-{#snippet legend()}
-  <MeshLegend {mesh} count={motion === null ? null : count} />
+{#snippet legend(count: MotionCount | null)}
+  <MeshLegend {mesh} {count} />
 {/snippet}
 
 <section class="stage" class:covered={cover !== null} aria-label="The class">
@@ -108,35 +84,9 @@
         <div class="view scroll">{@render view()}</div>
       {:else}
         <Later frames={Math.min(1, steps)}>
-          <MeshView
-            {label}
-            {mesh}
-            {motion}
-            insets={{ top, bottom }}
-            {selectedNodes}
-            {selectedLinks}
-            framed={some !== null && played !== null ? some.nodes : []}
-            {onnode}
-            {onnodekey}
-            onnothing={() => selection.clear()}
-            oncount={(now) => (count = now)}
-            {onlink}
-            sides={tools?.sides ?? null}
-            drawing={tools?.tool === 'wall' || tools?.tool === 'lasso'}
-            stroke={tools?.stroke ?? []}
-            onstroke={(...drawn) => tools?.draw(...drawn)}
-          />
+          {@const framed = some !== null && played !== null ? some.nodes : []}
+          <MeshArea {label} {mesh} {motion} {desk} {tools} {top} {framed} {legend} />
         </Later>
-        <div class="legend" bind:offsetHeight={bottom}>
-          {#if narrow}
-            <details>
-              <summary class="tiny">What the marks mean</summary>
-              {@render legend()}
-            </details>
-          {:else}
-            {@render legend()}
-          {/if}
-        </div>
       {/if}
     </div>
   {/if}
@@ -209,13 +159,12 @@
     padding: 0;
   }
 
-  .over,
-  .legend {
+  .over {
     z-index: 1;
     padding: var(--gap-3) var(--side) var(--gap-2);
   }
 
-  :not(.framed) > :is(.over, .legend) {
+  :not(.framed) > .over {
     position: absolute;
     inset-inline: 0;
     pointer-events: none;
@@ -230,19 +179,8 @@
   }
 
   /* Walls run from edge to edge, so text needs a background. */
-  .over :global(:is(.plain, .problems)),
-  .legend :global(li) {
+  .over :global(:is(.plain, .problems)) {
     background: var(--surface);
-  }
-
-  .legend {
-    bottom: 0;
-  }
-
-  summary {
-    min-height: 30px;
-    background: var(--surface);
-    pointer-events: auto;
   }
 
   @media (max-width: 899px) {

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { site } from '../route.ts';
-  import { onDestroy } from 'svelte';
+  import { onDestroy, untrack } from 'svelte';
+  import { LABS } from '#src/labs/contents.ts';
   import type { Milliseconds } from '#src/vocabulary.ts';
   import type { ClassSnapshot } from '../session/class-view.svelte.ts';
   import type { TeacherActions, TeacherSnapshot } from '../session/snapshots.ts';
@@ -26,6 +27,7 @@
   import { TeacherDesk, VIEWS } from './teacher-desk.svelte.ts';
   import StoreRaft from './StoreRaft.svelte';
   import ToolBar from './ToolBar.svelte';
+  import { WATCH_STAGES } from './watch/watch.ts';
 
   interface Props {
     snapshot: TeacherSnapshot;
@@ -45,10 +47,20 @@
   const wrongKey = $derived(snapshot.phase.at === 'refused' && snapshot.phase.code === 'wrong-key');
   const linksMissing = $derived(seen.scene.links.some(({ fromA }) => fromA !== 'open' && fromA !== 'cut'));
   const { cover } = desk;
-  const showsBoard = $derived(desk.view === 'board' && !cover.isShown && snapshot.nodes.length > 0);
-  const loadBoard = () => import('./BoardStage.svelte');
-  // While the server is there: the board must also work without it.
-  $effect(() => void ((snapshot.network.choices.boardOpen || lesson?.shares) && loadBoard().catch(() => {})));
+  const hasNodes = $derived(snapshot.nodes.length > 0);
+  const watched = $derived(cover.isShown || !hasNodes ? null : desk.watched);
+  /** The projector follows the room: to a lab's picture, and back to what the phones show. Also after a reload. */
+  const followed = $derived(
+    lesson ? (LABS.find(({ name }) => name === lesson.name)?.watch ?? null) : snapshot.network.choices.watching,
+  );
+  $effect(() => {
+    const name = followed;
+    untrack(() => (name !== null || desk.watched !== null) && (desk.view = name));
+  });
+  // While the server is there, because all of them must also work without it.
+  $effect(() => {
+    if (hasNodes) for (const load of Object.values(WATCH_STAGES)) load().catch(() => {});
+  });
 
   const PHASES = {
     ask: 'what do you expect?',
@@ -110,8 +122,14 @@
   {/if}
 {/snippet}
 
-{#snippet board()}
-  <Fetched what="the board" from={loadBoard} props={{ seen, snapshot, actions, desk }} />
+{#snippet watch()}
+  {#if watched}
+    <Fetched
+      what="this view"
+      from={WATCH_STAGES[watched]}
+      props={{ seen, motion, desk, lesson, teacher: { snapshot, actions, desk } }}
+    />
+  {/if}
 {/snippet}
 
 {#snippet toolbar()}
@@ -122,7 +140,7 @@
 {#snippet view()}
   {#if desk.view === 'links'}
     <LinkMatrix networkTools={desk.networkTools} scene={seen.scene} />
-  {:else if desk.view !== null}
+  {:else if desk.view !== null && desk.watched === null}
     {#key desk.view}
       <Fetched
         what="this view"
@@ -170,9 +188,9 @@
         tools={desk.networkTools}
         {toolbar}
         view={desk.view === null ? null : view}
-        cover={cover.isShown ? question : snapshot.nodes.length === 0 ? arrival : showsBoard ? board : null}
+        cover={cover.isShown ? question : snapshot.nodes.length === 0 ? arrival : watched ? watch : null}
       />
-      {#if !showsBoard || lesson || desk.panel === 'class'}
+      {#if !watched || lesson || desk.panel === 'class' || desk.selection.now.kind !== 'nothing'}
         <aside>
           {#if desk.selection.now.kind !== 'nothing'}
             <SelectionPanel {seen} {desk} {lesson} {offline} />
@@ -195,13 +213,13 @@
                     >Show the {cover.isShown ? 'class' : cover.what}</Button
                   >
                 {/if}
-                {#if lesson.shares && lesson.phase === 'play' && !showsBoard}
+                {#if lesson.shares && lesson.phase === 'play' && watched !== 'board'}
                   <Button onclick={() => desk.show('board')}>Show the boards</Button>
                 {/if}
                 {#if lesson.phase === 'result'}<SaveLesson {snapshot} {seen} look="plain" />{/if}
               </LabPanel>
             {:else}
-              <LabList {snapshot} {seen} actions={actions.lesson} {offline} onboard={() => void desk.openBoard()} />
+              <LabList {snapshot} {seen} actions={actions.lesson} {offline} onwatch={(name) => void desk.watch(name)} />
             {/if}
           {/if}
         </aside>

@@ -1,4 +1,5 @@
 import { LABS } from '#src/labs/contents.ts';
+import { WATCH_TITLES, WATCHES, type Watch } from '#src/room/choices.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import type { TeacherActions, TeacherSnapshot } from '../session/snapshots.ts';
 import { Announcer } from '../ui/announcer.svelte.ts';
@@ -6,8 +7,10 @@ import { shortcut } from '../ui/shortcut.ts';
 import { NetworkTools, type Tool, TOOLS } from './network-tools.svelte.ts';
 import { Cover, StageState } from './stage-state.svelte.ts';
 
+const WATCH_KEYS = { gossip: 'g', clocks: 'k', leader: 'e', board: 'm' };
+
 export const VIEWS = [
-  { name: 'board', title: 'Board', key: 'm' },
+  ...WATCHES.map((name) => ({ name, title: WATCH_TITLES[name], key: WATCH_KEYS[name] })),
   { name: 'links', title: 'Links', key: 't' },
   ...LABS.flatMap(({ name, view }) => (view ? [{ name, ...view }] : [])),
 ] as const;
@@ -16,6 +19,8 @@ export class TeacherDesk extends StageState {
   readonly networkTools: NetworkTools;
   /** One of `VIEWS` by name; null for the picture. */
   view = $state<string | null>(null);
+  /** The same, if it's one of the four things to watch. */
+  readonly watched = $derived(WATCHES.find((name) => name === this.view) ?? null);
   panel = $state<'lab' | 'class'>('lab');
   readonly cover = new Cover(() => this.#snapshot().lesson);
   qrOpen = $state(false);
@@ -71,10 +76,11 @@ export class TeacherDesk extends StageState {
     this.#known = now;
   }
 
-  /** Puts the board on the phones and on the projector. */
-  async openBoard(): Promise<void> {
-    this.view = 'board';
-    this.networkTools.problem = await this.#actions().change({ do: 'choose', choices: { boardOpen: true } });
+  /** Puts it on the projector and on the phones. Null takes it away from both. */
+  async watch(watching: Watch | null): Promise<void> {
+    this.show(watching);
+    if (this.#snapshot().network.choices.watching === watching) return;
+    this.networkTools.problem = await this.#actions().change({ do: 'choose', choices: { watching } });
   }
 
   #split(): void {
@@ -84,7 +90,9 @@ export class TeacherDesk extends StageState {
   }
 
   look(view: string | null): void {
-    this.show(view === this.view ? null : view);
+    this.show(view === this.view && !this.cover.isShown ? null : view);
+    const { lesson, server } = this.#snapshot();
+    if (this.watched !== null && lesson === null && server === 'connected') void this.watch(this.watched);
   }
 
   show(view: string | null): void {
@@ -95,8 +103,11 @@ export class TeacherDesk extends StageState {
 
   hold(tool: Tool): void {
     this.cover.show(false);
-    if (this.view !== null) this.#afterWall = this.view === 'board' ? 'board' : null;
-    this.view = null;
+    // The other things to watch show the class, so tools work in them.
+    if (this.view !== null && (this.watched === null || this.watched === 'board')) {
+      this.#afterWall = this.view === 'board' ? 'board' : null;
+      this.view = null;
+    }
     this.networkTools.selectTool(tool);
   }
 

@@ -10,8 +10,9 @@
   const session = untrack(() => new StudentSession(props.studentNode));
 
   const lesson = $derived(session.snapshot.lesson);
+  const watching = $derived(session.snapshot.watching);
   const isAsking = $derived(lesson?.phase === 'ask' || lesson?.phase === 'answers');
-  const needsBoard = $derived(lesson ? lesson.shares : session.snapshot.boardOpen);
+  const needsBoard = $derived(lesson ? lesson.shares : watching === 'board');
   const loadBoard = () => import('../board/own/OwnBoard.svelte');
   // Loads the view while everybody thinks about the question. Later, the server may be down.
   $effect(() => void (needsBoard && loadBoard().catch(() => {})));
@@ -29,10 +30,10 @@
       from={() => import('../lesson/OwnLesson.svelte')}
       props={{ lesson, actions: session, server: session.snapshot.server }}
     />
-  {:else if needsBoard}
+  {:else if watching}
     <Fetched
-      what="the board"
-      from={() => import('./BoardHeader.svelte')}
+      what="this view"
+      from={() => import('./watch/OwnWatch.svelte')}
       props={{ snapshot: session.snapshot, actions: session }}
     />
   {/if}

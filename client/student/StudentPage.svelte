@@ -22,7 +22,7 @@
 
   const KEYS = [
     { key: 'P', does: 'pull the plug, or put it back' },
-    { key: 'L', does: 'the lab or the board, and back to your node' },
+    { key: 'L', does: 'what the class does together, and back to your node' },
     { key: '?', does: 'this help' },
     { key: 'Esc', does: 'close it, or leave a field as it was' },
   ];

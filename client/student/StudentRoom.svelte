@@ -1,5 +1,6 @@
 <script lang="ts">
   import { type Snippet, untrack } from 'svelte';
+  import { WATCH_TITLES } from '#src/room/choices.ts';
   import WriteLink from '../lesson/WriteLink.svelte';
   import type { StudentActions, StudentSnapshot } from '../session/snapshots.ts';
   import Clocks from '../views/Clocks.svelte';
@@ -48,8 +49,8 @@
       );
   });
   /** What the class does together, if anything. It takes the place of all other parts. */
-  const together = $derived(snapshot.lesson ? 'Lab' : snapshot.boardOpen ? 'Board' : null);
-  /** Whenever the lesson advances, or the teacher brings the board, the page switches to it. */
+  const together = $derived(snapshot.lesson ? 'Lab' : snapshot.watching && WATCH_TITLES[snapshot.watching]);
+  /** Whenever the lesson advances, or the teacher brings something to watch, the page switches to it. */
   const turn = $derived(snapshot.lesson ? `${snapshot.lesson.round} ${snapshot.lesson.phase}` : together);
   /** The latest lab, which students can still write when the teacher has closed it. */
   let latest = $state.raw<{ readonly name: string; readonly title: string } | null>(null);

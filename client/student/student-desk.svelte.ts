@@ -1,7 +1,7 @@
 import type { StudentActions, StudentSnapshot } from '../session/snapshots.ts';
 import { shortcut } from '../ui/shortcut.ts';
 
-/** A phone shows one part at a time. Larger screens show the lab or the board, or everything else. */
+/** A phone shows one part at a time. Larger screens show what the class does together, or everything else. */
 export const PARTS = [
   { part: 'me', label: 'Me' },
   { part: 'mesh', label: 'Mesh' },
@@ -37,8 +37,8 @@ export class StudentDesk {
   }
 
   toggleLab(): void {
-    const { lesson, boardOpen } = this.#snapshot();
-    if (lesson === null && !boardOpen) return;
+    const { lesson, watching } = this.#snapshot();
+    if (lesson === null && watching === null) return;
     this.part = this.part === 'lab' ? 'me' : 'lab';
   }
 

@@ -1,3 +1,4 @@
+import type { Watch } from '../room/choices.ts';
 import type { AnyLab } from './lab.ts';
 
 /** The table of contents of the course: a new lab is a folder, and a line here. */
@@ -15,6 +16,8 @@ interface Entry {
    * and also works without the lab.
    */
   readonly view?: { readonly title: string; readonly key: string };
+  /** The thing to watch whose picture shows the lab's rounds on the projector. */
+  readonly watch?: Watch;
 }
 
 interface Chapter {
@@ -73,6 +76,7 @@ export const CHAPTERS: readonly Chapter[] = [
         title: 'Rumours',
         teaser: 'How soon does everyone know?',
         load: () => import('./rumours/lab.ts'),
+        watch: 'gossip',
       },
     ],
   },
@@ -90,6 +94,7 @@ export const CHAPTERS: readonly Chapter[] = [
         title: 'Which came first?',
         teaser: 'Can an answer come before its question?',
         load: () => import('./what-came-first/lab.ts'),
+        watch: 'clocks',
       },
       {
         name: 'who-wants-cake',
@@ -138,7 +143,7 @@ export const CHAPTERS: readonly Chapter[] = [
         title: 'Two kings',
         teaser: 'Who leads a split class?',
         load: () => import('./two-kings/lab.ts'),
-        view: { title: 'Logs', key: 'e' },
+        watch: 'leader',
       },
       {
         name: 'the-duel',

@@ -18,6 +18,17 @@ export const MAX_RAFT_CODE = 60_000;
 
 export const MAX_BOARD_EDITION = 1_000_000;
 
+/** What a class can watch and play with, without a lab. */
+export const WATCHES = ['gossip', 'clocks', 'leader', 'board'] as const;
+export type Watch = (typeof WATCHES)[number];
+
+export const WATCH_TITLES: { readonly [Name in Watch]: string } = {
+  gossip: 'Gossip',
+  clocks: 'Clocks',
+  leader: 'Leader',
+  board: 'Board',
+};
+
 /** A change keeps the choices that it leaves out. */
 const choices = {
   fullMeshUpTo: whole('fullMeshUpTo', 0, MAX_CAPACITY),
@@ -52,8 +63,8 @@ const choices = {
     ),
     null,
   ),
-  /** Whether phones show the shared board while no lab is open. */
-  boardOpen: v.optional(v.boolean('boardOpen must be true or false'), false),
+  /** What phones show while no lab is open. */
+  watching: v.optional(v.nullable(v.picklist(WATCHES, `watching must be null, or one of ${WATCHES.join(', ')}`)), null),
   /** How often the board was wiped. It only rises, because no node can get a wiped board back. */
   boardEdition: v.optional(whole('boardEdition', 0, MAX_BOARD_EDITION), 0),
   /** Null before the first lab. The server checks it (`lesson-schema.ts`). */
@@ -82,7 +93,7 @@ export const DEFAULT_CHOICES: RoomChoices = {
   election: null,
   electionSlowness: 1,
   raft: null,
-  boardOpen: false,
+  watching: null,
   boardEdition: 0,
   lesson: null,
 };

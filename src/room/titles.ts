@@ -5,7 +5,7 @@ import { nodeIdSchema, type Refusal } from '../wire/signaling-messages.ts';
 import { canonicalRules, type LinkRule, saidOf, sayingSomething } from '../network/link-rule.ts';
 import { MAX_TITLE_LENGTH, type NetworkChange, type NetworkDocument } from './document.ts';
 import type { NodeAct, NodeCondition } from '../network/node-condition.ts';
-import { chosen, type RoomChoices, type SomeChoices } from './choices.ts';
+import { chosen, WATCH_TITLES, type RoomChoices, type SomeChoices } from './choices.ts';
 
 /**
  * Describes the teacher's changes, for pages, traces and recordings. The teacher is the subject.
@@ -139,7 +139,7 @@ const CHOSEN: {
   readonly [Choice in keyof RoomChoices]: (now: RoomChoices) => string;
 } = {
   lesson: ({ lesson }) => (lesson?.lab ? LESSON_AT[lesson.phase] : 'closes the lab'),
-  boardOpen: ({ boardOpen }) => (boardOpen ? 'puts the board on the phones' : 'takes the board away'),
+  watching: ({ watching }) => (watching ? `puts ‘${WATCH_TITLES[watching]}’ on the phones` : 'clears the phones'),
   boardEdition: () => 'begins a new board',
   fullMeshUpTo: ({ fullMeshUpTo }) => `links all to all up to ${fullMeshUpTo} nodes`,
   activeView: ({ activeView }) => `gives each node ${activeView} neighbours`,

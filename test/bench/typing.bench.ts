@@ -62,7 +62,7 @@ async function measure(typists: number, slower: number, say: (line: string) => v
     const tasks = { ours: [] as number[], baseline: [] as number[] };
     for (let nth = 0; nth < 2 * RUNS; nth++) {
       const which = nth % 2 === 0 ? 'baseline' : 'ours';
-      await teacher.order('choose', { boardOpen: true, boardEdition: nth + 1 });
+      await teacher.order('choose', { watching: 'board', boardEdition: nth + 1 });
       await fill(author, [phone, ...others], LETTERS[which]);
       const typing = typists > 0 ? [author, ...others] : [];
       const timers = await Promise.all(typing.map(keepsTyping));

@@ -102,7 +102,6 @@ describe('the board as free play, by clicks alone', () => {
     await first.page.reload();
     await expect.poll(() => note(first).inputValue(), PATIENT).toContain('on Monday');
     await projector.reload();
-    await press(projector, 'Board');
     await expect.poll(() => struckOut(row(projector, 'Last write wins')), PATIENT).toEqual([' on Monday']);
   });
 
@@ -130,7 +129,7 @@ describe('the board as free play, by clicks alone', () => {
     await press(projector, 'Take it away');
     await note(first).waitFor({ state: 'detached' });
     const replay = await classroom.replay(projector);
-    await press(replay, 'Show the board');
+    await press(replay, 'Board');
     await expect.poll(() => struckOut(row(replay, 'Last write wins')), PATIENT).toEqual(['Alone']);
     expect([first, second].flatMap(({ errors }) => errors)).toEqual([]);
   });

@@ -94,8 +94,8 @@ export class OptionalProtocols {
     this.#board?.onWatched();
   }
 
-  seekChosen({ election, lesson, raft, boardOpen, boardEdition }: RoomChoices): void {
-    if (boardOpen) this.board.loadInBackground();
+  seekChosen({ election, lesson, raft, watching, boardEdition }: RoomChoices): void {
+    if (watching === 'board') this.board.loadInBackground();
     // Before the lesson, whose round may need the new board.
     const board = this.currentBoard;
     if (board && board.edition < boardEdition) this.#tab.node?.told(() => board.turnTo(boardEdition));

@@ -176,7 +176,7 @@ export class StudentSession implements StudentActions {
       },
       withoutStun: ice !== undefined && ice.stunPort === null && ice.servers.length === 0,
       lesson: studentNode.lesson?.view() ?? null,
-      boardOpen: studentNode.choices.boardOpen,
+      watching: studentNode.choices.watching,
       diskTrouble: disk.state === 'none' ? disk.trouble : null,
     };
   }

@@ -1,14 +1,18 @@
 <script lang="ts">
+  import { LABS } from '#src/labs/contents.ts';
+  import { WATCH_TITLES, WATCHES, type Watch } from '#src/room/choices.ts';
   import type { TraceEvent } from '#src/trace/event.ts';
   import type { Playback } from '../../session/replay/playback.ts';
   import type { Moment, OpenRecording } from '../../session/replay/replay.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import Choice from '../../ui/Choice.svelte';
   import Fetched from '../../ui/Fetched.svelte';
   import { shortcut } from '../../ui/shortcut.ts';
   import LabPanel from '../LabPanel.svelte';
   import LabCover from '../LabCover.svelte';
   import { Cover, StageState } from '../stage-state.svelte.ts';
   import Stage from '../Stage.svelte';
+  import { WATCH_STAGES } from '../watch/watch.ts';
   import PlaybackBar from './PlaybackBar.svelte';
 
   interface Props {
@@ -34,10 +38,19 @@
   const { lesson } = $derived(moment);
   const { traceIndex } = $derived(opened);
   const cover = new Cover(() => moment.lesson);
+  const motion = () => opened.playback.position;
   const seen = $derived({ scene: moment.scene, traceIndex, version: traceIndex.changes, queues: null });
-  const hasBoard = $derived(traceIndex.notesOf('board').some(({ kind }) => kind === 'has'));
-  const loadBoard = () => import('../../board/ClassBoard.svelte');
-  let showsBoard = $state(false);
+  /** The protocol whose notes each thing to watch is drawn from. */
+  const PROTOCOLS = { gossip: 'epidemic', clocks: 'notes', leader: 'election', board: 'board' };
+  const options = $derived([
+    { value: 'picture', name: 'Picture' } as const,
+    ...WATCHES.filter((name) =>
+      [PROTOCOLS[name], ...LABS.flatMap((lab) => (lab.watch === name ? lab.name : []))].some(
+        (protocol) => traceIndex.notesOf(protocol).length > 0,
+      ),
+    ).map((value) => ({ value, name: WATCH_TITLES[value] })),
+  ]);
+  let shown = $state<Watch | 'picture'>('picture');
 
   function seek(at: number): void {
     onturn((playback) => {
@@ -61,16 +74,18 @@
 
 {#snippet playback()}
   <div>
-    {#if hasBoard}
-      <p class="switch">
-        <Button aria-pressed={showsBoard} onclick={() => (showsBoard = !showsBoard)}>Show the board</Button>
-      </p>
+    {#if options.length > 1}
+      <div class="switch">
+        <Choice label="What the stage shows" {options} chosen={shown} onchoose={(name) => (shown = name)} />
+      </div>
     {/if}
     <PlaybackBar {opened} {moment} {onturn} />
   </div>
 {/snippet}
-{#snippet board()}
-  <div class="board"><Fetched what="the board" from={loadBoard} props={{ seen, edition: null }} /></div>
+{#snippet watch()}
+  {#if shown !== 'picture'}
+    <Fetched what="this view" from={WATCH_STAGES[shown]} props={{ seen, motion, desk, lesson, teacher: null }} />
+  {/if}
 {/snippet}
 {#snippet question()}{#if lesson}<LabCover {lesson} {seen} open={null} />{/if}{/snippet}
 
@@ -78,10 +93,10 @@
   <Stage
     label="The mesh as it was"
     {seen}
-    motion={() => opened.playback.position}
+    {motion}
     {lesson}
     {desk}
-    cover={showsBoard ? board : cover.isShown ? question : null}
+    cover={shown !== 'picture' ? watch : cover.isShown ? question : null}
     {playback}
   />
   {#if opened.lesson}
@@ -103,11 +118,5 @@
 <style>
   .switch {
     padding: var(--gap-1) var(--gap-5);
-  }
-
-  .board {
-    display: flex;
-    min-height: 100%;
-    padding: var(--gap-4) var(--gap-5);
   }
 </style>

@@ -1,26 +1,25 @@
 <script lang="ts">
   import { EXAMPLE_GROUPS } from '#src/merge/examples.ts';
   import type { SomeChoices } from '#src/room/choices.ts';
-  import ClassBoard from '../board/ClassBoard.svelte';
-  import { simulatedEdits } from '../board/simulated-edits.ts';
-  import ProjectedExample from '../board/playground/ProjectedExample.svelte';
-  import type { ClassSnapshot } from '../session/class-view.svelte.ts';
-  import type { TeacherActions, TeacherSnapshot } from '../session/snapshots.ts';
-  import Button from '../ui/Button.svelte';
-  import ConfirmButton from '../ui/ConfirmButton.svelte';
-  import { PRESETS } from './presets.ts';
-  import type { TeacherDesk } from './teacher-desk.svelte.ts';
+  import ClassBoard from '../../board/ClassBoard.svelte';
+  import { simulatedEdits } from '../../board/simulated-edits.ts';
+  import ProjectedExample from '../../board/playground/ProjectedExample.svelte';
+  import type { ClassSnapshot } from '../../session/class-view.svelte.ts';
+  import Button from '../../ui/Button.svelte';
+  import ConfirmButton from '../../ui/ConfirmButton.svelte';
+  import { PRESETS } from '../presets.ts';
+  import OnPhones from './OnPhones.svelte';
+  import type { Teaching } from './watch.ts';
 
   /** The class's board on the projector, with all that the teacher needs for it. */
   interface Props {
     seen: ClassSnapshot;
-    snapshot: TeacherSnapshot;
-    actions: TeacherActions;
-    desk: TeacherDesk;
+    teacher: Teaching;
   }
-  const { seen, snapshot, actions, desk }: Props = $props();
+  const { seen, teacher }: Props = $props();
+  const { snapshot, actions, desk } = $derived(teacher);
   const { networkTools } = $derived(desk);
-  const { boardOpen, boardEdition } = $derived(snapshot.network.choices);
+  const { watching, boardEdition } = $derived(snapshot.network.choices);
   const offline = $derived(snapshot.server !== 'connected');
   const isInLab = $derived(snapshot.lesson !== null);
   const cannotSplit = $derived(offline || snapshot.nodes.length < 2);
@@ -49,7 +48,7 @@
   }
 
   const hint = $derived(
-    boardOpen || isInLab
+    watching === 'board' || isInLab
       ? 'Write something on your phones. Then split the class, go on writing on both sides, and heal it.'
       : 'Put it on the phones, and everybody can write.',
   );
@@ -60,11 +59,6 @@
     {#if example !== ''}
       <Button onclick={() => (example = '')}>Back to the class’s board</Button>
     {:else}
-      {#if !boardOpen && !isInLab}
-        <Button look="main" disabled={offline} onclick={() => void choose({ boardOpen: true })}
-          >Put it on the phones</Button
-        >
-      {/if}
       <Button disabled={cannotSplit} onclick={() => networkTools.apply(PRESETS.find(({ id }) => id === 'clean-cut')!)}
         >Split in two</Button
       >
@@ -80,13 +74,7 @@
           onconfirm={() => void choose({ boardEdition: boardEdition + 1 })}
         />
       {/if}
-      {#if boardOpen}
-        <Button
-          look="plain"
-          disabled={offline}
-          onclick={() => void choose({ boardOpen: false }).then(() => desk.look(null))}>Take it away</Button
-        >
-      {/if}
+      <OnPhones name="board" {teacher} />
     {/if}
     <select aria-label="Classic examples" bind:value={example}>
       <option value="">Classic examples…</option>

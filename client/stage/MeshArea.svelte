@@ -1,0 +1,105 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { innerWidth } from 'svelte/reactivity/window';
+  import { parseNodeId } from '#src/vocabulary.ts';
+  import type { DrawnMesh } from '../views/mesh/drawn-mesh.ts';
+  import type { FlightSource, MotionCount } from '../views/mesh/flight-source.ts';
+  import MeshView from '../views/mesh/MeshView.svelte';
+  import type { NetworkTools } from './network-tools.svelte.ts';
+  import type { StageState } from './stage-state.svelte.ts';
+
+  /** The picture of the class, with the teacher's tools at work in it. It fills its parent, which must be positioned. */
+  interface Props {
+    /** For screen readers. */
+    label: string;
+    mesh: DrawnMesh;
+    motion: FlightSource | null;
+    desk: StageState;
+    /** Null if nothing can be changed. */
+    tools: NetworkTools | null;
+    /** How many pixels at the top are covered by something else. */
+    top?: number;
+    /** The team that the picture of time shows. */
+    framed?: readonly { readonly id: string }[];
+    /** Gets null if no messages are ever shown. */
+    legend?: Snippet<[count: MotionCount | null]> | undefined;
+  }
+  const { label, mesh, motion, desk, tools, top = 0, framed = [], legend }: Props = $props();
+
+  const { selection } = $derived(desk);
+  const selectedNodes = $derived(new Set<string>(selection.nodes));
+  const selectedLinks = $derived(
+    desk.pointed === null ? selection.linkKeys : new Set([...selection.linkKeys, desk.pointed]),
+  );
+  let count = $state.raw<MotionCount | null>(null);
+  let bottom = $state(0);
+  /** On a phone, there's no room for the legend next to the picture. */
+  const narrow = $derived((innerWidth.current ?? Infinity) < 600);
+
+  function onnode(id: string, more: boolean): void {
+    const node = parseNodeId(id);
+    if (node !== undefined) (tools ?? selection).node(node, more);
+  }
+
+  function onlink(key: string): void {
+    const [a, b] = key.split(' ').map(parseNodeId);
+    if (a !== undefined && b !== undefined) tools?.link(a, b);
+  }
+
+  function onnodekey(key: string, id: string): boolean {
+    const node = parseNodeId(id);
+    return node !== undefined && tools?.nodeKey(key, node) === true;
+  }
+</script>
+
+<MeshView
+  {label}
+  {mesh}
+  {motion}
+  insets={{ top, bottom }}
+  {selectedNodes}
+  {selectedLinks}
+  {framed}
+  {onnode}
+  {onnodekey}
+  onnothing={() => selection.clear()}
+  oncount={(now) => (count = now)}
+  {onlink}
+  sides={tools?.sides ?? null}
+  drawing={tools?.tool === 'wall' || tools?.tool === 'lasso'}
+  stroke={tools?.stroke ?? []}
+  onstroke={(...drawn) => tools?.draw(...drawn)}
+/>
+{#if legend}
+  <div class="legend" bind:offsetHeight={bottom}>
+    {#if narrow}
+      <details>
+        <summary class="tiny">What the marks mean</summary>
+        {@render legend(motion && count)}
+      </details>
+    {:else}
+      {@render legend(motion && count)}
+    {/if}
+  </div>
+{/if}
+
+<style>
+  .legend {
+    position: absolute;
+    inset: auto 0 0;
+    z-index: 1;
+    padding: var(--gap-3) var(--side, 0) var(--gap-2);
+    pointer-events: none;
+  }
+
+  /* Walls run from edge to edge, so text needs a background. */
+  .legend :global(li) {
+    background: var(--surface);
+  }
+
+  summary {
+    min-height: 30px;
+    background: var(--surface);
+    pointer-events: auto;
+  }
+</style>

@@ -1,0 +1,31 @@
+import type { Component } from 'svelte';
+import type { Watch } from '#src/room/choices.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
+import type { ClassSnapshot } from '../../session/class-view.svelte.ts';
+import type { TeacherActions, TeacherLessonView, TeacherSnapshot } from '../../session/snapshots.ts';
+import type { StageState } from '../stage-state.svelte.ts';
+import type { TeacherDesk } from '../teacher-desk.svelte.ts';
+
+/** What each of the four things to watch gets, live or in a recording. */
+export type WatchProps = {
+  readonly seen: ClassSnapshot;
+  /** The moment at which moving messages are drawn. Null if none are. */
+  readonly motion: (() => Milliseconds) | null;
+  readonly desk: StageState;
+  readonly lesson: TeacherLessonView | null;
+  /** Null in a recording, where nothing can be changed. */
+  readonly teacher: Teaching | null;
+};
+
+export interface Teaching {
+  readonly snapshot: TeacherSnapshot;
+  readonly actions: TeacherActions;
+  readonly desk: TeacherDesk;
+}
+
+export const WATCH_STAGES: { readonly [Name in Watch]: () => Promise<{ readonly default: Component<WatchProps> }> } = {
+  gossip: () => import('./GossipStage.svelte'),
+  clocks: () => import('./ClocksStage.svelte'),
+  leader: () => import('./LeaderStage.svelte'),
+  board: () => import('./BoardStage.svelte'),
+};

@@ -1,0 +1,60 @@
+<script lang="ts">
+  import Button from '../../ui/Button.svelte';
+  import type { OwnWatchProps } from './own-watch.ts';
+  import OwnClocks from './OwnClocks.svelte';
+  import OwnGossip from './OwnGossip.svelte';
+  import OwnLeader from './OwnLeader.svelte';
+
+  /** What the teacher has put on the phones, below this node's plug. The board itself follows, from `board/own/`. */
+  const { snapshot, actions }: OwnWatchProps = $props();
+  const { self, peers, orders, watching } = $derived(snapshot);
+
+  const PARTS = {
+    gossip: { title: 'Gossip', Part: OwnGossip },
+    clocks: { title: 'Clocks', Part: OwnClocks },
+    leader: { title: 'Leader', Part: OwnLeader },
+    board: { title: 'The class’s board', Part: null },
+  };
+  const { title, Part } = $derived(PARTS[watching ?? 'board']);
+
+  const reached = $derived(peers.filter(({ link, verdict }) => link === 'open' && verdict !== 'dead').length);
+  const status = $derived.by(() => {
+    const onBoard = (sentence: string) => (watching === 'board' ? ` ${sentence}` : '');
+    if (!self.plugged) return `You’re unplugged.${onBoard('Write anyway: your edits merge when you come back.')}`;
+    if (peers.length === 0) return 'You’re the only one here so far.';
+    // In a lecture, a node only has links to a few of the others.
+    if (snapshot.partial || reached === peers.length) return `You have links to ${reached} of the others.`;
+    return `You only reach ${reached} of ${peers.length} others.${onBoard('Go on writing: the boards merge when you meet again.')}`;
+  });
+</script>
+
+<section class="beside">
+  <div>
+    <h2>{title}</h2>
+    <p class="dim" class:tall={watching === 'board'} role="status">{status}</p>
+  </div>
+  <Button disabled={orders.unplugged} onclick={() => (self.plugged ? actions.unplug() : actions.plug())}>
+    {self.plugged ? 'Unplug me' : 'Plug me in'}
+  </Button>
+</section>
+{#if Part}<Part {snapshot} {actions} />{/if}
+
+<style>
+  section.beside {
+    align-items: start;
+    justify-content: space-between;
+    padding-bottom: 0;
+  }
+
+  h2 {
+    color: var(--ink);
+    font-size: var(--size-large);
+  }
+
+  /* The fields below mustn't move under somebody's finger when the sentence changes. */
+  @media (max-width: 599px) {
+    .tall {
+      min-height: 3lh;
+    }
+  }
+</style>
