@@ -6,6 +6,8 @@ export function pageZoom(): number {
 /** In layout pixels. */
 export function pointOn(element: Element, event: MouseEvent): { x: number; y: number } {
   const frame = element.getBoundingClientRect();
-  const zoom = pageZoom();
+  let zoom = 1;
+  for (let each: Element | null = element; each; each = each.parentElement)
+    zoom *= Number(getComputedStyle(each).zoom) || 1;
   return { x: (event.clientX - frame.left) / zoom, y: (event.clientY - frame.top) / zoom };
 }

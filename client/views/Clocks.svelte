@@ -14,11 +14,11 @@
     </dd>
   </div>
   <div>
-    <dt title="Goes up with everything I do, and jumps past what I am told">Lamport clock</dt>
+    <dt title="Goes up with each note that I write, and catches up with those that I read">Lamport clock</dt>
     <dd class="mono strong">{clocks.lamport ?? '–'}</dd>
   </div>
   <div class="vector">
-    <dt>Vector clock <span class="small dim">how many events of each I know of</span></dt>
+    <dt>Vector clock <span class="small dim">how many notes of each I know of</span></dt>
     <dd {@attach scrollable}>
       {#each clocks.vector as entry, i (entry.id)}
         <span class:strong={i === 0}

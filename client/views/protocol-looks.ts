@@ -7,6 +7,7 @@ export interface ProtocolLook {
 /** Protocols in the order of the legend. Add a line here for a new one. */
 const LOOKS: ReadonlyMap<string, ProtocolLook> = new Map([
   ['gossip', { name: 'broadcasts', color: 'var(--hue-blue)' }],
+  ['epidemic', { name: 'rumours', color: 'var(--ink)' }],
   ['election', { name: 'elections', color: 'var(--hue-amber)' }],
   ['channels', { name: 'apps', color: 'var(--ink-2)' }],
   ['membership', { name: 'heartbeats', color: 'var(--hue-green)' }],

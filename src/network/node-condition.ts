@@ -37,6 +37,8 @@ export const MAX_TOLD_DEEDS = 64;
 
 const DEEDS = `deeds must be a list of ${MAX_TOLD_DEEDS} edits at most`;
 
+const said = v.pipe(v.string('text must be a text'), v.maxLength(280, 'text is too long'));
+
 const PAUSE = `pauseMs must be a number from 1 to ${MAX_PAUSE_MS}`;
 
 /** Something that one node does once. It isn't part of the room's document. */
@@ -69,6 +71,9 @@ export const nodeActSchema = v.variant('do', [
     do: v.literal('edit'),
     deeds: v.pipe(v.array(v.unknown(), DEEDS), v.maxLength(MAX_TOLD_DEEDS, DEEDS)),
   }),
+  /** Starts a rumour, or writes a note to another node, for its student. */
+  v.object({ ...to, do: v.literal('rumour'), text: said }),
+  v.object({ ...to, do: v.literal('note'), text: said, to: nodeIdSchema }),
   /** A running node crashes first. */
   v.object({
     ...to,

@@ -16,7 +16,16 @@ export const MAX_SLOWNESS = 20;
 /** In letters. Every tab gets it. The class's own has 8,000. */
 export const MAX_RAFT_CODE = 60_000;
 
-export const MAX_BOARD_EDITION = 1_000_000;
+/** How often the board, the rumour or the clocks can be begun again. */
+export const MAX_EDITION = 1_000_000;
+
+/** Of a rumour, or of a note that's typed on a phone. It has to fit on the projector. */
+export const MAX_SAID_LENGTH = 60;
+
+/** In a lecture, a node has no more neighbours. */
+export const MAX_FANOUT = 8;
+
+export const ROUND_MS = { min: 100, max: 10_000 };
 
 /** What a class can watch and play with, without a lab. */
 export const WATCHES = ['gossip', 'clocks', 'leader', 'board'] as const;
@@ -66,7 +75,13 @@ const choices = {
   /** What phones show while no lab is open. */
   watching: v.optional(v.nullable(v.picklist(WATCHES, `watching must be null, or one of ${WATCHES.join(', ')}`)), null),
   /** How often the board was wiped. It only rises, because no node can get a wiped board back. */
-  boardEdition: v.optional(whole('boardEdition', 0, MAX_BOARD_EDITION), 0),
+  boardEdition: v.optional(whole('boardEdition', 0, MAX_EDITION), 0),
+  /** How many neighbours a node tells a rumour, and how long it waits before it does. */
+  fanout: v.optional(whole('fanout', 1, MAX_FANOUT), 2),
+  roundMs: v.optional(whole('roundMs', ROUND_MS.min, ROUND_MS.max), 1_500),
+  /** How often the class was made to forget its rumour, and to set its vector clocks back. The second only rises. */
+  rumourEdition: v.optional(whole('rumourEdition', 0, MAX_EDITION), 0),
+  notesEdition: v.optional(whole('notesEdition', 0, MAX_EDITION), 0),
   /** Null before the first lab. The server checks it (`lesson-schema.ts`). */
   lesson: v.optional(v.custom<Lesson | null>(isJson), null),
 };
@@ -95,6 +110,10 @@ export const DEFAULT_CHOICES: RoomChoices = {
   raft: null,
   watching: null,
   boardEdition: 0,
+  fanout: 2,
+  roundMs: 1_500,
+  rumourEdition: 0,
+  notesEdition: 0,
   lesson: null,
 };
 
@@ -117,5 +136,6 @@ export function chosen(before: RoomChoices, some: SomeChoices): RoomChoices {
     ...before,
     ...Object.fromEntries(said),
     boardEdition: Math.max(before.boardEdition, some.boardEdition ?? 0),
+    notesEdition: Math.max(before.notesEdition, some.notesEdition ?? 0),
   };
 }

@@ -49,6 +49,10 @@ export function titleOfAct(act: NodeAct, nameOf: NameOf): string {
       return `lets ${name} decide`;
     case 'edit':
       return `lets ${name} edit the board`;
+    case 'rumour':
+      return `lets ${name} start a rumour`;
+    case 'note':
+      return `lets ${name} write a note`;
     case 'restart':
       return `restarts ${name}${act.keepDisk ? '' : ' without its disk'}`;
   }
@@ -141,6 +145,10 @@ const CHOSEN: {
   lesson: ({ lesson }) => (lesson?.lab ? LESSON_AT[lesson.phase] : 'closes the lab'),
   watching: ({ watching }) => (watching ? `puts ‘${WATCH_TITLES[watching]}’ on the phones` : 'clears the phones'),
   boardEdition: () => 'begins a new board',
+  fanout: ({ fanout }) => `lets each node tell a rumour to ${fanout}`,
+  roundMs: ({ roundMs }) => `lets a rumour take ${span(roundMs)} for a hop`,
+  rumourEdition: () => 'makes everybody forget the rumour',
+  notesEdition: () => 'sets the vector clocks back',
   fullMeshUpTo: ({ fullMeshUpTo }) => `links all to all up to ${fullMeshUpTo} nodes`,
   activeView: ({ activeView }) => `gives each node ${activeView} neighbours`,
   antiEntropy: ({ antiEntropy }) =>

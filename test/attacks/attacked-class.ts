@@ -3,12 +3,14 @@ import { definitionOf, type LabNode } from '#src/labs/lab-node.ts';
 import type { AnyLab } from '#src/labs/lab.ts';
 import lockLab from '#src/labs/one-lock-for-all/lab.ts';
 import { assignmentOf, newRound, RoundState } from '#src/labs/round.ts';
+import { DEFAULT_CHOICES } from '#src/room/choices.ts';
 import { boardOf, type Board } from '#src/services/board/board.ts';
 import { OUR_ENGINES } from '#src/merge/engines.ts';
 import { stateMark } from '#src/services/board/tally.ts';
 import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
 import { channels } from '#src/services/channels/channels.ts';
 import { addConsensus, type ConsensusProtocols } from '#src/services/consensus.ts';
+import { epidemic, type Epidemic } from '#src/services/epidemic/epidemic.ts';
 import { addNodeProtocols, type NodeProtocols } from '#src/services/node-protocols.ts';
 import { isDone } from '#src/services/store/commands.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
@@ -35,8 +37,13 @@ export type Position = (typeof POSITIONS)[number];
 interface Tab extends NodeProtocols {
   readonly consensus: ConsensusProtocols;
   readonly board: Board;
+  readonly rumours: Epidemic;
   readonly lab: LabNode;
   readonly delivered: Set<string>;
+}
+
+function gossiping(rumourEdition: number) {
+  return { ...DEFAULT_CHOICES, watching: 'gossip', roundMs: 100, fanout: NODES, rumourEdition } as const;
 }
 
 /** Five nodes with everything that a tab runs. The first is hostile. */
@@ -47,6 +54,7 @@ export class AttackedClass {
   readonly #garbage: string[] = [];
   #round: RoundState | null = null;
   #probes = 0;
+  #rumourEdition = 0;
 
   constructor(position: Position, seed: string | number = 1) {
     this.cluster = new Cluster<Tab>({
@@ -61,12 +69,14 @@ export class AttackedClass {
         const consensus = addConsensus(node, protocols);
         const board = node.add(boardOf([...OUR_ENGINES, (world) => new YjsEngine(world)]));
         node.add(channels);
+        const rumours = node.add(epidemic);
+        rumours.use(gossiping(this.#rumourEdition));
         const lab = node.add(definitionOf(LAB));
         lab.simulated = true;
         lab.tree = consensus.kv.patientTree;
         const delivered = new Set<string>();
         protocols.gossip.onDeliver(({ id }) => delivered.add(id));
-        return { ...protocols, consensus, board, lab, delivered };
+        return { ...protocols, consensus, board, rumours, lab, delivered };
       },
     });
     this.cluster.linkAll();
@@ -125,6 +135,7 @@ export class AttackedClass {
   problems(): string[] {
     const { honest, cluster } = this;
     const broadcasts = honest.map((member) => this.#speak(member));
+    const rumour = this.#startAgainWithRumour();
     const writers = new Set<NodeId>();
     for (const member of honest) this.#write(member, () => writers.add(member.id));
     const all = (holds: (tab: Tab, id: NodeId) => boolean) => honest.every(({ protocols, id }) => holds(protocols, id));
@@ -134,6 +145,7 @@ export class AttackedClass {
       'everybody is believed alive': () =>
         all(({ membership }, self) => honest.every(({ id }) => id === self || membership.view(id)?.state === 'alive')),
       'broadcasts arrive': () => all(({ delivered }) => broadcasts.every((id) => delivered.has(id))),
+      'a rumour spreads': () => all(({ rumours }) => rumours.latest?.rumour.text === rumour),
       'the store takes writes': () => writers.size === honest.length,
       'edits arrive': () => all((tab) => broadcasts.every((id) => itemsOf(tab).includes(id))),
       'all boards agree': () => new Set(honest.map(({ protocols }) => marksOf(protocols).join())).size === 1,
@@ -174,6 +186,15 @@ export class AttackedClass {
       progress = move.progress;
     }
     return false;
+  }
+
+  /** The teacher presses 'Start again', and a student starts a rumour. Returns its text. */
+  #startAgainWithRumour(): string {
+    const edition = (this.#rumourEdition += 1);
+    for (const { node, protocols } of this.honest) node.told(() => protocols.rumours.use(gossiping(edition)));
+    const { node, protocols } = this.honest.at(-1)!;
+    node.step(() => protocols.rumours.startRumour(`rumour ${edition}`));
+    return `rumour ${edition}`;
   }
 
   /** Broadcasts, and adds the broadcast's id to the board. */

@@ -24,8 +24,8 @@ const CORE_LAYERS = [
   ['projects', 'scenarios'],
 ];
 
-/** They only meet in `node-protocols.ts` and `consensus.ts`. The store is built on Raft, and the board on gossip. */
-const SERVICES = ['membership', '(gossip|board)', 'timesync', 'channels', '(raft|store)'];
+/** They only meet in `node-protocols.ts` and `consensus.ts`. The store is built on Raft, and the board and notes on gossip. */
+const SERVICES = ['membership', '(gossip|board|notes)', 'epidemic', 'timesync', 'channels', '(raft|store)'];
 
 const CLIENT_LAYERS = [
   ['platform'],
@@ -99,7 +99,11 @@ export const DIRECTIONS = [
   ...oneWay('src/', CORE_LAYERS),
   ...strangers('src/', ['network', 'merge'], 'merging knows nothing of links, and links nothing of merging'),
   ...strangers('src/services/', SERVICES, 'services don’t know each other'),
-  { comment: 'the board is built on gossip', from: '^src/services/gossip/', to: '^src/services/board/' },
+  {
+    comment: 'the board and notes are built on gossip',
+    from: '^src/services/gossip/',
+    to: '^src/services/(board|notes)/',
+  },
   {
     comment: 'the core only uses packages that run anywhere, and nothing of Node',
     from: '^src/',

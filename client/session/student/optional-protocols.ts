@@ -2,6 +2,7 @@ import type { RoomChoices } from '#src/room/choices.ts';
 import type { NodeProtocols } from '#src/services/node-protocols.ts';
 import type { addConsensus } from '#src/services/consensus.ts';
 import type { Board } from '#src/services/board/board.ts';
+import type { Epidemic, epidemic } from '#src/services/epidemic/epidemic.ts';
 import type { Node } from '#src/runtime/node.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import type { Fetched } from '../../platform/fetch-bytes.ts';
@@ -21,6 +22,7 @@ interface Tab extends LessonTab {
 export class OptionalProtocols {
   readonly board: LazyProtocol<BoardParts>;
   readonly elections: LazyProtocol<typeof addConsensus>;
+  readonly epidemic: LazyProtocol<typeof epidemic>;
   readonly lesson: LazyProtocol<TabLesson>;
   /** The progress of loading its largest engine. Null otherwise. */
   boardFetch: Fetched | null = null;
@@ -28,6 +30,7 @@ export class OptionalProtocols {
   /** The student's Raft that this incarnation runs on. */
   #raft: { readonly node: Node; readonly code: string | null; end: () => void } | null = null;
   #board: { readonly node: Node; readonly board: Board; readonly onWatched: () => void } | null = null;
+  #epidemic: { readonly node: Node; readonly protocol: Epidemic } | null = null;
 
   constructor(tab: Tab) {
     this.#tab = tab;
@@ -62,6 +65,17 @@ export class OptionalProtocols {
         this.#runOn(tab.choices.raft, elections, node);
       },
     );
+    this.epidemic = new LazyProtocol(
+      tab,
+      async () => (await import('#src/services/epidemic/epidemic.ts')).epidemic,
+      (definition, node) =>
+        node.extend(() => {
+          const protocol = node.add(definition);
+          protocol.use(tab.choices);
+          protocol.onChange = () => tab.changed('now');
+          this.#epidemic = { node, protocol };
+        }),
+    );
     this.lesson = new LazyProtocol(
       tab,
       async () => {
@@ -78,14 +92,19 @@ export class OptionalProtocols {
     return this.#board?.node === this.#tab.node ? (this.#board?.board ?? null) : null;
   }
 
+  get currentEpidemic(): Epidemic | null {
+    return this.#epidemic?.node === this.#tab.node ? (this.#epidemic?.protocol ?? null) : null;
+  }
+
   /** A new incarnation starts with everything that has been loaded. */
   addTo(node: Node, program: NodeProtocols): void {
-    const { board, elections, lesson } = this;
-    for (const part of [board, elections, lesson]) part.addTo(node, program);
+    const { board, elections, epidemic, lesson } = this;
+    for (const part of [board, elections, epidemic, lesson]) part.addTo(node, program);
   }
 
   lacks(protocol: string): void {
     if (protocol === 'board') this.board.loadInBackground();
+    if (protocol === 'epidemic') this.epidemic.loadInBackground();
     if (protocol === 'election') this.elections.loadInBackground();
   }
 
@@ -94,7 +113,11 @@ export class OptionalProtocols {
     this.#board?.onWatched();
   }
 
-  seekChosen({ election, lesson, raft, watching, boardEdition }: RoomChoices): void {
+  seekChosen(choices: RoomChoices): void {
+    const { election, lesson, raft, watching, boardEdition } = choices;
+    if (watching === 'gossip') this.epidemic.loadInBackground();
+    const epidemic = this.currentEpidemic;
+    if (epidemic) this.#tab.node?.told(() => epidemic.use(choices));
     if (watching === 'board') this.board.loadInBackground();
     // Before the lesson, whose round may need the new board.
     const board = this.currentBoard;

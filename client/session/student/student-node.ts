@@ -7,11 +7,14 @@ import type { Node } from '#src/runtime/node.ts';
 import type { ConsensusProtocols } from '#src/services/consensus.ts';
 import type { MemberView } from '#src/services/membership/member.ts';
 import type { Board } from '#src/services/board/board.ts';
+import type { Heard } from '#src/services/epidemic/epidemic.ts';
+import { notesOver, type Note, type NoteClocks, type Notes } from '#src/services/notes/notes.ts';
 import { addNodeProtocols, choose, type NodeProtocols } from '#src/services/node-protocols.ts';
 import { Random } from '#src/simulator/random.ts';
 import { Recorder } from '#src/trace/recorder.ts';
 import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { NodeState, Watch } from '#src/wire/link-messages.ts';
+import { clockMemoryOf } from '../../platform/clock-memory.ts';
 import { takeDisk, deleteOldDisks } from '../../platform/disk/tab-disk.ts';
 import type { Fetched } from '../../platform/fetch-bytes.ts';
 import { randomHex } from '../../platform/random.ts';
@@ -46,10 +49,7 @@ export type BoardCalls = Record<string, (...args: unknown[]) => unknown>;
 /** `deliveries`: only the broadcasts, which can come fast. `now`: something that the class is waiting for. */
 export type Change = 'deliveries' | 'all' | 'now';
 
-export interface Delivery {
-  readonly id: string;
-  readonly from: NodeId;
-  readonly payload: Json;
+export interface Delivery extends Note {
   /** True time, not the node's own clock. */
   readonly receivedAt: Milliseconds;
 }
@@ -65,7 +65,10 @@ export class StudentNode {
   readonly teacherOrders: TeacherOrders;
   readonly isSimulated: boolean;
 
+  readonly #room: RoomCode;
   #parts: OptionalProtocols;
+  /** Of the latest incarnation. */
+  #notes: Notes | null = null;
   #listeners = new Set<(what: Change) => void>();
   #reporter: Reporter;
   /** Loaded when somebody watches. */
@@ -77,6 +80,7 @@ export class StudentNode {
   #ownPlug = true;
 
   constructor(room: RoomCode, seat?: Seat) {
+    this.#room = room;
     this.roomConnection = new RoomConnection({
       room,
       kind: 'node',
@@ -166,14 +170,41 @@ export class StudentNode {
     this.#somethingChanged();
   }
 
-  broadcast(payload: Json): { id: string; sentAt: Milliseconds } {
-    const { node, protocols } = this.#requireRunning();
+  /** @param to null for everybody */
+  broadcast(payload: Json, to: NodeId | null = null): { id: string; sentAt: Milliseconds } {
+    const { node } = this.#requireRunning();
     if (this.roomConnection.admission === null) throw new Error(NOT_YET);
     const sentAt = trueTime();
     const { self } = this.roomConnection.mesh;
     const recent = this.deliveries.filter(({ from, receivedAt }) => from === self && sentAt - receivedAt < 1_000);
     if (recent.length >= MAX_SAID_A_SECOND) throw new Error('These are too many broadcasts at once. Wait a moment.');
-    return { id: node.step(() => protocols.gossip.broadcast(payload)).id, sentAt };
+    return { id: node.step(() => this.#notes!.write(payload, to)).id, sentAt };
+  }
+
+  /** Null until this tab is a node. */
+  get noteClocks(): NoteClocks | null {
+    return this.#notes?.clocks ?? null;
+  }
+
+  get rumour(): Heard | null {
+    return this.#parts.currentEpidemic?.latest ?? null;
+  }
+
+  /** Returns null, or a sentence that says why it can't. */
+  startRumour(text: string): string | null {
+    const epidemic = this.#parts.currentEpidemic;
+    if (epidemic === null) return 'This node isn’t ready for rumours yet. Try again in a moment.';
+    return this.node!.step(() => epidemic.startRumour(text));
+  }
+
+  /** Like `broadcast`, but it returns null, or a sentence that says why it can't. */
+  sendNote(text: string, to: NodeId | null): string | null {
+    try {
+      this.broadcast(text, to);
+      return null;
+    } catch (error) {
+      return (error as Error).message;
+    }
   }
 
   get lesson(): TabLesson | null {
@@ -284,6 +315,7 @@ export class StudentNode {
 
   choose(choices: RoomChoices): void {
     this.#parts.seekChosen(choices);
+    this.#notes?.turnTo(choices.notesEdition);
     this.#tell((program) => choose(program, choices));
   }
 
@@ -327,11 +359,13 @@ export class StudentNode {
     const program = addNodeProtocols(node, this.roomConnection.mesh);
     this.#parts.addTo(node, program);
     choose(program, this.choices);
-    program.gossip.onDeliver(({ id, from, payload }) => {
-      this.deliveries.push({ id, from, payload, receivedAt: trueTime() });
+    this.#notes = node.add(notesOver(program.gossip, clockMemoryOf(this.#room, this.roomConnection.mesh.self)));
+    this.#notes.turnTo(this.choices.notesEdition);
+    this.#notes.onNote = ({ id, from, to, payload, vector }) => {
+      this.deliveries.push({ id, from, to, payload, vector, receivedAt: trueTime() });
       if (this.deliveries.length > MAX_DELIVERIES) this.deliveries.shift();
       this.changed('deliveries');
-    });
+    };
     program.membership.onVerdict(() => this.#somethingChanged());
     return program;
   }

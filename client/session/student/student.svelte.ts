@@ -1,4 +1,3 @@
-import { countInLife } from '#src/clocks/vector-clock.ts';
 import type { Cancel } from '#src/runtime/host.ts';
 import { cleanName, problemWithName } from '#src/room/names.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
@@ -116,6 +115,15 @@ export class StudentSession implements StudentActions {
     this.#publisher.atOnce();
   }
 
+  sendNote(text: string, to: NodeId | null): string | null {
+    this.#publisher.atOnce();
+    return this.#studentNode.sendNote(text, to);
+  }
+
+  startRumour(text: string): string | null {
+    return this.#studentNode.startRumour(text);
+  }
+
   answer(text: string): void {
     this.#studentNode.lesson?.answer(text);
     this.#drawAtOnce();
@@ -177,6 +185,7 @@ export class StudentSession implements StudentActions {
       withoutStun: ice !== undefined && ice.stunPort === null && ice.servers.length === 0,
       lesson: studentNode.lesson?.view() ?? null,
       watching: studentNode.choices.watching,
+      rumour: studentNode.rumour,
       diskTrouble: disk.state === 'none' ? disk.trouble : null,
     };
   }
@@ -227,18 +236,13 @@ export class StudentSession implements StudentActions {
   }
 
   #ownClocks(): Omit<ClocksView, 'atRest'> {
-    const { lifecycle, node, nameOf } = this.#studentNode;
-    if (!node) return { wall: lifecycle.wall.now(), lamport: null, vector: [] };
-    const clocks = node.clocks();
+    const { lifecycle, node, noteClocks, nameOf } = this.#studentNode;
+    if (!node || !noteClocks) return { wall: lifecycle.wall.now(), lamport: null, vector: [] };
     const own = this.#studentNode.roomConnection.self.id;
-    const vector = Object.entries(clocks.vector)
-      .map(([id, tick]) => ({
-        id: id as NodeId,
-        name: nameOf(id as NodeId),
-        count: countInLife(tick),
-      }))
+    const vector = Object.entries({ [own]: 0, ...noteClocks.vector })
+      .map(([id, count]) => ({ id: id as NodeId, name: nameOf(id as NodeId), count }))
       .sort((a, b) => Number(b.id === own) - Number(a.id === own) || byName(a, b));
-    return { ...clocks, vector };
+    return { wall: node.clocks().wall, lamport: noteClocks.lamport, vector };
   }
 }
 

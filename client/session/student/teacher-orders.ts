@@ -19,6 +19,8 @@ interface OrderedTab {
   plug(): void;
   choose(choices: RoomChoices): void;
   edit(deeds: readonly unknown[]): string | Promise<string | null>;
+  startRumour(text: string): string | null;
+  sendNote(text: string, to: NodeId): string | null;
 }
 
 /** A tab that dies at once loses what it hasn't sent yet. */
@@ -77,6 +79,10 @@ export class TeacherOrders {
     switch (act.do) {
       case 'edit':
         return this.#tab.edit(act.deeds);
+      case 'rumour':
+        return this.#tab.startRumour(act.text);
+      case 'note':
+        return this.#tab.sendNote(act.text, act.to);
       case 'jump':
         lifecycle.wall.jump(act.byMs);
         this.jumpedMs += act.byMs;
@@ -131,7 +137,7 @@ function whyNot(act: NodeAct, state: NodeLifecycle<unknown>['state']): string | 
     case 'crashed':
       return act.do === 'jump' || act.do === 'restart' ? null : 'This node has crashed already.';
     case 'paused':
-      return act.do === 'edit' ? 'This node is paused.' : null;
+      return ['edit', 'rumour', 'note'].includes(act.do) ? 'This node is paused.' : null;
     case 'up':
       return null;
   }

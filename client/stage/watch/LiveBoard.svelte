@@ -9,7 +9,7 @@
   import ConfirmButton from '../../ui/ConfirmButton.svelte';
   import { PRESETS } from '../presets.ts';
   import OnPhones from './OnPhones.svelte';
-  import type { Teaching } from './watch.ts';
+  import { simulatedStudents, type Teaching } from './watch.ts';
 
   /** The class's board on the projector, with all that the teacher needs for it. */
   interface Props {
@@ -23,9 +23,7 @@
   const offline = $derived(snapshot.server !== 'connected');
   const isInLab = $derived(snapshot.lesson !== null);
   const cannotSplit = $derived(offline || snapshot.nodes.length < 2);
-  const classmates = $derived(
-    snapshot.nodes.filter(({ isClassmate, state }) => isClassmate && state !== 'crashed' && state !== 'paused'),
-  );
+  const classmates = $derived(simulatedStudents(snapshot));
   let turn = 0;
   /** The name of the example that is shown instead of the class's board. Empty for none. */
   let example = $state('');

@@ -19,11 +19,15 @@
     /** The share of the width that the class gets. */
     meshShare: number;
     /** The teacher's settings for this protocol. They're left out in a recording. */
-    controls?: Snippet;
+    controls?: Snippet | undefined;
     legend?: Snippet;
     children: Snippet;
   }
   const { name, watch, sentence, mesh, protocol, meshShare, controls, legend, children }: Props = $props();
+
+  /** So few leave room for names that the last row can read. */
+  const MAX_ENLARGED = 12;
+
   const { seen, desk, teacher } = $derived(watch);
   const motion = $derived(watch.motion && flightsIn(seen.traceIndex, watch.motion, protocol));
 </script>
@@ -44,7 +48,7 @@
     </div>
   {/if}
   <h2 role="status">{sentence}</h2>
-  <div class="mesh">
+  <div class="mesh" class:large={meshShare > 0.5 && mesh.nodes.length <= MAX_ENLARGED}>
     <MeshArea
       label={teacher ? 'The mesh as the nodes report it' : 'The mesh as it was'}
       {mesh}
@@ -95,6 +99,12 @@
     grid-area: mesh;
     position: relative;
     min-height: 300px;
+  }
+
+  @media (min-width: 1200px) and (min-height: 800px) {
+    .large {
+      zoom: 1.3;
+    }
   }
 
   .own {

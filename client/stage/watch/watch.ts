@@ -29,3 +29,8 @@ export const WATCH_STAGES: { readonly [Name in Watch]: () => Promise<{ readonly 
   leader: () => import('./LeaderStage.svelte'),
   board: () => import('./BoardStage.svelte'),
 };
+
+/** The simulated students that can do something now. */
+export function simulatedStudents({ nodes }: TeacherSnapshot): TeacherSnapshot['nodes'] {
+  return nodes.filter(({ isClassmate, state }) => isClassmate && state !== 'crashed' && state !== 'paused');
+}

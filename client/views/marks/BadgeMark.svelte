@@ -3,8 +3,10 @@
   interface Props {
     badge: string;
     radius: number;
+    /** Its disc is filled. */
+    onColor?: boolean;
   }
-  const { badge, radius }: Props = $props();
+  const { badge, radius, onColor = false }: Props = $props();
 
   const SHAPES: { readonly [badge: string]: string } = {
     sword: 'M-4.5 1.5 4-7l4-1-1 4-8.5 8.5M-6.5-.5l7 7M-3 3l-4.5 4.5',
@@ -20,7 +22,7 @@
   {:else if SHAPES[badge]}
     <path d={SHAPES[badge]} />
   {:else}
-    <text y="4.5" text-anchor="middle">{badge}</text>
+    <text class:onColor y={onColor ? 7.5 : 4.5} text-anchor="middle">{badge}</text>
   {/if}
 </g>
 
@@ -37,6 +39,12 @@
     fill: var(--ink);
     font-size: 13px;
     font-weight: 600;
+  }
+
+  .onColor {
+    fill: var(--surface);
+    font-size: 22px;
+    font-weight: 700;
   }
 
   .red {

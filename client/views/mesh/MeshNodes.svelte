@@ -68,10 +68,11 @@
         <circle class="reach" r={Math.max(radius + 3, 13)} />
         {#if sides}<circle class="side" r={radius + 6} />{/if}
         <NodeMark look={node.look} {radius} selected={selected.has(node.id)} />
+        {#if node.isFilled}<circle class="filled" r={radius} />{/if}
         {#if node.role}
           <RoleMark look={node.role} {radius} withTerm={node.look === 'joined'} />
         {/if}
-        {#if node.badge}<BadgeMark badge={node.badge} {radius} />{/if}
+        {#if node.badge}<BadgeMark badge={node.badge} {radius} onColor={node.isFilled === true} />{/if}
         {#each node.hints as hint, i (hint)}
           <g transform={hintAt(i, radius)}><HintMark {hint} /></g>
         {/each}
@@ -84,6 +85,10 @@
 <style>
   .reach {
     fill: transparent;
+  }
+
+  .filled {
+    fill: var(--node);
   }
 
   .button {

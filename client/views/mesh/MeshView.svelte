@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import Arrows from './Arrows.svelte';
   import type { DrawnMesh, MeshLink } from './drawn-mesh.ts';
   import FlightMarks from './FlightMarks.svelte';
   import type { Box, Point } from './geometry.ts';
@@ -88,8 +89,13 @@
       class:over={pointed !== null}
     >
       {#if mesh.isPartitioned}<Wall {stage} />{:else if frame}<rect class="framed" {...frame} />{/if}
-      <MeshLinks links={plain} places={stage.places} look={strong.size > 0 ? 'faint' : undefined} />
+      <MeshLinks
+        links={plain}
+        places={stage.places}
+        look={strong.size > 0 || mesh.arrows?.length ? 'faint' : undefined}
+      />
       <MeshLinks links={mesh.links.filter(isStrong)} places={stage.places} look="strong" />
+      {#if mesh.arrows}<Arrows arrows={mesh.arrows} places={stage.places} />{/if}
       <MeshNodes
         nodes={mesh.nodes}
         {stage}

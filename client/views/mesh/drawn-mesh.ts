@@ -17,6 +17,15 @@ export interface DrawnMesh {
   /** Nodes that can reach each other or, in a lab, play together. A node in two groups is a bridge. */
   readonly groups: readonly (readonly string[])[];
   readonly isPartitioned: boolean;
+  /** Drawn over the links. At most one leads to each node. */
+  readonly arrows?: readonly MeshArrow[];
+}
+
+export interface MeshArrow {
+  readonly from: string;
+  readonly to: string;
+  readonly color: string;
+  readonly isDashed: boolean;
 }
 
 export interface MeshNode extends DrawnNode {
@@ -27,6 +36,8 @@ export interface MeshNode extends DrawnNode {
   readonly role: RoleLook | null;
   readonly hints: readonly Hint[];
   readonly badge?: string | null;
+  /** Whether its whole disc has its colour. */
+  readonly isFilled?: boolean;
   /** Below the name, such as its faults or its role in a lab. */
   readonly more: string | null;
 }

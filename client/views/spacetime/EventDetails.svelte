@@ -18,17 +18,11 @@
   let open = $state(false);
 
   const clocks = $derived([
-    ['Lamport', event.lamport],
     ['Wall clock', timeOfDay(event.wall)],
     ['Off true time by', `${Math.round(event.wall - event.at)} ms`],
     // A write on a board has no monotonic time.
     ...(Number.isNaN(event.monotonic) ? [] : [['Since it started', `${(event.monotonic / 1000).toFixed(3)} s`]]),
   ]);
-  const vector = $derived(
-    Object.entries(event.vector)
-      .map(([id, count]) => [nameOf(id as NodeId), count] as const)
-      .sort(([a], [b]) => a.localeCompare(b)),
-  );
 </script>
 
 <section aria-label="The selected event">
@@ -42,16 +36,14 @@
     <Button look="plain" onclick={onclose}>Clear</Button>
   </div>
   {#if open}
-    {#each [clocks, [['Vector clock', `of ${vector.length} nodes`], ...vector]] as entries, i (i)}
-      <dl>
-        {#each entries as [name, value], j (j)}
-          <div>
-            <dt class="dim">{name}</dt>
-            <dd class="mono">{value}</dd>
-          </div>
-        {/each}
-      </dl>
-    {/each}
+    <dl>
+      {#each clocks as [name, value] (name)}
+        <div>
+          <dt class="dim">{name}</dt>
+          <dd class="mono">{value}</dd>
+        </div>
+      {/each}
+    </dl>
   {/if}
 </section>
 

@@ -36,6 +36,14 @@ const messages = messagesOf({ ask: [{ at: stamp }, { at: stamp }], look: [{}, { 
 export const ORDERS = ['before', 'after', 'nobody can say'] as const satisfies readonly Order[];
 
 const reports = {
+  /** For the projector: its latest event with its clocks, and the latest event of another node that it has heard of. */
+  sent: v.picklist(['question', 'answer']),
+  sentTo: nodeIdSchema,
+  vector: v.string(),
+  lamport: v.number(),
+  wall: v.number(),
+  heardFrom: nodeIdSchema,
+  heardEvent: v.number(),
   /** How many answers it has got, and how many of them seem to come before their questions. */
   answers: v.number(),
   byWall: v.number(),
@@ -96,10 +104,14 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     const last = log.at(-1);
     if (last) orderOf(last.at, at, 'before');
     log.push({ did, whom, at, isUninformed });
+    const entries = Object.entries(vector).map((entry) => entry.join(':'));
+    const sent = did === 'asked' ? 'question' : 'answer';
+    host.report({ sent, sentTo: whom, vector: entries.join(' '), lamport: at.lamport, wall: at.wall });
     return at;
   };
 
-  const hear = (at: Stamp): void => {
+  const hear = (from: NodeId, at: Stamp): void => {
+    host.report({ heardFrom: from, heardEvent: at.vector[from] ?? 0 });
     isUninformed = false;
     vector = merge(vector, at.vector);
     lamport.receive(at.lamport);
@@ -117,7 +129,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     host.callWithRetry([whom], 'ask', { at: asked }, (all) => {
       const answered = all.get(whom)?.at;
       if (answered) {
-        hear(answered);
+        hear(whom, answered);
         answers += 1;
         if (answered.wall < asked.wall) byWall += 1;
         if (asked.wall - answered.wall > earlierMs) {
@@ -158,7 +170,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
       host.after(ASKING_MS, quiz);
     },
     ask(from, { at }, answer) {
-      hear(at);
+      hear(from, at);
       answer({ at: happens('answered', from) });
     },
     /** By then, this node has events of its own. */

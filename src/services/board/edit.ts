@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { MAX_BOARD_EDITION } from '../../room/choices.ts';
+import { MAX_EDITION } from '../../room/choices.ts';
 import { MAX_TOGETHER } from '../gossip/messages.ts';
 import { bytesUpTo, MAX_PROOF_BYTES } from '../../wire/schema.ts';
 import { atMost, effectSchema, type Effect } from '../../merge/effect.ts';
@@ -74,7 +74,7 @@ export type Run = v.InferOutput<typeof runSchema>;
 /** As many signatures in one message as gossip has. */
 const runs = atMost(runSchema, MAX_TOGETHER);
 
-export const editionSchema = integer(0, MAX_BOARD_EDITION);
+export const editionSchema = integer(0, MAX_EDITION);
 
 /** Which board a message is about. It's left out for a room's first. */
 const edition = v.exactOptional(editionSchema);

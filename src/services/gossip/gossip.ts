@@ -23,6 +23,7 @@ export interface Delivery extends Waited {
   /** The origin, however many others passed it on. */
   readonly from: NodeId;
   readonly payload: Json;
+  readonly stamp: Json | undefined;
   /** How many links it came over; 0 at its origin. */
   readonly hops: number;
   /** Told at once, asked for after a hint, or found missing in a comparison. */
@@ -87,12 +88,12 @@ export class Gossip implements Protocol<GossipMessage> {
   }
 
   /** To everyone, this node included. Throws `UnfitPayload`. */
-  broadcast(payload: Json): { readonly id: string } {
+  broadcast(payload: Json, stamp?: Json): { readonly id: string } {
     assertFit(payload, MAX_PAYLOAD_BYTES, 'a broadcast');
     const { self: origin, incarnation: life } = this.host;
     const sequence = ++this.broadcasts;
     const after = this.holdBack === null ? [] : deliveredPast(this.store);
-    const said = { origin, life, sequence, payload: copyJson(payload), after };
+    const said = { origin, life, sequence, payload: copyJson(payload), after, ...(stamp && { stamp }) };
     const own = { ...said, proof: this.host.sign(textOf(said)), hops: 0 };
     const broadcast = this.store.take(own, null)!;
     this.tree.learnt(broadcast, 'origin', null, []);
@@ -227,14 +228,14 @@ export class Gossip implements Protocol<GossipMessage> {
   }
 
   private deliver(broadcast: Broadcast, by: Arrival, waited: Waited): void {
-    const { origin: from, sequence, hops, payload } = broadcast;
+    const { origin: from, sequence, hops, payload, stamp } = broadcast;
     const id = idOf(broadcast);
     const { heldMs, outOfOrder } = waited;
     this.delivered += 1;
     this.store.source(broadcast)?.delivered.add(sequence);
     this.host.record('deliver', { id, from, hops, by, heldMs });
     if (outOfOrder) this.host.record('overdue', { id, from, heldMs });
-    for (const listener of this.listeners) listener({ id, from, payload, hops, by, ...waited });
+    for (const listener of this.listeners) listener({ id, from, payload, stamp, hops, by, ...waited });
   }
 }
 
@@ -246,7 +247,7 @@ interface Queued {
 
 export const gossip: ProtocolDefinition<GossipMessage, Gossip> = {
   name: 'gossip',
-  version: 6,
+  version: 7,
   schema: gossipSchema,
   lane: 'stream',
   create: (host) => new Gossip(host),

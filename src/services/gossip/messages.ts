@@ -7,6 +7,9 @@ import { nodeIdSchema } from '../../wire/signaling-messages.ts';
 /** A long text or a small drawing. Every node sends it on, so a class of 12 carries it 11 times. */
 export const MAX_PAYLOAD_BYTES = 64 * 1024;
 
+/** A vector clock with an entry for each node of a lecture. */
+export const MAX_STAMP_BYTES = 4 * 1024;
+
 /** 60 nodes of a large room, each started four times. */
 export const MAX_SOURCES = 256;
 
@@ -67,6 +70,8 @@ const broadcastSchema = v.object({
   ...source,
   sequence,
   payload: payloadSchema(MAX_PAYLOAD_BYTES),
+  /** What a service on top adds to the payload, such as clocks. It's signed, too. */
+  stamp: v.optional(payloadSchema(MAX_STAMP_BYTES)),
   /** The broadcasts that its origin had delivered before; empty while causal delivery is off. */
   after: pasts,
   proof: bytesUpTo(MAX_PROOF_BYTES),

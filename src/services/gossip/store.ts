@@ -112,8 +112,9 @@ export class BroadcastStore {
   take(told: Omit<SentBroadcast, 'told'>, via: NodeId | null, isChecked = true): Broadcast | null {
     const source = this.source(told) ?? this.begin(told);
     if (source?.heard.add(told.sequence) !== true) return null;
-    const { payload, after } = told;
-    const bytes = BYTES_OF_A_HEAD + encodedBytes(payload) + after.length * BYTES_OF_A_PAST;
+    const { payload, stamp, after } = told;
+    const contentBytes = encodedBytes(payload) + (stamp === undefined ? 0 : encodedBytes(stamp));
+    const bytes = BYTES_OF_A_HEAD + contentBytes + after.length * BYTES_OF_A_PAST;
     const broadcast = { ...told, via, isChecked, bytes };
     source.freshness = ++this.news;
     source.kept.set(told.sequence, broadcast);
@@ -267,9 +268,10 @@ export function toldOf(broadcast: Broadcast, named: readonly NodeId[] = []): Sen
 }
 
 /** Its origin signs this, since others may pass it on. */
-export function textOf(said: Numbered & Pick<SentBroadcast, 'payload' | 'after'>): string {
+export function textOf(said: Numbered & Pick<SentBroadcast, 'payload' | 'stamp' | 'after'>): string {
   const after = said.after.map((past) => `${sourceKey(past)}.${past.upTo}`);
-  return `${idOf(said)} after ${after.join(',')}: ${JSON.stringify(said.payload)}`;
+  const stamp = said.stamp === undefined ? '' : ` stamped ${JSON.stringify([said.stamp])}`;
+  return `${idOf(said)} after ${after.join(',')}${stamp}: ${JSON.stringify(said.payload)}`;
 }
 
 export function sourceKey({ origin, life }: Source): string {

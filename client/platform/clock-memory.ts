@@ -1,0 +1,17 @@
+import type { ClockMemory } from '#src/services/notes/notes.ts';
+import type { NodeId, RoomCode } from '#src/vocabulary.ts';
+
+/** Beside the tab's identity. Unlike its disk, this is written at once, so a note never waits for it. */
+export function clockMemoryOf(room: RoomCode, id: NodeId): ClockMemory {
+  const key = `netsplit.clocks.${room}.${id}`;
+  return {
+    load() {
+      try {
+        return JSON.parse(sessionStorage.getItem(key) ?? 'null') as unknown;
+      } catch {
+        return null;
+      }
+    },
+    save: (clocks) => sessionStorage.setItem(key, JSON.stringify(clocks)),
+  };
+}

@@ -1,0 +1,20 @@
+<script lang="ts">
+  import { arrowPaths } from '../arrow.ts';
+  import type { MeshArrow } from './drawn-mesh.ts';
+  import { lineBetween } from './geometry.ts';
+  import type { Places } from './ring.ts';
+
+  const { arrows, places }: { arrows: readonly MeshArrow[]; places: Places } = $props();
+</script>
+
+<g aria-hidden="true">
+  {#each arrows as { from, to, color, isDashed } (to)}
+    {@const [a, b] = [places.get(from), places.get(to)]}
+    {#if a && b}
+      {@const width = Math.max(1.2, Math.min(3.5, b.radius / 6))}
+      {@const { line, head } = arrowPaths(...lineBetween(a, b, 3), 4.5 * width)}
+      <path d={line} style:stroke={color} stroke-width={width} stroke-dasharray={isDashed ? '7 6' : null} />
+      <path d={head} style:fill={color} />
+    {/if}
+  {/each}
+</g>

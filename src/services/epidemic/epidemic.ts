@@ -1,0 +1,199 @@
+import * as v from 'valibot';
+import { DEFAULT_CHOICES, MAX_EDITION, MAX_SAID_LENGTH, type RoomChoices } from '../../room/choices.ts';
+import type { Cancel, Host } from '../../runtime/host.ts';
+import type { Protocol, ProtocolDefinition } from '../../runtime/protocol.ts';
+import type { Milliseconds, NodeId } from '../../vocabulary.ts';
+import { nodeIdSchema } from '../../wire/signaling-messages.ts';
+
+/**
+ * Gossip that a class can watch: rumour mongering, backed up by anti-entropy (Demers et al., 1987). A node that hears a
+ * rumour waits for a round, tells a few neighbours at random, and stops. That's cheap, but misses some. So every node
+ * also asks a neighbour for news now and then. README.md has EPIDEMIC-1 to EPIDEMIC-7.
+ */
+
+/** A class that starts one every few seconds needs a month for this many. */
+export const MAX_RUMOURS = 1_000_000;
+
+const MAX_HOPS = 999;
+
+/** Rare enough that most nodes are told before they ask. */
+const ASKING = { everyRounds: 8, atLeastMs: 4_000 };
+
+/** How long a rumour has the class to itself. */
+const UNDISTURBED = { rounds: 4, plusMs: 2_000 };
+
+const upTo = (limit: number) => v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(limit));
+const edition = upTo(MAX_EDITION);
+
+/** Nothing proves who has started a rumour. The origin only decides between two that have the same number. */
+const name = { number: upTo(MAX_RUMOURS), origin: nodeIdSchema };
+const rumour = v.object({ ...name, text: v.pipe(v.string(), v.maxLength(MAX_SAID_LENGTH)) });
+
+const schema = v.variant('type', [
+  v.object({ type: v.literal('tell'), edition, rumour, hops: upTo(MAX_HOPS) }),
+  /** Is there a newer one than this? */
+  v.object({ type: v.literal('ask'), edition, has: v.nullable(v.object(name)) }),
+  v.object({ type: v.literal('answer'), edition, rumour, hops: upTo(MAX_HOPS) }),
+]);
+type Message = v.InferOutput<typeof schema>;
+
+type Rumour = v.InferOutput<typeof rumour>;
+export type RumourName = Pick<Rumour, 'number' | 'origin'>;
+
+export type EpidemicChoices = Pick<RoomChoices, 'watching' | 'fanout' | 'roundMs' | 'rumourEdition' | 'antiEntropy'>;
+
+/** The newest rumour that a node has, and how it got it. */
+export interface Heard {
+  readonly rumour: Rumour;
+  /** Null if it has started the rumour itself. */
+  readonly from: NodeId | null;
+  readonly hops: number;
+  readonly hasAsked: boolean;
+  /** The neighbours that it has told. Null until it has. */
+  readonly told: readonly NodeId[] | null;
+  /** Whether it's too early to start another. */
+  readonly isFresh: boolean;
+}
+
+export function isNewer(a: RumourName, b: RumourName | null): boolean {
+  return b === null || a.number > b.number || (a.number === b.number && a.origin > b.origin);
+}
+
+export class Epidemic implements Protocol<Message> {
+  latest: Heard | null = null;
+  onChange = (): void => {};
+  private readonly host: Host<Message>;
+  private choices: EpidemicChoices = DEFAULT_CHOICES;
+  private isRunning = false;
+  /** The timers of the present rumour. A newer one cancels them, so a node never tells more than once a round. */
+  private timers: Cancel[] = [];
+  private cancelAsking: Cancel | null = null;
+  private isCatchingUp = false;
+
+  constructor(host: Host<Message>) {
+    this.host = host;
+  }
+
+  start(): void {
+    this.isRunning = true;
+    this.askIn(this.choices.roundMs);
+  }
+
+  /** At any time, also before `start`. */
+  use(choices: EpidemicChoices): void {
+    const before = this.choices;
+    this.choices = choices;
+    if (choices.rumourEdition !== before.rumourEdition) this.become(null);
+    if (this.isRunning && (this.cancelAsking === null || choices.roundMs !== before.roundMs)) this.askLater();
+  }
+
+  /** Returns null, or a sentence that says why it can't. */
+  startRumour(text: string): string | null {
+    const number = (this.latest?.rumour.number ?? 0) + 1;
+    if (text.trim() === '' || text.length > MAX_SAID_LENGTH) return `A rumour has 1 to ${MAX_SAID_LENGTH} characters.`;
+    if (number > MAX_RUMOURS) return 'There have been too many rumours. Ask your teacher to press ‘Start again’.';
+    if (this.latest?.isFresh) return 'Let the last rumour spread for a moment first.';
+    this.learn({ number, origin: this.host.self, text }, null, 0, false);
+    return null;
+  }
+
+  receive(from: NodeId, message: Message): void {
+    const heard = this.latest;
+    const { edition } = message;
+    if (edition !== this.choices.rumourEdition) return;
+    if (message.type !== 'ask') {
+      const hops = Math.min(message.hops + 1, MAX_HOPS);
+      if (isNewer(message.rumour, heard?.rumour ?? null))
+        this.learn(message.rumour, from, hops, message.type === 'answer');
+    } else if (heard !== null && isNewer(heard.rumour, message.has)) {
+      this.host.send(from, { type: 'answer', edition, rumour: heard.rumour, hops: heard.hops });
+    }
+  }
+
+  /** It may have missed something. A heal opens many links at once, and one question is enough for all of them. */
+  neighbourUp(id: NodeId): void {
+    if (this.isCatchingUp) return;
+    this.askIn(this.choices.roundMs, id);
+    this.isCatchingUp = true;
+  }
+
+  private learn(rumour: Rumour, from: NodeId | null, hops: number, hasAsked: boolean): void {
+    const { host } = this;
+    const { roundMs, rumourEdition: edition } = this.choices;
+    const { number, origin, text } = rumour;
+    this.become({ rumour, from, hops, hasAsked, told: null, isFresh: true });
+    if (from === null) host.record('started', { edition, number, origin, text });
+    else host.record('heard', { edition, number, origin, from, hops, hasAsked });
+    this.timers = [
+      host.after(roundMs, () => this.tell()),
+      host.after(UNDISTURBED.rounds * roundMs + UNDISTURBED.plusMs, () => this.update({ isFresh: false })),
+    ];
+  }
+
+  private tell(): void {
+    const { rumour, from, hops } = this.latest!;
+    const { fanout, rumourEdition: edition } = this.choices;
+    const told = this.atRandom(
+      this.host.neighbours().filter((id) => id !== from),
+      fanout,
+    );
+    for (const id of told) this.host.send(id, { type: 'tell', edition, rumour, hops });
+    this.host.record('told', { edition, number: rumour.number, origin: rumour.origin, count: told.length });
+    this.update({ told });
+  }
+
+  private askLater(): void {
+    const periodMs = Math.max(ASKING.atLeastMs, ASKING.everyRounds * this.choices.roundMs);
+    // Otherwise all nodes would ask at the same moment.
+    this.askIn(periodMs * (0.5 + this.host.random()));
+  }
+
+  /** @param preferred by default, or if its link has closed again, any neighbour */
+  private askIn(delayMs: Milliseconds, preferred?: NodeId): void {
+    this.cancelAsking?.();
+    this.isCatchingUp = false;
+    this.cancelAsking = this.host.after(delayMs, () => {
+      const { watching, antiEntropy, rumourEdition: edition } = this.choices;
+      this.cancelAsking = null;
+      this.isCatchingUp = false;
+      if (watching !== 'gossip' || !antiEntropy) return;
+      const neighbours = this.host.neighbours();
+      const [to] = preferred && neighbours.includes(preferred) ? [preferred] : this.atRandom(neighbours, 1);
+      if (to !== undefined) {
+        const known = this.latest?.rumour;
+        this.host.send(to, {
+          type: 'ask',
+          edition,
+          has: known ? { number: known.number, origin: known.origin } : null,
+        });
+        this.host.record('asked', { edition });
+      }
+      this.askLater();
+    });
+  }
+
+  private atRandom(ids: readonly NodeId[], count: number): NodeId[] {
+    const left = [...ids];
+    const pick = () => left.splice(Math.floor(this.host.random() * left.length), 1)[0]!;
+    return Array.from({ length: Math.min(count, ids.length) }, pick);
+  }
+
+  private become(heard: Heard | null): void {
+    for (const cancel of this.timers.splice(0)) cancel();
+    this.latest = heard;
+    this.onChange();
+  }
+
+  private update(change: Partial<Heard>): void {
+    this.latest = { ...this.latest!, ...change };
+    this.onChange();
+  }
+}
+
+export const epidemic: ProtocolDefinition<Message, Epidemic> = {
+  name: 'epidemic',
+  version: 1,
+  schema,
+  lane: 'stream',
+  create: (host) => new Epidemic(host),
+};
