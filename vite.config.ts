@@ -29,6 +29,7 @@ const BOARD_VIEW = 'client/board/own/OwnBoard.svelte';
 const CLASS_BOARD = 'client/board/ClassBoard.svelte';
 const TELEMETRY = 'client/session/student/telemetry.ts';
 const TEACHER_CHANGES = 'client/student/TeacherChanges.svelte';
+const OWN_LINKS = 'client/student/links/OwnLinks.svelte';
 const ELECTIONS = 'src/services/consensus.ts';
 const SEALS = 'src/room/seals.ts';
 const ELECTED = 'client/student/elected.ts';
@@ -116,7 +117,7 @@ export function shareOf(id: string, modules: Pick<Rolldown.PluginContext, 'getMo
   if (isNeededBy(BOARD, id, modules)) return 'board';
   if (isNeededBy(OWN_PLAYER, id, modules)) return 'sandbox';
   if (id.replaceAll('\\', '/').endsWith(SOURCES)) return 'sources';
-  return [BOARD_VIEW, CLASS_BOARD, HELP].some((root) => isNeededBy(root, id, modules)) ? null : 'sight';
+  return [BOARD_VIEW, CLASS_BOARD, HELP, OWN_LINKS].some((root) => isNeededBy(root, id, modules)) ? null : 'sight';
 }
 
 /** Directly or indirectly. */
@@ -182,7 +183,7 @@ function sharedHead(): Plugin {
 
 const FOLLOWS = {
   document: 'student.html',
-  modules: [TELEMETRY, HELP, CONSOLE_HELP, TEACHER_CHANGES, ELECTIONS, SEALS, ELECTED, LESSON, OWN_LESSON],
+  modules: [OWN_LINKS, TELEMETRY, HELP, CONSOLE_HELP, TEACHER_CHANGES, ELECTIONS, SEALS, ELECTED, LESSON, OWN_LESSON],
 };
 
 /**

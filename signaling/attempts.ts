@@ -4,7 +4,7 @@ import type { Signal } from '#src/wire/signaling-messages.ts';
 /**
  * Drops signals of older connection attempts. An offer starts an attempt between two tabs, and its answer and
  * candidates must have the same nonce. Without a known attempt, all signals pass, because tabs also signal through each
- * other. A knock and 'never mind' change nothing: otherwise one that crosses an offer would invalidate the answer.
+ * other. A knock, 'never mind' and 'cut' change nothing: otherwise one that crosses an offer would invalidate the answer.
  *
  * The lower id has the record, so n members have at most n²/2 nonces.
  */
@@ -18,7 +18,7 @@ export class Attempts {
   }
 
   isCurrent(from: NodeId, to: NodeId, nonce: string, type: Signal['type']): boolean {
-    if (type === 'knock' || type === 'never-mind') return true;
+    if (type === 'knock' || type === 'never-mind' || type === 'cut') return true;
     const [lower, higher] = from < to ? [from, to] : [to, from];
     const nonces = this.#nonces.get(lower);
     if (type !== 'offer') return (nonces?.get(higher) ?? nonce) === nonce;

@@ -12,12 +12,14 @@ import {
   removeSchema,
   settingsSchema,
   type Signal,
+  unplugSchema,
 } from '#src/wire/signaling-messages.ts';
 import { type AnyReply, type ServerContext, refuse } from './server-context.ts';
 import { COSTS, RULES_UNIT, SIGNAL_UNIT } from './limits.ts';
 import { enter, leave, present } from './join.ts';
 import type { TabSocket } from './tabs.ts';
 import { act, end, network, remove, settings } from './teaching.ts';
+import { unplug } from './unplug.ts';
 
 /**
  * Checks and handles the arguments of one event, or returns what is wrong with them. A reply must be the last argument.
@@ -46,6 +48,7 @@ const checkedChangeSchema = v.pipe(
 const readers = new Map<unknown, Reader>([
   ['enter', withPayload(enterSchema, enter)],
   ['present', withPayload(presentSchema, present)],
+  ['unplug', withPayload(unplugSchema, unplug)],
   ['settings', withPayload(settingsSchema, settings)],
   ['remove', withPayload(removeSchema, remove)],
   ['network', withPayload(checkedChangeSchema, network, wrongWithOrder)],

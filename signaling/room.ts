@@ -1,10 +1,11 @@
-import { applyChange, type Changed } from '#src/room/change.ts';
+import { applyChange, type Changed, withPulls } from '#src/room/change.ts';
 import { type NetworkChange, type NetworkDocument, UNTOUCHED } from '#src/room/document.ts';
 import { freeName, problemWithName } from '#src/room/names.ts';
+import { objectionToPull, type Pull, PULL_MS, PULLS_REMEMBERED_MS } from '#src/room/pulls.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
-import type { RefusalCode } from '#src/wire/refusals.ts';
+import { type RefusalCode, REFUSALS } from '#src/wire/refusals.ts';
 import { MAX_CAPACITY, MAX_ONLOOKERS, MAX_TEACHERS } from '#src/wire/signaling-limits.ts';
-import type { Enter, Member, Present, RoomInfo, Settings } from '#src/wire/signaling-messages.ts';
+import type { Enter, Member, Present, Refusal, RoomInfo, Settings } from '#src/wire/signaling-messages.ts';
 import type { Limits } from './limits.ts';
 import type { Post, RoomRecord, Seat, Session, StoredRoom } from './stored-room.ts';
 
@@ -174,7 +175,8 @@ export class Room {
   }
 
   #remember(person: RoomRecord['known'][number], now: Milliseconds): void {
-    const known = [...this.#record.known.filter(({ id }) => id !== person.id), person];
+    const joinedAt = this.#record.known.find(({ id }) => id === person.id)?.joinedAt ?? now;
+    const known = [...this.#record.known.filter(({ id }) => id !== person.id), { ...person, joinedAt }];
     const oldest = known.findIndex(({ seatedAs }) => seatedAs === null);
     if (known.length > this.#limits.acquaintances && oldest >= 0) known.splice(oldest, 1);
     this.#keep({ known, lastUsedAt: now });
@@ -241,13 +243,53 @@ export class Room {
 
   end(): void {
     this.#seats.clear();
-    this.#keep({ ended: true, known: [], removed: [], network: UNTOUCHED });
+    this.#keep({ ended: true, known: [], removed: [], recentPulls: [], network: UNTOUCHED });
   }
 
   applyNetworkChange(change: NetworkChange, now: Milliseconds): Changed {
     const changed = applyChange(this.network, change, this.nodes(), now);
     if (changed.ok && changed.document !== this.network) this.#keep({ network: changed.document });
     return changed;
+  }
+
+  /** @returns why it was refused, or null */
+  pullPlug(by: NodeId, id: NodeId, now: Milliseconds): Refusal | null {
+    const [puller, victim] = [this.#seats.get(by)?.member, this.#seats.get(id)?.member];
+    if (puller?.role !== 'node') return { code: 'not-allowed', message: 'Only a node can pull a classmate’s plug.' };
+    if (victim?.role !== 'node' || !victim.present) return { code: 'unknown-node', message: REFUSALS['unknown-node'] };
+    const { network, known, recentPulls } = this.#record;
+    const recent = recentPulls.filter(({ at }) => now - at < PULLS_REMEMBERED_MS);
+    const refusal = objectionToPull(
+      {
+        puller: { id: by, joinedAt: known.find((person) => person.id === by)?.joinedAt ?? 0 },
+        victim,
+        choices: network.choices,
+        classSize: this.count('node'),
+        current: network.pulls,
+        recent,
+      },
+      now,
+    );
+    if (refusal) return refusal;
+    const pull = { id, by, byName: puller.name, at: now };
+    this.#keep({
+      network: withPulls(network, [...network.pulls, pull], `lets ${puller.name} unplug ${victim.name}`, now),
+      recentPulls: [...recent, pull],
+    });
+    return null;
+  }
+
+  /** `endPulls` puts these plugs back in. */
+  duePulls(now: Milliseconds): Pull[] {
+    return this.network.pulls.filter(({ at }) => now - at >= PULL_MS);
+  }
+
+  endPulls(now: Milliseconds): void {
+    for (const due of this.duePulls(now)) {
+      const name = this.#seats.get(due.id)?.member?.name ?? 'a node';
+      const rest = this.network.pulls.filter((pull) => pull !== due);
+      this.#keep({ network: withPulls(this.network, rest, `lets ${name}’s plug go back in`, now) });
+    }
   }
 
   #seat(seat: Seat): void {

@@ -9,7 +9,7 @@ export function welcome(context: ServerContext, socket: TabSocket): void {
   context.waiting.set(socket, now);
 }
 
-/** Disconnects sockets that don't join or read, and frees the seats of absent tabs. */
+/** Disconnects sockets that don't join or read, frees the seats of absent tabs, and puts pulled plugs back. */
 export function sweep(context: ServerContext): void {
   const now = context.clock();
   for (const [socket, since] of context.waiting) {
@@ -25,6 +25,7 @@ export function sweep(context: ServerContext): void {
   }
   for (const replica of context.rooms.all()) {
     if (replica.room.expired(now).length > 0) replica.change((room) => room.expire(now));
+    if (replica.room.duePulls(now).length > 0) replica.change((room) => room.endPulls(now));
     for (const seat of replica.room.seats()) void loseIfDead(context, replica, seat);
   }
   context.rooms.forgetIdle(now);

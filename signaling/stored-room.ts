@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { networkDocumentSchema, UNTOUCHED } from '#src/room/document.ts';
+import { pullSchema } from '#src/room/pulls.ts';
 import type { Milliseconds, RoomCode } from '#src/vocabulary.ts';
 import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
 import { memberSchema, nameSchema, nodeIdSchema, roomCodeSchema } from '#src/wire/signaling-messages.ts';
@@ -33,8 +34,12 @@ export const roomRecordSchema = v.object({
       seatedAs: v.nullable(postSchema),
       /** It lost its seat because nobody was linked to it. */
       hasYielded: v.optional(v.boolean()),
+      /** When it was first let in. Old records lack it. */
+      joinedAt: v.optional(v.number()),
     }),
   ),
+  /** The plugs that students have pulled lately, the oldest first. Their limits outlast a reload and a restart. */
+  recentPulls: v.optional(v.array(pullSchema), []),
   createdAt: v.number(),
   lastUsedAt: v.number(),
 });
@@ -68,7 +73,7 @@ export type StoredRoom = v.InferOutput<typeof storedRoomSchema>;
 export function newRoom(code: RoomCode, key: string, house: boolean, now: Milliseconds): StoredRoom {
   const record = {
     ...{ code, key, house, name: DEFAULT_ROOM_NAME, locked: false, godView: false, ended: false },
-    ...{ network: UNTOUCHED, capacity: MAX_CAPACITY, removed: [], known: [] },
+    ...{ network: UNTOUCHED, capacity: MAX_CAPACITY, removed: [], known: [], recentPulls: [] },
     ...{ createdAt: now, lastUsedAt: now },
   };
   return { record, seats: [], gone: [] };

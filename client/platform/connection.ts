@@ -42,8 +42,8 @@ export type CloseReason =
   /** WebRTC itself failed: bad signals, or no support. */
   | 'failed';
 
-/** Signals that make a connection. The others only request or cancel one. */
-export type AttemptSignal = Exclude<Signal, { type: 'knock' | 'never-mind' }>;
+/** Signals that make a connection. The others only request, cancel or refuse one. */
+export type AttemptSignal = Exclude<Signal, { type: 'knock' | 'never-mind' | 'cut' }>;
 
 export interface ConnectionListener {
   /** Send this to the other side, in order. */

@@ -135,6 +135,16 @@ export class Link {
     if (route) this.#mesh.post(route, this.id, this.#makeNonce(), { type: 'never-mind' });
   }
 
+  /** Replies to a call that this end's student has cut the link. A flood of calls gets few replies. */
+  refuse(route: Route): void {
+    if (this.#mayAsk()) this.#mesh.post(route, this.id, this.#makeNonce(), { type: 'cut' });
+  }
+
+  /** Knocks at once, because the other end believes that the link is still cut, and won't call by itself. */
+  mended(): void {
+    if (!this.calls && this.phase === 'waiting' && this.rung === 'waiting') this.#knock();
+  }
+
   /** The page is closing, so this can't wait. */
   abandon(): void {
     this.#talk?.manage({ type: 'bye', reason: 'leaving' });

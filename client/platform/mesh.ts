@@ -24,6 +24,9 @@ const MAX_MEMBERS = MAX_CAPACITY + MAX_OBSERVERS;
 /** Enough for a room that was refilled a few times. */
 export const MAX_NAMES_KEPT = 256;
 
+/** Who has cut a link: the teacher, this tab's student, or the one at the other end. */
+export type CutBy = 'teacher' | 'self' | 'peer';
+
 export interface SignalPost {
   readonly connected: boolean;
   signal(relay: Relay): void;
@@ -55,8 +58,8 @@ export interface MeshOptions {
 }
 
 /**
- * All links of one tab, and the transport of its node. Observers are always linked to nodes. Two nodes are if no rule
- * cuts the link, both are plugged in and running, and either end wants it. LINKS-1 to 18 are in README.md.
+ * All links of one tab, and the transport of its node. Observers are always linked to nodes. Two nodes are if nobody
+ * has cut the link, both are plugged in and running, and either end wants it. LINKS-1 to 22 are in README.md.
  */
 export class Mesh implements Transport, Links, LinkOwner {
   readonly room: RoomCode;
@@ -84,6 +87,10 @@ export class Mesh implements Transport, Links, LinkOwner {
   #links = new Map<NodeId, Link>();
   #rules = new LinkRules();
   #wanted = new WantedLinks();
+  /** The links that this tab's student has cut. They stay cut while the other end reloads. */
+  #cutHere = new Set<NodeId>();
+  /** Those that the other end has cut, as far as it has said. Forgetting one only costs a call, which it refuses. */
+  #cutThere = new Set<NodeId>();
   /** Members that the server no longer lists, but that are still linked. */
   #unlisted = new Set<NodeId>();
   /** Nobody can bring these back. They come from the server, which limits them. */
@@ -133,6 +140,7 @@ export class Mesh implements Transport, Links, LinkOwner {
     this.#links.get(id)?.unwant(null, 'closed-there');
     this.#links.delete(id);
     this.#members.delete(id);
+    this.#cutThere.delete(id);
     this.changed();
   }
 
@@ -158,9 +166,19 @@ export class Mesh implements Transport, Links, LinkOwner {
       if (this.#linkTo(from).isNews(nonce)) this.#takeWant(from, false);
       return;
     }
-    // A tab that calls is plugged in, even if that news hasn't arrived yet.
+    if (signal.type === 'cut') {
+      if (this.#linkTo(from).isNews(nonce)) this.#takeCut(member);
+      return;
+    }
     const calls = signal.type === 'offer' || signal.type === 'knock';
+    if (this.#cutHere.has(from)) {
+      this.counters.cutSignals++;
+      if (calls) this.#linkTo(from).refuse(route);
+      return;
+    }
+    // A tab that calls is plugged in and has mended the link, even if that news hasn't arrived yet.
     if (calls) {
+      this.#cutThere.delete(from);
       this.#wanted.heard(from, true);
       this.takeMember({ ...member, plugged: true });
     }
@@ -175,8 +193,33 @@ export class Mesh implements Transport, Links, LinkOwner {
     for (const member of this.#members.values()) this.#review(member);
   }
 
+  get ownCuts(): ReadonlySet<NodeId> {
+    return this.#cutHere;
+  }
+
+  /** For this tab's student. It needs no server. */
+  setCut(id: NodeId, isCut: boolean): void {
+    if (isCut) this.#cutHere.add(id);
+    else this.#cutHere.delete(id);
+    // If both ends had cut it, this one has refused the call by which the other mended it.
+    this.#cutThere.delete(id);
+    if (this.#cutHere.size > MAX_MEMBERS)
+      for (const other of this.#cutHere) if (!this.#members.has(other)) this.#cutHere.delete(other);
+    // Only a call tells the other end that the link is mended, so it's made even if this node doesn't need it.
+    this.#takeWant(id, !isCut);
+    this.#links.get(id)?.mended();
+  }
+
+  mendAll(): void {
+    this.#cutThere.clear();
+    for (const id of this.#cutHere) this.setCut(id, false);
+    for (const member of this.#members.values()) this.#review(member);
+  }
+
   /** Neighbours hear about it even without a server. */
   setSelf(self: Member): void {
+    // Nobody calls an unplugged node, so it may have missed that a link was mended.
+    if (self.plugged && !this.#self.plugged) this.#cutThere.clear();
     this.#self = self;
     for (const member of this.#members.values()) this.#review(member);
     this.#tell({ type: 'roster', members: [self] }, 'node');
@@ -272,8 +315,20 @@ export class Mesh implements Transport, Links, LinkOwner {
     return this.#isNode(id) && this.#rules.cutsWay(this.self, id);
   }
 
+  /** Who keeps this node from sending to that one. Null if nobody does. */
+  cutBy(id: NodeId): CutBy | null {
+    if (this.#cutHere.has(id)) return 'self';
+    if (this.cutsWayTo(id)) return 'teacher';
+    return this.#cutThere.has(id) ? 'peer' : null;
+  }
+
+  /** Whether the teacher or the student at either end has closed the link. */
+  isCutByAnybody(id: NodeId): boolean {
+    return this.isCut(id) || this.#cutHere.has(id) || this.#cutThere.has(id);
+  }
+
   #may({ id, plugged }: Member): boolean {
-    return this.#isNode(id) && !this.isCut(id) && this.#nodeLives && this.#self.plugged && plugged;
+    return this.#isNode(id) && !this.isCutByAnybody(id) && this.#nodeLives && this.#self.plugged && plugged;
   }
 
   #should(member: Member): boolean {
@@ -379,6 +434,7 @@ export class Mesh implements Transport, Links, LinkOwner {
         // Ignore what an earlier incarnation says.
         if (!member || member.incarnation > link.incarnation) return;
         if (message.reason === 'unwanted') this.#takeWant(link.id, false);
+        else if (message.reason === 'cut') this.#takeCut(member);
         else if (message.reason === 'unplugged') this.takeMember({ ...member, plugged: false });
         else if (!this.#mustKeepInSight(member)) this.takeGone(link.id);
         return;
@@ -477,6 +533,7 @@ export class Mesh implements Transport, Links, LinkOwner {
     if (known && known.incarnation > member.incarnation) return false;
     this.#members.set(member.id, member);
     if (member.present) this.#unlisted.delete(member.id);
+    if (known && known.incarnation < member.incarnation) this.#cutThere.delete(member.id);
     const link = this.#linkTo(member.id);
     const joinedIn = link.open ? link.incarnation : known?.incarnation;
     if (joinedIn !== undefined && joinedIn < member.incarnation) link.renew();
@@ -487,6 +544,13 @@ export class Mesh implements Transport, Links, LinkOwner {
     let link = this.#links.get(id);
     if (!link) this.#links.set(id, (link = new Link(id, this)));
     return link;
+  }
+
+  /** Links to observers can't be cut. */
+  #takeCut(member: Member): void {
+    if (!this.#isNode(member.id)) return;
+    this.#cutThere.add(member.id);
+    this.#review(member);
   }
 
   #takeWant(id: NodeId, wanted: boolean): void {
@@ -503,8 +567,9 @@ export class Mesh implements Transport, Links, LinkOwner {
     } else {
       const may = this.#may(member);
       if (may) link.neverMind();
-      const bye = this.#self.plugged ? (may ? 'unwanted' : null) : 'unplugged';
-      link.unwant(bye, this.isCut(member.id) ? 'cut' : may ? 'unwanted' : 'unplugged');
+      const why = this.#cutHere.has(member.id) ? 'cut' : may ? 'unwanted' : null;
+      const bye = this.#self.plugged ? why : 'unplugged';
+      link.unwant(bye, this.isCutByAnybody(member.id) ? 'cut' : may ? 'unwanted' : 'unplugged');
       this.#wanted.closed(member.id);
     }
     this.changed();

@@ -126,6 +126,10 @@ export class SignalingClient implements SignalPost {
     return this.#ask((reply) => this.#timed().emit('present', present, reply));
   }
 
+  unplug(id: NodeId): Promise<Answer<object>> {
+    return this.#ask((reply) => this.#timed().emit('unplug', { id }, reply));
+  }
+
   settings(settings: Settings): Promise<Answer<{ room: RoomInfo }>> {
     return this.#ask((reply) => this.#timed().emit('settings', settings, reply));
   }

@@ -2,14 +2,15 @@
   import { CHAPTERS, LABS } from '#src/labs/contents.ts';
   import type { Watch } from '#src/room/choices.ts';
   import type { ClassSnapshot } from '../session/class-view.svelte.ts';
-  import type { LessonActions, TeacherSnapshot } from '../session/snapshots.ts';
+  import type { TeacherActions, TeacherSnapshot } from '../session/snapshots.ts';
   import Button from '../ui/Button.svelte';
   import LessonDownloads from './LessonDownloads.svelte';
+  import UnplugSwitch from './UnplugSwitch.svelte';
 
   interface Props {
     snapshot: TeacherSnapshot;
     seen: ClassSnapshot;
-    actions: LessonActions;
+    actions: TeacherActions;
     offline: boolean;
     onwatch: (name: Watch) => void;
   }
@@ -30,7 +31,7 @@
 
   async function open(name: string): Promise<void> {
     opening = name;
-    problem = await actions.open(name);
+    problem = await actions.lesson.open(name);
     opening = null;
   }
 </script>
@@ -56,6 +57,7 @@
       <Button disabled={disabled || snapshot.nodes.length === 0} onclick={() => onwatch(name)}>{label}</Button>
     {/each}
   </p>
+  <UnplugSwitch {snapshot} {actions} />
 </section>
 {#if snapshot.rounds.length > 0}<LessonDownloads {snapshot} {seen} />{/if}
 <nav aria-label="Labs">

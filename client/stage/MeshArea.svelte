@@ -6,6 +6,7 @@
   import type { FlightSource, MotionCount } from '../views/mesh/flight-source.ts';
   import MeshView from '../views/mesh/MeshView.svelte';
   import type { NetworkTools } from './network-tools.svelte.ts';
+  import PulledPlugs from './PulledPlugs.svelte';
   import type { StageState } from './stage-state.svelte.ts';
 
   /** The picture of the class, with the teacher's tools at work in it. It fills its parent, which must be positioned. */
@@ -33,6 +34,8 @@
   );
   let count = $state.raw<MotionCount | null>(null);
   let bottom = $state(0);
+  /** The room for saying who has pulled a plug. It's never given back, or the class would move with every pull. */
+  let pullsPx = $state(0);
   /** On a phone, there's no room for the legend next to the picture. */
   const narrow = $derived((innerWidth.current ?? Infinity) < 600);
 
@@ -56,7 +59,7 @@
   {label}
   {mesh}
   {motion}
-  insets={{ top, bottom }}
+  insets={{ top: top + pullsPx, bottom }}
   {selectedNodes}
   {selectedLinks}
   {framed}
@@ -70,6 +73,9 @@
   stroke={tools?.stroke ?? []}
   onstroke={(...drawn) => tools?.draw(...drawn)}
 />
+<div class="pulled" style:top="{top}px" bind:offsetHeight={null, (px: number) => (pullsPx = Math.max(pullsPx, px))}>
+  <PulledPlugs nodes={mesh.nodes} />
+</div>
 {#if legend}
   <div class="legend" bind:offsetHeight={bottom}>
     {#if narrow}
@@ -84,6 +90,13 @@
 {/if}
 
 <style>
+  .pulled {
+    position: absolute;
+    inset-inline: var(--side, 0);
+    z-index: 1;
+    pointer-events: none;
+  }
+
   .legend {
     position: absolute;
     inset: auto 0 0;

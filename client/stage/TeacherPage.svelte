@@ -91,7 +91,7 @@
     { key: 'S', does: 'slow them down' },
     { key: 'F', does: 'pause a node for 4 seconds' },
     { key: 'R', does: 'presets' },
-    { key: 'H', does: 'heal all links' },
+    { key: 'H', does: 'heal all links, and undo what students broke' },
     { key: 'Ctrl+Z', does: 'undo your last change' },
     { key: '← ↑ ↓ →', does: 'from node to node, from cell to cell' },
     { key: 'Shift+Enter', does: 'select one more node; Shift and a click do the same' },
@@ -219,7 +219,7 @@
                 {#if lesson.phase === 'result'}<SaveLesson {snapshot} {seen} look="plain" />{/if}
               </LabPanel>
             {:else}
-              <LabList {snapshot} {seen} actions={actions.lesson} {offline} onwatch={(name) => void desk.watch(name)} />
+              <LabList {snapshot} {seen} {actions} {offline} onwatch={(name) => void desk.watch(name)} />
             {/if}
           {/if}
         </aside>

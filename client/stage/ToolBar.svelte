@@ -39,8 +39,11 @@
     <Button look="plain" title="Undo (Ctrl+Z)" disabled={!canUndo || offline} onclick={() => void networkTools.undo()}
       >Undo</Button
     >
-    <Button look="plain" title="Heal all links (H)" disabled={offline} onclick={() => void networkTools.heal()}
-      >Heal all</Button
+    <Button
+      look="plain"
+      title="Heal all links, and undo what students broke (H)"
+      disabled={offline}
+      onclick={() => void networkTools.heal()}>Heal all</Button
     >
   </div>
 </div>

@@ -20,7 +20,7 @@
   let problem = $state<string | null>(null);
   /** Usually false, so the list of the teacher's changes only loads when it's needed. */
   const isTouched = $derived(
-    Object.values(snapshot.orders).some(Boolean) || snapshot.peers.some(({ link }) => link === 'cut'),
+    Object.values(snapshot.orders).some(Boolean) || snapshot.peers.some(({ cutBy }) => cutBy === 'teacher'),
   );
 </script>
 
@@ -53,7 +53,12 @@
       {/if}
     </div>
   {:else}
-    <Plug plugged={desk.plugged} held={snapshot.orders.unplugged} onclick={() => desk.togglePlug()} />
+    <Plug
+      plugged={desk.plugged}
+      held={snapshot.orders.unplugged}
+      by={snapshot.orders.unpluggedBy}
+      onclick={() => desk.togglePlug()}
+    />
   {/if}
   {#if isTouched}
     {#await import('./TeacherChanges.svelte') then { default: TeacherChanges }}<TeacherChanges {snapshot} />{/await}

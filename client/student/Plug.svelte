@@ -1,18 +1,19 @@
 <script lang="ts">
   interface Props {
     plugged: boolean;
-    /** The teacher has pulled it, and holds it. */
+    /** Somebody else has pulled it, and holds it. */
     held: boolean;
+    /** The name of that classmate. Null if it's the teacher. */
+    by: string | null;
     onclick: () => void;
   }
-  const { plugged, held, onclick }: Props = $props();
-  const words = $derived(
-    held
-      ? { is: 'Pulled by the teacher', then: 'It stays out until your teacher lets go' }
-      : plugged
-        ? { is: 'Plugged in', then: 'Pull it and see who notices' }
-        : { is: 'Unplugged', then: 'Plug it in and see who comes back' },
-  );
+  const { plugged, held, by, onclick }: Props = $props();
+  const words = $derived.by(() => {
+    if (by !== null) return { is: `Pulled by ${by}`, then: 'It goes back in by itself' };
+    if (held) return { is: 'Pulled by the teacher', then: 'It stays out until your teacher lets go' };
+    if (plugged) return { is: 'Plugged in', then: 'Pull it and see who notices' };
+    return { is: 'Unplugged', then: 'Plug it in and see who comes back' };
+  });
 </script>
 
 <button type="button" role="switch" aria-checked={plugged} aria-label="Plugged in" aria-disabled={held} {onclick}>

@@ -4,10 +4,7 @@
   import WriteLink from '../lesson/WriteLink.svelte';
   import type { StudentActions, StudentSnapshot } from '../session/snapshots.ts';
   import Clocks from '../views/Clocks.svelte';
-  import Legend from '../views/mesh/Legend.svelte';
   import NodeDisc from '../views/marks/NodeDisc.svelte';
-  import MeshPicture from '../views/mesh/MeshPicture.svelte';
-  import { drawnByStudent, type DrawnNode } from '../views/mesh/drawn.ts';
   import OtherClocks from '../views/OtherClocks.svelte';
   import PageHeader from '../views/PageHeader.svelte';
   import Button from '../ui/Button.svelte';
@@ -35,7 +32,6 @@
   const code = $derived(snapshot.room?.code ?? '');
   /** Derived, so that the browser only gets it when it changes, not with each drawing. */
   const title = $derived(`${snapshot.self.name} · ${code} · Netsplit`);
-  const mesh = $derived(drawnByStudent(snapshot));
   const above = $derived(desk.above && snapshot.room?.godView === true);
   const crashed = $derived(snapshot.self.state === 'crashed');
   const elects = $derived(snapshot.election !== null);
@@ -63,14 +59,12 @@
     snapshot.self.state === 'isolated' && snapshot.peers.some(({ link }) => link !== 'cut'),
   );
   const parts = $derived(together === null ? PARTS : [...PARTS, { part: 'lab', label: together } as const]);
-  const linksMissing = $derived(mesh.links.some(({ ends }) => ends.a !== 'open'));
+  const linksMissing = $derived(
+    snapshot.peers.some(({ link }) => link !== 'open' && (link !== 'closed' || !snapshot.partial)),
+  );
 </script>
 
 <svelte:head><title>{title}</title></svelte:head>
-
-{#snippet upon(node: DrawnNode, radius: number)}
-  {#if elected}<elected.Upon {snapshot} {node} {radius} />{/if}
-{/snippet}
 
 {#snippet role(radius: number)}
   {#if elected}<elected.Upon {snapshot} node={snapshot.self} {radius} />{/if}
@@ -149,8 +143,7 @@
           <Alone {code} />
         </div>
       {:else}
-        <MeshPicture label="Me and my links" nodes={mesh.nodes} links={mesh.links} centreId={snapshot.self.id} {upon} />
-        <Legend nodes={mesh.nodes} links={mesh.links} />
+        <Fetched what="my links" from={() => import('./links/OwnLinks.svelte')} props={{ snapshot, actions }} />
       {/if}
     </section>
     <div class="say part"><Say {snapshot} {desk} /></div>

@@ -15,7 +15,7 @@ export function aboutMe(snapshot: StudentSnapshot): AboutMe {
     case 'unplugged':
       return {
         plain: orders.unplugged
-          ? 'My plug is pulled by the teacher. Nobody hears me.'
+          ? `My plug is pulled by ${orders.unpluggedBy ?? 'the teacher'}. Nobody hears me.`
           : 'I am unplugged. Nobody hears me.',
         alarm: null,
       };
@@ -83,7 +83,7 @@ const MOST_NAMES = 2;
 /** The node's state and plug are shown elsewhere. */
 export function teacherChanges({ orders, peers, self }: StudentSnapshot): readonly string[] {
   const told: string[] = [];
-  const cut = peers.filter((peer) => peer.link === 'cut').map(({ name }) => name);
+  const cut = peers.filter((peer) => peer.cutBy === 'teacher').map(({ name }) => name);
   const { clockAheadMs, driftPpm, slowMs, sendOmission, receiveOmission } = orders;
   if (cut.length > MOST_NAMES) told.push(`Your teacher has cut ${cut.length} of my links.`);
   else if (cut.length > 0)

@@ -65,7 +65,7 @@ export function shortNameList(names: readonly string[], most = 3): string {
 
 /** @param partial the node learns about most others from a few neighbours */
 export function describePeer(peer: PeerView, partial: boolean): string {
-  if (!peer.plugged) return 'has pulled its plug';
+  if (!peer.plugged) return 'is unplugged';
   if (peer.state === 'left') return 'has left';
   if (peer.link === 'cut') return `the link is cut${verdictSuffix(peer, ': ')}`;
   if (peer.link === 'connecting' && peer.verdict !== 'dead') return 'connecting';

@@ -4,6 +4,7 @@ import { canonicalRules, type LinkRule, MAX_RULES, partition, sayingSomething } 
 import { MAX_DOCUMENT_CHARACTERS, type NetworkChange, type NetworkDocument } from './document.ts';
 import type { NodeCondition } from '../network/node-condition.ts';
 import { chosen, type RoomChoices } from './choices.ts';
+import { mayPull, type Pull } from './pulls.ts';
 import { titleOfChange } from './titles.ts';
 
 /** The same object if nothing changed. */
@@ -49,15 +50,24 @@ export function applyChange(
   const written = JSON.stringify([laid.rules, laid.conditions, laid.choices]);
   if (written.length > MAX_DOCUMENT_CHARACTERS)
     return no('too-many-rules', 'These rules have more fields than a room can hold. Nothing was changed.');
-  if (written === JSON.stringify([before.rules, before.conditions, before.choices]))
-    return { ok: true, document: before };
+  const isSame = written === JSON.stringify([before.rules, before.conditions, before.choices]);
+  // Only tabs know which links their students have cut, so healing always makes a new version.
+  const isHealing = change.do === 'heal';
+  if (isSame && !isHealing) return { ok: true, document: before };
 
   const title = titleOfChange(change, before, (id) => nodes.get(id) ?? id);
   const isOfLesson = change.do === 'choose' && Object.keys(change.choices).join() === 'lesson';
   const since = change.do === 'choose' ? (change.since ?? 0) : 0;
   const version = Math.max(before.version, since) + 1;
-  const editedIn = isOfLesson ? before.editedIn : version;
-  return { ok: true, document: { version, ...laid, editedIn, title, at } };
+  const editedIn = isOfLesson || isSame ? before.editedIn : version;
+  const pulls = isHealing || !mayPull(laid.choices) ? [] : before.pulls;
+  const heals = before.heals + (isHealing ? 1 : 0);
+  return { ok: true, document: { version, ...laid, pulls, heals, editedIn, title, at } };
+}
+
+/** The next version, with other plugs out. It isn't the teacher's change, so they can still undo their last one. */
+export function withPulls(before: NetworkDocument, pulls: Pull[], title: string, at: Milliseconds): NetworkDocument {
+  return { ...before, version: before.version + 1, pulls, title, at };
 }
 
 function no(code: Extract<Changed, { ok: false }>['code'], message: string): Changed {

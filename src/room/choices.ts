@@ -74,6 +74,8 @@ const choices = {
   ),
   /** What phones show while no lab is open. */
   watching: v.optional(v.nullable(v.picklist(WATCHES, `watching must be null, or one of ${WATCHES.join(', ')}`)), null),
+  /** Within the limits of `pulls.ts`. */
+  studentsMayUnplug: v.optional(v.boolean('studentsMayUnplug must be true or false'), false),
   /** How often the board was wiped. It only rises, because no node can get a wiped board back. */
   boardEdition: v.optional(whole('boardEdition', 0, MAX_EDITION), 0),
   /** How many neighbours a node tells a rumour, and how long it waits before it does. */
@@ -109,6 +111,7 @@ export const DEFAULT_CHOICES: RoomChoices = {
   electionSlowness: 1,
   raft: null,
   watching: null,
+  studentsMayUnplug: false,
   boardEdition: 0,
   fanout: 2,
   roundMs: 1_500,

@@ -50,6 +50,8 @@ export interface TabToServer {
   /** Best effort. Refusals come back as `refused`. */
   signal(relay: Relay): void;
   present(present: Present, reply: Reply<object>): void;
+  /** Pulls a classmate's plug, if the teacher allows it (`pulls.ts`). */
+  unplug(unplug: { id: NodeId }, reply: Reply<object>): void;
   leave(): void;
   /** Only for teachers, like everything below. */
   settings(settings: Settings, reply: Reply<{ room: RoomInfo }>): void;

@@ -5,6 +5,7 @@ import { versionedChoiceSchema } from './versioned-choice.ts';
 import { linkRuleSchema, MAX_RULES, rulesDocumentSchema } from '../network/link-rule.ts';
 import { nodeConditionSchema } from '../network/node-condition.ts';
 import { DEFAULT_CHOICES, roomChoicesSchema, someChoicesSchema } from './choices.ts';
+import { MAX_PULLED_AT_ONCE, pullSchema } from './pulls.ts';
 
 /** Enough to name a few nodes. Longer lists are counted. */
 export const MAX_TITLE_LENGTH = 200;
@@ -23,6 +24,10 @@ export const networkDocumentSchema = v.object({
   conditions: v.pipe(v.array(nodeConditionSchema), v.maxLength(MAX_CAPACITY)),
   /** Older documents have other choices: missing ones get their defaults, unknown ones are ignored. */
   choices: v.optional(v.object(roomChoicesSchema.entries), DEFAULT_CHOICES),
+  /** The plugs that students have pulled on classmates, the oldest first. */
+  pulls: v.optional(v.pipe(v.array(pullSchema), v.maxLength(MAX_PULLED_AT_ONCE)), []),
+  /** How often the teacher has healed the network. When it rises, each tab undoes what its own student has broken. */
+  heals: v.optional(rulesDocumentSchema.entries.version, 0),
   /** The version of the teacher's last change. Steps of a lab mustn't keep the teacher from undoing something. */
   editedIn: v.optional(rulesDocumentSchema.entries.version, 0),
   title: v.pipe(v.string(), v.maxLength(MAX_TITLE_LENGTH)),
@@ -36,6 +41,8 @@ export const UNTOUCHED: NetworkDocument = {
   rules: [],
   conditions: [],
   choices: DEFAULT_CHOICES,
+  pulls: [],
+  heals: 0,
   editedIn: 0,
   title: '',
   at: 0,
@@ -61,7 +68,7 @@ export const networkChangeSchema = v.variant('do', [
     ),
     style: v.picklist(['cut', 'blackhole'], "style must be 'cut' or 'blackhole'"),
   }),
-  /** Conditions of nodes stay. */
+  /** Also undoes all that students have broken. The teacher's conditions of nodes stay. */
   v.object({ do: v.literal('heal') }),
   /** Replaces the fields that are named. 0 and false clear them. */
   v.object({ do: v.literal('node'), condition: nodeConditionSchema }),

@@ -32,7 +32,8 @@ export function titleOfChange(change: NetworkChange, before: NetworkDocument, na
     case 'refound':
       return clip(`gives up the lost Raft group: ${nameOf(change.by.id)} founds a new one`);
     case 'restore':
-      return titleOfRestore(before.title);
+      // After a student's pull or a step of a lab, the title is no longer that of the change that is undone.
+      return before.editedIn === before.version ? titleOfRestore(before.title) : 'takes back an earlier change';
   }
 }
 
@@ -144,6 +145,8 @@ const CHOSEN: {
 } = {
   lesson: ({ lesson }) => (lesson?.lab ? LESSON_AT[lesson.phase] : 'closes the lab'),
   watching: ({ watching }) => (watching ? `puts ‘${WATCH_TITLES[watching]}’ on the phones` : 'clears the phones'),
+  studentsMayUnplug: ({ studentsMayUnplug }) =>
+    studentsMayUnplug ? 'lets students unplug each other' : 'stops students unplugging each other',
   boardEdition: () => 'begins a new board',
   fanout: ({ fanout }) => `lets each node tell a rumour to ${fanout}`,
   roundMs: ({ roundMs }) => `lets a rumour take ${span(roundMs)} for a hop`,

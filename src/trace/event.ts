@@ -65,7 +65,10 @@ export type Happening =
     }
   | { readonly type: 'up'; readonly peer: NodeId }
   | { readonly type: 'down'; readonly peer: NodeId; readonly reason: string }
-  /** The teacher changed the room's network, or gave this node an order. `title` is the same at every node. */
+  /**
+   * The teacher or a student changed the network, or the teacher gave this node an order. `title` is the same at every
+   * node.
+   */
   | {
       readonly type: 'order';
       readonly title: string;

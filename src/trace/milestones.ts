@@ -51,6 +51,10 @@ export class Milestones {
         up: true,
         relayed: event.detail['isRelayed'] === true,
       });
+    // A new incarnation records the faults that still apply. A student's cuts, for one, end with a reload.
+    if (event.type === 'start') {
+      made(this.activeFaults, event.node, MAX_COUNTED_NODES)?.set(event.at, tickOf(event), UNBURDENED);
+    }
     if (event.type === 'order' && event.under !== null) {
       made(this.activeFaults, event.node, MAX_COUNTED_NODES)?.set(event.at, tickOf(event), event.under);
     }

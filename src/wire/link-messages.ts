@@ -11,7 +11,7 @@ import { memberSchema, nodeIdSchema, nonceSchema, roomCodeSchema, signalSchema }
  */
 
 /** Raise it with every change of these messages. */
-export const LINK_VERSION = 12;
+export const LINK_VERSION = 13;
 
 /** By this end's candidate: in the same network, through a NAT, or through a relay. */
 const pathSchema = v.picklist(['host', 'srflx', 'relay']);
@@ -24,8 +24,11 @@ export type Rung = (typeof RUNGS)[number];
 const linkStateSchema = v.picklist(['open', 'connecting', 'cut', 'closed']);
 export type LinkState = v.InferOutput<typeof linkStateSchema>;
 
-/** `unwanted` closes a link that neither end needs. The other reasons are about the whole tab. */
-const byeReasonSchema = v.picklist(['leaving', 'unplugged', 'superseded', 'unwanted']);
+/**
+ * `unwanted` closes a link that neither end needs, and `cut` one that the sender's student has cut. The other reasons
+ * are about the whole tab.
+ */
+const byeReasonSchema = v.picklist(['leaving', 'unplugged', 'superseded', 'unwanted', 'cut']);
 export type ByeReason = v.InferOutput<typeof byeReasonSchema>;
 
 /** A signal between two tabs that a third one passes on, and its sender's signature, if it needs one. */

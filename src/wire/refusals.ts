@@ -27,6 +27,8 @@ export const REFUSALS = {
   'not-entered': 'Enter a room first.',
   'not-you': 'A message claimed to come from another node. It was dropped.',
   'not-teacher': 'Only the teacher may do this.',
+  'not-allowed': 'This plug can’t be pulled.',
+  'too-soon': 'This plug can’t be pulled yet. Try again later.',
   'unknown-node': 'No such node is in this room now.',
   'bad-rule': 'A number is out of bounds. Nothing was changed.',
   'too-many-rules': 'This room has too many link rules. Heal some links, then try again.',

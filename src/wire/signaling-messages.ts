@@ -56,6 +56,8 @@ export const signalSchema = v.variant('type', [
   v.object({ type: v.literal('knock') }),
   /** The tab that knocked or called no longer wants the link. */
   v.object({ type: v.literal('never-mind') }),
+  /** The reply to a call or a knock: this tab's student has cut the link. */
+  v.object({ type: v.literal('cut') }),
 ]);
 export type Signal = v.InferOutput<typeof signalSchema>;
 
@@ -111,6 +113,8 @@ export type Settings = v.InferOutput<typeof settingsSchema>;
 
 /** All in one request: one for each would be refused as too fast. */
 export const removeSchema = v.object({ ids: v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_CAPACITY)) });
+
+export const unplugSchema = v.object({ id: nodeIdSchema });
 
 export const memberSchema = v.object({
   id: nodeIdSchema,

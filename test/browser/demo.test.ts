@@ -110,6 +110,16 @@ describe.each(['Chromium', 'Firefox'] as const)('a class without a server in %s'
     await whole(teacher, CLASS + 1);
   });
 
+  test('a student cuts a link and pulls a classmate’s plug, and healing undoes both', async () => {
+    await teacher.evaluate('netsplit.teacher.choose({ studentsMayUnplug: true }).then(() => 1)');
+    await student.evaluate('netsplit.cut(netsplit.peers()[0].id)');
+    await student.evaluate('netsplit.unplug(netsplit.peers()[1].id).then(() => 1)');
+    const isBroken = async () => (await observed(teacher)).links === (CLASS * (CLASS - 1)) / 2 - 1;
+    await until(isBroken, { what: 'one node and one link less' });
+    await teacher.evaluate('netsplit.teacher.heal().then(() => 1)');
+    await whole(teacher, CLASS + 1);
+  });
+
   test('the playground merges with every library', async () => {
     const page = await browser.newPage();
     await page.goto(`${address}merge.html`);

@@ -71,10 +71,15 @@ describe('whatever is changed', () => {
         const written = JSON.stringify(before);
         const after = changed(before, change);
         const laid = ({ rules, conditions }: NetworkDocument) => JSON.stringify([rules, conditions]);
-        if (laid(after) === laid(before)) expect(after).toBe(before);
+        const isHealing = change.do === 'heal';
+        if (laid(after) === laid(before) && !isHealing) expect(after).toBe(before);
         else expect(after.version).toBe(before.version + 1);
+        expect(after.heals).toBe(before.heals + (isHealing ? 1 : 0));
         expect(JSON.stringify(before)).toBe(written);
-        expect(changed(after, change), 'said twice').toBe(after);
+        const again = changed(after, change);
+        // Students may have cut links since, so tabs hear of each healing. It leaves the teacher nothing to undo.
+        if (isHealing) expect([laid(again), again.editedIn]).toEqual([laid(after), after.editedIn]);
+        else expect(again, 'said twice').toBe(after);
       }),
     );
   });
@@ -83,7 +88,7 @@ describe('whatever is changed', () => {
     fc.assert(
       fc.property(someDocument, someChange, (before, change) => {
         const after = changed(before, change);
-        const back = changed(after, restore(after.version, before));
+        const back = changed(after, restore(after.editedIn, before));
         expect([back.rules, back.conditions]).toEqual([before.rules, before.conditions]);
       }),
     );

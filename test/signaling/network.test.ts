@@ -23,6 +23,8 @@ test('SIG-70 a change reaches everyone in the room, and whoever enters later; no
     rules,
     conditions: [],
     choices: DEFAULT_CHOICES,
+    pulls: [],
+    heals: 0,
     title: 'cuts Otter → Heron',
     at: expect.any(Number),
   };

@@ -3,7 +3,7 @@ import type { KvOutcome } from '#src/services/store/commands.ts';
 import type { ElectionState } from '#src/services/raft/notes.ts';
 import type { AcquireOptions, AcquireOutcome, ReleaseOutcome, WriteOutcome } from '#src/services/store/lock.ts';
 import type { CreateOptions } from '#src/services/store/client.ts';
-import type { Json, Milliseconds } from '#src/vocabulary.ts';
+import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { BoardConsole } from './board-parts.ts';
 import type { BoardCalls, StudentNode } from './student-node.ts';
 
@@ -17,7 +17,7 @@ const TRACE_LIMIT = 1_000;
  * 1970, without the node's clock faults.
  */
 export function consoleOf(studentNode: StudentNode) {
-  const { roomConnection } = studentNode;
+  const { roomConnection, studentFaults } = studentNode;
   const self = () => ({
     id: roomConnection.self.id,
     name: roomConnection.self.name,
@@ -52,8 +52,11 @@ export function consoleOf(studentNode: StudentNode) {
         reason,
         suspectedBy,
       })),
-    unplug: () => studentNode.setPlugged(false),
+    unplug: (id?: NodeId) =>
+      id === undefined ? studentNode.setPlugged(false) : studentFaults.unplug(id).then(throwIfRefused),
     plug: () => studentNode.setPlugged(true),
+    cut: (id: NodeId) => throwIfRefused(studentFaults.setCut(id, true)),
+    mend: (id: NodeId) => throwIfRefused(studentFaults.setCut(id, false)),
     pause: (ms: Milliseconds) => studentNode.pause(ms),
     crash: () => studentNode.crash(),
     restart: async ({ keepDisk = true }: { keepDisk?: boolean } = {}) => {
@@ -113,6 +116,10 @@ export function consoleOf(studentNode: StudentNode) {
     }),
     signals: () => ({ ...roomConnection.mesh.counters }),
   };
+}
+
+function throwIfRefused(sentence: string | null): void {
+  if (sentence !== null) throw new Error(sentence);
 }
 
 export async function help(topic?: string): Promise<void> {

@@ -3,23 +3,25 @@ import type { LinkState } from '#src/wire/link-messages.ts';
 import type { Member } from '#src/wire/signaling-messages.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import type { Link } from '../../platform/link.ts';
+import type { CutBy } from '../../platform/mesh.ts';
 import { troubleOf } from '../../platform/trouble.ts';
 import type { PeerView } from '../snapshots.ts';
 
-/** `cut`: a rule stops this node from sending to it. `held`: what the membership protocol knows about it. */
+/** `held`: what the membership protocol knows about it. */
 export function viewPeer(
   { id, name, plugged, present }: Member,
   link: Link | undefined,
-  cut: boolean,
+  cutBy: CutBy | null,
   held: MemberView | undefined,
   nameOf: (id: NodeId) => string,
 ): PeerView {
   // If no node has reported on it, only the server's word is left. That can't see through a cut.
-  const verdict = held?.verdict ?? (present && !cut ? 'alive' : 'suspect');
+  const verdict = held?.verdict ?? (present && cutBy === null ? 'alive' : 'suspect');
   return {
     id,
     name,
-    link: cut ? 'cut' : linkState(link),
+    link: cutBy === null ? linkState(link) : 'cut',
+    cutBy,
     rung: link?.rung ?? 'waiting',
     path: link?.path ?? null,
     rttMs: link?.open ? (held?.rttMs ?? null) : null,

@@ -26,6 +26,7 @@ import { viewPeer } from './peer-view.ts';
 import { Reporter, reportOf } from './reporter.ts';
 import { anotherName, nameOf, nameOfStranger, RoomConnection, type Seat } from '../room-connection.ts';
 import type { PeerView } from '../snapshots.ts';
+import { StudentFaults } from './student-faults.ts';
 import type { TabLesson } from './tab-lesson.ts';
 import { TeacherOrders } from './teacher-orders.ts';
 import type { Telemetry } from './telemetry.ts';
@@ -63,6 +64,7 @@ export class StudentNode {
   /** The mesh, with the teacher's faults applied. */
   readonly transport: RuledTransport;
   readonly teacherOrders: TeacherOrders;
+  readonly studentFaults = new StudentFaults(this);
   readonly isSimulated: boolean;
 
   readonly #room: RoomCode;
@@ -76,8 +78,6 @@ export class StudentNode {
   #enteredAt: Milliseconds = Infinity;
   #hasBeenLinked = false;
   #relayed = new Set<NodeId>();
-  /** Whether the student has left the plug in. */
-  #ownPlug = true;
 
   constructor(room: RoomCode, seat?: Seat) {
     this.#room = room;
@@ -159,9 +159,9 @@ export class StudentNode {
     this.roomConnection.present({ name });
   }
 
-  /** While the teacher holds the plug, this only takes effect later. */
+  /** While the teacher or a classmate holds the plug, this only takes effect later. */
   setPlugged(plugged: boolean): void {
-    this.#ownPlug = plugged;
+    this.studentFaults.ownPlug = plugged;
     this.plug();
   }
 
@@ -276,7 +276,7 @@ export class StudentNode {
     if (!self.plugged) return 'unplugged';
     const expected = this.#others().filter((member) => member.plugged);
     if (expected.length === 0 || mesh.neighbours().length > 0) return 'joined';
-    if (expected.every(({ id }) => mesh.isCut(id))) return 'isolated';
+    if (expected.every(({ id }) => mesh.isCutByAnybody(id))) return 'isolated';
     const waited = this.roomConnection.timers.now() - this.#enteredAt;
     return this.#hasBeenLinked || waited > JOINING_MS ? 'isolated' : 'joining';
   }
@@ -293,7 +293,7 @@ export class StudentNode {
     return this.#others()
       .map((member) => {
         const { id } = member;
-        return viewPeer(member, mesh.link(id), mesh.cutsWayTo(id), membership?.view(id), this.nameOf);
+        return viewPeer(member, mesh.link(id), mesh.cutBy(id), membership?.view(id), this.nameOf);
       })
       .sort(byName);
   }
@@ -303,7 +303,8 @@ export class StudentNode {
   }
 
   plug(): void {
-    const plugged = this.#ownPlug && this.teacherOrders.condition.unplugged !== true;
+    const { ownPlug, pull } = this.studentFaults;
+    const plugged = ownPlug && pull === null && this.teacherOrders.condition.unplugged !== true;
     if (this.roomConnection.self.plugged !== plugged) this.roomConnection.present({ plugged });
   }
 

@@ -1,5 +1,6 @@
 import type { Cancel } from '#src/runtime/host.ts';
 import { cleanName, problemWithName } from '#src/room/names.ts';
+import { mayPull } from '#src/room/pulls.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { BAD_NAME_TEXT, NAME_TAKEN_TEXT } from '#src/wire/refusals.ts';
 import { randomUnit } from '../../platform/random.ts';
@@ -16,7 +17,6 @@ import type {
   StudentSnapshot,
 } from '../snapshots.ts';
 import type { Change, StudentNode } from './student-node.ts';
-import type { TeacherOrders } from './teacher-orders.ts';
 
 const CLOCKS_EVERY_MS: Milliseconds = 1_000;
 
@@ -110,6 +110,16 @@ export class StudentSession implements StudentActions {
     this.#drawAtOnce();
   }
 
+  setCut(id: NodeId, isCut: boolean): string | null {
+    const refusal = this.#studentNode.studentFaults.setCut(id, isCut);
+    this.#drawAtOnce();
+    return refusal;
+  }
+
+  unplugClassmate(id: NodeId): Promise<string | null> {
+    return this.#studentNode.studentFaults.unplug(id);
+  }
+
   broadcast(payload: Json): void {
     this.#studentNode.broadcast(payload);
     this.#publisher.atOnce();
@@ -169,7 +179,8 @@ export class StudentSession implements StudentActions {
         pausedForMs: studentNode.pausedForMs(),
         declaredDead: studentNode.consensusNow?.fencing.declaredDead ?? false,
       },
-      orders: ordersOf(studentNode.teacherOrders),
+      orders: ordersOf(studentNode),
+      mayUnplug: mayPull(studentNode.choices),
       peers,
       partial: studentNode.isPartial,
       election: studentNode.consensusNow?.elections.picture() ?? null,
@@ -251,9 +262,13 @@ interface Clocks {
   readonly others: readonly OtherClockView[];
 }
 
-function ordersOf({ condition, stoppedByTeacher: struck, jumpedMs }: TeacherOrders): OrdersView {
-  const { unplugged = false, wallOffsetMs = 0, driftPpm = 0, slowMs = 0 } = condition;
+function ordersOf({ teacherOrders, studentFaults }: StudentNode): OrdersView {
+  const { condition, stoppedByTeacher: struck, jumpedMs } = teacherOrders;
+  // The teacher holds a plug for longer than a classmate, so that's what the student needs to know.
+  const unpluggedBy = condition.unplugged ? null : (studentFaults.pull?.byName ?? null);
+  const unplugged = condition.unplugged === true || unpluggedBy !== null;
+  const { wallOffsetMs = 0, driftPpm = 0, slowMs = 0 } = condition;
   const { sendOmission = 0, receiveOmission = 0 } = condition;
   const clockAheadMs = wallOffsetMs + jumpedMs;
-  return { unplugged, struck, clockAheadMs, driftPpm, slowMs, sendOmission, receiveOmission };
+  return { unplugged, unpluggedBy, struck, clockAheadMs, driftPpm, slowMs, sendOmission, receiveOmission };
 }

@@ -4,10 +4,12 @@ import type { RoomChoices } from '#src/room/choices.ts';
 import type { RuledTransport } from '#src/network/ruled-transport.ts';
 import { burdensOn, titleOfAct } from '#src/room/titles.ts';
 import type { Node } from '#src/runtime/node.ts';
+import type { ActiveFaults } from '#src/trace/event.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { Mesh } from '../../platform/mesh.ts';
 import type { Timers } from '../../platform/timers.ts';
 import type { NodeLifecycle } from './node-lifecycle.ts';
+import type { StudentFaults } from './student-faults.ts';
 import type { TabLesson } from './tab-lesson.ts';
 
 interface OrderedTab {
@@ -15,6 +17,7 @@ interface OrderedTab {
   readonly roomConnection: { readonly mesh: Pick<Mesh, 'obey'>; readonly timers: Pick<Timers, 'after'> };
   readonly lifecycle: NodeLifecycle<unknown>;
   readonly lesson: TabLesson | null;
+  readonly studentFaults: Pick<StudentFaults, 'take' | 'addTo'>;
   readonly nameOf: (id: NodeId) => string;
   plug(): void;
   choose(choices: RoomChoices): void;
@@ -56,15 +59,23 @@ export class TeacherOrders {
     if (driftPpm !== lifecycle.wall.driftPpm) lifecycle.drift(driftPpm);
     this.#tab.plug();
     this.#tab.roomConnection.mesh.obey(transport.rules);
+    this.#tab.studentFaults.take(document);
     this.#tab.choose(document.choices);
-    this.#record(lifecycle.node);
+    this.#record(lifecycle.node, document.title, document.version);
   }
 
   /** An incarnation starts with the faults that applied before. */
   begun(node: Node): void {
     this.stoppedByTeacher = false;
     this.#written = NO_BURDENS;
-    if (this.document.version > 0) this.#record(node);
+    const { title, version } = this.document;
+    if (version > 0) this.#record(node, title, version);
+    else if (this.#faults().links.length > 0) this.#record(node, 'its own cuts stay', null);
+  }
+
+  /** Records what a student has changed at this node alone. */
+  record(title: string): void {
+    this.#record(this.#tab.lifecycle.node, title, null);
   }
 
   /** Returns null when it's done, or a sentence that says why it failed. */
@@ -119,9 +130,12 @@ export class TeacherOrders {
     this.#tab.roomConnection.timers.after(ms, callback);
   }
 
-  #record(node: Node | null): void {
-    const { title, version } = this.document;
-    const activeFaults = burdensOn(this.#tab.transport.self, this.document);
+  #faults(): ActiveFaults {
+    return this.#tab.studentFaults.addTo(burdensOn(this.#tab.transport.self, this.document));
+  }
+
+  #record(node: Node | null, title: string, version: number | null): void {
+    const activeFaults = this.#faults();
     const written = JSON.stringify(activeFaults);
     node?.ordered({ title, version, under: written === this.#written ? null : activeFaults });
     if (node !== null) this.#written = written;

@@ -147,15 +147,19 @@ export class Observer {
 
   /** Sorted by name. Also drops the reports of nodes that have left. */
   nodes(): ObservedNode[] {
-    const { mesh } = this.roomConnection;
+    const { mesh, signaling } = this.roomConnection;
     const members = mesh.members().filter((member) => member.role === 'node');
     const ids = new Set(members.map(({ id }) => id));
     for (const id of this.#reports.keys()) if (!ids.has(id)) this.#reports.delete(id);
     for (const { id, name } of members) this.recording?.name(id, name);
     return members
-      .map(({ id, name, incarnation, plugged, present }) => {
+      .map(({ id, name, incarnation, plugged: wasPlugged, present }) => {
         const watched = mesh.link(id)?.open ?? false;
         const state = watched ? (this.#reports.get(id)?.state ?? null) : null;
+        // Without the server, only a node's report says that its plug has come out or gone back in.
+        const isReported =
+          !signaling.connected && (state === 'unplugged' || state === 'joined' || state === 'isolated');
+        const plugged = isReported ? state !== 'unplugged' : wasPlugged;
         const isClassmate = this.#here?.ids.includes(id) ?? false;
         return { id, name, incarnation, isClassmate, plugged, present, watched, state };
       })

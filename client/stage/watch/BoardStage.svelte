@@ -1,19 +1,36 @@
 <script lang="ts">
   import ClassBoard from '../../board/ClassBoard.svelte';
+  import { pullerOf } from '../../views/mesh/drawn-mesh.ts';
+  import PulledPlugs from '../PulledPlugs.svelte';
   import LiveBoard from './LiveBoard.svelte';
   import type { WatchProps } from './watch.ts';
 
   const { seen, teacher }: WatchProps = $props();
+  const nodes = $derived(
+    seen.scene.nodes.map((node) => ({ id: node.id, name: node.name, unpluggedBy: pullerOf(node) })),
+  );
 </script>
 
 {#if teacher}
   <LiveBoard {seen} {teacher} />
 {:else}
-  <div><ClassBoard {seen} edition={null} /></div>
+  <div class="recorded"><ClassBoard {seen} edition={null} /></div>
 {/if}
+<div class="pulled"><PulledPlugs {nodes} /></div>
 
 <style>
-  div {
+  /* At the lower edge, however far the board is scrolled. It takes no room, so the board doesn't move. */
+  .pulled {
+    position: sticky;
+    bottom: 0;
+    display: flex;
+    align-items: end;
+    height: 0;
+    padding-inline: var(--gap-5);
+    translate: 0 calc(-1 * var(--gap-2));
+  }
+
+  .recorded {
     display: flex;
     min-height: 100%;
     padding: var(--gap-4) var(--gap-5);

@@ -8,6 +8,7 @@
   import Button from '../../ui/Button.svelte';
   import ConfirmButton from '../../ui/ConfirmButton.svelte';
   import { PRESETS } from '../presets.ts';
+  import UnplugSwitch from '../UnplugSwitch.svelte';
   import OnPhones from './OnPhones.svelte';
   import { simulatedStudents, type Teaching } from './watch.ts';
 
@@ -61,7 +62,11 @@
         >Split in two</Button
       >
       <Button disabled={cannotSplit} title="Draw a wall (W)" onclick={() => desk.hold('wall')}>Draw a wall</Button>
-      <Button disabled={offline} title="Heal all links (H)" onclick={() => void networkTools.heal()}>Heal</Button>
+      <Button
+        disabled={offline}
+        title="Heal all links, and undo what students broke (H)"
+        onclick={() => void networkTools.heal()}>Heal</Button
+      >
       {#if classmates.length > 0}<Button onclick={letThemWrite}>Let simulated students write</Button>{/if}
       {#if !isInLab}
         <ConfirmButton
@@ -73,6 +78,7 @@
         />
       {/if}
       <OnPhones name="board" {teacher} />
+      <UnplugSwitch {snapshot} {actions} />
     {/if}
     <select aria-label="Classic examples" bind:value={example}>
       <option value="">Classic examples…</option>

@@ -5,6 +5,7 @@
   import { flightsIn } from '../../views/mesh/flight-source.ts';
   import MeshArea from '../MeshArea.svelte';
   import ToolBar from '../ToolBar.svelte';
+  import UnplugSwitch from '../UnplugSwitch.svelte';
   import OnPhones from './OnPhones.svelte';
   import type { WatchProps } from './watch.ts';
 
@@ -44,7 +45,10 @@
           canAim
         />
       </div>
-      <OnPhones {name} {teacher} />
+      <div class="class beside wrap">
+        <UnplugSwitch {snapshot} actions={teacher.actions} />
+        <OnPhones {name} {teacher} />
+      </div>
     </div>
   {/if}
   <h2 role="status">{sentence}</h2>
@@ -80,6 +84,10 @@
     justify-content: space-between;
     align-items: start;
     gap: var(--gap-3);
+  }
+
+  .class {
+    justify-content: end;
   }
 
   /* Always as high as two lines, so that the class doesn't move when the sentence changes. */

@@ -1,5 +1,6 @@
 <script lang="ts">
   import Button from '../../ui/Button.svelte';
+  import OwnLinks from '../links/OwnLinks.svelte';
   import type { OwnWatchProps } from './own-watch.ts';
   import OwnClocks from './OwnClocks.svelte';
   import OwnGossip from './OwnGossip.svelte';
@@ -17,9 +18,14 @@
   };
   const { title, Part } = $derived(PARTS[watching ?? 'board']);
 
+  /** Derived, so that a new snapshot doesn't undo the student's folding. */
+  const startsOpen = $derived(watching !== 'board');
+
   const reached = $derived(peers.filter(({ link, verdict }) => link === 'open' && verdict !== 'dead').length);
   const status = $derived.by(() => {
     const onBoard = (sentence: string) => (watching === 'board' ? ` ${sentence}` : '');
+    if (orders.unpluggedBy !== null)
+      return `${orders.unpluggedBy} has pulled your plug. It goes back in by itself.${onBoard('Write anyway.')}`;
     if (!self.plugged) return `You’re unplugged.${onBoard('Write anyway: your edits merge when you come back.')}`;
     if (peers.length === 0) return 'You’re the only one here so far.';
     // In a lecture, a node only has links to a few of the others.
@@ -38,6 +44,13 @@
   </Button>
 </section>
 {#if Part}<Part {snapshot} {actions} />{/if}
+{#if peers.length > 0 && self.state !== 'crashed'}
+  <!-- The board's fields follow, and must be in sight. -->
+  <details open={startsOpen}>
+    <summary>My links</summary>
+    <OwnLinks {snapshot} {actions} isSmall />
+  </details>
+{/if}
 
 <style>
   section.beside {
@@ -49,6 +62,18 @@
   h2 {
     color: var(--ink);
     font-size: var(--size-large);
+  }
+
+  details {
+    max-width: 40rem;
+    padding-inline: var(--gap-5);
+  }
+
+  summary {
+    align-content: center;
+    min-height: var(--touch);
+    font-weight: 600;
+    cursor: pointer;
   }
 
   /* The fields below mustn't move under somebody's finger when the sentence changes. */

@@ -8,7 +8,7 @@ export const LINK_WORDS: { readonly [Look in LinkLook]: string } = {
   open: 'open',
   relayed: 'relayed by the server, and gone with it',
   connecting: 'connecting',
-  cut: 'cut by the teacher',
+  cut: 'cut',
   closed: 'closed',
   split: 'only one end says it is open',
 };

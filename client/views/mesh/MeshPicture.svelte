@@ -2,10 +2,11 @@
   import type { Snippet } from 'svelte';
   import NodeMark from '../marks/NodeMark.svelte';
   import type { DrawnLink, DrawnNode } from './drawn.ts';
+  import { distance } from './geometry.ts';
   import MeshLinks from './MeshLinks.svelte';
   import { nameAround } from './name.ts';
   import NodeName from './NodeName.svelte';
-  import { placeAround } from './ring.ts';
+  import { type Place, placeAround } from './ring.ts';
 
   interface Props {
     label: string;
@@ -13,8 +14,10 @@
     links: readonly DrawnLink[];
     centreId: string;
     upon: Snippet<[node: DrawnNode, radius: number]>;
+    /** What a tap on a node, or on the link to it, does. */
+    taps: ReadonlyMap<string, { readonly label: string; readonly act: () => void }>;
   }
-  const { label, nodes, links, centreId, upon }: Props = $props();
+  const { label, nodes, links, centreId, upon, taps }: Props = $props();
 
   let width = $state(0);
   let height = $state(0);
@@ -26,6 +29,35 @@
       box,
     ),
   );
+
+  /** From the middle of a disc to beyond its name. */
+  const REACH_PX = 34;
+
+  /** A wedge from the centre over the link, the disc and its name, so that a finger needn't hit a hairline. */
+  function wedgeTo(place: Place): string {
+    const centre = places.get(centreId)!;
+    const length = distance(centre, place) || 1;
+    const [dx, dy] = [(place.x - centre.x) / length, (place.y - centre.y) / length];
+    const half = Math.min(place.spacing / 2, REACH_PX);
+    const corner = (along: number, aside: number) =>
+      `${(place.x + dx * along - dy * aside).toFixed(1)},${(place.y + dy * along + dx * aside).toFixed(1)}`;
+    const start = centre.radius - length;
+    const narrow = (half * centre.radius) / length;
+    return [
+      corner(start, narrow),
+      corner(0, half),
+      corner(REACH_PX, half),
+      corner(REACH_PX, -half),
+      corner(0, -half),
+      corner(start, -narrow),
+    ].join(' ');
+  }
+
+  function onkeydown(event: KeyboardEvent, act: () => void): void {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    act();
+  }
 </script>
 
 <div class="picture" bind:clientWidth={width} bind:clientHeight={height}>
@@ -45,6 +77,19 @@
           {/if}
         </g>
       {/each}
+      {#each nodes as node (node.id)}
+        {@const tap = taps.get(node.id)}
+        {#if tap}
+          <polygon
+            points={wedgeTo(places.get(node.id)!)}
+            role="button"
+            tabindex="0"
+            aria-label={tap.label}
+            onclick={tap.act}
+            onkeydown={(event) => onkeydown(event, tap.act)}><title>{node.words}</title></polygon
+          >
+        {/if}
+      {/each}
     </svg>
   {/if}
 </div>
@@ -59,5 +104,25 @@
   svg {
     position: absolute;
     inset: 0;
+  }
+
+  polygon {
+    fill: var(--ink);
+    fill-opacity: 0;
+    outline: none;
+    cursor: pointer;
+    touch-action: manipulation;
+    -webkit-tap-highlight-color: transparent;
+  }
+
+  polygon:focus-visible {
+    stroke: var(--accent);
+    stroke-width: 2;
+  }
+
+  @media (hover: hover) {
+    polygon:hover {
+      fill-opacity: 0.06;
+    }
   }
 </style>

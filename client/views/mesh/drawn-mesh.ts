@@ -1,6 +1,7 @@
 import type { LinkRule } from '#src/network/link-rule.ts';
 import type { Role } from '#src/services/raft/standings.ts';
 import type { NodeId } from '#src/vocabulary.ts';
+import { MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
 import type { Scene, SceneLink, SceneNode } from '../../session/scene.ts';
 import type { ObservedLink, TeacherLessonView } from '../../session/snapshots.ts';
 import { type Hint, hintsOf } from '../marks/hints.ts';
@@ -38,6 +39,8 @@ export interface MeshNode extends DrawnNode {
   readonly badge?: string | null;
   /** Whether its whole disc has its colour. */
   readonly isFilled?: boolean;
+  /** The name of the classmate who holds its plug. */
+  readonly unpluggedBy?: string | null;
   /** Below the name, such as its faults or its role in a lab. */
   readonly more: string | null;
 }
@@ -147,6 +150,7 @@ function drawnSceneNode(node: SceneNode, color: string | null, names: ReadonlyMa
   const { standing } = node;
   const elected = standing === null ? '' : describeRole(standing, (id) => names.get(id) ?? id);
   const state = look === 'joined' ? '' : LOOK_WORDS[look];
+  const unpluggedBy = pullerOf(node);
   return {
     id: node.id,
     name: node.name,
@@ -154,9 +158,17 @@ function drawnSceneNode(node: SceneNode, color: string | null, names: ReadonlyMa
     look,
     role: standing,
     hints: hintsOf(node.condition),
+    unpluggedBy,
     more: [state, laid].filter((words) => words !== '').join(', ') || null,
-    words: [LOOK_WORDS[look], elected, laid].filter((words) => words !== '').join(', '),
+    words: [unpluggedBy === null ? LOOK_WORDS[look] : `unplugged by ${unpluggedBy}`, elected, laid]
+      .filter((words) => words !== '')
+      .join(', '),
   };
+}
+
+/** In a recording, the name comes from the unplugged node, which may report anything. */
+export function pullerOf({ condition: { unpluggedBy } }: SceneNode): string | null {
+  return typeof unpluggedBy === 'string' ? unpluggedBy.slice(0, MAX_NAME_LENGTH) : null;
 }
 
 function drawnSceneLink(link: SceneLink, walled: boolean): MeshLink {

@@ -15,7 +15,7 @@ export interface DrawnLink extends LinkShape {
   readonly b: string;
 }
 
-export function drawnByStudent(snapshot: StudentSnapshot): {
+export function drawnByStudent(snapshot: Pick<StudentSnapshot, 'self' | 'peers' | 'partial'>): {
   nodes: readonly DrawnNode[];
   links: readonly DrawnLink[];
 } {

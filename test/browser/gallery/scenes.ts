@@ -43,7 +43,7 @@ async function openInClass(page: Page, name: string): Promise<void> {
 const MESHES = ['joined', 'electing', 'elected', 'alone', 'ladder', 'isolated', 'many', 'sixty'];
 
 const ACTED: readonly Scene[] = [
-  ...acted('student', [...MESHES, 'partial', 'crashed'], 'mesh', part('Mesh')),
+  ...acted('student', [...MESHES, 'partial', 'crashed', 'cut-by-students'], 'mesh', part('Mesh')),
   ...acted('student', ['joined', 'crashed'], 'say', part('Say')),
   ...acted('student', ['joined', 'sixty'], 'clocks', (page) => page.getByText('Other clocks against mine').click()),
   ...acted('student', ['joined'], 'help', key('?')),
@@ -178,6 +178,7 @@ export async function listScenes(page: Page, url: string): Promise<readonly Scen
 export async function openScene(page: Page, scene: Scene): Promise<void> {
   await page.evaluate((state) => globalThis.showInGallery(state), scene.state);
   await page.locator('main').first().waitFor({ timeout: 20_000 });
+  await page.getByText('Fetching my links').waitFor({ state: 'detached' });
   await scene.act?.(page);
   await page.waitForFunction(() => !document.querySelector('[data-watched="false"]'));
   await page.evaluate(async () => {

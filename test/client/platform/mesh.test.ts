@@ -432,3 +432,90 @@ describe('what a tab believes of the others', () => {
     expect([1, 2].map((index) => mesh!.nameOf(testNodeId(index)))).toEqual([undefined, 'N2']);
   });
 });
+
+describe.each([
+  [0, 1],
+  [1, 0],
+])('a link that the student of node %i cuts to node %i', (one, other) => {
+  const WHOLE = [
+    [1, 2],
+    [0, 2],
+    [0, 1],
+  ];
+  const CUT = [[2], [2], [0, 1]];
+
+  async function withCut({ hasServer = true } = {}) {
+    const room = new Room(3);
+    await room.runFor(200);
+    room.server.connected = hasServer;
+    const [cutter, peer] = [room.meshes[one]!, room.meshes[other]!];
+    cutter.setCut(peer.self, true);
+    await room.runFor(200);
+    return { room, cutter, peer, cutBy: () => [cutter.cutBy(peer.self), peer.cutBy(cutter.self)] };
+  }
+
+  test.each([true, false])(
+    'LINKS-21 closes at both ends, and opens soon after mending (server: %s)',
+    async (hasServer) => {
+      const { room, cutter, peer, cutBy } = await withCut({ hasServer });
+      const signals = room.signals.length;
+      await room.runFor(LONG_MS);
+      expect([room.links(), cutBy(), room.signals.length]).toEqual([CUT, ['self', 'peer'], signals]);
+      expect(room.heard[other]!.at(-1)).toBe(`down ${one} cut`);
+      cutter.setCut(peer.self, false);
+      await room.runFor(500);
+      expect([room.links(), cutBy()]).toEqual([WHOLE, [null, null]]);
+    },
+  );
+
+  test.each([true, false])(
+    'LINKS-22 stays cut if the other end forgets it, and calls (server: %s)',
+    async (hasServer) => {
+      const { room, peer, cutBy } = await withCut({ hasServer });
+      peer.mendAll();
+      expect(cutBy()).toEqual(['self', null]);
+      await room.runFor(LONG_MS);
+      expect([room.links(), cutBy()]).toEqual([CUT, ['self', 'peer']]);
+    },
+  );
+
+  test('LINKS-22 stays cut until both ends have mended it, if both have cut it', async () => {
+    const { room, cutter, peer, cutBy } = await withCut();
+    peer.setCut(cutter.self, true);
+    cutter.setCut(peer.self, false);
+    await room.runFor(LONG_MS);
+    expect([room.links(), cutBy()]).toEqual([CUT, ['peer', 'self']]);
+    peer.setCut(cutter.self, false);
+    await room.runFor(LONG_MS);
+    expect(room.links()).toEqual(WHOLE);
+  });
+
+  test('LINKS-21 opens if it was mended while the other end was unplugged', async () => {
+    const { room, cutter, peer } = await withCut();
+    peer.setSelf(member(other, { plugged: false }));
+    cutter.takeMember(member(other, { plugged: false }));
+    cutter.setCut(peer.self, false);
+    await room.runFor(LONG_MS);
+    peer.setSelf(member(other));
+    await room.runFor(LONG_MS);
+    expect(room.links()).toEqual(WHOLE);
+  });
+
+  test('LINKS-21 opens again in a large class, where only the other end needs it', async () => {
+    const { room, cutter, peer } = await withCut();
+    room.choose(one, [2]);
+    room.choose(other, [one, 2]);
+    await room.runFor(LONG_MS);
+    cutter.setCut(peer.self, false);
+    await room.runFor(LONG_MS);
+    expect(room.links()).toEqual(WHOLE);
+  });
+
+  test('LINKS-22 a flood of calls gets ten replies, so the server doesn’t punish the wrong tab', async () => {
+    const { room, cutter, peer } = await withCut();
+    for (let i = 0; i < 500; i++) cutter.takeSignal('server', peer.self, `zz${i}`, { type: 'knock' });
+    const replies = room.signals.filter((type) => type === 'cut').length;
+    expect(replies).toBeGreaterThan(0);
+    expect(replies).toBeLessThanOrEqual(10);
+  });
+});

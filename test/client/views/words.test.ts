@@ -19,7 +19,7 @@ test.each<[string, string, Partial<PeerView>, boolean?]>([
   ['connecting', 'joining', { link: 'connecting', ...suspect }],
   ['silent for 1.2 s: I suspect it', 'suspected', suspect],
   ['the link is cut: I suspect it', 'suspected', { link: 'cut', ...suspect }],
-  ['has pulled its plug', 'unplugged', { plugged: false, ...dead }],
+  ['is unplugged', 'unplugged', { plugged: false, ...dead }],
 ])('a node says of another: %s', (said, look, change, partial = false) => {
   expect([describePeer(peer(change), partial), lookOfPeer(peer(change), partial)]).toEqual([said, look]);
 });

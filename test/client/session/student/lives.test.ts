@@ -63,6 +63,7 @@ function tabWithTeacher(trouble?: DiskTrouble) {
   const teacherOrders = new TeacherOrders({
     ...{ transport, lifecycle: lives, lesson: null },
     roomConnection: { mesh: { obey() {} }, timers: time },
+    studentFaults: { take() {}, addTo: (faults) => faults },
     plug: () => {},
     choose: () => {},
     edit: (deeds) => (deeds.length > 0 ? Promise.resolve(null) : 'Nothing to do.'),

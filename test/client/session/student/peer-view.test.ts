@@ -11,7 +11,7 @@ function seen(state: MemberState | null, { present = true, cut = false } = {}) {
   held.state = state ?? 'alive';
   held.by = [other];
   const member = { id, name: 'Owl', role: 'node', incarnation: 1, plugged: true, present } as const;
-  return viewPeer(member, undefined, cut, state === null ? undefined : held.view(0), () => 'Heron');
+  return viewPeer(member, undefined, cut ? 'teacher' : null, state === null ? undefined : held.view(0), () => 'Heron');
 }
 
 test('PEER-1 what the membership holds counts, whatever the server says of its socket', () => {

@@ -1,0 +1,97 @@
+import type { NetworkDocument } from '#src/room/document.ts';
+import { isLabOpen, LAB_IS_OPEN_TEXT, mayPull, type Pull, PULL_MS } from '#src/room/pulls.ts';
+import type { Cancel } from '#src/runtime/host.ts';
+import type { ActiveFaults } from '#src/trace/event.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { RoomConnection } from '../room-connection.ts';
+
+interface Tab {
+  readonly roomConnection: RoomConnection;
+  readonly teacherOrders: { record(title: string): void };
+  readonly nameOf: (id: NodeId) => string;
+  plug(): void;
+}
+
+/** The server puts a plug back within a second of its time. If it has died, the tab does so itself. */
+const WITHOUT_SERVER_MS: Milliseconds = PULL_MS + 3_000;
+
+const NO_SUCH_CLASSMATE = 'No classmate has this id. netsplit.peers() lists them.';
+
+/** What students have done to this node: its own student's cuts and plug, and a classmate's pull. */
+export class StudentFaults {
+  /** Whether its own student has left the plug in. */
+  ownPlug = true;
+  /** Null unless a classmate holds the plug. */
+  pull: Pull | null = null;
+
+  readonly #tab: Tab;
+  #heals = 0;
+  #isLabOpen = false;
+  /** Tells a new pull from one that this tab has already ended. */
+  #pulledAt: Milliseconds | null = null;
+  #cancelTimer: Cancel | null = null;
+
+  constructor(tab: Tab) {
+    this.#tab = tab;
+  }
+
+  /** Cuts or mends one of this node's own links. Returns null, or a sentence that says why not. */
+  setCut(id: NodeId, isCut: boolean): string | null {
+    const { roomConnection, teacherOrders, nameOf } = this.#tab;
+    const { mesh } = roomConnection;
+    if (mesh.member(id)?.role !== 'node') return NO_SUCH_CLASSMATE;
+    if (isCut && this.#isLabOpen) return LAB_IS_OPEN_TEXT;
+    if (mesh.ownCuts.has(id) !== isCut) {
+      mesh.setCut(id, isCut);
+      teacherOrders.record(`${nameOf(mesh.self)} ${isCut ? 'cuts' : 'mends'} its link to ${nameOf(id)}`);
+      return null;
+    }
+    const cutBy = isCut ? null : mesh.cutBy(id);
+    return cutBy && `${cutBy === 'teacher' ? 'Your teacher' : nameOf(id)} has cut this link, so you can’t mend it.`;
+  }
+
+  /** Asks the server to pull a classmate's plug. Returns null, or a sentence that says why not. */
+  async unplug(id: NodeId): Promise<string | null> {
+    const { signaling, mesh } = this.#tab.roomConnection;
+    if (mesh.member(id)?.role !== 'node') return NO_SUCH_CLASSMATE;
+    if (!signaling.connected) return 'Only the server can pull a classmate’s plug, and it’s away.';
+    const answer = await signaling.unplug(id);
+    return answer.ok ? null : answer.refusal.message;
+  }
+
+  take({ heals, pulls, choices }: NetworkDocument): void {
+    const { mesh, timers } = this.#tab.roomConnection;
+    const isHealed = heals > this.#heals;
+    const opensLab = isLabOpen(choices) && !this.#isLabOpen;
+    this.#heals = heals;
+    this.#isLabOpen = isLabOpen(choices);
+
+    // Without the server, the teacher's page can open a lab and leave the pulls in the document.
+    const pull = mayPull(choices) ? pulls.find(({ id }) => id === mesh.self) : undefined;
+    if (pull?.at !== this.#pulledAt) {
+      this.#cancelTimer?.();
+      this.#cancelTimer = pull ? timers.after(WITHOUT_SERVER_MS, () => this.#letGo()) : null;
+      this.pull = pull ?? null;
+      this.#pulledAt = pull?.at ?? this.#pulledAt;
+    }
+    if (isHealed) this.ownPlug = true;
+    this.#tab.plug();
+    if (isHealed || opensLab) mesh.mendAll();
+  }
+
+  /** The teacher's faults and these, as a recording has them. */
+  addTo({ links, node }: ActiveFaults): ActiveFaults {
+    const cuts = [...this.#tab.roomConnection.mesh.ownCuts].map((to) => ({ to, rule: { cut: true } }));
+    return {
+      links: [...links, ...cuts],
+      node: this.pull ? { ...node, unplugged: true, unpluggedBy: this.pull.byName } : node,
+    };
+  }
+
+  #letGo(): void {
+    const { roomConnection, teacherOrders, nameOf } = this.#tab;
+    this.pull = null;
+    this.#tab.plug();
+    teacherOrders.record(`${nameOf(roomConnection.mesh.self)}’s plug goes back in`);
+  }
+}
