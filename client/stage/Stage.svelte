@@ -9,6 +9,7 @@
   import MeshLegend from '../views/mesh/MeshLegend.svelte';
   import { flightsIn, type MotionCount } from '../views/mesh/flight-source.ts';
   import SpaceTime from '../views/spacetime/SpaceTime.svelte';
+  import { setElectionWatch } from './election-context.ts';
   import { ElectionWatch } from './election-watch.ts';
   import ElectionProblems from './ElectionProblems.svelte';
   import MeshArea from './MeshArea.svelte';
@@ -42,6 +43,7 @@
 
   /** Lives as long as the stage, so no question makes it read all elections again. `traceIndex` never changes. */
   const watch = new ElectionWatch(untrack(() => traceIndex));
+  setElectionWatch(watch);
   watch.start();
   onDestroy(() => watch.stop());
 

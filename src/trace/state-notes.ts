@@ -40,6 +40,11 @@ export class StateNotes {
     return this.datedAt(node, time).map(({ value }) => value);
   }
 
+  /** The earliest first. It's for events without a subject. */
+  historyOf(node: NodeId): readonly Change<NoteDetail>[] {
+    return this.nodes.get(node)?.get('')?.changes ?? [];
+  }
+
   datedAt(node: NodeId, time: Milliseconds): Change<NoteDetail>[] {
     const found: Change<NoteDetail>[] = [];
     for (const notes of this.nodes.get(node)?.values() ?? []) {

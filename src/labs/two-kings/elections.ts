@@ -136,6 +136,7 @@ function raft(host: Host, member: Member): Player<LabTypes> {
       isBehind(term);
       const yes = term === persisted.term && (persisted.votedFor ?? from) === from && !knowsLess(log);
       if (yes) host.persist({ votedFor: from });
+      member.reportVote();
       answer({ term: persisted.term!, yes });
     },
     heartbeat(from, { term, log }, answer) {

@@ -23,6 +23,9 @@ export const reports = {
   /** The leader that it followed before something broke, and the one that it followed long after. */
   first: nodeIdSchema,
   last: v.nullable(nodeIdSchema),
+  /** Raft's current term, and the node's vote in it. */
+  term: v.number(),
+  votedFor: v.nullable(nodeIdSchema),
   /** The latest term in which it has won an election of Raft. */
   won: v.number(),
   /** All terms in which it has led since it started, such as '1, 4'. */
@@ -64,10 +67,12 @@ export class Member {
   private stop: Cancel = () => {};
   private hasFollowed: boolean;
   private readonly ledIn: number[] = [];
+  private reportedVote: { readonly term: number; readonly votedFor: NodeId | null };
 
   constructor(host: LabHost<LabTypes>) {
-    const { first, isOver } = host.persisted;
+    const { first, isOver, term = 0, votedFor = null } = host.persisted;
     this.host = host;
+    this.reportedVote = { term, votedFor };
     this.hasFollowed = first !== undefined;
     if (first !== undefined && !isOver) this.report(first);
   }
@@ -89,6 +94,15 @@ export class Member {
       asked();
     };
     if (leader !== this.leader) this.tell(leader);
+    this.reportVote();
+  }
+
+  /** Shows Raft's term and this node's vote on the projector, if either has changed. */
+  reportVote(): void {
+    const { term = 0, votedFor = null } = this.host.persisted;
+    if (term === this.reportedVote.term && votedFor === this.reportedVote.votedFor) return;
+    this.reportedVote = { term, votedFor };
+    this.host.report({ term, votedFor });
   }
 
   private tell(leader: NodeId | null): void {

@@ -761,7 +761,11 @@ export class RaftGroup implements Protocol<ElectionMessage> {
   }
 
   picture(): ElectionPicture | null {
-    return this.group && { ...this.state(), timer: this.notes.timer };
+    const { group, member, notes } = this;
+    const state = this.state();
+    // A learner has no election timeout that would make it forget a silent leader.
+    const leader = member === null ? this.leader : state.leader;
+    return group && { ...state, leader, votedFor: member?.votedFor ?? null, timer: notes.timer };
   }
 }
 

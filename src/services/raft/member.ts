@@ -146,6 +146,10 @@ export class Member {
     this.isOver = true;
   }
 
+  get votedFor(): NodeId | null {
+    return this.kept.votedFor;
+  }
+
   get length(): number {
     return this.kept.log.length;
   }

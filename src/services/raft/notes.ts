@@ -14,6 +14,8 @@ export interface ElectionState {
 }
 
 export interface ElectionPicture extends Omit<ElectionState, 'algorithm'> {
+  /** In this term. */
+  readonly votedFor: NodeId | null;
   /** Left of its election timeout, also as a share from 1 to 0. Null while it doesn't run. */
   readonly timer: { readonly leftMs: Milliseconds; readonly share: number } | null;
 }

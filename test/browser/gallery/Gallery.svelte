@@ -4,7 +4,7 @@
   import StudentPage from '#client/student/StudentPage.svelte';
   import TeacherPage from '#client/stage/TeacherPage.svelte';
   import { CHECKS } from './check-fixtures.ts';
-  import LogsView from '#client/labs/two-kings/Logs.svelte';
+  import LogsView from '#client/stage/watch/leader/Logs.svelte';
   import { LOGS } from './log-fixtures.ts';
   import { REPLAYS } from './replay-fixtures.ts';
   import ReplayStage from './ReplayStage.svelte';

@@ -2,8 +2,8 @@
   import { innerWidth } from 'svelte/reactivity/window';
   import type { TraceIndex } from '#src/trace/trace-index.ts';
   import type { Milliseconds } from '#src/vocabulary.ts';
-  import Grid from '../../ui/Grid.svelte';
-  import { shortNameList } from '../../views/words.ts';
+  import Grid from '../../../ui/Grid.svelte';
+  import { shortNameList } from '../../../views/words.ts';
   import { ballotOf, type LogCell, logTable, type Named } from './log-table.ts';
   import { storeTable } from './store-table.ts';
 

@@ -1,0 +1,186 @@
+import { majorityOf } from '#src/services/raft/standings.ts';
+import { firstIndex } from '#src/trace/by-time.ts';
+import type { TraceIndex } from '#src/trace/trace-index.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { latest, type Belief, type Electorate } from './electorate.ts';
+
+/** The time in which one node believed that it led. It may have lost its majority long before it noticed. */
+export interface Leadership {
+  readonly leader: NodeId;
+  readonly term: number;
+  readonly group: string;
+  readonly from: Milliseconds;
+  /** Infinity if it never said otherwise, like a node that has crashed. */
+  readonly to: Milliseconds;
+}
+
+export type Cause = 'unplugged' | 'crashed' | 'paused' | 'left' | 'cut off' | 'lost its majority' | 'stepped down';
+
+/** A time without a leader that reached a majority. */
+export interface Outage {
+  readonly lost: NodeId;
+  readonly cause: Cause;
+  readonly from: Milliseconds;
+  /** Null while it lasts. */
+  readonly end: { readonly at: Milliseconds; readonly leader: NodeId } | null;
+}
+
+/** A node that's unplugged or cut off closes all those links within this time. */
+const CLOSED_WITHIN_MS: Milliseconds = 200;
+
+/** An outage is forgotten after so many newer terms with a leader. */
+const MAX_LEADERSHIPS = 100;
+
+/** Events have times in fractions of a millisecond. */
+const INSTANT_MS: Milliseconds = 0.01;
+
+/** Which nodes have led an electorate up to a moment, seen from above. */
+export class Leaderships {
+  /** The newest first. */
+  readonly #all: readonly Leadership[];
+  readonly #electorate: Electorate;
+  readonly #traceIndex: TraceIndex;
+  readonly #now: Milliseconds;
+
+  constructor(electorate: Electorate, traceIndex: TraceIndex, now: Milliseconds) {
+    this.#electorate = electorate;
+    this.#traceIndex = traceIndex;
+    this.#now = now;
+    this.#all = electorate.nodes
+      .flatMap((leader) =>
+        electorate.beliefsOf(leader).flatMap(({ at: from, value: { role, term, group } }, i, beliefs) => {
+          const to = beliefs[i + 1]?.at ?? Infinity;
+          return role === 'leader' && from <= now ? [{ leader, term, group, from, to }] : [];
+        }),
+      )
+      .sort((a, b) => b.from - a.from)
+      .slice(0, MAX_LEADERSHIPS);
+  }
+
+  /** Null if the node isn't running, or hasn't said anything since it started. */
+  beliefOf(node: NodeId, time = this.#now): Belief | null {
+    const traceIndex = this.#traceIndex;
+    const change = latest(this.#electorate.beliefsOf(node), time);
+    const state = traceIndex.stateAt(node, time);
+    if (change === undefined || (state !== 'up' && state !== 'paused')) return null;
+    return traceIndex.incarnationAt(node, change.at) === traceIndex.incarnationAt(node, time) ? change.value : null;
+  }
+
+  /** The nodes that lead, and reach a majority of their voters. The newest comes first. */
+  inPower(time = this.#now): Leadership[] {
+    return this.#all.filter((each) => each.from <= time && time < each.to && this.#majorityTest(each, time)(time));
+  }
+
+  /** The one that lasts, or else the latest. Null if the first leader still leads. */
+  latestOutage(): Outage | null {
+    const lasting = this.#outageUntil(this.#now, null);
+    if (lasting !== null) return lasting;
+    for (const next of this.#all) {
+      const outage = this.#outageUntil(next.from - INSTANT_MS, next);
+      if (outage !== null) return outage;
+    }
+    return null;
+  }
+
+  #outageUntil(time: Milliseconds, next: Leadership | null): Outage | null {
+    if (this.inPower(time).length > 0) return null;
+    let last: { readonly of: Leadership; readonly at: Milliseconds } | null = null;
+    for (const each of this.#all) {
+      const end = Math.min(each.to, time);
+      if (each.from > time || end <= (last?.at ?? -Infinity)) continue;
+      const at = this.#lostAt(each, end);
+      if (at > (last?.at ?? -Infinity)) last = { of: each, at };
+    }
+    if (last === null) return null;
+    const { leader: lost, group } = last.of;
+    const cause = this.#causeOf(last.of, last.at, time);
+    // Whenever a node comes or goes, the leader begins the next group and is confirmed there. Nobody has missed it.
+    const goesOn = (next?.leader ?? lost) === lost && (next ?? this.beliefOf(lost))?.group !== group;
+    if (cause === 'stepped down' && goesOn && this.#reachesMajority(lost, time)) return null;
+    return { lost, cause, from: last.at, end: next && { at: next.from, leader: next.leader } };
+  }
+
+  /** The last moment up to `end` at which it had its majority. Steps back, twice as far each time, and then bisects. */
+  #lostAt(leadership: Leadership, end: Milliseconds): Milliseconds {
+    const { leader, from } = leadership;
+    const hasMajority = this.#majorityTest(leadership, end);
+    let late = end;
+    let early = Math.max(from, end - INSTANT_MS);
+    for (let step = 1; early > from && !hasMajority(early); step *= 2) {
+      late = early;
+      early = Math.max(from, end - step);
+    }
+    while (late - early > 1) {
+      const middle = (early + late) / 2;
+      if (hasMajority(middle)) early = middle;
+      else late = middle;
+    }
+    return Math.min(late, this.#lastSeen(leader, end) ?? late);
+  }
+
+  /** A killed tab reports nothing, so its last event says best when it died. */
+  #lastSeen(node: NodeId, time: Milliseconds): Milliseconds | undefined {
+    const events = this.#traceIndex.causality.eventsOf(node);
+    return events[firstIndex(events.length, (i) => events[i]!.at > time) - 1]?.at;
+  }
+
+  /** The test is for moments up to `end`. */
+  #majorityTest({ leader, term, from }: Leadership, end: Milliseconds): (time: Milliseconds) => boolean {
+    const traceIndex = this.#traceIndex;
+    const incarnation = traceIndex.incarnationAt(leader, from);
+    if (traceIndex.stateAt(leader, from) !== 'up') return () => false;
+    const unheardSince = this.#electorate.unheardSince(leader, end);
+    const hasMovedOn = (voter: NodeId, time: Milliseconds) => {
+      const belief = this.beliefOf(voter, time);
+      const vote = latest(this.#electorate.votesOf(voter), time)?.value;
+      if (belief === null || belief.term <= term || belief.leader === leader) return false;
+      return vote?.term !== belief.term || vote.candidate !== leader;
+    };
+    return (time) =>
+      traceIndex.incarnationAt(leader, time) === incarnation &&
+      this.#reachesMajority(
+        leader,
+        time,
+        (voter) => time < (unheardSince.get(voter) ?? Infinity) && !hasMovedOn(voter, time),
+      );
+  }
+
+  #reachesMajority(node: NodeId, time: Milliseconds, counts: (voter: NodeId) => boolean = () => true): boolean {
+    if (this.#traceIndex.stateAt(node, time) !== 'up') return false;
+    const voters = this.#electorate.votersOf(node, time);
+    const reached = voters.filter((id) => id === node || (this.#reaches(node, id, time) && counts(id)));
+    return voters.length === 0 || reached.length >= majorityOf(voters.length);
+  }
+
+  /** A link counts as open unless the trace says otherwise, since a page that came late hasn't seen it open. */
+  #reaches(a: NodeId, b: NodeId, time: Milliseconds): boolean {
+    const traceIndex = this.#traceIndex;
+    const passes = (from: NodeId, to: NodeId) => {
+      const rule = traceIndex.burdensAt(from, time).links.find((link) => link.to === to)?.rule;
+      return rule?.['cut'] !== true && rule?.['blackhole'] !== true && !traceIndex.linkClosedFor(from, to, time);
+    };
+    const state = traceIndex.stateAt(b, time);
+    return (state === 'up' || state === 'never-seen') && passes(a, b) && passes(b, a);
+  }
+
+  #causeOf(leadership: Leadership, lostAt: Milliseconds, until: Milliseconds): Cause {
+    const { leader, from, to } = leadership;
+    const traceIndex = this.#traceIndex;
+    const time = Math.min(until, lostAt + CLOSED_WITHIN_MS);
+    const state = traceIndex.stateAt(leader, time);
+    if (state === 'crashed' || state === 'paused') return state;
+    if (state === 'stopped' || traceIndex.incarnationAt(leader, time) !== traceIndex.incarnationAt(leader, from))
+      return 'left';
+    const others = this.#electorate.votersOf(leader, time).filter((id) => id !== leader);
+    // Both ends of a link give this reason, whichever of them was unplugged.
+    const isUnplugged = (node: NodeId, peer: NodeId) => traceIndex.linkClosedFor(node, peer, time) === 'unplugged';
+    const hasLinks = (node: NodeId) => this.#electorate.nodes.some((peer) => traceIndex.linkOpenAt(node, peer, time));
+    if (others.some((id) => isUnplugged(leader, id) && hasLinks(id)) && !hasLinks(leader)) return 'unplugged';
+    if (traceIndex.burdensAt(leader, time).node['unplugged'] === true) return 'unplugged';
+    if (to <= lostAt + 1) return 'stepped down';
+    const isSilent = until - lostAt > CLOSED_WITHIN_MS && this.#lastSeen(leader, until)! <= lostAt;
+    if (isSilent) return 'crashed';
+    const left = others.filter((id) => traceIndex.stateAt(id, time) === 'up' && !isUnplugged(leader, id));
+    return left.length + 1 < majorityOf(others.length + 1) ? 'lost its majority' : 'cut off';
+  }
+}

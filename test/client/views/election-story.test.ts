@@ -1,0 +1,252 @@
+import { describe, expect, test } from 'vitest';
+import { replayScene } from '#client/session/scene.ts';
+import { electionStory } from '#client/stage/watch/leader/election-story.ts';
+import { classElectorate, labElectorates } from '#client/stage/watch/leader/electorate.ts';
+import { needsElection } from '#client/stage/watch/leader/group.ts';
+import twoKings from '#src/labs/two-kings/lab.ts';
+import type { LabTypes } from '#src/labs/two-kings/member.ts';
+import { addRaftStore } from '#src/services/store/client.ts';
+import { Cluster } from '#src/simulator/cluster.ts';
+import { playRound } from '#src/simulator/lab-round.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import { TraceIndex } from '#src/trace/trace-index.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+
+const DELAY_MS = 20;
+
+/** A class that runs the real Raft, and what the projector says about it. */
+class ElectingClass {
+  readonly traceIndex = new TraceIndex();
+  readonly cluster;
+  readonly names: ReadonlyMap<NodeId, string>;
+  /** The teacher's page no longer gets the events of this node. */
+  killed: NodeId | null = null;
+
+  constructor(nodes: number, seed: number, mostMembers = 25) {
+    this.cluster = new Cluster({
+      nodes,
+      seed,
+      maxWriteMs: 5,
+      delay: () => DELAY_MS,
+      protocols: (node) => {
+        const protocols = addRaftStore(node);
+        protocols.elections.mostMembers = () => mostMembers;
+        return protocols;
+      },
+      trace: (event) => event.node !== this.killed && this.traceIndex.add(event),
+    });
+    this.names = new Map(this.cluster.members.map(({ id }, i) => [id, `N${i}`]));
+    this.cluster.linkAll();
+  }
+
+  elect(): this {
+    const [{ node, protocols }] = this.cluster.members as [(typeof this.cluster.members)[number]];
+    node.step(() => protocols.elections.found());
+    this.cluster.time.runFor(6_000);
+    return this;
+  }
+
+  get now(): Milliseconds {
+    return this.cluster.time.now();
+  }
+
+  /** By the nodes' own state, not by the trace. */
+  get leaders(): number[] {
+    return this.cluster.members.flatMap(({ alive, protocols }, i) =>
+      alive && protocols.elections.state().role === 'leader' ? [i] : [],
+    );
+  }
+
+  get voters(): number[] {
+    const { members } = this.cluster;
+    const ids = members[this.leaders[0]!]!.protocols.elections.members;
+    return ids.map((id) => members.findIndex((member) => member.id === id));
+  }
+
+  split(side: readonly number[], reason = 'cut'): void {
+    for (const a of side)
+      for (const b of this.cluster.members.keys()) if (!side.includes(b)) this.cluster.unlink(a, b, reason);
+  }
+
+  /** Returns when that was, to a millisecond. */
+  runUntilAnotherLeads(old: number): { at: Milliseconds; leader: number } {
+    for (let ms = 0; ms < 30_000; ms++) {
+      this.cluster.time.runFor(1);
+      const leader = this.leaders.find((i) => i !== old);
+      if (leader !== undefined) return { at: this.now, leader };
+    }
+    throw new Error('No other node was elected.');
+  }
+
+  story(at = this.now) {
+    const scene = replayScene(this.traceIndex, this.names, at);
+    return electionStory(classElectorate(this.traceIndex, [...this.names.keys()]), this.traceIndex, scene);
+  }
+}
+
+const SEEDS = [1, 2, 3];
+
+/** An event is recorded once the disk has it, and a link's ends hear of its closing a little later. */
+function expectNear(time: Milliseconds | null | undefined, truth: Milliseconds, withinMs = DELAY_MS + 10): void {
+  expect(Math.abs(time! - truth)).toBeLessThanOrEqual(withinMs);
+}
+
+describe('the election of a class', () => {
+  test('begins by itself only while nobody elects, and no node that is here has been told to', () => {
+    const room = new ElectingClass(3, 1);
+    const scene = () => replayScene(room.traceIndex, room.names, room.now);
+    const { id, incarnation: life } = scene().nodes[0]!;
+    expect(room.story().sentence).toBe('Nobody is elected yet.');
+    expect(needsElection(scene(), room.traceIndex, null)).toBe(true);
+    expect(needsElection(scene(), room.traceIndex, { algorithm: 'raft', turn: 1, by: { id, life } })).toBe(false);
+    expect(needsElection(scene(), room.traceIndex, { algorithm: 'raft', turn: 1, by: { id, life: 9 } })).toBe(true);
+    // A page that was just reloaded has the nodes, but not yet their events.
+    expect(needsElection(scene(), new TraceIndex(), null)).toBe(false);
+    room.elect();
+    expect(needsElection(scene(), room.traceIndex, null)).toBe(false);
+  });
+
+  test.each([
+    [8, 25, 7, 4],
+    [24, 25, 23, 12],
+    [30, 13, 13, 7],
+  ])(
+    'of %i nodes with room for %i voters has %i, and the growing group starts no stopwatch',
+    (nodes, most, voters, needed) => {
+      const room = new ElectingClass(nodes, 1, most).elect();
+      const { term } = room.cluster.members[0]!.protocols.elections.state();
+      const { sentence, tallies, learners } = room.story();
+      expect(sentence).toBe(`N0 leads in term ${term}, and all ${nodes - 1} others follow.`);
+      expect(tallies).toMatchObject([{ name: 'N0', term, isElected: true, voters, needed }]);
+      expect(learners).toHaveLength(nodes - voters);
+      expect(tallies[0]!.votedBy.filter((name) => learners.includes(name))).toEqual([]);
+      for (let at = room.now - 6_000; at < room.now; at += 15) expect(room.story(at).stopwatch).toBeNull();
+    },
+  );
+
+  const FAULTS = {
+    'was unplugged': (room: ElectingClass) => room.split([0], 'unplugged'),
+    'was cut off': (room: ElectingClass) =>
+      room.split(room.voters.slice(0, 3).includes(0) ? room.voters.slice(0, 3) : [0]),
+    crashed: (room: ElectingClass) => room.cluster.members[0]!.crash(),
+    'was paused': (room: ElectingClass) => room.cluster.members[0]!.node.pause(),
+  };
+
+  describe.each(Object.entries(FAULTS))('whose leader %s', (happened, strike) => {
+    test.each(SEEDS)('has a stopwatch that runs from then until the next one, and keeps the time (%i)', (seed) => {
+      const room = new ElectingClass(8, seed).elect();
+      const struckAt = room.now;
+      strike(room);
+      const next = room.runUntilAnotherLeads(0);
+      room.cluster.time.runFor(8_000);
+
+      // A replay knows the future, and mustn't give it away.
+      const during = room.story(struckAt + 300);
+      expect(during.sentence).toMatch(/^Nobody leads: N0 (is|has) /);
+      expect(during.stopwatch).toMatchObject({ to: null, caption: `without a leader, since N0 ${happened}` });
+      expect(room.story(struckAt - 1).stopwatch).toBeNull();
+      const { sentence, stopwatch } = room.story();
+      expect(sentence).toMatch(new RegExp(`^N${next.leader} leads in term \\d+, `));
+      expect(stopwatch!.caption).toBe(`without a leader: N0 ${happened}, then N${next.leader} took over`);
+      expectNear(stopwatch!.from, struckAt);
+      expectNear(stopwatch!.to, next.at);
+    });
+  });
+
+  test('dates a killed tab, which reports nothing, by its last event', () => {
+    const room = new ElectingClass(8, 1).elect();
+    const killedAt = room.now;
+    room.killed = room.cluster.members[0]!.id;
+    room.cluster.members[0]!.node.pause();
+    const next = room.runUntilAnotherLeads(0);
+    room.cluster.time.runFor(2_000);
+    const { stopwatch } = room.story();
+    expect(stopwatch!.caption).toBe(`without a leader: N0 crashed, then N${next.leader} took over`);
+    expectNear(stopwatch!.from, killedAt, 150);
+  });
+
+  test('names a paused leader that has been replaced without knowing it', () => {
+    const room = new ElectingClass(5, 1).elect();
+    room.cluster.members[0]!.node.pause();
+    const { leader } = room.runUntilAnotherLeads(0);
+    room.cluster.time.runFor(2_000);
+    expect(room.story().sentence).toMatch(
+      new RegExp(`^N${leader} leads in term \\d+, but N0 still believes that it does.$`),
+    );
+  });
+
+  test('counts the votes of a side that is too small, and those still on their way', () => {
+    const room = new ElectingClass(8, 1).elect();
+    const others = room.voters.filter((i) => i !== 0);
+    const from = room.now;
+    for (const side of [[0], others.slice(0, 2), others.slice(2, 4)]) room.split(side);
+    room.cluster.time.runFor(4_000);
+    const { sentence, stopwatch } = room.story();
+    expect(sentence).toMatch(/^Nobody leads: N\d has 2 of the 4 votes that it needs.$/);
+    expect(stopwatch).toMatchObject({ to: null });
+    const moments = Array.from({ length: 400 }, (_, i) => room.story(from + 10 * i).tallies[0]);
+    expect(moments.some((tally) => tally?.received === 1 && tally.votedBy.length === 2)).toBe(true);
+  });
+
+  test('has two leaders if the smaller side founds a group of its own', () => {
+    const room = new ElectingClass(8, 1).elect();
+    const side = room.voters.filter((i) => i !== 0).slice(0, 3);
+    room.split(side);
+    room.cluster.time.runFor(11_000);
+    const { node, protocols } = room.cluster.members[side[0]!]!;
+    node.step(() => protocols.elections.found());
+    room.cluster.time.runFor(6_000);
+    expect(room.story().sentence).toBe(`Two leaders: N0 has 4 followers and N${side[0]} has 2.`);
+  });
+});
+
+describe('the election of the lab ‘Two kings’', () => {
+  /** Everything that the projector said during one simulated round. */
+  function play(settings: Partial<LabTypes['settings']>, nodes = 8, inTeams = false) {
+    const all = { by: 'no heartbeat', breaks: 'the class', asks: 'who leads', ...settings };
+    const traceIndex = new TraceIndex();
+    const watch = (event: TraceEvent) => void traceIndex.add(event);
+    const { groups, nameOf } = playRound(twoKings, all, 1, { nodes, inTeams, notesLost: 0, trouble: null, watch });
+    const teams = groups.map((team) => team.map(({ id }) => id));
+    const names = new Map(teams.flat().map((id) => [id, nameOf(id)]));
+    const round = Number(traceIndex.notesOf('two-kings').findLast(({ kind }) => kind === 'told')!.detail['round']);
+    const lab = { name: 'two-kings', round, needsMajority: all.by === 'a majority' };
+    const storyAt = (at: Milliseconds, team = 0) =>
+      electionStory(labElectorates(traceIndex, lab, teams, at)[team]!, traceIndex, replayScene(traceIndex, names, at));
+    return { groups, nameOf, storyAt, end: traceIndex.span!.to };
+  }
+
+  test('without a majority, a split has two leaders, in every team', () => {
+    const { groups, nameOf, storyAt } = play({}, 16, true);
+    expect(groups).toHaveLength(2);
+    for (const [team, players] of groups.entries()) {
+      const first = players[0].reported['first'] as NodeId;
+      const second = players.map(({ reported }) => reported['last'] as NodeId).find((id) => id !== first)!;
+      const { sentence, stopwatch } = storyAt(Math.min(...players.map(({ at }) => at['last']!)), team);
+      expect(sentence).toBe(`Two leaders: ${nameOf(second)} has 4 followers and ${nameOf(first)} has 2.`);
+      expect(stopwatch!.caption).toMatch(`${nameOf(first)} was cut off, then`);
+      // The lab's timeout is one to two seconds, from the last heartbeat that arrived.
+      expect(stopwatch!.to! - stopwatch!.from).toBeGreaterThan(650);
+      expect(stopwatch!.to! - stopwatch!.from).toBeLessThan(2_000);
+    }
+  });
+
+  test('with a majority, the larger side has a leader, and the smaller one only candidates', () => {
+    const { groups, storyAt } = play({ by: 'a majority' });
+    const { sentence, tallies } = storyAt(Math.min(...groups[0]!.map(({ at }) => at['last']!)));
+    expect(sentence).toMatch(/^\w+ leads in term \d+, and 4 of the 7 others follow.$/);
+    expect(tallies[0]).toMatchObject({ isElected: true, received: 5, needed: 5, voters: 8 });
+    expect(tallies[1]).toMatchObject({ isElected: false, needed: 5 });
+    expect(tallies[1]!.votedBy.length).toBeLessThanOrEqual(3);
+  });
+
+  test.each(['no heartbeat', 'the highest id', 'a majority'] as const)(
+    'the stopwatch shows what the lab itself measures if the leader crashes (%s)',
+    (by) => {
+      const { groups, storyAt, end } = play({ by, breaks: 'the leader' });
+      const { sentence, stopwatch } = storyAt(end);
+      expect(sentence).toMatch(/, and all 7 others follow.$/);
+      expectNear(stopwatch!.to! - stopwatch!.from, 1_000 * twoKings.measures.without.mean(groups[0] as never)!, 2);
+    },
+  );
+});
