@@ -53,7 +53,10 @@
   const followed = $derived(
     lesson ? (LABS.find(({ name }) => name === lesson.name)?.watch ?? null) : snapshot.network.choices.watching,
   );
+  const labName = $derived(lesson?.name);
   $effect(() => {
+    // A lab brings its picture back, even if the phones showed the same one before.
+    void labName;
     const name = followed;
     untrack(() => (name !== null || desk.watched !== null) && (desk.view = name));
   });
