@@ -6,8 +6,8 @@ import { drawnMesh, type DrawnMesh, type MeshLink, type MeshNode } from '../../.
 import { latest, type Electorate } from './electorate.ts';
 import { Leaderships } from './leaderships.ts';
 
-/** With more nodes, all their links are a tangle. */
-const MAX_ALL_LINKED = 12;
+/** With more nodes, all their links are a tangle, and the words below their names overlap. */
+const MAX_SMALL_CLASS = 12;
 
 /**
  * The class with each node's part in its election.
@@ -23,6 +23,7 @@ export function electionMesh(
 ): DrawnMesh {
   const whole = drawnMesh(scene);
   const mesh = lab === null ? whole : drawnMesh(scene, lab);
+  const isSmall = mesh.nodes.length <= MAX_SMALL_CLASS;
   const names = new Map<string, string>(mesh.nodes.map(({ id, name }) => [id, name]));
   const parts = new Map(
     electorates.flatMap((electorate) => {
@@ -51,7 +52,7 @@ export function electionMesh(
         node.color ??
         (leader === null && parts.get(votedFor as NodeId)?.role === 'candidate' ? 'var(--hue-amber)' : null),
       role: { role, term, patience: node.role?.patience ?? null },
-      more: node.look === 'joined' ? words : node.more,
+      more: node.look !== 'joined' ? node.more : isSmall || role === 'leader' ? words : null,
     };
   });
   const asks = (id: string) => ['leader', 'candidate'].includes(parts.get(id as NodeId)?.role ?? '');
@@ -59,6 +60,6 @@ export function electionMesh(
   const matters = ({ a, b, look, walled }: MeshLink) =>
     teamOf.get(a) === teamOf.get(b) && (asks(a) || asks(b) || (!walled && (look === 'cut' || look === 'one-way')));
   // Without any links, a class that waits for an election would look as if it had fallen apart.
-  const isWaiting = !nodes.some(({ id, look }) => look === 'joined' && asks(id)) && nodes.length <= MAX_ALL_LINKED;
+  const isWaiting = !nodes.some(({ id, look }) => look === 'joined' && asks(id)) && isSmall;
   return { ...mesh, nodes, links: withAllLinks || isWaiting ? whole.links : whole.links.filter(matters) };
 }
