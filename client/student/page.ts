@@ -1,10 +1,12 @@
 import type { StudentNode } from '../session/student/student-node.ts';
+import { warmUpSigning } from '../session/student/warm-up.ts';
 import { showPage } from '../ui/show-page.ts';
 import PageNotFound from '../views/PageNotFound.svelte';
 import Student from './Student.svelte';
 
 export function showStudent(studentNode: StudentNode): void {
   showPage(Student, { studentNode });
+  void warmUpSigning();
 }
 
 export function showNowhere(): void {

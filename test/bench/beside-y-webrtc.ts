@@ -16,6 +16,8 @@ import type { Measured } from './section.ts';
 export interface WritingTab {
   /** How many others it has an open data channel to. */
   links(): number;
+  /** Whether it shows its whole page and has fetched all its files. Ours only does that once its links are open. */
+  isLoaded(): boolean;
   /** @returns when it was written */
   write(key: string): number;
   /** Every entry that has arrived so far, including its own, with the time of arrival. */
@@ -94,9 +96,9 @@ export async function besideYWebrtc<Run>(
 }
 
 /** Tabs that have not navigated yet. */
-export async function blankTabs({ prepare }: Side, browser: Browser): Promise<Page[]> {
+export async function blankTabs({ prepare }: Side, browser: Browser, tabs = TABS): Promise<Page[]> {
   const pages: Page[] = [];
-  for (let i = 0; i < TABS; i++) {
+  for (let i = 0; i < tabs; i++) {
     const page = await (await browser.newContext()).newPage();
     await page.addInitScript(NAMING_HELPER);
     if (prepare) await page.addInitScript(prepare);
@@ -106,8 +108,8 @@ export async function blankTabs({ prepare }: Side, browser: Browser): Promise<Pa
 }
 
 /** Opens tabs one by one, so that no two call each other at once, until all are linked to each other. */
-export async function openClass(side: Side, browser: Browser): Promise<Page[]> {
-  const pages = await blankTabs(side, browser);
+export async function openClass(side: Side, browser: Browser, tabs = TABS): Promise<Page[]> {
+  const pages = await blankTabs(side, browser, tabs);
   await joinInTurn(side, pages);
   return pages;
 }
@@ -143,6 +145,11 @@ function writeThroughConsole(): void {
   const chat = 'x'.repeat(40);
   window.writingTab = {
     links: () => window.netsplit?.peers().filter(({ link }) => link === 'open').length ?? 0,
+    isLoaded: () => {
+      const files = document.querySelector<HTMLMetaElement>('meta[name="follows"]')!.content.split(' ');
+      const isFetched = (path: string) => performance.getEntriesByName(new URL(path, location.href).href).length > 0;
+      return document.querySelector('main[data-part]') !== null && files.every(isFetched);
+    },
     write: (key) => window.netsplit!.broadcast({ key, chat }).sentAt,
     arrivals: () =>
       window.netsplit!.delivered().map(({ payload, receivedAt }) => ({

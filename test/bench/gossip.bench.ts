@@ -1,10 +1,9 @@
-import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import { launchBrowser } from '../support/browser.ts';
 import { percentile } from '../support/percentile.ts';
-import { holds } from '../support/until.ts';
-import { besideYWebrtc, openClass, LIMIT, type Arrival, type Side } from './beside-y-webrtc.ts';
+import { besideYWebrtc, openClass, type Side } from './beside-y-webrtc.ts';
 import { compare, type Row } from './section.ts';
+import { write } from './timed-writes.ts';
 
 /** How fast writes reach a class, compared with y-webrtc. */
 
@@ -18,12 +17,6 @@ const WRITES = 240;
 const EVERY_MS = 50;
 
 const BURST = 1_000;
-
-/** Enough for all tabs to learn when to begin. */
-const LEAD_MS = 500;
-
-/** When everybody has everything, the last redundant copies are still on their way. */
-const SETTLE_MS = 1_000;
 
 interface Run {
   readonly latenciesMs: readonly number[];
@@ -62,49 +55,4 @@ async function measure(side: Side): Promise<Run> {
 async function newsSent(pages: readonly Page[]): Promise<number> {
   const sent = await Promise.all(pages.map((page) => page.evaluate(() => window.writingTab!.newsSent())));
   return sent.reduce((sum, count) => sum + count, 0);
-}
-
-/** Tabs write in turn, or all at once as fast as they can. Waits until every tab has every entry. */
-async function write(pages: readonly Page[], round: string, count: number, everyMs: number) {
-  const startAt = Date.now() + LEAD_MS;
-  const entries = Array.from({ length: count }, (_, i) => ({
-    key: `${round} ${i}`,
-    at: startAt + i * everyMs,
-  }));
-  const written = await Promise.all(
-    pages.map((page, tab) =>
-      page.evaluate(
-        writeEntries,
-        entries.filter((_, i) => i % pages.length === tab),
-      ),
-    ),
-  );
-  const hasAll = ([prefix, wanted]: readonly [string, number]) =>
-    window.writingTab!.arrivals().filter(({ key }) => key.startsWith(prefix)).length >= wanted;
-  await Promise.all(pages.map((page) => holds(page, hasAll, [round, count] as const, LIMIT)));
-  await delay(SETTLE_MS);
-  const arrived = await Promise.all(
-    pages.map(async (page) => {
-      const arrivals = await page.evaluate(() => window.writingTab!.arrivals());
-      return new Map(arrivals.map(({ key, at }) => [key, at]));
-    }),
-  );
-  const spread = written.flat().map(({ key, at }) => {
-    return { at, lastAt: Math.max(...arrived.map((times) => times.get(key)!)) };
-  });
-  return {
-    latenciesMs: spread.map(({ at, lastAt }) => lastAt - at),
-    wholeMs: Math.max(...spread.map(({ lastAt }) => lastAt)) - Math.min(...spread.map(({ at }) => at)),
-  };
-}
-
-/** Runs in the page. @param entries when to write each of them. @returns when each was written */
-async function writeEntries(entries: readonly Arrival[]): Promise<Arrival[]> {
-  const written: Arrival[] = [];
-  for (const { key, at } of entries) {
-    const waitMs = at - (performance.timeOrigin + performance.now());
-    if (waitMs > 0) await new Promise((done) => setTimeout(done, waitMs));
-    written.push({ key, at: window.writingTab!.write(key) });
-  }
-  return written;
 }

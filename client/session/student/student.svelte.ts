@@ -38,6 +38,12 @@ const TOUCHES = ['pointermove', 'pointerdown', 'keydown', 'wheel', 'focus'] as c
 
 const SHOWN_DELIVERIES = 50;
 
+/**
+ * A broadcast is drawn this much later. Where tabs share a machine, the first ones to get it would otherwise draw while
+ * the others still wait for it.
+ */
+const SPREADS_WITHIN_MS: Milliseconds = 30;
+
 export class StudentSession implements StudentActions {
   snapshot: StudentSnapshot;
   /** Kept apart from the snapshot, because clocks change when nothing else does. */
@@ -76,7 +82,7 @@ export class StudentSession implements StudentActions {
     this.#unsubscribe = this.#studentNode.subscribe((what) => {
       if (what === 'now') return this.#drawAtOnce();
       if (this.#changed !== 'all') this.#changed = what;
-      this.#publisher.soon();
+      this.#publisher.soon(what === 'deliveries' ? SPREADS_WITHIN_MS : 0);
     });
     this.#publisher.start();
     this.#runClocks();

@@ -42,6 +42,7 @@ entries.observe(({ keysChanged }) => {
 
 window.writingTab = {
   links: () => [...(provider.room?.webrtcConns.values() ?? [])].filter(({ connected }) => connected).length,
+  isLoaded: () => true,
   write(key) {
     const at = trueTime();
     entries.set(key, chat);
