@@ -27,7 +27,7 @@
   import { TeacherDesk, VIEWS } from './teacher-desk.svelte.ts';
   import StoreRaft from './StoreRaft.svelte';
   import ToolBar from './ToolBar.svelte';
-  import { WATCH_STAGES } from './watch/watch.ts';
+  import { WATCH_STAGES } from './watch/stages.ts';
 
   interface Props {
     snapshot: TeacherSnapshot;

@@ -41,7 +41,7 @@ describe('the Leader view, by clicks alone', () => {
 
   step('one click elects a leader, and every phone says what its node believes and how it voted', async () => {
     await press(projector, 'Leader');
-    await projector.getByText(`It takes 2 of ${TABS} votes.`).waitFor(PATIENT);
+    await projector.getByText(`It takes 2 of the ${TABS} voters.`).waitFor(PATIENT);
     await says(projector, /leads in term \d+, and all 2 others follow/);
     first = await shownLeader();
     for (const [i, student] of students.entries()) {

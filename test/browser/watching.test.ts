@@ -70,6 +70,21 @@ describe('gossip and clocks as free play, by taps alone', () => {
     await projector.getByText('3 of 3 know it').waitFor();
   });
 
+  step('a student cuts a link, and a rumour takes the way round', async () => {
+    const [first, second, third] = students;
+    await press(projector, 'Start again');
+    await says(first.page, 'You haven’t heard a rumour.');
+    await press(first.page, `Cut the link to ${names[2]}`);
+    await first.page.getByRole('button', { name: `Mend the link to ${names[2]}` }).waitFor();
+    await first.page.getByRole('textbox', { name: 'A new rumour' }).fill('Free cake');
+    await press(first.page, 'Start a rumour');
+    await says(second.page, /‘Free cake’.*It has come over one link/s);
+    await says(third.page, new RegExp(`‘Free cake’.*${names[1]}.*It has come over 2 links`, 's'));
+    await projector.getByText('3 of 3 know it').waitFor();
+    await press(first.page, `Mend the link to ${names[2]}`);
+    await fullMesh(students);
+  });
+
   step('notes carry small vectors, which go on counting after a reload', async () => {
     await press(projector, 'Clocks');
     await send(0, 1, 'Lunch?');
@@ -90,7 +105,7 @@ describe('gossip and clocks as free play, by taps alone', () => {
     await projector.getByRole('button', { name: /wrote ‘Tea\?’/ }).click();
     await projector.getByRole('button', { name: /wrote ‘Yes!’/ }).click();
     await says(projector, `${names[2]}’s ‘Tea?’ and ${names[1]}’s ‘Yes!’ are concurrent`);
-    const verdicts = projector.getByRole('row', { name: /^The upper one is/ }).getByRole('cell');
+    const verdicts = projector.getByRole('row', { name: /^The first note is/ }).getByRole('cell');
     const texts = (await verdicts.allTextContents()).map((text) => text.trim());
     expect(texts).toEqual([expect.stringMatching(/^concurrent/), '‘before’', '‘after’']);
   });
@@ -102,7 +117,7 @@ describe('gossip and clocks as free play, by taps alone', () => {
     await press(replay, 'Clocks');
     await says(replay, `${names[0]}’s ‘At noon’ and ${names[2]}’s ‘Tea?’ are concurrent`);
     await press(replay, 'Gossip');
-    await replay.getByText('‘No exam’').waitFor();
+    await replay.getByText('‘Free cake’').waitFor();
     await replay.close();
   });
 
@@ -119,6 +134,7 @@ describe('gossip and clocks as free play, by taps alone', () => {
   step('the labs ‘Rumours’ and ‘Which came first?’ use these pictures', async () => {
     await startLab(teacher, students, 'rumours');
     await playToTheEnd(teacher, students);
+    await press(projector, 'Lab');
     await press(projector, 'Show the class');
     await says(projector, /^(\d+) of \1 know the rumour/);
     await projector.getByText('heard it in round 2').waitFor();
@@ -130,5 +146,58 @@ describe('gossip and clocks as free play, by taps alone', () => {
       .waitFor();
     await projector.getByRole('table', { name: 'The two notes, compared' }).waitFor();
     expect(students.flatMap(({ errors }) => errors)).toEqual([]);
+  });
+});
+
+describe('in a lecture with teams, where each node has a few neighbours', () => {
+  const NODES = 8;
+  let classroom: Classroom;
+  let teacher: Teacher;
+  let projector: Page;
+  let student: Student;
+  const step = story();
+
+  beforeAll(async () => {
+    classroom = await Classroom.open();
+    teacher = await Teacher.of(classroom);
+    projector = teacher.page;
+    await teacher.order('choose', { fullMeshUpTo: 2, activeView: 2, inTeams: true, roundMs: 200 });
+    await teacher.classmates(NODES - 1);
+    student = (await classroom.join(1))[0]!;
+    await teacher.watches(NODES);
+    await student.until('two neighbours', (net) => net.peers().filter(({ link }) => link === 'open').length === 2);
+  });
+  afterAll(() => classroom?.close());
+
+  step('a rumour reaches everybody, over several hops', async () => {
+    await press(projector, 'Gossip');
+    await press(student.page, 'Start a rumour');
+    await projector.getByText(`${NODES} of ${NODES} know it`).waitFor(PATIENT);
+    await projector
+      .getByLabel(/3 hops/)
+      .first()
+      .waitFor();
+  });
+
+  step('a note reaches a classmate who is no neighbour, and the projector compares it with the next', async () => {
+    await press(projector, 'Clocks');
+    const stranger = (await student.call('peers')).find(({ link }) => link === 'closed')!;
+    await student.page.getByRole('textbox', { name: 'Your note' }).fill('Hello');
+    await student.page.getByRole('combobox', { name: 'To' }).selectOption({ label: `to ${stranger.name}` });
+    await press(student.page, 'Send the note');
+    await says(projector, 'has written the first note.');
+    await student.page.getByRole('textbox', { name: 'Your note' }).fill('Anybody?');
+    await press(student.page, 'Send the note');
+    await says(projector, /‘Hello’ happened before .*‘Anybody\?’/);
+  });
+
+  step('the class elects a leader', async () => {
+    await press(projector, 'Leader');
+    await projector.locator('h2', { hasText: / leads/ }).waitFor(PATIENT);
+    await student.page
+      .getByRole('region', { name: 'My part in the election' })
+      .getByText(/leads? in term/)
+      .waitFor(PATIENT);
+    expect(student.errors).toEqual([]);
   });
 });

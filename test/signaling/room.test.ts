@@ -183,7 +183,7 @@ describe('who comes in', () => {
     }
     const { known } = room.stored().record;
     expect(known).toHaveLength(limits.acquaintances);
-    expect(known[0]).toEqual({ id: testNodeId(0), publicKey: 'key-0', seatedAs: 'node' });
+    expect(known[0]).toEqual({ id: testNodeId(0), publicKey: 'key-0', seatedAs: 'node', joinedAt: 0 });
   });
 
   test('SIG-11 coming back changes no record, but for the first use in an hour', () => {

@@ -1,57 +1,40 @@
-import { gossip, type Gossip } from '#src/services/gossip/gossip.ts';
-import { historyOf, type Written } from '#src/services/notes/history.ts';
-import { notesOver, type Note, type Notes } from '#src/services/notes/notes.ts';
+import { OUR_ENGINES } from '#src/merge/engines.ts';
+import type { BoardAction } from '#src/merge/intent.ts';
+import { boardOf, type Board } from '#src/services/board/board.ts';
+import { WatchedBoards } from '#src/services/board/watched.ts';
+import type { NoteEvent } from '#src/trace/trace-index.ts';
 import { RankedClass } from './ranked-class.ts';
 
-/** What happened at a node, as its student saw it. */
-export interface Seen {
-  readonly rank: number;
-  readonly did: 'wrote' | 'read';
-  readonly note: Note;
-}
-
-/** Nodes that write notes. Each keeps its clocks over restarts, as a tab does. */
-export class NotingClass extends RankedClass<{ readonly gossip: Gossip; readonly notes: Notes }> {
-  /** In the order in which it happened. */
-  readonly seen: Seen[];
-
-  constructor(nodes: number, seed = 1) {
-    const saved = new Map<number, string>();
-    const seen: Seen[] = [];
-    const written = new Set<string>();
-    super({
-      nodes,
-      seed,
-      ranking: (ids) => ids,
-      protocols: (node, _life, rank) => {
-        const broadcasts = node.add(gossip);
-        const notes = node.add(
-          notesOver(broadcasts, {
-            load: () => JSON.parse(saved.get(rank) ?? 'null') as unknown,
-            save: (clocks) => void saved.set(rank, JSON.stringify(clocks)),
-          }),
-        );
-        notes.onNote = (note) => {
-          seen.push({ rank, did: written.has(note.id) ? 'read' : 'wrote', note });
-          written.add(note.id);
-        };
-        return { gossip: broadcasts, notes };
-      },
-    });
-    this.seen = seen;
+/** Real boards in virtual time, which note what they have as tabs do. */
+export class NotingClass extends RankedClass<Board> {
+  constructor(nodes: number) {
+    super({ nodes, protocols: (node) => node.add(boardOf(OUR_ENGINES)) });
+    this.pass(400);
   }
 
-  write(rank: number, text: string, to: number | null = null): void {
-    this.step(rank, ({ notes }) => void notes.write(text, to === null ? null : this.id(to)));
+  pass(ms: number): void {
+    for (let left = ms; left > 0; left -= 400) {
+      this.runFor(400);
+      for (const rank of this.ranks) this.step(rank, (board) => board.noteHolding());
+    }
   }
 
-  /** By rank. */
-  vectorOf(rank: number): number[] {
-    return this.ranks.map((other) => this.machine(rank).protocols.notes.clocks.vector[this.id(other)] ?? 0);
+  write(rank: number, deed: BoardAction): void {
+    this.step(rank, (board) => board.edit(deed));
+    this.pass(400);
   }
 
-  history(): Written[] {
-    const notes = this.events.filter((event) => event.type === 'note').filter(({ protocol }) => protocol === 'notes');
-    return historyOf(notes, null);
+  get boardNotes(): NoteEvent[] {
+    return this.events.filter((event) => event.type === 'note');
+  }
+
+  watched(notes = this.boardNotes): WatchedBoards {
+    const boards = new WatchedBoards();
+    for (const note of notes) {
+      boards.add(note);
+      // As a page does, which draws between the notes.
+      boards.edition(0).intents(this.time.now());
+    }
+    return boards;
   }
 }

@@ -12,7 +12,7 @@
   import LabCover from '../LabCover.svelte';
   import { Cover, StageState } from '../stage-state.svelte.ts';
   import Stage from '../Stage.svelte';
-  import { WATCH_STAGES } from '../watch/watch.ts';
+  import { WATCH_STAGES } from '../watch/stages.ts';
   import PlaybackBar from './PlaybackBar.svelte';
 
   interface Props {

@@ -149,7 +149,7 @@
     {#if history.length > 0}
       <NoteTimeline {diagram} {selected} {authorOf} onselect={select} />
       <p class="entries dim">
-        The numbers count the notes of
+        Below each name is its vector at the start. The entries are
         {#each diagram.rows as { id } (id)}<b style:color={authorOf(id).colour}>{authorOf(id).name}</b>{/each}
         {#if diagram.leftOut > 0}({diagram.leftOut} more {diagram.leftOut === 1 ? 'is' : 'are'} left out){/if}
       </p>

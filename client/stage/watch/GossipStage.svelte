@@ -7,6 +7,7 @@
   import NumberField from '../../ui/NumberField.svelte';
   import Switch from '../../ui/Switch.svelte';
   import { drawnMesh } from '../../views/mesh/drawn-mesh.ts';
+  import Legend from '../../views/mesh/Legend.svelte';
   import { RUMOURS } from '../../views/things-to-say.ts';
   import { Edits } from '../edits.svelte.ts';
   import { rumourSentence, spreadInLab, withRumour } from './rumour.ts';
@@ -118,15 +119,17 @@
 {/snippet}
 
 {#snippet legend()}
-  {#if spread}
-    <ul class="marks" style:--color={color}>
-      <li><span class="disc">2</span> {lab ? 'heard it in round 2' : 'knows it, after 2 hops'}</li>
-      <li><span class="arrow"></span> told by</li>
-      {#if spread.knowers.some(({ hasAsked }) => hasAsked)}<li>
-          <span class="arrow asked"></span> caught up by asking
-        </li>{/if}
-    </ul>
-  {/if}
+  <div class="legend" style:--color={color}>
+    <Legend nodes={[]} links={mesh.links.filter(({ look, walled }) => look === 'cut' && !walled)}>
+      {#if spread}
+        <li><span class="disc">2</span> {lab ? 'heard it in round 2' : 'knows it, after 2 hops'}</li>
+        <li><span class="arrow"></span> heard it this way</li>
+        {#if spread.knowers.some(({ hasAsked }) => hasAsked)}
+          <li><span class="arrow asked"></span> got it by asking</li>
+        {/if}
+      {/if}
+    </Legend>
+  </div>
 {/snippet}
 
 <WatchLayout
@@ -156,7 +159,7 @@
       />
       <SpreadCurve
         label="{lab ? 'call' : 'message'}{messages === 1 ? '' : 's'}{questions > 0
-          ? `, and ${questions} to ask for news`
+          ? `, plus ${questions} to ask for news`
           : ''}"
         steps={tellings}
         {from}
@@ -199,7 +202,8 @@
     width: min(100%, 20rem);
   }
 
-  .marks {
+  .legend :global(.marks) {
+    color: var(--ink);
     font-size: var(--size-text);
   }
 

@@ -2,6 +2,8 @@
   import { LABS } from '#src/labs/contents.ts';
   import type { TraceEvent } from '#src/trace/event.ts';
   import Choice from '../../ui/Choice.svelte';
+  import type { MotionCount } from '../../views/mesh/flight-source.ts';
+  import MeshLegend from '../../views/mesh/MeshLegend.svelte';
   import { getElectionWatch } from '../election-context.ts';
   import ElectionProblems from '../ElectionProblems.svelte';
   import Ballot from './leader/Ballot.svelte';
@@ -59,7 +61,10 @@
   {#if teacher}<ElectionControls {seen} {teacher} />{/if}
 {/snippet}
 
+{#snippet legend(count: MotionCount | null)}<MeshLegend {mesh} {count} />{/snippet}
+
 <WatchLayout
+  {legend}
   name="leader"
   {watch}
   {sentence}

@@ -51,7 +51,7 @@
     {@render row(a, b)}
     {@render row(b, a)}
     <tr class="verdicts">
-      <th scope="row" class="dim">The upper one is</th>
+      <th scope="row" class="dim">The first note is</th>
       <td colspan={ids.length}>
         <b>{verdict}</b>{#if verdict === 'concurrent'}: each is larger somewhere{:else}: {verdict === 'before'
             ? 'never larger'

@@ -3,6 +3,7 @@
   import type { Watch } from '#src/room/choices.ts';
   import type { DrawnMesh } from '../../views/mesh/drawn-mesh.ts';
   import { flightsIn } from '../../views/mesh/flight-source.ts';
+  import type { MotionCount } from '../../views/mesh/flight-source.ts';
   import MeshArea from '../MeshArea.svelte';
   import ToolBar from '../ToolBar.svelte';
   import UnplugSwitch from '../UnplugSwitch.svelte';
@@ -21,7 +22,7 @@
     meshShare: number;
     /** The teacher's settings for this protocol. They're left out in a recording. */
     controls?: Snippet | undefined;
-    legend?: Snippet;
+    legend?: Snippet<[MotionCount | null]>;
     children: Snippet;
   }
   const { name, watch, sentence, mesh, protocol, meshShare, controls, legend, children }: Props = $props();

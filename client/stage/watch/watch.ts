@@ -1,5 +1,3 @@
-import type { Component } from 'svelte';
-import type { Watch } from '#src/room/choices.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import type { ClassSnapshot } from '../../session/class-view.svelte.ts';
 import type { TeacherActions, TeacherLessonView, TeacherSnapshot } from '../../session/snapshots.ts';
@@ -22,13 +20,6 @@ export interface Teaching {
   readonly actions: TeacherActions;
   readonly desk: TeacherDesk;
 }
-
-export const WATCH_STAGES: { readonly [Name in Watch]: () => Promise<{ readonly default: Component<WatchProps> }> } = {
-  gossip: () => import('./GossipStage.svelte'),
-  clocks: () => import('./ClocksStage.svelte'),
-  leader: () => import('./LeaderStage.svelte'),
-  board: () => import('./BoardStage.svelte'),
-};
 
 /** The simulated students that can do something now. */
 export function simulatedStudents({ nodes }: TeacherSnapshot): TeacherSnapshot['nodes'] {

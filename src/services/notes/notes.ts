@@ -27,9 +27,11 @@ const NOTED_LENGTH = 60;
 
 const upTo = (limit: number) => v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(limit));
 
+const entryKeySchema: v.GenericSchema<string, string> = nodeIdSchema;
+
 const clocksSchema = v.object({
   edition: upTo(MAX_EDITION),
-  vector: v.pipe(v.record(nodeIdSchema, upTo(MAX_COUNT)), v.maxEntries(MAX_CAPACITY)),
+  vector: v.pipe(v.record(entryKeySchema, upTo(MAX_COUNT)), v.maxEntries(MAX_CAPACITY)),
   lamport: upTo(MAX_COUNT),
 });
 const stampSchema = v.object({ ...clocksSchema.entries, to: v.nullable(nodeIdSchema) });

@@ -3,14 +3,14 @@ import { expect, test } from 'vitest';
 import { entriesThatMatter, MAX_ROWS, noteDiagram } from '#client/stage/watch/note-diagram.ts';
 import { verdictOn } from '#src/services/notes/history.ts';
 import type { Counts } from '#src/services/notes/notes.ts';
-import { NotingClass } from '../../support/noting-class.ts';
+import { NotePassingClass } from '../../support/note-passing-class.ts';
 import { tries } from '../../support/tries.ts';
 
 const anyStep = fc.record({ who: fc.nat(), to: fc.option(fc.nat()), ms: fc.constantFrom(1, 5, 50), turns: fc.nat(7) });
 
 test.each([4, 12])('WATCH-4 among %i nodes, every vector in the diagram follows from what it shows', (size) => {
   const check = fc.property(fc.array(anyStep, { minLength: 10, maxLength: 30 }), (steps) => {
-    const mesh = new NotingClass(size);
+    const mesh = new NotePassingClass(size);
     for (const { who, to, ms, turns } of steps) {
       if (turns === 0) mesh.split([who % size], { cut: true });
       if (turns === 1) mesh.heal();

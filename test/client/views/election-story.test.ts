@@ -147,7 +147,7 @@ describe('the election of a class', () => {
       expect(room.story(struckAt - 1).stopwatch).toBeNull();
       const { sentence, stopwatch } = room.story();
       expect(sentence).toMatch(new RegExp(`^N${next.leader} leads in term \\d+, `));
-      expect(stopwatch!.caption).toBe(`without a leader: N0 ${happened}, then N${next.leader} took over`);
+      expect(stopwatch!.caption).toBe(`passed without a leader: N0 ${happened}, then N${next.leader} took over`);
       expectNear(stopwatch!.from, struckAt);
       expectNear(stopwatch!.to, next.at);
     });
@@ -161,7 +161,7 @@ describe('the election of a class', () => {
     const next = room.runUntilAnotherLeads(0);
     room.cluster.time.runFor(2_000);
     const { stopwatch } = room.story();
-    expect(stopwatch!.caption).toBe(`without a leader: N0 crashed, then N${next.leader} took over`);
+    expect(stopwatch!.caption).toBe(`passed without a leader: N0 crashed, then N${next.leader} took over`);
     expectNear(stopwatch!.from, killedAt, 150);
   });
 

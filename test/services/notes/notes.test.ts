@@ -4,11 +4,11 @@ import { verdictOn } from '#src/services/notes/history.ts';
 import { MAX_COUNT } from '#src/services/notes/notes.ts';
 import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
 import { testNodeId } from '../../support/node-ids.ts';
-import { NotingClass } from '../../support/noting-class.ts';
+import { NotePassingClass } from '../../support/note-passing-class.ts';
 import { tries } from '../../support/tries.ts';
 
 test('NOTES-1 NOTES-3 writing adds 1, and only the addressee takes the larger numbers', () => {
-  const mesh = new NotingClass(3);
+  const mesh = new NotePassingClass(3);
   mesh.write(0, 'Lunch?', 1);
   mesh.runFor(5_000);
   mesh.write(1, 'Yes!', 0);
@@ -38,7 +38,7 @@ test.each([
 ])('NOTES-2 NOTES-4 among %i nodes with reloads and splits, vectors are those of pencil and paper', (size, numRuns) => {
   const steps = fc.array(anyStep, { minLength: 20, maxLength: 40 });
   const check = fc.property(steps, fc.nat(), (steps, seed) => {
-    const mesh = new NotingClass(size, seed);
+    const mesh = new NotePassingClass(size, seed);
     for (const [nth, step] of steps.entries()) {
       if (step.do === 'write') mesh.write(step.who % size, `note ${nth}`, step.to === null ? null : step.to % size);
       if (step.do === 'wait') mesh.runFor(step.ms);
@@ -75,7 +75,7 @@ test.each([
 });
 
 test('NOTES-5 NOTES-6 a liar’s numbers stop nobody from writing, and a new edition removes them', () => {
-  const mesh = new NotingClass(3);
+  const mesh = new NotePassingClass(3);
   for (const from of [100, 300]) {
     const strangers = Array.from({ length: MAX_CAPACITY - 1 }, (_, nth) => testNodeId(from + nth));
     const vector = Object.fromEntries([mesh.id(0), ...strangers].map((id) => [id, MAX_COUNT]));

@@ -84,7 +84,7 @@ class Election {
     for (const id of electorate.nodes) {
       const belief = leaderships.beliefOf(id);
       // A killed tab can't report that it no longer leads.
-      if (belief !== null && (this.#nodes.get(id)?.state ?? null) !== null) this.#beliefs.set(id, belief);
+      if (belief !== null && this.#isPresent(id)) this.#beliefs.set(id, belief);
     }
     const inPower = leaderships.inPower().map(({ leader }) => leader);
     this.#leaders = this.withRole('leader').filter((id) =>
@@ -99,6 +99,10 @@ class Election {
   }
 
   readonly nameOf = (id: string): string => this.#nodes.get(id)?.name ?? 'A node that has left';
+
+  #isPresent(id: NodeId): boolean {
+    return (this.#nodes.get(id)?.state ?? null) !== null;
+  }
 
   withRole(role: Belief['role']): NodeId[] {
     return [...this.#beliefs].flatMap(([id, belief]) => (belief.role === role ? [id] : []));
@@ -115,7 +119,7 @@ class Election {
       const believe = stale.length === 1 ? 'still believes that it does' : 'still believe that they do';
       return `${leads}, but ${shortNameList(stale.map(this.nameOf))} ${believe}.`;
     }
-    const others = this.#electorate.nodes.filter((id) => id !== leader && this.#nodes.get(id)?.state != null).length;
+    const others = this.#electorate.nodes.filter((id) => id !== leader && this.#isPresent(id)).length;
     const followers = this.#followersOf(leader);
     if (others === 0) return `${leads}, all alone.`;
     if (followers === 0) return `${leads}, but no other node follows it.`;
@@ -133,7 +137,7 @@ class Election {
       return { from, to: null, caption: `${lacks}, since ${happened}` };
     }
     const next = end.leader === lost ? 'it led again' : `${this.nameOf(end.leader)} took over`;
-    return { from, to: end.at, caption: `without a leader: ${happened}, then ${next}` };
+    return { from, to: end.at, caption: `passed without a leader: ${happened}, then ${next}` };
   }
 
   #withoutLeader(stale: readonly NodeId[]): string {

@@ -64,6 +64,8 @@ function tabWithTeacher(trouble?: DiskTrouble) {
     ...{ transport, lifecycle: lives, lesson: null },
     roomConnection: { mesh: { obey() {} }, timers: time },
     studentFaults: { take() {}, addTo: (faults) => faults },
+    startRumour: () => null,
+    sendNote: () => null,
     plug: () => {},
     choose: () => {},
     edit: (deeds) => (deeds.length > 0 ? Promise.resolve(null) : 'Nothing to do.'),
