@@ -108,7 +108,7 @@
 </script>
 
 <section class="board" aria-label="The class’s board">
-  <h2 class:small-print={act.is === 'merged'} role="status">{headline}</h2>
+  <h2 class:small-print={act.is === 'merged'} aria-live="polite">{headline}</h2>
   {#if act.is === 'together' && isEmpty}
     <p class="hint dim">{props.hint}</p>
   {:else if sides === null}

@@ -71,6 +71,11 @@
     .places {
       order: 1;
       flex: 1 0 100%;
+      min-width: 0;
+    }
+
+    .places > :global(*) {
+      flex-wrap: wrap;
     }
   }
 

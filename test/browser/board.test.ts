@@ -107,7 +107,7 @@ describe('the board as free play, by clicks alone', () => {
 
   step('a new board is empty everywhere, also for a student who was unplugged', async () => {
     await press(second.page, 'Unplug me');
-    await press(first.page, 'Empty: change captain');
+    await press(first.page, 'Write a name…: change captain');
     await first.page.keyboard.type('a draft for the old board');
     await press(projector, 'New board');
     await press(projector, 'Wipe it');

@@ -201,7 +201,7 @@ describe('students break the network', () => {
 
     const observer = (await projector.evaluate('netsplit.self().id')) as NodeId;
     await hostile.manage(observer, { type: 'bye', reason: 'cut' });
-    await hostile.manage(victim, { type: 'bye', reason: 'cut' });
+    await hostile.student.call('cut', victim);
     await linkIs('cut', ada, hostile.student);
     await teacher.watches(4);
   });

@@ -9,7 +9,7 @@ const PATIENT = { timeout: 60_000 };
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 const says = (page: Page, sentence: string | RegExp) =>
-  page.getByRole('status').filter({ hasText: sentence }).waitFor();
+  page.locator('[role=status], h2[aria-live]').filter({ hasText: sentence }).waitFor();
 
 describe('gossip and clocks as free play, by taps alone', () => {
   let classroom: Classroom;

@@ -40,7 +40,7 @@
     class="in-place"
     bind:this={opener}
     title={choosing ? `Choose this ${label}, or write another` : `Change ${label}`}
-    aria-label="{text || 'Empty'}: change {label}"
+    aria-label="{text || 'Write a name…'}: change {label}"
     onclick={() => desk.open(value, choosing)}
     >{#if text === ''}<span class="dim">Write a name…</span>{:else}{text}{/if}</button
   >

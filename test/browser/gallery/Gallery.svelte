@@ -42,7 +42,10 @@
   <StudentPage snapshot={STUDENTS.get(state)!} actions={studentActions} lab={noLab} />
 {:else if page === 'board'}
   {@const view = BOARDS.get(state)!()}
-  {#snippet board()}<BoardView {view} actions={boardActions} />{/snippet}
+  {#snippet board()}
+    <h2>Board</h2>
+    <BoardView {view} actions={boardActions} />
+  {/snippet}
   {@const lesson = OWN_LESSONS.get('play')!}
   <StudentPage snapshot={{ ...joined, lesson }} actions={studentActions} lab={board} />
 {:else if page === 'own-lesson'}

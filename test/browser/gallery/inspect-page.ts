@@ -13,7 +13,7 @@ export function inspectPage(): readonly string[] {
   const faults = [
     ...(document.documentElement.scrollWidth > innerWidth ? ['the page scrolls sideways'] : []),
     ...all.filter(hasOwnText).flatMap(textFaults),
-    ...[...root.querySelectorAll('.picture > svg')].flatMap(pictureFaults),
+    ...[...root.querySelectorAll('.picture > svg')].filter(isSeen).flatMap(pictureFaults),
     ...all
       .filter((element) =>
         element.matches('button, input:not([aria-hidden]), [role="button"], [role="switch"], nav a, .do a'),

@@ -144,7 +144,11 @@ const NETWORK: readonly Scene[] = [
 ];
 
 const BOARD: readonly Scene[] = [
-  ...acted('board', ['healed'], 'all', press('All ways of merging')),
+  ...acted('board', ['healed'], 'all', async (page) => {
+    // On a phone, the merge is only worked out once it's in sight.
+    await page.getByText('What became of each edit').scrollIntoViewIfNeeded();
+    await press('All ways of merging')(page);
+  }),
   ...acted('board', ['healed'], 'ledger', (page) => page.getByText('What became of each edit').click()),
   ...acted('board', ['begun'], 'refused', async (page) => {
     await page.getByText('Add another field').click();
