@@ -36,8 +36,8 @@ const SCENARIOS = 'test/simulation/scenarios.test.ts';
 const CLASSROOMS = ['test/classrooms/*.test.ts', 'test/attacks/*.test.ts'];
 const BROWSER = 'test/browser/**/*.test.ts';
 const CLIENT = 'test/client/**/*.test.ts';
-/** It replaces a module with `vi.mock`, which only works if no other test has loaded that module. */
-const MESH = 'test/client/platform/mesh.test.ts';
+/** They replace a module with `vi.mock`, which only works if no other test has loaded that module. */
+const MESH = 'test/client/platform/{mesh,path-race}.test.ts';
 const MUTANTS = 'test/mutants/*.test.ts';
 
 /** Puts a bug into the text of a module that is imported with one: see `mutants/mutant.ts`. */

@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util';
 import * as v from 'valibot';
-import type { SiteIceServer } from '#signaling/relay.ts';
+import type { SiteIceServer } from '#signaling/relay/credentials.ts';
 import { commandLine } from './usage.ts';
 
 export const DEFAULT_PORT = 4000;
@@ -30,8 +30,10 @@ Starts a class's server, and prints the links for students and for the teacher.
 
 REDIS_URL: keeps rooms in a Redis that several servers share, such as redis://10.0.0.5:6379.
 BEHIND_PROXY=1: a proxy says from where each visitor comes. See signaling/HOSTING.md.
-ICE_SERVERS: a site's own STUN and TURN servers, as a JSON array. Where coturn runs with a
-  static-auth-secret, give that as "secret"; each tab gets credentials of its own.
+NO_RELAY=1: leaves two tabs without a link if the network keeps them apart.
+ICE_SERVERS: a site's own STUN and TURN servers, as a JSON array. A TURN server replaces the
+  relay of this server. Where coturn runs with a static-auth-secret, give that as "secret";
+  each tab gets credentials of its own.
 
 The other commands explain themselves with --help:
 

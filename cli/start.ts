@@ -57,6 +57,7 @@ export async function startFromOptions(
       iceServers,
       redis: process.env.REDIS_URL || undefined,
       behindProxy: process.env.BEHIND_PROXY === '1',
+      withoutRelay: process.env.NO_RELAY === '1',
       version: manifest.version,
       pages,
       report: (problem) => console.error(problem),

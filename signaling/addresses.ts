@@ -1,3 +1,4 @@
+import type { IncomingHttpHeaders } from 'node:http';
 import type { NetworkInterfaceInfo } from 'node:os';
 
 /** Bridges, tunnels and the like. No student's tab is on them. */
@@ -57,4 +58,10 @@ export function isAllowedHost(host: string | undefined, allowed: readonly string
   if (host === undefined || !URL.canParse(`http://${host}`)) return false;
   const { hostname } = new URL(`http://${host}`);
   return IP_ADDRESS.test(hostname) || allowed.includes(hostname);
+}
+
+/** Where a request comes from. Visitors can forge all forwarded addresses but the last one, which the proxy saw. */
+export function visitorAddress(headers: IncomingHttpHeaders, remote: string | undefined, behindProxy: boolean): string {
+  const forwarded = behindProxy ? String(headers['x-forwarded-for'] ?? '') : '';
+  return forwarded.split(',').at(-1)?.trim() || (remote ?? '');
 }

@@ -34,6 +34,12 @@ export class Connections {
     if (this.#strangers.has(socket)) this.#strangers.set(socket, tab);
   }
 
+  /** It carries a relayed link, so the relay's limits count for it from now on, and the relay closes it. */
+  handOver(socket: TcpSocket): void {
+    this.#all.delete(socket);
+    this.#strangers.delete(socket);
+  }
+
   /** Node doesn't close connections that have become WebSockets. */
   closeAll(): void {
     for (const socket of this.#all) socket.destroy();

@@ -60,7 +60,7 @@ export async function enter(context: ServerContext, socket: TabSocket, request: 
         ticket,
         issuerKey: toBase64(issuer.publicKey),
         removed: room.removed,
-        ice: context.ice(id),
+        ice: context.ice(socket, room.code, id),
         joinUrls: context.joinUrls(context.tabs.originOf(socket), room.code),
         network: teacher ? room.network : seenBy(id, room.network),
       } satisfies Answer<Admission>);

@@ -8,6 +8,7 @@ export type Limits = Readonly<typeof DEFAULT_LIMITS>;
 const SECOND = 1_000;
 const HOUR = 3_600 * SECOND;
 const DAY = 24 * HOUR;
+const MB = 1_000_000;
 
 export const DEFAULT_LIMITS = {
   /**
@@ -60,8 +61,42 @@ export const DEFAULT_LIMITS = {
   /** Rooms expire after days, so an hour is exact enough, and joining doesn't need a write each time. */
   noteUseEveryMs: HOUR,
 
+  /**
+   * Each end of a relayed link has one allocation for TCP, and one for UDP if that works. So an isolated class of 24 has
+   * up to 1,200, and a lecture of 160 about 2,500. Rates are in bytes, plus RELAY_COSTS.
+   */
+  relay: {
+    /** The teacher's page is linked to every node, and may be replacing its links. The burst is four large frames. */
+    tab: { allocations: 4 * MAX_CAPACITY, rate: { burst: 4 * MB, perSecond: MB } },
+    room: { allocations: 3_000, rate: { burst: 12 * MB, perSecond: 3 * MB } },
+    /** A whole school may have one address. That's a quarter of the allocations, and half of the rate. */
+    address: { allocations: 4_000, rate: { burst: 16 * MB, perSecond: 4 * MB } },
+    /** About 27,000 small packets a second. One processor core can do 31,000, so some time is left for the pages. */
+    server: { allocations: 16_000, rate: { burst: 32 * MB, perSecond: 8 * MB } },
+  },
+
   shutdownMs: 500,
 };
+
+export interface RelayLimit {
+  readonly allocations: number;
+  readonly rate: Rate;
+}
+
+/** On top of the bytes, because a small packet is as much work as a large one. */
+export const RELAY_COSTS = { channelData: 200, message: 500, allocation: 2_000 } as const;
+
+/** Browsers send about 1,200 bytes at most. */
+export const MAX_RELAYED_BYTES = 2_048;
+
+/** For one connection, beyond what the system holds. Then packets are dropped, and their sender slows down. */
+export const MAX_RELAY_BACKLOG_BYTES = 16 * 1024;
+
+/** The other end of a link has an allocation for each network card and transport. */
+export const MAX_CHANNELS = 32;
+
+/** A browser needs two requests for an allocation, and repeats them if the server is slow. */
+export const MAX_PACKETS_WITHOUT_ALLOCATION = 16;
 
 export const COSTS = {
   /** For each SIGNAL_UNIT, so that large descriptions cost more. */
@@ -86,10 +121,13 @@ export const MAX_MESSAGE_BYTES = 4 * MAX_SDP_LENGTH;
 /** For a teacher's page. Undoing a change sends the whole document before it. Larger changes are refused by name. */
 export const MAX_TEACHER_MESSAGE_BYTES = MAX_CHANGE_CHARACTERS + MAX_MESSAGE_BYTES;
 
-export const REMEMBERED_ADDRESSES = 1_024;
+const REMEMBERED_ADDRESSES = 1_024;
 
 /** A class behind one router sends a few hundred requests when everybody reloads. */
-export const STUN_RATE: Rate = { burst: 4_000, perSecond: 2_000 };
+export const STUN_RATE_PER_ADDRESS: Rate = { burst: 4_000, perSecond: 1_000 };
+
+/** For all addresses together. One address that floods the port leaves most of it to the others. */
+export const STUN_RATE: Rate = { burst: 8_000, perSecond: 4_000 };
 
 /** Every IPv6 path carries this much unfragmented. */
 export const MAX_STUN_BYTES = 1_280;
@@ -138,5 +176,23 @@ export class TokenBucket {
     const earned = (Math.max(0, now - this.#at) / 1_000) * this.#rate.perSecond;
     this.#tokens = Math.min(this.#rate.burst, this.#tokens + earned);
     this.#at = now;
+  }
+}
+
+/** A bucket for each address. If there are too many, the one that has been silent longest is forgotten. */
+export class AddressBuckets {
+  readonly #rate: Rate;
+  readonly #buckets = new Map<string, TokenBucket>();
+
+  constructor(rate: Rate) {
+    this.#rate = rate;
+  }
+
+  take(address: string, now: Milliseconds): boolean {
+    const bucket = this.#buckets.get(address) ?? new TokenBucket(this.#rate, now);
+    this.#buckets.delete(address);
+    this.#buckets.set(address, bucket);
+    if (this.#buckets.size > REMEMBERED_ADDRESSES) this.#buckets.delete(this.#buckets.keys().next().value!);
+    return bucket.take(1, now);
   }
 }

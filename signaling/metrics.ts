@@ -1,5 +1,6 @@
 import { collectDefaultMetrics, Counter, Gauge, Registry } from 'prom-client';
 import { REFUSALS, type RefusalCode } from '#src/wire/refusals.ts';
+import type { Relay } from './relay/relay.ts';
 import type { Tally } from './tally.ts';
 
 /** Paths from outside never become labels in metrics. */
@@ -16,7 +17,7 @@ export interface Census {
 
 export type Metrics = ReturnType<typeof makeMetrics>;
 
-export function makeMetrics(tally: Tally, census: () => Census) {
+export function makeMetrics(tally: Tally, census: () => Census, relay: Relay | null) {
   const registry = new Registry();
   const registers = [registry];
   collectDefaultMetrics({ register: registry });
@@ -82,6 +83,29 @@ export function makeMetrics(tally: Tally, census: () => Census) {
       this.inc({ outcome: 'ignored' }, tally.stunIgnored);
     },
   });
+  if (relay !== null) {
+    const { counts } = relay;
+    const byCause = (name: string, help: string, causes: Readonly<Record<string, number>>) =>
+      new Counter({
+        name,
+        help,
+        labelNames: ['cause'],
+        registers,
+        collect() {
+          this.reset();
+          for (const [cause, count] of Object.entries(causes)) this.inc({ cause }, count);
+        },
+      });
+    gauge(
+      'netsplit_relay_allocations',
+      'Allocations at the relay: one or two for each end of a link',
+      () => relay.allocations,
+    );
+    counter('netsplit_relay_packets_total', 'Packets that the relay has passed on', () => counts.packets);
+    counter('netsplit_relay_bytes_total', 'Bytes that the relay has passed on', () => counts.bytes);
+    byCause('netsplit_relay_dropped_total', 'Packets that were sent too fast, or read too slowly', counts.dropped);
+    byCause('netsplit_relay_refused_total', 'Requests for which a quota or credentials were missing', counts.refused);
+  }
   const requests = new Counter({
     name: 'netsplit_http_requests_total',
     help: 'HTTP requests by route and status',

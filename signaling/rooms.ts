@@ -159,6 +159,11 @@ export class Rooms {
     return this.#replicas.values();
   }
 
+  /** A room with tabs in it is always in memory. */
+  hasSeat(code: RoomCode, id: NodeId): boolean {
+    return this.#replicas.get(code)?.room.seat(id) !== undefined;
+  }
+
   /** Rejects if the store can't be read. */
   async find(code: RoomCode, now: Milliseconds): Promise<Replica | undefined> {
     const replica = this.#replicas.get(code) ?? (await this.#found(code));

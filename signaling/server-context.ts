@@ -1,5 +1,5 @@
 import type { Ed25519 } from '#src/runtime/key-pair.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { type RefusalCode, REFUSALS } from '#src/wire/refusals.ts';
 import type { IceAdvice, Refusal } from '#src/wire/signaling-messages.ts';
 import type { Limits, TokenBucket } from './limits.ts';
@@ -19,7 +19,7 @@ export interface ServerContext {
   readonly ed25519: Ed25519;
   readonly clock: () => Milliseconds;
   /** Each tab's credentials are personal and expire. */
-  ice(id: NodeId): IceAdvice;
+  ice(socket: TabSocket, room: RoomCode, id: NodeId): IceAdvice;
   /** For all sockets together. */
   readonly entering: TokenBucket;
   /** Since when each socket hasn't joined a room. The longest waiting is first. */

@@ -18,9 +18,11 @@ import {
   TokenBucket,
 } from './limits.ts';
 import { type Census, makeMetrics } from './metrics.ts';
-import { adviceOf, type SiteIceServer, startRelay } from './relay.ts';
+import { type SiteIceServer, siteServersFor } from './relay/credentials.ts';
+import { Relay } from './relay/relay.ts';
+import { sharePort } from './relay/tcp.ts';
 import { Rooms } from './rooms.ts';
-import { makeSocketServer, serveTabs, tabsOf } from './socket-io.ts';
+import { addressOf, makeSocketServer, serveTabs, tabsOf } from './socket-io.ts';
 import { sweep } from './sockets.ts';
 import type { Store } from './store.ts';
 import { DEFAULT_STUN_PORT, startStun } from './stun-server.ts';
@@ -45,6 +47,8 @@ export interface ServerOptions {
   readonly pages: string | PageHandler;
   readonly version?: string;
   readonly stunPort?: number;
+  /** Leaves tabs without a link if they have no direct path. */
+  readonly withoutRelay?: boolean;
   readonly iceServers?: readonly SiteIceServer[];
   readonly limits?: Partial<Limits>;
   /** True milliseconds since 1970 that never jump. */
@@ -77,7 +81,12 @@ export async function startServer(options: ServerOptions) {
     keepAliveTimeout: KEEP_ALIVE_MS,
   });
   const connections = new Connections(http, limits.connections + limits.spareConnections);
+  const relay = hasOwnRelay(options)
+    ? new Relay({ limits, clock, hasSeat: (room, id) => rooms.hasSeat(room, id) })
+    : null;
+  if (relay) sharePort(http, { relay, connections, limits });
   const stun = await startStun({
+    relay,
     host: options.host,
     port: options.stunPort ?? DEFAULT_STUN_PORT,
     clock,
@@ -88,18 +97,13 @@ export async function startServer(options: ServerOptions) {
   });
   const stunPort = stun?.port ?? null;
   let isClosing = false;
-  const relay = await startRelay(ownUrls(options.host, 0), (problem) => {
-    if (!isClosing) report(problem);
-  }).catch((error: Error) => {
-    report(`The relay could not be started: ${error.message}`);
-    return null;
-  });
 
   const ownName = hostname()
     .toLowerCase()
     .replace(/\.local$/, '');
   const ownNames = ['localhost', ownName, `${ownName}.local`, options.host.toLowerCase()];
   const allowedHosts = [...ownNames, ...(options.allowedHosts ?? [])];
+  const addresses = ownAddresses();
   let urls: readonly string[] = [];
   const census = () => takeCensus(context, io.engine.clientsCount);
   // Must come before the sockets, because socket.io intercepts its own requests from existing listeners.
@@ -108,7 +112,7 @@ export async function startServer(options: ServerOptions) {
     makeWebHandler({
       rooms,
       tally,
-      metrics: makeMetrics(tally, census),
+      metrics: makeMetrics(tally, census, relay),
       pages: typeof options.pages === 'string' ? builtPages(options.pages) : options.pages,
       limits,
       allowedHosts,
@@ -133,11 +137,18 @@ export async function startServer(options: ServerOptions) {
     tally,
     limits,
     clock,
-    ice: (id) => ({
-      stunPort,
-      relay: relay?.advice(id) ?? null,
-      servers: adviceOf(options.iceServers ?? [], id),
-    }),
+    ice(socket, room, id) {
+      const address = addressOf(socket, options.behindProxy ?? false);
+      return {
+        stunPort,
+        relay: relay && {
+          ...relay.credentialsFor(room, id, address),
+          instance: relay.instance,
+          isOnThisComputer: addresses.has(address),
+        },
+        servers: siteServersFor(options.iceServers ?? [], id),
+      };
+    },
     entering: new TokenBucket(limits.enterRate, startedAt),
     waiting: new Map(),
     joinUrls: (origin, code) => publicOrigins(origin, urls).map((url) => `${url}/r/${code}`),
@@ -149,12 +160,15 @@ export async function startServer(options: ServerOptions) {
 
   const { port, host } = await listen(http, options.ports, options.host).catch(async (error) => {
     await stun?.close();
-    await relay?.close();
     await store.close();
     throw error;
   });
   urls = ownUrls(host, port);
-  const sweeping = setInterval(() => sweep(context), limits.sweepEveryMs);
+  const sweepAll = (): void => {
+    sweep(context);
+    relay?.sweep();
+  };
+  const sweeping = setInterval(sweepAll, limits.sweepEveryMs);
 
   return {
     port,
@@ -171,7 +185,7 @@ export async function startServer(options: ServerOptions) {
       return { joinUrls, teachUrl: `${joinUrls[0]}/teach#${room.key}` };
     },
     /** Runs every second by itself. */
-    sweep: () => sweep(context),
+    sweep: sweepAll,
     /** Tells the tabs, then closes everything. */
     async close() {
       if (isClosing) return;
@@ -180,15 +194,33 @@ export async function startServer(options: ServerOptions) {
       io.local.emit('refused', refusal('closing'));
       await rooms.settle();
       const closed = io.close();
-      const hanging = setTimeout(() => connections.closeAll(), limits.shutdownMs);
+      relay?.close();
+      const hanging = setTimeout(() => {
+        connections.closeAll();
+        relay?.close();
+      }, limits.shutdownMs);
       await closed;
       clearTimeout(hanging);
       await stun?.close();
-      await relay?.close();
       await rooms.settle();
       await store.close();
     },
   };
+}
+
+/**
+ * Both ends of a link must reach the same process, which isn't certain with several servers. And our relay can't pass
+ * packets to a site's own, so tabs only get one of the two.
+ */
+function hasOwnRelay({ withoutRelay, redis, iceServers = [] }: ServerOptions): boolean {
+  const hasSiteRelay = iceServers.flatMap(({ urls }) => urls).some((url) => url.startsWith('turn'));
+  return withoutRelay !== true && redis === undefined && !hasSiteRelay;
+}
+
+/** Asking the system takes a while, and a whole class may join at once. So this is as it was at the start. */
+function ownAddresses(): ReadonlySet<string> {
+  const addresses = Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address));
+  return new Set(addresses.flatMap((address) => [address, `::ffff:${address}`]));
 }
 
 function ownUrls(host: string, port: number): readonly string[] {

@@ -3,7 +3,7 @@ import { Server, type Socket } from 'socket.io';
 import type { ServerToTab, TabToServer } from '#src/room/control-plane.ts';
 import type { Connections } from './connections.ts';
 import type { ServerContext } from './server-context.ts';
-import { isAllowedHost, sameOrigin } from './addresses.ts';
+import { isAllowedHost, sameOrigin, visitorAddress } from './addresses.ts';
 import { type Limits, MAX_MESSAGE_BYTES } from './limits.ts';
 import { receive } from './messages.ts';
 import { lose } from './join.ts';
@@ -105,4 +105,9 @@ export function tabsOf(io: SocketServer): Tabs {
 /** Either one local socket, or all with this id on any server. The latter gives a list of replies. */
 interface Asked {
   emit(...question: readonly [...unknown[], (late: Error | null, answer: unknown) => void]): void;
+}
+
+export function addressOf(socket: TabSocket, behindProxy: boolean): string {
+  const { headers, address } = (socket as IoSocket).handshake;
+  return visitorAddress(headers, address, behindProxy);
 }

@@ -5,8 +5,8 @@ import { join, sep } from 'node:path';
 import { lookup } from 'mrmime';
 import { type Milliseconds, parseRoomCode, type RoomCode } from '#src/vocabulary.ts';
 import { type RefusalCode, REFUSALS } from '#src/wire/refusals.ts';
-import { isAllowedHost, sameOrigin } from './addresses.ts';
-import { type Limits, REMEMBERED_ADDRESSES, TokenBucket } from './limits.ts';
+import { isAllowedHost, sameOrigin, visitorAddress } from './addresses.ts';
+import { AddressBuckets, type Limits } from './limits.ts';
 import type { Census, Metrics, RouteName } from './metrics.ts';
 import type { Tally } from './tally.ts';
 import type { Rooms } from './rooms.ts';
@@ -45,7 +45,7 @@ If this is your server, and the name is its own, allow it: start with the option
 const FOR_ANY_NAME: ReadonlySet<RouteName> = new Set(['health', 'metrics']);
 
 export function makeWebHandler(options: WebOptions): RequestListener {
-  const creators = new Map<string, TokenBucket>();
+  const creators = new AddressBuckets(options.limits.roomsPerAddress);
   const handlers: Record<RouteName, Handler> = {
     health: (_request, response) => {
       const { rooms, nodes, observers } = options.census();
@@ -99,7 +99,8 @@ export function makeWebHandler(options: WebOptions): RequestListener {
     if (!sameOrigin(origin, host))
       return send(response, 403, 'text/plain; charset=utf-8', 'Open this from its own page.\n');
     if (options.isClosing()) return sendRefusal(response, 503, 'closing');
-    if (!mayCreate(visitorOf(request))) return sendRefusal(response, 429, 'too-fast');
+    const visitor = visitorAddress(request.headers, request.socket.remoteAddress, options.behindProxy);
+    if (!creators.take(visitor, options.clock())) return sendRefusal(response, 429, 'too-fast');
     const room = await options.rooms.create(options.clock()).catch(() => null);
     if (room === null) return sendRefusal(response, 503, 'not-saved');
     if (room === 'full') return sendRefusal(response, 503, 'too-many-rooms');
@@ -115,21 +116,6 @@ export function makeWebHandler(options: WebOptions): RequestListener {
     const { full, ended } = found.room;
     const { name, locked } = found.room.info();
     sendJson(response, 200, { code, name, locked, full, ended });
-  }
-
-  /** Visitors can forge all addresses but the last one, which the proxy saw. */
-  function visitorOf({ headers, socket }: IncomingMessage): string {
-    const said = options.behindProxy ? String(headers['x-forwarded-for'] ?? '') : '';
-    return said.split(',').at(-1)?.trim() || (socket.remoteAddress ?? '');
-  }
-
-  function mayCreate(address: string): boolean {
-    const now = options.clock();
-    const bucket = creators.get(address) ?? new TokenBucket(options.limits.roomsPerAddress, now);
-    creators.delete(address);
-    creators.set(address, bucket);
-    if (creators.size > REMEMBERED_ADDRESSES) creators.delete(creators.keys().next().value!);
-    return bucket.take(1, now);
   }
 
   function sendRefusal(response: ServerResponse, status: number, code: RefusalCode): void {

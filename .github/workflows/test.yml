@@ -49,8 +49,7 @@ jobs:
       - run: npm ci
       - run: npm test
       - run: npm run test:more
-      # This comes last, because every server starts a relay once coturn is installed.
-      - name: Test the relay with coturn
+      - name: Test the relay with coturn's client
         run: |
           sudo apt-get install --yes --no-install-recommends coturn
           sudo systemctl stop coturn

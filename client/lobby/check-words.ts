@@ -1,3 +1,5 @@
+import { relayPlaceOf } from '../session/relay-place.ts';
+import { relaySentence } from '../views/relay-words.ts';
 import type { Findings } from './connection-check.svelte.ts';
 
 /** ✓ is fine, ! will do, ✕ stops a class from working, – doesn't matter here, … isn't known yet. */
@@ -15,7 +17,9 @@ const line = (mark: Mark, says: string, todo = ''): Line => ({ mark, says, todo 
 export function verdictOf(findings: Findings, lines: readonly Line[]): Line {
   const { problem, server, ways } = findings;
   const first = (mark: Mark) => lines.find((each) => each.mark === mark);
-  const [bad, makeshift] = [first('✕'), first('!')];
+  const bad = first('✕');
+  // What two devices have found says more than what one has.
+  const makeshift = lines.findLast(({ mark }) => mark === '!');
   if (problem) return line('✕', 'Nothing can be checked here.', problem);
   if (first('…') && server !== 'gone') return line('…', 'Checking…', 'This takes some seconds.');
   if (bad) return { ...bad, says: 'A class will not work here yet.' };
@@ -38,35 +42,53 @@ function aboutServer({ server, ice, urls }: Findings): Line {
   return line('✕', 'The connection to the server does not hold.', todo);
 }
 
-function aboutUdp({ udp, ice, relay, ways }: Findings): Line {
+const isDirect = ({ ways }: Findings) => ways.length > 0 && ways.every((way) => way === 'host' || way === 'srflx');
+
+function aboutUdp(findings: Findings): Line {
+  const { udp, ice, relay } = findings;
   if (udp === undefined) return line('…', 'Does UDP reach the server?');
   if (udp) return line('✓', 'UDP reaches the server.');
   const port = ice?.stunPort;
-  const todo = port
-    ? `Let UDP port ${port} pass the Wi-Fi, and the firewall of the computer that runs Netsplit.`
-    : 'Free UDP port 3478 on the computer that runs Netsplit, and start Netsplit again.';
-  const isLinked = ways.length > 0 && ways.every((way) => way === 'host' || way === 'srflx');
-  const isHelped = relay === 'by-udp' || relay === 'by-tcp';
-  return line(isLinked ? '–' : isHelped ? '!' : '✕', 'UDP does not reach the server.', todo);
+  const cure = port
+    ? `UDP port ${port} must pass the Wi-Fi, and the firewall of the computer that runs Netsplit.`
+    : 'UDP port 3478 must be free when Netsplit starts.';
+  const says = 'UDP does not reach the server.';
+  // If the relay doesn't answer either, its own line says what follows.
+  if (isDirect(findings) || relay === 'silent') return line('–', says, cure);
+  if (relay === 'missing') return line('✕', says, cure);
+  return line('!', says, `Every lab works like that. For direct links, ${cure}`);
 }
 
-function aboutRelay({ relay, ice }: Findings): Line {
+function aboutRelay(findings: Findings): Line {
+  const { relay, udp, ice } = findings;
   if (relay === undefined) return line('…', 'Is there a relay?');
   const then = 'if the Wi-Fi keeps devices apart.';
   if (relay === 'by-udp') return line('✓', `A relay helps ${then}`);
   if (relay === 'by-tcp') return line('✓', `A relay helps, by TCP, ${then}`);
-  const port = ice?.relay ? `port ${ice.relay.port}` : 'its port';
-  if (relay === 'silent') return line('–', 'The relay does not answer.', `Let ${port} pass, for UDP and TCP.`);
-  const install = 'install coturn on the computer that runs Netsplit (apt install coturn; the README says more)';
-  return line('–', `There is no relay to help ${then}`, `To have one, ${install}, and start Netsplit again.`);
+  if (relay === 'missing')
+    return line(
+      '–',
+      `There is no relay to help ${then}`,
+      'Start Netsplit without NO_RELAY, or name a relay in ICE_SERVERS.',
+    );
+  const mark = udp || isDirect(findings) ? '–' : '✕';
+  if (!ice?.relay)
+    return line(mark, 'The relay in ICE_SERVERS doesn’t answer.', 'Check its address, its ports and its credentials.');
+  const port = ice.stunPort === null ? 'a UDP port' : `UDP port ${ice.stunPort}`;
+  return line(
+    mark,
+    'No relay can work here: UDP is blocked, and a proxy or filter only passes web pages.',
+    `Use a phone’s hotspot, or have ${port} opened to the server. If the proxy is yours, let it pass plain TCP (HOSTING.md).`,
+  );
 }
 
-function aboutDevices({ ways }: Findings): Line {
+function aboutDevices({ ways, ice }: Findings): Line {
   if (ways.includes(null)) return line('…', 'Do the devices reach each other?');
-  const apart = 'These devices do not reach each other directly.';
-  const join = 'Are they in one Wi-Fi? Switch off “client isolation” there, or leave its guest network.';
-  if (ways.includes('none')) return line('✕', apart, `${join} A relay helps, too.`);
-  if (ways.includes('relay')) return line('!', `${apart} Lessons work through the relay.`, join);
+  const join = 'switch off “client isolation” in the Wi-Fi, or leave its guest network.';
+  if (ways.includes('none'))
+    return line('✕', 'These devices do not reach each other.', `Put them into one Wi-Fi, and ${join}`);
+  if (ways.includes('relay'))
+    return line('!', relaySentence(relayPlaceOf(ice)), `Every lab works like that. For direct links, ${join}`);
   const all = `This device reaches ${ways.length} others directly.`;
   return line('✓', ways.length > 1 ? all : 'These two devices reach each other directly.');
 }

@@ -2,7 +2,7 @@ import type { RoomCode } from '#src/vocabulary.ts';
 import type { Path } from '#src/wire/link-messages.ts';
 import type { IceAdvice } from '#src/wire/signaling-messages.ts';
 import { findsAddress } from '../platform/find-address.ts';
-import { iceServersFor } from '../platform/ice.ts';
+import { iceSetupFor, serverAddress } from '../platform/ice.ts';
 import { lobby } from './lobby.ts';
 import { RoomConnection } from '../session/room-connection.ts';
 import type { ServerView } from '../session/snapshots.ts';
@@ -71,15 +71,12 @@ export class ConnectionCheck {
     if (location.hash !== '') await signaling.settings({ name: ROOM_NAME });
     const open = joinUrls.filter((url) => new URL(url).hostname !== 'localhost');
     this.#found({ ice, urls: open.map((url) => url.replace('/r/', '/check/')) });
-    // WebRTC finds no paths through localhost, and other devices can't use it. So test the network address.
-    const host = isOwnComputer(location.hostname) && open[0] ? new URL(open[0]).hostname : undefined;
-    const relays = iceServersFor(ice, host).flatMap(({ urls, ...login }) =>
-      [urls].flat().flatMap((url) => (url.startsWith('turn') ? { ...login, urls: url } : [])),
-    );
-    const byTcp = relays.filter(({ urls }) => /^turns|=tcp/.test(urls));
+    const { direct, relayed } = iceSetupFor(ice, serverAddress(location, joinUrls));
+    const relays = relayed?.iceServers?.filter(({ urls }) => String(urls).startsWith('turn')) ?? [];
+    const byTcp = relays.filter(({ urls }) => /^turns|=tcp/.test(String(urls)));
     const byUdp = relays.filter((relay) => !byTcp.includes(relay));
     const [udp, udpRelay, tcpRelay] = await Promise.all([
-      findsAddress('srflx', iceServersFor({ ...ice, relay: null }, host)),
+      findsAddress('srflx', direct.iceServers ?? []),
       findsAddress('relay', byUdp),
       findsAddress('relay', byTcp),
     ]);
@@ -93,8 +90,4 @@ export class ConnectionCheck {
   #found(news: Partial<Findings>): void {
     this.findings = { ...this.findings, ...news };
   }
-}
-
-function isOwnComputer(hostname: string): boolean {
-  return hostname === 'localhost' || hostname.startsWith('127.') || hostname === '[::1]';
 }

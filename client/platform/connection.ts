@@ -94,9 +94,9 @@ export class Connection {
   #closed = false;
 
   /** Starts connecting at once. */
-  constructor(calls: boolean, iceServers: RTCIceServer[], listener: ConnectionListener) {
+  constructor(calls: boolean, config: RTCConfiguration, listener: ConnectionListener) {
     this.#listener = listener;
-    this.#peer = new SimplePeer({ initiator: calls, config: { iceServers }, objectMode: true });
+    this.#peer = new SimplePeer({ initiator: calls, config, objectMode: true });
     this.#peer.getStats = answerWithoutStatistics;
     const peerConnection = this.#peer._pc;
     if (!peerConnection) {
@@ -159,6 +159,12 @@ export class Connection {
     if (this.#management.readyState === 'open') {
       this.#management.send(bytes as Uint8Array<ArrayBuffer>);
     }
+  }
+
+  /** ICE has found a path, although the lanes may not be open yet. */
+  get hasPath(): boolean {
+    const state = this.#peer._pc?.iceConnectionState;
+    return state === 'connected' || state === 'completed';
   }
 
   /** Null until it's known. */

@@ -9,8 +9,9 @@ import {
   type Rung,
 } from '#src/wire/link-messages.ts';
 import type { Member } from '#src/wire/signaling-messages.ts';
-import { type AttemptSignal, type CloseReason, Connection, type ConnectionLane } from './connection.ts';
+import type { AttemptSignal, CloseReason, ConnectionLane } from './connection.ts';
 import { FairShare } from './fair-share.ts';
+import { PathRace, type PathRaceOptions } from './path-race.ts';
 import type { Timers } from './timers.ts';
 
 /** How much can arrive before the other side's hello, because lanes can overtake each other. */
@@ -35,14 +36,11 @@ export interface ConversationListener {
   ended(reason: CloseReason | 'garbage'): void;
 }
 
-export interface ConversationOptions {
-  /** Whether this side makes the offer. */
-  readonly calls: boolean;
+export interface ConversationOptions extends PathRaceOptions {
   readonly with: NodeId;
   readonly room: RoomCode;
   /** Its student may rename it while the two connect. */
   readonly self: () => Member;
-  readonly iceServers: RTCIceServer[];
   readonly shares: Shares;
 }
 
@@ -67,7 +65,7 @@ export const sharesOf = (timers: Timers): Shares => ({
 export class Conversation {
   #options: ConversationOptions;
   #listener: ConversationListener | null;
-  #connection: Connection;
+  #race: PathRace;
   #reassembler = new Reassembler();
   #lanesOpen = false;
   #hello: Member | null = null;
@@ -84,7 +82,7 @@ export class Conversation {
   constructor(options: ConversationOptions, listener: ConversationListener) {
     this.#options = options;
     this.#listener = listener;
-    this.#connection = new Connection(options.calls, options.iceServers, {
+    this.#race = new PathRace(options, {
       signal: (signal) => {
         if (signal.type === 'answer') this.#listener?.climbed('offered');
         this.#listener?.signal(signal);
@@ -103,25 +101,26 @@ export class Conversation {
 
   signal(signal: AttemptSignal): void {
     if (signal.type === 'answer') this.#listener?.climbed('offered');
-    this.#connection.signal(signal);
+    this.#race.signal(signal);
   }
 
   send(frame: Uint8Array, lane: Lane): SendOutcome {
     if (frame.length > MAX_CARRIED_BYTES[lane]) return 'too-large';
-    if (lane === 'datagram') return this.#connection.sendDatagram(frame);
-    return this.#connection.sendStream(chunksOf(frame));
+    const connection = this.#race.winner;
+    if (connection === null) return 'no-link';
+    return lane === 'datagram' ? connection.sendDatagram(frame) : connection.sendStream(chunksOf(frame));
   }
 
   manage(message: LinkMessage): void {
-    this.#connection.sendManagement(encodeLinkMessage(message));
+    this.#race.winner?.sendManagement(encodeLinkMessage(message));
   }
 
   get managementBacklogBytes(): number {
-    return this.#connection.managementBacklogBytes;
+    return this.#race.winner?.managementBacklogBytes ?? 0;
   }
 
-  path(): Promise<Path | null> {
-    return this.#connection.path();
+  async path(): Promise<Path | null> {
+    return this.#race.winner?.path() ?? null;
   }
 
   /** `close` may still be called later. */
@@ -132,7 +131,7 @@ export class Conversation {
 
   close(): void {
     this.ignore();
-    this.#connection.close();
+    this.#race.close();
   }
 
   #sayHello(): void {
@@ -201,7 +200,7 @@ export class Conversation {
 
   #giveUp(): void {
     this.#end('garbage');
-    this.#connection.close();
+    this.#race.close();
   }
 
   #end(reason: CloseReason | 'garbage'): void {

@@ -5,7 +5,7 @@ const TIMEOUT_MS: Milliseconds = 5_000;
 
 /** `srflx` comes from STUN, `relay` from TURN. */
 export async function findsAddress(kind: 'srflx' | 'relay', iceServers: RTCIceServer[]): Promise<boolean> {
-  const connection = new RTCPeerConnection({ iceServers });
+  const connection = new RTCPeerConnection({ iceServers, iceTransportPolicy: kind === 'relay' ? 'relay' : 'all' });
   /** Phones reveal their own address, and leave out the one from STUN if it's the same. */
   let isShown = false;
   const found = new Promise<boolean>((resolve) => {

@@ -5,6 +5,7 @@ import type { ByeReason, LinkMessage, Path, Rung } from '#src/wire/link-messages
 import type { Member, Signal } from '#src/wire/signaling-messages.ts';
 import type { AttemptSignal, CloseReason } from './connection.ts';
 import { Conversation, type ManagementMessage, type Shares, sharesOf } from './conversation.ts';
+import type { IceSetup, RelayMemory } from './ice.ts';
 import type { Pacer } from './pacer.ts';
 import { randomBytes, randomUnit } from './random.ts';
 import type { Timers } from './timers.ts';
@@ -27,7 +28,8 @@ export type LostReason =
 export interface LinkOwner {
   readonly room: RoomCode;
   readonly timers: Timers;
-  readonly iceServers: RTCIceServer[];
+  readonly ice: IceSetup;
+  readonly relayMemory: RelayMemory;
   /** Calls queue up. Answers don't, because the caller has already waited. */
   readonly turns: Pacer;
   /** How many times longer than usual to wait, in a class of this size. */
@@ -107,9 +109,9 @@ export class Link {
     return this.phase === 'open';
   }
 
-  /** Somebody could forward signals if there's no direct path. */
+  /** A relay could carry the link if there's no direct path. */
   get hasRelay(): boolean {
-    return this.#mesh.iceServers.some(({ urls }) => /\bturns?:/.test(String(urls)));
+    return this.#mesh.ice.relayed !== null;
   }
 
   want(): void {
@@ -178,7 +180,8 @@ export class Link {
       }
       return true;
     }
-    if (signal.type === 'offer') {
+    // An offer through the relay belongs to an attempt that has already begun.
+    if (signal.type === 'offer' && !signal.viaRelay) {
       if (nextPhase(this.calls, this.phase, 'offer') === null) return false;
       if (!this.isNews(nonce) || !this.#mayAsk()) return false;
       this.#nonce = nonce;
@@ -193,7 +196,7 @@ export class Link {
     return true;
   }
 
-  /** The relay couldn't forward a signal of this attempt. */
+  /** A neighbour couldn't forward a signal of this attempt. */
   unreachable(nonce: string): void {
     if (nonce === this.#nonce && this.phase === 'connecting') this.#lose('no-route');
   }
@@ -330,7 +333,10 @@ export class Link {
       with: this.id,
       room: this.#mesh.room,
       self: () => this.#mesh.selfMember(),
-      iceServers: this.#mesh.iceServers,
+      ice: this.#mesh.ice,
+      timers: this.#mesh.timers,
+      headStartMs: this.#mesh.pace * (this.#mesh.relayMemory.wasNeeded ? SHORT_HEAD_START_MS : HEAD_START_MS),
+      trustsDirectPath: this.lastLost !== 'timeout',
       shares: this.#shares,
     };
     return new Conversation(options, {
@@ -391,6 +397,7 @@ export class Link {
     this.#timer = timers.after(waitMs, () => void this.#learnPath());
     if (this.path === path) return;
     this.path = path;
+    if (path === 'relay') this.#mesh.relayMemory.remember();
     this.#mesh.changed();
   }
 }
@@ -443,6 +450,12 @@ export function callsOther(self: NodeId, other: NodeId): boolean {
 let madeAt: Milliseconds = 0;
 
 const BYE_FLUSH_MS: Milliseconds = 40;
+
+/** How long a direct connection looks for a path before the relay is tried, too. On a LAN, it needs a tenth of a second. */
+const HEAD_START_MS: Milliseconds = 1_000;
+
+/** The same in a tab that has needed the relay before. As in Happy Eyeballs, it's enough for a good path to win. */
+const SHORT_HEAD_START_MS: Milliseconds = 250;
 
 /** Browsers may switch from their first path to a better one, or to a relay. */
 const LOOK_AGAIN_MS: Milliseconds = 10_000;

@@ -9,6 +9,7 @@ import type { Introduce, Introduced, LinkMessage, Report, Watch } from '#src/wir
 import { MAX_CAPACITY, MAX_OBSERVERS } from '#src/wire/signaling-limits.ts';
 import type { Member, Relay, Signal } from '#src/wire/signaling-messages.ts';
 import type { ManagementMessage } from './conversation.ts';
+import { type IceSetup, type RelayMemory, WITHOUT_SERVERS } from './ice.ts';
 import { Link, type LinkOwner, type LostReason, type Route } from './link.ts';
 import { callsAtOnce, Pacer } from './pacer.ts';
 import { randomUnit } from './random.ts';
@@ -59,12 +60,13 @@ export interface MeshOptions {
 
 /**
  * All links of one tab, and the transport of its node. Observers are always linked to nodes. Two nodes are if nobody
- * has cut the link, both are plugged in and running, and either end wants it. LINKS-1 to 22 are in README.md.
+ * has cut the link, both are plugged in and running, and either end wants it. LINKS-1 to 25 are in README.md.
  */
 export class Mesh implements Transport, Links, LinkOwner {
   readonly room: RoomCode;
   readonly timers: Timers;
-  iceServers: RTCIceServer[] = [];
+  ice: IceSetup = WITHOUT_SERVERS;
+  relayMemory: RelayMemory = { wasNeeded: false, remember() {} };
   readonly turns = new Pacer(
     () => callsAtOnce(this.#members.size),
     () => this.timers.now(),
@@ -268,6 +270,15 @@ export class Mesh implements Transport, Links, LinkOwner {
   revive(self: Member): void {
     this.#nodeLives = true;
     this.setSelf(self);
+  }
+
+  /**
+   * The relay has restarted. Browsers would take half a minute to notice that its links are dead, and attempts that are
+   * under way have its old credentials.
+   */
+  renewRelayedLinks(): void {
+    if (!this.relayMemory.wasNeeded) return;
+    for (const link of this.#links.values()) if (link.path === 'relay' || !link.open) link.renew();
   }
 
   abandon(): void {
@@ -531,12 +542,15 @@ export class Mesh implements Transport, Links, LinkOwner {
     const known = this.#members.get(member.id);
     if (!known && this.#members.size >= MAX_MEMBERS) return false;
     if (known && known.incarnation > member.incarnation) return false;
+    const isBackAtServer = member.present && (known?.present === false || this.#unlisted.has(member.id));
     this.#members.set(member.id, member);
     if (member.present) this.#unlisted.delete(member.id);
     if (known && known.incarnation < member.incarnation) this.#cutThere.delete(member.id);
     const link = this.#linkTo(member.id);
     const joinedIn = link.open ? link.incarnation : known?.incarnation;
     if (joinedIn !== undefined && joinedIn < member.incarnation) link.renew();
+    // It may have answered a call with credentials that the relay no longer knows.
+    else if (isBackAtServer && this.relayMemory.wasNeeded && link.phase === 'connecting') link.renew();
     return true;
   }
 

@@ -15,7 +15,7 @@ function sentence(reason: LostReason, name: string, hasRelay: boolean): string {
     case 'unreachable':
       return hasRelay
         ? `${name} answers, but no path leads there, not even through the relay. Try a hotspot or a cable.`
-        : `${name} answers, but no path leads there. Install coturn on the computer that runs Netsplit and start it again, or try a hotspot.`;
+        : `${name} answers, but no path leads there. Try a hotspot or a cable.`;
     case 'no-route':
       return `The server is away, and none of my neighbours reaches ${name}. I keep trying.`;
     case 'closed-there':

@@ -7,7 +7,7 @@ import type { RefusalCode } from '#src/wire/refusals.ts';
 import type { Member, Present, Refusal, RoomInfo, Signal } from '#src/wire/signaling-messages.ts';
 import { animalName } from '../platform/animals.ts';
 import { webRtcSupported } from '../platform/connection.ts';
-import { iceServersFor } from '../platform/ice.ts';
+import { iceSetupFor, relayMemory, serverAddress } from '../platform/ice.ts';
 import { IdentityHolder } from '../platform/identity.ts';
 import { Mesh, type MeshOptions } from '../platform/mesh.ts';
 import { SignalingClient, type SignalingListener } from '../platform/signaling-client.ts';
@@ -98,6 +98,7 @@ export class RoomConnection implements SignalingListener {
       ...(willChoose && { willChoose }),
       teacherMessage: (what) => this.#taught(what as unknown as TeacherMessage),
     });
+    this.mesh.relayMemory = relayMemory;
   }
 
   get self(): Member {
@@ -254,14 +255,16 @@ export class RoomConnection implements SignalingListener {
   }
 
   #admit(admission: Admission, wanted: string): void {
+    const relayBefore = this.admission?.ice.relay;
     this.admission = admission;
     this.holder.admitted(admission);
     this.#onAdmitted();
     this.roomInfo = admission.room;
-    this.mesh.iceServers = iceServersFor(admission.ice);
+    this.mesh.ice = iceSetupFor(admission.ice, serverAddress(location, admission.joinUrls));
     this.network(admission.network);
     if (this.mesh.takeRemoved(admission.removed)) this.#options.removed?.();
     this.mesh.takeRoster(admission.members);
+    if (relayBefore && relayBefore.instance !== admission.ice.relay?.instance) this.mesh.renewRelayedLinks();
     this.#at({ at: 'inside' });
     this.#options.admitted?.();
     // Unless it has just chosen another name, it takes the one that it was given.

@@ -11,6 +11,7 @@
   import Help from '../views/Help.svelte';
   import PageHeader from '../views/PageHeader.svelte';
   import PhaseNotice from '../views/PhaseNotice.svelte';
+  import { relayedShareOf } from '../views/relay-words.ts';
   import RoomNotices from '../views/RoomNotices.svelte';
   import { SPACE_TIME_KEYS } from '../views/spacetime/keys.ts';
   import ClassPanel from './ClassPanel.svelte';
@@ -179,7 +180,14 @@
       {/snippet}
     </PageHeader>
     <div class="notices">
-      <RoomNotices server={snapshot.server} withoutStun={snapshot.withoutStun} {linksMissing} isTeacher />
+      <RoomNotices
+        server={snapshot.server}
+        withoutStun={snapshot.withoutStun}
+        {linksMissing}
+        relayPlace={snapshot.relayPlace}
+        relayedShare={relayedShareOf(snapshot.links)}
+        isTeacher
+      />
     </div>
     <main class="staged">
       <Stage

@@ -1,25 +1,46 @@
 <script lang="ts">
-  import type { ServerView } from '../session/snapshots.ts';
+  import type { RelayPlace, ServerView } from '../session/snapshots.ts';
+  import Button from '../ui/Button.svelte';
   import Notice from './Notice.svelte';
+  import { relaySentence } from './relay-words.ts';
 
   interface Props {
     server: ServerView;
     withoutStun: boolean;
     /** Some links didn't open, so the missing STUN server matters. */
     linksMissing: boolean;
+    relayPlace: RelayPlace;
+    /** How many of the open links are relayed, from 0 to 1. */
+    relayedShare: number;
     /** The teacher loses more with the server than students do, and can start it again. */
     isTeacher?: boolean;
   }
-  const { server, withoutStun, linksMissing, isTeacher = false }: Props = $props();
+  const { server, withoutStun, linksMissing, relayPlace, relayedShare, isTeacher = false }: Props = $props();
+
+  /** Relayed links close soon after the server has gone, but the reason must stay on the page. */
+  let hadRelayedLinks = $state(false);
+  $effect(() => {
+    if (server === 'connected') hadRelayedLinks = relayedShare > 0;
+  });
+  let isRelayNoted = $state(false);
 </script>
 
-{#if server === 'gone' && isTeacher}
+{#snippet noted()}<Button look="plain" onclick={() => (isRelayNoted = true)}>Hide</Button>{/snippet}
+
+{#if server === 'gone' && hadRelayedLinks && relayPlace !== 'site'}
+  <Notice>
+    The server is gone, and so are the links that it relayed (◇). They come back by themselves when
+    {isTeacher ? 'you start it again' : 'it’s back'}.
+  </Notice>
+{:else if server === 'gone' && isTeacher}
   <Notice>
     The server is gone. Nodes and an open lab go on, but you can’t change the network or open another lab, and nobody
     can join or reload until you start it again.
   </Notice>
 {:else if server === 'gone'}
   <Notice>The server is gone. The mesh goes on without it; nobody new can join.</Notice>
+{:else if isTeacher && relayedShare > 0 && !isRelayNoted}
+  <Notice action={noted}>{relaySentence(relayPlace, relayedShare < 0.9)}</Notice>
 {/if}
 {#if withoutStun && linksMissing}
   <Notice>

@@ -16,7 +16,7 @@ import type { RefusalCode } from './refusals.ts';
  */
 
 /** Raise it with every change of these messages. */
-export const SIGNALING_VERSION = 28;
+export const SIGNALING_VERSION = 29;
 
 export const nodeIdSchema = v.custom<NodeId>(isNodeId, 'not a node id');
 export const roomCodeSchema = v.custom<RoomCode>(
@@ -40,12 +40,18 @@ export const nameSchema = v.pipe(
   v.regex(/^[^\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+$/u),
 );
 
+const sdpSchema = v.pipe(v.string(), v.maxLength(MAX_SDP_LENGTH));
+
+/** Marks the signals of an attempt's second connection, which is only made if the first finds no direct path. */
+const viaRelaySchema = v.exactOptional(v.literal(true));
+
 /** A step of connecting two tabs: simple-peer's signals, and what is sent before and after them. */
 export const signalSchema = v.variant('type', [
-  v.object({ type: v.literal('offer'), sdp: v.pipe(v.string(), v.maxLength(MAX_SDP_LENGTH)) }),
-  v.object({ type: v.literal('answer'), sdp: v.pipe(v.string(), v.maxLength(MAX_SDP_LENGTH)) }),
+  v.object({ type: v.literal('offer'), sdp: sdpSchema, viaRelay: viaRelaySchema }),
+  v.object({ type: v.literal('answer'), sdp: sdpSchema, viaRelay: viaRelaySchema }),
   v.object({
     type: v.literal('candidate'),
+    viaRelay: viaRelaySchema,
     candidate: v.object({
       candidate: v.pipe(v.string(), v.maxLength(MAX_CANDIDATE_LENGTH)),
       sdpMid: v.nullish(v.pipe(v.string(), v.maxLength(16))),
@@ -150,11 +156,14 @@ export interface IceServer {
 export interface IceAdvice {
   /** Tells a tab its own address. Null if no UDP port was free. */
   readonly stunPort: number | null;
-  /** Relays links that can't be direct. */
+  /** The server's own relay: over TCP at the port of the pages, and over UDP at `stunPort`. */
   readonly relay: {
-    readonly port: number;
     readonly username: string;
     readonly credential: string;
+    /** Changes when the server restarts, which ends all links through its relay. */
+    readonly instance: string;
+    /** Whether the tab is on the computer that runs the server. */
+    readonly isOnThisComputer: boolean;
   } | null;
   readonly servers: readonly IceServer[];
 }

@@ -4,8 +4,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lanAddresses } from '#signaling/addresses.ts';
 import { concludes, openCheck } from '../support/check-pages.ts';
 import { Classroom } from '../support/classroom.ts';
+import { startHttpProxy } from '../support/http-proxy.ts';
 import { Lan, whyNoLan, WITHOUT_RELAY } from '../support/lan.ts';
-import { whyWithout } from '../support/programs.ts';
 import { startTestServer, type ServerOptions } from '../support/server.ts';
 
 /** With a server on loopback, the check only says that nobody else can reach it. */
@@ -35,7 +35,7 @@ describe.skipIf(host === undefined)(alone, () => {
   });
 });
 
-const excuse = whyNoLan() ?? whyWithout('turnserver');
+const excuse = whyNoLan();
 const title = 'two laptops that the Wi-Fi keeps apart';
 
 describe.skipIf(excuse !== null)(excuse === null ? title : `${title} (skipped: ${excuse})`, () => {
@@ -60,7 +60,7 @@ describe.skipIf(excuse !== null)(excuse === null ? title : `${title} (skipped: $
       const pages = await Promise.all(laptops.map(({ browser }) => browser.newPage()));
       await openCheck(server.origin, pages);
       await concludes(pages, verdict);
-      await pages[1]!.getByText(line).waitFor();
+      await pages[1]!.getByText(line).first().waitFor();
     } finally {
       await server.stop();
     }
@@ -69,12 +69,29 @@ describe.skipIf(excuse !== null)(excuse === null ? title : `${title} (skipped: $
   const NOT_YET = 'A class will not work here yet.';
   const BY_RELAY = 'A class will work here, but only through the relay.';
 
-  test('are told so, where there is no relay', () => says(WITHOUT_RELAY, NOT_YET, 'Switch off “client isolation”'));
+  test('are told so, where there is no relay', () => says(WITHOUT_RELAY, NOT_YET, 'switch off “client isolation”'));
 
-  test('are a class by the relay', () => says({}, BY_RELAY, 'Lessons work through the relay.'));
+  test('are a class by the relay', () =>
+    says({}, BY_RELAY, 'so the class runs through the computer that runs Netsplit, and will stop with the server.'));
 
   test('are one still where one of them has no UDP, which it is told', async () => {
     lan.blockUdp(laptops[1]!.within);
     await says({}, BY_RELAY, 'UDP does not reach the server.');
+  });
+
+  test('are told that no relay can work behind a proxy that only speaks http, and what helps', async () => {
+    lan.blockUdp(laptops[0]!.within);
+    const server = await startTestServer(school);
+    const proxy = await startHttpProxy(new URL(server.origin), school.within);
+    try {
+      const pages = await Promise.all(laptops.map(({ browser }) => browser.newPage()));
+      await openCheck(proxy.origin, pages);
+      await concludes(pages, NOT_YET);
+      await pages[1]!.getByText('No relay can work here: UDP is blocked, and a proxy').waitFor();
+      await pages[1]!.getByText('Use a phone’s hotspot').first().waitFor();
+    } finally {
+      await proxy.stop();
+      await server.stop();
+    }
   });
 });

@@ -1,12 +1,10 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { fullMesh, studentIn, type Student } from '../support/classroom.ts';
 import { Lan, whyNoLan, WITHOUT_RELAY } from '../support/lan.ts';
-import { whyWithout } from '../support/programs.ts';
 import { startTestServer, type TestServer } from '../support/server.ts';
 import { holds } from '../support/until.ts';
 
 const noLan = whyNoLan();
-const noRelay = noLan ?? whyWithout('turnserver');
 
 type Within = readonly string[];
 
@@ -75,7 +73,7 @@ describeIn('a laptop whose network lets no UDP through', noLan, (network) => {
     const students = await network.open(2, (lan, [, laptop]) => lan.blockUdp(laptop!), WITHOUT_RELAY);
     for (const { page } of students) {
       await page
-        .getByText(/no path leads there\. Install coturn/)
+        .getByText(/no path leads there\. Try a hotspot/)
         .first()
         .waitFor();
       await holds(page, () => window.netsplit!.self().state === 'isolated');
@@ -84,7 +82,7 @@ describeIn('a laptop whose network lets no UDP through', noLan, (network) => {
   });
 });
 
-describeIn('with a relay beside the server', noRelay, (network) => {
+describeIn('with the server’s relay', noLan, (network) => {
   let students: Student[];
   beforeAll(async () => {
     students = await network.open(3, (lan, [one, other, withoutUdp]) => {

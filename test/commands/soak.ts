@@ -7,6 +7,7 @@ import { lessons } from '../soak/lessons.ts';
 import { leader, voters } from '../soak/leader.ts';
 import { lock } from '../soak/lock.ts';
 import { quiet } from '../soak/quiet.ts';
+import { relay } from '../soak/relay.ts';
 import { reload } from '../soak/reload.ts';
 import { keeps, type Finding, type Soak, type SoakOption, type SoakOptions } from '../soak/soak.ts';
 import { sleep } from '../soak/sleep.ts';
@@ -40,6 +41,7 @@ Tests in real tabs that take too long for npm test. Exit code 0 if all promises 
   watch     the teacher's page watches a lecture of 150, real data channels included
   attacks   a hostile tab sends noise and almost valid messages (--minutes N) to a
             class that plays labs, and to the server
+  relay     the same at both ports of the relay (--minutes N): do pages and links notice?
 
 kill, suspend and quiet also run in a class in two halves, and after they have
 healed: --split cut|blackhole`;
@@ -60,6 +62,7 @@ const SOAKS: { readonly [name: string]: readonly [Soak, ...SoakOption[]] } = {
   lecture: [lecture, 'trials', 'first'],
   'what-if': [whatIf, 'trials', 'first'],
   attacks: [attacks, 'minutes', 'first'],
+  relay: [relay, 'minutes', 'first'],
   watch: [watch],
 };
 

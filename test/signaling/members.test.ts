@@ -34,7 +34,7 @@ test('SIG-1 a tab that enters gets the roster, and the others get it as one delt
     ticket: expect.any(String),
     issuerKey: expect.any(String),
     removed: [],
-    ice: { stunPort: server.stunPort, relay: null, servers: OWN_ICE },
+    ice: { stunPort: server.stunPort, relay: expect.objectContaining({ isOnThisComputer: true }), servers: OWN_ICE },
     joinUrls: server.urls.map((url) => `${url}/r/${code}`),
     network: UNTOUCHED,
   });

@@ -77,11 +77,11 @@ export class Tab {
     out: [],
   };
 
-  constructor({ port }: Listening, { id, keys }: Identity) {
+  constructor({ port }: Listening, { id, keys }: Identity, extraHeaders: Record<string, string> = {}) {
     this.id = id;
     this.keys = keys;
     const url = `http://127.0.0.1:${port}`;
-    this.socket = io(url, { transports: ['websocket'], forceNew: true, reconnection: false });
+    this.socket = io(url, { transports: ['websocket'], forceNew: true, reconnection: false, extraHeaders });
     for (const [event, all] of Object.entries(this.heard)) this.socket.on(event, (value) => all.push(value as never));
   }
 
@@ -126,8 +126,8 @@ export class Tab {
 export const OFFER = { type: 'offer', sdp: 'v=0\r\n' };
 
 /** @param like another tab, whose identity it shares */
-export function tab(server: Listening, like?: Identity): Tab {
-  const opened = new Tab(server, like ?? newIdentity());
+export function tab(server: Listening, like?: Identity, headers?: Record<string, string>): Tab {
+  const opened = new Tab(server, like ?? newIdentity(), headers);
   onTestFinished(() => void opened.socket.disconnect());
   return opened;
 }

@@ -1,4 +1,4 @@
-import puppeteer from 'puppeteer-core';
+import puppeteer, { type LaunchOptions } from 'puppeteer-core';
 import { launchBrowser } from './browser.ts';
 import { findOrInstallFirefox } from './find-browser.js';
 
@@ -18,7 +18,8 @@ export interface AnyBrowser {
 export const firefox = findOrInstallFirefox();
 
 /** It's unmodified, and driven by WebDriver BiDi. */
-export const launchFirefox = () => puppeteer.launch({ browser: 'firefox', executablePath: firefox!, headless: true });
+export const launchFirefox = (options: LaunchOptions = {}) =>
+  puppeteer.launch({ browser: 'firefox', executablePath: firefox!, headless: true, ...options });
 
 /** All tabs of one share its storage. */
 export async function launch(name: 'Chromium' | 'Firefox'): Promise<AnyBrowser> {

@@ -51,6 +51,9 @@ export class TestServer {
   get teachUrl(): string {
     return `${this.joinUrl}/teach#${this.key}`;
   }
+  get processId(): number {
+    return this.#child!.pid!;
+  }
   get dataFolder(): string {
     return this.#data;
   }

@@ -7,6 +7,7 @@ import { randomUnit } from '../../platform/random.ts';
 import { byName } from '../by-name.ts';
 import { otherClocks } from './other-clocks.ts';
 import { NODE_SHARE, Publisher, TICK_MS } from '../publisher.ts';
+import { relayPlaceOf } from '../relay-place.ts';
 import type {
   ClocksView,
   DeliveryView,
@@ -200,6 +201,7 @@ export class StudentSession implements StudentActions {
         return session.#deliveries;
       },
       withoutStun: ice !== undefined && ice.stunPort === null && ice.servers.length === 0,
+      relayPlace: relayPlaceOf(ice),
       lesson: studentNode.lesson?.view() ?? null,
       watching: studentNode.choices.watching,
       rumour: studentNode.rumour,

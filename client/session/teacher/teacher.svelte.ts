@@ -7,6 +7,7 @@ import type { LessonLead } from './lesson-lead.ts';
 import { openTeacherConsole } from './console-teacher.ts';
 import { Observer } from './observer.ts';
 import { Publisher } from '../publisher.ts';
+import { relayPlaceOf } from '../relay-place.ts';
 import { type ClassSnapshot, classSeenBy } from '../class-view.svelte.ts';
 import type { LessonActions, TeacherActions, TeacherSnapshot } from '../snapshots.ts';
 
@@ -121,6 +122,7 @@ export class TeacherSession implements TeacherActions {
       beliefs: this.#observer.beliefs(observed.nodes),
       canUndo: this.#observer.canUndo,
       withoutStun: ice !== undefined && ice.stunPort === null && ice.servers.length === 0,
+      relayPlace: relayPlaceOf(ice),
       recording: this.#observer.recording!.view(),
     };
   }

@@ -4,7 +4,11 @@ import { REFUSALS } from '#src/wire/refusals.ts';
 /** One device for which everything works, including a relay. */
 const ALONE: Findings = {
   server: 'connected',
-  ice: { stunPort: 3478, relay: { port: 3479, username: 'u', credential: 'c' }, servers: [] },
+  ice: {
+    stunPort: 3478,
+    relay: { username: 'u', credential: 'c', instance: 'i', isOnThisComputer: true },
+    servers: [],
+  },
   udp: true,
   relay: 'by-udp',
   ways: [],

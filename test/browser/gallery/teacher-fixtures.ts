@@ -54,6 +54,7 @@ export function snapshot(count: number, change: Partial<TeacherSnapshot> = {}): 
     beliefs: new Map(),
     canUndo: false,
     withoutStun: false,
+    relayPlace: 'this computer',
     recording: {
       events: 48_210,
       bytes: 24_900_000,

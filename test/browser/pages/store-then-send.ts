@@ -75,7 +75,7 @@ class Keeper {
       post: { connected: true, signal: (relay) => void window.carry!(self.id, relay) },
       changed: () => {},
     });
-    this.mesh.iceServers = [{ urls: `stun:${location.hostname}:${stunPort}` }];
+    this.mesh.ice = { direct: { iceServers: [{ urls: `stun:${location.hostname}:${stunPort}` }] }, relayed: null };
     this.lives = new NodeLifecycle({
       room: TEST_ROOM,
       transport: this.mesh,

@@ -63,7 +63,7 @@ function addMesh(): Mesh {
     post,
     changed: () => {},
   });
-  mesh.iceServers = [{ urls: `stun:${location.hostname}:${stunPort}` }];
+  mesh.ice = { direct: { iceServers: [{ urls: `stun:${location.hostname}:${stunPort}` }] }, relayed: null };
   meshes.set(id, mesh);
   return mesh;
 }

@@ -1,0 +1,149 @@
+import type { Cancel } from '#src/runtime/host.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
+import { type AttemptSignal, type CloseReason, Connection, type ConnectionListener } from './connection.ts';
+import type { IceSetup } from './ice.ts';
+import type { Timers } from './timers.ts';
+
+export interface PathRaceOptions {
+  /** Whether this side makes the offers, and decides who wins. */
+  readonly calls: boolean;
+  readonly ice: IceSetup;
+  readonly timers: Pick<Timers, 'after' | 'now'>;
+  /** How long the direct connection may look for a path after the other side's latest signal, if both are idle. */
+  readonly headStartMs: Milliseconds;
+  /** False if an earlier attempt has timed out. A filter may let the search pass, and nothing after it. */
+  readonly trustsDirectPath: boolean;
+}
+
+/** A busy machine gets a longer head start, but the attempt must not time out before the relay is tried. */
+const MAX_ALLOWANCE_MS: Milliseconds = 5_000;
+
+type Way = 'direct' | 'relayed';
+
+/**
+ * Direct first, in the manner of Happy Eyeballs (RFC 8305). A direct connection gets a head start. If it has found no
+ * path by then, a second one starts through the relay, and the first goes on trying. So a machine that's only slow still
+ * ends up with the direct one.
+ *
+ * Both sides choose the same winner: the caller takes the first that opens, and only speaks on that one. While the other
+ * side has two connections, it waits to be spoken to. The listener only hears the winner open and speak.
+ */
+export class PathRace {
+  /** Null until the race is decided. */
+  winner: Connection | null = null;
+  readonly #options: PathRaceOptions;
+  readonly #listener: ConnectionListener;
+  /** Those that are still in the race. */
+  readonly #connections = new Map<Way, Connection>();
+  readonly #opened = new Set<Way>();
+  /** An attempt has one relayed connection at most. */
+  #mayStartRelayed: boolean;
+  #cancelHeadStart: Cancel | null = null;
+  readonly #startedAt: Milliseconds;
+  /** How long the other side took to answer. It tells how busy the two machines are. */
+  #answeredAfterMs: Milliseconds | null = null;
+
+  /** @throws while the browser allows no more connections */
+  constructor(options: PathRaceOptions, listener: ConnectionListener) {
+    this.#options = options;
+    this.#listener = listener;
+    this.#startedAt = options.timers.now();
+    this.#mayStartRelayed = options.ice.relayed !== null;
+    this.#start('direct', options.ice.direct);
+  }
+
+  signal(signal: AttemptSignal): void {
+    const { calls, timers, headStartMs } = this.#options;
+    if (!calls && signal.viaRelay && signal.type === 'offer') this.#startRelayed();
+    this.#connections.get(signal.viaRelay ? 'relayed' : 'direct')?.signal(signal);
+    if (!calls || !this.#mayStartRelayed) return;
+    this.#cancelHeadStart?.();
+    this.#answeredAfterMs ??= timers.now() - this.#startedAt;
+    this.#cancelHeadStart = timers.after(headStartMs + Math.min(this.#answeredAfterMs, MAX_ALLOWANCE_MS), () => {
+      if (!this.#isDirectOnItsWay()) this.#startRelayed();
+    });
+  }
+
+  /** The listener hears nothing more. */
+  close(): void {
+    this.#keepOnly(null);
+  }
+
+  #isDirectOnItsWay(): boolean {
+    return this.#options.trustsDirectPath && this.#connections.get('direct')?.hasPath === true;
+  }
+
+  #startRelayed(): void {
+    if (!this.#mayStartRelayed) return;
+    this.#mayStartRelayed = false;
+    try {
+      this.#start('relayed', this.#options.ice.relayed!);
+    } catch {
+      if (this.#connections.size === 0) this.#listener.close('failed');
+    }
+  }
+
+  #start(way: Way, configuration: RTCConfiguration): void {
+    const listener = this.#listener;
+    const isInRace = () => this.#connections.has(way);
+    const connection = new Connection(this.#options.calls, configuration, {
+      signal: (signal) => {
+        if (isInRace()) listener.signal(way === 'relayed' ? { ...signal, viaRelay: true } : signal);
+      },
+      trying: () => {
+        if (isInRace() && this.winner === null) listener.trying();
+      },
+      open: () => {
+        if (isInRace()) this.#onOpen(way);
+      },
+      message: (lane, bytes) => {
+        if (isInRace() && this.winner === null) this.#decide(way);
+        if (isInRace()) listener.message(lane, bytes);
+      },
+      close: (reason) => {
+        if (isInRace()) this.#onClose(way, reason);
+      },
+    });
+    this.#connections.set(way, connection);
+  }
+
+  #onOpen(way: Way): void {
+    this.#opened.add(way);
+    if (this.winner !== null) return this.#listener.open();
+    const { calls } = this.#options;
+    if (calls && way === 'relayed' && this.#isDirectOnItsWay()) this.#drop(way);
+    else if (calls || this.#connections.size === 1) this.#decide(way);
+  }
+
+  #onClose(way: Way, reason: CloseReason): void {
+    this.#connections.delete(way);
+    const [other] = this.#connections.keys();
+    if (other !== undefined) {
+      if (this.#opened.has(other)) this.#decide(other);
+    } else if (reason === 'unreachable' && this.#mayStartRelayed) {
+      // The browser has given up by itself. The other side waits for the caller's second offer.
+      if (this.#options.calls) this.#startRelayed();
+    } else {
+      this.close();
+      this.#listener.close(reason);
+    }
+  }
+
+  #decide(way: Way): void {
+    this.winner = this.#connections.get(way)!;
+    this.#keepOnly(way);
+    if (this.#opened.has(way)) this.#listener.open();
+  }
+
+  #keepOnly(kept: Way | null): void {
+    this.#mayStartRelayed = false;
+    this.#cancelHeadStart?.();
+    for (const way of this.#connections.keys()) if (way !== kept) this.#drop(way);
+  }
+
+  #drop(way: Way): void {
+    const connection = this.#connections.get(way);
+    this.#connections.delete(way);
+    connection?.close();
+  }
+}

@@ -1,0 +1,144 @@
+import { spawn } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import type { Browser } from 'playwright-core';
+import { NAMING_HELPER } from '../support/browser.ts';
+import { fullMesh, Student, withoutFrames } from '../support/classroom.ts';
+import { Lan, whyNoLan } from '../support/lan.ts';
+import { playLab } from '../support/played-lab.ts';
+import prepareTabs from '../support/prepare-tabs.ts';
+import { whyWithout } from '../support/programs.ts';
+import { startTestServer, type TestServer } from '../support/server.ts';
+import { Teacher } from '../support/teacher.ts';
+import { compare, type Row } from './section.ts';
+
+/** What the relay costs beside coturn, and that a class on a good network does without it. In network namespaces. */
+
+const CLASS = 24;
+const BUSY_CLASS = 12;
+const BUSY_RUNS = 3;
+const LINKED_WITHIN_MS = 600_000;
+const COTURN = { port: 3479, secret: 'only for this benchmark' };
+
+export async function run(tell: (line: string) => void): Promise<Row[]> {
+  const excuse = whyNoLan() ?? whyWithout('nft', 'turnserver');
+  if (excuse !== null) {
+    tell(`Skipped: ${excuse}.`);
+    return [];
+  }
+  prepareTabs();
+  const busy: number[] = [];
+  for (let i = 0; i < BUSY_RUNS; i++) busy.push(await onLan((lan) => relayedOnBusyMachine(lan, tell)));
+  const baseline = await onLan((lan) => costOfLab(lan, 'coturn', tell));
+  const ours = await onLan((lan) => costOfLab(lan, 'own', tell));
+  const links = (BUSY_CLASS * (BUSY_CLASS - 1)) / 2;
+  const needless = { ours: [Math.max(...busy)], baseline: [links] };
+  const cost = { ours: [ours], baseline: [baseline] };
+  return [
+    compare(`a good network and a busy machine: most links relayed, of all`, '', needless, { atMost: 0 }),
+    compare(`${CLASS} relayed nodes in a lab: the server, beside coturn and the server`, '% of a core', cost, null),
+  ];
+}
+
+async function onLan<Result>(use: (lan: Lan) => Promise<Result>): Promise<Result> {
+  const lan = new Lan();
+  await lan.open();
+  try {
+    return await use(lan);
+  } finally {
+    await lan.close();
+  }
+}
+
+async function blankStudent(browser: Browser): Promise<Student> {
+  const page = await (await browser.newContext()).newPage();
+  await page.addInitScript(NAMING_HELPER);
+  return new Student(page);
+}
+
+async function relayedLinks(students: readonly Student[]): Promise<number> {
+  let ends = 0;
+  for (const student of students) {
+    const peers = await student.until('the paths', (net) => net.peers().every(({ path }) => path) && net.peers());
+    ends += peers.filter(({ path }) => path === 'relay').length;
+  }
+  return ends / 2;
+}
+
+async function metric(browser: Browser, server: TestServer, name: string): Promise<number> {
+  const page = await browser.newPage();
+  const text = await (await page.goto(`${server.origin}/metrics`))!.text();
+  await page.close();
+  return Number(new RegExp(`^${name} (\\d+)`, 'm').exec(text)?.[1]);
+}
+
+/** All tabs open at once, while other programs want every core. */
+async function relayedOnBusyMachine(lan: Lan, tell: (line: string) => void): Promise<number> {
+  const server = await startTestServer(lan.addHost());
+  lan.closeWith({ close: () => server.stop() });
+  const browser = await lan.launch(lan.addHost().within);
+  const students = await Promise.all(Array.from({ length: BUSY_CLASS }, () => blankStudent(browser)));
+  for (let i = 0; i < availableParallelism(); i++) {
+    const hog = spawn(process.execPath, [
+      '-e',
+      `for (const end = Date.now() + ${LINKED_WITHIN_MS}; Date.now() < end; );`,
+    ]);
+    lan.closeWith({ close: () => hog.kill() });
+  }
+  await Promise.all(students.map(({ page }) => page.goto(server.joinUrl, { timeout: LINKED_WITHIN_MS })));
+  await fullMesh(students, LINKED_WITHIN_MS);
+  const relayed = await relayedLinks(students);
+  const packets = await metric(browser, server, 'netsplit_relay_packets_total');
+  tell(`On a busy machine, ${relayed} links were relayed, and the relay passed on ${packets} packets.`);
+  return relayed;
+}
+
+/** @returns the processor time of the server and its relay, in % of the lab's duration */
+async function costOfLab(lan: Lan, relay: 'own' | 'coturn', tell: (line: string) => void): Promise<number> {
+  const { host, within } = lan.addHost();
+  const site = [{ urls: `turn:${host}:${COTURN.port}?transport=tcp`, secret: COTURN.secret }];
+  const env = relay === 'own' ? {} : { ICE_SERVERS: JSON.stringify(site) };
+  const server = await startTestServer({ host, within, env });
+  lan.closeWith({ close: () => server.stop() });
+  const processes = [server.processId, ...(relay === 'own' ? [] : [startCoturn(lan, host, within)])];
+
+  const laptop = lan.addHost().within;
+  lan.blockAllBut(laptop, host, [Number(new URL(server.origin).port), COTURN.port]);
+  const browser = await lan.launch(laptop);
+  const teacher = await Teacher.in(browser, server.teachUrl, { reducedMotion: 'reduce' });
+  const students: Student[] = [];
+  while (students.length < CLASS) {
+    const student = await blankStudent(browser);
+    await withoutFrames(student.page);
+    await student.page.goto(server.joinUrl);
+    students.push(student);
+    await student.hasOpenLinks(students.length - 1, LINKED_WITHIN_MS);
+  }
+  await teacher.watches(CLASS);
+
+  const usedMs = () => processes.reduce((sum, id) => sum + processorMsOf(id), 0);
+  const [startedAt, usedBefore] = [performance.now(), usedMs()];
+  await playLab(teacher, students, 'rumours');
+  const [tookMs, used] = [performance.now() - startedAt, usedMs() - usedBefore];
+  tell(
+    `${relay}: ${await relayedLinks(students)} links relayed, ${used} ms of processor time in ${Math.round(tookMs)} ms.`,
+  );
+  if (relay === 'own') tell(`It has ${await metric(browser, server, 'netsplit_relay_allocations')} allocations.`);
+  return (100 * used) / tookMs;
+}
+
+function startCoturn(lan: Lan, host: string, within: readonly string[]): number {
+  const settings = `-n --no-cli --no-tls --no-dtls --log-file=/dev/null --simple-log --pidfile=/dev/null --userdb=:memory:
+    --realm=netsplit --use-auth-secret --listening-ip=${host} --relay-ip=${host} --listening-port=${COTURN.port}
+    --allowed-peer-ip=${host} --denied-peer-ip=0.0.0.0-255.255.255.255`;
+  const words = [...within.slice(1), 'turnserver', ...settings.split(/\s+/), `--static-auth-secret=${COTURN.secret}`];
+  const coturn = spawn(within[0]!, words, { stdio: 'ignore' });
+  lan.closeWith({ close: () => coturn.kill('SIGKILL') });
+  return coturn.pid!;
+}
+
+/** Linux counts it in hundredths of a second. */
+function processorMsOf(processId: number): number {
+  const [user, system] = readFileSync(`/proc/${processId}/stat`, 'utf8').split(') ')[1]!.split(' ').slice(11, 13);
+  return 10 * (Number(user) + Number(system));
+}

@@ -1,0 +1,159 @@
+import { beforeEach, expect, test, vi } from 'vitest';
+import type { AttemptSignal, ConnectionListener } from '#client/platform/connection.ts';
+import { iceSetupFor, serverAddress } from '#client/platform/ice.ts';
+import { PathRace } from '#client/platform/path-race.ts';
+import { VirtualTime } from '#src/simulator/virtual-time.ts';
+
+/** A test plays the browser's part in each of them. The direct one comes first. */
+const { made, Connection } = vi.hoisted(() => {
+  class Connection {
+    hasPath = false;
+    isClosed = false;
+    readonly signals: string[] = [];
+    readonly configuration: RTCConfiguration;
+    readonly listener: ConnectionListener;
+
+    constructor(_calls: boolean, configuration: RTCConfiguration, listener: ConnectionListener) {
+      this.configuration = configuration;
+      this.listener = listener;
+      made.push(this);
+    }
+
+    signal({ type }: AttemptSignal): void {
+      this.signals.push(type);
+    }
+
+    close(): void {
+      this.isClosed = true;
+      this.listener.close('closed-here');
+    }
+  }
+  const made: Connection[] = [];
+  return { made, Connection };
+});
+vi.mock('#client/platform/connection.ts', () => ({ Connection }));
+beforeEach(() => void (made.length = 0));
+
+const HEAD_START_MS = 1_000;
+const RELAY = { username: 'u', credential: 'c', instance: 'i', isOnThisComputer: false };
+const ICE = iceSetupFor({ stunPort: 3478, relay: RELAY, servers: [] }, new URL('http://10.0.0.1:4000'));
+const ANSWER = { type: 'answer', sdp: '' } as const;
+const RELAYED_OFFER = { type: 'offer', sdp: '', viaRelay: true } as const;
+
+function start(calls: boolean, trustsDirectPath = true) {
+  const time = new VirtualTime();
+  const heard: string[] = [];
+  const race = new PathRace(
+    { calls, ice: ICE, timers: time, headStartMs: HEAD_START_MS, trustsDirectPath },
+    {
+      signal: ({ type, viaRelay }) => heard.push(viaRelay ? `${type} via relay` : type),
+      trying() {},
+      open: () => heard.push('open'),
+      message: () => heard.push('message'),
+      close: (reason) => heard.push(reason),
+    },
+  );
+  return { time, heard, race };
+}
+
+function startBoth(calls: boolean, trustsDirectPath = true) {
+  const started = start(calls, trustsDirectPath);
+  started.race.signal(calls ? ANSWER : RELAYED_OFFER);
+  started.time.runFor(HEAD_START_MS);
+  return { ...started, direct: made[0]!, relayed: made[1]! };
+}
+
+test('LINKS-23 the relay is left alone while nobody answers, signals still arrive, or there’s a path', () => {
+  const { time, race } = start(true);
+  time.runFor(10 * HEAD_START_MS);
+  for (let i = 0; i < 3; i++) {
+    race.signal(i === 0 ? ANSWER : { type: 'candidate', candidate: { candidate: '' } });
+    time.runFor(HEAD_START_MS - 1);
+  }
+  made[0]!.hasPath = true;
+  time.runFor(10 * HEAD_START_MS);
+  expect(made.map(({ configuration }) => configuration)).toEqual([{ iceServers: [{ urls: 'stun:10.0.0.1:3478' }] }]);
+});
+
+test('LINKS-23 the longer the answer took, the longer is the head start', () => {
+  const { time, race } = start(true);
+  time.runFor(2_000);
+  race.signal(ANSWER);
+  time.runFor(HEAD_START_MS + 1_999);
+  expect(made).toHaveLength(1);
+  time.runFor(1);
+  expect(made).toHaveLength(2);
+});
+
+test('LINKS-23 without a path, the relayed connection wins, and the direct one closes unheard', () => {
+  const { race, heard, direct, relayed } = startBoth(true);
+  relayed.listener.signal({ type: 'offer', sdp: '' });
+  race.signal({ ...ANSWER, viaRelay: true });
+  relayed.listener.open();
+  expect(heard).toEqual(['offer via relay', 'open']);
+  expect([race.winner, direct.isClosed, direct.signals, relayed.signals]).toEqual([
+    relayed,
+    true,
+    ['answer'],
+    ['answer'],
+  ]);
+});
+
+test('LINKS-23 a direct connection that was only slow wins, even if the relayed one opens first', () => {
+  const { race, heard, direct, relayed } = startBoth(true);
+  direct.hasPath = true;
+  relayed.listener.open();
+  expect([heard, relayed.isClosed]).toEqual([[], true]);
+  direct.listener.open();
+  expect([heard, race.winner]).toEqual([['open'], direct]);
+});
+
+test('LINKS-23 after a timeout, a direct path that never opens doesn’t hold up the relay again', () => {
+  const { race, direct, relayed } = startBoth(true, false);
+  direct.hasPath = true;
+  relayed.listener.open();
+  expect(race.winner).toBe(relayed);
+});
+
+test('LINKS-23 the called side takes the connection on which the caller speaks', () => {
+  const { race, heard, direct, relayed } = startBoth(false);
+  direct.listener.open();
+  relayed.listener.open();
+  expect(heard).toEqual([]);
+  relayed.listener.message('management', new Uint8Array());
+  expect([heard, race.winner, direct.isClosed]).toEqual([['open', 'message'], relayed, true]);
+});
+
+test('LINKS-23 if the browser gives up, the relay is tried at once, and the attempt only ends with both', () => {
+  const { heard } = start(true);
+  made[0]!.listener.close('unreachable');
+  expect([made.length, heard]).toEqual([2, []]);
+  made[1]!.listener.close('unreachable');
+  expect(heard).toEqual(['unreachable']);
+});
+
+test('LINKS-15 a flood of relayed offers makes one connection, and none once the link is open', () => {
+  const { race } = startBoth(false);
+  race.signal(RELAYED_OFFER);
+  expect(made).toHaveLength(2);
+  const second = start(false);
+  made[2]!.listener.open();
+  second.race.signal(RELAYED_OFFER);
+  expect(made).toHaveLength(3);
+});
+
+test('LINKS-24 the server’s relay is reached where the page came from, by connections that may use nothing else', () => {
+  const urlsAt = (page: string, joinUrl = page) => {
+    const { relayed } = iceSetupFor(
+      { stunPort: 3478, relay: RELAY, servers: [] },
+      serverAddress(new URL(page), [joinUrl]),
+    );
+    expect(relayed!.iceTransportPolicy).toBe('relay');
+    return relayed!.iceServers!.map(({ urls }) => urls);
+  };
+  expect(urlsAt('https://class.example')).toEqual([
+    'turn:class.example:3478?transport=udp',
+    'turns:class.example:443?transport=tcp',
+  ]);
+  expect(urlsAt('http://localhost:4000', 'http://10.0.0.1:4000/r/K7MHTA')[1]).toBe('turn:10.0.0.1:4000?transport=tcp');
+});
