@@ -31,6 +31,11 @@ const INEXACT = ['acos', 'acosh', 'asin', 'asinh', 'atan', 'atan2', 'atanh', 'cb
     message: 'engines differ in its last bit: see src/network/distribution.ts.',
   }));
 
+const SPREAD_LITERAL = {
+  selector: 'ObjectExpression > SpreadElement > :matches(ObjectExpression, TSAsExpression:has(> ObjectExpression))',
+  message: 'Write these properties out.',
+};
+
 export default defineConfig(
   // The last one is what students begin with.
   globalIgnores(['**/dist/', '**/dist.*/', 'data/', 'client/write/raft-folder/']),
@@ -55,6 +60,7 @@ export default defineConfig(
       'no-debugger': 'error',
       'no-else-return': 'error',
       'no-fallthrough': 'error',
+      'no-restricted-syntax': ['error', SPREAD_LITERAL],
       'no-self-compare': 'error',
       'no-unmodified-loop-condition': 'error',
       'no-useless-return': 'error',
@@ -113,6 +119,7 @@ export default defineConfig(
     rules: {
       'no-restricted-syntax': [
         'error',
+        SPREAD_LITERAL,
         {
           selector: 'VariableDeclarator[id.name="story"] > ArrowFunctionExpression:not([returnType])',
           message: 'Write its return type: without it, the compiler accepts fields that nobody reads.',

@@ -95,7 +95,8 @@ export default defineConfig({
       // Shared code comes in a few files, not a dozen, because each request delays a tab's start.
       output: {
         // Short hashes: they can't be compressed, and a tab's files name each other dozens of times.
-        ...{ entryFileNames: HASHED_SCRIPT, chunkFileNames: HASHED_SCRIPT },
+        entryFileNames: HASHED_SCRIPT,
+        chunkFileNames: HASHED_SCRIPT,
         assetFileNames: 'assets/[name]-[hash:8][extname]',
         codeSplitting: {
           groups: [{ name: shareOf, debugName: 'shared', minShareCount: 2 }],

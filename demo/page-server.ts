@@ -30,12 +30,20 @@ async function start() {
   const kept = await openBrowserStore(options).catch(() => null);
   const store = kept ?? makeMemoryStore(channel.page);
   const rooms = new Rooms({
-    ...{ store, limits: LIMITS, randomBytes },
+    store,
+    limits: LIMITS,
+    randomBytes,
     report: reportError,
     tell: (before, after) => notifyTabs(context, before, after),
   });
   const context: ServerContext = {
-    ...{ tabs, rooms, store, limits: LIMITS, clock, tally: new Tally(), waiting: new Map() },
+    tabs,
+    rooms,
+    store,
+    limits: LIMITS,
+    clock,
+    tally: new Tally(),
+    waiting: new Map(),
     ed25519: portableEd25519,
     ice: () => ({ stunPort: null, relay: null, servers: [] }),
     entering: new TokenBucket(LIMITS.enterRate, clock()),

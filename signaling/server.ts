@@ -70,7 +70,10 @@ export async function startServer(options: ServerOptions) {
 
   const store = await openStore(options, { limits, report, clock });
   const rooms = new Rooms({
-    ...{ store, limits, randomBytes, report },
+    store,
+    limits,
+    randomBytes,
+    report,
     tell: (before, after) => notifyTabs(context, before, after),
   });
 

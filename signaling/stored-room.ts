@@ -72,9 +72,20 @@ export type StoredRoom = v.InferOutput<typeof storedRoomSchema>;
 
 export function newRoom(code: RoomCode, key: string, house: boolean, now: Milliseconds): StoredRoom {
   const record = {
-    ...{ code, key, house, name: DEFAULT_ROOM_NAME, locked: false, godView: false, ended: false },
-    ...{ network: UNTOUCHED, capacity: MAX_CAPACITY, removed: [], known: [], recentPulls: [] },
-    ...{ createdAt: now, lastUsedAt: now },
+    code,
+    key,
+    house,
+    name: DEFAULT_ROOM_NAME,
+    locked: false,
+    godView: false,
+    ended: false,
+    network: UNTOUCHED,
+    capacity: MAX_CAPACITY,
+    removed: [],
+    known: [],
+    recentPulls: [],
+    createdAt: now,
+    lastUsedAt: now,
   };
   return { record, seats: [], gone: [] };
 }

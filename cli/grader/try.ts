@@ -27,8 +27,11 @@ function main(): void {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
     options: {
-      ...{ watch: { type: 'boolean' }, open: { type: 'boolean' }, help: { type: 'boolean' } },
-      ...{ step: { type: 'string', default: `${STEPS.length}` }, runs: { type: 'string', default: '200' } },
+      watch: { type: 'boolean' },
+      open: { type: 'boolean' },
+      help: { type: 'boolean' },
+      step: { type: 'string', default: `${STEPS.length}` },
+      runs: { type: 'string', default: '200' },
     },
   });
   const [upTo, runs] = [values.step, values.runs].map(Number) as [number, number];

@@ -23,9 +23,14 @@ export function figuresOf(rounds: readonly PlayedRound[]): Rows {
     head,
     ...rounds.flatMap(({ at, title, about, answers, answered, measures }) =>
       measures.map(({ label, value, theory }) => [
-        ...[new Date(at).toISOString(), title],
-        ...[about.map((each) => each.join(': ')).join('; '), label, value, theory ?? ''],
-        ...[answered, rightOf(answers)],
+        new Date(at).toISOString(),
+        title,
+        about.map((each) => each.join(': ')).join('; '),
+        label,
+        value,
+        theory ?? '',
+        answered,
+        rightOf(answers),
       ]),
     ),
   ];

@@ -66,7 +66,10 @@ export function layoutOf(story: StoryView, width: number, height: number, chosen
     at !== null && moments.some((one) => one.row === row && Math.abs(one.at - at) <= NEAR_MS);
 
   const layout: Layout = {
-    ...{ from: 0, to: lastsMs, x, y },
+    from: 0,
+    to: lastsMs,
+    x,
+    y,
     edge(row, at) {
       const isInState = rows[row]!.states.some(({ from, to }) => from <= at + NEAR_MS && to >= at - NEAR_MS);
       if (isInState) return half + 2;

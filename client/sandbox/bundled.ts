@@ -20,9 +20,14 @@ export function sandboxed(): Plugin {
       async handler(id) {
         const input = id.slice(0, -SANDBOXED.length);
         const built = await build({
-          ...{ configFile: false, root: join(import.meta.dirname, '..'), logLevel: 'warn', publicDir: false },
+          configFile: false,
+          root: join(import.meta.dirname, '..'),
+          logLevel: 'warn',
+          publicDir: false,
           build: {
-            ...{ write: false, target: BROWSERS, reportCompressedSize: false },
+            write: false,
+            target: BROWSERS,
+            reportCompressedSize: false,
             rolldownOptions: { input, output: { format: 'iife' } },
           },
         });

@@ -30,7 +30,9 @@ export function ownRaft({ code, ...rest }: OwnRaftOptions): { readonly raft: Raf
         line.tell(type, [from, body], (said) => answer(checkedAnswer(type, said) as never));
     return {
       start: () => line.tell('start', []),
-      ...{ vote: hear('vote'), append: hear('append'), command: hear('command') },
+      vote: hear('vote'),
+      append: hear('append'),
+      command: hear('command'),
     };
   };
   const end = () => {

@@ -65,7 +65,10 @@ export interface WhatIfRaftOrder {
 }
 
 const findingSchema = v.object({
-  ...{ rule: v.string(), says: v.string(), story: v.nullable(storySchema), seed: v.number() },
+  rule: v.string(),
+  says: v.string(),
+  story: v.nullable(storySchema),
+  seed: v.number(),
   lines: v.array(v.nullable(v.string())),
 });
 
@@ -83,19 +86,32 @@ export type RaftReport =
   | { readonly isOver: true };
 
 const messageSchema = v.object({
-  ...{ number: v.number(), from: v.string(), to: v.string(), type: v.string(), lost: v.boolean() },
+  number: v.number(),
+  from: v.string(),
+  to: v.string(),
+  type: v.string(),
+  lost: v.boolean(),
 });
 export const whatIfSchema = v.object({
-  ...{ result: v.nullable(v.string()), outcome: v.nullable(v.string()), story: v.nullable(storySchema) },
+  result: v.nullable(v.string()),
+  outcome: v.nullable(v.string()),
+  story: v.nullable(storySchema),
   messages: v.array(messageSchema),
 });
 
 const verdictSchema = v.object({
-  ...{ round: v.string(), name: v.string(), label: v.string(), isShare: v.boolean() },
-  ...{ value: v.number(), theory: v.nullable(v.number()), isWorse: v.boolean() },
+  round: v.string(),
+  name: v.string(),
+  label: v.string(),
+  isShare: v.boolean(),
+  value: v.number(),
+  theory: v.nullable(v.number()),
+  isWorse: v.boolean(),
   isOut: v.boolean(),
-  ...{ broken: v.number(), runs: v.number() },
-  ...{ most: v.nullable(v.number()), least: v.nullable(v.number()) },
+  broken: v.number(),
+  runs: v.number(),
+  most: v.nullable(v.number()),
+  least: v.nullable(v.number()),
   usually: v.nullable(v.number()),
 });
 
@@ -105,14 +121,14 @@ const playedSchema = v.looseObject({
 });
 
 const breakSchema = v.object({
-  ...{
-    round: v.string(),
-    says: v.string(),
-    isUsual: v.boolean(),
-    nodes: v.number(),
-    messages: v.number(),
-  },
-  ...{ lost: v.number(), trouble: v.nullable(v.string()), story: v.nullable(storySchema) },
+  round: v.string(),
+  says: v.string(),
+  isUsual: v.boolean(),
+  nodes: v.number(),
+  messages: v.number(),
+  lost: v.number(),
+  trouble: v.nullable(v.string()),
+  story: v.nullable(storySchema),
   faults: v.array(v.string()),
   lines: v.array(v.nullable(v.string())),
   played: playedSchema,

@@ -46,9 +46,16 @@ export function play(order: PlayOrder, port: MessagePort): void {
   };
 
   const host: LabHost<AnyLabTypes> = {
-    ...{ self, group, others, settings, secret, persisted, callUntil },
+    self,
+    group,
+    others,
+    settings,
+    secret,
+    persisted,
+    callUntil,
     random: () => Math.random(),
-    ...{ monotonic, wallClock },
+    monotonic,
+    wallClock,
     after: (delay, callback) => callWith(callback, 'after', delay),
     persist: (some) => {
       Object.assign(persisted, some);

@@ -7,7 +7,11 @@ export function playRaft({ code, self, group, others, persisted }: RaftPlayOrder
   const { call, callWith, monotonic } = line;
   line.run(() =>
     compileRaft(code)({
-      ...{ self, group, others, persisted, monotonic },
+      self,
+      group,
+      others,
+      persisted,
+      monotonic,
       random: () => Math.random(),
       after: (delay, callback) => callWith(callback, 'after', delay),
       persist: (some) => {

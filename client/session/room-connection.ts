@@ -91,7 +91,11 @@ export class RoomConnection implements SignalingListener {
     const { id, incarnation } = this.holder.identity;
     this.mesh = new Mesh({
       self: { id, incarnation, name: '', role: kind, plugged: true, present: true },
-      ...{ room, timers: this.timers, signer: this.holder, post: this.signaling, changed },
+      room,
+      timers: this.timers,
+      signer: this.holder,
+      post: this.signaling,
+      changed,
       hasTicket: (member) => this.holder.hasTicket(member),
       ...(reported && { reported }),
       ...(telemetry && { telemetry }),

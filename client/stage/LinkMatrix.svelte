@@ -16,8 +16,16 @@
   const { networkTools, scene }: Props = $props();
 
   const SIGNS: Readonly<Record<string, string>> = {
-    ...{ open: '●', relayed: '◇', connecting: '◌', closed: '–', cut: '×', blackhole: '◉' },
-    ...{ lossy: '⌁', slow: '⋯', garbled: '≈', 'no neighbours': '' },
+    open: '●',
+    relayed: '◇',
+    connecting: '◌',
+    closed: '–',
+    cut: '×',
+    blackhole: '◉',
+    lossy: '⌁',
+    slow: '⋯',
+    garbled: '≈',
+    'no neighbours': '',
   };
   const { selection } = $derived(networkTools);
   const nodes = $derived(inTable(scene.nodes, selection.nodes));
@@ -32,7 +40,9 @@
   );
   const rows = $derived(
     nodes.map((from) => ({
-      ...{ id: from.id, name: from.name, title: `${from.name} → everyone` },
+      id: from.id,
+      name: from.name,
+      title: `${from.name} → everyone`,
       cells: nodes.map((to) => {
         if (from === to) return null;
         const way = { from: from.id, to: to.id };

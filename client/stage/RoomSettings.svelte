@@ -38,8 +38,11 @@
   const nodes = { unit: 'nodes', scale: 1, stops: [], placeholder: '' };
   const CAPACITY = { ...nodes, name: 'capacity', label: 'Room for', min: 1, max: MAX_CAPACITY };
   const HERE = {
-    ...{ ...nodes, name: 'here', label: 'In this page, to try things alone' },
-    ...{ min: 0, max: MAX_CLASSMATES },
+    ...nodes,
+    name: 'here',
+    label: 'In this page, to try things alone',
+    min: 0,
+    max: MAX_CLASSMATES,
   };
 </script>
 

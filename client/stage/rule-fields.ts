@@ -29,7 +29,9 @@ const time = { ...count, unit: 'ms', stops: [undefined, ...TIMES_MS] };
 const share = { ...count, unit: '%', scale: 0.01, stops: [undefined, ...SHARES], max: 1 };
 
 const around = (values: readonly number[], max: number) => ({
-  ...{ ...count, min: -max, max },
+  ...count,
+  min: -max,
+  max,
   stops: [...values.toReversed().map((value) => -value), undefined, ...values],
 });
 const offset = { ...around(OFFSETS_MS, MAX_WALL_OFFSET_MS), unit: 's', scale: 1_000 };
@@ -39,19 +41,38 @@ export const RULE_FIELDS: readonly Field<NumericRuleField>[] = [
   { ...time, name: 'jitterMs', label: 'Spread', max: 3 * MAX_LATENCY_MS, dependsOn: 'latencyMs' },
   { ...share, name: 'loss', label: 'Loss' },
   {
-    ...{ ...count, name: 'lossBurst', label: 'In bursts of', dependsOn: 'loss' },
-    ...{ stops: [undefined, ...BURSTS], min: 1, max: MAX_LOSS_BURST, placeholder: '1' },
+    ...count,
+    name: 'lossBurst',
+    label: 'In bursts of',
+    dependsOn: 'loss',
+    stops: [undefined, ...BURSTS],
+    min: 1,
+    max: MAX_LOSS_BURST,
+    placeholder: '1',
   },
   { ...share, name: 'duplicate', label: 'Duplicate' },
   { ...share, name: 'reorder', label: 'Reorder' },
   { ...share, name: 'corrupt', label: 'Corrupt' },
   {
-    ...{ name: 'bytesPerSecond', label: 'Rate', unit: 'kB/s', scale: 1_000, placeholder: 'free' },
-    ...{ stops: [...RATES, undefined], min: MIN_BYTES_PER_SECOND, max: MAX_BYTES_PER_SECOND },
+    name: 'bytesPerSecond',
+    label: 'Rate',
+    unit: 'kB/s',
+    scale: 1_000,
+    placeholder: 'free',
+    stops: [...RATES, undefined],
+    min: MIN_BYTES_PER_SECOND,
+    max: MAX_BYTES_PER_SECOND,
   },
   {
-    ...{ name: 'queueBytes', label: 'Queue', unit: 'KiB', scale: 1_024, placeholder: '1 s' },
-    ...{ stops: [undefined, ...QUEUES], min: 0, max: MAX_QUEUE_BYTES, dependsOn: 'bytesPerSecond' },
+    name: 'queueBytes',
+    label: 'Queue',
+    unit: 'KiB',
+    scale: 1_024,
+    placeholder: '1 s',
+    stops: [undefined, ...QUEUES],
+    min: 0,
+    max: MAX_QUEUE_BYTES,
+    dependsOn: 'bytesPerSecond',
   },
 ];
 
@@ -64,7 +85,13 @@ export const CONDITION_FIELDS: readonly Field<ConditionFigure>[] = [
 ];
 
 export const PAUSE: Field = {
-  ...{ ...count, name: 'pause', label: 'Pause for', unit: 's', scale: 1_000 },
-  ...{ stops: [1_000, 2_000, 4_000, 8_000, 15_000, 30_000, 60_000], min: 1, max: MAX_PAUSE_MS },
+  ...count,
+  name: 'pause',
+  label: 'Pause for',
+  unit: 's',
+  scale: 1_000,
+  stops: [1_000, 2_000, 4_000, 8_000, 15_000, 30_000, 60_000],
+  min: 1,
+  max: MAX_PAUSE_MS,
 };
 export const JUMP: Field = { ...offset, name: 'jump', label: 'Jump clock' };

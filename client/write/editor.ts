@@ -91,9 +91,18 @@ export class Editor {
       doc,
       extensions: [
         keymap.of([{ key: 'Mod-Enter', run }, ...defaultKeymap, ...historyKeymap, indentWithTab]),
-        ...[lineNumbers(), history(), drawSelection(), highlightActiveLine(), lintGutter(), lit],
-        ...[indentOnInput(), bracketMatching(), javascript({ typescript: true })],
-        ...[syntaxHighlighting(colours), looks, EditorView.lineWrapping],
+        lineNumbers(),
+        history(),
+        drawSelection(),
+        highlightActiveLine(),
+        lintGutter(),
+        lit,
+        indentOnInput(),
+        bracketMatching(),
+        javascript({ typescript: true }),
+        syntaxHighlighting(colours),
+        looks,
+        EditorView.lineWrapping,
         EditorView.updateListener.of(({ docChanged, state }) => {
           if (docChanged) this.#onChange(state.doc.toString());
         }),

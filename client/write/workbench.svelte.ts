@@ -30,8 +30,13 @@ export interface Trial {
 }
 
 const NOTHING_YET: Trial = {
-  ...{ runs: 0, done: 0, isOver: false, problem: null },
-  ...{ verdicts: [], shortest: null, tried: null },
+  runs: 0,
+  done: 0,
+  isOver: false,
+  problem: null,
+  verdicts: [],
+  shortest: null,
+  tried: null,
 };
 
 export class Workbench {

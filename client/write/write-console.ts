@@ -25,7 +25,10 @@ export function writeConsole(workbench: Workbench, onChange: () => void) {
         runs: done,
         problem: problem && { line: problem.line, message: problem.message },
         measures: verdicts.map(({ round, name, value, theory, broken, isOut }) => ({
-          ...{ variant: round, name, value, theory },
+          variant: round,
+          name,
+          value,
+          theory,
           holds: broken === 0 && !isOut,
         })),
         shortest: shortest && { nodes: shortest.nodes, messages: shortest.messages },

@@ -88,7 +88,10 @@ function pastOf(
       const { from, to, kind: type, sentAt } = flight;
       const { number, arrivesAt } = simulated?.(flight) ?? { arrivesAt: flight.arrivesAt };
       return {
-        ...{ from, to, type, sentAt: sentAt + lateBy(from) },
+        from,
+        to,
+        type,
+        sentAt: sentAt + lateBy(from),
         arrivesAt: arrivesAt && Math.max(arrivesAt + lateBy(to), sentAt + lateBy(from)),
         ...(number !== undefined && { number }),
       };
@@ -167,8 +170,11 @@ export function drawStory(
     const seen = group.find((each) => each.id === id);
     const part = typeof given === 'string' ? ((seen && lab.reveals?.(seen.secret)) ?? null) : given[1];
     return {
-      ...{ id, name: nameOf(id), part },
-      ...{ states: within(states).slice(0, MAX_STATES), rests: within(rests).slice(0, MAX_STATES) },
+      id,
+      name: nameOf(id),
+      part,
+      states: within(states).slice(0, MAX_STATES),
+      rests: within(rests).slice(0, MAX_STATES),
     };
   });
   const isDrawn = drawnIn(story);
@@ -182,18 +188,19 @@ export function drawStory(
     const word = story.words?.[message.type] ?? message.type.replace(/.*-/, '');
     const says = typeof word === 'string' ? word : word(message);
     return {
-      ...{ from: who.indexOf(message.from), to: who.indexOf(message.to), says, sentAt: at(sentAt) },
+      from: who.indexOf(message.from),
+      to: who.indexOf(message.to),
+      says,
+      sentAt: at(sentAt),
       arrivesAt: arrivesAt === null ? null : at(arrivesAt),
       ...(message.number !== undefined && { number: message.number }),
     };
   });
   return {
     lastsMs: at(to),
-    ...{
-      rows,
-      arrows: arrows.slice(0, MAX_ARROWS),
-      splits: within(splitsOf(round, past, who, to)),
-    },
+    rows,
+    arrows: arrows.slice(0, MAX_ARROWS),
+    splits: within(splitsOf(round, past, who, to)),
     moments: story.moments
       .toSorted(([, a], [, b]) => a - b)
       .map(([id, time, says]) => ({

@@ -182,8 +182,14 @@ export class RuledTransport implements Transport {
       if (closed !== undefined) this.known.delete(closed);
     }
     neighbour = {
-      ...{ counts: noCounts(), departures: null, out: undefined, shaper: null },
-      ...{ in: undefined, since: 0, takenAt: 0, police: null },
+      counts: noCounts(),
+      departures: null,
+      out: undefined,
+      shaper: null,
+      in: undefined,
+      since: 0,
+      takenAt: 0,
+      police: null,
     };
     this.known.set(id, neighbour);
     return neighbour;
@@ -213,10 +219,12 @@ export type LinkCounts = ReturnType<typeof noCounts>;
 /** Frames to and from one neighbour, counted by their fate. */
 export const noCounts = () => ({
   /** By chance, or by a blackhole: the sender doesn't know. */
-  ...{ lost: 0, swallowed: 0 },
+  lost: 0,
+  swallowed: 0,
   /** By this node's send omissions. */
   unsent: 0,
-  ...{ duplicated: 0, corrupted: 0 },
+  duplicated: 0,
+  corrupted: 0,
   overflowed: 0,
   /** Incoming: by this node's receive omissions. */
   unheard: 0,

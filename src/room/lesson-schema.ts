@@ -44,7 +44,9 @@ export const lessonSchema: v.GenericSchema<unknown, Lesson> = v.strictObject({
   settings: atMost(MAX_SETTINGS, v.record(text, json)),
   question: v.nullable(
     v.strictObject({
-      ...{ title: text, before: text, ask: text },
+      title: text,
+      before: text,
+      ask: text,
       answers: v.pipe(v.array(text), v.maxLength(MAX_SETTINGS)),
     }),
   ),
@@ -75,8 +77,11 @@ export const lessonSchema: v.GenericSchema<unknown, Lesson> = v.strictObject({
       v.pipe(
         v.array(
           v.strictObject({
-            ...{ name: text, label: text, isShare: v.boolean() },
-            ...{ value: v.number(), theory: v.nullable(v.number()) },
+            name: text,
+            label: text,
+            isShare: v.boolean(),
+            value: v.number(),
+            theory: v.nullable(v.number()),
           }),
         ),
         v.maxLength(MAX_SETTINGS),
@@ -89,8 +94,10 @@ export const lessonSchema: v.GenericSchema<unknown, Lesson> = v.strictObject({
     v.pipe(
       v.array(
         v.strictObject({
-          ...{ team: count('endings', MAX_CAPACITY), outcome: v.nullable(text) },
-          ...{ result: v.nullable(text), story: lessonStorySchema },
+          team: count('endings', MAX_CAPACITY),
+          outcome: v.nullable(text),
+          result: v.nullable(text),
+          story: lessonStorySchema,
         }),
       ),
       v.maxLength(MAX_CAPACITY),

@@ -39,7 +39,10 @@ export const storySchema = v.strictObject({
   arrows: v.pipe(
     v.array(
       v.strictObject({
-        ...{ from: row, to: row, says: text, sentAt: time },
+        from: row,
+        to: row,
+        says: text,
+        sentAt: time,
         /** Null if it was lost. */
         arrivesAt: v.nullable(time),
         /** The message's number in a simulated round, by which it can be changed. */

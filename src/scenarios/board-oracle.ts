@@ -236,8 +236,15 @@ function cellsOf(all: readonly RecordedEdit[]): RecordedEdit[][] {
 }
 
 const KIND: { readonly [Do in BoardAction['do']]: string } = {
-  ...{ set: 'value', increment: 'counter', add: 'set', remove: 'set' },
-  ...{ type: 'text', erase: 'text', insert: 'list', drop: 'list', move: 'list' },
+  set: 'value',
+  increment: 'counter',
+  add: 'set',
+  remove: 'set',
+  type: 'text',
+  erase: 'text',
+  insert: 'list',
+  drop: 'list',
+  move: 'list',
 };
 
 function isItem(deed: BoardAction | undefined): deed is Extract<BoardAction, { do: 'add' | 'remove' }> {

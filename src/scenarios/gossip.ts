@@ -156,7 +156,11 @@ export function broadcastAndRecord({ cluster, history }: GossipRun, index: numbe
   const now = cluster.time.now();
   const action: BroadcastAction = { kind: 'tell', value, at: process, id, past };
   const done: Operation<BroadcastAction> = {
-    ...{ process, action, outcome: 'ok', calledAt: now, returnedAt: now },
+    process,
+    action,
+    outcome: 'ok',
+    calledAt: now,
+    returnedAt: now,
   };
   history.push(done);
   return id;
@@ -177,8 +181,10 @@ export function alwaysHolds({ cluster, history }: GossipRun): Violation[] {
       return [{ rule: 'nothing is delivered twice', text: `node ${index} delivered twice` }];
     const { kept, keptBytes, held, sources } = gossip.inspect();
     const limits = [
-      ...[kept <= Math.min(MAX_KEPT, history.length), keptBytes <= MAX_KEPT_BYTES],
-      ...[held <= Math.min(MAX_HELD, history.length), sources <= MAX_SOURCES],
+      kept <= Math.min(MAX_KEPT, history.length),
+      keptBytes <= MAX_KEPT_BYTES,
+      held <= Math.min(MAX_HELD, history.length),
+      sources <= MAX_SOURCES,
     ];
     if (limits.every((holds) => holds)) return [];
     const text = `node ${index} keeps ${kept} (${keptBytes} bytes), holds ${held} of ${sources} lives`;

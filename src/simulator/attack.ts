@@ -203,8 +203,15 @@ export class Attack {
         const isHigh = usually !== null && found.value > usually + TOLERANCE;
         return {
           /** `theory` is the result of the lab's own protocol. */
-          ...{ round, name, label: measure.label, isShare: 'share' in measure },
-          ...{ value: found.value, theory: found.theory, most, least, usually },
+          round,
+          name,
+          label: measure.label,
+          isShare: 'share' in measure,
+          value: found.value,
+          theory: found.theory,
+          most,
+          least,
+          usually,
           isOut: isLow || isHigh,
           isWorse: isOff(measure, found) && isWorse(measure, settings, found),
           broken: classes.filter(({ wrong }) => wrong.has(name)).length,
@@ -381,8 +388,15 @@ export class Attack {
     });
     const { nodes, loss = 0, trouble, isUneven = false, faults = [] } = conditions;
     return {
-      ...{ round, says, isUsual: fault.isUsual },
-      ...{ nodes, messages, lost: lost.length, trouble, story, lines },
+      round,
+      says,
+      isUsual: fault.isUsual,
+      nodes,
+      messages,
+      lost: lost.length,
+      trouble,
+      story,
+      lines,
       played: { settings, nodes, seed, changes: faults, loss, trouble, isUneven },
       faults: faults.filter(isBad).flatMap((one) => {
         const message = played.messages[one.message];

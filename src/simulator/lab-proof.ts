@@ -83,7 +83,10 @@ export function showLab(lab: AnyLab, { nodes, firstSeed, seeds }: ProofOptions):
     const stories = played.flatMap(({ story }) => story ?? []);
     const sentences = stories.filter((story) => typeof story === 'string');
     return {
-      ...{ round, right, sentences, stories: stories.length - sentences.length },
+      round,
+      right,
+      sentences,
+      stories: stories.length - sentences.length,
       ...countOutcomes(lab, settings, played),
     };
   });

@@ -51,7 +51,11 @@ export function repeat(
 ): WhatIf | null {
   const { settings, groups } = recorded;
   const roundWith = (some: readonly MessageFault[]): SimulatedRound => ({
-    ...{ settings, nodes: groups.flat().length, seed: 0, changes: some, recorded },
+    settings,
+    nodes: groups.flat().length,
+    seed: 0,
+    changes: some,
+    recorded,
   });
   const unchanged = play(lab, roundWith([]), [], null);
   if (unchanged.told.result !== recorded.result) return null;
@@ -95,7 +99,11 @@ function play(
     },
   };
   const conditions = {
-    ...{ trouble: null, ...given, notesLost: 0, tellsStory: true, faults: changes },
+    trouble: null,
+    ...given,
+    notesLost: 0,
+    tellsStory: true,
+    faults: changes,
     // Brief rounds repeat a few runs of the simulator, and the class has seen others.
     isBrief: !(recorded && lab.protocol.simulates),
     ...(recorded && { recorded }),
@@ -107,7 +115,10 @@ function play(
     outcome: ended && lab.outcome(ended, settings),
     story: typeof story === 'string' ? null : story,
     messages: messages.map(({ number, from, to, type, lost }) => ({
-      ...{ number, type, from: nameOf(from), to: nameOf(to) },
+      number,
+      type,
+      from: nameOf(from),
+      to: nameOf(to),
       lost: lost !== null,
     })),
   };

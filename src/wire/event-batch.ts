@@ -66,7 +66,10 @@ const batchSchema = v.object({
 /** Each event is written as a difference to the previous one of its incarnation. */
 type Before = Pick<TraceEvent, 'incarnation' | 'sequence' | 'lamport' | 'vector'>;
 const beginningOf = (incarnation: number): Before => ({
-  ...{ incarnation, sequence: 0, lamport: 0, vector: {} },
+  incarnation,
+  sequence: 0,
+  lamport: 0,
+  vector: {},
 });
 
 /** @param events of one node, in order */

@@ -192,7 +192,10 @@ class Generator {
       ...(v.is(schema, 'a') ? [] : compounds),
       ...lengths.map((length) => new Uint8Array(length).fill(255)),
       ...OTHERS,
-      ...[nested(16), nested(11), nested(10), Array<boolean>(LONG).fill(false)],
+      nested(16),
+      nested(11),
+      nested(10),
+      Array<boolean>(LONG).fill(false),
     ];
     return [...new Set(candidates)].filter((value) => v.is(schema, value));
   }

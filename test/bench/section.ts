@@ -45,7 +45,12 @@ export function compare(
   const baseline = median(theirs);
   const ratio = value / baseline;
   return {
-    ...{ figure, unit, value, baseline, ratio, bar },
+    figure,
+    unit,
+    value,
+    baseline,
+    ratio,
+    bar,
     empty: empty.length === 0 ? null : median(empty),
     met: keeps(value, ratio, bar),
   };

@@ -66,7 +66,9 @@ test('students build Raft in the page, or with the folder that it offers', async
   await page.getByRole('button', { name: 'Save it to hand in' }).click();
   expect(readFileSync(await (await saving).path(), 'utf8')).toBe(withBug('a vote isn’t saved'));
   await page.getByLabel('A file with your Raft').setInputFiles({
-    ...{ name: 'raft.ts', mimeType: 'text/plain', buffer: Buffer.from(MODEL) },
+    name: 'raft.ts',
+    mimeType: 'text/plain',
+    buffer: Buffer.from(MODEL),
   });
   await attempt();
   await page.getByText('All four steps hold.').waitFor();

@@ -80,7 +80,7 @@ describe('the pages in every state', () => {
     const away = await page.getByRole('grid', { name: 'Who believes whom dead' }).count();
     await context.close();
     expect(away).toBe(0);
-    expect(says.slice(0, 3)).toEqual([...['Heron thinks that Crow is alive', null, 'Heron thinks that Ibex is alive']]);
+    expect(says.slice(0, 3)).toEqual(['Heron thinks that Crow is alive', null, 'Heron thinks that Ibex is alive']);
   });
 
   it('what is said about leaders is shown in time: both notes, one selected and the other beside it', async () => {

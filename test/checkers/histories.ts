@@ -9,23 +9,20 @@ type CellHistory = History<CellAction>;
 
 /** A service: its model, its operations, and the format of its histories in files. */
 export const REGISTER = {
-  ...{ model: registerModel, key: '', nil: null, kinds: ['read', 'write', 'cas'] },
-  ...{
-    write: (history: CellHistory) => words.writeHistory(history, words.REGISTER),
-    parse: parseRegisterHistory,
-  },
+  model: registerModel,
+  key: '',
+  nil: null,
+  kinds: ['read', 'write', 'cas'],
+  write: (history: CellHistory) => words.writeHistory(history, words.REGISTER),
+  parse: parseRegisterHistory,
 };
 export const KEY_VALUE = {
-  ...{
-    model: keyValueModel,
-    key: 'k',
-    nil: '',
-    kinds: ['read', 'write', 'append', 'cas', 'delete'],
-  },
-  ...{
-    write: (history: CellHistory) => words.writeHistory(history, words.KEY_VALUE),
-    parse: parseKeyValueHistory,
-  },
+  model: keyValueModel,
+  key: 'k',
+  nil: '',
+  kinds: ['read', 'write', 'append', 'cas', 'delete'],
+  write: (history: CellHistory) => words.writeHistory(history, words.KEY_VALUE),
+  parse: parseKeyValueHistory,
 };
 export type Service = typeof REGISTER | typeof KEY_VALUE;
 

@@ -73,7 +73,9 @@ describe('what is read', () => {
 });
 
 const writes = (process: string, value: string, calledAt: number): CellOperation => ({
-  ...{ process, action: { kind: 'write', key: 'k', value }, calledAt },
+  process,
+  action: { kind: 'write', key: 'k', value },
+  calledAt,
   ...OPEN,
 });
 

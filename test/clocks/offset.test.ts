@@ -58,7 +58,10 @@ test.each([
 });
 
 const sample = (at: number, delay: number, offset = 0): Sample => ({
-  ...{ at, offset, delay, error: delay / 2 },
+  at,
+  offset,
+  delay,
+  error: delay / 2,
 });
 
 test('FILTER-1 of the last samples the one of least delay is believed, and then forgotten', () => {

@@ -65,7 +65,12 @@ async function runTrace([file, ...others]: readonly string[], options: { only?: 
 
 function table(rows: readonly Row[]): string {
   const lines = rows.map(({ figure, value, baseline, empty, unit, ratio, bar, met }) => [
-    ...[figure, number(value), number(baseline), empty === null ? '' : number(empty), unit, ratio.toFixed(2)],
+    figure,
+    number(value),
+    number(baseline),
+    empty === null ? '' : number(empty),
+    unit,
+    ratio.toFixed(2),
     ...(bar === null ? [] : [barText(bar, unit), met ? 'met' : 'MISSED']),
   ]);
   const all = [['figure', 'ours', 'baseline', 'empty page', 'unit', 'ratio', 'bar'], ...lines];

@@ -87,8 +87,13 @@ function uneven(): Delay {
 /** Rules that keep a transport's guarantees, all together and one by one. */
 const HARMLESS: readonly Rule[] = [
   {
-    ...{ latencyMs: 50, jitterMs: 150, latencyShape: 'long-tailed', reorder: 0.3, reorderMs: 200 },
-    ...{ bytesPerSecond: 2_000_000, queueBytes: MAX_QUEUE_BYTES },
+    latencyMs: 50,
+    jitterMs: 150,
+    latencyShape: 'long-tailed',
+    reorder: 0.3,
+    reorderMs: 200,
+    bytesPerSecond: 2_000_000,
+    queueBytes: MAX_QUEUE_BYTES,
   },
   { latencyMs: 80, jitterMs: 80 },
   { latencyMs: 60, jitterMs: 20, latencyShape: 'normal' },

@@ -13,7 +13,12 @@ const [A, B] = [testNodeId(1), testNodeId(2)];
 
 function notesOf(gone: readonly NodeId[] = []): RoundState {
   return new RoundState(lab, {
-    ...{ number: 2, settings: {}, groups: [[A, B]], gone, secrets: {}, keys: {} },
+    number: 2,
+    settings: {},
+    groups: [[A, B]],
+    gone,
+    secrets: {},
+    keys: {},
   });
 }
 const ready = (isBack = false, round = 2) =>

@@ -35,7 +35,10 @@ test('a moment that nobody reported doesn’t stretch the picture back to 1970',
     story: (group) => ({ who: [group[0].id], messages: [], moments: [[group[0].id, null as never, 'It woke up.']] }),
   };
   const { story } = playRound(lab, startingSettings(lab), 1, {
-    ...{ nodes: 7, notesLost: 0, trouble: null, tellsStory: true },
+    nodes: 7,
+    notesLost: 0,
+    trouble: null,
+    tellsStory: true,
   });
   expect(story).toMatch('Some reports got lost');
 });

@@ -129,7 +129,10 @@ export function judgeFromScratch(
     counts[fate] += 1;
     let by: Intent | null | undefined;
     return {
-      ...{ intent, fate, shown, clockOffMs: clockOff(intent) },
+      intent,
+      fate,
+      shown,
+      clockOffMs: clockOff(intent),
       // Only computed when needed, because it searches all edits of the same cell.
       get by() {
         return by === undefined ? (by = byOf(write)) : by;

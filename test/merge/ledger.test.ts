@@ -103,7 +103,9 @@ describe('what becomes of an intent', () => {
     const fate = (taken: readonly Atom[], ...atoms: readonly Atom[]) =>
       judged([record(typed, 3, [d]), record(old, 1), record(taker, 0, taken)], ...atoms).fates[0];
     expect([fate([], b, b, c, d), fate([a], b, b, c, d), fate([a], b, c, d)]).toEqual([
-      ...['lost', 'doubled', 'resurrected'],
+      'lost',
+      'doubled',
+      'resurrected',
     ]);
     expect([fate([a], b, c), fate([], a, b, c)]).toEqual(['superseded', 'visible']);
   });
@@ -177,8 +179,11 @@ describe('LEDGER-3 who erased a lost write', () => {
     const grey = intent(LYNX, 9, set('grey'), green);
     const { fates, entryOf } = judged(
       [
-        ...[record(red, 1), record(pink, 1), record(blue, 1)],
-        ...[record(green, 1, [atom(blue)]), record(grey, 1, [atom(green)])],
+        record(red, 1),
+        record(pink, 1),
+        record(blue, 1),
+        record(green, 1, [atom(blue)]),
+        record(grey, 1, [atom(green)]),
       ],
       atom(grey),
     );
@@ -236,7 +241,9 @@ test('what an intent did is told by its author’s board just before and after',
   const bytes = new Uint8Array();
   // Atoms that are there once less don't count as removed.
   expect(effectOf(green, bytes, before, [atom(red), atom(green)])).toEqual({
-    ...{ bytes, shown: true, took: packed([atom(blue)]) },
+    bytes,
+    shown: true,
+    took: packed([atom(blue)]),
   });
   expect(effectOf(green, bytes, before, before)).toEqual({ bytes, shown: false, took: [] });
 });

@@ -85,7 +85,7 @@ describe('a clock that is 5 s fast', () => {
     const mesh = fast(byWall);
     for (const deed of [set('fast'), add('milk')]) mesh.editAndSync(0, deed);
     for (const deed of [set('later'), remove('milk')]) mesh.editAndSync(1, deed);
-    expect([...seen(mesh, 'value'), ...seen(mesh, 'set')]).toEqual([...['fast', 'fast', ['milk'], ['milk']]]);
+    expect([...seen(mesh, 'value'), ...seen(mesh, 'set')]).toEqual(['fast', 'fast', ['milk'], ['milk']]);
     mesh.pass(5_000);
     mesh.editAndSync(1, set('when true time has caught up'));
     expect(seen(mesh, 'value')[0]).toBe('when true time has caught up');

@@ -8,7 +8,8 @@ const id = (name: string | number) => String(name) as IntentId;
 const after = (before: Pieces, deed: BoardAction) => carryOut(deed, id('me'), before);
 
 const list = ['a', 'b', 'c'].map((content) => ({
-  ...{ intent: id(content), index: 0 },
+  intent: id(content),
+  index: 0,
   content,
 }));
 

@@ -15,8 +15,10 @@ export const LOCK_MUTANTS: readonly Mutant[] = [
   /** The holder checks its lease with a clock that can be set. */
   textMutant(
     {
-      ...{ name: 'lock-lease-on-the-wall-clock', module: 'services/store/lock.ts' },
-      ...{ caughtBy: setBackAndCutOff, withFaultsOff: 'missed' },
+      name: 'lock-lease-on-the-wall-clock',
+      module: 'services/store/lock.ts',
+      caughtBy: setBackAndCutOff,
+      withFaultsOff: 'missed',
     },
     'return this.host.monotonic();',
     'return this.host.wallClock();',

@@ -45,18 +45,37 @@ describe('a rule', () => {
 
 describe('rules for one direction', () => {
   const slow: Rule = {
-    ...{ cut: true, latencyMs: 10, loss: 0.1, duplicate: 0.5, reorder: 0.5, reorderMs: 30 },
-    ...{ bytesPerSecond: 9_000, queueBytes: 10 },
+    cut: true,
+    latencyMs: 10,
+    loss: 0.1,
+    duplicate: 0.5,
+    reorder: 0.5,
+    reorderMs: 30,
+    bytesPerSecond: 9_000,
+    queueBytes: 10,
   };
   const slower: Rule = {
-    ...{ latencyMs: 20, loss: 0.2, duplicate: 0.5, reorder: 0.5, reorderMs: 20, corrupt: 0.25 },
-    ...{ bytesPerSecond: 4_000, queueBytes: 20 },
+    latencyMs: 20,
+    loss: 0.2,
+    duplicate: 0.5,
+    reorder: 0.5,
+    reorderMs: 20,
+    corrupt: 0.25,
+    bytesPerSecond: 4_000,
+    queueBytes: 20,
   };
 
   test('LINK-3 compose in any order: closed by either, times and losses of both, the slower line', () => {
     const felt = {
-      ...{ cut: true, latencyMs: 30, duplicate: 0.75, reorder: 0.75, reorderMs: 30, corrupt: 0.25 },
-      ...{ loss: expect.closeTo(0.28) as number, bytesPerSecond: 4_000, queueBytes: 20 },
+      cut: true,
+      latencyMs: 30,
+      duplicate: 0.75,
+      reorder: 0.75,
+      reorderMs: 30,
+      corrupt: 0.25,
+      loss: expect.closeTo(0.28) as number,
+      bytesPerSecond: 4_000,
+      queueBytes: 20,
     };
     expect(compose(slow, slower)).toEqual(felt);
     expect(compose(slower, slow)).toEqual(felt);

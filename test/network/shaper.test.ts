@@ -30,8 +30,14 @@ const isLost = ({ dropped }: Fate) => dropped === 'lost';
 
 /** Some of every kind of fault. */
 const ALL: Rule = {
-  ...{ latencyMs: 30, jitterMs: 30, loss: 0.2, duplicate: 0.3, reorder: 0.2, corrupt: 0.3 },
-  ...{ bytesPerSecond: 50_000, queueBytes: 2_000 },
+  latencyMs: 30,
+  jitterMs: 30,
+  loss: 0.2,
+  duplicate: 0.3,
+  reorder: 0.2,
+  corrupt: 0.3,
+  bytesPerSecond: 50_000,
+  queueBytes: 2_000,
 };
 
 describe('chance', () => {

@@ -30,7 +30,10 @@ describe('one run', () => {
   test('SIM-15 what a watcher sees is a violation, whatever else holds', () => {
     const wrong: Violation = { rule: 'nobody starts', text: 'somebody did' };
     const scenario: Scenario<null> = {
-      ...{ name: 'watched', faults: [], safetyMs: 1_000, livenessMs: 1_000 },
+      name: 'watched',
+      faults: [],
+      safetyMs: 1_000,
+      livenessMs: 1_000,
       watch: () => ({
         add: ({ type, lamport }) => (type === 'start' && lamport === 1 ? [wrong] : []),
       }),

@@ -76,9 +76,13 @@ export const watch: Soak = async ({ tell }) => {
 
 async function bundled(name: string): Promise<string> {
   const built = await build({
-    ...{ configFile: false, logLevel: 'error', publicDir: false, resolve: { alias: SIMPLE_PEER_ALIASES } },
+    configFile: false,
+    logLevel: 'error',
+    publicDir: false,
+    resolve: { alias: SIMPLE_PEER_ALIASES },
     build: {
-      ...{ write: false, reportCompressedSize: false },
+      write: false,
+      reportCompressedSize: false,
       rolldownOptions: { input: join(import.meta.dirname, '../support', name), output: { format: 'iife' } },
     },
   });

@@ -29,7 +29,10 @@ class BarePeer {
 
   constructor(room: RoomCode, seat: number) {
     this.connection = new RoomConnection({
-      ...{ room, kind: 'node', name: nameOf, changed: () => this.reporter.changed() },
+      room,
+      kind: 'node',
+      name: nameOf,
+      changed: () => this.reporter.changed(),
       seat: { keptAs: `bare.${seat}`, rejoinAsNewNode: () => {} },
       network: () => this.reporter.changed(),
       // It chooses no neighbours, so only observers want a link.

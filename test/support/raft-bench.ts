@@ -6,7 +6,11 @@ import { testNodeId } from './node-ids.ts';
 export const [SELF, A, B] = [0, 1, 2].map(testNodeId) as [NodeId, NodeId, NodeId];
 
 export const command = (number: number): Command => ({
-  ...{ client: 'c', number, does: 'put', key: 'x', value: String(number) },
+  client: 'c',
+  number,
+  does: 'put',
+  key: 'x',
+  value: String(number),
 });
 export const entry = (term: number, number: number): Entry => ({ term, command: command(number) });
 
@@ -68,7 +72,10 @@ export class RaftBench {
   private host(life: number): Host {
     const isNow = () => life === this.life;
     return {
-      ...{ self: SELF, group: [SELF, A, B], others: [A, B], persisted: structuredClone(this.persisted) },
+      self: SELF,
+      group: [SELF, A, B],
+      others: [A, B],
+      persisted: structuredClone(this.persisted),
       random: () => 0.5,
       monotonic: () => this.time.now(),
       after: (ms, callback) => this.time.after(ms, () => isNow() && callback()),

@@ -41,7 +41,10 @@ export class RankedClass<Protocols> {
     } = options;
     let busyUntil = 0;
     this.cluster = new Cluster<Protocols>({
-      ...{ nodes, seed, maxWriteMs, protocols },
+      nodes,
+      seed,
+      maxWriteMs,
+      protocols,
       delay: () => {
         const now = this.time.now();
         busyUntil = Math.max(now, busyUntil) + 1_000 / messagesASecond;

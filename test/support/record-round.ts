@@ -18,7 +18,11 @@ export function recordRound(
   // One group of each size, if there are any.
   const nodes = Math.max(4, sumOf(lab.groups?.(settings) ?? [5]));
   const { groups } = playRound(lab, settings, seed, {
-    ...{ nodes, notesLost: 0, trouble: null, isBrief: !lab.protocol.simulates, loss: 0.05 },
+    nodes,
+    notesLost: 0,
+    trouble: null,
+    isBrief: !lab.protocol.simulates,
+    loss: 0.05,
     ...conditions,
     watch: (event) => {
       const told = reported(event);
@@ -28,7 +32,11 @@ export function recordRound(
   });
   const secrets = groups.flat().flatMap(({ id, secret }) => (secret ? [[id, secret as Json]] : []));
   const round = {
-    ...{ number: 2, settings, groups: groups.map(([{ group }]) => group), gone: [], keys: {} },
+    number: 2,
+    settings,
+    groups: groups.map(([{ group }]) => group),
+    gone: [],
+    keys: {},
     secrets: Object.fromEntries(secrets),
   };
   return recordedRound(lab, round, trace, endedAt, (id) => `Student ${id}`);

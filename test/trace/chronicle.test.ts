@@ -109,7 +109,9 @@ describe('states and links', () => {
   });
 
   const order = (version: number | null, node: { slowMs?: number } | null): Happening => ({
-    ...{ type: 'order', title: 'slows', version },
+    type: 'order',
+    title: 'slows',
+    version,
     under: node && { links: [], node },
   });
 

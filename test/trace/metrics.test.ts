@@ -33,7 +33,8 @@ describe('traffic', () => {
       return byNode.get(id)!;
     };
     const cluster = new Cluster<Flood>({
-      ...{ nodes: 4, seed: 'traffic' },
+      nodes: 4,
+      seed: 'traffic',
       protocols: (node, _life, index) => {
         // One node doesn't run this protocol, so it drops its messages.
         if (index > 0) node.add(timeSync);

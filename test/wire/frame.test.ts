@@ -8,8 +8,12 @@ import { TEST_ROOM, testNodeId } from '../support/node-ids.ts';
 import { tries } from '../support/tries.ts';
 
 const header: FrameHeader = {
-  ...{ sender: testNodeId(1), incarnation: 3, protocol: 'flood', protocolVersion: 2 },
-  ...{ message: 17, lamport: 300 },
+  sender: testNodeId(1),
+  incarnation: 3,
+  protocol: 'flood',
+  protocolVersion: 2,
+  message: 17,
+  lamport: 300,
 };
 const vector: VectorEntries = {
   ids: [testNodeId(1), testNodeId(2)],

@@ -77,7 +77,8 @@ export const ATTACKS: readonly Attack[] = [
   for (let i = 0; i < 64; i++) all.push(new Uint8Array(2 ** 25).fill(i));
 }`,
     // A large computer has that much.
-    ...{ stops: /memory|allocation|come back/i, mayPass: true },
+    stops: /memory|allocation|come back/i,
+    mayPass: true,
   },
 ];
 

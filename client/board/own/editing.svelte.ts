@@ -17,32 +17,47 @@ const END = MAX_POSITION;
 
 export const BAR_KINDS: readonly BarKind[] = [
   {
-    ...{ value: 'value', name: 'Value', example: 'captain', what: 'a name, a colour …' },
+    value: 'value',
+    name: 'Value',
+    example: 'captain',
+    what: 'a name, a colour …',
     acts: { Write: (key, value) => ({ do: 'set', key, value }) },
   },
   {
-    ...{ value: 'counter', name: 'Counter', example: 'goals', what: null },
+    value: 'counter',
+    name: 'Counter',
+    example: 'goals',
+    what: null,
     acts: {
       '+1': (key) => ({ do: 'increment', key, by: 1 }),
       '−1': (key) => ({ do: 'increment', key, by: -1 }),
     },
   },
   {
-    ...{ value: 'set', name: 'Set', example: 'fruit', what: 'an item' },
+    value: 'set',
+    name: 'Set',
+    example: 'fruit',
+    what: 'an item',
     acts: {
       Add: (key, item) => ({ do: 'add', key, item }),
       Remove: (key, item) => ({ do: 'remove', key, item }),
     },
   },
   {
-    ...{ value: 'text', name: 'Text', example: 'report', what: 'some words' },
+    value: 'text',
+    name: 'Text',
+    example: 'report',
+    what: 'some words',
     acts: {
       'Type at the end': (key, text) => ({ do: 'type', key, position: END, text: spaced(text) }),
       'At the start': (key, text) => ({ do: 'type', key, position: 0, text: spaced(text) }),
     },
   },
   {
-    ...{ value: 'list', name: 'List', example: 'order', what: 'an item' },
+    value: 'list',
+    name: 'List',
+    example: 'order',
+    what: 'an item',
     acts: {
       'Add last': (key, item) => ({ do: 'insert', key, position: END, item }),
       'Add first': (key, item) => ({ do: 'insert', key, position: 0, item }),

@@ -94,7 +94,9 @@ export class ReplayedLesson {
     const { lab, lesson, classmates } = turn;
     if (lab === null) return null;
     return leadView({
-      ...{ lab, lesson, notes: this.#notesAt(lab, turn, at) },
+      lab,
+      lesson,
+      notes: this.#notesAt(lab, turn, at),
       nodes: this.#nodes.map((node) => ({ ...node, isClassmate: classmates.includes(node.id) })),
       rounds: this.#rounds.filter((round) => round.at < turn.at),
     });

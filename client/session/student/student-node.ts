@@ -107,7 +107,10 @@ export class StudentNode {
     );
     this.transport = new RuledTransport(mesh, timers, new Random(randomHex(16)));
     this.lifecycle = new NodeLifecycle<NodeProtocols>({
-      ...{ room, transport: this.transport, signer: holder, timers },
+      room,
+      transport: this.transport,
+      signer: holder,
+      timers,
       openDisk: (lost) => takeDisk(room, mesh.self, timers, lost),
       incarnation: () => holder.identity.incarnation,
       protocols: (node) => this.#program(node),

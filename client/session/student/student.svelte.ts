@@ -181,7 +181,9 @@ export class StudentSession implements StudentActions {
       server: roomConnection.server,
       room: roomConnection.roomInfo,
       self: {
-        ...{ id: self.id, name: self.name, plugged: self.plugged },
+        id: self.id,
+        name: self.name,
+        plugged: self.plugged,
         state: studentNode.state(),
         pausedForMs: studentNode.pausedForMs(),
         declaredDead: studentNode.consensusNow?.fencing.declaredDead ?? false,

@@ -118,17 +118,15 @@ export class TabLesson {
     const [ending = lesson] = lesson.endings;
     const recorded = lesson.recorded as RecordedRound | null;
     return {
-      ...{
-        ...lesson.question,
-        self,
-        name: lesson.lab,
-        shares: lab?.protocol.shares === true,
-        round,
-        phase,
-        result: ending.result,
-        shown,
-        chosen: this.#chosen,
-      },
+      ...lesson.question,
+      self,
+      name: lesson.lab,
+      shares: lab?.protocol.shares === true,
+      round,
+      phase,
+      result: ending.result,
+      shown,
+      chosen: this.#chosen,
       role: own && lab ? lab.role(own, settings, nameOf) : null,
       choices: (lab ? (this.#protocol?.asked() ?? []) : []).flatMap(({ question, from }) =>
         from.map((value) => ({
@@ -145,7 +143,8 @@ export class TabLesson {
               .question(settings, lesson.size)
               .answers.flatMap((answer) => (typeof answer === 'string' ? [] : answer.right))
           : [],
-      ...{ outcome: ending.outcome, story: ending.story },
+      outcome: ending.outcome,
+      story: ending.story,
       recorded: recorded?.groups.flat().includes(self) ? recorded : null,
       concept: phase === 'result' ? (lab?.concept(settings) ?? null) : null,
       why: phase === 'result' ? (lab?.explanation ?? null) : null,
@@ -199,7 +198,10 @@ export class TabLesson {
       if (changed === null || this.#own === null || lab.protocol.shares) return null;
       this.#ownCode = { problem: null };
       const player = this.#own.play({
-        ...{ lab, host, keys, changed },
+        lab,
+        host,
+        keys,
+        changed,
         within: (act) => node.told(act),
         onFailed: ({ message, file, line }) => {
           this.#ownCode = {

@@ -92,7 +92,11 @@ function consoleOf(observer: Observer, leading: Promise<LessonLead>) {
         const { outcome, concept, story, authors, sharedBy, isCounted, endings, groups } = view;
         const whole = { names: groups.flat().map((player) => player.name), outcome };
         return {
-          ...{ name, phase, answered, canEnd, result },
+          name,
+          phase,
+          answered,
+          canEnd,
+          result,
           answers: Object.fromEntries(answers.map(({ text, count }) => [text, count])),
           steps: steps.map(({ says, isDone }) => ({ says, done: isDone })),
           right: phase === 'result' ? answers.flatMap((one) => (one.isRight ? one.text : [])) : [],
@@ -101,7 +105,9 @@ function consoleOf(observer: Observer, leading: Promise<LessonLead>) {
             members: team.names,
             outcome: team.outcome,
           })),
-          ...{ authors: authors.map((author) => author.name), sharedBy, isCounted },
+          authors: authors.map((author) => author.name),
+          sharedBy,
+          isCounted,
           concept: concept?.name ?? null,
           story:
             story === null || typeof story === 'string'
@@ -109,7 +115,9 @@ function consoleOf(observer: Observer, leading: Promise<LessonLead>) {
               : {
                   who: story.rows.map((row) => row.name),
                   moments: story.moments.map(({ row, at, says }) => ({
-                    ...{ who: story.rows[row]!.name, at, says },
+                    who: story.rows[row]!.name,
+                    at,
+                    says,
                   })),
                 },
           measures: Object.fromEntries(

@@ -113,7 +113,10 @@ export class EventCollector {
     for (const event of events) teller.newest = Math.max(teller.newest, tickOf(event));
     const dropped = events.length - taken.length;
     const told = {
-      ...{ at: at(sentAt), level, events: taken.length, leftOut },
+      at: at(sentAt),
+      level,
+      events: taken.length,
+      leftOut,
       lost: Math.min(Number.MAX_SAFE_INTEGER, lost + dropped),
     };
     this.traceIndex.account(node, told);

@@ -53,17 +53,17 @@ export function leadView({ lab, lesson, notes, nodes, rounds }: LessonNow): Teac
   const isCounted = !lesson.isDisturbed && authors.length === 0;
   const played = { ...lesson, isCounted };
   return {
-    ...{
-      name: lab.name,
-      title: lab.title,
-      shares: lab.protocol.shares === true,
-      variant: variantOf(lab, lesson.settings),
-      phase: lesson.phase,
-      round: lesson.number,
-      before,
-      ask,
-    },
-    ...{ settings: lesson.settings, size: lesson.size, teams: lab.groups ? 0 : lesson.teams.length },
+    name: lab.name,
+    title: lab.title,
+    shares: lab.protocol.shares === true,
+    variant: variantOf(lab, lesson.settings),
+    phase: lesson.phase,
+    round: lesson.number,
+    before,
+    ask,
+    settings: lesson.settings,
+    size: lesson.size,
+    teams: lab.groups ? 0 : lesson.teams.length,
     answers: lab.question(lesson.settings, lesson.size).answers.map((answer) => {
       const text = textOf(answer);
       return { text, count: counts[text] ?? 0, isRight: typeof answer !== 'string' };

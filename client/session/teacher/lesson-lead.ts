@@ -227,7 +227,10 @@ export class LessonLead {
 
   #viewOf(lab: AnyLab, lesson: Lesson): TeacherLessonView {
     return leadView({
-      ...{ lab, lesson, notes: this.#roundStateOf(lab, lesson), rounds: this.#played.all },
+      lab,
+      lesson,
+      notes: this.#roundStateOf(lab, lesson),
+      rounds: this.#played.all,
       nodes: this.#observer.nodes(),
     });
   }

@@ -32,7 +32,9 @@ export function drawnByStudent(snapshot: Pick<StudentSnapshot, 'self' | 'peers' 
     ],
     links: linked.map(({ id, link, path }) => ({
       ...linkBetween({ a: link, b: link, path }),
-      ...{ key: linkKey(self.id, id), a: self.id, b: id },
+      key: linkKey(self.id, id),
+      a: self.id,
+      b: id,
     })),
   };
 }

@@ -54,7 +54,9 @@ export function nameAt(
   const room = isCentred ? 2 * Math.min(x - box.left, box.right - x) : Math.min(across, down) - away - GAP_PX;
   const widthPx = Math.min(ray === null ? mostPx : RAY_WIDTH_PX, room);
   return {
-    ...{ x: away * dx, y: away * dy, fontPx },
+    x: away * dx,
+    y: away * dy,
+    fontPx,
     anchor: isCentred ? 'middle' : isLeft ? 'end' : 'start',
     // Never upside down.
     turn: ray === null ? 0 : (side * 180) / Math.PI + (isLeft ? 180 : 0),

@@ -65,7 +65,8 @@ export function placeGroups(groups: readonly Part[], wall = 0, at: ReadonlyMap<s
   );
   const isNamed = !named.includes(null);
   const rings = groups.map(({ members, area }, i) => ({
-    ...{ members, area },
+    members,
+    area,
     ...(isNamed ? named[i]! : ringWithoutNames(area, members.length, wall)),
   }));
   const nearest = Math.min(...rings.map(({ spacing }) => spacing));

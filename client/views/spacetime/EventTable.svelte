@@ -30,7 +30,8 @@
       label="Events in the picture, by time"
       columns={['Event', 'What happened', 'Lamport'].map((name) => ({ id: name, name }))}
       rows={shown.map((event, i) => ({
-        ...{ id: String(i), name: clockLabel(event.at - start, 1) },
+        id: String(i),
+        name: clockLabel(event.at - start, 1),
         cells: [
           { says: labelOf(event, nameOf) },
           { says: describeEvent(event, nameOf) },

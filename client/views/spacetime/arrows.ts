@@ -84,7 +84,11 @@ export function arrowsOf<Sent extends Message>(
       end = { x: begin.x + Math.max(leastPx, share * (end.x - begin.x)), y };
     }
     return {
-      ...{ ...message, begin, end, isLost, isDotted: arrivesAt === null },
+      ...message,
+      begin,
+      end,
+      isLost,
+      isDotted: arrivesAt === null,
       color: isLost ? 'var(--alarm)' : message.color,
       line: `M${words(begin)}L${words(end)}`,
       tip: isLost ? `M${words(end)}${cross(tipPx)}` : isOnItsWay ? '' : headAt(begin, end, tipPx),

@@ -42,7 +42,10 @@ export const story: Teller<LabTypes> = (
     const [from, to] = [nameOf(lost.from), nameOf(lost.to)];
     const others = inOrder.filter(({ id }) => id !== lost.from && id !== lost.to).slice(-2);
     return {
-      ...{ who: [lost.from, lost.to, ...others.map(({ id }) => id)], messages: calls, words, shows },
+      who: [lost.from, lost.to, ...others.map(({ id }) => id)],
+      messages: calls,
+      words,
+      shows,
       moments: [
         [lost.from, lost.sentAt, `${from} knew the rumour and called ${to}, but the call got lost.`],
         [
@@ -70,7 +73,9 @@ export const story: Teller<LabTypes> = (
   }[way];
   return {
     who: inOrder.filter((one) => shown.includes(one)).map(({ id }) => id),
-    ...{ messages: calls.filter(({ sentAt }) => sentAt <= end), words, shows },
+    messages: calls.filter(({ sentAt }) => sentAt <= end),
+    words,
+    shows,
     moments: [
       ...(second === last || heardIn(second) === Infinity
         ? []

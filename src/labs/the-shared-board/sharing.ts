@@ -52,7 +52,11 @@ const COUNT_EVERY_MS: Milliseconds = 1_000;
 
 /** Everyone edits one board, which spreads edits by itself. This protocol says when to write, and counts. */
 export const sharing: LabProtocol<LabTypes> = {
-  ...{ lane: 'stream', messages, reports, recovers: true, shares: true },
+  lane: 'stream',
+  messages,
+  reports,
+  recovers: true,
+  shares: true,
   create,
 };
 

@@ -69,7 +69,8 @@ export default {
   links: (all) => {
     if (!all[0].reported.hasBegun || haveWritten(all)) return [];
     const rule = (from: PlayerView<LabTypes>, to: PlayerView<LabTypes>) => ({
-      ...{ from: from.id, to: to.id },
+      from: from.id,
+      to: to.id,
       ...(side(from) === side(to) ? WORKS : { blackhole: true }),
     });
     return all.flatMap((from) => all.flatMap((to) => (to === from ? [] : rule(from, to))));

@@ -40,7 +40,9 @@ export const story: Teller<LabTypes> = (pair, { messages, nameOf }, settings): S
   moments.push([(attackers[0] ?? partner).id, dawn, says]);
 
   return {
-    ...{ who: [pair[0].id, pair[1].id], messages, moments },
+    who: [pair[0].id, pair[1].id],
+    messages,
+    moments,
     words: { plan: (message) => `message ${messages.indexOf(message) + 1}` },
     shows: (_id, { attacks, came, sent }) => {
       if (attacks !== undefined) return attacks ? 'attacks' : 'stays home';

@@ -111,7 +111,8 @@ export const story: Teller<LabTypes> = (all, past, { has, reloads: way }): Story
     who: [id, ...new Set(asked)].slice(0, 5),
     messages: [...writes, ...shown.flatMap((reload) => reload.messages)],
     words: {
-      ...{ write: 'my post', read: 'have it?' },
+      write: 'my post',
+      read: 'have it?',
       'read-answer': (answer) =>
         shown.some(({ had, messages }) => messages.includes(answer) && had.includes(answer.from)) ? 'yes' : 'no',
     },
@@ -136,7 +137,9 @@ function reloadsOf({ id, reported }: PlayerView<LabTypes>, { messages, reports }
     const answers = during.filter(({ type, to }) => type === 'read-answer' && to === id);
     const asked = [...new Set(questions.map(({ to }) => to))];
     return {
-      ...{ at, had: asked.filter(hasIt), lacked: asked.filter((one) => !hasIt(one)) },
+      at,
+      had: asked.filter(hasIt),
+      lacked: asked.filter((one) => !hasIt(one)),
       messages: [...questions, ...answers],
     };
   });

@@ -316,7 +316,10 @@ export class Seat {
     const { ids, time, options } = group;
     const persisted = keptCopy(this.writes.at(-1)!.kept);
     return {
-      ...{ self: id, group: ids, others: ids.filter((other) => other !== id), persisted },
+      self: id,
+      group: ids,
+      others: ids.filter((other) => other !== id),
+      persisted,
       random: () => (group.isCalm ? random.next() : random.below(options.sides) / options.sides),
       monotonic: time.now,
       after: (ms, callback) => {

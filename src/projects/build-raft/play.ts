@@ -80,7 +80,11 @@ export function play(step: Step, raft: Raft, seed: number, options: PlayOptions 
   const group: SimulatedGroup = new SimulatedGroup({
     size: sizeOf(seed),
     random: random.fork('group'),
-    ...{ raft, changes, tell, loss: MOST_LOST * lossMood ** 2, late: MOST_LATE * lateMood ** 2 },
+    raft,
+    changes,
+    tell,
+    loss: MOST_LOST * lossMood ** 2,
+    late: MOST_LATE * lateMood ** 2,
     sides: diceMood < 0.5 ? 6 : 2 ** 32,
     lineNow,
     started: (seat) => clients?.begin(seat),

@@ -16,8 +16,12 @@ const MARGIN = 0.12;
 
 const yesOrNo = (message: object) => ((message as Letter).isYes ? 'yes' : 'no');
 const WORDS: NonNullable<Story<AnyLabTypes>['words']> = {
-  ...{ vote: 'vote?', append: 'append', command: 'command' },
-  ...{ 'vote-answer': yesOrNo, 'append-answer': yesOrNo, 'command-answer': yesOrNo },
+  vote: 'vote?',
+  append: 'append',
+  command: 'command',
+  'vote-answer': yesOrNo,
+  'append-answer': yesOrNo,
+  'command-answer': yesOrNo,
 };
 
 export function storyOf({ broken, facts, group, nameOf }: Run): StoryView | null {
@@ -33,7 +37,10 @@ export function storyOf({ broken, facts, group, nameOf }: Run): StoryView | null
   const messages = mattering(during, moments) as readonly Message<AnyLabTypes>[];
   const past: Past<AnyLabTypes> = { messages, reports: reportsOf(facts, nameOf), nameOf };
   const story: Story<AnyLabTypes> = {
-    ...{ who, messages, span, words: WORDS },
+    who,
+    messages,
+    span,
+    words: WORDS,
     moments: moments.map(([{ id, at }, says]) => [id, at, says]),
     shows: (_id, reported) => (reported as { is: string }).is,
   };
@@ -100,9 +107,14 @@ export function toldOf(run: Run): WhatIf {
   const { broken, group, nameOf } = run;
   const result = broken ? broken.says : 'All rules were kept.';
   return {
-    ...{ result, outcome: result, story: storyOf(run) },
+    result,
+    outcome: result,
+    story: storyOf(run),
     messages: group.letters.map(({ number, from, to, type, arrivesAt }) => ({
-      ...{ number, type, from: nameOf(from), to: nameOf(to) },
+      number,
+      type,
+      from: nameOf(from),
+      to: nameOf(to),
       lost: arrivesAt === null,
     })),
   };

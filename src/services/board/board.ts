@@ -246,9 +246,13 @@ export class Board implements Protocol<BoardMessage> {
   inspect() {
     const { edits, acknowledged, refused } = this;
     return {
-      ...{ intents: this.log.records.length, replicas: this.log.seen.size },
-      ...{ storedBytes: this.store.bytes, comparisons: this.comparisons },
-      ...{ edits, acknowledged, refused },
+      intents: this.log.records.length,
+      replicas: this.log.seen.size,
+      storedBytes: this.store.bytes,
+      comparisons: this.comparisons,
+      edits,
+      acknowledged,
+      refused,
       engines: Object.fromEntries(this.engines.map(({ name, costs }) => [name, { ...costs }])),
     } satisfies Json;
   }

@@ -118,7 +118,9 @@ export class Channels implements Protocol<ChannelsMessage> {
     const channels = Array.from(this.openings.values(), ({ name, meetings }) => ({
       name,
       peers: Array.from(meetings.values(), ({ ends, waitingBytes, refused }) => ({
-        ...{ peer: ends.peer, waitingBytes, refused },
+        peer: ends.peer,
+        waitingBytes,
+        refused,
       })),
     }));
     return { channels, stale, overflows } satisfies Json;

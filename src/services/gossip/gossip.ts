@@ -62,7 +62,9 @@ export class Gossip implements Protocol<GossipMessage> {
       this.holdBack?.deliverReady();
     });
     this.tree = new Plumtree({
-      ...{ host, store, isBackedUp: () => this.entropy.isRunning },
+      host,
+      store,
+      isBackedUp: () => this.entropy.isRunning,
       push: (broadcast, to, named) => this.push(broadcast, to, named),
     });
   }

@@ -217,10 +217,15 @@ export class BroadcastStore {
       this.forget(oldest);
     } else if (this.known.size === MAX_SOURCES) this.forgetStalest();
     const source: SourceState = {
-      ...{ origin, life, kept: new Map(), keptBytes: 0 },
+      origin,
+      life,
+      kept: new Map(),
+      keptBytes: 0,
       // Nothing is delivered that was not heard, so its gaps are bounded by those and what is held.
-      ...{ heard: new Numbers(), delivered: new Numbers(Infinity) },
-      ...{ freshness: ++this.news, lost: null },
+      heard: new Numbers(),
+      delivered: new Numbers(Infinity),
+      freshness: ++this.news,
+      lost: null,
     };
     this.known.set(sourceKey(source), source);
     return source;

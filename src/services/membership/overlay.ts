@@ -134,7 +134,9 @@ function placeOf(id: NodeId, ring: number): number {
 }
 
 export const overlayOver = (links: Links, isDead: (id: NodeId) => boolean): ProtocolDefinition<never, Overlay> => ({
-  ...{ name: 'overlay', version: 2, lane: 'stream' },
+  name: 'overlay',
+  version: 2,
+  lane: 'stream',
   /** It says nothing: all know the same. */
   schema: v.never(),
   create: (host) => new Overlay(host, links, isDead),

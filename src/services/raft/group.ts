@@ -341,7 +341,11 @@ export class RaftGroup implements Protocol<ElectionMessage> {
     if (members.includes(memberOf(host.self, this.birth)) && !hasLeft) {
       notes.add('members', { voters: members.map(nodeOf).join(' '), learners: 0, entriesBefore: group.entriesBefore });
       const options = {
-        ...{ host, questions, tree, notes, raft: this.raft },
+        host,
+        questions,
+        tree,
+        notes,
+        raft: this.raft,
         slowness: () => this.slowness,
         excuseMs: () => this.excuseMs,
         stopped: (stopSign: StopSign, term: number) => this.stopped(stopSign, term),

@@ -231,7 +231,9 @@ export class Member {
     const { host, notes, slowness, excuseMs } = this.options;
     const { members } = this;
     return {
-      ...{ self: host.self, group: members, others: members.filter((id) => id !== host.self) },
+      self: host.self,
+      group: members,
+      others: members.filter((id) => id !== host.self),
       persisted: this.kept,
       persist: (some) => this.isOver || this.persist({ ...this.kept, ...some }),
       random: () => host.random(),

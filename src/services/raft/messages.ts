@@ -53,8 +53,11 @@ export const groupSchema = v.object({
 export type Group = v.InferOutput<typeof groupSchema>;
 
 export const commandSchema = v.object({
-  ...{ client: v.string(), number: count, does: v.picklist(['get', 'put', 'append']) },
-  ...{ key: v.string(), value: v.string() },
+  client: v.string(),
+  number: count,
+  does: v.picklist(['get', 'put', 'append']),
+  key: v.string(),
+  value: v.string(),
 });
 export const entrySchema = v.object({ term: count, command: commandSchema });
 export const MAX_ENTRIES = 256;
@@ -62,8 +65,12 @@ export const MAX_ENTRIES = 256;
 const questionSchema = v.variant('what', [
   v.object({ what: v.literal('vote'), term: count, lastIndex: count, lastTerm: count }),
   v.object({
-    ...{ what: v.literal('append'), term: count, prevIndex: count, prevTerm: count },
-    ...{ entries: v.pipe(v.array(entrySchema), v.maxLength(MAX_ENTRIES)), commit: count },
+    what: v.literal('append'),
+    term: count,
+    prevIndex: count,
+    prevTerm: count,
+    entries: v.pipe(v.array(entrySchema), v.maxLength(MAX_ENTRIES)),
+    commit: count,
   }),
   /** The leader adds the client's name. */
   v.object({ what: v.literal('command'), number: count, operation: operationSchema }),
@@ -81,7 +88,10 @@ const answerSchema = v.variant('to', [
   /** Without a reply, it didn't happen, unless it still does. */
   v.object({ to: v.literal('command'), reply: v.nullable(replySchemaOf(jsonSchema)), leader }),
   v.object({
-    ...{ to: v.literal('who'), leader, term: count, leads: v.boolean() },
+    to: v.literal('who'),
+    leader,
+    term: count,
+    leads: v.boolean(),
     /** If it leads: the commands after that entry. Null stands for any other entry. */
     commands: v.pipe(v.array(v.nullable(storeCommandSchema)), v.maxLength(MAX_ENTRIES)),
   }),
@@ -109,9 +119,12 @@ export const messageSchema = v.variant('type', [
   v.object({ type: v.literal('begin'), ...signs, next: groupSchema }),
   /** In a large class, a member passes messages between two nodes that have no link. */
   v.object({
-    ...{ type: v.literal('pass'), from: nodeIdSchema, to: nodeIdSchema },
+    type: v.literal('pass'),
+    from: nodeIdSchema,
+    to: nodeIdSchema,
     /** As JSON, word for word what its sender has sealed. */
-    ...{ said: v.string(), proof: bytesUpTo(MAX_PROOF_BYTES) },
+    said: v.string(),
+    proof: bytesUpTo(MAX_PROOF_BYTES),
   }),
 ]);
 export const passedSchema = v.variant('type', [askSchema, answerToSchema]);

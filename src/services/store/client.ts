@@ -272,7 +272,9 @@ export interface RaftStore {
 }
 
 const kvOver = (tree: Tree, group: RaftGroup): ProtocolDefinition<never, Kv> => ({
-  ...{ name: 'kv', version: 4, lane: 'stream' },
+  name: 'kv',
+  version: 4,
+  lane: 'stream',
   /** It says nothing: the group does. */
   schema: v.never(),
   create: (host) => new Kv(host, tree, group),

@@ -57,9 +57,13 @@ export const operationSchema = v.variant('kind', [
   /** With `known`, it only ends once the place has another version, and doesn't say which. */
   v.object({ kind: v.literal('look'), path, known: v.optional(count) }),
   v.object({
-    ...{ kind: v.literal('create'), path, value, numbered: v.boolean() },
+    kind: v.literal('create'),
+    path,
+    value,
+    numbered: v.boolean(),
     /** It's removed when this incarnation ends, or has been silent for `leaseMs`. */
-    ...{ owner: v.nullable(owner), leaseMs: count },
+    owner: v.nullable(owner),
+    leaseMs: count,
   }),
   v.object({ kind: v.literal('set'), path, value }),
   /** Null stands for what isn't there. With `from`, it only happens if that's there. */

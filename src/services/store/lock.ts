@@ -263,7 +263,9 @@ const placeOf = (name: string, token: number) => numberedPath(`${pathOf(name)}/n
 const tokenOf = (place: string) => numberIn(place) + 1;
 
 export const lockOver = (kv: Kv, group: RaftGroup): ProtocolDefinition<never, Lock> => ({
-  ...{ name: 'lock', version: 3, lane: 'stream' },
+  name: 'lock',
+  version: 3,
+  lane: 'stream',
   /** It says nothing: the store does. */
   schema: v.never(),
   create: (host) => new Lock(host, kv, group),

@@ -61,7 +61,9 @@ export function runOf(assumed: Assumptions, number: number, witness: Witness = {
   let hasBegun = false;
   let isSafe = true;
   const cluster: Cluster<unknown> = new Cluster<unknown>({
-    ...{ nodes: trial.nodes, seed: `${random.next()}`, maxWriteMs: MAX_WRITE_MS },
+    nodes: trial.nodes,
+    seed: `${random.next()}`,
+    maxWriteMs: MAX_WRITE_MS,
     delay: world.delayAt(() => cluster.time.now()),
     protocols: (node, life, index) => {
       if (world.liar !== null) liar.speaksTo(node);

@@ -56,7 +56,10 @@ function leaderlessOnce({ minTimeoutMs, maxTimeoutMs }: Timeouts, trial: number)
   const elections: Milliseconds[] = [];
 
   const hostOf = (self: NodeId, log: readonly Entry[]): Host => ({
-    ...{ self, group, others: group.filter((id) => id !== self), persisted: { term: 1, log } },
+    self,
+    group,
+    others: group.filter((id) => id !== self),
+    persisted: { term: 1, log },
     random: () => random.next(),
     monotonic: time.now,
     persist: () => {},

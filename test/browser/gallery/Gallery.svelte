@@ -27,8 +27,16 @@
   document.documentElement.dataset['for'] = FOR_CLASS.includes(page) ? 'class' : 'one';
 
   const PAGES = {
-    ...{ lobby: LOBBIES, check: CHECKS, student: STUDENTS, teacher: TEACHERS, traffic: TRAFFICS },
-    ...{ logs: LOGS, replay: REPLAYS, board: BOARDS, lesson: LESSONS, 'own-lesson': OWN_LESSONS },
+    lobby: LOBBIES,
+    check: CHECKS,
+    student: STUDENTS,
+    teacher: TEACHERS,
+    traffic: TRAFFICS,
+    logs: LOGS,
+    replay: REPLAYS,
+    board: BOARDS,
+    lesson: LESSONS,
+    'own-lesson': OWN_LESSONS,
     spacetime: SPACE_TIMES,
   };
   const all = Object.entries(PAGES).flatMap(([name, states]) => [...states.keys()].map((each) => `${name}/${each}`));

@@ -70,7 +70,8 @@ function table(): TeacherLessonView {
   const made = simulated(howLong).groups.map((all) => all.map((seen) => ({ ...seen, reported })));
   const { view, round } = played(pickYourModel, { groups: made as never, story: null });
   const rounds = ALGORITHMS.map((algorithm, i) => ({
-    ...{ ...round, round: 2 + i },
+    ...round,
+    round: 2 + i,
     settings: { algorithm, delays: DELAYS[i % 3]!, failures: FAILURES[i % 4]! },
   }));
   return view('result', { rounds });
@@ -94,22 +95,32 @@ const { question, counts: shown, result } = generals;
 const general = generals.groups[0]![1];
 const role = twoGenerals.role(general as never, generals.settings as never, nameOf);
 const asked: LessonView = {
-  ...{
-    ...question,
-    self: general.id,
-    name: twoGenerals.name,
-    shares: false,
-    round: 1,
-    phase: 'ask',
-    chosen: null,
-    shown: null,
-  },
-  ...{ role: null, choices: [], result: null, own: null, isInTeam: false, why: null },
-  ...{ right: [], outcome: null, story: null, recorded: null, concept: null, ownCode: null },
+  ...question,
+  self: general.id,
+  name: twoGenerals.name,
+  shares: false,
+  round: 1,
+  phase: 'ask',
+  chosen: null,
+  shown: null,
+  role: null,
+  choices: [],
+  result: null,
+  own: null,
+  isInTeam: false,
+  why: null,
+  right: [],
+  outcome: null,
+  story: null,
+  recorded: null,
+  concept: null,
+  ownCode: null,
 };
 const answered: LessonView = { ...asked, chosen: '4' };
 const choices = [true, false].map((value) => ({
-  ...{ question: 'attack', value, label: twoGenerals.choices.attack.label(value) },
+  question: 'attack',
+  value,
+  label: twoGenerals.choices.attack.label(value),
 }));
 
 export const OWN_LESSONS: ReadonlyMap<string, LessonView> = new Map<string, LessonView>([
@@ -121,8 +132,15 @@ export const OWN_LESSONS: ReadonlyMap<string, LessonView> = new Map<string, Less
   [
     'result',
     {
-      ...{ ...answered, phase: 'result', shown, role, result, why: twoGenerals.explanation },
-      ...{ story: generals.round.story, right: ['No number is enough'], outcome: 'No number is enough' },
+      ...answered,
+      phase: 'result',
+      shown,
+      role,
+      result,
+      why: twoGenerals.explanation,
+      story: generals.round.story,
+      right: ['No number is enough'],
+      outcome: 'No number is enough',
       own: twoGenerals.personalResult(general as never, generals.groups[0] as never),
     },
   ],

@@ -52,9 +52,17 @@ function split(room: StoreClass): void {
 function withStore(fixture: LogsFixture): LogsFixture {
   const { traceIndex, nodes, time } = fixture;
   const note = (node: NodeId, sequence: number, key: string, text: string): TraceEvent => ({
-    ...{ node, incarnation: 1, sequence, lamport: sequence, vector: {} },
-    ...{ at: time, wall: time, monotonic: time },
-    ...{ type: 'note', protocol: 'kv', kind: 'holds' },
+    node,
+    incarnation: 1,
+    sequence,
+    lamport: sequence,
+    vector: {},
+    at: time,
+    wall: time,
+    monotonic: time,
+    type: 'note',
+    protocol: 'kv',
+    kind: 'holds',
     detail: { key, text, sum: text.length, keys: 4, life: 1 },
   });
   for (const [i, { id }] of nodes.entries()) {

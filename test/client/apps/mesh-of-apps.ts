@@ -8,7 +8,8 @@ import type { Milliseconds } from '#src/vocabulary.ts';
 export function meshOfApps(nodes: number) {
   const apps = Array.from({ length: nodes }, () => new AppChannels());
   const cluster = new Cluster({
-    ...{ nodes, seed: 1 },
+    nodes,
+    seed: 1,
     protocols: (node, _life, index) => apps[index]!.begin(node.add(channels)),
   });
   const pass = (ms: Milliseconds = 200) => cluster.time.runFor(ms);

@@ -8,7 +8,10 @@ import type { TraceEvent } from '#src/trace/event.ts';
 export class BoardClass extends Cluster<Board> {
   constructor(nodes: number, trace?: (event: TraceEvent) => void) {
     super({
-      ...{ nodes, seed: 'boards', maxWriteMs: 5, ...(trace && { trace }) },
+      nodes,
+      seed: 'boards',
+      maxWriteMs: 5,
+      ...(trace && { trace }),
       protocols: (node) => node.add(boardOf(OUR_ENGINES)),
     });
   }

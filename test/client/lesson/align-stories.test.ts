@@ -3,9 +3,12 @@ import { alignStories } from '#client/lesson/align-stories.ts';
 import type { StoryView } from '#src/room/story.ts';
 
 const story = (lastsMs: number, arrows: readonly (readonly [number: number, sentAt: number])[]): StoryView => ({
-  ...{ lastsMs, rows: [], splits: [], others: 0 },
+  lastsMs,
+  rows: [],
+  splits: [],
+  others: 0,
   moments: [{ row: 0, at: 40, says: '' }],
-  arrows: arrows.map(([number, sentAt]) => ({ ...{ from: 0, to: 1, says: '', number, sentAt }, arrivesAt: null })),
+  arrows: arrows.map(([number, sentAt]) => ({ from: 0, to: 1, says: '', number, sentAt, arrivesAt: null })),
 });
 
 test('two endings have the same scale, whichever begins earlier', () => {

@@ -81,7 +81,12 @@ class Room {
     };
     const heard: string[] = [];
     const mesh = new Mesh({
-      ...{ self, room: TEST_ROOM, timers: time, post, changed() {}, willChoose },
+      self,
+      room: TEST_ROOM,
+      timers: time,
+      post,
+      changed() {},
+      willChoose,
       signer: simulatedSigner(self.id),
       hasTicket: ({ id, ticket }) => ticket === ticketOf(id),
       teacherMessage: (what) => heard.push(`taught ${String(what)}`),

@@ -29,7 +29,9 @@ const CRDT: EngineFactory = () => new CrdtEngine();
 class BoardClass extends RankedClass<Board> {
   constructor(nodes = 2, enginesOf = (_rank: number) => [LWW, CRDT], maxWriteMs = 20) {
     super({
-      ...{ nodes, linked: false, maxWriteMs },
+      nodes,
+      linked: false,
+      maxWriteMs,
       ranking: (ids) => ids,
       protocols: (node, _life, rank) => node.add(boardOf(enginesOf(rank))),
     });

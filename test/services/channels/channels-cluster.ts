@@ -23,7 +23,8 @@ export interface Heard {
 export function channelsCluster(nodes: number, { seed = 1, among }: Options = {}) {
   const events: TraceEvent[] = [];
   const cluster = new Cluster<Channels | null>({
-    ...{ nodes, seed },
+    nodes,
+    seed,
     protocols: (node, _life, index) => (among === undefined || among.includes(index) ? node.add(channels) : null),
     trace: (event) => {
       events.push(event);

@@ -116,7 +116,10 @@ describe('who is there', () => {
     rules({});
     pass(2 * HERE_MS + SOON_MS);
     expect(b.heard.map(({ what }) => (typeof what === 'string' ? what : text(what)))).toEqual([
-      ...['up', 'down', 'up', 'of the second'],
+      'up',
+      'down',
+      'up',
+      'of the second',
     ]);
   });
 
@@ -235,7 +238,10 @@ describe('what is sent', () => {
     pass(SOON_MS);
     expect(a.heard.map(({ what }) => what)).toEqual(['up', 'down', 'up']);
     expect(b.heard.map(({ what }) => (typeof what === 'string' ? what : text(what)))).toEqual([
-      ...['up', 'down', 'up', 'after'],
+      'up',
+      'down',
+      'up',
+      'after',
     ]);
   });
 

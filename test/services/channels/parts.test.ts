@@ -4,7 +4,10 @@ import { Incoming, MAX_MESSAGE_BYTES, Outgoing, type Sending, WINDOW_PARTS } fro
 import { PART_BYTES } from '#src/services/channels/messages.ts';
 
 const part = (number: number, more: Partial<Sending> = {}): Sending => ({
-  ...{ number, sending: number, last: true, bytes: Uint8Array.of(number) },
+  number,
+  sending: number,
+  last: true,
+  bytes: Uint8Array.of(number),
   ...more,
 });
 

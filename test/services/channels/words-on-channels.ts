@@ -9,7 +9,11 @@ const WORDS = 8;
 const LONG_BYTES = PART_BYTES + 1_000;
 
 const TROUBLE: Omit<LinkRule, 'from' | 'to'> = {
-  ...{ latencyMs: 60, loss: 0.2, duplicate: 0.3, reorder: 0.4, reorderMs: 300 },
+  latencyMs: 60,
+  loss: 0.2,
+  duplicate: 0.3,
+  reorder: 0.4,
+  reorderMs: 300,
 };
 
 /** Without faults, everything has arrived by then. */

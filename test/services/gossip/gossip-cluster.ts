@@ -42,7 +42,8 @@ export function gossipCluster(nodes: number, { choices, seed = 1, delay }: Optio
   const delivered: Delivery[][] = [];
   const index = (id: NodeId) => cluster.members.findIndex((member) => member.id === id);
   const cluster: Cluster<Gossip> = new Cluster<Gossip>({
-    ...{ nodes, seed },
+    nodes,
+    seed,
     ...(delay && { delay: (from, to) => delay(index(from), index(to)) }),
     protocols: (node, _life, self) => {
       const mine: Delivery[] = [];

@@ -17,15 +17,14 @@ function questionsOf(id: NodeId) {
   const sent: Passed[] = [];
   const heard: [NodeId, number][] = [];
   const host = {
-    ...{
-      self: id,
-      incarnation: 1,
-      neighbours: () => [member],
-      random: () => 0,
-      monotonic: () => 0,
-      after: () => () => {},
-    },
-    ...{ send: (_to: NodeId, message: Passed) => sent.push(message), ...simulatedSigner(id) },
+    self: id,
+    incarnation: 1,
+    neighbours: () => [member],
+    random: () => 0,
+    monotonic: () => 0,
+    after: () => () => {},
+    send: (_to: NodeId, message: Passed) => sent.push(message),
+    ...simulatedSigner(id),
   } as unknown as Host<ElectionMessage>;
   const questions = new Questions(
     host,

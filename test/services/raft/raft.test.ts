@@ -4,7 +4,11 @@ import { A, B, command, entry, RaftBench } from '../../support/raft-bench.ts';
 
 const vote = (term: number, lastIndex = 0, lastTerm = 0) => ({ term, lastIndex, lastTerm });
 const append = (term: number, prevIndex: number, prevTerm: number, entries = [entry(term, 1)], commit = 0) => ({
-  ...{ term, prevIndex, prevTerm, entries, commit },
+  term,
+  prevIndex,
+  prevTerm,
+  entries,
+  commit,
 });
 
 test('RAFT-1 a higher term turns a leader into a follower, and an older one changes nothing', () => {

@@ -278,7 +278,13 @@ describe('LOCK-8 every call ends', () => {
     const many = Array.from({ length: MAX_LOCKS }, (_, i) => room.acquire(1, { leaseMs: 60_000 }, `${i}`));
     room.runFor(2 * TIMEOUT_MS);
     expect(refused.map(([end]) => (end as { reason: string }).reason)).toEqual([
-      ...['bad-name', 'bad-name', 'bad-lease', 'bad-lease', 'bad-lease', 'yours', 'bad-value'],
+      'bad-name',
+      'bad-name',
+      'bad-lease',
+      'bad-lease',
+      'bad-lease',
+      'yours',
+      'bad-value',
     ]);
     expect(many.at(-1)).toMatchObject([{ reason: 'busy' }]);
   });

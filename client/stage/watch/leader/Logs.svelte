@@ -44,7 +44,11 @@
   const firstLearner = $derived(table.rows.findIndex((row) => !row.isVoter));
   const logs = $derived(
     table.rows.map(({ id, name, words, role, isUp, cells }, i) => ({
-      ...{ id, name, title: `${name} ${words}`, words: narrow ? role : words, isAway: !isUp },
+      id,
+      name,
+      title: `${name} ${words}`,
+      words: narrow ? role : words,
+      isAway: !isUp,
       isApart: i === firstLearner && i > 0,
       cells: cells.map((cell) => ({ ...cell, says: wordsOf(cell) })),
     })),

@@ -47,7 +47,10 @@ function tabWithTeacher(trouble?: DiskTrouble) {
   let loseDisk: (trouble: DiskTrouble) => void = () => {};
   const transport = new RuledTransport(own, time, new Random('a seed'));
   const lives = new NodeLifecycle<EchoProtocol>({
-    ...{ room: TEST_ROOM, transport, signer: simulatedSigner(SELF), timers: time },
+    room: TEST_ROOM,
+    transport,
+    signer: simulatedSigner(SELF),
+    timers: time,
     openDisk: (lost) => {
       loseDisk = lost;
       return trouble ? Promise.reject(new DiskFailure(trouble)) : Promise.resolve(disk);
@@ -61,7 +64,9 @@ function tabWithTeacher(trouble?: DiskTrouble) {
     changed: () => {},
   });
   const teacherOrders = new TeacherOrders({
-    ...{ transport, lifecycle: lives, lesson: null },
+    transport,
+    lifecycle: lives,
+    lesson: null,
     roomConnection: { mesh: { obey() {} }, timers: time },
     studentFaults: { take() {}, addTo: (faults) => faults },
     startRumour: () => null,
@@ -78,7 +83,16 @@ function tabWithTeacher(trouble?: DiskTrouble) {
   const told = () =>
     events.filter(({ type }) => type !== 'store').map((event) => (event.type === 'order' ? event.title : event.type));
   return {
-    ...{ time, transport, heard, disk, lives, teacherOrders, take, act, orders, told },
+    time,
+    transport,
+    heard,
+    disk,
+    lives,
+    teacherOrders,
+    take,
+    act,
+    orders,
+    told,
     loseDisk: (trouble: DiskTrouble) => loseDisk(trouble),
   };
 }

@@ -254,7 +254,7 @@ function report(node: NodeId, happenings: number, some: Partial<TraceEvent> = {}
   let events = Array.from({ length: happenings }, (): TraceEvent => {
     const vector = { ...some.vector, [node]: ++sequence };
     const stamp = { node, incarnation: 1, sequence, lamport: 1, at: time.now(), wall: 0, monotonic: 0 };
-    return { ...stamp, ...({ type: 'up', peer: TEACHER } as const), ...(some as object), vector };
+    return { ...stamp, type: 'up' as const, peer: TEACHER, ...(some as object), vector };
   });
   while (events.length > 0) {
     const head = { sentAt: time.now(), level: 0, lost: 0, leftOut: new Map() };

@@ -153,7 +153,9 @@ test.each(LABS)('the headline and the table of $name count the same', async ({ n
     const settings = { ...startingSettings(lab), ...some };
     const { groups } = playRound(played(lab, way, i), settings, i, {
       nodes: Math.max(size, LEAST_NODES, sumOf(lab.groups?.(settings) ?? [])),
-      ...{ notesLost: 0, isBrief: true, trouble: way === 'somebody leaves' ? 'leaves' : null },
+      notesLost: 0,
+      isBrief: true,
+      trouble: way === 'somebody leaves' ? 'leaves' : null,
     });
     if (groups.length === 0) return;
     const [first, ...others] = groups;

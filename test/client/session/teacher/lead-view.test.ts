@@ -12,8 +12,13 @@ test('a page that has missed what nodes reported shows the measures that were sa
   const ids = Array.from({ length: 7 }, (_, i) => testNodeId(i));
   const missed = { name: 'missed', label: 'Never heard it', isShare: false, value: 1, theory: 0 };
   const lesson: Lesson = {
-    ...{ ...NO_LESSON, lab: lab.name, phase: 'result', size: 7, groups: [ids] },
-    ...{ settings: startingSettings(lab) as Lesson['settings'], measures: [missed] },
+    ...NO_LESSON,
+    lab: lab.name,
+    phase: 'result',
+    size: 7,
+    groups: [ids],
+    settings: startingSettings(lab) as Lesson['settings'],
+    measures: [missed],
   };
   const nodes = ids.map((id) => ({ id, name: id, isClassmate: true }));
   const notes = new RoundState(lab, lesson);
@@ -29,7 +34,8 @@ test('a round that the teacher ends early confirms no answer, and isn’t in the
     resultOf(shop, { ...NO_LESSON, settings, question }, groups as never, isEarly);
   expect(endedWith(false)).toMatchObject({ outcome: 'More than 6', isDisturbed: false });
   expect(endedWith(true)).toMatchObject({
-    ...{ outcome: null, isDisturbed: true },
+    outcome: null,
+    isDisturbed: true,
     result: expect.stringMatching(/^Ended early\. 6 of you wanted one ticket each/),
   });
 });

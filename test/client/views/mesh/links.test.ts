@@ -13,7 +13,10 @@ import { testNodeId } from '../../../support/node-ids.ts';
 import { TraceBuilder } from '../../trace-builder.ts';
 
 const shape = (change: Partial<LinkShape>): LinkShape => ({
-  ...{ ends: { a: 'open', b: 'open' }, aToB: {}, bToA: {}, walled: false },
+  ends: { a: 'open', b: 'open' },
+  aToB: {},
+  bToA: {},
+  walled: false,
   ...change,
 });
 

@@ -34,7 +34,14 @@ test('MESH-3 after a lab, a wall leaves the links on both sides in the picture, 
   const [shop, buyer, other] = ids as [(typeof ids)[0], (typeof ids)[0], (typeof ids)[0]];
   const closed = { blackhole: true };
   const link = (a: typeof shop, b: typeof shop, way: object) => ({
-    ...({ a, b, fromA: 'open', fromB: 'open', path: null, rttMs: null, aToB: way, bToA: way } as const),
+    a,
+    b,
+    fromA: 'open' as const,
+    fromB: 'open' as const,
+    path: null,
+    rttMs: null,
+    aToB: way,
+    bToA: way,
   });
   const node = {
     incarnation: 1,
