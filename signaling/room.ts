@@ -16,7 +16,7 @@ export interface Claim extends Pick<Enter, 'id' | 'publicKey' | 'incarnation' | 
 }
 
 /** Each kind of observer has its own seats, so watching students never lock their teacher out. */
-const MOST = { observer: MAX_TEACHERS, onlooker: MAX_ONLOOKERS } as const;
+const MAX_SEATS = { observer: MAX_TEACHERS, onlooker: MAX_ONLOOKERS } as const;
 
 function postOf({ role, key }: Pick<Claim, 'role' | 'key'>): Post {
   if (role === 'node') return 'node';
@@ -150,14 +150,14 @@ export class Room {
     const needsSpace = person?.hasYielded && this.count('node') >= capacity;
     if (post === 'node') return this.full || needsSpace ? 'room-full' : null;
     const here = [...this.#seats.values()].filter((other) => other.post === post && other.session);
-    return here.length >= MOST[post] ? 'too-many-observers' : null;
+    return here.length >= MAX_SEATS[post] ? 'too-many-observers' : null;
   }
 
   /** If all seats are taken, frees that of a node without links, or of a disconnected observer. */
   #makeWay(claim: Claim): void {
     const post = postOf(claim);
     if (this.#seats.get(claim.id)?.post === post) return;
-    if (this.count(post) < (post === 'node' ? this.#record.capacity : MOST[post])) return;
+    if (this.count(post) < (post === 'node' ? this.#record.capacity : MAX_SEATS[post])) return;
     const away = [...this.#seats.values()].find((seat) => seat.post === post && !seat.session);
     const id = post === 'node' ? this.#longestUnlinked() : away?.id;
     if (!id) return;

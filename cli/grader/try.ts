@@ -18,7 +18,7 @@ const USAGE = `node try.mjs [raft.ts]   looks for runs that break your Raft
   --step N   only up to this step. Otherwise, until one fails
   --runs N   runs for each step, instead of 200`;
 
-const MOST_SECONDS = 600;
+const MAX_SECONDS = 600;
 
 const program = fileURLToPath(import.meta.url);
 const faint = (text: string) => styleText('dim', text);
@@ -64,7 +64,7 @@ function main(): void {
       last = { step, seed: finding.seed };
       if (finding.story) savePicture(file, step, finding, values.open === true);
     };
-    const current = startJudging(program, order, MOST_SECONDS, { onResult });
+    const current = startJudging(program, order, MAX_SECONDS, { onResult });
     judging = current;
     const { unfinished: problem } = await current.end;
     // The file was saved again in the meantime.

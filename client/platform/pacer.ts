@@ -15,7 +15,7 @@ export function callsAtOnce(others: number): number {
 }
 
 /** One call may be to a tab that never answers, and mustn't hold up the others. */
-const LEAST_CALLS_AT_ONCE = 2;
+const MIN_CALLS_AT_ONCE = 2;
 
 /** A slower call had to queue somewhere, because other tabs need the same machine. */
 export const BRISK_MS: Milliseconds = 1_500;
@@ -67,7 +67,7 @@ export class Pacer {
   #leave(tookMs: Milliseconds): void {
     this.#inside--;
     const limit = this.#limit;
-    this.#window = tookMs > BRISK_MS ? Math.max(LEAST_CALLS_AT_ONCE, limit / 2) : limit + 1 / limit;
+    this.#window = tookMs > BRISK_MS ? Math.max(MIN_CALLS_AT_ONCE, limit / 2) : limit + 1 / limit;
     while (this.#queue.length > 0 && this.#mayEnter()) {
       const awaited = this.#queue.findIndex(({ isAwaited }) => isAwaited());
       this.#queue.splice(Math.max(0, awaited), 1)[0]!.enter();

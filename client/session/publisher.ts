@@ -5,7 +5,7 @@ import { randomUnit } from '../platform/random.ts';
 export const TICK_MS: Milliseconds = 250;
 
 /** People can't follow more. */
-const LEAST_GAP_MS: Milliseconds = 100;
+const MIN_GAP_MS: Milliseconds = 100;
 
 /** The largest share of a tab's time for drawing, if the tab exists to watch. */
 const LOOKING_SHARE = 1 / 40;
@@ -16,7 +16,7 @@ export const NODE_SHARE = 1 / 200;
 /** Spreads the pages of one machine, so they don't all draw at the same moment. */
 const JITTER = 0.5;
 
-const MOST_GAP_MS: Milliseconds = 2_000;
+const MAX_GAP_MS: Milliseconds = 2_000;
 
 export interface PublisherOptions {
   readonly share?: number;
@@ -78,13 +78,13 @@ export class Publisher {
     this.#frame = requestAnimationFrame(() => {
       this.#frame = null;
       const startedAt = performance.now();
-      this.#drawAgainAt = startedAt + LEAST_GAP_MS;
+      this.#drawAgainAt = startedAt + MIN_GAP_MS;
       // A message posted within a frame arrives after it has been painted, and painting costs most.
       this.#painted.port1.onmessage = () => {
         const costMs = performance.now() - startedAt;
-        const fairGapMs = Math.min(MOST_GAP_MS, costMs / this.#share);
+        const fairGapMs = Math.min(MAX_GAP_MS, costMs / this.#share);
         const gapMs = fairGapMs * (1 - JITTER * randomUnit());
-        this.#drawAgainAt = startedAt + Math.max(LEAST_GAP_MS, gapMs);
+        this.#drawAgainAt = startedAt + Math.max(MIN_GAP_MS, gapMs);
       };
       this.#draw();
       this.#painted.port2.postMessage(null);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { LEAST_WAIT_MS } from '#src/trace/election-notes.ts';
+  import { MIN_WAIT_MS } from '#src/trace/election-notes.ts';
   import type { StudentSnapshot } from '../session/snapshots.ts';
   import { leaderSentence } from './about-me.ts';
 
@@ -7,7 +7,7 @@
   const election = $derived(snapshot.self.state === 'crashed' ? null : snapshot.election);
   const timer = $derived(election?.timer ?? null);
   /** Slow enough to be seen running down. */
-  const isSeen = $derived(timer !== null && timer.leftMs >= LEAST_WAIT_MS * timer.share);
+  const isSeen = $derived(timer !== null && timer.leftMs >= MIN_WAIT_MS * timer.share);
 </script>
 
 {#if election}

@@ -78,14 +78,14 @@ function inSeconds(ms: Milliseconds | null): string {
 }
 
 /** The longest list of names that is easier to read than their number. */
-const MOST_NAMES = 2;
+const MAX_NAMES = 2;
 
 /** The node's state and plug are shown elsewhere. */
 export function teacherChanges({ orders, peers, self }: StudentSnapshot): readonly string[] {
   const told: string[] = [];
   const cut = peers.filter((peer) => peer.cutBy === 'teacher').map(({ name }) => name);
   const { clockAheadMs, driftPpm, slowMs, sendOmission, receiveOmission } = orders;
-  if (cut.length > MOST_NAMES) told.push(`Your teacher has cut ${cut.length} of my links.`);
+  if (cut.length > MAX_NAMES) told.push(`Your teacher has cut ${cut.length} of my links.`);
   else if (cut.length > 0)
     told.push(`Your teacher has cut my ${cut.length === 1 ? 'link' : 'links'} to ${shortNameList(cut)}.`);
 

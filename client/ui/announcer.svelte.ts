@@ -1,10 +1,10 @@
 import { listOf } from './list.ts';
 
 /** How long a screen reader takes for one sentence. A new one would cut it off. */
-const LEAST_GAP_MS = 4000;
-const MOST_NAMED = 3;
+const MIN_GAP_MS = 4000;
+const MAX_NAMED = 3;
 
-/** At most one sentence per LEAST_GAP_MS. Put `sentence` into an element with `aria-live="polite"`. */
+/** At most one sentence per MIN_GAP_MS. Put `sentence` into an element with `aria-live="polite"`. */
 export class Announcer {
   sentence = $state('');
   #waiting = new Map<string, string[]>();
@@ -15,7 +15,7 @@ export class Announcer {
     const names = this.#waiting.get(what) ?? [];
     names.push(who);
     this.#waiting.set(what, names);
-    this.#timer ??= setTimeout(() => this.#speak(), this.sentence === '' ? 0 : LEAST_GAP_MS);
+    this.#timer ??= setTimeout(() => this.#speak(), this.sentence === '' ? 0 : MIN_GAP_MS);
   }
 
   stop(): void {
@@ -32,6 +32,6 @@ export class Announcer {
 }
 
 function listed(names: readonly string[]): string {
-  if (names.length > MOST_NAMED) return `${names.length} nodes`;
+  if (names.length > MAX_NAMED) return `${names.length} nodes`;
   return listOf(names);
 }

@@ -1,5 +1,5 @@
 /** A table of a whole lecture would have thousands of cells, and nobody could read it. */
-const MOST_NODES = 40;
+const MAX_NODES = 40;
 
 export const SELECT_FIRST =
   'There are too many of you for one table. Select some nodes in the picture first: with the lasso, or with Shift and clicks.';
@@ -8,4 +8,4 @@ export const inTable = <Node extends { readonly id: string }>(
   nodes: readonly Node[],
   selected: readonly string[],
 ): readonly Node[] =>
-  nodes.length <= MOST_NODES ? nodes : nodes.filter(({ id }) => selected.includes(id)).slice(0, MOST_NODES);
+  nodes.length <= MAX_NODES ? nodes : nodes.filter(({ id }) => selected.includes(id)).slice(0, MAX_NODES);

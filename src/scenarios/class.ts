@@ -31,7 +31,7 @@ const FIRST_FINAL = 1_000_000;
 
 /** Going from the most to the fewest makes every node drop some links. */
 const FEWEST_NEIGHBOURS = 2;
-const MOST_NEIGHBOURS = 5;
+const MAX_NEIGHBOURS = 5;
 
 const CAUSAL = 0.3;
 
@@ -75,7 +75,7 @@ export const classScenario: Scenario<Member, BroadcastAction> = {
   },
 
   healed(run) {
-    chooseForAll(run, MOST_NEIGHBOURS);
+    chooseForAll(run, MAX_NEIGHBOURS);
     for (const { index } of survivors(run)) broadcastAndRecord(run, index, FIRST_FINAL + index);
     run.cluster.time.after(CALM_AFTER_MS, () => {
       for (const { protocols } of run.cluster.members) protocols.suspectedByLink.length = 0;
@@ -96,7 +96,7 @@ function drawChoices(random: Random): RoomChoices {
   return {
     ...DEFAULT_CHOICES,
     fullMeshUpTo: FULL_MESH_UP_TO,
-    activeView: FEWEST_NEIGHBOURS + random.below(1 + MOST_NEIGHBOURS - FEWEST_NEIGHBOURS),
+    activeView: FEWEST_NEIGHBOURS + random.below(1 + MAX_NEIGHBOURS - FEWEST_NEIGHBOURS),
     causal: random.next() < CAUSAL,
   };
 }

@@ -31,7 +31,7 @@ export function fairFaults(lab: AnyLab, messages: readonly SentMessage[]): reado
     .map(({ fault }) => fault);
 }
 
-const MOST_AT_ONCE = 3;
+const MAX_AT_ONCE = 3;
 
 /** Each kind is as likely as any other, however many messages it can hit. */
 function someOf(faults: readonly MessageFault[], messages: readonly SentMessage[], random: Random) {
@@ -43,7 +43,7 @@ function someOf(faults: readonly MessageFault[], messages: readonly SentMessage[
   }
   const all = [...kinds.values()];
   const anyOf = <Value>(from: readonly Value[]): Value => from[random.below(from.length)]!;
-  return Array.from({ length: 1 + random.below(MOST_AT_ONCE) }, () => anyOf(anyOf(all)));
+  return Array.from({ length: 1 + random.below(MAX_AT_ONCE) }, () => anyOf(anyOf(all)));
 }
 
 /** Enough for the first answer of each kind. */
@@ -79,7 +79,7 @@ export interface AimedClass {
 }
 
 /** About ten seconds on one processor: a class costs as much as this many messages, and those that it sends. */
-const MOST_MESSAGES = 110_000;
+const MAX_MESSAGES = 110_000;
 const CLASS_COST = 150;
 
 /** How many there would be with each single fault. */
@@ -99,7 +99,7 @@ export function aimedClasses(calm: readonly CalmClass[]): AimedClasses {
   const withFaults = calm.filter(({ faults }) => faults.length > 0);
   if (withFaults.length === 0) return { classes: [], allSingles: 0 };
   const cost = meanOf(withFaults.map(({ sent }) => CLASS_COST + sent));
-  const most = Math.ceil(MOST_MESSAGES / cost / 2);
+  const most = Math.ceil(MAX_MESSAGES / cost / 2);
   const largest = withFaults.filter(
     (one) => !withFaults.some(({ round, nodes }) => round === one.round && nodes > one.nodes),
   );

@@ -9,7 +9,7 @@ const PROTOCOL = 'election';
 export const MAX_LOG_NOTES = 4_000;
 
 /** Shorter waits for a leader would be over before anybody could watch them run down. */
-export const LEAST_WAIT_MS: Milliseconds = 2_000;
+export const MIN_WAIT_MS: Milliseconds = 2_000;
 
 /** Consecutive entries of the same term. */
 export interface LogRun {

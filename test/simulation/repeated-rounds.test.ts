@@ -6,7 +6,7 @@ import { recordRound } from '../support/record-round.ts';
 
 const ROUNDS = 10;
 /** For the shared board, whose engines also draw random numbers. All other labs repeat all ten. */
-const LEAST = 8;
+const MIN_REPEATED = 8;
 
 test.each(LABS)('WHATIF-6 most rounds of $name can be repeated', async ({ load }) => {
   const { default: lab } = await load();
@@ -15,5 +15,5 @@ test.each(LABS)('WHATIF-6 most rounds of $name can be repeated', async ({ load }
     const settings = { ...startingSettings(lab), ...rounds[seed % rounds.length] };
     return repeat(lab, recordRound(lab, settings, seed)!, []);
   });
-  expect(repeated.filter((one) => one !== null).length).toBeGreaterThanOrEqual(LEAST);
+  expect(repeated.filter((one) => one !== null).length).toBeGreaterThanOrEqual(MIN_REPEATED);
 });

@@ -7,7 +7,7 @@ import { Attack } from '#src/simulator/attack.ts';
  * A variant without a limit that holds `always` only has to end. Some have 14,000 faults, so each class gets as many
  * as it can play with this many messages.
  */
-const MOST_MESSAGES = 15_000;
+const MAX_MESSAGES = 15_000;
 
 const table: { [lab: string]: { 'safe variants: all': number; 'other variants: tried': number; of: number } } = {};
 afterAll(() => console.table(table));
@@ -19,7 +19,7 @@ test.for(LABS)('WRITE-8 $name survives every fair single fault', { timeout: 900_
   const broken = attack.calmClasses().flatMap(({ round, nodes, faults, sent }) => {
     const settings = { ...startingSettings(lab), ...lab.variants[round] };
     const isSafe = Object.values(lab.measures).some(({ limits }) => limits?.(settings).always);
-    const tried = isSafe ? faults : faults.slice(0, MOST_MESSAGES / sent);
+    const tried = isSafe ? faults : faults.slice(0, MAX_MESSAGES / sent);
     row[isSafe ? 'safe variants: all' : 'other variants: tried'] += tried.length;
     if (!isSafe) row.of += faults.length;
     return tried.flatMap((fault) =>

@@ -29,7 +29,7 @@ const FREEZE_MS: Milliseconds = 200;
 const WATCH_EVERY_MS: Milliseconds = 5_000;
 
 /** On a shared machine, the very longest says more about the others. */
-const MOST = 0.95;
+const PERCENTILE = 0.95;
 
 /** Then the teacher ends the round, because somebody who lies can hold up a step. */
 const PATIENCE_MS: Milliseconds = 80_000;
@@ -154,14 +154,14 @@ export const attacks: Soak = async ({ minutes, first, tell }) => {
     await calm;
     until = performance.now() + minutes * MINUTE_MS;
     await Promise.all([attackTabs(), attackServer(), teach(), watch(freezes.meanwhile, isOver)]);
-    const usualMs = percentile(freezes.before, MOST);
+    const usualMs = percentile(freezes.before, PERCENTILE);
     const stillThere = await Promise.all(students.map(async (student) => (await student.call('self')).state));
     return [
       told('mutated messages to tabs', found.sent),
       told('freezes without an attack, p95', usualMs, 'ms'),
       {
         figure: 'freezes under attack, p95',
-        value: percentile(freezes.meanwhile, MOST),
+        value: percentile(freezes.meanwhile, PERCENTILE),
         unit: 'ms',
         atMost: Math.max(FREEZE_MS, usualMs),
       },

@@ -11,7 +11,7 @@ const TABS = 3;
 const CLASSMATES = 4;
 
 /** Some labs send thousands of messages. Then these are spread over the round. */
-const MOST_TRIED = 60;
+const MAX_TRIED = 60;
 
 /** Long rounds take long to repeat. */
 const TRIED_MS = 10_000;
@@ -61,7 +61,7 @@ async function otherEnding(
   { result, messages }: NonNullable<Told>,
   ask: (changes: readonly MessageFault[]) => Promise<Told>,
 ): Promise<string | null> {
-  const step = Math.max(1, Math.floor(messages.length / MOST_TRIED));
+  const step = Math.max(1, Math.floor(messages.length / MAX_TRIED));
   const some = messages.filter((_message, i) => i % step === 0);
   const onTheWay = some.flatMap(({ number: message, lost }) =>
     (lost ? (['deliver'] as const) : (['lose', 'delay', 'repeat'] as const)).map((does) => ({ message, does })),

@@ -142,7 +142,7 @@ function carried(position: number, { index, remove, insert }: TextChange): numbe
 const PAUSE_MS = 400;
 
 /** Others see your text after this time, even if you never pause. */
-const MOST_WAIT_MS = 1_500;
+const MAX_WAIT_MS = 1_500;
 
 export type Area = Pick<HTMLTextAreaElement, 'value' | 'selectionStart' | 'selectionEnd'> & {
   setSelectionRange(start: number, end: number): void;
@@ -185,7 +185,7 @@ export class TextDesk {
       this.#show(area);
     };
     this.#pause = setTimeout(flush, PAUSE_MS);
-    this.#limit ??= setTimeout(flush, MOST_WAIT_MS);
+    this.#limit ??= setTimeout(flush, MAX_WAIT_MS);
   }
 
   /** Keeps the caret between the same letters. */

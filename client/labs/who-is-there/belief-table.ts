@@ -103,7 +103,7 @@ function livesOf({ state, watched, present }: ObservedNode): boolean | null {
 }
 
 /** More sentences than this are not read; the table has all. */
-const MOST_SENTENCES = 2;
+const MAX_SENTENCES = 2;
 
 const NUMBERS = 'none one two three four five six seven eight nine ten eleven twelve'.split(' ');
 
@@ -131,9 +131,9 @@ export function beliefSummary(table: BeliefTable): string {
   }
   const nameOf = new Map(table.rows.map(({ id, name }) => [id, name] as const));
   const sentences = cases
-    .slice(0, MOST_SENTENCES)
+    .slice(0, MAX_SENTENCES)
     .map((each) => sentenceOf(each, (id) => nameOf.get(id) ?? 'somebody who has left'));
-  const rest = cases.slice(MOST_SENTENCES).flatMap(({ names }) => names).length;
+  const rest = cases.slice(MAX_SENTENCES).flatMap(({ names }) => names).length;
   if (rest > 0) {
     const are = rest === 1 ? 'is' : 'are';
     sentences.push(`${capital(numberWord(rest))} more ${are} in doubt or believed dead.`);

@@ -6,7 +6,7 @@ import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { soon, type Timers } from '../../platform/timers.ts';
 
 /** If two clocks differ, nobody can say which one is wrong. */
-const LEAST_CLOCKS = 3;
+const MIN_CLOCKS = 3;
 
 /** By then, the time sync has measured a new neighbour's clock, or noticed that it has jumped. */
 export const LOOK_AFTER_MS: Milliseconds = 1_000;
@@ -50,7 +50,7 @@ export class AuthorClockOffsets {
 
 /** Assumes that the median clock is right. */
 function offsetsFromMedian(offsets: Offsets): Offsets {
-  if (offsets.size < LEAST_CLOCKS) return new Map();
+  if (offsets.size < MIN_CLOCKS) return new Map();
   const sorted = [...offsets.values()].sort((a, b) => a - b);
   const middle = sorted[sorted.length >> 1]!;
   return new Map(Array.from(offsets, ([node, offset]) => [node, offset - middle] as const));

@@ -57,7 +57,7 @@ const TAKE_OVER_MS: Milliseconds = 3_000;
 const MAX_KEY_LENGTH = 128;
 
 /** Enough for a group of three and one of four, and for a majority even if a few nodes fail. */
-const LEAST_NODES = 7;
+const MIN_NODES = 7;
 
 /** Leads a class through a lab. Its state is only in the room's document, so a reloaded page can continue. */
 export class LessonLead {
@@ -115,7 +115,7 @@ export class LessonLead {
     this.#lab = lab;
     const settings = { ...startingSettings(lab), ...some };
     const here = this.#present();
-    const all = Math.max(here.length, LEAST_NODES, sumOf(lab.groups?.(settings) ?? []));
+    const all = Math.max(here.length, MIN_NODES, sumOf(lab.groups?.(settings) ?? []));
     await this.#shared.update(this.#questionFor(lab, settings, here, all));
     await this.#addClassmates(all - here.length);
   }

@@ -15,7 +15,7 @@
   const { stage, motion, oncount }: Props = $props();
 
   /** If a replay jumps forwards, messages older than this are skipped. */
-  const MOST_CAUGHT_UP_MS = 2_000;
+  const MAX_CAUGHT_UP_MS = 2_000;
 
   /** Half of a screen's frame rate: smooth enough for a mark that crosses a link in 250 ms. */
   const FRAME_MS = 30;
@@ -29,7 +29,7 @@
     const painter = new FlightPainter(canvas, colors, prefersReducedMotion.current);
     const inSight = new VisibleFlights();
     const protocols = new Set<string>();
-    let seenUntil = motion.now() - MOST_CAUGHT_UP_MS;
+    let seenUntil = motion.now() - MAX_CAUGHT_UP_MS;
     let frame = 0;
     let drawnAt = -Infinity;
     let countedAt = -Infinity;
@@ -38,7 +38,7 @@
       if (at - drawnAt < FRAME_MS) return;
       drawnAt = at;
       const now = motion.now();
-      const from = Math.max(Math.min(seenUntil, now), now - MOST_CAUGHT_UP_MS);
+      const from = Math.max(Math.min(seenUntil, now), now - MAX_CAUGHT_UP_MS);
       seenUntil = now;
       inSight.take(motion.flightsBetween(from, now), now);
       const drawn = inSight.drawn();

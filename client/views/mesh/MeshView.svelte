@@ -46,9 +46,9 @@
   const strong = $derived(new Set([...selectedNodes, ...selectedLinks, ...(pointed === null ? [] : [pointed])]));
   const isStrong = ({ key, a, b }: MeshLink): boolean => strong.has(key) || strong.has(a) || strong.has(b);
   /** With more links, the stubs at a wall only blur the picture, and the wall says the same. */
-  const MOST_WITH_STUBS = 500;
+  const MAX_WITH_STUBS = 500;
   const plain = $derived(
-    mesh.links.filter((link) => !isStrong(link) && (!link.walled || mesh.links.length <= MOST_WITH_STUBS)),
+    mesh.links.filter((link) => !isStrong(link) && (!link.walled || mesh.links.length <= MAX_WITH_STUBS)),
   );
 
   const FRAME_PX = 4;

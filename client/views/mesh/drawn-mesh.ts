@@ -83,7 +83,7 @@ export function drawnMesh(
 type Play = Pick<TeacherLessonView, 'groups' | 'pairs' | 'phase'>;
 
 /** In larger groups, only links that carry the lab's messages are drawn: nobody could follow them all. */
-const MOST_LINKED = 8;
+const MAX_LINKED = 8;
 
 function drawnPlay(whole: DrawnMesh, { groups, pairs, phase }: Play, active: ReadonlySet<string>): DrawnMesh {
   const players = new Map<string, Play['groups'][number][number]>(groups.flat().map((player) => [player.id, player]));
@@ -92,7 +92,7 @@ function drawnPlay(whole: DrawnMesh, { groups, pairs, phase }: Play, active: Rea
   const matters = ({ a, b }: MeshLink) =>
     groupOf.has(a) &&
     groupOf.get(a) === groupOf.get(b) &&
-    (groups[groupOf.get(a)!]!.length <= MOST_LINKED || active.has(linkKey(a, b))) &&
+    (groups[groupOf.get(a)!]!.length <= MAX_LINKED || active.has(linkKey(a, b))) &&
     (ruled.size === 0 || ruled.has([a, b].sort().join(' ')));
   // Nodes without a group watch together.
   const together = [...groups.keys(), undefined].map((i) =>
@@ -194,7 +194,7 @@ export function wordsOfLink(
 export const NEW_NODES_A_FRAME = 25;
 
 /** With more lines in a picture of time, no arrow can be followed to its end. */
-const MOST_LINES = 40;
+const MAX_LINES = 40;
 
 /** In a lecture: the selected nodes, the team or the neighbours of the first, and those in `also`. Null if all fit. */
 export function someInTime(
@@ -203,11 +203,11 @@ export function someInTime(
   selected: readonly string[],
   also: readonly string[],
 ): { readonly title: string; readonly nodes: readonly MeshNode[] } | null {
-  if (nodes.length <= MOST_LINES) return null;
+  if (nodes.length <= MAX_LINES) return null;
   const first = selected[0] ?? play?.groups[0]?.[0]?.id ?? nodes[0]!.id;
   const team = play?.groups.find((group) => group.some(({ id }) => id === first))?.map(({ id }) => id);
   const near = team ?? links.flatMap(({ a, b, walled }) => (!walled && (a === first || b === first) ? [a, b] : []));
-  const shown = new Set([...new Set([first, ...also, ...selected, ...near])].slice(0, MOST_LINES));
+  const shown = new Set([...new Set([first, ...also, ...selected, ...near])].slice(0, MAX_LINES));
   const { name } = nodes.find(({ id }) => id === first) ?? nodes[0]!;
   return { title: `${name}’s ${team ? 'team' : 'neighbours'}`, nodes: nodes.filter(({ id }) => shown.has(id)) };
 }
@@ -220,7 +220,7 @@ export function sidesOf<Node>(groups: readonly (readonly Node[])[]): ReadonlyMap
 }
 
 /** If at least this share of the nodes were bridges, only a few links are missing, and there's no wall. */
-const MOST_BRIDGES = 0.5;
+const MAX_BRIDGES = 0.5;
 
 type Passage = Pick<LinkRule, 'from' | 'to' | 'cut' | 'blackhole'>;
 
@@ -278,5 +278,5 @@ function groupsWithin(component: readonly number[], parted: Parted): (readonly n
   const sides = sidesOf([...groups.values()]);
   const bridges = [...sides.values()].filter(({ length }) => length > 1).length;
   const covered = sides.size === component.length;
-  return covered && groups.size > 1 && bridges < component.length * MOST_BRIDGES ? [...groups.values()] : [component];
+  return covered && groups.size > 1 && bridges < component.length * MAX_BRIDGES ? [...groups.values()] : [component];
 }

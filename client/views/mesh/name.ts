@@ -22,7 +22,7 @@ export interface PlacedName extends Point {
 /** Sides of a disc, in radians clockwise from the right. */
 export const [RIGHT, BELOW, LEFT, ABOVE] = [0, Math.PI / 2, Math.PI, -Math.PI / 2];
 /** Longer names are cut; most have six letters. */
-const MOST_WIDTH_PX = 150;
+const MAX_WIDTH_PX = 150;
 const RAY_WIDTH_PX = 100;
 const GAP_PX = 8;
 /** There may be one on a disc. */
@@ -33,7 +33,7 @@ export const LINE_PX = 18;
 /** Keeps names off the links to the node in the middle. */
 export function nameAround(node: Named, place: Place, box: Box): PlacedName {
   const side = place.ray ?? (place.y < centreOf(box).y ? ABOVE : BELOW);
-  return nameAt(side, node, place, box, Math.min(MOST_WIDTH_PX, place.spacing - GAP_PX));
+  return nameAt(side, node, place, box, Math.min(MAX_WIDTH_PX, place.spacing - GAP_PX));
 }
 
 export function nameAt(
@@ -41,7 +41,7 @@ export function nameAt(
   { name, more }: Named,
   { x, y, radius, ray }: Place,
   box: Box,
-  mostPx = MOST_WIDTH_PX,
+  mostPx = MAX_WIDTH_PX,
 ): PlacedName {
   const fontPx = radius < 14 ? 13 : 16;
   const [dx, dy] = [Math.cos(side), Math.sin(side)];

@@ -21,8 +21,8 @@ export interface Part {
 }
 
 /** Visible from the back row on a projector, and the smallest disc that can still show a state. */
-const MOST_RADIUS = 24;
-const LEAST_RADIUS = 9;
+const MAX_RADIUS = 24;
+const MIN_RADIUS = 9;
 const CENTRE_RADIUS = 30;
 /** If neighbours are closer than this, their names overlap. */
 const UPRIGHT_SPACING_PX = 66;
@@ -70,8 +70,8 @@ export function placeGroups(groups: readonly Part[], wall = 0, at: ReadonlyMap<s
     ...(isNamed ? named[i]! : ringWithoutNames(area, members.length, wall)),
   }));
   const nearest = Math.min(...rings.map(({ spacing }) => spacing));
-  const least = Math.min(LEAST_RADIUS, nearest * (areMany ? CROWDING : TOUCHING));
-  const radius = Math.max(least, Math.min(MOST_RADIUS, ...rings.map((ring) => ring.radius)));
+  const least = Math.min(MIN_RADIUS, nearest * (areMany ? CROWDING : TOUCHING));
+  const radius = Math.max(least, Math.min(MAX_RADIUS, ...rings.map((ring) => ring.radius)));
   return new Map(
     rings.flatMap(({ members, area, ring, names, spacing }) => {
       const isSideways = names === 'sideways';
@@ -145,7 +145,7 @@ function columnsIn(area: Box, count: number, wall: number): Ring | null {
 }
 
 function ringWithoutNames(area: Box, count: number, wall: number): Ring {
-  const margin = Math.min(MOST_RADIUS + LEAST_RADIUS, Math.min(widthOf(area), heightOf(area)) / 4) + wall / 2;
+  const margin = Math.min(MAX_RADIUS + MIN_RADIUS, Math.min(widthOf(area), heightOf(area)) / 4) + wall / 2;
   const ring = ovalIn(area, 1.5 * margin, margin, margin);
   const spacing = spacingOf(ring, count);
   return { ring, names: null, spacing, radius: Math.min(spacing * CROWDING, margin / 3) };

@@ -30,7 +30,7 @@ export function smooth(line: readonly Point[]): string {
 }
 
 /** Anything shorter is a click with an unsteady hand. */
-const LEAST_STROKE_PX = 24;
+const MIN_STROKE_PX = 24;
 /** Of a stroke's end, for the direction in which it's extended. */
 const TAIL_PX = 40;
 /** If a stroke's ends are closer to each other than this share of its length, it's a lasso. */
@@ -53,7 +53,7 @@ export function splitByStroke(
   lasso = false,
 ): Split | null {
   const way = lengthOf(stroke);
-  if (way < LEAST_STROKE_PX) return null;
+  if (way < MIN_STROKE_PX) return null;
   const ends = distance(stroke[0]!, stroke.at(-1)!);
   const area = lasso || ends < way * HALF_CLOSED ? stroke : oneSideOf(stroke, box);
   const one: string[] = [];

@@ -41,7 +41,7 @@
   /** A press that moves further isn't a click. */
   const CLICK_PX = 4;
   /** If two fingers were closer than this, zooming would jump. */
-  const LEAST_PINCH_PX = 20;
+  const MIN_PINCH_PX = 20;
   /** The x of each finger or of the pressed mouse, by pointer id. */
   const held = new Map<number, number>();
   let moved = 0;
@@ -66,7 +66,7 @@
     if (moved <= CLICK_PX) return;
     const other = [...held].find(([id]) => id !== event.pointerId)?.[1];
     if (other === undefined) return view.scrollBy(x - before);
-    const [was, is] = [before, x].map((each) => Math.max(LEAST_PINCH_PX, Math.abs(each - other)));
+    const [was, is] = [before, x].map((each) => Math.max(MIN_PINCH_PX, Math.abs(each - other)));
     view.zoom(was! / is!, other);
   }
 

@@ -15,10 +15,10 @@ export interface SpaceTimeProps extends Past {
 const MARGIN_PX = 24;
 
 /** So that names don't touch. */
-const LEAST_PITCH_PX = 18;
+const MIN_PITCH_PX = 18;
 
 /** In a tall window, two rows still look like neighbours. */
-const MOST_PITCH_PX = 64;
+const MAX_PITCH_PX = 64;
 
 /** Before the first event, and after the last one. */
 const LEAD_PX = 10;
@@ -66,7 +66,7 @@ export class SpaceTimeView implements Layout {
   /** If rows don't fit, the picture is higher than its frame, which scrolls. */
   readonly pitch = $derived.by(() => {
     const pitch = (this.height - 2 * MARGIN_PX) / Math.max(1, this.#props().nodes.length);
-    return Math.min(MOST_PITCH_PX, Math.max(LEAST_PITCH_PX, pitch));
+    return Math.min(MAX_PITCH_PX, Math.max(MIN_PITCH_PX, pitch));
   });
 
   readonly msPerPx = $derived.by(() => {

@@ -15,7 +15,7 @@ function secondsFor({ gives }: Settings, size: number): number {
 }
 
 /** A bit more than a class of any size needs. */
-const MOST_S = { 'equal shares': 31, 'one at a time': 11, 'the last ones twice': 7 };
+const MAX_SECONDS = { 'equal shares': 31, 'one at a time': 11, 'the last ones twice': 7 };
 
 /** Nobody has left or crashed, and there's somebody who isn't slow. */
 const isUndisturbed = (all: Group<LabTypes>) =>
@@ -98,7 +98,7 @@ export default {
     seconds: {
       label: 'Seconds until all votes were counted',
       theory: secondsFor,
-      limits: ({ gives }) => ({ most: MOST_S[gives] }),
+      limits: ({ gives }) => ({ most: MAX_SECONDS[gives] }),
       covers: isUndisturbed,
       mean: secondsOf,
     },

@@ -26,8 +26,8 @@ const CALM_SHARE = 0.25;
 const LAST_MS: Milliseconds = 6_000;
 
 /** Some networks are good, and some are terrible. */
-const MOST_LOST = 0.3;
-const MOST_LATE = 0.3;
+const MAX_LOSS_SHARE = 0.3;
+const MAX_LATE_SHARE = 0.3;
 
 /** In small groups, more goes wrong at the same time, and they're easier to read. */
 const sizeOf = (seed: number) => (seed % 3 === 0 ? 5 : 3);
@@ -83,8 +83,8 @@ export function play(step: Step, raft: Raft, seed: number, options: PlayOptions 
     raft,
     changes,
     tell,
-    loss: MOST_LOST * lossMood ** 2,
-    late: MOST_LATE * lateMood ** 2,
+    loss: MAX_LOSS_SHARE * lossMood ** 2,
+    late: MAX_LATE_SHARE * lateMood ** 2,
     sides: diceMood < 0.5 ? 6 : 2 ** 32,
     lineNow,
     started: (seat) => clients?.begin(seat),

@@ -24,13 +24,13 @@ const ELECTED_MS: Milliseconds = 5_000;
 const SILENT_MS: Milliseconds = 2_000;
 
 /** For each node, in a second without faults. */
-const MOST_MESSAGES = 60;
+const MAX_MESSAGES = 60;
 
 /** A leader should try something else after one refusal. After this many in a row, it never will. */
 const MAX_REFUSALS = 20;
 
 /** Room for all orders of a run's commands. */
-const MOST_MEMO_BYTES = 2 ** 26;
+const MAX_MEMO_BYTES = 2 ** 26;
 
 const seconds = (ms: Milliseconds) => `${(ms / 1_000).toFixed(1)} s`;
 
@@ -171,9 +171,9 @@ const fewMessages: Rule = ({ nodes }) => {
     if (fact.kind === 'calm') calm = fact;
     if (fact.kind !== 'end' || !calm) return null;
     const rate = (1_000 * fact.messages) / (fact.at - calm.at) / nodes.length;
-    if (rate <= MOST_MESSAGES) return null;
+    if (rate <= MAX_MESSAGES) return null;
     return {
-      says: `Without any faults, each node sent ${Math.round(rate)} messages a second. ${MOST_MESSAGES} are enough.`,
+      says: `Without any faults, each node sent ${Math.round(rate)} messages a second. ${MAX_MESSAGES} are enough.`,
       moments: [[calm, 'From here on, nothing went wrong.']],
     };
   };
@@ -399,7 +399,7 @@ const oneStore: Rule = ({ nameOf }) => {
       all.set(idOf(command), { ...asked, action, outcome: 'ok', returnedAt: at, told: fact });
     }
     if (fact.kind !== 'end') return null;
-    const result = checkLinearizability([...all.values()], keyValueModel, MOST_MEMO_BYTES);
+    const result = checkLinearizability([...all.values()], keyValueModel, MAX_MEMO_BYTES);
     if (result.verdict !== 'not linearizable') return null;
     const { state, order } = result.witness;
     const odd = result.witness.unexplained as Asked;

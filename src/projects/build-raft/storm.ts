@@ -26,7 +26,7 @@ const around = (id: NodeId, others: readonly NodeId[]) => ({
 });
 
 /** An election takes about a second. Some faults are shorter, and some are longer. */
-const MOST_MS: Milliseconds = 4_000;
+const MAX_FAULT_MS: Milliseconds = 4_000;
 
 /** The shares of runs in which an old leader haunts the group, and in which nodes take turns. */
 const HAUNTED = 0.12;
@@ -57,7 +57,7 @@ function strikeAtRandom(
   for (const trouble of troubles)
     for (let left = random.below(6); left > 0; left--) {
       const id = group.ids[random.below(group.ids.length)]!;
-      const forMs = MOST_MS * random.next();
+      const forMs = MAX_FAULT_MS * random.next();
       const others = shuffled(group.ids, random.next).slice(0, 1 + random.below(group.ids.length));
       const { out, in: back } = around(id, others);
       const way = random.below(3);

@@ -15,7 +15,7 @@ export const FULL_MESH_EXCHANGE_MS: Milliseconds = 10_000;
 export const REMIND_MS: Milliseconds = 2_000;
 
 /** If everybody tells this many, news misses 2%. They hear it with the next ping. */
-const LEAST_TOLD = 4;
+const MIN_TOLD = 4;
 
 /** Once the node has left, it sends nothing. */
 export class Sender {
@@ -47,7 +47,7 @@ export class Sender {
   spreadNews(): void {
     const { host, beliefs } = this;
     const all = host.neighbours();
-    const count = Math.max(LEAST_TOLD, Math.ceil(all.length / beliefs.roster.pace ** 2));
+    const count = Math.max(MIN_TOLD, Math.ceil(all.length / beliefs.roster.pace ** 2));
     const isForAll = count >= all.length || beliefs.isWhole;
     this.sayToAll({ type: 'news' }, isForAll ? all : shuffled(all, () => host.random()).slice(0, count));
   }

@@ -47,7 +47,7 @@ const ASK_EVERY_LOOKS = 4;
 const AS_LATE = 6;
 
 /** Whoever is later than that was paused, which is over. */
-const MOST_EXCUSE_MS: Milliseconds = 2_000;
+const MAX_EXCUSE_MS: Milliseconds = 2_000;
 
 /** How much of an excuse is left at the next look. */
 const EXCUSE_FADES = 0.95;
@@ -79,7 +79,7 @@ const EXCHANGE_MS: Milliseconds = 200;
 
 /** The leader usually says soon where everybody goes. Only then does a node ask around, less and less often. */
 const WONDER_MS: Milliseconds = 300;
-const MOST_WONDER_MS: Milliseconds = 2_400;
+const MAX_WONDER_MS: Milliseconds = 2_400;
 
 /** Newcomers to a group of three or more wait until it's so old: while a class gathers, somebody comes all the time. */
 const GROW_AFTER_MS: Milliseconds = 2_000;
@@ -89,7 +89,7 @@ const MAX_LINES = 32;
 
 /** How long the first call waits for all neighbours, since one may know a group, and then for half of them. */
 export const SEEK_MS: Milliseconds = 1_000;
-const MOST_SEEK_MS: Milliseconds = 4_000;
+const MAX_SEEK_MS: Milliseconds = 4_000;
 
 /** How long those who begin a large class's first group wait until all of them are linked. */
 const GATHER_MS: Milliseconds = 15_000;
@@ -396,7 +396,7 @@ export class RaftGroup implements Protocol<ElectionMessage> {
     host.after(this.wonderMs * this.slowness, () => {
       this.isWondering = false;
       if (group !== this.group) return;
-      this.wonderMs = Math.min(MOST_WONDER_MS, 2 * this.wonderMs);
+      this.wonderMs = Math.min(MAX_WONDER_MS, 2 * this.wonderMs);
       this.poll();
     });
   }
@@ -658,7 +658,7 @@ export class RaftGroup implements Protocol<ElectionMessage> {
     this.looks += 1;
     const dueAt = host.monotonic() + LOOK_EVERY_MS;
     host.after(LOOK_EVERY_MS, () => {
-      const excuseMs = Math.min(MOST_EXCUSE_MS, AS_LATE * (host.monotonic() - dueAt));
+      const excuseMs = Math.min(MAX_EXCUSE_MS, AS_LATE * (host.monotonic() - dueAt));
       this.excuseMs = Math.max(EXCUSE_FADES * this.excuseMs, excuseMs);
       this.look();
     });
@@ -725,13 +725,13 @@ export class RaftGroup implements Protocol<ElectionMessage> {
     const waitedMs = (host.monotonic() - this.seeksSince) / slowness;
     if (founders === null) {
       const enough = waitedMs < SEEK_MS ? Math.max(1, ids.length) : ids.length / 2;
-      if ((isFirst && heard.length >= enough) || waitedMs >= MOST_SEEK_MS) this.found();
+      if ((isFirst && heard.length >= enough) || waitedMs >= MAX_SEEK_MS) this.found();
       return;
     }
     // One after the other, and never without most of them: two groups could each confirm something.
     const turn = founders.indexOf(host.self);
     const enough = waitedMs < GATHER_MS + turn * SEEK_MS ? ids.length : founders.length / 2;
-    if (turn >= 0 && waitedMs >= turn * SEEK_MS && isFirst && heard.length >= enough) this.found(MOST_SEEK_MS);
+    if (turn >= 0 && waitedMs >= turn * SEEK_MS && isFirst && heard.length >= enough) this.found(MAX_SEEK_MS);
   }
 
   // For pages, and for failure detectors

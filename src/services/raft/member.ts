@@ -21,10 +21,10 @@ import type { Questions } from './questions.ts';
 import type { Role } from './standings.ts';
 
 /** Longer than a follower's other timers: its election timeout. */
-const LEAST_TIMEOUT_MS: Milliseconds = 500;
+const MIN_TIMEOUT_MS: Milliseconds = 500;
 
 /** An election timeout is doubled up to this often. */
-const MOST_DOUBLED = 3;
+const MAX_DOUBLINGS = 3;
 
 /** Within the shortest election timeout, nobody else can have been elected. */
 const HEARS_LEADER_MS: Milliseconds = 450;
@@ -239,12 +239,12 @@ export class Member {
       random: () => host.random(),
       monotonic: () => host.monotonic(),
       after: (delayMs, callback) => {
-        const isTimeout = delayMs >= LEAST_TIMEOUT_MS;
+        const isTimeout = delayMs >= MIN_TIMEOUT_MS;
         const lost = isTimeout ? Math.max(0, this.term - this.ledTerm - 1) : 0;
         // After each election that nobody has won, everybody gives the next one twice as long.
         const waitMs = isFirst
           ? 0
-          : delayMs * slowness() * 2 ** Math.min(lost, MOST_DOUBLED) + (isTimeout ? excuseMs() : 0);
+          : delayMs * slowness() * 2 ** Math.min(lost, MAX_DOUBLINGS) + (isTimeout ? excuseMs() : 0);
         isFirst = false;
         if (isTimeout) notes.waits(waitMs);
         return host.after(waitMs, () => {

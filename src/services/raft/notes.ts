@@ -1,6 +1,6 @@
 import { groupOf } from '../../room/versioned-choice.ts';
 import type { Cancel, Detail, Host } from '../../runtime/host.ts';
-import { LEAST_WAIT_MS } from '../../trace/election-notes.ts';
+import { MIN_WAIT_MS } from '../../trace/election-notes.ts';
 import type { Incarnation, Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { ElectionMessage, GroupName } from './messages.ts';
 import type { Role } from './standings.ts';
@@ -47,7 +47,7 @@ export class Notes {
 
   /** For a leader. Short waits aren't recorded: nobody could watch them run down. */
   waits(ofMs: Milliseconds): void {
-    if (Math.max(ofMs, this.wait.ofMs) >= LEAST_WAIT_MS) this.add('waits', { leftMs: ofMs, ofMs });
+    if (Math.max(ofMs, this.wait.ofMs) >= MIN_WAIT_MS) this.add('waits', { leftMs: ofMs, ofMs });
     this.wait = { ofMs, endsAt: this.host.monotonic() + ofMs };
   }
 

@@ -30,7 +30,7 @@ const MAX_OPEN_QUESTIONS = 5_000;
 const MAX_ROUTES = 256;
 
 /** By how many later questions one can be overtaken if it takes another route. */
-const MOST_OVERTAKEN = 64;
+const MAX_OVERTAKEN = 64;
 
 /** Questions to one node each, which may be this one, and what everybody's messages say about their sender. */
 export class Questions {
@@ -111,7 +111,7 @@ export class Questions {
     const newest = Math.max(...numbers);
     routes.delete(from);
     if (routes.size >= MAX_ROUTES) routes.delete(routes.keys().next().value!);
-    routes.set(from, { by, numbers: numbers.filter((each) => each > newest - MOST_OVERTAKEN) });
+    routes.set(from, { by, numbers: numbers.filter((each) => each > newest - MAX_OVERTAKEN) });
     this.receive(from, message);
   }
 
@@ -119,7 +119,7 @@ export class Questions {
   private isNew(from: NodeId, { type, number }: Ask | Extract<Said, { type: 'answer' }>): boolean {
     if (type === 'answer') return this.open.awaits(from, number);
     const numbers = this.routes.get(from)?.numbers ?? [];
-    return !numbers.includes(number) && number > Math.max(...numbers) - MOST_OVERTAKEN;
+    return !numbers.includes(number) && number > Math.max(...numbers) - MAX_OVERTAKEN;
   }
 
   private send(to: NodeId, message: Said): void {

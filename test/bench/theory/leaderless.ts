@@ -23,7 +23,7 @@ const OWN_TIMEOUT_MS: Milliseconds = 600;
  * time'. It doesn't say how much that varied. The less it does, the longer votes stay split if timeouts hardly
  * differ.
  */
-const LEAST_DELAY_MS: Milliseconds = 0.5;
+const MIN_DELAY_MS: Milliseconds = 0.5;
 const MEAN_DELAY_MS: Milliseconds = 4.45;
 
 /** After this long, a trial is given up as leaderless. */
@@ -90,5 +90,5 @@ function leaderlessOnce({ minTimeoutMs, maxTimeoutMs }: Timeouts, trial: number)
 }
 
 function delays(random: Random): () => Milliseconds {
-  return () => LEAST_DELAY_MS - (MEAN_DELAY_MS - LEAST_DELAY_MS) * Math.log(1 - random.next());
+  return () => MIN_DELAY_MS - (MEAN_DELAY_MS - MIN_DELAY_MS) * Math.log(1 - random.next());
 }

@@ -1,5 +1,5 @@
 /** WCAG 2.2's smallest target, and one that a finger hits. */
-const LEAST_TARGET_PX = 24;
+const MIN_TARGET_PX = 24;
 const TOUCH_TARGET_PX = 44;
 const PHONE_PX = 600;
 
@@ -91,7 +91,7 @@ function controlFaults(control: Element): string[] {
   const faults: string[] = [];
   const target = (control.closest('label') ?? control).getBoundingClientRect();
   const size = `${Math.round(target.width)}×${Math.round(target.height)}`;
-  if (Math.min(target.width, target.height) < LEAST_TARGET_PX)
+  if (Math.min(target.width, target.height) < MIN_TARGET_PX)
     faults.push(`too small to hit (${size}): ${brief(control)}`);
   if (innerWidth < PHONE_PX && control.matches(PRIMARY) && target.height < TOUCH_TARGET_PX)
     faults.push(`too small for a finger (${size}): ${brief(control)}`);

@@ -8,7 +8,7 @@ const SETTLED_MS = 40_000;
 const LOOKED_FOR_MS = 20_000;
 
 /** On a phone, every message drains the battery. */
-const MOST_A_SECOND = 12;
+const MAX_A_SECOND = 12;
 
 test.each([12, 30])(
   'in a quiet class of %i nodes each sends at most 12 messages a second, of all protocols together',
@@ -23,7 +23,7 @@ test.each([12, 30])(
     time.runFor(LOOKED_FOR_MS);
     const each = (sent() - before) / nodes / (LOOKED_FOR_MS / 1_000);
     expect(each).toBeGreaterThan(1);
-    expect(each).toBeLessThan(MOST_A_SECOND);
+    expect(each).toBeLessThan(MAX_A_SECOND);
   },
 );
 

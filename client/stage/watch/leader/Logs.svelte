@@ -25,14 +25,14 @@
   const BESIDE = 330;
   const BESIDE_ON_A_PHONE = 100;
   const CELL = 34;
-  const MOST = 28;
-  const FEWEST = 6;
+  const MAX_COLUMNS = 28;
+  const MIN_COLUMNS = 6;
   /** How many terms look different from each other: neighbours always do. */
   const COLORS = 4;
   let room = $state(0);
   const narrow = $derived((innerWidth.current ?? Infinity) < 600);
   const fitting = $derived(Math.floor((room - (narrow ? BESIDE_ON_A_PHONE : BESIDE)) / CELL));
-  const width = $derived(Math.max(FEWEST, Math.min(MOST, fitting)));
+  const width = $derived(Math.max(MIN_COLUMNS, Math.min(MAX_COLUMNS, fitting)));
   const table = $derived.by(() => {
     void version;
     return logTable(nodes, traceIndex, time, width);

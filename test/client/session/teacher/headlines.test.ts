@@ -120,7 +120,7 @@ const HEADLINES: { readonly [lab: string]: readonly (readonly [sentence: RegExp,
 };
 
 /** The teacher's page adds simulated students up to this number. */
-const LEAST_NODES = 7;
+const MIN_NODES = 7;
 /** Rounds with 30 take seconds. */
 const SIZES = [1, 2, 5, 12, 30].slice(0, tries(4, 5));
 
@@ -152,7 +152,7 @@ test.each(LABS)('the headline and the table of $name count the same', async ({ n
     if ((i + LABS.findIndex((one) => one.name === name)) % EVERY > 0) return;
     const settings = { ...startingSettings(lab), ...some };
     const { groups } = playRound(played(lab, way, i), settings, i, {
-      nodes: Math.max(size, LEAST_NODES, sumOf(lab.groups?.(settings) ?? [])),
+      nodes: Math.max(size, MIN_NODES, sumOf(lab.groups?.(settings) ?? [])),
       notesLost: 0,
       isBrief: true,
       trouble: way === 'somebody leaves' ? 'leaves' : null,
