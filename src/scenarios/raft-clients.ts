@@ -111,7 +111,7 @@ interface Electing {
 
 /** Creates the group, unless one exists already. */
 export function createGroupIfNone({ members }: Electing, index: number): void {
-  if (members.some(({ protocols }) => protocols.elections.group !== null)) return;
+  if (members.some(({ protocols }) => protocols.elections.configuration !== null)) return;
   const { node, protocols } = members[index]!;
   node.step(() => protocols.elections.found());
 }

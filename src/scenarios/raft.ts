@@ -100,7 +100,8 @@ function wipeStranger({ cluster, random }: RaftRun): void {
   const index = random.below(members.length);
   const { id, responsive } = members[index]!;
   const forMs = MIN_CLOSED_MS + random.below(MAX_CLOSED_MS - MIN_CLOSED_MS);
-  const decides = () => members.some(({ protocols }) => protocols.elections.group?.members.map(nodeOf).includes(id));
+  const decides = () =>
+    members.some(({ protocols }) => protocols.elections.configuration?.members.map(nodeOf).includes(id));
   if (!responsive || decides()) return;
   members[index]!.crash();
   time.after(forMs, () => cluster.restart(index, decides()));

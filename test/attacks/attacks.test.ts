@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { groupOver, withHash } from '#src/services/raft/group.ts';
+import { withHash } from '#src/services/raft/configuration.ts';
+import { groupOver } from '#src/services/raft/group.ts';
 import { Tree } from '#src/services/store/tree.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../support/classroom.ts';

@@ -7,8 +7,8 @@ import type { Node } from '#src/runtime/node.ts';
 import type { Protocol } from '#src/runtime/protocol.ts';
 import type { SentBroadcast } from '#src/services/gossip/messages.ts';
 import { textOf } from '#src/services/gossip/store.ts';
-import { withHash } from '#src/services/raft/group.ts';
-import type { Group } from '#src/services/raft/messages.ts';
+import { withHash } from '#src/services/raft/configuration.ts';
+import type { Configuration } from '#src/services/raft/messages.ts';
 import { Tree } from '#src/services/store/tree.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { encodeBody } from '#src/wire/frame.ts';
@@ -96,8 +96,12 @@ export class Liar {
   /** With the hashes and signatures that anybody can make for their own lie. */
   #disguised(message: unknown, { field }: Extreme): unknown {
     const { self, incarnation, sign } = this.#host;
-    const said = message as { next?: Group; answer?: { group?: Group | null }; broadcasts?: SentBroadcast[] };
-    const asNext = (group: Group) =>
+    const said = message as {
+      next?: Configuration;
+      answer?: { group?: Configuration | null };
+      broadcasts?: SentBroadcast[];
+    };
+    const asNext = (group: Configuration) =>
       withHash(field.endsWith('.turn') ? group : { ...group, turn: nextTurn(group.turn) });
     if (said.next) return { ...said, next: asNext(said.next) };
     if (said.answer?.group) return { ...said, answer: { ...said.answer, group: asNext(said.answer.group) } };

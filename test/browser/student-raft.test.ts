@@ -8,7 +8,7 @@ import { Teacher } from '../support/teacher.ts';
 const STUDENTS = 6;
 
 /** A leader doesn't wait for the others before it says that something is committed. */
-const HASTY = MODEL.replace('have[Math.floor(group.length / 2)]!', 'have[0]!');
+const HASTY = MODEL.replace('longestFirst[Math.floor(group.length / 2)]!', 'longestFirst[0]!');
 
 test('the class’s store runs on a student’s Raft, and the page says which rule that breaks', async ({
   onTestFinished,

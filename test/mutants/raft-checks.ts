@@ -37,9 +37,10 @@ export const memberThatReturns: Check = {
   name: 'a member that leaves its group and comes back',
   async finds(faults) {
     const { StoreClass } = await import('../support/store-class.ts');
-    const { LEADERLESS_MS, withHash } = await import('#src/services/raft/group.ts');
+    const { LEADERLESS_MS } = await import('#src/services/raft/catch-up.ts');
+    const { withHash } = await import('#src/services/raft/configuration.ts');
     const room = new StoreClass({ nodes: 3 });
-    const old = room.of(2).elections.group!;
+    const old = room.of(2).elections.configuration!;
     const by = { id: room.id(1), life: 1 };
     const other = withHash({ ...old, by, turn: old.turn + 100, line: 'another', members: [`${by.id}.1`] });
     const follow = (next: typeof old) => {
@@ -53,7 +54,7 @@ export const memberThatReturns: Check = {
     if (faults) follow(other);
     follow(old);
     const { elections } = room.of(2);
-    return faults && elections.group!.hash === old.hash && elections.state().role !== 'learner';
+    return faults && elections.configuration!.hash === old.hash && elections.state().role !== 'learner';
   },
 };
 

@@ -12,20 +12,20 @@ export const RAFT_MUTANTS: readonly Mutant[] = [
   /** Votes are only in memory, so a crash forgets them. */
   textMutant(
     { name: 'raft-vote-in-memory', module, caughtBy: voteOverACrash, withFaultsOff: 'missed' },
-    'votedFor = from;\n        save();',
-    'votedFor = from;',
+    'votedFor = candidateId;\n        save();',
+    'votedFor = candidateId;',
   ),
   /** An entry of an older term counts as committed once a majority has it. */
   textMutant(
     { name: 'raft-commits-older-terms', module, caughtBy: olderTermCommitted, withFaultsOff: 'missed' },
-    'most > commit && termAt(most) === term',
-    'most > commit',
+    'onMajority > commitIndex && termAt(onMajority) === currentTerm',
+    'onMajority > commitIndex',
   ),
   /** A member votes for the first candidate that asks, even if its log is outdated. */
   textMutant(
     { name: 'raft-votes-for-any-log', module, caughtBy: raft, withFaultsOff: 'missed' },
-    'wanted === term && isUpToDate &&',
-    'wanted === term &&',
+    'term === currentTerm && isUpToDate &&',
+    'term === currentTerm &&',
   ),
   /** A follower removes everything after a message's position, even if the message is old. */
   textMutant(
@@ -36,8 +36,8 @@ export const RAFT_MUTANTS: readonly Mutant[] = [
   /** One member too few makes a majority. */
   textMutant(
     { name: 'raft-commits-with-too-few', module, caughtBy: raft, withFaultsOff: 'missed' },
-    'have[Math.floor(group.length / 2)]',
-    'have[Math.max(0, Math.floor(group.length / 2) - 1)]',
+    'longestFirst[Math.floor(group.length / 2)]',
+    'longestFirst[Math.max(0, Math.floor(group.length / 2) - 1)]',
   ),
   /** The next group doesn't know which commands have been executed, so a retried one takes effect again. */
   textMutant(

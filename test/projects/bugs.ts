@@ -7,34 +7,37 @@ import { type Finding, findBroken } from '#src/projects/build-raft/search.ts';
 export const MODEL = readFileSync(new URL('../../src/services/raft/raft.ts', import.meta.url), 'utf8');
 
 export const BUGS: { readonly [name: string]: readonly [was: string, is: string] } = {
-  'a vote isn’t saved': ['votedFor = from;\n        save();', 'votedFor = from;'],
-  'votes of an old term count': ['if (term === wanted && leader !== self', 'if (leader !== self'],
-  'old entries are committed by counting': [' && termAt(most) === term', ''],
+  'a vote isn’t saved': ['votedFor = candidateId;\n        save();', 'votedFor = candidateId;'],
+  'votes of an old term count': ['if (currentTerm === request.term && leader !== self', 'if (leader !== self'],
+  'old entries are committed by counting': [' && termAt(onMajority) === currentTerm', ''],
   'a conflict isn’t removed': [
     'if (termAt(index) !== entry.term) log.splice(index - 1, Infinity, entry);',
     'if (index > log.length) log.push(entry);',
   ],
   'an old append removes entries': ['if (termAt(index) !== entry.term) log.splice', 'log.splice'],
   'a deposed leader resets timers': [
-    'if (its < term) return',
-    'if (its < term) wait(MIN_TIMEOUT_MS * (1 + host.random()), stand);\n      if (its < term) return',
+    'if (term < currentTerm) return',
+    'if (term < currentTerm) resetElectionTimer();\n      if (term < currentTerm) return',
   ],
   'the longest log wins': [
-    'lastTerm > own || (lastTerm === own && lastIndex >= log.length)',
-    'lastIndex >= log.length',
+    'lastLogTerm > ownLastTerm || (lastLogTerm === ownLastTerm && lastLogIndex >= log.length)',
+    'lastLogIndex >= log.length',
   ],
-  'replies to an old leader count': ['if (term !== sentIn || leader !== self) return;', 'if (leader !== self) return;'],
-  'a reply counts for the whole log': ['Math.max(match.get(id)!, prevIndex + entries.length)', 'log.length'],
-  'a retried command runs twice': ['if (before && before.number >= number) return before.value;', ''],
+  'replies to an old leader count': [
+    'if (currentTerm !== term || leader !== self) return;',
+    'if (leader !== self) return;',
+  ],
+  'a reply counts for the whole log': ['Math.max(matchIndex.get(id)!, prevIndex + entries.length)', 'log.length'],
+  'a retried command runs twice': ['if (session && session.number >= number) return session.value;', ''],
   'only the conflict is replaced': ['log.splice(index - 1, Infinity, entry)', 'log[index - 1] = entry'],
   'clients are answered at once': [
-    'waiting.set(log.length, { term, answer });',
+    'waitingClients.set(log.length, { term: currentTerm, answer });',
     "answer({ done: true, value: '', leader });",
   ],
-  'followers apply nothing': ['apply(Math.min(known, prevIndex + entries.length));', ''],
+  'followers apply nothing': ['commitUpTo(Math.min(leaderCommit, prevLogIndex + entries.length));', ''],
   'a deposed leader answers reads': [
-    'log.push({ term, command });',
-    "if (command.does === 'get') return answer({ done: true, value: store.get(command.key) ?? '', leader });\n      log.push({ term, command });",
+    'log.push({ term: currentTerm, command });',
+    "if (command.does === 'get') return answer({ done: true, value: store.get(command.key) ?? '', leader });\n      log.push({ term: currentTerm, command });",
   ],
 };
 
@@ -46,10 +49,10 @@ export function withBug(name: string): string {
 }
 
 /** Each refusal makes it send the same again at once. */
-export const NEVER_BACKS_UP = MODEL.replace('next.set(id, Math.max(1, prevIndex - 10));', '');
+export const NEVER_BACKS_UP = MODEL.replace('nextIndex.set(id, Math.max(1, prevIndex - BACK_UP_BY));', '');
 
 /** It elects a leader, and answers no command. */
-export const ONLY_ELECTS = MODEL.replace('command(_from, command, answer) {', '$&\n      return;');
+export const ONLY_ELECTS = MODEL.replace('command(_client, command, answer) {', '$&\n      return;');
 
 /** They need thousands of runs. `simulation/build-raft.test.ts` has the time. */
 export const RARE = ['replies to an old leader count', 'only the conflict is replaced'];

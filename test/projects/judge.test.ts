@@ -26,8 +26,8 @@ describe('the sandbox', () => {
     const asksItself = also(`let hasAnswered = false;
       const stale = { term: 0, prevIndex: 0, prevTerm: 0, entries: [], commit: 0 };
       host.after(1500, () => host.ask(host.self, 'append', stale, () => hasAnswered || host.random()));`).replace(
-      'if (its < term) return answer({ term, yes: false });',
-      'if (its < term) return answer({ term, yes: false }), (hasAnswered = true);',
+      'if (term < currentTerm) return answer({ term: currentTerm, yes: false });',
+      'if (term < currentTerm) return answer({ term: currentTerm, yes: false }), (hasAnswered = true);',
     );
     const { raft, sandbox } = await openRaft('raft.ts', asksItself);
     for (const seed of [1, 2]) {
@@ -81,7 +81,7 @@ describe('trying a Raft', () => {
   });
 
   test('code that throws in step 2 has still passed step 1, and is told the line', async () => {
-    const code = MODEL.replace('log.push({ term, command });', "throw new Error('Not yet.');");
+    const code = MODEL.replace('log.push({ term: currentTerm, command });', "throw new Error('Not yet.');");
     expect(await tried(code, { steps: [1, 2] })).toMatchObject([
       { step: 1, problem: null, finding: null },
       { step: 2, problem: `It stopped at raft.ts:${lineOf(code, 'Not yet.')}: Not yet.` },
@@ -97,8 +97,8 @@ describe('trying a Raft', () => {
 
   test('a broken rule comes with the lines that ran, and with what the code printed', async () => {
     const code = withBug('followers apply nothing')
-      .replace('applied += 1;', 'applied += 2; console.log(self, { applied });')
-      .replace('log[applied - 1]!', 'log[0]!');
+      .replace('lastApplied += 1;', 'lastApplied += 2; console.log(self, { applied: lastApplied });')
+      .replace('log[lastApplied - 1]!', 'log[0]!');
     const [result] = await tried(code, { steps: [2] });
     expect(result?.finding?.lines).toEqual([`raft.ts:${lineOf(code, 'host.report({ applied')}`]);
     expect(result?.printed[0]).toMatch(/^(\w+): \1 \{"applied":2\}$/);

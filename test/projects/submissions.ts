@@ -22,8 +22,8 @@ export const SUBMISSIONS: { readonly [name: string]: Submission } = {
     4,
     /,,,/,
     MODEL.replaceAll('votedFor', 'favourite')
-      .replaceAll('{ term, favourite, log }', '{ term, votedFor: favourite, log }')
-      .replace('favourite = null } = host', 'votedFor: favourite = null } = host'),
+      .replaceAll('{ term: currentTerm, favourite, log }', '{ term: currentTerm, votedFor: favourite, log }')
+      .replace('host.persisted.favourite', 'host.persisted.votedFor'),
   ),
   ...Object.fromEntries(
     (

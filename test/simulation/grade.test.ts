@@ -144,7 +144,10 @@ describe('JUDGE-5 one submission’s trouble is one line of the table', () => {
   });
 
   test('JUDGE-4 one endless built-in call leaves its author without any mark', async () => {
-    const inStep2 = MODEL.replace('log.push({ term, command });', '[].indexOf.call({ length: 2 ** 53 - 1 }, 1);');
+    const inStep2 = MODEL.replace(
+      'log.push({ term: currentTerm, command });',
+      '[].indexOf.call({ length: 2 ** 53 - 1 }, 1);',
+    );
     const { row } = await grade(tempFolder({ 'anna.ts': EMPTY, 'slow.ts': inStep2 }), [...FEW_RUNS, '--seconds', '5']);
     expect(row('anna')?.passed).toBe('0');
     const why = 'No mark. It took more than 5 s of processor time.';
@@ -223,7 +226,7 @@ test('JUDGE-4 npm run grade gives the same marks with any number of jobs, and wi
   const probes = also(`let depth = 0;
     const deeper = () => { depth += 1; deeper(); };
     try { deeper(); } catch {}
-    for (let i = depth % 7; i > 0; i--) host.random();`).replace(' && termAt(most) === term', '');
+    for (let i = depth % 7; i > 0; i--) host.random();`).replace(' && termAt(onMajority) === currentTerm', '');
   const folder = tempFolder({ 'conflict.ts': withBug('a conflict isn’t removed'), 'probes.ts': probes });
   const out = join(tempFolder(), 'marks.csv');
   const options = ['--out', out, '--secret', 'test', '--runs', '12', '--jobs', '2'];

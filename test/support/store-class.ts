@@ -66,7 +66,7 @@ export class StoreClass extends RankedClass<RaftStore & { readonly lock: Lock }>
 
   /** The members of the group that this node is in. */
   membersAt(rank: number): number[] {
-    const { members = [] } = this.of(rank).elections.group ?? {};
+    const { members = [] } = this.of(rank).elections.configuration ?? {};
     return members.map((member) => this.rankOf(nodeOf(member))!).sort((a, b) => a - b);
   }
 }

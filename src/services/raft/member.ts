@@ -7,13 +7,13 @@ import { commandSchema as storeCommandSchema, type Reply, type StoreCommand } fr
 import { digestOf, type Tree } from '../store/tree.ts';
 import type { Command, Entry, Host, Messages, Persisted, Player, Raft } from './contract.ts';
 import {
-  groupSchema,
+  configurationSchema,
   MAX_ENTRIES,
   membersSchema,
   nodeOf,
   type Answer,
   type ElectionMessage,
-  type Group,
+  type Configuration,
   type QuestionOf,
 } from './messages.ts';
 import type { Notes } from './notes.ts';
@@ -52,8 +52,8 @@ export const MAX_TERM_JUMP = 1_000_000;
 
 const stopSignSchema = v.object({
   next: membersSchema,
-  by: groupSchema.entries.by,
-  pace: groupSchema.entries.pace,
+  by: configurationSchema.entries.by,
+  pace: configurationSchema.entries.pace,
   /** The next group begins a line of its own, which nodes in any other successor of this group can join. */
   newLine: v.optional(v.boolean(), false),
 });
@@ -90,7 +90,7 @@ export interface MemberOptions {
   readonly raft: Raft;
   readonly slowness: () => number;
   /** How much longer it waits for its leader, because it runs late itself. */
-  readonly excuseMs: () => Milliseconds;
+  readonly graceMs: () => Milliseconds;
   /** The tree has the state that the next group begins with. */
   readonly stopped: (stopSign: StopSign, term: number) => void;
   readonly leads: (leads: boolean) => void;
@@ -127,7 +127,7 @@ export class Member {
   private isOver = false;
 
   /** @param isFirst it needn't wait before it stands for election */
-  constructor(group: Group, options: MemberOptions, isFirst: boolean) {
+  constructor(group: Configuration, options: MemberOptions, isFirst: boolean) {
     this.options = options;
     this.group = `${groupOf(group)} ${group.hash}`;
     this.members = group.members.map(nodeOf);
@@ -135,7 +135,7 @@ export class Member {
     this.heardLeaderAt = this.now;
     this.load(group.term);
     this.ledTerm = this.term;
-    this.player = options.raft(this.world(isFirst));
+    this.player = options.raft(this.makeHost(isFirst));
   }
 
   start(): void {
@@ -172,7 +172,8 @@ export class Member {
     return there.length > this.members.length / 2;
   }
 
-  get hears(): NodeId | null {
+  /** The leader, if this node has heard from it so recently that nobody else can have been elected. */
+  get heardLeader(): NodeId | null {
     if (this.role === 'leader') return this.isLeader ? this.self : null;
     return this.now - this.heardLeaderAt < HEARS_LEADER_MS * this.options.slowness() ? this.leader : null;
   }
@@ -185,7 +186,7 @@ export class Member {
     const { what, ...body } = question;
     const { term } = body;
     if (!this.isCredible(term) || (question.what === 'append' && !maySave(question))) return;
-    if (what === 'vote' && term > this.term && this.hears !== null) return;
+    if (what === 'vote' && term > this.term && this.heardLeader !== null) return;
     const reply = (said: Messages['vote' | 'append'][1]) => {
       if (this.isOver) return;
       if (what === 'append' && said.term === term) this.follow(from);
@@ -227,8 +228,8 @@ export class Member {
     this.heardLeaderAt = this.now;
   }
 
-  private world(isFirst: boolean): Host {
-    const { host, notes, slowness, excuseMs } = this.options;
+  private makeHost(isFirst: boolean): Host {
+    const { host, notes, slowness, graceMs } = this.options;
     const { members } = this;
     return {
       self: host.self,
@@ -244,13 +245,13 @@ export class Member {
         // After each election that nobody has won, everybody gives the next one twice as long.
         const waitMs = isFirst
           ? 0
-          : delayMs * slowness() * 2 ** Math.min(lost, MAX_DOUBLINGS) + (isTimeout ? excuseMs() : 0);
+          : delayMs * slowness() * 2 ** Math.min(lost, MAX_DOUBLINGS) + (isTimeout ? graceMs() : 0);
         isFirst = false;
         if (isTimeout) notes.waits(waitMs);
         return host.after(waitMs, () => {
           if (this.isOver) return;
           callback();
-          notes.stands();
+          notes.roleMayHaveChanged();
         });
       },
       ask: this.ask,
@@ -274,22 +275,22 @@ export class Member {
     const answered = ({ term, yes }: Messages['vote' | 'append'][1]) => {
       if (this.isOver || !this.isCredible(term)) return;
       if (term <= this.term) this.answeredAt.set(to, this.now);
-      if (type === 'vote' && yes && term === this.term) this.count();
+      if (type === 'vote' && yes && term === this.term) this.countVote();
       onAnswer({ term, yes });
     };
     // Others would take such a message for garbage, and stop listening to this node.
     if (question.what === 'append' && question.entries.length > MAX_ENTRIES) return;
-    if (type === 'vote') this.stood(body.term);
+    if (type === 'vote') this.becameCandidate(body.term);
     questions.ask(to, question, answered, ANSWER_MS * slowness());
   };
 
-  private stood(term: number): void {
+  private becameCandidate(term: number): void {
     if (this.role === 'candidate' && term === this.term && this.votes > 0) return;
     [this.role, this.leader, this.votes] = ['candidate', null, 0];
-    this.count();
+    this.countVote();
   }
 
-  private count(): void {
+  private countVote(): void {
     this.votes += 1;
     const { term, votes } = this;
     this.options.notes.add('count', { term, pre: false, granted: votes, refused: 0, voters: this.members.length });

@@ -27,30 +27,30 @@ export const membersSchema = v.pipe(
   v.check((members) => new Set(members.map(nodeOf)).size === members.length, 'a node is a member twice'),
 );
 
-/** A group begins with a term and an index up to this, far below the highest number that JavaScript can add 1 to. */
+/** A configuration begins with a term and an index up to this, far below the highest number that JavaScript can add 1 to. */
 export const MAX_CARRIED_OVER = 2 ** 40;
 const carriedOver = v.pipe(count, v.maxValue(MAX_CARRIED_OVER));
 
 /** `hash` covers its members, pace, term and first state, so nobody can pass on another state in its name. */
-export const groupNameSchema = v.object({
+export const configurationIdSchema = v.object({
   ...versionedChoiceSchema.entries,
-  /** The turn of the group without a predecessor that all this came from, and who founded it. */
+  /** Its lineage: the epoch and the founder of its first ancestor. `turn` is its own epoch, and `by` leads it first. */
   line: v.pipe(v.string(), v.maxLength(64), v.regex(/^[\w.]*$/)),
   hash: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/)),
 });
-export type GroupName = v.InferOutput<typeof groupNameSchema>;
+export type ConfigurationId = v.InferOutput<typeof configurationIdSchema>;
 
-export const groupSchema = v.object({
-  ...groupNameSchema.entries,
+export const configurationSchema = v.object({
+  ...configurationIdSchema.entries,
   members: membersSchema,
   state: v.nullable(snapshotSchema),
   /** How many times slower it is for the size of its class. Leases are only safe if all members agree on that. */
   pace: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_PACE)), 1),
-  /** These go on rising from group to group. */
+  /** These go on rising from one configuration to the next. */
   term: carriedOver,
   entriesBefore: carriedOver,
 });
-export type Group = v.InferOutput<typeof groupSchema>;
+export type Configuration = v.InferOutput<typeof configurationSchema>;
 
 export const commandSchema = v.object({
   client: v.string(),
@@ -95,28 +95,28 @@ const answerSchema = v.variant('to', [
     /** If it leads: the commands after that entry. Null stands for any other entry. */
     commands: v.pipe(v.array(v.nullable(storeCommandSchema)), v.maxLength(MAX_ENTRIES)),
   }),
-  v.object({ to: v.literal('group'), group: v.nullable(groupSchema) }),
+  v.object({ to: v.literal('group'), group: v.nullable(configurationSchema) }),
 ]);
 export type Answer = v.InferOutput<typeof answerSchema>;
 export type AnswerTo<What> = Extract<Answer, { to: What }>;
 
-/** Every message says this about its sender. */
-const signs = {
-  group: v.nullable(groupNameSchema),
+/** Every message says this about its sender: its configuration, the incarnation of its disk, and its own. */
+const status = {
+  group: v.nullable(configurationIdSchema),
   birth: incarnationSchema,
   life: incarnationSchema,
   /** It may soon stop, like a phone in a pocket. */
   mayStop: v.boolean(),
 };
 
-const askSchema = v.object({ type: v.literal('ask'), ...signs, number: count, question: questionSchema });
-const answerToSchema = v.object({ type: v.literal('answer'), ...signs, number: count, answer: answerSchema });
+const askSchema = v.object({ type: v.literal('ask'), ...status, number: count, question: questionSchema });
+const answerToSchema = v.object({ type: v.literal('answer'), ...status, number: count, answer: answerSchema });
 
 export const messageSchema = v.variant('type', [
   askSchema,
   answerToSchema,
   /** The sender's group has begun the next one, or the receiver is behind. */
-  v.object({ type: v.literal('begin'), ...signs, next: groupSchema }),
+  v.object({ type: v.literal('begin'), ...status, next: configurationSchema }),
   /** In a large class, a member passes messages between two nodes that have no link. */
   v.object({
     type: v.literal('pass'),
@@ -129,6 +129,7 @@ export const messageSchema = v.variant('type', [
 ]);
 export const passedSchema = v.variant('type', [askSchema, answerToSchema]);
 export type ElectionMessage = v.InferOutput<typeof messageSchema>;
+export type Ask = Extract<ElectionMessage, { type: 'ask' }>;
 export type Passed = Extract<ElectionMessage, { type: 'pass' }>;
-export type Said = Exclude<ElectionMessage, Passed>;
-export type Signs = Pick<Said, keyof typeof signs>;
+export type DirectMessage = Exclude<ElectionMessage, Passed>;
+export type Status = Pick<DirectMessage, keyof typeof status>;

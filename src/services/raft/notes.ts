@@ -2,7 +2,7 @@ import { groupOf } from '../../room/versioned-choice.ts';
 import type { Cancel, Detail, Host } from '../../runtime/host.ts';
 import { MIN_WAIT_MS } from '../../trace/election-notes.ts';
 import type { Incarnation, Milliseconds, NodeId } from '../../vocabulary.ts';
-import type { ElectionMessage, GroupName } from './messages.ts';
+import type { ElectionMessage, ConfigurationId } from './messages.ts';
 import type { Role } from './standings.ts';
 
 export interface ElectionState {
@@ -21,7 +21,7 @@ export interface ElectionPicture extends Omit<ElectionState, 'algorithm'> {
 }
 
 interface Noted {
-  readonly group: GroupName | null;
+  readonly group: ConfigurationId | null;
   readonly birth: Incarnation;
   readonly state: ElectionState;
 }
@@ -57,7 +57,7 @@ export class Notes {
     return ofMs === 0 ? null : { leftMs, share: leftMs / ofMs };
   }
 
-  stands(): void {
+  roleMayHaveChanged(): void {
     const { group, state } = this.now();
     if (group === null) return;
     const now = JSON.stringify([groupOf(group), state]);

@@ -6,19 +6,18 @@ import {
   passedSchema,
   type Answer,
   type AnswerTo,
+  type Ask,
   type ElectionMessage,
-  type Group,
+  type Configuration,
   type Passed,
   type Question,
   type QuestionOf,
-  type Said,
-  type Signs,
+  type DirectMessage,
+  type Status,
 } from './messages.ts';
 
-type Ask = Extract<ElectionMessage, { type: 'ask' }>;
-
-/** No answer to an earlier incarnation fits. */
-const QUESTIONS_A_LIFE = 2 ** 24;
+/** Each incarnation has its own range of numbers, so that it never takes an answer that was meant for an earlier one. */
+const QUESTIONS_PER_INCARNATION = 2 ** 24;
 
 /** A few milliseconds on a LAN, and as long as two writes to a slow disk. */
 export const ANSWER_MS: Milliseconds = 400;
@@ -26,18 +25,21 @@ export const ANSWER_MS: Milliseconds = 400;
 /** Each has a timer, and a student's Raft mustn't use up the node's timers. Further questions are lost. */
 const MAX_OPEN_QUESTIONS = 5_000;
 
-/** A lecture, and some who have left. */
+/** Enough for all nodes of a lecture, and for some that have left. */
 const MAX_ROUTES = 256;
 
 /** By how many later questions one can be overtaken if it takes another route. */
 const MAX_OVERTAKEN = 64;
 
-/** Questions to one node each, which may be this one, and what everybody's messages say about their sender. */
+/**
+ * Sends a question to one node, which may be this one, and calls back with its answer. It also keeps each node's status,
+ * which comes with every message.
+ */
 export class Questions {
-  private readonly signs = new Map<NodeId, Signs & { readonly at: Milliseconds }>();
+  private readonly statuses = new Map<NodeId, Status & { readonly at: Milliseconds }>();
   private readonly host: Host<ElectionMessage>;
-  private readonly ownSigns: () => Signs;
-  private readonly receive: (from: NodeId, message: Said) => void;
+  private readonly ownStatus: () => Status;
+  private readonly receive: (from: NodeId, message: DirectMessage) => void;
   private readonly isMember: (id: NodeId) => boolean;
   /** For nodes without a link to this one: who has passed on their latest message, and the latest numbers. */
   private readonly routes = new Map<NodeId, { readonly by: NodeId; readonly numbers: readonly number[] }>();
@@ -46,23 +48,23 @@ export class Questions {
 
   constructor(
     host: Host<ElectionMessage>,
-    ownSigns: Questions['ownSigns'],
+    ownStatus: Questions['ownStatus'],
     receive: Questions['receive'],
     isMember: Questions['isMember'],
   ) {
     this.host = host;
-    this.ownSigns = ownSigns;
+    this.ownStatus = ownStatus;
     this.receive = receive;
     this.isMember = isMember;
-    this.number = host.incarnation * QUESTIONS_A_LIFE;
+    this.number = host.incarnation * QUESTIONS_PER_INCARNATION;
   }
 
-  signsOf(id: NodeId): Signs | undefined {
-    return id === this.host.self ? this.ownSigns() : this.signs.get(id);
+  statusOf(id: NodeId): Status | undefined {
+    return id === this.host.self ? this.ownStatus() : this.statuses.get(id);
   }
 
   silentMs(id: NodeId): Milliseconds {
-    return id === this.host.self ? 0 : this.host.monotonic() - (this.signs.get(id)?.at ?? -Infinity);
+    return id === this.host.self ? 0 : this.host.monotonic() - (this.statuses.get(id)?.at ?? -Infinity);
   }
 
   /** Without an answer in time, `then` isn't called. */
@@ -79,21 +81,21 @@ export class Questions {
       cancelDeadline();
       then(answer as AnswerTo<What>);
     });
-    this.send(to, { type: 'ask', ...this.ownSigns(), number, question });
+    this.send(to, { type: 'ask', ...this.ownStatus(), number, question });
   }
 
   answer(to: NodeId, { number }: Pick<Ask, 'number'>, answer: Answer): void {
-    this.send(to, { type: 'answer', ...this.ownSigns(), number, answer });
+    this.send(to, { type: 'answer', ...this.ownStatus(), number, answer });
   }
 
-  tell(to: NodeId, next: Group): void {
-    this.send(to, { type: 'begin', ...this.ownSigns(), next });
+  announce(to: NodeId, next: Configuration): void {
+    this.send(to, { type: 'begin', ...this.ownStatus(), next });
   }
 
-  /** If it's an answer, whoever asked gets it. */
-  take(from: NodeId, message: Said): void {
+  /** Notes the sender's status. If the message is an answer, the code that asked gets it. */
+  take(from: NodeId, message: DirectMessage): void {
     const { group, birth, life, mayStop } = message;
-    this.signs.set(from, { group, birth, life, mayStop, at: this.host.monotonic() });
+    this.statuses.set(from, { group, birth, life, mayStop, at: this.host.monotonic() });
     if (message.type === 'answer') this.open.replied(from, message.number, message.answer.to, message.answer);
   }
 
@@ -115,14 +117,14 @@ export class Questions {
     this.receive(from, message);
   }
 
-  /** Whoever passes a message on could do so again, much later. */
-  private isNew(from: NodeId, { type, number }: Ask | Extract<Said, { type: 'answer' }>): boolean {
+  /** A member that has passed a message on could replay it much later. */
+  private isNew(from: NodeId, { type, number }: Ask | Extract<DirectMessage, { type: 'answer' }>): boolean {
     if (type === 'answer') return this.open.awaits(from, number);
     const numbers = this.routes.get(from)?.numbers ?? [];
     return !numbers.includes(number) && number > Math.max(...numbers) - MAX_OVERTAKEN;
   }
 
-  private send(to: NodeId, message: Said): void {
+  private send(to: NodeId, message: DirectMessage): void {
     const { host } = this;
     // This node, like any other, hears nothing from itself that a crash could still undo.
     if (to === host.self) return void host.disk.whenDurable(() => this.receive(to, message));

@@ -30,7 +30,7 @@ class ElectingClass {
       delay: () => DELAY_MS,
       protocols: (node) => {
         const protocols = addRaftStore(node);
-        protocols.elections.mostMembers = () => mostMembers;
+        protocols.elections.maxMembers = () => mostMembers;
         return protocols;
       },
       trace: (event) => event.node !== this.killed && this.traceIndex.add(event),

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CHOICES } from '#src/room/choices.ts';
-import { withHash } from '#src/services/raft/group.ts';
+import { withHash } from '#src/services/raft/configuration.ts';
 import { LONG_LOG } from '#src/services/raft/member.ts';
-import type { Group } from '#src/services/raft/messages.ts';
+import type { Configuration } from '#src/services/raft/messages.ts';
 import { isDone, type KvOutcome } from '#src/services/store/commands.ts';
 import type { Json, Milliseconds } from '#src/vocabulary.ts';
 import { StoreClass } from '../../support/store-class.ts';
@@ -18,10 +18,10 @@ const SETTLED_MS: Milliseconds = 8_000;
 describe('GROUP-1 the last entry of a log names the next group', () => {
   test('which goes on with the same state, if the log is long', () => {
     const room = new StoreClass({ nodes: 3 });
-    const { turn } = room.of(0).elections.group!;
+    const { turn } = room.of(0).elections.configuration!;
     for (let i = 0; i <= LONG_LOG; i++) expect(room.ended(room.put(1, `k${i % 10}`, i))).toEqual(DONE);
     room.runFor(1_000);
-    expect(room.of(0).elections.group!.turn).toBeGreaterThan(turn);
+    expect(room.of(0).elections.configuration!.turn).toBeGreaterThan(turn);
     expect(room.ended(room.get(2, 'k0'))).toEqual(found(LONG_LOG));
   });
 
@@ -126,9 +126,9 @@ describe('GROUP-4 whoever is gone leaves the group', () => {
 });
 
 describe('GROUP-5 a node follows its own group', () => {
-  const forged = (room: StoreClass, turn: number): Group => {
+  const forged = (room: StoreClass, turn: number): Configuration => {
     const by = { id: room.id(4), life: 1 };
-    const { group } = room.of(4).elections;
+    const { configuration: group } = room.of(4).elections;
     return { ...group!, turn, by, line: `${turn}.${by.id}.1`, members: [`${by.id}.1`], state: null, term: 1e6 };
   };
 
@@ -136,7 +136,7 @@ describe('GROUP-5 a node follows its own group', () => {
     const room = new StoreClass();
     room.ended(room.put(0, 'x', 'safe'));
     const next = withHash(forged(room, 999_999));
-    const before = room.of(0).elections.group;
+    const before = room.of(0).elections.configuration;
     for (let ms = 0; ms < SETTLED_MS; ms += 50) {
       for (const rank of [0, 1, 2, 3])
         room.step(rank, ({ elections }) => {
@@ -145,7 +145,9 @@ describe('GROUP-5 a node follows its own group', () => {
         });
       room.runFor(50);
     }
-    expect([0, 1, 2, 3].map((rank) => room.of(rank).elections.group!.line)).toEqual(Array(4).fill(before!.line));
+    expect([0, 1, 2, 3].map((rank) => room.of(rank).elections.configuration!.line)).toEqual(
+      Array(4).fill(before!.line),
+    );
     expect(room.ended(room.get(1, 'x'))).toEqual(found('safe'));
   });
 
@@ -153,7 +155,7 @@ describe('GROUP-5 a node follows its own group', () => {
     const room = new StoreClass();
     room.runFor(SETTLED_MS);
     room.ended(room.put(0, 'x', 'by most'));
-    const group = room.of(4).elections.group!;
+    const group = room.of(4).elections.configuration!;
     const next = withHash({ ...group, turn: group.turn + ahead, state: null });
     room.step(4, ({ elections }) => elections['enter'](next, false));
     room.runFor(SETTLED_MS);
@@ -171,7 +173,7 @@ describe('GROUP-5 a node follows its own group', () => {
     room.heal();
     room.runFor(SETTLED_MS);
     expect(room.ended(room.get(4, 'x'))).toEqual(found('by most'));
-    expect(new Set(room.ranks.map((rank) => room.of(rank).elections.group!.hash)).size).toBe(1);
+    expect(new Set(room.ranks.map((rank) => room.of(rank).elections.configuration!.hash)).size).toBe(1);
   });
 });
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { MAX_TURN } from '#src/room/versioned-choice.ts';
 import type { Raft } from '#src/services/raft/contract.ts';
-import { withHash } from '#src/services/raft/group.ts';
+import { withHash } from '#src/services/raft/configuration.ts';
 import { MAX_LOG_LENGTH, MAX_TERM_JUMP } from '#src/services/raft/member.ts';
-import { MAX_CARRIED_OVER, MAX_ENTRIES, memberOf, type Group } from '#src/services/raft/messages.ts';
+import { MAX_CARRIED_OVER, MAX_ENTRIES, memberOf, type Configuration } from '#src/services/raft/messages.ts';
 import { MAX_VALUE_DEPTH } from '#src/services/store/commands.ts';
 import type { Json } from '#src/vocabulary.ts';
 import { DELAY_MS } from '../../support/ranked-class.ts';
@@ -22,17 +22,17 @@ function append(room: StoreClass, some: object, to = HONEST): void {
   room.runFor(30);
 }
 
-function groupOfLiar(room: StoreClass, some: object): Group {
+function groupOfLiar(room: StoreClass, some: object): Configuration {
   const by = { id: room.id(LIAR), life: 1 };
   const members = room.ranks.map((rank) => memberOf(room.id(rank), 1));
   const usual = { turn: 1, by, line: 'mine', term: 1, entriesBefore: 0, members, pace: 1, state: null };
-  return withHash({ ...usual, ...some } as Group);
+  return withHash({ ...usual, ...some } as Configuration);
 }
 
 /** The liar tells everybody else of the class's first group. */
 function begin(room: StoreClass, some: object): void {
   const next = groupOfLiar(room, some);
-  room.step(LIAR, ({ elections }) => HONEST.forEach((rank) => elections.questions.tell(room.id(rank), next)));
+  room.step(LIAR, ({ elections }) => HONEST.forEach((rank) => elections.questions.announce(room.id(rank), next)));
   room.runFor(200);
 }
 
@@ -77,7 +77,7 @@ describe('GROUP-11 no number from outside uses up a counter', () => {
   ])('after a group with the highest %s comes another', (_what, some) => {
     const room = new StoreClass({ founded: false });
     begin(room, some);
-    expect(room.of(0).elections.group).toMatchObject(some);
+    expect(room.of(0).elections.configuration).toMatchObject(some);
     room.runFor(3_000);
     room.step(1, ({ elections }) => elections.elect());
     room.runFor(1_000);
@@ -90,7 +90,7 @@ describe('GROUP-11 what is saved has been checked', () => {
   test('a group whose state is no tree is refused', () => {
     const room = new StoreClass({ founded: false });
     begin(room, { state: 5 });
-    expect(room.of(0).elections.group).toBeNull();
+    expect(room.of(0).elections.configuration).toBeNull();
     expectWorkingStore(room);
   });
 
@@ -121,7 +121,7 @@ describe('GROUP-11 what is saved has been checked', () => {
       const room = new StoreClass({ founded: false });
       const clients = [[`${room.id(0)}.1.call`, { number, reply: { ok: true, value: null } }]];
       begin(room, { state: { ...room.of(0).kv.machine.snapshot(), clients } });
-      expect(room.of(0).elections.group!.line).toBe('mine');
+      expect(room.of(0).elections.configuration!.line).toBe('mine');
       room.runFor(3_000);
       expectWorkingStore(room);
     }
@@ -138,7 +138,7 @@ describe('GROUP-12 after a removal, a class that can’t elect anybody founds a 
       (room) => {
         for (const rank of HONEST) {
           const some = { members: onlyLiar(room), line: `line${rank}`, turn: 1 + (rank * MAX_TURN) / 4 };
-          room.step(LIAR, ({ elections }) => elections.questions.tell(room.id(rank), groupOfLiar(room, some)));
+          room.step(LIAR, ({ elections }) => elections.questions.announce(room.id(rank), groupOfLiar(room, some)));
         }
         room.runFor(2 * DELAY_MS);
       },
@@ -147,7 +147,7 @@ describe('GROUP-12 after a removal, a class that can’t elect anybody founds a 
       'the members’ terms are too far apart',
       (room) => {
         begin(room, {});
-        room.step(LIAR, ({ elections }) => elections['enter'](room.of(0).elections.group!, false));
+        room.step(LIAR, ({ elections }) => elections['enter'](room.of(0).elections.configuration!, false));
         for (const rank of HONEST)
           for (let jumps = 1; jumps <= 2 * rank; jumps++) append(room, { term: jumps * MAX_TERM_JUMP }, [rank]);
       },
@@ -166,12 +166,12 @@ describe('GROUP-12 after a removal, a class that can’t elect anybody founds a 
     const room = new StoreClass({ nodes: 7 });
     room.split([0, 1], { cut: true });
     room.crash(LIAR);
-    const { line } = room.of(0).elections.group!;
+    const { line } = room.of(0).elections.configuration!;
     for (const rank of room.living) {
       const others = room.living.filter((other) => other !== rank).map((other) => room.id(other));
       room.step(rank, ({ elections }) => elections.afterRemoval(others));
     }
     room.runFor(40_000);
-    expect(room.living.map((rank) => room.of(rank).elections.group!.line)).toEqual(Array(6).fill(line));
+    expect(room.living.map((rank) => room.of(rank).elections.configuration!.line)).toEqual(Array(6).fill(line));
   });
 });

@@ -76,5 +76,5 @@ test('GROUP-8 an answer that is passed on must come from whoever was asked, and 
   answers.questions.answer(far, question, leads(self));
   for (const passed of [...liar.sent, ...answers.sent, ...answers.sent]) asks.questions.pass(member, passed);
   expect(leaders).toEqual([self]);
-  expect(asks.questions.signsOf(other)).toBeUndefined();
+  expect(asks.questions.statusOf(other)).toBeUndefined();
 });

@@ -1,0 +1,68 @@
+import type { Host } from '../../runtime/host.ts';
+import type { Milliseconds, NodeId } from '../../vocabulary.ts';
+import type { Tree } from '../store/tree.ts';
+import type { Member } from './member.ts';
+import type { Configuration, ElectionMessage } from './messages.ts';
+import type { ElectionState, Notes } from './notes.ts';
+import type { Questions } from './questions.ts';
+
+/** What the parts of `group.ts` know of their node, and what they can ask it to do. */
+export interface Context {
+  readonly host: Host<ElectionMessage>;
+  readonly tree: Tree;
+  readonly questions: Questions;
+  readonly notes: Notes;
+
+  /** Null until the node has founded the first one, or heard of one. */
+  readonly configuration: Configuration | null;
+  readonly enteredAt: Milliseconds;
+  readonly members: readonly NodeId[];
+  /** This node's Raft. Null unless it's a member of the configuration. */
+  readonly member: Member | null;
+  /** The leader that this node hears, directly or through others. */
+  readonly leader: NodeId | null;
+  /** Already divided by `slowness`. */
+  readonly leaderlessMs: Milliseconds;
+  state(): ElectionState;
+
+  /** The teacher's choice: how many times slower elections run, so that people can follow them. */
+  readonly slowMotion: number;
+  /** Every timeout is multiplied by this: slow motion, times the pace of the configuration. */
+  readonly slowness: number;
+  /** How much longer this node waits for others, because it runs late itself. */
+  readonly graceMs: Milliseconds;
+  readonly answerWithinMs: Milliseconds;
+
+  /** What the failure detector says, which may be wrong. */
+  isDead(id: NodeId): boolean;
+  /** Neither suspected nor declared dead. */
+  isAlive(id: NodeId): boolean;
+  maxMembers(): number;
+  /** How many times slower the next configuration should run, for the size of the class. */
+  pace(): number;
+  /** In a large class, only these nodes may found the first configuration. All nodes find the same, in the same order. */
+  founders(): readonly NodeId[] | null;
+
+  /** Asks a node who leads. That also tells each of the two which configuration the other is in. */
+  askWho(id: NodeId): void;
+  /** Asks all nodes that may know. */
+  askAround(): void;
+  /** Starts a new lineage from this node's own copy, without the old configuration's majority. */
+  found(silentMs?: Milliseconds): void;
+  /** Moves on to a configuration that others have begun. */
+  adopt(next: Configuration): void;
+}
+
+// Timeouts that several parts share. Each is multiplied by `slowness`.
+
+/** A node that has been silent for this long may be gone. That's enough where waiting any longer would be risky. */
+export const SHORT_SILENCE_MS: Milliseconds = 1_000;
+
+/** If nobody has been elected after this long, a majority of the members is probably gone. */
+export const STUCK_MS: Milliseconds = 3_000;
+
+/** After this long, what a node's latest message said about it is out of date. */
+export const FRESH_MS: Milliseconds = 5_000;
+
+/** If several nodes could found a configuration, they take turns, each this long after the one before. */
+export const FOUNDERS_TURN_MS: Milliseconds = 1_000;

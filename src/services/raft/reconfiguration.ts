@@ -1,0 +1,178 @@
+import { isLaterTurn } from '../../room/versioned-choice.ts';
+import type { Milliseconds, NodeId } from '../../vocabulary.ts';
+import { isSame } from './configuration.ts';
+import { type Context, SHORT_SILENCE_MS } from './context.ts';
+import { LONG_LOG, MAX_LOG_LENGTH, type Member } from './member.ts';
+import { type Configuration, memberOf, nodeOf } from './messages.ts';
+import { majorityOf } from './standings.ts';
+
+/** A new leader waits this long for the first answers, before it decides who is there. */
+const ROLL_CALL_MS: Milliseconds = 100;
+
+/** A member that is silent for this long is left out, even if the majority isn't at risk. */
+const LONG_SILENCE_MS: Milliseconds = 5_000;
+
+/** A configuration of three or more only grows once it's this old. While a class gathers, somebody joins all the time. */
+const GROW_AFTER_MS: Milliseconds = 2_000;
+
+/**
+ * The leader's part: it decides when the next configuration begins, and who is in it (GROUP-1 to GROUP-4).
+ *
+ *     not leading ── elected ──► roll call ── the members are those who are here ──► serving
+ *                                    │                                                  │
+ *                                    └──── something must change ────► stopping ◄───────┘
+ *
+ * In `stopping`, the stop sign is in the log. Once that's committed, the node enters the next configuration, and is not
+ * leading. A node that's named to lead the next one skips the roll call, because its members have only just been chosen.
+ *
+ * Invariant: commands are only taken while serving. So none follows a stop sign of this leader, and none is confirmed
+ * on a single disk while other nodes are there.
+ */
+export class Reconfiguration {
+  /** Since when this node has led without a gap, even across configurations. */
+  leadingSince: Milliseconds = 0;
+  /** Whether this node led when the last configuration stopped. */
+  ledPredecessor = false;
+  private readonly context: Context;
+  private state: 'not leading' | 'roll call' | 'serving' | 'stopping' = 'not leading';
+
+  constructor(context: Context) {
+    this.context = context;
+  }
+
+  get takesCommands(): boolean {
+    return this.state === 'serving' && this.context.member!.isLeader;
+  }
+
+  stopLeading(): void {
+    this.state = 'not leading';
+  }
+
+  /** @param wasNamed whether the configuration named this node as its first leader */
+  startLeading(wasNamed: boolean): void {
+    const { host } = this.context;
+    const member = this.context.member!;
+    const configuration = this.context.configuration!;
+    const nobodyLedInBetween = this.ledPredecessor && member.term === configuration.term + 1;
+    if (!nobodyLedInBetween) this.leadingSince = host.monotonic();
+    const isAloneAmongOthers = configuration.members.length === 1 && host.neighbours().length > 0;
+    if (wasNamed && member.length === 0 && !isAloneAmongOthers) {
+      this.state = 'serving';
+      return;
+    }
+    this.state = 'roll call';
+    for (const id of host.neighbours()) this.context.askWho(id);
+    this.endRollCallSoon(member);
+  }
+
+  private endRollCallSoon(member: Member): void {
+    const { host, slowness } = this.context;
+    host.after(ROLL_CALL_MS * slowness, () => {
+      if (member !== this.context.member || member.role !== 'leader') return;
+      // No majority has answered lately, but the members may only be slow.
+      if (!member.isLeader) return this.endRollCallSoon(member);
+      const waitedMs = (host.monotonic() - this.leadingSince) / slowness;
+      const silentMs = waitedMs + ROLL_CALL_MS;
+      // Two members couldn't lose either, so it waits a little for a third.
+      const wanted = Math.min(3, 1 + host.neighbours().length);
+      const isTooFew = waitedMs < SHORT_SILENCE_MS && this.chooseMembers(silentMs).length < wanted;
+      if (isTooFew) return this.endRollCallSoon(member);
+      if (this.stopIfNeeded(silentMs)) return;
+      this.state = 'serving';
+      // An entry of this term commits those of earlier terms.
+      member.propose(null);
+    });
+  }
+
+  /**
+   * Proposes a stop sign if the members, the pace or the leader should change, or if the log is long.
+   *
+   * @param silentMs in a roll call, how long a node may have been silent and still count as being here
+   * @param successor a node that has asked to lead
+   * @returns whether the configuration is stopping
+   */
+  stopIfNeeded(silentMs?: Milliseconds, successor?: Configuration['by']): boolean {
+    const { context } = this;
+    const { host } = context;
+    const member = context.member!;
+    const { members, pace } = context.configuration!;
+    const next = this.chooseMembers(silentMs, successor?.id);
+    const isYoung = host.monotonic() - context.enteredAt < GROW_AFTER_MS * context.slowness;
+
+    const losesMember = members.some((each) => !next.includes(each));
+    const mayGrow = silentMs !== undefined || members.length < 3 || !isYoung;
+    const grows = mayGrow && (next.length > members.length || pace !== context.pace());
+    const needsNewLineage = !isYoung && context.members.some((id) => this.isInRivalSuccessor(id));
+    if (!losesMember && !grows && !needsNewLineage && successor === undefined && member.length < LONG_LOG) return false;
+
+    this.state = 'stopping';
+    const by = successor ?? { id: host.self, life: host.incarnation };
+    // Only a liar or a wrong Raft leaves a log without room for a stop sign.
+    if (member.length >= MAX_LOG_LENGTH) context.found();
+    else member.propose({ next, by, pace: context.pace(), newLine: needsNewLineage });
+    return true;
+  }
+
+  /**
+   * A liar or a wrong Raft can give one configuration two successors. A node in the other one takes this leader's
+   * configuration for an older one, and ignores it. It will only follow to a new lineage.
+   */
+  private isInRivalSuccessor(id: NodeId): boolean {
+    const own = this.context.configuration!;
+    const its = this.context.questions.statusOf(id)?.group;
+    if (its?.line !== own.line || isSame(its, own)) return false;
+    return its.turn === own.turn || isLaterTurn(its.turn, own.turn);
+  }
+
+  /** Their number is odd, so that a class that's split in two has a majority on one side. */
+  chooseMembers(silentMs?: Milliseconds, successor?: NodeId): string[] {
+    const { questions, configuration } = this.context;
+    const members = configuration?.members ?? [];
+    const here = this.nodesThatAreHere(silentMs ?? this.patienceMs());
+    const awake = here.filter((id) => !questions.statusOf(id)!.mayStop);
+    const chosen = (awake.length >= 3 ? awake : here).map((id) => memberOf(id, questions.statusOf(id)!.birth));
+    // Two members need each other. If the silent third one stays, either of them can go on once it's back.
+    if (members.length === 3 && chosen.length === 2 && chosen.every((each) => members.includes(each))) return members;
+    chosen.push(...this.membersWorthWaitingFor().filter((each) => !here.includes(nodeOf(each))));
+
+    const rank = (each: string) => {
+      if (nodeOf(each) === successor) return 0;
+      return members.includes(each) ? 1 : 2;
+    };
+    const best = chosen.sort((a, b) => rank(a) - rank(b)).slice(0, this.context.maxMembers());
+    return best.length > 2 && best.length % 2 === 0 ? best.slice(0, -1) : best;
+  }
+
+  /** If losing one or two more members would cost the majority, a silent one is left out sooner. */
+  private patienceMs(): Milliseconds {
+    const { members } = this.context;
+    const answering = members.filter((id) => this.wasHeardWithin(SHORT_SILENCE_MS, id));
+    return answering.length - majorityOf(members.length) <= 1 ? SHORT_SILENCE_MS : LONG_SILENCE_MS;
+  }
+
+  private nodesThatAreHere(patienceMs: Milliseconds): NodeId[] {
+    const { context } = this;
+    const founders = context.configuration === null ? context.founders() : null;
+    const candidates = founders ?? [context.host.self, ...context.host.neighbours()];
+    return candidates.filter((id) =>
+      this.wasHeardWithin(context.isDead(id) ? Math.min(patienceMs, SHORT_SILENCE_MS) : patienceMs, id),
+    );
+  }
+
+  private wasHeardWithin(ms: Milliseconds, id: NodeId): boolean {
+    const { questions, slowness, graceMs } = this.context;
+    return questions.silentMs(id) < ms * slowness + graceMs;
+  }
+
+  /** In a large class, each new member needs a dozen new links. So a new leader gives the old members more time. */
+  private membersWorthWaitingFor(): readonly string[] {
+    const { context } = this;
+    const { configuration, member, host, slowness, questions } = context;
+    if (!member?.isLeader || configuration!.pace === 1) return [];
+    return configuration!.members.filter((each) => {
+      const id = nodeOf(each);
+      const silentMs = Math.min(questions.silentMs(id), host.monotonic() - this.leadingSince);
+      return !context.isDead(id) && !questions.statusOf(id)?.mayStop && silentMs < LONG_SILENCE_MS * slowness;
+    });
+  }
+}
