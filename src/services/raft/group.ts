@@ -387,8 +387,9 @@ export class RaftGroup implements Protocol<ElectionMessage>, Context {
   }
 
   private wants(): QuestionOf<'who'>['wants'] {
-    if (this.takeover.state !== 'idle') return 'to lead';
-    return this.bootstrap.isSeeking ? 'a group' : 'to know';
+    // There's nothing to lead until the founders have made a configuration, so that request comes first.
+    if (this.bootstrap.isSeeking) return 'a group';
+    return this.takeover.state === 'idle' ? 'to know' : 'to lead';
   }
 
   askAround(): void {

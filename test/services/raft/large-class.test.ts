@@ -40,7 +40,9 @@ test('GROUP-8 GROUP-10 in a large class everybody reaches the store, though few 
   const agree = (old: NodeId | null) => leaders().size === 1 && !leaders().has(old);
 
   time.runFor(10_000);
-  members[0]!.node.step(() => members[0]!.protocols.elections.elect());
+  // A node that is no founder has to ask the founders for a configuration.
+  const outsider = members.find(({ id, protocols }) => !protocols.elections.founders()!.includes(id))!;
+  outsider.node.step(() => outsider.protocols.elections.elect());
   until(() => agree(null) && members[0]!.protocols.elections.members.length > MAX_MEMBERS / 2);
   expect(Math.max(...members.map(({ transport }) => transport.neighbours().length))).toBeLessThan(NODES - 1);
 
