@@ -48,6 +48,34 @@ export function withBug(name: string): string {
   return parts.join(is);
 }
 
+function changed(source: string, was: string, is: string): string {
+  if (source.split(was).length !== 2) throw new Error(`‘${was}’ must be there exactly once.`);
+  return source.replace(was, is);
+}
+
+/** Its heartbeats always have entries, if the follower lacks any. */
+const WITHOUT_EMPTY_HEARTBEATS = changed(
+  MODEL,
+  'inFlight.has(id) ? 0 : MAX_ENTRIES_PER_REQUEST',
+  'MAX_ENTRIES_PER_REQUEST',
+);
+
+const sending = (count: number) =>
+  changed(WITHOUT_EMPTY_HEARTBEATS, 'MAX_ENTRIES_PER_REQUEST = 50', `MAX_ENTRIES_PER_REQUEST = ${count}`);
+const BACK_UP = 'Math.max(1, prevIndex - BACK_UP_BY)';
+
+/** Right solutions that need several requests to repair a log. */
+export const IN_SMALL_BATCHES: { readonly [name: string]: string } = {
+  'eight entries at a time': sending(8),
+  'three entries at a time': sending(3),
+  'eight at a time, and back to the start after a refusal': changed(sending(8), BACK_UP, '1'),
+  'twenty at a time, and halfway back after a refusal': changed(sending(20), BACK_UP, 'Math.ceil(prevIndex / 2)'),
+};
+
+/** Its followers trust their own log beyond the entries that the leader has just sent. */
+export const withCommitBeyondRequest = (source: string) =>
+  changed(source, 'Math.min(leaderCommit, prevLogIndex + entries.length)', 'Math.min(leaderCommit, log.length)');
+
 /** Each refusal makes it send the same again at once. */
 export const NEVER_BACKS_UP = MODEL.replace('nextIndex.set(id, Math.max(1, prevIndex - BACK_UP_BY));', '');
 

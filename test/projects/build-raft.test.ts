@@ -4,7 +4,17 @@ import { onlyAddsRules, passesAlso, play } from '#src/projects/build-raft/play.t
 import { STEPS } from '#src/projects/build-raft/steps.ts';
 import { findBroken } from '#src/projects/build-raft/search.ts';
 import { tries } from '../support/tries.ts';
-import { BUGS, brokenBy, MODEL, NEVER_BACKS_UP, ONLY_ELECTS, RARE, withBug } from './bugs.ts';
+import {
+  BUGS,
+  brokenBy,
+  IN_SMALL_BATCHES,
+  MODEL,
+  NEVER_BACKS_UP,
+  ONLY_ELECTS,
+  RARE,
+  withBug,
+  withCommitBeyondRequest,
+} from './bugs.ts';
 
 describe('Build Raft', () => {
   // `simulation/build-raft.test.ts` has 5,000 runs.
@@ -18,6 +28,13 @@ describe('Build Raft', () => {
     expect(found?.rule).toBeTypeOf('string');
     expect(found?.story?.moments.length).toBeGreaterThan(0);
   });
+
+  test.each(Object.keys(IN_SMALL_BATCHES).slice(0, tries(1, Infinity)))(
+    'RAFT-PROJECT-5 finds a follower that applies a deposed leader’s entries, with %s',
+    (name) => {
+      expect(brokenBy(withCommitBeyondRequest(IN_SMALL_BATCHES[name]!), 2, 100)?.rule).toBe('the same order for all');
+    },
+  );
 
   test('a vote that was forgotten in a crash is explained', () => {
     const found = brokenBy(withBug('a vote isn’t saved'), 4, 120);

@@ -5,6 +5,7 @@ import type { Seat, SimulatedGroup } from './group.ts';
 
 /** Two keys are enough for commands to meet. */
 const KEYS = ['x', 'y'];
+const UNREAD_KEY = 'z';
 
 const THINKS_MS: Milliseconds = 300;
 
@@ -29,6 +30,27 @@ export class Clients {
   constructor(group: SimulatedGroup, random: Random) {
     this.group = group;
     this.random = random;
+  }
+
+  /**
+   * Many clients at this node ask it for a command each, all at once, and never again. That makes its log long. They
+   * write a key that nobody reads, so no rule depends on what becomes of them.
+   */
+  flood(seat: Seat, count: number): void {
+    if (this.areDone || seat.state !== 'up') return;
+    for (let i = 0; i < count; i++) {
+      const number = (this.asked.get(seat.id) ?? 0) + 1;
+      this.asked.set(seat.id, number);
+      this.incarnations += 1;
+      const command: Command = {
+        client: `${seat.id}.${this.incarnations}`,
+        number,
+        does: 'put',
+        key: UNREAD_KEY,
+        value: `${number}`,
+      };
+      seat.ask(seat.id, 'command', command, () => {});
+    }
   }
 
   /** A node has started. */

@@ -60,7 +60,6 @@ export function play(step: Step, raft: Raft, seed: number, options: PlayOptions 
   const [lossMood, lateMood, diceMood, calmMood] = [mood.next(), mood.next(), mood.next(), mood.next()] as const;
   // Code that does nothing only fails where it has to recover. So however few runs there are, the first one waits.
   const mustRecover = seed === 0;
-  const waits = mustRecover || calmMood < CALM_SHARE;
   const facts: Fact[] = [];
   let broken: Run['broken'] = null;
   let sent = 0;
@@ -91,7 +90,8 @@ export function play(step: Step, raft: Raft, seed: number, options: PlayOptions 
   });
   const clients = step.hasClients ? new Clients(group, random.fork('clients')) : null;
   const checks = Object.entries(step.rules).map(([name, rule]) => [name, rule({ nodes: group.ids, nameOf })] as const);
-  const storm = stormOver(group, step.troubles, STORM_MS, random.fork('storm'), mustRecover);
+  const storm = stormOver(group, clients, step.troubles, STORM_MS, random.fork('storm'), mustRecover);
+  const waits = mustRecover || (calmMood < CALM_SHARE && storm.hasLongLogs !== true);
   group.start();
 
   const isOver = () => broken !== null;

@@ -1,6 +1,7 @@
 import { shuffled } from '../../runtime/shuffled.ts';
 import type { Random } from '../../simulator/random.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
+import type { Clients } from './client.ts';
 import type { Fact } from './facts.ts';
 import type { SimulatedGroup } from './group.ts';
 
@@ -16,6 +17,8 @@ interface Storm {
   readonly see: (fact: Fact) => void;
   /** The faults never end: those who can talk to each other have to do without the others. */
   readonly lasts: boolean;
+  /** The logs get so long that a Raft that's right, but slow, may not catch up in time. */
+  readonly hasLongLogs?: boolean;
 }
 
 type Link = readonly [from: NodeId, to: NodeId];
@@ -28,13 +31,15 @@ const around = (id: NodeId, others: readonly NodeId[]) => ({
 /** An election takes about a second. Some faults are shorter, and some are longer. */
 const MAX_FAULT_MS: Milliseconds = 4_000;
 
-/** The shares of runs in which an old leader haunts the group, and in which nodes take turns. */
+/** The shares of runs in which an old leader haunts the group, nodes take turns, and logs have long tails. */
 const HAUNTED = 0.12;
 const TURNS = 0.35;
+const LONG_TAILS = 0.15;
 
-/** @param mustEnd rules out the storm whose faults last for ever */
+/** @param mustEnd rules out the storms after which nobody checks that all recovers */
 export function stormOver(
   group: SimulatedGroup,
+  clients: Clients | null,
   troubles: readonly Trouble[],
   untilMs: Milliseconds,
   random: Random,
@@ -43,6 +48,7 @@ export function stormOver(
   const mood = random.next();
   if (mood < HAUNTED && group.ids.length >= 5 && !mustEnd) return haunted(group);
   if (mood < HAUNTED + TURNS) return takingTurns(group, random);
+  if (mood > 1 - LONG_TAILS && clients !== null && !mustEnd) return longTails(group, clients, random);
   strikeAtRandom(group, troubles, untilMs, random.fork('random'));
   return aimed(group, troubles, random);
 }
@@ -162,4 +168,39 @@ function haunted(group: SimulatedGroup): Storm {
     group.time.after(LEADS_FOR_MS, () => (ghost === null ? cutOff(id) : silence(id)));
   };
   return { see, lasts: true };
+}
+
+/** More than most Rafts send in one request, and more than they back up after a refusal. */
+const MAX_FLOOD = 24;
+
+/** Enough for a flood to reach the others, and for them to hear that it's committed. */
+const REPLICATE_MS: Milliseconds = 700;
+
+/**
+ * Each leader gets many commands, is cut off, and gets more, which it can't commit. It comes back when its successor is
+ * cut off. The third leader has to search for the place where the old one's log differs, and may need several requests to
+ * get back there. Until then, the old leader has entries that it mustn't apply.
+ */
+function longTails(group: SimulatedGroup, clients: Clients, random: Random): Storm {
+  let newestTerm = 0;
+  let healPrevious = () => {};
+  const flood = (id: NodeId) => clients.flood(group.seat(id), 1 + random.below(MAX_FLOOD));
+  const later = (ms: Milliseconds, act: () => void) =>
+    group.time.after(ms, () => {
+      if (!group.isCalm) act();
+    });
+  const see = (fact: Fact) => {
+    if (fact.kind !== 'leads' || fact.term <= newestTerm) return;
+    const { id, term } = fact;
+    newestTerm = term;
+    later(0, () => flood(id));
+    later(REPLICATE_MS, () => {
+      if (term !== newestTerm) return;
+      const { out, in: back } = around(id, group.ids);
+      healPrevious();
+      healPrevious = group.block([...out, ...back], UNTIL_NEXT_MS);
+      flood(id);
+    });
+  };
+  return { see, lasts: false, hasLongLogs: true };
 }
