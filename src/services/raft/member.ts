@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { groupOf } from '../../room/versioned-choice.ts';
-import type { Host as NodeHost } from '../../runtime/host.ts';
+import type { Cancel, Host as NodeHost } from '../../runtime/host.ts';
 import type { Json, Milliseconds, NodeId } from '../../vocabulary.ts';
 import { encodedBytes } from '../../wire/frame.ts';
 import { commandSchema as storeCommandSchema, type Reply, type StoreCommand } from '../store/commands.ts';
@@ -20,11 +20,11 @@ import type { Notes } from './notes.ts';
 import type { Questions } from './questions.ts';
 import type { Role } from './standings.ts';
 
-/** Longer than a follower's other timers: its election timeout. */
-const MIN_TIMEOUT_MS: Milliseconds = 500;
-
-/** An election timeout is doubled up to this often. */
+/** After this many elections that nobody has won, timeouts don't double any more. */
 const MAX_DOUBLINGS = 3;
+
+/** The shortest election timeout of the paper. A Raft that counts shorter ticks gets a part of the grace for each. */
+const FULL_GRACE_FROM_MS: Milliseconds = 150;
 
 /** Within the shortest election timeout, nobody else can have been elected. */
 const HEARS_LEADER_MS: Milliseconds = 450;
@@ -229,7 +229,7 @@ export class Member {
   }
 
   private makeHost(isFirst: boolean): Host {
-    const { host, notes, slowness, graceMs } = this.options;
+    const { host, notes, slowness } = this.options;
     const { members } = this;
     return {
       self: host.self,
@@ -240,19 +240,10 @@ export class Member {
       random: () => host.random(),
       monotonic: () => host.monotonic(),
       after: (delayMs, callback) => {
-        const isTimeout = delayMs >= MIN_TIMEOUT_MS;
-        const lost = isTimeout ? Math.max(0, this.term - this.ledTerm - 1) : 0;
-        // After each election that nobody has won, everybody gives the next one twice as long.
-        const waitMs = isFirst
-          ? 0
-          : delayMs * slowness() * 2 ** Math.min(lost, MAX_DOUBLINGS) + (isTimeout ? graceMs() : 0);
+        const waitMs = isFirst ? 0 : delayMs * slowness();
+        const extraMs = isFirst ? 0 : this.extraPatienceMs(delayMs);
         isFirst = false;
-        if (isTimeout) notes.waits(waitMs);
-        return host.after(waitMs, () => {
-          if (this.isOver) return;
-          callback();
-          notes.roleMayHaveChanged();
-        });
+        return this.setTimer(waitMs, extraMs, callback);
       },
       ask: this.ask,
       report: ({ leads, applied }) => {
@@ -266,6 +257,38 @@ export class Member {
         this.options.leads(leads);
       },
     };
+  }
+
+  /**
+   * After each election that nobody has won, the next one gets twice as long. A node that runs late itself also gives
+   * the others more time.
+   */
+  private extraPatienceMs(delayMs: Milliseconds): Milliseconds {
+    const { slowness, graceMs } = this.options;
+    const failedElections = Math.max(0, this.term - this.ledTerm - 1);
+    const backoffMs = delayMs * slowness() * (2 ** Math.min(failedElections, MAX_DOUBLINGS) - 1);
+    return backoffMs + graceMs() * Math.min(1, delayMs / FULL_GRACE_FROM_MS);
+  }
+
+  /**
+   * A Raft doesn't say what its timers are for, but its role does: a leader's are for heartbeats, which must be on
+   * time, and anybody else's lead to an election. It may set a timer just before it reports that it leads, so the role
+   * is checked again when the time is up.
+   */
+  private setTimer(waitMs: Milliseconds, extraMs: Milliseconds, callback: () => void): Cancel {
+    const { host, notes } = this.options;
+    const wasLeader = this.role === 'leader';
+    if (!wasLeader) notes.waits(waitMs + extraMs);
+    const fire = () => {
+      if (this.isOver) return;
+      callback();
+      notes.roleMayHaveChanged();
+    };
+    let cancel = host.after(waitMs, () => {
+      if (wasLeader || this.role === 'leader' || extraMs === 0) fire();
+      else cancel = host.after(extraMs, fire);
+    });
+    return () => cancel();
   }
 
   private readonly ask: Host['ask'] = (to, type, body, onAnswer) => {
