@@ -39,18 +39,18 @@ export interface ConversationListener {
 export interface ConversationOptions extends PathRaceOptions {
   readonly with: NodeId;
   readonly room: RoomCode;
-  /** Its student may rename it while the two connect. */
+  /** A function, because the student may rename the node while the two tabs connect. */
   readonly self: () => Member;
   readonly shares: Shares;
 }
 
-/** A datagram that comes too soon is lost. Everything else waits. */
+/** How much of this tab's time one neighbour may take. Beyond that, its datagrams are dropped and other messages wait. */
 export interface Shares {
   readonly datagram: FairShare;
   readonly reliable: FairShare;
 }
 
-/** It would take minutes to handle. No honest neighbour sends so much. */
+/** A backlog of this size would take minutes to handle. No honest neighbour sends so much. */
 const MAX_WAITING_BYTES = 16 * 1024 * 1024;
 
 export const sharesOf = (timers: Timers): Shares => ({
@@ -123,7 +123,7 @@ export class Conversation {
     return this.#race.winner?.path() ?? null;
   }
 
-  /** `close` may still be called later. */
+  /** The listener hears nothing more, but the connection stays open until `close`. */
   ignore(): void {
     this.#listener = null;
     this.#early = [];
@@ -143,7 +143,7 @@ export class Conversation {
     this.#joinIfReady();
   }
 
-  /** Even a message that's thrown away takes the browser some time, and so do a few thousand of them at once. */
+  /** Counts every message, because even one that's then dropped has cost the browser some time. */
   #isFlooded(): boolean {
     const now = performance.now();
     if (now - this.#countedSince >= 1_000) {

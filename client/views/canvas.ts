@@ -1,6 +1,6 @@
 import { pageZoom } from '../ui/zoom.ts';
 
-/** Fits the canvas to its size on the page, in device pixels. */
+/** Clears the canvas, and gives it as many pixels as it covers on the screen. The context draws in CSS pixels. */
 export function clearCanvas(canvas: HTMLCanvasElement): CanvasRenderingContext2D {
   const { clientWidth, clientHeight } = canvas;
   const context = canvas.getContext('2d')!;

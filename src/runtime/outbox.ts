@@ -8,13 +8,13 @@ import type { ProtocolDisk } from './host.ts';
 import type { Hosted } from './inbox.ts';
 import type { Stamper } from './stamper.ts';
 
-/** If the disk hangs for longer, more messages are lost, as with any full queue. */
+/** How many bytes of messages may wait for the disk. If it hangs, further messages are dropped. */
 export const MAX_HELD_BYTES = 32 * 1024 * 1024;
 
 /** The memory that an empty message takes, roughly. */
 export const BYTES_BESIDE_A_MESSAGE = 256;
 
-/** An output of a step that others will see: a message, or a callback to a user. */
+/** An output of a step that others will see: a message, or a call of `whenDurable`'s callback. */
 interface Output {
   readonly bytes: number;
   readonly leave: () => void;
@@ -35,6 +35,7 @@ export class Outbox {
   private fresh: Output[] = [];
   private readonly waiting: Output[] = [];
   private heldBytes = 0;
+  /** The numbers of the last write that was given to the disk, and of the last one that it has confirmed. */
   private written = 0;
   private durable = 0;
   private ceiling = 0;
@@ -224,10 +225,10 @@ export class Outbox {
 /** The node's own key. It can't collide, because no protocol's name is empty. */
 const LAMPORT_KEY = '/lamport';
 
-/** A busy node uses a thousand a second. A restart skips at most this many, out of 2^53. */
+/** The fewest Lamport times that one write reserves. A busy node uses a thousand a second, out of 2^53. */
 export const RESERVED_AT_ONCE = 100_000;
 
-/** Of a high clock, more is reserved: otherwise a hostile node could drive it up faster than the disk writes. */
+/** A write reserves this share of the clock's value, if that's more. Otherwise a hostile node could outrun the disk. */
 const RESERVED_SHARE = 1 / 64;
 
 /** Protocols tell their messages apart by `type`. */
@@ -236,7 +237,7 @@ function kindOf(message: unknown): string {
   return named && typeof message.type === 'string' ? message.type : '';
 }
 
-/** Room for a path of a few words and ids. */
+/** Enough for a key of a few words and node ids. */
 export const MAX_KEY_LENGTH = 200;
 
 /** The size of the largest message. */

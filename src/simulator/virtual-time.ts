@@ -2,7 +2,7 @@ import type { Cancel } from '../runtime/host.ts';
 import { TimerQueue } from '../runtime/timer-queue.ts';
 import type { Milliseconds } from '../vocabulary.ts';
 
-/** Then two callbacks call each other for ever. */
+/** If more callbacks than this run without time passing, they are scheduling each other in an endless loop. */
 export const MAX_CALLS_AT_ONE_INSTANT = 10_000_000;
 
 /** Callbacks that are due at the same time run in the order in which they were set. */
@@ -16,6 +16,7 @@ export class VirtualTime {
     this.queue.add(Math.max(time, this.time), callback);
   }
 
+  /** Like `at`, but it can be cancelled. */
   alarm(time: Milliseconds, callback: () => void): Cancel {
     const timer = this.queue.add(Math.max(time, this.time), callback);
     return () => this.queue.cancel(timer);
@@ -34,9 +35,9 @@ export class VirtualTime {
     this.runUntil(this.time + duration);
   }
 
-  /** False if there was still something to come at `limit`: protocols that renew their timers are never quiet. */
-  runUntilQuiet(limit: Milliseconds): boolean {
-    const end = this.time + limit;
+  /** Runs until no timer is left. False if some are left after `maxMs`, as with any protocol that renews its timers. */
+  runUntilQuiet(maxMs: Milliseconds): boolean {
+    const end = this.time + maxMs;
     this.callAllDue(end);
     if (this.queue.size === 0) return true;
     this.time = end;

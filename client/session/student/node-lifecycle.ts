@@ -49,7 +49,7 @@ export class NodeLifecycle<Protocols> {
   /** Null before the first start, and between a crash and the restart. */
   node: Node | null = null;
   protocols: Protocols | null = null;
-  /** By the tab's timers. Null if the node isn't paused. */
+  /** When the pause ends, on the tab's own clock, which no fault changes. Null if the node isn't paused. */
   resumesAt: Milliseconds | null = null;
 
   #options: NodeLifecycleOptions<Protocols>;
@@ -78,7 +78,7 @@ export class NodeLifecycle<Protocols> {
 
   stop(): void {
     this.node?.stop();
-    this.#quiet();
+    this.#discardNode();
     this.state = 'stopped';
     this.#disk?.close();
   }
@@ -102,7 +102,7 @@ export class NodeLifecycle<Protocols> {
   crash(): void {
     if (this.state !== 'up' && this.state !== 'paused') return;
     this.node?.crash();
-    this.#quiet();
+    this.#discardNode();
     this.state = 'crashed';
     this.#options.ended();
     this.#options.changed();
@@ -111,7 +111,7 @@ export class NodeLifecycle<Protocols> {
   restart(keepDisk: boolean): Promise<void> {
     this.crash();
     if (this.state !== 'crashed') return Promise.resolve();
-    this.#restarting ??= this.#live(keepDisk).finally(() => (this.#restarting = null));
+    this.#restarting ??= this.#prepareDiskAndBoot(keepDisk).finally(() => (this.#restarting = null));
     return this.#restarting;
   }
 
@@ -121,7 +121,7 @@ export class NodeLifecycle<Protocols> {
     this.node?.wake();
   }
 
-  async #live(keepDisk: boolean): Promise<void> {
+  async #prepareDiskAndBoot(keepDisk: boolean): Promise<void> {
     try {
       await this.#disk?.reset(keepDisk);
     } catch (error) {
@@ -183,7 +183,7 @@ export class NodeLifecycle<Protocols> {
     else this.#options.changed();
   }
 
-  #quiet(): void {
+  #discardNode(): void {
     this.#wake?.();
     this.#resume?.();
     this.#wake = null;

@@ -11,19 +11,19 @@ import type { Json } from '../../vocabulary.ts';
 import type { Trial } from './trial.ts';
 import { BEGINS_AT, MAX_WRITE_MS } from './world.ts';
 
-interface Promises extends Pick<Trial<LabNode>, 'nodes' | 'mayStop' | 'withinMs'> {
+interface LabSpecification extends Pick<Trial<LabNode>, 'nodes' | 'mayStop' | 'withinMs'> {
   readonly settings: { readonly [name: string]: Json };
   readonly choose?: (first: LabNode) => void;
   readonly isBroken: (all: Group<AnyLabTypes>) => boolean;
-  readonly isDone: (left: Group<AnyLabTypes>) => boolean;
+  readonly isDone: (survivors: Group<AnyLabTypes>) => boolean;
 }
 
-/** The class has played this lab under other assumptions. */
-function labIn(lab: AnyLab, promises: Promises): Trial<LabNode> {
+/** Lets the simulator play a lab's protocol under any system model, and judge it by safety and liveness. */
+function trialOf(lab: AnyLab, specification: LabSpecification): Trial<LabNode> {
   let lesson: Lesson = { ...NO_LESSON, lab: lab.name, number: 1, phase: 'play' };
-  let notes = new RoundState(lab, lesson);
+  let round = new RoundState(lab, lesson);
   const trial: Trial<LabNode> = {
-    ...promises,
+    ...specification,
     add: (node) => {
       const played = node.add(definitionOf(lab));
       played.simulated = true;
@@ -33,13 +33,13 @@ function labIn(lab: AnyLab, promises: Promises): Trial<LabNode> {
       const { members, time } = run.cluster;
       if (time.now() < BEGINS_AT) return time.at(BEGINS_AT, () => trial.begins(run, index));
       if (lesson.groups.length === 0) {
-        const settings = { ...startingSettings(lab), ...promises.settings };
+        const settings = { ...startingSettings(lab), ...specification.settings };
         lesson = { ...lesson, settings, groups: [members.map(({ id }) => id)] };
-        notes = new RoundState(lab, lesson);
+        round = new RoundState(lab, lesson);
       }
       const { id, node, protocols, life } = members[index]!;
       node.told(() => protocols.use(assignmentOf(lesson, id)));
-      if (index === 0 && life === 1) node.told(() => promises.choose?.(protocols));
+      if (index === 0 && life === 1) node.told(() => specification.choose?.(protocols));
     },
     lesson: () => lesson,
     left: (run, index) => {
@@ -47,12 +47,12 @@ function labIn(lab: AnyLab, promises: Promises): Trial<LabNode> {
       for (const each of run.left) trial.begins(run, each);
     },
     breaks: (event) => {
-      notes.add(event);
-      return event.type === 'note' && notes.groups().some(promises.isBroken);
+      round.add(event);
+      return event.type === 'note' && round.groups().some(specification.isBroken);
     },
     isDone: ({ left }) => {
-      const [all] = notes.groups();
-      return promises.isDone(all!.filter(({ place }) => left.includes(place)) as never);
+      const [all] = round.groups();
+      return specification.isDone(all!.filter(({ place }) => left.includes(place)) as never);
     },
   };
   return trial;
@@ -60,26 +60,27 @@ function labIn(lab: AnyLab, promises: Promises): Trial<LabNode> {
 
 /** Safety: no two colours are chosen. Liveness: in the end, every proposer knows one. */
 export const paxosTrial = () =>
-  labIn(theDuel, {
+  trialOf(theDuel, {
     nodes: 5,
     mayStop: 1,
     withinMs: 20_000,
     settings: { retry: 'after a while' },
     isBroken: theDuel.measures.two.share,
-    isDone: (left) => left.every(({ place, reported }) => place >= PROPOSERS || reported.colour !== undefined),
+    isDone: (survivors) =>
+      survivors.every(({ place, reported }) => place >= PROPOSERS || reported.colour !== undefined),
   });
 
 /** Safety: all commit, or nobody does. Liveness: in the end, every voter knows which. */
 export const commitTrial = () =>
-  labIn(allOrNothing, {
+  trialOf(allOrNothing, {
     nodes: 5,
     mayStop: 2,
     withinMs: 60_000,
     settings: {},
     choose: (coordinator) => coordinator.choose('begin', true),
     isBroken: (all) => new Set(all.flatMap(({ reported }) => reported.commits ?? [])).size > 1,
-    isDone: (left) =>
-      left.every(({ reported, at, downAt }) => {
+    isDone: (survivors) =>
+      survivors.every(({ reported, at, downAt }) => {
         const sinceVoteMs = (downAt ?? Infinity) - at['votes']!;
         // A crash takes back what was not on the disk.
         const isTakenBack = sinceVoteMs >= 0 && sinceVoteMs <= MAX_WRITE_MS;
@@ -91,9 +92,9 @@ export const commitTrial = () =>
 const leaderOf = ({ isUp, upAt, reported, at }: PlayerView<AnyLabTypes>) =>
   isUp && at['leader']! > upAt! ? (reported as Kings['reported']).leader : null;
 
-/** Safety: nobody is followed while another one is. Liveness: in the end, all follow one leader. */
+/** Safety: at most one living node has followers. Liveness: in the end, all follow one leader. */
 export const electionTrial = (by: Kings['settings']['by']) =>
-  labIn(twoKings, {
+  trialOf(twoKings, {
     nodes: 5,
     mayStop: 2,
     withinMs: 15_000,
@@ -102,8 +103,8 @@ export const electionTrial = (by: Kings['settings']['by']) =>
       const followed = new Set(all.map(leaderOf));
       return all.filter(({ id, isUp }) => isUp && followed.has(id)).length > 1;
     },
-    isDone: (left) => {
-      const [leader, ...others] = new Set(left.map(leaderOf));
-      return others.length === 0 && left.some(({ id }) => id === leader);
+    isDone: (survivors) => {
+      const [leader, ...others] = new Set(survivors.map(leaderOf));
+      return others.length === 0 && survivors.some(({ id }) => id === leader);
     },
   });
