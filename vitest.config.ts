@@ -33,8 +33,8 @@ const TABS = {
 const RUN = 'test/test-run.test.ts';
 const SIMULATIONS = 'test/simulation/*.test.ts';
 const SCENARIOS = 'test/simulation/scenarios.test.ts';
-const CLASSROOMS = ['test/classrooms/*.test.ts', 'test/attacks/*.test.ts'];
-const BROWSER = 'test/browser/**/*.test.ts';
+const CLASSROOMS = 'test/classrooms/*.test.ts';
+const BROWSER = ['test/browser/**/*.test.ts', 'test/attacks/*.test.ts'];
 const CLIENT = 'test/client/**/*.test.ts';
 /** They replace a module with `vi.mock`, which only works if no other test has loaded that module. */
 const MESH = 'test/client/platform/{mesh,path-race}.test.ts';
@@ -59,7 +59,7 @@ const QUICK = [
   // its place for each file anew.
   project('unit', 'test/**/*.test.ts', {
     isolate: WITH_MUTANT,
-    exclude: [RUN, SIMULATIONS, ...CLASSROOMS, BROWSER, CLIENT, MUTANTS],
+    exclude: [RUN, SIMULATIONS, CLASSROOMS, ...BROWSER, CLIENT, MUTANTS],
   }),
   {
     // Compiled as for a browser, so that runes react.
