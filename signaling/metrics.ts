@@ -41,6 +41,17 @@ export function makeMetrics(tally: Tally, census: () => Census, relay: Relay | n
         this.inc(read());
       },
     });
+  const counterBy = (label: string, name: string, help: string, read: () => Readonly<Record<string, number>>) =>
+    new Counter({
+      name,
+      help,
+      labelNames: [label],
+      registers,
+      collect() {
+        this.reset();
+        for (const [value, count] of Object.entries(read())) this.inc({ [label]: value }, count);
+      },
+    });
 
   gauge('netsplit_rooms', 'Rooms with somebody in them', () => census().rooms);
   gauge('netsplit_sockets', 'Open sockets of tabs', () => census().sockets);
@@ -62,40 +73,15 @@ export function makeMetrics(tally: Tally, census: () => Census, relay: Relay | n
   counter('netsplit_acts_total', 'Acts passed on to nodes', () => tally.actsPassedOn);
   counter('netsplit_abusers_cut_total', 'Sockets cut for flooding', () => tally.abusersCut);
   counter('netsplit_slow_readers_cut_total', 'Sockets cut because they did not read', () => tally.slowReadersCut);
-  new Counter({
-    name: 'netsplit_refusals_total',
-    help: 'Refusals by code',
-    labelNames: ['code'],
-    registers,
-    collect() {
-      this.reset();
-      for (const code of Object.keys(REFUSALS) as RefusalCode[]) this.inc({ code }, tally.refusals.get(code) ?? 0);
-    },
-  });
-  new Counter({
-    name: 'netsplit_stun_packets_total',
-    help: 'UDP packets at the STUN port by outcome',
-    labelNames: ['outcome'],
-    registers,
-    collect() {
-      this.reset();
-      this.inc({ outcome: 'answered' }, tally.stunAnswered);
-      this.inc({ outcome: 'ignored' }, tally.stunIgnored);
-    },
-  });
+  counterBy('code', 'netsplit_refusals_total', 'Refusals by code', () =>
+    Object.fromEntries((Object.keys(REFUSALS) as RefusalCode[]).map((code) => [code, tally.refusals.get(code) ?? 0])),
+  );
+  counterBy('outcome', 'netsplit_stun_packets_total', 'UDP packets at the STUN port by outcome', () => ({
+    answered: tally.stunAnswered,
+    ignored: tally.stunIgnored,
+  }));
   if (relay !== null) {
     const { counts } = relay;
-    const byCause = (name: string, help: string, causes: Readonly<Record<string, number>>) =>
-      new Counter({
-        name,
-        help,
-        labelNames: ['cause'],
-        registers,
-        collect() {
-          this.reset();
-          for (const [cause, count] of Object.entries(causes)) this.inc({ cause }, count);
-        },
-      });
     gauge(
       'netsplit_relay_allocations',
       'Allocations at the relay: one or two for each end of a link',
@@ -103,8 +89,18 @@ export function makeMetrics(tally: Tally, census: () => Census, relay: Relay | n
     );
     counter('netsplit_relay_packets_total', 'Packets that the relay has passed on', () => counts.packets);
     counter('netsplit_relay_bytes_total', 'Bytes that the relay has passed on', () => counts.bytes);
-    byCause('netsplit_relay_dropped_total', 'Packets that were sent too fast, or read too slowly', counts.dropped);
-    byCause('netsplit_relay_refused_total', 'Requests for which a quota or credentials were missing', counts.refused);
+    counterBy(
+      'cause',
+      'netsplit_relay_dropped_total',
+      'Packets that were sent too fast, or read too slowly',
+      () => counts.dropped,
+    );
+    counterBy(
+      'cause',
+      'netsplit_relay_refused_total',
+      'Requests for which a quota or credentials were missing',
+      () => counts.refused,
+    );
   }
   const requests = new Counter({
     name: 'netsplit_http_requests_total',

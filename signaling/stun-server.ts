@@ -87,13 +87,14 @@ function serve(sockets: readonly Socket[], { clock, count, relay }: StunOptions)
         send: (reply) => socket.send(reply, port, address, () => undefined),
       };
       // The relay's own quotas limit those that it knows.
-      if (relay?.hasAllocation(client) && relay.receive(client, packet)) return;
+      const isKnown = relay?.hasAllocation(client) === true;
+      if (isKnown && relay.receive(client, packet)) return;
       const now = clock();
       if (packet.length > MAX_STUN_BYTES || !senders.take(address, now) || !bucket.take(1, now))
         return count('ignored');
       const answer = answerStun(packet, address, port);
       if (answer) client.send(answer);
-      count(answer || relay?.receive(client, packet) ? 'answered' : 'ignored');
+      count(answer || (!isKnown && relay?.receive(client, packet)) ? 'answered' : 'ignored');
     });
     // Network errors about earlier replies can be ignored.
     socket.on('error', () => count('ignored'));

@@ -2,7 +2,7 @@ import type { RoomCode } from '#src/vocabulary.ts';
 import type { Path } from '#src/wire/link-messages.ts';
 import type { IceAdvice } from '#src/wire/signaling-messages.ts';
 import { findsAddress } from '../platform/find-address.ts';
-import { iceSetupFor, serverAddress } from '../platform/ice.ts';
+import { iceSetupFor, isTurn, serverAddress } from '../platform/ice.ts';
 import { lobby } from './lobby.ts';
 import { RoomConnection } from '../session/room-connection.ts';
 import type { ServerView } from '../session/snapshots.ts';
@@ -72,7 +72,7 @@ export class ConnectionCheck {
     const open = joinUrls.filter((url) => new URL(url).hostname !== 'localhost');
     this.#found({ ice, urls: open.map((url) => url.replace('/r/', '/check/')) });
     const { direct, relayed } = iceSetupFor(ice, serverAddress(location, joinUrls));
-    const relays = relayed?.iceServers?.filter(({ urls }) => String(urls).startsWith('turn')) ?? [];
+    const relays = relayed?.iceServers?.filter(isTurn) ?? [];
     const byTcp = relays.filter(({ urls }) => /^turns|=tcp/.test(String(urls)));
     const byUdp = relays.filter((relay) => !byTcp.includes(relay));
     const [udp, udpRelay, tcpRelay] = await Promise.all([

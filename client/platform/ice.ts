@@ -11,7 +11,7 @@ export const WITHOUT_SERVERS: IceSetup = { direct: { iceServers: [] }, relayed: 
 
 type Address = Pick<URL, 'protocol' | 'hostname' | 'port'>;
 
-const isTurn = ({ urls }: RTCIceServer) => String(urls).startsWith('turn');
+export const isTurn = ({ urls }: RTCIceServer) => String(urls).startsWith('turn');
 
 /**
  * Our own server, and those that the site adds. No others are contacted: a school may have no internet, and students may

@@ -56,9 +56,9 @@ export class Publisher {
     this.#frame = null;
   }
 
-  soon(leastWaitMs: Milliseconds = 0): void {
+  soon(minWaitMs: Milliseconds = 0): void {
     if (this.#delay !== null || this.#frame !== null) return;
-    const wait = Math.max(leastWaitMs, this.#drawAgainAt - performance.now());
+    const wait = Math.max(minWaitMs, this.#drawAgainAt - performance.now());
     if (wait <= 0) return this.#nextFrame();
     this.#delay = setTimeout(() => {
       this.#delay = null;

@@ -11,7 +11,6 @@
   import Help from '../views/Help.svelte';
   import PageHeader from '../views/PageHeader.svelte';
   import PhaseNotice from '../views/PhaseNotice.svelte';
-  import { relayedShareOf } from '../views/relay-words.ts';
   import RoomNotices from '../views/RoomNotices.svelte';
   import { SPACE_TIME_KEYS } from '../views/spacetime/keys.ts';
   import ClassPanel from './ClassPanel.svelte';
@@ -180,14 +179,7 @@
       {/snippet}
     </PageHeader>
     <div class="notices">
-      <RoomNotices
-        server={snapshot.server}
-        withoutStun={snapshot.withoutStun}
-        {linksMissing}
-        relayPlace={snapshot.relayPlace}
-        relayedShare={relayedShareOf(snapshot.links)}
-        isTeacher
-      />
+      <RoomNotices {snapshot} links={snapshot.links} {linksMissing} isTeacher />
     </div>
     <main class="staged">
       <Stage

@@ -11,7 +11,6 @@
   import Fetched from '../ui/Fetched.svelte';
   import Switch from '../ui/Switch.svelte';
   import PeerList from '../views/PeerList.svelte';
-  import { relayedShareOf } from '../views/relay-words.ts';
   import RoomNotices from '../views/RoomNotices.svelte';
   import Notice from '../views/Notice.svelte';
   import { DISK_WORDS } from '../views/words.ts';
@@ -82,13 +81,7 @@
     </div>
   </PageHeader>
   <div class="notices">
-    <RoomNotices
-      server={snapshot.server}
-      withoutStun={snapshot.withoutStun}
-      {linksMissing}
-      relayPlace={snapshot.relayPlace}
-      relayedShare={relayedShareOf(snapshot.peers)}
-    />
+    <RoomNotices {snapshot} links={snapshot.peers} {linksMissing} />
     <DeviceNotices {reachesNobody} />
     {#if snapshot.diskTrouble !== null}<Notice>{DISK_WORDS[snapshot.diskTrouble]}</Notice>{/if}
   </div>

@@ -1,21 +1,25 @@
 <script lang="ts">
+  import type { Path } from '#src/wire/link-messages.ts';
   import type { RelayPlace, ServerView } from '../session/snapshots.ts';
   import Button from '../ui/Button.svelte';
   import Notice from './Notice.svelte';
   import { relaySentence } from './relay-words.ts';
 
   interface Props {
-    server: ServerView;
-    withoutStun: boolean;
+    snapshot: { readonly server: ServerView; readonly withoutStun: boolean; readonly relayPlace: RelayPlace };
+    links: readonly { readonly path: Path | null }[];
     /** Some links didn't open, so the missing STUN server matters. */
     linksMissing: boolean;
-    relayPlace: RelayPlace;
-    /** How many of the open links are relayed, from 0 to 1. */
-    relayedShare: number;
     /** The teacher loses more with the server than students do, and can start it again. */
     isTeacher?: boolean;
   }
-  const { server, withoutStun, linksMissing, relayPlace, relayedShare, isTeacher = false }: Props = $props();
+  const { snapshot, links, linksMissing, isTeacher = false }: Props = $props();
+  const { server, withoutStun, relayPlace } = $derived(snapshot);
+  /** Of the links whose path is known, from 0 to 1. */
+  const relayedShare = $derived.by(() => {
+    const known = links.filter(({ path }) => path !== null);
+    return known.length === 0 ? 0 : known.filter(({ path }) => path === 'relay').length / known.length;
+  });
 
   /** Relayed links close soon after the server has gone, but the reason must stay on the page. */
   let hadRelayedLinks = $state(false);

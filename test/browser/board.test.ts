@@ -2,12 +2,12 @@ import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { KEPT_AWAY_MS } from '#src/services/board/watched.ts';
 import { Classroom, fullMesh, type Student } from '../support/classroom.ts';
+import { press } from '../support/press.ts';
 import { story } from '../support/story.ts';
 import { Teacher } from '../support/teacher.ts';
 
 const PATIENT = { timeout: 60_000 };
 
-const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 const note = ({ page }: Student) => page.getByRole('textbox', { name: 'note' });
 const row = (page: Page, engine: string) => page.getByRole('article', { name: engine, exact: true });
 const struckOut = (within: Locator) => within.locator('del').allTextContents();

@@ -2,13 +2,13 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { Classroom, fullMesh, type Student } from '../support/classroom.ts';
 import { playToTheEnd, startLab } from '../support/played-lab.ts';
+import { press } from '../support/press.ts';
 import { story } from '../support/story.ts';
 import { Teacher } from '../support/teacher.ts';
 
 const TABS = 3;
 const PATIENT = { timeout: 60_000 };
 
-const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 const says = (page: Page, sentence: RegExp) => page.locator('h2', { hasText: sentence }).waitFor(PATIENT);
 const ownPart = ({ page }: Student) => page.getByRole('region', { name: 'My part in the election' });
 const stoppedWatch = (page: Page) => page.getByRole('timer', { name: 'The stopwatch has stopped' });

@@ -7,6 +7,7 @@ import { HostileTab } from '../attacks/hostile-tab.ts';
 import { tab, verdict } from '../signaling/support.ts';
 import { Classroom, fullMesh, idsOf, openLinks, type Student } from '../support/classroom.ts';
 import { ElectingTabs } from '../support/electing-tabs.ts';
+import { press } from '../support/press.ts';
 import { story } from '../support/story.ts';
 import { Teacher, waitForNetwork } from '../support/teacher.ts';
 import { until } from '../support/until.ts';
@@ -14,7 +15,6 @@ import { until } from '../support/until.ts';
 const PHONE = { width: 390, height: 844 };
 const PATIENT = { timeout: 60_000 };
 
-const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 const seen = (page: Page, text: string) => page.getByText(text).filter({ visible: true }).first().waitFor();
 const nameOf = async (student: Student) => (await student.call('self')).name;
 const idOf = async (student: Student) => (await student.call('self')).id;

@@ -2,12 +2,12 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { Classroom, fullMesh, type Student } from '../support/classroom.ts';
 import { playToTheEnd, startLab } from '../support/played-lab.ts';
+import { press } from '../support/press.ts';
 import { story } from '../support/story.ts';
 import { Teacher } from '../support/teacher.ts';
 
 const PATIENT = { timeout: 60_000 };
 
-const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 const says = (page: Page, sentence: string | RegExp) =>
   page.locator('[role=status], h2[aria-live]').filter({ hasText: sentence }).waitFor();
 

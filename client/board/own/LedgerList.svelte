@@ -59,10 +59,6 @@
   select {
     min-height: max(30px, var(--finger));
     max-width: 14rem;
-    border: 1px solid var(--mark);
-    border-radius: var(--radius);
-    background: var(--raised);
-    color: inherit;
     font: inherit;
   }
 

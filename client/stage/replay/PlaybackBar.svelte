@@ -99,9 +99,6 @@
   select {
     min-height: var(--touch);
     padding: 0 var(--gap-2);
-    border: 1px solid var(--mark);
-    border-radius: var(--radius);
-    background: var(--raised);
     color: var(--ink);
   }
 

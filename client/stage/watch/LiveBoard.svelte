@@ -103,10 +103,6 @@
     max-width: 12rem;
     align-self: stretch;
     padding-inline: var(--gap-2);
-    border: 1px solid var(--mark);
-    border-radius: var(--radius);
-    background: var(--raised);
-    color: inherit;
     font: inherit;
   }
 

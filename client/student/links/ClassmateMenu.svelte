@@ -31,10 +31,6 @@
     min-width: 0;
     align-self: stretch;
     padding-inline: var(--gap-2);
-    border: 1px solid var(--mark);
-    border-radius: var(--radius);
-    background: var(--raised);
-    color: inherit;
     font: inherit;
   }
 </style>

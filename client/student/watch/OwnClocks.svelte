@@ -92,10 +92,6 @@
     min-width: 0;
     min-height: var(--touch);
     padding: 0 var(--gap-3);
-    border: 1px solid var(--mark);
-    border-radius: var(--radius);
-    background: var(--raised);
-    color: inherit;
     font: inherit;
   }
 

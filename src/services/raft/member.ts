@@ -26,7 +26,7 @@ const MAX_DOUBLINGS = 3;
 /** The shortest election timeout of the paper. A Raft that counts shorter ticks gets a part of the grace for each. */
 const FULL_GRACE_FROM_MS: Milliseconds = 150;
 
-/** Within the shortest election timeout, nobody else can have been elected. */
+/** For this long after it has heard its leader, a member ignores candidates, however short their timeouts are. */
 const HEARS_LEADER_MS: Milliseconds = 450;
 
 /** A leader counts as one while a majority has answered within this time. */

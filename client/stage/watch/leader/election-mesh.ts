@@ -4,7 +4,7 @@ import type { Scene } from '../../../session/scene.ts';
 import type { TeacherLessonView } from '../../../session/snapshots.ts';
 import { drawnMesh, type DrawnMesh, type MeshLink, type MeshNode } from '../../../views/mesh/drawn-mesh.ts';
 import { latest, type Electorate } from './electorate.ts';
-import { Leaderships } from './leaderships.ts';
+import { beliefAt } from './leaderships.ts';
 
 /** With more nodes, all their links are a tangle, and the words below their names overlap. */
 const MAX_SMALL_CLASS = 12;
@@ -26,15 +26,14 @@ export function electionMesh(
   const isSmall = mesh.nodes.length <= MAX_SMALL_CLASS;
   const names = new Map<string, string>(mesh.nodes.map(({ id, name }) => [id, name]));
   const parts = new Map(
-    electorates.flatMap((electorate) => {
-      const leaderships = new Leaderships(electorate, traceIndex, scene.at);
-      return electorate.nodes.flatMap((id) => {
-        const belief = leaderships.beliefOf(id);
+    electorates.flatMap((electorate) =>
+      electorate.nodes.flatMap((id) => {
+        const belief = beliefAt(electorate, traceIndex, id, scene.at);
         const vote = latest(electorate.votesOf(id), scene.at)?.value;
         const votedFor = vote?.term === belief?.term && vote?.group === belief?.group ? vote?.candidate : undefined;
         return belief === null ? [] : [[id, { ...belief, votedFor }] as const];
-      });
-    }),
+      }),
+    ),
   );
   const nodes = mesh.nodes.map((node): MeshNode => {
     const part = parts.get(node.id);

@@ -34,6 +34,19 @@ const MAX_LEADERSHIPS = 100;
 /** Events have times in fractions of a millisecond. */
 const INSTANT_MS: Milliseconds = 0.01;
 
+/** Null if the node isn't running, or hasn't said anything since it started. */
+export function beliefAt(
+  electorate: Electorate,
+  traceIndex: TraceIndex,
+  node: NodeId,
+  time: Milliseconds,
+): Belief | null {
+  const change = latest(electorate.beliefsOf(node), time);
+  const state = traceIndex.stateAt(node, time);
+  if (change === undefined || (state !== 'up' && state !== 'paused')) return null;
+  return traceIndex.incarnationAt(node, change.at) === traceIndex.incarnationAt(node, time) ? change.value : null;
+}
+
 /** Which nodes have led an electorate up to a moment, seen from above. */
 export class Leaderships {
   /** The newest first. */
@@ -57,13 +70,8 @@ export class Leaderships {
       .slice(0, MAX_LEADERSHIPS);
   }
 
-  /** Null if the node isn't running, or hasn't said anything since it started. */
   beliefOf(node: NodeId, time = this.#now): Belief | null {
-    const traceIndex = this.#traceIndex;
-    const change = latest(this.#electorate.beliefsOf(node), time);
-    const state = traceIndex.stateAt(node, time);
-    if (change === undefined || (state !== 'up' && state !== 'paused')) return null;
-    return traceIndex.incarnationAt(node, change.at) === traceIndex.incarnationAt(node, time) ? change.value : null;
+    return beliefAt(this.#electorate, this.#traceIndex, node, time);
   }
 
   /** The nodes that lead, and reach a majority of their voters. The newest comes first. */
