@@ -56,9 +56,9 @@
   const labName = $derived(lesson?.name);
   $effect(() => {
     // A lab brings its picture back, even if the phones showed the same one before.
-    void labName;
+    const isInLab = labName !== undefined;
     const name = followed;
-    untrack(() => (name !== null || desk.watched !== null) && (desk.view = name));
+    untrack(() => desk.follow(name, isInLab));
   });
   // While the server is there, because all of them must also work without it.
   $effect(() => {

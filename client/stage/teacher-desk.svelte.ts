@@ -32,6 +32,8 @@ export class TeacherDesk extends StageState {
   readonly #snapshot: () => TeacherSnapshot;
   /** A wall that was begun from the board leads back to it. */
   #afterWall: 'board' | null = null;
+  /** What this page has asked the room to watch, oldest first, until the room's document says so. */
+  #requestedWatches: (Watch | null)[] = [];
   #known = new Map<NodeId, string>();
   /** The first roster isn't announced. */
   #greeted = false;
@@ -79,8 +81,22 @@ export class TeacherDesk extends StageState {
   /** Puts it on the projector and on the phones. Null takes it away from both. */
   async watch(watching: Watch | null): Promise<void> {
     this.show(watching);
-    if (this.#snapshot().network.choices.watching === watching) return;
-    this.networkTools.problem = await this.#actions().change({ do: 'choose', choices: { watching } });
+    const expected = [this.#snapshot().network.choices.watching, ...this.#requestedWatches].at(-1);
+    if (expected === watching) return;
+    this.#requestedWatches.push(watching);
+    const problem = await this.#actions().change({ do: 'choose', choices: { watching } });
+    this.networkTools.problem = problem;
+    if (problem !== null) this.#requestedWatches = [];
+  }
+
+  /**
+   * Shows what the room now watches, unless this page has asked for that itself: then it was shown at the click, and the
+   * teacher may have moved on since.
+   */
+  follow(watching: Watch | null, isInLab: boolean): void {
+    const request = isInLab ? -1 : this.#requestedWatches.indexOf(watching);
+    this.#requestedWatches = request < 0 ? [] : this.#requestedWatches.slice(request + 1);
+    if (request < 0 && (watching !== null || this.watched !== null)) this.view = watching;
   }
 
   #split(): void {

@@ -85,7 +85,11 @@ export class Lan {
     ip('-n', this.#switch(), 'link', 'add', port, 'type', 'veth', 'peer', 'name', 'eth0', 'netns', host);
     ip('-n', this.#switch(), 'link', 'set', port, 'master', 'bridge', 'up');
     ip('-n', host, 'link', 'set', 'lo', 'up');
+    // The kernel's own IPv6 address would appear a second or two later, and Chromium aborts its requests when an
+    // address appears. So the host gets one that needs no duplicate address detection.
+    ip('-n', host, 'link', 'set', 'eth0', 'addrgenmode', 'none');
     ip('-n', host, 'link', 'set', 'eth0', 'multicast', 'off', 'up');
+    ip('-n', host, 'addr', 'add', `fe80::${number}/64`, 'dev', 'eth0', 'nodad');
     ip('-n', host, 'addr', 'add', `${address}/24`, 'dev', 'eth0');
     return { host: address, within: ['ip', 'netns', 'exec', host] };
   }
