@@ -7,7 +7,7 @@ export default {
     'cli/grader/{judging,try}.ts',
     'client/write/raft-folder/*',
     // Loaded by the names of their labs, and as text for the sandbox.
-    'src/labs/*/beginnings.ts',
+    'src/labs/*/starters.ts',
     'client/sandbox/worker.ts',
     'cli/grader/guest/{raft,lab}.ts',
     // The build gives them to simple-peer.

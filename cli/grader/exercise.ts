@@ -1,5 +1,5 @@
 import { labNamed } from '#src/labs/contents.ts';
-import { Attack } from '#src/simulator/attack.ts';
+import { Attack } from '#src/simulator/search.ts';
 import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
 import { type Listener, stoppedAt } from './result.ts';
 import { openLab } from './student-lab.ts';

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { storySchema } from '#src/room/story.ts';
 import type { Finding } from '#src/projects/build-raft/search.ts';
-import type { Break, Verdict } from '#src/simulator/attack.ts';
+import type { Break, Verdict } from '#src/simulator/search.ts';
 import type { MessageFault } from '#src/simulator/steering.ts';
 import type { SimulatedRound } from '#src/simulator/what-if.ts';
 

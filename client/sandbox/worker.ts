@@ -1,5 +1,5 @@
 import { type AnyLab, startingSettings } from '#src/labs/lab.ts';
-import { Attack } from '#src/simulator/attack.ts';
+import { Attack } from '#src/simulator/search.ts';
 import { triedText } from '#src/simulator/fair-faults.ts';
 import { type SimulatedRound, type WhatIf, whatIf } from '#src/simulator/what-if.ts';
 import { play as playRun } from '#src/projects/build-raft/play.ts';

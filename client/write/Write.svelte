@@ -2,7 +2,7 @@
   import { onMount, untrack } from 'svelte';
   import { LABS } from '#src/labs/contents.ts';
   import { PUZZLES } from '#src/labs/puzzles.ts';
-  import type { Verdict } from '#src/simulator/attack.ts';
+  import type { Verdict } from '#src/simulator/search.ts';
   import StoryPicture from '../lesson/StoryPicture.svelte';
   import Puzzle from '../lesson/Puzzle.svelte';
   import WhatIf from '../lesson/WhatIf.svelte';
@@ -11,7 +11,7 @@
   import Button from '../ui/Button.svelte';
   import Choice from '../ui/Choice.svelte';
   import PageNotFound from '../views/PageNotFound.svelte';
-  import type { Beginning } from './beginnings.ts';
+  import type { Starter } from './starters.ts';
   import { Editor } from './editor.ts';
   import Halves from './Halves.svelte';
   import { RUNS, Workbench } from './workbench.svelte.ts';
@@ -21,7 +21,7 @@
   const lab = untrack(() => LABS.find(({ name }) => name === props.lab));
   const bench = lab && new Workbench(lab.name);
 
-  const WAYS: readonly (readonly [Beginning, name: string, about: string])[] = [
+  const WAYS: readonly (readonly [Starter, name: string, about: string])[] = [
     ['built-in', 'The lab’s own protocol', 'Change it. Can you break it, or make it better?'],
     ['bug', 'One with a bug', 'Somebody made a mistake. Find it.'],
     ['empty', 'An empty one', 'The messages are there. The rest is up to you.'],
@@ -29,7 +29,7 @@
 
   let editor: Editor;
   let file = $state('');
-  let begun = $state<Beginning | null>(null);
+  let begun = $state<Starter | null>(null);
   /** What the small class plays. */
   let played = $state<'code' | 'puzzle'>('code');
   const trial = $derived(bench?.trial ?? null);
@@ -85,7 +85,7 @@
     if (problem?.file) show(`${problem.file}:${problem.line}`, problem.message);
   }
 
-  async function begin(how: Beginning): Promise<void> {
+  async function begin(how: Starter): Promise<void> {
     await bench!.begin(how);
     begun = how;
     open(file);

@@ -1,8 +1,8 @@
-import type { Break, Verdict } from '#src/simulator/attack.ts';
+import type { Break, Verdict } from '#src/simulator/search.ts';
 import type { MessageFault } from '#src/simulator/steering.ts';
 import type { SimulatedRound, WhatIf } from '#src/simulator/what-if.ts';
 import { DESCRIPTION_FILES, sourcesOf } from '../sandbox/sources.ts';
-import { type Beginning, beginWith } from './beginnings.ts';
+import { type Starter, startWith } from './starters.ts';
 import { saveOwnCode, ownCode } from '../sandbox/own-code.ts';
 import {
   type CodeProblem,
@@ -96,10 +96,10 @@ export class Workbench {
     this.keep();
   }
 
-  async begin(how: Beginning): Promise<void> {
+  async begin(how: Starter): Promise<void> {
     const before = this.changed;
     this.hadBug = how === 'bug';
-    this.take(await beginWith(this.lab, Object.fromEntries(this.builtIn), how));
+    this.take(await startWith(this.lab, Object.fromEntries(this.builtIn), how));
     this.replaced = Object.keys(before).length > 0 ? before : null;
   }
 

@@ -1,6 +1,6 @@
 import { assertChanges } from '#src/simulator/changes.ts';
 import type { MessageFault } from '#src/simulator/steering.ts';
-import type { Beginning } from './beginnings.ts';
+import type { Starter } from './starters.ts';
 import type { Workbench } from './workbench.svelte.ts';
 
 /** `netsplit.write`: see CONSOLE.md. All values are JSON. */
@@ -15,7 +15,7 @@ export function writeConsole(workbench: Workbench, onChange: () => void) {
       }
       return workbench.code[file]!;
     },
-    begin: async (how: Beginning): Promise<void> => {
+    begin: async (how: Starter): Promise<void> => {
       await workbench.begin(how);
       onChange();
     },

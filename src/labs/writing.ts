@@ -1,5 +1,5 @@
 /** Two starting points for students who write a protocol: one with a bug to find, and a nearly empty one. */
-export interface Beginnings {
+export interface Starters {
   /** One mistake in the protocol: `is` replaces `was`, which occurs only once in that file. */
   readonly bug: { readonly file: string; readonly was: string; readonly is: string };
   /**

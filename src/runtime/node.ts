@@ -79,7 +79,7 @@ export class Node implements TransportListener {
     } finally {
       this.joining = null;
     }
-    this.told(() => {
+    this.dispatch(() => {
       // Placed only now: they must not hear of a pause from before they joined.
       for (const hosted of joining) this.protocols.set(hosted.name, hosted);
       for (const { protocol } of joining) protocol.start();
@@ -154,8 +154,8 @@ export class Node implements TransportListener {
   }
 
   /** Runs something that happened to this node as one step. A paused node does it when it resumes. */
-  told(act: () => void): void {
-    if (this.phase === 'paused') this.frozen.push(() => this.told(act));
+  dispatch(act: () => void): void {
+    if (this.phase === 'paused') this.frozen.push(() => this.dispatch(act));
     if (this.phase !== 'running') return;
     this.noticeGap();
     this.outbox.run(act);
@@ -163,7 +163,7 @@ export class Node implements TransportListener {
 
   /** The teacher changed this node's faults, or gave it an order. Only the trace sees it. */
   ordered(order: Omit<Extract<Happening, { type: 'order' }>, 'type'>): void {
-    this.told(() => this.stamper.happened({ type: 'order', ...order }));
+    this.dispatch(() => this.stamper.happened({ type: 'order', ...order }));
   }
 
   /** Fires the timers that are due. Waking too early or too often does no harm. */
@@ -174,14 +174,14 @@ export class Node implements TransportListener {
   }
 
   up(id: NodeId): void {
-    this.told(() => {
+    this.dispatch(() => {
       this.stamper.happened({ type: 'up', peer: id });
       for (const { protocol } of this.protocols.values()) protocol.neighbourUp?.(id);
     });
   }
 
   down(id: NodeId, reason: string): void {
-    this.told(() => {
+    this.dispatch(() => {
       this.stamper.happened({ type: 'down', peer: id, reason });
       for (const { protocol } of this.protocols.values()) protocol.neighbourDown?.(id, reason);
     });
@@ -189,7 +189,7 @@ export class Node implements TransportListener {
 
   /** A neighbour has sent a frame, or bytes that claim to be one. */
   receive(from: NodeId, frame: Uint8Array): void {
-    if (this.phase !== 'paused') return this.told(() => this.arrived(from, frame));
+    if (this.phase !== 'paused') return this.dispatch(() => this.arrived(from, frame));
     const bytes = frame.length + BYTES_BESIDE_A_MESSAGE;
     if (this.frozenBytes + bytes > MAX_FROZEN_BYTES) {
       this.frozenLost += 1;

@@ -11,7 +11,7 @@ import { type BoardAction, idOf } from '../merge/intent.ts';
 import { YjsEngine } from '../merge/yjs/yjs-engine.ts';
 import type { Milliseconds } from '../vocabulary.ts';
 import { ALL_FAULTS } from '../simulator/fault.ts';
-import type { Random } from '../simulator/random.ts';
+import type { Random } from '../runtime/random.ts';
 import { type ClientAction, linksOf, type Run, type Scenario, type Violation } from './scenario.ts';
 import { type RecordedEdit, ORACLES } from './board-oracle.ts';
 

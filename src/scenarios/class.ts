@@ -5,7 +5,7 @@ import { LINK_CLOSED } from '../services/membership/membership.ts';
 import { addNodeProtocols, choose, type NodeProtocols } from '../services/node-protocols.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { ALL_FAULTS } from '../simulator/fault.ts';
-import type { Random } from '../simulator/random.ts';
+import type { Random } from '../runtime/random.ts';
 import { linksOf, type Run, type Scenario, survivors, type Violation } from './scenario.ts';
 import { missingBroadcasts, alwaysHolds, type BroadcastAction, broadcastAndRecord } from './gossip.ts';
 import { membershipScenario } from './membership.ts';
@@ -108,7 +108,7 @@ function chooseForAll({ cluster, random }: ClassRun, activeView?: number): void 
   for (const { node, protocols, alive } of cluster.members) {
     if (!alive) continue;
     protocols.mostLinks = mostLinksOf(choices);
-    node.told(() => choose(protocols, choices));
+    node.dispatch(() => choose(protocols, choices));
   }
 }
 

@@ -7,7 +7,7 @@ import { MAX_SOURCES } from '../services/gossip/messages.ts';
 import { MAX_KEPT, MAX_KEPT_BYTES } from '../services/gossip/store.ts';
 import type { Milliseconds } from '../vocabulary.ts';
 import { ALL_FAULTS } from '../simulator/fault.ts';
-import type { Random } from '../simulator/random.ts';
+import type { Random } from '../runtime/random.ts';
 import { type ClientAction, linksOf, type Run, type Scenario, survivors, type Violation } from './scenario.ts';
 
 /** How often an operation switches causal order instead, at one node only. */

@@ -4,7 +4,7 @@ import { type AcquireOutcome, type Lock, lockOver, type WriteOutcome } from '../
 import { addRaftStore, type RaftStore } from '../services/store/client.ts';
 import type { Milliseconds } from '../vocabulary.ts';
 import type { Cluster } from '../simulator/cluster.ts';
-import type { Random } from '../simulator/random.ts';
+import type { Random } from '../runtime/random.ts';
 import type { Run, Scenario, Violation } from './scenario.ts';
 import { createGroupIfNone } from './raft-clients.ts';
 

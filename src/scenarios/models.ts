@@ -1,6 +1,6 @@
 import { ALGORITHMS, DELAYS, FAILURES, isLive, isSafe, type Assumptions } from '../labs/pick-your-model/assumptions.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { Random } from '../simulator/random.ts';
+import { Random } from '../runtime/random.ts';
 import type { Verdict } from './simulate.ts';
 import { TraceHash } from '../simulator/trace-hash.ts';
 import { runOf } from '../simulator/models/run.ts';

@@ -1,7 +1,7 @@
 import { membership } from '../services/membership/membership.ts';
 import { type Overlay, type OverlayChoices, overlayOver } from '../services/membership/overlay.ts';
 import { ALL_FAULTS } from '../simulator/fault.ts';
-import type { Random } from '../simulator/random.ts';
+import type { Random } from '../runtime/random.ts';
 import { partsOf } from '../network/parts.ts';
 import { linksOf, type Run, type Scenario, type Violation } from './scenario.ts';
 

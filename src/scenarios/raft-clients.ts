@@ -4,7 +4,7 @@ import type { Node } from '../runtime/node.ts';
 import type { KvOutcome } from '../services/store/commands.ts';
 import { addRaftStore, type RaftStore } from '../services/store/client.ts';
 import type { Incarnation, NodeId } from '../vocabulary.ts';
-import type { Random } from '../simulator/random.ts';
+import type { Random } from '../runtime/random.ts';
 import type { Run } from './scenario.ts';
 
 export type RaftRun = Run<RaftMember, CellAction>;

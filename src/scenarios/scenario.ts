@@ -7,7 +7,7 @@ import { spanned } from '../network/parts.ts';
 import type { Cluster } from '../simulator/cluster.ts';
 import type { Fault, FaultKind } from '../simulator/fault.ts';
 import type { Machine } from '../simulator/machine.ts';
-import type { Random } from '../simulator/random.ts';
+import type { Random } from '../runtime/random.ts';
 
 export interface ClientAction {
   readonly kind: string;

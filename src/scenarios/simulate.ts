@@ -2,7 +2,7 @@ import type { History } from '../checkers/history.ts';
 import { Cluster } from '../simulator/cluster.ts';
 import { drawFaults, type Fault } from '../simulator/fault.ts';
 import { Nemesis } from '../simulator/nemesis.ts';
-import { Random } from '../simulator/random.ts';
+import { Random } from '../runtime/random.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { Run, Scenario, Violation } from './scenario.ts';
 import { TraceHash } from '../simulator/trace-hash.ts';

@@ -5,7 +5,7 @@ import type { Node } from '../runtime/node.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { makeNodeId, type Incarnation, type NodeId } from '../vocabulary.ts';
 import { Machine } from './machine.ts';
-import { Random } from './random.ts';
+import { Random } from '../runtime/random.ts';
 import { VirtualTime } from './virtual-time.ts';
 import { WantedLinks, type ConnectingMs } from './wanted-links.ts';
 

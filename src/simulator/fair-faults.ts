@@ -1,5 +1,5 @@
 import { type AnyLab, meanOf } from '../labs/lab.ts';
-import { Random } from './random.ts';
+import { Random } from '../runtime/random.ts';
 import { AT_A_NODE, type MessageFault, ON_THE_WAY, type SentMessage } from './steering.ts';
 
 /** The faults at single messages that a lab's protocol has to survive: its lane and `recovers` say which. */

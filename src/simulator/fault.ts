@@ -1,6 +1,6 @@
 import { shuffled } from '../runtime/shuffled.ts';
 import type { Milliseconds } from '../vocabulary.ts';
-import type { Random } from './random.ts';
+import type { Random } from '../runtime/random.ts';
 
 /** Nodes are given by index. Actions with `forMs` end by themselves. */
 export type Fault = { readonly at: Milliseconds } & (

@@ -6,7 +6,7 @@ import { Node } from '../runtime/node.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { type Incarnation, type Json, type Milliseconds, type NodeId, parseRoomCode } from '../vocabulary.ts';
 import { copyJson } from '../wire/schema.ts';
-import type { Random } from './random.ts';
+import type { Random } from '../runtime/random.ts';
 import { simulatedSigner } from './signer.ts';
 import type { VirtualTime } from './virtual-time.ts';
 

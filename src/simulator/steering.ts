@@ -5,7 +5,7 @@ import type { TraceEvent } from '../trace/event.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { decodeFrame } from '../wire/frame.ts';
 import { ROOM } from './machine.ts';
-import type { RandomByLabel } from './random.ts';
+import type { RandomByLabel } from '../runtime/random.ts';
 import type { Journey, RecordedRound } from './recorded-round.ts';
 
 /**

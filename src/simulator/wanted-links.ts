@@ -2,7 +2,7 @@ import type { Links } from '../services/membership/overlay.ts';
 import type { MemoryNetwork } from '../network/memory.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import type { Machine } from './machine.ts';
-import type { Random } from './random.ts';
+import type { Random } from '../runtime/random.ts';
 import type { VirtualTime } from './virtual-time.ts';
 
 /** How long it takes to make a connection, at least and at most. */

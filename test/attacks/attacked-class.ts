@@ -124,7 +124,7 @@ export class AttackedClass {
     hostile.crash();
     for (const [i, { id, node, protocols }] of honest.entries()) {
       cluster.unlink(0, i + 1);
-      node.told(() => {
+      node.dispatch(() => {
         protocols.membership.witnessedGone(hostile.id);
         protocols.consensus.elections.afterRemoval(honest.flatMap((other) => (other.id === id ? [] : other.id)));
       });
@@ -177,7 +177,7 @@ export class AttackedClass {
     const settings = { watches: 'the one before', about: 'one lock' };
     const round = newRound(LAB, 1, settings, [honest.map(({ id }) => id)], {}, cluster.random.next);
     const state = (this.#round = new RoundState(LAB, round));
-    for (const { id, node, protocols } of honest) node.told(() => protocols.lab.use(assignmentOf(round, id)));
+    for (const { id, node, protocols } of honest) node.dispatch(() => protocols.lab.use(assignmentOf(round, id)));
     let progress: Progress = { step: 0, links: [], gone: [] };
     for (let ms = 0; ms < LAB_ENDS_WITHIN_MS; ms += LOOK_EVERY_MS) {
       cluster.time.runFor(LOOK_EVERY_MS);
@@ -191,7 +191,7 @@ export class AttackedClass {
   /** The teacher presses 'Start again', and a student starts a rumour. Returns its text. */
   #startAgainWithRumour(): string {
     const edition = (this.#rumourEdition += 1);
-    for (const { node, protocols } of this.honest) node.told(() => protocols.rumours.use(gossiping(edition)));
+    for (const { node, protocols } of this.honest) node.dispatch(() => protocols.rumours.use(gossiping(edition)));
     const { node, protocols } = this.honest.at(-1)!;
     node.step(() => protocols.rumours.startRumour(`rumour ${edition}`));
     return `rumour ${edition}`;

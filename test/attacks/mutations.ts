@@ -6,7 +6,7 @@ import { membership } from '#src/services/membership/membership.ts';
 import { groupOver } from '#src/services/raft/group.ts';
 import { Tree } from '#src/services/store/tree.ts';
 import { timeSync } from '#src/services/timesync/time-sync.ts';
-import type { Random } from '#src/simulator/random.ts';
+import type { Random } from '#src/runtime/random.ts';
 import type { RoomCode } from '#src/vocabulary.ts';
 import { decodeBody, decodeFrame, encodeBody, encodeFrame } from '#src/wire/frame.ts';
 import { LABEL_BYTES } from '#src/wire/lane.ts';

@@ -4,7 +4,7 @@ import type { EngineName, Operation } from '#src/merge/engine.ts';
 import { type EngineFactory, OUR_ENGINES } from '#src/merge/engines.ts';
 import { keyOf, type BoardAction, type Intent, type Replica, type ReplicaKey } from '#src/merge/intent.ts';
 import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import { testNodeId } from '../support/node-ids.ts';
 
 /**

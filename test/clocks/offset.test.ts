@@ -11,7 +11,7 @@ import {
   WINDOW_SAMPLES,
 } from '#src/clocks/clock-sync.ts';
 import { MonotonicClock } from '#src/clocks/machine-clocks.ts';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import { DAY, HOUR, TrueTime } from '../support/true-time.ts';
 
 test('FOUR-1 the offset is exact if both ways take equally long, else wrong by half of what they differ', () => {

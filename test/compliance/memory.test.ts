@@ -5,7 +5,7 @@ import { MemoryNetwork, type Delay, type MemoryTransport } from '#src/network/me
 import { UNTOUCHED } from '#src/room/document.ts';
 import { RuledTransport } from '#src/network/ruled-transport.ts';
 import type { Transport } from '#src/runtime/environment.ts';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import { testNodeId } from '../support/node-ids.ts';
 import { tries } from '../support/tries.ts';

@@ -36,7 +36,7 @@ class Transaction {
   /** Presses a button, if that student's page offers it. */
   press(index: number, question: string, choice: Json): void {
     const { node, protocols } = this.#cluster.members[index]!;
-    node.told(() => protocols.choose(question, choice));
+    node.dispatch(() => protocols.choose(question, choice));
     this.#cluster.time.runFor(EXCHANGE_MS);
   }
 
@@ -58,7 +58,7 @@ class Transaction {
 
   #announce(): void {
     for (const { id, node, protocols } of this.#cluster.members)
-      node.told(() => protocols.use(assignmentOf(this.#round, id)));
+      node.dispatch(() => protocols.use(assignmentOf(this.#round, id)));
     this.#cluster.time.runFor(EXCHANGE_MS);
   }
 }

@@ -4,7 +4,7 @@ import { labNamed, LABS } from '#src/labs/contents.ts';
 import { nextMove } from '#src/labs/director.ts';
 import { startingSettings } from '#src/labs/lab.ts';
 import { groupsOf, groupSizes, newRound, RoundState } from '#src/labs/round.ts';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { Life } from '../support/life.ts';
 import { testNodeId } from '../support/node-ids.ts';

@@ -16,7 +16,7 @@ export const setBackAndCutOff: Check = {
   async finds(faults) {
     const { Cluster: Made } = await import('#src/simulator/cluster.ts');
     const { lockScenario } = await import('#src/scenarios/lock.ts');
-    const { Random } = await import('#src/simulator/random.ts');
+    const { Random } = await import('#src/runtime/random.ts');
     const cluster: Cluster<LockMember> = new Made<LockMember>({
       nodes: 3,
       seed: 1,

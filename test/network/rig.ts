@@ -3,7 +3,7 @@ import { MemoryNetwork, type Delay, type MemoryTransport } from '#src/network/me
 import { UNTOUCHED, type NetworkDocument } from '#src/room/document.ts';
 import { RuledTransport } from '#src/network/ruled-transport.ts';
 import type { TransportListener } from '#src/runtime/environment.ts';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { Lane, SendOutcome } from '#src/wire/lane.ts';

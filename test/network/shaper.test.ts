@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { cosineOfTurn, drawLatency, exponential, naturalLog } from '#src/network/distribution.ts';
 import type { Rule } from '#src/network/link-rule.ts';
 import { type Fate, MAX_FLIPPED_BITS, Shaper } from '#src/network/shaper.ts';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import type { Lane } from '#src/wire/lane.ts';
 import { tries } from '../support/tries.ts';
 import { errorOf, mean } from './measure.ts';

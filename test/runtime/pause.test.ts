@@ -46,7 +46,7 @@ describe('a commanded pause', () => {
 
   test('NODE-9 news from outside waits too, in its place among what arrives', () => {
     const { node, protocol } = loneNode();
-    const told = () => node.told(() => void protocol.calls.push(['told']));
+    const told = () => node.dispatch(() => void protocol.calls.push(['told']));
     told();
     node.pause();
     node.up(peer);

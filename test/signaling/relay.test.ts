@@ -9,7 +9,7 @@ import { SCOPES, type Scope } from '#signaling/relay/quotas.ts';
 import { channelData, Relay } from '#signaling/relay/relay.ts';
 import type { ServerOptions, SignalingServer } from '#signaling/server.ts';
 import { ATTRIBUTE, decode, METHOD, uint32 } from '#signaling/stun-message.ts';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import type { RoomCode } from '#src/vocabulary.ts';
 import type { IceAdvice } from '#src/wire/signaling-messages.ts';
 import { hostileTurnPacket } from '../attacks/turn-packets.ts';

@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { expect, test } from 'vitest';
 import { openLab } from '#cli/grader/student-lab.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import { beginWith } from '#client/write/beginnings.ts';
+import { startWith } from '#client/write/starters.ts';
 import { labNamed, LABS } from '#src/labs/contents.ts';
 import { type AnyLab, startingSettings } from '#src/labs/lab.ts';
 import { playRound } from '#src/simulator/lab-round.ts';
@@ -53,7 +53,7 @@ test('everybody gets the right marks, whatever the others do', LONG, async () =>
 
 test.for(EXERCISES)('$lab: the solution passes, and a typical mistake doesn’t', LONG, async (exercise) => {
   const { lab, begin, solution, mistakes } = exercise;
-  const solved = changed(await beginWith(lab, Object.fromEntries(await sourcesOf(lab)), begin), solution);
+  const solved = changed(await startWith(lab, Object.fromEntries(await sourcesOf(lab)), begin), solution);
   const saved = (code: object) => JSON.stringify({ lab, code });
   const wrong = changed(solved, Object.values(mistakes)[0]!);
   const { rows } = await grade(

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import { membershipCluster } from '../support/membership-cluster.ts';
 
 /** Eight tabs in a full mesh, on Wi-Fi. */

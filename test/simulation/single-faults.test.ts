@@ -1,7 +1,7 @@
 import { afterAll, expect, test } from 'vitest';
 import { LABS } from '#src/labs/contents.ts';
 import { startingSettings } from '#src/labs/lab.ts';
-import { Attack } from '#src/simulator/attack.ts';
+import { Attack } from '#src/simulator/search.ts';
 
 /**
  * A variant without a limit that holds `always` only has to end. Some have 14,000 faults, so each class gets as many

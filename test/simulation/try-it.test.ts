@@ -1,9 +1,9 @@
 import { afterAll, expect, test } from 'vitest';
 import { compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import { beginWith } from '#client/write/beginnings.ts';
+import { startWith } from '#client/write/starters.ts';
 import { LABS } from '#src/labs/contents.ts';
-import { Attack } from '#src/simulator/attack.ts';
+import { Attack } from '#src/simulator/search.ts';
 import { whatIf } from '#src/simulator/what-if.ts';
 import { changed, type Exercise, EXERCISES } from '../write/exercises.ts';
 import { SUBTLE_MISTAKES } from '../write/subtle-mistakes.ts';
@@ -45,7 +45,7 @@ const WRONG: readonly (Written & { readonly kind: string; readonly name: string 
 
 async function attackOn({ lab, begin, changes }: Written) {
   const builtIn = Object.fromEntries(await sourcesOf(lab));
-  const written = compileLab(lab, changed(begin ? await beginWith(lab, builtIn, begin) : builtIn, changes));
+  const written = compileLab(lab, changed(begin ? await startWith(lab, builtIn, begin) : builtIn, changes));
   const attack = new Attack(written, compileLab(lab, builtIn));
   return {
     written,

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { beginWith } from '#client/write/beginnings.ts';
+import { startWith } from '#client/write/starters.ts';
 import { compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import { LABS } from '#src/labs/contents.ts';
-import { Attack } from '#src/simulator/attack.ts';
+import { Attack } from '#src/simulator/search.ts';
 import { proveLab } from '#src/simulator/lab-proof.ts';
 
 /** Tries more and more seeds, until the bug shows. So few never make a correct protocol look wrong. */
@@ -11,7 +11,7 @@ const SEEDS = [4, 12, 40];
 
 test.each(LABS)('LAB-2 the deliberate bug of $name is caught', async ({ name }) => {
   const builtIn = Object.fromEntries(await sourcesOf(name));
-  const lab = compileLab(name, await beginWith(name, builtIn, 'bug'));
+  const lab = compileLab(name, await startWith(name, builtIn, 'bug'));
   const isCaught = (seeds: number) =>
     proveLab(lab, { nodes: 12, firstSeed: 1, seeds }).measures.some(({ isOff }) => isOff);
   expect(SEEDS.some(isCaught)).toBe(true);
@@ -19,7 +19,7 @@ test.each(LABS)('LAB-2 the deliberate bug of $name is caught', async ({ name }) 
 
 test.each(LABS)('WRITE-1 the empty protocol of $name runs, and isn’t done', async ({ name }) => {
   const builtIn = Object.fromEntries(await sourcesOf(name));
-  const lab = compileLab(name, await beginWith(name, builtIn, 'empty'));
+  const lab = compileLab(name, await startWith(name, builtIn, 'empty'));
   const attack = new Attack(lab, compileLab(name, builtIn));
   for (let run = 0; run < 10; run++) attack.play(run);
   expect(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import allOrNothing from '#src/labs/all-or-nothing/lab.ts';
 import twoGenerals from '#src/labs/two-generals/lab.ts';
-import { Attack } from '#src/simulator/attack.ts';
+import { Attack } from '#src/simulator/search.ts';
 
 test('the lane and `recovers` say which faults are fair', () => {
   const kindsIn = (lab: typeof allOrNothing | typeof twoGenerals) =>

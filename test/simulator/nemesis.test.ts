@@ -3,7 +3,7 @@ import { membership } from '#src/services/membership/membership.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 import { drawFaults, type Fault, type FaultKind } from '#src/simulator/fault.ts';
 import { Nemesis } from '#src/simulator/nemesis.ts';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 
 function haunted(...faults: Fault[]) {

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import fc from 'fast-check';
 import { io } from 'socket.io-client';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { chunksOf } from '#src/wire/lane.ts';
 import { HostileTab } from '../attacks/hostile-tab.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { LABS } from '#src/labs/contents.ts';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import { Classroom, Student } from '../support/classroom.ts';
 import { lessonOf, playToTheEnd, startLab } from '../support/played-lab.ts';

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
 import { io } from 'socket.io-client';
 import type { Admission } from '#src/room/control-plane.ts';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import type { Milliseconds, RoomCode } from '#src/vocabulary.ts';
 import { hostileTurnPacket } from '../attacks/turn-packets.ts';
 import { newIdentity, proofOf } from '../support/entering.ts';

@@ -1,7 +1,7 @@
 import { flood, type Flood } from './flood.ts';
 import type { LinkRule } from '#src/network/link-rule.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import { timeSync } from '#src/services/timesync/time-sync.ts';
 import type { ActiveFaults, TraceEvent } from '#src/trace/event.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';

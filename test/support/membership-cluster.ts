@@ -3,7 +3,7 @@ import type { MembershipMessage, MemberState } from '#src/services/membership/me
 import type { MemberView, Verdict } from '#src/services/membership/member.ts';
 import type { Detail, Host } from '#src/runtime/host.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 
 export interface MembershipClusterOptions {

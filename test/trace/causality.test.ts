@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { MAX_CLOCK_ENTRIES, type Order } from '#src/clocks/vector-clock.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import { Causality } from '#src/trace/causality.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import { compareVectors, vectorFromJson } from '../support/compare-vectors.ts';

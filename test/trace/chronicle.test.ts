@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import { ByTime } from '#src/trace/by-time.ts';
 import type { Happening, TraceEvent } from '#src/trace/event.ts';
 import { StateNotes } from '#src/trace/state-notes.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import { eventSchema } from '#src/trace/event-schema.ts';
 import type { Happening, TraceEvent } from '#src/trace/event.ts';
 import { tickOf } from '#src/trace/timeline.ts';

@@ -1,4 +1,4 @@
-import type { Beginning } from '#client/write/beginnings.ts';
+import type { Starter } from '#client/write/starters.ts';
 
 /** The exercises of client/TEACHING.md: a solution of each, and three typical mistakes. */
 
@@ -7,7 +7,7 @@ type Change = readonly [file: string, was: string, is: string];
 
 export interface Exercise {
   readonly lab: string;
-  readonly begin: Beginning;
+  readonly begin: Starter;
   readonly solution: readonly Change[];
   /** What a student does wrong, and how that differs from the solution. */
   readonly mistakes: { readonly [name: string]: readonly Change[] };

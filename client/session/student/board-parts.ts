@@ -99,13 +99,13 @@ function promised(): { readonly promise: Promise<void>; readonly resolve: () => 
 export const HOLDING_EVERY_MS: Milliseconds = 400;
 
 /** Tells observers which edits this node has. Returns a function to call when a teacher's page begins to watch. */
-function reportHoldings(board: Board, node: Pick<Node, 'told'>, timers: Timers): () => void {
+function reportHoldings(board: Board, node: Pick<Node, 'dispatch'>, timers: Timers): () => void {
   let repeatsEdits = true;
   const report = soon(
     timers,
     () => HOLDING_EVERY_MS,
     () => {
-      node.told(() => {
+      node.dispatch(() => {
         if (repeatsEdits) board.noteOwnEditsAgain();
         repeatsEdits = false;
         board.noteHolding();

@@ -60,7 +60,7 @@ export class OptionalProtocols {
         const { elections, fencing } = (program.consensus = parts(node, program));
         elections.mayStop = mayFallAsleep;
         // It loads late, and also follows the room's choices.
-        tab.lifecycle.node?.told(() => elections.use(tab.choices));
+        tab.lifecycle.node?.dispatch(() => elections.use(tab.choices));
         for (const part of [elections, fencing]) part.onChange(changed);
         this.#runOn(tab.choices.raft, elections, node);
       },
@@ -117,11 +117,11 @@ export class OptionalProtocols {
     const { election, lesson, raft, watching, boardEdition } = choices;
     if (watching === 'gossip') this.epidemic.loadInBackground();
     const epidemic = this.currentEpidemic;
-    if (epidemic) this.#tab.node?.told(() => epidemic.use(choices));
+    if (epidemic) this.#tab.node?.dispatch(() => epidemic.use(choices));
     if (watching === 'board') this.board.loadInBackground();
     // Before the lesson, whose round may need the new board.
     const board = this.currentBoard;
-    if (board && board.edition < boardEdition) this.#tab.node?.told(() => board.turnTo(boardEdition));
+    if (board && board.edition < boardEdition) this.#tab.node?.dispatch(() => board.turnTo(boardEdition));
     if (lesson?.lab) this.lesson.loadInBackground();
     this.lesson.parts?.take(lesson);
     if (election !== null || raft !== null) this.elections.loadInBackground();
@@ -137,17 +137,17 @@ export class OptionalProtocols {
     const isFirst = this.#raft?.node !== node;
     this.#raft = mine;
     if (chosen === null) {
-      if (!isFirst) node.told(() => elections.play());
+      if (!isFirst) node.dispatch(() => elections.play());
       return;
     }
-    const within = (act: () => void) => void (this.#raft === mine && node.told(act));
+    const within = (act: () => void) => void (this.#raft === mine && node.dispatch(act));
     const onFailed = ({ message, line }: CodeProblem) =>
       elections.giveUp(line === null ? message : `Line ${line}: ${message}`);
     void import('../../sandbox/own-raft.ts').then(({ ownRaft }) => {
       if (this.#raft !== mine) return;
       const { raft, end } = ownRaft({ code: chosen.code, within, onFailed });
       mine.end = end;
-      node.told(() => elections.play(raft));
+      node.dispatch(() => elections.play(raft));
     });
   }
 

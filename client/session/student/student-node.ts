@@ -10,7 +10,7 @@ import type { Board } from '#src/services/board/board.ts';
 import type { Heard } from '#src/services/epidemic/epidemic.ts';
 import { notesOver, type Note, type NoteClocks, type Notes } from '#src/services/notes/notes.ts';
 import { addNodeProtocols, choose, type NodeProtocols } from '#src/services/node-protocols.ts';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import { Recorder } from '#src/trace/recorder.ts';
 import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { NodeState, Watch } from '#src/wire/link-messages.ts';
@@ -403,7 +403,7 @@ export class StudentNode {
 
   #tell(act: (program: NodeProtocols) => void): void {
     const { node, protocols } = this.lifecycle;
-    if (node && protocols) node.told(() => act(protocols));
+    if (node && protocols) node.dispatch(() => act(protocols));
   }
 
   changed(what: Change = 'all'): void {

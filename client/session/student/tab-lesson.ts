@@ -6,7 +6,7 @@ import type { ConsensusProtocols } from '#src/services/consensus.ts';
 import type { KvOutcome } from '#src/services/store/commands.ts';
 import type { Lesson } from '#src/room/lesson.ts';
 import type { Node } from '#src/runtime/node.ts';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import type { RecordedRound } from '#src/simulator/recorded-round.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { Json, NodeId } from '#src/vocabulary.ts';
@@ -50,7 +50,7 @@ export class TabLesson {
     this.#tab = tab;
   }
 
-  /** Called before a new incarnation runs, and again once it does, because `told` has no effect before that. */
+  /** Called before a new incarnation runs, and again once it does, because `dispatch` has no effect before that. */
   begun(): void {
     this.#play();
     this.#tellAnswer();
@@ -95,12 +95,12 @@ export class TabLesson {
   #tellAnswer(): void {
     const [lesson, text] = [this.#lesson, this.#chosen];
     if (lesson?.phase !== 'ask' || text === null) return;
-    this.#tab.node?.told(() => this.#protocol?.answer(lesson.number, text));
+    this.#tab.node?.dispatch(() => this.#protocol?.answer(lesson.number, text));
   }
 
   decide(question: string, choice: Json): boolean {
     let isDone = false;
-    this.#tab.node?.told(() => (isDone = this.#protocol?.choose(question, choice) ?? false));
+    this.#tab.node?.dispatch(() => (isDone = this.#protocol?.choose(question, choice) ?? false));
     if (isDone) this.#tab.changed('now');
     return isDone;
   }
@@ -202,7 +202,7 @@ export class TabLesson {
         host,
         keys,
         changed,
-        within: (act) => node.told(act),
+        within: (act) => node.dispatch(act),
         onFailed: ({ message, file, line }) => {
           this.#ownCode = {
             problem: line === null ? message : `${file}, line ${line}: ${message}`,
@@ -235,7 +235,7 @@ export class TabLesson {
     const [node, protocol] = [this.#tab.node, this.#protocol];
     if (simulator === null || !node || !protocol) return;
     protocol.simulate = (assumed, run, onEnd) =>
-      simulator.simulate(assumed, run, (ending) => node.told(() => onEnd(ending)));
+      simulator.simulate(assumed, run, (ending) => node.dispatch(() => onEnd(ending)));
     this.#play();
   }
 
@@ -250,7 +250,7 @@ export class TabLesson {
     if (node === null) return;
     if (node !== this.#life) this.#played.clear();
     this.#life = node;
-    for (const [name, protocol] of this.#played) if (name !== lesson?.lab) node.told(() => protocol.use(null));
+    for (const [name, protocol] of this.#played) if (name !== lesson?.lab) node.dispatch(() => protocol.use(null));
     if (lab === null || lesson?.lab !== lab.name) return;
     let protocol = this.#protocol;
     if (protocol === undefined) {
@@ -266,7 +266,7 @@ export class TabLesson {
     if (lab.protocol.signs?.(lesson.settings)) {
       const signer = this.#signer;
       if (signer === null) return void this.#fetchSigner();
-      node.told(() => protocol.signWith(signer));
+      node.dispatch(() => protocol.signWith(signer));
     }
     if (this.#own === null && this.#codeFor(lab.name) !== null) return void this.#fetchOwn();
     if (lab.protocol.coordinates && protocol.tree === null) {
@@ -279,6 +279,6 @@ export class TabLesson {
     }
     if (lab.protocol.simulates && protocol.simulate === null) return void this.#fetchSimulator();
     const part = lesson.groups.length > 0 ? assignmentOf(lesson, this.#tab.roomConnection.mesh.self) : null;
-    node.told(() => protocol.use(part));
+    node.dispatch(() => protocol.use(part));
   }
 }

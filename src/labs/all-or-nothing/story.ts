@@ -1,8 +1,8 @@
-import type { Concept, Story, Teller } from '../lab.ts';
+import type { Concept, Story, StoryBuilder } from '../lab.ts';
 import type { LabTypes } from './commit.ts';
 
 /** One node heard the outcome before the coordinator crashed. The others had promised to wait for it. */
-export const story: Teller<LabTypes> = (
+export const story: StoryBuilder<LabTypes> = (
   all,
   { messages, reports, nameOf },
   { keepsDisk },

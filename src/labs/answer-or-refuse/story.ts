@@ -1,5 +1,5 @@
 import type { NodeId } from '../../vocabulary.ts';
-import type { Concept, Message, Report, Story, Teller } from '../lab.ts';
+import type { Concept, Message, Report, Story, StoryBuilder } from '../lab.ts';
 import { PRICE, type LabTypes } from './clerk.ts';
 
 /** Each answer that a customer got. The price is NaN if the clerk refused. */
@@ -11,7 +11,7 @@ export const heardBy = ({ heard }: Report<LabTypes>['reported']) =>
 type Heard = ReturnType<typeof heardBy>[number];
 
 /** A customer who was told an old price by one clerk, and turned away by the other. */
-export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }): Story<LabTypes> | string => {
   const [one, other, baker, ...customers] = all;
   const cut = reports.findLast(({ id, reported }) => reported.policy && (id === one.id || id === other.id));
   const newest = baker!.reported.cake ?? PRICE;

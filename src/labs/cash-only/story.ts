@@ -1,12 +1,12 @@
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import type { Concept, Story, Teller } from '../lab.ts';
+import type { Concept, Story, StoryBuilder } from '../lab.ts';
 import { TILL_WAITS_MS, TILLS, type LabTypes } from './tills.ts';
 
 /** Events in the same step have almost the same time. */
 const SAME_MS: Milliseconds = 5;
 
 /** A card that the bank never answered, and what became of somebody with cash. */
-export const story: Teller<LabTypes> = (
+export const story: StoryBuilder<LabTypes> = (
   [shop, bank],
   { messages, reports, nameOf },
   { guard },

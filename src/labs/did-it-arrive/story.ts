@@ -1,9 +1,9 @@
-import type { Concept, Story, Teller } from '../lab.ts';
+import type { Concept, Story, StoryBuilder } from '../lab.ts';
 import { messagesBetween } from '../story.ts';
 import type { LabTypes } from './ticket-shop.ts';
 
 /** A buyer who got no reply, and therefore bought again. */
-export const story: Teller<LabTypes> = (all, past, { remembers }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (all, past, { remembers }): Story<LabTypes> | string => {
   const [shop, ...buyers] = all;
   const cases = buyers.flatMap(({ id }) => {
     const messages = messagesBetween(past, shop.id, id);

@@ -1,11 +1,11 @@
-import type { Concept, Story, Teller } from '../lab.ts';
+import type { Concept, Story, StoryBuilder } from '../lab.ts';
 import { THINGS, type LabTypes } from './fallacies.ts';
 
 /** How many requests are drawn. After three, everyone knows how it goes on. */
 const SHOWN = 3;
 
 /** A customer that only asks for the next item when the last one is there, while each message takes time. */
-export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }): Story<LabTypes> | string => {
   const [shop, , ...customers] = all;
   const measured = customers.find(({ reported }) => reported.latency && reported.oneCall);
   const end = reports.find(({ id, reported }) => id === measured?.id && reported.was === 'latency')?.at ?? -Infinity;

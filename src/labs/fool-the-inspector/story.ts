@@ -1,9 +1,9 @@
 import type { NodeId } from '../../vocabulary.ts';
-import type { Concept, Story, Teller } from '../lab.ts';
+import type { Concept, Story, StoryBuilder } from '../lab.ts';
 import type { LabTypes } from './snapshot.ts';
 
 /** A euro that was counted twice, missed, or found on its way: whatever happened most. */
-export const story: Teller<LabTypes> = ([{ id: inspector }], past, { count }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = ([{ id: inspector }], past, { count }): Story<LabTypes> | string => {
   const { messages, reports, nameOf } = past;
   const countOf = (id: NodeId) => reports.find((one) => one.id === id && one.reported.counted !== undefined);
   const cases = messages.flatMap((euro) => {

@@ -1,4 +1,4 @@
-import type { Concept, PlayerView, Story, Teller } from '../lab.ts';
+import type { Concept, PlayerView, Story, StoryBuilder } from '../lab.ts';
 import type { LabTypes } from './heartbeats.ts';
 
 /** Seconds from the crash until this node declared the sender dead; null while it has not noticed. */
@@ -13,7 +13,11 @@ const LEARNT: { readonly [rule: string]: string } = { adaptive: 'adaptive', phi:
 export const timeoutOf = ({ reported: { rule = '' } }: PlayerView<LabTypes>) => LEARNT[rule] ?? rule;
 
 /** The node that noticed the crash first, and its longest false alarm; and the node that noticed it last. */
-export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }, { link }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (
+  all,
+  { messages, reports, nameOf },
+  { link },
+): Story<LabTypes> | string => {
   const [sender, ...watchers] = all;
   const [hasty, ...slower] = watchers
     .filter((one) => noticedAfter(sender, one) !== null)

@@ -1,5 +1,5 @@
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import type { Concept, Group, PlayerView, Story, Teller } from '../lab.ts';
+import type { Concept, Group, PlayerView, Story, StoryBuilder } from '../lab.ts';
 import { BOXES, SLOWLY_MS, type LabTypes } from './count-votes.ts';
 
 /** A node saves what it reports before it sends anything. */
@@ -18,7 +18,11 @@ const seconds = (ms: Milliseconds) => {
 };
 
 /** How long the others had to wait for the slow node, or who counted its box sooner. */
-export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }, { gives }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (
+  all,
+  { messages, reports, nameOf },
+  { gives },
+): Story<LabTypes> | string => {
   const [office] = all;
   if (secondsOf(all) === undefined) return 'The round ended before all boxes were counted. Play it again.';
   const slow = all.find(({ secret }) => secret.isSlow);

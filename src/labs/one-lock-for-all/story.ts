@@ -1,4 +1,4 @@
-import type { Concept, Group, Past, Story, Teller } from '../lab.ts';
+import type { Concept, Group, Past, Story, StoryBuilder } from '../lab.ts';
 import type { LabTypes } from './queue.ts';
 
 type Settings = LabTypes['settings'];
@@ -6,7 +6,7 @@ type Settings = LabTypes['settings'];
 const GONE = 'Somebody who was next in line has left the class. Play it again.';
 
 /** Shows which nodes are notified when a lock is released, or when somebody crashes. */
-export const story: Teller<LabTypes> = (all, past, settings): Story<LabTypes> | string =>
+export const story: StoryBuilder<LabTypes> = (all, past, settings): Story<LabTypes> | string =>
   settings.about === 'one lock' ? passed(past, settings) : crashed(all, past, settings);
 
 /** The lock passes from the first node to the second, while others wait. */

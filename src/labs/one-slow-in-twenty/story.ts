@@ -1,11 +1,15 @@
-import type { Concept, Story, Teller } from '../lab.ts';
+import type { Concept, Story, StoryBuilder } from '../lab.ts';
 import { SLOW_MS, type LabTypes } from './ask-all.ts';
 
 /** By then, all quick replies have arrived, and nobody has been asked again. */
 const SOON_MS = 0.4 * SLOW_MS;
 
 /** A slow reply that the asker had to wait for, or else a node that was asked twice and only slow once. */
-export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }, { copies }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (
+  all,
+  { messages, reports, nameOf },
+  { copies },
+): Story<LabTypes> | string => {
   const [asker, ...others] = all;
   const cases = reports.flatMap(({ id, at }) => {
     if (id === asker.id) return [];

@@ -1,4 +1,4 @@
-import type { Concept, Story, Teller } from '../lab.ts';
+import type { Concept, Story, StoryBuilder } from '../lab.ts';
 import type { Assumptions } from './assumptions.ts';
 import type { LabTypes } from './trials.ts';
 
@@ -27,7 +27,7 @@ export const PROMISES: {
 };
 
 /** A run that went wrong tells its own story. */
-export const story: Teller<LabTypes> = (_all, _past, { algorithm }): Story<LabTypes> | string =>
+export const story: StoryBuilder<LabTypes> = (_all, _past, { algorithm }): Story<LabTypes> | string =>
   `Every run reached its goal: ${PROMISES[algorithm][1]}.`;
 
 export const concept = (): Concept => ({

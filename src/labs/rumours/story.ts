@@ -1,4 +1,4 @@
-import type { Concept, Group, PlayerView, Story, Teller } from '../lab.ts';
+import type { Concept, Group, PlayerView, Story, StoryBuilder } from '../lab.ts';
 import { CALLS, type LabTypes } from './gossip.ts';
 
 export const heardIn = ({ reported }: PlayerView<LabTypes>) => reported.heardIn ?? Infinity;
@@ -16,7 +16,7 @@ export const callsOf = (all: Group<LabTypes>) =>
     .reduce((sum, calls) => sum + calls);
 
 /** How the rumour reached the last node, or why it never reached somebody. */
-export const story: Teller<LabTypes> = (
+export const story: StoryBuilder<LabTypes> = (
   all,
   { messages, reports, nameOf },
   { way, loss },

@@ -1,11 +1,15 @@
-import type { Concept, Message, Story, Teller } from '../lab.ts';
+import type { Concept, Message, Story, StoryBuilder } from '../lab.ts';
 import type { LabTypes } from './fencing.ts';
 
 /** How many seconds a node can be silent without losing its lock. */
 export const SESSION_S = 3;
 
 /** The holder that fell asleep, the next one if there was any, and the storage that both wrote to. */
-export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }, { sleepS }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (
+  all,
+  { messages, reports, nameOf },
+  { sleepS },
+): Story<LabTypes> | string => {
   const [storage, ...workers] = all;
   const writes = messages.filter(({ type, arrivesAt }) => type === 'write' && arrivesAt !== null);
   const lateAt = reports.find(({ id, reported }) => id === storage.id && (reported.uncheckedLate ?? 0) > 0)?.at;

@@ -1,4 +1,4 @@
-import type { Concept, Group, Past, PlayerView, Story, Teller } from '../lab.ts';
+import type { Concept, Group, Past, PlayerView, Story, StoryBuilder } from '../lab.ts';
 import { RUSH, type LabTypes, WORKERS } from './calls.ts';
 
 type Settings = LabTypes['settings'];
@@ -9,7 +9,7 @@ export const timesOf = ({ reported }: PlayerView<LabTypes>) => reported.took?.sp
 /** More calls than this don’t come together by chance while the server has time to spare. */
 const LONG_QUEUE = 50;
 
-export const story: Teller<LabTypes> = (all, past, settings): Story<LabTypes> | string =>
+export const story: StoryBuilder<LabTypes> = (all, past, settings): Story<LabTypes> | string =>
   (settings.callers === 'wait' ? aReply : aSpike)(all, past, settings);
 
 /** A reply that took about as long as most; with a limit, also a call that was refused. */

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../vocabulary.ts';
-import type { Concept, PlayerView, Story, Teller } from '../lab.ts';
+import type { Concept, PlayerView, Story, StoryBuilder } from '../lab.ts';
 import type { LabTypes } from './hashing.ts';
 
 export const coats = (count = 0) => (count === 0 ? 'no coats' : `${count} ${count === 1 ? 'coat' : 'coats'}`);
@@ -8,7 +8,7 @@ const mostOf = (all: readonly PlayerView<LabTypes>[], field: 'had' | 'moved') =>
   all.reduce((a, b) => ((b.reported[field] ?? 0) > (a.reported[field] ?? 0) ? b : a));
 
 /** Shows who got the coats of the person who went home, and who else gave some away or has too many. */
-export const story: Teller<LabTypes> = (all, { messages, nameOf }, { rule }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { rule }): Story<LabTypes> | string => {
   const leaver = all.find(({ reported }) => reported.isHome);
   const others = all.filter((one) => one !== leaver);
   const began = messages.find(({ type }) => type === 'leave' || type === 'gone');

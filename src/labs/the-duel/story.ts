@@ -1,12 +1,12 @@
 import type { NodeId } from '../../vocabulary.ts';
-import type { Concept, Past, Story, Teller } from '../lab.ts';
+import type { Concept, Past, Story, StoryBuilder } from '../lab.ts';
 import type { LabTypes } from './paxos.ts';
 
 /** How far apart a reply and its effect can seem to be, by the clocks of two nodes. */
 const AT_ONCE_MS = 3;
 
 /** A failed ballot, the colour that was accepted, and the acceptor that told the other proposer about it. */
-export const story: Teller<LabTypes> = ([one, two], past): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = ([one, two], past): Story<LabTypes> | string => {
   const { messages, nameOf } = past;
   const rival = (id: NodeId) => (id === one.id ? two.id : one.id);
   const who = (id: NodeId, acceptors: readonly NodeId[]) =>

@@ -1,4 +1,4 @@
-import type { Concept, Message, Story, Teller } from '../lab.ts';
+import type { Concept, Message, Story, StoryBuilder } from '../lab.ts';
 import type { Lie, LabTypes } from './messages.ts';
 
 const LIES: { readonly [lie in Lie]: string } = {
@@ -10,7 +10,7 @@ const LIES: { readonly [lie in Lie]: string } = {
 };
 
 /** How a leader lied, and what came of it; or how many messages it takes while everybody is honest. */
-export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }): Story<LabTypes> | string => {
   const [{ id: leader }, ...others] = all;
   const name = nameOf(leader);
   const served = all.flatMap(({ id }) => reports.find((one) => one.id === id && one.reported.list) ?? []);

@@ -1,11 +1,11 @@
-import type { Concept, PlayerView, Story, Teller } from '../lab.ts';
+import type { Concept, PlayerView, Story, StoryBuilder } from '../lab.ts';
 import type { LabTypes } from './sharing.ts';
 
 const lostBy = ({ reported }: PlayerView<LabTypes>) => reported.ownLost ?? 0;
 const side = ({ place, group }: PlayerView<LabTypes>) => 2 * place < group.length;
 
 /** Somebody whose edits are lost if the last write wins, and somebody who wrote on the other side. */
-export const story: Teller<LabTypes> = (all, { reports, nameOf }, { apart }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }, { apart }): Story<LabTypes> | string => {
   const loser = [...all].reduce((a, b) => (lostBy(b) > lostBy(a) ? b : a));
   const { ownLost, written, edits } = loser.reported;
   if (!ownLost) return 'Nobody wrote in the same place at the same time, so nothing was lost. Play it again.';

@@ -1,4 +1,4 @@
-import type { Concept, PlayerView, Story, Teller } from '../lab.ts';
+import type { Concept, PlayerView, Story, StoryBuilder } from '../lab.ts';
 import { AHEAD_MS, sideOf, type LabTypes } from './notebook.ts';
 
 const side = ({ place, group }: PlayerView<LabTypes>) => sideOf(place, group.length);
@@ -6,7 +6,11 @@ const namesIn = (captain = '') => captain.split(' or ').length;
 const seconds = (ms: number) => `${(ms / 1_000).toFixed(1)} seconds`;
 
 /** Two nodes that wrote on different sides, and what became of their writes when the copies merged. */
-export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }, { merge }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (
+  all,
+  { messages, reports, nameOf },
+  { merge },
+): Story<LabTypes> | string => {
   const one = merge === 'the last write wins' ? all.find(({ secret }) => secret.isAhead) : all[0];
   const others = all.filter((each) => one && side(each) !== side(one)).map(({ id }) => id);
   const writes = all

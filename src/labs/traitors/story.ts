@@ -1,4 +1,4 @@
-import type { Concept, PlayerView, Story, Teller } from '../lab.ts';
+import type { Concept, PlayerView, Story, StoryBuilder } from '../lab.ts';
 import type { LabTypes } from './terms.ts';
 
 const did = ({ reported }: PlayerView<LabTypes>) => (reported.attacks ? 'attacked' : 'stayed');
@@ -6,7 +6,7 @@ const did = ({ reported }: PlayerView<LabTypes>) => (reported.attacks ? 'attacke
 const saidTo = ({ reported }: PlayerView<LabTypes>) => reported.heard?.split(', ') ?? [];
 
 /** A loyal lieutenant that heard a lie, and what it decided. Groups of three have the most to tell. */
-export const story: Teller<LabTypes> = (
+export const story: StoryBuilder<LabTypes> = (
   group,
   { messages, nameOf },
   { signed, ties, traitors },

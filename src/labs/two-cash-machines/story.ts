@@ -1,9 +1,13 @@
 import type { NodeId } from '../../vocabulary.ts';
-import type { Concept, Report, Story, Teller } from '../lab.ts';
+import type { Concept, Report, Story, StoryBuilder } from '../lab.ts';
 import { ACCOUNT, WANTED, type LabTypes } from './account.ts';
 
 /** Two machines that spent the same money, or a customer that both turned down although some was left. */
-export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }, { limit }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (
+  all,
+  { messages, reports, nameOf },
+  { limit },
+): Story<LabTypes> | string => {
   const machines = all.slice(0, 2).map(({ id }) => id);
   const end = reports.find(({ reported }) => reported.balance !== undefined);
   if (!end) return 'The round ended before the machines were connected again. Play it again.';

@@ -1,8 +1,8 @@
-import type { Concept, Story, Teller } from '../lab.ts';
+import type { Concept, Story, StoryBuilder } from '../lab.ts';
 import type { LabTypes } from './generals.ts';
 
 /** The messenger that was caught or late, if there was one, and what the pair did at dawn. */
-export const story: Teller<LabTypes> = (pair, { messages, nameOf }, settings): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (pair, { messages, nameOf }, settings): Story<LabTypes> | string => {
   const { messages: last, isLate, loss } = settings;
   const [first] = messages;
   const [a, b] = pair.map(({ at }) => at.attacks);

@@ -1,4 +1,4 @@
-import type { Concept, Story, Teller } from '../lab.ts';
+import type { Concept, Story, StoryBuilder } from '../lab.ts';
 import type { LabTypes } from './member.ts';
 
 /** How long there have been two leaders when the picture says so. */
@@ -8,7 +8,7 @@ const BOTH_LEAD_MS = 1_500;
 const AT_ONCE_MS = 5;
 
 /** The first leader, and the one that took over because it couldn't hear it. */
-export const story: Teller<LabTypes> = (
+export const story: StoryBuilder<LabTypes> = (
   all,
   { messages, reports, nameOf },
   { breaks, by, asks },

@@ -1,11 +1,15 @@
-import type { Concept, Story, Teller } from '../lab.ts';
+import type { Concept, Story, StoryBuilder } from '../lab.ts';
 import type { LabTypes } from './saga.ts';
 
 const PARTS = ['the front desk', 'the barista', 'the till', 'the courier'];
 const MAKE = ['order', 'coffee', 'payment', 'delivery'];
 
 /** Shows what a customer could see halfway, and how the order ended. */
-export const story: Teller<LabTypes> = (team, { messages, reports, nameOf }, { undoing }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (
+  team,
+  { messages, reports, nameOf },
+  { undoing },
+): Story<LabTypes> | string => {
   const [, barista, till, courier] = team.map(({ id }) => id);
   const firstOf = (id: string | undefined, state: string) =>
     reports.find((one) => one.id === id && one.reported.state === state);

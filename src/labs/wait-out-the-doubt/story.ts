@@ -1,9 +1,13 @@
 import type { Milliseconds } from '../../vocabulary.ts';
-import type { Concept, Story, Teller } from '../lab.ts';
+import type { Concept, Story, StoryBuilder } from '../lab.ts';
 import type { LabTypes } from './commit-wait.ts';
 
 /** Two writers in turn whose clocks disagreed most, and whether the wait between them was enough. */
-export const story: Teller<LabTypes> = (all, { messages, reports, nameOf }, { errorMs }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (
+  all,
+  { messages, reports, nameOf },
+  { errorMs },
+): Story<LabTypes> | string => {
   const writers = all.flatMap(({ id, secret, reported }) => {
     const writes = reports.find((report) => report.id === id && report.reported.holds);
     return writes ? [{ id, at: writes.at, fastBy: secret.off * errorMs, reported }] : [];

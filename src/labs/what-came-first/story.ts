@@ -1,5 +1,5 @@
 import type { Milliseconds } from '../../vocabulary.ts';
-import { type Concept, isComplete, type PlayerView, type Story, type Teller } from '../lab.ts';
+import { type Concept, isComplete, type PlayerView, type Story, type StoryBuilder } from '../lab.ts';
 import type { LabTypes } from './stamps.ts';
 
 /** Devices whose clocks are set automatically agree at least this well. */
@@ -9,7 +9,7 @@ const USUAL_SKEW_MS: Milliseconds = 100;
  * The answer that came longest before its question. It's chosen by the timestamps that the nodes compared, as in the
  * headline. The times of messages can't replace them: a question may have waited for the disk, or been retried.
  */
-export const story: Teller<LabTypes> = (all, { messages, nameOf }, { clocks }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { clocks }): Story<LabTypes> | string => {
   if (!isComplete(all)) return 'Play it again with everybody who is here.';
   const [asker] = all
     .filter(({ reported }) => reported.byWall)

@@ -1,5 +1,5 @@
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import type { Concept, Group, Message, Past, PlayerView, Story, Teller } from '../lab.ts';
+import type { Concept, Group, Message, Past, PlayerView, Story, StoryBuilder } from '../lab.ts';
 import { replicasOf, type LabTypes } from './quorum.ts';
 
 /** Nodes whose posts are kept by others that are all still here. */
@@ -77,7 +77,7 @@ function spread({ name, reloads, of, lacked, nameOf }: Author): Scene {
 
 const SCENES = { 'ask any': flicker, 'ask the same': steady, repair: spread };
 
-export const story: Teller<LabTypes> = (all, past, { has, reloads: way }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (all, past, { has, reloads: way }): Story<LabTypes> | string => {
   const { messages, nameOf } = past;
   const cases = authorsOf(all).flatMap((seen) => {
     const { id, group } = seen;

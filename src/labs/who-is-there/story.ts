@@ -1,11 +1,11 @@
-import type { Concept, Story, Teller } from '../lab.ts';
+import type { Concept, Story, StoryBuilder } from '../lab.ts';
 import type { LabTypes } from './beliefs.ts';
 
 /** How far apart a message and its effect can seem to be, by the clocks of two nodes. */
 const AT_ONCE_MS = 10;
 
 /** A follower that can't hear the leader, and how the leader learnt what the majority had decided. */
-export const story: Teller<LabTypes> = (
+export const story: StoryBuilder<LabTypes> = (
   [leader, ...others],
   { messages, reports, nameOf },
   { cut },

@@ -1,8 +1,8 @@
-import type { Concept, Story, Teller } from '../lab.ts';
+import type { Concept, Story, StoryBuilder } from '../lab.ts';
 import { ME, type LabTypes } from './chat.ts';
 
 /** Somebody who wanted cake, and a phone on which that meant something else. */
-export const story: Teller<LabTypes> = (all, { messages, nameOf }, { order }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { order }): Story<LabTypes> | string => {
   const [asker, ...others] = all;
   const callers = others.filter(({ reported }) => reported.called);
   const shows = (_id: string, { first, wrong, sends }: Partial<LabTypes['reported']>) => {

@@ -1,4 +1,4 @@
-import type { Concept, Group, PlayerView, Story, Teller } from '../lab.ts';
+import type { Concept, Group, PlayerView, Story, StoryBuilder } from '../lab.ts';
 import { messagesBetween } from '../story.ts';
 import { SET_BACK_MS, type LabTypes } from './clocks.ts';
 
@@ -14,7 +14,7 @@ export const ms = (value: number) => `${Math.round(value)} ms`;
 export const seconds = (value: number) => (value / 1_000).toFixed(1).replace('-', '−');
 
 /** The exchange that one node’s measurement rests on. */
-export const story: Teller<LabTypes> = (all, past, { measures }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (all, past, { measures }): Story<LabTypes> | string => {
   if (measures === 'how fast it runs')
     return `Clocks drift apart by a few milliseconds a minute at most. ${sureOf(all).length === 0 ? 'The delays of your messages varied by more than that.' : 'That is too little for a picture.'}`;
 

@@ -1,5 +1,5 @@
 import type { Command, Messages } from '../../services/raft/contract.ts';
-import type { Random } from '../../simulator/random.ts';
+import type { Random } from '../../runtime/random.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { Seat, SimulatedGroup } from './group.ts';
 

@@ -1,6 +1,6 @@
 import type { Entry, Host, Messages, Persisted, Player, Raft } from '../../services/raft/contract.ts';
-import type { Random } from '../../simulator/random.ts';
-import { RandomByLabel } from '../../simulator/random.ts';
+import type { Random } from '../../runtime/random.ts';
+import { RandomByLabel } from '../../runtime/random.ts';
 import type { MessageFault } from '../../simulator/steering.ts';
 import { VirtualTime } from '../../simulator/virtual-time.ts';
 import { makeNodeId, type Milliseconds, type NodeId } from '../../vocabulary.ts';

@@ -1,5 +1,5 @@
 import type { Raft } from '../../services/raft/contract.ts';
-import { Random } from '../../simulator/random.ts';
+import { Random } from '../../runtime/random.ts';
 import type { MessageFault } from '../../simulator/steering.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { Clients } from './client.ts';

@@ -1,5 +1,5 @@
 import { shuffled } from '../../runtime/shuffled.ts';
-import type { Random } from '../../simulator/random.ts';
+import type { Random } from '../../runtime/random.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { Clients } from './client.ts';
 import type { Fact } from './facts.ts';

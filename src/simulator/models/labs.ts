@@ -38,8 +38,8 @@ function trialOf(lab: AnyLab, specification: LabSpecification): Trial<LabNode> {
         round = new RoundState(lab, lesson);
       }
       const { id, node, protocols, life } = members[index]!;
-      node.told(() => protocols.use(assignmentOf(lesson, id)));
-      if (index === 0 && life === 1) node.told(() => specification.choose?.(protocols));
+      node.dispatch(() => protocols.use(assignmentOf(lesson, id)));
+      if (index === 0 && life === 1) node.dispatch(() => specification.choose?.(protocols));
     },
     lesson: () => lesson,
     left: (run, index) => {

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { Node } from '../../runtime/node.ts';
 import type { ProtocolDefinition } from '../../runtime/protocol.ts';
 import type { NodeId } from '../../vocabulary.ts';
-import type { Random } from '../random.ts';
+import type { Random } from '../../runtime/random.ts';
 
 /** The share of a liar's messages that are true. If it always lied, it would soon be found out. */
 const TRUE = 0.3;

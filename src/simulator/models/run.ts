@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { Cluster } from '../cluster.ts';
 import { Nemesis } from '../nemesis.ts';
-import { Random } from '../random.ts';
+import { Random } from '../../runtime/random.ts';
 import { commitTrial, electionTrial, paxosTrial } from './labs.ts';
 import { Liar } from './liar.ts';
 import { lockWith } from './locks.ts';

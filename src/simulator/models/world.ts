@@ -3,7 +3,7 @@ import type { Delay } from '../../network/memory.ts';
 import { shuffled } from '../../runtime/shuffled.ts';
 import type { Milliseconds } from '../../vocabulary.ts';
 import type { Fault } from '../fault.ts';
-import type { Random } from '../random.ts';
+import type { Random } from '../../runtime/random.ts';
 
 /** By then a class has found together. */
 export const BEGINS_AT: Milliseconds = 3_000;

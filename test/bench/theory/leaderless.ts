@@ -1,6 +1,6 @@
 import type { Entry, Host, Player } from '#src/services/raft/contract.ts';
 import raft from '#src/services/raft/raft.ts';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { testNodeId } from '../../support/node-ids.ts';

@@ -3,7 +3,7 @@ import { TabTimers } from '#client/platform/timers.ts';
 import { UNTOUCHED } from '#src/room/document.ts';
 import { RuledTransport } from '#src/network/ruled-transport.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import type { Transport } from '#src/runtime/environment.ts';
 import type { Relay } from '#src/wire/signaling-messages.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';

@@ -12,7 +12,7 @@ import { TOGETHER_MS } from '#src/services/board/spreading.ts';
 import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
 import type { ProtocolDisk } from '#src/runtime/host.ts';
 import { MAX_STORED_BYTES, StableStore } from '#src/runtime/outbox.ts';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import { encodeBody } from '#src/wire/frame.ts';
 import { MAX_FRAME_BYTES } from '#src/wire/lane.ts';
 import { anyDeed, shown } from '../../support/merge-session.ts';

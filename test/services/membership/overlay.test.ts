@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { LINGER_MS } from '#src/services/membership/overlay.ts';
 import { shuffled } from '#src/runtime/shuffled.ts';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import { OverlayClass, type OverlayClassOptions } from '../../support/overlay-class.ts';
 import { tries } from '../../support/tries.ts';
 

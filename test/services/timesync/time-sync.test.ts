@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { WINDOW_SAMPLES } from '#src/clocks/clock-sync.ts';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import {
   ANSWER_TIMEOUT_MS,
   MAX_ASKS_PER_SECOND,

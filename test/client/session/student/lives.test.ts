@@ -6,7 +6,7 @@ import { MemoryNetwork } from '#src/network/memory.ts';
 import { UNTOUCHED, type NetworkDocument } from '#src/room/document.ts';
 import type { NodeAct } from '#src/network/node-condition.ts';
 import { RuledTransport } from '#src/network/ruled-transport.ts';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import type { TraceEvent } from '#src/trace/event.ts';

@@ -9,7 +9,7 @@ import { lessonSchema } from '#src/room/lesson-schema.ts';
 import { type Lesson, NO_LESSON } from '#src/room/lesson.ts';
 import type { Detail } from '#src/runtime/host.ts';
 import { type Conditions, playRound } from '#src/simulator/lab-round.ts';
-import { Random } from '#src/simulator/random.ts';
+import { Random } from '#src/runtime/random.ts';
 import { Life } from '../../../support/life.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { tries } from '../../../support/tries.ts';

@@ -1,0 +1,35 @@
+import type { Starters } from '#src/labs/writing.ts';
+import { bodiesOf } from '../sandbox/guard.ts';
+import type { ProtocolCode } from '../sandbox/protocol-code.ts';
+
+const BEGINNINGS = import.meta.glob<Starters>('../../src/labs/*/starters.ts', {
+  import: 'default',
+});
+
+export type Starter = 'built-in' | 'bug' | 'empty';
+
+export async function startWith(lab: string, builtIn: ProtocolCode, how: Starter): Promise<ProtocolCode> {
+  if (how === 'built-in') return builtIn;
+  const { bug, empty } = await BEGINNINGS[`../../src/labs/${lab}/starters.ts`]!();
+  if (how === 'bug') {
+    const parts = textOf(builtIn, bug.file).split(bug.was);
+    if (parts.length !== 2) throw new Error(`${lab}: ${bug.file} has ${parts.length - 1} places for its bug`);
+    return { ...builtIn, [bug.file]: parts.join(bug.is) };
+  }
+  const emptied = Object.entries(empty).map(([file, functions]) => {
+    let text = textOf(builtIn, file);
+    for (const [name, body] of Object.entries(functions)) {
+      const found = bodiesOf(text).get(name);
+      if (found === undefined) throw new Error(`${lab}: ${file} has no function ${name} with a body in braces`);
+      text = `${text.slice(0, found.from + 1)}${body}${text.slice(found.to - 1)}`;
+    }
+    return [file, text] as const;
+  });
+  return { ...builtIn, ...Object.fromEntries(emptied) };
+}
+
+function textOf(code: ProtocolCode, file: string): string {
+  const text = code[file];
+  if (text === undefined) throw new Error(`There is no ${file}`);
+  return text;
+}

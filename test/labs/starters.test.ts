@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { compileLab } from '#client/sandbox/compile.ts';
+import { unreadable } from '#client/sandbox/guard.ts';
+import { sourcesOf } from '#client/sandbox/sources.ts';
+import { startWith } from '#client/write/starters.ts';
+import { LABS } from '#src/labs/contents.ts';
+
+test.each(LABS)('$name can be written with a bug, and from nothing', async ({ name }) => {
+  const builtIn = Object.fromEntries(await sourcesOf(name));
+  for (const how of ['bug', 'empty'] as const) {
+    const code = await startWith(name, builtIn, how);
+    expect(code).not.toEqual(builtIn);
+    expect(compileLab(name, code).name).toBe(name);
+  }
+});
+
+test.each(LABS)(
+  'the editor can read every line of $name, so it blames none of them for another’s mistake',
+  async (lab) => {
+    for (const [file, code] of await sourcesOf(lab.name)) expect([file, unreadable(code)]).toEqual([file, null]);
+  },
+);
