@@ -1,5 +1,5 @@
 import { labNamed } from '#src/labs/contents.ts';
-import { Attack } from '#src/simulator/search.ts';
+import { Search } from '#src/simulator/search.ts';
 import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
 import { type Listener, stoppedAt } from './result.ts';
 import { openLab } from './student-lab.ts';
@@ -20,15 +20,21 @@ export async function judgeExercise({ exercise, code, runs }: ExerciseOrder, lis
   let played = 0;
   try {
     const { lab, sandbox } = await openLab(usual, code);
-    const attack = new Attack(lab, usual, () => sandbox.beginRun());
-    const all = runs + attack.aimed.classes.length;
+    const search = new Search(lab, usual, () => sandbox.beginRun());
+    const all = runs + search.aimed.runs.length;
     for (; played < all; played++) {
-      if (played < runs) attack.play(played);
-      else attack.playAimed(played - runs);
+      if (played < runs) search.playRandom(played);
+      else search.playAimed(played - runs);
       listener.onProgress(played / all);
     }
-    const found = attack.shortest(() => null);
-    const finding = found && { rule: found.round, says: found.says, story: found.story, lines: [], seed: 0 };
+    const found = search.shortest(() => null);
+    const finding = found && {
+      rule: found.property ?? found.variant,
+      says: found.says,
+      story: found.story,
+      lines: [],
+      seed: 0,
+    };
     listener.onResult({ step: 1, runs: played, mark: found ? 0 : 1, problem: null, finding, printed: [] });
   } catch (error) {
     listener.onResult(stoppedAt(1, played, error));

@@ -1,7 +1,8 @@
 import * as v from 'valibot';
 import type { AnyLab, AnyLabTypes, LabHost, Player, Schemas } from '#src/labs/lab.ts';
 import { ALGORITHMS, DELAYS, FAILURES } from '#src/labs/pick-your-model/assumptions.ts';
-import { reportedSchema } from '#src/labs/round.ts';
+import { reportSchemaOf } from '#src/labs/report.ts';
+import type { AllServices } from '#src/labs/services.ts';
 import type { Cancel } from '#src/runtime/host.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { checkReport } from '#client/sandbox/check-calls.ts';
@@ -51,11 +52,13 @@ export async function openLab(usual: AnyLab, changed: ProtocolCode): Promise<Stu
 
 function playerOf(
   sandbox: Sandbox,
-  { protocol }: AnyLab,
+  lab: AnyLab,
   types: readonly string[],
   host: LabHost<AnyLabTypes>,
 ): Player<AnyLabTypes> {
   const { self, group, others, settings, secret, persisted } = host;
+  // If the lab doesn't use a service, a call of it throws, and the student's code is stopped.
+  const services = host as unknown as AllServices;
   const [member, type] = [v.picklist(group), v.picklist(types)];
   const cancels = new Map<number, Cancel>();
   const answers = new Map<number, (said: object) => void>();
@@ -72,8 +75,8 @@ function playerOf(
     cancel: takes([callback], (then) => cancels.get(then)?.()),
     persist: takes([fields], (some) => host.persist(some)),
     report: takes([fields], (some) => {
-      checkReport(protocol, some);
-      host.report(v.parse(reportedSchema(protocol), some));
+      checkReport(lab, some);
+      host.report(v.parse(reportSchemaOf(lab), some));
     }),
     send: takes([member, type, fields], (...message) => host.send(...message)),
     answer: takes([v.number(), fields], (question, said) => answers.get(question)?.(said)),
@@ -93,17 +96,17 @@ function playerOf(
     ),
     sign: takes([v.string()], (text) => host.sign(text)),
     hasSigned: takes([v.string(), v.string(), v.string()], (id, ...signed) => host.hasSigned(id as NodeId, ...signed)),
-    simulate: takes([callback, assumptionsSchema, v.number()], (then, ...run) => host.simulate(...run, back(then))),
+    simulate: takes([callback, assumptionsSchema, v.number()], (then, ...run) => services.simulate(...run, back(then))),
     create: takes([callback, v.string(), v.object({ numbered: v.boolean() })], (then, name, how) =>
-      host.tree.create(name, how, back(then)),
+      services.tree.create(name, how, back(then)),
     ),
-    remove: takes([v.string()], (name) => host.tree.remove(name)),
-    look: takes([callback, v.string()], (then, name) => host.tree.look(name, back(then))),
+    remove: takes([v.string()], (name) => services.tree.remove(name)),
+    look: takes([callback, v.string()], (then, name) => services.tree.look(name, back(then))),
     watch: takes([callback, v.string(), v.number()], (then, name, version) =>
-      host.tree.watch(name, version, back(then)),
+      services.tree.watch(name, version, back(then)),
     ),
-    board: takes([v.number()], (known) => updateOf(host.board, known)),
-    edit: takes([v.unknown()], (action) => host.board.edit(action)),
+    board: takes([v.number()], (known) => updateOf(services.board, known)),
+    edit: takes([v.unknown()], (action) => services.board.edit(action)),
   });
   enter('create', { self, group, others, settings, secret, persisted });
   const hear = (type: string) => (from: NodeId, body: object, answer: (said: object) => void) => {

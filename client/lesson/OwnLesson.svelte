@@ -1,5 +1,6 @@
 <script lang="ts">
   import { aboutAnswer, withYou } from './own-result.ts';
+  import BrokenProperties from './BrokenProperties.svelte';
   import StoryPicture from './StoryPicture.svelte';
   import type { LessonView, ServerView, StudentActions } from '../session/snapshots.ts';
   import WriteLink from './WriteLink.svelte';
@@ -54,6 +55,7 @@
     {/if}
     {#if lesson.result !== null}
       {#if lesson.own !== null}<p><b>{lesson.isInTeam ? 'Your team' : 'The whole class'}:</b> {lesson.result}</p>{/if}
+      <BrokenProperties names={lesson.broken} />
       {#if lesson.chosen !== null}
         <p class={lesson.right.includes(lesson.chosen) ? 'good' : 'dim'}>{aboutAnswer(lesson)}</p>
       {/if}

@@ -6,6 +6,7 @@
   import { usualOutcomes } from '../session/simulator.ts';
   import Button from '../ui/Button.svelte';
   import Bars from './Bars.svelte';
+  import BrokenProperties from './BrokenProperties.svelte';
   import { shortNameList } from '../views/words.ts';
   import RoundAgain from './RoundAgain.svelte';
   import StoryPicture from './StoryPicture.svelte';
@@ -27,7 +28,7 @@
   /** The team whose story was asked for. At first, it's a typical one's. */
   let asked = $state<number | null>(null);
   const told = $derived(endings.find(({ team }) => team === asked) ?? endings[0]);
-  const { result, outcome, story } = $derived(told ?? lesson);
+  const { result, outcome, story, broken = [] } = $derived(told ?? lesson);
   const byOutcome = $derived(
     [...new Set(endings.map((each) => each.outcome))]
       .map((each) => ({ outcome: each, teams: endings.filter((ending) => ending.outcome === each) }))
@@ -79,6 +80,7 @@
   <header>
     <div>
       <div role="status"><h2 class:long={(result?.length ?? 0) > LONG}>{result}</h2></div>
+      <BrokenProperties names={broken} />
       {#if told}
         <p class="alike">
           <!-- Teams that confirmed no answer, as in a round that ended early, needn't have ended alike. -->

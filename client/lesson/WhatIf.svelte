@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { AnyPuzzle } from '#src/labs/puzzle.ts';
-  import type { MessageFault } from '#src/simulator/steering.ts';
+  import type { MessageAction } from '#src/labs/action.ts';
   import type { WhatIf } from '#src/simulator/what-if.ts';
   import Button from '../ui/Button.svelte';
   import { alignStories } from './align-stories.ts';
@@ -14,7 +14,7 @@
   interface Props {
     play: PlayAgain;
     /** The faults that the round begins with. */
-    changes?: readonly MessageFault[] | undefined;
+    changes?: readonly MessageAction[] | undefined;
     /** The result that the page already shows. */
     headline?: string | null;
     /** A goal to reach with few changes. */
@@ -40,7 +40,7 @@
     lost,
     from,
     to,
-  }: WhatIf['messages'][number]): readonly { says: string; fault: MessageFault | null }[] {
+  }: WhatIf['messages'][number]): readonly { says: string; fault: MessageAction | null }[] {
     const done = round!.changes.find((fault) => fault.message === message)?.does;
     const isLostByItself = lost ? done !== 'lose' : done === 'deliver';
     if (isLostByItself)

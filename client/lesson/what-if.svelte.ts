@@ -1,10 +1,10 @@
 import type { StoryView } from '#src/room/story.ts';
-import type { MessageFault } from '#src/simulator/steering.ts';
+import type { MessageAction } from '#src/labs/action.ts';
 import type { WhatIf } from '#src/simulator/what-if.ts';
 import type { PlayAgain, PlayedAgain } from '../session/simulator.ts';
 
 interface Round {
-  readonly changes: readonly MessageFault[];
+  readonly changes: readonly MessageAction[];
   readonly told: PlayedAgain & { readonly story: StoryView };
 }
 
@@ -12,10 +12,10 @@ interface Round {
 export interface Way {
   readonly says: string;
   /** Null undoes what has been changed about this message. */
-  readonly fault: MessageFault | null;
+  readonly fault: MessageAction | null;
 }
 
-const UNDONE: { readonly [Does in MessageFault['does']]: string } = {
+const UNDONE: { readonly [Does in MessageAction['does']]: string } = {
   lose: 'had arrived',
   deliver: 'had been lost',
   delay: 'had come on time',
@@ -78,7 +78,7 @@ export class Experiment {
   }
 
   /** Shows the round with these changes, and selects the message that was changed last. */
-  async begin(changes: readonly MessageFault[] = []): Promise<void> {
+  async begin(changes: readonly MessageAction[] = []): Promise<void> {
     const round = await this.play(changes, null);
     [this.round, this.other, this.chosen] = [round, null, changes.at(-1)?.message ?? null];
   }
@@ -111,7 +111,7 @@ export class Experiment {
   }
 
   /** Decides what happens to the selected message, and goes on to the next one. Null leaves it as it is. */
-  async decide(fault: MessageFault | null): Promise<void> {
+  async decide(fault: MessageAction | null): Promise<void> {
     const { chosen, round } = this;
     if (chosen === null || round === null) return;
     const others = round.changes.filter(({ message }) => message !== chosen);
@@ -125,7 +125,10 @@ export class Experiment {
     if (this.other !== null) await this.begin(this.other.changes);
   }
 
-  private async play(changes: readonly MessageFault[], before: readonly MessageFault[] | null): Promise<Round | null> {
+  private async play(
+    changes: readonly MessageAction[],
+    before: readonly MessageAction[] | null,
+  ): Promise<Round | null> {
     this.isBusy = true;
     const told = await this.playAgain(changes, before);
     this.isBusy = false;

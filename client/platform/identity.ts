@@ -88,6 +88,11 @@ export class IdentityHolder implements Signer {
     this.#signer ??= new TicketSigner(this.keys, ticket, issuerKey);
   }
 
+  /** The public key with which the server signs the tickets of this room. */
+  get issuerKey(): string {
+    return this.#admittedSigner().issuerKey;
+  }
+
   /** Call it before `seal` and `hasSealed`. Their library is too large for a tab's first load. */
   async loadSeals(): Promise<void> {
     this.#makeSeals = (await import('#src/room/seals.ts')).Seals;

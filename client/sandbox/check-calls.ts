@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { AnyLabTypes, LabProtocol } from '#src/labs/lab.ts';
-import { reportedSchema } from '#src/labs/round.ts';
+import type { AnyLab, AnyLabTypes, LabProtocol } from '#src/labs/lab.ts';
+import { reportSchemaOf } from '#src/labs/report.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 
 /** The network silently drops invalid messages. This throws, so that a protocol's author notices. */
@@ -21,8 +21,8 @@ export function checkMessage(
 }
 
 /** The class goes on without a node that reports anything else. This throws before that. */
-export function checkReport(protocol: Pick<LabProtocol<AnyLabTypes>, 'reports'>, report: unknown): void {
-  const problem = problemWith(reportedSchema(protocol), report);
+export function checkReport(lab: AnyLab, report: unknown): void {
+  const problem = problemWith(reportSchemaOf(lab), report);
   if (problem) throw new Error(`This can’t be reported. ${problem}`);
 }
 

@@ -7,6 +7,7 @@ import { checkMessage, checkReport } from './check-calls.ts';
 const SHARED = import.meta.glob<object>(
   [
     '../../src/labs/lab.ts',
+    '../../src/labs/property.ts',
     '../../src/labs/story.ts',
     '../../src/vocabulary.ts',
     '../../src/clocks/{clock-sync,lamport-clock,vector-clock}.ts',
@@ -44,7 +45,7 @@ export function linkLab(name: string, moduleOf: (file: string) => Module | undef
     return exports;
   };
   const { default: lab } = load('./lab.ts') as { default: AnyLab };
-  return { ...lab, protocol: strict(lab.protocol) };
+  return { ...lab, protocol: strict(lab) };
 }
 
 /** Code that students have saved, or have handed in, may still import from these former places. */
@@ -71,7 +72,8 @@ function resolved(path: string): string {
 }
 
 /** Throws for messages and reports that the class wouldn’t accept. */
-function strict(protocol: LabProtocol<AnyLabTypes>): LabProtocol<AnyLabTypes> {
+function strict(lab: AnyLab): LabProtocol<AnyLabTypes> {
+  const { protocol } = lab;
   return {
     ...protocol,
     create: (host) => {
@@ -92,7 +94,7 @@ function strict(protocol: LabProtocol<AnyLabTypes>): LabProtocol<AnyLabTypes> {
           return host.callUntil(isEnough, to, type, body, onEnd);
         },
         report: (some) => {
-          checkReport(protocol, some);
+          checkReport(lab, some);
           host.report(some);
         },
       });

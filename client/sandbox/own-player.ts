@@ -1,6 +1,9 @@
 import type { AnyLab, AnyLabTypes, LabHost, Player } from '#src/labs/lab.ts';
-import type { SigningKeys } from '#src/labs/lab-node.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { AllServices } from '#src/labs/services.ts';
+import { delegate } from '#src/labs/signatures.ts';
+import type { Signer } from '#src/runtime/environment.ts';
+import { SECRET_KEY_BYTES } from '#src/runtime/key-pair.ts';
+import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import { checkMessage, checkReport } from './check-calls.ts';
 import { type Deeds, type Line, type LineOptions, openLine } from './line.ts';
 import type { Call, PlayOrder } from './player-messages.ts';
@@ -13,7 +16,11 @@ interface OwnPlayerOptions extends Pick<LineOptions, 'within' | 'onFailed'> {
   readonly lab: AnyLab;
   readonly changed: ProtocolCode;
   readonly host: LabHost<AnyLabTypes>;
-  readonly keys: SigningKeys | null;
+  readonly round: number;
+  /** Signs with the node's own key, for this lab. */
+  readonly signer: Signer;
+  readonly room: RoomCode;
+  readonly issuerKey: string;
 }
 
 /** A new round stops the code of the previous one. */
@@ -21,8 +28,10 @@ export class OwnPlayers {
   readonly #sandbox = new Sandbox();
   #last: Line | null = null;
 
-  play({ lab, changed, host, keys, ...rest }: OwnPlayerOptions): Player<AnyLabTypes> {
+  play({ lab, changed, host, round, signer, room, issuerKey, ...rest }: OwnPlayerOptions): Player<AnyLabTypes> {
     this.#last?.end();
+    const delegation = delegate(signer, round, crypto.getRandomValues(new Uint8Array(SECRET_KEY_BYTES)));
+    const keys = { delegation, room, issuerKey };
     const order = async (): Promise<PlayOrder> => {
       // Loaded separately, because pages that only show code need nothing else from here.
       const { sourcesOf } = await import('./sources.ts');
@@ -43,6 +52,8 @@ export class OwnPlayers {
 }
 
 function deedsOf(lab: AnyLab, host: LabHost<AnyLabTypes>, { cancels, back }: Line): Deeds {
+  // If the lab doesn't use a service, a call of it throws, and the student's code is stopped.
+  const services = host as unknown as AllServices;
   return {
     send: (_callback, to: NodeId, type: string, body: object) => {
       checkMessage(lab.protocol, host.group, [to], type, body);
@@ -50,7 +61,7 @@ function deedsOf(lab: AnyLab, host: LabHost<AnyLabTypes>, { cancels, back }: Lin
     },
     persist: (_callback, some) => host.persist(some),
     report: (_callback, some) => {
-      checkReport(lab.protocol, some);
+      checkReport(lab, some);
       host.report(some);
     },
     after: (callback, delay) => cancels.set(callback, host.after(delay, back(callback))),
@@ -67,10 +78,10 @@ function deedsOf(lab: AnyLab, host: LabHost<AnyLabTypes>, { cancels, back }: Lin
       const until = withinMs === null ? undefined : { withinMs, otherwise: () => null };
       cancels.set(callback, host.choose(question, from, back(callback), until));
     },
-    simulate: (callback, assumed, run) => host.simulate(assumed, run, back(callback)),
-    create: (callback, name, how) => host.tree.create(name, how, back(callback)),
-    remove: (_callback, name) => host.tree.remove(name),
-    look: (callback, name) => host.tree.look(name, back(callback)),
-    watch: (callback, name, version) => host.tree.watch(name, version, back(callback)),
+    simulate: (callback, assumed, run) => services.simulate(assumed, run, back(callback)),
+    create: (callback, name, how) => services.tree.create(name, how, back(callback)),
+    remove: (_callback, name) => services.tree.remove(name),
+    look: (callback, name) => services.tree.look(name, back(callback)),
+    watch: (callback, name, version) => services.tree.watch(name, version, back(callback)),
   } satisfies { readonly [what in Exclude<Call, 'ask' | 'cancel' | 'done' | 'failed'>]: Deeds[string] };
 }

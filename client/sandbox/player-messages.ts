@@ -1,6 +1,6 @@
-import type { SigningKeys } from '#src/labs/lab-node.ts';
+import type { Delegation } from '#src/labs/signatures.ts';
 import type { Host as RaftHost } from '#src/services/raft/contract.ts';
-import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { ProtocolCode } from './protocol-code.ts';
 
 /** Messages between a node and the student's code in its sandbox. */
@@ -14,8 +14,15 @@ export interface PlayOrder {
   readonly settings: object;
   readonly secret: object | undefined;
   readonly persisted: { readonly [field: string]: Json };
-  /** Null if the protocol doesn't sign messages. */
-  readonly keys: SigningKeys | null;
+  readonly keys: SigningKeys;
+}
+
+/** What the code needs to sign, and to check signatures. The node's own secret key isn't among it. */
+export interface SigningKeys {
+  readonly delegation: Delegation;
+  readonly room: RoomCode;
+  /** The public key of the room's server. */
+  readonly issuerKey: string;
 }
 
 export interface RaftPlayOrder extends Pick<RaftHost, 'self' | 'group' | 'others' | 'persisted'> {

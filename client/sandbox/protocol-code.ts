@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { storySchema } from '#src/room/story.ts';
 import type { Finding } from '#src/projects/build-raft/search.ts';
-import type { Break, Verdict } from '#src/simulator/search.ts';
-import type { MessageFault } from '#src/simulator/steering.ts';
+import type { Counterexample, MeasureVerdict, PropertyVerdict } from '#src/simulator/search.ts';
+import type { MessageAction } from '#src/labs/action.ts';
 import type { SimulatedRound } from '#src/simulator/what-if.ts';
 
 /** Students' code could send anything instead of a report, so the page checks each one. */
@@ -42,8 +42,8 @@ export interface WhatIfOrder {
   readonly code: ProtocolCode;
   /** Null for the smallest class that the lab can have. */
   readonly round: SimulatedRound | null;
-  readonly changes: readonly MessageFault[];
-  readonly before: readonly MessageFault[] | null;
+  readonly changes: readonly MessageAction[];
+  readonly before: readonly MessageAction[] | null;
 }
 
 export const RAFT_FILE = 'raft.ts';
@@ -61,7 +61,7 @@ export interface WhatIfRaftOrder {
   readonly code: string;
   readonly step: number;
   readonly seed: number;
-  readonly changes: readonly MessageFault[];
+  readonly changes: readonly MessageAction[];
 }
 
 const findingSchema = v.object({
@@ -99,20 +99,26 @@ export const whatIfSchema = v.object({
   messages: v.array(messageSchema),
 });
 
-const verdictSchema = v.object({
-  round: v.string(),
+const measureVerdictSchema = v.object({
+  variant: v.string(),
   name: v.string(),
   label: v.string(),
   isShare: v.boolean(),
   value: v.number(),
   theory: v.nullable(v.number()),
-  isWorse: v.boolean(),
-  isOut: v.boolean(),
-  broken: v.number(),
+  minMean: v.nullable(v.number()),
+  maxMean: v.nullable(v.number()),
+  isBeyondLimits: v.boolean(),
+  isWorseThanTheory: v.boolean(),
   runs: v.number(),
-  most: v.nullable(v.number()),
-  least: v.nullable(v.number()),
-  usually: v.nullable(v.number()),
+});
+
+const propertyVerdictSchema = v.object({
+  variant: v.string(),
+  name: v.string(),
+  kind: v.picklist(['always', 'eventually', 'sometimes']),
+  witnesses: v.number(),
+  runs: v.number(),
 });
 
 /** The page only reads its changes. The rest goes back to the sandbox. */
@@ -120,26 +126,36 @@ const playedSchema = v.looseObject({
   changes: v.array(v.looseObject({ message: v.number(), does: v.string() })),
 });
 
-const breakSchema = v.object({
-  round: v.string(),
+const counterexampleSchema = v.object({
+  variant: v.string(),
+  property: v.nullable(v.string()),
   says: v.string(),
   isUsual: v.boolean(),
   nodes: v.number(),
   messages: v.number(),
   lost: v.number(),
-  trouble: v.nullable(v.string()),
   story: v.nullable(storySchema),
-  faults: v.array(v.string()),
+  actions: v.array(v.string()),
   lines: v.array(v.nullable(v.string())),
   played: playedSchema,
 });
 
 export const reportSchema = v.union([
-  v.object({ runs: v.number(), done: v.number(), verdicts: v.array(verdictSchema) }),
+  v.object({
+    runs: v.number(),
+    done: v.number(),
+    measures: v.array(measureVerdictSchema),
+    properties: v.array(propertyVerdictSchema),
+  }),
   v.object({ problem: problemSchema }),
-  v.object({ shortest: v.nullable(breakSchema), tried: v.nullable(v.string()) }),
+  v.object({ shortest: v.nullable(counterexampleSchema), tried: v.nullable(v.string()) }),
 ]);
 export type TryReport =
-  | { readonly runs: number; readonly done: number; readonly verdicts: readonly Verdict[] }
+  | {
+      readonly runs: number;
+      readonly done: number;
+      readonly measures: readonly MeasureVerdict[];
+      readonly properties: readonly PropertyVerdict[];
+    }
   | { readonly problem: CodeProblem }
-  | { readonly shortest: Break | null; readonly tried: string | null };
+  | { readonly shortest: Counterexample | null; readonly tried: string | null };

@@ -1,5 +1,8 @@
 import type { AnyLabTypes, LabHost } from '#src/labs/lab.ts';
-import { isSignatureOf, signatureOf } from '#src/labs/signer.ts';
+import type { AllServices } from '#src/labs/services.ts';
+import { hasSignedInRound, signAsDelegate } from '#src/labs/signatures.ts';
+import { TicketVerifier } from '#src/room/tickets.ts';
+import { type Signer, signedText } from '#src/runtime/environment.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { compileLab } from './compile.ts';
 import { InsideLine } from './inside-line.ts';
@@ -45,7 +48,12 @@ export function play(order: PlayOrder, port: MessagePort): void {
     return cancel;
   };
 
-  const host: LabHost<AnyLabTypes> = {
+  const tickets = new TicketVerifier(keys.issuerKey);
+  const verifier: Pick<Signer, 'hasSigned'> = {
+    hasSigned: (id, text, proof) => tickets.hasSigned(id, signedText(keys.room, order.lab, text), proof),
+  };
+
+  const host: LabHost<AnyLabTypes> & AllServices = {
     self,
     group,
     others,
@@ -70,8 +78,8 @@ export function play(order: PlayOrder, port: MessagePort): void {
       const choose = (choice: never) => onChoice(choice ?? until!.otherwise());
       return callWith(choose, 'choose', question, from, until?.withinMs ?? null);
     },
-    sign: (text) => signatureOf(keys!.own, `${keys!.round} ${text}`),
-    hasSigned: (id, text, signature) => isSignatureOf(keys!.of[id] ?? '', `${keys!.round} ${text}`, signature),
+    sign: (text) => signAsDelegate(keys.delegation, text),
+    hasSigned: (id, text, signature) => hasSignedInRound(verifier, keys.delegation.round, id, text, signature),
     simulate: (assumed, run, onEnd) => void callWith(onEnd, 'simulate', assumed, run),
     tree: {
       create: (name, how, onEnd) => void callWith(onEnd, 'create', name, how),

@@ -1,6 +1,6 @@
 import { type AnyLab, startingSettings } from '#src/labs/lab.ts';
-import { Attack } from '#src/simulator/search.ts';
-import { triedText } from '#src/simulator/fair-faults.ts';
+import { Search } from '#src/simulator/search.ts';
+import { triedText } from '#src/simulator/aimed-runs.ts';
 import { type SimulatedRound, type WhatIf, whatIf } from '#src/simulator/what-if.ts';
 import { play as playRun } from '#src/projects/build-raft/play.ts';
 import { trySteps } from '#src/projects/build-raft/search.ts';
@@ -30,9 +30,9 @@ const REPORT_EVERY_MS = 150;
 /** The sandbox's policy allows workers. If code could start its own, they might outlive this one. */
 Reflect.deleteProperty(globalThis, 'Worker');
 
-function attack({ lab, code, builtIn, runs, firstRun, aimed }: TryOrder, report: (report: TryReport) => void): void {
+function search({ lab, code, builtIn, runs, firstRun, aimed }: TryOrder, report: (report: TryReport) => void): void {
   try {
-    const attacking = new Attack(compileLab(lab, code), compileLab(lab, builtIn));
+    const searching = new Search(compileLab(lab, code), compileLab(lab, builtIn));
     let [all, done, reportedAt] = [runs, 0, performance.now()];
     const playAll = (numbers: readonly number[], play: (number: number) => void) => {
       for (const number of numbers) {
@@ -40,18 +40,18 @@ function attack({ lab, code, builtIn, runs, firstRun, aimed }: TryOrder, report:
         done += 1;
         if (done < all && performance.now() - reportedAt < REPORT_EVERY_MS) continue;
         reportedAt = performance.now();
-        report({ runs: all, done, verdicts: attacking.verdicts });
+        report({ runs: all, done, measures: searching.measures, properties: searching.properties });
       }
     };
     const random = Array.from({ length: runs }, (_, i) => firstRun + i);
-    playAll(random, (number) => attacking.play(number));
+    playAll(random, (number) => searching.playRandom(number));
     // Choosing messages takes a while, so the page has to hear of the others first.
     const isOurs = (number: number) => aimed !== null && number % aimed.step === aimed.first;
-    const chosen = aimed ? [...attacking.aimed.classes.keys()].filter(isOurs) : [];
+    const chosen = aimed ? [...searching.aimed.runs.keys()].filter(isOurs) : [];
     all += chosen.length;
-    playAll(chosen, (number) => attacking.playAimed(number));
-    const tried = chosen.length > 0 ? triedText(attacking.aimed) : null;
-    report({ shortest: attacking.shortest(lineNow), tried });
+    playAll(chosen, (number) => searching.playAimed(number));
+    const tried = chosen.length > 0 ? triedText(searching.aimed) : null;
+    report({ shortest: searching.shortest(lineNow), tried });
   } catch (error) {
     report({ problem: problemOf(error) });
   }
@@ -120,7 +120,7 @@ self.addEventListener(
       else if (order.does === 'what if') port!.postMessage(playAgain(order));
       else if (order.does === 'try raft') tryRaft(order, (report) => port!.postMessage(report));
       else if (order.does === 'what if raft') port!.postMessage(playRaftAgain(order));
-      else attack(order, (report) => port!.postMessage(report));
+      else search(order, (report) => port!.postMessage(report));
     };
   },
   { once: true },

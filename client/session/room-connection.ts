@@ -2,7 +2,7 @@ import type { ActAnswer, Admission } from '#src/room/control-plane.ts';
 import { type NetworkDocument, UNTOUCHED } from '#src/room/document.ts';
 import type { NodeAct } from '#src/network/node-condition.ts';
 import type { Cancel } from '#src/runtime/host.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { RefusalCode } from '#src/wire/refusals.ts';
 import type { Member, Present, Refusal, RoomInfo, Signal } from '#src/wire/signaling-messages.ts';
 import { animalName } from '../platform/animals.ts';
@@ -64,6 +64,7 @@ export interface RoomConnectionOptions extends Pick<
 
 /** A tab's presence in a room: claims an identity, joins, and rejoins whenever the server returns. */
 export class RoomConnection implements SignalingListener {
+  readonly code: RoomCode;
   readonly timers = new TabTimers();
   readonly signaling: SignalingClient;
   readonly holder: IdentityHolder;
@@ -86,6 +87,7 @@ export class RoomConnection implements SignalingListener {
   constructor(options: RoomConnectionOptions) {
     const { room, kind, seat, changed, reported, telemetry, willChoose } = options;
     this.#options = options;
+    this.code = room;
     this.signaling = new SignalingClient(this, room);
     this.holder = new IdentityHolder(seat?.keptAs ?? kind);
     const { id, incarnation } = this.holder.identity;

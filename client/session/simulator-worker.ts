@@ -7,7 +7,7 @@ import type { Outcomes } from '#src/simulator/lab-proof.ts';
 import { runOf } from '#src/simulator/models/run.ts';
 import type { PlayedPuzzle } from '#src/simulator/puzzle.ts';
 import type { RecordedRound } from '#src/simulator/recorded-round.ts';
-import type { MessageFault } from '#src/simulator/steering.ts';
+import type { MessageAction } from '#src/labs/action.ts';
 import type { WhatIf } from '#src/simulator/what-if.ts';
 import { storyOfRun } from '#src/simulator/models/story.ts';
 import { recordingOf } from '#src/simulator/recording.ts';
@@ -35,9 +35,9 @@ export interface Class {
 export interface Again {
   readonly lab: string;
   readonly recorded: RecordedRound;
-  readonly changes: readonly MessageFault[];
+  readonly changes: readonly MessageAction[];
   /** Those of the round to compare it with. */
-  readonly before: readonly MessageFault[] | null;
+  readonly before: readonly MessageAction[] | null;
 }
 
 export interface Puzzle extends Pick<Again, 'changes' | 'before'> {

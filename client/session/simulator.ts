@@ -4,7 +4,7 @@ import type { Outcomes } from '#src/simulator/lab-proof.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import { trueTime } from '../platform/true-time.ts';
 import type { RecordedRound } from '#src/simulator/recorded-round.ts';
-import type { MessageFault } from '#src/simulator/steering.ts';
+import type { MessageAction } from '#src/labs/action.ts';
 import type { WhatIf } from '#src/simulator/what-if.ts';
 import type { Again, Class, Puzzle, Run, Task } from './simulator-worker.ts';
 
@@ -42,8 +42,8 @@ export type PlayedAgain = WhatIf & { readonly isSolved?: boolean };
 
 /** With `before`, the story says what is different from the round with those changes. */
 export type PlayAgain = (
-  changes: readonly MessageFault[],
-  before: readonly MessageFault[] | null,
+  changes: readonly MessageAction[],
+  before: readonly MessageAction[] | null,
 ) => Promise<PlayedAgain | null>;
 
 /** Null if the simulator can't repeat the round. */

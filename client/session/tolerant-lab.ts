@@ -1,4 +1,5 @@
 import { labNamed } from '#src/labs/contents.ts';
+import { propertiesOf } from '#src/labs/property.ts';
 import type { AnyLab } from '#src/labs/lab.ts';
 
 export async function fetchLab(name: string): Promise<AnyLab | null> {
@@ -24,7 +25,7 @@ function tolerant(lab: AnyLab): AnyLab {
         return otherwise;
       }
     };
-  const { badge, links, personalResult: own, dots, choices = {}, measures } = lab;
+  const { badge, links, personalResult: own, chart, choices = {}, measures } = lab;
   return {
     ...lab,
     role: careful(lab.role, { title: 'A node', text: '' }),
@@ -33,7 +34,9 @@ function tolerant(lab: AnyLab): AnyLab {
     ...(badge && { badge: careful(badge, null) }),
     ...(links && { links: careful(links, []) }),
     ...(own && { personalResult: careful(own, null) }),
-    ...(dots && { dots: { ...dots, of: careful(dots.of, null) } }),
+    ...(chart?.kind === 'dots' && { chart: { ...chart, of: careful(chart.of, null) } }),
+    properties: (settings) =>
+      propertiesOf(lab, settings).map((property) => ({ ...property, holds: careful(property.holds, true) })),
     script: (settings) =>
       lab.script(settings).map((step) => ({
         ...step,

@@ -2,7 +2,7 @@
   import { onMount, untrack } from 'svelte';
   import { LABS } from '#src/labs/contents.ts';
   import { PUZZLES } from '#src/labs/puzzles.ts';
-  import type { Verdict } from '#src/simulator/search.ts';
+  import type { MeasureVerdict, PropertyVerdict } from '#src/simulator/search.ts';
   import StoryPicture from '../lesson/StoryPicture.svelte';
   import Puzzle from '../lesson/Puzzle.svelte';
   import WhatIf from '../lesson/WhatIf.svelte';
@@ -14,7 +14,7 @@
   import type { Starter } from './starters.ts';
   import { Editor } from './editor.ts';
   import Halves from './Halves.svelte';
-  import { RUNS, Workbench } from './workbench.svelte.ts';
+  import { isBroken, RUNS, Workbench } from './workbench.svelte.ts';
   import { writeConsole } from './write-console.ts';
 
   const props: { lab: string } = $props();
@@ -27,6 +27,8 @@
     ['empty', 'An empty one', 'The messages are there. The rest is up to you.'],
   ];
 
+  const KINDS = { always: 'Always', eventually: 'In the end', sometimes: 'Sometimes' };
+
   let editor: Editor;
   let file = $state('');
   let begun = $state<Starter | null>(null);
@@ -34,13 +36,15 @@
   let played = $state<'code' | 'puzzle'>('code');
   const trial = $derived(bench?.trial ?? null);
   const isChanged = $derived(bench !== undefined && Object.keys(bench.changed).length > 0);
-  const rounds = $derived([...new Set(trial?.verdicts.map(({ round }) => round))]);
+  const variants = $derived(
+    trial ? [...new Set([...trial.properties, ...trial.measures].map(({ variant }) => variant))] : [],
+  );
 
   const edit = (host: HTMLElement) => {
     editor = new Editor(
       host,
       (text) => bench!.write(file, text),
-      () => void attack(),
+      () => void tryIt(),
     );
     void bench!.load().then(() => {
       open(bench!.files.find((name) => protocolIn(bench!.code[name]!) > 0)!);
@@ -66,20 +70,22 @@
     editor.show(line === undefined ? null : Number(line), message);
   }
 
-  function ruleOf(verdict: Verdict): string {
-    const { most, least, usually, broken, isOut, isWorse } = verdict;
-    const classes = broken === 1 ? '1 class' : `${broken} classes`;
-    if (most !== null && (broken > 0 || !isOut)) {
-      const rule = most === 0 ? 'never' : `at most ${figure(most, verdict)}`;
-      return broken > 0 ? `✗ ${rule}; ${classes} broke that` : `✓ ${rule}`;
-    }
-    const sign = isOut ? '✗' : '✓';
-    if (least !== null) return `${sign} at least ${figure(least, verdict)}`;
-    if (usually !== null) return `${sign} at most ${figure(usually, verdict)} on average`;
-    return isWorse ? 'differs' : '';
+  function limitsOf(verdict: MeasureVerdict): string {
+    const { minMean, maxMean, isBeyondLimits, isWorseThanTheory } = verdict;
+    const sign = isBeyondLimits ? '✗' : '✓';
+    if (minMean !== null) return `${sign} at least ${figure(minMean, verdict)}`;
+    if (maxMean !== null) return `${sign} at most ${figure(maxMean, verdict)} on average`;
+    return isWorseThanTheory ? 'differs' : '';
   }
 
-  async function attack(): Promise<void> {
+  function outcomeOf(verdict: PropertyVerdict): string {
+    const { kind, witnesses, runs } = verdict;
+    const classes = `${witnesses.toLocaleString('en-GB')} of ${runs.toLocaleString('en-GB')} classes`;
+    if (kind === 'sometimes') return `${isBroken(verdict) ? '✗' : '✓'} true in ${classes}`;
+    return isBroken(verdict) ? `✗ broken in ${classes}` : '✓ held';
+  }
+
+  async function tryIt(): Promise<void> {
     editor.show(null, null);
     const { problem } = await bench!.try();
     if (problem?.file) show(`${problem.file}:${problem.line}`, problem.message);
@@ -131,7 +137,7 @@
     {/if}
   {/snippet}
   {#snippet actions()}
-    <Button look="main" title="Ctrl+Enter" onclick={attack} disabled={trial?.isOver === false}>Try it</Button>
+    <Button look="main" title="Ctrl+Enter" onclick={tryIt} disabled={trial?.isOver === false}>Try it</Button>
     <Button
       aria-pressed={bench.isUsed}
       disabled={!isChanged}
@@ -168,7 +174,7 @@
       {/if}
       <p class="dim">
         ‘Try it’ plays your code in {RUNS} simulated classes with random faults, and in hundreds with a fault at a chosen
-        message. Then it shows the shortest one that breaks your code.
+        message, or a student who presses a button at the worst moment. Then it shows the shortest one that breaks your code.
       </p>
     {/if}
     {#if trial === null && file !== ''}
@@ -198,7 +204,7 @@
       </div>
     {:else if trial?.isOver}
       {#if trial.shortest}
-        {@const { says, isUsual, round, nodes, messages, lost, trouble, faults, story, lines } = trial.shortest}
+        {@const { says, isUsual, variant, nodes, messages, lost, actions: whatHappened, story, lines } = trial.shortest}
         {#if isUsual}
           <h2 class:good={bench.hadBug}>
             {bench.hadBug ? 'You found the bug.' : 'It does what the lab’s own protocol does.'}
@@ -210,8 +216,8 @@
         <p>
           This is the shortest class that shows it: {nodes} students, {messages} messages{lost > 0
             ? `, ${lost} of them lost`
-            : ''}{trouble === null ? '' : `, and somebody ${trouble}`}. {faults.join(' ')}
-          {#if round !== 'As it is'}<span class="dim">Variant: {round}.</span>{/if}
+            : ''}. {whatHappened.join(' ')}
+          {#if variant !== 'As it is'}<span class="dim">Variant: {variant}.</span>{/if}
         </p>
         {#if story}
           <div class="story">
@@ -227,27 +233,31 @@
         {#if trial.tried}<p>{trial.tried}.</p>{/if}
       {/if}
     {/if}
-    {#if trial && trial.verdicts.length > 0}
+    {#if trial && variants.length > 0}
       <table class:old={!trial.isOver}>
         <thead>
           <tr>
-            <th>Measured</th>
+            <th>Checked</th>
             <th>Yours</th>
             <th title="What theory expects of it">The lab’s own</th>
             <th>Allowed</th>
           </tr>
         </thead>
-        {#each rounds as round (round)}
+        {#each variants as variant (variant)}
           <tbody>
-            {#if rounds.length > 1}<tr><th colspan="4" class="round">{round}</th></tr>{/if}
-            {#each trial.verdicts.filter((each) => each.round === round) as verdict (verdict.name)}
-              <tr class:alarm={verdict.broken > 0 || verdict.isOut}>
+            {#if variants.length > 1}<tr><th colspan="4" class="round">{variant}</th></tr>{/if}
+            {#each trial.properties.filter((each) => each.variant === variant) as verdict (verdict.name)}
+              <tr class:alarm={isBroken(verdict)}>
+                <td colspan="3"><span class="dim">{KINDS[verdict.kind]}:</span> {verdict.name}</td>
+                <td>{outcomeOf(verdict)}</td>
+              </tr>
+            {/each}
+            {#each trial.measures.filter((each) => each.variant === variant) as verdict (verdict.name)}
+              <tr class:alarm={verdict.isBeyondLimits}>
                 <td>{verdict.label}</td>
                 <td>{figure(verdict.value, verdict)}</td>
                 <td class="dim">{figure(verdict.theory, verdict)}</td>
-                <td>
-                  {ruleOf(verdict)}
-                </td>
+                <td>{limitsOf(verdict)}</td>
               </tr>
             {/each}
           </tbody>

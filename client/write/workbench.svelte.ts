@@ -1,5 +1,5 @@
-import type { Break, Verdict } from '#src/simulator/search.ts';
-import type { MessageFault } from '#src/simulator/steering.ts';
+import type { Counterexample, MeasureVerdict, PropertyVerdict } from '#src/simulator/search.ts';
+import type { MessageAction } from '#src/labs/action.ts';
 import type { SimulatedRound, WhatIf } from '#src/simulator/what-if.ts';
 import { DESCRIPTION_FILES, sourcesOf } from '../sandbox/sources.ts';
 import { type Starter, startWith } from './starters.ts';
@@ -23,18 +23,23 @@ export interface Trial {
   readonly done: number;
   readonly isOver: boolean;
   readonly problem: CodeProblem | null;
-  readonly verdicts: readonly Verdict[];
-  readonly shortest: Break | null;
+  readonly measures: readonly MeasureVerdict[];
+  readonly properties: readonly PropertyVerdict[];
+  readonly shortest: Counterexample | null;
   /** How many faults at single messages were tried. Null if none. */
   readonly tried: string | null;
 }
+
+export const isBroken = ({ kind, witnesses }: PropertyVerdict) =>
+  kind === 'sometimes' ? witnesses === 0 : witnesses > 0;
 
 const NOTHING_YET: Trial = {
   runs: 0,
   done: 0,
   isOver: false,
   problem: null,
-  verdicts: [],
+  measures: [],
+  properties: [],
   shortest: null,
   tried: null,
 };
@@ -148,7 +153,7 @@ export class Workbench {
   }
 
   /** Null if the code fails, or takes too long. */
-  async playAgain(changes: readonly MessageFault[], before: readonly MessageFault[] | null): Promise<WhatIf | null> {
+  async playAgain(changes: readonly MessageAction[], before: readonly MessageAction[] | null): Promise<WhatIf | null> {
     const { lab, code, round } = this;
     const order = { does: 'what if', lab, code, round, changes, before } satisfies WhatIfOrder;
     return (this.asking ??= new Sandbox()).ask(order, whatIfSchema);
@@ -160,27 +165,40 @@ export class Workbench {
   }
 }
 
-function sumOf(parts: readonly Trial[]): Trial {
-  const verdicts = new Map<string, Verdict>();
-  for (const one of parts.flatMap((part) => part.verdicts)) {
-    const key = `${one.round} ${one.name}`;
-    const other = verdicts.get(key);
-    const share = other ? one.runs / (one.runs + other.runs) : 1;
-    verdicts.set(key, {
-      ...one,
-      value: share * one.value + (1 - share) * (other?.value ?? 0),
-      isWorse: one.isWorse || other?.isWorse === true,
-      isOut: one.isOut || other?.isOut === true,
-      broken: one.broken + (other?.broken ?? 0),
-      runs: one.runs + (other?.runs ?? 0),
-    });
+/** Verdicts of the same variant and name become one. */
+function combined<Verdict extends MeasureVerdict | PropertyVerdict>(
+  verdicts: readonly Verdict[],
+  combine: (a: Verdict, b: Verdict) => Verdict,
+): Verdict[] {
+  const byKey = new Map<string, Verdict>();
+  for (const verdict of verdicts) {
+    const key = `${verdict.variant} ${verdict.name}`;
+    const other = byKey.get(key);
+    byKey.set(key, other ? { ...combine(other, verdict), runs: other.runs + verdict.runs } : verdict);
   }
+  return [...byKey.values()];
+}
+
+function sumOf(parts: readonly Trial[]): Trial {
+  const measures = combined(
+    parts.flatMap((part) => part.measures),
+    (a, b) => ({
+      ...a,
+      value: (a.runs * a.value + b.runs * b.value) / (a.runs + b.runs),
+      isWorseThanTheory: a.isWorseThanTheory || b.isWorseThanTheory,
+      isBeyondLimits: a.isBeyondLimits || b.isBeyondLimits,
+    }),
+  );
+  const properties = combined(
+    parts.flatMap((part) => part.properties),
+    (a, b) => ({ ...a, witnesses: a.witnesses + b.witnesses }),
+  );
   const found = parts.flatMap(({ shortest }) => shortest ?? []);
   const [shortest = null] = found.sort(
     (a, b) =>
       Number(a.isUsual) - Number(b.isUsual) ||
       a.nodes - b.nodes ||
-      a.faults.length - b.faults.length ||
+      a.actions.length - b.actions.length ||
       a.messages - b.messages,
   );
   return {
@@ -188,7 +206,8 @@ function sumOf(parts: readonly Trial[]): Trial {
     done: parts.reduce((sum, { done }) => sum + done, 0),
     isOver: parts.every(({ isOver }) => isOver),
     problem: parts.find(({ problem }) => problem !== null)?.problem ?? null,
-    verdicts: [...verdicts.values()],
+    measures,
+    properties,
     shortest,
     // All parts have the same list.
     tried: parts.find(({ tried }) => tried !== null)?.tried ?? null,

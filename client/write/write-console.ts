@@ -1,7 +1,7 @@
 import { assertChanges } from '#src/simulator/changes.ts';
-import type { MessageFault } from '#src/simulator/steering.ts';
+import type { MessageAction } from '#src/labs/action.ts';
 import type { Starter } from './starters.ts';
-import type { Workbench } from './workbench.svelte.ts';
+import { isBroken, type Workbench } from './workbench.svelte.ts';
 
 /** `netsplit.write`: see CONSOLE.md. All values are JSON. */
 export function writeConsole(workbench: Workbench, onChange: () => void) {
@@ -20,21 +20,23 @@ export function writeConsole(workbench: Workbench, onChange: () => void) {
       onChange();
     },
     try: async ({ runs, seed }: { readonly runs?: number; readonly seed?: number } = {}) => {
-      const { done, problem, verdicts, shortest } = await workbench.try(runs, seed);
+      const { done, problem, measures, properties, shortest } = await workbench.try(runs, seed);
+      const isSound = (variant: string) => properties.every((each) => each.variant !== variant || !isBroken(each));
       return {
         runs: done,
         problem: problem && { line: problem.line, message: problem.message },
-        measures: verdicts.map(({ round, name, value, theory, broken, isOut }) => ({
-          variant: round,
+        properties: properties.map((each) => ({ variant: each.variant, name: each.name, holds: !isBroken(each) })),
+        measures: measures.map(({ variant, name, value, theory, isBeyondLimits }) => ({
+          variant,
           name,
           value,
           theory,
-          holds: broken === 0 && !isOut,
+          holds: !isBeyondLimits && isSound(variant),
         })),
         shortest: shortest && { nodes: shortest.nodes, messages: shortest.messages },
       };
     },
-    whatIf: async (changes?: readonly MessageFault[]) => {
+    whatIf: async (changes?: readonly MessageAction[]) => {
       if (changes) assertChanges(changes);
       const told = await workbench.playAgain(changes ?? workbench.round?.changes ?? [], null);
       if (told === null) throw new Error('The code stopped. `try()` says why.');

@@ -10,7 +10,7 @@ import type { RoundState } from './round.ts';
 /** How far it has got. */
 export type Progress = Pick<Lesson, 'step' | 'links' | 'gone'>;
 
-export interface Move {
+export interface Advance {
   /** The same object as before if nothing has changed. */
   readonly progress: Progress;
   /** What the step that begins now does to nodes. */
@@ -19,7 +19,7 @@ export interface Move {
   readonly isOver: boolean;
 }
 
-export function nextMove(lab: AnyLab, settings: object, before: Progress, notes: RoundState): Move {
+export function nextMove(lab: AnyLab, settings: object, before: Progress, notes: RoundState): Advance {
   const groups = notes.groups();
   const script = scriptOf(lab, settings);
   // A page that was reloaded must hear from everybody again, or it takes silence for ‘nothing happened’.

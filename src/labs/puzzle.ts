@@ -1,13 +1,8 @@
+import type { MessageAction } from './action.ts';
 import type { AnyLabTypes, Groups, LabTypes } from './lab.ts';
 
-/** A change to one message of a simulated round, or to a node that sends or receives it. */
-export type Move = { readonly message: number } & (
-  | { readonly does: 'lose' | 'deliver' | 'delay' | 'repeat' }
-  | { readonly does: 'reload' | 'pause'; readonly node: 'sender' | 'receiver' }
-);
-
 /** You are the network: change as few messages of a small round as possible, until the goal is reached. */
-export interface Puzzle<T extends LabTypes> {
+export type Puzzle<T extends LabTypes> = Goal<T> & {
   /** An order, in one sentence: 'Make the shop sell two tickets to one buyer.' */
   readonly goal: string;
   /** Why that can happen, for those who have solved it, in whatever way. */
@@ -16,10 +11,15 @@ export interface Puzzle<T extends LabTypes> {
   readonly settings: Partial<T['settings']>;
   readonly nodes: number;
   readonly seed: number;
-  /** Only called if the round has ended, and nobody has left it. */
-  readonly isSolved: (groups: Groups<T>, settings: T['settings']) => boolean;
   /** Nobody needs fewer moves than this. */
-  readonly solution: readonly Move[];
-}
+  readonly solution: readonly MessageAction[];
+};
+
+/** It's only checked if the round has ended, and nobody has left it. */
+type Goal<T extends LabTypes> =
+  /** The name of one of the lab's properties. */
+  | { readonly breaks: string }
+  /** For a goal that has nothing to do with what must hold. */
+  | { readonly isSolved: (groups: Groups<T>, settings: T['settings']) => boolean };
 
 export type AnyPuzzle = Puzzle<AnyLabTypes>;

@@ -1,9 +1,9 @@
-import * as v from 'valibot';
 import type { TraceEvent } from '../trace/event.ts';
 import type { Tick } from '../clocks/vector-clock.ts';
 import { tickOf } from '../trace/timeline.ts';
 import type { Json, Milliseconds, NodeId } from '../vocabulary.ts';
-import type { AnyLab, AnyLabTypes, Group, LabProtocol, PlayerView } from './lab.ts';
+import type { AnyLab, AnyLabTypes, Group, PlayerView } from './lab.ts';
+import { REPORT_NOTE, reportIn } from './report.ts';
 
 /** A round of a lab, as the teacher's page and the server know it. */
 export interface Round {
@@ -14,24 +14,22 @@ export interface Round {
   /** Nodes that have left the round for good. */
   readonly gone: readonly NodeId[];
   readonly secrets: { readonly [id: NodeId]: Json };
-  /** The players' public keys, if they sign. */
-  readonly keys: { readonly [id: NodeId]: string };
 }
 
 /** The part of a round that one node is told. No other node's secret is in it. */
-export interface Assignment extends Pick<Round, 'number' | 'settings' | 'keys' | 'gone'> {
+export interface Assignment extends Pick<Round, 'number' | 'settings' | 'gone'> {
   /** Null for a node that only watches. */
   readonly group: readonly NodeId[] | null;
   readonly secret: Json | undefined;
 }
 
 /** How many play together in a large class: enough for a majority of five, and few enough to follow everybody. */
-const TEAM = { least: 6, best: 8, most: 12 };
+const TEAM_SIZE = { min: 6, best: 8, max: 12 };
 
 /** The size of equal teams that leave out as few nodes as possible. */
 export function teamSize(classSize: number): number {
-  const sizes = Array.from({ length: TEAM.most - TEAM.least + 1 }, (_, i) => TEAM.least + i);
-  const costOf = (size: number) => (classSize % size) * TEAM.most + Math.abs(size - TEAM.best);
+  const sizes = Array.from({ length: TEAM_SIZE.max - TEAM_SIZE.min + 1 }, (_, i) => TEAM_SIZE.min + i);
+  const costOf = (size: number) => (classSize % size) * TEAM_SIZE.max + Math.abs(size - TEAM_SIZE.best);
   return sizes.reduce((best, size) => (costOf(size) < costOf(best) ? size : best));
 }
 
@@ -76,40 +74,25 @@ export function groupsOf(
   return groups.map((group, i) => [...group, ...free.splice(0, sizes[i]! - group.length)]);
 }
 
-/** @param keys the nodes' public keys */
 export function newRound(
   lab: AnyLab,
   number: number,
   settings: object,
   groups: Round['groups'],
-  keys: Round['keys'],
   random: () => number,
 ): Round {
   const secrets = groups.flatMap((group) => {
     const each = lab.secrets?.(group, random, settings) ?? [];
     return each.map((secret, place) => [group[place]!, secret as Json]);
   });
-  return { number, settings, groups, gone: [], keys, secrets: Object.fromEntries(secrets) };
+  return { number, settings, groups, gone: [], secrets: Object.fromEntries(secrets) };
 }
 
 export function assignmentOf(round: Round, id: NodeId): Assignment {
-  const { number, settings, groups, gone, keys, secrets } = round;
+  const { number, settings, groups, gone, secrets } = round;
   const group = groups.find((each) => each.includes(id) && !gone.includes(id)) ?? null;
-  return { number, settings, keys, group, gone, secret: secrets[id] };
+  return { number, settings, group, gone, secret: secrets[id] };
 }
-
-/** Four times as much as any lab reports in a full class. */
-const MAX_REPORTED_TEXT = 2_000;
-
-const isModest = (value: unknown) =>
-  typeof value === 'string' ? value.length <= MAX_REPORTED_TEXT : value !== Infinity && value !== -Infinity;
-
-/** What a node may report in one go: some of the lab's fields. */
-export const reportedSchema = ({ reports }: Pick<LabProtocol<AnyLabTypes>, 'reports'>) =>
-  v.pipe(
-    v.partial(v.object(reports)),
-    v.check((report) => Object.values(report).every(isModest), 'That’s too much to report'),
-  );
 
 interface Newest {
   readonly tick: number;
@@ -118,17 +101,17 @@ interface Newest {
 }
 
 /** Everything known about one node. */
-class Known {
+class NodeRecord {
   readonly reported = new Map<string, Newest>();
   readonly asked = new Map<string, Newest>();
   /** Under 'down', 'up', 'answer' and 'own code'. */
   readonly other = new Map<string, Newest>();
   /** When the node joined this round. Earlier crashes don't count. */
-  began: Tick = Infinity;
+  beganAt: Tick = Infinity;
   /** The node has restarted in this round. If its page was reloaded, nobody may have seen it go down. */
   hasReturned = false;
   /** Cached, because it's read far more often than it changes. */
-  seen: PlayerView<AnyLabTypes> | null = null;
+  cachedView: PlayerView<AnyLabTypes> | null = null;
 }
 
 /**
@@ -138,49 +121,50 @@ class Known {
 export class RoundState {
   private readonly lab: AnyLab;
   private readonly round: Round;
-  private readonly nodes = new Map<NodeId, Known>();
-  private readonly left: Set<NodeId>;
-  private readonly reportSchema: ReturnType<typeof reportedSchema>;
+  private readonly nodes = new Map<NodeId, NodeRecord>();
+  private readonly goneNodes: Set<NodeId>;
+  /** Checking a report takes time, so one that is added again is skipped. */
+  private readonly readReports = new WeakSet<TraceEvent>();
 
   constructor(lab: AnyLab, round: Round) {
     this.lab = lab;
     this.round = round;
-    this.left = new Set(round.gone);
-    this.reportSchema = reportedSchema(lab.protocol);
+    this.goneNodes = new Set(round.gone);
   }
 
   add(event: TraceEvent): void {
     const { node, type } = event;
-    const known = this.known(node);
+    const record = this.recordOf(node);
     const keep = (all: Map<string, Newest>, about: string, value: unknown) => {
       const tick = tickOf(event);
       if ((all.get(about)?.tick ?? -1) >= tick) return;
       all.set(about, { tick, at: event.at, value });
-      known.seen = null;
+      record.cachedView = null;
     };
     // A pause that was only noticed when it was over has a length. By then, the node is up again.
     const sleeps = type === 'pause' && event.lengthMs === null;
-    if (type === 'crash' || sleeps) keep(known.other, 'down', true);
-    if (type === 'start' || type === 'resume') keep(known.other, 'up', true);
+    if (type === 'crash' || sleeps) keep(record.other, 'down', true);
+    if (type === 'start' || type === 'resume') keep(record.other, 'up', true);
     if (type !== 'note' || event.protocol !== this.lab.name) return;
-    const { round, ...reported } = event.detail;
-    if (round !== this.round.number) return;
+    const { detail } = event;
+    if (detail['round'] !== this.round.number) return;
     if (event.kind === 'ready') {
-      known.began = Math.min(tickOf(event), known.began);
-      known.hasReturned ||= Boolean(reported['isBack']);
-      known.seen = null;
+      record.beganAt = Math.min(tickOf(event), record.beganAt);
+      record.hasReturned ||= Boolean(detail['isBack']);
+      record.cachedView = null;
     }
-    if (event.kind === 'out') this.left.add(node);
-    if (event.kind === 'own code') keep(known.other, 'own code', String(reported['code']));
-    if (event.kind === 'answered') keep(known.other, 'answer', reported['text']);
-    const question = String(reported['question']);
+    if (event.kind === 'out') this.goneNodes.add(node);
+    if (event.kind === 'own code') keep(record.other, 'own code', String(detail['code']));
+    if (event.kind === 'answered') keep(record.other, 'answer', detail['text']);
+    const question = String(detail['question']);
     if (event.kind === 'asked' && Object.hasOwn(this.lab.choices ?? {}, question))
-      keep(known.asked, question, reported['isOpen']);
-    if (event.kind !== 'told') return;
-    const report = v.safeParse(this.reportSchema, reported, { abortEarly: true });
+      keep(record.asked, question, detail['isOpen']);
+    if (event.kind !== REPORT_NOTE || this.readReports.has(event)) return;
+    this.readReports.add(event);
+    const report = reportIn(detail, this.lab);
     // Nobody waits for a node that reports nonsense, as if it had left.
-    if (!report.success) this.left.add(node);
-    else for (const [field, value] of Object.entries(report.output)) keep(known.reported, field, value);
+    if (report === null) this.goneNodes.add(node);
+    else for (const [field, value] of Object.entries(report)) keep(record.reported, field, value);
   }
 
   /** Everyone's latest answer to the question of this round, if it's one of those on offer. */
@@ -195,58 +179,60 @@ export class RoundState {
   /** The questions that people haven't decided yet. */
   get open(): readonly { readonly id: NodeId; readonly question: string }[] {
     return [...this.nodes].flatMap(([id, { asked }]) =>
-      this.left.has(id) ? [] : [...asked].flatMap(([question, { value }]) => (value === true ? { id, question } : [])),
+      this.goneNodes.has(id)
+        ? []
+        : [...asked].flatMap(([question, { value }]) => (value === true ? { id, question } : [])),
     );
   }
 
   /** Null for a node that only watches. */
   of(id: NodeId): PlayerView<AnyLabTypes> | null {
     const group = this.round.groups.find((each) => each.includes(id));
-    return group ? this.seen(id, group) : null;
+    return group ? this.viewOf(id, group) : null;
   }
 
   /** The room has given up on this node. */
   leave(id: NodeId): void {
-    this.left.add(id);
+    this.goneNodes.add(id);
   }
 
   get gone(): readonly NodeId[] {
-    return [...this.left];
+    return [...this.goneNodes];
   }
 
   /** Whether everyone who is still here has started the round. */
   get areReady(): boolean {
-    return this.round.groups.flat().every((id) => this.left.has(id) || this.known(id).began < Infinity);
+    return this.round.groups.flat().every((id) => this.goneNodes.has(id) || this.recordOf(id).beganAt < Infinity);
   }
 
   /** The groups that still have everyone they need. Without any, the round can't end. */
   groups(): readonly Group<AnyLabTypes>[] {
-    const isHere = (id: NodeId) => !this.left.has(id);
+    const isHere = (id: NodeId) => !this.goneNodes.has(id);
     return this.round.groups
       .filter((group) => (this.lab.groups ? group : group.slice(0, this.lab.reservedRoles ?? 1)).every(isHere))
-      .map((group) => group.filter(isHere).map((id) => this.seen(id, group)))
+      .map((group) => group.filter(isHere).map((id) => this.viewOf(id, group)))
       .filter((group) => group.length >= smallestGroup(this.lab)) as unknown as Group<AnyLabTypes>[];
   }
 
-  private known(id: NodeId): Known {
-    let known = this.nodes.get(id);
-    if (known === undefined) this.nodes.set(id, (known = new Known()));
-    return known;
+  private recordOf(id: NodeId): NodeRecord {
+    let record = this.nodes.get(id);
+    if (record === undefined) this.nodes.set(id, (record = new NodeRecord()));
+    return record;
   }
 
-  private seen(id: NodeId, group: readonly NodeId[]): PlayerView<AnyLabTypes> {
-    const known = this.known(id);
-    return (known.seen ??= this.see(known, id, group));
+  private viewOf(id: NodeId, group: readonly NodeId[]): PlayerView<AnyLabTypes> {
+    const record = this.recordOf(id);
+    return (record.cachedView ??= this.buildView(record, id, group));
   }
 
-  private see(
-    { reported, other, began, hasReturned }: Known,
+  private buildView(
+    { reported, other, beganAt, hasReturned }: NodeRecord,
     id: NodeId,
     group: readonly NodeId[],
   ): PlayerView<AnyLabTypes> {
     const [down, up] = [other.get('down'), other.get('up')];
     const upAt = up?.at ?? null;
-    const isOfRound = down !== undefined && down.tick > began;
+    const isOfRound = down !== undefined && down.tick > beganAt;
     return {
       id,
       group,

@@ -1,11 +1,11 @@
-import * as v from 'valibot';
 import type { LinkRule } from '../network/link-rule.ts';
 import { MAX_ARROWS, MAX_STATES, type StoryView } from '../room/story.ts';
 import type { Flight } from '../trace/messages.ts';
 import type { NoteEvent, TraceIndex } from '../trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import type { AnyLab, AnyLabTypes, Group, Message, Past, Report, PlayerView, Story } from './lab.ts';
-import { reportedSchema } from './round.ts';
+import { CAUSE, causeOf } from './cause.ts';
+import { REPORT_NOTE, reportIn } from './report.ts';
 
 /**
  * Explains why a round ended as it did, with a picture: a row for each node that matters, the
@@ -25,7 +25,7 @@ export interface AppliedRules {
   readonly links: readonly LinkRule[];
 }
 
-export interface Round {
+export interface TracedRound {
   readonly lab: AnyLab;
   readonly number: number;
   readonly settings: object;
@@ -37,7 +37,7 @@ export interface Round {
 }
 
 /** The story of the group with the most moments, or a sentence that says why this round has none. */
-export function storyOf(round: Round, groups: readonly Group<AnyLabTypes>[]): StoryView | string | null {
+export function storyOf(round: TracedRound, groups: readonly Group<AnyLabTypes>[]): StoryView | string | null {
   const { lab, number, settings, trace } = round;
   const notes = trace.notesOf(lab.name).filter(({ detail }) => detail['round'] === number);
   const reported = groups.flatMap((group) => {
@@ -60,44 +60,50 @@ export function storyOf(round: Round, groups: readonly Group<AnyLabTypes>[]): St
 
 /** Null if nothing is known about this group in this round. */
 function pastOf(
-  { lab, trace, nameOf, simulated }: Round,
+  { lab, trace, nameOf, simulated }: TracedRound,
   notes: readonly NoteEvent[],
   group: readonly NodeId[],
 ): Past<AnyLabTypes> | null {
   const events = notes.filter(({ node }) => group.includes(node));
   const [first] = events;
   if (first === undefined) return null;
-  const schema = reportedSchema(lab.protocol);
-  const known = new Map<NodeId, object>();
-  const all: Report<AnyLabTypes>[] = [];
-  for (const { node: id, at, kind, detail } of events) {
-    if (kind !== 'told') continue;
-    const report = v.safeParse(schema, detail, { abortEarly: true });
-    if (!report.success) continue;
-    const reported = { ...known.get(id), ...report.output };
-    known.set(id, reported);
-    all.push({ id, at, reported });
-  }
   const flights = trace
     // In a class, the next round may follow.
     .flightsDuring(first.at, simulated ? Infinity : events.at(-1)!.at)
     .filter(({ protocol, from, to }) => protocol === lab.name && group.includes(from) && group.includes(to));
   const lateBy = delaysOf(flights);
-  const messages = flights
+  const timed = flights
     .map((flight) => {
-      const { from, to, kind: type, sentAt } = flight;
       const { number, arrivesAt } = simulated?.(flight) ?? { arrivesAt: flight.arrivesAt };
-      return {
-        from,
-        to,
-        type,
-        sentAt: sentAt + lateBy(from),
-        arrivesAt: arrivesAt && Math.max(arrivesAt + lateBy(to), sentAt + lateBy(from)),
-        ...(number !== undefined && { number }),
-      };
+      const sentAt = flight.sentAt + lateBy(flight.from);
+      return { flight, number, sentAt, arrivesAt: arrivesAt && Math.max(arrivesAt + lateBy(flight.to), sentAt) };
     })
     .sort((a, b) => a.sentAt - b.sentAt);
-  const reports = all.map((report) => ({ ...report, at: report.at + lateBy(report.id) })).sort((a, b) => a.at - b.at);
+
+  /** By receiver and cause. A sender's numbers begin again when it restarts, so several may share a key. */
+  const sentSoFar = new Map<string, Message<AnyLabTypes>[]>();
+  const messageBehind = (id: NodeId, cause: unknown, at: Milliseconds) =>
+    sentSoFar.get(`${id} ${cause}`)?.findLast(({ sentAt }) => sentAt <= at) ?? null;
+  // A message can only name an earlier one as its cause, so even lies make no cycle.
+  const messages = timed.map(({ flight: { from, to, kind: type, send }, number, sentAt, arrivesAt }) => {
+    const cause = messageBehind(from, send.detail?.[CAUSE], sentAt);
+    const message = { from, to, type, sentAt, arrivesAt, cause, ...(number !== undefined && { number }) };
+    const key = `${to} ${causeOf(from, send.message)}`;
+    sentSoFar.set(key, [...(sentSoFar.get(key) ?? []), message]);
+    return message;
+  });
+
+  const reportedSoFar = new Map<NodeId, object>();
+  const reports: Report<AnyLabTypes>[] = [];
+  for (const { node: id, at: recordedAt, kind, detail } of events) {
+    const fields = kind === REPORT_NOTE ? reportIn(detail, lab) : null;
+    if (fields === null) continue;
+    const reported = { ...reportedSoFar.get(id), ...fields };
+    reportedSoFar.set(id, reported);
+    const at = recordedAt + lateBy(id);
+    reports.push({ id, at, reported, cause: messageBehind(id, detail[CAUSE], at) });
+  }
+  reports.sort((a, b) => a.at - b.at);
   return { messages, reports, nameOf };
 }
 
@@ -130,7 +136,7 @@ const MIN_LENGTH_MS: Milliseconds = 20;
 
 /** @param group what is known about its nodes, for the parts that a lab reveals */
 export function drawStory(
-  round: Pick<Round, 'lab' | 'rules' | 'nameOf'> & { readonly trace: Pick<TraceIndex, 'livesDuring'> },
+  round: Pick<TracedRound, 'lab' | 'rules' | 'nameOf'> & { readonly trace: Pick<TraceIndex, 'livesDuring'> },
   group: readonly PlayerView<AnyLabTypes>[],
   past: Past<AnyLabTypes>,
   story: Story<AnyLabTypes>,
@@ -270,7 +276,7 @@ const INFORMED_MS: Milliseconds = 600;
 
 /** When the lab's own rules let nothing through between two neighbouring rows. */
 function splitsOf(
-  { rules }: Pick<Round, 'rules'>,
+  { rules }: Pick<TracedRound, 'rules'>,
   { messages }: Past<AnyLabTypes>,
   who: readonly NodeId[],
   end: Milliseconds,

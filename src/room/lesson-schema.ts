@@ -33,6 +33,9 @@ const json = v.custom<Lesson['secrets'][never]>(isJson);
 /** The sentence says why a round has no story. */
 export const lessonStorySchema = v.nullable(v.union([text, storySchema]));
 
+/** Older recordings name no properties. */
+const broken = v.optional(v.pipe(v.array(text), v.maxLength(MAX_SETTINGS)), []);
+
 const groups = v.pipe(v.array(v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_CAPACITY))), v.maxLength(MAX_CAPACITY));
 
 export const lessonSchema: v.GenericSchema<unknown, Lesson> = v.strictObject({
@@ -67,11 +70,13 @@ export const lessonSchema: v.GenericSchema<unknown, Lesson> = v.strictObject({
   hasActed: v.optional(v.boolean(), true),
   gone: v.optional(v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_CAPACITY)), []),
   secrets: atMost(MAX_CAPACITY, v.record(nodeIdSchema, json)),
-  keys: atMost(MAX_CAPACITY, v.record(nodeIdSchema, text)),
+  // Only older recordings have these: labs once signed with keys of their own.
+  keys: v.optional(atMost(MAX_CAPACITY, v.record(nodeIdSchema, text))),
   links: v.pipe(v.array(linkRuleSchema), v.maxLength(MAX_RULES)),
   answers: v.nullable(atMost(MAX_SETTINGS, v.record(text, v.number()))),
   result: v.nullable(text),
   outcome: v.optional(v.nullable(text), null),
+  broken,
   measures: v.optional(
     v.nullable(
       v.pipe(
@@ -97,6 +102,7 @@ export const lessonSchema: v.GenericSchema<unknown, Lesson> = v.strictObject({
           team: count('endings', MAX_CAPACITY),
           outcome: v.nullable(text),
           result: v.nullable(text),
+          broken,
           story: lessonStorySchema,
         }),
       ),

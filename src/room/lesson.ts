@@ -36,6 +36,7 @@ export interface Ending {
   readonly team: number;
   readonly outcome: string | null;
   readonly result: string | null;
+  readonly broken: readonly string[];
   /** Why it ended like this, or why this round can't show it. */
   readonly story: StoryView | string | null;
 }
@@ -62,8 +63,6 @@ export interface Lesson {
   readonly gone: readonly NodeId[];
   /** The server sends each secret only to its node. */
   readonly secrets: { readonly [id: NodeId]: Json };
-  /** Public keys. */
-  readonly keys: { readonly [id: NodeId]: string };
   /** A student's code, if the whole class plays it. */
   readonly code: SharedCode | null;
   /** The teacher changed the network during this round, so its numbers say nothing about the lab. */
@@ -76,6 +75,8 @@ export interface Lesson {
   readonly result: string | null;
   /** The answer that this round confirmed. */
   readonly outcome: string | null;
+  /** The names of the lab's properties that this round broke. */
+  readonly broken: readonly string[];
   /** A page that's opened later doesn't know what nodes have reported. */
   readonly measures: readonly Measurement[] | null;
   readonly story: StoryView | string | null;
@@ -97,6 +98,7 @@ export const NOT_PLAYED = {
   links: [],
   result: null,
   outcome: null,
+  broken: [],
   measures: null,
   story: null,
   endings: [],
@@ -114,7 +116,6 @@ export const NO_LESSON: Lesson = {
   question: null,
   size: 0,
   teams: [],
-  keys: {},
   code: null,
   answers: null,
 };

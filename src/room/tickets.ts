@@ -34,22 +34,16 @@ export function issueTicket(issuer: KeyPair, publicKey: Uint8Array): string {
   return toBase64(concatBytes(publicKey, issuer.sign(admissionOf(publicKey))));
 }
 
-/** Signs for a tab that the server has admitted, and checks what the others of its room have signed. */
-export class TicketSigner implements Pick<Signer, 'sign' | 'hasSigned'> {
-  readonly ticket: Uint8Array;
-  readonly #keys: KeyPair;
+/** Checks what the tabs of a room have signed. It knows no secret. */
+export class TicketVerifier implements Pick<Signer, 'hasSigned'> {
+  /** The public key of the room's server, in base64. */
+  readonly issuerKey: string;
   readonly #issuerKey: Uint8Array;
   readonly #checked = new Map<NodeId, string>();
 
-  /** The ticket and the issuer's public key are in base64, as the server has sent them. */
-  constructor(keys: KeyPair, ticket: string, issuerKey: string) {
-    this.ticket = fromBase64(ticket)!;
-    this.#keys = keys;
+  constructor(issuerKey: string) {
+    this.issuerKey = issuerKey;
     this.#issuerKey = fromBase64(issuerKey)!;
-  }
-
-  sign(text: string): Uint8Array {
-    return concatBytes(this.ticket, this.#keys.sign(text));
   }
 
   hasSigned(id: NodeId, text: string, proof: Uint8Array): boolean {
@@ -69,5 +63,22 @@ export class TicketSigner implements Pick<Signer, 'sign' | 'hasSigned'> {
       if (this.#checked.size > MAX_CHECKED_TICKETS) this.#checked.delete(this.#checked.keys().next().value!);
     }
     return { publicKey, rest: bytes.subarray(TICKET_BYTES) };
+  }
+}
+
+/** Also signs, for a tab that the server has admitted. */
+export class TicketSigner extends TicketVerifier implements Pick<Signer, 'sign'> {
+  readonly ticket: Uint8Array;
+  readonly #keys: KeyPair;
+
+  /** The ticket and the issuer's public key are in base64, as the server has sent them. */
+  constructor(keys: KeyPair, ticket: string, issuerKey: string) {
+    super(issuerKey);
+    this.ticket = fromBase64(ticket)!;
+    this.#keys = keys;
+  }
+
+  sign(text: string): Uint8Array {
+    return concatBytes(this.ticket, this.#keys.sign(text));
   }
 }

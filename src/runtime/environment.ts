@@ -34,6 +34,9 @@ export interface TransportListener {
 /** Signs in this node's name. A signature proves who has said something, whoever passes it on. Checks never throw. */
 export type Signer = Pick<Host<never>, 'sign' | 'hasSigned' | 'seal' | 'hasSealed'>;
 
+/** What a node really signs for a protocol. A signature means nothing to another protocol, or in another room. */
+export const signedText = (room: RoomCode, protocol: string, text: string): string => `${room}/${protocol} ${text}`;
+
 /** Everything a `Node` needs from its surroundings: a browser tab, or the simulator. */
 export interface Environment extends Pick<Host<never>, 'incarnation' | 'monotonic' | 'wallClock' | 'random'> {
   readonly transport: Pick<Transport, 'self' | 'neighbours' | 'send'>;

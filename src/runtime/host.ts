@@ -39,8 +39,10 @@ export interface Host<Message> {
 
   /**
    * Best effort: the message can be lost, late, duplicated or out of order, and is lost without an open link.
+   *
+   * @param detail is recorded with the `send` event, and isn't sent
    */
-  send(to: NodeId, message: Message): void;
+  send(to: NodeId, message: Message, detail?: Detail): void;
 
   /** Calls back once, after `delay` on this node's monotonic clock, unless the node stops. */
   after(delay: Milliseconds, callback: () => void): Cancel;

@@ -1,7 +1,7 @@
 import type { Happening } from '../trace/event.ts';
 import { Counters, type TrafficMetrics, UNATTRIBUTED } from '../trace/metrics.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
-import type { Environment, TransportListener } from './environment.ts';
+import { type Environment, type TransportListener, signedText } from './environment.ts';
 import type { Cancel, Host } from './host.ts';
 import { type Hosted, hostedOf, Inbox, Quarantine, type Refusal } from './inbox.ts';
 import { BYTES_BESIDE_A_MESSAGE, Outbox } from './outbox.ts';
@@ -218,8 +218,7 @@ export class Node implements TransportListener {
   private hostFor<Message>(hosted: () => Hosted): Host<Message> {
     const { environment } = this;
     const { transport, signer, room } = environment;
-    /** What is signed for one protocol means nothing to another, or in another room. */
-    const inContext = (text: string) => `${room}/${hosted().name} ${text}`;
+    const inContext = (text: string) => signedText(room, hosted().name, text);
     return {
       self: transport.self,
       incarnation: environment.incarnation,
@@ -231,8 +230,8 @@ export class Node implements TransportListener {
       hasSigned: (id, text, proof) => signer.hasSigned(id, inContext(text), proof),
       seal: (to, text) => signer.seal(to, inContext(text)),
       hasSealed: (id, text, proof) => signer.hasSealed(id, inContext(text), proof),
-      send: (to, message) => {
-        if (this.alive) this.outbox.send(hosted(), to, message);
+      send: (to, message, detail) => {
+        if (this.alive) this.outbox.send(hosted(), to, message, detail);
       },
       after: (delay, callback) => this.after(delay, callback),
       disk: this.outbox.storeOf(hosted),
@@ -273,7 +272,7 @@ export class Node implements TransportListener {
     this.stamper.received(from, lamport, vector);
     if (this.stamper.seen) this.stamper.emit({ type: 'receive', from, protocol: hosted.name, message: number, bytes });
     for (const { protocol } of this.protocols.values()) protocol.heard?.(from);
-    hosted.protocol.receive(from, message);
+    hosted.protocol.receive(from, message, number);
   }
 
   private refuse(peer: NodeId, { hosted, reason, unknown }: Refusal): void {

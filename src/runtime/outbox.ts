@@ -4,7 +4,7 @@ import { encodeBody, encodedBytes, encodeFrame } from '../wire/frame.ts';
 import { copyJson, isJson } from '../wire/schema.ts';
 import { MAX_DATAGRAM_BYTES } from '../wire/lane.ts';
 import type { Disk, DiskWrite, Environment } from './environment.ts';
-import type { ProtocolDisk } from './host.ts';
+import type { Detail, ProtocolDisk } from './host.ts';
 import type { Hosted } from './inbox.ts';
 import type { Stamper } from './stamper.ts';
 
@@ -72,11 +72,11 @@ export class Outbox {
    * Encodes the message immediately, so the protocol can change its object afterwards. Each message makes exactly one
    * event when it leaves: `send`, or `drop` with the transport's reason.
    */
-  send(hosted: Hosted, to: NodeId, message: unknown): void {
-    if (!this.isRunning) return this.run(() => this.send(hosted, to, message));
+  send(hosted: Hosted, to: NodeId, message: unknown, detail?: Detail): void {
+    if (!this.isRunning) return this.run(() => this.send(hosted, to, message, detail));
     const body = encodeBody(message);
     const kind = this.stamper.seen ? kindOf(message) : '';
-    this.output(hosted, to, body.length, () => this.leave(hosted, to, body, kind));
+    this.output(hosted, to, body.length, () => this.leave(hosted, to, body, kind, detail));
   }
 
   freeze(): void {
@@ -127,7 +127,7 @@ export class Outbox {
     return true;
   }
 
-  private leave(hosted: Hosted, to: NodeId, body: Uint8Array, kind: string): void {
+  private leave(hosted: Hosted, to: NodeId, body: Uint8Array, kind: string, detail?: Detail): void {
     const { environment, stamper } = this;
     const { transport, incarnation, room } = environment;
     const { name: protocol, version: protocolVersion, counters } = hosted;
@@ -146,7 +146,7 @@ export class Outbox {
     const outcome = transport.send(to, frame, lane);
     if (outcome !== 'sent') return this.dropped(hosted, to, outcome);
     counters.sent(bytes);
-    if (stamper.seen) stamper.emit({ type: 'send', to, protocol, kind, message, bytes });
+    if (stamper.seen) stamper.emit({ type: 'send', to, protocol, kind, message, bytes, ...(detail && { detail }) });
   }
 
   private dropped(hosted: Hosted, to: NodeId, reason: DropReason): void {

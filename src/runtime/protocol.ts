@@ -10,8 +10,12 @@ export interface Protocol<Message> {
   /** The protocol may still send from within this call. The node cancels its timers. */
   stop?(): void;
 
-  /** `message` has passed the protocol's schema; `from` is the neighbour that sent it. */
-  receive(from: NodeId, message: Message): void;
+  /**
+   * `message` has passed the protocol's schema; `from` is the neighbour that sent it.
+   *
+   * @param number the sender's own number for the message, by which the trace knows it
+   */
+  receive(from: NodeId, message: Message, number?: number): void;
 
   neighbourUp?(id: NodeId): void;
 

@@ -1,7 +1,7 @@
 import type { AnyLab, AnyLabTypes, Group, Message, Past, Story } from '../labs/lab.ts';
 import { MAX_ARROWS, MAX_ROWS } from '../room/story.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
-import type { MessageFault } from './steering.ts';
+import type { MessageAction } from '../labs/action.ts';
 
 /** A student's text about their node, from a time on. */
 export interface Reading {
@@ -32,7 +32,7 @@ export function readingsOf(
 /** The first thing that is different now. */
 export interface Change {
   readonly message: Message<AnyLabTypes>;
-  readonly fault: MessageFault;
+  readonly fault: MessageAction;
   /** It happened before, but doesn't now. */
   readonly isUndone: boolean;
 }
@@ -111,7 +111,7 @@ type Named = Pick<Message<AnyLabTypes>, 'from' | 'to' | 'type'>;
 const named = ({ from, to, type }: Named, nameOf: (id: NodeId) => string) =>
   `${nameOf(from)}’s message ‘${type}’ to ${nameOf(to)}`;
 
-export function sentenceOf(fault: MessageFault, message: Named, nameOf: (id: NodeId) => string): string {
+export function sentenceOf(fault: MessageAction, message: Named, nameOf: (id: NodeId) => string): string {
   const happened = WHAT_HAPPENED[fault.does];
   if (!('node' in fault)) return `${named(message, nameOf)} ${happened}.`;
   const [id, did] = fault.node === 'sender' ? [message.from, 'sending'] : [message.to, 'receiving'];

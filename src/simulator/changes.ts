@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { AT_A_NODE, ON_THE_WAY, type MessageFault } from './steering.ts';
+import { AT_A_NODE, ON_THE_WAY, type MessageAction } from '../labs/action.ts';
 
 const message = v.pipe(v.number(), v.integer(), v.minValue(0));
 const changesSchema = v.array(
@@ -10,7 +10,7 @@ const changesSchema = v.array(
 );
 
 /** Throws a `TypeError` that says how to write them. */
-export function assertChanges(changes: unknown): asserts changes is readonly MessageFault[] {
+export function assertChanges(changes: unknown): asserts changes is readonly MessageAction[] {
   if (v.is(changesSchema, changes)) return;
   const inQuotes = (all: readonly string[]) => all.map((one) => `'${one}'`).join(', ');
   throw new TypeError(

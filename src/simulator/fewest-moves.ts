@@ -1,5 +1,6 @@
 import type { AnyLab } from '../labs/lab.ts';
-import type { AnyPuzzle, Move } from '../labs/puzzle.ts';
+import type { MessageAction } from '../labs/action.ts';
+import type { AnyPuzzle } from '../labs/puzzle.ts';
 import { tryPuzzle } from './puzzle.ts';
 import type { SentMessage } from './steering.ts';
 
@@ -9,11 +10,11 @@ type Tried = ReturnType<typeof tryPuzzle>;
  * A shortest solution of a puzzle, by breadth-first search. Null if it takes more than `most` moves. If a change makes
  * no difference but for the time, it isn't combined with others. If two make the same, only one of them is.
  */
-export function fewestMoves(puzzle: AnyPuzzle, lab: AnyLab, most: number): readonly Move[] | null {
+export function fewestMoves(puzzle: AnyPuzzle, lab: AnyLab, most: number): readonly MessageAction[] | null {
   const seen = new Set<string>();
-  let open: readonly (readonly Move[])[] = [[]];
+  let open: readonly (readonly MessageAction[])[] = [[]];
   for (let moves = 0; moves <= most; moves++) {
-    const next: (readonly Move[])[] = [];
+    const next: (readonly MessageAction[])[] = [];
     for (const changes of open) {
       const tried = tryPuzzle(puzzle, lab, changes);
       if (tried.isSolved) return changes;
@@ -38,11 +39,11 @@ function inOrder({ messages, groups }: Tried): string {
 }
 
 /** A change gives later messages other numbers, so the earliest message is changed first. */
-const movesAfter = (changes: readonly Move[], { messages }: Tried, lab: AnyLab): readonly Move[] =>
+const movesAfter = (changes: readonly MessageAction[], { messages }: Tried, lab: AnyLab): readonly MessageAction[] =>
   messages.slice((changes.at(-1)?.message ?? -1) + 1).flatMap((message) => movesOf(message, lab));
 
-function movesOf({ number: message, lost }: SentMessage, lab: AnyLab): readonly Move[] {
-  const atNode = (node: 'sender' | 'receiver'): Move[] => [
+function movesOf({ number: message, lost }: SentMessage, lab: AnyLab): readonly MessageAction[] {
+  const atNode = (node: 'sender' | 'receiver'): MessageAction[] => [
     { message, does: 'reload', node },
     { message, does: 'pause', node },
   ];

@@ -3,7 +3,7 @@ import { type AnyLab, type AnyLabTypes, type Group, type Groups, type Measure, s
 import { measuredForTheory, type Measured } from '../labs/measure.ts';
 import { storySchema } from '../room/story.ts';
 import { naturalLog } from '../network/distribution.ts';
-import { type Conditions, type PlayedRound, playRound, TROUBLES } from './lab-round.ts';
+import { type Conditions, type PlayedRound, playRound, SURPRISES } from './lab-round.ts';
 import { TraceHash } from './trace-hash.ts';
 
 const ALARM = 1e-6;
@@ -38,7 +38,7 @@ export interface ProofOptions {
 
 /** In every round, some reports are lost. In three of four, a student does something unexpected. */
 function conditionsOf(nodes: number, seed: number): Conditions {
-  return { nodes, notesLost: 0.1, trouble: [null, ...TROUBLES][seed % (TROUBLES.length + 1)]! };
+  return { nodes, notesLost: 0.1, ...SURPRISES[seed % SURPRISES.length] };
 }
 
 export function proveLab(lab: AnyLab, options: ProofOptions) {
@@ -92,7 +92,7 @@ export function showLab(lab: AnyLab, { nodes, firstSeed, seeds }: ProofOptions):
   });
 }
 
-const CALM = { notesLost: 0, trouble: null };
+const CALM = { notesLost: 0 };
 
 export interface Outcomes {
   readonly rounds: number;

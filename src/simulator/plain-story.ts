@@ -35,7 +35,9 @@ export function plainStory(
   let end: Change | undefined;
   for (const { id, at, reported } of reports) {
     const before = known.get(id);
-    const fields = Object.keys(reported).filter((field) => reported[field] !== before?.[field]);
+    const fields = Object.keys(reported).filter(
+      (field) => JSON.stringify(reported[field]) !== JSON.stringify(before?.[field]),
+    );
     changes.push({ id, at, fields, reported });
     known.set(id, reported);
     const soFar = group.map((seen) => ({ ...seen, reported: known.get(seen.id) ?? {} }));
@@ -88,6 +90,12 @@ export function plainStory(
 
 function valueText(value: unknown, nameOf: (id: NodeId) => string): string {
   if (typeof value === 'number') return String(Number(value.toFixed(2)));
+  if (typeof value === 'object' && value !== null) {
+    const text = `[${Object.values(value)
+      .map((item) => valueText(item, nameOf))
+      .join(', ')}]`;
+    return text.length > MAX_LETTERS ? `${text.slice(0, MAX_LETTERS)}…` : text;
+  }
   if (typeof value !== 'string') return String(value);
   const isLong = value.length > MAX_LETTERS;
   return nameOf(value as NodeId) || `‘${isLong ? `${value.slice(0, MAX_LETTERS)}…` : value}’`;

@@ -1,8 +1,9 @@
 import { type AnyLab, type AnyLabTypes, type Groups, isComplete, startingSettings } from '../labs/lab.ts';
+import { brokenProperties } from '../labs/property.ts';
 import type { AnyPuzzle } from '../labs/puzzle.ts';
 import type { NodeId } from '../vocabulary.ts';
 import { type PlayedRound, playRound } from './lab-round.ts';
-import type { MessageFault } from './steering.ts';
+import type { MessageAction } from '../labs/action.ts';
 import { type SimulatedRound, type WhatIf, whatIf } from './what-if.ts';
 
 export interface PlayedPuzzle extends WhatIf {
@@ -17,8 +18,8 @@ export interface PlayedPuzzle extends WhatIf {
 export function playPuzzle(
   puzzle: AnyPuzzle,
   lab: AnyLab,
-  changes: readonly MessageFault[],
-  before: readonly MessageFault[] | null = changes.length > 0 ? changes.slice(0, -1) : null,
+  changes: readonly MessageAction[],
+  before: readonly MessageAction[] | null = changes.length > 0 ? changes.slice(0, -1) : null,
 ): PlayedPuzzle {
   const round = roundOf(puzzle, lab, changes);
   const { isSolved, groups, nameOf } = tryPuzzle(puzzle, lab, changes);
@@ -45,19 +46,24 @@ export function playPuzzle(
 export function tryPuzzle(
   puzzle: AnyPuzzle,
   lab: AnyLab,
-  changes: readonly MessageFault[],
+  changes: readonly MessageAction[],
 ): PlayedRound & { readonly isSolved: boolean } {
   const { settings, nodes, seed } = roundOf(puzzle, lab, changes);
-  const conditions = { nodes, notesLost: 0, trouble: null, isBrief: true, faults: changes };
+  const conditions = { nodes, notesLost: 0, isBrief: true, actions: changes };
   const played = playRound(lab, settings, seed, conditions);
   const { stuckAt, groups } = played;
   // It's no solution to reload the page of a node that can't go on.
   const hasEnded = stuckAt === null && groups.length > 0 && groups.every(isComplete);
-  return { ...played, isSolved: hasEnded && puzzle.isSolved(groups as Groups<AnyLabTypes>, settings) };
+  return { ...played, isSolved: hasEnded && reachesGoal(puzzle, lab, groups as Groups<AnyLabTypes>, settings) };
+}
+
+function reachesGoal(puzzle: AnyPuzzle, lab: AnyLab, groups: Groups<AnyLabTypes>, settings: object): boolean {
+  if ('isSolved' in puzzle) return puzzle.isSolved(groups, settings);
+  return brokenProperties(lab, settings, groups).some(({ name }) => name === puzzle.breaks);
 }
 
 const roundOf = (
   { settings, nodes, seed }: AnyPuzzle,
   lab: AnyLab,
-  changes: readonly MessageFault[],
+  changes: readonly MessageAction[],
 ): SimulatedRound => ({ settings: { ...startingSettings(lab), ...(settings as object) }, nodes, seed, changes });

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { AnyLab, AnyLabTypes, Groups } from '../labs/lab.ts';
-import type { RecordedChoice, RecordedPlay } from '../labs/lab-node.ts';
+import type { Decision } from '../labs/lab-node.ts';
 import { type Round, RoundState } from '../labs/round.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { NoteEvent, TraceIndex } from '../trace/trace-index.ts';
@@ -26,7 +26,14 @@ export interface Journey {
   readonly arrivesAt: Milliseconds | null;
 }
 
-export interface RecordedLife extends RecordedPlay {
+interface RecordedChoice extends Decision {
+  readonly question: string;
+}
+
+/** Everything that only chance and people decided in one incarnation of a node. */
+export interface RecordedLife {
+  readonly seed: string;
+  readonly choices: readonly RecordedChoice[];
   readonly beganMs: Milliseconds;
 }
 
@@ -76,7 +83,7 @@ export function recordedRound(
   if (groups.length === 0) return null;
   const ids = round.groups.flat();
   const journeys: { [link: string]: Journey[] } = {};
-  const protocols = lab.protocol.shares ? [lab.name, 'board'] : [lab.name];
+  const protocols = lab.uses?.board ? [lab.name, 'board'] : [lab.name];
   const flights = trace
     .flightsDuring(beganAt, endedAt)
     .filter(({ protocol, sentAt }) => protocols.includes(protocol) && sentAt >= beganAt)

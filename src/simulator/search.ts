@@ -1,38 +1,64 @@
+import { type Action, isAbsence, isAtMessage, isChoice } from '../labs/action.ts';
 import { type AnyLab, type AnyLabTypes, type Group, type Measure, startingSettings, type Story } from '../labs/lab.ts';
 import { measuredForTheory, type Measured } from '../labs/measure.ts';
+import { brokenProperties, propertiesOf, type Property } from '../labs/property.ts';
 import { smallestGroup } from '../labs/round.ts';
 import type { StoryView } from '../room/story.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
+import { type AimedRun, type AimedRuns, aimedRuns, type CalmRun, fairChoices, fairFaults } from './aimed-runs.ts';
 import { sentenceOf } from './change-story.ts';
-import { type AimedClass, type AimedClasses, aimedClasses, type CalmClass, fairFaults } from './fair-faults.ts';
 import { isOff } from './lab-proof.ts';
-import { type Conditions, type PlayedRound, playRound, TROUBLES } from './lab-round.ts';
+import { type Conditions, type PlayedRound, playRound, SURPRISES } from './lab-round.ts';
 import { plainStory } from './plain-story.ts';
-import type { MessageFault } from './steering.ts';
 import type { SimulatedRound } from './what-if.ts';
 
 /**
- * Plays hundreds of small classes with somebody's protocol, with lost messages, crashes and reloads, and looks for the
- * smallest one that breaks it.
+ * Searches for the smallest class that breaks somebody's protocol. It first plays runs with random faults, then runs
+ * with aimed actions: faults at chosen messages, and people's choices. What the lab's own protocol does just as badly is
+ * never blamed on the author.
  */
 
-/** A measure's result in all classes of one variant. */
-export type Verdict = Attack['verdicts'][number];
+/** How a measure came out in the calm runs of one variant. */
+export interface MeasureVerdict {
+  readonly variant: string;
+  readonly name: string;
+  readonly label: string;
+  readonly isShare: boolean;
+  readonly value: number;
+  /** The result of the lab's own protocol. */
+  readonly theory: number | null;
+  readonly minMean: number | null;
+  readonly maxMean: number | null;
+  readonly isBeyondLimits: boolean;
+  readonly isWorseThanTheory: boolean;
+  readonly runs: number;
+}
 
-/** The smallest class that shows the fault. */
-export interface Break {
-  readonly round: string;
-  /** 'Tickets sold per buyer: 2. No more than 1 is allowed.' */
+/** How a property fared in all runs of one variant. */
+export interface PropertyVerdict {
+  readonly variant: string;
+  readonly name: string;
+  readonly kind: Property<AnyLabTypes>['kind'];
+  /** For `sometimes`, the runs in which it held. Otherwise those that broke it. */
+  readonly witnesses: number;
+  readonly runs: number;
+}
+
+/** The smallest class that shows a violation. */
+export interface Counterexample {
+  readonly variant: string;
+  /** The property that broke. Null if the class never ended, or if only a measure is off. */
+  readonly property: string | null;
+  /** What went wrong, in a sentence or two. */
   readonly says: string;
   /** The lab's own protocol does that, too, with these settings. */
   readonly isUsual: boolean;
   readonly nodes: number;
   readonly messages: number;
   readonly lost: number;
-  readonly trouble: string | null;
-  /** What happened at chosen messages, a sentence for each. */
-  readonly faults: readonly string[];
+  /** What the network, devices and people did, a sentence for each action. */
+  readonly actions: readonly string[];
   readonly story: StoryView | null;
   /** The line of code that ran at each moment of the story. */
   readonly lines: readonly (string | null)[];
@@ -40,183 +66,152 @@ export interface Break {
   readonly played: SimulatedRound;
 }
 
-interface Class {
-  readonly round: string;
+/** One simulated class, after its round. */
+interface Run {
+  readonly variant: string;
   readonly seed: number;
   readonly conditions: Conditions;
   readonly messages: number;
+  /** The numbers of the messages that were lost by chance. */
   readonly lost: readonly number[];
+  /** Empty if the round never ended. */
   readonly groups: PlayedRound['groups'];
-  /** By the name of a measure, or 'stuck'. */
-  readonly wrong: ReadonlyMap<string, string>;
+  /** A sentence for each broken property, by its name. A round that never ended has one under `STUCK`. */
+  readonly violations: ReadonlyMap<string, string>;
 }
 
-interface Fault {
-  readonly round: string;
-  /** Null for a class that doesn't show it. */
-  readonly says: (one: Class) => string | null;
+/** Something that is wrong with the protocol in one variant. */
+interface Violation {
+  readonly variant: string;
+  readonly property: string | null;
+  /** Null for a run that doesn't show it. */
+  readonly sentenceFor: (run: Run) => string | null;
   /** By what the group's nodes have reported so far. */
-  readonly isIn: (group: Group<AnyLabTypes>) => boolean;
+  readonly isShownBy: (group: Group<AnyLabTypes>) => boolean;
 }
+
+/** The name of the variant that changes no setting. */
+export const USUAL_VARIANT = 'As it is';
 
 /** Enough for a majority, and few enough to be quick. */
 const NODES = 6;
 /** For every this many messages in a class, one node fewer plays, but never fewer than a majority needs. */
-const BUSY = 1_000;
-const FEWEST_NODES = 3;
+const MESSAGES_PER_NODE_LESS = 1_000;
+const MIN_NODES = 3;
 
 /** No faults except the lab's own. */
-const CALM = { notesLost: 0, isBrief: true, trouble: null };
+const CALM = { notesLost: 0, isBrief: true };
 
-/** In every second class, this share of datagrams gets lost, in addition to the lab's own faults. */
+/** In every second run, this share of datagrams gets lost, in addition to the lab's own faults. */
 const LOSS = 0.05;
 
-/** How often each smaller class is tried, and how often single losses are undone. */
+/** How many seeds are tried for each smaller class, and with the lab's own protocol. */
 const MAX_TRIES = 12;
-/** Enough to see something that happens in every class. */
+/** Enough to see something that happens in every run. */
 const FEW_TRIES = 3;
-const MAX_DELIVERED = 40;
+/** How many lost messages a counterexample is tried without. */
+const MAX_UNDONE_LOSSES = 40;
 
 const STUCK = 'stuck';
 
 /** Means vary by chance, so they may exceed their limits by this much. */
 const TOLERANCE = 0.02;
 
-export class Attack {
+export class Search {
   private readonly lab: AnyLab;
-  private readonly usual: AnyLab;
-  private readonly onClass: () => void;
+  private readonly original: AnyLab;
+  private readonly beforeRun: () => void;
   private readonly nodes: number;
-  private readonly rounds: { readonly [round: string]: object };
-  private readonly classes: Class[] = [];
-  private plan: AimedClasses | null = null;
-  /** With the lab's own protocol, by variant. */
-  private readonly known = new Map<string, Class[]>();
+  private readonly variants: readonly string[];
+  private readonly runs: Run[] = [];
+  private aimedPlan: AimedRuns | null = null;
+  /** Calm runs with the lab's own protocol, by variant. */
+  private readonly originalRuns = new Map<string, Run[]>();
 
-  /**
-   * @param usual the original lab. What goes wrong there, too, isn't the author's fault
-   * @param onClass called before each class is played
-   */
-  constructor(lab: AnyLab, usual: AnyLab, onClass: () => void = () => {}) {
-    this.onClass = onClass;
+  /** @param original the lab with its own protocol */
+  constructor(lab: AnyLab, original: AnyLab, beforeRun: () => void = () => {}) {
+    this.beforeRun = beforeRun;
     this.lab = lab;
-    this.usual = usual;
-    this.rounds = { 'As it is': {}, ...lab.variants };
-    const conditions = { ...CALM, nodes: Math.max(NODES, this.inGroups('As it is')) };
-    let messages = 0;
-    const watch = ({ type }: TraceEvent) => void (messages += type === 'send' ? 1 : 0);
-    this.playRound(usual, this.settingsOf('As it is'), 0, { ...conditions, watch });
-    this.nodes = Math.max(NODES - Math.floor(messages / BUSY), FEWEST_NODES);
+    this.original = original;
+    this.variants = [USUAL_VARIANT, ...Object.keys(lab.variants)];
+    const { sent } = this.playCalm(original, USUAL_VARIANT, Math.max(NODES, this.nodesForAllGroups(USUAL_VARIANT)));
+    this.nodes = Math.max(NODES - Math.floor(sent / MESSAGES_PER_NODE_LESS), MIN_NODES);
   }
 
   /** Rotates through the variants. Throws what the protocol throws. */
-  play(number: number): void {
-    const names = Object.keys(this.rounds);
-    const seed = Math.floor(number / names.length);
-    const trouble = [null, ...TROUBLES][Math.floor(seed / 2) % (TROUBLES.length + 1)]!;
-    const loss = seed % 2 === 0 ? 0 : LOSS;
-    const round = names[number % names.length]!;
-    const faults = this.showsFailure(round) ? {} : { trouble, loss };
-    this.classes.push(this.run(round, seed, { ...CALM, nodes: this.nodesIn(round), ...faults }));
+  playRandom(number: number): void {
+    const variant = this.variants[number % this.variants.length]!;
+    const seed = Math.floor(number / this.variants.length);
+    const surprise = SURPRISES[Math.floor(seed / 2) % SURPRISES.length]!;
+    const faults = this.failsOnPurpose(variant) ? {} : { ...surprise, loss: seed % 2 === 0 ? 0 : LOSS };
+    this.runs.push(this.run(variant, seed, { ...CALM, nodes: this.nodesIn(variant), ...faults }));
   }
 
-  /** Always the same list, so several attacks can share it. */
-  get aimed(): AimedClasses {
-    return (this.plan ??= aimedClasses(this.calmClasses()));
+  /** Always the same list, so several searches can share the work. */
+  get aimed(): AimedRuns {
+    return (this.aimedPlan ??= aimedRuns(this.calmRuns()));
   }
 
-  /** Classes without faults, to choose messages from: the smallest ones of each variant that doesn't show a failure. */
-  calmClasses(): CalmClass[] {
-    return Object.keys(this.rounds).flatMap((round) => this.calmIn(round));
-  }
-
-  /**
-   * Some variants exist to show how a protocol fails. There, one more fault says nothing: if a coordinator has lost its
-   * disk, and the only node that knew the outcome leaves, no protocol can help.
-   */
-  private showsFailure(round: string): boolean {
-    return this.usualClasses(round, FEW_TRIES).some(({ wrong }) => wrong.size > 0);
-  }
-
-  private calmIn(round: string): CalmClass[] {
-    if (this.showsFailure(round)) return [];
-    // In the smallest class, one fault can do what needs several in a larger one.
-    return [...new Set([this.leastIn(round), this.smallestIn(round)])].map((nodes) => {
-      let sent = 0;
-      const watch = ({ type }: TraceEvent) => void (sent += type === 'send' ? 1 : 0);
-      const { messages } = this.playRound(this.lab, this.settingsOf(round), 0, { ...CALM, nodes, watch });
-      return { round, nodes, messages, sent, faults: fairFaults(this.lab, messages) };
-    });
-  }
-
-  /** @param number of a class in `aimed` */
+  /** @param number of a run in `aimed` */
   playAimed(number: number): void {
-    const { round, nodes, faults, isUneven, seed } = this.aimed.classes[number]!;
-    const conditions = { ...CALM, nodes, faults, isUneven };
-    const one = this.run(round, seed, conditions);
-    // The lab's own protocol has to survive the very same.
-    const usual = one.wrong.size > 0 ? this.run(round, seed, conditions, this.usual).wrong : one.wrong;
-    this.classes.push({ ...one, wrong: new Map([...one.wrong].filter(([name]) => !usual.has(name))) });
+    this.runs.push(this.withoutUsualViolations(this.runAimed(this.aimed.runs[number]!)));
   }
 
   /** Says what goes wrong, even if the lab's own protocol does no better. */
-  brokenBy({ round, nodes, faults, isUneven, seed }: AimedClass): string[] {
-    return [...this.run(round, seed, { ...CALM, nodes, faults, isUneven }).wrong.values()];
+  brokenBy(aimed: AimedRun): string[] {
+    return [...this.runAimed(aimed).violations.values()];
   }
 
-  /** Roles have nobody to talk to on their own. */
-  private smallestIn(round: string): number {
-    return this.lab.groups ? this.inGroups(round) : smallestGroup(this.lab);
+  /** Runs without faults, to aim at: the smallest classes of each variant that doesn't fail on purpose. */
+  calmRuns(): CalmRun[] {
+    return this.variants.flatMap((variant) => {
+      if (this.failsOnPurpose(variant)) return [];
+      // In the smallest class, one fault can do what needs several in a larger one.
+      const sizes = new Set([this.nodesForMajority(variant), this.fewestNodes(variant)]);
+      return [...sizes].map((nodes) => {
+        const { messages, questions, sent } = this.playCalm(this.lab, variant, nodes);
+        const [faults, choices] = [fairFaults(this.lab, messages), fairChoices(this.lab, questions)];
+        return { variant, nodes, messages, sent, faults, choices };
+      });
+    });
   }
 
-  private leastIn(round: string): number {
-    const least = (this.lab.reservedRoles ?? 1) + FEWEST_NODES;
-    return this.lab.groups ? this.inGroups(round) : Math.min(least, this.nodes);
-  }
-
-  /** So many nodes fill one group of each size. */
-  private inGroups(round: string): number {
-    return (this.lab.groups?.(this.settingsOf(round)) ?? []).reduce((a, b) => a + b, 0);
-  }
-
-  private nodesIn(round: string): number {
-    return Math.max(this.nodes, this.inGroups(round));
-  }
-
-  get verdicts() {
-    return Object.keys(this.rounds).flatMap((round) => {
-      const classes = this.classes.filter((one) => one.round === round);
-      const settings = this.settingsOf(round);
+  get measures(): MeasureVerdict[] {
+    return this.variants.flatMap((variant) => {
+      const settings = this.settingsOf(variant);
+      // Theory only covers the lab's own faults.
+      const calm = this.runsOf(variant).filter(({ conditions }) => isCalm(conditions));
+      const groups = calm.flatMap((run) => run.groups);
       return Object.entries(this.lab.measures).flatMap(([name, measure]) => {
-        // Theory only covers the lab's own faults.
-        const calm = classes.filter(
-          ({ conditions }) => !conditions.loss && conditions.trouble === null && !isAimed(conditions),
-        );
-        const found = measuredForTheory(
-          measure,
-          settings,
-          calm.flatMap(({ groups }) => groups),
-        );
+        const found = measuredForTheory(measure, settings, groups);
         if (found === null) return [];
-        const { most = null, least = null, usually = null } = measure.limits?.(settings) ?? {};
-        const isLow = least !== null && found.value < least - TOLERANCE;
-        const isHigh = usually !== null && found.value > usually + TOLERANCE;
+        const { minMean = null, maxMean = null } = measure.limits?.(settings) ?? {};
+        const isLow = minMean !== null && found.value < minMean - TOLERANCE;
+        const isHigh = maxMean !== null && found.value > maxMean + TOLERANCE;
         return {
-          /** `theory` is the result of the lab's own protocol. */
-          round,
+          variant,
           name,
           label: measure.label,
           isShare: 'share' in measure,
           value: found.value,
           theory: found.theory,
-          most,
-          least,
-          usually,
-          isOut: isLow || isHigh,
-          isWorse: isOff(measure, found) && isWorse(measure, settings, found),
-          broken: classes.filter(({ wrong }) => wrong.has(name)).length,
-          runs: classes.length,
+          minMean,
+          maxMean,
+          isBeyondLimits: isLow || isHigh,
+          isWorseThanTheory: isOff(measure, found) && isWorse(measure, settings, found),
+          runs: calm.length,
         };
+      });
+    });
+  }
+
+  get properties(): PropertyVerdict[] {
+    return this.variants.flatMap((variant) => {
+      const runs = this.runsOf(variant);
+      if (runs.length === 0) return [];
+      return this.requiredIn(variant).map(({ name, kind, holds }) => {
+        const isWitness = (run: Run) => (kind === 'sometimes' ? run.groups.some(holds) : run.violations.has(name));
+        return { variant, name, kind, witnesses: runs.filter(isWitness).length, runs: runs.length };
       });
     });
   }
@@ -226,240 +221,339 @@ export class Attack {
    *
    * @param lineNow the line of the protocol that is running at this moment
    */
-  shortest(lineNow: () => string | null): Break | null {
-    const fault = this.worst();
-    if (fault === null) return null;
-    const { round } = fault;
-    const shows = (one: Class) => fault.says(one) !== null;
-    const found = this.classes.filter((one) => one.round === round && shows(one));
-    const least = this.lab.groups?.(this.settingsOf(round))[0] ?? this.smallestIn(round);
-    for (let nodes = least; nodes <= this.nodesIn(round); nodes++) {
-      const calm = { ...CALM, nodes };
-      const smaller = Array.from({ length: MAX_TRIES }, (_, seed) => this.run(round, seed, calm));
-      found.push(...smaller.filter(shows));
-      if (smaller.some(shows)) break;
+  shortest(lineNow: () => string | null): Counterexample | null {
+    const violation = this.worstViolation();
+    if (violation === null) return null;
+    const { variant } = violation;
+    const showsIt = (run: Run) => violation.sentenceFor(run) !== null;
+    const found = this.runsOf(variant).filter(showsIt);
+    const fewest = this.lab.groups?.(this.settingsOf(variant))[0] ?? this.fewestNodes(variant);
+    for (let nodes = fewest; nodes <= this.nodesIn(variant); nodes++) {
+      const smaller = Array.from({ length: MAX_TRIES }, (_, seed) => this.run(variant, seed, { ...CALM, nodes }));
+      found.push(...smaller.filter(showsIt));
+      if (smaller.some(showsIt)) break;
     }
-    const [first] = found;
-    if (first === undefined) return null;
-    const best = found.reduce((a, b) => (sizeOf(b) < sizeOf(a) ? b : a), first);
-    const last = this.withoutLosses(best, shows);
-    return this.tell(last, fault, lineNow);
+    if (found.length === 0) return null;
+    const smallest = found.reduce((a, b) => (sizeOf(b) < sizeOf(a) ? b : a));
+    return this.explain(this.withFewerLosses(this.withFewerActions(smallest, showsIt), showsIt), violation, lineNow);
   }
 
-  /** A class that never ends is worst, then one that breaks a limit, then one that differs from theory. */
-  private worst(): (Fault & { readonly isUsual: boolean }) | null {
-    const counts = new Map<string, { readonly round: string; readonly name: string; count: number }>();
-    for (const { round, wrong } of this.classes)
-      for (const name of wrong.keys()) {
-        const key = `${round} ${name}`;
-        counts.set(key, { round, name, count: (counts.get(key)?.count ?? 0) + 1 });
-      }
-    const never = [...counts.values()]
+  /** A run that never ends is worst, then one that breaks a property, then one that differs from theory. */
+  private worstViolation(): (Violation & { readonly isUsual: boolean }) | null {
+    const broken = this.variants
+      .flatMap((variant) =>
+        [STUCK, ...this.requiredIn(variant).map(({ name }) => name)].map((name) => {
+          const count = this.runsOf(variant).filter(({ violations }) => violations.has(name)).length;
+          return { variant, name, count };
+        }),
+      )
+      .filter(({ count }) => count > 0)
       .sort((a, b) => Number(b.name === STUCK) - Number(a.name === STUCK) || b.count - a.count)
-      .map(({ round, name }): Fault => ({
-        round,
-        says: ({ wrong }) => wrong.get(name) ?? null,
-        isIn: (group) => this.beyond(name, this.settingsOf(round), [group]) !== null,
-      }));
-    // Some labs exist to show how their protocol fails. Faults that only this protocol has matter more.
-    const own = never.find((fault) => !this.isUsual(fault));
+      .map(({ variant, name }) => this.violationOf(variant, name));
+    // Some labs exist to show how their protocol fails. What only this protocol gets wrong matters more.
+    const own = broken.find((violation) => !this.isUsual(violation)) ?? this.neverAchieved();
     if (own) return { ...own, isUsual: false };
-    const missing = this.missing();
-    if (missing) return { ...missing, isUsual: false };
-    const odd = this.verdicts
-      .filter((verdict) => verdict.isOut || verdict.isWorse)
-      // What must never be says more than what's only unusual.
-      .sort((a, b) => Number(b.isOut) - Number(a.isOut))
+    const unexpected = this.measures
+      .filter(({ isBeyondLimits, isWorseThanTheory }) => isBeyondLimits || isWorseThanTheory)
+      .sort((a, b) => Number(b.isBeyondLimits) - Number(a.isBeyondLimits))
       .map((verdict) => {
-        const fault = this.unexpected(verdict);
-        return { ...fault, isUsual: !verdict.isWorse && this.isUsual(fault) };
+        const violation = this.unexpectedMean(verdict);
+        return { ...violation, isUsual: !verdict.isWorseThanTheory && this.isUsual(violation) };
       });
-    const worst = odd.find(({ isUsual }) => !isUsual) ?? odd[0];
-    if (worst) return worst;
-    return never[0] ? { ...never[0], isUsual: true } : null;
+    const worst = unexpected.find(({ isUsual }) => !isUsual) ?? unexpected[0];
+    return worst ?? (broken[0] ? { ...broken[0], isUsual: true } : null);
   }
 
-  private isUsual({ round, says }: Fault): boolean {
-    return this.usualClasses(round, MAX_TRIES).some((one) => says(one) !== null);
-  }
-
-  private usualClasses(round: string, count: number): readonly Class[] {
-    const conditions = { ...CALM, nodes: this.nodesIn(round) };
-    const classes = this.known.get(round) ?? [];
-    this.known.set(round, classes);
-    for (let seed = classes.length; seed < count; seed++) classes.push(this.run(round, seed, conditions, this.usual));
-    return classes;
-  }
-
-  /** In a class, the value is on the wrong side of the expected mean. */
-  private unexpected(verdict: Verdict): Fault {
-    const { round, name, label, isShare, isOut, least, usually, theory, value } = verdict;
-    const text = (one: number) => (isShare ? `${Math.round(100 * one)}%` : `${Number(one.toFixed(1))}`);
-    const isLow = least !== null && value < least;
-    const limit = isOut ? (isLow ? least : usually!) : null;
-    const saysOf = (groups: Class['groups']) => {
-      const found = measuredForTheory(this.lab.measures[name]!, this.settingsOf(round), groups);
-      const expected = limit ?? found?.theory ?? theory!;
-      const worst = found?.values.find((one) => (one - expected) * (value - (limit ?? theory!)) > 0);
-      if (worst === undefined) return null;
-      return `${label}: ${text(worst)}. ${limit === null ? `The lab’s own protocol has ${text(expected)} on average.` : `It should be at ${isLow ? 'least' : 'most'} ${text(limit)} on average.`}`;
-    };
+  private violationOf(variant: string, name: string): Violation {
+    const property = this.requiredIn(variant).find((each) => each.name === name);
     return {
-      round,
-      says: ({ groups }) => saysOf(groups),
-      isIn: (group) => saysOf([group]) !== null,
+      variant,
+      property: property?.name ?? null,
+      sentenceFor: ({ violations }) => violations.get(name) ?? null,
+      isShownBy: (group) => property?.holds(group) === false,
     };
   }
 
-  /** A protocol that does nothing breaks no rule. So whatever the lab's own protocol achieves has to happen at all. */
-  private missing(): Fault | null {
-    for (const [round, some] of Object.entries(this.rounds)) {
-      const settings = { ...startingSettings(this.lab), ...some };
-      const own = this.classes.filter((one) => one.round === round).flatMap(({ groups }) => groups);
-      for (const measure of Object.values(this.lab.measures)) {
-        const has = (groups: Class['groups']) => measuredForTheory(measure, settings, groups) !== null;
-        const isExpected = (measure.theory?.(settings, this.nodesIn(round)) ?? null) !== null;
-        if (!isExpected || own.length === 0 || has(own)) continue;
-        if (!has(this.usualClasses(round, FEW_TRIES).flatMap(({ groups }) => groups))) continue;
-        const says = `${measure.label}: there are none. With the lab’s own protocol, there are.`;
-        return {
-          round,
-          says: ({ groups }) => (groups.length > 0 ? says : null),
-          isIn: () => false,
-        };
-      }
+  /** A protocol that does nothing is safe. So whatever the lab's own protocol achieves has to happen at all. */
+  private neverAchieved(): Violation | null {
+    for (const variant of this.variants) {
+      const settings = this.settingsOf(variant);
+      const groups = this.runsOf(variant).flatMap((run) => run.groups);
+      if (groups.length === 0) continue;
+      const properties = this.requiredIn(variant)
+        .filter(({ kind }) => kind === 'sometimes')
+        .map(({ name, holds }) => ({
+          property: name,
+          isAchieved: (some: Run['groups']) => some.some(holds),
+          says: `‘${name}’ never came true. With the lab’s own protocol, it does.`,
+        }));
+      const measures = Object.values(this.lab.measures)
+        .filter(({ theory }) => (theory?.(settings, this.nodesIn(variant)) ?? null) !== null)
+        .map((measure) => ({
+          property: null,
+          isAchieved: (some: Run['groups']) => measuredForTheory(measure, settings, some) !== null,
+          says: `${measure.label}: there are none. With the lab’s own protocol, there are.`,
+        }));
+      const ofOriginal = this.calmRunsOfOriginal(variant, FEW_TRIES).flatMap((run) => run.groups);
+      const missed = [...properties, ...measures].find(
+        ({ isAchieved }) => !isAchieved(groups) && isAchieved(ofOriginal),
+      );
+      if (missed === undefined) continue;
+      const { property, says } = missed;
+      return { variant, property, sentenceFor: (run) => (run.groups.length > 0 ? says : null), isShownBy: () => false };
     }
     return null;
   }
 
-  /** Null if the measure doesn't exceed its limit in these groups. */
-  private beyond(name: string, settings: object, groups: Class['groups']): string | null {
-    const measure = this.lab.measures[name];
-    const most = measure?.limits?.(settings).most;
-    if (!measure || most === undefined) return null;
-    const worst = Math.max(...(measuredForTheory(measure, settings, groups)?.values ?? []));
-    if (worst <= most) return null;
-    return 'share' in measure
-      ? `${measure.label}: that must never happen.`
-      : `${measure.label}: ${Number(worst.toFixed(1))}. No more than ${most} is allowed.`;
+  /** A run shows this violation if one of its values is on the wrong side of the expected mean. */
+  private unexpectedMean(verdict: MeasureVerdict): Violation {
+    const { variant, name, label, isShare, isBeyondLimits, minMean, maxMean, theory, value: mean } = verdict;
+    const text = (value: number) => (isShare ? `${Math.round(100 * value)}%` : `${Number(value.toFixed(1))}`);
+    const isLow = minMean !== null && mean < minMean;
+    const limit = isBeyondLimits ? (isLow ? minMean : maxMean!) : null;
+    const sentenceFor = (groups: Run['groups']) => {
+      const found = measuredForTheory(this.lab.measures[name]!, this.settingsOf(variant), groups);
+      const expected = limit ?? found?.theory ?? theory!;
+      const wrong = found?.values.find((value) => (value - expected) * (mean - (limit ?? theory!)) > 0);
+      if (wrong === undefined) return null;
+      return limit === null
+        ? `${label}: ${text(wrong)}. The lab’s own protocol has ${text(expected)} on average.`
+        : `${label}: ${text(wrong)}. It should be at ${isLow ? 'least' : 'most'} ${text(limit)} on average.`;
+    };
+    return {
+      variant,
+      property: null,
+      sentenceFor: ({ groups }) => sentenceFor(groups),
+      isShownBy: (group) => sentenceFor([group]) !== null,
+    };
   }
 
-  /** Lets lost messages arrive, one by one from the last, as long as the fault still shows. */
-  private withoutLosses(given: Class, shows: (one: Class) => boolean): Class {
+  private isUsual({ variant, sentenceFor }: Violation): boolean {
+    return this.calmRunsOfOriginal(variant, MAX_TRIES).some((run) => sentenceFor(run) !== null);
+  }
+
+  /**
+   * Some variants exist to show how a protocol fails. There, one more fault says nothing: if a coordinator has lost its
+   * disk, and the only node that knew the outcome leaves, no protocol can help.
+   */
+  private failsOnPurpose(variant: string): boolean {
+    return this.calmRunsOfOriginal(variant, FEW_TRIES).some(({ violations }) => violations.size > 0);
+  }
+
+  /** At least `count` of them. */
+  private calmRunsOfOriginal(variant: string, count: number): readonly Run[] {
+    const conditions = { ...CALM, nodes: this.nodesIn(variant) };
+    const runs = this.originalRuns.get(variant) ?? [];
+    this.originalRuns.set(variant, runs);
+    for (let seed = runs.length; seed < count; seed++) runs.push(this.run(variant, seed, conditions, this.original));
+    return runs;
+  }
+
+  /** Aimed actions only count against a protocol if the lab's own survives the very same. */
+  private withoutUsualViolations(run: Run): Run {
+    if (run.violations.size === 0) return run;
+    const usual = this.run(run.variant, run.seed, run.conditions, this.original).violations;
+    return { ...run, violations: new Map([...run.violations].filter(([name]) => !usual.has(name))) };
+  }
+
+  /** Leaves out aimed actions, one by one, as long as the violation still shows. */
+  private withFewerActions(given: Run, showsIt: (run: Run) => boolean): Run {
     let best = given;
-    for (const number of given.lost.toReversed().slice(0, MAX_DELIVERED)) {
-      const faults = [...(best.conditions.faults ?? []), { message: number, does: 'deliver' as const }];
-      const one = this.run(best.round, best.seed, { ...best.conditions, faults });
-      if (shows(one) && one.lost.length < best.lost.length) best = one;
+    for (const action of isAimed(given.conditions) ? (given.conditions.actions ?? []) : []) {
+      const actions = (best.conditions.actions ?? []).filter((each) => each !== action);
+      const run = this.withoutUsualViolations(this.run(best.variant, best.seed, { ...best.conditions, actions }));
+      if (showsIt(run)) best = run;
     }
     return best;
   }
 
-  private tell(one: Class, fault: Fault & { readonly isUsual: boolean }, lineNow: () => string | null): Break {
-    const says = fault.says(one)!;
+  /** Lets lost messages arrive, one by one from the last, as long as the violation still shows. */
+  private withFewerLosses(given: Run, showsIt: (run: Run) => boolean): Run {
+    let best = given;
+    for (const message of given.lost.toReversed().slice(0, MAX_UNDONE_LOSSES)) {
+      const actions = [...(best.conditions.actions ?? []), { message, does: 'deliver' as const }];
+      const run = this.run(best.variant, best.seed, { ...best.conditions, actions });
+      if (showsIt(run) && run.lost.length < best.lost.length) best = run;
+    }
+    return best;
+  }
+
+  /** Plays the run once more, and this time keeps its story and the lines that ran. */
+  private explain(
+    run: Run,
+    violation: Violation & { readonly isUsual: boolean },
+    lineNow: () => string | null,
+  ): Counterexample {
+    const says = violation.sentenceFor(run)!;
     const { lab } = this;
-    const { round, seed, conditions, messages, lost } = one;
-    const ran: { node: NodeId; at: Milliseconds; line: string }[] = [];
+    const { variant, seed, conditions } = run;
+    const linesRun: { node: NodeId; at: Milliseconds; line: string }[] = [];
     const watch = ({ node, at }: TraceEvent) => {
       const line = lineNow();
-      if (line !== null) ran.push({ node, at, line });
+      if (line !== null) linesRun.push({ node, at, line });
     };
-    let told: Story<AnyLabTypes> | null = null;
-    const { run: _run, ...itself } = lab;
-    const telling: AnyLab = {
-      ...itself,
+    const moments: Story<AnyLabTypes>['moments'][number][] = [];
+    const explaining: AnyLab = {
+      ...lab,
+      // The story is about this class, even in a lab that usually shows one of those that its nodes simulate.
+      ...(lab.uses?.simulator && { uses: { ...lab.uses, simulator: { runToShow: () => null } } }),
       story: (group, past, settings) => {
         // The lab can only explain its own protocol's failures.
-        const own = fault.isUsual ? lab.story(group, past, settings) : '';
-        const isIn = (soFar: Group<AnyLabTypes>) => attempt(() => fault.isIn(soFar)) ?? false;
-        told = typeof own === 'string' ? plainStory(group, past, isIn, says) : own;
-        return told;
+        const own = violation.isUsual ? lab.story(group, past, settings) : '';
+        const isShownBy = (soFar: Group<AnyLabTypes>) => unlessItThrows(() => violation.isShownBy(soFar)) ?? false;
+        const story = typeof own === 'string' ? plainStory(group, past, isShownBy, says) : own;
+        moments.push(...story.moments);
+        return story;
       },
     };
-    const settings = this.settingsOf(round);
-    const played = this.playRound(telling, settings, seed, { ...conditions, tellsStory: true, watch });
+    const settings = this.settingsOf(variant);
+    const played = this.playRound(explaining, settings, seed, { ...conditions, tellsStory: true, watch });
     const story = typeof played.story === 'string' ? null : played.story;
-    const lines = (story?.moments ?? []).map((moment) => {
-      const [id, at] = (told as Story<AnyLabTypes> | null)?.moments.find((each) => each[2] === moment.says) ?? [];
-      const own = ran.filter(({ node }) => node === id);
+    const lines = (story?.moments ?? []).map((drawn) => {
+      const [id, at = 0] = moments.findLast(([, , text]) => text === drawn.says) ?? [];
+      const ofNode = linesRun.filter(({ node }) => node === id);
       // The first line in a step matters most.
-      const cause = own.find((each) => Math.abs(each.at - at!) < AT_ONCE_MS);
-      return (cause ?? own.findLast((each) => each.at <= at! + SAME_MS) ?? own[0])?.line ?? null;
+      const inThatStep = ofNode.find((each) => Math.abs(each.at - at) < SAME_STEP_MS);
+      return (inThatStep ?? ofNode.findLast((each) => each.at <= at + CLOCK_ERROR_MS) ?? ofNode[0])?.line ?? null;
     });
-    const { nodes, loss = 0, trouble, isUneven = false, faults = [] } = conditions;
+    const { nodes, loss = 0, hasPlayedBefore = false, isUneven = false, playsOn = false, actions = [] } = conditions;
+    const sentences = actions.filter(isHarmful).flatMap((action) => describe(action, lab, played) ?? []);
     return {
-      round,
+      variant,
+      property: violation.property,
       says,
-      isUsual: fault.isUsual,
+      isUsual: violation.isUsual,
       nodes,
-      messages,
-      lost: lost.length,
-      trouble,
+      messages: run.messages,
+      lost: run.lost.length,
+      actions: hasPlayedBefore ? ['The class had begun another round just before.', ...sentences] : sentences,
       story,
       lines,
-      played: { settings, nodes, seed, changes: faults, loss, trouble, isUneven },
-      faults: faults.filter(isBad).flatMap((one) => {
-        const message = played.messages[one.message];
-        return message ? sentenceOf(one, message, played.nameOf) : [];
-      }),
+      played: {
+        settings,
+        nodes,
+        seed,
+        changes: actions.filter(isAtMessage),
+        actions: actions.filter((action) => !isAtMessage(action)),
+        loss,
+        hasPlayedBefore,
+        isUneven,
+        playsOn,
+      },
     };
   }
 
-  private playRound(lab: AnyLab, settings: object, seed: number, conditions: Conditions): PlayedRound {
-    this.onClass();
-    return playRound(lab, settings, seed, conditions);
+  private runAimed({ variant, nodes, actions, isUneven, seed }: AimedRun): Run {
+    // People go on pressing buttons when the script is over.
+    return this.run(variant, seed, { ...CALM, nodes, actions, isUneven, playsOn: actions.some(isChoice) });
   }
 
-  private settingsOf(round: string): object {
-    return { ...startingSettings(this.lab), ...this.rounds[round] };
-  }
-
-  private run(round: string, seed: number, conditions: Conditions, lab = this.lab): Class {
-    const settings = this.settingsOf(round);
+  private run(variant: string, seed: number, conditions: Conditions, lab = this.lab): Run {
+    const settings = this.settingsOf(variant);
     const { groups, stuckAt, messages } = this.playRound(lab, settings, seed, conditions);
-    const wrong = new Map<string, string>();
-    if (stuckAt !== null) wrong.set(STUCK, `It waits for ever at ‘${stuckAt}’.`);
+    const violations = new Map<string, string>();
+    if (stuckAt !== null) violations.set(STUCK, `It waits for ever at ‘${stuckAt}’.`);
     else
-      for (const name of Object.keys(this.lab.measures)) {
-        const says = this.beyond(name, settings, groups);
-        const counts = !isAimed(conditions) || this.lab.measures[name]!.limits?.(settings).always;
-        if (says !== null && counts) wrong.set(name, says);
-      }
+      for (const { name, kind, isRequired } of brokenProperties(this.lab, settings, groups))
+        if (isRequired && (kind === 'always' || !isAimed(conditions))) violations.set(name, `It breaks ‘${name}’.`);
     return {
-      round,
+      variant,
       seed,
       conditions,
       messages: messages.length,
       lost: messages.flatMap(({ number, lost }) => (lost === 'by chance' ? number : [])),
       groups: stuckAt === null ? groups : [],
-      wrong,
+      violations,
     };
+  }
+
+  /** `sent` also counts the messages of the services below the lab. */
+  private playCalm(lab: AnyLab, variant: string, nodes: number): PlayedRound & { readonly sent: number } {
+    let sent = 0;
+    const watch = ({ type }: TraceEvent) => void (sent += type === 'send' ? 1 : 0);
+    const played = this.playRound(lab, this.settingsOf(variant), 0, { ...CALM, nodes, watch });
+    return { ...played, sent };
+  }
+
+  private playRound(lab: AnyLab, settings: object, seed: number, conditions: Conditions): PlayedRound {
+    this.beforeRun();
+    return playRound(lab, settings, seed, conditions);
+  }
+
+  private runsOf(variant: string): readonly Run[] {
+    return this.runs.filter((run) => run.variant === variant);
+  }
+
+  private requiredIn(variant: string): readonly Property<AnyLabTypes>[] {
+    return propertiesOf(this.lab, this.settingsOf(variant)).filter(({ isRequired }) => isRequired);
+  }
+
+  private settingsOf(variant: string): object {
+    return { ...startingSettings(this.lab), ...this.lab.variants[variant] };
+  }
+
+  private fewestNodes(variant: string): number {
+    return this.lab.groups ? this.nodesForAllGroups(variant) : smallestGroup(this.lab);
+  }
+
+  /** The special roles, and enough others to have a majority and a minority. */
+  private nodesForMajority(variant: string): number {
+    const enough = (this.lab.reservedRoles ?? 1) + MIN_NODES;
+    return this.lab.groups ? this.nodesForAllGroups(variant) : Math.min(enough, this.nodes);
+  }
+
+  /** So many nodes fill one group of each size. */
+  private nodesForAllGroups(variant: string): number {
+    return (this.lab.groups?.(this.settingsOf(variant)) ?? []).reduce((a, b) => a + b, 0);
+  }
+
+  private nodesIn(variant: string): number {
+    return Math.max(this.nodes, this.nodesForAllGroups(variant));
   }
 }
 
-/** A protocol may beat the lab's own. If limits say which direction is better, only the other one is wrong. */
+/** A protocol may beat the lab's own. If the measure has limits, only they say which direction is worse. */
 function isWorse({ limits }: Measure<AnyLabTypes>, settings: object, { value, theory }: Measured): boolean {
-  const { most, least } = limits?.(settings) ?? {};
-  if (most !== undefined) return value > theory!;
-  return least !== undefined ? value < theory! : limits === undefined;
+  if (limits === undefined) return true;
+  const { isLowerBetter, minMean } = limits(settings);
+  if (isLowerBetter) return value > theory!;
+  return minMean !== undefined && value < theory!;
+}
+
+/** Null for an action at a message that was never sent. */
+function describe(action: Action, lab: AnyLab, { messages, players, nameOf }: PlayedRound): string | null {
+  if (isAtMessage(action)) {
+    const message = messages[action.message];
+    return message ? sentenceOf(action, message, nameOf) : null;
+  }
+  if (isChoice(action)) {
+    const label = lab.choices?.[action.question]?.label(action.choice, nameOf);
+    const name = nameOf(players[action.place]!);
+    return action.pace === 'late'
+      ? `${name} hesitated, and then pressed ‘${label}’.`
+      : `${name} pressed ‘${label}’ as soon as it was offered, each time.`;
+  }
+  return action.does === 'leave' ? 'Somebody left.' : 'Somebody reloaded the page.';
 }
 
 /** Times of two nodes agree to a few milliseconds, and times of one node exactly. */
-const SAME_MS: Milliseconds = 5;
-const AT_ONCE_MS: Milliseconds = 0.1;
+const CLOCK_ERROR_MS: Milliseconds = 5;
+const SAME_STEP_MS: Milliseconds = 0.1;
 
 /** Delivering lost messages only shows which losses matter. */
-const isBad = ({ does }: MessageFault) => does !== 'deliver';
-const isAimed = ({ faults = [], isUneven = false }: Conditions) => isUneven || faults.some(isBad);
+const isHarmful = ({ does }: Action) => does !== 'deliver';
 
-/** Fewer nodes first, then fewer faults, then fewer messages. */
-const sizeOf = ({ conditions, lost, messages }: Class) =>
-  1e8 * conditions.nodes +
-  1e7 * ((conditions.trouble === null ? 0 : 1) + (conditions.faults?.filter(isBad).length ?? 0)) +
-  1e4 * lost.length +
-  messages;
+const isAimed = ({ actions = [], isUneven = false, playsOn = false }: Conditions) =>
+  isUneven || playsOn || actions.some((action) => isHarmful(action) && !isAbsence(action));
 
-function attempt<Value>(act: () => Value): Value | null {
+const isCalm = (conditions: Conditions) =>
+  !conditions.loss && !conditions.hasPlayedBefore && !conditions.actions?.some(isHarmful) && !isAimed(conditions);
+
+/** Fewer nodes first, then fewer actions, then fewer losses, then fewer messages. */
+const sizeOf = ({ conditions: { nodes, hasPlayedBefore = false, actions = [] }, lost, messages }: Run) =>
+  1e8 * nodes + 1e7 * (Number(hasPlayedBefore) + actions.filter(isHarmful).length) + 1e4 * lost.length + messages;
+
+function unlessItThrows<Value>(act: () => Value): Value | null {
   try {
     return act();
   } catch {

@@ -1,3 +1,4 @@
+import { type Action, isAtMessage, type MessageAction } from '../labs/action.ts';
 import type { AnyLab } from '../labs/lab.ts';
 import type { Departure } from '../network/memory.ts';
 import type { NodeAct } from '../network/node-condition.ts';
@@ -12,17 +13,6 @@ import type { Journey, RecordedRound } from './recorded-round.ts';
  * Faults at single messages of a simulated round. Until the first fault, a round is the same as without it, so the
  * numbers of one round's messages fit the next.
  */
-
-/** `deliver` undoes a message's loss. The stream loses and repeats nothing. */
-export const ON_THE_WAY = ['lose', 'deliver', 'delay', 'repeat'] as const;
-
-/** These happen to a message's sender when it has left, or to its receiver when it has arrived. */
-export const AT_A_NODE = ['reload', 'pause'] as const;
-
-export type MessageFault = { readonly message: number } & (
-  | { readonly does: (typeof ON_THE_WAY)[number] }
-  | { readonly does: (typeof AT_A_NODE)[number]; readonly node: 'sender' | 'receiver' }
-);
 
 export interface SentMessage {
   readonly number: number;
@@ -55,7 +45,7 @@ const RELOAD_MS: Milliseconds = 500;
 const PAUSE_MS: Milliseconds = 3_000;
 
 export interface SteeringOptions {
-  readonly faults?: readonly MessageFault[];
+  readonly actions?: readonly Action[];
   /** The share of the lab's datagrams that get lost, in addition to the lab's rules. */
   readonly loss?: number;
   /** Repeats this round: the same nodes, choices and journeys of messages. */
@@ -79,7 +69,7 @@ const isSoonAfter = (first: Milliseconds, then: Milliseconds, withinMs: Millisec
 
 export class Steering {
   private readonly lab: AnyLab;
-  private readonly faults: readonly MessageFault[];
+  private readonly faults: readonly MessageAction[];
   private readonly loss: number;
   private readonly luck: RandomByLabel;
   private readonly recorded: RecordedRound | undefined;
@@ -90,10 +80,10 @@ export class Steering {
   /** By each sender's own count, which begins again when it restarts. */
   private readonly numbers = new Map<string, number>();
 
-  constructor(lab: AnyLab, { faults = [], loss = 0, recorded }: SteeringOptions, luck: RandomByLabel) {
+  constructor(lab: AnyLab, { actions = [], loss = 0, recorded }: SteeringOptions, luck: RandomByLabel) {
     this.lab = lab;
     this.recorded = recorded;
-    this.faults = faults;
+    this.faults = actions.filter(isAtMessage);
     this.loss = loss;
     this.luck = luck;
   }
@@ -179,8 +169,8 @@ export class Steering {
   }
 
   private protocolOf(frame: Uint8Array): string | null {
-    const { coordinates, shares } = this.lab.protocol;
-    if (!coordinates && !shares) return this.lab.name;
+    const { tree, board } = this.lab.uses ?? {};
+    if (!tree && !board) return this.lab.name;
     const decoded = decodeFrame(frame, ROOM);
     return decoded.ok ? decoded.frame.protocol : null;
   }

@@ -4,14 +4,17 @@ import type { StoryView } from '../room/story.ts';
 import { changeStory, type Reading, readingsOf } from './change-story.ts';
 import { type Conditions, playRound } from './lab-round.ts';
 import type { RecordedRound } from './recorded-round.ts';
-import type { MessageFault } from './steering.ts';
+import type { MessageAction } from '../labs/action.ts';
 
-export interface SimulatedRound extends Partial<Pick<Conditions, 'loss' | 'trouble' | 'isUneven'>> {
+export interface SimulatedRound extends Partial<
+  Pick<Conditions, 'loss' | 'actions' | 'hasPlayedBefore' | 'isUneven' | 'playsOn'>
+> {
   readonly settings: object;
   readonly nodes: number;
   /** Rounds with the same seed only differ by their changes. */
   readonly seed: number;
-  readonly changes: readonly MessageFault[];
+  /** What a student can change. The round's other `actions` stay. */
+  readonly changes: readonly MessageAction[];
   readonly recorded?: RecordedRound;
 }
 
@@ -35,7 +38,7 @@ export interface WhatIf {
 /** @param before the story says what has changed since this round. Without it, it shows the first fault */
 export function whatIf(lab: AnyLab, round: SimulatedRound, before?: SimulatedRound): WhatIf {
   const known = before && play(lab, before, before.changes, []).readings;
-  const isNoFault = ({ does }: MessageFault) => does === 'deliver';
+  const isNoFault = ({ does }: MessageAction) => does === 'deliver';
   return play(lab, round, before?.changes ?? round.changes.filter(isNoFault), known ?? null).told;
 }
 
@@ -46,11 +49,11 @@ export function whatIf(lab: AnyLab, round: SimulatedRound, before?: SimulatedRou
 export function repeat(
   lab: AnyLab,
   recorded: RecordedRound,
-  changes: readonly MessageFault[],
-  before: readonly MessageFault[] = [],
+  changes: readonly MessageAction[],
+  before: readonly MessageAction[] = [],
 ): WhatIf | null {
   const { settings, groups } = recorded;
-  const roundWith = (some: readonly MessageFault[]): SimulatedRound => ({
+  const roundWith = (some: readonly MessageAction[]): SimulatedRound => ({
     settings,
     nodes: groups.flat().length,
     seed: 0,
@@ -71,15 +74,15 @@ export function repeat(
 function play(
   lab: AnyLab,
   { settings, seed, changes, recorded, ...given }: SimulatedRound,
-  others: readonly MessageFault[],
+  others: readonly MessageAction[],
   known: readonly Reading[] | null,
 ): { readonly told: WhatIf; readonly readings: readonly Reading[] } {
-  const isIn = (all: readonly MessageFault[], one: MessageFault) =>
+  const isIn = (all: readonly MessageAction[], one: MessageAction) =>
     all.some((each) => JSON.stringify(each) === JSON.stringify(one));
-  const isUndone = (one: MessageFault) => !isIn(changes, one);
+  const isUndone = (one: MessageAction) => !isIn(changes, one);
   const changed = [...changes.filter((one) => !isIn(others, one)), ...others.filter(isUndone)];
   const [fault] = changed;
-  const overtakes = ({ does }: MessageFault) => does === 'delay' || does === 'repeat';
+  const overtakes = ({ does }: MessageAction) => does === 'delay' || does === 'repeat';
   // Labs can explain lost messages, but not those that overtake others.
   const isInOrder = lab.protocol.lane === 'stream' || !changes.some(overtakes);
   const readings: Reading[] = [];
@@ -99,13 +102,12 @@ function play(
     },
   };
   const conditions = {
-    trouble: null,
     ...given,
     notesLost: 0,
     tellsStory: true,
-    faults: changes,
+    actions: [...(given.actions ?? []), ...changes],
     // Brief rounds repeat a few runs of the simulator, and the class has seen others.
-    isBrief: !(recorded && lab.protocol.simulates),
+    isBrief: !(recorded && lab.uses?.simulator),
     ...(recorded && { recorded }),
   };
   const { stuckAt, groups, story, messages, nameOf } = playRound(telling, settings, seed, conditions);

@@ -65,7 +65,7 @@ export const eventSchema = v.variant(
     event('pause', { lengthMs: v.nullable(milliseconds) }),
     event('resume', { pausedMs: milliseconds, lost: count }),
     event('store', { write: ordinal, entries: count, bytes: count }),
-    v.strictObject({ ...ofMessage, type: v.literal('send'), to: nodeId, kind: text }),
+    v.strictObject({ ...ofMessage, type: v.literal('send'), to: nodeId, kind: text, detail: v.exactOptional(detail) }),
     v.strictObject({ ...ofMessage, type: v.literal('receive'), from: nodeId }),
     event('drop', { peer: nodeId, protocol: text, reason: v.picklist(DROP_REASONS, 'must be a reason') }),
     event('up', { peer: nodeId }),

@@ -48,6 +48,8 @@ export type Happening =
       readonly kind: string;
       readonly message: number;
       readonly bytes: number;
+      /** What the protocol has recorded about the message. Labs record its cause. */
+      readonly detail?: EventDetail;
     }
   | {
       readonly type: 'receive';
@@ -83,8 +85,10 @@ export type Happening =
       readonly type: 'note';
       readonly protocol: string;
       readonly kind: string;
-      readonly detail: { readonly [key: string]: string | number | boolean | null };
+      readonly detail: EventDetail;
     };
+
+type EventDetail = { readonly [key: string]: string | number | boolean | null };
 
 /** Link rules and node conditions in a trace: plain values by name. */
 export interface ActiveFaults {

@@ -39,7 +39,7 @@ const FIELDS = {
   pause: ['lengthMs'],
   resume: ['pausedMs', 'lost'],
   store: ['write', 'entries', 'bytes'],
-  send: ['to', 'protocol', 'kind', 'message', 'bytes'],
+  send: ['to', 'protocol', 'kind', 'message', 'bytes', 'detail'],
   receive: ['from', 'protocol', 'message', 'bytes'],
   drop: ['peer', 'protocol', 'reason'],
   up: ['peer'],
@@ -120,6 +120,8 @@ function encodeEvent(event: TraceEvent, before: Before, ids: Map<string, number>
   for (const id in from.vector) if (vector[id] === undefined) compare(id);
   const steps = [incarnation, sequence - from.sequence, lamport - from.lamport];
   const said = FIELDS[type].map((field) => (event as unknown as Record<string, unknown>)[field]);
+  // Only an event's last field can be optional.
+  if (said.at(-1) === undefined) said.pop();
   return encodeBody([TYPES.indexOf(type), ...steps, at, wall, monotonic, risen, ...said]);
 }
 
@@ -170,7 +172,7 @@ function decodeEvent(bytes: Uint8Array, node: NodeId, before: Before, ids: reado
     monotonic,
     type,
   };
-  FIELDS[type].forEach((field, i) => (event[field] = said[i]));
+  FIELDS[type].slice(0, said.length).forEach((field, i) => (event[field] = said[i]));
   const parsed = v.safeParse(eventSchema, event, { abortEarly: true });
   return parsed.success ? parsed.output : undefined;
 }

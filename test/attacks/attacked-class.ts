@@ -71,9 +71,9 @@ export class AttackedClass {
         node.add(channels);
         const rumours = node.add(epidemic);
         rumours.use(gossiping(this.#rumourEdition));
-        const lab = node.add(definitionOf(LAB));
-        lab.simulated = true;
-        lab.tree = consensus.kv.patientTree;
+        const lab = node.add(
+          definitionOf(LAB, { isSimulated: true, services: () => ({ tree: consensus.kv.patientTree }) }),
+        );
         const delivered = new Set<string>();
         protocols.gossip.onDeliver(({ id }) => delivered.add(id));
         return { ...protocols, consensus, board, rumours, lab, delivered };
@@ -175,7 +175,7 @@ export class AttackedClass {
   playsLab(): boolean {
     const { honest, cluster } = this;
     const settings = { watches: 'the one before', about: 'one lock' };
-    const round = newRound(LAB, 1, settings, [honest.map(({ id }) => id)], {}, cluster.random.next);
+    const round = newRound(LAB, 1, settings, [honest.map(({ id }) => id)], cluster.random.next);
     const state = (this.#round = new RoundState(LAB, round));
     for (const { id, node, protocols } of honest) node.dispatch(() => protocols.lab.use(assignmentOf(round, id)));
     let progress: Progress = { step: 0, links: [], gone: [] };

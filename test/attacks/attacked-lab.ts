@@ -20,7 +20,6 @@ export function playAfterAttack(lab: AnyLab, settings: object, place: number): P
   return playRound(lab, settings, place, {
     nodes: 1 + Math.max(MIN_NODES, ...(lab.groups?.(settings) ?? [])),
     notesLost: 0,
-    trouble: null,
     isBrief: true,
     roundBefore({ members, time }, { groups: [group] }) {
       const hostile = members.find(({ id }) => id === group!.at(place))!;

@@ -18,7 +18,6 @@ function notesOf(gone: readonly NodeId[] = []): RoundState {
     groups: [[A, B]],
     gone,
     secrets: {},
-    keys: {},
   });
 }
 const ready = (isBack = false, round = 2) =>
@@ -63,7 +62,7 @@ test('LAB-7 a role’s title doesn’t give away its secret', async () => {
   for (const one of withSecrets) {
     const settings = startingSettings(one);
     const groups = groupsOf(groupSizes(one, settings, ids.length, ids.length), ids);
-    const round = newRound(one, 1, settings, groups, {}, random);
+    const round = newRound(one, 1, settings, groups, random);
     const titleOf = (seen: object) => one.role(seen as never, settings, String).title;
     for (const group of new RoundState(one, round).groups())
       for (const seen of group)

@@ -10,7 +10,7 @@ async function storyOf(name: string, some: object = {}): Promise<StoryView> {
   const lab = (await labNamed(name))!;
   const settings = { ...startingSettings(lab), ...some };
   for (let seed = 1; seed < 20; seed++) {
-    const { story } = playRound(lab, settings, seed, { nodes: 8, notesLost: 0, trouble: null, tellsStory: true });
+    const { story } = playRound(lab, settings, seed, { nodes: 8, notesLost: 0, tellsStory: true });
     if (story !== null && typeof story !== 'string') return story;
   }
   return expect.fail(`No round of ${name} has a story.`);
@@ -24,7 +24,7 @@ test('the story of a late write names its writer, even if nobody saw it fall asl
       sleepingHolder.story(group.map((seen) => ({ ...seen, downAt: null })) as never, past as never, settings as never),
   };
   const settings = startingSettings(lab);
-  const { groups, story } = playRound(lab, settings, 1, { nodes: 7, notesLost: 0, trouble: null, tellsStory: true });
+  const { groups, story } = playRound(lab, settings, 1, { nodes: 7, notesLost: 0, tellsStory: true });
   expect(lab.result(groups as never, settings)).toMatch('accepted the late write');
   expect(story).toMatchObject({ moments: [{}, {}, { says: expect.stringContaining('wrote with the old number') }] });
 });
@@ -37,7 +37,6 @@ test('a moment that nobody reported doesn’t stretch the picture back to 1970',
   const { story } = playRound(lab, startingSettings(lab), 1, {
     nodes: 7,
     notesLost: 0,
-    trouble: null,
     tellsStory: true,
   });
   expect(story).toMatch('Some reports got lost');
@@ -45,7 +44,11 @@ test('a moment that nobody reported doesn’t stretch the picture back to 1970',
 
 test('if the sleeper has left, the headline doesn’t say that it wrote', () => {
   const settings = startingSettings(sleepingHolder);
-  const { groups } = playRound(sleepingHolder, settings, 1, { nodes: 7, notesLost: 0, trouble: 'leaves' });
+  const { groups } = playRound(sleepingHolder, settings, 1, {
+    nodes: 7,
+    notesLost: 0,
+    actions: [{ does: 'leave', place: -1 }],
+  });
   expect(sleepingHolder.result(groups as never)).toBe('The round ended before anybody woke up and wrote.');
 });
 
@@ -66,7 +69,7 @@ test.each([
     links: (all) => all.flatMap((a, i) => all.slice(i + 1).flatMap((b) => between(a.id, b.id, { latencyMs }))),
   };
   const settings = startingSettings(lab);
-  const { groups, story } = playRound(lab, settings, 1, { nodes: 7, notesLost: 0, trouble: null, tellsStory: true });
+  const { groups, story } = playRound(lab, settings, 1, { nodes: 7, notesLost: 0, tellsStory: true });
   expect(lab.result(groups as never, settings)).toMatch(`By timestamp, ${count} of 42 answers`);
   if (count === 0) return expect(story).toMatch('every answer came after its question');
   // The clock is a second fast, and the timestamps lose what the question took.
@@ -86,7 +89,7 @@ test('if a device’s own clock is wrong, the story doesn’t say that the clock
     },
   };
   const settings = { clocks: 'all right' };
-  const { groups, story } = playRound(lab, settings, 1, { nodes: 7, notesLost: 0, trouble: null, tellsStory: true });
+  const { groups, story } = playRound(lab, settings, 1, { nodes: 7, notesLost: 0, tellsStory: true });
   expect(lab.result(groups as never, settings)).toMatch('6 of 42 answers');
   expect(story).toMatchObject({ moments: [{}, {}, { says: expect.stringMatching(/was (2\.9|3) s earlier/) }] });
   expect(JSON.stringify(story)).not.toMatch(/clock (was )?right/);

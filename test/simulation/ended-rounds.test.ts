@@ -4,14 +4,14 @@ import { endEverywhere, type Plan } from '../support/ended-rounds.ts';
 
 /** `test/client/lesson/ended-rounds.test.ts` has a sample of these. */
 const CLASSES: readonly Omit<Plan, 'variant'>[] = [
-  { nodes: 7, seed: 1, trouble: null, endsPerStep: 7 },
-  { nodes: 4, seed: 2, trouble: null, endsPerStep: 3 },
-  { nodes: 7, seed: 3, trouble: 'leaves', endsPerStep: 2 },
-  { nodes: 7, seed: 4, trouble: 'reloads', troubled: 0, endsPerStep: 2 },
-  { nodes: 7, seed: 5, trouble: null, lagging: 0, endsPerStep: 3 },
-  { nodes: 7, seed: 6, trouble: null, lagging: -1, endsPerStep: 3 },
-  { nodes: 7, seed: 8, trouble: null, isReloaded: true, endsPerStep: 1 },
-  { nodes: 12, seed: 7, trouble: null, inTeams: true, endsPerStep: 1 },
+  { nodes: 7, seed: 1, endsPerStep: 7 },
+  { nodes: 4, seed: 2, endsPerStep: 3 },
+  { nodes: 7, seed: 3, actions: [{ does: 'leave', place: -1 }], endsPerStep: 2 },
+  { nodes: 7, seed: 4, actions: [{ does: 'leave and return', place: 0 }], endsPerStep: 2 },
+  { nodes: 7, seed: 5, lagging: 0, endsPerStep: 3 },
+  { nodes: 7, seed: 6, lagging: -1, endsPerStep: 3 },
+  { nodes: 7, seed: 8, isReloaded: true, endsPerStep: 1 },
+  { nodes: 12, seed: 7, inTeams: true, endsPerStep: 1 },
 ];
 
 const total = { endings: 0, pictures: 0 };

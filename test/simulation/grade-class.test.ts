@@ -80,7 +80,13 @@ test.for(LABS)('JUDGE-4 $name: every variant plays in the sandbox exactly as out
     );
     const played = (which: AnyLab) => {
       sandbox.beginRun();
-      const conditions = { nodes, notesLost: 0, isBrief: true, trouble: 'reloads', loss: 0.05 } as const;
+      const conditions = {
+        nodes,
+        notesLost: 0,
+        isBrief: true,
+        actions: [{ does: 'leave and return', place: -1 }],
+        loss: 0.05,
+      } as const;
       const { groups, messages, stuckAt } = playRound(which, settings, 1, conditions);
       return { groups, messages, stuckAt };
     };

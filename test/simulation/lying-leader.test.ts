@@ -30,7 +30,6 @@ test.each([...LIES.map((lie) => [lie]), [...LIES]])(
       const { groups, stuckAt } = playRound({ ...lab, protocol: lyingAtOnce(lies, 700) }, { leader: 'lies' }, seed, {
         nodes: 4,
         notesLost: 0,
-        trouble: null,
       });
       expect(stuckAt).toBe(null);
       expect(groups.map(lab.measures.split.share)).toEqual([false]);

@@ -20,7 +20,7 @@ test.each(LABS)('LAB-1 the lab $name measures what theory says, and ends', async
   // In `npm test`, `headlines.test.ts` plays the variants.
   const variants = Object.fromEntries(Object.entries(lab.variants).slice(0, tries(0, Infinity)));
   // A round of `pick-your-model` is 200 simulated classes.
-  const seeds = tries(lab.protocol.simulates ? 1 : 2, 200);
+  const seeds = tries(lab.uses?.simulator ? 1 : 2, 200);
   const { measures, problems } = proveLab({ ...lab, variants }, { nodes: 8, firstSeed: 2, seeds });
   expect(problems).toEqual([]);
   expect(measures.filter(({ isOff }) => isOff)).toEqual([]);

@@ -1,10 +1,13 @@
 import { afterAll, expect, test } from 'vitest';
 import { LABS } from '#src/labs/contents.ts';
 import { startingSettings } from '#src/labs/lab.ts';
-import { Attack } from '#src/simulator/search.ts';
+import { Search } from '#src/simulator/search.ts';
+import { isChoice } from '#src/labs/action.ts';
+import { propertiesOf } from '#src/labs/property.ts';
+import type { AimedRun } from '#src/simulator/aimed-runs.ts';
 
 /**
- * A variant without a limit that holds `always` only has to end. Some have 14,000 faults, so each class gets as many
+ * A variant without a property that holds `always` only has to end. Some have 14,000 faults, so each class gets as many
  * as it can play with this many messages.
  */
 const MAX_MESSAGES = 15_000;
@@ -12,21 +15,27 @@ const MAX_MESSAGES = 15_000;
 const table: { [lab: string]: { 'safe variants: all': number; 'other variants: tried': number; of: number } } = {};
 afterAll(() => console.table(table));
 
-test.for(LABS)('WRITE-8 $name survives every fair single fault', { timeout: 900_000 }, async ({ name, load }) => {
-  const { default: lab } = await load();
-  const attack = new Attack(lab, lab);
-  const row = (table[name] = { 'safe variants: all': 0, 'other variants: tried': 0, of: 0 });
-  const broken = attack.calmClasses().flatMap(({ round, nodes, faults, sent }) => {
-    const settings = { ...startingSettings(lab), ...lab.variants[round] };
-    const isSafe = Object.values(lab.measures).some(({ limits }) => limits?.(settings).always);
-    const tried = isSafe ? faults : faults.slice(0, MAX_MESSAGES / sent);
-    row[isSafe ? 'safe variants: all' : 'other variants: tried'] += tried.length;
-    if (!isSafe) row.of += faults.length;
-    return tried.flatMap((fault) =>
-      attack
-        .brokenBy({ round, nodes, faults: [fault], isUneven: false, seed: 0 })
-        .map((says) => `${round}, ${nodes} nodes, ${JSON.stringify(fault)}: ${says}`),
-    );
-  });
-  expect(broken).toEqual([]);
-});
+test.for(LABS)(
+  'WRITE-8 $name survives every fair single fault, and whatever people choose',
+  { timeout: 900_000 },
+  async ({ name, load }) => {
+    const { default: lab } = await load();
+    const search = new Search(lab, lab);
+    const problemsOf = (run: AimedRun) =>
+      search.brokenBy(run).map((says) => `${run.variant}, ${run.nodes} nodes, ${JSON.stringify(run.actions)}: ${says}`);
+    const row = (table[name] = { 'safe variants: all': 0, 'other variants: tried': 0, of: 0 });
+    const broken = search.calmRuns().flatMap(({ variant, nodes, faults, choices, sent }) => {
+      const settings = { ...startingSettings(lab), ...lab.variants[variant] };
+      const isSafe = propertiesOf(lab, settings).some(({ kind, isRequired }) => kind === 'always' && isRequired);
+      const tried = isSafe ? faults : faults.slice(0, MAX_MESSAGES / sent);
+      row[isSafe ? 'safe variants: all' : 'other variants: tried'] += tried.length;
+      if (!isSafe) row.of += faults.length;
+      return [...tried, ...choices].flatMap((action) =>
+        problemsOf({ variant, nodes, actions: [action], isUneven: false, seed: 0 }),
+      );
+    });
+    const withPeople = search.aimed.runs.filter(({ actions }) => actions.some(isChoice));
+    broken.push(...withPeople.flatMap(problemsOf));
+    expect(broken).toEqual([]);
+  },
+);

@@ -4,7 +4,7 @@ import board from '#src/labs/the-shared-board/lab.ts';
 import { startingSettings } from '#src/labs/lab.ts';
 import { measuredForTheory } from '#src/labs/measure.ts';
 import { isOff } from '#src/simulator/lab-proof.ts';
-import { playRound } from '#src/simulator/lab-round.ts';
+import { playRound, SURPRISES } from '#src/simulator/lab-round.ts';
 
 const NODES = 150;
 
@@ -14,13 +14,13 @@ test.for(LABS)(
   async ({ load }) => {
     const { default: lab } = await load();
     const settings = startingSettings(lab);
-    const played = ([null, 'leaves', 'reloads'] as const).map((trouble, seed) =>
+    const played = SURPRISES.slice(0, 3).map((surprise, seed) =>
       playRound(lab, settings, seed + 1, {
         nodes: NODES,
         inTeams: true,
         notesLost: 0.1,
-        trouble,
-        tellsStory: trouble === null,
+        ...surprise,
+        tellsStory: seed === 0,
       }),
     );
     expect(played.map(({ stuckAt }) => stuckAt)).toEqual([null, null, null]);
@@ -40,7 +40,7 @@ test.for(LABS)(
 
 /** The first edit opens the round. */
 test('in ‘The shared board’, each team has a board of its own', () => {
-  const conditions = { nodes: 16, inTeams: true, notesLost: 0, trouble: null };
+  const conditions = { nodes: 16, inTeams: true, notesLost: 0 };
   const { groups } = playRound(board, startingSettings(board), 1, conditions);
   expect(groups.map(({ length }) => length)).toEqual([8, 8]);
   for (const group of groups) for (const { reported } of group) expect(reported.edits).toBe(1 + 3 * group.length);

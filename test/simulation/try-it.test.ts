@@ -3,7 +3,7 @@ import { compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import { startWith } from '#client/write/starters.ts';
 import { LABS } from '#src/labs/contents.ts';
-import { Attack } from '#src/simulator/search.ts';
+import { Search } from '#src/simulator/search.ts';
 import { whatIf } from '#src/simulator/what-if.ts';
 import { changed, type Exercise, EXERCISES } from '../write/exercises.ts';
 import { SUBTLE_MISTAKES } from '../write/subtle-mistakes.ts';
@@ -43,19 +43,19 @@ const WRONG: readonly (Written & { readonly kind: string; readonly name: string 
   ),
 ];
 
-async function attackOn({ lab, begin, changes }: Written) {
+async function searchOn({ lab, begin, changes }: Written) {
   const builtIn = Object.fromEntries(await sourcesOf(lab));
   const written = compileLab(lab, changed(begin ? await startWith(lab, builtIn, begin) : builtIn, changes));
-  const attack = new Attack(written, compileLab(lab, builtIn));
+  const search = new Search(written, compileLab(lab, builtIn));
   return {
     written,
     gamble(classes: number) {
-      for (let run = 0; run < classes; run++) attack.play(run);
-      return attack.shortest(() => null);
+      for (let run = 0; run < classes; run++) search.playRandom(run);
+      return search.shortest(() => null);
     },
     aim() {
-      attack.aimed.classes.forEach((_one, number) => attack.playAimed(number));
-      return attack.shortest(() => null);
+      search.aimed.runs.forEach((_one, number) => search.playAimed(number));
+      return search.shortest(() => null);
     },
   };
 }
@@ -66,7 +66,7 @@ afterAll(() => console.table(table));
 
 test.for(WRONG)('WRITE-2 WRITE-3 WRITE-7 $lab: trying finds $name', async (wrong) => {
   const row = (table[wrong.kind] ??= { all: 0, 'found by chance': 0, 'found with aimed faults, too': 0 });
-  const { written, gamble, aim } = await attackOn(wrong);
+  const { written, gamble, aim } = await searchOn(wrong);
   const byChance = gamble(RANDOM_CLASSES)?.isUsual === false;
   const found = byChance ? null : aim();
   row.all += 1;
@@ -86,7 +86,7 @@ test.for(EXERCISES)(
   'WRITE-3 WRITE-7 $lab: a solution gets no false alarm in 2,000 classes, nor from aimed faults',
   { timeout: 600_000 },
   async ({ lab, begin, solution }) => {
-    const { gamble, aim } = await attackOn({ lab, begin, changes: solution });
+    const { gamble, aim } = await searchOn({ lab, begin, changes: solution });
     expect(gamble(2_000)).toBeNull();
     expect(aim()?.isUsual ?? true).toBe(true);
   },

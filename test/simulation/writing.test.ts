@@ -3,7 +3,7 @@ import { startWith } from '#client/write/starters.ts';
 import { compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import { LABS } from '#src/labs/contents.ts';
-import { Attack } from '#src/simulator/search.ts';
+import { Search } from '#src/simulator/search.ts';
 import { proveLab } from '#src/simulator/lab-proof.ts';
 
 /** Tries more and more seeds, until the bug shows. So few never make a correct protocol look wrong. */
@@ -20,17 +20,17 @@ test.each(LABS)('LAB-2 the deliberate bug of $name is caught', async ({ name }) 
 test.each(LABS)('WRITE-1 the empty protocol of $name runs, and isn’t done', async ({ name }) => {
   const builtIn = Object.fromEntries(await sourcesOf(name));
   const lab = compileLab(name, await startWith(name, builtIn, 'empty'));
-  const attack = new Attack(lab, compileLab(name, builtIn));
-  for (let run = 0; run < 10; run++) attack.play(run);
+  const search = new Search(lab, compileLab(name, builtIn));
+  for (let run = 0; run < 10; run++) search.playRandom(run);
   expect(
-    attack.shortest(() => null),
+    search.shortest(() => null),
     'No class broke a limit, and all finished',
   ).toMatchObject({ isUsual: false });
 });
 
 test.each(LABS)('WRITE-6 $name: its own protocol does nothing that it isn’t known for', async ({ load }) => {
   const { default: lab } = await load();
-  const attack = new Attack(lab, lab);
-  for (let run = 0; run < 200; run++) attack.play(run);
-  expect(attack.shortest(() => null)?.isUsual ?? true).toBe(true);
+  const search = new Search(lab, lab);
+  for (let run = 0; run < 200; run++) search.playRandom(run);
+  expect(search.shortest(() => null)?.isUsual ?? true).toBe(true);
 });

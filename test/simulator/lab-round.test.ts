@@ -9,7 +9,7 @@ import { changed, EXERCISES } from '../write/exercises.ts';
 
 /** Classes whose first node reloads at a random moment of the round, and the steps that never ended. */
 function stuckIn(lab: AnyLab, nodes: number): readonly string[] {
-  const conditions = { nodes, notesLost: 0, trouble: 'reloads', troubled: 0 } as const;
+  const conditions = { nodes, notesLost: 0, actions: [{ does: 'leave and return', place: 0 }] } as const;
   return Object.entries({ 'As it is': {}, ...lab.variants }).flatMap(([round, some]) =>
     Array.from({ length: tries(4, 12) }, (_, seed) => seed).flatMap((seed) => {
       const { stuckAt } = playRound(lab, { ...startingSettings(lab), ...some }, seed, conditions);
@@ -37,7 +37,7 @@ test.each([
   const sources = Object.fromEntries(await sourcesOf(name));
   expect(sources[file]).toMatch(is);
   const lab = compileLab(name, { ...sources, [file]: sources[file]!.replaceAll(is, was) });
-  const conditions = { nodes: 3, notesLost: 0, trouble: null, isBrief: true };
+  const conditions = { nodes: 3, notesLost: 0, isBrief: true };
   expect(playRound(lab, startingSettings(lab), 1, conditions).stuckAt).toBeNull();
 });
 
@@ -48,7 +48,7 @@ test.each(['the-shared-board', 'eight-fallacies'])(
     const stuck = Array.from({ length: tries(4, 9) }, (_, message) => message).flatMap((message) =>
       (['sender', 'receiver'] as const).flatMap((node) => {
         const faults = [{ message, does: 'reload', node }] as const;
-        const conditions = { nodes: 3, notesLost: 0, trouble: null, isBrief: true, faults };
+        const conditions = { nodes: 3, notesLost: 0, isBrief: true, actions: faults };
         const { stuckAt } = playRound(lab, startingSettings(lab), 1, conditions);
         return stuckAt === null ? [] : `${node} of message ${message}: ${stuckAt}`;
       }),
@@ -68,7 +68,7 @@ test.for([
     late ??= host.group[0];
     return { ...player, start: () => void host.after(late === host.group[0] ? lateMs : 0, () => player.start?.()) };
   };
-  const conditions = { nodes: 12, inTeams: true, notesLost: 0, trouble: null, isBrief: true };
+  const conditions = { nodes: 12, inTeams: true, notesLost: 0, isBrief: true };
   const slow = { ...lab, protocol: { ...lab.protocol, create } };
   const { stuckAt, groups } = playRound(slow, startingSettings(lab), 1, conditions);
   const sleepers = groups.flat().filter(({ downAt }) => downAt !== null);

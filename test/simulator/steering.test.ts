@@ -4,10 +4,11 @@ import allOrNothing from '#src/labs/all-or-nothing/lab.ts';
 import oneLockForAll from '#src/labs/one-lock-for-all/lab.ts';
 import { type AnyLab, startingSettings } from '#src/labs/lab.ts';
 import { type Conditions, playRound } from '#src/simulator/lab-round.ts';
-import type { MessageFault, SentMessage } from '#src/simulator/steering.ts';
+import type { SentMessage } from '#src/simulator/steering.ts';
+import type { MessageAction } from '#src/labs/action.ts';
 
-function messagesOf(lab: AnyLab, some: object, faults: readonly MessageFault[], more: Partial<Conditions> = {}) {
-  const conditions = { nodes: 4, notesLost: 0, trouble: null, faults, ...more };
+function messagesOf(lab: AnyLab, some: object, faults: readonly MessageAction[], more: Partial<Conditions> = {}) {
+  const conditions = { nodes: 4, notesLost: 0, actions: faults, ...more };
   return playRound(lab, { ...startingSettings(lab), ...some }, 1, conditions).messages;
 }
 

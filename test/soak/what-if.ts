@@ -1,6 +1,6 @@
 import { LABS } from '#src/labs/contents.ts';
 import { shuffled } from '#src/runtime/shuffled.ts';
-import type { MessageFault } from '#src/simulator/steering.ts';
+import type { MessageAction } from '#src/labs/action.ts';
 import type { WhatIf } from '#src/simulator/what-if.ts';
 import { Classroom } from '../support/classroom.ts';
 import { playLab } from '../support/played-lab.ts';
@@ -29,7 +29,7 @@ export const whatIf: Soak = async ({ trials, first, tell }) => {
     const students = await classroom.join(TABS);
     await teacher.classmates(CLASSMATES);
     await teacher.watches(TABS + CLASSMATES);
-    const ask = (changes: readonly MessageFault[]) => teacher.callConsole('whatIf', [changes]) as Promise<Told>;
+    const ask = (changes: readonly MessageAction[]) => teacher.callConsole('whatIf', [changes]) as Promise<Told>;
     const found = { rounds: 0, repeated: 0, changed: 0 };
     for (let trial = 0; trial < trials; trial++)
       for (const { name } of LABS.slice(first)) {
@@ -59,7 +59,7 @@ export const whatIf: Soak = async ({ trials, first, tell }) => {
 /** The first ending that one changed message leads to, or else a reload after one. */
 async function otherEnding(
   { result, messages }: NonNullable<Told>,
-  ask: (changes: readonly MessageFault[]) => Promise<Told>,
+  ask: (changes: readonly MessageAction[]) => Promise<Told>,
 ): Promise<string | null> {
   const step = Math.max(1, Math.floor(messages.length / MAX_TRIED));
   const some = messages.filter((_message, i) => i % step === 0);
@@ -69,7 +69,7 @@ async function otherEnding(
   const reloads = some.map(({ number: message }) => ({ message, does: 'reload', node: 'sender' }) as const);
   for (const changes of [onTheWay, reloads]) {
     const until = performance.now() + TRIED_MS;
-    for (const change of shuffled<MessageFault>(changes, Math.random)) {
+    for (const change of shuffled<MessageAction>(changes, Math.random)) {
       if (performance.now() > until) break;
       const other = await ask([change]);
       if (other?.result && other.result !== result)

@@ -27,7 +27,7 @@ import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
  * up to then. The pages' own code makes the result, and everything that they show of it.
  */
 
-export interface Plan extends Pick<Conditions, 'trouble' | 'troubled' | 'inTeams'> {
+export interface Plan extends Pick<Conditions, 'actions' | 'inTeams'> {
   readonly variant: string;
   /** At least as many as the lab's groups need. */
   readonly nodes: number;

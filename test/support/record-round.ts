@@ -20,8 +20,7 @@ export function recordRound(
   const { groups } = playRound(lab, settings, seed, {
     nodes,
     notesLost: 0,
-    trouble: null,
-    isBrief: !lab.protocol.simulates,
+    isBrief: !lab.uses?.simulator,
     loss: 0.05,
     ...conditions,
     watch: (event) => {
@@ -36,7 +35,7 @@ export function recordRound(
     settings,
     groups: groups.map(([{ group }]) => group),
     gone: [],
-    keys: {},
+
     secrets: Object.fromEntries(secrets),
   };
   return recordedRound(lab, round, trace, endedAt, (id) => `Student ${id}`);

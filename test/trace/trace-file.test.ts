@@ -32,7 +32,7 @@ describe('there and back', () => {
   test('TRACE-12 the schema and the union say the same, and the format says its name first', () => {
     expectTypeOf<v.InferOutput<typeof eventSchema>>().toExtend<TraceEvent>();
     expectTypeOf<TraceEvent>().toExtend<v.InferOutput<typeof eventSchema>>();
-    expect(fileOf([]).startsWith(`{"format":"${TRACE_FORMAT}","version":3,`)).toBe(true);
+    expect(fileOf([]).startsWith(`{"format":"${TRACE_FORMAT}","version":4,`)).toBe(true);
   });
 
   test('TRACE-12 an event of every kind comes back as it was, numbers that JSON lacks included', () => {
@@ -71,7 +71,7 @@ describe('there and back', () => {
     const lines = fileOf(EVENTS).split('\n');
     const file = lines.toSpliced(2, 0, lessonLine(lesson).trimEnd()).join('\n');
     expect(readTraceFile(file)).toMatchObject({ events: EVENTS, lessons: [lesson] });
-    const older = lines.join('\n').replace('"version":3', '"version":2');
+    const older = lines.join('\n').replace('"version":4', '"version":2');
     expect(readTraceFile(older)).toMatchObject({ events: EVENTS, lessons: [] });
   });
 
@@ -98,7 +98,7 @@ describe('what is refused', () => {
 
   test.each([
     ['nothing', '', 1, 'The file is empty.'],
-    ['a newer file', edited(1, '"version":3', '"version":4'), 1, 'Line 1 says that a newer'],
+    ['a newer file', edited(1, '"version":4', '"version":5'), 1, 'Line 1 says that a newer'],
     ['a line that was cut', whole.slice(0, -8), 17, 'Line 17 is no JSON'],
     ['a line that is missing', lines.toSpliced(3, 1).join('\n'), 16, 'there are 15 events, and there are 14.'],
     ['an end that is missing', lines.slice(0, -1).join('\n'), 16, 'ends after line 16'],

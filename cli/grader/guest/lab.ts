@@ -1,6 +1,7 @@
 import './text-coding.ts';
 import * as v from 'valibot';
 import type { AnyLab, AnyLabTypes, LabHost, Player } from '#src/labs/lab.ts';
+import type { AllServices } from '#src/labs/services.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { linkLab } from '#client/sandbox/link.ts';
 import { boardCopy } from '../board-copy.ts';
@@ -8,7 +9,7 @@ import { call, cancelOf, keep, modules, once, serve } from './line.ts';
 
 /** Gives a student's protocol for a lab its host. `../student-lab.ts` carries out the calls. */
 
-type Host = LabHost<AnyLabTypes>;
+type Host = LabHost<AnyLabTypes> & AllServices;
 type About = Pick<Host, 'self' | 'group' | 'others' | 'settings' | 'secret' | 'persisted'>;
 type Answers = readonly (readonly [NodeId, object])[];
 

@@ -1,12 +1,12 @@
-import { definitionOf, type LabNode } from '#src/labs/lab-node.ts';
-import type { AnyLab, AnyLabTypes, PlayerView, Signer } from '#src/labs/lab.ts';
+import { definitionOf, type LabEnvironment, type LabNode } from '#src/labs/lab-node.ts';
+import type { AnyLab, AnyLabTypes, PlayerView } from '#src/labs/lab.ts';
 import { assignmentOf, RoundState } from '#src/labs/round.ts';
 import type { Board } from '#src/services/board/board.ts';
 import type { ConsensusProtocols } from '#src/services/consensus.ts';
 import type { KvOutcome } from '#src/services/store/commands.ts';
 import type { Lesson } from '#src/room/lesson.ts';
 import type { Node } from '#src/runtime/node.ts';
-import { Random } from '#src/runtime/random.ts';
+import type { NodeServices } from '#src/labs/services.ts';
 import type { RecordedRound } from '#src/simulator/recorded-round.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { Json, NodeId } from '#src/vocabulary.ts';
@@ -34,15 +34,15 @@ export class TabLesson {
   readonly #tab: LessonTab;
   #lesson: Lesson | null = null;
   #lab: AnyLab | null = null;
-  /** Loaded for the first round that signs messages. */
-  #signer: Signer | null = null;
+  /** Loaded for the first lab that uses it. */
+  #simulator: typeof import('../simulator.ts') | null = null;
   /** The incarnation that has the protocols in `#played`. */
-  #life: Node | null = null;
+  #incarnation: Node | null = null;
   /** By lab. */
   readonly #played = new Map<string, LabNode>();
-  #own: OwnPlayers | null = null;
+  #ownPlayers: OwnPlayers | null = null;
   #ownCode: LessonView['ownCode'] = null;
-  #notes: RoundState | null = null;
+  #roundState: RoundState | null = null;
   #chosen: string | null = null;
   readonly #traps = new Map<string, () => void>();
 
@@ -53,7 +53,7 @@ export class TabLesson {
   /** Called before a new incarnation runs, and again once it does, because `dispatch` has no effect before that. */
   begun(): void {
     this.#play();
-    this.#tellAnswer();
+    this.#recordAnswer();
     this.#tab.changed('now');
   }
 
@@ -61,7 +61,7 @@ export class TabLesson {
     const isNewRound = lesson?.number !== this.#lesson?.number;
     const goesOn = isNewRound || lesson?.phase !== this.#lesson?.phase;
     this.#lesson = lesson;
-    if (isNewRound) this.#notes = null;
+    if (isNewRound) this.#roundState = null;
     // Nothing crashes after its round.
     if (goesOn) this.#traps.clear();
     if (isNewRound && lesson?.phase === 'ask') this.#chosen = null;
@@ -73,7 +73,7 @@ export class TabLesson {
 
   /** A student's page only knows what its own node reports about the round. */
   seen(event: TraceEvent): void {
-    this.#notes?.add(event);
+    this.#roundState?.add(event);
     if (event.type !== 'send') return;
     this.#traps.get(event.kind)?.();
     this.#traps.delete(event.kind);
@@ -87,12 +87,12 @@ export class TabLesson {
     const lesson = this.#lesson;
     if (lesson?.phase !== 'ask' || !lesson.question?.answers.includes(text)) return false;
     this.#chosen = text;
-    this.#tellAnswer();
+    this.#recordAnswer();
     this.#tab.changed('now');
     return true;
   }
 
-  #tellAnswer(): void {
+  #recordAnswer(): void {
     const [lesson, text] = [this.#lesson, this.#chosen];
     if (lesson?.phase !== 'ask' || text === null) return;
     this.#tab.node?.dispatch(() => this.#protocol?.answer(lesson.number, text));
@@ -112,7 +112,7 @@ export class TabLesson {
     const { phase, number: round, settings, answers: shown } = lesson;
     const lab = this.#lab?.name === lesson.lab ? this.#lab : null;
     const { self } = this.#tab.roomConnection.mesh;
-    const own = this.#notes?.of(self) as PlayerView<AnyLabTypes> | null | undefined;
+    const own = this.#roundState?.of(self) as PlayerView<AnyLabTypes> | null | undefined;
     const { nameOf } = this.#tab;
     // The server has only sent that of its own team.
     const [ending = lesson] = lesson.endings;
@@ -121,7 +121,7 @@ export class TabLesson {
       ...lesson.question,
       self,
       name: lesson.lab,
-      shares: lab?.protocol.shares === true,
+      shares: lab?.uses?.board === true,
       round,
       phase,
       result: ending.result,
@@ -144,6 +144,7 @@ export class TabLesson {
               .answers.flatMap((answer) => (typeof answer === 'string' ? [] : answer.right))
           : [],
       outcome: ending.outcome,
+      broken: ending.broken,
       story: ending.story,
       recorded: recorded?.groups.flat().includes(self) ? recorded : null,
       concept: phase === 'result' ? (lab?.concept(settings) ?? null) : null,
@@ -185,29 +186,33 @@ export class TabLesson {
   async #fetchOwn(): Promise<void> {
     const own = await import('../../sandbox/own-player.ts').catch(() => null);
     if (own === null) return;
-    this.#own = new own.OwnPlayers();
+    this.#ownPlayers = new own.OwnPlayers();
     this.#play();
   }
 
   /** Called before each round, because the student may have edited the code. */
-  #ownPlayer(lab: AnyLab, node: Node, protocol: LabNode): LabNode['ownPlayer'] {
-    return (host, keys) => {
+  #ownPlayer(lab: AnyLab, node: Node): NonNullable<LabEnvironment['ownPlayer']> {
+    const { code: room, holder } = this.#tab.roomConnection;
+    return (host, round, signer) => {
       const changed = this.#codeFor(lab.name);
       this.#ownCode = null;
       // The shared board needs direct calls, but a student's code can only exchange messages with the node.
-      if (changed === null || this.#own === null || lab.protocol.shares) return null;
+      if (changed === null || this.#ownPlayers === null || lab.uses?.board) return null;
       this.#ownCode = { problem: null };
-      const player = this.#own.play({
+      const player = this.#ownPlayers.play({
         lab,
         host,
-        keys,
+        round,
+        signer,
+        room,
+        issuerKey: holder.issuerKey,
         changed,
         within: (act) => node.dispatch(act),
         onFailed: ({ message, file, line }) => {
           this.#ownCode = {
             problem: line === null ? message : `${file}, line ${line}: ${message}`,
           };
-          protocol.giveUp();
+          this.#played.get(lab.name)?.giveUp();
         },
       });
       return { player, code: JSON.stringify(changed) };
@@ -225,59 +230,52 @@ export class TabLesson {
     if (await this.#tab.openBoard().catch(() => null)) this.#play();
   }
 
-  async #fetchSigner(): Promise<void> {
-    this.#signer = await import('#src/labs/signer.ts').catch(() => null);
-    if (this.#signer !== null) this.#play();
+  async #fetchSimulator(): Promise<void> {
+    this.#simulator = await import('../simulator.ts').catch(() => null);
+    if (this.#simulator !== null) this.#play();
   }
 
-  async #fetchSimulator(): Promise<void> {
-    const simulator = await import('../simulator.ts').catch(() => null);
-    const [node, protocol] = [this.#tab.node, this.#protocol];
-    if (simulator === null || !node || !protocol) return;
-    protocol.simulate = (assumed, run, onEnd) =>
-      simulator.simulate(assumed, run, (ending) => node.dispatch(() => onEnd(ending)));
-    this.#play();
+  /** Those that the lab uses, and that are loaded. */
+  #servicesFor({ uses = {} }: AnyLab, node: Node): NodeServices {
+    const tree = uses.tree && this.#tab.consensusNow?.kv.patientTree;
+    const board = uses.board && this.#tab.board;
+    const loaded = uses.simulator && this.#simulator;
+    const simulator: NodeServices['simulator'] = (model, run, onEnd) =>
+      loaded?.simulate(model, run, (ending) => node.dispatch(() => onEnd(ending)));
+    return { ...(tree && { tree }), ...(board && { board }), ...(loaded && { simulator }) };
   }
 
   get #protocol(): LabNode | undefined {
-    const isThisLife = this.#life === this.#tab.node;
-    return isThisLife ? this.#played.get(this.#lesson?.lab ?? '') : undefined;
+    const isCurrent = this.#incarnation === this.#tab.node;
+    return isCurrent ? this.#played.get(this.#lesson?.lab ?? '') : undefined;
   }
 
   /** Runs the open lab's protocol, and no other. Anything missing is loaded first. */
   #play(): void {
     const [node, lesson, lab] = [this.#tab.node, this.#lesson, this.#lab];
     if (node === null) return;
-    if (node !== this.#life) this.#played.clear();
-    this.#life = node;
+    if (node !== this.#incarnation) this.#played.clear();
+    this.#incarnation = node;
     for (const [name, protocol] of this.#played) if (name !== lesson?.lab) node.dispatch(() => protocol.use(null));
     if (lab === null || lesson?.lab !== lab.name) return;
     let protocol = this.#protocol;
     if (protocol === undefined) {
-      protocol = node.extend(() => node.add(definitionOf(lab)));
-      protocol.simulated = this.#tab.isSimulated;
-      protocol.randomOf = (seed) => new Random(seed).next;
-      protocol.changed = () => this.#tab.changed('now');
-      protocol.ownPlayer = this.#ownPlayer(lab, node, protocol);
+      const environment: LabEnvironment = {
+        isSimulated: this.#tab.isSimulated,
+        services: () => this.#servicesFor(lab, node),
+        ownPlayer: this.#ownPlayer(lab, node),
+        onChange: () => this.#tab.changed('now'),
+      };
+      protocol = node.extend(() => node.add(definitionOf(lab, environment)));
       this.#played.set(lab.name, protocol);
-      this.#tellAnswer();
+      this.#recordAnswer();
     }
-    if (lesson.groups.length > 0) this.#notes ??= new RoundState(lab, lesson);
-    if (lab.protocol.signs?.(lesson.settings)) {
-      const signer = this.#signer;
-      if (signer === null) return void this.#fetchSigner();
-      node.dispatch(() => protocol.signWith(signer));
-    }
-    if (this.#own === null && this.#codeFor(lab.name) !== null) return void this.#fetchOwn();
-    if (lab.protocol.coordinates && protocol.tree === null) {
-      protocol.tree = this.#tab.consensusNow?.kv.patientTree ?? null;
-      if (protocol.tree === null) return void this.#fetchTree();
-    }
-    if (lab.protocol.shares && protocol.board === null) {
-      protocol.board = this.#tab.board;
-      if (protocol.board === null) return void this.#fetchBoard();
-    }
-    if (lab.protocol.simulates && protocol.simulate === null) return void this.#fetchSimulator();
+    if (lesson.groups.length > 0) this.#roundState ??= new RoundState(lab, lesson);
+    if (this.#ownPlayers === null && this.#codeFor(lab.name) !== null) return void this.#fetchOwn();
+    const { tree, board, simulator } = this.#servicesFor(lab, node);
+    if (lab.uses?.tree && !tree) return void this.#fetchTree();
+    if (lab.uses?.board && !board) return void this.#fetchBoard();
+    if (lab.uses?.simulator && !simulator) return void this.#fetchSimulator();
     const part = lesson.groups.length > 0 ? assignmentOf(lesson, this.#tab.roomConnection.mesh.self) : null;
     node.dispatch(() => protocol.use(part));
   }

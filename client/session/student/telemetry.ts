@@ -102,10 +102,16 @@ export class Telemetry {
 /** What a lab notes is for the teacher alone: answers, choices, roles and students' code. */
 const isSecret = (event: TraceEvent): event is NoteEvent => event.type === 'note' && NAMES.has(event.protocol);
 
-/** Only the newest round is kept. A node's key belongs to no round, so it stays. */
+/** The detail of a lab's message is for the teacher alone, too: it may show who lies. */
+function withoutDetail(event: TraceEvent): TraceEvent {
+  if (event.type !== 'send') return event;
+  const { detail: _detail, ...rest } = event;
+  return rest;
+}
+
+/** Only the newest round is kept. */
 function withNote(notes: readonly NoteEvent[], note: NoteEvent): readonly NoteEvent[] {
-  const rounds = [undefined, note.detail['round']];
-  return [...notes.filter(({ detail }) => rounds.includes(detail['round'])), note].slice(-MAX_OLD_NOTES);
+  return [...notes.filter(({ detail }) => detail['round'] === note.detail['round']), note].slice(-MAX_OLD_NOTES);
 }
 
 const NAMES = new Set(LABS.map(({ name }) => name));
@@ -154,9 +160,9 @@ class Watcher {
     const { events, next, dropped } = this.#options.recorder.since(this.#position, Infinity);
     this.#position = next;
     this.#lost += dropped;
-    const due = events.filter((event, index) =>
-      isCommon(event) ? first + index >= this.#watchedFrom : teaches || !isSecret(event),
-    );
+    const due = events
+      .filter((event, index) => (isCommon(event) ? first + index >= this.#watchedFrom : teaches || !isSecret(event)))
+      .map((event) => (teaches ? event : withoutDetail(event)));
     if (teaches) due.unshift(...this.#oldNotes.splice(0));
     const level = this.#nextLevel(due);
     const leftOut = new Map<string, LeftOut>();

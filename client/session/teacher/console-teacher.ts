@@ -6,7 +6,7 @@ import { type NodeAct, nodeActSchema, type NodeCondition, nodeConditionSchema } 
 import type { SomeChoices } from '#src/room/choices.ts';
 import { refusalOf } from '#src/room/titles.ts';
 import { assertChanges } from '#src/simulator/changes.ts';
-import type { MessageFault } from '#src/simulator/steering.ts';
+import type { MessageAction } from '#src/labs/action.ts';
 import type { Json, NodeId } from '#src/vocabulary.ts';
 import type { Refusal } from '#src/wire/signaling-messages.ts';
 import { playAgain } from '../simulator.ts';
@@ -78,7 +78,7 @@ function consoleOf(observer: Observer, leading: Promise<LessonLead>) {
         (await leading).open(name, settings),
       next: async () => (await leading).next(),
       close: async () => (await leading).close(),
-      whatIf: async (changes: readonly MessageFault[] = []) => {
+      whatIf: async (changes: readonly MessageAction[] = []) => {
         assertChanges(changes);
         const lead = await leading;
         const recorded = await lead.recorded();

@@ -3,6 +3,7 @@ import {
   textOf,
   type AnyLab,
   type AnyLabTypes,
+  type Chart,
   type Group,
   type Groups,
   type PlayerView,
@@ -10,6 +11,7 @@ import {
   startingSettings,
 } from '#src/labs/lab.ts';
 import { scriptOf } from '#src/labs/director.ts';
+import { brokenProperties } from '#src/labs/property.ts';
 import { measured } from '#src/labs/measure.ts';
 import type { RoundState } from '#src/labs/round.ts';
 import type { Ending, Lesson, Measurement } from '#src/room/lesson.ts';
@@ -55,7 +57,7 @@ export function leadView({ lab, lesson, notes, nodes, rounds }: LessonNow): Teac
   return {
     name: lab.name,
     title: lab.title,
-    shares: lab.protocol.shares === true,
+    shares: lab.uses?.board === true,
     variant: variantOf(lab, lesson.settings),
     phase: lesson.phase,
     round: lesson.number,
@@ -103,11 +105,12 @@ export function leadView({ lab, lesson, notes, nodes, rounds }: LessonNow): Teac
     recorded: lesson.recorded as unknown as RecordedRound | null,
     endings: lesson.endings.map((ending) => ({ ...ending, names: lesson.groups[ending.team]!.map(nameOf) })),
     outcome: lesson.outcome,
+    broken: lesson.broken,
     concept: isOver ? lab.concept(lesson.settings) : null,
     why: lab.explanation,
     again: Object.entries(lab.variants).map(([says, settings]) => ({ says, settings })),
     measures,
-    plot: isOver && !lab.table ? plotOf(lab, played, groups, measures, rounds) : null,
+    plot: isOver && lab.chart?.kind !== 'table' ? plotOf(lab, played, groups, measures, rounds) : null,
     dots: isOver ? dotsOf(lab, groups) : null,
     table: isOver ? tableOf(lab, played, measures, rounds) : null,
     run: isOver ? runOf(lab, lesson, groups) : null,
@@ -158,7 +161,7 @@ export function resultOf(
   lesson: Pick<Lesson, 'settings' | 'question' | 'isDisturbed'>,
   groups: Groups<AnyLabTypes>,
   isEarly: boolean,
-): Pick<Lesson, 'result' | 'outcome' | 'measures' | 'own' | 'isDisturbed'> {
+): Pick<Lesson, 'result' | 'outcome' | 'broken' | 'measures' | 'own' | 'isDisturbed'> {
   const { settings, question } = lesson;
   const result = lab.result(groups, settings);
   const own = groups.flatMap((group) =>
@@ -173,6 +176,10 @@ export function resultOf(
     result: shortened(isEarly ? `Ended early. ${result}` : result, MAX_LESSON_TEXT),
     // If somebody has left, the outcome may not be one of the answers.
     outcome: !isEarly && question?.answers.includes(shown) ? shown : null,
+    // What only has to hold in the end isn't broken by a round that didn't get there.
+    broken: brokenProperties(lab, settings, groups).flatMap(({ kind, name }) =>
+      isEarly && kind !== 'always' ? [] : name,
+    ),
     isDisturbed: isEarly || lesson.isDisturbed,
     measures: measurementsOf(lab, lesson, groups),
     own: Object.fromEntries(own),
@@ -199,20 +206,20 @@ function measurementsOf(
   });
 }
 
-function dotsOf({ dots }: AnyLab, groups: readonly Group<AnyLabTypes>[]): Dots | null {
-  if (dots === undefined) return null;
-  const { x, y, of } = dots;
+function dotsOf({ chart }: AnyLab, groups: readonly Group<AnyLabTypes>[]): Dots | null {
+  if (chart?.kind !== 'dots') return null;
+  const { x, y, of } = chart;
   return { x, y, all: groups.flatMap((group) => group.flatMap((self) => of(self, group) ?? [])) };
 }
 
 /** Each cell shows the newest round with its settings. */
 function tableOf(
-  { name, settings: all, measures: measured, table }: AnyLab,
+  { name, settings: all, measures: measured, chart: table }: AnyLab,
   { settings, number, isCounted: isNowCounted }: Lesson & Pick<TeacherLessonView, 'isCounted'>,
   measures: readonly Measurement[],
   rounds: readonly PlayedRound[],
 ): Table | null {
-  if (table === undefined) return null;
+  if (table?.kind !== 'table') return null;
   const axisOf = (setting: PropertyKey) => {
     const { label, of } = (all as Settings)[String(setting)]!;
     return { setting: String(setting), label, of, values: of.map((value) => valueText(value, of)) };
@@ -239,7 +246,7 @@ function tableOf(
 
 /** The address has everything that determines the run. */
 function runOf(lab: AnyLab, { settings }: Lesson, [all]: readonly Group<AnyLabTypes>[]): TeacherLessonView['run'] {
-  const run = all ? (lab.run?.(all) ?? null) : null;
+  const run = all ? (lab.uses?.simulator?.runToShow(all) ?? null) : null;
   if (run === null) return null;
   const address = new URLSearchParams({ ...(settings as object), run: String(run.number) });
   return { says: run.label, href: `${site.replay}#${address}` };
@@ -258,7 +265,7 @@ function plotOf(
   measures: readonly Measurement[],
   rounds: readonly PlayedRound[],
 ): Plot | null {
-  if (lab.bars) return barsOf(lab.bars, measures);
+  if (lab.chart?.kind === 'bars') return barsOf(lab.chart, measures);
   const all = lab.settings as Settings;
   const before = rounds.filter(
     ({ name, round, isCounted }) => name === lab.name && round !== number && isCounted !== false,
@@ -296,7 +303,10 @@ function plotOf(
   return isFlat ? null : { isShare, axis: label, values, lines };
 }
 
-function barsOf({ label, of }: NonNullable<AnyLab['bars']>, measures: readonly Measurement[]): Plot | null {
+function barsOf(
+  { label, of }: Extract<Chart<AnyLabTypes>, { kind: 'bars' }>,
+  measures: readonly Measurement[],
+): Plot | null {
   const found = measures.filter(({ name }) => name in of);
   if (found.length === 0) return null;
   const dots = found.map(({ value }, at) => ({ at, value, isNow: true }));

@@ -1,6 +1,5 @@
 import type { Tick } from '#src/clocks/vector-clock.ts';
 import { type AnyLab, startingSettings, sumOf, textOf } from '#src/labs/lab.ts';
-import { LABS } from '#src/labs/contents.ts';
 import { linksOf, nextMove, ordersOf, scriptOf } from '#src/labs/director.ts';
 import {
   groupsOf,
@@ -44,17 +43,11 @@ const MAX_TRIES = 50;
 /** A dozen simulated students are linked after a few seconds, but take much longer on a busy machine. */
 const ARRIVED_WITHIN_MS: Milliseconds = 30_000;
 
-/** Nodes that haven't sent their public key by then only watch. */
-const KEYS_WITHIN_MS: Milliseconds = 10_000;
-
 /** In a large class: then a round begins, even if somebody can't be linked to its team. */
 const LINKED_WITHIN_MS: Milliseconds = 20_000;
 
 /** If a step's orders take this long, its page has probably been reloaded, and another one sends them. */
 const TAKE_OVER_MS: Milliseconds = 3_000;
-
-/** Twice as long as a public key. */
-const MAX_KEY_LENGTH = 128;
 
 /** Enough for a group of three and one of four, and for a majority even if a few nodes fail. */
 const MIN_NODES = 7;
@@ -66,8 +59,6 @@ export class LessonLead {
   readonly #shared: SharedLesson;
   #lab: AnyLab | null = null;
   #notes: { readonly round: string; readonly notes: RoundState } | null = null;
-  /** By lab and node id. */
-  readonly #keys = new Map<string, string>();
   #isActing = false;
   /** Before a lab needed more simulated students. Closing the lab restores this. */
   #classmatesBefore: number | null = null;
@@ -251,23 +242,17 @@ export class LessonLead {
     if (!isStillDue(this.#lesson)) return;
     const sizes = sizesFor(lab, lesson, able.length);
     if (sizes.length === 0) return this.#askAgain(lab, lesson, able);
-    const keys = Object.fromEntries(
-      able.flatMap((id) => {
-        const key = this.#keys.get(`${lab.name} ${id}`);
-        return key === undefined ? [] : [[id, key]];
-      }),
-    );
     const groups = groupsOf(sizes, this.#playersOf(able, sumOf(sizes)), lesson.teams);
     if (this.#isLarge(able.length)) await this.#linkTeams(groups, isStillDue);
     // Each round begins on an empty board. Without the server, it adds to the old one.
     const boardEdition = this.#observer.network.choices.boardEdition + 1;
-    if (lab.protocol.shares && this.#observer.roomConnection.signaling.connected)
+    if (lab.uses?.board && this.#observer.roomConnection.signaling.connected)
       await this.#observer.changeNetwork({ do: 'choose', choices: { boardEdition } });
     // A round that's played again gets a new number.
     const number = lesson.number + 1;
     const inOrder = groups.map((group) => shuffled(group, randomUnit));
-    const { secrets } = newRound(lab, number, lesson.settings, inOrder, keys, randomUnit);
-    const round = { number, settings: lesson.settings, groups: inOrder, gone: [], secrets, keys };
+    const { secrets } = newRound(lab, number, lesson.settings, inOrder, randomUnit);
+    const round = { number, settings: lesson.settings, groups: inOrder, gone: [], secrets };
     // In the same change as the groups, so the rules apply from the first message.
     const links = linksOf(lab, new RoundState(lab, round).groups(), lesson.settings);
     await this.#shared.update({ ...NOT_PLAYED, ...round, phase: 'play', links }, isStillDue);
@@ -296,11 +281,7 @@ export class LessonLead {
       this.#addClassmates(lesson.size - joined().length).catch(() => {});
       await this.#waitUntil(haveArrived, ARRIVED_WITHIN_MS);
     }
-    // A node that has just loaded the lab may not have sent its key yet.
-    const signs = lab.protocol.signs?.(lesson.settings) ?? false;
-    const hasKey = (id: NodeId) => !signs || this.#keys.has(`${lab.name} ${id}`);
-    await this.#waitUntil(() => joined().every(hasKey), KEYS_WITHIN_MS);
-    return joined().filter(hasKey);
+    return joined();
   }
 
   /** Too few are ready for the question that was asked, so the class gets the one for its real size, and reads why. */
@@ -488,11 +469,6 @@ export class LessonLead {
   }
 
   #onEvent(event: TraceEvent): void {
-    if (event.type === 'note' && event.kind === 'here' && LABS.some(({ name }) => name === event.protocol)) {
-      const { key } = event.detail;
-      if (typeof key === 'string' && key.length <= MAX_KEY_LENGTH)
-        this.#keys.set(`${event.protocol} ${event.node}`, key);
-    }
     this.#notes?.notes.add(event);
   }
 

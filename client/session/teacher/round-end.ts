@@ -1,14 +1,14 @@
 import * as v from 'valibot';
 import { scriptOf } from '#src/labs/director.ts';
 import type { AnyLabTypes, Group, Groups } from '#src/labs/lab.ts';
-import { type Round, storyOf } from '#src/labs/story.ts';
+import { type TracedRound, storyOf } from '#src/labs/story.ts';
 import { lessonStorySchema } from '#src/room/lesson-schema.ts';
 import type { Ending, Lesson } from '#src/room/lesson.ts';
 import type { StoryView } from '#src/room/story.ts';
 import { resultOf, typicalFirst } from './lead-view.ts';
 
 /** What the teacher's page knows about a round at the moment when it ends. */
-export interface EndedRound extends Pick<Round, 'lab' | 'trace' | 'rules' | 'nameOf'> {
+export interface EndedRound extends Pick<TracedRound, 'lab' | 'trace' | 'rules' | 'nameOf'> {
   readonly lesson: Lesson;
   readonly groups: Groups<AnyLabTypes>;
   /** For labs whose story is about a run of the simulator. */
@@ -17,7 +17,10 @@ export interface EndedRound extends Pick<Round, 'lab' | 'trace' | 'rules' | 'nam
 
 export interface RoundEnd {
   /** What the room's document gets. Every page shows the round from these fields. */
-  readonly shown: Pick<Lesson, 'result' | 'outcome' | 'measures' | 'own' | 'isDisturbed' | 'story' | 'endings'>;
+  readonly shown: Pick<
+    Lesson,
+    'result' | 'outcome' | 'broken' | 'measures' | 'own' | 'isDisturbed' | 'story' | 'endings'
+  >;
   /** The groups whose ending the class sees. Empty if the round has no result. */
   readonly typical: readonly Group<AnyLabTypes>[];
 }
@@ -42,6 +45,7 @@ export async function endRound(round: EndedRound): Promise<RoundEnd> {
   const unfinished = {
     result: NO_RESULT,
     outcome: null,
+    broken: [],
     story: `The step ‘${stepsLeft[0]?.label}’ wasn’t over yet. Play it again to see how the round ends.`,
   };
   if (!hasGroups(counted))
@@ -51,8 +55,8 @@ export async function endRound(round: EndedRound): Promise<RoundEnd> {
   const teams: readonly Groups<AnyLabTypes>[] = lab.groups ? [counted] : counted.map((group) => [group]);
   const told: Ending[] = [];
   for (const team of teams) {
-    const { outcome, result } = resultOf(lab, lesson, team, isEarly);
-    told.push({ team: teamOf(team[0]), outcome, result, story: await storyOrNothing(round, team) });
+    const { outcome, result, broken } = resultOf(lab, lesson, team, isEarly);
+    told.push({ team: teamOf(team[0]), outcome, result, broken, story: await storyOrNothing(round, team) });
   }
   const others = lab.groups ? [] : groups.filter((group) => !counted.includes(group));
   const endings = [...typicalFirst(told), ...others.map((group) => ({ team: teamOf(group), ...unfinished }))];
@@ -67,7 +71,7 @@ export async function endRound(round: EndedRound): Promise<RoundEnd> {
 async function storyOrNothing(round: EndedRound, groups: Groups<AnyLabTypes>): Promise<Lesson['story']> {
   const { number, settings } = round.lesson;
   try {
-    const run = round.lab.run?.(groups[0]);
+    const run = round.lab.uses?.simulator?.runToShow(groups[0]);
     const story = run ? await round.storyOfRun(run.number) : storyOf({ ...round, number, settings }, groups);
     return v.parse(lessonStorySchema, story);
   } catch (error) {

@@ -1,3 +1,4 @@
+import { fieldsIn } from '#src/labs/report.ts';
 import { verdictOn, type ClockEvent, type Written } from '#src/services/notes/history.ts';
 import type { Counts } from '#src/services/notes/notes.ts';
 import type { NoteEvent } from '#src/trace/trace-index.ts';
@@ -134,18 +135,20 @@ export function shortText(text: string): string {
 /** The reports of a round of 'Which came first?', in the form of the events of `src/services/notes/`. */
 export function eventsInLab(notes: readonly NoteEvent[], round: number, players: ReadonlySet<NodeId>): ClockEvent[] {
   return notes.flatMap((note): ClockEvent[] => {
-    const {
-      sent = null,
-      sentTo = null,
-      vector = null,
-      lamport = null,
-      wall,
-      heardFrom,
-      heardEvent = null,
-    } = note.detail;
+    const { sent = null, sentTo = null, lamport = null, wall, heardFrom, heardEvent = null } = note.detail;
     if (note.kind !== 'told' || note.detail['round'] !== round || !players.has(note.node)) return [];
-    if (sent !== null)
+    if (sent !== null) {
+      const vector = vectorTextOf(fieldsIn(note.detail)?.['vector']);
       return [{ ...note, wall: Number(wall), kind: 'wrote', detail: { to: sentTo, text: sent, vector, lamport } }];
+    }
     return heardFrom ? [{ ...note, kind: 'read', detail: { from: heardFrom, number: heardEvent } }] : [];
   });
+}
+
+/** As the notes service records a vector, whose history checks it. In old recordings, the lab did the same. */
+function vectorTextOf(reported: unknown): string | null {
+  if (typeof reported !== 'object' || reported === null) return typeof reported === 'string' ? reported : null;
+  return Object.entries(reported)
+    .map(([id, count]) => `${id}:${JSON.stringify(count)}`)
+    .join(' ');
 }

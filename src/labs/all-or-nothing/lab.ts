@@ -1,4 +1,5 @@
 import { meanOf, oneOf, right, type Group, type Lab } from '../lab.ts';
+import { always, sometimes } from '../property.ts';
 import { commit, type LabTypes } from './commit.ts';
 import { concept, story } from './story.ts';
 
@@ -32,6 +33,7 @@ export default {
     vote: { label: (yes) => (yes ? 'Yes, I’ll pay' : 'No'), classmate: () => true },
     giveUp: {
       label: () => 'Back out',
+      breaksRules: true,
       classmate: (_from, random, { givesUp }) => (random() < givesUp ? true : undefined),
     },
   },
@@ -91,6 +93,14 @@ export default {
     const waited = Math.round((paidAt - votedAt) / 1_000);
     return waited > 1 ? `You promised to pay, waited ${waited} seconds for the outcome, and paid.` : 'You paid.';
   },
+  properties: () => [
+    always(
+      'All pay, or nobody does',
+      (all) =>
+        paid(all).length === 0 || all.slice(1).every(({ reported }) => reported.votes && reported.commits !== false),
+    ),
+    sometimes('Somebody pays', (all) => paid(all).length > 0),
+  ],
   measures: {
     paid: {
       label: 'Participants who paid',
@@ -101,7 +111,7 @@ export default {
     },
     broken: {
       label: 'Rounds in which some paid and others didn’t',
-      limits: () => ({ most: 0, always: true }),
+      limits: () => ({ isLowerBetter: true }),
       theory: ({ keepsDisk, givesUp }, size) => (keepsDisk ? 1 - (1 - givesUp) ** (size - 2) : 1),
       covers: (all) => paid(all).length > 0,
       share: (all) => paid(all).length > 0 && paid(all).length < all.length - 1,
@@ -110,7 +120,7 @@ export default {
       label: 'Seconds that you were blocked, all together',
       theory: ({ givesUp }, size) => (givesUp === 0 ? ((size - 2) * DOWN_MS) / 1_000 : null),
       // Somebody knows the outcome, and can tell the others long before the coordinator is back.
-      limits: () => ({ usually: 10 }),
+      limits: () => ({ maxMean: 10 }),
       mean: (all) => {
         const [{ downAt, upAt }, ...others] = all;
         if (downAt === null || upAt === null) return undefined;

@@ -43,7 +43,7 @@ function baker(host: LabHost<LabTypes>): Player<LabTypes> {
 /** Asks for both prices. If one clerk refuses, the customer asks the other. */
 function customer(host: LabHost<LabTypes>): Player<LabTypes> {
   const clerks = host.group.slice(0, 2);
-  const heard: string[] = [];
+  const heard: LabTypes['reported']['heard'] = [];
   let isDone = false;
   /** Answers the baker, who opens the shop again after a reload. */
   let answerBaker: (() => void) | null = null;
@@ -54,8 +54,8 @@ function customer(host: LabHost<LabTypes>): Player<LabTypes> {
     const go = (clerk: NodeId) =>
       host.callWithRetry([clerk], 'price', { ware }, (answers) => {
         const price = answers.get(clerk)?.price;
-        heard.push(`${ware} ${clerks.indexOf(clerk)} ${price ?? 'refused'}`);
-        host.report({ heard: heard.join(', ') });
+        heard.push({ ware, clerk: clerk === clerks[0] ? 0 : 1, price: price ?? null });
+        host.report({ heard });
         ask(ware, price ? [] : left.filter((id) => id !== clerk), onEnd);
       });
     const otherwise = () => anyOf(left, () => host.random());

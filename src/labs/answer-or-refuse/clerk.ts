@@ -24,8 +24,8 @@ export const reports = {
   /** How long the baker waited until the newest price counted. */
   waitedMs: v.number(),
   wants: ware,
-  /** For each answer to a customer: the item, the clerk's place in the group, the price or 'refused'. */
-  heard: v.string(),
+  /** The answers that a customer has got. `clerk` is a place in the group, and `price` is null for a refusal. */
+  heard: v.array(v.object({ ware, clerk: v.picklist([0, 1]), price: v.nullable(v.number()) })),
   isDone: v.literal(true),
 };
 

@@ -1,4 +1,5 @@
 import { anyOf, between, oneOf, right, type Group, type Lab } from '../lab.ts';
+import { always } from '../property.ts';
 import { bakery } from './bakery.ts';
 import { PRICE, type Policy, type LabTypes, type Ware } from './clerk.ts';
 import { concept, heardBy, story } from './story.ts';
@@ -26,10 +27,10 @@ const complaints = (all: Group<LabTypes>, policy: Policy, ware: Ware) => {
   const places = placesOf(all, policy);
   const costs = ware === 'cake' ? newest(all) : PRICE;
   const answers = (reported: Partial<LabTypes['reported']>) =>
-    heardBy(reported).filter((heard) => heard.ware === ware && places.includes(heard.place));
+    heardBy(reported).filter((heard) => heard.ware === ware && places.includes(heard.clerk));
   return places.length === 0
     ? []
-    : customersOf(all).map(({ reported }) => answers(reported).some(({ price }) => !(price >= costs)));
+    : customersOf(all).map(({ reported }) => answers(reported).some(({ price }) => price === null || price < costs));
 };
 
 const count = (all: Group<LabTypes>, policy: Policy, ware: Ware) =>
@@ -105,8 +106,8 @@ export default {
         text: reported.policy ? says : `You have the price list. ${cake}`,
       };
     }
-    const heard = heardBy(reported).map(({ ware, place, price }) => {
-      const name = nameOf(group[place]!);
+    const heard = heardBy(reported).map(({ ware, clerk, price }) => {
+      const name = nameOf(group[clerk]!);
       return price ? `${name} says that ${ware} costs €${price}.` : `${name} refuses to answer.`;
     });
     const says = [...heard, reported.isDone ? '' : `What does ${reported.wants} cost?`].join(' ');
@@ -144,18 +145,23 @@ export default {
       ? `You heard that cake costs €${cake}. ${cake < newest(all) ? `By then, it cost €${newest(all)}` : 'That was right'}.`
       : 'Both clerks turned you away.';
   },
+  properties: ({ counts, alone }) => [
+    always('Nobody is told an old price for cake', (all) => count(all, 'answer', 'cake') === 0, {
+      isRequired: alone === 'one answers' && counts === 'when both have it',
+    }),
+    always('Nobody is told a wrong price for bread', (all) => count(all, 'answer', 'bread') === 0),
+  ],
   measures: {
     cake: {
       label: 'Customers who were told an old price for cake',
       theory: ({ counts, alone }) => (alone === 'one answers' ? Number(counts === 'at once') : null),
-      limits: ({ counts, alone }) =>
-        alone === 'one answers' && counts === 'when both have it' ? { most: 0, always: true } : {},
+      limits: () => ({}),
       share: (all) => complaints(all, 'answer', 'cake'),
     },
     bread: {
       label: 'Customers who were told an old price for bread',
       theory: ({ alone }) => (alone === 'one answers' ? 0 : null),
-      limits: () => ({ most: 0, always: true }),
+
       share: (all) => complaints(all, 'answer', 'bread'),
     },
     refused: {

@@ -1,13 +1,8 @@
-import type { NodeId } from '../../vocabulary.ts';
-import type { Concept, Message, Report, Story, StoryBuilder } from '../lab.ts';
+import type { Concept, Report, Story, StoryBuilder } from '../lab.ts';
 import { PRICE, type LabTypes } from './clerk.ts';
 
-/** Each answer that a customer got. The price is NaN if the clerk refused. */
-export const heardBy = ({ heard }: Report<LabTypes>['reported']) =>
-  (heard?.split(', ') ?? []).map((answer) => {
-    const [ware, place, price] = answer.split(' ');
-    return { ware, place: Number(place), price: Number(price) };
-  });
+export const heardBy = ({ heard = [] }: Report<LabTypes>['reported']) => heard;
+
 type Heard = ReturnType<typeof heardBy>[number];
 
 /** A customer who was told an old price by one clerk, and turned away by the other. */
@@ -15,11 +10,11 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }
   const [one, other, baker, ...customers] = all;
   const cut = reports.findLast(({ id, reported }) => reported.policy && (id === one.id || id === other.id));
   const newest = baker!.reported.cake ?? PRICE;
-  const isOld = ({ ware, price }: Heard) => ware === 'cake' && price < newest;
+  const isOld = ({ ware, price }: Heard) => ware === 'cake' && price !== null && price < newest;
   const [best] = customers
     .filter(({ reported }) => reported.isDone)
     .map(({ id, reported }) => {
-      const heard = heardBy(reported).sort((a, b) => Number(isOld(b)) - Number(isOld(a)));
+      const heard = heardBy(reported).toSorted((a, b) => Number(isOld(b)) - Number(isOld(a)));
       const [answered, refused] = [heard.find(({ price }) => price), heard.findLast(({ price }) => !price)];
       const shown = answered && refused ? [answered, refused] : heard.slice(0, 2);
       const complaints = shown.filter((each) => isOld(each) || !each.price).length;
@@ -30,26 +25,16 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }
   if (!best) return 'No customer had finished asking. Play it again.';
 
   const customer = nameOf(best.id);
-  const last = (type: Message<LabTypes>['type'], from: NodeId, to: NodeId, before: number) =>
-    messages.findLast(
-      (each) =>
-        each.type === type &&
-        each.from === from &&
-        each.to === to &&
-        each.arrivesAt !== null &&
-        each.arrivesAt < before + 5,
-    );
   const answers = best.shown.flatMap((each) => {
-    const nth = heardBy(best.reported).findIndex(({ ware, place }) => ware === each.ware && place === each.place);
-    const at = reports.find(({ id, reported }) => id === best.id && heardBy(reported).length > nth)?.at;
-    const clerk = all[each.place]?.id;
-    if (at === undefined || clerk === undefined) return [];
-    const name = nameOf(clerk);
-    const answer = last('price-answer', clerk, best.id, at);
+    const nth = heardBy(best.reported).indexOf(each);
+    const report = reports.find(({ id, reported }) => id === best.id && heardBy(reported).length > nth);
+    if (report === undefined) return [];
+    const name = nameOf(one.group[each.clerk]!);
+    const answer = report.cause;
     const says = each.price
       ? `${name} tells ${customer} that ${each.ware} costs €${each.price}${isOld(each) ? `. By now, it’s €${newest}` : ', which is right'}.`
       : `${name} refuses to tell ${customer} what ${each.ware} costs${each.ware === 'bread' ? ', though that never changed' : ''}.`;
-    return { at, says, messages: [last('price', best.id, clerk, answer?.sentAt ?? 0) ?? [], answer ?? []].flat() };
+    return { at: report.at, says, messages: [answer?.cause ?? [], answer ?? []].flat() };
   });
   const [does, doesOther] = [one, other].map(({ reported }) =>
     reported.policy === 'refuse' ? 'refuses to answer' : 'uses its own list',

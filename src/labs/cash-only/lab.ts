@@ -1,4 +1,5 @@
 import { isComplete, between, oneOf, right, type Group, type Lab, type Question } from '../lab.ts';
+import { eventually } from '../property.ts';
 import { concept, story } from './story.ts';
 import { anyPayment, BY_CARD, SIGN_MS, TILL_WAITS_MS, TILLS, tills, type LabTypes } from './tills.ts';
 
@@ -7,6 +8,10 @@ type Settings = LabTypes['settings'];
 const isNobodyServed = ([, , ...customers]: Group<LabTypes>) =>
   customers.every(({ reported }) => reported.isServed === false);
 const stuckOf = ([shop]: Group<LabTypes>) => shop.reported.stuck ?? 0;
+
+/** Somebody has paid by card since the bank went silent. If anybody has left, fewer customers come. */
+const isCounted = (all: Group<LabTypes>) =>
+  isComplete(all) && (all[0].reported.stuck ?? all[0].reported.hasSign) !== undefined;
 
 /** In smaller classes, the shop may close before enough of you have paid by card. */
 const ENOUGH = 6;
@@ -113,6 +118,13 @@ export default {
     const end = pays === 'cash' ? 'Then nobody served you, although you had cash.' : 'Then your card didn’t work.';
     return `You bought ${things(bought)}.${isServed === false ? ` ${end}` : ''}`;
   },
+  properties: ({ guard }) => [
+    guard === 'a sign'
+      ? eventually('No till is stuck', (all) => !isCounted(all) || stuckOf(all) === 0)
+      : eventually('At most one till is stuck', (all) => !isCounted(all) || stuckOf(all) <= 1, {
+          isRequired: guard !== 'none',
+        }),
+  ],
   measures: {
     stuck: {
       label: 'Tills that got stuck',
@@ -120,9 +132,8 @@ export default {
         if (guard === 'none') return size < ENOUGH ? null : TILLS;
         return guard === 'a sign' ? 0 : 1;
       },
-      limits: ({ guard }) => (guard === 'none' ? {} : { most: guard === 'a sign' ? 0 : 1 }),
-      // If somebody has left, fewer customers come.
-      covers: (all) => isComplete(all) && (all[0].reported.stuck ?? all[0].reported.hasSign) !== undefined,
+      limits: ({ guard }) => (guard === 'none' ? {} : { isLowerBetter: true }),
+      covers: isCounted,
       mean: stuckOf,
     },
     sales: {

@@ -1,4 +1,5 @@
 import { anyOf, between, oneOf, right, type Group, type Lab, type PlayerView } from '../lab.ts';
+import { always, sometimes } from '../property.ts';
 import { concept, story } from './story.ts';
 import { ATTEMPTS, FATES, ticketShop, type Fate, type LabTypes } from './ticket-shop.ts';
 
@@ -9,12 +10,11 @@ const FALLEN_MS = 2_500;
 const RIDE_MS = 200;
 
 const buyersOf = ([, ...buyers]: Group<LabTypes>) => buyers;
-const soldTo = ([shop]: Group<LabTypes>, { place }: PlayerView<LabTypes>) =>
-  Number(shop.reported.sold?.split(' ')[place] ?? 0);
+const soldTo = ([shop]: Group<LabTypes>, { place }: PlayerView<LabTypes>) => shop.reported.sold?.[place] ?? 0;
 const allSold = (all: Group<LabTypes>) => buyersOf(all).reduce((sum, buyer) => sum + soldTo(all, buyer), 0);
 
 const fateOf = ([shop]: Group<LabTypes>, { place }: PlayerView<LabTypes>) =>
-  shop.reported.first?.split(' ')[place] === 'true' ? 'answer lost' : 'request lost';
+  shop.reported.first?.[place] ? 'answer lost' : 'request lost';
 
 const SAYS: { readonly [fate in Fate]: string } = {
   'request lost': 'My request was lost',
@@ -112,6 +112,10 @@ export default {
     const first = fateOf(all, self) === 'request lost' ? 'never arrived' : 'arrived, but no reply came';
     return asked === 1 ? got : `${got}${sold} Your first request ${first}.`;
   },
+  properties: () => [
+    always('Nobody buys twice', (all) => buyersOf(all).every((buyer) => soldTo(all, buyer) <= 1)),
+    sometimes('A buyer gets a ticket', (all) => buyersOf(all).some(({ reported }) => reported.hasTicket)),
+  ],
   measures: {
     sold: {
       label: 'Tickets sold per buyer',
@@ -121,13 +125,13 @@ export default {
         const answered = (1 - loss) ** 2;
         return ((1 - loss) * (1 - (1 - answered) ** ATTEMPTS)) / answered;
       },
-      limits: ({ remembers }) => ({ most: 1, ...(remembers && { always: true }) }),
+      limits: () => ({ isLowerBetter: true }),
       mean: (all) => buyersOf(all).map((buyer) => soldTo(all, buyer)),
     },
     got: {
       label: 'Buyers who got a ticket',
       theory: ({ loss, falls }) => (falls ? null : 1 - (1 - (1 - loss) ** 2) ** ATTEMPTS),
-      limits: ({ loss, falls }) => (falls || loss > 0.3 ? {} : { least: 0.9 }),
+      limits: ({ loss, falls }) => (falls || loss > 0.3 ? {} : { minMean: 0.9 }),
       share: (all) => buyersOf(all).flatMap(({ reported }) => reported.hasTicket ?? []),
     },
     guessed: {

@@ -7,6 +7,6 @@ export default {
   settings: { loss: 0 },
   nodes: 3,
   seed: 1,
-  isSolved: ([[shop]]) => shop.reported.sold!.includes('2'),
+  breaks: 'Nobody buys twice',
   solution: [{ message: 2, does: 'lose' }],
 } satisfies Puzzle<LabTypes>;

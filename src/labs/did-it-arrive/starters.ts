@@ -17,7 +17,7 @@ export default {
       // 1. Sell it one, and send it: host.send(from, 'ticket', {}). Any message can get lost.
       // 2. A buyer without an answer asks again. It must not get a second ticket.
       // 3. host.persist(…) saves what the shop needs after a crash: it comes back in host.persisted.
-      host.report({ sold: sold.join(' ') });
+      host.report({ sold });
     },
   };
 `,

@@ -11,7 +11,7 @@ export const story: StoryBuilder<LabTypes> = (all, past, { remembers }): Story<L
     const [sale, second] = requests.filter(({ arrivesAt }) => arrivesAt !== null);
     const retry = requests[requests.indexOf(sale!) + 1];
     if (!sale || !second || !retry) return [];
-    const reply = messages.find(({ type, sentAt }) => type === 'ticket' && sentAt < second.arrivesAt!);
+    const reply = messages.find(({ cause }) => cause === sale);
     return [{ id, messages, sale, reply, retry, second }];
   });
   const [simplest] = cases.sort((a, b) => a.messages.length - b.messages.length);
@@ -30,7 +30,7 @@ export const story: StoryBuilder<LabTypes> = (all, past, { remembers }): Story<L
     shows: (one, { sold, hasTicket }, rows) => {
       if (one !== shop.id) return hasTicket ? 'has one' : 'no ticket yet';
       const buyer = buyers.find((each) => rows.includes(each.id));
-      const count = buyer ? Number(sold?.split(' ')[buyer.place] ?? 0) : 0;
+      const count = buyer ? (sold?.[buyer.place] ?? 0) : 0;
       return count === 0 ? null : `${count} sold to ${past.nameOf(buyer!.id)}`;
     },
     moments: [

@@ -8,7 +8,15 @@ export const FATES = ['request lost', 'shop down', 'answer lost', 'answer late']
 const guess = v.picklist([...FATES, 'nobody can know']);
 export type Fate = v.InferOutput<typeof guess>;
 
-const reports = { sold: v.string(), first: v.string(), asked: v.number(), hasTicket: v.boolean(), guess };
+const reports = {
+  /** Reported by the shop, by the buyer's place: how many tickets it sold, and whether the first request arrived. */
+  sold: v.array(v.number()),
+  first: v.array(v.boolean()),
+  /** Reported by a buyer: how often it has asked so far, how that ended, and what its student thinks went wrong. */
+  asked: v.number(),
+  hasTicket: v.boolean(),
+  guess,
+};
 
 export type LabTypes = {
   settings: { loss: number; remembers: boolean; falls: boolean };
@@ -52,7 +60,7 @@ function sell(host: LabHost<LabTypes>): Player<LabTypes> {
       if (attempt === 1) first[buyer] = true;
       if (!settings.remembers || sold[buyer] === 0) sold[buyer]! += 1;
       host.persist({ sold: [...sold], first: [...first] });
-      host.report({ sold: sold.join(' '), first: first.join(' ') });
+      host.report({ sold, first });
       host.after(PRINTS_MS, () => host.send(from, 'ticket', {}));
     },
   };

@@ -14,10 +14,7 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }
     .slice(-THINGS)
     .slice(0, SHOWN)
     .flatMap((get) => {
-      const reply = messages.find(
-        ({ type, from, to, sentAt }) =>
-          type === 'get-answer' && from === get.to && to === get.from && sentAt >= get.sentAt,
-      );
+      const reply = messages.find(({ type, cause }) => type === 'get-answer' && cause === get);
       return reply?.arrivesAt ? [{ get, reply, ms: reply.arrivesAt - get.sentAt }] : [];
     });
   const [first, second, third] = trips;

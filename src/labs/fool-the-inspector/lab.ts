@@ -1,5 +1,6 @@
 import type { Milliseconds } from '../../vocabulary.ts';
 import { isComplete, anyOf, between, oneOf, right, type Group, type Lab, type Question } from '../lab.ts';
+import { always } from '../property.ts';
 import { CASH, COUNTING_MS, PAYS_EVERY_MS, snapshot, type LabTypes } from './snapshot.ts';
 import { concept, story } from './story.ts';
 
@@ -133,11 +134,18 @@ export default {
     const also = onTheWay > 0 ? `, and €${onTheWay} was on its way to you` : '';
     return `When you were counted, you had €${counted}${also}.${twice > 0 ? ` €${twice} of it had been counted before.` : ''}`;
   },
+  properties: ({ count }) => {
+    const isRequired = count === 'with marks';
+    return [
+      always('No euro is missed', (all) => !isComplete(all) || missedBy(all) <= 0, { isRequired }),
+      always('No euro is counted twice', (all) => !isComplete(all) || twiceBy(all) <= 0, { isRequired }),
+    ];
+  },
   measures: {
     missed: {
       label: 'Euros that were missed',
       theory: (settings, size) => expected(settings, size).missed,
-      limits: ({ count }) => (count === 'with marks' ? { most: 0, always: true } : {}),
+      limits: () => ({}),
       covers: isFair,
       // Somebody who leaves takes money along.
       mean: (all) => (isComplete(all) ? missedBy(all) : undefined),
@@ -145,7 +153,7 @@ export default {
     twice: {
       label: 'Euros that were counted twice',
       theory: (settings, size) => expected(settings, size).twice,
-      limits: ({ count }) => (count === 'with marks' ? { most: 0, always: true } : {}),
+      limits: () => ({}),
       covers: isFair,
       mean: (all) => (isComplete(all) ? twiceBy(all) : undefined),
     },

@@ -111,7 +111,8 @@ export default {
       mean: (all) => noticed(all, choosers(all)),
     },
   },
-  dots: {
+  chart: {
+    kind: 'dots',
     x: 'false alarms',
     y: 'seconds until the crash was detected',
     of: (self, all) => {

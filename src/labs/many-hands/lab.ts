@@ -1,4 +1,5 @@
 import { isComplete, oneOf, right, type Group, type Lab } from '../lab.ts';
+import { always, eventually } from '../property.ts';
 import { BOXES, countVotes, SLOWLY_MS, VOTES, type LabTypes } from './count-votes.ts';
 import { boxesFor, boxesOf, concept, secondsOf, story } from './story.ts';
 
@@ -94,18 +95,32 @@ export default {
     const waited = box === null ? Math.round((all[0].at.boxes! - at.box!) / 1_000) : 0;
     return `You counted ${some(boxes)}${waited > 1 ? `, and then waited ${waited} seconds` : ''}.`;
   },
+  properties: ({ gives }) => [
+    always(
+      'No box is counted twice',
+      ([
+        {
+          reported: { votes = 0, boxes = 0 },
+        },
+      ]) => votes <= VOTES * boxes,
+    ),
+    eventually(
+      `All votes are counted within ${MAX_SECONDS[gives]} seconds`,
+      (all) => !isUndisturbed(all) || (secondsOf(all) ?? 0) <= MAX_SECONDS[gives],
+    ),
+  ],
   measures: {
     seconds: {
       label: 'Seconds until all votes were counted',
       theory: secondsFor,
-      limits: ({ gives }) => ({ most: MAX_SECONDS[gives] }),
+      limits: () => ({ isLowerBetter: true }),
       covers: isUndisturbed,
       mean: secondsOf,
     },
     votes: {
       label: 'Votes for each box',
       theory: () => VOTES,
-      limits: () => ({ most: VOTES, least: VOTES }),
+      limits: () => ({ minMean: VOTES }),
       mean: ([{ reported }]) => reported.votes && reported.votes / reported.boxes!,
     },
   },

@@ -2,9 +2,6 @@ import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { Concept, Group, PlayerView, Story, StoryBuilder } from '../lab.ts';
 import { BOXES, SLOWLY_MS, type LabTypes } from './count-votes.ts';
 
-/** A node saves what it reports before it sends anything. */
-const SAVES_MS: Milliseconds = 25;
-
 export const boxesFor = (size: number) => BOXES * (size - 1);
 export const boxesOf = ([office]: Group<LabTypes>) => boxesFor(office.group.length);
 
@@ -33,13 +30,13 @@ export const story: StoryBuilder<LabTypes> = (
   if (!slow || !began || !end) return 'The slow phone left before you could see its effect. Play it again.';
 
   const name = nameOf(slow.id);
-  const reported = (by: NodeId, when: Milliseconds | null) =>
-    reports.some(({ id, at }) => id === by && when !== null && Math.abs(at - when) < SAVES_MS);
+  // The office asks again and again until a box is counted. Only the first time made a node begin.
+  const boxes = reports.flatMap(({ cause }) => (cause?.type === 'count' ? cause : []));
   const picture = (fast: NodeId) => ({
     who: [[office.id, 'the election office'] as const, fast, slow.id],
-    // The office asks again and again until a box is counted. Only the first time matters.
-    messages: messages.filter(({ type, from, to, sentAt, arrivesAt }) =>
-      type === 'count' ? reported(to, arrivesAt) : type === 'count-answer' && reported(from, sentAt),
+    messages: messages.filter(
+      (message) =>
+        boxes.includes(message) || boxes.some((box) => message.type === 'count-answer' && box === message.cause),
     ),
     words: { count: 'box', 'count-answer': 'votes' },
     shows: (_id: string, { box }: Partial<LabTypes['reported']>) =>

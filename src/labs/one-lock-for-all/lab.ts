@@ -1,11 +1,12 @@
 import { isComplete, oneOf, right, type Group, type Lab, type PlayerView } from '../lab.ts';
+import { eventually } from '../property.ts';
 import { BARISTAS, queue, type LabTypes } from './queue.ts';
 import { concept, story } from './story.ts';
 
 /** How long a crashed node is down: long enough to lose its place in the queue. */
 const AWAY_MS = 4_500;
 
-const flashes = (all: Group<LabTypes>) => all.reduce((sum, { reported }) => sum + (reported.flashes ?? 0), 0);
+const notifications = (all: Group<LabTypes>) => all.reduce((sum, { reported }) => sum + (reported.flashes ?? 0), 0);
 const times = (count = 0) => (count === 0 ? 'never' : count === 1 ? 'once' : `${count} times`);
 const isDone = ({ reported }: PlayerView<LabTypes>) => reported.hasHad === true || reported.cameBack === true;
 const holders = (all: Group<LabTypes>) => all.filter(({ reported, isUp }) => reported.holds && isUp);
@@ -19,12 +20,19 @@ const notifiedOf = (all: Group<LabTypes>, { about }: LabTypes['settings']) => {
 };
 
 /** Whether a node that led or made coffee has restarted. */
-const hasFallen = ({ reported }: PlayerView<LabTypes>) => reported.cameBack === true && reported.serves === true;
+const hasRestarted = ({ reported }: PlayerView<LabTypes>) => reported.cameBack === true && reported.serves === true;
+
+/** Undefined unless the scripted crash was all that happened. */
+const holdersAfterCrash = (all: Group<LabTypes>) =>
+  isComplete(all) && all.some(hasRestarted) && all.filter(({ downAt }) => downAt !== null).length === 1
+    ? holders(all).length
+    : undefined;
 
 /** How many notifications there may be: if only the next in line is told, if everybody is, and two wrong guesses. */
 const guesses = (size: number) =>
-  [...new Set([size - 1, 2 * size, crowd(size), size * (size - 1)])].sort((a, b) => a - b);
-const crowd = (size: number) => (size * (size - 1)) / 2;
+  [...new Set([size - 1, 2 * size, herdSize(size), size * (size - 1)])].sort((a, b) => a - b);
+/** The notifications of a thundering herd: each release wakes all who still wait. */
+const herdSize = (size: number) => (size * (size - 1)) / 2;
 
 /** If somebody has left or restarted, the number of notifications changes, so theory doesn't apply. */
 const isWhole = (all: Group<LabTypes>) => isComplete(all) && all.every(({ reported }) => !reported.cameBack);
@@ -33,6 +41,7 @@ export default {
   name: 'one-lock-for-all',
   title: 'One lock for all',
   protocol: queue,
+  uses: { tree: true },
   settings: {
     watches: oneOf('What you watch while you wait', ['the lock', 'the one before'], 'the lock'),
     about: oneOf('What you wait for', ['one lock', 'a leader', 'baristas'], 'one lock'),
@@ -43,21 +52,21 @@ export default {
     'One of 3 baristas crashes': { about: 'baristas' },
   },
   question: ({ about, watches }, size) => {
-    const isCrowd = watches === 'the lock';
+    const isHerd = watches === 'the lock';
     if (about !== 'one lock') {
       const isLeader = about === 'a leader';
-      const marked = isLeader && !isCrowd ? '1' : 'All';
+      const marked = isLeader && !isHerd ? '1' : 'All';
       return {
         setup: isLeader
-          ? `You wait in line, and the first one leads. ${isCrowd ? 'You all watch the leader' : 'Each of you watches only the one before'}. Then the leader crashes.`
+          ? `You wait in line, and the first one leads. ${isHerd ? 'You all watch the leader' : 'Each of you watches only the one before'}. Then the leader crashes.`
           : `${BARISTAS} of you make coffee. The others are customers, and watch the list of baristas. Then a barista crashes.`,
         question: isLeader ? 'How many of you are notified?' : 'How many customers are notified?',
         answers: ['1', 'Half', 'All'].map((text) => (text === marked ? right(text) : text)),
       };
     }
-    const marked = isCrowd ? crowd(size) : size - 1;
+    const marked = isHerd ? herdSize(size) : size - 1;
     return {
-      setup: `${size} of you take turns with one lock. Each time it is released, ${isCrowd ? 'everyone still waiting' : 'only the next in line'} is notified.`,
+      setup: `${size} of you take turns with one lock. Each time it is released, ${isHerd ? 'everyone still waiting' : 'only the next in line'} is notified.`,
       question: 'How many notifications are sent in total?',
       answers: guesses(size).map((count) => (count === marked ? right(`${count}`) : `${count}`)),
     };
@@ -75,7 +84,7 @@ export default {
         until: (all) =>
           isLeader
             ? all.some(({ reported }) => reported.cameBack) || holders(all).length > 0
-            : all.some(hasFallen) ||
+            : all.some(hasRestarted) ||
               customers(all).every(({ reported }) => reported.cameBack || reported.knows === BARISTAS),
       },
       {
@@ -85,7 +94,7 @@ export default {
           const serving = isLeader ? holders(all) : all.filter(({ place }) => place < BARISTAS);
           room.crash((serving.at(-1) ?? all.at(-1)!).id, AWAY_MS, { keepDisk: true });
         },
-        until: (all) => all.some(hasFallen) || all.length < all[0].group.length,
+        until: (all) => all.some(hasRestarted) || all.length < all[0].group.length,
       },
       {
         label: isLeader ? 'The next in line leads' : 'Customers are notified',
@@ -104,7 +113,7 @@ export default {
   }),
   badge: ({ holds }) => (holds ? 'lock' : null),
   result: ([all], settings) => {
-    const count = flashes(all);
+    const count = notifications(all);
     if (settings.about === 'one lock')
       return `It took ${count} ${count === 1 ? 'notification' : 'notifications'} to pass one lock around ${all.length} of you.`;
     const [some, of] = notifiedOf(all, settings);
@@ -114,7 +123,7 @@ export default {
   },
   outcome: ([all], settings) => {
     // If the lock is passed on quickly, somebody may miss a notification.
-    const off = (guess: number) => Math.abs(guess - flashes(all));
+    const off = (guess: number) => Math.abs(guess - notifications(all));
     if (settings.about === 'one lock') return `${guesses(all[0].group.length).sort((a, b) => off(a) - off(b))[0]}`;
     const [some, of] = notifiedOf(all, settings);
     return some === of ? 'All' : some === 1 ? '1' : 'Half';
@@ -126,6 +135,8 @@ export default {
     if (!flashes && hasHad) return 'You had the lock first, before anybody was notified.';
     return `You were notified ${times(flashes)}${hasHad ? ' before you got the lock' : ''}.`;
   },
+  properties: ({ about }) =>
+    about === 'a leader' ? [eventually('At most one node leads', (all) => (holdersAfterCrash(all) ?? 0) <= 1)] : [],
   measures: {
     flashes: {
       label: 'Notifications in total',
@@ -134,16 +145,13 @@ export default {
         return watches === 'the lock' ? (size * (size - 1)) / 2 : size - 1;
       },
       covers: isWhole,
-      mean: flashes,
+      mean: notifications,
     },
     holders: {
       label: 'Nodes that serve the others in the end',
       theory: ({ about }) => ({ 'one lock': null, 'a leader': 1, baristas: BARISTAS - 1 })[about],
-      limits: ({ about }) => (about === 'a leader' ? { most: 1 } : {}),
-      mean: (all) =>
-        isComplete(all) && all.some(hasFallen) && all.filter(({ downAt }) => downAt !== null).length === 1
-          ? holders(all).length
-          : undefined,
+      limits: ({ about }) => (about === 'a leader' ? { isLowerBetter: true } : {}),
+      mean: holdersAfterCrash,
     },
   },
   explanation:

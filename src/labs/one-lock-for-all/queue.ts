@@ -1,14 +1,18 @@
 import * as v from 'valibot';
 import { messagesOf, type LabHost, type LabProtocol, type Messages, type Reported } from '../lab.ts';
+import type { WithTree } from '../services.ts';
 
 const messages = messagesOf({});
 
 const reports = {
+  /** How often it has been notified of a change. */
   flashes: v.number(),
+  /** Whether it has the lock now, and whether it has had its turn. */
   holds: v.boolean(),
   hasHad: v.boolean(),
   /** Whether it leads or makes coffee, which it does until it crashes. */
   serves: v.boolean(),
+  /** How many baristas a customer knows of. */
   knows: v.number(),
   cameBack: v.boolean(),
 };
@@ -16,6 +20,7 @@ const reports = {
 export type LabTypes = {
   settings: { about: 'one lock' | 'a leader' | 'baristas'; watches: 'the lock' | 'the one before' };
   persisted: { hasBegun: boolean };
+  services: WithTree;
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
@@ -41,7 +46,7 @@ export const queue: LabProtocol<LabTypes> = {
   lane: 'stream',
   messages,
   reports,
-  coordinates: true,
+
   recovers: true,
   create: (host) => ({
     start() {
@@ -51,8 +56,8 @@ export const queue: LabProtocol<LabTypes> = {
       const { about, watches } = host.settings;
       if (about === 'baristas') return serve(host);
       gather(host, () => {
-        if (watches === 'the lock') return crowd(host);
-        queueUp(host, flashing(host));
+        if (watches === 'the lock') return stampede(host);
+        queueUp(host, notificationCounter(host));
       });
     },
   }),
@@ -75,7 +80,7 @@ function gather({ tree, self, group, after }: LabHost<LabTypes>, begin: () => vo
   after(GATHERED_MS, go);
 }
 
-const flashing = (host: LabHost<LabTypes>) => {
+const notificationCounter = (host: LabHost<LabTypes>) => {
   let flashes = 0;
   return () => host.report({ flashes: ++flashes });
 };
@@ -96,16 +101,16 @@ function hold({ settings, tree, report, after, monotonic }: LabHost<LabTypes>, n
 }
 
 /** Everyone watches the same lock. When it's released, all of them are notified, and try to get it. */
-function crowd(host: LabHost<LabTypes>): void {
+function stampede(host: LabHost<LabTypes>): void {
   const { tree } = host;
-  const flash = flashing(host);
+  const onNotified = notificationCounter(host);
   const attempt = (): void =>
     tree.create('lock', { numbered: false }, (name) => {
       if (name !== null) return hold(host, name);
       tree.look('lock', (_names, version) => {
         if (version === 0) return attempt();
         tree.watch('lock', version, () => {
-          flash();
+          onNotified();
           attempt();
         });
       });
@@ -114,19 +119,19 @@ function crowd(host: LabHost<LabTypes>): void {
 }
 
 /** Each node only watches its predecessor in the queue. The lowest number has the lock. */
-function queueUp(host: LabHost<LabTypes>, flash: () => void): void {
+function queueUp(host: LabHost<LabTypes>, onNotified: () => void): void {
   const { tree } = host;
   const look = (name: string): void =>
     tree.look('', (names) => {
       const waiting = names.filter((each) => each.startsWith('n-'));
       // This node was silent for too long, and has lost its place.
-      if (!waiting.includes(name)) return queueUp(host, flash);
+      if (!waiting.includes(name)) return queueUp(host, onNotified);
       const before = waiting[waiting.indexOf(name) - 1];
       if (before === undefined) return hold(host, name);
       tree.look(before, (_names, version) => {
         if (version === 0) return look(name);
         tree.watch(before, version, () => {
-          flash();
+          onNotified();
           look(name);
         });
       });
@@ -139,12 +144,12 @@ function serve(host: LabHost<LabTypes>): void {
   const { tree, group, self } = host;
   if (group.indexOf(self) < BARISTAS)
     return tree.create(self, { numbered: false }, () => host.report({ holds: true, serves: true }));
-  const flash = flashing(host);
+  const onNotified = notificationCounter(host);
   const look = (): void =>
     tree.look('', (names, version) => {
       host.report({ knows: names.length });
       tree.watch('', version, () => {
-        flash();
+        onNotified();
         look();
       });
     });

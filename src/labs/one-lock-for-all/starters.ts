@@ -17,7 +17,7 @@ export default {
     // 2. If it's your turn, take the lock: hold(host, name!). It also releases the lock later.
     // 3. If not, wait until somebody else's name is gone. tree.look(other, (_names, version) => …) tells
     //    you its version, or 0 if it's gone. tree.watch(other, version, () => …) then notifies you once.
-    // 4. Call flash() each time you're notified. Whose name do you watch, so that few of you wake up?
+    // 4. Call onNotified() each time you're notified. Whose name do you watch, so that few of you wake up?
   });
 `,
     },

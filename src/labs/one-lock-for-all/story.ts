@@ -15,9 +15,9 @@ function passed({ reports, nameOf }: Past<LabTypes>, { watches }: Settings): Sto
   if (!first || !after) return 'The round ended before two of you had had the lock. Play it again.';
   const next = reports.find(({ id, reported }) => reported.holds && id === after.id);
   const notified = reports.filter(({ id, at, reported }) => reported.flashes && id !== after.id && at > first.at);
-  const isCrowd = watches === 'the lock';
+  const isHerd = watches === 'the lock';
   const woken = [...new Set(notified.flatMap(({ id, at }) => (at < after.at ? id : [])))];
-  const third = notified.find(({ at }) => isCrowd || at > after.at);
+  const third = notified.find(({ at }) => isHerd || at > after.at);
   if (!next || !third) return GONE;
   const [a, b, c] = [first, next, third].map(({ id }) => nameOf(id));
   return {
@@ -25,7 +25,7 @@ function passed({ reports, nameOf }: Past<LabTypes>, { watches }: Settings): Sto
     messages: [],
     shows: (_id, { holds, hasHad, flashes }) =>
       holds ? 'has the lock' : hasHad ? 'done' : flashes ? 'notified' : null,
-    moments: isCrowd
+    moments: isHerd
       ? [
           [
             first.id,

@@ -11,14 +11,12 @@ export const story: StoryBuilder<LabTypes> = (
   { copies },
 ): Story<LabTypes> | string => {
   const [asker, ...others] = all;
-  const cases = reports.flatMap(({ id, at }) => {
+  const cases = reports.flatMap(({ id, at, cause: question }) => {
     if (id === asker.id) return [];
     // When the question arrived, the node reported that it would be slow.
-    const question = messages.findLast(
-      ({ type, to, arrivesAt }) => type === 'question' && to === id && arrivesAt !== null && arrivesAt <= at,
-    );
+
     const end = reports.find((report) => report.id === asker.id && report.at > (question?.sentAt ?? Infinity));
-    const reply = messages.find(({ from, sentAt }) => from === id && sentAt >= at + SLOW_MS - 5);
+    const reply = messages.find(({ cause }) => cause === question);
     return question && end ? [{ id, at, question, end, reply: reply && reply.sentAt < end.at ? reply : null }] : [];
   });
   const shown = cases.findLast(({ reply }) => reply) ?? cases.at(-1);

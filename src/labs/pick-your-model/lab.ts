@@ -28,10 +28,20 @@ const share = (field: 'safe' | 'live') => (all: Group<LabTypes>) => outOf(sum(al
 
 const shareOf = (place: number, size: number) => Math.max(0, Math.ceil((RUNS - place) / size));
 
+function runToShow(all: Group<LabTypes>) {
+  const [soonest] = all
+    .filter(({ reported }) => reported.unsafeRun !== undefined)
+    .sort((a, b) => a.reported.unsafeMs! - b.reported.unsafeMs!);
+  if (soonest) return { label: 'Watch the shortest run that went wrong', number: soonest.reported.unsafeRun! };
+  const endless = all.find(({ reported }) => reported.endlessRun !== undefined);
+  return endless ? { label: 'Watch a run that didn’t finish', number: endless.reported.endlessRun! } : null;
+}
+
 export default {
   name: 'pick-your-model',
   title: 'Pick your model',
   protocol: trials,
+  uses: { simulator: { runToShow } },
   settings: {
     algorithm: oneOf('Algorithm', ALGORITHMS, 'Raft'),
     delays: oneOf('Delays are', DELAYS, 'not bounded'),
@@ -101,29 +111,18 @@ export default {
     safe: {
       label: 'Runs that stayed safe',
       theory: (assumed) => (isSafe(assumed) ? 1 : null),
-      limits: (assumed) => (isSafe(assumed) ? { least: 1 } : {}),
+      limits: (assumed) => (isSafe(assumed) ? { minMean: 1 } : {}),
       share: share('safe'),
     },
     live: {
       label: 'Runs that finished in time',
       theory: (assumed) => (isLive(assumed) ? 1 : null),
-      limits: (assumed) => (isLive(assumed) ? { least: 1 } : {}),
+      limits: (assumed) => (isLive(assumed) ? { minMean: 1 } : {}),
       share: share('live'),
     },
   },
-  table: { rows: 'algorithm', columns: ['delays', 'failures'] },
-  run: (all) => {
-    const [soonest] = all
-      .filter(({ reported }) => reported.unsafeRun !== undefined)
-      .sort((a, b) => a.reported.unsafeMs! - b.reported.unsafeMs!);
-    if (soonest)
-      return {
-        label: 'Watch the shortest run that went wrong',
-        number: soonest.reported.unsafeRun!,
-      };
-    const endless = all.find(({ reported }) => reported.endlessRun !== undefined);
-    return endless ? { label: 'Watch a run that didn’t finish', number: endless.reported.endlessRun! } : null;
-  },
+  chart: { kind: 'table', rows: 'algorithm', columns: ['delays', 'failures'] },
+
   explanation:
     'Safety: nothing bad ever happens. Liveness: something good finally does. The guarantee depends on what you assume: if messages may take any time, a leader that works can seem dead, and elections may never end.',
 } satisfies Lab<LabTypes>;

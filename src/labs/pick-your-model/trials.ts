@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import type { LabProtocol, Reported } from '../lab.ts';
-import type { Assumptions } from './assumptions.ts';
+import type { WithSimulator } from '../services.ts';
+import type { Assumptions, Ending } from './assumptions.ts';
 
 const reports = {
   runs: v.number(),
@@ -14,6 +15,7 @@ const reports = {
 
 export type LabTypes = {
   settings: Assumptions;
+  services: WithSimulator<Assumptions, Ending>;
   reported: Reported<typeof reports>;
   messages: Record<never, never>;
 };
@@ -25,7 +27,7 @@ export const RUNS = 200;
 export const trials: LabProtocol<LabTypes> = {
   lane: 'stream',
   recovers: true,
-  simulates: true,
+
   messages: {},
   reports,
   create: ({ self, group, settings, simulate, report }) => {

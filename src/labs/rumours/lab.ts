@@ -1,4 +1,5 @@
 import { isComplete, anyOf, between, oneOf, right, textOf, type Group, type Lab, type Question } from '../lab.ts';
+import { eventually } from '../property.ts';
 import { CALLS, gossip, type LabTypes } from './gossip.ts';
 import { callsOf, concept, hasDiedOut, heardIn, knownBy, lastHeard, story } from './story.ts';
 
@@ -157,6 +158,11 @@ export default {
     if (heardIn(self) === Infinity) return 'The rumour didn’t reach you.';
     return `You heard the rumour in round ${heardIn(self)}. ${knownBy(all, heardIn(self) - 1)} of you knew it before you.`;
   },
+  properties: ({ way, loss }) => [
+    eventually('Everybody hears the rumour', (all) => !isWhole(all) || unaware(all) === 0, {
+      isRequired: loss === 0 && way !== 'tell twice',
+    }),
+  ],
   measures: {
     rounds: {
       label: 'Rounds until everyone knew',
@@ -171,7 +177,7 @@ export default {
     leftOut: {
       label: 'Students who never heard it',
       theory: leftOut,
-      limits: ({ way, loss }) => (loss > 0 || way === 'tell twice' ? {} : { most: 0 }),
+      limits: () => ({}),
       covers: isWhole,
       mean: unaware,
     },
@@ -188,7 +194,8 @@ export default {
       mean: (all) => (unaware(all) === 0 ? callsOf(all) / (all.length - 1) : undefined),
     },
   },
-  dots: {
+  chart: {
+    kind: 'dots',
     x: 'the round in which a node heard it',
     y: 'nodes that didn’t know yet',
     of: (self, all) =>

@@ -8,6 +8,6 @@ export default {
   settings: { way: 'tree' },
   nodes: 4,
   seed: 1,
-  isSolved: ([all]) => all.some(({ reported }) => reported.rumour === undefined),
+  breaks: 'Everybody hears the rumour',
   solution: [{ message: 12, does: 'delay' }],
 } satisfies Puzzle<LabTypes>;

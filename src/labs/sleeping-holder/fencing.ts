@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { nodeIdSchema } from '../../wire/signaling-messages.ts';
 import { messagesOf, type LabHost, type LabProtocol, type Messages, type Player, type Reported } from '../lab.ts';
+import type { WithTree } from '../services.ts';
 
 const messages = messagesOf({ write: [{ token: v.number() }, {}] });
 
@@ -20,6 +21,7 @@ const reports = {
 export type LabTypes = {
   settings: { sleepS: number };
   persisted: { hasBegun: boolean; files: readonly [File, File] };
+  services: WithTree;
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
@@ -39,7 +41,7 @@ export const fencing: LabProtocol<LabTypes> = {
   lane: 'stream',
   messages,
   reports,
-  coordinates: true,
+
   recovers: true,
   create: (host) => (host.self === host.group[0] ? keeper(host) : worker(host)),
 };

@@ -1,4 +1,5 @@
 import { isComplete, oneOf, right, type Group, type Lab } from '../lab.ts';
+import { always } from '../property.ts';
 import { fencing, type LabTypes } from './fencing.ts';
 import { concept, SESSION_S, story } from './story.ts';
 
@@ -20,6 +21,7 @@ export default {
   name: 'sleeping-holder',
   title: 'Asleep with the lock',
   protocol: fencing,
+  uses: { tree: true },
   settings: { sleepS: oneOf('Seconds asleep', [1, 14], 14) },
   variants: { 'Asleep for only a second': { sleepS: 1 } },
   question: ({ sleepS }) => {
@@ -82,6 +84,12 @@ export default {
       ? `You fell asleep with lock number ${reported.token}. When you wrote, somebody else already had a higher one.`
       : `You got lock number ${reported.token}, and wrote in time.`;
   },
+  properties: () => [
+    always(
+      'The file that checks lock numbers accepts no late write',
+      (all) => !isWhole(all) || !all[0].reported.checkedLate,
+    ),
+  ],
   measures: {
     unchecked: {
       label: 'Late writes saved by the file that ignores lock numbers',
@@ -92,7 +100,7 @@ export default {
     checked: {
       label: 'Late writes saved by the file that checks them',
       theory: () => 0,
-      limits: () => ({ most: 0, always: true }),
+
       covers: isWhole,
       share: ([{ reported }]) => (reported.checkedLate ?? 0) > 0,
     },

@@ -12,14 +12,10 @@ export const story: StoryBuilder<LabTypes> = (
 ): Story<LabTypes> | string => {
   const [storage, ...workers] = all;
   const writes = messages.filter(({ type, arrivesAt }) => type === 'write' && arrivesAt !== null);
-  const lateAt = reports.find(({ id, reported }) => id === storage.id && (reported.uncheckedLate ?? 0) > 0)?.at;
-  const offBy = ({ arrivesAt }: Message<LabTypes>) => Math.abs(arrivesAt! - lateAt!);
-  const write =
-    lateAt === undefined
-      ? writes.find(({ from, sentAt }) =>
-          workers.some(({ id, upAt }) => id === from && upAt !== null && sentAt >= upAt),
-        )
-      : writes.toSorted((a, b) => offBy(a) - offBy(b))[0];
+  const late = reports.find(({ id, reported }) => id === storage.id && (reported.uncheckedLate ?? 0) > 0);
+  const isAfterWaking = ({ from, sentAt }: Message<LabTypes>) =>
+    workers.some(({ id, upAt }) => id === from && upAt !== null && sentAt >= upAt);
+  const write = late ? late.cause : writes.find(isAfterWaking);
   const sleeper = workers.find(({ id }) => id === write?.from);
   if (!write || !sleeper) return 'Somebody left, or reloaded their page. Play it again.';
   const { id, downAt, upAt, reported } = sleeper;

@@ -19,7 +19,7 @@ export const reports = {
   /** Reported by the server at the end. `took` is how many seconds a call took, for each worker. */
   served: v.number(),
   refused: v.number(),
-  took: v.string(),
+  took: v.array(v.number()),
   /** Replies in the last seconds, and how many of them came too late. */
   last: v.number(),
   inVain: v.number(),

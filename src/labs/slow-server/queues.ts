@@ -57,7 +57,7 @@ function server(host: LabHost<LabTypes>): Player<LabTypes> {
     const waiting = queues.flat().filter((done) => done > now).length;
     host.report({ second, waiting });
     if (second < SECONDS) return void host.after(1_000, () => (second++, look()));
-    const took = sums.map((ms) => ((ms * WORKERS) / served / 1_000).toFixed(3)).join(' ');
+    const took = served === 0 ? [] : sums.map((ms) => Math.round((ms * WORKERS) / served) / 1_000);
     host.report({ served, refused, took, last, inVain });
   };
 

@@ -4,7 +4,7 @@ import { RUSH, type LabTypes, WORKERS } from './calls.ts';
 type Settings = LabTypes['settings'];
 
 /** How long a call took on average, in seconds, for each worker. */
-export const timesOf = ({ reported }: PlayerView<LabTypes>) => reported.took?.split(' ').map(Number) ?? [];
+export const timesOf = ({ reported }: PlayerView<LabTypes>) => reported.took ?? [];
 
 /** More calls than this don’t come together by chance while the server has time to spare. */
 const LONG_QUEUE = 50;
@@ -25,18 +25,14 @@ function aReply([server]: Group<LabTypes>, past: Past<LabTypes>, { refuses }: Se
   if (!usual?.reported.newestMs || !reply) return 'The server answered nobody. Play it again.';
 
   const name = nameOf(usual.id);
-  const askedAt = reply.arrivesAt! - usual.reported.newestMs;
-  const call = messages.findLast(
-    ({ type, from, sentAt }) => type === 'call' && from === usual.id && sentAt <= askedAt + 2,
-  );
-  if (!call) return 'Some reports got lost, so nobody knows how long a call waited.';
+  const call = reply.cause;
+  if (!call) return 'Some messages weren’t recorded, so nobody knows how long a call waited.';
+  const askedAt = call.sentAt;
   const { waiting } = reports.findLast(({ id, at }) => id === server.id && at <= askedAt)?.reported ?? {};
   const refusal = refuses
     ? messages.find(({ type, to, sentAt }) => type === 'refusal' && to !== usual.id && sentAt > askedAt)
     : undefined;
-  const refused = messages.findLast(
-    ({ type, from, arrivesAt }) => type === 'call' && from === refusal?.to && (arrivesAt ?? Infinity) <= refusal.sentAt,
-  );
+  const refused = refusal?.cause;
   const shown: Story<LabTypes> = {
     who: [usual.id, [server.id, 'the server'], ...(refusal ? [refusal.to] : [])],
     messages: [call, reply, ...(refusal && refused ? [refused, refusal] : [])],

@@ -26,7 +26,7 @@ const messages = messagesOf({
 
 const reports = {
   /** Its places on the clock, or its number if a remainder decides. */
-  at: v.string(),
+  at: v.array(v.number()),
   /** How many coats it has had since the beginning, and how many it has now. */
   had: v.number(),
   coats: v.number(),
@@ -81,7 +81,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const open = (all: readonly Place[], tickets: readonly number[]): void => {
     places = all;
     for (const ticket of tickets) if (keeperOf(ticket) === self) coats.add(ticket);
-    const at = places.flatMap((one) => (one.id === self ? one.at : [])).join(' ');
+    const at = places.flatMap((one) => (one.id === self ? one.at : []));
     host.report({ at, had: coats.size, coats: coats.size });
     stopAsking = host.after(LOOK_MS, () => {
       const goHome = () => (self === first ? letGo(self) : host.send(first, 'leave', {}));

@@ -1,4 +1,5 @@
 import { isComplete, sumOf, anyOf, oneOf, right, textOf, type Group, type Lab, type Question } from '../lab.ts';
+import { always } from '../property.ts';
 import { cloakroom, COATS_EACH, PLACES_EACH, TICKETS, type LabTypes } from './hashing.ts';
 import { coats as inWords, concept, story } from './story.ts';
 
@@ -13,7 +14,7 @@ const hadToMove = (all: Group<LabTypes>) => all.find(({ reported }) => reported.
 /** Everyone's part of the clock, compared with an equal one. */
 function partsOf(all: Group<LabTypes>): readonly number[] {
   const places = all
-    .flatMap(({ id, reported }) => (reported.at ?? '').split(' ').map((at) => ({ id, at: Number(at) })))
+    .flatMap(({ id, reported }) => (reported.at ?? []).map((at) => ({ id, at })))
     .sort((a, b) => a.at - b.at);
   const parts = new Map(all.map(({ id }) => [id, 0]));
   places.forEach(({ id, at }, i) => {
@@ -141,6 +142,13 @@ export default {
     if (had === 0) return `You had no coats, and got ${got || 'none'}.`;
     return `You ${moved === 0 ? `kept your ${inWords(had)}` : `gave away ${moved} of your ${inWords(had)}`}, and got ${got || 'no'} other${got === 1 ? '' : 's'}.`;
   },
+  properties: ({ rule }) => [
+    always(
+      'Only the coats of the person who leaves change hands',
+      (all) => !isComplete(all) || movedBy(all) <= (hadToMove(all) ?? 0),
+      { isRequired: rule !== 'remainder' },
+    ),
+  ],
   measures: {
     moved: {
       label: 'Coats that changed hands',
@@ -154,14 +162,14 @@ export default {
     needless: {
       label: 'Coats that changed hands, although their attendant stayed',
       theory: ({ rule }, size) => (rule === 'remainder' ? COATS_EACH * (size - 2) : 0),
-      limits: ({ rule }) => (rule === 'remainder' ? {} : { most: 0 }),
+      limits: () => ({}),
       covers: isComplete,
       mean: (all) => movedBy(all) - (hadToMove(all) ?? 0),
     },
     found: {
       label: 'Coats that are still there',
       theory: () => 1,
-      limits: () => ({ least: 1 }),
+      limits: () => ({ minMean: 1 }),
       share: (all) => {
         const found = sumOf(all.map(({ reported }) => (reported.isHome ? 0 : (reported.coats ?? 0))));
         return isComplete(all) ? Array.from({ length: COATS_EACH * all.length }, (_, i) => i < found) : undefined;
@@ -169,7 +177,7 @@ export default {
     },
     most: {
       label: 'Largest share, in coats',
-      limits: ({ rule }) => (rule === 'clock' ? {} : { usually: FAIR }),
+      limits: ({ rule }) => (rule === 'clock' ? {} : { maxMean: FAIR }),
       covers: isComplete,
       mean: (all) => Math.max(...hadBy(all)),
     },
@@ -179,7 +187,7 @@ export default {
       limits: () => ({}),
       mean: (all) => {
         // With a remainder, 'at' is only the number of its place in the group.
-        const isClock = all.some(({ reported, place }) => reported.at !== `${place}`);
+        const isClock = all.some(({ reported, place }) => reported.at?.[0] !== place);
         return isComplete(all) && isClock ? Math.max(...partsOf(all)) : undefined;
       },
     },

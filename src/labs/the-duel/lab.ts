@@ -1,5 +1,6 @@
 import type { NodeId } from '../../vocabulary.ts';
 import { anyOf, between, oneOf, right, type Group, type Lab } from '../lab.ts';
+import { always, sometimes } from '../property.ts';
 import { paxos, PROPOSERS, type LabTypes } from './paxos.ts';
 import { concept, story } from './story.ts';
 
@@ -103,11 +104,17 @@ export default {
     if (reported.delays) return 'You delayed messages. That can prevent agreement, but it can’t cause two colours.';
     return downAt === null ? null : 'You crashed, but your disk kept what you had promised and accepted.';
   },
+  properties: ({ retry, loss, saboteurs }) => [
+    always('At most one colour is chosen', (all) => chosen(all).size <= 1),
+    sometimes('A colour is chosen', (all) => chosen(all).size > 0, {
+      isRequired: retry === 'after a while' && loss === 0 && saboteurs === 0,
+    }),
+  ],
   measures: {
     two: {
       label: 'Classes that chose two colours',
       theory: () => 0,
-      limits: () => ({ most: 0, always: true }),
+
       share: (all) => chosen(all).size > 1,
     },
     none: { label: 'Classes that chose none', share: (all) => chosen(all).size === 0 },

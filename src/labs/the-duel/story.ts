@@ -2,9 +2,6 @@ import type { NodeId } from '../../vocabulary.ts';
 import type { Concept, Past, Story, StoryBuilder } from '../lab.ts';
 import type { LabTypes } from './paxos.ts';
 
-/** How far apart a reply and its effect can seem to be, by the clocks of two nodes. */
-const AT_ONCE_MS = 3;
-
 /** A failed ballot, the colour that was accepted, and the acceptor that told the other proposer about it. */
 export const story: StoryBuilder<LabTypes> = ([one, two], past): Story<LabTypes> | string => {
   const { messages, nameOf } = past;
@@ -33,10 +30,7 @@ export const story: StoryBuilder<LabTypes> = ([one, two], past): Story<LabTypes>
     const b = failures.find(({ id }) => id !== a?.id);
     const c = failures.find(({ at }) => b && at > b.at);
     if (!a || !b || !c) return 'Too few replies arrived to choose a colour. Play it again, or in a larger class.';
-    const refusals = [a, b, c].flatMap(
-      ({ id, at }) =>
-        messages.find(({ to, arrivesAt }) => to === id && Math.abs((arrivesAt ?? Infinity) - at) < AT_ONCE_MS) ?? [],
-    );
+    const refusals = [a, b, c].flatMap(({ cause }) => cause ?? []);
     const again = `${nameOf(a.id)} tried again with an even higher number, so ${nameOf(b.id)}’s ballot failed.`;
     return {
       who: who(one.id, [...new Set(refusals.map(({ from }) => from))]),

@@ -1,4 +1,5 @@
 import { anyOf, oneOf, right, type Group, type Lab, type PlayerView } from '../lab.ts';
+import { always } from '../property.ts';
 import type { Lie, LabTypes } from './messages.ts';
 import { pbft } from './pbft.ts';
 import { concept, story } from './story.ts';
@@ -20,11 +21,11 @@ const SAYS: { readonly [lie in Lie]: string } = {
 };
 
 const honest = ([, ...others]: Group<LabTypes>) => others;
-const listOf = ({ reported }: PlayerView<LabTypes>) => (reported.list ?? '').split(',').filter((order) => order !== '');
-const dishes = (self: PlayerView<LabTypes>) => listOf(self).map((order) => order.split(' ')[1]!);
+const listOf = ({ reported }: PlayerView<LabTypes>) => reported.list ?? [];
+const dishes = (self: PlayerView<LabTypes>) => listOf(self).map(({ dish }) => dish);
 /** How many orders were served, except the first leader's own. */
 const served = (all: Group<LabTypes>, self: PlayerView<LabTypes>) =>
-  listOf(self).filter((order) => !order.startsWith(all[0].id)).length;
+  listOf(self).filter(({ by }) => by !== all[0].id).length;
 
 /** Whether two honest nodes have, or once had, different orders at the same place. */
 const isSplit = (all: Group<LabTypes>) =>
@@ -32,7 +33,9 @@ const isSplit = (all: Group<LabTypes>) =>
   honest(all).some((a) =>
     honest(all).some((b) => {
       const other = listOf(b);
-      return listOf(a).some((order, place) => place < other.length && other[place] !== order);
+      return listOf(a).some(
+        ({ by, dish }, place) => place < other.length && (other[place]!.by !== by || other[place]!.dish !== dish),
+      );
     }),
   );
 
@@ -70,7 +73,7 @@ export default {
   role: (self, { leader }, nameOf) => {
     const { place, group, reported } = self;
     const list = `Your list: ${dishes(self).join(', ') || 'nothing yet'}.`;
-    if (place === 0 && leader === 'lies' && reported.list)
+    if (place === 0 && leader === 'lies' && listOf(self).length > 0)
       return { title: 'The lying leader', text: `Can you make the others’ lists differ? ${list}` };
     const leads = nameOf(group[(reported.view ?? 0) % SIZE]!);
     return place === 0
@@ -93,11 +96,10 @@ export default {
     const { place, id, reported } = self;
     const end = isSplit(all) ? 'the others’ lists differ' : 'the others’ lists are the same';
     if (place === 0) return reported.lie ? `You chose ‘${SAYS[reported.lie]}’, and ${end}.` : null;
-    const dish = listOf(self)
-      .find((order) => order.startsWith(id))
-      ?.split(' ')[1];
+    const dish = listOf(self).find(({ by }) => by === id)?.dish;
     return dish ? `You ordered ${dish}, and it’s on your list.` : null;
   },
+  properties: () => [always('The honest lists never differ', (all) => !isSplit(all))],
   measures: {
     messages: {
       label: 'Messages for one order',
@@ -107,7 +109,7 @@ export default {
     split: {
       label: 'Groups whose lists differed',
       theory: () => 0,
-      limits: () => ({ most: 0, always: true }),
+
       share: isSplit,
     },
     replaced: {

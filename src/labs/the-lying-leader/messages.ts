@@ -37,7 +37,7 @@ export const messages = messagesOf({
 
 export const reports = {
   /** The orders that were served, in order: who gets which dish. */
-  list: v.string(),
+  list: v.array(v.object({ by: v.string(), dish: v.string() })),
   /** Whether it had to take back an order that it had already served. */
   tookBack: v.boolean(),
   /** How many messages it has sent for the first order. */
@@ -58,7 +58,10 @@ export const commitText = ({ view, number, order }: Place) => `commit ${view} ${
 export const listText = (list: readonly string[]) => `list ${list.join()}`;
 export const changeText = (some: Change) => `change ${JSON.stringify(some)}`;
 
-/** Each node signs its own order, so no leader can invent one. */
+/**
+ * Each node signs its own order, so no leader can invent one. The order is a single text, as a digest is in the paper:
+ * replicas only compare it, and sign it again.
+ */
 export const orderOf = ({ self, sign }: LabHost<LabTypes>, dish: string) => `${self} ${dish} ${sign(`order ${dish}`)}`;
 export function isOrder({ group, hasSigned }: LabHost<LabTypes>, order: string): boolean {
   const [by, dish, signature = ''] = order.split(' ');
@@ -66,8 +69,10 @@ export function isOrder({ group, hasSigned }: LabHost<LabTypes>, order: string):
 }
 
 /** Leaves out repeated orders, and numbers that no order got. */
-export const dishesOf = (list: readonly string[]): string =>
+export const dishesOf = (list: readonly string[]): LabTypes['reported']['list'] =>
   [...new Set(list)]
     .filter((order) => order !== '')
-    .map((order) => order.split(' ', 2).join(' '))
-    .join();
+    .map((order) => {
+      const [by = '', dish = ''] = order.split(' ');
+      return { by, dish };
+    });

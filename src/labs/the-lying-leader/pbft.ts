@@ -23,7 +23,7 @@ export const pbft: LabProtocol<m.LabTypes> = {
   lane: 'stream',
   messages: m.messages,
   reports: m.reports,
-  signs: () => true,
+
   create: (host) => replica(host.self === host.group[0] && host.settings.leader === 'lies' ? lying(host) : host),
 };
 

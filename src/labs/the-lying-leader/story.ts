@@ -13,12 +13,12 @@ const LIES: { readonly [lie in Lie]: string } = {
 export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }): Story<LabTypes> | string => {
   const [{ id: leader }, ...others] = all;
   const name = nameOf(leader);
-  const served = all.flatMap(({ id }) => reports.find((one) => one.id === id && one.reported.list) ?? []);
+  const served = all.flatMap(({ id }) => reports.find((one) => one.id === id && one.reported.list?.length) ?? []);
   const [last] = served.sort((a, b) => b.at - a.at);
   const proposal = messages.find(({ type }) => type === 'propose');
   if (!last || !proposal) return 'Nobody ordered anything this time. Play it again.';
   const shows: Story<LabTypes>['shows'] = (_id, { list }) => {
-    const count = list?.split(',').length ?? 0;
+    const count = list?.length ?? 0;
     return count === 0 ? null : `${count} on the list`;
   };
 
@@ -26,7 +26,7 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }
   const lied = reports.find(({ reported }) => reported.lie);
   if (lied?.reported.lie) {
     const next = messages.find(({ type, from }) => type === 'lead' && from !== leader)?.from;
-    const end = reports.findLast(({ id, reported }) => id === (next ?? others[0]!.id) && reported.list);
+    const end = reports.findLast(({ id, reported }) => id === (next ?? others[0]!.id) && reported.list?.length);
     if (!end) return 'The round ended before the others could react to the lie. Play it again.';
     return {
       who: [[leader, 'the liar'], ...others.map(({ id }) => id)],

@@ -1,5 +1,6 @@
 import { ENGINE_WORDS } from '../../merge/words.ts';
 import { isComplete, anyOf, oneOf, right, type Group, type Lab } from '../lab.ts';
+import { eventually } from '../property.ts';
 import { sharing, type LabTypes } from './sharing.ts';
 import { concept, story } from './story.ts';
 import { lossWords } from './words.ts';
@@ -10,7 +11,11 @@ const EDITS_EACH = 3;
 const hasBegun = (all: Group<LabTypes>) => all[0].reported.hasBegun === true;
 const haveWritten = (all: Group<LabTypes>) => all.every(({ reported }) => reported.written === EDITS_EACH);
 const haveMerged = (all: Group<LabTypes>) =>
-  all.every(({ reported }) => reported.shows === all[0].reported.shows && reported.edits === all[0].reported.edits);
+  all.every(
+    ({ reported }) =>
+      JSON.stringify(reported.shows) === JSON.stringify(all[0].reported.shows) &&
+      reported.edits === all[0].reported.edits,
+  );
 
 const sideOf = (place: number, size: number) => (2 * place < size ? 0 : 1);
 
@@ -19,7 +24,7 @@ const COMPARED = ['lww', 'siblings', 'crdt', 'yjs', 'automerge'] as const;
 
 const lostBy = (name: (typeof COMPARED)[number], theory?: 0) => ({
   label: `Edits lost by ${ENGINE_WORDS[name].name}`,
-  ...(theory === undefined ? {} : { theory: () => theory, limits: () => ({ most: theory }) }),
+  ...(theory === undefined ? {} : { theory: () => theory }),
   covers: haveMerged,
   mean: ([{ reported }]: Group<LabTypes>) => reported[name] ?? undefined,
 });
@@ -30,6 +35,7 @@ export default {
   name: 'the-shared-board',
   title: 'The shared board',
   protocol: sharing,
+  uses: { board: true },
   settings: {
     apart: oneOf('Who is cut off', ['two sides', 'everybody'], 'two sides'),
   },
@@ -87,10 +93,17 @@ export default {
       ? 'Last write wins kept everything you wrote.'
       : `Last write wins lost ${ownLost} of your edits.`;
   },
-  bars: {
+  chart: {
+    kind: 'bars',
     label: 'Edits lost',
     of: { lww: 'last write wins', siblings: 'siblings', crdt: 'our CRDTs', yjs: 'Yjs', automerge: 'Automerge' },
   },
+  properties: () =>
+    COMPARED.map((name) =>
+      eventually(`${ENGINE_WORDS[name].subject} lost no edit`, (all) => !haveMerged(all) || !all[0].reported[name], {
+        isRequired: name !== 'lww',
+      }),
+    ),
   measures: {
     lww: lostBy('lww'),
     siblings: lostBy('siblings', 0),

@@ -3,6 +3,7 @@ import type { Milliseconds } from '../../vocabulary.ts';
 import { messagesOf, type LabHost, type LabProtocol, type Messages, type Player, type Reported } from '../lab.ts';
 import { type BoardAction, idOf, type IntentId, knowsId, MAX_POSITION } from '../../merge/intent.ts';
 import { stateMark } from '../../services/board/tally.ts';
+import type { WithBoard } from '../services.ts';
 
 const messages = messagesOf({
   begin: [{ opening: v.string() }, {}],
@@ -19,9 +20,9 @@ const reports = {
   /** Of the three edits that it was asked for: how many it has made or let pass, and how many it has made. */
   written: v.number(),
   made: v.number(),
-  /** The edits of this round that its board knows, and a fingerprint of what it shows. */
+  /** The edits of this round that its board knows, and a fingerprint of what each engine shows. */
   edits: v.number(),
-  shows: v.string(),
+  shows: v.array(v.string()),
   /** How many of its own edits are lost if the last write wins. */
   ownLost: v.number(),
   ...lostBy,
@@ -32,6 +33,7 @@ export type LabTypes = {
   /** Null if the student lets it pass. */
   choices: { captain: string | null; snack: string | null; goal: true | null };
   persisted: { opening: string; wrote: readonly string[]; made: number };
+  services: WithBoard;
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
@@ -56,7 +58,7 @@ export const sharing: LabProtocol<LabTypes> = {
   messages,
   reports,
   recovers: true,
-  shares: true,
+
   create,
 };
 
@@ -123,7 +125,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     }
     const shows = board.engineNames.map((name) => stateMark(board.engine(name)!.engine.value()));
     const { lww, siblings, crdt, yjs, automerge } = lost;
-    host.report({ edits, ownLost, shows: shows.join(' ') });
+    host.report({ edits, ownLost, shows });
     host.report({ lww, siblings, crdt, yjs, automerge });
     host.after(COUNT_EVERY_MS, count);
   };

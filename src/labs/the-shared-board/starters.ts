@@ -20,7 +20,7 @@ export default {
       //    is yours if intent.author.node === self.
     }
     const shows = board.engineNames.map((name) => stateMark(board.engine(name)!.engine.value()));
-    host.report({ edits, ownLost, shows: shows.join(' ') });
+    host.report({ edits, ownLost, shows });
     host.report(lost);
     host.after(COUNT_EVERY_MS, count);
   `,

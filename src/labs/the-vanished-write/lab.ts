@@ -1,4 +1,5 @@
 import { isComplete, anyOf, oneOf, right, type Group, type Lab, type PlayerView, type Step } from '../lab.ts';
+import { always } from '../property.ts';
 import { AHEAD_MS, notebook, sideOf, type LabTypes } from './notebook.ts';
 import { concept, story } from './story.ts';
 
@@ -14,14 +15,11 @@ const side = ({ place, group }: PlayerView<LabTypes>) => sideOf(place, group.len
 
 /** Whether each of these nodes knows what all the others wrote. */
 const haveCompared = (some: readonly PlayerView<LabTypes>[]) =>
-  some.every(({ reported }) => {
-    const writes = reported.knows?.split(' ');
-    return some.every(({ place }) => Number(writes?.[place]) > 0);
-  });
+  some.every(({ reported: { knows = [] } }) => some.every(({ place }) => (knows[place] ?? 0) > 0));
 const haveWritten = (all: Group<LabTypes>) =>
   [0, 1].every((one) => haveCompared(all.filter((self) => side(self) === one)));
 
-const isOneCaptain = (all: Group<LabTypes>) => all.every(({ reported }) => !reported.captain?.includes(' or '));
+const isOneCaptain = (all: Group<LabTypes>) => all.every(({ reported }) => (reported.captain?.length ?? 0) <= 1);
 
 /** If somebody has left, nobody knows what became of their writes. */
 const lostOf = (all: Group<LabTypes>) => all.reduce((sum, { reported }) => sum + (reported.lost ?? 0), 0);
@@ -87,12 +85,9 @@ export default {
     text:
       captain === undefined
         ? 'You name a captain and pay €1. Both go into your copy of the notebook.'
-        : `Your copy says: ${captain} is captain, the team has €${money}, and you ${hasPaid ? 'have' : 'haven’t'} paid.`,
+        : `Your copy says: ${captain.join(' or ')} is captain, the team has €${money}, and you ${hasPaid ? 'have' : 'haven’t'} paid.`,
   }),
-  badge: ({ captain }) => {
-    const names = captain?.split(' or ') ?? [];
-    return names.length > 1 ? `${names.length}?` : (names[0] ?? null);
-  },
+  badge: ({ captain: names = [] }) => (names.length > 1 ? `${names.length}?` : (names[0] ?? null)),
   result: ([all], { merge }) => {
     const paid = all.filter(({ reported }) => reported.money !== undefined).length;
     const money = `you paid €${paid}, and the notebook says €${all[0].reported.money ?? 0}.`;
@@ -115,11 +110,14 @@ export default {
     const why = secret.isAhead && lostOf(all) > 0 ? `: your clock was ${AHEAD} fast` : '';
     return `The notebook kept everything you wrote${why}.`;
   },
+  properties: ({ merge }) => [
+    always('No write is lost', (all) => !isComplete(all) || lostOf(all) === 0, { isRequired: merge === 'keep both' }),
+  ],
   measures: {
     lost: {
       label: 'Writes lost',
       theory: ({ merge }, size) => ({ 'the last write wins': WRITES, 'keep both': 0, 'a CRDT': 1 })[merge] * (size - 1),
-      limits: ({ merge }) => (merge === 'keep both' ? { most: 0, always: true } : {}),
+      limits: () => ({}),
       covers: isComplete,
       mean: lostOf,
     },
@@ -133,7 +131,7 @@ export default {
     equal: {
       label: 'Rounds that ended with equal copies',
       theory: () => 1,
-      limits: () => ({ least: 1 }),
+      limits: () => ({ minMean: 1 }),
       share: (all) =>
         isComplete(all)
           ? new Set(all.map(({ reported }) => `${reported.captain} ${reported.money}`)).size === 1

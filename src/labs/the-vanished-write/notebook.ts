@@ -24,13 +24,13 @@ const messages = messagesOf({
 
 const reports = {
   hasBegun: v.boolean(),
-  /** Its copy: who is captain, whether this node has paid, and how many euros there are. */
-  captain: v.string(),
+  /** Its copy: all who are named as captain, whether this node has paid, and how many euros there are. */
+  captain: v.array(v.string()),
   hasPaid: v.boolean(),
   money: v.number(),
   /** How many of its own writes are lost, and how often each node has written, as far as it knows. */
   lost: v.number(),
-  knows: v.string(),
+  knows: v.array(v.number()),
 };
 
 export type LabTypes = {
@@ -103,8 +103,8 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     const hasPaid = textsOf(copy, 'paid').includes(self);
     const money = textsOf(copy, 'money').reduce((sum, text) => sum + Number(text), 0);
     const lost = own.filter((one) => isLost(one, copy)).length;
-    const knows = group.map((id) => copy.seen[id] ?? 0).join(' ');
-    host.report({ captain: captains.join(' or '), hasPaid, money, lost, knows });
+    const knows = group.map((id) => copy.seen[id] ?? 0);
+    host.report({ captain: captains, hasPaid, money, lost, knows });
     stopAsking();
     // Only one node chooses. If two did, their writes would be concurrent again.
     if (self === group[0] && captains.length > 1) choose(captains, () => write({ captain }));

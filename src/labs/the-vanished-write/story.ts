@@ -1,16 +1,13 @@
-import type { Concept, PlayerView, Story, StoryBuilder } from '../lab.ts';
+import type { Concept, Report, PlayerView, Story, StoryBuilder } from '../lab.ts';
 import { AHEAD_MS, sideOf, type LabTypes } from './notebook.ts';
 
 const side = ({ place, group }: PlayerView<LabTypes>) => sideOf(place, group.length);
-const namesIn = (captain = '') => captain.split(' or ').length;
+const namesIn = (captains: readonly string[] = []) => captains.length;
+const captainIn = ({ reported }: Report<LabTypes>) => reported.captain?.join(' or ');
 const seconds = (ms: number) => `${(ms / 1_000).toFixed(1)} seconds`;
 
 /** Two nodes that wrote on different sides, and what became of their writes when the copies merged. */
-export const story: StoryBuilder<LabTypes> = (
-  all,
-  { messages, reports, nameOf },
-  { merge },
-): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }, { merge }): Story<LabTypes> | string => {
   const one = merge === 'the last write wins' ? all.find(({ secret }) => secret.isAhead) : all[0];
   const others = all.filter((each) => one && side(each) !== side(one)).map(({ id }) => id);
   const writes = all
@@ -26,7 +23,7 @@ export const story: StoryBuilder<LabTypes> = (
   }[merge];
   const second = merge === 'a CRDT' ? your!.find(({ reported }) => reported.money === others.length) : yours;
   const merged = {
-    'the last write wins': your!.find(({ reported }) => reported.captain === mine?.reported.captain),
+    'the last write wins': your!.find((report) => mine !== undefined && captainIn(report) === captainIn(mine)),
     'keep both': my![my!.findLastIndex(({ reported }) => namesIn(reported.captain) > 1) + 1],
     'a CRDT': your!.find(({ reported }) => reported.money === all.length),
   }[merge];
@@ -35,14 +32,14 @@ export const story: StoryBuilder<LabTypes> = (
   const [me, you] = [nameOf(first.id), nameOf(second.id)];
   const says = {
     'the last write wins': [
-      `${me} names ${first.reported.captain}. ${me}’s clock is ${AHEAD_MS / 1_000} seconds fast.`,
-      `${first.at < second.at ? `${seconds(second.at - first.at)} later, ${you} names` : `${you} names`} ${second.reported.captain} on the other side.`,
+      `${me} names ${captainIn(first)}. ${me}’s clock is ${AHEAD_MS / 1_000} seconds fast.`,
+      `${first.at < second.at ? `${seconds(second.at - first.at)} later, ${you} names` : `${you} names`} ${captainIn(second)} on the other side.`,
       `The copies merge. ${me}’s write looks ${seconds(AHEAD_MS + first.at - second.at)} newer, so ${you}’s vanishes.`,
     ],
     'keep both': [
-      `${me} names ${first.reported.captain}.`,
-      `On the other side, ${you} names ${second.reported.captain}.`,
-      `The copies merge and keep every name, until ${me} chooses ${merged.reported.captain}.`,
+      `${me} names ${captainIn(first)}.`,
+      `On the other side, ${you} names ${captainIn(second)}.`,
+      `The copies merge and keep every name, until ${me} chooses ${captainIn(merged)}.`,
     ],
     'a CRDT': [
       `${me}’s side counts €${first.reported.money}.`,
@@ -52,14 +49,11 @@ export const story: StoryBuilder<LabTypes> = (
   }[merge];
   return {
     who: [first.id, second.id],
-    messages: messages.filter(
-      ({ type, to, arrivesAt }) =>
-        type === 'lacks' && to === merged.id && Math.abs((arrivesAt ?? Infinity) - merged.at) < 5,
-    ),
+    messages: merged.cause?.type === 'lacks' ? [merged.cause] : [],
     words: { lacks: 'merge' },
     shows: (_id, { captain, money }) => {
       if (merge === 'a CRDT') return money ? `€${money}` : null;
-      return namesIn(captain) > 1 ? `${namesIn(captain)} names` : (captain ?? null);
+      return namesIn(captain) > 1 ? `${namesIn(captain)} names` : (captain?.[0] ?? null);
     },
     moments: [first, second, merged].map(({ id, at }, i) => [id, at, says[i]!]),
   };

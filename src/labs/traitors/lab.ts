@@ -2,7 +2,8 @@ import { anyOf, oneOf, right, type Group, type Lab } from '../lab.ts';
 import { orders } from './orders.ts';
 import type { LabTypes } from './terms.ts';
 import { shuffled } from '../../runtime/shuffled.ts';
-import { concept, story } from './story.ts';
+import { always } from '../property.ts';
+import { concept, heardText, story } from './story.ts';
 
 /** A group that stands three traitors, and not four: it takes 3f + 1 members to stand f of them. */
 const TEN = 10;
@@ -103,7 +104,7 @@ export default {
     text: [
       secret.isTraitor ? 'You are a traitor, and nobody else knows.' : 'You are loyal.',
       place === 0 ? 'You give the order.' : `${nameOf(group[0]!)} gives the order.`,
-      reported.heard === undefined ? '' : `You heard: ${reported.heard}. So you ${word(reported.attacks)}.`,
+      reported.heard === undefined ? '' : `You heard: ${heardText(reported.heard)}. So you ${word(reported.attacks)}.`,
     ]
       .filter((sentence) => sentence !== '')
       .join(' '),
@@ -137,23 +138,31 @@ export default {
       return `You were ${group.length === TEN ? 'a' : 'the'} traitor, and ${split ? 'split your group' : 'couldn’t split your group'}.`;
     return `You ${reported.attacks ? 'attacked' : 'stayed'}, ${split ? 'but not all loyal members of your group did' : 'like all loyal members of your group'}.`;
   },
+  properties: ({ signed, traitors }) => {
+    const agreeIn = (size: number) => (group: Group<LabTypes>) => group.length !== size || !isSplit(group);
+    if (traitors > 1) return [always('The loyal members agree', agreeIn(TEN), { isRequired: traitors <= mostIn(TEN) })];
+    return [
+      always('In groups of three, the loyal members agree', agreeIn(3), { isRequired: signed }),
+      always('In groups of four, the loyal members agree', agreeIn(4)),
+    ];
+  },
   measures: {
     threes: {
       label: 'Groups of three that disagreed',
       theory: splitShare,
-      limits: ({ signed }) => (signed ? { most: 0 } : {}),
+      limits: () => ({}),
       share: (group) => (group.length === 3 ? isSplit(group) : undefined),
     },
     fours: {
       label: 'Groups of four that disagreed',
       theory: () => 0,
-      limits: () => ({ most: 0 }),
+
       share: (group) => (group.length === 4 ? isSplit(group) : undefined),
     },
     tens: {
       label: 'Groups of ten that disagreed',
       theory: ({ traitors }) => (traitors > mostIn(TEN) ? 1 : 0),
-      limits: ({ traitors }) => (traitors > mostIn(TEN) ? {} : { most: 0 }),
+      limits: () => ({}),
       share: (group) => (group.length === TEN ? isSplit(group) : undefined),
     },
   },

@@ -45,8 +45,8 @@ export function manyTraitors(host: LabHost<LabTypes>): Player<LabTypes> {
   const end = () => {
     if (hasEnded) return;
     hasEnded = true;
-    const attacks = [...heard.values()].filter((attack) => attack).length;
-    host.report({ attacks: decide([]), heard: `attack ${attacks} times, stay ${heard.size - attacks} times` });
+
+    host.report({ attacks: decide([]), heard: [...heard.values()] });
   };
 
   return {

@@ -11,7 +11,7 @@ export const orders: LabProtocol<LabTypes> = {
   lane: 'stream',
   messages,
   reports,
-  signs: ({ signed }) => signed,
+
   create: (host) => (host.settings.traitors > 1 ? manyTraitors(host) : oneTraitor(host)),
 };
 
@@ -38,8 +38,8 @@ function oneTraitor(host: LabHost<LabTypes>): Player<LabTypes> {
     heard.set(lieutenant, attack);
     if (lieutenant === self && attack !== null) say(attack, signature);
     if (heard.size < lieutenants.length) return;
-    const said = [...heard.values()].map((one) => (one === null ? '–' : one ? 'attack' : 'stay'));
-    host.report({ attacks: settings.signed ? theOnlyOne() : majority(), heard: said.join(', ') });
+
+    host.report({ attacks: settings.signed ? theOnlyOne() : majority(), heard: [...heard.values()] });
   };
 
   /**

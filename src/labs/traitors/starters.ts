@@ -17,8 +17,7 @@ export default {
       // 1. The commander may be the traitor, so the others should know what you were ordered:
       //    say(attack, signature) tells them. For now, you keep it to yourself.
       // 2. For now, you decide after the first message. Wait until you've heard from everyone.
-      const said = [...heard.values()].map((one) => (one === null ? '–' : one ? 'attack' : 'stay'));
-      host.report({ attacks: settings.signed ? theOnlyOne() : majority(), heard: said.join(', ') });
+      host.report({ attacks: settings.signed ? theOnlyOne() : majority(), heard: [...heard.values()] });
     `,
       majority: `
       // Return true to attack, and false to stay. For now, you always stay.

@@ -3,7 +3,17 @@ import type { LabTypes } from './terms.ts';
 
 const did = ({ reported }: PlayerView<LabTypes>) => (reported.attacks ? 'attacked' : 'stayed');
 
-const saidTo = ({ reported }: PlayerView<LabTypes>) => reported.heard?.split(', ') ?? [];
+const wordOf = (attack: boolean | null) => (attack === null ? '–' : attack ? 'attack' : 'stay');
+const saidTo = ({ reported }: PlayerView<LabTypes>) => reported.heard?.map(wordOf) ?? [];
+
+/** More orders than this are only counted. */
+const MAX_LISTED = 3;
+
+export function heardText(heard: readonly (boolean | null)[] = []): string {
+  if (heard.length <= MAX_LISTED) return heard.map(wordOf).join(', ');
+  const attacks = heard.filter(Boolean).length;
+  return `attack ${attacks} times, stay ${heard.length - attacks} times`;
+}
 
 /** A loyal lieutenant that heard a lie, and what it decided. Groups of three have the most to tell. */
 export const story: StoryBuilder<LabTypes> = (
@@ -40,7 +50,7 @@ export const story: StoryBuilder<LabTypes> = (
         [
           a.id,
           a.at.attacks!,
-          `${nameOf(a.id)} hears from everyone what they heard: ${a.reported.heard}. So ${nameOf(a.id)} ${did(a)}.`,
+          `${nameOf(a.id)} hears from everyone what they heard: ${heardText(a.reported.heard)}. So ${nameOf(a.id)} ${did(a)}.`,
         ],
         [
           b.id,

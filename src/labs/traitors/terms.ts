@@ -13,7 +13,11 @@ export const messages = messagesOf({
   ],
 });
 
-export const reports = { attacks: v.boolean(), heard: v.string() };
+export const reports = {
+  attacks: v.boolean(),
+  /** The orders that reached a lieutenant: true for ‘attack’, and null for silence or a false signature. */
+  heard: v.array(v.nullable(v.boolean())),
+};
 
 export type LabTypes = {
   settings: {

@@ -1,4 +1,5 @@
 import { isComplete, anyOf, between, oneOf, right, type Group, type Lab } from '../lab.ts';
+import { always } from '../property.ts';
 import { account, ACCOUNT, VISITS, WANTED, type LabTypes } from './account.ts';
 import { concept, story } from './story.ts';
 
@@ -93,11 +94,19 @@ export default {
     const times = refused === 1 ? 'once' : `${refused} times`;
     return `You got ${got > 0 ? `€${got}` : 'nothing'}${refused > 0 ? `: both machines turned you down ${times}` : ''}.`;
   },
+  properties: ({ limit }) => [
+    always('The account is never overdrawn', (all) => paidBy(all) <= ACCOUNT, {
+      isRequired: paidAtMost(limit) <= ACCOUNT,
+    }),
+    ...(paidAtMost(limit) > ACCOUNT
+      ? [always<LabTypes>('The machines keep to their limits', (all) => paidBy(all) <= paidAtMost(limit))]
+      : []),
+  ],
   measures: {
     overdrawn: {
       label: 'Overdraft in €',
       theory: ({ limit }) => overdrawn(paidAtMost(limit)),
-      limits: ({ limit }) => ({ most: overdrawn(paidAtMost(limit)) }),
+      limits: () => ({ isLowerBetter: true }),
       covers: isComplete,
       mean: (all) => overdrawn(paidBy(all)),
     },

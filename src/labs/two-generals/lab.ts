@@ -1,4 +1,5 @@
 import { between, oneOf, right, type Group, type Lab } from '../lab.ts';
+import { always } from '../property.ts';
 import { generals, RIDE_MS, type LabTypes } from './generals.ts';
 import { concept, story } from './story.ts';
 
@@ -76,11 +77,15 @@ export default {
       ? 'You stayed at home, and your partner attacked alone.'
       : 'You and your partner both stayed at home.';
   },
+  properties: () => [
+    // No protocol can promise this and still attack: that is the Two Generals’ Problem.
+    always('No general attacks alone', (pair) => attacking(pair) !== 1, { isRequired: false }),
+  ],
   measures: {
     together: {
       label: 'Pairs that attacked together',
       theory: ({ messages, loss, isLate }) => (isLate ? 0 : (1 - loss) ** messages),
-      limits: ({ loss, isLate }) => (loss > 0 || isLate ? {} : { least: 1 }),
+      limits: ({ loss, isLate }) => (loss > 0 || isLate ? {} : { minMean: 1 }),
       share: (pair) => attacking(pair) === 2,
     },
     alone: {

@@ -7,6 +7,6 @@ export default {
   settings: { loss: 0 },
   nodes: 2,
   seed: 1,
-  isSolved: ([pair]) => pair.filter(({ reported }) => reported.attacks).length === 1,
+  breaks: 'No general attacks alone',
   solution: [{ message: 3, does: 'lose' }],
 } satisfies Puzzle<LabTypes>;

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../vocabulary.ts';
 import { isComplete, between, oneOf, right, type Group, type Lab, type PlayerView } from '../lab.ts';
+import { always, eventually } from '../property.ts';
 import { elections } from './elections.ts';
 import type { LabTypes } from './member.ts';
 import { concept, story } from './story.ts';
@@ -51,6 +52,13 @@ function secondsWithout(all: Group<LabTypes>): number | undefined {
   const next = stayed(all).flatMap(({ at }) => (at.hasLed! > downAt ? at.hasLed! : []));
   return next.length === 0 ? undefined : (Math.min(...next) - downAt) / 1_000;
 }
+
+/** If too many have left, nobody can get a majority. */
+const canElect = (all: Group<LabTypes>) =>
+  2 * all.filter(({ id }) => !smallerPart(all).includes(id)).length > all[0].group.length;
+
+const termsLed = (all: Group<LabTypes>) => all.flatMap(({ reported }) => reported.ledIn ?? []);
+const isWonTwice = (all: Group<LabTypes>) => new Set(termsLed(all)).size < termsLed(all).length;
 
 const HOW: { readonly [by in LabTypes['settings']['by']]: string } = {
   'no heartbeat': 'One of you leads and keeps saying so. A node that hears no leader for a second or two becomes one.',
@@ -204,23 +212,25 @@ export default {
       ? `You led ${others === 0 ? 'only yourself' : count} during the split.`
       : `During the split, you had the same leader as ${count}.`;
   },
+  properties: () => [
+    always('No two nodes win the same election', (all) => !isWonTwice(all)),
+    eventually(
+      'There is at most one leader',
+      (all) => !canElect(all) || !haveSeenIt(all) || leadersOf(all).length <= 1,
+    ),
+  ],
   measures: {
     leaders: {
       label: 'Leaders that somebody followed',
       theory: ({ by, breaks }) => (breaks === 'the class' && by !== 'a majority' ? 2 : 1),
-      limits: () => ({ most: 1, least: 1 }),
-      /** If too many have left, nobody can get a majority. */
-      covers: (all) => 2 * all.filter(({ id }) => !smallerPart(all).includes(id)).length > all[0].group.length,
+      limits: () => ({ isLowerBetter: true, minMean: 1 }),
+      covers: canElect,
       mean: (all) => (haveSeenIt(all) ? leadersOf(all).length : undefined),
     },
     terms: {
       label: 'Elections that two nodes won',
       theory: () => 0,
-      limits: () => ({ most: 0, always: true }),
-      share: (all) => {
-        const won = all.flatMap(({ reported }) => reported.ledIn?.split(', ') ?? []);
-        return won.length === 0 ? undefined : new Set(won).size < won.length;
-      },
+      share: (all) => (termsLed(all).length === 0 ? undefined : isWonTwice(all)),
     },
     again: {
       label: 'Old leaders that led again',

@@ -28,8 +28,8 @@ export const reports = {
   votedFor: v.nullable(nodeIdSchema),
   /** The latest term in which it has won an election of Raft. */
   won: v.number(),
-  /** All terms in which it has led since it started, such as '1, 4'. */
-  ledIn: v.string(),
+  /** All terms in which it has led since it started. */
+  ledIn: v.array(v.number()),
   /** The term of the newest entry in its log, and how many entries it had to give up. */
   newest: v.number(),
   lost: v.number(),
@@ -113,7 +113,7 @@ export class Member {
     const { term } = host.persisted;
     if (this.leads && term !== undefined) {
       this.ledIn.push(term);
-      host.report({ ledIn: this.ledIn.join(', ') });
+      host.report({ ledIn: this.ledIn });
     }
     if (leader === null || this.hasFollowed) return;
     this.hasFollowed = true;

@@ -1,4 +1,5 @@
 import { oneOf, right, type Choice, type Group, type Lab } from '../lab.ts';
+import { always } from '../property.ts';
 import { saga, type LabTypes } from './saga.ts';
 import { concept, story } from './story.ts';
 
@@ -94,6 +95,10 @@ export default {
       ? 'You couldn’t do your step, so the earlier ones were undone.'
       : 'An earlier step failed, so your turn never came.';
   },
+  properties: () => [
+    always('No order ends half done', (team) => !isHalf(team)),
+    always('No step is undone twice', (team) => team.every(({ reported: { undid = 0 } }) => undid <= 1)),
+  ],
   measures: {
     asked: {
       label: 'Nodes it took to answer ‘Where’s my order?’',
@@ -103,13 +108,13 @@ export default {
     undone: {
       label: 'Steps undone per order',
       theory: ({ refused }) => (refused ? 2 : 0),
-      limits: ({ refused }) => ({ most: refused ? 2 : 0 }),
+      limits: () => ({ isLowerBetter: true }),
       mean: (team) => team.reduce((sum, { reported }) => sum + (reported.undid ?? 0), 0),
     },
     half: {
       label: 'Orders that ended half done',
       theory: () => 0,
-      limits: () => ({ most: 0, always: true }),
+
       share: isHalf,
     },
   },

@@ -1,5 +1,6 @@
 import type { Milliseconds } from '../../vocabulary.ts';
 import { anyOf, oneOf, right, type Group, type Lab, type Measure } from '../lab.ts';
+import { always } from '../property.ts';
 import { commitWait, WAITS, type LabTypes } from './commit-wait.ts';
 import { concept, story } from './story.ts';
 
@@ -29,7 +30,7 @@ function apartMs(all: Group<LabTypes>, { errorMs }: LabTypes['settings']): Milli
 const overtaken = (wait: number, label: string): Measure<LabTypes> => ({
   label,
   theory: ({ errorMs }) => Math.max(0, 2 - wait - HAND_OVER_MS / errorMs) ** 2 / 8,
-  limits: () => (wait === 2 ? { most: 0 } : {}),
+  limits: () => ({}),
   share: (all) => followers(all).flatMap(({ reported }) => (reported.waited === wait ? [!reported.isLater] : [])),
 });
 
@@ -84,6 +85,11 @@ export default {
       ? null
       : `${WAITED[reported.wait]} The next write got ${next ? 'a later time than yours, as it should.' : 'an earlier time than yours.'}`;
   },
+  properties: () => [
+    always('After a wait of twice the error, the next write gets a later time', (all) =>
+      followers(all).every(({ reported }) => reported.waited !== 2 || reported.isLater),
+    ),
+  ],
   measures: {
     none: overtaken(WAITS[0], 'In the wrong order, if the writer before didn’t wait'),
     once: overtaken(WAITS[1], 'In the wrong order, after a wait as long as a clock can be wrong'),

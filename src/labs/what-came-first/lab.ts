@@ -1,4 +1,5 @@
 import { isComplete, anyOf, oneOf, outOf, right, type Group, type Lab } from '../lab.ts';
+import { always } from '../property.ts';
 import { ORDERS, stamps, type LabTypes } from './stamps.ts';
 import { concept, story } from './story.ts';
 import type { Order } from './vector.ts';
@@ -78,7 +79,7 @@ export default {
         text: `You asked everyone a question. ${answers} of ${group.length - 1} answers have arrived.`,
       };
     const them = otherWhom === id ? 'you' : nameOf(otherWhom);
-    const [mine, theirs, otherMine, otherTheirs] = (reported.clocks ?? '').split(' ');
+    const [mine, theirs, otherMine, otherTheirs] = reported.clocks ?? [];
     const name = nameOf(other);
     return {
       title: 'Which came first?',
@@ -115,6 +116,13 @@ export default {
     order === undefined
       ? null
       : `You said ‘${LABELS[guess!]}’. ${order === 'nobody can say' ? 'No messages linked the two events, so nobody can say which came first.' : `${order === 'before' ? 'Your event' : 'The other event'} came first.`}`,
+  properties: () => [
+    always(
+      'By Lamport clock, no answer comes before its question',
+      (all) => !reversed(all, 'byLamport').includes(true),
+    ),
+    always('The vector clock gets no order wrong', (all) => all.every(({ reported }) => !reported.misjudged)),
+  ],
   measures: {
     wall: {
       label: 'Answers timestamped before their questions',
@@ -124,13 +132,13 @@ export default {
     lamport: {
       label: 'The same by Lamport clock',
       theory: () => 0,
-      limits: () => ({ most: 0 }),
+
       share: (all) => reversed(all, 'byLamport'),
     },
     vector: {
       label: 'Orders that the vector clock got wrong',
       theory: () => 0,
-      limits: () => ({ most: 0, always: true }),
+
       mean: (all) => all.map(({ reported }) => reported.misjudged ?? 0),
     },
     orders: {

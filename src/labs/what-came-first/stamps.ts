@@ -39,7 +39,7 @@ const reports = {
   /** For the projector: its latest event with its clocks, and the latest event of another node that it has heard of. */
   sent: v.picklist(['question', 'answer']),
   sentTo: nodeIdSchema,
-  vector: v.string(),
+  vector: stamp.entries.vector,
   lamport: v.number(),
   wall: v.number(),
   heardFrom: nodeIdSchema,
@@ -61,7 +61,7 @@ const reports = {
   otherWhom: nodeIdSchema,
   order: v.picklist(ORDERS),
   /** How many events of these two nodes each clock knows: its own clock first, own events first. */
-  clocks: v.string(),
+  clocks: v.array(v.number()),
   lamportOrders: v.boolean(),
   guess: v.picklist(ORDERS),
 };
@@ -104,9 +104,9 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     const last = log.at(-1);
     if (last) orderOf(last.at, at, 'before');
     log.push({ did, whom, at, isUninformed });
-    const entries = Object.entries(vector).map((entry) => entry.join(':'));
+
     const sent = did === 'asked' ? 'question' : 'answer';
-    host.report({ sent, sentTo: whom, vector: entries.join(' '), lamport: at.lamport, wall: at.wall });
+    host.report({ sent, sentTo: whom, vector, lamport: at.lamport, wall: at.wall });
     return at;
   };
 
@@ -154,7 +154,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
       const order = orderOf(own.at, other.at, truth);
       host.report({ did: own.did, whom: own.whom });
       const knows = ({ vector }: Stamp) => [self, by].map((id) => vector[id] ?? 0);
-      host.report({ clocks: [...knows(own.at), ...knows(other.at)].join(' ') });
+      host.report({ clocks: [...knows(own.at), ...knows(other.at)] });
       host.report({ other: by, otherDid: other.did, otherWhom: other.whom });
       host.report({ lamportOrders: own.at.lamport !== other.at.lamport });
       host.choose('order', ORDERS, (guess) => host.report({ guess, order }), {

@@ -1,4 +1,5 @@
 import { meanOf, sumOf, anyOf, oneOf, right, type Group, type Lab, type Measure, type PlayerView } from '../lab.ts';
+import { always } from '../property.ts';
 import { quorum, RELOADS, REPAIR_ASKS, REPLICAS, type LabTypes } from './quorum.ts';
 import { authorsOf, concept, story } from './story.ts';
 
@@ -8,9 +9,12 @@ type Settings = LabTypes['settings'];
 const keepersIn = (size: number) => Math.min(REPLICAS, size - 1);
 const firstIn = ({ has }: Settings, size: number) => Math.min(has, keepersIn(size));
 
-const reloadsOf = ({ reported: { found = '' } }: PlayerView<LabTypes>) => found.length;
-const missesOf = ({ reported: { found = '' } }: PlayerView<LabTypes>) => found.split('0').length - 1;
-const disappeared = ({ reported: { found = '' } }: PlayerView<LabTypes>) => found.match(/[1-5]0/g)?.length ?? 0;
+const reloadsOf = ({ reported: { found = [] } }: PlayerView<LabTypes>) => found.length;
+const missesOf = ({ reported: { found = [] } }: PlayerView<LabTypes>) => found.filter((count) => count === 0).length;
+
+/** How often a reload missed the post, although the one before had found it. */
+const disappeared = ({ reported: { found = [] } }: PlayerView<LabTypes>) =>
+  found.filter((count, i) => count === 0 && (found[i - 1] ?? 0) > 0).length;
 /** How many of its replicas have each post. */
 const holdersOf = (all: Group<LabTypes>) =>
   authorsOf(all).map(({ id }) => all.filter(({ reported }) => reported.keeps?.includes(id)).length);
@@ -48,7 +52,7 @@ const missedBy = (count: number): Measure<LabTypes> => ({
     if (count > of) return null;
     return settings.reloads === 'repair' ? repaired(has, of).missed : RELOADS * missing(count, has, of);
   },
-  limits: ({ has }) => (count + has > REPLICAS ? { most: 0, always: true } : {}),
+  limits: () => ({}),
   mean: (all) => authorsOf(all).flatMap((one) => (one.reported.count === count ? missesOf(one) : [])),
 });
 
@@ -110,10 +114,10 @@ export default {
         title,
         text: `At first, ${Math.min(has, of)} of ${of} others have your post. How many do you ask when you reload? As few as you dare.`,
       };
-    if (!found) return { title, text: 'You’ve posted something.' };
-    return { title, text: `Reload ${found.length}: your post is ${found.endsWith('0') ? 'gone' : 'there'}.` };
+    if (!found?.length) return { title, text: 'You’ve posted something.' };
+    return { title, text: `Reload ${found.length}: your post is ${found.at(-1) === 0 ? 'gone' : 'there'}.` };
   },
-  badge: ({ found }) => (found ? (found.endsWith('0') ? 'red' : 'green') : null),
+  badge: ({ found }) => (found?.length ? (found.at(-1) === 0 ? 'red' : 'green') : null),
   /** The class needn’t wait for somebody who hasn’t begun. */
   hasResult: (all, { reloads }) => {
     const begun = all.filter(({ reported }) => reported.count !== undefined);
@@ -148,10 +152,19 @@ export default {
     reloadsOf(self) === 0
       ? null
       : `You asked ${self.reported.count} each time, and found your post in ${reloadsOf(self) - missesOf(self)} of ${reloadsOf(self)} reloads.`,
-  bars: {
+  chart: {
+    kind: 'bars',
     label: `Reloads out of ${RELOADS} that missed the post`,
     of: { ask1: 'ask 1', ask2: 'ask 2', ask3: 'ask 3', ask4: 'ask 4', ask5: 'ask 5' },
   },
+  properties: ({ has, reloads }) => [
+    always(`A reload that asks more than ${REPLICAS - has} finds the post`, (all) =>
+      authorsOf(all).every((author) => author.reported.count! + has <= REPLICAS || missesOf(author) === 0),
+    ),
+    ...(reloads === 'ask the same'
+      ? [always<LabTypes>('A post that was there never disappears', (all) => !authorsOf(all).some(disappeared))]
+      : []),
+  ],
   measures: {
     ask1: missedBy(1),
     ask2: missedBy(2),
@@ -161,7 +174,7 @@ export default {
     disappeared: {
       label: 'Times that a post was there, and gone at the next reload',
       theory: ({ reloads }) => (reloads === 'ask the same' ? 0 : null),
-      limits: ({ reloads }) => (reloads === 'ask the same' ? { most: 0 } : {}),
+      limits: () => ({}),
       mean: (all) => authorsOf(all).map(disappeared),
     },
     holders: {

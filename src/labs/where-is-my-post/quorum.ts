@@ -15,11 +15,11 @@ const messages = messagesOf({ write: [{}, {}], read: [{}, { has: v.boolean() }] 
 
 const reports = {
   /** The authors whose posts this node keeps. */
-  keeps: v.string(),
+  keeps: v.array(v.string()),
   /** How many replicas its own reloads ask. */
   count: v.number(),
-  /** A digit for each reload: how many of them had the post. */
-  found: v.string(),
+  /** For each reload, how many of them had the post. */
+  found: v.array(v.number()),
 };
 
 export type LabTypes = {
@@ -61,7 +61,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const some = (count: number) => shuffled(replicas, random).slice(0, count);
 
   const posts = new Set<NodeId>();
-  let found = '';
+  const found: number[] = [];
 
   const post = (count: number): void => {
     host.report({ count });
@@ -72,7 +72,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     host.callWithRetry(asked, 'read', {}, (answers) => {
       const lacking = asked.filter((id) => !answers.get(id)?.has);
       const isFound = lacking.length < asked.length;
-      found += asked.length - lacking.length;
+      found.push(asked.length - lacking.length);
       host.report({ found });
       if (found.length === RELOADS) return;
       if (isFound && settings.reloads === 'repair') host.callWithRetry(lacking, 'write', {}, () => {});
@@ -83,7 +83,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
 
   return {
     start() {
-      host.report({ keeps: '' });
+      host.report({ keeps: [] });
       if (settings.reloads === 'repair') return post(REPAIR_ASKS);
       const counts = replicas.map((_id, i) => i + 1);
       const otherwise = () => anyOf(counts, random);
@@ -91,7 +91,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     },
     write(author, _body, answer) {
       posts.add(author);
-      host.report({ keeps: [...posts].join(' ') });
+      host.report({ keeps: [...posts] });
       answer({});
     },
     read: (author, _body, answer) => answer({ has: posts.has(author) }),

@@ -13,7 +13,7 @@ export default {
     // You reload the page, and ask these nodes for your post.
     // 1. host.callWithRetry(asked, 'read', {}, (answers) => …) calls you back when all have replied. Then
     //    answers.get(id)?.has says whether that node has the post.
-    // 2. How many of them have it? Add that digit to 'found', and show it: host.report({ found }).
+    // 2. How many of them have it? Push that number onto 'found', and show it: host.report({ found }).
     // 3. Reload again after PAUSE_MS, until 'found' has RELOADS digits. some(asked.length) picks others.
     // 4. In two variants, you ask the same nodes again, or pass the post on to those without it.
   `,

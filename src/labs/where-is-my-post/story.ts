@@ -118,7 +118,7 @@ export const story: StoryBuilder<LabTypes> = (all, past, { has, reloads: way }):
     },
     shows: (one, { found, keeps }) => {
       if (one !== id) return keeps?.includes(id) ? 'has the post' : 'no post';
-      return found ? (found.endsWith('0') ? 'no post' : 'sees the post') : null;
+      return found?.length ? (found.at(-1) === 0 ? 'no post' : 'sees the post') : null;
     },
     moments: [[id, postedAt, says], ...scene.map(([{ at }, text]) => [id, at, text] as const)],
   };
@@ -128,7 +128,7 @@ export const story: StoryBuilder<LabTypes> = (all, past, { has, reloads: way }):
 function reloadsOf({ id, reported }: PlayerView<LabTypes>, { messages, reports }: Past<LabTypes>) {
   const endOf = (number: number) =>
     reports.find((one) => one.id === id && one.reported.found?.length === number)?.at ?? -Infinity;
-  return [...(reported.found ?? '')].map((_digit, i): Reload => {
+  return (reported.found ?? []).map((_count, i): Reload => {
     const [since, at] = [endOf(i), endOf(i + 1)];
     const hasIt = (one: NodeId) =>
       reports.findLast((report) => report.id === one && report.at < at)?.reported.keeps?.includes(id) === true;

@@ -1,9 +1,6 @@
 import type { Concept, Story, StoryBuilder } from '../lab.ts';
 import type { LabTypes } from './beliefs.ts';
 
-/** How far apart a message and its effect can seem to be, by the clocks of two nodes. */
-const AT_ONCE_MS = 10;
-
 /** A follower that can't hear the leader, and how the leader learnt what the majority had decided. */
 export const story: StoryBuilder<LabTypes> = (
   [leader, ...others],
@@ -13,11 +10,8 @@ export const story: StoryBuilder<LabTypes> = (
   const against = others.filter(({ reported }) => reported.isDead);
   const quit = reports.find(({ id, reported }) => id === leader.id && reported.leads === false);
   const beats = messages.filter(({ type }) => type === 'beat');
-  const toLeader = beats.filter(
-    ({ to, arrivesAt }) => quit && to === leader.id && arrivesAt !== null && arrivesAt < quit.at + AT_ONCE_MS,
-  );
-  // Somebody who hears the leader may have brought the decision, but those who took it explain it better.
-  const news = toLeader.findLast(({ from }) => against.some(({ id }) => id === from)) ?? toLeader.at(-1);
+  // The heartbeat that told the leader how many had declared it dead.
+  const news = quit?.cause ?? undefined;
   const deaf = against.find(({ id }) => id === news?.from) ?? against[0];
   const lost = beats.filter(({ from, to, arrivesAt }) => from === leader.id && to === deaf?.id && arrivesAt === null);
   if (!deaf || !lost[0]) return 'Everybody heard the leader this time. Play it again.';

@@ -18,7 +18,7 @@ const messages = messagesOf({ message: [chatMessage], pass: [chatMessage] });
 
 const reports = {
   /** The beginning of the chat, as this phone shows it. */
-  chat: v.string(),
+  chat: v.array(v.object({ by: chatMessage.by, says: chatMessage.says })),
   /** The question about the cake is here. */
   knows: v.literal(true),
   called: v.literal(true),
@@ -72,7 +72,7 @@ function member(host: LabHost<LabTypes>): Player<LabTypes> {
   };
 
   const read = ({ says }: ChatMessage) => {
-    host.report({ chat: list.slice(0, SHOWN).map(idOf).join('\n') });
+    host.report({ chat: list.slice(0, SHOWN).map(({ by, says }) => ({ by, says })) });
     if (says === CAKE) host.report({ knows: true });
     const callers = () => list.flatMap((one) => (one.says === ME ? group[one.by]! : []));
     if (says === CAKE && self !== first && callers().length === 0)

@@ -1,4 +1,5 @@
 import { isComplete, anyOf, oneOf, right, type Group, type Lab, type PlayerView } from '../lab.ts';
+import { always } from '../property.ts';
 import { CAKE, chat, CLEANING, ME, type LabTypes } from './chat.ts';
 import { concept, story } from './story.ts';
 
@@ -72,11 +73,7 @@ export default {
     },
   ],
   role: ({ place, group, reported }, _settings, nameOf) => {
-    const lines = (reported.chat ?? '').split('\n').slice(1);
-    const texts = lines.map((line) => {
-      const [, by, says] = /^(\d+) (.*)$/.exec(line)!;
-      return `${nameOf(group[Number(by)]!)}: ‘${says}’`;
-    });
+    const texts = (reported.chat ?? []).slice(1).map(({ by, says }) => `${nameOf(group[by]!)}: ‘${says}’`);
     return {
       title: place === 0 ? 'The host' : 'A guest',
       text: [`Your chat: ‘${CLEANING}’`, ...texts].join('\n'),
@@ -107,18 +104,30 @@ export default {
       ? 'You were first, and the cake is yours.'
       : 'You were first on your phone, so the cake is yours. Others think the same.';
   },
+  properties: ({ order }) => [
+    always('No answer is shown before its question', (all) => !isWhole(all) || wrong(all) === 0, {
+      isRequired: order !== 'as it comes',
+    }),
+    ...(order === 'as it comes'
+      ? []
+      : [
+          always<LabTypes>('Everybody agrees whose cake it is', (all) => !isWhole(all) || owners(all) <= 1, {
+            isRequired: order === 'one list',
+          }),
+        ]),
+  ],
   measures: {
     wrong: {
       label: 'Phones with ‘Me!’ under the wrong question',
       theory: ({ order }, size) => (order === 'as it comes' ? backRows(size) : 0),
-      limits: ({ order }) => (order === 'as it comes' ? {} : { most: 0, always: true }),
+      limits: () => ({}),
       covers: isWhole,
       mean: wrong,
     },
     owners: {
       label: 'People who think that the cake is theirs',
       theory: ({ order }, size) => (order === 'one list' ? 1 : size - 1 - backRows(size)),
-      limits: ({ order }) => (order === 'one list' ? { most: 1 } : {}),
+      limits: () => ({}),
       covers: isWhole,
       mean: owners,
     },

@@ -27,9 +27,7 @@ export const story: StoryBuilder<LabTypes> = (all, past, { measures }): Story<La
   const lasted = isStep ? byMonotonic : 2 * bound;
   const messages = messagesBetween(past, clock.id, asker.id);
   const exchanges = messages.flatMap((reply) => {
-    const question = messages.findLast(
-      ({ from, arrivesAt }) => from === asker.id && arrivesAt !== null && arrivesAt <= reply.sentAt,
-    );
+    const question = reply.cause;
     if (reply.from !== clock.id || reply.arrivesAt === null || !question) return [];
     return [{ question, reply, off: Math.abs(reply.arrivesAt - question.sentAt - lasted) }];
   });

@@ -1,7 +1,7 @@
 import type { Entry, Host, Messages, Persisted, Player, Raft } from '../../services/raft/contract.ts';
 import type { Random } from '../../runtime/random.ts';
 import { RandomByLabel } from '../../runtime/random.ts';
-import type { MessageFault } from '../../simulator/steering.ts';
+import type { MessageAction } from '../../labs/action.ts';
 import { VirtualTime } from '../../simulator/virtual-time.ts';
 import { makeNodeId, type Milliseconds, type NodeId } from '../../vocabulary.ts';
 import { checkedAnswer, checkedEntry, checkedQuestion } from './checked-messages.ts';
@@ -34,7 +34,7 @@ export interface GroupOptions {
   readonly late: number;
   /** How many sides a node's dice have while faults last: with few, nodes often do the same at the same time. */
   readonly sides: number;
-  readonly changes: readonly MessageFault[];
+  readonly changes: readonly MessageAction[];
   readonly tell: Tell;
   /** The line of somebody's code that is running. That takes long, so it's only for runs that are explained. */
   readonly lineNow: () => string | null;
@@ -158,7 +158,7 @@ export class SimulatedGroup {
       });
   }
 
-  private strike(id: NodeId, does: MessageFault['does']): void {
+  private strike(id: NodeId, does: MessageAction['does']): void {
     if (does === 'reload') this.seat(id).crash(RELOAD_MS);
     else this.seat(id).pause(PAUSE_MS);
   }

@@ -1,6 +1,6 @@
 import type { Raft } from '../../services/raft/contract.ts';
 import { Random } from '../../runtime/random.ts';
-import type { MessageFault } from '../../simulator/steering.ts';
+import type { MessageAction } from '../../labs/action.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { Clients } from './client.ts';
 import type { Fact, Tell } from './facts.ts';
@@ -48,7 +48,7 @@ export interface PlayOptions {
   /** With another one, the same seeds give other runs. */
   readonly secret?: string;
   /** Faults at single messages, in addition. */
-  readonly changes?: readonly MessageFault[];
+  readonly changes?: readonly MessageAction[];
   readonly lineNow?: GroupOptions['lineNow'];
 }
 

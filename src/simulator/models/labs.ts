@@ -24,11 +24,7 @@ function trialOf(lab: AnyLab, specification: LabSpecification): Trial<LabNode> {
   let round = new RoundState(lab, lesson);
   const trial: Trial<LabNode> = {
     ...specification,
-    add: (node) => {
-      const played = node.add(definitionOf(lab));
-      played.simulated = true;
-      return played;
-    },
+    add: (node) => node.add(definitionOf(lab, { isSimulated: true })),
     begins: (run, index) => {
       const { members, time } = run.cluster;
       if (time.now() < BEGINS_AT) return time.at(BEGINS_AT, () => trial.begins(run, index));

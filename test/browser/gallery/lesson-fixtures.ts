@@ -19,7 +19,7 @@ const nodes = ANIMALS.slice(0, CLASS).map((name, i) => ({ id: idOf(i), name, isC
 const nameOf = (id: NodeId) => nodes.find((node) => node.id === id)!.name;
 
 const simulated = (lab: AnyLab) =>
-  playRound(lab, startingSettings(lab), 1, { nodes: CLASS, notesLost: 0, trouble: null, tellsStory: true });
+  playRound(lab, startingSettings(lab), 1, { nodes: CLASS, notesLost: 0, tellsStory: true });
 
 function played(
   lab: AnyLab,

@@ -7,7 +7,7 @@ import { playRound } from '#src/simulator/lab-round.ts';
 test.each(LABS)('$name: the lines that report something can be highlighted', async ({ name }) => {
   const lab = (await labNamed(name))!;
   const code = await codeOf(name);
-  const conditions = { nodes: 7, notesLost: 0, trouble: null, isBrief: true };
+  const conditions = { nodes: 7, notesLost: 0, isBrief: true };
   const played = playRound(lab, startingSettings(lab), 1, conditions);
   const reported = played.groups.flat().map(({ reported }) => Object.keys(reported));
   expect(reported.flat().length).toBeGreaterThan(0);
@@ -24,5 +24,5 @@ test('of two lines that report a field, the one with exactly these fields is hig
   const lit = (...fields: string[]) => [...linesOf(code, fields)].map((line) => code[line]!.text.trim());
   // Commanders do this in both files: the one for a single traitor, and the one for many.
   expect(lit('attacks')).toEqual(Array(2).fill('host.report({ attacks: attack });'));
-  expect(lit('heard', 'attacks')).toEqual([expect.stringMatching(/majority\(\), heard/)]);
+  expect(lit('heard', 'attacks')).toEqual(Array(2).fill(expect.stringMatching(/attacks: .*, heard/)));
 });

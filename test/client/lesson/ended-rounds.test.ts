@@ -3,7 +3,7 @@ import { LABS } from '#src/labs/contents.ts';
 import { endEverywhere } from '../../support/ended-rounds.ts';
 
 /** `test/simulation/ended-rounds.test.ts` ends every variant, in more classes and at more moments. */
-const PLAN = { variant: 'As it is', nodes: 4, seed: 1, trouble: null, endsPerStep: 1 };
+const PLAN = { variant: 'As it is', nodes: 4, seed: 1, endsPerStep: 1 };
 const WHOLE = { ...PLAN, nobodyLeaves: true };
 
 test.each(LABS)('LAB-14 no page throws or shows a hole, whenever a round of $name ends', async ({ name }) => {

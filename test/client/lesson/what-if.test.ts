@@ -2,19 +2,19 @@ import { expect, test } from 'vitest';
 import { Experiment } from '#client/lesson/what-if.svelte.ts';
 import { storySoFar } from '#client/lesson/story-so-far.ts';
 import type { PlayAgain } from '#client/session/simulator.ts';
-import type { MessageFault } from '#src/simulator/steering.ts';
+import type { MessageAction } from '#src/labs/action.ts';
 
 const VOTE = { number: 3, from: 'Ada', to: 'Ben', type: 'vote' };
 
 test('a round that begins with a fault offers to undo it', async () => {
-  const played: (readonly MessageFault[])[] = [];
+  const played: (readonly MessageAction[])[] = [];
   const play: PlayAgain = (changes) => {
     played.push(changes);
     const story = { rows: [], arrows: [], moments: [] } as never;
     return Promise.resolve({ result: null, outcome: null, story, messages: [{ ...VOTE, lost: false }] });
   };
   const experiment = new Experiment(play);
-  const fault: MessageFault = { message: VOTE.number, does: 'reload', node: 'receiver' };
+  const fault: MessageAction = { message: VOTE.number, does: 'reload', node: 'receiver' };
   await experiment.begin([{ message: 1, does: 'deliver' }, fault]);
   expect(experiment.message).toMatchObject(VOTE);
   expect(experiment.ways[0]!.says).toBe('hadn’t been followed by a reload');

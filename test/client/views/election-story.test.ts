@@ -206,7 +206,7 @@ describe('the election of the lab ‘Two kings’', () => {
     const all = { by: 'no heartbeat', breaks: 'the class', asks: 'who leads', ...settings };
     const traceIndex = new TraceIndex();
     const watch = (event: TraceEvent) => void traceIndex.add(event);
-    const { groups, nameOf } = playRound(twoKings, all, 1, { nodes, inTeams, notesLost: 0, trouble: null, watch });
+    const { groups, nameOf } = playRound(twoKings, all, 1, { nodes, inTeams, notesLost: 0, watch });
     const teams = groups.map((team) => team.map(({ id }) => id));
     const names = new Map(teams.flat().map((id) => [id, nameOf(id)]));
     const round = Number(traceIndex.notesOf('two-kings').findLast(({ kind }) => kind === 'told')!.detail['round']);

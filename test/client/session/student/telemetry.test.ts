@@ -237,14 +237,14 @@ test('TELL-9 a student who looks on gets no answers, choices and reports of a la
   expect(tellAll(Object.assign(new Tab(1), { isWatchedByTeacher: false }))).toEqual(['role']);
 });
 
-test('TELL-2 a teacher’s page that comes late gets the key and the last round, though the recorder has dropped them', () => {
+test('TELL-2 a teacher’s page that comes late gets the last round, though the recorder has dropped it', () => {
   const a = new Tab(0, 5);
-  for (const detail of [{ key: 'k' }, { round: 1 }, { round: 2 }, { round: 2 }])
+  for (const detail of [{ round: 1 }, { round: 1 }, { round: 2 }, { round: 2 }])
     a.did({ type: 'note', protocol: 'traitors', kind: 'told', detail });
   a.sends(testNodeId(1), 9);
   link(a);
   settle();
-  expect(ticks(a)).toEqual([1, 3, 4]);
+  expect(ticks(a)).toEqual([3, 4]);
 });
 
 /** Events of a node that reports whatever it likes, as fast as it likes. */

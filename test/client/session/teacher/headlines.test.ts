@@ -155,7 +155,7 @@ test.each(LABS)('the headline and the table of $name count the same', async ({ n
       nodes: Math.max(size, MIN_NODES, sumOf(lab.groups?.(settings) ?? [])),
       notesLost: 0,
       isBrief: true,
-      trouble: way === 'somebody leaves' ? 'leaves' : null,
+      actions: way === 'somebody leaves' ? [{ does: 'leave', place: -1 }] : [],
     });
     if (groups.length === 0) return;
     const [first, ...others] = groups;

@@ -7,26 +7,43 @@ import { type AnyLab, type AnyLabTypes, type Groups, startingSettings, textOf } 
 import { RoundState } from '#src/labs/round.ts';
 import { lessonSchema } from '#src/room/lesson-schema.ts';
 import { type Lesson, NO_LESSON } from '#src/room/lesson.ts';
-import type { Detail } from '#src/runtime/host.ts';
 import { type Conditions, playRound } from '#src/simulator/lab-round.ts';
 import { Random } from '#src/runtime/random.ts';
 import { Life } from '../../../support/life.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { tries } from '../../../support/tries.ts';
+import type { ReportedFields } from '#src/labs/report.ts';
 
 // Pages log what a lab couldn't handle, and go on.
 vi.stubGlobal('reportError', () => {});
 
 /** Some labs play in groups of four. One of two groups goes on. */
-const CLASS = { nodes: 8, notesLost: 0, trouble: null, isBrief: true };
+const CLASS = { nodes: 8, notesLost: 0, isBrief: true };
 
 /** No field of any lab may hold these. In `npm test`, each lab gets one of them. */
-const NONSENSE = ['x'.repeat(30_000), NaN, Infinity];
+const NONSENSE = ['x'.repeat(30_000), NaN, Infinity, Array(30_000).fill(0)];
 
 /** Some fields may hold these, but no lab expects them. */
-const UNLIKELY = [0, -1, 0.5, 1e308, true, false, null, '', 'constructor', '1 '.repeat(900), testNodeId(99)];
+const UNLIKELY = [
+  0,
+  -1,
+  0.5,
+  1e308,
+  true,
+  false,
+  null,
+  '',
+  'constructor',
+  '1 '.repeat(900),
+  testNodeId(99),
+  [],
+  [1e308, -1],
+  ['constructor'],
+  [null],
+  {},
+];
 
-const changed = (reported: Detail, to: (field: string) => Detail[string]): Detail =>
+const changed = (reported: ReportedFields, to: (field: string) => ReportedFields[string]): ReportedFields =>
   Object.fromEntries(Object.keys(reported).map((field) => [field, to(field)]));
 
 /** Plays a round, which the teacher ends if it takes too long. */
@@ -59,7 +76,7 @@ test.each(LABS)('$name has a result, whatever a node reports', async ({ name }) 
 });
 
 test('a node that says that it heard the rumour from itself doesn’t freeze the page', async () => {
-  const lies = (reported: Detail, self: string) => ({ ...reported, heardIn: 99, from: self });
+  const lies = (reported: ReportedFields, self: string) => ({ ...reported, heardIn: 99, from: self });
   const { story } = await play('rumours', { lies, tellsStory: true });
   expect(story).not.toBeNull();
 });

@@ -28,7 +28,7 @@ test('a page that has missed what nodes reported shows the measures that were sa
 
 test('a round that the teacher ends early confirms no answer, and isn’t in the plots', () => {
   const settings = startingSettings(shop) as Lesson['settings'];
-  const { groups } = playRound(shop, settings, 1, { nodes: 7, notesLost: 0, trouble: null });
+  const { groups } = playRound(shop, settings, 1, { nodes: 7, notesLost: 0 });
   const question = { title: '', before: '', ask: '', answers: ['Fewer than 6', '6', 'More than 6'] };
   const endedWith = (isEarly: boolean) =>
     resultOf(shop, { ...NO_LESSON, settings, question }, groups as never, isEarly);

@@ -1,0 +1,79 @@
+import type { Board } from '../services/board/board.ts';
+import type { TreeClient } from '../services/store/client.ts';
+import type { NodeId } from '../vocabulary.ts';
+import { RoundTree } from './round-tree.ts';
+
+/**
+ * Services of the node that a lab can use besides its own messages. A lab names them in `uses`, and its protocol finds
+ * them in its host. For their types, it adds `services: WithTree` or the like to its `LabTypes`.
+ */
+
+/** What a tab or the simulator provides. Each service is only needed by the labs that use it. */
+export interface NodeServices {
+  /** Names that all nodes share. They take a leader, so the class elects one if it has none. */
+  readonly tree?: TreeClient;
+  /** The class's board. It's still there when the lab is closed. */
+  readonly board?: Board;
+  /** Simulates a class under a system model in the background, so that the page stays responsive. */
+  readonly simulator?: (model: never, run: number, onEnd: (ending: object) => void) => void;
+}
+
+export interface WithTree {
+  /** Empty at the start of each round. */
+  readonly tree: LabTree;
+}
+
+export interface WithBoard {
+  readonly board: Board;
+}
+
+export interface WithSimulator<Model, Ending> {
+  simulate(model: Model, run: number, onEnd: (ending: Ending) => void): void;
+}
+
+/**
+ * A list of names that all nodes share, as in ZooKeeper: see `src/services/store/README.md`. A name is
+ * removed when the node that created it restarts, or has been silent for 3 seconds.
+ */
+export interface LabTree {
+  /** Calls back with the name, or null if it's taken. `numbered` adds a number, higher than any before. */
+  create(name: string, how: { readonly numbered: boolean }, onEnd: (name: string | null) => void): void;
+  remove(name: string): void;
+  /**
+   * Calls back with all names, sorted, and the version of this one. It's 0 if the name doesn't exist. With an
+   * empty name, you get the version of the whole list.
+   */
+  look(name: string, onEnd: (names: readonly string[], version: number) => void): void;
+  /** Calls back once, as soon as the version is a different one. So you can't miss a change after `look`. */
+  watch(name: string, version: number, onChange: () => void): void;
+}
+
+/** For code that passes on the calls of any lab's protocol. */
+export type AllServices = WithTree & WithBoard & WithSimulator<object, object>;
+
+export interface RoundServices {
+  /** The protocol's host gets these members. */
+  readonly forHost: Partial<AllServices>;
+  /** After this, no service calls the protocol back. */
+  end(): void;
+}
+
+/** @param roundName no other round or team of the room has the same */
+export function openServices(services: NodeServices, roundName: string, group: readonly NodeId[]): RoundServices {
+  const { board, simulator } = services;
+  const tree = services.tree && new RoundTree(services.tree, `/${roundName}`);
+  let isOver = false;
+  if (board) board.team = group;
+  const simulate: AllServices['simulate'] = (model, run, onEnd) =>
+    simulator?.(model as never, run, (ending) => {
+      if (!isOver) onEnd(ending);
+    });
+  return {
+    forHost: { ...(tree && { tree }), ...(board && { board }), ...(simulator && { simulate }) },
+    end() {
+      isOver = true;
+      if (board) board.team = null;
+      tree?.end();
+    },
+  };
+}
