@@ -123,8 +123,9 @@ export class RoundState {
   private readonly round: Round;
   private readonly nodes = new Map<NodeId, NodeRecord>();
   private readonly goneNodes: Set<NodeId>;
-  /** Checking a report takes time, so one that is added again is skipped. */
-  private readonly readReports = new WeakSet<TraceEvent>();
+  private changeCount = 0;
+  /** Checking a report takes time, so an event that is added again is skipped. */
+  private readonly addedEvents = new WeakSet<TraceEvent>();
 
   constructor(lab: AnyLab, round: Round) {
     this.lab = lab;
@@ -133,6 +134,9 @@ export class RoundState {
   }
 
   add(event: TraceEvent): void {
+    if (this.addedEvents.has(event)) return;
+    this.addedEvents.add(event);
+    this.changeCount += 1;
     const { node, type } = event;
     const record = this.recordOf(node);
     const keep = (all: Map<string, Newest>, about: string, value: unknown) => {
@@ -159,8 +163,7 @@ export class RoundState {
     const question = String(detail['question']);
     if (event.kind === 'asked' && Object.hasOwn(this.lab.choices ?? {}, question))
       keep(record.asked, question, detail['isOpen']);
-    if (event.kind !== REPORT_NOTE || this.readReports.has(event)) return;
-    this.readReports.add(event);
+    if (event.kind !== REPORT_NOTE) return;
     const report = reportIn(detail, this.lab);
     // Nobody waits for a node that reports nonsense, as if it had left.
     if (report === null) this.goneNodes.add(node);
@@ -194,6 +197,12 @@ export class RoundState {
   /** The room has given up on this node. */
   leave(id: NodeId): void {
     this.goneNodes.add(id);
+    this.changeCount += 1;
+  }
+
+  /** As long as this stays the same, so does everything else. */
+  get revision(): number {
+    return this.changeCount;
   }
 
   get gone(): readonly NodeId[] {
