@@ -4,7 +4,7 @@
 export default {
   entry: [
     // Built by their names: what the grader starts, and what students download.
-    'cli/grader/{judging,try}.ts',
+    'cli/grader/{grading,try}.ts',
     'client/write/raft-folder/*',
     // Loaded by the names of their labs, and as text for the sandbox.
     'src/labs/*/starters.ts',

@@ -5,12 +5,12 @@ import { basename, dirname, join } from 'node:path';
 import { parseArgs, styleText } from 'node:util';
 import { csvText } from '#client/platform/save-file.ts';
 import { RAFT, type Submission, submissionsIn, uniqueNames } from './grader/handed-in.ts';
-import { likeness, runsOf } from './grader/likeness.ts';
+import { similarity, shinglesOf } from './grader/similarity.ts';
 import { pageOf } from './grader/picture.ts';
 import { plainText } from './grader/plain-text.ts';
 import { ProgressBar } from './grader/progress.ts';
 import type { StepResult } from './grader/result.ts';
-import { startJudging } from './grader/submission.ts';
+import { startGrading } from './grader/submission.ts';
 import { MAX_SECONDS, type Task, taskOf } from './grader/tasks.ts';
 import { commandLine, UsageError } from './usage.ts';
 
@@ -37,7 +37,7 @@ interface Graded {
   /** All of the code, to compare it with others'. */
   readonly text: string;
   readonly results: readonly StepResult[];
-  /** Why it wasn't judged, or not to the end. */
+  /** Why it wasn't graded, or not to the end. */
   readonly problem: string | null;
   /** False if the problem might not arise on another computer. */
   readonly hasMark: boolean;
@@ -45,12 +45,12 @@ interface Graded {
   readonly seconds: number;
 }
 
-/** `grader/judging.ts`. The build puts it beside this file. */
-const JUDGING = join(import.meta.dirname, 'judging.js');
+/** `grader/grading.ts`. The build puts it beside this file. */
+const GRADING_PROGRAM = join(import.meta.dirname, 'grading.js');
 
 const percent = (share: number) => `${Math.floor(100 * share)}%`;
 const hasPassed = (result: StepResult) => result.finding === null && result.problem === null;
-const sayOf = ({ problem, finding }: StepResult): string | null => problem ?? finding?.says ?? null;
+const problemOf = ({ problem, finding }: StepResult): string | null => problem ?? finding?.says ?? null;
 
 /** `netsplit grade`. Returns the exit code. */
 export async function grade(args: string[]): Promise<number> {
@@ -122,26 +122,26 @@ async function gradeAll(task: Task, all: readonly Submission[], seconds: number,
 
 async function gradeOne(
   task: Task,
-  { name, works, trouble }: Submission,
+  { name, works, problem }: Submission,
   maxSeconds: number,
   onProgress: (share: number) => void,
 ): Promise<Graded> {
   const work = works.find((one) => one.task === task.name);
   if (work === undefined) {
-    const { says = task.missing, isStudents = true } = trouble ?? {};
+    const { message: message = task.missingMessage, isStudentsFault: isStudentsFault = true } = problem ?? {};
     return {
       name,
       text: '',
       results: [],
-      problem: isStudents ? says : `No mark. ${says}`,
-      hasMark: isStudents,
+      problem: isStudentsFault ? message : `No mark. ${message}`,
+      hasMark: isStudentsFault,
       seconds: 0,
     };
   }
   const text = Object.values(work.code).join('\n');
   const results: StepResult[] = [];
   const onResult = (result: StepResult) => void results.push(result);
-  const { unfinished, seconds } = await startJudging(JUDGING, task.orderOf(work.code), maxSeconds, {
+  const { unfinished, seconds } = await startGrading(GRADING_PROGRAM, task.orderOf(work.code), maxSeconds, {
     onResult,
     onProgress,
   }).end;
@@ -156,22 +156,22 @@ function summaryOf({ titles }: Task, { results, hasMark }: Graded): string {
   return styleText(passed === titles.length ? 'green' : 'red', `${passed} of ${titles.length}`);
 }
 
-function tableOf({ titles, given, ours }: Task, graded: readonly Graded[]): string {
-  const common = runsOf(given);
-  const runs = new Map(graded.map(({ name, text }) => [name, runsOf(text)]));
+function tableOf({ titles, starterCode, modelSolution }: Task, graded: readonly Graded[]): string {
+  const common = shinglesOf(starterCode);
+  const runs = new Map(graded.map(({ name, text }) => [name, shinglesOf(text)]));
   const rows = graded.map(({ name, results, problem, hasMark, seconds }) => {
     const marks = titles.map((_, i) => results.find(({ step }) => step === i + 1)?.mark ?? 0);
     const first = results.find((result) => !hasPassed(result));
     const [alike] = graded
       .filter((other) => other.name !== name)
-      .map((other) => ({ name: other.name, share: likeness(runs.get(name)!, runs.get(other.name)!, common) }))
+      .map((other) => ({ name: other.name, share: similarity(runs.get(name)!, runs.get(other.name)!, common) }))
       .sort((a, b) => b.share - a.share);
     return [
       name,
       ...[results.filter(hasPassed).length, ...marks.map(percent)].map((mark) => (hasMark ? mark : '')),
       first?.finding?.rule ?? '',
-      plainText(problem ?? (first && sayOf(first)) ?? ''),
-      ours === null ? '' : percent(likeness(runs.get(name)!, runsOf(ours), common)),
+      plainText(problem ?? (first && problemOf(first)) ?? ''),
+      modelSolution === null ? '' : percent(similarity(runs.get(name)!, shinglesOf(modelSolution), common)),
       alike && alike.share >= ALIKE ? `${alike.name}: ${percent(alike.share)}` : '',
       seconds.toFixed(1),
     ];
@@ -200,11 +200,11 @@ function fileNameOf(name: string): string {
 }
 
 function pageFor({ titles }: Task, { name, results, problem }: Graded): string {
-  const told = results.map((result) => ({
+  const sections = results.map((result) => ({
     title: `${hasPassed(result) ? '✓' : '✗'} ${titles[result.step - 1]}`,
-    says: sayOf(result) ?? `All ${result.runs} runs went well.`,
+    text: problemOf(result) ?? `All ${result.runs} runs went well.`,
     story: result.finding?.story ?? null,
   }));
-  const last = problem === null ? [] : [{ title: '✗ It couldn’t be judged', says: problem, story: null }];
-  return pageOf(name, [...told, ...last]);
+  const last = problem === null ? [] : [{ title: '✗ It couldn’t be judged', text: problem, story: null }];
+  return pageOf(name, [...sections, ...last]);
 }

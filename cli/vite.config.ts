@@ -30,7 +30,7 @@ export default defineConfig(() =>
     build: {
       sourcemap: true,
       rolldownOptions: {
-        input: { netsplit: 'main.ts', judging: 'grader/judging.ts' },
+        input: { netsplit: 'main.ts', grading: 'grader/grading.ts' },
         output: { chunkFileNames: '[name]-[hash].js' },
       },
     },

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { lessonSchema } from '#src/room/lesson-schema.ts';
-import { nodeActSchema } from '#src/network/node-condition.ts';
+import { nodeOrderSchema } from '#src/network/node-condition.ts';
 import { networkChangeSchema } from '#src/room/document.ts';
 import { refusalOf } from '#src/room/titles.ts';
 import type { RefusalCode } from '#src/wire/refusals.ts';
@@ -52,7 +52,7 @@ const readers = new Map<unknown, Reader>([
   ['settings', withPayload(settingsSchema, settings)],
   ['remove', withPayload(removeSchema, remove)],
   ['network', withPayload(checkedChangeSchema, network, wrongWithOrder)],
-  ['act', withPayload(nodeActSchema, act, wrongWithOrder)],
+  ['act', withPayload(nodeOrderSchema, act, wrongWithOrder)],
   [
     'end',
     (context, socket, args) => {

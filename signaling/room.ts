@@ -1,4 +1,4 @@
-import { applyChange, type Changed, withPulls } from '#src/room/change.ts';
+import { applyChange, type ChangeResult, withPulls } from '#src/room/change.ts';
 import { type NetworkChange, type NetworkDocument, UNTOUCHED } from '#src/room/document.ts';
 import { freeName, problemWithName } from '#src/room/names.ts';
 import { objectionToPull, type Pull, PULL_MS, PULLS_REMEMBERED_MS } from '#src/room/pulls.ts';
@@ -246,7 +246,7 @@ export class Room {
     this.#keep({ ended: true, known: [], removed: [], recentPulls: [], network: UNTOUCHED });
   }
 
-  applyNetworkChange(change: NetworkChange, now: Milliseconds): Changed {
+  applyNetworkChange(change: NetworkChange, now: Milliseconds): ChangeResult {
     const changed = applyChange(this.network, change, this.nodes(), now);
     if (changed.ok && changed.document !== this.network) this.#keep({ network: changed.document });
     return changed;

@@ -1,5 +1,5 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { type NetworkDocument, underLesson } from '#src/room/document.ts';
+import { type NetworkDocument, withLessonRules } from '#src/room/document.ts';
 import { LinkRules } from '#src/network/link-rule.ts';
 import { makeRoomCode, type Milliseconds, type NodeId, ROOM_CODE_LENGTH, type RoomCode } from '#src/vocabulary.ts';
 import { REFUSALS } from '#src/wire/refusals.ts';
@@ -73,7 +73,7 @@ export class Replica {
 
   isCut(a: NodeId, b: NodeId): boolean {
     const { network } = this.room;
-    if (this.#rules?.of !== network) this.#rules = { of: network, rules: new LinkRules(underLesson(network)) };
+    if (this.#rules?.of !== network) this.#rules = { of: network, rules: new LinkRules(withLessonRules(network)) };
     return this.#rules.rules.isCut(a, b);
   }
 

@@ -1,5 +1,5 @@
 import type { ServerToTab } from '#src/room/control-plane.ts';
-import type { NodeAct } from '#src/network/node-condition.ts';
+import type { NodeOrder } from '#src/network/node-condition.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { type Rate, TokenBucket } from './limits.ts';
 import type { Replica } from './rooms.ts';
@@ -26,7 +26,7 @@ export interface Tabs {
 }
 
 export type Message<Event extends keyof ServerToTab> = readonly [Event, ...Parameters<ServerToTab[Event]>];
-export type Question = readonly ['there'] | readonly ['act', NodeAct];
+export type Question = readonly ['there'] | readonly ['act', NodeOrder];
 
 export interface TabSocket {
   readonly id: string;

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { actAnswerSchema } from '#src/room/control-plane.ts';
 import type { NetworkChange } from '#src/room/document.ts';
-import type { NodeAct } from '#src/network/node-condition.ts';
+import type { NodeOrder } from '#src/network/node-condition.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import type { Settings } from '#src/wire/signaling-messages.ts';
 import { type AnyReply, type ServerContext, refuse } from './server-context.ts';
@@ -72,7 +72,7 @@ function changeRoom<Result>(
   teachersRoom(context, socket, reply)?.change(act, { done, refused });
 }
 
-export async function act(context: ServerContext, socket: TabSocket, order: NodeAct, reply: AnyReply): Promise<void> {
+export async function act(context: ServerContext, socket: TabSocket, order: NodeOrder, reply: AnyReply): Promise<void> {
   const replica = teachersRoom(context, socket, reply);
   if (!replica) return;
   const seat = replica.room.seat(order.id);

@@ -15,7 +15,7 @@ export type RoomCode = Branded<'RoomCode'>;
 /** A span of time or an instant, in milliseconds. Fractions are allowed. */
 export type Milliseconds = number;
 
-/** How often this node has been started: 1 in its first life. */
+/** How often this node has been started. The first incarnation is 1. */
 export type Incarnation = number;
 
 /** Anything that survives `JSON.stringify`: what console functions and inspections return. */

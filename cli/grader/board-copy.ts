@@ -1,17 +1,19 @@
 import type { Board } from '#src/services/board/board.ts';
 import type { BoardValue } from '#src/merge/engine.ts';
-import { idOf, type Intent, type IntentId } from '#src/merge/intent.ts';
+import { idOf, type Edit, type EditId } from '#src/merge/intent.ts';
 
 /** The shared board stays outside of the sandbox. A student's code reads a copy, which crosses as JSON. */
 
-const mapValues = <From, To>(all: object, change: (value: From) => To) =>
-  Object.fromEntries(Object.entries(all).map(([key, value]) => [key, change(value as From)]));
+const mapValues = <From, To>(record: object, change: (value: From) => To) =>
+  Object.fromEntries(Object.entries(record).map(([key, value]) => [key, change(value as From)]));
 
-/** What has changed for a copy that has the first `known` edits. Null if nothing has. */
-export function updateOf(board: Board, known: number) {
-  if (board.records.length === known) return null;
+/** What has changed for a copy that has the first `knownEdits` edits. Null if nothing has. */
+export function boardUpdateOf(board: Board, knownEdits: number) {
+  if (board.records.length === knownEdits) return null;
   return {
-    intents: board.records.slice(Math.max(0, known)).map(({ intent }) => ({ ...intent, seen: [...intent.seen] })),
+    intents: board.records
+      .slice(Math.max(0, knownEdits))
+      .map(({ intent: edit }) => ({ ...edit, seen: [...edit.seen] })),
     engines: [...board.ledger()].map(([name, { counts, entries }]) => ({
       name,
       counts,
@@ -21,16 +23,16 @@ export function updateOf(board: Board, known: number) {
   };
 }
 
-type Update = NonNullable<ReturnType<typeof updateOf>>;
+type Update = NonNullable<ReturnType<typeof boardUpdateOf>>;
 
 /** The parts of a board that show its edits, its ledger and its values. */
-export function boardCopy(fetchUpdate: (known: number) => Update | null, edit: (action: unknown) => unknown) {
-  const intents = new Map<IntentId, Intent>();
+export function boardCopy(fetchUpdate: (knownEdits: number) => Update | null, edit: (action: unknown) => unknown) {
+  const edits = new Map<EditId, Edit>();
   let engines: Update['engines'] | null = null;
   const refreshed = (): Update['engines'] => {
-    // Even a board without edits has engines to tell of.
-    const update = fetchUpdate(engines === null ? -1 : intents.size);
-    for (const intent of update?.intents ?? []) intents.set(idOf(intent), { ...intent, seen: new Map(intent.seen) });
+    // A board without edits still has engines, so the first fetch asks for an update regardless.
+    const update = fetchUpdate(engines === null ? -1 : edits.size);
+    for (const edit of update?.intents ?? []) edits.set(idOf(edit), { ...edit, seen: new Map(edit.seen) });
     engines = update?.engines ?? engines ?? [];
     return engines;
   };
@@ -38,7 +40,7 @@ export function boardCopy(fetchUpdate: (known: number) => Update | null, edit: (
     edit,
     get records() {
       refreshed();
-      return [...intents.values()].map((intent) => ({ intent }));
+      return [...edits.values()].map((edit) => ({ intent: edit }));
     },
     get engineNames() {
       return refreshed().map(({ name }) => name);
@@ -51,8 +53,8 @@ export function boardCopy(fetchUpdate: (known: number) => Update | null, edit: (
     ledger() {
       const withIntents = (entry: Update['engines'][number]['entries'][number]) => ({
         ...entry,
-        intent: intents.get(entry.intent),
-        by: entry.by && intents.get(entry.by),
+        intent: edits.get(entry.intent),
+        by: entry.by && edits.get(entry.by),
       });
       return new Map(
         refreshed().map(({ name, counts, entries }) => [name, { counts, entries: entries.map(withIntents) }]),

@@ -1,7 +1,7 @@
 import { labNamed } from '#src/labs/contents.ts';
 import { Search } from '#src/simulator/search.ts';
 import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
-import { type Listener, stoppedAt } from './result.ts';
+import { type GradingListener, stoppedAt } from './result.ts';
 import { openLab } from './student-lab.ts';
 
 export interface ExerciseOrder {
@@ -14,7 +14,7 @@ export interface ExerciseOrder {
 }
 
 /** Plays the classes that ‘Try it’ plays in a browser: first with random faults, then with aimed ones. */
-export async function judgeExercise({ exercise, code, runs }: ExerciseOrder, listener: Listener): Promise<void> {
+export async function gradeExercise({ exercise, code, runs }: ExerciseOrder, listener: GradingListener): Promise<void> {
   const usual = await labNamed(exercise);
   if (usual === null) throw new Error(`There’s no lab ‘${exercise}’.`);
   let played = 0;

@@ -13,7 +13,7 @@ const MAX_FILE_KB = 256;
 /** How many files of one student's folder are looked at, in search of a saved exercise. */
 const MAX_CANDIDATES = 20;
 
-/** They come with any project, and are nobody's work. */
+/** These files come with any project, and are nobody's work. */
 const TOOL_FILES = ['package.json', 'package-lock.json', 'tsconfig.json'];
 
 /** The task of `Work` that isn't a lab's exercise. */
@@ -30,16 +30,16 @@ export interface Submission {
   /** A folder can hold work for several tasks. */
   readonly works: readonly Work[];
   /** Why a file couldn't be used. */
-  readonly trouble: Trouble | null;
+  readonly problem: SubmissionProblem | null;
 }
 
-export interface Trouble {
-  readonly says: string;
-  /** False if it may be this computer's fault, so that there's no mark. */
-  readonly isStudents: boolean;
+export interface SubmissionProblem {
+  readonly message: string;
+  /** False if this computer may be at fault. In that case the student gets no mark at all. */
+  readonly isStudentsFault: boolean;
 }
 
-class Unusable extends Error {}
+class UnusableFile extends Error {}
 
 /** The page `/write/LAB` saves this. */
 const savedSchema = v.object({
@@ -47,34 +47,34 @@ const savedSchema = v.object({
   code: v.record(v.pipe(v.string(), v.regex(/^[\w-]{1,50}\.ts$/)), v.string()),
 });
 
-interface Entry {
+interface FolderEntry {
   readonly name: string;
   /** As bytes, because a name from an archive is often not valid UTF-8. */
   readonly path: Buffer;
 }
 
-const entriesOf = (folder: Buffer): Entry[] =>
+const entriesOf = (folder: Buffer): FolderEntry[] =>
   readdirSync(folder, 'buffer')
     .sort(Buffer.compare)
     .map((name) => ({ name: name.toString(), path: Buffer.concat([folder, Buffer.from(sep), name]) }));
 
-const isRaft = ({ name }: Entry) => /\.[jt]s$/.test(name) && !name.endsWith('.d.ts');
-const isExercise = ({ name }: Entry) => name.endsWith('.json') && !TOOL_FILES.includes(name);
+const isRaft = ({ name }: FolderEntry) => /\.[jt]s$/.test(name) && !name.endsWith('.d.ts');
+const isExercise = ({ name }: FolderEntry) => name.endsWith('.json') && !TOOL_FILES.includes(name);
 
 /**
  * One for each student, who has either a file or a folder. Names are unique, and safe to print.
  *
- * @param isOurs tells the grader's own output, which may lie in the same folder
+ * @param isGraderOutput recognises the grader's own files, which may be in the same folder
  */
-export function submissionsIn(folder: string, isOurs: (name: string) => boolean): readonly Submission[] {
+export function submissionsIn(folder: string, isGraderOutput: (name: string) => boolean): readonly Submission[] {
   const unique = uniqueNames();
   return entriesOf(Buffer.from(folder)).flatMap((entry) => {
-    const read = isOurs(entry.name) ? null : submissionAt(entry);
-    return read ? { ...read, name: unique(plainText(read.name).trim() || 'unnamed') } : [];
+    const submission = isGraderOutput(entry.name) ? null : submissionAt(entry);
+    return submission ? { ...submission, name: unique(plainText(submission.name).trim() || 'unnamed') } : [];
   });
 }
 
-/** Numbers the names that it has seen before. Many file systems ignore case and how accents are encoded. */
+/** Returns a function that numbers repeated names. Many file systems ignore case and how accents are encoded. */
 export function uniqueNames(): (name: string) => string {
   const taken = new Set<string>();
   const keyOf = (name: string) => name.normalize().toLowerCase();
@@ -87,16 +87,16 @@ export function uniqueNames(): (name: string) => string {
 }
 
 /** Null for a file of another kind, such as a list of the class. */
-function submissionAt(entry: Entry): Submission | null {
+function submissionAt(entry: FolderEntry): Submission | null {
   const works: Work[] = [];
-  const troubles: Trouble[] = [];
+  const problems: SubmissionProblem[] = [];
   const attempt = <Result>(act: () => Result): Result | null => {
     try {
       return act();
     } catch (error) {
-      const isStudents = error instanceof Unusable;
+      const isStudentsFault = error instanceof UnusableFile;
       const { message, code } = error as NodeJS.ErrnoException;
-      troubles.push({ says: isStudents ? message : `It can’t be read: ${code ?? message}.`, isStudents });
+      problems.push({ message: isStudentsFault ? message : `It can’t be read: ${code ?? message}.`, isStudentsFault });
       return null;
     }
   };
@@ -106,32 +106,32 @@ function submissionAt(entry: Entry): Submission | null {
   const files = isFolder ? attempt(() => candidatesIn(entry)) : [entry];
   for (const file of files ?? []) attempt(() => works.push(workIn(file)));
   const name = isFolder ? entry.name : entry.name.replace(/\.(ts|js|json)$/, '');
-  return { name, works, trouble: troubles[0] ?? null };
+  return { name, works, problem: problems[0] ?? null };
 }
 
-function candidatesIn(folder: Entry): readonly Entry[] {
+function candidatesIn(folder: FolderEntry): readonly FolderEntry[] {
   const files = entriesOf(folder.path);
   const named = (name: string) => files.find((file) => file.name === name);
   const raft = named('raft.ts') ?? named('raft.js') ?? files.find(isRaft);
   return [...(raft ? [raft] : []), ...files.filter(isExercise).slice(0, MAX_CANDIDATES)];
 }
 
-function workIn(file: Entry): Work {
+function workIn(file: FolderEntry): Work {
   const text = textOf(file);
   if (isRaft(file)) return { task: RAFT, code: { [file.name]: text } };
   try {
     const { lab, code } = v.parse(savedSchema, JSON.parse(text));
     return { task: lab, code };
   } catch {
-    throw new Unusable(`${file.name} isn’t a file that ‘Save it to hand in’ has made.`);
+    throw new UnusableFile(`${file.name} isn’t a file that ‘Save it to hand in’ has made.`);
   }
 }
 
-function textOf({ name, path }: Entry): string {
+function textOf({ name, path }: FolderEntry): string {
   const stats = lstatSync(path);
   // A link could lead to a classmate's solution or to the teacher's own files, and a pipe never ends.
-  if (stats.isSymbolicLink()) throw new Unusable(`${name} is a link. Only real files are graded.`);
-  if (!stats.isFile()) throw new Unusable(`${name} isn’t a file.`);
-  if (stats.size > MAX_FILE_KB * 1024) throw new Unusable(`${name} is larger than ${MAX_FILE_KB} KB.`);
+  if (stats.isSymbolicLink()) throw new UnusableFile(`${name} is a link. Only real files are graded.`);
+  if (!stats.isFile()) throw new UnusableFile(`${name} isn’t a file.`);
+  if (stats.size > MAX_FILE_KB * 1024) throw new UnusableFile(`${name} is larger than ${MAX_FILE_KB} KB.`);
   return readFileSync(path, 'utf8');
 }

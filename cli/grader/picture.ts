@@ -5,13 +5,14 @@ import base from '#client/ui/base.css?inline';
 import tokens from '#client/ui/tokens.css?inline';
 import { plainText } from './plain-text.ts';
 
-export interface Told {
+/** One step in a student's HTML report. */
+export interface ReportSection {
   readonly title: string;
-  readonly says: string;
+  readonly text: string;
   readonly story: StoryView | null;
 }
 
-const LOOK = `
+const PAGE_CSS = `
 body { max-width: 1100px; margin: 32px auto; padding: 0 24px; overflow: auto; }
 h1 { font-size: 2rem; } h2 { margin-top: 48px; } .story { height: 480px; margin-top: 24px; display: grid; }`;
 
@@ -23,19 +24,19 @@ const withPlainTexts = (story: StoryView) =>
     JSON.stringify(story, (_key, value: unknown) => (typeof value === 'string' ? plainText(value) : value)),
   ) as StoryView;
 
-export function pageOf(title: string, all: readonly Told[]): string {
+export function pageOf(title: string, sections: readonly ReportSection[]): string {
   const heads = new Set<string>();
-  const parts = all.map(({ title: step, says, story }) => {
+  const parts = sections.map(({ title: step, text, story }) => {
     const picture = story && render(StoryPicture, { props: { story: withPlainTexts(story) } });
     if (picture) heads.add(picture.head);
-    return `<h2>${plain(step)}</h2><p>${plain(says)}</p>${picture ? `<div class="story">${picture.body}</div>` : ''}`;
+    return `<h2>${plain(step)}</h2><p>${plain(text)}</p>${picture ? `<div class="story">${picture.body}</div>` : ''}`;
   });
   return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
 <title>${plain(title)}</title>
-<style>${tokens}${base}${LOOK}</style>
+<style>${tokens}${base}${PAGE_CSS}</style>
 ${[...heads].join('')}
 <h1>${plain(title)}</h1>
 ${parts.join('\n')}

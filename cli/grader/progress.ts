@@ -7,8 +7,8 @@ const LOGGED_BARS = 10;
 export class ProgressBar {
   private readonly shares: number[];
   private readonly stream: Pick<NodeJS.WriteStream, 'isTTY' | 'write'>;
-  private shown = '';
-  private logged = 0;
+  private drawnText = '';
+  private loggedBars = 0;
 
   constructor(count: number, stream: ProgressBar['stream'] = process.stdout) {
     this.shares = Array.from({ length: count }, () => 0);
@@ -19,21 +19,21 @@ export class ProgressBar {
   set(index: number, share: number): void {
     const { shares, stream } = this;
     shares[index] = share;
-    const all = shares.reduce((sum, one) => sum + one, 0) / shares.length;
-    const bar = '█'.repeat(Math.floor(WIDTH * all)).padEnd(WIDTH, '░');
+    const overall = shares.reduce((sum, part) => sum + part, 0) / shares.length;
+    const bar = '█'.repeat(Math.floor(WIDTH * overall)).padEnd(WIDTH, '░');
     const done = shares.filter((one) => one === 1).length;
-    const text = `${bar} ${Math.floor(100 * all)}%, ${done} of ${shares.length} graded`;
+    const text = `${bar} ${Math.floor(100 * overall)}%, ${done} of ${shares.length} graded`;
     if (stream.isTTY) return this.redraw(text);
-    const due = Math.floor(LOGGED_BARS * all);
-    if (due > this.logged) stream.write(`${text}\n`);
-    this.logged = due;
+    const due = Math.floor(LOGGED_BARS * overall);
+    if (due > this.loggedBars) stream.write(`${text}\n`);
+    this.loggedBars = due;
   }
 
   print(line: string): void {
-    const { shown } = this;
+    const { drawnText } = this;
     this.erase();
     this.stream.write(`${line}\n`);
-    this.redraw(shown);
+    this.redraw(drawnText);
   }
 
   erase(): void {
@@ -41,7 +41,7 @@ export class ProgressBar {
   }
 
   private redraw(text: string): void {
-    if (text !== this.shown) this.stream.write(`\r${text}\u001b[K`);
-    this.shown = text;
+    if (text !== this.drawnText) this.stream.write(`\r${text}\u001b[K`);
+    this.drawnText = text;
   }
 }

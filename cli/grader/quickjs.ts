@@ -19,7 +19,7 @@ const PAGE_BYTES = 2 ** 16;
 const BLANK_PAGE = Buffer.alloc(PAGE_BYTES);
 
 /** Everything that code in an engine can make happen outside of it. */
-export interface Outside {
+export interface EngineHost {
   /** Answers the code's global function `send`. */
   receive(text: string): string;
   /** Returns false if the code must stop. */
@@ -27,8 +27,8 @@ export interface Outside {
   onOutOfMemory(): void;
 }
 
-/** What the code threw. Both texts are the code's own choice. */
-export class Thrown extends Error {
+/** An exception from the student's code. Its message and its trace are untrusted. */
+export class GuestError extends Error {
   readonly trace: string;
 
   constructor(thrown: unknown) {
@@ -42,29 +42,29 @@ export class Thrown extends Error {
  * QuickJS in a WebAssembly instance of its own. Only text goes in and out. The engine's whole state is its memory, so
  * copying a snapshot back makes it forget everything since, much faster than loading the code again.
  */
-export class Engine {
+export class QuickJsEngine {
   private readonly memory: Buffer;
   private readonly context: QuickJSContext;
   private entry: QuickJSHandle | null = null;
   private snapshot: readonly { readonly offset: number; readonly bytes: Uint8Array }[] = [];
 
-  static async create(outside: Outside): Promise<Engine> {
+  static async create(host: EngineHost): Promise<QuickJsEngine> {
     const pages = (MAX_MEMORY_MB * 2 ** 20) / PAGE_BYTES;
     // QuickJS's own limit can't measure allocations in WebAssembly, so the memory has a fixed size instead.
     const wasmMemory = new WebAssembly.Memory({ initial: pages, maximum: pages });
     wasmMemory.grow = () => {
-      outside.onOutOfMemory();
+      host.onOutOfMemory();
       throw new RangeError('The memory is full.');
     };
     const module = await newQuickJSWASMModuleFromVariant(newVariant(variant, { wasmMemory }));
     const runtime = module.newRuntime();
     runtime.setMaxStackSize(MAX_STACK_BYTES);
-    runtime.setInterruptHandler(() => !outside.countSteps(STEPS_PER_POLL));
+    runtime.setInterruptHandler(() => !host.countSteps(STEPS_PER_POLL));
     const context = runtime.newContext();
     // This handle is never disposed of, so the function outlives whatever the code does to it.
-    const send = context.newFunction('send', (text) => context.newString(outside.receive(context.getString(text))));
+    const send = context.newFunction('send', (text) => context.newString(host.receive(context.getString(text))));
     context.setProp(context.global, 'send', send);
-    return new Engine(Buffer.from(wasmMemory.buffer), context);
+    return new QuickJsEngine(Buffer.from(wasmMemory.buffer), context);
   }
 
   private constructor(memory: Buffer, context: QuickJSContext) {
@@ -105,7 +105,7 @@ export class Engine {
   }
 
   private valueOf(result: ReturnType<QuickJSContext['evalCode']>): QuickJSHandle {
-    if (result.error) throw new Thrown(this.context.dump(result.error));
+    if (result.error) throw new GuestError(this.context.dump(result.error));
     return result.value;
   }
 }

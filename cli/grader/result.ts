@@ -14,8 +14,8 @@ export interface StepResult {
   readonly printed: readonly string[];
 }
 
-/** Hears how the judging of one submission goes. */
-export interface Listener {
+/** Receives the results and the progress of grading one submission. */
+export interface GradingListener {
   onResult(result: StepResult): void;
   /** @param share of all runs, from 0 to 1 */
   onProgress(share: number): void;

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { NodeId } from '#src/vocabulary.ts';
 import { BadCode, PLACE, STUDENTS_FOLDER, toScript } from '#client/sandbox/script.ts';
 import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
-import { Engine, MAX_MEMORY_MB, type Outside, Thrown } from './quickjs.ts';
+import { QuickJsEngine, MAX_MEMORY_MB, type EngineHost, GuestError } from './quickjs.ts';
 
 /**
  * Runs a student's code in QuickJS, with an engine for each node. Only JSON crosses, and nothing that comes out is
@@ -12,17 +12,17 @@ import { Engine, MAX_MEMORY_MB, type Outside, Thrown } from './quickjs.ts';
 /** For all nodes of one run together. The model solution's busiest runs take less than a million. */
 const MAX_STEPS = 30_000_000;
 
-/** Crossing the line takes about as long as this many steps. Each character that comes out counts as one more. */
+/** Crossing the bridge takes about as long as this many steps. Each character that comes out counts as one more. */
 const STEPS_PER_CROSSING = 100;
 
-/** What a node's code may call, by name. `takes` makes one. */
-export type Calls = { readonly [name: string]: (args: readonly unknown[]) => unknown };
+/** The host functions that a node's code may call, by name. `checkedCall` makes one. */
+export type HostCalls = { readonly [name: string]: (args: readonly unknown[]) => unknown };
 
 /** A call whose arguments must fit these schemas. */
-export function takes<const Items extends v.TupleItems>(
+export function checkedCall<const Items extends v.TupleItems>(
   items: Items,
   act: (...args: v.InferOutput<v.TupleSchema<Items, undefined>>) => unknown,
-): Calls[string] {
+): HostCalls[string] {
   const schema = v.tuple(items);
   return (args) => {
     const { success, output, issues } = v.safeParse(schema, args);
@@ -37,7 +37,7 @@ export const delaySchema = v.pipe(v.string(), v.transform(Number));
 /** Calls a function of one incarnation: an entry point of the guest by its name, or a callback by its number. */
 export type Enter = (entry: string | number, ...args: readonly unknown[]) => unknown;
 
-/** The calls that the code has made since the line was last crossed, each with its stack trace, and a result. */
+/** The calls that the code has made since it last crossed the bridge, each with its stack trace, and a result. */
 const outputSchema = v.tuple([
   v.array(v.tuple([v.string(), v.string(), v.array(v.unknown())])),
   v.optional(v.unknown()),
@@ -60,13 +60,13 @@ export class Sandbox {
   isTracing = false;
   private readonly options: SandboxOptions;
   private readonly scripts: readonly (readonly [file: string, script: string])[];
-  private engines: readonly Engine[] = [];
+  private engines: readonly QuickJsEngine[] = [];
   /** What the guest's `load` returned, for the engines in which it has run. */
-  private readonly loaded = new Map<Engine, unknown>();
+  private readonly loaded = new Map<QuickJsEngine, unknown>();
   /** The nodes of this run. Each uses the engine with its index. */
   private nodes: NodeId[] = [];
-  /** Those of each engine's current incarnation. */
-  private readonly calls = new Map<Engine, Calls>();
+  /** The host functions of each engine's current incarnation. */
+  private readonly calls = new Map<QuickJsEngine, HostCalls>();
   private steps = 0;
   private trace = '';
   /** The first thing that went wrong in this run. The code can't catch it: every later call throws it again. */
@@ -75,8 +75,8 @@ export class Sandbox {
   /** Throws if a file can't be compiled. */
   static async open(options: SandboxOptions): Promise<Sandbox> {
     const sandbox = new Sandbox(options);
-    const engines: Engine[] = await Promise.all(
-      Array.from({ length: options.nodes }, (_, i) => Engine.create(sandbox.outsideOf(() => engines[i]!))),
+    const engines: QuickJsEngine[] = await Promise.all(
+      Array.from({ length: options.nodes }, (_, i) => QuickJsEngine.create(sandbox.engineHostOf(() => engines[i]!))),
     ).catch((cause: Error) => {
       throw new NoEngine(`QuickJS can’t be started. ${cause.message}`, { cause });
     });
@@ -103,7 +103,7 @@ export class Sandbox {
   }
 
   /** Gives a node a fresh copy of the code, which shares nothing with other nodes or with its earlier incarnations. */
-  incarnate(id: NodeId, calls: Calls): Enter {
+  incarnate(id: NodeId, calls: HostCalls): Enter {
     if (!this.nodes.includes(id)) this.nodes.push(id);
     const engine = this.engines[this.nodes.indexOf(id)];
     if (!engine) throw new RangeError(`This sandbox only has room for ${this.engines.length} nodes.`);
@@ -118,7 +118,7 @@ export class Sandbox {
   /** While tracing, the line of the call that is being carried out, such as `raft.ts:57`. */
   readonly lineNow = (): string | null => PLACE.exec(this.trace)?.slice(1).join(':') ?? null;
 
-  private load(engine: Engine): unknown {
+  private load(engine: QuickJsEngine): unknown {
     if (this.loaded.has(engine)) return this.loaded.get(engine);
     // Engines are loaded when they're first needed, and the run that happens to need one doesn't pay for that.
     const { steps } = this;
@@ -137,11 +137,11 @@ export class Sandbox {
     return description;
   }
 
-  private enter(engine: Engine, input: readonly unknown[]): unknown {
+  private enter(engine: QuickJsEngine, input: readonly unknown[]): unknown {
     return this.guarded(() => this.carryOut(engine, engine.call(JSON.stringify(input))).result);
   }
 
-  private outsideOf(engine: () => Engine): Outside {
+  private engineHostOf(engine: () => QuickJsEngine): EngineHost {
     return {
       receive: (text) => this.guarded(() => JSON.stringify([this.carryOut(engine(), text).answer])),
       countSteps: (steps) => this.countSteps(steps),
@@ -150,12 +150,12 @@ export class Sandbox {
   }
 
   /** @returns what the last call answered, and the result that came with the calls */
-  private carryOut(engine: Engine, text: string): { readonly answer: unknown; readonly result: unknown } {
+  private carryOut(engine: QuickJsEngine, text: string): { readonly answer: unknown; readonly result: unknown } {
     if (!this.countSteps(STEPS_PER_CROSSING + text.length)) throw this.failure;
-    const [made, result] = parseOutput(text);
+    const [batch, result] = parseOutput(text);
     const calls = this.calls.get(engine) ?? {};
     let answer: unknown;
-    for (const [name, trace, args] of made) {
+    for (const [name, trace, args] of batch) {
       this.trace = trace;
       if (!Object.hasOwn(calls, name)) throw new Error(GARBAGE);
       answer = calls[name]!(args);
@@ -181,7 +181,10 @@ export class Sandbox {
       const result = this.failure === null ? act() : undefined;
       if (this.failure === null) return result as Result;
     } catch (error) {
-      this.failure = explained(this.failure ?? (error as Error), error instanceof Thrown ? error.trace : this.trace);
+      this.failure = withSourceLine(
+        this.failure ?? (error as Error),
+        error instanceof GuestError ? error.trace : this.trace,
+      );
     }
     throw this.failure;
   }
@@ -213,7 +216,7 @@ export const dependsOnComputer = (error: unknown): boolean =>
   error instanceof NoEngine || (error instanceof RangeError && /call stack|allocation failed/.test(error.message));
 
 /** Adds the student's line, if the error has none yet and the trace shows one. */
-function explained(error: Error, trace: string): Error {
+function withSourceLine(error: Error, trace: string): Error {
   if (dependsOnComputer(error) || (error instanceof BadCode && error.problem.file !== null)) return error;
   const [, file = null, line] = PLACE.exec(trace) ?? [];
   const message = error instanceof WebAssembly.RuntimeError ? 'It crashed the JavaScript engine.' : error.message;

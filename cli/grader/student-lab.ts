@@ -8,9 +8,9 @@ import type { NodeId } from '#src/vocabulary.ts';
 import { checkReport } from '#client/sandbox/check-calls.ts';
 import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
 import { DESCRIPTION_FILES, sourcesOf } from '#client/sandbox/sources.ts';
-import { updateOf } from './board-copy.ts';
+import { boardUpdateOf } from './board-copy.ts';
 import guest from './guest/lab.ts?sandboxed';
-import { delaySchema, Sandbox, takes } from './sandbox.ts';
+import { delaySchema, Sandbox, checkedCall } from './sandbox.ts';
 
 /** More than the largest class that ‘Try it’ plays in any lab. */
 const MAX_NODES = 16;
@@ -71,42 +71,45 @@ function playerOf(
     random: () => host.random(),
     monotonic: () => host.monotonic(),
     wallClock: () => host.wallClock(),
-    after: takes([callback, delaySchema], (then, delay) => void cancels.set(then, host.after(delay, back(then)))),
-    cancel: takes([callback], (then) => cancels.get(then)?.()),
-    persist: takes([fields], (some) => host.persist(some)),
-    report: takes([fields], (some) => {
+    after: checkedCall([callback, delaySchema], (then, delay) => void cancels.set(then, host.after(delay, back(then)))),
+    cancel: checkedCall([callback], (then) => cancels.get(then)?.()),
+    persist: checkedCall([fields], (some) => host.persist(some)),
+    report: checkedCall([fields], (some) => {
       checkReport(lab, some);
       host.report(v.parse(reportSchemaOf(lab), some));
     }),
-    send: takes([member, type, fields], (...message) => host.send(...message)),
-    answer: takes([v.number(), fields], (question, said) => answers.get(question)?.(said)),
-    callWithRetry: takes([callback, v.array(member), type, fields], (then, to, type, body) => {
+    send: checkedCall([member, type, fields], (...message) => host.send(...message)),
+    answer: checkedCall([v.number(), fields], (question, said) => answers.get(question)?.(said)),
+    callWithRetry: checkedCall([callback, v.array(member), type, fields], (then, to, type, body) => {
       cancels.set(then, host.callWithRetry(to, type, body, withAnswers(then)));
     }),
-    callUntil: takes([callback, callback, v.array(member), type, fields], (then, enough, to, type, body) => {
+    callUntil: checkedCall([callback, callback, v.array(member), type, fields], (then, enough, to, type, body) => {
       const isEnough = (all: ReadonlyMap<NodeId, object>) => withAnswers(enough)(all) === true;
       cancels.set(then, host.callUntil(isEnough, to, type, body, withAnswers(then)));
     }),
-    choose: takes(
+    choose: checkedCall(
       [callback, v.string(), v.array(v.unknown()), v.nullable(v.tuple([delaySchema, callback]))],
       (then, question, from, limit) => {
         const until = limit ? { withinMs: limit[0], otherwise: back(limit[1]) } : undefined;
         cancels.set(then, host.choose(question, from, back(then), until));
       },
     ),
-    sign: takes([v.string()], (text) => host.sign(text)),
-    hasSigned: takes([v.string(), v.string(), v.string()], (id, ...signed) => host.hasSigned(id as NodeId, ...signed)),
-    simulate: takes([callback, assumptionsSchema, v.number()], (then, ...run) => services.simulate(...run, back(then))),
-    create: takes([callback, v.string(), v.object({ numbered: v.boolean() })], (then, name, how) =>
+    sign: checkedCall([v.string()], (text) => host.sign(text)),
+    hasSigned: checkedCall([v.string(), v.string(), v.string()], (id, ...signed) =>
+      host.hasSigned(id as NodeId, ...signed),
+    ),
+    simulate: checkedCall([callback, assumptionsSchema, v.number()], (then, ...run) => services.simulate(...run, back(then)),
+    ),
+    create: checkedCall([callback, v.string(), v.object({ numbered: v.boolean() })], (then, name, how) =>
       services.tree.create(name, how, back(then)),
     ),
-    remove: takes([v.string()], (name) => services.tree.remove(name)),
-    look: takes([callback, v.string()], (then, name) => services.tree.look(name, back(then))),
-    watch: takes([callback, v.string(), v.number()], (then, name, version) =>
+    remove: checkedCall([v.string()], (name) => services.tree.remove(name)),
+    look: checkedCall([callback, v.string()], (then, name) => services.tree.look(name, back(then))),
+    watch: checkedCall([callback, v.string(), v.number()], (then, name, version) =>
       services.tree.watch(name, version, back(then)),
     ),
-    board: takes([v.number()], (known) => updateOf(services.board, known)),
-    edit: takes([v.unknown()], (action) => services.board.edit(action)),
+    board: checkedCall([v.number()], (known) => boardUpdateOf(services.board, known)),
+    edit: checkedCall([v.unknown()], (action) => services.board.edit(action)),
   });
   enter('create', { self, group, others, settings, secret, persisted });
   const hear = (type: string) => (from: NodeId, body: object, answer: (said: object) => void) => {

@@ -3,7 +3,7 @@ import type { Cancel } from '#src/runtime/host.ts';
 import type { Entry, Raft } from '#src/services/raft/contract.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import guest from './guest/raft.ts?sandboxed';
-import { delaySchema, Sandbox, takes } from './sandbox.ts';
+import { delaySchema, Sandbox, checkedCall } from './sandbox.ts';
 
 /** The largest group that a run has. */
 const MAX_NODES = 5;
@@ -32,31 +32,31 @@ export async function openRaft(
   const raft: Raft = (host) => {
     const { self, group, others, persisted } = host;
     const timers = new Map<number, Cancel>();
-    const answers: ((said: never) => void)[] = [];
+    const answers: ((reply: never) => void)[] = [];
     let log: readonly Entry[] = persisted.log ?? [];
     const enter = sandbox.incarnate(self, {
       random: () => host.random(),
       monotonic: () => host.monotonic(),
-      after: takes([v.number(), delaySchema], (timer, delayMs) => {
+      after: checkedCall([v.number(), delaySchema], (timer, delayMs) => {
         const cancel = host.after(delayMs, () => enter(timer));
         timers.set(timer, cancel);
       }),
-      cancel: takes([v.number()], (timer) => timers.get(timer)?.()),
-      persist: takes([changeSchema], ({ log: change, ...rest }) => {
+      cancel: checkedCall([v.number()], (timer) => timers.get(timer)?.()),
+      persist: checkedCall([changeSchema], ({ log: change, ...rest }) => {
         if (change) log = [...log.slice(0, change.from), ...change.entries];
         host.persist(change ? { ...rest, log } : rest);
       }),
-      ask: takes([v.number(), checkedLater, checkedLater, checkedLater], (callback, to, type, body) =>
+      ask: checkedCall([v.number(), checkedLater, checkedLater, checkedLater], (callback, to, type, body) =>
         host.ask(to, type, body, (answer) => enter(callback, answer)),
       ),
-      answer: takes([v.pipe(v.number(), v.integer()), checkedLater], (question, said) =>
-        answers[question]?.(said as never),
+      answer: checkedCall([v.pipe(v.number(), v.integer()), checkedLater], (question, reply) =>
+        answers[question]?.(reply as never),
       ),
-      report: takes([v.looseObject({})], (news) => host.report(news)),
-      print: takes([v.string()], (line) => print(self, line)),
+      report: checkedCall([v.looseObject({})], (news) => host.report(news)),
+      print: checkedCall([v.string()], (line) => print(self, line)),
     });
     enter('create', { self, group, others, persisted });
-    const hear = (type: string) => (from: NodeId, body: object, answer: (said: never) => void) =>
+    const hear = (type: string) => (from: NodeId, body: object, answer: (reply: never) => void) =>
       void enter('hear', type, from, body, answers.push(answer) - 1);
     return { start: () => void enter('start'), vote: hear('vote'), append: hear('append'), command: hear('command') };
   };

@@ -1,20 +1,20 @@
 import { fork } from 'node:child_process';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
-import type { Listener, StepResult } from './result.ts';
+import type { GradingListener, StepResult } from './result.ts';
 
 /**
- * Each submission is judged in a process of its own, so that nothing it causes can end the others. The process isn't what
- * confines a student's code: `sandbox.ts` does that. Its limits are only a backstop for what the sandbox can't count,
- * such as one endless call of a built-in function. They depend on the computer, so they never lead to a mark.
+ * Each submission is graded in a process of its own, so that nothing it causes can end the others. The process isn't
+ * what confines a student's code: `sandbox.ts` does that. Its limits are only a backstop for what the sandbox can't
+ * count, such as one endless call of a built-in function. They depend on the computer, so they never lead to a mark.
  */
 
-/** Tells a program that it's the process that judges a submission. */
-const JUDGING = '--judge';
+/** The argument that makes a program grade one submission. */
+const GRADING_FLAG = '--grade-submission';
 
 /** For the simulator and the checks. The nodes' own memory comes on top. */
 const MAX_HEAP_MB = 512;
 
-/** QuickJS's functions run on Node's stack. This is so large that QuickJS's own limit comes first. */
+/** QuickJS's functions run on Node's stack, which is made so large that QuickJS's own limit comes first. */
 const STACK_MB = 256;
 
 const CHECK_EVERY_MS = 200;
@@ -28,37 +28,37 @@ interface Job {
 type Report =
   | { readonly result: StepResult }
   | { readonly progress: number }
-  /** Null, or why the judging couldn't be finished. */
+  /** Null, or why grading couldn't be finished. */
   | { readonly end: string | null };
 
-export interface Ending {
-  /** Null, or why the judging couldn't be finished. Then there's no mark. */
+export interface GradingEnd {
+  /** Null, or why grading couldn't be finished. An unfinished submission gets no mark. */
   readonly unfinished: string | null;
   /** Of processor time. */
   readonly seconds: number;
 }
 
-export interface Judging {
+export interface Grading {
   /** Never rejects. */
-  readonly end: Promise<Ending>;
+  readonly end: Promise<GradingEnd>;
   stop(): void;
 }
 
-export interface Watcher {
+export interface GradingWatcher {
   /** @param seconds of processor time since the previous result */
   onResult(result: StepResult, seconds: number): void;
   onProgress?(share: number): void;
 }
 
-/** @param program a file that calls `serveJudging` if `isJudging()` */
-export function startJudging(program: string, order: unknown, maxSeconds: number, watcher: Watcher): Judging {
-  const child = fork(program, [JUDGING], { env: {}, execArgv: [], stdio: ['ignore', 'ignore', 'ignore', 'ipc'] });
+/** @param program a file that calls `serveGrading` if `isGradingProcess()` */
+export function startGrading(program: string, order: unknown, maxSeconds: number, watcher: GradingWatcher): Grading {
+  const child = fork(program, [GRADING_FLAG], { env: {}, execArgv: [], stdio: ['ignore', 'ignore', 'ignore', 'ipc'] });
   let isOver = false;
   const stop = () => {
     isOver = true;
     child.kill('SIGKILL');
   };
-  const end = new Promise<Ending>((resolve) => {
+  const end = new Promise<GradingEnd>((resolve) => {
     let [seconds, atLastResult] = [0, 0];
     const finish = (unfinished: string | null) => {
       stop();
@@ -79,16 +79,19 @@ export function startJudging(program: string, order: unknown, maxSeconds: number
   return { end, stop };
 }
 
-export const isJudging = (): boolean => !isMainThread || process.argv[2] === JUDGING;
+export const isGradingProcess = (): boolean => !isMainThread || process.argv[2] === GRADING_FLAG;
 
-/** The process's main thread only keeps watch. A worker does the judging, since only a worker's stack can be chosen. */
-export async function serveJudging<Order>(
+/**
+ * The process's main thread only enforces limits. A worker does the grading, since only a worker's stack size can be
+ * set.
+ */
+export async function serveGrading<Order>(
   program: string,
-  judge: (order: Order, listener: Listener) => Promise<void>,
+  grade: (order: Order, listener: GradingListener) => Promise<void>,
 ): Promise<void> {
   if (isMainThread) return void process.once('message', (job: Job) => supervise(program, job));
   const post = (report: Report) => parentPort?.postMessage(report);
-  await judge(workerData as Order, {
+  await grade(workerData as Order, {
     onResult: (result) => post({ result }),
     onProgress: (progress) => post({ progress }),
   });

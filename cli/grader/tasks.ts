@@ -6,27 +6,27 @@ import { sourcesOf } from '#client/sandbox/sources.ts';
 import type { ExerciseOrder } from './exercise.ts';
 import beginning from '#client/write/raft-folder/raft.ts?raw';
 import { RAFT, type Submission } from './handed-in.ts';
-import type { Order } from './judge.ts';
+import type { RaftOrder } from './grade-raft.ts';
 
 export interface Task {
   /** `RAFT`, or the name of a lab. */
   readonly name: string;
   readonly titles: readonly string[];
-  readonly orderOf: (code: ProtocolCode) => Order | ExerciseOrder;
+  readonly orderOf: (code: ProtocolCode) => RaftOrder | ExerciseOrder;
   /** Of processor time for one submission, unless the teacher says otherwise. */
   readonly maxSeconds: number;
   /** What the table says about a student who has handed in nothing for this task. */
-  readonly missing: string;
+  readonly missingMessage: string;
   /** What everybody was given to begin with. */
-  readonly given: string;
+  readonly starterCode: string;
   /** A solution that students could find. */
-  readonly ours: string | null;
+  readonly modelSolution: string | null;
 }
 
 /** Several times what a solution takes: a Raft about 20 seconds, and the busiest labs a few minutes. */
 export const MAX_SECONDS = { raft: 180, exercise: 900 };
 
-/** For as many classes as in the page. */
+/** As many simulated classes as the page plays. */
 const EXERCISE_RUNS = 200;
 
 /** The task that most students have handed in work for. So one stray file changes nothing for the others. */
@@ -44,9 +44,9 @@ const raftTask = (runs: number, secret: string): Task => ({
     return { file, code, steps: STEPS.map((_, i) => i + 1), runs, secret, again: null, isGraded: true };
   },
   maxSeconds: MAX_SECONDS.raft,
-  missing: 'There is no file that ends with .ts or .js.',
-  given: beginning,
-  ours: model,
+  missingMessage: 'There is no file that ends with .ts or .js.',
+  starterCode: beginning,
+  modelSolution: model,
 });
 
 const exerciseTask = async ({ name, title }: (typeof LABS)[number]): Promise<Task> => ({
@@ -54,7 +54,7 @@ const exerciseTask = async ({ name, title }: (typeof LABS)[number]): Promise<Tas
   titles: [title],
   orderOf: (code) => ({ exercise: name, code, runs: EXERCISE_RUNS }),
   maxSeconds: MAX_SECONDS.exercise,
-  missing: `There is no file that was saved on /write/${name}, which most others have handed in.`,
-  given: [...(await sourcesOf(name)).values()].join('\n'),
-  ours: null,
+  missingMessage: `There is no file that was saved on /write/${name}, which most others have handed in.`,
+  starterCode: [...(await sourcesOf(name)).values()].join('\n'),
+  modelSolution: null,
 });

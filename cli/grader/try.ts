@@ -5,11 +5,11 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs, styleText } from 'node:util';
 import { STEPS } from '#src/projects/build-raft/steps.ts';
 import type { Finding } from '#src/projects/build-raft/search.ts';
-import { judge, type Order } from './judge.ts';
+import { gradeRaft, type RaftOrder } from './grade-raft.ts';
 import { pageOf } from './picture.ts';
 import { plainText } from './plain-text.ts';
 import type { StepResult } from './result.ts';
-import { isJudging, type Judging, serveJudging, startJudging } from './submission.ts';
+import { isGradingProcess, type Grading, serveGrading, startGrading } from './submission.ts';
 
 const USAGE = `node try.mjs [raft.ts]   looks for runs that break your Raft
 
@@ -21,7 +21,7 @@ const USAGE = `node try.mjs [raft.ts]   looks for runs that break your Raft
 const MAX_SECONDS = 600;
 
 const program = fileURLToPath(import.meta.url);
-const faint = (text: string) => styleText('dim', text);
+const dim = (text: string) => styleText('dim', text);
 
 function main(): void {
   const { values, positionals } = parseArgs({
@@ -39,14 +39,14 @@ function main(): void {
     return console.log(USAGE);
   const file = resolve(positionals[0] ?? 'raft.ts');
   const steps = STEPS.map((_, i) => i + 1).slice(0, upTo);
-  let last: Order['again'] = null;
-  let judging: Judging | null = null;
+  let lastFailure: RaftOrder['again'] = null;
+  let grading: Grading | null = null;
 
-  const tryIt = async (): Promise<boolean> => {
-    judging?.stop();
+  const tryFile = async (): Promise<boolean> => {
+    grading?.stop();
     let isGood = true;
-    const again = last;
-    last = null;
+    const again = lastFailure;
+    lastFailure = null;
     const order = {
       file: basename(file),
       code: readFileSync(file, 'utf8'),
@@ -61,60 +61,60 @@ function main(): void {
       const { step, finding } = result;
       isGood &&= finding === null && result.problem === null;
       if (finding === null) return;
-      last = { step, seed: finding.seed };
+      lastFailure = { step, seed: finding.seed };
       if (finding.story) savePicture(file, step, finding, values.open === true);
     };
-    const current = startJudging(program, order, MAX_SECONDS, { onResult });
-    judging = current;
+    const current = startGrading(program, order, MAX_SECONDS, { onResult });
+    grading = current;
     const { unfinished: problem } = await current.end;
     // The file was saved again in the meantime.
-    if (judging !== current) return false;
+    if (grading !== current) return false;
     // The picture of an earlier problem would only mislead.
     if (problem === null && isGood) rmSync(pageOfFile(file), { force: true });
     if (problem !== null) console.log(`${styleText('red', '✗')} ${plainText(problem)}`);
     return problem === null && isGood;
   };
 
-  const first = tryIt();
+  const first = tryFile();
   if (!values.watch) return void first.then((isGood) => (process.exitCode = isGood ? 0 : 1));
-  let soon: NodeJS.Timeout | undefined;
+  let debounce: NodeJS.Timeout | undefined;
   // Many editors replace a file when they save it, so this watches its folder.
   watch(dirname(file), (_event, name) => {
     if (name !== basename(file)) return;
-    clearTimeout(soon);
-    soon = setTimeout(() => {
+    clearTimeout(debounce);
+    debounce = setTimeout(() => {
       console.clear();
-      void tryIt();
+      void tryFile();
     }, 50);
   });
 }
 
 function show({ step, runs, problem, finding, printed }: StepResult, seconds: number): void {
   const title = `Step ${step}: ${STEPS[step - 1]!.title}`;
-  const took = faint(`${runs} ${runs === 1 ? 'run' : 'runs'}, ${seconds.toFixed(1)} s`);
+  const took = dim(`${runs} ${runs === 1 ? 'run' : 'runs'}, ${seconds.toFixed(1)} s`);
   const says = problem ?? finding?.says;
   if (says === undefined) return console.log(`${styleText('green', '✓')} ${title}  ${took}`);
   console.log(`${styleText('red', '✗')} ${title}  ${took}\n\n  ${styleText('bold', plainText(says))}\n`);
   if (finding === null) return;
   for (const [i, { at, says: moment }] of finding.story?.moments.entries() ?? [])
-    console.log(`  ${at.toFixed(0).padStart(6)} ms  ${plainText(moment)}  ${faint(finding.lines[i] ?? '')}`);
-  console.log(faint(`\n  This broke the rule ‘${finding.rule}’.`));
+    console.log(`  ${at.toFixed(0).padStart(6)} ms  ${plainText(moment)}  ${dim(finding.lines[i] ?? '')}`);
+  console.log(dim(`\n  This broke the rule ‘${finding.rule}’.`));
   if (printed.length > 0)
-    console.log(faint(`\n  Your code printed:\n${printed.map((line) => `  │ ${plainText(line)}`).join('\n')}`));
+    console.log(dim(`\n  Your code printed:\n${printed.map((line) => `  │ ${plainText(line)}`).join('\n')}`));
 }
 
 const pageOfFile = (file: string) => `${file.replace(/\.\w+$/, '')}.html`;
 
-function savePicture(file: string, step: number, { says, story }: Finding, opens: boolean): void {
+function savePicture(file: string, step: number, { says, story }: Finding, opensBrowser: boolean): void {
   const page = pageOfFile(file);
-  writeFileSync(page, pageOf(says, [{ title: `Step ${step}: ${STEPS[step - 1]!.title}`, says: '', story }]));
-  console.log(faint(`  The picture: ${page}`));
-  if (!opens) return;
+  writeFileSync(page, pageOf(says, [{ title: `Step ${step}: ${STEPS[step - 1]!.title}`, text: '', story }]));
+  console.log(dim(`  The picture: ${page}`));
+  if (!opensBrowser) return;
   const opener = { darwin: ['open'], win32: ['cmd', '/c', 'start', ''] }[process.platform as string] ?? ['xdg-open'];
   spawn(opener[0]!, [...opener.slice(1), page], { stdio: 'ignore', detached: true })
-    .on('error', () => console.log(faint('  I can’t start a browser here. Open it yourself.')))
+    .on('error', () => console.log(dim('  I can’t start a browser here. Open it yourself.')))
     .unref();
 }
 
-if (isJudging()) await serveJudging(program, judge);
+if (isGradingProcess()) await serveGrading(program, gradeRaft);
 else main();

@@ -4,7 +4,7 @@
   import type { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
   import type { EngineName } from '#src/merge/engine.ts';
   import type { EngineFactory } from '#src/merge/engines.ts';
-  import { knows, type Intent } from '#src/merge/intent.ts';
+  import { knows, type Edit } from '#src/merge/intent.ts';
   import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
   import type { Side } from '#src/services/board/watched.ts';
   import type { NodeId } from '#src/vocabulary.ts';
@@ -67,7 +67,7 @@
   const split = $derived.by(() => {
     if (act.is === 'together') return {};
     const { sides } = act;
-    return { wasShared: (intent: Intent) => sides.every(({ seen }) => knows(seen, intent)) };
+    return { wasShared: (intent: Edit) => sides.every(({ seen }) => knows(seen, intent)) };
   });
 
   const sides = $derived.by(() => {

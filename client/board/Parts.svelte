@@ -1,12 +1,12 @@
 <script lang="ts">
-  import type { Fold, Part } from '#src/merge/comparison.ts';
-  import type { Kind } from '#src/merge/intent.ts';
+  import type { Fold, ComparedPart } from '#src/merge/comparison.ts';
+  import type { FieldKind } from '#src/merge/intent.ts';
   import type { AuthorOf } from './authors.ts';
 
   /** One version of a field, with every part in its author's colour. */
   interface Props {
-    kind: Kind;
-    parts: readonly (Part | Fold)[];
+    kind: FieldKind;
+    parts: readonly (ComparedPart | Fold)[];
     authorOf: AuthorOf;
     /** False among siblings: that they share parts is plain to see. */
     marksCopies?: boolean;
@@ -17,9 +17,9 @@
   const TAGS = { doubled: 'twice', resurrected: 'removed, but back' };
 
   /** What a counter had before the split. */
-  const isStart = ({ isShared }: Part) => kind === 'counter' && isShared;
+  const isStart = ({ isShared }: ComparedPart) => kind === 'counter' && isShared;
 
-  function textOf(part: Part): string {
+  function textOf(part: ComparedPart): string {
     const { text } = part;
     if (kind !== 'counter') return text.slice(0, text.length - spaceAfter(part).length) || (text === '' ? '‘’' : '');
     if (isStart(part)) return `${text} before`;
@@ -27,7 +27,7 @@
   }
 
   /** It comes after the tag, so that no line breaks between a word and its tag. */
-  function spaceAfter({ text, mark }: Part): string {
+  function spaceAfter({ text, mark }: ComparedPart): string {
     return kind === 'text' && mark !== 'kept' && text.trim() !== '' ? text.slice(text.trimEnd().length) : '';
   }
 </script>

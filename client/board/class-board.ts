@@ -1,5 +1,5 @@
 import type { Seen } from '#src/merge/intent.ts';
-import { partsOf } from '#src/network/parts.ts';
+import { componentsOf } from '#src/network/parts.ts';
 import { WatchedBoards, type Side, type WatchedBoard } from '#src/services/board/watched.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';
 import type { NodeId } from '#src/vocabulary.ts';
@@ -63,7 +63,7 @@ function groupsOf({ nodes, links }: Scene): readonly NodeId[][] {
     graph.get(a)!.push(b);
     graph.get(b)!.push(a);
   }
-  return partsOf(graph).toSorted((a, b) => b.length - a.length);
+  return componentsOf(graph).toSorted((a, b) => b.length - a.length);
 }
 
 function carries({ fromA, fromB, aToB, bToA }: SceneLink): boolean {

@@ -1,6 +1,6 @@
 import type { EngineName } from '#src/merge/engine.ts';
 import type { EngineFactory } from '#src/merge/engines.ts';
-import type { Intent } from '#src/merge/intent.ts';
+import type { Edit } from '#src/merge/intent.ts';
 import { Replay, type Merged } from '#src/merge/replay.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 
@@ -24,10 +24,10 @@ export class Replays {
    *
    * @param edits in causal order. Another array than last time makes the replays begin again
    */
-  of<Edit>(
+  of<Item>(
     engines: ReadonlyMap<EngineName, EngineFactory>,
-    edits: readonly Edit[],
-    intentOf: (edit: Edit) => Intent,
+    edits: readonly Item[],
+    intentOf: (edit: Item) => Edit,
   ): ReadonlyMap<EngineName, Replay> | null {
     if (edits !== this.#source) this.stop();
     this.#source = edits;

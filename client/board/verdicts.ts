@@ -1,6 +1,6 @@
-import type { FieldResult, Verdict } from '#src/merge/comparison.ts';
+import type { FieldResult, MergeVerdict } from '#src/merge/comparison.ts';
 import type { EngineName } from '#src/merge/engine.ts';
-import type { Kind } from '#src/merge/intent.ts';
+import type { FieldKind } from '#src/merge/intent.ts';
 import type { AuthorOf } from './authors.ts';
 
 /** What a page says about one engine's result for one field. */
@@ -13,7 +13,7 @@ export interface VerdictWords {
   readonly isHarm: boolean;
 }
 
-const WORDS: { readonly [One in Verdict]: readonly [word: string, isHarm: boolean] } = {
+const WORDS: { readonly [One in MergeVerdict]: readonly [word: string, isHarm: boolean] } = {
   lost: ['Lost', true],
   unmerged: ['Not merged', false],
   doubled: ['Doubled', true],
@@ -39,7 +39,7 @@ export const IN_ORDER: readonly EngineName[] = [
 ];
 
 /** Two engines only differ from their neighbours in one kind of field. */
-export function isOfInterest(engine: EngineName, kind: Kind): boolean {
+export function isOfInterest(engine: EngineName, kind: FieldKind): boolean {
   return (engine !== 'lww-paragraph' || kind === 'text') && (engine !== 'yjs-read-write' || kind === 'counter');
 }
 
@@ -48,12 +48,17 @@ const MAX_NAMED = 3;
 
 const LIST = new Intl.ListFormat('en-GB');
 
-export function verdictWords(engine: EngineName, kind: Kind, result: FieldResult, authorOf: AuthorOf): VerdictWords {
+export function verdictWords(
+  engine: EngineName,
+  kind: FieldKind,
+  result: FieldResult,
+  authorOf: AuthorOf,
+): VerdictWords {
   const [word, isHarm] = WORDS[result.verdict];
   return { word, isHarm, whose: whose(kind, result, authorOf), why: why(engine, kind, result) };
 }
 
-function whose(kind: Kind, { verdict, authors }: FieldResult, authorOf: AuthorOf): string {
+function whose(kind: FieldKind, { verdict, authors }: FieldResult, authorOf: AuthorOf): string {
   const names = authors.flatMap((id) => authorOf(id)?.name ?? []);
   if (names.length === 0) return '';
   const owners = names.length > MAX_NAMED ? `${names.length} people’s` : LIST.format(names.map((name) => `${name}’s`));
@@ -70,7 +75,7 @@ function whose(kind: Kind, { verdict, authors }: FieldResult, authorOf: AuthorOf
   return `${owners} ${thing[kind]}`;
 }
 
-function why(engine: EngineName, kind: Kind, { verdict, byClock }: FieldResult): string {
+function why(engine: EngineName, kind: FieldKind, { verdict, byClock }: FieldResult): string {
   switch (verdict) {
     case 'lost':
       if (byClock) return 'Its author’s clock was behind, so the new write counts as older than what was there.';
@@ -107,7 +112,7 @@ function isLastWriteWins(engine: EngineName): boolean {
   return engine.startsWith('lww');
 }
 
-function onlyTheLatest(engine: EngineName, kind: Kind): string {
+function onlyTheLatest(engine: EngineName, kind: FieldKind): string {
   if (engine === 'lww-hybrid') return 'A better clock doesn’t help, because neither had seen the other’s edit.';
   if (engine === 'lww-paragraph' && kind === 'text')
     return 'Both wrote in one paragraph, and only its latest version stays.';
@@ -126,7 +131,7 @@ function tieBreaker(engine: EngineName): string {
   return engine === 'loro' ? 'the later Lamport time or the higher id' : 'the higher id';
 }
 
-function whyKept(engine: EngineName, kind: Kind): string {
+function whyKept(engine: EngineName, kind: FieldKind): string {
   if (engine === 'lww-paragraph' && kind === 'text')
     return 'Each paragraph is a value of its own, and none was overwritten.';
   if (isLastWriteWins(engine) && kind === 'set')

@@ -5,7 +5,7 @@ import { paceOf } from '#src/room/choices.ts';
 import { freeName } from '#src/room/names.ts';
 import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { Lane, SendOutcome } from '#src/wire/lane.ts';
-import type { Introduce, Introduced, LinkMessage, Report, Watch } from '#src/wire/link-messages.ts';
+import type { Introduce, Introduced, LinkMessage, Report, WatchRequest } from '#src/wire/link-messages.ts';
 import { MAX_CAPACITY, MAX_OBSERVERS } from '#src/wire/signaling-limits.ts';
 import type { Member, Relay, Signal } from '#src/wire/signaling-messages.ts';
 import type { ManagementMessage } from './conversation.ts';
@@ -36,7 +36,7 @@ export interface SignalPost {
 /** Carries events from nodes to observers. Each end only gets its own calls. */
 export interface TelemetryListener {
   linked?(to: NodeId): void;
-  watched?(by: NodeId, watch: Watch): void;
+  watched?(by: NodeId, watch: WatchRequest): void;
   /** `batch` hasn't been checked yet. */
   eventsReceived?(by: NodeId, batch: Uint8Array): void;
 }
@@ -323,7 +323,7 @@ export class Mesh implements Transport, Links, LinkOwner {
 
   /** Messages from that node may still get through. */
   cutsWayTo(id: NodeId): boolean {
-    return this.#isNode(id) && this.#rules.cutsWay(this.self, id);
+    return this.#isNode(id) && this.#rules.cutsDirection(this.self, id);
   }
 
   /** Who keeps this node from sending to that one. Null if nobody does. */

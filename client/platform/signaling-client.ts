@@ -2,7 +2,7 @@ import { io, type Socket } from 'socket.io-client';
 import { site, type TabLink } from '../route.ts';
 import type { ActAnswer, Admission, ServerToTab, TabToServer } from '#src/room/control-plane.ts';
 import { MAX_CHANGE_CHARACTERS, type NetworkChange, type NetworkDocument } from '#src/room/document.ts';
-import type { NodeAct } from '#src/network/node-condition.ts';
+import type { NodeOrder } from '#src/network/node-condition.ts';
 import { challengeOf } from '#src/room/tickets.ts';
 import type { KeyPair } from '#src/runtime/key-pair.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
@@ -36,7 +36,7 @@ export interface SignalingListener extends Pick<
   disconnected(): void;
   signal(from: NodeId, nonce: string, signal: Signal): void;
   /** Be quick, because the teacher is waiting. */
-  act(act: NodeAct): Promise<ActAnswer>;
+  act(act: NodeOrder): Promise<ActAnswer>;
 }
 
 const NO_ANSWER: Refusal = {
@@ -148,7 +148,7 @@ export class SignalingClient implements SignalPost {
     return this.#ask((reply) => this.#timed().emit('network', change, reply));
   }
 
-  act(act: NodeAct): Promise<Answer<object>> {
+  act(act: NodeOrder): Promise<Answer<object>> {
     return this.#ask((reply) => this.#timed().emit('act', act, reply));
   }
 

@@ -5,7 +5,7 @@ import { type SimulatedRound, type WhatIf, whatIf } from '#src/simulator/what-if
 import { play as playRun } from '#src/projects/build-raft/play.ts';
 import { trySteps } from '#src/projects/build-raft/search.ts';
 import { STEPS } from '#src/projects/build-raft/steps.ts';
-import { toldOf } from '#src/projects/build-raft/story.ts';
+import { whatIfOf } from '#src/projects/build-raft/story.ts';
 import { compileLab, compileRaft, lineNow, problemOf } from './compile.ts';
 import { play } from './sandboxed-player.ts';
 import type { PlayOrder, RaftPlayOrder } from './player-messages.ts';
@@ -77,7 +77,7 @@ function tryRaft({ code, runs, again }: TryRaftOrder, report: (report: RaftRepor
 
 function playRaftAgain({ code, step, seed, changes }: WhatIfRaftOrder): WhatIf | null {
   try {
-    return toldOf(playRun(STEPS[step - 1]!, compileRaft(code), seed, { changes }));
+    return whatIfOf(playRun(STEPS[step - 1]!, compileRaft(code), seed, { changes }));
   } catch {
     return null;
   }

@@ -1,4 +1,4 @@
-import type { Verdict } from '#src/services/membership/member.ts';
+import type { Verdict } from '#src/services/membership/peer.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import type { Report } from '#src/wire/link-messages.ts';
 import { remembered } from './remembered.ts';

@@ -1,6 +1,6 @@
 import type { ActAnswer, Admission } from '#src/room/control-plane.ts';
 import { type NetworkDocument, UNTOUCHED } from '#src/room/document.ts';
-import type { NodeAct } from '#src/network/node-condition.ts';
+import type { NodeOrder } from '#src/network/node-condition.ts';
 import type { Cancel } from '#src/runtime/host.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { RefusalCode } from '#src/wire/refusals.ts';
@@ -35,7 +35,7 @@ export interface Seat {
 /** A message from a teacher's page to a node while the server is away. */
 export interface TeacherMessage {
   readonly document?: NetworkDocument;
-  readonly act?: NodeAct;
+  readonly act?: NodeOrder;
 }
 
 export interface RoomConnectionOptions extends Pick<
@@ -53,7 +53,7 @@ export interface RoomConnectionOptions extends Pick<
   readonly admitted?: () => void;
   readonly network?: (document: NetworkDocument) => void;
   /** Returns null, or a sentence that says why it failed. */
-  readonly act?: (act: NodeAct) => string | null | Promise<string | null>;
+  readonly act?: (act: NodeOrder) => string | null | Promise<string | null>;
   /** The server has lost its connection to that node. */
   readonly lostSight?: (id: NodeId) => void;
   /** The teacher has just removed somebody. */
@@ -213,7 +213,7 @@ export class RoomConnection implements SignalingListener {
     this.#options.changed();
   }
 
-  async act(act: NodeAct): Promise<ActAnswer> {
+  async act(act: NodeOrder): Promise<ActAnswer> {
     const { act: obey } = this.#options;
     const message = obey ? await obey(act) : 'This tab takes no orders.';
     return message === null ? { ok: true } : { ok: false, message };

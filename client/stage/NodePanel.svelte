@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { NodeAct } from '#src/network/node-condition.ts';
+  import type { NodeOrder } from '#src/network/node-condition.ts';
   import type { NodeId } from '#src/vocabulary.ts';
   import type { SceneNode } from '../session/scene.ts';
   import Button from '../ui/Button.svelte';
@@ -38,7 +38,7 @@
     return networkTools.send(ids.map((id) => ({ do: 'node', condition: { ...said, id } })));
   }
 
-  const tell = (actOf: (id: NodeId) => NodeAct): void =>
+  const tell = (actOf: (id: NodeId) => NodeOrder): void =>
     void networkTools.do(ids.map((id) => ({ do: 'act', act: actOf(id) })));
 </script>
 

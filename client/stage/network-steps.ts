@@ -1,6 +1,6 @@
 import type { Rule } from '#src/network/link-rule.ts';
 import type { NetworkChange } from '#src/room/document.ts';
-import type { NodeAct } from '#src/network/node-condition.ts';
+import type { NodeOrder } from '#src/network/node-condition.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import type { TeacherActions } from '../session/snapshots.ts';
 
@@ -11,7 +11,7 @@ export interface LinkDirection {
 
 export type RuleOf = (way: LinkDirection) => Rule;
 
-export type Step = NetworkChange | { readonly do: 'act'; readonly act: NodeAct };
+export type Step = NetworkChange | { readonly do: 'act'; readonly act: NodeOrder };
 
 export type LinksStep = Extract<Step, { do: 'links' }>;
 

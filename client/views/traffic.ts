@@ -39,7 +39,7 @@ function messagesIn(second: number, traceIndex: TraceIndex): number | null {
   const end = (second + 1) * 1_000;
   if (end <= (traceIndex.span?.from ?? Infinity)) return null;
   return traceIndex.between(end - 1_000, end).reduce((count, event) => {
-    return event.type === 'send' ? count + traceIndex.messagesPerToldOne(event) : count;
+    return event.type === 'send' ? count + traceIndex.samplingFactorOf(event) : count;
   }, 0);
 }
 

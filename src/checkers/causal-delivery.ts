@@ -1,7 +1,7 @@
 import type { Vector } from '../clocks/vector-clock.ts';
 import type { NodeId } from '../vocabulary.ts';
 
-export interface Broadcast {
+export interface CheckedBroadcast {
   readonly id: string;
   readonly from: NodeId;
   /** The vector clock of the event that sent it. */
@@ -9,7 +9,7 @@ export interface Broadcast {
 }
 
 export interface CausalHistory {
-  readonly broadcasts: readonly Broadcast[];
+  readonly broadcasts: readonly CheckedBroadcast[];
   /** For each node, the ids of the messages that it delivered, in order, its own included. */
   readonly deliveries: ReadonlyMap<NodeId, readonly string[]>;
 }
@@ -36,7 +36,7 @@ export function checkCausalDelivery({ broadcasts, deliveries }: CausalHistory): 
   const byId = new Map(broadcasts.map((broadcast) => [broadcast.id, broadcast]));
   const violations: CausalViolation[] = [];
   for (const [node, ids] of deliveries) {
-    const sometime = new Set(ids);
+    const everDelivered = new Set(ids);
     const delivered = new Set<string>();
     for (const id of ids) {
       const message = byId.get(id);
@@ -51,7 +51,7 @@ export function checkCausalDelivery({ broadcasts, deliveries }: CausalHistory): 
       delivered.add(id);
       for (const cause of broadcasts) {
         if (delivered.has(cause.id) || !happenedBefore(cause, message)) continue;
-        const violation = sometime.has(cause.id) ? 'effect before cause' : 'effect without cause';
+        const violation = everDelivered.has(cause.id) ? 'effect before cause' : 'effect without cause';
         violations.push({ violation, node, message: id, cause: cause.id });
       }
     }
@@ -60,7 +60,7 @@ export function checkCausalDelivery({ broadcasts, deliveries }: CausalHistory): 
 }
 
 /** A node that knows of an event also knows of all earlier ones there, so one entry is enough. */
-function happenedBefore(cause: Broadcast, message: Broadcast): boolean {
+function happenedBefore(cause: CheckedBroadcast, message: CheckedBroadcast): boolean {
   const sent = cause.vector.get(cause.from) ?? Infinity;
   return (message.vector.get(cause.from) ?? 0) >= sent && cause.id !== message.id;
 }

@@ -2,7 +2,7 @@ import { type History, type Operation, prefixUntil } from './history.ts';
 import type { Model } from './models.ts';
 import { type DeadEnd, MemoryBudget, searchOrder } from './search.ts';
 
-/** This proves that a history isn't linearizable. */
+/** The proof that a history isn't linearizable. */
 export interface Witness<State, Action> {
   readonly partition: string;
   /** Up to the return before this one, the history is linearizable. */

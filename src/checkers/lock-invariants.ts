@@ -1,6 +1,6 @@
 import type { TraceEvent } from '../trace/event.ts';
 
-interface Wrong {
+interface LockViolation {
   readonly rule: string;
   readonly text: string;
 }
@@ -10,7 +10,7 @@ export class LockInvariants {
   /** The token of each lock’s last holder. */
   private readonly newest = new Map<unknown, number>();
 
-  add(event: TraceEvent): readonly Wrong[] {
+  add(event: TraceEvent): readonly LockViolation[] {
     if (event.type !== 'note' || event.protocol !== 'lock') return [];
     const { node, kind, detail } = event;
     const { name } = detail;

@@ -5,9 +5,9 @@ export interface Model<State, Action> {
   readonly initial: State;
   /** `undefined` if `operation` couldn't have had its outcome in `state`. An unknown outcome is always possible. */
   step(state: State, operation: Operation<Action>): State | undefined;
-  /** It never changes the state, whatever its outcome. */
+  /** Whether the operation never changes the state, whatever its outcome. */
   isObservation(operation: Operation<Action>): boolean;
-  /** It's possible in every state, and always leaves the same one. */
+  /** Whether the operation is possible in every state, and always leaves the same one. */
   overwrites(operation: Operation<Action>): boolean;
   /** The same text for two states exactly if no operation can ever tell them apart. */
   identity(state: State): string;
@@ -72,18 +72,18 @@ function stepCell(initial: Cell, state: Cell, { action, outcome }: Operation<Cel
 }
 
 function describeAction({ action, outcome }: Operation<CellAction>): string {
-  const said = outcome === 'ok' ? '' : outcome === 'fail' ? ' (refused)' : ' (outcome unknown)';
+  const suffix = outcome === 'ok' ? '' : outcome === 'fail' ? ' (refused)' : ' (outcome unknown)';
   switch (action.kind) {
     case 'read':
-      return action.value === undefined ? `read${said} of` : `read ${show(action.value)} from`;
+      return action.value === undefined ? `read${suffix} of` : `read ${show(action.value)} from`;
     case 'write':
-      return `write ${show(action.value)}${said} to`;
+      return `write ${show(action.value)}${suffix} to`;
     case 'append':
-      return `append ${show(action.value)}${said} to`;
+      return `append ${show(action.value)}${suffix} to`;
     case 'cas':
-      return `compare-and-set from ${show(action.from)} to ${show(action.to)}${said} of`;
+      return `compare-and-set from ${show(action.from)} to ${show(action.to)}${suffix} of`;
     case 'delete':
-      return `delete${said} of`;
+      return `delete${suffix} of`;
   }
 }
 

@@ -66,7 +66,7 @@ class Pairing {
           `Process ${process} asks again before it has heard of what it asked in line ${open.calledAt}.`,
         );
       }
-      this.open.set(process, { action: this.asked(line), f, calledAt: number });
+      this.open.set(process, { action: this.actionOf(line), f, calledAt: number });
       return;
     }
     if (open === undefined) throw new Malformed(`Process ${process} is told what it never asked.`);
@@ -89,12 +89,12 @@ class Pairing {
     if (type === 'info') {
       this.addUnknown(process, open);
     } else if (type === 'ok') {
-      const withResult = this.told(line, action);
+      const withResult = this.withResult(line, action);
       this.operations.push({ process, action: withResult, outcome: 'ok', calledAt, returnedAt });
     } else if (action.kind === 'cas' && !isReason(line.value)) {
-      // It saw another value. Other failures had no effect and say nothing about the state, so they're left
+      // The compare-and-set saw another value. Other failures had no effect and say nothing about the state, so they're left
       // out.
-      this.told(line, action);
+      this.withResult(line, action);
       this.operations.push({ process, action, outcome: 'fail', calledAt, returnedAt });
     }
   }
@@ -109,7 +109,7 @@ class Pairing {
     });
   }
 
-  private asked(line: HistoryLine): CellAction {
+  private actionOf(line: HistoryLine): CellAction {
     const kind = this.vocabulary.kinds.get(line.f);
     if (kind === undefined) {
       const known = [...this.vocabulary.kinds.keys()].map((f) => `:${f}`).join(', ');
@@ -124,15 +124,15 @@ class Pairing {
   }
 
   /** The operation with its result: a read gets its value. The result of any other must repeat the call. */
-  private told(line: HistoryLine, asked: CellAction): CellAction {
-    if (this.keyOf(line) !== asked.key) {
+  private withResult(line: HistoryLine, called: CellAction): CellAction {
+    if (this.keyOf(line) !== called.key) {
       throw new Malformed(`Process ${line.process} is told of another key than it asked for.`);
     }
-    if (asked.kind === 'read') return { ...asked, value: this.cell(line.value) };
-    if (!isSame(this.asked(line), asked)) {
+    if (called.kind === 'read') return { ...called, value: this.cell(line.value) };
+    if (!isSame(this.actionOf(line), called)) {
       throw new Malformed(`Process ${line.process} is told of another value than it asked for.`);
     }
-    return asked;
+    return called;
   }
 
   private keyOf({ key }: HistoryLine): string {

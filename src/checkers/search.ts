@@ -37,12 +37,12 @@ export function searchOrder<State, Action>(
   let from = search.list.first;
   while (search.missing > 0) {
     if (budget.isSpent()) return { found: 'nothing yet' };
-    if (search.goOn(from)) {
+    if (search.advance(from)) {
       from = search.list.first;
       continue;
     }
     search.noteDeadEnd();
-    const undone = search.goBack();
+    const undone = search.backtrack();
     if (undone === undefined) return { found: 'dead end', deadEnd: search.deadEnd! };
     from = undone.next;
   }
@@ -64,12 +64,12 @@ class Search<State, Action> {
   private readonly model: Model<State, Action>;
   private readonly memo: Memo<State, Action>;
   private readonly chosen: Choice<State, Action>[] = [];
-  private readonly unwanted: ReadonlySet<Operation<Action>>;
+  private readonly unread: ReadonlySet<Operation<Action>>;
   private state: State;
 
   constructor(history: History<Action>, model: Model<State, Action>, budget: MemoryBudget) {
-    this.unwanted = unwantedOf(history, model);
-    this.list = new EntryList(history.filter((each) => each.outcome !== 'unknown' || !this.unwanted.has(each)));
+    this.unread = unreadWritesOf(history, model);
+    this.list = new EntryList(history.filter((each) => each.outcome !== 'unknown' || !this.unread.has(each)));
     this.model = model;
     this.memo = new Memo(model, this.list, budget);
     this.missing = this.list.settled;
@@ -77,27 +77,27 @@ class Search<State, Action> {
   }
 
   /** Returns `false` if no operation from `from` on fits. */
-  goOn(from: Entry<Action> | undefined): boolean {
+  advance(from: Entry<Action> | undefined): boolean {
     if (from === this.list.first) {
       const observation = this.findObservation();
       if (observation !== undefined) return this.tryNext(observation, [], this.state);
     }
-    const unwanted = this.findUnwanted();
+    const unread = this.findUnread();
     // While an operation is missing, its return is in the list and ends this loop.
     for (let entry = from!; entry.isCall; entry = entry.next!) {
       const { operation } = entry;
       // Nobody reads what these leave, so it doesn't matter which comes last.
-      if (this.unwanted.has(operation) && entry !== unwanted[0]) continue;
+      if (this.unread.has(operation) && entry !== unread[0]) continue;
       const after = this.model.step(this.state, operation);
       if (after === undefined) continue;
-      const hidden = this.model.overwrites(operation) ? unwanted.filter((each) => each !== entry) : [];
+      const hidden = this.model.overwrites(operation) ? unread.filter((each) => each !== entry) : [];
       if (this.tryNext(entry, hidden, after)) return true;
     }
     return false;
   }
 
   /** Undoes choices until there may be an alternative; `undefined` if there's none. */
-  goBack(): Entry<Action> | undefined {
+  backtrack(): Entry<Action> | undefined {
     for (let last = this.chosen.pop(); last !== undefined; last = this.chosen.pop()) {
       this.memo.undo(last.call, last.hidden);
       for (const each of [...last.hidden, last.call].reverse()) {
@@ -138,11 +138,11 @@ class Search<State, Action> {
   }
 
   /** Operations of known outcome that can come next, and whose result nobody reads. */
-  private findUnwanted(): readonly Entry<Action>[] {
-    if (this.unwanted.size === 0) return [];
+  private findUnread(): readonly Entry<Action>[] {
+    if (this.unread.size === 0) return [];
     const found: Entry<Action>[] = [];
     for (let entry = this.list.first!; entry.isCall; entry = entry.next!) {
-      if (this.unwanted.has(entry.operation)) found.push(entry);
+      if (this.unread.has(entry.operation)) found.push(entry);
     }
     return found;
   }
@@ -167,20 +167,20 @@ function isSettled<Action>({ operation }: Entry<Action>): boolean {
  * Finds overwriting operations whose result nobody can have read: every other operation either overwrites it, or got a
  * reply that this result rules out, or has an unknown outcome and would change nothing.
  */
-function unwantedOf<State, Action>(
+function unreadWritesOf<State, Action>(
   history: History<Action>,
   model: Model<State, Action>,
 ): ReadonlySet<Operation<Action>> {
   const others = history.filter((operation) => !model.overwrites(operation));
-  const unwanted = history.filter((operation) => {
+  const unread = history.filter((operation) => {
     if (!model.overwrites(operation)) return false;
     const result = model.step(model.initial, operation)!;
-    return !others.some((other) => other.returnedAt >= operation.calledAt && meets(result, other, model));
+    return !others.some((other) => other.returnedAt >= operation.calledAt && mayObserve(result, other, model));
   });
-  return new Set(unwanted);
+  return new Set(unread);
 }
 
-function meets<State, Action>(result: State, other: Operation<Action>, model: Model<State, Action>): boolean {
+function mayObserve<State, Action>(result: State, other: Operation<Action>, model: Model<State, Action>): boolean {
   const after = model.step(result, other);
   if (after === undefined) return false;
   return other.outcome !== 'unknown' || model.identity(after) !== model.identity(result);

@@ -156,8 +156,8 @@ export class DriftMeter {
   drift(): Drift | null {
     const third = Math.ceil(this.samples.length / 3);
     if (third === 0) return null;
-    const early = this.samples.slice(0, third).reduce(surer);
-    const late = this.samples.slice(-third).reduce(surer);
+    const early = this.samples.slice(0, third).reduce(moreAccurate);
+    const late = this.samples.slice(-third).reduce(moreAccurate);
     const spanMs = late.at - early.at;
     if (spanMs < MIN_DRIFT_SPAN_MS) return null;
     return {
@@ -170,7 +170,7 @@ export class DriftMeter {
   private put(sample: Sample): void {
     const last = this.samples.at(-1);
     if (last === undefined || this.slotOf(last) !== this.slotOf(sample)) this.samples.push(sample);
-    else this.samples[this.samples.length - 1] = surer(last, sample);
+    else this.samples[this.samples.length - 1] = moreAccurate(last, sample);
   }
 
   private slotOf({ at }: Sample): number {
@@ -178,6 +178,6 @@ export class DriftMeter {
   }
 }
 
-function surer(a: Sample, b: Sample): Sample {
+function moreAccurate(a: Sample, b: Sample): Sample {
   return b.error < a.error ? b : a;
 }

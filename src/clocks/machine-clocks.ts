@@ -47,7 +47,7 @@ export class WallClock {
   }
 }
 
-/** It can run fast or slow, and its rate can change, but it never goes back and never leaps (CLOCK-7, CLOCK-8). */
+/** A clock that can run fast or slow, and change its rate, but never goes back and never leaps (CLOCK-7, CLOCK-8). */
 export class MonotonicClock {
   private readonly trueTime: () => Milliseconds;
   private readonly start: Milliseconds;

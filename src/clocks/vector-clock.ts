@@ -11,22 +11,22 @@ export type Tick = number;
  * People can read 3000000017 as 'incarnation 4, event 17'. At a thousand events a second, this lasts for eleven days,
  * and whole numbers up to 2^53 have room for nine million incarnations.
  */
-export const TICKS_PER_LIFE = 1_000_000_000;
+export const TICKS_PER_INCARNATION = 1_000_000_000;
 
 /** The last incarnation whose ticks JavaScript can count exactly. */
 export const MAX_INCARNATION = 9_000_000;
 
 /** An incarnation's tick before its first event. */
 export function firstTick(incarnation: Incarnation): Tick {
-  return (incarnation - 1) * TICKS_PER_LIFE;
+  return (incarnation - 1) * TICKS_PER_INCARNATION;
 }
 
-export function countInLife(tick: Tick): number {
-  return tick % TICKS_PER_LIFE;
+export function countInIncarnation(tick: Tick): number {
+  return tick % TICKS_PER_INCARNATION;
 }
 
-export function lifeOf(tick: Tick): Incarnation {
-  return Math.floor(tick / TICKS_PER_LIFE) + 1;
+export function incarnationOf(tick: Tick): Incarnation {
+  return Math.floor(tick / TICKS_PER_INCARNATION) + 1;
 }
 
 /** The latest tick of each node that an event knew of. Missing nodes count as 0. */

@@ -1,5 +1,5 @@
 import type { LinkRule } from '../network/link-rule.ts';
-import type { NodeAct } from '../network/node-condition.ts';
+import type { NodeOrder } from '../network/node-condition.ts';
 import type { Lesson } from '../room/lesson.ts';
 import type { Json } from '../vocabulary.ts';
 import type { AnyLab, AnyLabTypes, Group, Room, Step } from './lab.ts';
@@ -14,7 +14,7 @@ export interface Advance {
   /** The same object as before if nothing has changed. */
   readonly progress: Progress;
   /** What the step that begins now does to nodes. */
-  readonly orders: readonly NodeAct[];
+  readonly orders: readonly NodeOrder[];
   /** The last step has ended. */
   readonly isOver: boolean;
 }
@@ -45,8 +45,8 @@ export const scriptOf = (lab: AnyLab, settings: object): readonly Step<AnyLabTyp
 export const linksOf = (lab: AnyLab, groups: readonly Group<AnyLabTypes>[], settings: object): readonly LinkRule[] =>
   groups.flatMap((group) => lab.links?.(group, settings) ?? []);
 
-export function ordersOf({ does }: Step<AnyLabTypes>, groups: readonly Group<AnyLabTypes>[]): readonly NodeAct[] {
-  const orders: NodeAct[] = [];
+export function ordersOf({ does }: Step<AnyLabTypes>, groups: readonly Group<AnyLabTypes>[]): readonly NodeOrder[] {
+  const orders: NodeOrder[] = [];
   const room: Room<AnyLabTypes> = {
     choose: (id, question, choice) =>
       orders.push({ do: 'decide', id, question: String(question), choice: choice as Json }),

@@ -2,7 +2,7 @@ import type { NodeId } from '../vocabulary.ts';
 import type { CrdtEngine } from './crdt/crdt-engine.ts';
 import { atomKey, compareAtoms, type Atom, type Content, type EngineName } from './engine.ts';
 import type { EngineFactory } from './engines.ts';
-import { areConcurrent, fieldId, fieldOf, type Intent, type IntentId, type Kind, type Replica } from './intent.ts';
+import { areConcurrent, fieldId, fieldOf, type Edit, type EditId, type FieldKind, type Replica } from './intent.ts';
 import { areTwins, type Mark, type Marks } from './ledger.ts';
 import type { Merged } from './replay.ts';
 
@@ -28,10 +28,10 @@ export const VERDICTS = [
   'all values',
   'kept',
 ] as const;
-export type Verdict = (typeof VERDICTS)[number];
+export type MergeVerdict = (typeof VERDICTS)[number];
 
 /** Letters in a row, an item, a value, or somebody's increments. */
-export interface Part {
+export interface ComparedPart {
   readonly text: string;
   readonly author: NodeId;
   readonly mark: Mark;
@@ -46,10 +46,10 @@ export interface Fold {
 
 export interface FieldResult {
   /** Only siblings have more than one. */
-  readonly versions: readonly (readonly (Part | Fold)[])[];
+  readonly versions: readonly (readonly (ComparedPart | Fold)[])[];
   /** Only for counters. */
   readonly total: number | null;
-  readonly verdict: Verdict;
+  readonly verdict: MergeVerdict;
   /** The authors of the edits that the verdict is about. */
   readonly authors: readonly NodeId[];
   /** Whether a write was lost to one that its author had seen, which only a wrong clock can cause. */
@@ -57,7 +57,7 @@ export interface FieldResult {
 }
 
 export interface ComparedField {
-  readonly kind: Kind;
+  readonly kind: FieldKind;
   readonly key: string;
   /** One for each engine, in their order. */
   readonly results: readonly FieldResult[];
@@ -80,7 +80,7 @@ export interface CompareOptions {
   /** Whether long texts and lists are cut down to the places where something is marked. By default they are. */
   readonly folds?: boolean;
   /** After a split: whether all sides had this edit. No fold hides the others, even if nothing has happened to them. */
-  readonly wasShared?: (intent: Intent) => boolean;
+  readonly wasShared?: (edit: Edit) => boolean;
   /** Libraries save their whole document to measure it. */
   readonly costs?: boolean;
 }
@@ -95,11 +95,11 @@ export const UNFOLDED = { text: 160, list: 12, set: 12 };
 export const CONTEXT = { text: 30, list: 2, set: 2 };
 
 /** Among fields with equal verdicts, those that show the most come first. */
-const KIND_ORDER: readonly Kind[] = ['text', 'list', 'set', 'counter', 'value'];
+const KIND_ORDER: readonly FieldKind[] = ['text', 'list', 'set', 'counter', 'value'];
 
-interface Piece extends Omit<Part, 'isShared'> {
+interface MarkedAtom extends Omit<ComparedPart, 'isShared'> {
   readonly atom: Atom;
-  readonly intent: Intent;
+  readonly intent: Edit;
 }
 
 /**
@@ -110,25 +110,25 @@ export function compare(
   order: Pick<CrdtEngine, 'everyPlace'>,
   { folds = true, wasShared, costs = false }: CompareOptions = {},
 ): Comparison {
-  const judged = all.map(({ engine, keeper }) => {
+  const ledgers = all.map(({ engine, keeper }) => {
     const fields = engine.fields();
     const contents = new Map(fields.map((field) => [fieldId(field), field]));
     keeper.ledger(fields);
     return { fields, contents, marks: keeper.marks() };
   });
   const names = new Map(
-    judged.flatMap(({ fields }) => fields.map(({ kind, key }) => [fieldId({ kind, key }), { kind, key }] as const)),
+    ledgers.flatMap(({ fields }) => fields.map(({ kind, key }) => [fieldId({ kind, key }), { kind, key }] as const)),
   );
 
   const fields = Array.from(names, ([field, { kind, key }]): ComparedField => {
     const places = () => order.everyPlace(field);
-    const results = judged.map(({ contents, marks }) => {
+    const results = ledgers.map(({ contents, marks }) => {
       const content = contents.get(field) ?? { contents: [], atoms: [] };
       const { versions, hidden } = piecesOf(field, kind, content, marks, places);
       return { versions, content, ...verdictOf(field, kind, versions, hidden, marks) };
     });
     const marked = new AtomMap(results.flatMap(({ notable }) => notable.map(({ atom }) => [atom, true] as const)));
-    const stays = ({ atom, intent }: Piece) => wasShared?.(intent) === false || marked.get(atom) === true;
+    const stays = ({ atom, intent: edit }: MarkedAtom) => wasShared?.(edit) === false || marked.get(atom) === true;
     return {
       kind,
       key,
@@ -152,31 +152,31 @@ function costsOf({ engine, sentBytes, storedBytes }: Merged): EngineCosts {
   return { engine: engine.name, sentBytes, storedBytes, tombstones: engine.tombstones };
 }
 
-export function worstOf(results: readonly Pick<FieldResult, 'verdict'>[]): Verdict {
-  return VERDICTS.find((one) => results.some(({ verdict }) => verdict === one)) ?? 'kept';
+export function worstOf(results: readonly Pick<FieldResult, 'verdict'>[]): MergeVerdict {
+  return VERDICTS.find((each) => results.some(({ verdict }) => verdict === each)) ?? 'kept';
 }
 
 /** Each version of the field, with what is lost put back in its place. */
 function piecesOf(
   field: string,
-  kind: Kind,
+  kind: FieldKind,
   content: Content,
   marks: Marks,
   places: () => readonly Atom[],
-): { readonly versions: Piece[][]; readonly hidden: Piece[] } {
-  const piecesFrom = (atoms: readonly Atom[]): Piece[] => {
-    const pieces: Piece[] = [];
+): { readonly versions: MarkedAtom[][]; readonly hidden: MarkedAtom[] } {
+  const piecesFrom = (atoms: readonly Atom[]): MarkedAtom[] => {
+    const pieces: MarkedAtom[] = [];
     for (const atom of atoms) {
-      const intent = marks.intentOf(atom);
-      const origin = kind === 'list' ? marks.intentOf(marks.originOf(atom)) : intent;
-      if (!intent || !origin) continue;
+      const edit = marks.editOf(atom);
+      const origin = kind === 'list' ? marks.editOf(marks.originOf(atom)) : edit;
+      if (!edit || !origin) continue;
       const [text, mark] = [textOf(origin, atom.index), marks.markOf(atom)];
-      pieces.push({ atom, intent, text, author: intent.author.node, mark });
+      pieces.push({ atom, intent: edit, text, author: edit.author.node, mark });
     }
     return pieces;
   };
   const hidden = new AtomMap(content.hidden?.map((atom) => [atom, true] as const));
-  const lost = piecesFrom(marks.lostAtoms.filter((atom) => fieldOf(marks.intentOf(atom)!.deed) === field));
+  const lost = piecesFrom(marks.lostAtoms.filter((atom) => fieldOf(marks.editOf(atom)!.deed) === field));
   const isShown = (atom: Atom) => marks.markOf(atom) !== 'lost' && !hidden.get(atom);
   const versions = (kind === 'text' && content.versions ? content.versions : [content.atoms]).map((atoms, nth) => {
     const shown = piecesFrom(content.hidden ? atoms.filter((atom) => !hidden.get(atom)) : atoms);
@@ -188,26 +188,26 @@ function piecesOf(
   return { versions, hidden: piecesFrom(content.hidden ?? []) };
 }
 
-const byAuthor = (a: Piece, b: Piece) => compareAtoms(a.atom, b.atom);
-const byText = (a: Piece, b: Piece) => (a.text === b.text ? byAuthor(a, b) : a.text < b.text ? -1 : 1);
+const byAuthor = (a: MarkedAtom, b: MarkedAtom) => compareAtoms(a.atom, b.atom);
+const byText = (a: MarkedAtom, b: MarkedAtom) => (a.text === b.text ? byAuthor(a, b) : a.text < b.text ? -1 : 1);
 
-function textOf({ deed }: Intent, index: number): string {
-  if (deed.do === 'type') return deed.text.charAt(index);
-  if (deed.do === 'set') return String(deed.value);
-  if (deed.do === 'increment') return String(deed.by);
-  return 'item' in deed ? deed.item : '';
+function textOf({ deed: action }: Edit, index: number): string {
+  if (action.do === 'type') return action.text.charAt(index);
+  if (action.do === 'set') return String(action.value);
+  if (action.do === 'increment') return String(action.by);
+  return 'item' in action ? action.item : '';
 }
 
 /** Puts each lost piece behind the nearest shown one that is before it among all places. Without a place, it comes last. */
 function inPlace(
-  shown: readonly Piece[],
-  lost: readonly Piece[],
+  shown: readonly MarkedAtom[],
+  lost: readonly MarkedAtom[],
   places: readonly Atom[],
   isShown: (atom: Atom) => boolean,
-): Piece[] {
+): MarkedAtom[] {
   const lostAt = new AtomMap(lost.map((piece) => [piece.atom, piece] as const));
-  const all: Piece[] = [];
-  const behind = new AtomMap<Piece[]>();
+  const all: MarkedAtom[] = [];
+  const behind = new AtomMap<MarkedAtom[]>();
   let previous: Atom | null = null;
   for (const place of places) {
     const piece = lostAt.get(place);
@@ -228,23 +228,23 @@ function inPlace(
 /** `notable`: the pieces that the verdicts are about, which no fold may hide. */
 function verdictOf(
   field: string,
-  kind: Kind,
-  versions: readonly (readonly Piece[])[],
-  hidden: readonly Piece[],
+  kind: FieldKind,
+  versions: readonly (readonly MarkedAtom[])[],
+  hidden: readonly MarkedAtom[],
   marks: Marks,
 ) {
   const pieces = versions.length === 1 ? versions[0]! : versions.flat();
   const shown = pieces.filter(({ mark }) => mark !== 'lost');
   const withMark = (wanted: Mark) => pieces.filter(({ mark }) => mark === wanted);
-  const isInField = ({ deed }: Intent) => fieldOf(deed) === field;
+  const isInField = ({ deed: action }: Edit) => fieldOf(action) === field;
   const neverShown = new Set(marks.neverShown.filter(isInField));
   const shownItems = new Set(kind === 'list' ? shown.map(({ atom }) => atomKey(marks.originOf(atom))) : []);
-  const isOverruled = ({ atom, intent }: Piece) =>
-    !neverShown.has(intent) &&
-    (kind === 'value' || (intent.deed.do === 'move' && shownItems.has(atomKey(marks.originOf(atom)))));
+  const isOverruled = ({ atom, intent: edit }: MarkedAtom) =>
+    !neverShown.has(edit) &&
+    (kind === 'value' || (edit.deed.do === 'move' && shownItems.has(atomKey(marks.originOf(atom)))));
   const isSingle = versions.length === 1;
 
-  const found: { readonly [One in Exclude<Verdict, 'kept'>]: readonly Piece[] } = {
+  const found: { readonly [One in Exclude<MergeVerdict, 'kept'>]: readonly MarkedAtom[] } = {
     lost: withMark('lost').filter((piece) => !isOverruled(piece)),
     unmerged: isSingle ? [] : withMark('kept'),
     doubled: isSingle ? withMark('doubled') : [],
@@ -254,43 +254,44 @@ function verdictOf(
     repeated: (kind === 'text' || kind === 'list') && isSingle ? repeated(shown) : [],
     'all values': kind === 'value' && new Set(shown.map(({ text }) => text)).size > 1 ? shown : [],
   };
-  const applies = (one: Verdict) => one === 'kept' || found[one].length > 0 || (one === 'unmerged' && !isSingle);
+  const applies = (each: MergeVerdict) =>
+    each === 'kept' || found[each].length > 0 || (each === 'unmerged' && !isSingle);
   const verdict = VERDICTS.find(applies)!;
-  // What is back was typed by one person, and removed in vain by another.
-  const about =
+  // For a resurrection, name the authors whose removal was undone, not those who typed it.
+  const edits =
     verdict === 'resurrected'
       ? marks.undone.filter(isInField)
       : verdict === 'kept'
         ? []
-        : found[verdict].map(({ intent }) => intent);
+        : found[verdict].map(({ intent: edit }) => edit);
   return {
     verdict,
-    authors: [...new Set(about.map(({ author }) => author.node))],
+    authors: [...new Set(edits.map(({ author }) => author.node))],
     byClock: neverShown.size > 0,
     notable: Object.values(found).flat(),
   };
 }
 
 /** Letters of one author that stand in the middle of another's, although neither had seen the other's. */
-function interleaved(letters: readonly Piece[]): Piece[] {
+function interleaved(letters: readonly MarkedAtom[]): MarkedAtom[] {
   const runs = runsOf(letters, (a, b) => a.author === b.author);
   return runs.flatMap((run, nth) => {
     const [before, after] = [runs[nth - 1]?.at(-1), runs[nth + 1]?.[0]];
     if (!before || before.author !== after?.author) return [];
-    const isStranger = ({ intent, text }: Piece) =>
-      text !== '\n' && areConcurrent(intent, before.intent) && areConcurrent(intent, after.intent);
-    return run.every(isStranger) ? [before, ...run, after] : [];
+    const isConcurrent = ({ intent: edit, text }: MarkedAtom) =>
+      text !== '\n' && areConcurrent(edit, before.intent) && areConcurrent(edit, after.intent);
+    return run.every(isConcurrent) ? [before, ...run, after] : [];
   });
 }
 
 /** Twins were made at the same place, so they end up next to each other. */
-function repeated(pieces: readonly Piece[]): Piece[] {
-  const twins = new Set<Intent>();
+function repeated(pieces: readonly MarkedAtom[]): MarkedAtom[] {
+  const twins = new Set<Edit>();
   for (let at = 1; at < pieces.length; at++) {
-    const [one, next] = [pieces[at - 1]!.intent, pieces[at]!.intent];
-    if (!isSameReplica(one.author, next.author) && areTwins(one, next)) twins.add(one).add(next);
+    const [each, next] = [pieces[at - 1]!.intent, pieces[at]!.intent];
+    if (!isSameReplica(each.author, next.author) && areTwins(each, next)) twins.add(each).add(next);
   }
-  return twins.size === 0 ? [] : pieces.filter(({ intent }) => twins.has(intent));
+  return twins.size === 0 ? [] : pieces.filter(({ intent: edit }) => twins.has(edit));
 }
 
 function isSameReplica(a: Replica, b: Replica): boolean {
@@ -298,11 +299,15 @@ function isSameReplica(a: Replica, b: Replica): boolean {
 }
 
 /** Replaces long stretches without a mark in any engine. If nothing is marked, the beginning and the end stay. */
-function folded(kind: Kind, pieces: readonly Piece[], isMarked: (piece: Piece) => boolean): readonly (Piece | Fold)[] {
+function folded(
+  kind: FieldKind,
+  pieces: readonly MarkedAtom[],
+  isMarked: (piece: MarkedAtom) => boolean,
+): readonly (MarkedAtom | Fold)[] {
   if (kind === 'value' || kind === 'counter' || pieces.length <= UNFOLDED[kind]) return pieces;
   const stretches = runsOf(pieces, (a, b) => isMarked(a) === isMarked(b));
   const context = stretches.length === 1 ? UNFOLDED[kind] / 2 : CONTEXT[kind];
-  return stretches.flatMap((stretch, nth): readonly (Piece | Fold)[] => {
+  return stretches.flatMap((stretch, nth): readonly (MarkedAtom | Fold)[] => {
     if (isMarked(stretch[0]!)) return stretch;
     const isAlone = stretches.length === 1;
     let from = nth > 0 || isAlone ? context : 0;
@@ -317,7 +322,7 @@ function folded(kind: Kind, pieces: readonly Piece[], isMarked: (piece: Piece) =
 /** Longer words are cut, but never between the two UTF-16 units of a character. */
 const LONGEST_WORD = 12;
 
-function startOfWord(letters: readonly Piece[], position: number): number {
+function startOfWord(letters: readonly MarkedAtom[], position: number): number {
   if (position === letters.length) return position;
   for (let at = position; at > position - LONGEST_WORD; at--)
     if (at === 0 || /\s/.test(letters[at - 1]!.text)) return at;
@@ -326,23 +331,26 @@ function startOfWord(letters: readonly Piece[], position: number): number {
 
 /** Joins letters in a row, adds up increments, and lists equal values and items of a set once. */
 function joined(
-  kind: Kind,
-  pieces: readonly (Piece | Fold)[],
+  kind: FieldKind,
+  pieces: readonly (MarkedAtom | Fold)[],
   wasShared: CompareOptions['wasShared'],
-): (Part | Fold)[] {
-  const parts = pieces.map((piece): Part | Fold => {
+): (ComparedPart | Fold)[] {
+  const parts = pieces.map((piece): ComparedPart | Fold => {
     if ('count' in piece) return piece;
-    const { text, author, mark, intent } = piece;
-    return { text, author, mark, isShared: mark === 'kept' && wasShared?.(intent) === true };
+    const { text, author, mark, intent: edit } = piece;
+    return { text, author, mark, isShared: mark === 'kept' && wasShared?.(edit) === true };
   });
   if (kind === 'list') return parts;
   if (kind === 'text') {
-    const look = (part: Part | Fold) => ('count' in part ? null : `${part.author} ${part.mark} ${part.isShared}`);
-    return runsOf(parts, (a, b) => look(a) !== null && look(a) === look(b)).map(([first, ...rest]) =>
-      'count' in first! ? first : { ...first!, text: first!.text + rest.map((part) => (part as Part).text).join('') },
+    const styleOf = (part: ComparedPart | Fold) =>
+      'count' in part ? null : `${part.author} ${part.mark} ${part.isShared}`;
+    return runsOf(parts, (a, b) => styleOf(a) !== null && styleOf(a) === styleOf(b)).map(([first, ...rest]) =>
+      'count' in first!
+        ? first
+        : { ...first!, text: first!.text + rest.map((part) => (part as ComparedPart).text).join('') },
     );
   }
-  const merged = new Map<unknown, Part | Fold>();
+  const merged = new Map<unknown, ComparedPart | Fold>();
   for (const part of parts) {
     if ('count' in part) {
       merged.set(part, part);
@@ -351,7 +359,7 @@ function joined(
     // What a counter had before the split is one number, whoever counted it.
     const whose = kind === 'counter' || part.mark === 'lost' ? part.author : '';
     const key = kind === 'counter' ? part.isShared || `${part.mark} ${whose}` : `${part.mark} ${whose} ${part.text}`;
-    const earlier = merged.get(key) as Part | undefined;
+    const earlier = merged.get(key) as ComparedPart | undefined;
     if (!earlier) merged.set(key, part);
     else if (kind === 'counter')
       merged.set(key, { ...earlier, text: String(Number(earlier.text) + Number(part.text)) });
@@ -363,19 +371,19 @@ function joined(
 
 /** Asked about every letter of a text, so it doesn't make a key for each. */
 class AtomMap<Value> {
-  private readonly byIntent = new Map<IntentId, Value[]>();
+  private readonly byEdit = new Map<EditId, Value[]>();
 
   constructor(entries: Iterable<readonly [Atom, Value]> = []) {
     for (const [atom, value] of entries) this.set(atom, value);
   }
 
   get({ intent, index }: Atom): Value | undefined {
-    return this.byIntent.get(intent)?.[index];
+    return this.byEdit.get(intent)?.[index];
   }
 
   set({ intent, index }: Atom, value: Value): void {
-    const values = this.byIntent.get(intent) ?? [];
-    this.byIntent.set(intent, values);
+    const values = this.byEdit.get(intent) ?? [];
+    this.byEdit.set(intent, values);
     values[index] = value;
   }
 }

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { ALL_ENGINES, type Atom } from './engine.ts';
-import { intentIdSchema, MAX_TAKEN, type IntentId } from './intent.ts';
+import { editIdSchema, MAX_TAKEN, type EditId } from './intent.ts';
 
 /** What an edit did in one engine of its author. It travels with the edit, so that every ledger knows. */
 
@@ -15,10 +15,10 @@ export const atMost = <Item>(item: v.GenericSchema<unknown, Item>, limit: number
 
 /** Atoms of one edit with consecutive numbers: its id, the first and the last number. */
 const RUN = /^(\S+) \d{1,3} \d{1,3}$/;
-const isRun = (run: unknown) => typeof run === 'string' && v.is(intentIdSchema, RUN.exec(run)?.[1]);
+const isRun = (run: unknown) => typeof run === 'string' && v.is(editIdSchema, RUN.exec(run)?.[1]);
 
 export function packed(atoms: readonly Atom[]): string[] {
-  const runs: [intent: IntentId, first: number, last: number][] = [];
+  const runs: [intent: EditId, first: number, last: number][] = [];
   for (const { intent, index } of atoms) {
     const run = runs.at(-1);
     if (run?.[0] === intent && run[2] === index - 1) run[2] = index;
@@ -28,9 +28,9 @@ export function packed(atoms: readonly Atom[]): string[] {
 }
 
 /** Reads one of the runs that `packed` has made. */
-export function runOf(run: string): { readonly intent: IntentId; readonly first: number; readonly length: number } {
-  const [intent, first, last] = run.split(' ');
-  return { intent: intent as IntentId, first: Number(first), length: Math.max(0, Number(last) - Number(first) + 1) };
+export function runOf(run: string): { readonly intent: EditId; readonly first: number; readonly length: number } {
+  const [edit, first, last] = run.split(' ');
+  return { intent: edit as EditId, first: Number(first), length: Math.max(0, Number(last) - Number(first) + 1) };
 }
 
 export const effectSchema = v.object({

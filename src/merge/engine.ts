@@ -4,13 +4,13 @@ import { decodeBody, encodedBytes } from '../wire/frame.ts';
 import {
   fieldOf,
   integer,
-  intentIdSchema,
+  editIdSchema,
   kindOf,
   MAX_TYPED_LENGTH,
   type BoardAction,
-  type Intent,
-  type IntentId,
-  type Kind,
+  type Edit,
+  type EditId,
+  type FieldKind,
   type Replica,
   type Scalar,
 } from './intent.ts';
@@ -28,8 +28,8 @@ export const ENGINES = ['lww', 'lww-hybrid', 'siblings', 'crdt', 'yjs', 'automer
 export const ALL_ENGINES = [...ENGINES, 'lww-paragraph', 'yjs-read-write', 'loro'] as const;
 export type EngineName = (typeof ALL_ENGINES)[number];
 
-/** What other replicas need besides the intent. */
-export type Operation = Uint8Array;
+/** What other replicas need besides the edit. */
+export type EngineOperation = Uint8Array;
 
 /** A value can be several concurrent ones. Fields that nobody has touched are missing. */
 export interface BoardValue {
@@ -42,9 +42,9 @@ export interface BoardValue {
 
 /** A field with several concurrent values, and the edits they're from. */
 export interface Conflict {
-  readonly kind: Kind;
+  readonly kind: FieldKind;
   readonly key: string;
-  readonly between: readonly IntentId[];
+  readonly between: readonly EditId[];
 }
 
 /**
@@ -52,11 +52,11 @@ export interface Conflict {
  * typed; otherwise it's 0.
  */
 export interface Atom {
-  readonly intent: IntentId;
+  readonly intent: EditId;
   readonly index: number;
 }
 
-export const atomSchema = v.object({ intent: intentIdSchema, index: integer(0, MAX_TYPED_LENGTH) });
+export const atomSchema = v.object({ intent: editIdSchema, index: integer(0, MAX_TYPED_LENGTH) });
 
 /** Not their order on the board. */
 export function compareAtoms(a: Atom, b: Atom): number {
@@ -88,8 +88,8 @@ export interface Difference<Item extends Atom = Atom> {
 }
 
 /** What a local edit has done. */
-export interface Outcome extends Difference {
-  readonly operation: Operation | null;
+export interface EditOutcome extends Difference {
+  readonly operation: EngineOperation | null;
 }
 
 /** What a field consists of now. */
@@ -106,8 +106,8 @@ export interface Content {
   readonly rivals?: readonly (readonly Atom[])[];
 }
 
-export interface Field extends Content {
-  readonly kind: Kind;
+export interface BoardField extends Content {
+  readonly kind: FieldKind;
   readonly key: string;
 }
 
@@ -119,15 +119,15 @@ export interface EngineWorld {
 export abstract class MergeEngine {
   abstract readonly name: EngineName;
   /** By `fieldOf`. */
-  private readonly touched = new Map<string, Pick<Field, 'kind' | 'key'>>();
+  private readonly touched = new Map<string, Pick<BoardField, 'kind' | 'key'>>();
 
   /**
    * Applies a local edit, and returns what the other replicas need to do the same. Null if it
    * changes nothing, such as erasing from an empty text.
    */
-  apply(intent: Intent): Operation | null {
-    const operation = this.make(intent);
-    if (operation !== null) this.touch(intent.deed);
+  apply(edit: Edit): EngineOperation | null {
+    const operation = this.applyLocal(edit);
+    if (operation !== null) this.touch(edit.deed);
     return operation;
   }
 
@@ -135,25 +135,25 @@ export abstract class MergeEngine {
    * Like `apply`, but also says what the edit added and removed. This lists the whole field twice, so the engines
    * that run at every keystroke have a quicker way for texts.
    */
-  applyWithDifference(intent: Intent): Outcome {
-    const atoms = () => this.read(fieldOf(intent.deed), kindOf(intent.deed)).atoms;
+  applyWithDifference(edit: Edit): EditOutcome {
+    const atoms = () => this.read(fieldOf(edit.deed), kindOf(edit.deed)).atoms;
     const removed = atoms();
-    const operation = this.apply(intent);
+    const operation = this.apply(edit);
     return { operation, removed, added: atoms() };
   }
 
   /**
-   * Applies another replica's edit. Returns false, without any effect, if this isn't a valid
-   * operation of this engine for this intent.
+   * Applies another replica's edit. Returns false, without any effect, if this isn't a valid operation of this engine
+   * for this edit.
    */
-  receive(intent: Intent, operation: Operation): boolean {
-    const isValid = this.take(intent, operation);
-    if (isValid) this.touch(intent.deed);
+  receive(edit: Edit, operation: EngineOperation): boolean {
+    const isValid = this.applyRemote(edit, operation);
+    if (isValid) this.touch(edit.deed);
     return isValid;
   }
 
   /** Every field ever touched, even empty ones, sorted. */
-  fields(): readonly Field[] {
+  fields(): readonly BoardField[] {
     return this.sorted.map(([field, { kind, key }]) => ({ kind, key, ...this.read(field, kind) }));
   }
 
@@ -192,7 +192,7 @@ export abstract class MergeEngine {
   }
 
   /** Runs `receive` as one transaction, for libraries that would clean up after each edit. */
-  together<Result>(receive: () => Result): Result {
+  inTransaction<Result>(receive: () => Result): Result {
     return receive();
   }
 
@@ -211,21 +211,21 @@ export abstract class MergeEngine {
   savedBytes?(): number;
 
   /** @param field from `fieldOf` */
-  abstract read(field: string, kind: Kind): Content;
-  protected abstract make(intent: Intent): Operation | null;
-  protected abstract take(intent: Intent, operation: Operation): boolean;
+  abstract read(field: string, kind: FieldKind): Content;
+  protected abstract applyLocal(edit: Edit): EngineOperation | null;
+  protected abstract applyRemote(edit: Edit, operation: EngineOperation): boolean;
 
   private get sorted() {
     return [...this.touched].sort(([a], [b]) => (a < b ? -1 : 1));
   }
 
-  private shownAsText(field: string, kind: Kind): string {
+  private shownAsText(field: string, kind: FieldKind): string {
     return [shown(kind, this.read(field, kind))].flat().join('');
   }
 
-  private touch(deed: BoardAction): void {
-    const field = fieldOf(deed);
-    if (!this.touched.has(field)) this.touched.set(field, { kind: kindOf(deed), key: deed.key });
+  private touch(action: BoardAction): void {
+    const field = fieldOf(action);
+    if (!this.touched.has(field)) this.touched.set(field, { kind: kindOf(action), key: action.key });
   }
 }
 
@@ -235,7 +235,7 @@ const MAX_UNIT_BYTES = 3;
 
 export const NOTHING: Content = { contents: [], atoms: [] };
 
-function shown(kind: Kind, { contents }: Content) {
+function shown(kind: FieldKind, { contents }: Content) {
   switch (kind) {
     case 'value': {
       const values = contents.map((value) => (isScalar(value) ? value : null));
@@ -266,32 +266,32 @@ function isScalar(value: unknown): value is Scalar {
 }
 
 /** For libraries that only accept positions that exist. Null if there's nothing to do. */
-export function fitted(deed: BoardAction, engine: MergeEngine): BoardAction | null {
-  const [field, kind] = [fieldOf(deed), kindOf(deed)];
+export function fitted(action: BoardAction, engine: MergeEngine): BoardAction | null {
+  const [field, kind] = [fieldOf(action), kindOf(action)];
   const { contents } = kind === 'set' || kind === 'list' ? engine.read(field, kind) : NOTHING;
   const length = kind === 'text' ? engine.textLength(field) : contents.length;
-  switch (deed.do) {
+  switch (action.do) {
     case 'remove':
-      return contents.includes(deed.item) ? deed : null;
+      return contents.includes(action.item) ? action : null;
     case 'type':
     case 'insert':
-      return { ...deed, position: Math.min(deed.position, length) };
+      return { ...action, position: Math.min(action.position, length) };
     case 'erase':
-      return deed.position < length ? { ...deed, count: Math.min(deed.count, length - deed.position) } : null;
+      return action.position < length ? { ...action, count: Math.min(action.count, length - action.position) } : null;
     case 'drop':
-      return deed.position < length ? deed : null;
+      return action.position < length ? action : null;
     case 'move': {
-      const to = Math.min(deed.to, length - 1);
-      return deed.from < length && deed.from !== to ? { ...deed, to } : null;
+      const to = Math.min(action.to, length - 1);
+      return action.from < length && action.from !== to ? { ...action, to } : null;
     }
     default:
-      return deed;
+      return action;
   }
 }
 
 /** Replaces half characters, which no encoding preserves. */
-export function wellFormed(deed: BoardAction): BoardAction {
-  const entries = Object.entries(deed).map(([name, value]: [string, unknown]) => [
+export function wellFormed(action: BoardAction): BoardAction {
+  const entries = Object.entries(action).map(([name, value]: [string, unknown]) => [
     name,
     typeof value === 'string' ? value.replace(/\p{Surrogate}/gu, '\ufffd') : value,
   ]);
@@ -299,7 +299,9 @@ export function wellFormed(deed: BoardAction): BoardAction {
 }
 
 /** Reads what `encodeBody` has written, or returns null if it doesn't fit the schema. */
-export function readerOf<Content>(schema: v.GenericSchema<unknown, Content>): (operation: Operation) => Content | null {
+export function readerOf<Content>(
+  schema: v.GenericSchema<unknown, Content>,
+): (operation: EngineOperation) => Content | null {
   return (operation) => {
     const body = decodeBody(operation);
     if (!body.ok) return null;

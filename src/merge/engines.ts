@@ -3,7 +3,7 @@ import { encodedBytes } from '../wire/frame.ts';
 import { CrdtEngine } from './crdt/crdt-engine.ts';
 import type { Effect } from './effect.ts';
 import type { EngineName, EngineWorld, MergeEngine } from './engine.ts';
-import type { Intent } from './intent.ts';
+import type { Edit } from './intent.ts';
 import { effectOf, LedgerKeeper } from './ledger.ts';
 import { LastWriteWins } from './lww.ts';
 import { Siblings } from './siblings.ts';
@@ -55,25 +55,25 @@ export class BoardEngine {
     return this.engine.contentBytes;
   }
 
-  apply(intent: Intent): Effect {
-    const { operation: bytes, removed, added } = this.timed(() => this.engine.applyWithDifference(intent));
+  apply(edit: Edit): Effect {
+    const { operation: bytes, removed, added } = this.timed(() => this.engine.applyWithDifference(edit));
     if (bytes !== null) {
       this.edits += 1;
-      this.editBytes += this.toldOf(intent, bytes);
+      this.editBytes += this.wireBytesOf(edit, bytes);
     }
-    return { engine: this.name, ...effectOf(intent, bytes, removed, added) };
+    return { engine: this.name, ...effectOf(edit, bytes, removed, added) };
   }
 
-  receive(intent: Intent, bytes: Uint8Array): boolean {
-    if (!this.timed(() => this.engine.receive(intent, bytes))) return false;
-    this.receivedBytes += this.toldOf(intent, bytes);
+  receive(edit: Edit, bytes: Uint8Array): boolean {
+    if (!this.timed(() => this.engine.receive(edit, bytes))) return false;
+    this.receivedBytes += this.wireBytesOf(edit, bytes);
     return true;
   }
 
   /** What the engine does at the end of the transaction counts as part of its operations. */
-  together<Result>(receive: () => Result): Result {
+  inTransaction<Result>(receive: () => Result): Result {
     let ended = 0;
-    const result = this.engine.together(() => {
+    const result = this.engine.inTransaction(() => {
       const result = receive();
       ended = this.now();
       return result;
@@ -90,9 +90,12 @@ export class BoardEngine {
     return result;
   }
 
-  /** A library's operation is complete, but our own engines also need the intent. */
-  private toldOf({ author, number, wall, deed }: Intent, bytes: Uint8Array): number {
-    const intentBytes = this.engine.savedBytes ? 0 : encodedBytes([author, number, wall, deed]);
-    return intentBytes + bytes.length;
+  /**
+   * The bytes that an edit takes on the wire. A library's operation is complete, but our own engines also need the
+   * edit.
+   */
+  private wireBytesOf({ author, number, wall, deed: action }: Edit, bytes: Uint8Array): number {
+    const editBytes = this.engine.savedBytes ? 0 : encodedBytes([author, number, wall, action]);
+    return editBytes + bytes.length;
   }
 }

@@ -1,6 +1,6 @@
 import type { EngineName } from './engine.ts';
 import type { BoardAction } from './intent.ts';
-import type { Scene } from './scene.ts';
+import type { MergeScene } from './scene.ts';
 
 /** The classic anomalies of merging. `test/merge/examples.test.ts` plays each with the bare libraries, too. */
 
@@ -14,7 +14,7 @@ export interface Example {
   /** What the literature calls it, and where. */
   readonly term: string;
   readonly source: string;
-  readonly scene: Scene;
+  readonly scene: MergeScene;
 }
 
 const type = (position: number, text: string): BoardAction => ({ do: 'type', key: 'note', position, text });

@@ -3,9 +3,12 @@ import { isNodeId, type Incarnation, type Milliseconds, type NodeId } from '../v
 import { nodeIdSchema } from '../wire/signaling-messages.ts';
 
 /**
- * What somebody wanted to do, in terms that favour no merge rule: 'set title to Lab', not 'this
- * cell has this timestamp'. Each engine makes its own operation from it. The ledger compares
- * intents with what an engine shows in the end, to find lost ones.
+ * An edit is what somebody wanted to do, in terms that favour no merge rule: 'set title to Lab', not 'this cell has
+ * this timestamp'. Each engine makes its own operation from it. The ledger compares edits with what an engine shows in
+ * the end, to find lost ones.
+ *
+ * The wire, recordings and students' saved labs fix three older spellings, and this file's name: a field `intent` has
+ * an edit or its id, `deed` an action, and `life` an incarnation.
  */
 
 /** One incarnation of a node. Its edits are numbered from 1, so a count says which are known. */
@@ -16,18 +19,18 @@ export interface Replica {
 
 declare const brand: unique symbol;
 
-/** `node/life` */
+/** `node/incarnation` */
 export type ReplicaKey = string & { readonly [brand]: 'ReplicaKey' };
 
-/** `node/life/number` */
-export type IntentId = string & { readonly [brand]: 'IntentId' };
+/** `node/incarnation/number` */
+export type EditId = string & { readonly [brand]: 'EditId' };
 
 /** How many edits of each replica are known: a vector clock of edits. */
 export type Seen = ReadonlyMap<ReplicaKey, number>;
 
 /** Together with its key, this names a field. So 'title' can be both a text and a counter. */
 export const KINDS = ['value', 'counter', 'set', 'text', 'list'] as const;
-export type Kind = (typeof KINDS)[number];
+export type FieldKind = (typeof KINDS)[number];
 
 const MAX_KEY_LENGTH = 64;
 /** Enough for a name, a colour or a short sentence. */
@@ -39,7 +42,7 @@ export const MAX_POSITION = 100_000;
 /** Keeps the sum of a full board's increments exact in JavaScript. */
 export const MAX_INCREMENT = 1_000_000_000;
 /** For a whole board. A class of 30 that edits once a second fills it in an hour. */
-export const MAX_INTENTS = 100_000;
+export const MAX_EDITS = 100_000;
 /** Incarnations that have edited: a class of 30 that has reloaded each tab thirty times. */
 export const MAX_REPLICAS = 1_024;
 /**
@@ -48,8 +51,8 @@ export const MAX_REPLICAS = 1_024;
  */
 export const MAX_WRITING_INCARNATION = 100;
 
-export const integer = (least: number, most: number) =>
-  v.pipe(v.number(), v.safeInteger(), v.minValue(least), v.maxValue(most));
+export const integer = (min: number, max: number) =>
+  v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(max));
 
 const key = v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_KEY_LENGTH));
 const item = v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_VALUE_LENGTH));
@@ -82,7 +85,7 @@ export const actionSchema = v.variant('do', [
 ]);
 export type BoardAction = v.InferOutput<typeof actionSchema>;
 
-const KIND_OF: { readonly [Do in BoardAction['do']]: Kind } = {
+const KIND_OF: { readonly [Do in BoardAction['do']]: FieldKind } = {
   set: 'value',
   increment: 'counter',
   add: 'set',
@@ -94,8 +97,8 @@ const KIND_OF: { readonly [Do in BoardAction['do']]: Kind } = {
   move: 'list',
 };
 
-export function kindOf(deed: BoardAction): Kind {
-  return KIND_OF[deed.do];
+export function kindOf(action: BoardAction): FieldKind {
+  return KIND_OF[action.do];
 }
 
 export function isRemoval({ do: what }: BoardAction): boolean {
@@ -103,15 +106,16 @@ export function isRemoval({ do: what }: BoardAction): boolean {
 }
 
 /** A field's name among all kinds. */
-export function fieldId({ kind, key }: { readonly kind: Kind; readonly key: string }): string {
+export function fieldId({ kind, key }: { readonly kind: FieldKind; readonly key: string }): string {
   return `${kind} ${key}`;
 }
 
-export function fieldOf(deed: BoardAction): string {
-  return fieldId({ kind: kindOf(deed), key: deed.key });
+export function fieldOf(action: BoardAction): string {
+  return fieldId({ kind: kindOf(action), key: action.key });
 }
 
-export interface Intent {
+/** One action on the board, with its author and its causal past. */
+export interface Edit {
   readonly author: Replica;
   readonly number: number;
   /** All edits that its author had received by then, including its own earlier ones. */
@@ -125,25 +129,25 @@ export function keyOf({ node, life }: Replica): ReplicaKey {
   return `${node}/${life}` as ReplicaKey;
 }
 
-export function idOf({ author, number }: Pick<Intent, 'author' | 'number'>): IntentId {
-  return `${keyOf(author)}/${number}` as IntentId;
+export function idOf({ author, number }: Pick<Edit, 'author' | 'number'>): EditId {
+  return `${keyOf(author)}/${number}` as EditId;
 }
 
 export function replicaOf(key: ReplicaKey): Replica {
-  const [node, life] = key.split('/');
-  return { node: node as NodeId, life: Number(life) };
+  const [node, incarnation] = key.split('/');
+  return { node: node as NodeId, life: Number(incarnation) };
 }
 
-export function knows(seen: Seen, { author, number }: Pick<Intent, 'author' | 'number'>): boolean {
+export function knows(seen: Seen, { author, number }: Pick<Edit, 'author' | 'number'>): boolean {
   return (seen.get(keyOf(author)) ?? 0) >= number;
 }
 
 /** Whether neither author had seen the other's edit. */
-export function areConcurrent(a: Intent, b: Intent): boolean {
+export function areConcurrent(a: Edit, b: Edit): boolean {
   return !knows(a.seen, b) && !knows(b.seen, a);
 }
 
-export function knowsId(seen: Seen, id: IntentId): boolean {
+export function knowsId(seen: Seen, id: EditId): boolean {
   const at = id.lastIndexOf('/');
   return (seen.get(id.slice(0, at) as ReplicaKey) ?? 0) >= Number(id.slice(at + 1));
 }
@@ -155,7 +159,7 @@ export const replicaSchema = v.object({
 
 const PARTS = /^([^/]+)\/([1-9]\d{0,15})\/([1-9]\d{0,5})$/;
 
-export const intentIdSchema = v.custom<IntentId>((text) => {
+export const editIdSchema = v.custom<EditId>((text) => {
   const parts = typeof text === 'string' ? PARTS.exec(text) : null;
   return parts !== null && isNodeId(parts[1]) && Number(parts[2]) <= MAX_WRITING_INCARNATION;
 }, 'not an intent id');
@@ -180,9 +184,9 @@ const ADVICE = new Map([
 export function checkedAction(input: unknown): BoardAction {
   const result = v.safeParse(actionSchema, input);
   if (!result.success) throw new EditRefused(whyUnfit(input, result.issues[0]));
-  const deed = result.output;
-  if (deed.do === 'erase' && deed.count > MAX_TAKEN) throw new EditRefused(ADVICE.get('count'));
-  return deed;
+  const action = result.output;
+  if (action.do === 'erase' && action.count > MAX_TAKEN) throw new EditRefused(ADVICE.get('count'));
+  return action;
 }
 
 function whyUnfit(input: unknown, issue: v.BaseIssue<unknown>): string {

@@ -10,8 +10,8 @@ import {
   knows,
   knowsId,
   type BoardAction,
-  type Intent,
-  type IntentId,
+  type Edit,
+  type EditId,
   type ReplicaKey,
 } from './intent.ts';
 import { withoutCommonEnds } from './rope.ts';
@@ -21,8 +21,8 @@ import { withoutCommonEnds } from './rope.ts';
  * what the board consists of now. README.md has LEDGER-1 to LEDGER-12.
  */
 
-export interface IntentRecord {
-  readonly intent: Intent;
+export interface EditRecord {
+  readonly intent: Edit;
   readonly effects: readonly Effect[];
 }
 
@@ -31,20 +31,20 @@ export interface IntentRecord {
  * the edit didn't touch (`Difference`).
  */
 export function effectOf(
-  intent: Intent,
+  edit: Edit,
   bytes: Effect['bytes'],
   before: readonly Atom[],
   after: readonly Atom[],
 ): Omit<Effect, 'engine'> {
-  const own = idOf(intent);
+  const own = idOf(edit);
   const shown = new Set(after.filter((atom) => atom.intent === own).map(({ index }) => index));
-  const isShown = bytes === null || shown.size >= atomsBy(intent.deed);
+  const isShown = bytes === null || shown.size >= atomsBy(edit.deed);
   return { bytes, shown: isShown, took: packed(missingFrom(after, before)) };
 }
 
 /** How many atoms an edit makes. Typed text has one for each UTF-16 unit, like positions. */
-function atomsBy(deed: BoardAction): number {
-  return isRemoval(deed) ? 0 : deed.do === 'type' ? deed.text.length : 1;
+function atomsBy(action: BoardAction): number {
+  return isRemoval(action) ? 0 : action.do === 'type' ? action.text.length : 1;
 }
 
 /** The worst first. If several apply, the first one counts. */
@@ -52,16 +52,16 @@ export const FATES = ['lost', 'doubled', 'resurrected', 'superseded', 'visible']
 export type Fate = (typeof FATES)[number];
 
 /** How far ahead its author's clock was at this edit. Null if nobody knows. */
-export type ClockOff = (intent: Intent) => Milliseconds | null;
+export type ClockOff = (edit: Edit) => Milliseconds | null;
 
 export interface LedgerEntry {
-  readonly intent: Intent;
+  readonly intent: Edit;
   readonly fate: Fate;
   /** Whether its author's own board ever showed it. */
   readonly shown: boolean;
   readonly clockOffMs: Milliseconds | null;
   /** The edit that erased it, replaced it, or brought back what it removed. */
-  readonly by: Intent | null;
+  readonly by: Edit | null;
   readonly byClockOffMs: Milliseconds | null;
 }
 
@@ -79,11 +79,11 @@ export interface Marks {
   /** In the order of the ledger's entries. */
   readonly lostAtoms: readonly Atom[];
   /** The lost edits that not even their authors' boards showed. */
-  readonly neverShown: readonly Intent[];
+  readonly neverShown: readonly Edit[];
   /** The removals that were undone, in the order of the ledger's entries. */
-  readonly undone: readonly Intent[];
+  readonly undone: readonly Edit[];
   /** The edit that made an atom. A hostile tab can make a library show one that no edit has made. */
-  intentOf(atom: Atom): Intent | undefined;
+  editOf(atom: Atom): Edit | undefined;
   /** For an atom that is on the board, or one of `lostAtoms`. */
   markOf(atom: Atom): Mark;
   /** A move makes a new atom. This gives the one with which its item was inserted; for all others, the atom itself. */
@@ -91,7 +91,7 @@ export interface Marks {
 }
 
 /** About 5 ms on a laptop. */
-const EDITS_IN_A_PART = 500;
+const EDITS_PER_SLICE = 500;
 
 type Fields = readonly Pick<Content, 'atoms' | 'hidden'>[];
 
@@ -99,28 +99,28 @@ type Fields = readonly Pick<Content, 'atoms' | 'hidden'>[];
 interface Write {
   /** Counts the writes in order of arrival. */
   readonly nth: number;
-  readonly intent: Intent;
+  readonly intent: Edit;
   readonly shown: boolean;
   readonly atoms: AtomsOfEdit;
   /** How many of them it made. */
   readonly made: number;
-  took: readonly Taking[];
+  took: readonly Removal[];
   /** The writes that asked for exactly the same, including this one. */
-  alike: readonly Write[];
+  sameAction: readonly Write[];
 }
 
 /** What is known about the atoms of one edit. Something can name them before that edit has come. */
 interface AtomsOfEdit {
-  readonly id: IntentId;
-  /** By index: how often it's on the board. */
+  readonly id: EditId;
+  /** By index: how often that atom is on the board. */
   readonly times: (number | undefined)[];
   /** One, unless the edit is forged or hasn't come. */
-  makers: Write[] | null;
-  takings: Taking[] | null;
+  creators: Write[] | null;
+  removals: Removal[] | null;
 }
 
 /** A write has knowingly removed these atoms, which follow each other. */
-interface Taking {
+interface Removal {
   readonly by: Write;
   readonly atoms: AtomsOfEdit;
   readonly first: number;
@@ -131,26 +131,26 @@ interface Taking {
  * Whether `a` did what `b` wanted. Two increments are never the same: each was meant to count. A value or an item may
  * also be written again later. An edit at a position only means the same as another if both began with the same board.
  */
-export function areTwins(a: Intent, b: Intent): boolean {
+export function areTwins(a: Edit, b: Edit): boolean {
   if (a.deed.do === 'increment' || knows(b.seen, a) || JSON.stringify(a.deed) !== JSON.stringify(b.deed)) return false;
   if (a.deed.do === 'set' || a.deed.do === 'add') return true;
   if (knows(a.seen, b)) return false;
-  const before = ({ seen, author }: Intent, key: ReplicaKey) => (seen.get(key) ?? 0) - Number(key === keyOf(author));
+  const before = ({ seen, author }: Edit, key: ReplicaKey) => (seen.get(key) ?? 0) - Number(key === keyOf(author));
   return [...a.seen.keys(), ...b.seen.keys()].every((key) => before(a, key) === before(b, key));
 }
 
 /**
  * Keeps one engine's ledger up to date. A write's fate only depends on the atoms that it made and took, so it's only
- * judged again when one of them comes, goes or is taken. Moves and twins are the exceptions: they tie edits together,
- * and are looked at every time. It ignores edits whose authors lack this engine.
+ * classified again when one of them comes, goes or is removed. Moves and twins are the exceptions: they tie edits
+ * together, and are looked at every time. It ignores edits whose authors lack this engine.
  */
 export class LedgerKeeper {
   private readonly engine: EngineName;
   /** The edits that it hasn't looked at yet. Most ledgers are never asked for, so they cost nothing. */
-  private readonly backlog: IntentRecord[] = [];
-  private readonly edits = new Map<IntentId, AtomsOfEdit>();
+  private readonly backlog: EditRecord[] = [];
+  private readonly edits = new Map<EditId, AtomsOfEdit>();
   /** By the edit's action, as JSON. */
-  private readonly alike = new Map<string, Write[]>();
+  private readonly bySameAction = new Map<string, Write[]>();
   private readonly writes: Write[] = [];
   /** Each with the atom at which its item was before. */
   private readonly moves: { readonly write: Write; readonly from: Atom }[] = [];
@@ -168,7 +168,7 @@ export class LedgerKeeper {
   /** By `nth`. */
   private readonly fates: (Fate | null)[] = [];
   /** By `nth`: who replaced a write that is superseded. */
-  private readonly replacers: (Intent | null)[] = [];
+  private readonly replacers: (Edit | null)[] = [];
   private readonly counts = { lost: 0, doubled: 0, resurrected: 0, superseded: 0, visible: 0 };
 
   constructor(engine: EngineName) {
@@ -176,7 +176,7 @@ export class LedgerKeeper {
   }
 
   /** In any order, each once. */
-  add(record: IntentRecord): void {
+  add(record: EditRecord): void {
     this.backlog.push(record);
   }
 
@@ -185,38 +185,38 @@ export class LedgerKeeper {
    * is left is no more than a part.
    */
   prepare(fields: () => Fields): boolean {
-    if (this.backlog.length + this.stale.size <= EDITS_IN_A_PART) return true;
-    if (this.backlog.length > EDITS_IN_A_PART) {
-      for (const record of this.backlog.splice(0, EDITS_IN_A_PART)) this.enter(record);
+    if (this.backlog.length + this.stale.size <= EDITS_PER_SLICE) return true;
+    if (this.backlog.length > EDITS_PER_SLICE) {
+      for (const record of this.backlog.splice(0, EDITS_PER_SLICE)) this.enter(record);
     } else {
       this.follow(fields());
-      this.judgeStale(EDITS_IN_A_PART);
+      this.classifyStale(EDITS_PER_SLICE);
     }
     return false;
   }
 
-  private enter({ intent, effects }: IntentRecord): void {
+  private enter({ intent: edit, effects }: EditRecord): void {
     for (const { engine, bytes, shown, took } of effects) {
       if (engine !== this.engine) continue;
-      const atoms = this.atomsOf(idOf(intent));
-      const made = bytes === null ? 0 : atomsBy(intent.deed);
-      const deed = JSON.stringify(intent.deed);
-      const write: Write = { nth: this.writes.length, intent, shown, atoms, made, took: [], alike: [] };
-      const alike = appended(this.alike.get(deed), write);
-      this.alike.set(deed, alike);
-      write.alike = alike;
+      const atoms = this.atomsOf(idOf(edit));
+      const made = bytes === null ? 0 : atomsBy(edit.deed);
+      const actionKey = JSON.stringify(edit.deed);
+      const write: Write = { nth: this.writes.length, intent: edit, shown, atoms, made, took: [], sameAction: [] };
+      const alike = appended(this.bySameAction.get(actionKey), write);
+      this.bySameAction.set(actionKey, alike);
+      write.sameAction = alike;
       write.took = took
         .map(runOf)
         .filter(({ length }) => length > 0)
         .map(({ intent, first, length }) => ({ by: write, atoms: this.atomsOf(intent), first, length }));
-      atoms.makers = appended(atoms.makers, write);
-      for (const taking of write.took) {
-        taking.atoms.takings = appended(taking.atoms.takings, taking);
-        for (const maker of taking.atoms.makers ?? []) this.stale.add(maker);
+      atoms.creators = appended(atoms.creators, write);
+      for (const removal of write.took) {
+        removal.atoms.removals = appended(removal.atoms.removals, removal);
+        for (const creator of removal.atoms.creators ?? []) this.stale.add(creator);
       }
       // Only an earlier edit's atom, so that no forged move leads in a circle.
-      const isEarlier = (taking: Taking) => taking.atoms !== atoms && knowsId(intent.seen, taking.atoms.id);
-      const from = intent.deed.do === 'move' && made > 0 ? write.took.find(isEarlier) : undefined;
+      const isEarlier = (removal: Removal) => removal.atoms !== atoms && knowsId(edit.seen, removal.atoms.id);
+      const from = edit.deed.do === 'move' && made > 0 ? write.took.find(isEarlier) : undefined;
       if (from) this.moves.push({ write, from: { intent: from.atoms.id, index: from.first } });
       this.writes.push(write);
       this.fates.push(null);
@@ -228,8 +228,8 @@ export class LedgerKeeper {
   /** Edits that are added later don't change the result. */
   ledger(fields: Fields, clockOff: ClockOff = () => null): Ledger {
     this.follow(fields);
-    this.judgeStale(Infinity);
-    for (const write of this.vanished) if (write.alike.length > 1) this.judgeByTwin(write);
+    this.classifyStale(Infinity);
+    for (const write of this.vanished) if (write.sameAction.length > 1) this.classifyByTwin(write);
 
     const [writes, fates, replacers] = [this.writes.slice(), this.fates.slice() as Fate[], this.replacers.slice()];
     let entries: readonly LedgerEntry[] | undefined;
@@ -244,7 +244,7 @@ export class LedgerKeeper {
   /** For the latest ledger, and only valid until the next edit. */
   marks(): Marks {
     const itemOf = (atom: Atom) => atomKey(this.originOf(atom));
-    const drops = this.writes.filter(({ intent }) => intent.deed.do === 'drop').flatMap(({ took }) => took);
+    const drops = this.writes.filter(({ intent: edit }) => edit.deed.do === 'drop').flatMap(({ took }) => took);
     const dropped = new Set(
       drops.flatMap(({ atoms, first, length }) =>
         indexes(first, length).map((index) => itemOf({ intent: atoms.id, index })),
@@ -252,22 +252,22 @@ export class LedgerKeeper {
     );
     const lost = [...this.vanished].filter(({ nth }) => this.fates[nth] === 'lost').sort(byWall);
     return {
-      neverShown: lost.filter(({ shown }) => !shown).map(({ intent }) => intent),
+      neverShown: lost.filter(({ shown }) => !shown).map(({ intent: edit }) => edit),
       undone: this.writes
         .filter(({ nth }) => this.fates[nth] === 'resurrected')
         .sort(byWall)
-        .map(({ intent }) => intent),
-      intentOf: (atom) => this.edits.get(atom.intent)?.makers?.[0]?.intent,
+        .map(({ intent: edit }) => edit),
+      editOf: (atom) => this.edits.get(atom.intent)?.creators?.[0]?.intent,
       lostAtoms: lost.flatMap((write) => {
-        const takers = takersOf(write);
-        return goneOf(write).flatMap((index) => (takers[index] ? [] : [{ intent: write.atoms.id, index }]));
+        const removers = removersOf(write);
+        return goneOf(write).flatMap((index) => (removers[index] ? [] : [{ intent: write.atoms.id, index }]));
       }),
       markOf: (atom) => {
         const { index } = atom;
         const atoms = this.atomsOf(atom.intent);
         if (!atoms.times[index]) return 'lost';
         if (this.timesOfItem(atoms, index) > 1) return 'doubled';
-        const isTaken = atoms.takings?.some(({ first, length }) => first <= index && index < first + length);
+        const isTaken = atoms.removals?.some(({ first, length }) => first <= index && index < first + length);
         return isTaken || (dropped.size > 0 && dropped.has(itemOf(atom))) ? 'resurrected' : 'kept';
       },
       originOf: (atom) => this.originOf(atom),
@@ -280,11 +280,11 @@ export class LedgerKeeper {
     this.followItems(fields);
   }
 
-  private judgeStale(limit: number): void {
-    let judged = 0;
+  private classifyStale(limit: number): void {
+    let count = 0;
     for (const write of this.stale) {
-      if (judged++ === limit) return;
-      this.judge(write);
+      if (count++ === limit) return;
+      this.classify(write);
       this.stale.delete(write);
     }
   }
@@ -311,7 +311,7 @@ export class LedgerKeeper {
   /** Finds out which atoms are places of the same item. */
   private followItems(fields: Fields): void {
     // An author has seen more edits at a later one, so this is a causal order.
-    const known = ({ intent }: Write) => [...intent.seen.values()].reduce((sum, count) => sum + count, 0);
+    const known = ({ intent: edit }: Write) => [...edit.seen.values()].reduce((sum, count) => sum + count, 0);
     this.moves.sort((a, b) => known(a.write) - known(b.write) || byWall(a.write, b.write));
     const hidden = fields.flatMap(({ hidden = [] }) => hidden);
     const atoms = [...hidden];
@@ -336,44 +336,44 @@ export class LedgerKeeper {
     for (const { atom } of [...before.values(), ...this.places.values()]) this.markStale(this.atomsOf(atom.intent));
   }
 
-  private judge(write: Write): void {
-    const { intent, atoms, made, took } = write;
+  private classify(write: Write): void {
+    const { intent: edit, atoms, made, took } = write;
     const gone = goneOf(write);
-    const takers = gone.length > 0 ? takersOf(write) : [];
-    if (gone.some((index) => !takers[index])) {
+    const removers = gone.length > 0 ? removersOf(write) : [];
+    if (gone.some((index) => !removers[index])) {
       this.vanished.add(write);
-      return this.decide(write, 'lost');
+      return this.setFate(write, 'lost');
     }
     this.vanished.delete(write);
     if (indexes(0, made).some((index) => atoms.times[index] && this.timesOfItem(atoms, index) > 1))
-      return this.decide(write, 'doubled');
-    const isBack = ({ atoms, first, length }: Taking) =>
+      return this.setFate(write, 'doubled');
+    const isBack = ({ atoms, first, length }: Removal) =>
       indexes(first, length).some(
-        (index) => atoms.times[index] || (intent.deed.do === 'drop' && this.timesOfItem(atoms, index) > 0),
+        (index) => atoms.times[index] || (edit.deed.do === 'drop' && this.timesOfItem(atoms, index) > 0),
       );
-    if (took.some(isBack)) return this.decide(write, 'resurrected');
-    if (gone.length > 0) return this.decide(write, 'superseded', takers[gone[0]!]!.intent);
-    this.decide(write, 'visible');
+    if (took.some(isBack)) return this.setFate(write, 'resurrected');
+    if (gone.length > 0) return this.setFate(write, 'superseded', removers[gone[0]!]!.intent);
+    this.setFate(write, 'visible');
   }
 
   /** A twin that was replaced only stands for another write if the person who replaced it had seen both. */
-  private judgeByTwin(write: Write): void {
-    const { intent, alike } = write;
-    // They have no twins, and there can be thousands alike.
-    if (intent.deed.do === 'increment') return;
-    const twins = alike.filter(
-      (other) => other.made > 0 && !this.vanished.has(other) && areTwins(other.intent, intent),
+  private classifyByTwin(write: Write): void {
+    const { intent: edit, sameAction } = write;
+    // Increments have no twins, and there can be thousands of the same.
+    if (edit.deed.do === 'increment') return;
+    const twins = sameAction.filter(
+      (other) => other.made > 0 && !this.vanished.has(other) && areTwins(other.intent, edit),
     );
     for (const twin of twins.sort(byWall)) {
-      const takers = takersOf(twin);
-      const replacers = goneOf(twin).map((index) => takers[index]!.intent);
-      if (replacers.every(({ seen }) => knows(seen, intent)))
-        return this.decide(write, replacers.length > 0 ? 'superseded' : 'visible', replacers[0]);
+      const removers = removersOf(twin);
+      const replacers = goneOf(twin).map((index) => removers[index]!.intent);
+      if (replacers.every(({ seen }) => knows(seen, edit)))
+        return this.setFate(write, replacers.length > 0 ? 'superseded' : 'visible', replacers[0]);
     }
-    this.decide(write, 'lost');
+    this.setFate(write, 'lost');
   }
 
-  private decide({ nth }: Write, fate: Fate, replacer: Intent | null = null): void {
+  private setFate({ nth }: Write, fate: Fate, replacer: Edit | null = null): void {
     const before = this.fates[nth];
     if (before) this.counts[before] -= 1;
     this.counts[fate] += 1;
@@ -381,9 +381,9 @@ export class LedgerKeeper {
     this.replacers[nth] = replacer;
   }
 
-  private markStale({ makers, takings }: AtomsOfEdit): void {
-    for (const write of makers ?? []) this.stale.add(write);
-    for (const { by } of takings ?? []) this.stale.add(by);
+  private markStale({ creators, removals }: AtomsOfEdit): void {
+    for (const write of creators ?? []) this.stale.add(write);
+    for (const { by } of removals ?? []) this.stale.add(by);
   }
 
   /** How often this atom's item is shown, in whichever of its places. */
@@ -396,10 +396,10 @@ export class LedgerKeeper {
     return this.origins.size === 0 ? atom : (this.origins.get(atomKey(atom)) ?? atom);
   }
 
-  private atomsOf(id: IntentId): AtomsOfEdit {
+  private atomsOf(id: EditId): AtomsOfEdit {
     let atoms = this.edits.get(id);
     // Most edits make one atom.
-    if (!atoms) this.edits.set(id, (atoms = { id, times: [0], makers: null, takings: null }));
+    if (!atoms) this.edits.set(id, (atoms = { id, times: [0], creators: null, removals: null }));
     return atoms;
   }
 }
@@ -420,31 +420,31 @@ function goneOf({ atoms, made }: Write): number[] {
 }
 
 /** By index: the first write, by clock, that knowingly removed each atom that this one made. */
-function takersOf({ atoms, made }: Write): (Write | undefined)[] {
-  const takers = new Array<Write | undefined>(made);
-  for (const { by, first, length } of atoms.takings ?? [])
+function removersOf({ atoms, made }: Write): (Write | undefined)[] {
+  const removers = new Array<Write | undefined>(made);
+  for (const { by, first, length } of atoms.removals ?? [])
     for (let index = first; index < Math.min(first + length, made); index++) {
-      const other = takers[index];
-      if (!other || byWall(by, other) < 0) takers[index] = by;
+      const other = removers[index];
+      if (!other || byWall(by, other) < 0) removers[index] = by;
     }
-  return takers;
+  return removers;
 }
 
 /** @param writes sorted by clock. The two other lists are by `nth` */
 function entriesOf(
   writes: readonly Write[],
   fates: readonly Fate[],
-  replacers: readonly (Intent | null)[],
+  replacers: readonly (Edit | null)[],
   clockOff: ClockOff,
 ): LedgerEntry[] {
   const isLost = ({ nth }: Write) => fates[nth] === 'lost';
   let cells: ReadonlyMap<string, readonly Write[]> | undefined;
   /** The edit because of which a write is lost, or what it removed is back. */
-  const causeOf = (write: Write): Intent | null => {
-    const { intent, shown } = write;
+  const causeOf = (write: Write): Edit | null => {
+    const { intent: edit, shown } = write;
     cells ??= cellsOf(writes);
-    const cell = cells.get(cellOf(intent.deed))!.filter((other) => other !== write);
-    const rivals = cell.filter((other) => areConcurrent(intent, other.intent));
+    const cell = cells.get(cellOf(edit.deed))!.filter((other) => other !== write);
+    const rivals = cell.filter((other) => areConcurrent(edit, other.intent));
     const rival = nearest(
       write,
       rivals.filter((other) => other.made + other.took.length > 0 && !isLost(other)),
@@ -454,23 +454,23 @@ function entriesOf(
     // author had seen. That may be a removal that found nothing to remove.
     const older = nearest(
       write,
-      cell.filter((other) => knows(intent.seen, other.intent) && !isLost(other)),
+      cell.filter((other) => knows(edit.seen, other.intent) && !isLost(other)),
     );
     const eraser = rival ?? nearest(write, rivals);
     return shown ? (eraser ?? older) : (older ?? eraser);
   };
 
   return writes.map((write): LedgerEntry => {
-    const { nth, intent, shown } = write;
+    const { nth, intent: edit, shown } = write;
     const fate = fates[nth]!;
-    const clockOffMs = clockOff(intent);
+    const clockOffMs = clockOff(edit);
     if (fate !== 'lost' && fate !== 'resurrected') {
       const by = replacers[nth] ?? null;
-      return { intent, fate, shown, clockOffMs, by, byClockOffMs: by && clockOff(by) };
+      return { intent: edit, fate, shown, clockOffMs, by, byClockOffMs: by && clockOff(by) };
     }
-    let cause: Intent | null | undefined;
+    let cause: Edit | null | undefined;
     return {
-      intent,
+      intent: edit,
       fate,
       shown,
       clockOffMs,
@@ -496,8 +496,8 @@ function cellsOf(writes: readonly Write[]): ReadonlyMap<string, readonly Write[]
 }
 
 /** What a write can overwrite as a whole in some engine: a field, or one item of a set. */
-function cellOf(deed: BoardAction): string {
-  return JSON.stringify([fieldOf(deed), deed.do === 'add' || deed.do === 'remove' ? deed.item : '']);
+function cellOf(action: BoardAction): string {
+  return JSON.stringify([fieldOf(action), action.do === 'add' || action.do === 'remove' ? action.item : '']);
 }
 
 /**
@@ -505,7 +505,7 @@ function cellOf(deed: BoardAction): string {
  *
  * @param writes sorted by clock
  */
-function nearest(write: Write, writes: readonly Write[]): Intent | null {
+function nearest(write: Write, writes: readonly Write[]): Edit | null {
   const later = writes.find((other) => byWall(other, write) > 0);
   return (later ?? writes.at(-1))?.intent ?? null;
 }

@@ -6,7 +6,7 @@ import { LastWriteWinsByParagraph } from './paragraphs.ts';
 import { Siblings } from './siblings.ts';
 import { YjsEngine } from './yjs/yjs-engine.ts';
 
-/** These have to be downloaded and started first. */
+/** The engines that have to be downloaded and started first. */
 export type WebAssemblyEngine = 'automerge' | 'loro';
 
 /** All other engines, for a page that compares them. */

@@ -1,6 +1,6 @@
 import { compareHybrid, HybridClock } from '../clocks/hybrid.ts';
 import type { EngineWorld } from './engine.ts';
-import { kindOf, type BoardAction, type Kind } from './intent.ts';
+import { kindOf, type BoardAction, type FieldKind } from './intent.ts';
 import { WholeValues, type Version } from './whole.ts';
 
 /**
@@ -18,11 +18,11 @@ export class LastWriteWins extends WholeValues {
 
   /** The removals from sets. Everything else is simply overwritten. */
   override get tombstones(): number {
-    return [...this.kept.values()].flat().filter(({ intent }) => intent.deed.do === 'remove').length;
+    return [...this.kept.values()].flat().filter(({ intent: edit }) => edit.deed.do === 'remove').length;
   }
 
   /** Values and items of a set are written without reading what was there. */
-  protected override reads(kind: Kind): boolean {
+  protected override reads(kind: FieldKind): boolean {
     return kind !== 'value' && kind !== 'set';
   }
 
@@ -33,17 +33,17 @@ export class LastWriteWins extends WholeValues {
    */
   protected override keep(versions: readonly Version[], fresh: Version): readonly Version[] {
     const sorted = [...versions, fresh].sort(compareStamps);
-    const { deed } = fresh.intent;
-    if (kindOf(deed) !== 'set') return sorted.slice(-1);
-    const ofItem = sorted.filter(({ intent }) => itemOf(intent.deed) === itemOf(deed));
-    const tombstone = ofItem.findLastIndex(({ intent }) => intent.deed.do === 'remove');
+    const { deed: action } = fresh.intent;
+    if (kindOf(action) !== 'set') return sorted.slice(-1);
+    const ofItem = sorted.filter(({ intent: edit }) => itemOf(edit.deed) === itemOf(action));
+    const tombstone = ofItem.findLastIndex(({ intent: edit }) => edit.deed.do === 'remove');
     const older = new Set(ofItem.slice(0, Math.max(0, tombstone)));
     return sorted.filter((version) => !older.has(version));
   }
 }
 
-function itemOf(deed: BoardAction): string | null {
-  return 'item' in deed ? deed.item : null;
+function itemOf(action: BoardAction): string | null {
+  return 'item' in action ? action.item : null;
 }
 
 /**

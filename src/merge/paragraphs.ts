@@ -9,9 +9,9 @@ import {
   type Atom,
   type Content,
   type EngineWorld,
-  type Operation,
+  type EngineOperation,
 } from './engine.ts';
-import { fieldOf, idOf, kindOf, type BoardAction, type Intent, type Kind } from './intent.ts';
+import { fieldOf, idOf, kindOf, type BoardAction, type Edit, type FieldKind } from './intent.ts';
 import { compareStamps, LastWriteWins } from './lww.ts';
 import { carryOut, type Piece } from './whole.ts';
 
@@ -30,7 +30,7 @@ const read = readerOf(changeSchema);
 
 /** A paragraph's latest write. Every paragraph but the first begins with its line break, and an erased one is empty. */
 interface Written {
-  readonly intent: Intent;
+  readonly intent: Edit;
   readonly letters: readonly Piece[];
 }
 
@@ -60,44 +60,44 @@ export class LastWriteWinsByParagraph extends MergeEngine {
     return this.whole.tombstones + paragraphs.filter(([id, { letters }]) => id && letters.length === 0).length;
   }
 
-  override read(field: string, kind: Kind): Content {
+  override read(field: string, kind: FieldKind): Content {
     if (kind !== 'text') return this.whole.read(field, kind);
     const atoms = this.paragraphsOf(field).flatMap(({ letters }) => letters);
     return { atoms, contents: atoms.map(({ content }) => content) };
   }
 
-  protected override make(intent: Intent): Operation | null {
-    const { deed } = intent;
-    if (deed.do !== 'type' && deed.do !== 'erase') return this.whole.apply(intent);
-    const change = this.changeBy(intent, deed);
+  protected override applyLocal(edit: Edit): EngineOperation | null {
+    const { deed: action } = edit;
+    if (action.do !== 'type' && action.do !== 'erase') return this.whole.apply(edit);
+    const change = this.changeBy(edit, action);
     if (change === null) return null;
     // Half a character may not survive the encoding, so the author reads the same bytes as everybody else.
     const operation = encodeBody(change);
-    this.take(intent, operation);
+    this.applyRemote(edit, operation);
     return operation;
   }
 
-  protected override take(intent: Intent, operation: Operation): boolean {
-    if (kindOf(intent.deed) !== 'text') return this.whole.receive(intent, operation);
+  protected override applyRemote(edit: Edit, operation: EngineOperation): boolean {
+    if (kindOf(edit.deed) !== 'text') return this.whole.receive(edit, operation);
     const change = read(operation);
-    return change !== null && this.perform(intent, change);
+    return change !== null && this.perform(edit, change);
   }
 
   /** Joins the paragraphs that the edit touches, edits them as one text, and cuts that at its line breaks again. */
-  private changeBy(intent: Intent, deed: Extract<BoardAction, { do: 'type' | 'erase' }>): Change | null {
-    const field = fieldOf(deed);
+  private changeBy(edit: Edit, action: Extract<BoardAction, { do: 'type' | 'erase' }>): Change | null {
+    const field = fieldOf(action);
     const paragraphs = this.paragraphsOf(field);
-    const end = deed.position + (deed.do === 'erase' ? deed.count : 0);
+    const end = action.position + (action.do === 'erase' ? action.count : 0);
     // A position between two paragraphs is the end of the first.
     const lastBefore = (position: number) =>
       Math.max(
         0,
         paragraphs.findLastIndex(({ start, letters }) => start < position && letters.length > 0),
       );
-    const first = lastBefore(deed.position);
+    const first = lastBefore(action.position);
     const touched = paragraphs.slice(first, lastBefore(end) + 1);
     const before = touched.flatMap(({ letters }) => letters);
-    const after = carryOut({ ...deed, position: deed.position - touched[0]!.start }, idOf(intent), before);
+    const after = carryOut({ ...action, position: action.position - touched[0]!.start }, idOf(edit), before);
     if (after === before) return null;
 
     const [own = [], ...others] = cutAtBreaks(after, first > 0);
@@ -110,18 +110,18 @@ export class LastWriteWinsByParagraph extends MergeEngine {
   }
 
   /** Returns false, without any effect, if it names a paragraph that doesn't exist. */
-  private perform(intent: Intent, { writes, fresh }: Change): boolean {
-    const { order, latest } = this.textOf(fieldOf(intent.deed));
+  private perform(edit: Edit, { writes, fresh }: Change): boolean {
+    const { order, latest } = this.textOf(fieldOf(edit.deed));
     if (writes.some(({ id }) => id && !order.find(id)) || (fresh && !order.has(fresh.place))) return false;
     const write = (element: Element | null, runs: readonly Run[]): void => {
       const rival = latest.get(element)?.intent;
-      const wins = !rival || compareStamps({ intent, at: null }, { intent: rival, at: null }) > 0;
-      if (wins) latest.set(element, { intent, letters: lettersOf(runs) });
+      const wins = !rival || compareStamps({ intent: edit, at: null }, { intent: rival, at: null }) > 0;
+      if (wins) latest.set(element, { intent: edit, letters: lettersOf(runs) });
     };
     for (const { id, runs } of writes) write(id && order.find(id)!, runs);
     if (fresh) {
       const elements = order.insert(
-        idOf(intent),
+        idOf(edit),
         fresh.place,
         fresh.contents.map(() => '\n'),
       );
@@ -168,7 +168,7 @@ function runsOf(letters: readonly Piece[]): Run[] {
 }
 
 function lettersOf(runs: readonly Run[]): Piece[] {
-  return runs.flatMap(({ intent, index, text }) =>
-    text.split('').map((content, nth) => ({ intent, index: index + nth, content })),
+  return runs.flatMap(({ intent: edit, index, text }) =>
+    text.split('').map((content, nth) => ({ intent: edit, index: index + nth, content })),
   );
 }

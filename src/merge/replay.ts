@@ -1,14 +1,14 @@
 import type { Milliseconds } from '../vocabulary.ts';
 import type { MergeEngine } from './engine.ts';
 import { BoardEngine, type EngineFactory } from './engines.ts';
-import { keyOf, knows, type Intent, type Replica, type ReplicaKey, type Seen } from './intent.ts';
-import type { IntentRecord, LedgerKeeper } from './ledger.ts';
+import { keyOf, knows, type Edit, type Replica, type ReplicaKey, type Seen } from './intent.ts';
+import type { EditRecord, LedgerKeeper } from './ledger.ts';
 
 /** An engine that has got some edits, and what each of them did on its author's board. */
 export interface Merged {
   readonly engine: MergeEngine;
   readonly keeper: LedgerKeeper;
-  readonly records: readonly IntentRecord[];
+  readonly records: readonly EditRecord[];
   /** Of all operations, each counted once. */
   readonly sentBytes: number;
   readonly storedBytes: number;
@@ -17,12 +17,12 @@ export interface Merged {
 /** Only reads, so its id decides nothing. */
 const READER = { node: 'zzzzzzzzzz', life: 1 } as Replica;
 
-interface Follower {
+interface ReplayedReplica {
   readonly replica: BoardEngine;
   /** The edits that it has received. */
-  readonly records: IntentRecord[];
+  readonly records: EditRecord[];
   /** All others, in causal order. */
-  unseen: IntentRecord[];
+  unseen: EditRecord[];
 }
 
 /**
@@ -32,9 +32,9 @@ interface Follower {
  */
 export class Replay {
   private readonly make: EngineFactory;
-  private readonly records: IntentRecord[] = [];
-  private readonly authors = new Map<ReplicaKey, Follower>();
-  private readonly readers = new Map<string, Follower>();
+  private readonly records: EditRecord[] = [];
+  private readonly authors = new Map<ReplicaKey, ReplayedReplica>();
+  private readonly readers = new Map<string, ReplayedReplica>();
   private wall: Milliseconds = 0;
 
   constructor(make: EngineFactory) {
@@ -46,12 +46,12 @@ export class Replay {
   }
 
   /** Edits must come in causal order. */
-  add(intent: Intent): void {
-    this.wall = intent.wall;
-    const author = this.authors.get(keyOf(intent.author)) ?? this.newFollower(intent.author);
-    this.authors.set(keyOf(intent.author), author);
-    catchUp(author, intent.seen);
-    const record = { intent, effects: [author.replica.apply(intent)] };
+  add(edit: Edit): void {
+    this.wall = edit.wall;
+    const author = this.authors.get(keyOf(edit.author)) ?? this.newFollower(edit.author);
+    this.authors.set(keyOf(edit.author), author);
+    catchUp(author, edit.seen);
+    const record = { intent: edit, effects: [author.replica.apply(edit)] };
     this.records.push(record);
     for (const other of [...this.authors.values(), ...this.readers.values()])
       if (other !== author) other.unseen.push(record);
@@ -60,11 +60,11 @@ export class Replay {
   /**
    * The board of somebody who has these edits, or all if `seen` is null. It's only valid until the next call.
    *
-   * @param name of a reader. One that is asked again only has to get what is new
+   * @param name names the reader. A reader that is asked again only has to get what is new
    */
   read(seen: Seen | null = null, name = ''): Merged {
     let reader = this.readers.get(name);
-    if (!reader || (seen !== null && reader.records.some(({ intent }) => !knows(seen, intent)))) {
+    if (!reader || (seen !== null && reader.records.some(({ intent: edit }) => !knows(seen, edit)))) {
       reader?.replica.engine.dispose();
       this.readers.set(name, (reader = this.newFollower(READER)));
     }
@@ -76,17 +76,17 @@ export class Replay {
     for (const { replica } of [...this.authors.values(), ...this.readers.values()]) replica.engine.dispose();
   }
 
-  private newFollower(self: Replica): Follower {
+  private newFollower(self: Replica): ReplayedReplica {
     const engine = this.make({ self, wallClock: () => this.wall });
     return { replica: new BoardEngine(engine, () => 0), records: [], unseen: [...this.records] };
   }
 }
 
 /** Returns the edits that were new to it. */
-function catchUp(follower: Follower, seen: Seen | null): readonly IntentRecord[] {
-  const isDue = ({ intent }: IntentRecord) => seen === null || knows(seen, intent);
+function catchUp(follower: ReplayedReplica, seen: Seen | null): readonly EditRecord[] {
+  const isDue = ({ intent: edit }: EditRecord) => seen === null || knows(seen, edit);
   const fresh = follower.unseen.filter(isDue);
-  follower.replica.together(() => {
+  follower.replica.inTransaction(() => {
     for (const record of fresh) {
       const bytes = record.effects[0]?.bytes;
       if (bytes) follower.replica.receive(record.intent, bytes);
@@ -97,14 +97,14 @@ function catchUp(follower: Follower, seen: Seen | null): readonly IntentRecord[]
   return fresh;
 }
 
-/** @param intents in causal order */
-export function replay(make: EngineFactory, intents: readonly Intent[]): Replay {
+/** @param edits in causal order */
+export function replay(make: EngineFactory, edits: readonly Edit[]): Replay {
   const played = new Replay(make);
-  for (const intent of intents) played.add(intent);
+  for (const edit of edits) played.add(edit);
   return played;
 }
 
-export function mergedOf(replica: BoardEngine, records: readonly IntentRecord[]): Merged {
+export function mergedOf(replica: BoardEngine, records: readonly EditRecord[]): Merged {
   return {
     engine: replica.engine,
     keeper: replica.keeper,

@@ -3,11 +3,11 @@ import { makeNodeId, NODE_ID_LENGTH, type Milliseconds, type NodeId } from '../v
 import { compare, type CompareOptions, type Comparison } from './comparison.ts';
 import { CrdtEngine } from './crdt/crdt-engine.ts';
 import type { EngineFactory } from './engines.ts';
-import { checkedAction, EditRefused, keyOf, type BoardAction, type Intent, type ReplicaKey } from './intent.ts';
+import { checkedAction, EditRefused, keyOf, type BoardAction, type Edit, type ReplicaKey } from './intent.ts';
 import { replay, type Merged } from './replay.ts';
 
 /** A split in its simplest form: all have the same board, each edits a copy of it alone, and then they merge. */
-export interface Scene {
+export interface MergeScene {
   readonly before: readonly BoardAction[];
   /** By writer. They write one after the other, so the last one's edits are the latest. */
   readonly apart: { readonly [writer: string]: readonly BoardAction[] };
@@ -37,7 +37,7 @@ const shapeSchema = v.strictObject({
 });
 
 /** Throws an `EditRefused` that says what is wrong. */
-export function checkedScene(input: unknown): Scene {
+export function checkedScene(input: unknown): MergeScene {
   const shape = v.safeParse(shapeSchema, input);
   if (!shape.success)
     throw new EditRefused(
@@ -68,42 +68,42 @@ export function writerId(nth: number): NodeId {
 export const EVERYBODY: NodeId = writerId(-1);
 
 /** In causal order. */
-export function intentsOf({ before, apart, slow }: Scene): Intent[] {
-  const intents: Intent[] = [];
+export function editsOfScene({ before, apart, slow }: MergeScene): Edit[] {
+  const edits: Edit[] = [];
   const write = (
     node: NodeId,
-    edits: readonly BoardAction[],
+    actions: readonly BoardAction[],
     known: [ReplicaKey, number][],
     behindMs: Milliseconds,
   ) => {
     const author = { node, life: 1 };
-    for (const [nth, deed] of edits.entries()) {
+    for (const [nth, action] of actions.entries()) {
       const seen = new Map([...known, [keyOf(author), nth + 1]]);
-      intents.push({
+      edits.push({
         author,
         number: nth + 1,
         seen,
-        wall: BEGINS_AT + intents.length * EDIT_TAKES_MS - behindMs,
-        deed,
+        wall: BEGINS_AT + edits.length * EDIT_TAKES_MS - behindMs,
+        deed: action,
       });
     }
   };
   write(EVERYBODY, before, [], 0);
-  const shared = [...(intents.at(-1)?.seen ?? [])];
-  for (const [nth, [writer, edits]] of Object.entries(apart).entries())
-    write(writerId(nth), edits, shared, writer === slow ? SLOW_MS : 0);
-  return intents;
+  const shared = [...(edits.at(-1)?.seen ?? [])];
+  for (const [nth, [writer, actions]] of Object.entries(apart).entries())
+    write(writerId(nth), actions, shared, writer === slow ? SLOW_MS : 0);
+  return edits;
 }
 
 /** Plays a scene through these engines, and lets `read` look at them before their memory is freed. */
 export function playScene<Result>(
-  scene: Scene,
+  scene: MergeScene,
   engines: readonly EngineFactory[],
   read: (merged: readonly Merged[], compared: (options?: CompareOptions) => Comparison) => Result,
 ): Result {
-  const intents = intentsOf(scene);
-  const order = replay(() => new CrdtEngine(), intents).read().engine as CrdtEngine;
-  const replays = engines.map((make) => replay(make, intents));
+  const edits = editsOfScene(scene);
+  const order = replay(() => new CrdtEngine(), edits).read().engine as CrdtEngine;
+  const replays = engines.map((make) => replay(make, edits));
   try {
     const merged = replays.map((each) => each.read());
     return read(merged, (options) => compare(merged, order, options));

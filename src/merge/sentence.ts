@@ -1,12 +1,12 @@
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
-import { isRemoval, type BoardAction, type Intent } from './intent.ts';
+import { isRemoval, type BoardAction, type Edit } from './intent.ts';
 import type { LedgerEntry } from './ledger.ts';
 
 /** Enough to recognise a text. */
 const MAX_QUOTED_LENGTH = 40;
 
 /** The clocks in a class always differ by about this much. */
-const WORTH_TELLING_MS: Milliseconds = 500;
+const MIN_NOTABLE_SKEW_MS: Milliseconds = 500;
 
 const SECONDS_A_DAY = 86_400;
 
@@ -16,50 +16,51 @@ const SECONDS_A_DAY = 86_400;
  * @param timeOf formats a time of day; in UTC by default
  */
 export function sentence(
-  { intent, fate, by, shown, clockOffMs, byClockOffMs }: LedgerEntry,
+  { intent: edit, fate, by, shown, clockOffMs, byClockOffMs }: LedgerEntry,
   nameOf: (node: NodeId) => string,
   timeOf: (wall: Milliseconds) => string = utcTime,
 ): string {
-  const editOf = ({ author, deed, wall }: Intent) => `${nameOf(author.node)}’s ${thing(deed)} of ${timeOf(wall)}`;
-  const it = editOf(intent);
-  const author = nameOf(intent.author.node);
-  if (fate === 'visible') return `${it} ${isRemoval(intent.deed) ? 'holds' : 'is on the board'}.`;
+  const editOf = ({ author, deed: action, wall }: Edit) =>
+    `${nameOf(author.node)}’s ${describeAction(action)} of ${timeOf(wall)}`;
+  const subject = editOf(edit);
+  const author = nameOf(edit.author.node);
+  if (fate === 'visible') return `${subject} ${isRemoval(edit.deed) ? 'holds' : 'is on the board'}.`;
   if (fate === 'doubled')
-    return `${it} is on the board twice: two people changed the same thing, neither had seen the other’s change, and both copies were kept.`;
+    return `${subject} is on the board twice: two people changed the same thing, neither had seen the other’s change, and both copies were kept.`;
   if (by === null)
     return fate === 'lost'
-      ? `${it} is gone, and nobody took it away on purpose.`
-      : `${it} was undone: what it took away is back.`;
+      ? `${subject} is gone, and nobody took it away on purpose.`
+      : `${subject} was undone: what it took away is back.`;
   const other = editOf(by);
   const otherAuthor = nameOf(by.author.node);
   if (fate === 'resurrected')
-    return `${it} was undone: what it took away is back with ${other}, which had not seen it.`;
-  if (fate === 'superseded') return `${other} replaced ${it}, which ${otherAuthor} had seen.`;
+    return `${subject} was undone: what it took away is back with ${other}, which had not seen it.`;
+  if (fate === 'superseded') return `${other} replaced ${subject}, which ${otherAuthor} had seen.`;
   const why = shown
-    ? `${other} erased ${it}, which ${otherAuthor} had not seen.`
-    : `${it} never showed: ${other} counts as later, though ${author} had seen it and wrote after it.`;
-  return why + clock(otherAuthor, byClockOffMs) + clock(author, clockOffMs);
+    ? `${other} erased ${subject}, which ${otherAuthor} had not seen.`
+    : `${subject} never showed: ${other} counts as later, though ${author} had seen it and wrote after it.`;
+  return why + skewSentence(otherAuthor, byClockOffMs) + skewSentence(author, clockOffMs);
 }
 
-function thing(deed: BoardAction): string {
-  switch (deed.do) {
+function describeAction(action: BoardAction): string {
+  switch (action.do) {
     case 'set':
-      return typeof deed.value === 'string' ? quoted(deed.value) : String(deed.value);
+      return typeof action.value === 'string' ? quoted(action.value) : String(action.value);
     case 'increment':
-      return deed.by < 0 ? `−${-deed.by}` : `+${deed.by}`;
+      return action.by < 0 ? `−${-action.by}` : `+${action.by}`;
     case 'add':
     case 'insert':
-      return quoted(deed.item);
+      return quoted(action.item);
     case 'type':
-      return quoted(deed.text);
+      return quoted(action.text);
     case 'remove':
-      return `removal of ${quoted(deed.item)}`;
+      return `removal of ${quoted(action.item)}`;
     case 'erase':
-      return deed.count === 1 ? 'deletion of a letter' : `deletion of ${deed.count} letters`;
+      return action.count === 1 ? 'deletion of a letter' : `deletion of ${action.count} letters`;
     case 'drop':
-      return `removal of line ${deed.position + 1}`;
+      return `removal of line ${action.position + 1}`;
     case 'move':
-      return `move of line ${deed.from + 1} to ${deed.to + 1}`;
+      return `move of line ${action.from + 1} to ${action.to + 1}`;
   }
 }
 
@@ -73,8 +74,8 @@ export function clipped(text: string): string {
 }
 
 /** If a clock decided, says how wrong it was. */
-function clock(name: string, offMs: Milliseconds | null): string {
-  if (offMs === null || Math.abs(offMs) < WORTH_TELLING_MS) return '';
+function skewSentence(name: string, offMs: Milliseconds | null): string {
+  if (offMs === null || Math.abs(offMs) < MIN_NOTABLE_SKEW_MS) return '';
   const seconds = (Math.abs(offMs) / 1_000).toFixed(1);
   return ` ${name}’s clock was ${seconds} s ${offMs > 0 ? 'ahead' : 'behind'}.`;
 }

@@ -1,5 +1,5 @@
 import type { Content } from './engine.ts';
-import { knowsId, type Kind } from './intent.ts';
+import { knowsId, type FieldKind } from './intent.ts';
 import { WholeValues, type Version } from './whole.ts';
 
 /**
@@ -18,7 +18,7 @@ export class Siblings extends WholeValues {
     super(null);
   }
 
-  override read(field: string, kind: Kind): Content {
+  override read(field: string, kind: FieldKind): Content {
     const siblings = this.keptOf(field).map(({ id }) => ({ intent: id, index: 0 }));
     const versions = this.keptOf(field).map(({ pieces }) => pieces.toArray());
     return { ...super.read(field, kind), rivals: [siblings], versions };

@@ -1,20 +1,20 @@
 import * as v from 'valibot';
 import { MAX_LOGICAL, MAX_PHYSICAL, type HybridClock, type HybridTime } from '../clocks/hybrid.ts';
 import { encodeBody } from '../wire/frame.ts';
-import { MergeEngine, readerOf, type Atom, type Content, type Operation, type Outcome } from './engine.ts';
+import { MergeEngine, readerOf, type Atom, type Content, type EngineOperation, type EditOutcome } from './engine.ts';
 import {
   fieldOf,
   idOf,
   integer,
-  intentIdSchema,
+  editIdSchema,
   kindOf,
   knowsId,
   MAX_POSITION,
   MAX_REPLICAS,
   type BoardAction,
-  type Intent,
-  type IntentId,
-  type Kind,
+  type Edit,
+  type EditId,
+  type FieldKind,
   type Scalar,
 } from './intent.ts';
 import { Rope } from './rope.ts';
@@ -29,8 +29,8 @@ export type Pieces = readonly Piece[];
 
 /** A write, and the whole value that it made. */
 export interface Version {
-  readonly id: IntentId;
-  readonly intent: Intent;
+  readonly id: EditId;
+  readonly intent: Edit;
   /** The hybrid time. The wall clock's time is in the intent. */
   readonly at: HybridTime | null;
   readonly pieces: Rope<Piece>;
@@ -39,7 +39,7 @@ export interface Version {
 const read = readerOf(
   v.object({
     /** The writes that it has read, and replaces. */
-    over: v.pipe(v.array(intentIdSchema), v.maxLength(MAX_REPLICAS)),
+    over: v.pipe(v.array(editIdSchema), v.maxLength(MAX_REPLICAS)),
     at: v.nullable(v.object({ physical: integer(0, MAX_PHYSICAL), logical: integer(0, MAX_LOGICAL) })),
   }),
 );
@@ -64,13 +64,13 @@ export abstract class WholeValues extends MergeEngine {
   protected abstract keep(versions: readonly Version[], fresh: Version): readonly Version[];
 
   /** Whether edits of this kind read the field before they write it. */
-  protected abstract reads(kind: Kind): boolean;
+  protected abstract reads(kind: FieldKind): boolean;
 
   protected keptOf(field: string): readonly Version[] {
     return this.kept.get(field) ?? [];
   }
 
-  override read(field: string, kind: Kind): Content {
+  override read(field: string, kind: FieldKind): Content {
     const atoms = this.piecesOf(field, kind).toArray();
     return { atoms, contents: atoms.map(({ content }) => content) };
   }
@@ -79,82 +79,82 @@ export abstract class WholeValues extends MergeEngine {
     return this.piecesOf(field, 'text').length;
   }
 
-  override applyWithDifference(intent: Intent): Outcome {
-    const pieces = () => this.piecesOf(fieldOf(intent.deed), kindOf(intent.deed));
+  override applyWithDifference(edit: Edit): EditOutcome {
+    const pieces = () => this.piecesOf(fieldOf(edit.deed), kindOf(edit.deed));
     const before = pieces();
-    const operation = this.apply(intent);
+    const operation = this.apply(edit);
     return { operation, ...before.differenceTo(pieces()) };
   }
 
-  protected override make(intent: Intent): Operation | null {
-    const { deed } = intent;
-    const [field, kind] = [fieldOf(deed), kindOf(deed)];
+  protected override applyLocal(edit: Edit): EngineOperation | null {
+    const { deed: action } = edit;
+    const [field, kind] = [fieldOf(action), kindOf(action)];
     const before = this.piecesOf(field, kind);
-    if (this.reads(kind) && edited(deed, idOf(intent), before) === before) return null;
+    if (this.reads(kind) && edited(action, idOf(edit), before) === before) return null;
     const over = this.reads(kind) ? this.keptOf(field).map(({ id }) => id) : [];
     const at = this.clock && this.clock.tick();
-    this.write(intent, over, at);
+    this.write(edit, over, at);
     return encodeBody({ over, at });
   }
 
-  protected override take(intent: Intent, operation: Operation): boolean {
+  protected override applyRemote(edit: Edit, operation: EngineOperation): boolean {
     const content = read(operation);
     if (content === null || (content.at === null) !== (this.clock === null)) return false;
-    if (!this.write(intent, content.over, content.at)) return false;
+    if (!this.write(edit, content.over, content.at)) return false;
     if (content.at !== null) this.clock!.receive(content.at);
     return true;
   }
 
-  private piecesOf(field: string, kind: Kind): Rope<Piece> {
+  private piecesOf(field: string, kind: FieldKind): Rope<Piece> {
     return unite(
       kind,
       this.keptOf(field).map(({ pieces }) => pieces),
     );
   }
 
-  private write(intent: Intent, over: readonly IntentId[], at: HybridTime | null): boolean {
-    if (!this.versions.add(intent, over)) return false;
-    const [id, field] = [idOf(intent), fieldOf(intent.deed)];
-    this.kept.set(field, this.keep(this.keptOf(field), { id, intent, at, pieces: this.versions.of(id) }));
+  private write(edit: Edit, over: readonly EditId[], at: HybridTime | null): boolean {
+    if (!this.versions.add(edit, over)) return false;
+    const [id, field] = [idOf(edit), fieldOf(edit.deed)];
+    this.kept.set(field, this.keep(this.keptOf(field), { id, intent: edit, at, pieces: this.versions.of(id) }));
     return true;
   }
 }
 
 /** Applies an edit. Returns the same pieces if there's nothing to do. */
-export function carryOut(deed: BoardAction, intent: IntentId, before: Pieces): Pieces {
+export function carryOut(action: BoardAction, editId: EditId, before: Pieces): Pieces {
   const rope = Rope.of(before, true);
-  const after = edited(deed, intent, rope);
+  const after = edited(action, editId, rope);
   return after === rope ? before : after.toArray();
 }
 
 /** `carryOut` for a rope. */
-function edited(deed: BoardAction, intent: IntentId, before: Rope<Piece>): Rope<Piece> {
-  const piece = (content: Scalar, index = 0): Piece => ({ intent, index, content });
-  switch (deed.do) {
+function edited(action: BoardAction, editId: EditId, before: Rope<Piece>): Rope<Piece> {
+  const piece = (content: Scalar, index = 0): Piece => ({ intent: editId, index, content });
+  switch (action.do) {
     case 'set':
-      return Rope.of([piece(deed.value)]);
+      return Rope.of([piece(action.value)]);
     case 'increment':
-      return before.spliced(before.length, 0, [piece(deed.by)]);
+      return before.spliced(before.length, 0, [piece(action.by)]);
     case 'add':
-      return before.spliced(before.length, 0, [piece(deed.item)]);
+      return before.spliced(before.length, 0, [piece(action.item)]);
     case 'remove':
-      return before.filter(({ content }) => content !== deed.item);
+      return before.filter(({ content }) => content !== action.item);
     case 'type': {
-      const room = Math.max(0, MAX_POSITION - before.length);
+      const freeLength = Math.max(0, MAX_POSITION - before.length);
       // By UTF-16 units, like positions.
-      const typed = deed.text.slice(0, room).split('').map(piece);
-      return before.spliced(deed.position, 0, typed);
+      const typed = action.text.slice(0, freeLength).split('').map(piece);
+      return before.spliced(action.position, 0, typed);
     }
     case 'erase':
-      return before.spliced(deed.position, deed.count, []);
+      return before.spliced(action.position, action.count, []);
     case 'insert':
-      return before.spliced(deed.position, 0, before.length < MAX_POSITION ? [piece(deed.item)] : []);
+      return before.spliced(action.position, 0, before.length < MAX_POSITION ? [piece(action.item)] : []);
     case 'drop':
-      return before.spliced(deed.position, 1, []);
+      return before.spliced(action.position, 1, []);
     case 'move': {
-      const moved = before.at(deed.from);
+      const moved = before.at(action.from);
       if (moved === undefined) return before;
-      return before.spliced(deed.from, 1, []).spliced(deed.to, 0, [piece(moved.content)]);
+      return before.spliced(action.from, 1, []).spliced(action.to, 0, [piece(moved.content)]);
     }
   }
 }
@@ -167,7 +167,7 @@ function edited(deed: BoardAction, intent: IntentId, before: Rope<Piece>): Rope<
 export const MAX_DOUBLED_LENGTH = 4_000;
 
 /** Unites all versions of a field. Nothing is left out. */
-function unite(kind: Kind, versions: readonly Rope<Piece>[]): Rope<Piece> {
+function unite(kind: FieldKind, versions: readonly Rope<Piece>[]): Rope<Piece> {
   if (versions.length === 1) return versions[0]!;
   const length = versions.reduce((sum, version) => sum + version.length, 0);
   return kind === 'text' && length <= MAX_DOUBLED_LENGTH ? Rope.concat(versions) : Rope.union(versions);
@@ -178,7 +178,7 @@ const MAX_KEPT = 64;
 
 interface Write {
   readonly deed: BoardAction;
-  readonly over: readonly IntentId[];
+  readonly over: readonly EditId[];
   readonly nth: number;
 }
 
@@ -187,30 +187,30 @@ interface Write {
  * typed into a long text takes a few bytes on the wire. Recent versions are cached.
  */
 export class Versions {
-  private readonly writes = new Map<IntentId, Write>();
+  private readonly writes = new Map<EditId, Write>();
   /** The least recently used comes first. */
-  private readonly kept = new Map<IntentId, Rope<Piece>>();
+  private readonly kept = new Map<EditId, Rope<Piece>>();
 
-  add(intent: Intent, over: readonly IntentId[]): boolean {
-    const { deed, seen } = intent;
-    const isRead = (id: IntentId) => {
+  add(edit: Edit, over: readonly EditId[]): boolean {
+    const { deed: action, seen } = edit;
+    const isRead = (id: EditId) => {
       const read = this.writes.get(id)?.deed;
-      return read !== undefined && fieldOf(read) === fieldOf(deed) && knowsId(seen, id);
+      return read !== undefined && fieldOf(read) === fieldOf(action) && knowsId(seen, id);
     };
     if (!over.every(isRead)) return false;
-    this.writes.set(idOf(intent), { deed, over, nth: this.writes.size });
+    this.writes.set(idOf(edit), { deed: action, over, nth: this.writes.size });
     return true;
   }
 
-  of(id: IntentId): Rope<Piece> {
-    const version = this.kept.get(id) ?? this.remade(id);
+  of(id: EditId): Rope<Piece> {
+    const version = this.kept.get(id) ?? this.rebuild(id);
     this.kept.delete(id);
     this.kept.set(id, version);
     if (this.kept.size > MAX_KEPT) this.kept.delete(this.kept.keys().next().value!);
     return version;
   }
 
-  private remade(id: IntentId): Rope<Piece> {
+  private rebuild(id: EditId): Rope<Piece> {
     const lacking = new Set([id]);
     // The loop also visits ids added during it.
     for (const each of lacking)
@@ -218,12 +218,12 @@ export class Versions {
     const steps = Array.from(lacking, (each) => ({ id: each, ...this.writes.get(each)! }));
     steps.sort((a, b) => a.nth - b.nth);
     /** Versions are freed after their last use, so a long history doesn't fill the memory. */
-    const lastReader = new Map<IntentId, IntentId>();
+    const lastReader = new Map<EditId, EditId>();
     for (const { id: reader, over } of steps) for (const read of over) lastReader.set(read, reader);
-    const made = new Map<IntentId, Rope<Piece>>();
-    for (const { id: step, deed, over } of steps) {
+    const made = new Map<EditId, Rope<Piece>>();
+    for (const { id: step, deed: action, over } of steps) {
       const read = over.map((each) => (this.kept.get(each) ?? made.get(each))!);
-      made.set(step, edited(deed, step, unite(kindOf(deed), read)));
+      made.set(step, edited(action, step, unite(kindOf(action), read)));
       for (const each of over) if (lastReader.get(each) === step) made.delete(each);
     }
     return made.get(id)!;

@@ -11,10 +11,10 @@ export const flag = (field: string) => v.optional(v.boolean(`${field} must be tr
 export const within = (text: string, min: number, max: number) =>
   v.pipe(v.number(text), v.minValue(min, text), v.maxValue(max, text));
 
-export const figure = (field: string, min: number, max: number) =>
+export const numberField = (field: string, min: number, max: number) =>
   v.optional(within(`${field} must be a number from ${min} to ${max}`, min, max));
 
-export const probability = (field: string) => figure(field, 0, 1);
+export const probability = (field: string) => numberField(field, 0, 1);
 
 export function whole(field: string, min: number, max: number) {
   const text = `${field} must be a whole number from ${min} to ${max}`;
@@ -52,18 +52,18 @@ const fieldsSchema = v.strictObject({
   to: nodeIdSchema,
   cut: flag('cut'),
   blackhole: flag('blackhole'),
-  latencyMs: figure('latencyMs', 0, MAX_LATENCY_MS),
-  jitterMs: figure('jitterMs', 0, MAX_LATENCY_MS * MAX_JITTER['long-tailed']),
+  latencyMs: numberField('latencyMs', 0, MAX_LATENCY_MS),
+  jitterMs: numberField('jitterMs', 0, MAX_LATENCY_MS * MAX_JITTER['long-tailed']),
   latencyShape: v.optional(v.picklist(['uniform', 'normal', 'long-tailed'])),
   loss: probability('loss'),
-  lossBurst: figure('lossBurst', 1, MAX_LOSS_BURST),
+  lossBurst: numberField('lossBurst', 1, MAX_LOSS_BURST),
   duplicate: probability('duplicate'),
   reorder: probability('reorder'),
-  reorderMs: figure('reorderMs', 1, MAX_LATENCY_MS),
+  reorderMs: numberField('reorderMs', 1, MAX_LATENCY_MS),
   corrupt: probability('corrupt'),
-  bytesPerSecond: figure('bytesPerSecond', MIN_BYTES_PER_SECOND, MAX_BYTES_PER_SECOND),
-  queueBytes: figure('queueBytes', 0, MAX_QUEUE_BYTES),
-  burstBytes: figure('burstBytes', 0, MAX_QUEUE_BYTES),
+  bytesPerSecond: numberField('bytesPerSecond', MIN_BYTES_PER_SECOND, MAX_BYTES_PER_SECOND),
+  queueBytes: numberField('queueBytes', 0, MAX_QUEUE_BYTES),
+  burstBytes: numberField('burstBytes', 0, MAX_QUEUE_BYTES),
 });
 
 /** Faults of one direction of a link. README.md explains the fields. */
@@ -134,7 +134,7 @@ export interface RulesDocument {
  */
 export function canonicalRules(rules: readonly LinkRule[]): readonly LinkRule[] {
   return rules
-    .map(saidOf)
+    .map(effectiveRule)
     .filter((rule) => Object.keys(rule).length > 2)
     .map((rule) => ({ rule, key: `${rule.from}${rule.to}${JSON.stringify(rule)}` }))
     .sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0))
@@ -142,8 +142,8 @@ export function canonicalRules(rules: readonly LinkRule[]): readonly LinkRule[] 
 }
 
 /** Without the fields that change nothing. */
-export function saidOf<Said extends Rule>(rule: Said): Said {
-  return sayingSomething(rule, (field) => {
+export function effectiveRule<Fields extends Rule>(rule: Fields): Fields {
+  return effectiveFields(rule, (field) => {
     const cause = DETAIL_OF[field as keyof Rule];
     if (cause !== undefined && (rule[cause] ?? 0) === 0) return true;
     // An empty queue does have an effect: nothing may wait.
@@ -161,23 +161,24 @@ const DETAIL_OF: { readonly [field in keyof Rule]?: keyof Rule } = {
 const isNothing = (value: unknown) => value === undefined || value === false || value === 0;
 
 /** Only the fields that have an effect, in alphabetical order. */
-export function sayingSomething<Said extends object>(
-  said: Said,
-  isSilent: (field: keyof Said) => boolean = (field) => isNothing(said[field]),
-): Said {
-  const all = Object.keys(said) as (keyof Said & string)[];
-  const isCanonical = all.every((field, i) => !isSilent(field) && (i === 0 || all[i - 1]! < field));
+export function effectiveFields<Fields extends object>(
+  settings: Fields,
+  hasNoEffect: (field: keyof Fields) => boolean = (field) => isNothing(settings[field]),
+): Fields {
+  const all = Object.keys(settings) as (keyof Fields & string)[];
+  const isCanonical = all.every((field, i) => !hasNoEffect(field) && (i === 0 || all[i - 1]! < field));
   // A wall through a lecture takes ten thousand rules, and they come from the server like that.
-  if (isCanonical) return said;
-  const fields = all.filter((field) => !isSilent(field));
-  return Object.fromEntries(fields.sort().map((field) => [field, said[field]])) as Said;
+  if (isCanonical) return settings;
+  const fields = all.filter((field) => !hasNoEffect(field));
+  return Object.fromEntries(fields.sort().map((field) => [field, settings[field]])) as Fields;
 }
 
 /** Long enough to be overtaken by the reply to the same click, too short to look like a failure. */
 export const DEFAULT_REORDER_MS: Milliseconds = 100;
 
+/** The rule that has the effect of both rules on one direction. */
 export function compose(a: Rule, b: Rule): Rule {
-  const line = (a.bytesPerSecond ?? Infinity) <= (b.bytesPerSecond ?? Infinity) ? a : b;
+  const slower = (a.bytesPerSecond ?? Infinity) <= (b.bytesPerSecond ?? Infinity) ? a : b;
   const wider = (a.jitterMs ?? 0) >= (b.jitterMs ?? 0) ? a : b;
   const latencyMs = (a.latencyMs ?? 0) + (b.latencyMs ?? 0);
   const jitterMs = (a.jitterMs ?? 0) + (b.jitterMs ?? 0);
@@ -185,7 +186,7 @@ export function compose(a: Rule, b: Rule): Rule {
   const loss = either(a.loss, b.loss);
   const lossBurst = a.lossBurst ?? b.lossBurst;
   const heldMs = ({ reorder, reorderMs = DEFAULT_REORDER_MS }: Rule) => (reorder ? reorderMs : 0);
-  return saidOf<Rule>({
+  return effectiveRule<Rule>({
     cut: a.cut || b.cut,
     blackhole: a.blackhole || b.blackhole,
     latencyMs,
@@ -197,9 +198,9 @@ export function compose(a: Rule, b: Rule): Rule {
     reorder: either(a.reorder, b.reorder),
     reorderMs: Math.max(heldMs(a), heldMs(b)),
     corrupt: either(a.corrupt, b.corrupt),
-    bytesPerSecond: line.bytesPerSecond,
-    queueBytes: line.queueBytes,
-    burstBytes: line.burstBytes,
+    bytesPerSecond: slower.bytesPerSecond,
+    queueBytes: slower.queueBytes,
+    burstBytes: slower.burstBytes,
   });
 }
 
@@ -226,12 +227,12 @@ export class LinkRules {
     return this.bySender.get(from)?.get(to);
   }
 
-  cutsWay(from: NodeId, to: NodeId): boolean {
+  cutsDirection(from: NodeId, to: NodeId): boolean {
     return this.rule(from, to)?.cut === true;
   }
 
   /** A connection closes if both directions are cut. */
   isCut(a: NodeId, b: NodeId): boolean {
-    return this.cutsWay(a, b) && this.cutsWay(b, a);
+    return this.cutsDirection(a, b) && this.cutsDirection(b, a);
   }
 }

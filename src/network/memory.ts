@@ -42,14 +42,18 @@ interface Direction {
   open: boolean;
 }
 
+/**
+ * The simulator's network. It carries frames between `MemoryTransport`s in virtual time, under the same link rules as
+ * real links.
+ */
 export class MemoryNetwork {
   private readonly scheduler: Scheduler;
   private readonly delay: Delay;
   private readonly steer: Steer;
   private readonly shapers: Shapers;
-  private readonly ways = new Set<Direction>();
+  private readonly directions = new Set<Direction>();
   /** Pairs without a link because of a cut. */
-  private readonly parted = new Map<string, readonly [MemoryTransport, MemoryTransport]>();
+  private readonly cutPairs = new Map<string, readonly [MemoryTransport, MemoryTransport]>();
 
   constructor(scheduler: Scheduler, delay: Delay = () => 1, random: RandomSource, steer: Steer = () => null) {
     this.scheduler = scheduler;
@@ -69,25 +73,25 @@ export class MemoryNetwork {
       if (!started) throw new Error(`${self} has not started`);
     }
     if (this.shapers.rules.isCut(a.self, b.self)) {
-      this.parted.set(pairKey(a, b), [a, b]);
+      this.cutPairs.set(pairKey(a, b), [a, b]);
       return false;
     }
-    this.openWay(a, b);
-    this.openWay(b, a);
+    this.openDirection(a, b);
+    this.openDirection(b, a);
     return true;
   }
 
   /** Loses the link's frames in flight. */
   disconnect(a: MemoryTransport, b: MemoryTransport, reason: string): void {
-    this.parted.delete(pairKey(a, b));
-    this.closeWay(a, b, reason);
-    this.closeWay(b, a, reason);
+    this.cutPairs.delete(pairKey(a, b));
+    this.closeDirection(a, b, reason);
+    this.closeDirection(b, a, reason);
   }
 
   /** Also forgets links that would reopen when a cut heals. */
   disconnectAll(transport: MemoryTransport, reason: string): void {
-    for (const [key, pair] of this.parted) if (pair.includes(transport)) this.parted.delete(key);
-    for (const { from, to } of this.ways) {
+    for (const [key, pair] of this.cutPairs) if (pair.includes(transport)) this.cutPairs.delete(key);
+    for (const { from, to } of this.directions) {
       if (from === transport) this.disconnect(from, to, reason);
     }
   }
@@ -97,18 +101,18 @@ export class MemoryNetwork {
     const now = this.scheduler.now();
     if (!this.shapers.adopt(document, now)) return false;
     const { rules } = this.shapers;
-    for (const way of this.ways) {
-      const { from, to } = way;
-      way.rule = rules.rule(from.self, to.self);
-      way.shaper = this.shapers.get(from.self, to.self, now);
+    for (const direction of this.directions) {
+      const { from, to } = direction;
+      direction.rule = rules.rule(from.self, to.self);
+      direction.shaper = this.shapers.get(from.self, to.self, now);
       if (rules.isCut(from.self, to.self)) {
         this.disconnect(from, to, 'cut');
-        this.parted.set(pairKey(from, to), [from, to]);
+        this.cutPairs.set(pairKey(from, to), [from, to]);
       }
     }
-    for (const [key, [a, b]] of this.parted) {
+    for (const [key, [a, b]] of this.cutPairs) {
       if (rules.isCut(a.self, b.self)) continue;
-      this.parted.delete(key);
+      this.cutPairs.delete(key);
       this.connect(a, b);
     }
     return true;
@@ -119,60 +123,60 @@ export class MemoryNetwork {
     this.scheduler.at(this.scheduler.now(), callback);
   }
 
-  carry(way: Direction, frame: Uint8Array, lane: Lane): SendOutcome {
-    if (way.inFlightBytes + frame.length > MAX_QUEUE_BYTES) return 'overflow';
-    const delay = this.delay(way.from.self, way.to.self, lane, frame.length);
+  carry(direction: Direction, frame: Uint8Array, lane: Lane): SendOutcome {
+    if (direction.inFlightBytes + frame.length > MAX_QUEUE_BYTES) return 'overflow';
+    const delay = this.delay(direction.from.self, direction.to.self, lane, frame.length);
     if (lane === 'stream' && delay === Infinity) {
       throw new RangeError('only rules lose what is on the stream: finite delays only');
     }
     const now = this.scheduler.now();
-    if (way.rule?.cut) return 'no-link';
-    const { copies, dropped } = way.shaper?.offer(now, frame, lane) ?? {
+    if (direction.rule?.cut) return 'no-link';
+    const { copies, dropped } = direction.shaper?.offer(now, frame, lane) ?? {
       copies: [{ at: now, bytes: frame.slice() }],
       dropped: null,
     };
     if (dropped === 'overflow') return 'overflow';
     // This runs for every frame. In Node 20, an object that begins with a spread takes a hundred times as long.
     const steered = this.steer({
-      from: way.from.self,
-      to: way.to.self,
+      from: direction.from.self,
+      to: direction.to.self,
       lane,
       frame,
       sentAt: now,
       arrivals: copies.map(({ at }) => at + delay),
-      unlostAt: now + delay + (way.rule?.latencyMs ?? 0),
+      unlostAt: now + delay + (direction.rule?.latencyMs ?? 0),
       isBlackholed: dropped === 'blackhole',
     });
-    if (steered) for (const at of steered) this.deliverAt(at, way, frame.slice(), lane, true);
-    else for (const { at, bytes } of copies) this.deliverAt(at + delay, way, bytes, lane, false);
+    if (steered) for (const at of steered) this.deliverAt(at, direction, frame.slice(), lane, true);
+    else for (const { at, bytes } of copies) this.deliverAt(at + delay, direction, bytes, lane, false);
     return 'sent';
   }
 
-  private deliverAt(time: Milliseconds, way: Direction, frame: Uint8Array, lane: Lane, isSteered: boolean): void {
+  private deliverAt(time: Milliseconds, direction: Direction, frame: Uint8Array, lane: Lane, isSteered: boolean): void {
     if (time === Infinity) return;
-    if (lane === 'stream') way.streamArrival = Math.max(time, way.streamArrival);
-    way.inFlightBytes += frame.length;
-    this.scheduler.at(lane === 'stream' ? way.streamArrival : time, () => {
-      way.inFlightBytes -= frame.length;
+    if (lane === 'stream') direction.streamArrival = Math.max(time, direction.streamArrival);
+    direction.inFlightBytes += frame.length;
+    this.scheduler.at(lane === 'stream' ? direction.streamArrival : time, () => {
+      direction.inFlightBytes -= frame.length;
       // Rules may have changed while it was in flight.
-      const isSwallowed = !isSteered && (way.rule?.cut || way.rule?.blackhole);
-      if (way.open && !isSwallowed) way.to.deliver(way.from.self, frame, lane);
+      const isSwallowed = !isSteered && (direction.rule?.cut || direction.rule?.blackhole);
+      if (direction.open && !isSwallowed) direction.to.deliver(direction.from.self, frame, lane);
     });
   }
 
-  private openWay(from: MemoryTransport, to: MemoryTransport): void {
+  private openDirection(from: MemoryTransport, to: MemoryTransport): void {
     const now = this.scheduler.now();
     const rule = this.shapers.rules.rule(from.self, to.self);
     const shaper = this.shapers.get(from.self, to.self, now);
     shaper?.reopen(now);
-    const way = { from, to, rule, shaper, inFlightBytes: 0, streamArrival: now, open: true };
-    this.ways.add(way);
-    from.attach(way);
+    const direction = { from, to, rule, shaper, inFlightBytes: 0, streamArrival: now, open: true };
+    this.directions.add(direction);
+    from.attach(direction);
   }
 
-  private closeWay(from: MemoryTransport, to: MemoryTransport, reason: string): void {
-    const way = from.detach(to.self, reason);
-    if (way !== undefined) this.ways.delete(way);
+  private closeDirection(from: MemoryTransport, to: MemoryTransport, reason: string): void {
+    const direction = from.detach(to.self, reason);
+    if (direction !== undefined) this.directions.delete(direction);
   }
 }
 
@@ -185,10 +189,10 @@ export class MemoryTransport implements Transport {
   private readonly network: MemoryNetwork;
   private listener: TransportListener | null = null;
   /** Whether the listener has heard `up`. */
-  private readonly ways = new Map<NodeId, { readonly way: Direction; up: boolean }>();
+  private readonly links = new Map<NodeId, { readonly way: Direction; up: boolean }>();
 
   /** Called far more often than links change. */
-  private known: readonly NodeId[] | null = null;
+  private cachedNeighbours: readonly NodeId[] | null = null;
 
   constructor(self: NodeId, network: MemoryNetwork) {
     this.self = self;
@@ -205,19 +209,21 @@ export class MemoryTransport implements Transport {
   }
 
   neighbours(): readonly NodeId[] {
-    this.known ??= [...this.ways.values()].filter(({ up }) => up).map(({ way }) => way.to.self);
-    return this.known;
+    this.cachedNeighbours ??= [...this.links.values()]
+      .filter(({ up }) => up)
+      .map(({ way: direction }) => direction.to.self);
+    return this.cachedNeighbours;
   }
 
   send(to: NodeId, frame: Uint8Array, lane: Lane): SendOutcome {
-    const link = this.ways.get(to);
+    const link = this.links.get(to);
     if (link?.up !== true) return 'no-link';
     if (frame.length > MAX_CARRIED_BYTES[lane]) return 'too-large';
     return this.network.carry(link.way, frame, lane);
   }
 
   hasLink(to: NodeId): boolean {
-    return this.ways.has(to);
+    return this.links.has(to);
   }
 
   get started(): boolean {
@@ -226,22 +232,22 @@ export class MemoryTransport implements Transport {
 
   // For `MemoryNetwork` only.
 
-  attach(way: Direction): void {
-    const link = { way, up: false };
-    this.ways.set(way.to.self, link);
+  attach(direction: Direction): void {
+    const link = { way: direction, up: false };
+    this.links.set(direction.to.self, link);
     this.network.soon(() => {
-      if (!way.open) return;
+      if (!direction.open) return;
       link.up = true;
-      this.known = null;
-      this.listener?.up(way.to.self);
+      this.cachedNeighbours = null;
+      this.listener?.up(direction.to.self);
     });
   }
 
   detach(from: NodeId, reason: string): Direction | undefined {
-    const link = this.ways.get(from);
+    const link = this.links.get(from);
     if (link === undefined) return undefined;
-    this.ways.delete(from);
-    this.known = null;
+    this.links.delete(from);
+    this.cachedNeighbours = null;
     link.way.open = false;
     if (link.up) this.network.soon(() => this.listener?.down(from, reason));
     return link.way;

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { Milliseconds } from '../vocabulary.ts';
 import { nodeIdSchema } from '../wire/signaling-messages.ts';
-import { figure, flag, probability, within } from './link-rule.ts';
+import { numberField, flag, probability, within } from './link-rule.ts';
 
 /** A day: a larger error would show nothing new. */
 export const MAX_WALL_OFFSET_MS: Milliseconds = 86_400_000;
@@ -19,30 +19,30 @@ export const nodeConditionSchema = v.strictObject({
   id: nodeIdSchema,
   /** By the teacher, whatever its student does. */
   unplugged: flag('unplugged'),
-  wallOffsetMs: figure('wallOffsetMs', -MAX_WALL_OFFSET_MS, MAX_WALL_OFFSET_MS),
-  driftPpm: figure('driftPpm', -MAX_DRIFT_PPM, MAX_DRIFT_PPM),
+  wallOffsetMs: numberField('wallOffsetMs', -MAX_WALL_OFFSET_MS, MAX_WALL_OFFSET_MS),
+  driftPpm: numberField('driftPpm', -MAX_DRIFT_PPM, MAX_DRIFT_PPM),
   /** The share of frames that it silently fails to send, or to receive. */
   sendOmission: probability('sendOmission'),
   receiveOmission: probability('receiveOmission'),
   /** How long it takes to handle each frame. */
-  slowMs: figure('slowMs', 0, MAX_SLOW_MS),
+  slowMs: numberField('slowMs', 0, MAX_SLOW_MS),
 });
 export type NodeCondition = v.InferOutput<typeof nodeConditionSchema>;
 
 const to = { id: nodeIdSchema };
 
 const JUMP = `wallJumpMs must be a number from ${-MAX_WALL_OFFSET_MS} to ${MAX_WALL_OFFSET_MS}`;
-/** Enough for a few sentences. Longer texts take several acts. */
-export const MAX_TOLD_DEEDS = 64;
+/** Enough for a few sentences. Longer texts take several orders. */
+export const MAX_ORDERED_ACTIONS = 64;
 
-const DEEDS = `deeds must be a list of ${MAX_TOLD_DEEDS} edits at most`;
+const ACTIONS_ERROR = `deeds must be a list of ${MAX_ORDERED_ACTIONS} edits at most`;
 
-const said = v.pipe(v.string('text must be a text'), v.maxLength(280, 'text is too long'));
+const textSchema = v.pipe(v.string('text must be a text'), v.maxLength(280, 'text is too long'));
 
 const PAUSE = `pauseMs must be a number from 1 to ${MAX_PAUSE_MS}`;
 
-/** Something that one node does once. It isn't part of the room's document. */
-export const nodeActSchema = v.variant('do', [
+/** An order that one node carries out once. It isn't part of the room's document. */
+export const nodeOrderSchema = v.variant('do', [
   /** Backwards if `byMs` is negative. */
   v.object({
     ...to,
@@ -69,11 +69,11 @@ export const nodeActSchema = v.variant('do', [
   v.object({
     ...to,
     do: v.literal('edit'),
-    deeds: v.pipe(v.array(v.unknown(), DEEDS), v.maxLength(MAX_TOLD_DEEDS, DEEDS)),
+    deeds: v.pipe(v.array(v.unknown(), ACTIONS_ERROR), v.maxLength(MAX_ORDERED_ACTIONS, ACTIONS_ERROR)),
   }),
   /** Starts a rumour, or writes a note to another node, for its student. */
-  v.object({ ...to, do: v.literal('rumour'), text: said }),
-  v.object({ ...to, do: v.literal('note'), text: said, to: nodeIdSchema }),
+  v.object({ ...to, do: v.literal('rumour'), text: textSchema }),
+  v.object({ ...to, do: v.literal('note'), text: textSchema, to: nodeIdSchema }),
   /** A running node crashes first. */
   v.object({
     ...to,
@@ -81,4 +81,4 @@ export const nodeActSchema = v.variant('do', [
     keepDisk: v.boolean('keepDisk must be true or false'),
   }),
 ]);
-export type NodeAct = v.InferOutput<typeof nodeActSchema>;
+export type NodeOrder = v.InferOutput<typeof nodeOrderSchema>;

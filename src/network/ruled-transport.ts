@@ -24,7 +24,7 @@ interface Timing {
  * RULED-1 to RULED-10.
  */
 export class RuledTransport implements Transport {
-  private readonly beneath: Transport;
+  private readonly inner: Transport;
   private readonly timing: Timing;
   /** Frames to send or read later. Keeps their order even if timers are coarse. */
   private readonly due: TimerQueue;
@@ -36,8 +36,8 @@ export class RuledTransport implements Transport {
   private condition: Partial<NodeCondition> = {};
   private listener: TransportListener | null = null;
 
-  constructor(beneath: Transport, timing: Timing, random: RandomSource) {
-    this.beneath = beneath;
+  constructor(inner: Transport, timing: Timing, random: RandomSource) {
+    this.inner = inner;
     this.timing = timing;
     this.shapers = new Shapers(random);
     this.sendOmissions = random.fork('send omission');
@@ -53,7 +53,7 @@ export class RuledTransport implements Transport {
   }
 
   get self(): NodeId {
-    return this.beneath.self;
+    return this.inner.self;
   }
 
   get version(): number {
@@ -68,7 +68,7 @@ export class RuledTransport implements Transport {
   start(listener: TransportListener): void {
     this.clear();
     this.listener = listener;
-    this.beneath.start({
+    this.inner.start({
       receive: (from, bytes, lane) => this.arrived(from, bytes, lane),
       up: (neighbour) => {
         this.open(neighbour);
@@ -80,17 +80,17 @@ export class RuledTransport implements Transport {
         this.listener?.down(neighbour, reason);
       },
     });
-    for (const neighbour of this.beneath.neighbours()) this.open(neighbour);
+    for (const neighbour of this.inner.neighbours()) this.open(neighbour);
   }
 
   stop(): void {
     this.listener = null;
     this.clear();
-    this.beneath.stop();
+    this.inner.stop();
   }
 
   neighbours(): readonly NodeId[] {
-    return this.beneath.neighbours();
+    return this.inner.neighbours();
   }
 
   /**
@@ -100,7 +100,7 @@ export class RuledTransport implements Transport {
     const now = this.timing.now();
     if (!this.shapers.adopt(document, now)) return false;
     for (const { from, to } of document.rules) if (to === this.self) this.neighbour(from);
-    for (const [id, neighbour] of this.known) this.obey(id, neighbour);
+    for (const [id, neighbour] of this.known) this.applyRules(id, neighbour);
     this.condition = document.conditions.find(({ id }) => id === this.self) ?? {};
     this.reader.pace(this.condition.slowMs ?? 0);
     return true;
@@ -138,7 +138,7 @@ export class RuledTransport implements Transport {
     else if (!this.reader.arrive(from, bytes.subarray(LABEL_BYTES), lane)) counts.unread++;
   }
 
-  private refusalOf({ in: rule, since, takenAt, police }: Neighbour, bytes: Uint8Array) {
+  private refusalOf({ in: rule, since, takenAt, rateLimit }: Neighbour, bytes: Uint8Array) {
     const label = readLabel(bytes);
     if (label === null || label > this.version + MAX_AHEAD) return 'unlabelled';
     if (rule === undefined) return null;
@@ -146,15 +146,15 @@ export class RuledTransport implements Transport {
     if (rule.blackhole) return 'blackhole';
     const now = this.timing.now();
     if (label < since && now - takenAt > GRACE_MS) return 'outdated';
-    return police?.take(now, bytes.length - LABEL_BYTES) === null ? 'too-fast' : null;
+    return rateLimit?.take(now, bytes.length - LABEL_BYTES) === null ? 'too-fast' : null;
   }
 
   private open(id: NodeId): void {
     const neighbour = this.neighbour(id);
-    this.obey(id, neighbour);
+    this.applyRules(id, neighbour);
     neighbour.shaper?.reopen(this.timing.now());
     neighbour.departures = new Departures(neighbour, this.due, this.timing, (frame, lane) =>
-      this.beneath.send(id, labelled(frame, this.version), lane),
+      this.inner.send(id, labelled(frame, this.version), lane),
     );
   }
 
@@ -164,14 +164,14 @@ export class RuledTransport implements Transport {
     this.due.clear();
   }
 
-  private obey(id: NodeId, neighbour: Neighbour): void {
+  private applyRules(id: NodeId, neighbour: Neighbour): void {
     const now = this.timing.now();
     neighbour.out = this.rules.rule(this.self, id);
     neighbour.shaper = this.shapers.get(this.self, id, now);
     const rule = this.rules.rule(id, this.self);
     if (JSON.stringify(rule) === JSON.stringify(neighbour.in)) return;
-    const police = rule === undefined ? null : policeOf(rule, now);
-    Object.assign(neighbour, { in: rule, since: this.version, takenAt: now, police });
+    const rateLimit = rule === undefined ? null : rateLimitOf(rule, now);
+    Object.assign(neighbour, { in: rule, since: this.version, takenAt: now, rateLimit });
   }
 
   private neighbour(id: NodeId): Neighbour {
@@ -189,7 +189,7 @@ export class RuledTransport implements Transport {
       in: undefined,
       since: 0,
       takenAt: 0,
-      police: null,
+      rateLimit: null,
     };
     this.known.set(id, neighbour);
     return neighbour;
@@ -208,7 +208,7 @@ interface Neighbour {
   since: number;
   takenAt: Milliseconds;
   /** Enforces the sender's bandwidth limit. */
-  police: TokenBucket | null;
+  rateLimit: TokenBucket | null;
 }
 
 /** How many neighbours are remembered after their links close: two full rooms. */
@@ -238,7 +238,7 @@ export const noCounts = () => ({
  * How soon to retry when the transport beneath is full. On any LAN the stream drains a few hundred kilobytes in that
  * time.
  */
-const ASK_AGAIN_MS: Milliseconds = 10;
+const RETRY_MS: Milliseconds = 10;
 
 /** Sends frames over one open link, each when its shaper says so. */
 class Departures {
@@ -298,7 +298,7 @@ class Departures {
   private drain(): void {
     while (this.isOpen && this.stream.length > 0) {
       if (this.leave(this.stream[0]!, 'stream') === 'overflow') {
-        this.due.add(this.timing.now() + ASK_AGAIN_MS, () => this.drain());
+        this.due.add(this.timing.now() + RETRY_MS, () => this.drain());
         return;
       }
       this.waitingBytes -= this.stream.shift()!.length;
@@ -390,7 +390,7 @@ const RATE_SLACK = 1.1;
  * A stricter limit would also hit honest senders: frames that they had accepted earlier can arrive all at once, as can
  * everything sent while this node was frozen.
  */
-function policeOf(rule: Rule, now: Milliseconds): TokenBucket | null {
+function rateLimitOf(rule: Rule, now: Milliseconds): TokenBucket | null {
   if (rule.bytesPerSecond === undefined) return null;
   // Duplicated frames can double the traffic.
   const copies = rule.duplicate ? 2 : 1;

@@ -24,7 +24,7 @@ export function happens(probability: number | undefined, random: RandomSource): 
   return probability !== undefined && probability > 0 && random.next() < probability;
 }
 
-export interface Fate {
+export interface FrameFate {
   /** None if it was dropped, otherwise one or two. They share no memory. */
   readonly copies: readonly {
     readonly at: Milliseconds;
@@ -62,9 +62,9 @@ export class Shaper {
   /** Frames already accepted keep their times, and random draws continue where they were. */
   change(rule: Rule, now: Milliseconds): void {
     this.rule = rule;
-    const line = lineOf(rule);
-    if (line === null || this.bucket === null) this.bucket = line && new TokenBucket(line, now);
-    else this.bucket.change(line, now);
+    const bandwidth = bandwidthOf(rule);
+    if (bandwidth === null || this.bucket === null) this.bucket = bandwidth && new TokenBucket(bandwidth, now);
+    else this.bucket.change(bandwidth, now);
   }
 
   /** For a new connection: its queue is empty, and no earlier frame delays the stream. */
@@ -79,7 +79,7 @@ export class Shaper {
   }
 
   /** @param now never earlier than at the call before */
-  offer(now: Milliseconds, frame: Uint8Array, lane: Lane): Fate {
+  offer(now: Milliseconds, frame: Uint8Array, lane: Lane): FrameFate {
     const { rule } = this;
     // Every fault draws for every frame, even a lost one, so removing one doesn't change what the others do later.
     const lost = this.isNextLost();
@@ -208,7 +208,7 @@ export interface Bandwidth {
 /** Usual for a router: what the line carries in a second, so nothing waits longer. */
 const DEFAULT_QUEUE_MS: Milliseconds = 1_000;
 
-function lineOf({ bytesPerSecond, queueBytes, burstBytes = 0 }: Rule): Bandwidth | null {
+function bandwidthOf({ bytesPerSecond, queueBytes, burstBytes = 0 }: Rule): Bandwidth | null {
   if (bytesPerSecond === undefined) return null;
   const usualBytes = Math.min(MAX_QUEUE_BYTES, (bytesPerSecond * DEFAULT_QUEUE_MS) / 1000);
   return { bytesPerSecond, queueBytes: queueBytes ?? usualBytes, burstBytes };

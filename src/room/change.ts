@@ -1,14 +1,14 @@
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import type { RefusalCode } from '../wire/refusals.ts';
-import { canonicalRules, type LinkRule, MAX_RULES, partition, sayingSomething } from '../network/link-rule.ts';
+import { canonicalRules, type LinkRule, MAX_RULES, partition, effectiveFields } from '../network/link-rule.ts';
 import { MAX_DOCUMENT_CHARACTERS, type NetworkChange, type NetworkDocument } from './document.ts';
 import type { NodeCondition } from '../network/node-condition.ts';
-import { chosen, type RoomChoices } from './choices.ts';
+import { withChoices, type RoomChoices } from './choices.ts';
 import { mayPull, type Pull } from './pulls.ts';
 import { titleOfChange } from './titles.ts';
 
 /** The same object if nothing changed. */
-export type Changed =
+export type ChangeResult =
   | { readonly ok: true; readonly document: NetworkDocument }
   | {
       readonly ok: false;
@@ -16,7 +16,7 @@ export type Changed =
       readonly message: string;
     };
 
-type Laid = Pick<NetworkDocument, 'rules' | 'conditions' | 'choices'>;
+type NetworkSettings = Pick<NetworkDocument, 'rules' | 'conditions' | 'choices'>;
 
 /**
  * @param nodes the nodes with a seat in the room, and their names
@@ -27,29 +27,29 @@ export function applyChange(
   change: NetworkChange,
   nodes: ReadonlyMap<NodeId, string>,
   at: Milliseconds,
-): Changed {
+): ChangeResult {
   const stranger = idsNamedBy(change).find((id) => !nodes.has(id));
   if (stranger !== undefined)
-    return no('unknown-node', `No node ${stranger} is in this room now. Nothing was changed.`);
+    return refuse('unknown-node', `No node ${stranger} is in this room now. Nothing was changed.`);
   if (change.do === 'restore' && change.editedIn !== before.editedIn)
-    return no('changed-meanwhile', 'The network has changed since. Nothing was undone.');
+    return refuse('changed-meanwhile', 'The network has changed since. Nothing was undone.');
 
   if (change.do === 'choose' && change.choices.lesson) {
     const { turn } = change.choices.lesson;
     const next = (before.choices.lesson?.turn ?? 0) + 1;
     if (change.since === undefined ? turn !== next : turn < next)
-      return no('changed-meanwhile', 'The lesson has moved on since. Nothing was changed.');
+      return refuse('changed-meanwhile', 'The lesson has moved on since. Nothing was changed.');
   }
 
-  const laid = tidy(resultOf(before, change), nodes);
-  if (laid.rules.length > MAX_RULES)
-    return no(
+  const settings = tidy(resultOf(before, change), nodes);
+  if (settings.rules.length > MAX_RULES)
+    return refuse(
       'too-many-rules',
-      `A room takes ${MAX_RULES} rules, and this would make ${laid.rules.length}. Nothing was changed.`,
+      `A room takes ${MAX_RULES} rules, and this would make ${settings.rules.length}. Nothing was changed.`,
     );
-  const written = JSON.stringify([laid.rules, laid.conditions, laid.choices]);
+  const written = JSON.stringify([settings.rules, settings.conditions, settings.choices]);
   if (written.length > MAX_DOCUMENT_CHARACTERS)
-    return no('too-many-rules', 'These rules have more fields than a room can hold. Nothing was changed.');
+    return refuse('too-many-rules', 'These rules have more fields than a room can hold. Nothing was changed.');
   const isSame = written === JSON.stringify([before.rules, before.conditions, before.choices]);
   // Only tabs know which links their students have cut, so healing always makes a new version.
   const isHealing = change.do === 'heal';
@@ -60,9 +60,9 @@ export function applyChange(
   const since = change.do === 'choose' ? (change.since ?? 0) : 0;
   const version = Math.max(before.version, since) + 1;
   const editedIn = isOfLesson || isSame ? before.editedIn : version;
-  const pulls = isHealing || !mayPull(laid.choices) ? [] : before.pulls;
+  const pulls = isHealing || !mayPull(settings.choices) ? [] : before.pulls;
   const heals = before.heals + (isHealing ? 1 : 0);
-  return { ok: true, document: { version, ...laid, pulls, heals, editedIn, title, at } };
+  return { ok: true, document: { version, ...settings, pulls, heals, editedIn, title, at } };
 }
 
 /** The next version, with other plugs out. It isn't the teacher's change, so they can still undo their last one. */
@@ -70,7 +70,7 @@ export function withPulls(before: NetworkDocument, pulls: Pull[], title: string,
   return { ...before, version: before.version + 1, pulls, title, at };
 }
 
-function no(code: Extract<Changed, { ok: false }>['code'], message: string): Changed {
+function refuse(code: Extract<ChangeResult, { ok: false }>['code'], message: string): ChangeResult {
   return { ok: false, code, message };
 }
 
@@ -93,12 +93,12 @@ function idsNamedBy(change: NetworkChange): readonly NodeId[] {
   }
 }
 
-function resultOf(before: NetworkDocument, change: NetworkChange): Laid {
+function resultOf(before: NetworkDocument, change: NetworkChange): NetworkSettings {
   const { rules, conditions, choices } = before;
   switch (change.do) {
     case 'links': {
-      const said = new Set(change.rules.map(directionOf));
-      const others = rules.filter((rule) => !said.has(directionOf(rule)));
+      const changed = new Set(change.rules.map(directionOf));
+      const others = rules.filter((rule) => !changed.has(directionOf(rule)));
       return { rules: [...others, ...change.rules], conditions, choices };
     }
     case 'partition': {
@@ -114,23 +114,23 @@ function resultOf(before: NetworkDocument, change: NetworkChange): Laid {
     case 'node':
       return { rules, conditions: [...conditions, change.condition], choices };
     case 'choose':
-      return { rules, conditions, choices: chosen(choices, change.choices) };
+      return { rules, conditions, choices: withChoices(choices, change.choices) };
     case 'refound': {
       const { turn, by } = change;
       const election = { algorithm: 'raft', turn, by } as const;
-      return { rules, conditions, choices: chosen(choices, { election }) };
+      return { rules, conditions, choices: withChoices(choices, { election }) };
     }
     case 'restore':
       return {
         rules: change.rules,
         conditions: change.conditions,
-        choices: choicesAgain(choices, change.choices),
+        choices: restoredChoices(choices, change.choices),
       };
   }
 }
 
 /** Nodes follow the newest election they know, and neither the lesson nor a wiped board goes back. */
-const choicesAgain = ({ election, lesson, boardEdition }: RoomChoices, before: RoomChoices) => ({
+const restoredChoices = ({ election, lesson, boardEdition }: RoomChoices, before: RoomChoices) => ({
   ...before,
   election,
   lesson,
@@ -140,7 +140,7 @@ const choicesAgain = ({ election, lesson, boardEdition }: RoomChoices, before: R
 const directionOf = ({ from, to }: LinkRule) => `${from}${to}`;
 
 /** In canonical form, without nodes that have left. */
-function tidy({ rules, conditions, choices }: Laid, nodes: ReadonlyMap<NodeId, string>): Laid {
+function tidy({ rules, conditions, choices }: NetworkSettings, nodes: ReadonlyMap<NodeId, string>): NetworkSettings {
   return {
     rules: [...canonicalRules(rules.filter(({ from, to }) => nodes.has(from) && nodes.has(to)))],
     conditions: canonicalConditions(conditions.filter(({ id }) => nodes.has(id))),
@@ -153,7 +153,7 @@ function canonicalConditions(conditions: readonly NodeCondition[]): NodeConditio
   const byId = new Map<NodeId, NodeCondition>();
   for (const condition of conditions) byId.set(condition.id, { ...byId.get(condition.id), ...condition });
   return [...byId.values()]
-    .map((condition) => sayingSomething(condition))
+    .map((condition) => effectiveFields(condition))
     .filter((condition) => Object.keys(condition).length > 1)
     .sort((a, b) => (a.id < b.id ? -1 : 1));
 }

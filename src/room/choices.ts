@@ -20,7 +20,7 @@ export const MAX_RAFT_CODE = 60_000;
 export const MAX_EDITION = 1_000_000;
 
 /** Of a rumour, or of a note that's typed on a phone. It has to fit on the projector. */
-export const MAX_SAID_LENGTH = 60;
+export const MAX_SHORT_TEXT_LENGTH = 60;
 
 /** In a lecture, a node has no more neighbours. */
 export const MAX_FANOUT = 8;
@@ -133,12 +133,12 @@ export const MAX_PACE = 3;
  */
 export const paceOf = (nodes: number): number => Math.min(MAX_PACE, Math.max(1, nodes / DEFAULT_CHOICES.fullMeshUpTo));
 
-export function chosen(before: RoomChoices, some: SomeChoices): RoomChoices {
-  const said = Object.entries(some).filter(([, choice]) => choice !== undefined);
+export function withChoices(before: RoomChoices, changes: SomeChoices): RoomChoices {
+  const defined = Object.entries(changes).filter(([, choice]) => choice !== undefined);
   return {
     ...before,
-    ...Object.fromEntries(said),
-    boardEdition: Math.max(before.boardEdition, some.boardEdition ?? 0),
-    notesEdition: Math.max(before.notesEdition, some.notesEdition ?? 0),
+    ...Object.fromEntries(defined),
+    boardEdition: Math.max(before.boardEdition, changes.boardEdition ?? 0),
+    notesEdition: Math.max(before.notesEdition, changes.notesEdition ?? 0),
   };
 }

@@ -13,7 +13,7 @@ import type {
   Signal,
 } from '../wire/signaling-messages.ts';
 import type { NetworkChange, NetworkDocument } from './document.ts';
-import type { NodeAct } from '../network/node-condition.ts';
+import type { NodeOrder } from '../network/node-condition.ts';
 
 /** The server's reply to a tab that may join. */
 export interface Admission {
@@ -59,7 +59,7 @@ export interface TabToServer {
   end(reply: Reply<object>): void;
   /** Replies with the current document: a newer one, or the same if nothing changed. */
   network(change: NetworkChange, reply: Reply<{ document: NetworkDocument }>): void;
-  act(act: NodeAct, reply: Reply<object>): void;
+  act(act: NodeOrder, reply: Reply<object>): void;
 }
 
 export interface ServerToTab {
@@ -74,7 +74,7 @@ export interface ServerToTab {
   signal(signal: { from: NodeId; nonce: string; signal: Signal }): void;
   network(document: NetworkDocument): void;
   /** Only sent to the node it names. */
-  act(act: NodeAct, reply: (answer: ActAnswer) => void): void;
+  act(act: NodeOrder, reply: (answer: ActAnswer) => void): void;
   /** Somebody else wants this tab's seat and has its key. A tab that is still open replies. */
   there(reply: () => void): void;
   refused(refusal: Refusal): void;

@@ -95,7 +95,7 @@ export const networkChangeSchema = v.variant('do', [
 export type NetworkChange = v.InferOutput<typeof networkChangeSchema>;
 
 /** With the lesson's own link rules, while it's being played. */
-export function underLesson(document: NetworkDocument): NetworkDocument {
+export function withLessonRules(document: NetworkDocument): NetworkDocument {
   const { lesson } = document.choices;
   if (lesson?.phase !== 'play' || lesson.links.length === 0) return document;
   return { ...document, rules: [...document.rules, ...lesson.links] };
@@ -104,6 +104,7 @@ export function underLesson(document: NetworkDocument): NetworkDocument {
 /** A wall through a class of 24 has 288 rules, and one through a lecture 11,250: half a megabyte for each phone. */
 const MANY_RULES = 500;
 
+/** Whether every node may get the whole document, so that it needn't be filtered for each. */
 export const isForAll = ({ rules, choices: { lesson } }: NetworkDocument): boolean =>
   rules.length <= MANY_RULES &&
   (lesson === null || (Object.keys(lesson.secrets).length === 0 && lesson.endings.length === 0));

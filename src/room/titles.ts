@@ -2,10 +2,10 @@ import type * as v from 'valibot';
 import type { AppliedFaults, ActiveFaults } from '../trace/event.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { nodeIdSchema, type Refusal } from '../wire/signaling-messages.ts';
-import { canonicalRules, type LinkRule, saidOf, sayingSomething } from '../network/link-rule.ts';
+import { canonicalRules, type LinkRule, effectiveRule, effectiveFields } from '../network/link-rule.ts';
 import { MAX_TITLE_LENGTH, type NetworkChange, type NetworkDocument } from './document.ts';
-import type { NodeAct, NodeCondition } from '../network/node-condition.ts';
-import { chosen, WATCH_TITLES, type RoomChoices, type SomeChoices } from './choices.ts';
+import type { NodeOrder, NodeCondition } from '../network/node-condition.ts';
+import { withChoices, WATCH_TITLES, type RoomChoices, type SomeChoices } from './choices.ts';
 
 /**
  * Describes the teacher's changes, for pages, traces and recordings. The teacher is the subject.
@@ -37,7 +37,7 @@ export function titleOfChange(change: NetworkChange, before: NetworkDocument, na
   }
 }
 
-export function titleOfAct(act: NodeAct, nameOf: NameOf): string {
+export function titleOfAct(act: NodeOrder, nameOf: NameOf): string {
   const name = nameOf(act.id);
   switch (act.do) {
     case 'jump':
@@ -73,7 +73,7 @@ function titleOfLinks(rules: readonly LinkRule[], nameOf: NameOf): string {
 
 /** The worst fault of a rule. */
 function verbOf(rule: LinkRule): string {
-  const { cut, blackhole, latencyMs, bytesPerSecond, loss, ...rest } = saidOf(rule);
+  const { cut, blackhole, latencyMs, bytesPerSecond, loss, ...rest } = effectiveRule(rule);
   if (cut) return 'cuts';
   if (blackhole) return 'silences';
   if (latencyMs !== undefined || bytesPerSecond !== undefined) return 'slows';
@@ -124,12 +124,12 @@ const PHRASES: {
 
 /** Only mentions choices that changed. */
 function titleOfChoices(choices: SomeChoices, before: RoomChoices): string {
-  const now = chosen(before, choices);
+  const now = withChoices(before, choices);
   const phrases = (Object.keys(choices) as (keyof RoomChoices)[])
     .filter((choice) => choices[choice] !== undefined && choices[choice] !== before[choice])
-    .map((choice) => CHOSEN[choice](now));
-  const said = [...new Set(phrases)];
-  return said.length === 0 ? 'leaves the protocols as they are' : clip(said.join(', '));
+    .map((choice) => CHOICE_TITLES[choice](now));
+  const distinct = [...new Set(phrases)];
+  return distinct.length === 0 ? 'leaves the protocols as they are' : clip(distinct.join(', '));
 }
 
 /** For the time diagram, which has room for a few words. */
@@ -140,7 +140,7 @@ const LESSON_AT = {
   result: 'the lab is over',
 } as const;
 
-const CHOSEN: {
+const CHOICE_TITLES: {
   readonly [Choice in keyof RoomChoices]: (now: RoomChoices) => string;
 } = {
   lesson: ({ lesson }) => (lesson?.lab ? LESSON_AT[lesson.phase] : 'closes the lab'),
@@ -227,8 +227,8 @@ export function whatIsWrong(issue: v.BaseIssue<unknown>): string {
   const [list, place, ...within] = path;
   const listed = LISTED[String(list)];
   return listed === undefined || typeof place !== 'number'
-    ? about(issue, lastName(path))
-    : `${listed} ${place + 1}: ${about(issue, lastName(within))}`;
+    ? describeIssue(issue, lastName(path))
+    : `${listed} ${place + 1}: ${describeIssue(issue, lastName(within))}`;
 }
 
 function lastName(keys: readonly unknown[]): string | undefined {
@@ -238,7 +238,7 @@ function lastName(keys: readonly unknown[]): string | undefined {
 /** Our own schemas name their fields. The library's messages begin with this word. */
 const LIBRARY = /^Invalid /;
 
-function about(issue: v.BaseIssue<unknown>, field: string | undefined): string {
+function describeIssue(issue: v.BaseIssue<unknown>, field: string | undefined): string {
   const { message } = issue;
   if (issue.type === 'strict_object' && issue.expected === 'never') return `there is no field '${field}'`;
   if (field !== undefined && issue.received === 'undefined') return `${field} is missing`;
@@ -247,7 +247,7 @@ function about(issue: v.BaseIssue<unknown>, field: string | undefined): string {
 }
 
 /** All faults of one node: the rules of its outgoing links, and its conditions. */
-export function burdensOn(
+export function faultsOf(
   self: NodeId,
   { rules, conditions }: Pick<NetworkDocument, 'rules' | 'conditions'>,
 ): ActiveFaults {
@@ -256,6 +256,6 @@ export function burdensOn(
   // Fields with an effect are never undefined, but the types don't know that.
   return {
     links: own.map(({ from: _from, to, ...rule }) => ({ to, rule: rule as AppliedFaults })),
-    node: sayingSomething(condition) as AppliedFaults,
+    node: effectiveFields(condition) as AppliedFaults,
   };
 }

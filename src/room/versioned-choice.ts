@@ -2,7 +2,9 @@ import * as v from 'valibot';
 import { MAX_INCARNATION } from '../clocks/vector-clock.ts';
 import { nodeIdSchema } from '../wire/signaling-messages.ts';
 
-/** No lesson has more changes. Somebody may begin with the highest turn all the same, so after it comes 1 again. */
+/**
+ * No lesson has more changes. A hostile node may begin with the highest turn all the same, so after it comes 1 again.
+ */
 export const MAX_TURN = 1_000_000;
 
 export function nextTurn(turn: number): number {

@@ -30,8 +30,8 @@ export class OpenRequests<Id, Reply> {
     return this.open.get(id)?.to === from;
   }
 
-  /** @param type of the request that this claims to answer */
-  replied(from: NodeId, id: Id, type: string, reply: Reply): void {
+  /** @param type the type of the request that this reply claims to answer */
+  receiveReply(from: NodeId, id: Id, type: string, reply: Reply): void {
     const request = this.open.get(id);
     if (request?.to !== from || request.type !== type) return;
     this.open.delete(id);
@@ -59,10 +59,11 @@ export interface AskingHost<Message> {
  */
 export class Asking<Message extends { readonly type: string }, Answer = Message> {
   private readonly host: AskingHost<Message>;
-  private questions = 0;
+  private requestCount = 0;
   private readonly open = new OpenRequests<string, Answer>();
-  private readonly answers = new Map<string, Message | null>();
-  private readonly reviews = new Set<() => void>();
+  /** By sender and request id. Null while the request is still being handled. */
+  private readonly rememberedReplies = new Map<string, Message | null>();
+  private readonly quorumChecks = new Set<() => void>();
 
   constructor(host: AskingHost<Message>) {
     this.host = host;
@@ -70,9 +71,9 @@ export class Asking<Message extends { readonly type: string }, Answer = Message>
 
   askOne(to: NodeId, question: Message, onAnswer: (answer: Answer) => void): Cancel {
     const { host, open } = this;
-    this.questions += 1;
+    this.requestCount += 1;
     // Request ids differ between incarnations.
-    const id = `${host.incarnation}.${this.questions}`;
+    const id = `${host.incarnation}.${this.requestCount}`;
     let cancelRetry: Cancel = () => {};
     const stop = () => {
       open.forget(id);
@@ -99,11 +100,11 @@ export class Asking<Message extends { readonly type: string }, Answer = Message>
   ): Cancel {
     const answers = new Map<NodeId, Answer>();
     const review = () => {
-      if (!this.reviews.has(review) || !isEnough(answers)) return;
+      if (!this.quorumChecks.has(review) || !isEnough(answers)) return;
       cancel();
       onEnd(answers);
     };
-    this.reviews.add(review);
+    this.quorumChecks.add(review);
     const stops = to.map((id) =>
       this.askOne(id, question, (answer) => {
         answers.set(id, answer);
@@ -111,7 +112,7 @@ export class Asking<Message extends { readonly type: string }, Answer = Message>
       }),
     );
     const cancel = () => {
-      this.reviews.delete(review);
+      this.quorumChecks.delete(review);
       for (const stop of stops) stop();
     };
     // There may be nobody to ask.
@@ -119,29 +120,29 @@ export class Asking<Message extends { readonly type: string }, Answer = Message>
     return cancel;
   }
 
-  /** Something other than the replies has changed, such as who is there. They may be enough now. */
+  /** Checks again whether there are enough replies, because something else has changed, such as who is present. */
   review(): void {
-    for (const review of [...this.reviews]) review();
+    for (const review of [...this.quorumChecks]) review();
   }
 
   /** Handles a request. `act` is only called for a new one, and may reply later. */
   asked(from: NodeId, id: string, act: (answer: (message: Message) => void) => void): void {
-    const { host, answers } = this;
+    const { host, rememberedReplies } = this;
     const key = `${from} ${id}`;
-    const before = answers.get(key);
+    const before = rememberedReplies.get(key);
     if (before) host.send(from, id, before);
     if (before !== undefined) return;
-    answers.set(key, null);
-    if (answers.size > MAX_REMEMBERED) answers.delete(answers.keys().next().value!);
+    rememberedReplies.set(key, null);
+    if (rememberedReplies.size > MAX_REMEMBERED) rememberedReplies.delete(rememberedReplies.keys().next().value!);
     act((answer) => {
-      if (answers.get(key) !== null) return;
-      answers.set(key, answer);
+      if (rememberedReplies.get(key) !== null) return;
+      rememberedReplies.set(key, answer);
       host.send(from, id, answer);
     });
   }
 
-  /** @param type of the request that this claims to answer */
+  /** @param type the type of the request that this reply claims to answer */
   answered(from: NodeId, id: string, type: string, answer: Answer): void {
-    this.open.replied(from, id, type, answer);
+    this.open.receiveReply(from, id, type, answer);
   }
 }

@@ -31,7 +31,7 @@ export interface TransportListener {
   down(neighbour: NodeId, reason: string): void;
 }
 
-/** Signs in this node's name. A signature proves who has said something, whoever passes it on. Checks never throw. */
+/** Signs in this node's name. A signature proves a message's author, whoever forwards it. Checks never throw. */
 export type Signer = Pick<Host<never>, 'sign' | 'hasSigned' | 'seal' | 'hasSealed'>;
 
 /** What a node really signs for a protocol. A signature means nothing to another protocol, or in another room. */
@@ -57,9 +57,9 @@ export interface Environment extends Pick<Host<never>, 'incarnation' | 'monotoni
    * Called for a protocol that this node doesn't run, if a neighbour sends a frame of it or the
    * disk has data of it. The protocol can be added later (`Node.add`).
    */
-  readonly lacks?: ((protocol: string) => void) | undefined;
+  readonly onMissingProtocol?: ((protocol: string) => void) | undefined;
 
-  /** Gets every event of the node. Null if nobody watches: then events cost nothing. */
+  /** Gets every event of the node. Null if nobody watches, so that events cost nothing. */
   readonly trace: ((event: TraceEvent) => void) | null;
 }
 

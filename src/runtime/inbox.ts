@@ -13,24 +13,24 @@ import {
 import type { Lane } from '../wire/lane.ts';
 import type { Protocol, ProtocolDefinition } from './protocol.ts';
 
-/** Senders whose newest incarnation is remembered. The one that restarted longest ago goes first. */
-const MAX_KNOWN_LIVES = 1024;
+/** How many senders' newest incarnations are remembered. The one that restarted longest ago is forgotten first. */
+const MAX_KNOWN_INCARNATIONS = 1024;
 
-export type Arrival =
+export type InboxResult =
   | {
       readonly ok: true;
       readonly frame: Frame;
-      readonly hosted: Hosted;
+      readonly hosted: HostedProtocol;
       readonly message: unknown;
     }
-  | Refusal;
+  | InboxRefusal;
 
-export interface Refusal {
+export interface InboxRefusal {
   readonly ok: false;
-  readonly hosted: Hosted | null;
+  readonly hosted: HostedProtocol | null;
   readonly reason: DropReason;
   /** The name of a protocol that this node doesn't run. */
-  readonly unknown?: string;
+  readonly unknownProtocol?: string;
 }
 
 /**
@@ -39,16 +39,16 @@ export interface Refusal {
  */
 export class Inbox {
   private readonly room: RoomCode;
-  private readonly protocols: ReadonlyMap<string, Hosted>;
-  private readonly lives = new Map<NodeId, Incarnation>();
+  private readonly protocols: ReadonlyMap<string, HostedProtocol>;
+  private readonly incarnations = new Map<NodeId, Incarnation>();
 
-  constructor(room: RoomCode, protocols: ReadonlyMap<string, Hosted>) {
+  constructor(room: RoomCode, protocols: ReadonlyMap<string, HostedProtocol>) {
     this.room = room;
     this.protocols = protocols;
   }
 
   /** Never throws, whatever the bytes. */
-  check(from: NodeId, bytes: Uint8Array): Arrival {
+  check(from: NodeId, bytes: Uint8Array): InboxResult {
     const decoded = decodeFrame(bytes, this.room);
     if (!decoded.ok) return refused(decoded.reason);
     const { frame } = decoded;
@@ -61,31 +61,32 @@ export class Inbox {
     return { ok: true, frame, hosted, message: parsed.output };
   }
 
-  private addressee(from: NodeId, header: FrameHeader): Hosted | Refusal {
+  private addressee(from: NodeId, header: FrameHeader): HostedProtocol | InboxRefusal {
     if (header.sender !== from) return refused('impostor');
-    const newest = this.lives.get(from) ?? 0;
+    const newest = this.incarnations.get(from) ?? 0;
     if (header.incarnation < newest) return refused('stale-incarnation');
     if (header.incarnation > newest) this.remember(from, header.incarnation);
 
     const hosted = this.protocols.get(header.protocol);
-    if (hosted === undefined) return { ...refused('unknown-protocol'), unknown: header.protocol };
+    if (hosted === undefined) return { ...refused('unknown-protocol'), unknownProtocol: header.protocol };
     if (hosted.version !== header.protocolVersion) return refused('version', hosted);
     return hosted;
   }
 
   private remember(sender: NodeId, incarnation: Incarnation): void {
-    this.lives.delete(sender);
-    if (this.lives.size === MAX_KNOWN_LIVES) this.lives.delete(this.lives.keys().next().value!);
-    this.lives.set(sender, incarnation);
+    this.incarnations.delete(sender);
+    if (this.incarnations.size === MAX_KNOWN_INCARNATIONS)
+      this.incarnations.delete(this.incarnations.keys().next().value!);
+    this.incarnations.set(sender, incarnation);
   }
 }
 
-function refused(reason: DropReason, hosted: Hosted | null = null): Refusal {
+function refused(reason: DropReason, hosted: HostedProtocol | null = null): InboxRefusal {
   return { ok: false, hosted, reason };
 }
 
 /** A protocol inside its node, without its message type. */
-export interface Hosted {
+export interface HostedProtocol {
   readonly name: string;
   readonly version: number;
   readonly lane: Lane;
@@ -101,7 +102,7 @@ export interface Hosted {
 export function hostedOf<Message, P extends Protocol<Message>>(
   { name, version, lane, schema }: ProtocolDefinition<Message, P>,
   protocol: P,
-): Hosted {
+): HostedProtocol {
   if (!PROTOCOL_NAME_PATTERN.test(name))
     throw new Error(`'${name}' is no protocol name: it must match ${PROTOCOL_NAME_PATTERN}`);
   if (!Number.isInteger(version) || version < 1 || version > MAX_PROTOCOL_VERSION)
@@ -130,16 +131,17 @@ const GARBAGE: ReadonlySet<DropReason> = new Set([
   'schema',
 ]);
 
-interface Watch {
+interface GarbageCount {
   windowStart: Milliseconds;
   garbage: number;
   until: Milliseconds;
 }
 
+/** Ignores a peer for a while after it has sent too many invalid frames. */
 export class Quarantine {
-  private readonly watched = new Map<NodeId, Watch>();
+  private readonly watched = new Map<NodeId, GarbageCount>();
 
-  holds(peer: NodeId, now: Milliseconds): boolean {
+  isIgnoring(peer: NodeId, now: Milliseconds): boolean {
     return now < (this.watched.get(peer)?.until ?? -Infinity);
   }
 
@@ -158,7 +160,7 @@ export class Quarantine {
     return watch.until;
   }
 
-  private watch(peer: NodeId, now: Milliseconds): Watch {
+  private watch(peer: NodeId, now: Milliseconds): GarbageCount {
     if (this.watched.size === MAX_WATCHED) {
       this.watched.delete(this.watched.keys().next().value!);
     }

@@ -50,7 +50,9 @@ export function isSignedWith(
   }
 }
 
-/** An id has only 50 bits, so a second key for it can be found. `room/tickets.ts` says why that doesn't help. */
+/**
+ * An id has only 50 bits, so a second key for it can be found. `room/tickets.ts` says why an attacker gains nothing.
+ */
 export function idOfKey(publicKey: Uint8Array): NodeId {
   return makeNodeId(sha512(publicKey));
 }

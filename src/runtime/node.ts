@@ -3,7 +3,7 @@ import { Counters, type TrafficMetrics, UNATTRIBUTED } from '../trace/metrics.ts
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { type Environment, type TransportListener, signedText } from './environment.ts';
 import type { Cancel, Host } from './host.ts';
-import { type Hosted, hostedOf, Inbox, Quarantine, type Refusal } from './inbox.ts';
+import { type HostedProtocol, hostedOf, Inbox, Quarantine, type InboxRefusal } from './inbox.ts';
 import { BYTES_BESIDE_A_MESSAGE, Outbox } from './outbox.ts';
 import type { Protocol, ProtocolDefinition } from './protocol.ts';
 import { type ClockReadings, Stamper } from './stamper.ts';
@@ -21,7 +21,7 @@ export const MAX_FROZEN_BYTES = 16 * 1024 * 1024;
  */
 export class Node implements TransportListener {
   private readonly environment: Environment;
-  private readonly protocols = new Map<string, Hosted>();
+  private readonly protocols = new Map<string, HostedProtocol>();
   private readonly unattributed = new Counters();
   private readonly stamper: Stamper;
   private readonly inbox: Inbox;
@@ -30,14 +30,14 @@ export class Node implements TransportListener {
   private readonly timers: TimerQueue;
   private readonly gaps = new GapWatch();
   /** Everything that arrived while the node was paused, in order. */
-  private frozen: (() => void)[] = [];
-  private frozenBytes = 0;
-  private frozenLost = 0;
+  private backlog: (() => void)[] = [];
+  private backlogBytes = 0;
+  private backlogLost = 0;
   private pausedAt: Milliseconds = 0;
   private phase: 'new' | 'running' | 'paused' | 'ended' = 'new';
   private readonly endListeners = new Set<() => void>();
   /** The protocols that `extend` has added so far; null outside of it. */
-  private joining: Hosted[] | null = null;
+  private joining: HostedProtocol[] | null = null;
 
   constructor(environment: Environment) {
     this.environment = environment;
@@ -71,7 +71,7 @@ export class Node implements TransportListener {
   extend<Program>(build: () => Program): Program {
     if (this.phase === 'ended') throw new Error('this node has ended');
     if (this.phase === 'new' || this.joining !== null) return build();
-    const joining: Hosted[] = [];
+    const joining: HostedProtocol[] = [];
     this.joining = joining;
     let program: Program;
     try {
@@ -80,7 +80,7 @@ export class Node implements TransportListener {
       this.joining = null;
     }
     this.dispatch(() => {
-      // Placed only now: they must not hear of a pause from before they joined.
+      // Registered only now, so that they aren't notified of a pause from before they joined.
       for (const hosted of joining) this.protocols.set(hosted.name, hosted);
       for (const { protocol } of joining) protocol.start();
       for (const id of this.environment.transport.neighbours())
@@ -93,15 +93,15 @@ export class Node implements TransportListener {
   start(): void {
     if (this.phase !== 'new') throw new Error('a node lives once: make a new one to start again');
     this.phase = 'running';
-    const { incarnation, disk, lacks } = this.environment;
-    const found = this.outbox.store.keys('');
+    const { incarnation, disk, onMissingProtocol } = this.environment;
+    const storedKeys = this.outbox.store.keys('');
     this.outbox.run(() => {
       this.stamper.happened({ type: 'start' });
-      if (incarnation > 1 && disk) this.stamper.happened({ type: 'restart', entries: found.length });
+      if (incarnation > 1 && disk) this.stamper.happened({ type: 'restart', entries: storedKeys.length });
       for (const { protocol } of this.protocols.values()) protocol.start();
       // An earlier incarnation may have stored data of a protocol that doesn't run now.
-      for (const name of new Set(found.map((key) => key.slice(0, key.indexOf('/')))))
-        if (name !== '' && !this.protocols.has(name)) lacks?.(name);
+      for (const name of new Set(storedKeys.map((key) => key.slice(0, key.indexOf('/')))))
+        if (name !== '' && !this.protocols.has(name)) onMissingProtocol?.(name);
     });
   }
 
@@ -134,15 +134,15 @@ export class Node implements TransportListener {
   /** Handles everything that has arrived, in order, then the timers that are due. */
   resume(): void {
     if (this.phase !== 'paused') return;
-    const { frozen, frozenLost: lost } = this;
-    this.frozen = [];
-    this.frozenBytes = this.frozenLost = 0;
+    const { backlog, backlogLost: lost } = this;
+    this.backlog = [];
+    this.backlogBytes = this.backlogLost = 0;
     this.phase = 'running';
     const now = this.environment.monotonic();
     this.stamper.happened({ type: 'resume', pausedMs: now - this.pausedAt, lost });
-    this.tellOfGap(this.gaps.take(this.timers.wakeAsked, now));
+    this.notifyResumed(this.gaps.take(this.timers.requestedWakeAt, now));
     this.outbox.thaw();
-    for (const handle of frozen) handle();
+    for (const handle of backlog) handle();
     this.wake();
   }
 
@@ -155,14 +155,14 @@ export class Node implements TransportListener {
 
   /** Runs something that happened to this node as one step. A paused node does it when it resumes. */
   dispatch(act: () => void): void {
-    if (this.phase === 'paused') this.frozen.push(() => this.dispatch(act));
+    if (this.phase === 'paused') this.backlog.push(() => this.dispatch(act));
     if (this.phase !== 'running') return;
     this.noticeGap();
     this.outbox.run(act);
   }
 
   /** The teacher changed this node's faults, or gave it an order. Only the trace sees it. */
-  ordered(order: Omit<Extract<Happening, { type: 'order' }>, 'type'>): void {
+  recordOrder(order: Omit<Extract<Happening, { type: 'order' }>, 'type'>): void {
     this.dispatch(() => this.stamper.happened({ type: 'order', ...order }));
   }
 
@@ -191,15 +191,15 @@ export class Node implements TransportListener {
   receive(from: NodeId, frame: Uint8Array): void {
     if (this.phase !== 'paused') return this.dispatch(() => this.arrived(from, frame));
     const bytes = frame.length + BYTES_BESIDE_A_MESSAGE;
-    if (this.frozenBytes + bytes > MAX_FROZEN_BYTES) {
-      this.frozenLost += 1;
+    if (this.backlogBytes + bytes > MAX_FROZEN_BYTES) {
+      this.backlogLost += 1;
       return;
     }
-    this.frozenBytes += bytes;
-    this.frozen.push(() => this.receive(from, frame));
+    this.backlogBytes += bytes;
+    this.backlog.push(() => this.receive(from, frame));
   }
 
-  /** For callers outside the node: whatever they still wait for will never come. */
+  /** Lets callers outside the node give up: once it has ended, whatever they wait for will never come. */
   onEnd(listener: () => void): Cancel {
     this.endListeners.add(listener);
     return () => this.endListeners.delete(listener);
@@ -215,7 +215,7 @@ export class Node implements TransportListener {
     return Object.fromEntries(all.map(({ name, counters }) => [name, counters.snapshot()]));
   }
 
-  private hostFor<Message>(hosted: () => Hosted): Host<Message> {
+  private hostFor<Message>(hosted: () => HostedProtocol): Host<Message> {
     const { environment } = this;
     const { transport, signer, room } = environment;
     const inContext = (text: string) => signedText(room, hosted().name, text);
@@ -254,7 +254,7 @@ export class Node implements TransportListener {
   }
 
   private arrived(from: NodeId, frame: Uint8Array): void {
-    if (this.quarantine.holds(from, this.environment.monotonic())) {
+    if (this.quarantine.isIgnoring(from, this.environment.monotonic())) {
       // Not recorded as events, which would let the peer fill the trace.
       this.unattributed.drop('quarantined');
       return;
@@ -270,27 +270,28 @@ export class Node implements TransportListener {
     const bytes = frame.length;
     hosted.counters.received(bytes);
     this.stamper.received(from, lamport, vector);
-    if (this.stamper.seen) this.stamper.emit({ type: 'receive', from, protocol: hosted.name, message: number, bytes });
+    if (this.stamper.isTraced)
+      this.stamper.emit({ type: 'receive', from, protocol: hosted.name, message: number, bytes });
     for (const { protocol } of this.protocols.values()) protocol.heard?.(from);
     hosted.protocol.receive(from, message, number);
   }
 
-  private refuse(peer: NodeId, { hosted, reason, unknown }: Refusal): void {
+  private refuse(peer: NodeId, { hosted, reason, unknownProtocol: unknownProtocol }: InboxRefusal): void {
     (hosted?.counters ?? this.unattributed).drop(reason);
     this.stamper.happened({ type: 'drop', peer, protocol: hosted?.name ?? UNATTRIBUTED, reason });
-    if (unknown !== undefined) this.environment.lacks?.(unknown);
+    if (unknownProtocol !== undefined) this.environment.onMissingProtocol?.(unknownProtocol);
     const until = this.quarantine.blame(peer, reason, this.environment.monotonic());
     if (until !== null) this.stamper.happened({ type: 'quarantine', peer, untilMonotonic: until });
   }
 
   private noticeGap(): void {
-    const gapMs = this.gaps.take(this.timers.wakeAsked, this.environment.monotonic());
+    const gapMs = this.gaps.take(this.timers.requestedWakeAt, this.environment.monotonic());
     if (gapMs === null) return;
     this.stamper.happened({ type: 'pause', lengthMs: gapMs });
-    this.tellOfGap(gapMs);
+    this.notifyResumed(gapMs);
   }
 
-  private tellOfGap(gapMs: Milliseconds | null): void {
+  private notifyResumed(gapMs: Milliseconds | null): void {
     if (gapMs === null) return;
     this.outbox.run(() => {
       for (const { protocol } of this.protocols.values()) protocol.resumed?.(gapMs);
@@ -312,6 +313,7 @@ export class Node implements TransportListener {
  */
 export const PAUSE_THRESHOLD_MS: Milliseconds = 1_500;
 
+/** Notices that a node didn't run for a while, from how late it's woken. */
 export class GapWatch {
   private readonly thresholdMs: Milliseconds;
   private noticedUntil: Milliseconds = -Infinity;

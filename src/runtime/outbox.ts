@@ -5,7 +5,7 @@ import { copyJson, isJson } from '../wire/schema.ts';
 import { MAX_DATAGRAM_BYTES } from '../wire/lane.ts';
 import type { Disk, DiskWrite, Environment } from './environment.ts';
 import type { Detail, ProtocolDisk } from './host.ts';
-import type { Hosted } from './inbox.ts';
+import type { HostedProtocol } from './inbox.ts';
 import type { Stamper } from './stamper.ts';
 
 /** How many bytes of messages may wait for the disk. If it hangs, further messages are dropped. */
@@ -17,9 +17,9 @@ export const BYTES_BESIDE_A_MESSAGE = 256;
 /** An output of a step that others will see: a message, or a call of `whenDurable`'s callback. */
 interface Output {
   readonly bytes: number;
-  readonly leave: () => void;
+  readonly release: () => void;
   /** The write that must be durable first. Set when the step has ended. */
-  after: number;
+  afterWrite: number;
 }
 
 /**
@@ -31,15 +31,16 @@ export class Outbox {
   readonly store: StableStore;
   private readonly environment: Environment;
   private readonly stamper: Stamper;
-  private messages = 0;
-  private fresh: Output[] = [];
+  private messageCount = 0;
+  private currentOutputs: Output[] = [];
   private readonly waiting: Output[] = [];
   private heldBytes = 0;
   /** The numbers of the last write that was given to the disk, and of the last one that it has confirmed. */
   private written = 0;
   private durable = 0;
-  private ceiling = 0;
-  private durableCeiling = Infinity;
+  /** How far Lamport times are reserved (see `reserveLamportTimes`), and how far that is durable. */
+  private lamportCeiling = 0;
+  private durableLamportCeiling = Infinity;
   private isRunning = false;
   private isReleasing = false;
   private isFrozen = false;
@@ -51,8 +52,8 @@ export class Outbox {
     this.stamper = stamper;
     this.store = new StableStore(disk);
     if (disk === undefined) return;
-    this.ceiling = this.durableCeiling = Number(this.store.get(LAMPORT_KEY) ?? 0);
-    stamper.startAt(this.ceiling);
+    this.lamportCeiling = this.durableLamportCeiling = Number(this.store.get(LAMPORT_KEY) ?? 0);
+    stamper.startAt(this.lamportCeiling);
   }
 
   /** A nested step is part of the outer one. */
@@ -72,11 +73,11 @@ export class Outbox {
    * Encodes the message immediately, so the protocol can change its object afterwards. Each message makes exactly one
    * event when it leaves: `send`, or `drop` with the transport's reason.
    */
-  send(hosted: Hosted, to: NodeId, message: unknown, detail?: Detail): void {
+  send(hosted: HostedProtocol, to: NodeId, message: unknown, detail?: Detail): void {
     if (!this.isRunning) return this.run(() => this.send(hosted, to, message, detail));
     const body = encodeBody(message);
-    const kind = this.stamper.seen ? kindOf(message) : '';
-    this.output(hosted, to, body.length, () => this.leave(hosted, to, body, kind, detail));
+    const kind = this.stamper.isTraced ? kindOf(message) : '';
+    this.enqueue(hosted, to, body.length, () => this.transmit(hosted, to, body, kind, detail));
   }
 
   freeze(): void {
@@ -93,7 +94,7 @@ export class Outbox {
     this.waiting.length = 0;
   }
 
-  storeOf(hosted: () => Hosted): ProtocolDisk {
+  storeOf(hosted: () => HostedProtocol): ProtocolDisk {
     const { store } = this;
     const path = (key: string) => `${hosted().name}/${key}`;
     const change = (act: () => void) => {
@@ -108,14 +109,14 @@ export class Outbox {
         const { self } = this.environment.transport;
         let waits = false;
         // If the callback is dropped, the `drop` event names this node as the peer.
-        change(() => (waits = this.output(hosted(), self, 0, () => this.run(callback))));
+        change(() => (waits = this.enqueue(hosted(), self, 0, () => this.run(callback))));
         return waits;
       },
     };
   }
 
   /** Returns false if too much waits already. */
-  private output(hosted: Hosted, to: NodeId, bytes: number, leave: () => void): boolean {
+  private enqueue(hosted: HostedProtocol, to: NodeId, bytes: number, release: () => void): boolean {
     const heldBytes = this.heldBytes + bytes + BYTES_BESIDE_A_MESSAGE;
     if (heldBytes > MAX_HELD_BYTES) {
       this.stamper.tick();
@@ -123,19 +124,19 @@ export class Outbox {
       return false;
     }
     this.heldBytes = heldBytes;
-    this.fresh.push({ bytes, leave, after: 0 });
+    this.currentOutputs.push({ bytes, release, afterWrite: 0 });
     return true;
   }
 
-  private leave(hosted: Hosted, to: NodeId, body: Uint8Array, kind: string, detail?: Detail): void {
+  private transmit(hosted: HostedProtocol, to: NodeId, body: Uint8Array, kind: string, detail?: Detail): void {
     const { environment, stamper } = this;
     const { transport, incarnation, room } = environment;
     const { name: protocol, version: protocolVersion, counters } = hosted;
     const { self: sender } = transport;
 
     stamper.tick();
-    this.messages += 1;
-    const message = this.messages;
+    this.messageCount += 1;
+    const message = this.messageCount;
     const { lamport } = stamper;
     const header = { sender, incarnation, protocol, protocolVersion, message, lamport };
     const frame = encodeFrame(room, header, stamper.vector, body);
@@ -146,17 +147,17 @@ export class Outbox {
     const outcome = transport.send(to, frame, lane);
     if (outcome !== 'sent') return this.dropped(hosted, to, outcome);
     counters.sent(bytes);
-    if (stamper.seen) stamper.emit({ type: 'send', to, protocol, kind, message, bytes, ...(detail && { detail }) });
+    if (stamper.isTraced) stamper.emit({ type: 'send', to, protocol, kind, message, bytes, ...(detail && { detail }) });
   }
 
-  private dropped(hosted: Hosted, to: NodeId, reason: DropReason): void {
+  private dropped(hosted: HostedProtocol, to: NodeId, reason: DropReason): void {
     hosted.counters.drop(reason);
     this.stamper.emit({ type: 'drop', peer: to, protocol: hosted.name, reason });
   }
 
   private flush(): void {
     if (this.hasEnded) return;
-    this.reserve();
+    this.reserveLamportTimes();
     const batch = this.store.takeBatch();
     if (batch !== null) {
       this.written += 1;
@@ -164,22 +165,22 @@ export class Outbox {
       const { writes, bytes } = batch;
       this.stamper.happened({ type: 'store', write: this.written, entries: writes.length, bytes });
     }
-    for (const output of this.fresh) {
-      output.after = this.written;
+    for (const output of this.currentOutputs) {
+      output.afterWrite = this.written;
       this.waiting.push(output);
     }
-    this.fresh = [];
+    this.currentOutputs = [];
   }
 
   private write(number: number, writes: readonly DiskWrite[]): void {
     const { disk } = this.environment;
-    const { ceiling } = this;
+    const { lamportCeiling } = this;
     // Without a disk there's nothing to wait for.
     if (disk === undefined) this.durable = number;
     disk?.write(writes, () => {
       if (this.hasEnded) return;
       this.durable = number;
-      this.durableCeiling = ceiling;
+      this.durableLamportCeiling = lamportCeiling;
       this.release();
     });
   }
@@ -188,37 +189,37 @@ export class Outbox {
     const { waiting } = this;
     if (waiting.length === 0 || this.isRunning || this.isReleasing || this.isFrozen) return;
     this.isReleasing = true;
-    let left = 0;
+    let released = 0;
     try {
-      while (left < waiting.length && waiting[left]!.after <= this.durable && this.mayStamp()) {
-        const output = waiting[left++]!;
+      while (released < waiting.length && waiting[released]!.afterWrite <= this.durable && this.mayStamp()) {
+        const output = waiting[released++]!;
         this.heldBytes -= output.bytes + BYTES_BESIDE_A_MESSAGE;
-        output.leave();
+        output.release();
       }
     } finally {
       this.isReleasing = false;
-      waiting.splice(0, left);
+      waiting.splice(0, released);
     }
   }
 
   /** A message's Lamport time must not exceed what is durably reserved. */
   private mayStamp(): boolean {
-    if (this.stamper.lamport < this.durableCeiling) return true;
+    if (this.stamper.lamport < this.durableLamportCeiling) return true;
     // Many messages left at once, and used up the reservation.
-    if (this.stamper.lamport >= this.ceiling) this.flush();
-    return this.stamper.lamport < this.durableCeiling;
+    if (this.stamper.lamport >= this.lamportCeiling) this.flush();
+    return this.stamper.lamport < this.durableLamportCeiling;
   }
 
   /**
    * Keeps the Lamport clock from falling after a restart, without a write for every event: stores a ceiling ahead of
    * the clock, where the next incarnation begins.
    */
-  private reserve(): void {
+  private reserveLamportTimes(): void {
     const { lamport } = this.stamper;
     const ahead = Math.max(RESERVED_AT_ONCE, Math.floor(lamport * RESERVED_SHARE));
-    if (this.environment.disk === undefined || lamport + ahead / 2 < this.ceiling) return;
-    this.ceiling = lamport + ahead;
-    this.store.put(LAMPORT_KEY, this.ceiling);
+    if (this.environment.disk === undefined || lamport + ahead / 2 < this.lamportCeiling) return;
+    this.lamportCeiling = lamport + ahead;
+    this.store.put(LAMPORT_KEY, this.lamportCeiling);
   }
 }
 

@@ -22,7 +22,7 @@ export interface Protocol<Message> {
   /** The reason is 'unwanted' if neither end needed the link. */
   neighbourDown?(id: NodeId, reason: string): void;
 
-  /** A neighbour has sent a valid message, of any protocol: a sign of life. */
+  /** A neighbour has sent a valid message, of any protocol, so it's alive. */
   heard?(from: NodeId): void;
 
   /**

@@ -8,11 +8,12 @@ export class Random {
 
   constructor(seed: string | number) {
     this.seed = String(seed);
-    this.state = spread(this.seed);
+    this.state = stateFromSeed(this.seed);
     // The first numbers still show what the seed looked like.
     for (let i = 0; i < WARM_UP_ROUNDS; i++) this.uint32();
   }
 
+  /** An independent generator for this label. */
   fork(label: string): Random {
     return new Random(`${this.seed}/${label}`);
   }
@@ -37,7 +38,7 @@ export class Random {
   }
 }
 
-/** Whatever one label draws, the others give the same numbers. */
+/** One independent generator for each label, so that drawing from one doesn't shift the others. */
 export class RandomByLabel {
   private readonly random: Random;
   private readonly forks = new Map<string, Random>();
@@ -55,8 +56,8 @@ export class RandomByLabel {
 
 const WARM_UP_ROUNDS = 15;
 
-/** By FNV-1a with four different beginnings, each mixed to the last bit. */
-function spread(text: string): Uint32Array {
+/** Hashes a seed into a state: FNV-1a with four different offsets, each followed by a finaliser. */
+function stateFromSeed(text: string): Uint32Array {
   const words = Uint32Array.of(0x811c9dc5, 0x1234567, 0x9e3779b9, 0x85ebca6b);
   for (let word = 0; word < words.length; word++) {
     for (let i = 0; i < text.length; i++) {

@@ -11,6 +11,7 @@ export interface ClockReadings {
   readonly vector: { readonly [node: string]: Tick };
 }
 
+/** Keeps a node's Lamport clock and vector clock, and stamps its trace events with them. */
 export class Stamper {
   private readonly environment: Environment;
   private readonly lamportClock = new Lamport();
@@ -22,8 +23,8 @@ export class Stamper {
     this.vectorClock = new VectorClock(environment.transport.self, environment.incarnation);
   }
 
-  /** False if nobody watches: then events needn't be made. */
-  get seen(): boolean {
+  /** False if nobody watches, so that events needn't be made. */
+  get isTraced(): boolean {
     return this.environment.trace !== null;
   }
 

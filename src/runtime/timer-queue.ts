@@ -9,11 +9,11 @@ export interface Timer {
 /** Timers in order of their deadlines. It has no clock: callers pass the time. */
 export class TimerQueue {
   /** The wake-up it last requested, or null. */
-  wakeAsked: Milliseconds | null = null;
+  requestedWakeAt: Milliseconds | null = null;
   /** The next one is last, where removing it costs nothing. */
   private readonly timers: Timer[] = [];
   private readonly wakeAt: ((moment: Milliseconds | null) => void) | null;
-  private made = 0;
+  private timerCount = 0;
 
   /** @param wakeAt requests one `wake` at that moment, in place of the previous request */
   constructor(wakeAt: TimerQueue['wakeAt'] = null) {
@@ -29,14 +29,14 @@ export class TimerQueue {
   }
 
   add(deadline: Milliseconds, callback: () => void): Timer {
-    const timer = { deadline, callback, order: ++this.made };
-    this.timers.splice(this.placeOf(timer), 0, timer);
+    const timer = { deadline, callback, order: ++this.timerCount };
+    this.timers.splice(this.indexOf(timer), 0, timer);
     this.askForWake();
     return timer;
   }
 
   cancel(timer: Timer): void {
-    const place = this.placeOf(timer);
+    const place = this.indexOf(timer);
     if (this.timers[place] === timer) this.timers.splice(place, 1);
     this.askForWake();
   }
@@ -46,9 +46,9 @@ export class TimerQueue {
     return next !== undefined && next.deadline <= now ? this.timers.pop() : undefined;
   }
 
-  /** It may be called early or late. */
+  /** Runs the timers that are due. Calling it early or late does no harm. */
   wake(now: Milliseconds): void {
-    this.wakeAsked = null;
+    this.requestedWakeAt = null;
     try {
       this.runDue(now);
     } finally {
@@ -60,7 +60,7 @@ export class TimerQueue {
    * Timers added during the run wait for the next one, so one that renews itself without delay can't block the caller.
    */
   runDue(now: Milliseconds): void {
-    const newest = this.made;
+    const newest = this.timerCount;
     while ((this.timers.at(-1)?.order ?? Infinity) <= newest) {
       const timer = this.takeDue(now);
       if (timer === undefined) return;
@@ -75,12 +75,12 @@ export class TimerQueue {
 
   private askForWake(): void {
     const next = this.nextDeadline;
-    if (this.wakeAt === null || next === this.wakeAsked) return;
-    this.wakeAsked = next;
+    if (this.wakeAt === null || next === this.requestedWakeAt) return;
+    this.requestedWakeAt = next;
     this.wakeAt(next);
   }
 
-  private placeOf({ deadline, order }: Timer): number {
+  private indexOf({ deadline, order }: Timer): number {
     const { timers } = this;
     let from = 0;
     let to = timers.length;

@@ -24,7 +24,7 @@ export interface RecordedEdit {
 /** The contents of a field, in order. Each item is `id index`: one piece of an edit. */
 type Content = readonly string[];
 
-/** Leaves out the edits that it can't judge. */
+/** Leaves out the edits whose fate it can't tell. */
 export type Oracle = (all: readonly RecordedEdit[]) => ReadonlyMap<string, Fate>;
 
 interface Outcome {
@@ -43,7 +43,7 @@ export const lastWriteWins: Oracle = (all) => new Map(cellsOf(all).flatMap((cell
  */
 const keepsAll = (replacing: readonly BoardAction['do'][]) => ofCells((cell) => byKnowledge(cell, replacing));
 
-/** Doesn't judge texts and lists. */
+/** Leaves out texts and lists. */
 function ofCells(outcomeOf: (cell: readonly RecordedEdit[]) => Outcome): Oracle {
   return (all) =>
     new Map(
@@ -68,16 +68,16 @@ function byStamps(cell: readonly RecordedEdit[]): Outcome {
   const contents = new Map<string, Content>();
   const took = new Map<string, Content>();
   // Causal order: an author who knew of an edit also knew of everything before it.
-  for (const made of [...cell].sort((a, b) => a.knew.size - b.knew.size)) {
-    const known = writes.filter(({ id }) => made.knew.has(id));
+  for (const edit of [...cell].sort((a, b) => a.knew.size - b.knew.size)) {
+    const known = writes.filter(({ id }) => edit.knew.has(id));
     const before = shownOf(known, contents);
-    const wanted = carriedOut(made, before);
+    const wanted = carriedOut(edit, before);
     if (wanted === null) continue;
-    contents.set(made.id, wanted);
-    writes.push(made);
-    const after = shownOf([...known, made], contents);
+    contents.set(edit.id, wanted);
+    writes.push(edit);
+    const after = shownOf([...known, edit], contents);
     took.set(
-      made.id,
+      edit.id,
       before.filter((atom) => !after.includes(atom)),
     );
   }
@@ -89,7 +89,7 @@ function byStamps(cell: readonly RecordedEdit[]): Outcome {
 function shownOf(writes: readonly RecordedEdit[], contents: ReadonlyMap<string, Content>): Content {
   const sorted = [...writes].sort(byStamp);
   if (!isItem(sorted[0]?.deed)) return contents.get(sorted.at(-1)?.id ?? '') ?? [];
-  const removal = sorted.findLastIndex(({ deed }) => deed.do === 'remove');
+  const removal = sorted.findLastIndex(({ deed: action }) => action.do === 'remove');
   return sorted.slice(removal + 1).map(({ id }) => `${id} 0`);
 }
 
@@ -102,13 +102,13 @@ function byStamp(a: RecordedEdit, b: RecordedEdit): number {
 function byKnowledge(cell: readonly RecordedEdit[], replacing: readonly BoardAction['do'][]): Outcome {
   const stands = (known: readonly RecordedEdit[]) =>
     known
-      .filter(({ id, deed }) => isMaking(deed) && !known.some((other) => replaces(other, id)))
+      .filter(({ id, deed: action }) => isMaking(action) && !known.some((other) => replaces(other, id)))
       .map(({ id }) => `${id} 0`);
-  const replaces = ({ deed, knew }: RecordedEdit, id: string) => replacing.includes(deed.do) && knew.has(id);
-  const took = cell.map((made) => {
-    const known = cell.filter(({ id }) => made.knew.has(id));
-    const after = stands([...known, made]);
-    return [made.id, stands(known).filter((atom) => !after.includes(atom))] as const;
+  const replaces = ({ deed: action, knew }: RecordedEdit, id: string) => replacing.includes(action.do) && knew.has(id);
+  const took = cell.map((edit) => {
+    const known = cell.filter(({ id }) => edit.knew.has(id));
+    const after = stands([...known, edit]);
+    return [edit.id, stands(known).filter((atom) => !after.includes(atom))] as const;
   });
   return { took: new Map(took), board: stands(cell), done: new Set(cell.map(({ id }) => id)) };
 }
@@ -136,13 +136,13 @@ function byClients(cell: readonly RecordedEdit[]): Outcome {
     const isRemoved = [...removed].some(([by, what]) => what === newest && known.has(by));
     return isRemoved ? [] : (contents.get(newest) ?? []);
   };
-  for (const made of [...cell].sort((a, b) => a.knew.size - b.knew.size)) {
-    const { id, deed, knew } = made;
+  for (const edit of [...cell].sort((a, b) => a.knew.size - b.knew.size)) {
+    const { id, deed: action, knew } = edit;
     const before = shownTo(knew);
     const newest = newestOf(knew);
-    if (deed.do === 'remove') removed.set(id, newest);
+    if (action.do === 'remove') removed.set(id, newest);
     else {
-      upon.set(newest, [...(upon.get(newest) ?? []), made]);
+      upon.set(newest, [...(upon.get(newest) ?? []), edit]);
       contents.set(id, [`${id} 0`]);
     }
     const after = shownTo(new Set([...knew, id]));
@@ -161,45 +161,45 @@ function fates(cell: readonly RecordedEdit[], { took, board, done }: Outcome): R
   const byWall = cell.toSorted((a, b) => a.wall - b.wall || (a.id < b.id ? -1 : 1));
   /** An item stays the same item however often it's moved. */
   const itemOf = (atom: string): string => {
-    const move = cell.find(({ id, deed }) => deed.do === 'move' && atom === `${id} 0`);
+    const move = cell.find(({ id, deed: action }) => action.do === 'move' && atom === `${id} 0`);
     const from = move && took.get(move.id)?.[0];
     return from === undefined ? atom : itemOf(from);
   };
-  const atomsOf = ({ id, deed }: RecordedEdit) =>
-    Array.from({ length: done.has(id) ? sizeOf(deed) : 0 }, (_, i) => `${id} ${i}`);
-  const isGoneUnseen = (made: RecordedEdit) => atomsOf(made).some((atom) => times(atom) === 0 && !taken.has(atom));
-  const fateIfKept = (made: RecordedEdit): Fate =>
-    atomsOf(made).some((atom) => times(atom) === 0) ? 'superseded' : 'visible';
-  const fateOf = (made: RecordedEdit): Fate => {
-    if (isGoneUnseen(made)) {
-      const wasSeenByTaker = (atom: string) => byWall.find(({ id }) => took.get(id)?.includes(atom))?.knew.has(made.id);
+  const atomsOf = ({ id, deed: action }: RecordedEdit) =>
+    Array.from({ length: done.has(id) ? sizeOf(action) : 0 }, (_, i) => `${id} ${i}`);
+  const isGoneUnseen = (edit: RecordedEdit) => atomsOf(edit).some((atom) => times(atom) === 0 && !taken.has(atom));
+  const fateIfKept = (edit: RecordedEdit): Fate =>
+    atomsOf(edit).some((atom) => times(atom) === 0) ? 'superseded' : 'visible';
+  const fateOf = (edit: RecordedEdit): Fate => {
+    if (isGoneUnseen(edit)) {
+      const wasSeenByTaker = (atom: string) => byWall.find(({ id }) => took.get(id)?.includes(atom))?.knew.has(edit.id);
       const twin = byWall.find(
         (other) =>
-          didTheSame(made, other) &&
+          didTheSame(edit, other) &&
           done.has(other.id) &&
           atomsOf(other).every((atom) => times(atom) > 0 || wasSeenByTaker(atom)),
       );
       return twin ? fateIfKept(twin) : 'lost';
     }
-    if (atomsOf(made).some((atom) => times(atom) > 1)) return 'doubled';
+    if (atomsOf(edit).some((atom) => times(atom) > 1)) return 'doubled';
     const isBack = (atom: string) =>
-      made.deed.do === 'drop' ? board.some((other) => itemOf(other) === itemOf(atom)) : times(atom) > 0;
-    return took.get(made.id)?.some(isBack) ? 'resurrected' : fateIfKept(made);
+      edit.deed.do === 'drop' ? board.some((other) => itemOf(other) === itemOf(atom)) : times(atom) > 0;
+    return took.get(edit.id)?.some(isBack) ? 'resurrected' : fateIfKept(edit);
   };
-  return new Map(cell.map((made) => [made.id, fateOf(made)]));
+  return new Map(cell.map((edit) => [edit.id, fateOf(edit)]));
 }
 
 /** `b` wrote the same value or item as `a`, but not before it. Or both made the same change to the same board. */
 function didTheSame(a: RecordedEdit, b: RecordedEdit): boolean {
-  const isSameDeed = a !== b && a.deed.do !== 'increment' && JSON.stringify(a.deed) === JSON.stringify(b.deed);
-  if (a.deed.do === 'set' || a.deed.do === 'add') return isSameDeed && !a.knew.has(b.id);
-  return isSameDeed && a.knew.size === b.knew.size && [...a.knew].every((id) => b.knew.has(id));
+  const isSameAction = a !== b && a.deed.do !== 'increment' && JSON.stringify(a.deed) === JSON.stringify(b.deed);
+  if (a.deed.do === 'set' || a.deed.do === 'add') return isSameAction && !a.knew.has(b.id);
+  return isSameAction && a.knew.size === b.knew.size && [...a.knew].every((id) => b.knew.has(id));
 }
 
 /** Null if there's nothing to do. */
-function carriedOut({ id, deed }: RecordedEdit, before: Content): Content | null {
+function carriedOut({ id, deed: action }: RecordedEdit, before: Content): Content | null {
   const rest = [...before];
-  switch (deed.do) {
+  switch (action.do) {
     case 'set':
       return [`${id} 0`];
     case 'increment':
@@ -208,18 +208,18 @@ function carriedOut({ id, deed }: RecordedEdit, before: Content): Content | null
     case 'remove':
       return [];
     case 'type':
-      rest.splice(deed.position, 0, ...Array.from({ length: deed.text.length }, (_, i) => `${id} ${i}`));
+      rest.splice(action.position, 0, ...Array.from({ length: action.text.length }, (_, i) => `${id} ${i}`));
       return rest;
     case 'insert':
-      rest.splice(deed.position, 0, `${id} 0`);
+      rest.splice(action.position, 0, `${id} 0`);
       return rest;
     case 'erase':
-      return rest.splice(deed.position, deed.count).length > 0 ? rest : null;
+      return rest.splice(action.position, action.count).length > 0 ? rest : null;
     case 'drop':
-      return rest.splice(deed.position, 1).length > 0 ? rest : null;
+      return rest.splice(action.position, 1).length > 0 ? rest : null;
     case 'move':
-      if (rest.splice(deed.from, 1).length === 0) return null;
-      rest.splice(deed.to, 0, `${id} 0`);
+      if (rest.splice(action.from, 1).length === 0) return null;
+      rest.splice(action.to, 0, `${id} 0`);
       return rest;
   }
 }
@@ -227,10 +227,10 @@ function carriedOut({ id, deed }: RecordedEdit, before: Content): Content | null
 /** Groups the edits by field, and in sets by item. */
 function cellsOf(all: readonly RecordedEdit[]): RecordedEdit[][] {
   const cells = new Map<string, RecordedEdit[]>();
-  for (const made of all) {
-    const { deed } = made;
-    const name = JSON.stringify([KIND[deed.do], deed.key, isItem(deed) ? deed.item : null]);
-    cells.set(name, [...(cells.get(name) ?? []), made]);
+  for (const edit of all) {
+    const { deed: action } = edit;
+    const name = JSON.stringify([KIND[action.do], action.key, isItem(action) ? action.item : null]);
+    cells.set(name, [...(cells.get(name) ?? []), edit]);
   }
   return [...cells.values()];
 }
@@ -247,15 +247,15 @@ const KIND: { readonly [Do in BoardAction['do']]: string } = {
   move: 'list',
 };
 
-function isItem(deed: BoardAction | undefined): deed is Extract<BoardAction, { do: 'add' | 'remove' }> {
-  return deed?.do === 'add' || deed?.do === 'remove';
+function isItem(action: BoardAction | undefined): action is Extract<BoardAction, { do: 'add' | 'remove' }> {
+  return action?.do === 'add' || action?.do === 'remove';
 }
 
-function isMaking(deed: BoardAction): boolean {
-  return sizeOf(deed) > 0;
+function isMaking(action: BoardAction): boolean {
+  return sizeOf(action) > 0;
 }
 
-function sizeOf(deed: BoardAction): number {
-  if (deed.do === 'type') return deed.text.length;
-  return deed.do === 'remove' || deed.do === 'erase' || deed.do === 'drop' ? 0 : 1;
+function sizeOf(action: BoardAction): number {
+  if (action.do === 'type') return action.text.length;
+  return action.do === 'remove' || action.do === 'erase' || action.do === 'drop' ? 0 : 1;
 }

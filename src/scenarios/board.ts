@@ -1,4 +1,4 @@
-import { partsOf } from '../network/parts.ts';
+import { componentsOf } from '../network/parts.ts';
 import * as v from 'valibot';
 import type { Operation } from '../checkers/history.ts';
 import type { Host } from '../runtime/host.ts';
@@ -12,7 +12,7 @@ import { YjsEngine } from '../merge/yjs/yjs-engine.ts';
 import type { Milliseconds } from '../vocabulary.ts';
 import { ALL_FAULTS } from '../simulator/fault.ts';
 import type { Random } from '../runtime/random.ts';
-import { type ClientAction, linksOf, type Run, type Scenario, type Violation } from './scenario.ts';
+import { type ClientAction, linksOf, type ScenarioRun, type Scenario, type Violation } from './scenario.ts';
 import { type RecordedEdit, ORACLES } from './board-oracle.ts';
 
 interface Editing {
@@ -24,14 +24,14 @@ interface Editing {
   readonly marks: Effects;
 }
 
-interface Edit extends ClientAction, RecordedEdit {}
-type BoardRun = Run<Editing, Edit>;
+interface ScenarioEdit extends ClientAction, RecordedEdit {}
+type BoardRun = ScenarioRun<Editing, ScenarioEdit>;
 
 /** How often another node then edits the same field. It may or may not have received the first edit. */
-const ANSWERS = 0.7;
-const ANSWERED_WITHIN_MS: Milliseconds = 400;
+const RIVAL_EDIT_SHARE = 0.7;
+const RIVAL_EDIT_WITHIN_MS: Milliseconds = 400;
 /** Equal timestamps would be rare in so few edits, so this share is made at the same moment. */
-const AT_ONCE = 0.3;
+const SIMULTANEOUS_SHARE = 0.3;
 
 /** A few syncs along a chain of nodes, with replies that wait for slow disks. */
 const CATCHING_UP_MS: Milliseconds = 20_000;
@@ -46,7 +46,7 @@ const LOSSY: ReadonlySet<EngineName> = new Set(['lww', 'lww-hybrid']);
  * Everybody edits a few fields at once, with clocks that jump. In the end, all connected nodes have the same
  * boards and ledgers, and these agree with an oracle that has seen every edit.
  */
-function boardScenarioOf(name: string, engines: readonly EngineFactory[]): Scenario<Editing, Edit> {
+function boardScenarioOf(name: string, engines: readonly EngineFactory[]): Scenario<Editing, ScenarioEdit> {
   return {
     ...commonToAll,
     name,
@@ -54,19 +54,19 @@ function boardScenarioOf(name: string, engines: readonly EngineFactory[]): Scena
   };
 }
 
-const commonToAll: Omit<Scenario<Editing, Edit>, 'name' | 'protocols'> = {
+const commonToAll: Omit<Scenario<Editing, ScenarioEdit>, 'name' | 'protocols'> = {
   faults: ALL_FAULTS,
   safetyMs: 30_000,
   livenessMs: CATCHING_UP_MS,
 
   operate(run, index, value) {
     const { members, time } = run.cluster;
-    const deed = drawDeed(run.random, value);
-    edit(run, index, value, deed);
-    if (run.random.next() >= ANSWERS) return;
+    const boardAction = drawAction(run.random, value);
+    edit(run, index, value, boardAction);
+    if (run.random.next() >= RIVAL_EDIT_SHARE) return;
     const other = run.random.below(members.length);
-    const answer = drawDeed(run.random, value, deed.key);
-    const delay = run.random.next() < AT_ONCE ? 0 : run.random.below(ANSWERED_WITHIN_MS);
+    const answer = drawAction(run.random, value, boardAction.key);
+    const delay = run.random.next() < SIMULTANEOUS_SHARE ? 0 : run.random.below(RIVAL_EDIT_WITHIN_MS);
     time.after(delay, () => {
       if (members[other]!.responsive) edit(run, other, value, answer);
     });
@@ -80,7 +80,7 @@ const commonToAll: Omit<Scenario<Editing, Edit>, 'name' | 'protocols'> = {
       return rule === null ? [] : [{ rule, text: `node ${index} does not` }];
     }),
 
-  liveness: (run) => partsOf(linksOf(run)).flatMap((part) => wrongIn(run, part)),
+  liveness: (run) => componentsOf(linksOf(run)).flatMap((part) => violationsIn(run, part)),
 };
 
 export const boardScenario = boardScenarioOf('board', OUR_ENGINES);
@@ -97,34 +97,34 @@ function brokenOrder({ records, seen }: Board): string | null {
   if (counted !== records.length) return 'each edit is taken once, in its author’s order';
   const hasPast = records
     .slice(-NEWEST)
-    .every(({ intent }) => [...intent.seen].every(([key, count]) => count <= (seen.get(key) ?? 0)));
+    .every(({ intent: edit }) => [...edit.seen].every(([key, count]) => count <= (seen.get(key) ?? 0)));
   return hasPast ? null : 'who has an edit has all that its author had seen';
 }
 
-function edit({ cluster, history }: BoardRun, index: number, value: number, deed: BoardAction): void {
+function edit({ cluster, history }: BoardRun, index: number, value: number, boardAction: BoardAction): void {
   const { id: process, node, protocols, wall: clock } = cluster.members[index]!;
   const { board, marks } = protocols;
-  const knew = new Set<string>(board.records.map(({ intent }) => idOf(intent)));
+  const knew = new Set<string>(board.records.map(({ intent: edit }) => idOf(edit)));
   const wall = clock.now();
   const calledAt = cluster.time.now();
   const position = history.length;
   node.step(() => {
-    const { intent: id } = board.edit(deed, () => {
+    const { intent: id } = board.edit(boardAction, () => {
       const returnedAt = cluster.time.now();
-      const known: Operation<Edit> = { ...history[position]!, outcome: 'ok', returnedAt };
+      const known: Operation<ScenarioEdit> = { ...history[position]!, outcome: 'ok', returnedAt };
       history[position] = known;
     });
-    const [, life, number] = id.split('/');
+    const [, incarnation, number] = id.split('/');
     const made = {
       id,
       node: process,
-      life: Number(life),
+      life: Number(incarnation),
       number: Number(number),
       wall,
-      deed,
+      deed: boardAction,
       knew,
     };
-    const action: Edit = { kind: deed.do, value, at: process, ...made };
+    const action: ScenarioEdit = { kind: boardAction.do, value, at: process, ...made };
     history.push({ process, action, outcome: 'unknown', calledAt, returnedAt: Infinity });
     marks.happen(id);
   });
@@ -134,7 +134,7 @@ const KEYS = ['a', 'b'];
 const ITEMS = ['tea', 'milk', 'rye'];
 
 /** Any kind of edit, also at positions that don't exist. */
-function drawDeed(random: Random, value: number, key = oneOf(random, KEYS)): BoardAction {
+function drawAction(random: Random, value: number, key = oneOf(random, KEYS)): BoardAction {
   const place = () => random.below(6);
   const item = oneOf(random, ITEMS);
   return oneOf<() => BoardAction>(random, [
@@ -151,7 +151,7 @@ function drawDeed(random: Random, value: number, key = oneOf(random, KEYS)): Boa
   ])();
 }
 
-function wrongIn(run: BoardRun, part: readonly number[]): Violation[] {
+function violationsIn(run: BoardRun, part: readonly number[]): Violation[] {
   const { members } = run.cluster;
   const boards = part.map((index) => members[index]!.protocols.board);
   const different = boards.findIndex((board) => imageOf(board) !== imageOf(boards[0]!));
@@ -193,7 +193,7 @@ function image(value: unknown): string {
 function lostEdits({ cluster, history }: BoardRun, part: readonly number[]): Violation[] {
   return part.flatMap((index): Violation[] => {
     const { id: process, protocols } = cluster.members[index]!;
-    const known = new Set<string>(protocols.board.records.map(({ intent }) => idOf(intent)));
+    const known = new Set<string>(protocols.board.records.map(({ intent: edit }) => idOf(edit)));
     const kept = new Set(protocols.marks.ids());
     const own = history.filter(({ action }) => action.at === process);
     const sinceWipe = own.slice(own.findIndex(({ action }) => kept.has(action.id)));
@@ -209,20 +209,20 @@ function lostEdits({ cluster, history }: BoardRun, part: readonly number[]): Vio
 
 /** Checks the ledger against the oracle, and against what each author knew. */
 function wrongFates({ history, faults }: BoardRun, board: Board): Violation[] {
-  const known = new Set<string>(board.records.map(({ intent }) => idOf(intent)));
+  const known = new Set<string>(board.records.map(({ intent: edit }) => idOf(edit)));
   const all = history.map(({ action }) => action).filter(({ id }) => known.has(id));
   const knowledge = new Map(all.map(({ id, knew }) => [id, knew]));
   return [...board.ledger()].flatMap(([name, { entries }]): Violation[] => {
     const wrong: Violation[] = [];
-    const claim = (rule: string, holds: boolean, text: string) => {
-      if (!holds) wrong.push({ rule, text: `${name}: ${text}` });
+    const claim = (rule: string, isTrue: boolean, text: string) => {
+      if (!isTrue) wrong.push({ rule, text: `${name}: ${text}` });
     };
     claim('each edit is in the ledger', entries.length === all.length, `${entries.length} are`);
     const right = ORACLES.get(name)?.(all);
     // The hybrid clock ignores clocks that are a minute ahead.
-    const isMended = name === 'lww-hybrid' && faults.every(({ kind }) => kind !== 'clock-jump');
-    for (const { intent, fate, by } of entries) {
-      const id = idOf(intent);
+    const isSkewCorrected = name === 'lww-hybrid' && faults.every(({ kind }) => kind !== 'clock-jump');
+    for (const { intent: edit, fate, by } of entries) {
+      const id = idOf(edit);
       const should = right?.get(id) ?? fate;
       claim('the ledger says what the oracle says', fate === should, `${id}: ${fate}, not ${should}`);
       const mayBeLost = LOSSY.has(name) || right?.get(id) === 'lost';
@@ -231,7 +231,7 @@ function wrongFates({ history, faults }: BoardRun, board: Board): Violation[] {
       claim('a lost edit was erased by one that had not seen it', isNamed, id);
       // The hybrid clock prevents this. By the wall clock, a reply can be older than the edit that it replies
       // to.
-      const wasSeen = isMended && fate === 'lost' && by !== null && knowledge.get(id)!.has(idOf(by));
+      const wasSeen = isSkewCorrected && fate === 'lost' && by !== null && knowledge.get(id)!.has(idOf(by));
       claim('by the hybrid clock no edit is lost to one that it had seen', !wasSeen, id);
     }
     return wrong;

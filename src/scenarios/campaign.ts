@@ -11,7 +11,7 @@ import { membershipScenario } from './membership.ts';
 import { overlayScenario } from './overlay.ts';
 import { raftScenario } from './raft.ts';
 import { storeScenario } from './store.ts';
-import { type NumberedFault, simulate, type Verdict } from './simulate.ts';
+import { type NumberedFault, simulate, type SimulationResult } from './simulate.ts';
 import { TraceHash } from '../simulator/trace-hash.ts';
 
 /** A scenario that's ready to run, whatever its protocols. */
@@ -22,7 +22,7 @@ export interface Simulation {
     seed: number,
     only?: readonly number[],
     onEvent?: (event: TraceEvent) => void,
-  ) => Verdict;
+  ) => SimulationResult;
   /** The clients' history in the format of `npm run check`, if it supports these operations. */
   readonly history?: (nodes: number, seed: number, only?: readonly number[]) => string;
 }
@@ -110,13 +110,13 @@ function shrink(
   { run }: Simulation,
   nodes: number,
   seed: number,
-  { faults, violations: [found] }: Verdict,
+  { faults, violations: [found] }: SimulationResult,
 ): Pick<Failure, 'violations' | 'faults'> {
   const isFound = ({ rule }: Violation) => rule === found!.rule;
   const all = faults.map(({ number }) => number);
-  const least = ddmin(all, (only) => run(nodes, seed, only).violations.some(isFound));
-  const { violations, faults: left } = run(nodes, seed, least);
-  return { violations: violations.filter(isFound), faults: left };
+  const minimal = ddmin(all, (only) => run(nodes, seed, only).violations.some(isFound));
+  const { violations, faults: remaining } = run(nodes, seed, minimal);
+  return { violations: violations.filter(isFound), faults: remaining };
 }
 
 const UNREPEATED: Violation = {
@@ -129,7 +129,7 @@ function repeats(
   nodes: number,
   seed: number,
   firstSeed: number,
-  { hash, faults }: Verdict,
+  { hash, faults }: SimulationResult,
   only: readonly number[] | undefined,
 ): Failure | null {
   if ((seed - firstSeed) % TWICE_EVERY !== 0 || run(nodes, seed, only).hash === hash) return null;

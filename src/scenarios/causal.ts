@@ -1,12 +1,12 @@
-import { type Broadcast, checkCausalDelivery } from '../checkers/causal-delivery.ts';
+import { type CheckedBroadcast, checkCausalDelivery } from '../checkers/causal-delivery.ts';
 import { MAX_HELD_MS } from '../services/gossip/causal.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { ALL_FAULTS } from '../simulator/fault.ts';
-import { partsOf } from '../network/parts.ts';
+import { componentsOf } from '../network/parts.ts';
 import { linksOf, type Scenario, survivors, type Violation } from './scenario.ts';
 import {
   missingBroadcasts,
-  alwaysHolds,
+  gossipSafety,
   type BroadcastAction,
   type Gossiping,
   gossipingNode,
@@ -51,18 +51,18 @@ export const causalScenario: Scenario<Gossiping, BroadcastAction> = {
     for (const { index } of survivors(run)) broadcastAndRecord(run, index, FIRST_FINAL + index);
   },
 
-  safety: (run) => [...alwaysHolds(run), ...wrongOrders(run)],
+  safety: (run) => [...gossipSafety(run), ...wrongOrders(run)],
 
   liveness: (run) =>
-    partsOf(linksOf(run)).flatMap((part) => {
-      const told = part.flatMap((index) => run.cluster.members[index]!.protocols.delivered);
-      return missingBroadcasts(run, part, new Set(told.map(({ id }) => id)));
+    componentsOf(linksOf(run)).flatMap((part) => {
+      const delivered = part.flatMap((index) => run.cluster.members[index]!.protocols.delivered);
+      return missingBroadcasts(run, part, new Set(delivered.map(({ id }) => id)));
     }),
 };
 
-/** Judged independently, from what each node had delivered when it broadcast something. */
+/** Checked independently, from what each node had delivered when it broadcast something. */
 function wrongOrders({ cluster, history }: GossipRun): Violation[] {
-  const broadcasts = history.map(({ action: { id, past } }): Broadcast => {
+  const broadcasts = history.map(({ action: { id, past } }): CheckedBroadcast => {
     const vector = new Map(Array.from(past, ([source, newest]) => [asId(source), newest]));
     return { id, from: asId(sourceOf(id).source), vector };
   });

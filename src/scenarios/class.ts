@@ -1,27 +1,27 @@
-import { partsOf } from '../network/parts.ts';
+import { componentsOf } from '../network/parts.ts';
 import { DEFAULT_CHOICES, type RoomChoices } from '../room/choices.ts';
 import type { Delivery, GossipChoices } from '../services/gossip/gossip.ts';
 import { LINK_CLOSED } from '../services/membership/membership.ts';
-import { addNodeProtocols, choose, type NodeProtocols } from '../services/node-protocols.ts';
+import { addNodeProtocols, applyChoices, type NodeProtocols } from '../services/node-protocols.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { ALL_FAULTS } from '../simulator/fault.ts';
 import type { Random } from '../runtime/random.ts';
-import { linksOf, type Run, type Scenario, survivors, type Violation } from './scenario.ts';
-import { missingBroadcasts, alwaysHolds, type BroadcastAction, broadcastAndRecord } from './gossip.ts';
+import { linksOf, type ScenarioRun, type Scenario, survivors, type Violation } from './scenario.ts';
+import { missingBroadcasts, gossipSafety, type BroadcastAction, broadcastAndRecord } from './gossip.ts';
 import { membershipScenario } from './membership.ts';
-import { mostLinksOf, overlayScenario } from './overlay.ts';
+import { maxLinksOf, overlayScenario } from './overlay.ts';
 
 /** A node with everything that a tab runs, and what this scenario's checks remember about it. */
-interface Member extends NodeProtocols {
+interface ClassNode extends NodeProtocols {
   readonly choices: GossipChoices;
   readonly delivered: Delivery[];
   readonly seen: Map<NodeId, { readonly life: number; readonly refutation: number }>;
-  mostLinks: number;
+  maxLinks: number;
   /** Nodes that it suspected because a link closed, since the network became calm. */
   readonly suspectedByLink: NodeId[];
 }
 
-type ClassRun = Run<Member, BroadcastAction>;
+type ClassRun = ScenarioRun<ClassNode, BroadcastAction>;
 
 /** Only up to this size is the class a full mesh, so all runs test partial views. */
 const FULL_MESH_UP_TO = 3;
@@ -36,8 +36,8 @@ const MAX_NEIGHBOURS = 5;
 const CAUSAL = 0.3;
 
 /** Shares of the operations: the teacher changes the settings, or the server reports that a node has gone. */
-const CHOOSES = 0.15;
-const WITNESSES = 0.3;
+const SETTINGS_SHARE = 0.15;
+const WITNESS_SHARE = 0.3;
 
 /** By then, the links of crashed nodes have closed. Links that close later were dropped on purpose. */
 const CALM_AFTER_MS: Milliseconds = 20_000;
@@ -46,14 +46,14 @@ const CALM_AFTER_MS: Milliseconds = 20_000;
  * Everything that a tab runs, over a changing partial view. All guarantees must also hold when the protocols
  * run together.
  */
-export const classScenario: Scenario<Member, BroadcastAction> = {
+export const classScenario: Scenario<ClassNode, BroadcastAction> = {
   name: 'class',
   faults: ALL_FAULTS,
   safetyMs: 30_000,
   livenessMs: CALM_AFTER_MS + 30_000,
   ownLinks: true,
 
-  protocols(node, _life, _index, setting, links) {
+  protocols(node, _incarnation, _index, setting, links) {
     const choices = drawChoices(setting);
     const program = addNodeProtocols(node, links);
     const delivered: Delivery[] = [];
@@ -62,15 +62,15 @@ export const classScenario: Scenario<Member, BroadcastAction> = {
     program.membership.onVerdict(({ id, reason }) => {
       if (reason === LINK_CLOSED) suspectedByLink.push(id);
     });
-    choose(program, choices);
-    const mostLinks = mostLinksOf(choices);
-    return { ...program, choices, delivered, seen: new Map(), mostLinks, suspectedByLink };
+    applyChoices(program, choices);
+    const maxLinks = maxLinksOf(choices);
+    return { ...program, choices, delivered, seen: new Map(), maxLinks, suspectedByLink };
   },
 
   operate(run, index, value) {
     const chance = run.random.next();
-    if (chance < CHOOSES) return chooseForAll(run);
-    if (chance < WITNESSES) return membershipScenario.operate(run, index, value);
+    if (chance < SETTINGS_SHARE) return chooseForAll(run);
+    if (chance < WITNESS_SHARE) return membershipScenario.operate(run, index, value);
     broadcastAndRecord(run, index, value);
   },
 
@@ -83,7 +83,7 @@ export const classScenario: Scenario<Member, BroadcastAction> = {
     });
   },
 
-  safety: (run) => [...membershipScenario.safety(run), ...alwaysHolds(run)],
+  safety: (run) => [...membershipScenario.safety(run), ...gossipSafety(run)],
 
   liveness(run) {
     const wrong = [...overlayScenario.liveness(run), ...membershipScenario.liveness(run)];
@@ -107,8 +107,8 @@ function chooseForAll({ cluster, random }: ClassRun, activeView?: number): void 
   const choices = { ...drawn, activeView: activeView ?? drawn.activeView };
   for (const { node, protocols, alive } of cluster.members) {
     if (!alive) continue;
-    protocols.mostLinks = mostLinksOf(choices);
-    node.dispatch(() => choose(protocols, choices));
+    protocols.maxLinks = maxLinksOf(choices);
+    node.dispatch(() => applyChoices(protocols, choices));
   }
 }
 
@@ -124,8 +124,8 @@ function suspectedForNothing(run: ClassRun): readonly Violation[] {
 
 /** Neighbours sync, so everybody must get every broadcast that any of them has. */
 function undeliveredBroadcasts(run: ClassRun): readonly Violation[] {
-  return partsOf(linksOf(run)).flatMap((part) => {
-    const told = part.flatMap((index) => run.cluster.members[index]!.protocols.delivered);
-    return missingBroadcasts(run, part, new Set(told.map(({ id }) => id)));
+  return componentsOf(linksOf(run)).flatMap((part) => {
+    const delivered = part.flatMap((index) => run.cluster.members[index]!.protocols.delivered);
+    return missingBroadcasts(run, part, new Set(delivered.map(({ id }) => id)));
   });
 }

@@ -1,5 +1,5 @@
 import type { Operation } from '../checkers/history.ts';
-import { partsOf, spanned } from '../network/parts.ts';
+import { componentsOf, reachableFrom } from '../network/parts.ts';
 import type { Node } from '../runtime/node.ts';
 import { MAX_HELD, MAX_HELD_MS } from '../services/gossip/causal.ts';
 import { type Delivery, gossip, type Gossip, type GossipChoices } from '../services/gossip/gossip.ts';
@@ -8,14 +8,14 @@ import { MAX_KEPT, MAX_KEPT_BYTES } from '../services/gossip/store.ts';
 import type { Milliseconds } from '../vocabulary.ts';
 import { ALL_FAULTS } from '../simulator/fault.ts';
 import type { Random } from '../runtime/random.ts';
-import { type ClientAction, linksOf, type Run, type Scenario, survivors, type Violation } from './scenario.ts';
+import { type ClientAction, linksOf, type ScenarioRun, type Scenario, survivors, type Violation } from './scenario.ts';
 
 /** How often an operation switches causal order instead, at one node only. */
-const CHOOSES_ANEW = 0.2;
+const SWITCH_SHARE = 0.2;
 
 /** Some runs have no anti-entropy. Only they show what the trees miss. */
-const COMPARES = 0.5;
-const CAUSAL = 0.3;
+const ANTI_ENTROPY_SHARE = 0.5;
+const CAUSAL_SHARE = 0.3;
 
 /** Values from here on are broadcast after the faults. */
 const FIRST_FINAL = 1_000_000;
@@ -30,7 +30,7 @@ const CATCHING_UP_MS: Milliseconds = 10_000;
  * one to a node that then crashed. Hints about the first broadcast reveal that, so after a second one, this
  * much later, all trees are complete.
  */
-const SPEAKS_AGAIN_AFTER_MS: Milliseconds = 8_000;
+const SECOND_BROADCAST_AFTER_MS: Milliseconds = 8_000;
 /** By then, the first one has arrived everywhere, even with slow disks. */
 const WHOLE_AFTER_MS: Milliseconds = 7_000;
 
@@ -45,12 +45,12 @@ export const gossipScenario: Scenario<Gossiping, BroadcastAction> = {
   safetyMs: SAFETY_MS,
   livenessMs: MAX_HELD_MS + CATCHING_UP_MS,
 
-  protocols: (node, _life, _index, random) => gossipingNode(node, draw(random)),
+  protocols: (node, _incarnation, _index, random) => gossipingNode(node, draw(random)),
 
   operate(run, index, value) {
     const { gossip, choices } = run.cluster.members[index]!.protocols;
-    if (run.random.next() >= CHOOSES_ANEW) broadcastAndRecord(run, index, value);
-    else gossip.use({ ...choices, causal: run.random.next() < CAUSAL });
+    if (run.random.next() >= SWITCH_SHARE) broadcastAndRecord(run, index, value);
+    else gossip.use({ ...choices, causal: run.random.next() < CAUSAL_SHARE });
   },
 
   healed(run) {
@@ -62,7 +62,7 @@ export const gossipScenario: Scenario<Gossiping, BroadcastAction> = {
       gossip.use(choices);
       broadcastAndRecord(run, index, FIRST_FINAL + index);
     }
-    run.cluster.time.after(SPEAKS_AGAIN_AFTER_MS, () => {
+    run.cluster.time.after(SECOND_BROADCAST_AFTER_MS, () => {
       for (const { index } of living) broadcastAndRecord(run, index, 2 * FIRST_FINAL + index);
     });
   },
@@ -70,25 +70,25 @@ export const gossipScenario: Scenario<Gossiping, BroadcastAction> = {
   safety(run) {
     const sinceHeal = run.cluster.time.now() - SAFETY_MS;
     const isWhole = sinceHeal >= WHOLE_AFTER_MS && run.dead.size === 0;
-    return [...alwaysHolds(run), ...(isWhole ? brokenTrees(run) : [])];
+    return [...gossipSafety(run), ...(isWhole ? brokenTrees(run) : [])];
   },
 
   liveness(run) {
-    const wrong = partsOf(linksOf(run)).flatMap((part): Violation[] => {
+    const wrong = componentsOf(linksOf(run)).flatMap((part): Violation[] => {
       const { antiEntropy } = run.cluster.members[part[0]!]!.protocols.choices;
-      const all = new Set(part.flatMap((index) => toldTo(run, index)));
-      const must = antiEntropy ? all : new Set([...all].filter((id) => isFinal(run, id)));
-      return missingBroadcasts(run, part, must);
+      const all = new Set(part.flatMap((index) => deliveredAt(run, index)));
+      const required = antiEntropy ? all : new Set([...all].filter((id) => isFinal(run, id)));
+      return missingBroadcasts(run, part, required);
     });
     return wrong.length > 0 ? wrong : brokenTrees(run);
   },
 };
 
 function draw(random: Random): GossipChoices {
-  return { antiEntropy: random.next() < COMPARES, causal: random.next() < CAUSAL };
+  return { antiEntropy: random.next() < ANTI_ENTROPY_SHARE, causal: random.next() < CAUSAL_SHARE };
 }
 
-function toldTo(run: GossipRun, index: number): string[] {
+function deliveredAt(run: GossipRun, index: number): string[] {
   return run.cluster.members[index]!.protocols.delivered.map(({ id }) => id);
 }
 
@@ -102,13 +102,13 @@ function isFinal({ history }: GossipRun, id: string): boolean {
  */
 function brokenTrees(run: GossipRun): Violation[] {
   const { members } = run.cluster;
-  return partsOf(linksOf(run)).flatMap((part) => {
+  return componentsOf(linksOf(run)).flatMap((part) => {
     if (members[part[0]!]!.protocols.choices.antiEntropy) return [];
     const indexes = new Map(part.map((index) => [members[index]!.id, index]));
     return part.flatMap((root): Violation[] => {
       const next = (index: number) =>
-        members[index]!.protocols.gossip.passesOn(members[root]!.id).flatMap((id) => indexes.get(id) ?? []);
-      const found = spanned(root, next);
+        members[index]!.protocols.gossip.eagerPeers(members[root]!.id).flatMap((id) => indexes.get(id) ?? []);
+      const found = reachableFrom(root, next);
       const cutOff = part.filter((index) => !found.has(index));
       if (cutOff.length === 0) return [];
       const text = `the tree of node ${root} does not lead to ${cutOff.join(', ')}`;
@@ -132,7 +132,7 @@ export interface BroadcastAction extends ClientAction {
   readonly past: ReadonlyMap<string, number>;
 }
 
-export type GossipRun = Run<Gossiping, BroadcastAction>;
+export type GossipRun = ScenarioRun<Gossiping, BroadcastAction>;
 
 export function gossipingNode(node: Node, choices: GossipChoices): Gossiping {
   const protocol = node.add(gossip);
@@ -173,7 +173,7 @@ export function sourceOf(id: string): { readonly source: string; readonly sequen
 }
 
 /** Must hold at any time: no incarnation delivers anything twice, and memory is bounded. */
-export function alwaysHolds({ cluster, history }: GossipRun): Violation[] {
+export function gossipSafety({ cluster, history }: GossipRun): Violation[] {
   return cluster.members.flatMap(({ protocols }, index): Violation[] => {
     const { delivered, gossip } = protocols;
     const ids = new Set(delivered.map(({ id }) => id));
@@ -192,12 +192,12 @@ export function alwaysHolds({ cluster, history }: GossipRun): Violation[] {
   });
 }
 
-/** @param must the ids that every node of this part must have delivered */
-export function missingBroadcasts(run: GossipRun, part: readonly number[], must: Iterable<string>) {
+/** @param required the ids that every node of this part must have delivered */
+export function missingBroadcasts(run: GossipRun, part: readonly number[], required: Iterable<string>) {
   return part.flatMap((index): Violation[] => {
     const { delivered } = run.cluster.members[index]!.protocols;
     const has = new Set(delivered.map(({ id }) => id));
-    const lacking = [...must].filter((id) => !has.has(id));
+    const lacking = [...required].filter((id) => !has.has(id));
     if (lacking.length === 0) return [];
     const text = `node ${index} was never told ${lacking.join(', ')}`;
     return [{ rule: 'after the faults every node has every broadcast', text }];

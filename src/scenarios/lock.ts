@@ -5,7 +5,7 @@ import { addRaftStore, type RaftStore } from '../services/store/client.ts';
 import type { Milliseconds } from '../vocabulary.ts';
 import type { Cluster } from '../simulator/cluster.ts';
 import type { Random } from '../runtime/random.ts';
-import type { Run, Scenario, Violation } from './scenario.ts';
+import type { ScenarioRun, Scenario, Violation } from './scenario.ts';
 import { createGroupIfNone } from './raft-clients.ts';
 
 /** A node with locks, and its only client, which remembers every token that it ever had. */
@@ -21,7 +21,7 @@ export interface GuardedWrite {
   readonly token: number;
 }
 
-type LockRun = Run<LockMember, GuardedWrite>;
+type LockRun = ScenarioRun<LockMember, GuardedWrite>;
 
 /** Few, so that clients compete. */
 const NAMES = ['door', 'window'];
@@ -39,13 +39,13 @@ const WRITES_OF_A_HOLDER = 6;
 const FINAL = 'last';
 const FINAL_LEASE_MS: Milliseconds = 1_000;
 
-interface Course {
+interface LockProgress {
   /** Violations that were seen when somebody got a lock. */
   readonly wrong: Violation[];
   /** Nodes that have held the lock and written since the faults ended. */
   readonly served: Set<number>;
 }
-const courses = new WeakMap<Cluster<LockMember>, Course>();
+const progressByCluster = new WeakMap<Cluster<LockMember>, LockProgress>();
 
 /**
  * Locks on a Raft log, while nodes are paused beyond their leases, crash, are cut off, and get wrong clocks.
@@ -85,10 +85,10 @@ export const lockScenario: Scenario<LockMember, GuardedWrite> = {
     run.cluster.members.forEach((_, index) => serveFinally(run, index));
   },
 
-  safety: (run) => [...courseOf(run).wrong, ...concurrentHolders(run), ...staleAnswers(run)],
+  safety: (run) => [...progressOf(run).wrong, ...concurrentHolders(run), ...staleAnswers(run)],
 
   liveness(run) {
-    const { served } = courseOf(run);
+    const { served } = progressOf(run);
     const rule = 'after the faults everybody has the lock in turn';
     return run.cluster.members.flatMap((_, index) =>
       served.has(index) ? [] : [{ rule, text: `node ${index} had it not` }],
@@ -96,23 +96,23 @@ export const lockScenario: Scenario<LockMember, GuardedWrite> = {
   },
 };
 
-function courseOf({ cluster }: Pick<LockRun, 'cluster'>): Course {
-  let course = courses.get(cluster);
-  if (course === undefined) courses.set(cluster, (course = { wrong: [], served: new Set() }));
-  return course;
+function progressOf({ cluster }: Pick<LockRun, 'cluster'>): LockProgress {
+  let progress = progressByCluster.get(cluster);
+  if (progress === undefined) progressByCluster.set(cluster, (progress = { wrong: [], served: new Set() }));
+  return progress;
 }
 
 function acquire(run: LockRun, index: number, name: string, random: Random): void {
   const { node, protocols } = run.cluster.members[index]!;
   const leaseMs = LEASES_MS[random.below(LEASES_MS.length)]!;
   const delays = Array.from({ length: WRITES_OF_A_HOLDER }, () => random.below(3 * leaseMs));
-  const had = (outcome: AcquireOutcome) => {
+  const onAcquired = (outcome: AcquireOutcome) => {
     if (!('ok' in outcome) || !outcome.ok) return;
-    courseOf(run).wrong.push(...concurrentHolders(run));
+    progressOf(run).wrong.push(...concurrentHolders(run));
     protocols.tokens.get(name)!.push(outcome.token);
     for (const delay of delays) run.cluster.time.after(delay, () => write(run, index, name, outcome.token, () => {}));
   };
-  node.step(() => protocols.lock.acquire(name, { leaseMs, waitMs: WAIT_MS }, had));
+  node.step(() => protocols.lock.acquire(name, { leaseMs, waitMs: WAIT_MS }, onAcquired));
 }
 
 function writeWithAny(run: LockRun, index: number, name: string, random: Random): void {
@@ -122,13 +122,13 @@ function writeWithAny(run: LockRun, index: number, name: string, random: Random)
 }
 
 /** If a node is paused or has crashed, its client does nothing either. */
-function write(run: LockRun, index: number, name: string, token: number, then: (outcome: WriteOutcome) => void): void {
-  const { node, protocols, responsive, life } = run.cluster.members[index]!;
+function write(run: LockRun, index: number, name: string, token: number, onEnd: (outcome: WriteOutcome) => void): void {
+  const { node, protocols, responsive, incarnation } = run.cluster.members[index]!;
   if (!responsive || !protocols.tokens.get(name)!.includes(token)) return;
   const { time } = run.cluster;
   const position = run.history.length;
   const asked: Operation<GuardedWrite> = {
-    process: `${index}.${life}.${position}`,
+    process: `${index}.${incarnation}.${position}`,
     action: { kind: 'write', name, token },
     calledAt: time.now(),
     returnedAt: Infinity,
@@ -138,7 +138,7 @@ function write(run: LockRun, index: number, name: string, token: number, then: (
   const ended = (outcome: WriteOutcome) => {
     if ('ok' in outcome)
       run.history[position] = { ...asked, outcome: outcome.ok ? 'ok' : 'fail', returnedAt: time.now() };
-    then(outcome);
+    onEnd(outcome);
   };
   node.step(() => protocols.lock.write(name, token, position, ended));
 }
@@ -158,9 +158,9 @@ function serveFinally(run: LockRun, index: number): void {
       const { token } = outcome;
       protocols.tokens.set(FINAL, [token]);
       write(run, index, FINAL, token, (written) => {
-        if ('ok' in written && written.ok) courseOf(run).served.add(index);
+        if ('ok' in written && written.ok) progressOf(run).served.add(index);
         release(run, index, FINAL);
-        if (!courseOf(run).served.has(index)) again();
+        if (!progressOf(run).served.has(index)) again();
       });
     }),
   );
@@ -179,8 +179,7 @@ function concurrentHolders({ cluster }: LockRun): readonly Violation[] {
 }
 
 /**
- * Judged only by the clients' results: a write is stale if it began after one with a higher token was
- * accepted.
+ * Checked only by the clients' results: a write is stale if it began after one with a higher token was accepted.
  */
 function staleAnswers({ history }: LockRun): readonly Violation[] {
   const taken = history.filter(({ outcome }) => outcome === 'ok');

@@ -1,9 +1,9 @@
 import { MAX_NEWS } from '../services/membership/beliefs.ts';
-import { MAX_MEMBERS } from '../services/membership/member.ts';
+import { MAX_MEMBERS } from '../services/membership/peer.ts';
 import { membership, type Membership } from '../services/membership/membership.ts';
 import type { NodeId } from '../vocabulary.ts';
 import { ALL_FAULTS } from '../simulator/fault.ts';
-import { reachable, type Run, type Scenario, survivors, type Violation } from './scenario.ts';
+import { reachable, type ScenarioRun, type Scenario, survivors, type Violation } from './scenario.ts';
 
 interface Watching {
   readonly membership: Membership;
@@ -112,17 +112,17 @@ function formatStanding({ life, refutation }: Standing): string {
  * Compares each survivor's view of every other node with the truth, and with the views of the nodes it's
  * connected to.
  */
-function whatIsWrong(run: Run<Watching>): readonly Violation[] {
+function whatIsWrong(run: ScenarioRun<Watching>): readonly Violation[] {
   const { members } = run.cluster;
   return survivors(run).flatMap(({ index, machine }) => {
     const { membership } = machine.protocols;
-    const mates = reachable(run, index);
-    const first = members[Math.min(...mates)]!;
-    return members.flatMap(({ id, life }, other): readonly Violation[] => {
+    const connected = reachable(run, index);
+    const first = members[Math.min(...connected)]!;
+    return members.flatMap(({ id, incarnation }, other): readonly Violation[] => {
       if (other === index) return [];
       const view = membership.view(id);
       const text = `node ${index} holds node ${other} for ${view?.state}: ${view?.reason}`;
-      if (mates.has(other) && (view?.state !== 'alive' || view.life !== life))
+      if (connected.has(other) && (view?.state !== 'alive' || view.life !== incarnation))
         return [{ rule: 'after the faults who lives is alive to all', text }];
       if (run.dead.has(other) && view !== undefined && view.state !== 'dead')
         return [{ rule: 'after the faults the killed are dead to all', text }];

@@ -1,14 +1,19 @@
 import { ALGORITHMS, DELAYS, FAILURES, isLive, isSafe, type Assumptions } from '../labs/pick-your-model/assumptions.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { Random } from '../runtime/random.ts';
-import type { Verdict } from './simulate.ts';
+import type { SimulationResult } from './simulate.ts';
 import { TraceHash } from '../simulator/trace-hash.ts';
 import { runOf } from '../simulator/models/run.ts';
 
 /** The seed draws the assumptions. Whatever theory guarantees under them must hold. */
 export const modelsSimulation = {
   name: 'models',
-  run(_nodes: number, seed: number, _only?: readonly number[], onEvent?: (event: TraceEvent) => void): Verdict {
+  run(
+    _nodes: number,
+    seed: number,
+    _only?: readonly number[],
+    onEvent?: (event: TraceEvent) => void,
+  ): SimulationResult {
     const random = new Random(seed);
     const any = <Value>(of: readonly Value[]) => of[random.below(of.length)]!;
     const assumed: Assumptions = {

@@ -2,16 +2,16 @@ import { membership } from '../services/membership/membership.ts';
 import { type Overlay, type OverlayChoices, overlayOver } from '../services/membership/overlay.ts';
 import { ALL_FAULTS } from '../simulator/fault.ts';
 import type { Random } from '../runtime/random.ts';
-import { partsOf } from '../network/parts.ts';
-import { linksOf, type Run, type Scenario, type Violation } from './scenario.ts';
+import { componentsOf } from '../network/parts.ts';
+import { linksOf, type ScenarioRun, type Scenario, type Violation } from './scenario.ts';
 
 interface Linking {
   readonly overlay: Overlay;
-  /** That it should have, once all is calm. */
-  mostLinks: number;
+  /** How many links it may have, once all is calm. */
+  maxLinks: number;
 }
 
-export const mostLinksOf = ({ activeView }: Pick<OverlayChoices, 'activeView'>) => 2 * Math.ceil(activeView / 2);
+export const maxLinksOf = ({ activeView }: Pick<OverlayChoices, 'activeView'>) => 2 * Math.ceil(activeView / 2);
 
 /** Only up to this size is the class a full mesh, so all runs test partial views. */
 const FULL_MESH_UP_TO = 3;
@@ -24,12 +24,12 @@ export const overlayScenario: Scenario<Linking> = {
   livenessMs: 60_000,
   ownLinks: true,
 
-  protocols(node, _life, _index, setting, links) {
+  protocols(node, _incarnation, _index, setting, links) {
     const members = node.add(membership);
     const overlay = node.add(overlayOver(links, (id) => members.view(id)?.verdict === 'dead'));
     const choices = drawChoices(setting);
     overlay.use(choices);
-    return { overlay, mostLinks: mostLinksOf(choices) };
+    return { overlay, maxLinks: maxLinksOf(choices) };
   },
 
   operate: (run) => choose(run),
@@ -38,24 +38,24 @@ export const overlayScenario: Scenario<Linking> = {
 
   liveness(run) {
     const graph = linksOf(run);
-    const parts = partsOf(graph);
+    const parts = componentsOf(graph);
     if (parts.length > 1) {
       const text = parts.map((part) => part.join(' ')).join(' | ');
       return [{ rule: 'after the faults the living are one mesh', text }];
     }
     return [...graph].flatMap(([index, { length }]): Violation[] => {
-      const most = run.cluster.members[index]!.protocols.mostLinks;
-      if (length <= most) return [];
-      const text = `node ${index} has ${length} links, and should have at most ${most}`;
+      const maxLinks = run.cluster.members[index]!.protocols.maxLinks;
+      if (length <= maxLinks) return [];
+      const text = `node ${index} has ${length} links, and should have at most ${maxLinks}`;
       return [{ rule: 'after the faults nobody has too many links', text }];
     });
   },
 };
 
-function choose({ cluster, random }: Run<Linking>): void {
+function choose({ cluster, random }: ScenarioRun<Linking>): void {
   const choices = drawChoices(random);
   for (const { protocols } of cluster.members) {
-    protocols.mostLinks = mostLinksOf(choices);
+    protocols.maxLinks = maxLinksOf(choices);
     protocols.overlay.use(choices);
   }
 }

@@ -5,9 +5,9 @@ import type { KvOutcome } from '../services/store/commands.ts';
 import { addRaftStore, type RaftStore } from '../services/store/client.ts';
 import type { Incarnation, NodeId } from '../vocabulary.ts';
 import type { Random } from '../runtime/random.ts';
-import type { Run } from './scenario.ts';
+import type { ScenarioRun } from './scenario.ts';
 
-export type RaftRun = Run<RaftMember, CellAction>;
+export type RaftRun = ScenarioRun<RaftScenarioNode, CellAction>;
 
 /** Few, so that clients compete. */
 const KEYS = ['x', 'y', 'z'];
@@ -30,10 +30,10 @@ export function ask(
   { history, cluster }: RaftRun,
   index: number,
   action: CellAction,
-  then: (outcome: KvOutcome) => void,
+  onEnd: (outcome: KvOutcome) => void,
 ): void {
   const { protocols: member } = cluster.members[index]!;
-  const process = `${member.life}.${member.gaveUp}`;
+  const process = `${member.clientName}.${member.gaveUp}`;
   const asked = { process, action, calledAt: cluster.time.now() };
   const open: Operation<CellAction> = { ...asked, outcome: 'unknown', returnedAt: Infinity };
   history.push(open);
@@ -46,11 +46,11 @@ export function ask(
     else if (ended === null) member.gaveUp += 1;
     else history[position] = { ...asked, ...ended, returnedAt: cluster.time.now() };
     if (ended !== null && ended !== 'never was') learn(member, ended);
-    then(outcome);
+    onEnd(outcome);
   });
 }
 
-function put({ kv }: RaftMember, action: CellAction, onEnd: (outcome: KvOutcome) => void): void {
+function put({ kv }: RaftScenarioNode, action: CellAction, onEnd: (outcome: KvOutcome) => void): void {
   const { key } = action;
   switch (action.kind) {
     case 'read':
@@ -76,7 +76,7 @@ function endOf(action: CellAction, outcome: KvOutcome): Ended | 'never was' | nu
   return { action: { ...action, value: (outcome.value ?? NOTHING) as string }, outcome: 'ok' };
 }
 
-function learn({ seen }: RaftMember, { action, outcome }: Ended): void {
+function learn({ seen }: RaftScenarioNode, { action, outcome }: Ended): void {
   if (outcome !== 'ok') return;
   if (action.kind === 'read' || action.kind === 'write') seen.set(action.key, action.value!);
   if (action.kind === 'cas') seen.set(action.key, action.to!);
@@ -84,9 +84,9 @@ function learn({ seen }: RaftMember, { action, outcome }: Ended): void {
 }
 
 /** A node that takes part in Raft, and its only client, which sends one command at a time. */
-export interface RaftMember extends RaftStore {
+export interface RaftScenarioNode extends RaftStore {
   /** The client's name in the history. It gets a new one after a command whose outcome stays unknown. */
-  readonly life: string;
+  readonly clientName: string;
   gaveUp: number;
   isWaiting: boolean;
   /** Nodes that its failure detector has declared dead, rightly or not. */
@@ -95,11 +95,18 @@ export interface RaftMember extends RaftStore {
   readonly seen: Map<string, string>;
 }
 
-export function raftMember(node: Node, life: Incarnation, index: number): RaftMember {
+export function raftMember(node: Node, incarnation: Incarnation, index: number): RaftScenarioNode {
   const raftStore = addRaftStore(node);
   const declaredDead = new Set<NodeId>();
   raftStore.elections.isDead = (id) => declaredDead.has(id);
-  return { ...raftStore, declaredDead, life: `${index}.${life}`, gaveUp: 0, isWaiting: false, seen: new Map() };
+  return {
+    ...raftStore,
+    declaredDead,
+    clientName: `${index}.${incarnation}`,
+    gaveUp: 0,
+    isWaiting: false,
+    seen: new Map(),
+  };
 }
 
 interface Electing {

@@ -7,17 +7,17 @@ import { nodeOf } from '../services/raft/messages.ts';
 import type { Milliseconds } from '../vocabulary.ts';
 import type { Cluster } from '../simulator/cluster.ts';
 import type { Scenario, Violation } from './scenario.ts';
-import { ask, drawAction, createGroupIfNone, raftMember, type RaftMember, type RaftRun } from './raft-clients.ts';
+import { ask, drawAction, createGroupIfNone, raftMember, type RaftScenarioNode, type RaftRun } from './raft-clients.ts';
 
 /** How many commands a client sends in a row, so that clients overlap and faults hit unfinished commands. */
-const AT_A_STRETCH = 8;
+const COMMANDS_IN_A_ROW = 8;
 
-const SOMEBODY_WANTS_TO_LEAD = 0.08;
+const ELECT_SHARE = 0.08;
 
-const STRANGER_IS_WIPED = 0.15;
+const WIPE_SHARE = 0.15;
 
 /** How often a failure detector changes a verdict, rightly or wrongly. */
-const MIND_IS_CHANGED = 0.3;
+const FLIP_VERDICT_SHARE = 0.3;
 
 /** A tab is closed and reopened, after long enough that its leader has noticed. */
 const MIN_CLOSED_MS: Milliseconds = 2_000;
@@ -26,14 +26,14 @@ const MAX_CLOSED_MS: Milliseconds = 6_000;
 const FINAL = 'final';
 
 /** For each run, the nodes whose final write has succeeded. */
-const answered = new WeakMap<Cluster<RaftMember>, Set<number>>();
+const answered = new WeakMap<Cluster<RaftScenarioNode>, Set<number>>();
 
 /**
  * A store on a Raft log, with a client on every node. All results must be linearizable, and Raft's invariants
  * must hold, even if nodes without a vote lose their disks, and others want to lead. After the faults, all clients
  * get results, and all nodes have the same state.
  */
-export const raftScenario: Scenario<RaftMember, CellAction> = {
+export const raftScenario: Scenario<RaftScenarioNode, CellAction> = {
   name: 'raft',
   faults: ['crash', 'pause', 'cut', 'one-way', 'blackhole', 'partition', 'swizzle', 'clock-jump', 'drift'],
   safetyMs: 30_000,
@@ -49,11 +49,11 @@ export const raftScenario: Scenario<RaftMember, CellAction> = {
   operate(run, index, value) {
     createGroupIfNone(run.cluster, index);
     const { random } = run;
-    if (random.next() < SOMEBODY_WANTS_TO_LEAD) elect(run);
-    if (random.next() < STRANGER_IS_WIPED) wipeStranger(run);
-    if (random.next() < MIND_IS_CHANGED) changeMind(run);
+    if (random.next() < ELECT_SHARE) elect(run);
+    if (random.next() < WIPE_SHARE) wipeLearner(run);
+    if (random.next() < FLIP_VERDICT_SHARE) flipVerdict(run);
     const { protocols, responsive } = run.cluster.members[index]!;
-    if (responsive && !protocols.isWaiting) askOn(run, index, value, AT_A_STRETCH);
+    if (responsive && !protocols.isWaiting) askOn(run, index, value, COMMANDS_IN_A_ROW);
   },
 
   /** Every client writes one more value, however many tries it takes. The healed group must accept them all. */
@@ -66,15 +66,15 @@ export const raftScenario: Scenario<RaftMember, CellAction> = {
 
   write: (history) => writeHistory(history, KEY_VALUE),
 
-  safety: ({ history, cluster }) => judged(history, cluster.time.now()),
+  safety: ({ history, cluster }) => linearizabilityViolations(history, cluster.time.now()),
 
   liveness(run) {
-    const left = run.cluster.members.flatMap((_, index): Violation[] =>
+    const unanswered = run.cluster.members.flatMap((_, index): Violation[] =>
       answered.get(run.cluster)?.has(index)
         ? []
         : [{ rule: 'after the faults all is answered', text: `node ${index} was not answered` }],
     );
-    return left.length > 0 ? left : differences(run);
+    return unanswered.length > 0 ? unanswered : differences(run);
   },
 };
 
@@ -85,34 +85,34 @@ function elect({ cluster: { members }, random }: RaftRun): void {
 }
 
 /** One node declares another dead, or takes that back. */
-function changeMind({ cluster: { members }, random }: RaftRun): void {
-  const { declaredDead: heldForDead } = members[random.below(members.length)]!.protocols;
+function flipVerdict({ cluster: { members }, random }: RaftRun): void {
+  const { declaredDead } = members[random.below(members.length)]!.protocols;
   const { id } = members[random.below(members.length)]!;
-  if (!heldForDead.delete(id)) heldForDead.add(id);
+  if (!declaredDead.delete(id)) declaredDead.add(id);
 }
 
 /**
  * A member's disk holds its promises, so only nodes without a vote may lose theirs. One may still become a member shortly
  * after its tab closes, so that's only decided when it restarts.
  */
-function wipeStranger({ cluster, random }: RaftRun): void {
+function wipeLearner({ cluster, random }: RaftRun): void {
   const { members, time } = cluster;
   const index = random.below(members.length);
   const { id, responsive } = members[index]!;
   const forMs = MIN_CLOSED_MS + random.below(MAX_CLOSED_MS - MIN_CLOSED_MS);
-  const decides = () =>
+  const isMember = () =>
     members.some(({ protocols }) => protocols.elections.configuration?.members.map(nodeOf).includes(id));
-  if (!responsive || decides()) return;
+  if (!responsive || isMember()) return;
   members[index]!.crash();
-  time.after(forMs, () => cluster.restart(index, decides()));
+  time.after(forMs, () => cluster.restart(index, isMember()));
 }
 
 /** Sends commands one after another, each when the last one has ended. */
-function askOn(run: RaftRun, index: number, value: number, left: number): void {
-  if (left === 0) return;
+function askOn(run: RaftRun, index: number, value: number, remaining: number): void {
+  if (remaining === 0) return;
   const { seen } = run.cluster.members[index]!.protocols;
-  const action = drawAction(run.random, seen, `${value}-${left}`);
-  ask(run, index, action, () => askOn(run, index, value, left - 1));
+  const action = drawAction(run.random, seen, `${value}-${remaining}`);
+  ask(run, index, action, () => askOn(run, index, value, remaining - 1));
 }
 
 function putFinally(run: RaftRun, index: number, tried: number): void {
@@ -125,17 +125,17 @@ function putFinally(run: RaftRun, index: number, tried: number): void {
 
 /** By now, every member must have applied the same commands. */
 function differences({ cluster }: RaftRun): readonly Violation[] {
-  const states = cluster.members.map(({ protocols }) => protocols.kv.machine.digest);
+  const states = cluster.members.map(({ protocols }) => protocols.kv.stateMachine.digest);
   const rule = 'after the faults all nodes know the same';
   return states.flatMap((state, index) => (state === states[0] ? [] : [{ rule, text: `nodes 0 and ${index} differ` }]));
 }
 
 /** A history that isn't linearizable stays so, so it's enough to check now and then. */
-const JUDGE_EVERY_MS: Milliseconds = 5_000;
+const CHECK_EVERY_MS: Milliseconds = 5_000;
 
 /** Whether the clients' history is linearizable. */
-function judged(history: History<CellAction>, now: Milliseconds): readonly Violation[] {
-  if (now % JUDGE_EVERY_MS !== 0) return [];
+function linearizabilityViolations(history: History<CellAction>, now: Milliseconds): readonly Violation[] {
+  if (now % CHECK_EVERY_MS !== 0) return [];
   const result = checkLinearizability(history, keyValueModel);
   if (result.verdict === 'linearizable') return [];
   if (result.verdict === 'undecided')

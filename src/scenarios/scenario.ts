@@ -3,7 +3,7 @@ import type { Node } from '../runtime/node.ts';
 import type { Links } from '../services/membership/overlay.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { Incarnation, Milliseconds, NodeId } from '../vocabulary.ts';
-import { spanned } from '../network/parts.ts';
+import { reachableFrom } from '../network/parts.ts';
 import type { Cluster } from '../simulator/cluster.ts';
 import type { Fault, FaultKind } from '../simulator/fault.ts';
 import type { Machine } from '../simulator/machine.ts';
@@ -32,7 +32,7 @@ export interface Watcher {
 }
 
 /** A run, as its scenario sees it. */
-export interface Run<Protocols, Action = ClientAction> {
+export interface ScenarioRun<Protocols, Action = ClientAction> {
   readonly cluster: Cluster<Protocols>;
   /** The clients' operations and their outcomes. */
   readonly history: Operation<Action>[];
@@ -69,22 +69,22 @@ export interface Scenario<Protocols, Action = ClientAction> {
    * @param setting randomness that's the same for all of them, for settings of the room
    * @param links lets the node make its own links
    */
-  protocols(node: Node, life: Incarnation, index: number, setting: Random, links: Links): Protocols;
+  protocols(node: Node, incarnation: Incarnation, index: number, setting: Random, links: Links): Protocols;
 
   /** Starts one operation of a client at node `index`, which is up. `value` is unique. */
-  operate(run: Run<Protocols, Action>, index: number, value: number): void;
+  operate(run: ScenarioRun<Protocols, Action>, index: number, value: number): void;
 
   /** Called after all faults have ended, before the liveness phase. */
-  healed(run: Run<Protocols, Action>): void;
+  healed(run: ScenarioRun<Protocols, Action>): void;
 
   /** Creates an observer that sees every event of the run. */
   readonly watch?: () => Watcher;
 
   /** Returns what is wrong now. Called repeatedly, during the faults and after them. */
-  safety(run: Run<Protocols, Action>): readonly Violation[];
+  safety(run: ScenarioRun<Protocols, Action>): readonly Violation[];
 
   /** Returns what should have happened by the end of the liveness phase, but hasn't. */
-  liveness(run: Run<Protocols, Action>): readonly Violation[];
+  liveness(run: ScenarioRun<Protocols, Action>): readonly Violation[];
 
   /** The clients' history in the format of `npm run check`, if it supports these operations. */
   readonly write?: (history: History<Action>) => string;
@@ -99,23 +99,23 @@ export interface Survivor<Protocols> {
 export function survivors<Protocols, Action>({
   cluster,
   dead,
-}: Pick<Run<Protocols, Action>, 'cluster' | 'dead'>): readonly Survivor<Protocols>[] {
+}: Pick<ScenarioRun<Protocols, Action>, 'cluster' | 'dead'>): readonly Survivor<Protocols>[] {
   return cluster.members.map((machine, index) => ({ machine, index })).filter(({ index }) => !dead.has(index));
 }
 
 /** The survivors that are connected to this one, directly or through other survivors. It comes first. */
-export function reachable<Protocols, Action>(run: Run<Protocols, Action>, from: number): ReadonlySet<number> {
+export function reachable<Protocols, Action>(run: ScenarioRun<Protocols, Action>, from: number): ReadonlySet<number> {
   const links = linksOf(run);
-  return spanned(from, (index) => links.get(index) ?? []);
+  return reachableFrom(from, (index) => links.get(index) ?? []);
 }
 
 /** The links among survivors, by index. */
 export function linksOf<Protocols, Action>(
-  run: Pick<Run<Protocols, Action>, 'cluster' | 'dead'>,
+  run: Pick<ScenarioRun<Protocols, Action>, 'cluster' | 'dead'>,
 ): ReadonlyMap<number, readonly number[]> {
-  const left = survivors(run);
-  const indexes = new Map(left.map(({ machine, index }) => [machine.id, index]));
+  const alive = survivors(run);
+  const indexes = new Map(alive.map(({ machine, index }) => [machine.id, index]));
   return new Map(
-    left.map(({ machine, index }) => [index, machine.transport.neighbours().flatMap((id) => indexes.get(id) ?? [])]),
+    alive.map(({ machine, index }) => [index, machine.transport.neighbours().flatMap((id) => indexes.get(id) ?? [])]),
   );
 }

@@ -4,7 +4,7 @@ import { drawFaults, type Fault } from '../simulator/fault.ts';
 import { Nemesis } from '../simulator/nemesis.ts';
 import { Random } from '../runtime/random.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import type { Run, Scenario, Violation } from './scenario.ts';
+import type { ScenarioRun, Scenario, Violation } from './scenario.ts';
 import { TraceHash } from '../simulator/trace-hash.ts';
 
 /** How often safety is checked: a few times during the shortest fault that matters. */
@@ -23,7 +23,7 @@ export interface NumberedFault {
   readonly fault: Fault;
 }
 
-export interface Verdict<Action = unknown> {
+export interface SimulationResult<Action = unknown> {
   /** The first violations. Empty if the run passed. */
   readonly violations: readonly Violation[];
   readonly hash: string;
@@ -54,7 +54,7 @@ export function simulate<Protocols, Action>(
   seed: number,
   only?: readonly number[],
   onEvent?: (event: TraceEvent) => void,
-): Verdict<Action> {
+): SimulationResult<Action> {
   const root = new Random(`${scenario.name} ${nodes} ${seed}`);
   const swarm = drawSwarm(root.fork('swarm'), nodes, scenario);
   const faults = drawFaults(root.fork('faults'), scenario.faults, nodes, scenario.safetyMs)
@@ -68,7 +68,8 @@ export function simulate<Protocols, Action>(
   const cluster = new Cluster<Protocols>({
     nodes,
     seed: `${scenario.name} ${nodes} ${seed} cluster`,
-    protocols: (node, life, index, links) => scenario.protocols(node, life, index, root.fork('setting'), links),
+    protocols: (node, incarnation, index, links) =>
+      scenario.protocols(node, incarnation, index, root.fork('setting'), links),
     delay: (_from, _to, lane) => {
       const [lost, delay] = [network.next() < swarm.datagramLoss, network.next()];
       return lost && lane === 'datagram' ? Infinity : delay * swarm.maxDelayMs;
@@ -81,12 +82,12 @@ export function simulate<Protocols, Action>(
     },
   });
   if (!scenario.ownLinks) for (const [a, b] of swarm.links) cluster.link(a, b);
-  const befalling = faults.map(({ fault }) => fault);
-  const nemesis = new Nemesis(cluster, befalling);
-  const run: Run<Protocols, Action> = {
+  const injected = faults.map(({ fault }) => fault);
+  const nemesis = new Nemesis(cluster, injected);
+  const run: ScenarioRun<Protocols, Action> = {
     cluster,
     history: [],
-    faults: befalling,
+    faults: injected,
     dead: nemesis.dead,
     random: root.fork('workload'),
   };
@@ -98,7 +99,7 @@ export function simulate<Protocols, Action>(
 
 function play<Protocols, Action>(
   scenario: Scenario<Protocols, Action>,
-  run: Run<Protocols, Action>,
+  run: ScenarioRun<Protocols, Action>,
   { operations }: Swarm,
   seen: readonly Violation[],
   heal: () => void,
@@ -109,7 +110,7 @@ function play<Protocols, Action>(
       if (members[node]!.responsive) scenario.operate(run, node, value);
     });
   });
-  const passes = (end: number): readonly Violation[] => {
+  const runAndCheckUntil = (end: number): readonly Violation[] => {
     while (time.now() < end) {
       time.runUntil(Math.min(end, time.now() + CHECK_EVERY_MS));
       const wrong = [...seen, ...scenario.safety(run)];
@@ -118,11 +119,11 @@ function play<Protocols, Action>(
     return [];
   };
 
-  const underFaults = passes(scenario.safetyMs);
+  const underFaults = runAndCheckUntil(scenario.safetyMs);
   if (underFaults.length > 0) return underFaults;
   heal();
   scenario.healed(run);
-  const afterwards = passes(scenario.safetyMs + scenario.livenessMs);
+  const afterwards = runAndCheckUntil(scenario.safetyMs + scenario.livenessMs);
   return afterwards.length > 0 ? afterwards : scenario.liveness(run);
 }
 

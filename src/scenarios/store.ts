@@ -4,7 +4,7 @@ import type { Host } from '../runtime/host.ts';
 import type { Node } from '../runtime/node.ts';
 import type { Protocol, ProtocolDefinition } from '../runtime/protocol.ts';
 import type { NodeId } from '../vocabulary.ts';
-import type { ClientAction, Run, Scenario } from './scenario.ts';
+import type { ClientAction, ScenarioRun, Scenario } from './scenario.ts';
 
 interface Keeping {
   readonly keeper: Keeper;
@@ -53,7 +53,7 @@ export const storeScenario: Scenario<Keeping> = {
 };
 
 /** The outcome stays unknown until the acknowledgement arrives, or for good if the client crashes. */
-function ask({ cluster, history }: Run<Keeping>, index: number, value: number): void {
+function ask({ cluster, history }: ScenarioRun<Keeping>, index: number, value: number): void {
   const { id: process, transport, protocols } = cluster.members[index]!;
   for (const at of transport.neighbours()) {
     const asked = { process, action: { kind: 'keep', value, at }, calledAt: cluster.time.now() };

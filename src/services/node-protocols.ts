@@ -15,7 +15,7 @@ export interface NodeProtocols {
   readonly timeSync: TimeSync;
 }
 
-/** This is the one place that connects the protocols of a node that hasn't started, for tabs and for the simulator. */
+/** Connects the protocols of a node that hasn't started, for tabs and for the simulator. */
 export function addNodeProtocols(node: Node, links: Links): NodeProtocols {
   const members = node.add(membership);
   const protocols = {
@@ -29,8 +29,8 @@ export function addNodeProtocols(node: Node, links: Links): NodeProtocols {
   return protocols;
 }
 
-export function choose(program: NodeProtocols, choices: RoomChoices): void {
-  program.overlay.use(choices);
-  program.gossip.use(choices);
-  program.consensus?.elections.use(choices);
+export function applyChoices(protocols: NodeProtocols, choices: RoomChoices): void {
+  protocols.overlay.use(choices);
+  protocols.gossip.use(choices);
+  protocols.consensus?.elections.use(choices);
 }

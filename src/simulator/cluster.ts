@@ -15,7 +15,7 @@ export interface ClusterOptions<Protocols> {
   readonly ids?: readonly NodeId[];
   readonly seed: string | number;
   /** The result becomes the member's `protocols`. With `links`, a node can choose its neighbours. */
-  readonly protocols: (node: Node, life: Incarnation, index: number, links: Links) => Protocols;
+  readonly protocols: (node: Node, incarnation: Incarnation, index: number, links: Links) => Protocols;
   readonly delay?: Delay;
   readonly steer?: Steer;
   /** If left out, there are no disks, and a crash forgets everything. */
@@ -78,11 +78,11 @@ export class Cluster<Protocols> {
     const random = this.random.fork(`node ${index}`);
     const id = this.options.ids?.[index] ?? makeNodeId(Uint8Array.from({ length: 10 }, () => random.below(256)));
     const machine: Machine<Protocols> = new Machine<Protocols>(this.network.transport(id), this.time, random, {
-      protocols: (node, life) => protocols(node, life, index, this.wanted.of(id)),
+      protocols: (node, incarnation) => protocols(node, incarnation, index, this.wanted.of(id)),
       maxWriteMs,
       trace,
-      broke: (neighbour) => this.wanted.broke(id, neighbour),
-      died: () => this.wanted.died(id),
+      onLinkDown: (neighbour) => this.wanted.broke(id, neighbour),
+      onCrash: () => this.wanted.died(id),
     });
     this.wanted.join(machine);
     return machine;

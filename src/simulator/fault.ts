@@ -59,7 +59,7 @@ export const ALL_FAULTS: readonly FaultKind[] = [
 const MAX_OF_A_KIND = 3;
 
 /** Half of the kinds stay out of a seed, so that the others are also seen without them. */
-const KIND_IS_IN = 0.5;
+const KIND_SHARE = 0.5;
 
 /** Longer than the detector's patience, so that some faults are noticed and others are not. */
 const MAX_FAULT_MS: Milliseconds = 15_000;
@@ -79,7 +79,7 @@ export function drawFaults(
   return kinds
     .flatMap((kind) => {
       const own = random.fork(kind);
-      const count = own.next() < KIND_IS_IN ? 1 + own.below(MAX_OF_A_KIND) : 0;
+      const count = own.next() < KIND_SHARE ? 1 + own.below(MAX_OF_A_KIND) : 0;
       return Array.from({ length: count }, () => drawFault(own, kind, nodes, untilMs));
     })
     .sort((a, b) => a.at - b.at);

@@ -16,12 +16,12 @@ export const ROOM = parseRoomCode('ACDEFG')!;
 const LATE_SHARE = 0.5;
 
 export interface MachineOptions<Protocols> {
-  readonly protocols: (node: Node, life: Incarnation) => Protocols;
+  readonly protocols: (node: Node, incarnation: Incarnation) => Protocols;
   /** Null: no disk, and a crash forgets everything. */
   readonly maxWriteMs: number | null;
   readonly trace: ((event: TraceEvent) => void) | null;
-  readonly broke: (neighbour: NodeId) => void;
-  readonly died: () => void;
+  readonly onLinkDown: (neighbour: NodeId) => void;
+  readonly onCrash: () => void;
 }
 
 /** One computer: its clocks, its disk, and the incarnations of its node. */
@@ -32,7 +32,7 @@ export class Machine<Protocols> {
   readonly wall: WallClock;
   node!: Node;
   protocols!: Protocols;
-  life: Incarnation = 0;
+  incarnation: Incarnation = 0;
   private state: 'up' | 'paused' | 'down' = 'down';
   private readonly time: VirtualTime;
   private readonly random: Random;
@@ -61,19 +61,19 @@ export class Machine<Protocols> {
   }
 
   start(): void {
-    this.life += 1;
+    this.incarnation += 1;
     this.state = 'up';
-    const { life, options } = this;
-    const random = life === 1 ? this.random : this.random.fork(`life ${life}`);
+    const { incarnation, options } = this;
+    const random = incarnation === 1 ? this.random : this.random.fork(`life ${incarnation}`);
     const node = this.boot(random);
     this.node = node;
     const addProtocols = () =>
       node.extend(() => {
-        this.protocols = options.protocols(node, life);
+        this.protocols = options.protocols(node, incarnation);
       });
-    const joinsLate = life > 1 && random.fork('joins late').next() < LATE_SHARE;
+    const joinsLate = incarnation > 1 && random.fork('joins late').next() < LATE_SHARE;
     if (!joinsLate) addProtocols();
-    this.transport.start(listenerOf(node, options.broke));
+    this.transport.start(listenerOf(node, options.onLinkDown));
     node.start();
     if (joinsLate) addProtocols();
   }
@@ -96,7 +96,7 @@ export class Machine<Protocols> {
     this.state = 'down';
     this.node.crash();
     this.disk?.crash();
-    this.options.died();
+    this.options.onCrash();
   }
 
   /** Closes the old incarnation's links; the cluster opens them again. Returns whether it was down. */
@@ -120,7 +120,7 @@ export class Machine<Protocols> {
     this.cancelWake();
     const node: Node = new Node({
       transport,
-      incarnation: this.life,
+      incarnation: this.incarnation,
       room: ROOM,
       signer: simulatedSigner(this.id),
       monotonic: monotonic.now,
@@ -139,7 +139,7 @@ export class Machine<Protocols> {
 }
 
 /** An incarnation doesn't hear of the end of earlier ones' links. */
-function listenerOf(node: Node, broke: (neighbour: NodeId) => void): TransportListener {
+function listenerOf(node: Node, onLinkDown: (neighbour: NodeId) => void): TransportListener {
   const mine = new Set<NodeId>();
   return {
     receive: (from, frame) => node.receive(from, frame),
@@ -150,7 +150,7 @@ function listenerOf(node: Node, broke: (neighbour: NodeId) => void): TransportLi
     down: (neighbour, reason) => {
       if (!mine.delete(neighbour)) return;
       node.down(neighbour, reason);
-      broke(neighbour);
+      onLinkDown(neighbour);
     },
   };
 }

@@ -3,7 +3,7 @@ import type { Milliseconds } from '../vocabulary.ts';
 import type { Cluster } from './cluster.ts';
 import type { Fault } from './fault.ts';
 
-/** Faults overlap as they like: a node that two pauses hold runs when both have ended. */
+/** Injects faults into a cluster, as in Jepsen. They may overlap: a node under two pauses runs when both have ended. */
 export class Nemesis<Protocols> {
   private readonly cluster: Cluster<Protocols>;
   readonly dead = new Set<number>();
@@ -16,7 +16,7 @@ export class Nemesis<Protocols> {
     for (const fault of faults) this.at(fault.at, () => this.strike(fault));
   }
 
-  /** The killed stay dead. */
+  /** Ends all faults. Nodes that were killed stay dead. */
   heal(): void {
     this.healed = true;
     this.rules.clear();

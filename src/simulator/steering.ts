@@ -1,7 +1,7 @@
 import { type Action, isAtMessage, type MessageAction } from '../labs/action.ts';
 import type { AnyLab } from '../labs/lab.ts';
 import type { Departure } from '../network/memory.ts';
-import type { NodeAct } from '../network/node-condition.ts';
+import type { NodeOrder } from '../network/node-condition.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { decodeFrame } from '../wire/frame.ts';
@@ -142,7 +142,7 @@ export class Steering {
   }
 
   /** @returns what happens to nodes now */
-  observe(event: TraceEvent): readonly NodeAct[] {
+  observe(event: TraceEvent): readonly NodeOrder[] {
     if (event.type !== 'send' && event.type !== 'receive') return [];
     if (event.protocol !== this.lab.name) return [];
     const { type, node, at } = event;
@@ -160,8 +160,8 @@ export class Steering {
     return this.actsOn('receiver', node, message.number);
   }
 
-  private actsOn(whom: 'sender' | 'receiver', id: NodeId, number: number): readonly NodeAct[] {
-    return this.faults.flatMap((fault): NodeAct[] => {
+  private actsOn(whom: 'sender' | 'receiver', id: NodeId, number: number): readonly NodeOrder[] {
+    return this.faults.flatMap((fault): NodeOrder[] => {
       if (fault.message !== number || !('node' in fault) || fault.node !== whom) return [];
       if (fault.does === 'pause') return [{ do: 'pause', id, ms: PAUSE_MS }];
       return [{ do: 'crash', id, forMs: RELOAD_MS, keepDisk: true }];

@@ -5,7 +5,7 @@ import { MAX_COUNTED_NODES, type LeftOut } from './metrics.ts';
 
 /** A node's summary of one batch of its events. */
 export interface BatchSummary {
-  /** It covers the time since the previous batch. */
+  /** The batch covers the time since the previous batch. */
   readonly at: Milliseconds;
   /** One in 2^level messages was reported. */
   readonly level: number;
@@ -15,7 +15,8 @@ export interface BatchSummary {
   readonly lost: number;
 }
 
-export interface Account {
+/** How many of a node's events were reported, left out by sampling, or lost. */
+export interface EventAccount {
   readonly told: number;
   readonly leftOut: number;
   readonly lost: number;
@@ -23,30 +24,30 @@ export interface Account {
   readonly level: number;
 }
 
-const NOTHING: Account = { told: 0, leftOut: 0, lost: 0, level: 0 };
+const NOTHING: EventAccount = { told: 0, leftOut: 0, lost: 0, level: 0 };
 
 export class EventAccounts {
-  readonly accounts = new Map<NodeId, Account>();
+  readonly accounts = new Map<NodeId, EventAccount>();
   private readonly levels = new Map<NodeId, ValueOverTime<number>>();
-  private readonly toldUntil = new Map<NodeId, Milliseconds>();
+  private readonly reportedUntil = new Map<NodeId, Milliseconds>();
 
   add(node: NodeId, { at, level, events, leftOut, lost }: BatchSummary): void {
     const known = this.accounts.get(node);
     if (known === undefined && this.accounts.size >= MAX_COUNTED_NODES) return;
     const before = known ?? NOTHING;
-    let left = 0;
-    for (const { sent, received } of leftOut.values()) left += sent + received;
+    let leftOutCount = 0;
+    for (const { sent, received } of leftOut.values()) leftOutCount += sent + received;
     this.accounts.set(node, {
       told: before.told + events,
-      leftOut: before.leftOut + left,
+      leftOut: before.leftOut + leftOutCount,
       lost: before.lost + lost,
       level,
     });
     if (known === undefined) this.levels.set(node, new ValueOverTime());
     if (known?.level !== level) {
-      this.levels.get(node)!.set(this.toldUntil.get(node) ?? at, 0, level);
+      this.levels.get(node)!.set(this.reportedUntil.get(node) ?? at, 0, level);
     }
-    this.toldUntil.set(node, at);
+    this.reportedUntil.set(node, at);
   }
 
   /**
@@ -70,7 +71,7 @@ export const MAX_SAMPLING_LEVEL = 16;
 const FNV_START = 0x811c9dc5;
 const FNV_PRIME = 0x01000193;
 
-/** These talk all the time, whatever people do. */
+/** These protocols send all the time, whatever people do. */
 export const isRoutine = (protocol: string): boolean => ['membership', 'timesync', 'election'].includes(protocol);
 
 /** For how many more levels a protocol's messages are kept. A lab's are what its story is about. */
@@ -93,8 +94,8 @@ export function levelOf(sender: NodeId, message: number): number {
   return Math.min(MAX_SAMPLING_LEVEL, hash === 0 ? MAX_SAMPLING_LEVEL : 31 - zeros);
 }
 
-/** Everything but messages is rare, and the picture depends on it. */
-export function isCommon(event: TraceEvent): event is MessageEvent {
+/** Only messages are sampled. Other events are rare, and views depend on each. */
+export function isMessageEvent(event: TraceEvent): event is MessageEvent {
   return event.type === 'send' || event.type === 'receive';
 }
 export type MessageEvent = Extract<TraceEvent, { type: 'send' | 'receive' }>;

@@ -99,11 +99,11 @@ export class ByTime<T> {
   }
 }
 
-/** Binary search: the first number from `start` to `end` where `holds` is true. It must stay true after that. */
-export function firstIndex(end: number, holds: (index: number) => boolean, start = 0): number {
+/** Binary search: the first number from `start` to `end` where `predicate` is true. It must stay true after that. */
+export function firstIndex(end: number, predicate: (index: number) => boolean, start = 0): number {
   while (start < end) {
     const middle = (start + end) >> 1;
-    if (holds(middle)) end = middle;
+    if (predicate(middle)) end = middle;
     else start = middle + 1;
   }
   return start;
@@ -112,7 +112,7 @@ export function firstIndex(end: number, holds: (index: number) => boolean, start
 /** Many times what happens to one node or link in a lesson of several hours. */
 export const MAX_CHANGES = 1_000;
 
-export interface Change<T> {
+export interface TimedValue<T> {
   readonly at: Milliseconds;
   /** Orders changes at the same time. */
   readonly order: number;
@@ -122,7 +122,7 @@ export interface Change<T> {
 /** A value that changes now and then. Changes can come in any order, and the newest are kept. */
 export class ValueOverTime<T> {
   /** The earliest first. */
-  readonly changes: Change<T>[] = [];
+  readonly changes: TimedValue<T>[] = [];
 
   set(at: Milliseconds, order: number, value: T): void {
     const { changes } = this;
@@ -139,7 +139,7 @@ export class ValueOverTime<T> {
     return this.changeAt(time)?.value;
   }
 
-  changeAt(time: Milliseconds): Change<T> | undefined {
+  changeAt(time: Milliseconds): TimedValue<T> | undefined {
     const { changes } = this;
     return changes[firstIndex(changes.length, (i) => changes[i]!.at > time) - 1];
   }

@@ -1,7 +1,7 @@
 import type { Order, Tick } from '../clocks/vector-clock.ts';
 import type { NodeId } from '../vocabulary.ts';
 import type { TraceEvent } from './event.ts';
-import { Messages, type ReceiveEvent, type SendEvent } from './messages.ts';
+import { MessageMatcher, type ReceiveEvent, type SendEvent } from './messages.ts';
 import { tickOf, Timeline } from './timeline.ts';
 
 /** Ten full recorders. At about 1 kB per event, that's 100 MB, about the most that a tab should take. */
@@ -13,13 +13,13 @@ export const MAX_INDEXED_EVENTS = 100_000;
  */
 export class Causality {
   private readonly timelines = new Map<NodeId, Timeline>();
-  private readonly messages = new Messages();
-  private readonly kept: Newest<TraceEvent>;
+  private readonly messages = new MessageMatcher();
+  private readonly kept: RingBuffer<TraceEvent>;
   private readonly forgotten: (event: TraceEvent) => void;
 
   /** @param forgotten called with each event that made room for a newer one */
   constructor(capacity = MAX_INDEXED_EVENTS, forgotten: (event: TraceEvent) => void = () => {}) {
-    this.kept = new Newest(capacity);
+    this.kept = new RingBuffer(capacity);
     this.forgotten = forgotten;
   }
 
@@ -129,7 +129,7 @@ function isBefore(a: TraceEvent, b: TraceEvent, timelines: Timelines): boolean {
 function knownTo(event: TraceEvent, timelines: Timelines): Map<string, Tick> {
   const known = new Map(Object.entries(event.vector));
   known.set(event.node, tickOf(event));
-  // It grows during the loop: nodes that turn out to be known better are checked again.
+  // The set grows during the loop: nodes that turn out to be known better are checked again.
   const due = new Set(known.keys());
   for (const id of due) {
     due.delete(id);
@@ -161,7 +161,7 @@ function reachedFrom(event: TraceEvent, timelines: Timelines): Map<NodeId, Tick>
   return reached.set(event.node, tickOf(event) + 1);
 }
 
-class Newest<T> {
+class RingBuffer<T> {
   private readonly ring: T[] = [];
   private readonly capacity: number;
   private next = 0;

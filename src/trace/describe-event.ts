@@ -4,8 +4,8 @@ import type { TraceEvent } from './event.ts';
 /** A browser needs half a minute to lay out the longest text that a node can send. */
 const MAX_SHOWN = 300;
 
-export const shortened = (text: string, most = MAX_SHOWN): string =>
-  text.length > most ? `${text.slice(0, most - 1)}…` : text;
+export const shortened = (text: string, maxLength = MAX_SHOWN): string =>
+  text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text;
 
 export const describeEvent = (event: TraceEvent, nameOf: (node: NodeId) => string): string =>
   shortened(inWords(event, nameOf));

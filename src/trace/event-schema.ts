@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { MAX_INCARNATION, MAX_VECTOR_ENTRIES, TICKS_PER_LIFE } from '../clocks/vector-clock.ts';
+import { MAX_INCARNATION, MAX_VECTOR_ENTRIES, TICKS_PER_INCARNATION } from '../clocks/vector-clock.ts';
 import { NODE_ID_PATTERN, type NodeId } from '../vocabulary.ts';
 import { type AppliedFaults, DROP_REASONS, type TraceEvent } from './event.ts';
 
@@ -30,7 +30,7 @@ const detail = v.custom<Detail>(
   'must be texts, numbers, booleans and nulls by name',
 );
 
-const burden = v.custom<AppliedFaults>(
+const faults = v.custom<AppliedFaults>(
   (x) => isPlainObject(x) && Object.values(x).every((value) => ['string', 'number', 'boolean'].includes(typeof value)),
   'must be texts, numbers and booleans by name',
 );
@@ -42,7 +42,7 @@ function isPlainObject(x: unknown): x is { readonly [key: string]: unknown } {
 const stamp = {
   node: nodeId,
   incarnation: v.pipe(ordinal, v.maxValue(MAX_INCARNATION)),
-  sequence: v.pipe(ordinal, v.maxValue(TICKS_PER_LIFE - 1)),
+  sequence: v.pipe(ordinal, v.maxValue(TICKS_PER_INCARNATION - 1)),
   lamport: count,
   vector,
   at: milliseconds,
@@ -75,8 +75,8 @@ export const eventSchema = v.variant(
       version: v.nullable(count),
       under: v.nullable(
         v.strictObject({
-          links: v.pipe(v.array(v.strictObject({ to: nodeId, rule: burden })), v.readonly()),
-          node: burden,
+          links: v.pipe(v.array(v.strictObject({ to: nodeId, rule: faults })), v.readonly()),
+          node: faults,
         }),
       ),
     }),

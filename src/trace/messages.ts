@@ -10,7 +10,7 @@ export type ReceiveEvent = Extract<TraceEvent, { type: 'receive' }>;
  * Each incarnation of a sender numbers its messages from 1, and a `receive` event doesn't say which incarnation it was.
  * But it can't be a message that the receiver's clock doesn't know of.
  */
-export class Messages {
+export class MessageMatcher {
   private readonly sends = new Map<string, SendEvent[]>();
   private readonly receipts = new Map<string, ReceiveEvent[]>();
 
@@ -84,7 +84,7 @@ export interface Flight {
   readonly sentAt: Milliseconds;
   /** Null until its arrival is known. */
   readonly arrivesAt: Milliseconds | null;
-  /** Then it counts as lost. */
+  /** Without an arrival by this time, it counts as lost. */
   readonly givenUpAt: Milliseconds;
 }
 

@@ -8,20 +8,20 @@ import { ValueOverTime } from './by-time.ts';
 const MAX_LINKS = 4_096;
 
 /** If a node is unplugged, only its links show that. */
-export type LifeState = 'never-seen' | 'up' | 'paused' | 'crashed' | 'stopped';
+export type RunState = 'never-seen' | 'up' | 'paused' | 'crashed' | 'stopped';
 
-export interface LifeInterval {
-  readonly state: LifeState;
+export interface RunStateInterval {
+  readonly state: RunState;
   readonly from: Milliseconds;
   readonly to: Milliseconds;
 }
 
-interface Life {
-  readonly state: LifeState;
+interface NodeStatus {
+  readonly state: RunState;
   readonly incarnation: Incarnation;
 }
 
-interface End {
+interface LinkEnd {
   readonly up: boolean;
   readonly incarnation: Incarnation;
   /** Empty while it's open. */
@@ -30,55 +30,58 @@ interface End {
   readonly relayed: boolean;
 }
 
-const NO_LIFE: Life = { state: 'never-seen', incarnation: 0 };
-const UNBURDENED: ActiveFaults = { links: [], node: {} };
+const NEVER_SEEN: NodeStatus = { state: 'never-seen', incarnation: 0 };
+const NO_FAULTS: ActiveFaults = { links: [], node: {} };
 
-/** The few events that change these are kept longer than others. Events can come in any order. */
+/**
+ * The state of each node, its links and its faults over time. This outlasts the events that it's from, which can come
+ * in any order.
+ */
 export class Milestones {
-  private readonly lives = new Map<NodeId, ValueOverTime<Life>>();
+  private readonly statuses = new Map<NodeId, ValueOverTime<NodeStatus>>();
   private readonly newest = new Map<NodeId, Incarnation>();
   private readonly activeFaults = new Map<NodeId, ValueOverTime<ActiveFaults>>();
-  private readonly ends = new Map<string, ValueOverTime<End>>();
+  private readonly ends = new Map<string, ValueOverTime<LinkEnd>>();
 
   add(event: TraceEvent): void {
-    const lives = made(this.lives, event.node, MAX_COUNTED_NODES);
-    if (lives === undefined) return;
-    this.live(event, lives);
-    if (event.type === 'up') this.link(event, event.peer, { up: true });
-    if (event.type === 'down') this.link(event, event.peer, { reason: event.reason });
+    const statuses = getOrCreate(this.statuses, event.node, MAX_COUNTED_NODES);
+    if (statuses === undefined) return;
+    this.noteStatus(event, statuses);
+    if (event.type === 'up') this.noteLink(event, event.peer, { up: true });
+    if (event.type === 'down') this.noteLink(event, event.peer, { reason: event.reason });
     if (event.type === 'note' && event.protocol === 'membership' && event.kind === 'relayed')
-      this.link(event, event.detail['peer'] as NodeId, {
+      this.noteLink(event, event.detail['peer'] as NodeId, {
         up: true,
         relayed: event.detail['isRelayed'] === true,
       });
     // A new incarnation records the faults that still apply. A student's cuts, for one, end with a reload.
     if (event.type === 'start') {
-      made(this.activeFaults, event.node, MAX_COUNTED_NODES)?.set(event.at, tickOf(event), UNBURDENED);
+      getOrCreate(this.activeFaults, event.node, MAX_COUNTED_NODES)?.set(event.at, tickOf(event), NO_FAULTS);
     }
     if (event.type === 'order' && event.under !== null) {
-      made(this.activeFaults, event.node, MAX_COUNTED_NODES)?.set(event.at, tickOf(event), event.under);
+      getOrCreate(this.activeFaults, event.node, MAX_COUNTED_NODES)?.set(event.at, tickOf(event), event.under);
     }
   }
 
-  lifeAt(node: NodeId, time: Milliseconds): Life {
-    return this.lives.get(node)?.at(time) ?? NO_LIFE;
+  statusAt(node: NodeId, time: Milliseconds): NodeStatus {
+    return this.statuses.get(node)?.at(time) ?? NEVER_SEEN;
   }
 
-  livesDuring(node: NodeId, from: Milliseconds, to: Milliseconds): LifeInterval[] {
-    const changes = this.lives.get(node)?.changes ?? [];
+  livesDuring(node: NodeId, from: Milliseconds, to: Milliseconds): RunStateInterval[] {
+    const changes = this.statuses.get(node)?.changes ?? [];
     const times = [...new Set([from, ...changes.map(({ at }) => at).filter((at) => at > from && at < to)])];
-    return times.map((time, i) => ({ state: this.lifeAt(node, time).state, from: time, to: times[i + 1] ?? to }));
+    return times.map((time, i) => ({ state: this.statusAt(node, time).state, from: time, to: times[i + 1] ?? to }));
   }
 
-  burdensAt(node: NodeId, time: Milliseconds): ActiveFaults {
-    return this.activeFaults.get(node)?.at(time) ?? UNBURDENED;
+  faultsAt(node: NodeId, time: Milliseconds): ActiveFaults {
+    return this.activeFaults.get(node)?.at(time) ?? NO_FAULTS;
   }
 
   /** When an incarnation ends, all its links close. */
   isOpen(node: NodeId, peer: NodeId, time: Milliseconds): boolean {
     const end = this.ends.get(`${node}>${peer}`)?.at(time);
     if (end === undefined || !end.up) return false;
-    const { state, incarnation } = this.lifeAt(node, time);
+    const { state, incarnation } = this.statusAt(node, time);
     return end.incarnation === incarnation && (state === 'up' || state === 'paused');
   }
 
@@ -92,16 +95,17 @@ export class Milestones {
   }
 
   nodes(): IterableIterator<NodeId> {
-    return this.lives.keys();
+    return this.statuses.keys();
   }
 
-  private live(event: TraceEvent, lives: ValueOverTime<Life>): void {
+  private noteStatus(event: TraceEvent, statuses: ValueOverTime<NodeStatus>): void {
     const { at, incarnation } = event;
-    const set = (state: LifeState, time = at, order = tickOf(event)) => lives.set(time, order, { state, incarnation });
+    const set = (state: RunState, time = at, order = tickOf(event)) =>
+      statuses.set(time, order, { state, incarnation });
     const newest = this.newest.get(event.node) ?? 0;
     if (incarnation > newest) this.newest.set(event.node, incarnation);
     // A node with events is up, even if nobody saw it start.
-    if (incarnation > newest || at < lives.changes[0]!.at) set('up');
+    if (incarnation > newest || at < statuses.changes[0]!.at) set('up');
     if (event.type === 'start') set('up');
     if (event.type === 'stop') set('stopped');
     if (event.type === 'crash') set('crashed');
@@ -112,14 +116,14 @@ export class Milestones {
     set('up');
   }
 
-  private link({ node, at, incarnation, sequence }: TraceEvent, peer: NodeId, end: Partial<End>): void {
+  private noteLink({ node, at, incarnation, sequence }: TraceEvent, peer: NodeId, end: Partial<LinkEnd>): void {
     const key = `${node}>${peer}`;
     const value = { up: false, reason: '', relayed: false, incarnation, ...end };
-    made(this.ends, key, MAX_LINKS)?.set(at, tickOf({ incarnation, sequence }), value);
+    getOrCreate(this.ends, key, MAX_LINKS)?.set(at, tickOf({ incarnation, sequence }), value);
   }
 }
 
-function made<Key, T>(map: Map<Key, ValueOverTime<T>>, key: Key, limit: number): ValueOverTime<T> | undefined {
+function getOrCreate<Key, T>(map: Map<Key, ValueOverTime<T>>, key: Key, limit: number): ValueOverTime<T> | undefined {
   let value = map.get(key);
   if (value === undefined && map.size < limit) map.set(key, (value = new ValueOverTime()));
   return value;

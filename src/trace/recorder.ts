@@ -16,7 +16,7 @@ export class Recorder {
     this.capacity = capacity;
   }
 
-  /** These events had to make room for newer ones. */
+  /** How many events had to make room for newer ones. */
   get dropped(): number {
     return Math.max(0, this.end - this.capacity);
   }

@@ -2,7 +2,7 @@ import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import type { TraceEvent } from './event.ts';
 import { tickOf } from './timeline.ts';
 import { MAX_COUNTED_NODES } from './metrics.ts';
-import { ValueOverTime, type Change } from './by-time.ts';
+import { ValueOverTime, type TimedValue } from './by-time.ts';
 
 export interface NoteDetail {
   readonly [key: string]: string | number | boolean | null;
@@ -15,19 +15,19 @@ const MAX_SUBJECTS = 16;
 export class StateNotes {
   private readonly protocol: string;
   private readonly kind: string;
-  private readonly about: string | null;
+  private readonly subjectField: string | null;
   private readonly nodes = new Map<NodeId, Map<string, ValueOverTime<NoteDetail>>>();
 
-  /** @param about the field that names the subject. Without it, all events have the same one. */
-  constructor(protocol: string, kind: string, about: string | null = null) {
+  /** @param subjectField the field that names the subject. Without it, all events have the same one. */
+  constructor(protocol: string, kind: string, subjectField: string | null = null) {
     this.protocol = protocol;
     this.kind = kind;
-    this.about = about;
+    this.subjectField = subjectField;
   }
 
   add(event: TraceEvent): void {
     if (event.type !== 'note' || event.kind !== this.kind || event.protocol !== this.protocol) return;
-    const subject = this.about === null ? '' : String(event.detail[this.about]);
+    const subject = this.subjectField === null ? '' : String(event.detail[this.subjectField]);
     const subjects = this.nodes.get(event.node) ?? new Map<string, ValueOverTime<NoteDetail>>();
     const notes = subjects.get(subject) ?? new ValueOverTime<NoteDetail>();
     if (!this.nodes.has(event.node) && this.nodes.size >= MAX_COUNTED_NODES) return;
@@ -41,12 +41,12 @@ export class StateNotes {
   }
 
   /** The earliest first. It's for events without a subject. */
-  historyOf(node: NodeId): readonly Change<NoteDetail>[] {
+  historyOf(node: NodeId): readonly TimedValue<NoteDetail>[] {
     return this.nodes.get(node)?.get('')?.changes ?? [];
   }
 
-  datedAt(node: NodeId, time: Milliseconds): Change<NoteDetail>[] {
-    const found: Change<NoteDetail>[] = [];
+  datedAt(node: NodeId, time: Milliseconds): TimedValue<NoteDetail>[] {
+    const found: TimedValue<NoteDetail>[] = [];
     for (const notes of this.nodes.get(node)?.values() ?? []) {
       const change = notes.changeAt(time);
       if (change !== undefined) found.push(change);

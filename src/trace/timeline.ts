@@ -13,7 +13,7 @@ export class Timeline {
 
   add(event: TraceEvent): boolean {
     const at = this.countUpTo(tickOf(event));
-    if (this.holdsAt(at - 1, event)) return false;
+    if (this.hasEventAt(at - 1, event)) return false;
     if (at === this.events.length) this.events.push(event);
     else this.events.splice(at, 0, event);
     return true;
@@ -21,7 +21,7 @@ export class Timeline {
 
   remove(event: TraceEvent): void {
     const at = this.countUpTo(tickOf(event)) - 1;
-    if (this.holdsAt(at, event)) this.events.splice(at, 1);
+    if (this.hasEventAt(at, event)) this.events.splice(at, 1);
   }
 
   /** Counts the events with this tick or a lower one. */
@@ -42,19 +42,19 @@ export class Timeline {
     }
   }
 
-  /** The first event where `holds` is true. Within an incarnation, it must stay true after that. */
-  firstWhere(holds: (event: TraceEvent) => boolean): TraceEvent | undefined {
+  /** The first event where `predicate` is true. Within an incarnation, it must stay true after that. */
+  firstWhere(predicate: (event: TraceEvent) => boolean): TraceEvent | undefined {
     const { events } = this;
     for (let start = 0; start < events.length;) {
       const end = this.countUpTo(firstTick(events[start]!.incarnation + 1));
-      const at = firstIndex(end, (index) => holds(events[index]!), start);
+      const at = firstIndex(end, (index) => predicate(events[index]!), start);
       if (at < end) return events[at];
       start = end;
     }
     return undefined;
   }
 
-  private holdsAt(at: number, event: TraceEvent): boolean {
+  private hasEventAt(at: number, event: TraceEvent): boolean {
     const there = this.events[at];
     return there !== undefined && tickOf(there) === tickOf(event);
   }

@@ -46,8 +46,8 @@ export type TraceFileHead = Omit<Head, 'format' | 'version'>;
 
 const count = v.pipe(v.number('must be a number'), v.safeInteger('must be whole'), v.minValue(0));
 
-/** So that readers know what is missing. */
-export const toldSchema = v.strictObject({
+/** A node's summary of a batch, so that readers know what is missing. Files call it `told`. */
+export const summarySchema = v.strictObject({
   told: v.strictObject({
     node: nodeId,
     at: v.number('must be a number'),
@@ -85,13 +85,13 @@ export const endSchema = v.strictObject({
   told: v.number(),
 });
 
-export interface SummaryBy {
+export interface NodeSummary {
   readonly node: NodeId;
   readonly told: BatchSummary;
 }
 
 /** @throws {RangeError} if no reader would accept it: too many events, or too long a line */
-export function* writeTraceFile(head: TraceFileHead, entries: Iterable<TraceEvent | SummaryBy>): Generator<string> {
+export function* writeTraceFile(head: TraceFileHead, entries: Iterable<TraceEvent | NodeSummary>): Generator<string> {
   yield headLine(head);
   let events = 0;
   let told = 0;
@@ -99,7 +99,7 @@ export function* writeTraceFile(head: TraceFileHead, entries: Iterable<TraceEven
     if ('told' in entry) told += 1;
     else events += 1;
     if (events > MAX_FILE_EVENTS) throw new RangeError(`more than ${MAX_FILE_EVENTS} events`);
-    yield 'told' in entry ? toldLine(entry) : eventLine(entry);
+    yield 'told' in entry ? summaryLine(entry) : eventLine(entry);
   }
   yield endLine(events, told);
 }
@@ -114,7 +114,7 @@ export function eventLine(event: TraceEvent): string {
   return lineOf(event);
 }
 
-export function toldLine({ node, told }: SummaryBy): string {
+export function summaryLine({ node, told }: NodeSummary): string {
   const { at, level, events, lost } = told;
   const leftOut = [...told.leftOut].map(([protocol, untold]) => ({ protocol, ...untold }));
   return lineOf({ told: { node, at, level, events, lost, leftOut } });

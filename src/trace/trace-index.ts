@@ -5,8 +5,8 @@ import { ElectionNotes } from './election-notes.ts';
 import type { ActiveFaults, AppliedFaults, TraceEvent } from './event.ts';
 import { type Flight, Flights, type ReceiveEvent, type SendEvent } from './messages.ts';
 import { Traffic } from './metrics.ts';
-import { type LifeInterval, type LifeState, Milestones } from './milestones.ts';
-import { type Account, headStartOf, levelOf, type BatchSummary, EventAccounts } from './batch-summary.ts';
+import { type RunStateInterval, type RunState, Milestones } from './milestones.ts';
+import { type EventAccount, headStartOf, levelOf, type BatchSummary, EventAccounts } from './batch-summary.ts';
 
 /** On a LAN, a message that takes longer than this is lost. */
 export const GIVEN_UP_AFTER_MS: Milliseconds = 2_000;
@@ -23,7 +23,7 @@ interface Latency {
 }
 
 /** A change of the network, or an order for one node. The time is when the first node heard of it. */
-export interface Order {
+export interface TraceOrder {
   readonly at: Milliseconds;
   readonly title: string;
   /** Null if it was for `node` only. */
@@ -45,8 +45,8 @@ export class TraceIndex {
   private readonly flights = new Flights();
   private readonly flightOf = new Map<SendEvent, Flight>();
   private readonly milestones = new Milestones();
-  private readonly told = new Map<string, Order>();
-  private readonly telling = new EventAccounts();
+  private readonly ordersByKey = new Map<string, TraceOrder>();
+  private readonly eventAccounts = new EventAccounts();
   private labDelays: ReadonlyMap<string, Milliseconds> = new Map();
   private readonly followers = new Set<(event: TraceEvent) => void>();
 
@@ -62,32 +62,32 @@ export class TraceIndex {
     this.traffic.add(event);
     this.milestones.add(event);
     this.elections.add(event);
-    if (event.type === 'note') this.noted(event);
+    if (event.type === 'note') this.addNote(event);
     if (event.type === 'send') this.sent(event);
     if (event.type === 'receive') this.received(event);
     if (event.type === 'order') this.order(event);
-    for (const take of this.followers) take(event);
+    for (const listener of this.followers) listener(event);
     return true;
   }
 
-  follow(take: (event: TraceEvent) => void): () => void {
-    this.followers.add(take);
-    return () => this.followers.delete(take);
+  follow(listener: (event: TraceEvent) => void): () => void {
+    this.followers.add(listener);
+    return () => this.followers.delete(listener);
   }
 
-  account(node: NodeId, told: BatchSummary): void {
+  account(node: NodeId, summary: BatchSummary): void {
     this.changes += 1;
-    this.telling.add(node, told);
-    for (const [protocol, left] of told.leftOut) this.traffic.addLeftOut(protocol, left);
+    this.eventAccounts.add(node, summary);
+    for (const [protocol, counts] of summary.leftOut) this.traffic.addLeftOut(protocol, counts);
   }
 
-  accounts(): ReadonlyMap<NodeId, Account> {
-    return this.telling.accounts;
+  accounts(): ReadonlyMap<NodeId, EventAccount> {
+    return this.eventAccounts.accounts;
   }
 
   /** How many messages each reported one stands for, because large classes only report a sample. */
-  messagesPerToldOne({ node, at, protocol }: SendEvent): number {
-    const level = this.telling.levelAt(node, at);
+  samplingFactorOf({ node, at, protocol }: SendEvent): number {
+    const level = this.eventAccounts.levelAt(node, at);
     return level === Infinity ? 1 : 2 ** Math.max(0, level - headStartOf(protocol));
   }
 
@@ -126,24 +126,24 @@ export class TraceIndex {
     return [...this.milestones.nodes()];
   }
 
-  orders(): Order[] {
-    return [...this.told.values()].sort((a, b) => a.at - b.at);
+  orders(): TraceOrder[] {
+    return [...this.ordersByKey.values()].sort((a, b) => a.at - b.at);
   }
 
-  stateAt(node: NodeId, time: Milliseconds): LifeState {
-    return this.milestones.lifeAt(node, time).state;
+  stateAt(node: NodeId, time: Milliseconds): RunState {
+    return this.milestones.statusAt(node, time).state;
   }
 
-  livesDuring(node: NodeId, from: Milliseconds, to: Milliseconds): LifeInterval[] {
+  livesDuring(node: NodeId, from: Milliseconds, to: Milliseconds): RunStateInterval[] {
     return this.milestones.livesDuring(node, from, to);
   }
 
   incarnationAt(node: NodeId, time: Milliseconds): number {
-    return this.milestones.lifeAt(node, time).incarnation;
+    return this.milestones.statusAt(node, time).incarnation;
   }
 
-  burdensAt(node: NodeId, time: Milliseconds): ActiveFaults {
-    return this.milestones.burdensAt(node, time);
+  faultsAt(node: NodeId, time: Milliseconds): ActiveFaults {
+    return this.milestones.faultsAt(node, time);
   }
 
   linkOpenAt(node: NodeId, peer: NodeId, time: Milliseconds): boolean {
@@ -161,22 +161,24 @@ export class TraceIndex {
 
   /** On their way at any time from `from` to `to`, if their fate is known. */
   flightsDuring(from: Milliseconds, to: Milliseconds): Flight[] {
-    return this.flights.during(from, to).filter((flight) => this.isTold(flight));
+    return this.flights.during(from, to).filter((flight) => this.isFateKnown(flight));
   }
 
   /** If the receiver didn't report this message, nobody can say that it was lost. */
-  private isTold({ arrivesAt, from, to, message, protocol, sentAt }: Flight): boolean {
-    return arrivesAt !== null || levelOf(from, message) + headStartOf(protocol) >= this.telling.levelAt(to, sentAt);
+  private isFateKnown({ arrivesAt, from, to, message, protocol, sentAt }: Flight): boolean {
+    return (
+      arrivesAt !== null || levelOf(from, message) + headStartOf(protocol) >= this.eventAccounts.levelAt(to, sentAt)
+    );
   }
 
-  private noted(note: NoteEvent): void {
+  private addNote(note: NoteEvent): void {
     const notes = this.notes.get(note.protocol) ?? new ByTime<NoteEvent>(({ at }) => at);
     this.notes.set(note.protocol, notes);
     notes.add(note);
   }
 
   /** Nodes can name any protocol, so empty lists must go, too. */
-  private unnoted(note: NoteEvent): void {
+  private removeNote(note: NoteEvent): void {
     const notes = this.notes.get(note.protocol);
     notes?.remove(note);
     if (notes?.size === 0) this.notes.delete(note.protocol);
@@ -185,7 +187,7 @@ export class TraceIndex {
   private sent(send: SendEvent): void {
     const receipts = this.causality.receiptsOf(send);
     const { node, incarnation, to, protocol, kind, message, bytes, at } = send;
-    this.fly(send, {
+    this.addFlight(send, {
       key: `${node}.${incarnation}.${message}>${to}`,
       send,
       receipts,
@@ -207,10 +209,10 @@ export class TraceIndex {
     const flight = this.flightOf.get(send)!;
     const receipts = [...flight.receipts, receive];
     this.flights.remove(flight);
-    this.fly(send, { ...flight, receipts, arrivesAt: firstOf(receipts) });
+    this.addFlight(send, { ...flight, receipts, arrivesAt: firstOf(receipts) });
   }
 
-  private fly(send: SendEvent, flight: Flight): void {
+  private addFlight(send: SendEvent, flight: Flight): void {
     this.flightOf.set(send, flight);
     this.flights.add(flight);
   }
@@ -221,24 +223,24 @@ export class TraceIndex {
   }
 
   private delayOf({ node, to, at }: SendEvent): Milliseconds {
-    const { links } = this.milestones.burdensAt(node, at);
+    const { links } = this.milestones.faultsAt(node, at);
     const rule = links.length === 0 ? undefined : links.find((link) => link.to === to)?.rule;
     return (rule ? longestDelayOf(rule) : 0) + (this.labDelays.get(`${node}>${to}`) ?? 0);
   }
 
   private order({ node, incarnation, sequence, at, title, version }: OrderEvent): void {
     const key = version === null ? `${node}.${incarnation}.${sequence}` : `version ${version}`;
-    const known = this.told.get(key);
+    const known = this.ordersByKey.get(key);
     if (known !== undefined && known.at <= at) return;
-    if (known === undefined && this.told.size >= MAX_ORDERS) {
-      this.told.delete(this.told.keys().next().value!);
+    if (known === undefined && this.ordersByKey.size >= MAX_ORDERS) {
+      this.ordersByKey.delete(this.ordersByKey.keys().next().value!);
     }
-    this.told.set(key, { at, title, version, node });
+    this.ordersByKey.set(key, { at, title, version, node });
   }
 
   private forget(event: TraceEvent): void {
     this.events.remove(event);
-    if (event.type === 'note') this.unnoted(event);
+    if (event.type === 'note') this.removeNote(event);
     if (event.type !== 'send') return;
     const flight = this.flightOf.get(event);
     if (flight !== undefined) this.flights.remove(flight);

@@ -10,10 +10,10 @@ import {
   MAX_LINE_CHARACTERS,
   readLine,
   TRACE_FILE_VERSION,
-  toldSchema,
+  summarySchema,
   TRACE_FORMAT,
   type LessonAt,
-  type SummaryBy,
+  type NodeSummary,
   type TraceFileHead,
 } from './trace-file.ts';
 
@@ -28,7 +28,7 @@ export type Portion = ({ readonly ok: true } & Entries) | Refused;
 
 interface Entries {
   readonly events: readonly TraceEvent[];
-  readonly told: readonly SummaryBy[];
+  readonly told: readonly NodeSummary[];
   readonly lessons: readonly LessonAt[];
 }
 
@@ -36,7 +36,7 @@ export type TraceFile = ({ readonly ok: true; readonly head: TraceFileHead } & E
 
 const FIRST_FAULT_ONLY = { abortEarly: true } as const;
 
-class Wrong extends Error {}
+class InvalidLine extends Error {}
 
 /** Reads a file in pieces of any size, and stops at the first error. */
 export class TraceFileReader {
@@ -44,7 +44,7 @@ export class TraceFileReader {
   private ended = false;
   private lines = 0;
   private events = 0;
-  private told = 0;
+  private summaries = 0;
   private rest = '';
   private refused: Refused | null = null;
 
@@ -70,7 +70,7 @@ export class TraceFileReader {
   private take(lines: readonly string[], rest: string): Portion {
     if (this.refused !== null) return this.refused;
     const events: TraceEvent[] = [];
-    const told: SummaryBy[] = [];
+    const told: NodeSummary[] = [];
     const lessons: LessonAt[] = [];
     try {
       for (const line of lines) {
@@ -83,11 +83,11 @@ export class TraceFileReader {
       }
       if (rest.length > MAX_LINE_CHARACTERS) {
         this.lines += 1;
-        throw new Wrong(TOO_LONG);
+        throw new InvalidLine(TOO_LONG);
       }
       return { ok: true, events, told, lessons };
     } catch (error) {
-      if (!(error instanceof Wrong)) throw error;
+      if (!(error instanceof InvalidLine)) throw error;
       return this.refuse(`Line ${this.lines} ${error.message}`);
     }
   }
@@ -97,9 +97,9 @@ export class TraceFileReader {
     return this.refused;
   }
 
-  private readOne(line: string): TraceEvent | SummaryBy | LessonAt | null {
-    if (line.length > MAX_LINE_CHARACTERS) throw new Wrong(TOO_LONG);
-    if (this.ended) throw new Wrong('comes after the line that closes the file.');
+  private readOne(line: string): TraceEvent | NodeSummary | LessonAt | null {
+    if (line.length > MAX_LINE_CHARACTERS) throw new InvalidLine(TOO_LONG);
+    if (this.ended) throw new InvalidLine('comes after the line that closes the file.');
     if (this.head === null) {
       this.head = readHead(line);
       return null;
@@ -110,26 +110,26 @@ export class TraceFileReader {
       return null;
     }
     if (isRecord(value) && 'told' in value) {
-      this.told += 1;
-      return readTold(value);
+      this.summaries += 1;
+      return readSummary(value);
     }
     if (isRecord(value) && 'lesson' in value) return readLesson(value);
     this.events += 1;
     if (this.events > MAX_FILE_EVENTS) {
-      throw new Wrong(`is one more than the ${MAX_FILE_EVENTS} events that a file may have.`);
+      throw new InvalidLine(`is one more than the ${MAX_FILE_EVENTS} events that a file may have.`);
     }
     const checked = v.safeParse(eventSchema, value, FIRST_FAULT_ONLY);
-    if (!checked.success) throw new Wrong(`is no event: ${faultOf(checked.issues[0])}.`);
+    if (!checked.success) throw new InvalidLine(`is no event: ${faultOf(checked.issues[0])}.`);
     // The original, because the checked copy may lose the order of fields.
     return value as TraceEvent;
   }
 
   private close({ events, told }: v.InferOutput<typeof endSchema>): void {
     if (events !== this.events) {
-      throw new Wrong(`says that there are ${events} events, and there are ${this.events}.`);
+      throw new InvalidLine(`says that there are ${events} events, and there are ${this.events}.`);
     }
-    if (told !== this.told) {
-      throw new Wrong(`says that nodes told ${told} times of them, and they did ${this.told} times.`);
+    if (told !== this.summaries) {
+      throw new InvalidLine(`says that nodes told ${told} times of them, and they did ${this.summaries} times.`);
     }
     this.ended = true;
   }
@@ -140,23 +140,23 @@ const TOO_LONG = `is longer than ${MAX_LINE_CHARACTERS} characters: this is no t
 function readHead(line: string): TraceFileHead {
   const value = tryParse(line);
   if (!isRecord(value) || value['format'] !== TRACE_FORMAT) {
-    throw new Wrong('does not begin a Netsplit trace: this is a file of another kind.');
+    throw new InvalidLine('does not begin a Netsplit trace: this is a file of another kind.');
   }
   const { version } = value;
   if (typeof version === 'number' && version > TRACE_FILE_VERSION) {
-    throw new Wrong(
+    throw new InvalidLine(
       `says that a newer Netsplit wrote the file (version ${version}, this one reads ${TRACE_FILE_VERSION}): open it there.`,
     );
   }
   const checked = v.safeParse(headSchema, value, FIRST_FAULT_ONLY);
-  if (!checked.success) throw new Wrong(`is no head of a trace: ${faultOf(checked.issues[0])}.`);
+  if (!checked.success) throw new InvalidLine(`is no head of a trace: ${faultOf(checked.issues[0])}.`);
   const { format: _format, version: _version, ...head } = checked.output;
   return head;
 }
 
-function readTold(value: unknown): SummaryBy {
-  const checked = v.safeParse(toldSchema, value, FIRST_FAULT_ONLY);
-  if (!checked.success) throw new Wrong(`is not what a node told: ${faultOf(checked.issues[0])}.`);
+function readSummary(value: unknown): NodeSummary {
+  const checked = v.safeParse(summarySchema, value, FIRST_FAULT_ONLY);
+  if (!checked.success) throw new InvalidLine(`is not what a node told: ${faultOf(checked.issues[0])}.`);
   const { node, leftOut, ...told } = checked.output.told;
   const untold = leftOut.map(({ protocol, ...left }) => [protocol, left] as const);
   return { node: node as NodeId, told: { ...told, leftOut: new Map(untold) } };
@@ -164,13 +164,13 @@ function readTold(value: unknown): SummaryBy {
 
 function readLesson(value: unknown): LessonAt {
   const checked = v.safeParse(lessonAtSchema, value, FIRST_FAULT_ONLY);
-  if (!checked.success) throw new Wrong(`is no lesson: ${faultOf(checked.issues[0])}.`);
+  if (!checked.success) throw new InvalidLine(`is no lesson: ${faultOf(checked.issues[0])}.`);
   return checked.output.lesson;
 }
 
 function parse(line: string): unknown {
   const value = tryParse(line);
-  if (value === undefined) throw new Wrong('is no JSON: the file was damaged, or cut off here.');
+  if (value === undefined) throw new InvalidLine('is no JSON: the file was damaged, or cut off here.');
   return value;
 }
 

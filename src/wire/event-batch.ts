@@ -12,7 +12,7 @@ import { decodeBody, encodeBody, encodedBytes } from './frame.ts';
 export interface EventBatch {
   /** By the true time of the node's machine. */
   readonly sentAt: Milliseconds;
-  /** It contains one in 2^level messages. */
+  /** The batch contains one in 2^level messages. */
   readonly level: number;
   /** Earlier events that are lost for good. */
   readonly lost: number;
@@ -53,12 +53,12 @@ const FIELDS = {
 const TYPES = Object.keys(FIELDS) as readonly Happening['type'][];
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const untold = v.object({ sent: count, sentBytes: count, received: count, receivedBytes: count });
+const leftOutSchema = v.object({ sent: count, sentBytes: count, received: count, receivedBytes: count });
 const batchSchema = v.object({
   sentAt: v.pipe(v.number(), v.finite()),
   level: v.pipe(count, v.maxValue(MAX_SAMPLING_LEVEL)),
   lost: count,
-  leftOut: v.pipe(v.array(v.tuple([v.string(), untold])), v.maxLength(MAX_COUNTED_PROTOCOLS)),
+  leftOut: v.pipe(v.array(v.tuple([v.string(), leftOutSchema])), v.maxLength(MAX_COUNTED_PROTOCOLS)),
   ids: v.array(v.string()),
   events: v.pipe(v.array(v.instance(Uint8Array)), v.maxLength(MAX_BATCH_EVENTS)),
 });
@@ -77,25 +77,25 @@ export function encodeEventBatch({ leftOut, ...head }: Omit<EventBatch, 'events'
   const ids = new Map<string, number>();
   const rest = { ...head, leftOut: [...leftOut] };
   const written: Uint8Array[] = [];
-  let room = MAX_BATCH_BYTES - encodedBytes(rest) - 100;
+  let freeBytes = MAX_BATCH_BYTES - encodedBytes(rest) - 100;
   let before = beginningOf(0);
   /** The last events may not fit. */
   let taken = 0;
-  /** These fit into no batch, and are missing. */
+  /** How many events fit into no batch, and are missing. */
   let tooLarge = 0;
   for (const event of events) {
     const known = ids.size;
     const bytes = encodeEvent(event, before, ids);
     const isTooLarge = bytes.length > MAX_EVENT_BYTES;
     const size = bytes.length + 3 + (ids.size - known) * (NODE_ID_LENGTH + 1);
-    const isFull = size > room || written.length === MAX_BATCH_EVENTS;
+    const isFull = size > freeBytes || written.length === MAX_BATCH_EVENTS;
     // An event that isn't sent mustn't leave ids behind.
     if (isTooLarge || isFull) for (const id of [...ids.keys()].slice(known)) ids.delete(id);
     if (isTooLarge) {
       tooLarge += 1;
     } else {
       if (isFull) break;
-      room -= size;
+      freeBytes -= size;
       written.push(bytes);
       before = event;
     }
@@ -109,20 +109,20 @@ function encodeEvent(event: TraceEvent, before: Before, ids: Map<string, number>
   if (vector[node] !== tickOf(event)) throw new RangeError(`${node}: a vector without its tick`);
   const from = incarnation === before.incarnation ? before : beginningOf(incarnation);
   // The node's own entry isn't needed, because it follows from its tick.
-  const risen: number[] = [];
+  const vectorDeltas: number[] = [];
   const compare = (id: string) => {
     if (id === node || vector[id] === from.vector[id]) return;
     if (!ids.has(id)) ids.set(id, ids.size);
-    risen.push(ids.get(id)!, (vector[id] ?? 0) - (from.vector[id] ?? 0));
+    vectorDeltas.push(ids.get(id)!, (vector[id] ?? 0) - (from.vector[id] ?? 0));
   };
   for (const id in vector) compare(id);
   // A full clock drops entries: they fall to zero.
   for (const id in from.vector) if (vector[id] === undefined) compare(id);
   const steps = [incarnation, sequence - from.sequence, lamport - from.lamport];
-  const said = FIELDS[type].map((field) => (event as unknown as Record<string, unknown>)[field]);
+  const fields = FIELDS[type].map((field) => (event as unknown as Record<string, unknown>)[field]);
   // Only an event's last field can be optional.
-  if (said.at(-1) === undefined) said.pop();
-  return encodeBody([TYPES.indexOf(type), ...steps, at, wall, monotonic, risen, ...said]);
+  if (fields.at(-1) === undefined) fields.pop();
+  return encodeBody([TYPES.indexOf(type), ...steps, at, wall, monotonic, vectorDeltas, ...fields]);
 }
 
 /** Undefined for anything malformed. Valid events also fit into a trace file. */
@@ -145,18 +145,18 @@ export function decodeEventBatch(bytes: Uint8Array, node: NodeId): EventBatch | 
 function decodeEvent(bytes: Uint8Array, node: NodeId, before: Before, ids: readonly string[]): TraceEvent | undefined {
   const body = decodeBody(bytes);
   if (!body.ok || !Array.isArray(body.value)) return undefined;
-  const [place, incarnation, steps, ticks, at, wall, monotonic, risen, ...said] = body.value;
-  const numbers = [place, incarnation, steps, ticks, ...(Array.isArray(risen) ? risen : [null])];
+  const [place, incarnation, steps, ticks, at, wall, monotonic, vectorDeltas, ...fields] = body.value;
+  const numbers = [place, incarnation, steps, ticks, ...(Array.isArray(vectorDeltas) ? vectorDeltas : [null])];
   const type = TYPES[place];
   if (type === undefined || !numbers.every((one) => typeof one === 'number')) return undefined;
   const from = incarnation === before.incarnation ? before : beginningOf(incarnation);
   const sequence = from.sequence + steps;
   const lamport = from.lamport + ticks;
   const vector: { [id: string]: number } = { ...from.vector };
-  for (let i = 0; i < risen.length; i += 2) {
-    const id = ids[risen[i]];
+  for (let i = 0; i < vectorDeltas.length; i += 2) {
+    const id = ids[vectorDeltas[i]];
     if (id === undefined || id === node) return undefined;
-    const tick = (vector[id] ?? 0) + risen[i + 1];
+    const tick = (vector[id] ?? 0) + vectorDeltas[i + 1];
     if (tick === 0 && id in vector) delete vector[id];
     else vector[id] = tick;
   }
@@ -172,7 +172,7 @@ function decodeEvent(bytes: Uint8Array, node: NodeId, before: Before, ids: reado
     monotonic,
     type,
   };
-  FIELDS[type].slice(0, said.length).forEach((field, i) => (event[field] = said[i]));
+  FIELDS[type].slice(0, fields.length).forEach((field, i) => (event[field] = fields[i]));
   const parsed = v.safeParse(eventSchema, event, { abortEarly: true });
   return parsed.success ? parsed.output : undefined;
 }

@@ -79,11 +79,11 @@ export function decodeFrame(bytes: Uint8Array, room: RoomCode): Decoded {
     isNodeId(sender) &&
     vector !== undefined &&
     typeof protocol === 'string' &&
-    isWhole(protocolVersion) &&
-    isWhole(message) &&
+    isNonNegativeInteger(protocolVersion) &&
+    isNonNegativeInteger(message) &&
     message >= 1 &&
-    isWhole(lamport) &&
-    isWhole(incarnation) &&
+    isNonNegativeInteger(lamport) &&
+    isNonNegativeInteger(incarnation) &&
     incarnation >= 1 &&
     incarnation <= MAX_INCARNATION &&
     body instanceof Uint8Array;
@@ -100,13 +100,13 @@ function readVector(text: unknown, ticks: unknown): VectorEntries | undefined {
   const ids: NodeId[] = [];
   for (let at = 0; at < text.length; at += NODE_ID_LENGTH) {
     const id = text.slice(at, at + NODE_ID_LENGTH);
-    if (!isNodeId(id) || !isWhole(ticks[ids.length])) return undefined;
+    if (!isNodeId(id) || !isNonNegativeInteger(ticks[ids.length])) return undefined;
     ids.push(id);
   }
   return { ids, ticks: ticks as Tick[] };
 }
 
-function isWhole(value: unknown): value is number {
+function isNonNegativeInteger(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 0;
 }
 

@@ -32,7 +32,7 @@ export type SendOutcome = 'sent' | 'no-link' | 'overflow' | 'too-large';
 const LAST = 0;
 const MORE = 1;
 
-/** So a large frame neither exceeds what a data channel takes nor delays small ones in the other lane. */
+/** Cuts a frame up, so that a large one neither exceeds what a data channel takes nor delays small ones in the other lane. */
 export function chunksOf(frame: Uint8Array): Uint8Array[] {
   const chunks: Uint8Array[] = [];
   for (let at = 0; at < frame.length; at += CHUNK_BYTES - 1) {

@@ -109,7 +109,7 @@ export type LinkMessage = v.InferOutput<typeof linkMessageSchema>;
 export type Introduce = Extract<LinkMessage, { type: 'introduce' }>;
 export type Introduced = Extract<LinkMessage, { type: 'introduced' }>;
 export type Report = Extract<LinkMessage, { type: 'report' }>;
-export type Watch = Extract<LinkMessage, { type: 'watch' }>;
+export type WatchRequest = Extract<LinkMessage, { type: 'watch' }>;
 
 /** Well above a full room's list of members, or a description with many candidates. */
 export const MAX_LINK_MESSAGE_BYTES = 64 * 1024;

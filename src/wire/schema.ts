@@ -68,9 +68,9 @@ export function assertFit(payload: unknown, maxBytes: number, what: string): ass
 /** One surrogate without the other would become another character on its way. */
 const HALF_A_LETTER = /\p{Surrogate}/u;
 
-/** Whether every text in it arrives unchanged. */
-export function isWhole(value: Json): boolean {
+/** Whether every text in it is well-formed UTF-16, and so arrives unchanged. */
+export function isWellFormed(value: Json): boolean {
   if (typeof value === 'string') return !HALF_A_LETTER.test(value);
   if (typeof value !== 'object' || value === null) return true;
-  return Object.entries(value).every(([key, item]) => isWhole(key) && isWhole(item as Json));
+  return Object.entries(value).every(([key, item]) => isWellFormed(key) && isWellFormed(item as Json));
 }

@@ -26,7 +26,7 @@ export const roomCodeSchema = v.custom<RoomCode>(
 export const incarnationSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_INCARNATION));
 const secretSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/));
 
-/** So many bytes in base64, without padding. */
+/** This many bytes in base64, without padding. */
 function base64Of(bytes: number) {
   return v.pipe(v.string(), v.length(Math.ceil((bytes * 4) / 3)), v.regex(/^[A-Za-z0-9+/]+$/));
 }

@@ -1,12 +1,12 @@
 import * as v from 'valibot';
-import { editSchema, type Edit } from '#src/services/board/edit.ts';
+import { editSchema, type WireEdit } from '#src/services/board/edit.ts';
 import { RunLog, signedTextOf as signedHead } from '#src/services/board/runs.ts';
 import { nextTurn } from '#src/room/versioned-choice.ts';
 import type { Host } from '#src/runtime/host.ts';
 import type { Node } from '#src/runtime/node.ts';
 import type { Protocol } from '#src/runtime/protocol.ts';
 import type { SentBroadcast } from '#src/services/gossip/messages.ts';
-import { textOf } from '#src/services/gossip/store.ts';
+import { signedTextOf } from '#src/services/gossip/store.ts';
 import { withHash } from '#src/services/raft/configuration.ts';
 import type { Configuration } from '#src/services/raft/messages.ts';
 import { Tree } from '#src/services/store/tree.ts';
@@ -109,7 +109,7 @@ export class Liar {
     const asOwn = (broadcast: SentBroadcast) => {
       const own = { ...broadcast, origin: self, life: field.endsWith('.life') ? broadcast.life : incarnation };
       if (!field.endsWith('.sequence')) own.sequence = 100 + this.sent;
-      return { ...own, proof: sign(textOf(own)) };
+      return { ...own, proof: sign(signedTextOf(own)) };
     };
     return { ...said, broadcasts: said.broadcasts.map(asOwn) };
   }
@@ -127,7 +127,7 @@ export class Liar {
         // Its running board has the first incarnation.
         const author = { node: this.#host.self, life: 2 };
         const usual = { ...author, number: log.countOf(author) + 1, news: [], deed: { key: 'notes', position: 0 } };
-        const edit = extreme.build(new Overheard().add(usual)) as Edit;
+        const edit = extreme.build(new Overheard().add(usual)) as WireEdit;
         if (!extreme.field.startsWith('.news')) edit.news = [];
         const edits = [encodeBody(edit)];
         const { node, life, number } = edit;

@@ -1,8 +1,8 @@
 import * as automerge from '@automerge/automerge';
 import { AutomergeEngine } from '#src/merge/automerge/automerge-engine.ts';
-import type { EngineName, Operation } from '#src/merge/engine.ts';
+import type { EngineName, EngineOperation } from '#src/merge/engine.ts';
 import { type EngineFactory, OUR_ENGINES } from '#src/merge/engines.ts';
-import { keyOf, type BoardAction, type Intent, type Replica, type ReplicaKey } from '#src/merge/intent.ts';
+import { keyOf, type BoardAction, type Edit, type Replica, type ReplicaKey } from '#src/merge/intent.ts';
 import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
 import { Random } from '#src/runtime/random.ts';
 import { testNodeId } from '../support/node-ids.ts';
@@ -19,8 +19,8 @@ export const BURST = WRITERS * EDITS_BETWEEN;
 export const KEY = 'notes';
 
 export interface TracedEdit {
-  readonly intent: Intent;
-  readonly operation: Operation;
+  readonly intent: Edit;
+  readonly operation: EngineOperation;
 }
 
 const FACTORIES: readonly EngineFactory[] = [

@@ -1,8 +1,8 @@
 import * as automerge from '@automerge/automerge';
 import * as Y from 'yjs';
-import { birthOf } from '#src/merge/automerge/automerge-engine.ts';
+import { creationChangeOf } from '#src/merge/automerge/automerge-engine.ts';
 import { boardOf } from '#src/services/board/board.ts';
-import { toEdit, type BoardMessage, type Edit, type Run } from '#src/services/board/edit.ts';
+import { toWireEdit, type BoardMessage, type WireEdit, type SignedRun } from '#src/services/board/edit.ts';
 import { packed } from '#src/merge/effect.ts';
 import type { EngineName, MergeEngine } from '#src/merge/engine.ts';
 import { idOf, keyOf, type ReplicaKey, type Seen } from '#src/merge/intent.ts';
@@ -97,8 +97,8 @@ function bursts(engine: EngineName, traced: readonly TracedEdit[]): number {
 }
 
 /** Within a burst, a run ends where the author changes. */
-function burstsOf(engine: EngineName, traced: readonly TracedEdit[]): Run[][] {
-  const parts: Edit[][] = [];
+function burstsOf(engine: EngineName, traced: readonly TracedEdit[]): SignedRun[][] {
+  const parts: WireEdit[][] = [];
   const burstOfPart: number[] = [];
   for (const [i, edit] of toldOf(engine, traced).entries()) {
     if (i % BURST === 0 || keyOf(parts.at(-1)![0]!) !== keyOf(edit)) {
@@ -107,7 +107,7 @@ function burstsOf(engine: EngineName, traced: readonly TracedEdit[]): Run[][] {
     }
     parts.at(-1)!.push(edit);
   }
-  const all: Run[][] = [];
+  const all: SignedRun[][] = [];
   for (const [i, run] of signedRuns(parts).entries()) (all[burstOfPart[i]!] ??= []).push(run);
   return all;
 }
@@ -121,13 +121,13 @@ function compared(engine: EngineName, traced: readonly TracedEdit[]): number {
   );
 }
 
-function toldOf(engine: EngineName, traced: readonly TracedEdit[]): Edit[] {
+function toldOf(engine: EngineName, traced: readonly TracedEdit[]): WireEdit[] {
   const before = new Map<ReplicaKey, Seen>();
   return traced.map(({ intent, operation }) => {
     const { author, number, deed } = intent;
     const took = deed.do === 'erase' ? packed([{ intent: idOf({ author, number }), index: 0 }]) : [];
     const effects = [{ engine, bytes: operation, shown: true, took }];
-    const edit = toEdit(intent, before.get(keyOf(author)) ?? new Map(), effects);
+    const edit = toWireEdit(intent, before.get(keyOf(author)) ?? new Map(), effects);
     before.set(keyOf(author), intent.seen);
     return edit;
   });
@@ -190,7 +190,7 @@ function mergeByYjs(updates: readonly Uint8Array[]): number {
 
 function mergeByAutomerge(changes: readonly Uint8Array[]): number {
   const field = `text ${KEY}`;
-  const birth = birthOf(automerge, field, 'text');
+  const birth = creationChangeOf(automerge, field, 'text');
   let doc = automerge.init<{ [name: string]: unknown }>();
   return timed(() => {
     for (const change of [birth, ...changes]) [doc] = automerge.applyChanges(doc, [change]);

@@ -1,18 +1,11 @@
 import * as automerge from '@automerge/automerge';
 import { LoroDoc } from 'loro-crdt';
 import * as Y from 'yjs';
-import { ENGINES, type EngineName, type Operation } from '#src/merge/engine.ts';
-import {
-  keyOf,
-  MAX_TAKEN,
-  MAX_TYPED_LENGTH,
-  type BoardAction,
-  type Intent,
-  type ReplicaKey,
-} from '#src/merge/intent.ts';
+import { ENGINES, type EngineName, type EngineOperation } from '#src/merge/engine.ts';
+import { keyOf, MAX_TAKEN, MAX_TYPED_LENGTH, type BoardAction, type Edit, type ReplicaKey } from '#src/merge/intent.ts';
 import type { Host } from '#src/runtime/host.ts';
 import { Board } from '#src/services/board/board.ts';
-import type { BoardMessage, Run } from '#src/services/board/edit.ts';
+import type { BoardMessage, SignedRun } from '#src/services/board/edit.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import { EVERY_ENGINE } from '../support/every-engine.ts';
 import { testNodeId } from '../support/node-ids.ts';
@@ -53,7 +46,7 @@ function actionsOf(patches: readonly Patch[]): BoardAction[] {
 
 export function inEngine(
   name: EngineName,
-): MakeWriter<{ from: ReplicaKey; intent: Intent; operation: Operation | null }> {
+): MakeWriter<{ from: ReplicaKey; intent: Edit; operation: EngineOperation | null }> {
   return (index, wallClock) => {
     const author = { node: testNodeId(index), life: 1 };
     const engine = EVERY_ENGINE[name]({ self: author, wallClock });
@@ -68,7 +61,7 @@ export function inEngine(
           return { from: self, intent, operation: engine.apply(intent) };
         }),
       receive: (edits) =>
-        engine.together(() => {
+        engine.inTransaction(() => {
           for (const { from, intent, operation } of edits) {
             if (operation && !engine.receive(intent, operation)) throw new Error(`${name} refused an operation`);
             seen.set(from, intent.number);
@@ -80,11 +73,11 @@ export function inEngine(
 }
 
 /** With every engine that a node has. It encodes, hashes and stores its edits, but its disk and signatures are free. */
-export const onBoard: MakeWriter<Run> = (index, wallClock) => {
+export const onBoard: MakeWriter<SignedRun> = (index, wallClock) => {
   const self = testNodeId(index);
   const neighbour = testNodeId(index + 1);
   const timers: (() => void)[] = [];
-  const own: Run[] = [];
+  const own: SignedRun[] = [];
   const host: Host<BoardMessage> = {
     self,
     incarnation: 1,

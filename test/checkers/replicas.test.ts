@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { checkCausalDelivery, type Broadcast } from '#src/checkers/causal-delivery.ts';
+import { checkCausalDelivery, type CheckedBroadcast } from '#src/checkers/causal-delivery.ts';
 import { testNodeId } from '../support/node-ids.ts';
 
 describe('causal delivery', () => {
   const [a, b, c] = [testNodeId(1), testNodeId(2), testNodeId(3)];
   /** `a` asks; `b` has received that and answers; `c` has received neither; then `a` broadcasts again. */
-  const broadcasts: Broadcast[] = [
+  const broadcasts: CheckedBroadcast[] = [
     { id: 'ask', from: a, vector: new Map([[a, 1]]) },
     { id: 'answer', from: b, vector: new Map().set(a, 1).set(b, 2) },
     { id: 'aside', from: c, vector: new Map([[c, 1]]) },

@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Lamport, MAX_LEAP } from '#src/clocks/lamport-clock.ts';
 import {
-  countInLife,
+  countInIncarnation,
   firstTick,
   MAX_CLOCK_ENTRIES,
   MAX_INCARNATION,
-  TICKS_PER_LIFE,
+  TICKS_PER_INCARNATION,
   type Vector,
   VectorClock,
   type VectorEntries,
@@ -31,9 +31,9 @@ test('CLOCK-1 nobody can drive the clock to where no number is left', () => {
 
 test('CLOCK-3 a life begins above every tick of the lives before it, and the last still counts exactly', () => {
   expect(firstTick(1)).toBe(0);
-  expect(firstTick(2)).toBeGreaterThan(firstTick(1) + TICKS_PER_LIFE - 1);
-  expect(countInLife(firstTick(4) + 17)).toBe(17);
-  expect(Number.isSafeInteger(firstTick(MAX_INCARNATION) + TICKS_PER_LIFE - 1)).toBe(true);
+  expect(firstTick(2)).toBeGreaterThan(firstTick(1) + TICKS_PER_INCARNATION - 1);
+  expect(countInIncarnation(firstTick(4) + 17)).toBe(17);
+  expect(Number.isSafeInteger(firstTick(MAX_INCARNATION) + TICKS_PER_INCARNATION - 1)).toBe(true);
 });
 
 /** Vectors as others may send them, with entries in any order. */

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Bar, Row, Section } from '../bench/section.ts';
 import { runCommand, UsageError, wholeNumber } from '#cli/usage.ts';
-import { MAX_INTENTS } from '#src/merge/intent.ts';
+import { MAX_EDITS } from '#src/merge/intent.ts';
 
 /** Every `*.bench.ts` is a section, and prints a table. The exit code is 1 if a bar was missed. */
 
@@ -58,7 +58,7 @@ async function runTrace([file, ...others]: readonly string[], options: { only?: 
   const { OURS, readTrace, run } = await import('../bench/traces.ts');
   const only = options.only?.split(',');
   if (only?.some((name) => !OURS.has(name))) throw new UsageError(`--only takes ${[...OURS.keys()].join(', ')}.`);
-  const first = options.first === undefined ? undefined : wholeNumber('first', options.first, 1, MAX_INTENTS);
+  const first = options.first === undefined ? undefined : wholeNumber('first', options.first, 1, MAX_EDITS);
   // npm runs scripts in the project's root, and says where it was called.
   return run(readTrace(resolve(process.env['INIT_CWD'] ?? '.', file)), { only, first });
 }

@@ -1,18 +1,10 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import type { BoardValue, MergeEngine, Operation } from '#src/merge/engine.ts';
-import {
-  fieldOf,
-  idOf,
-  kindOf,
-  MAX_INCREMENT,
-  MAX_POSITION,
-  type BoardAction,
-  type Intent,
-} from '#src/merge/intent.ts';
+import type { BoardValue, MergeEngine, EngineOperation } from '#src/merge/engine.ts';
+import { fieldOf, idOf, kindOf, MAX_INCREMENT, MAX_POSITION, type BoardAction, type Edit } from '#src/merge/intent.ts';
 import { effectOf } from '#src/merge/ledger.ts';
 import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
-import { MergeClass, newcomer, type Edit, type MakeEngine, type Member } from '../support/merge-class.ts';
+import { MergeClass, newcomer, type AppliedEdit, type MakeEngine, type Member } from '../support/merge-class.ts';
 import { anyDeed, anySession, anyWriting, play, REPLICAS, shown, type Session } from '../support/merge-session.ts';
 import { tries } from '../support/tries.ts';
 
@@ -30,7 +22,7 @@ function always(check: (session: Session, picks: Iterator<number>) => void): voi
 }
 
 /** Sends the edits to a new member in random order, but each after those that it depends on. */
-function heardInAnyOrder(make: MakeEngine, edits: readonly Edit[], picks: Iterator<number>): Member {
+function heardInAnyOrder(make: MakeEngine, edits: readonly AppliedEdit[], picks: Iterator<number>): Member {
   const late = newcomer(make);
   const left = [...edits];
   while (left.length > 0) {
@@ -52,26 +44,26 @@ function filled({ set, text, list, ...board }: BoardValue): BoardValue {
 }
 
 /** The content of this atom, as far as the intent alone tells. Undefined if it has no such atom. */
-function contentOf({ deed }: Intent, index: number): unknown {
-  if (deed.do === 'type') return deed.text[index];
+function contentOf({ deed: action }: Edit, index: number): unknown {
+  if (action.do === 'type') return action.text[index];
   if (index > 0) return undefined;
-  if (deed.do === 'set') return deed.value;
-  if (deed.do === 'increment') return deed.by;
-  if (deed.do === 'add' || deed.do === 'insert') return deed.item;
-  return deed.do === 'move' ? 'whatever it moved' : undefined;
+  if (action.do === 'set') return action.value;
+  if (action.do === 'increment') return action.by;
+  if (action.do === 'add' || action.do === 'insert') return action.item;
+  return action.do === 'move' ? 'whatever it moved' : undefined;
 }
 
 /** Everything on the board comes from an edit, and the provenance says which. */
 function checkProvenance({ engine, known }: Member): void {
-  const intents = new Map(known.map(({ intent }) => [idOf(intent), intent]));
+  const edits = new Map(known.map(({ intent: edit }) => [idOf(edit), edit]));
   const board = engine.value();
   const sorted = (contents: Iterable<unknown>) => Array.from(contents, (content) => JSON.stringify(content)).sort();
   const fields = engine.fields();
   for (const { kind, key, atoms } of fields) {
     const contents = atoms.map(({ intent: id, index }) => {
-      const intent = intents.get(id)!;
-      expect([kindOf(intent.deed), intent.deed.key]).toEqual([kind, key]);
-      return contentOf(intent, index);
+      const edit = edits.get(id)!;
+      expect([kindOf(edit.deed), edit.deed.key]).toEqual([kind, key]);
+      return contentOf(edit, index);
     });
     expect(contents).not.toContain(undefined);
     const sum = (contents as number[]).reduce((a, b) => a + b, 0);
@@ -88,12 +80,12 @@ function checkProvenance({ engine, known }: Member): void {
     for (const key of ofKind.keys()) expect(listed).toContain(`${kind} ${key}`);
 }
 
-function applyAndCompare(engine: MergeEngine, intent: Intent): Operation | null {
-  const [field, kind] = [fieldOf(intent.deed), kindOf(intent.deed)];
+function applyAndCompare(engine: MergeEngine, edit: Edit): EngineOperation | null {
+  const [field, kind] = [fieldOf(edit.deed), kindOf(edit.deed)];
   const before = [...engine.read(field, kind).atoms];
-  const { operation, removed, added } = engine.applyWithDifference(intent);
+  const { operation, removed, added } = engine.applyWithDifference(edit);
   const { atoms, contents } = engine.read(field, kind);
-  expect(effectOf(intent, operation, removed, added)).toEqual(effectOf(intent, operation, before, atoms));
+  expect(effectOf(edit, operation, removed, added)).toEqual(effectOf(edit, operation, before, atoms));
   if (kind === 'text') expect(engine.textLength(field)).toBe(contents.join('').length);
   const bytes = engine.contentBytes;
   expect([engine.showsMoreThan(bytes - 1), engine.showsMoreThan(bytes)]).toEqual([true, false]);
@@ -128,8 +120,8 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
             make: (world) => new YjsEngine(world),
             replicas: REPLICAS,
           });
-          for (const [who, deed] of turns) {
-            for (const each of [mesh, another]) each.editAndSync(who, deed);
+          for (const [who, action] of turns) {
+            for (const each of [mesh, another]) each.editAndSync(who, action);
             const expected = filled(another.at(0).engine.value());
             for (const { engine } of mesh.members) {
               expect(filled(engine.value())).toEqual(expected);
@@ -181,14 +173,14 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
   {
     title: 'MERGE-5 nothing that people can ask for throws, and all see the same of it',
     run(make) {
-      const named = anyDeed(['__proto__', 'toString']).map((deed) => [deed]);
+      const named = anyDeed(['__proto__', 'toString']).map((action) => [action]);
       const strange = fc.oneof(fc.constantFrom<readonly BoardAction[]>(...STRANGE), named);
       const steps = fc.array(fc.tuple(fc.nat(1), strange, fc.boolean()), { maxLength: 20 });
       fc.assert(
         fc.property(steps, (steps) => {
           const mesh = new MergeClass({ make, replicas: 2 });
           for (const [who, deeds, isTold] of steps) {
-            for (const deed of deeds) mesh.at(who).edit(deed);
+            for (const action of deeds) mesh.at(who).edit(action);
             if (isTold) mesh.meet();
           }
           mesh.meet();

@@ -1,18 +1,18 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { compare, CONTEXT, type FieldResult, type Part } from '#src/merge/comparison.ts';
+import { compare, CONTEXT, type FieldResult, type ComparedPart } from '#src/merge/comparison.ts';
 import { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
 import { ALL_ENGINES, type EngineName } from '#src/merge/engine.ts';
-import { fieldId, fieldOf, type Intent } from '#src/merge/intent.ts';
+import { fieldId, fieldOf, type Edit } from '#src/merge/intent.ts';
 import { replay } from '#src/merge/replay.ts';
-import { checkedScene, EVERYBODY, playScene, writerId, type Scene } from '#src/merge/scene.ts';
+import { checkedScene, EVERYBODY, playScene, writerId, type MergeScene } from '#src/merge/scene.ts';
 import { EVERY_ENGINE } from '../support/every-engine.ts';
 import { anySession, play, shown } from '../support/merge-session.ts';
 import { tries } from '../support/tries.ts';
 import { ledgerOf } from './judge-edits.ts';
 import { erase, plus, set, type } from './deeds.ts';
 
-const partsOf = ({ versions }: FieldResult) => versions.flat().filter((part): part is Part => 'text' in part);
+const partsOf = ({ versions }: FieldResult) => versions.flat().filter((part): part is ComparedPart => 'text' in part);
 
 describe.each(ALL_ENGINES)('%s, for random edits', (name) => {
   test('COMPARE-1, COMPARE-2, COMPARE-6 the result is the engine’s, and the marks are the ledger’s', () => {
@@ -20,11 +20,11 @@ describe.each(ALL_ENGINES)('%s, for random edits', (name) => {
       fc.property(anySession, (session) => {
         const mesh = play(EVERY_ENGINE[name], session);
         mesh.meet();
-        const intents = mesh.at(0).known.map(({ intent }) => intent);
-        const merged = replay(EVERY_ENGINE[name], intents).read();
+        const edits = mesh.at(0).known.map(({ intent: edit }) => edit);
+        const merged = replay(EVERY_ENGINE[name], edits).read();
         if (name !== 'lww-hybrid') expect(shown(merged.engine)).toEqual(shown(mesh.at(0).engine));
 
-        const order = replay(() => new CrdtEngine(), intents).read().engine as CrdtEngine;
+        const order = replay(() => new CrdtEngine(), edits).read().engine as CrdtEngine;
         const board = merged.engine.value();
         const { entries } = ledgerOf(name, merged.records, merged.engine.fields());
         for (const { kind, key, results } of compare([merged], order, { folds: false }).fields) {
@@ -38,9 +38,9 @@ describe.each(ALL_ENGINES)('%s, for random edits', (name) => {
             expect([result.total, texts.reduce((sum, by) => sum + Number(by), 0)]).toEqual([value, value]);
           else expect(new Set(texts)).toEqual(new Set([value].flat().map(String)));
 
-          const ofField = entries.filter(({ intent }) => fieldOf(intent.deed) === fieldId({ kind, key }));
+          const ofField = entries.filter(({ intent: edit }) => fieldOf(edit.deed) === fieldId({ kind, key }));
           const withFate = (wanted: string) =>
-            new Set(ofField.filter(({ fate }) => fate === wanted).map(({ intent }) => intent.author.node));
+            new Set(ofField.filter(({ fate }) => fate === wanted).map(({ intent: edit }) => edit.author.node));
           const withMark = (wanted: string) =>
             new Set(parts.filter(({ mark }) => mark === wanted).map(({ author }) => author));
           expect(withMark('lost')).toEqual(withFate('lost'));
@@ -59,7 +59,7 @@ describe.each(ALL_ENGINES)('%s, for random edits', (name) => {
   });
 });
 
-function resultsOf(scene: Scene, ...engines: EngineName[]): readonly FieldResult[] {
+function resultsOf(scene: MergeScene, ...engines: EngineName[]): readonly FieldResult[] {
   return playScene(
     scene,
     engines.map((name) => EVERY_ENGINE[name]),
@@ -113,7 +113,7 @@ test('COMPARE-5 a long text is folded down to the same places in every engine', 
 
 test('COMPARE-5 after a split, its edits are never folded, and a counter begins with what all sides had', () => {
   const before = [type(0, 'word '.repeat(200)), plus(2), plus(3)];
-  const wasShared = ({ author }: Intent) => author.node === EVERYBODY;
+  const wasShared = ({ author }: Edit) => author.node === EVERYBODY;
   const { fields } = playScene(
     { before, apart: { Dove: [type(500, 'MINE '), plus(1)] } },
     [EVERY_ENGINE.crdt],

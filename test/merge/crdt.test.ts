@@ -50,7 +50,7 @@ test('CRDT-4 a set keeps nothing of what was removed, and that does not come bac
   };
   const member = newcomer(() => new CrdtEngine());
   const sizes = Array.from({ length: 100 }, (_, i) => {
-    for (const deed of [add, remove]) member.edit(deed(`item ${i}`));
+    for (const action of [add, remove]) member.edit(action(`item ${i}`));
     return pieces(member.engine);
   });
   expect(member.engine.value().set.get('k')).toEqual([]);
@@ -77,13 +77,13 @@ test('MERGE-1 MERGE-2 in a text of many blocks, each edit does what it does to a
     const mesh = play(
       () => new CrdtEngine(),
       session,
-      (engine, intent) => {
-        const { deed } = intent;
-        const letters = [...(engine.value().text.get(deed.key) ?? '')];
-        if (deed.do === 'type') letters.splice(deed.position, 0, deed.text);
-        if (deed.do === 'erase') letters.splice(deed.position, deed.count);
-        const operation = engine.apply(intent);
-        expect(engine.value().text.get(deed.key) ?? '').toBe(letters.join(''));
+      (engine, edit) => {
+        const { deed: action } = edit;
+        const letters = [...(engine.value().text.get(action.key) ?? '')];
+        if (action.do === 'type') letters.splice(action.position, 0, action.text);
+        if (action.do === 'erase') letters.splice(action.position, action.count);
+        const operation = engine.apply(edit);
+        expect(engine.value().text.get(action.key) ?? '').toBe(letters.join(''));
         return operation;
       },
     );
@@ -95,10 +95,10 @@ test('MERGE-1 MERGE-2 in a text of many blocks, each edit does what it does to a
 
 describe('a list', () => {
   test('CRDT-7 has no item twice, and loses none unless somebody dropped it', () => {
-    const deed = fc.oneof(fc.constant('insert'), fc.constant('move'), fc.constant('drop'));
+    const action = fc.oneof(fc.constant('insert'), fc.constant('move'), fc.constant('drop'));
     const turn = fc.record({
       who: fc.nat(2),
-      deed,
+      deed: action,
       from: fc.nat(5),
       to: fc.nat(5),
       meets: fc.boolean(),
@@ -108,12 +108,12 @@ describe('a list', () => {
         const mesh = newClass(3);
         const dropped = new Set<unknown>();
         const inserted: string[] = [];
-        for (const { who, deed, from, to, meets } of turns) {
+        for (const { who, deed: action, from, to, meets } of turns) {
           const items = (seen(mesh, 'list')[who] ?? []) as readonly string[];
-          if (deed === 'insert') inserted.push(`item ${inserted.length}`);
-          if (deed === 'drop') dropped.add(items[from]);
+          if (action === 'insert') inserted.push(`item ${inserted.length}`);
+          if (action === 'drop') dropped.add(items[from]);
           const deeds = { insert: insert(from, inserted.at(-1) ?? ''), move: move(from, to), drop: drop(from) };
-          mesh.at(who).edit(deeds[deed as keyof typeof deeds]);
+          mesh.at(who).edit(deeds[action as keyof typeof deeds]);
           if (meets) mesh.meet();
         }
         mesh.meet();
@@ -167,10 +167,10 @@ test('CRDT-9 what names what its author cannot have seen is refused and changes 
     [drop(0), { from: { intent: nowhere, index: 0 }, to: { intent: nowhere, index: 0 } }],
     [move(0, 1), { from: { intent: nowhere, index: 0 }, place: { parent: null, side: 'rights' } }],
   ] as const;
-  for (const [deed, change] of changes) {
+  for (const [action, change] of changes) {
     const author = { node: testNodeId(6), life: 1 };
-    const intent = { author, number: 1, seen: new Map([[keyOf(author), 1]]), wall: 0, deed };
-    expect(member.engine.receive(intent, encodeBody(change))).toBe(false);
+    const edit = { author, number: 1, seen: new Map([[keyOf(author), 1]]), wall: 0, deed: action };
+    expect(member.engine.receive(edit, encodeBody(change))).toBe(false);
   }
   expect(member.engine.fields()).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import type { Atom, MergeEngine } from '#src/merge/engine.ts';
-import type { Kind, Scalar } from '#src/merge/intent.ts';
+import type { FieldKind, Scalar } from '#src/merge/intent.ts';
 import type { MergeClass } from '../support/merge-class.ts';
 
 /** Short names for edits. All of them are about the field 'k'. */
@@ -15,15 +15,16 @@ export const insert = (position: number, item: string) => ({ do: 'insert', key, 
 export const drop = (position: number) => ({ do: 'drop', key, position }) as const;
 export const move = (from: number, to: number) => ({ do: 'move', key, from, to }) as const;
 
-export const seen = ({ members }: MergeClass, kind: Kind) => members.map(({ engine }) => engine.value()[kind].get(key));
+export const seen = ({ members }: MergeClass, kind: FieldKind) =>
+  members.map(({ engine }) => engine.value()[kind].get(key));
 
 /** The atoms of the field 'k'. '1.2#0' is the first atom of the second edit of member 1. */
-export function atoms(engine: MergeEngine, kind: Kind): string[] {
+export function atoms(engine: MergeEngine, kind: FieldKind): string[] {
   const field = engine.fields().find((each) => each.kind === kind && each.key === key);
   return (field?.atoms ?? []).map(nameOf);
 }
 
-function nameOf({ intent, index }: Atom): string {
-  const [node, , number] = intent.split('/');
+function nameOf({ intent: edit, index }: Atom): string {
+  const [node, , number] = edit.split('/');
   return `${Number(node!.slice(1))}.${number}#${index}`;
 }

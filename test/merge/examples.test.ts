@@ -2,11 +2,11 @@ import * as Automerge from '@automerge/automerge';
 import { LoroDoc } from 'loro-crdt';
 import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
-import type { Verdict } from '#src/merge/comparison.ts';
+import type { MergeVerdict } from '#src/merge/comparison.ts';
 import type { EngineName } from '#src/merge/engine.ts';
 import { EXAMPLES } from '#src/merge/examples.ts';
-import { kindOf, type BoardAction, type Kind } from '#src/merge/intent.ts';
-import { EVERYBODY, playScene, writerId, type Scene } from '#src/merge/scene.ts';
+import { kindOf, type BoardAction, type FieldKind } from '#src/merge/intent.ts';
+import { EVERYBODY, playScene, writerId, type MergeScene } from '#src/merge/scene.ts';
 import { clientOf } from '#src/merge/yjs/yjs-engine.ts';
 import { EVERY_ENGINE } from '../support/every-engine.ts';
 
@@ -17,7 +17,7 @@ import { EVERY_ENGINE } from '../support/every-engine.ts';
 
 const idOf = (nth: number) => clientOf({ node: nth < 0 ? EVERYBODY : writerId(nth), life: 1 });
 
-function bareYjs({ before, apart }: Scene, kind: Kind): unknown {
+function bareYjs({ before, apart }: MergeScene, kind: FieldKind): unknown {
   const edited = (nth: number, edits: readonly BoardAction[], ...known: Y.Doc[]): Y.Doc => {
     const doc = new Y.Doc();
     doc.clientID = idOf(nth);
@@ -52,7 +52,7 @@ function bareYjs({ before, apart }: Scene, kind: Kind): unknown {
   }[kind];
 }
 
-function bareAutomerge({ before, apart }: Scene, kind: Kind): unknown {
+function bareAutomerge({ before, apart }: MergeScene, kind: FieldKind): unknown {
   type Board = { text: string; list: string[]; set: Record<string, true>; counter: Automerge.Counter; value?: unknown };
   const edited = (from: Automerge.Doc<Board>, edits: readonly BoardAction[]) =>
     edits.reduce(
@@ -86,7 +86,7 @@ function bareAutomerge({ before, apart }: Scene, kind: Kind): unknown {
   }[kind];
 }
 
-function bareLoro({ before, apart }: Scene, kind: Kind): unknown {
+function bareLoro({ before, apart }: MergeScene, kind: FieldKind): unknown {
   const edited = (nth: number, edits: readonly BoardAction[], ...known: LoroDoc[]): LoroDoc => {
     const doc = new LoroDoc();
     doc.setPeerId(idOf(nth));
@@ -120,7 +120,7 @@ function bareLoro({ before, apart }: Scene, kind: Kind): unknown {
 const BARE = { yjs: bareYjs, automerge: bareAutomerge, loro: bareLoro };
 
 /** What the example's own engine shows, which is why the example is there. */
-const ANOMALIES: Record<string, readonly [unknown, Verdict]> = {
+const ANOMALIES: Record<string, readonly [unknown, MergeVerdict]> = {
   'far-apart': ['On Monday, bring cake.', 'lost'],
   'two-paragraphs': ['Exam on Monday at nine\nRoom 10, upstairs', 'kept'],
   'same-typo': ['Helllo world', 'repeated'],
@@ -134,7 +134,7 @@ const ANOMALIES: Record<string, readonly [unknown, Verdict]> = {
   'slow-clock': ['Room 12', 'lost'],
 };
 
-function played(scene: Scene, engine: EngineName): readonly [unknown, Verdict] {
+function played(scene: MergeScene, engine: EngineName): readonly [unknown, MergeVerdict] {
   const [edit] = scene.before as [BoardAction];
   return playScene(scene, [EVERY_ENGINE[engine]], ([merged], compared) => [
     merged!.engine.value()[kindOf(edit)].get(edit.key),

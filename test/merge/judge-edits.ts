@@ -1,10 +1,10 @@
 import type { Content, EngineName } from '#src/merge/engine.ts';
-import { LedgerKeeper, type ClockOff, type IntentRecord, type Ledger } from '#src/merge/ledger.ts';
+import { LedgerKeeper, type ClockOff, type EditRecord, type Ledger } from '#src/merge/ledger.ts';
 
 /** The ledger of a keeper that gets all edits at once. */
 export function ledgerOf(
   engine: EngineName,
-  records: Iterable<IntentRecord>,
+  records: Iterable<EditRecord>,
   fields: readonly Pick<Content, 'atoms' | 'hidden'>[],
   clockOff?: ClockOff,
 ): Ledger {

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ALL_ENGINES, type Atom, type Content, type EngineName } from '#src/merge/engine.ts';
-import { idOf, type Intent } from '#src/merge/intent.ts';
-import { effectOf, LedgerKeeper, type IntentRecord, type Ledger } from '#src/merge/ledger.ts';
+import { idOf, type Edit } from '#src/merge/intent.ts';
+import { effectOf, LedgerKeeper, type EditRecord, type Ledger } from '#src/merge/ledger.ts';
 import { EVERY_ENGINE } from '../support/every-engine.ts';
 import { MergeClass, newcomer } from '../support/merge-class.ts';
 import { anySession, play, type Session } from '../support/merge-session.ts';
@@ -12,14 +12,14 @@ import { judgeFromScratch, type OracleMarks } from './ledger-oracle.ts';
 
 type Fields = readonly Pick<Content, 'atoms' | 'hidden'>[];
 
-const clockOff = ({ number }: Intent) => number;
+const clockOff = ({ number }: Edit) => number;
 
 /** In the order in which they were made. */
-function recordsOf(name: EngineName, session: Session): IntentRecord[] {
-  const records: IntentRecord[] = [];
-  play(EVERY_ENGINE[name], session, (engine, intent) => {
-    const { operation, removed, added } = engine.applyWithDifference(intent);
-    records.push({ intent, effects: [{ engine: name, ...effectOf(intent, operation, removed, added) }] });
+function recordsOf(name: EngineName, session: Session): EditRecord[] {
+  const records: EditRecord[] = [];
+  play(EVERY_ENGINE[name], session, (engine, edit) => {
+    const { operation, removed, added } = engine.applyWithDifference(edit);
+    records.push({ intent: edit, effects: [{ engine: name, ...effectOf(edit, operation, removed, added) }] });
     return operation;
   });
   return records;
@@ -28,7 +28,7 @@ function recordsOf(name: EngineName, session: Session): IntentRecord[] {
 function entriesOf({ counts, entries }: Ledger) {
   return {
     counts,
-    entries: entries.map(({ intent, by, ...rest }) => ({ intent: idOf(intent), by: by && idOf(by), ...rest })),
+    entries: entries.map(({ intent: edit, by, ...rest }) => ({ intent: idOf(edit), by: by && idOf(by), ...rest })),
   };
 }
 
@@ -43,8 +43,8 @@ function marksOf(marks: OracleMarks, fields: Fields): string[] {
  */
 function follow(
   name: EngineName,
-  records: readonly IntentRecord[],
-  boardAfter: (record: IntentRecord) => Fields | null,
+  records: readonly EditRecord[],
+  boardAfter: (record: EditRecord) => Fields | null,
 ): void {
   const keeper = new LedgerKeeper(name);
   const ledgers = records.flatMap((record, nth) => {
@@ -64,8 +64,8 @@ const anyPicks = fc.infiniteStream(fc.noBias(fc.nat()));
 test.each(ALL_ENGINES)('LEDGER-11 a ledger that follows the edits of %s is the one made from scratch', (name) => {
   const check = fc.property(anySession, anyPicks, (session, picks) => {
     const { engine } = newcomer(EVERY_ENGINE[name]);
-    follow(name, recordsOf(name, session), ({ intent, effects: [effect] }) => {
-      if (effect?.bytes) engine.receive(intent, effect.bytes);
+    follow(name, recordsOf(name, session), ({ intent: edit, effects: [effect] }) => {
+      if (effect?.bytes) engine.receive(edit, effect.bytes);
       return picks.next().value! % 2 === 0 ? engine.fields() : null;
     });
   });
@@ -79,8 +79,8 @@ test('LEDGER-11 it is also the same for forged effects, for atoms that no edit m
     fc.pre(honest.length > 0);
     const anyId = () => idOf(honest[below(honest.length)]!.intent);
     const anyAtoms = (length: number): Atom[] => Array.from({ length }, () => ({ intent: anyId(), index: below(2) }));
-    const forged = ({ intent, effects }: IntentRecord): IntentRecord => ({
-      intent,
+    const forged = ({ intent: edit, effects }: EditRecord): EditRecord => ({
+      intent: edit,
       effects: Array.from({ length: below(3) }, () => ({
         ...effects[0]!,
         took: Array.from({ length: below(3) }, () => `${anyId()} ${below(3)} ${below(9)}`),
@@ -98,12 +98,12 @@ test('LEDGER-11 it is also the same for forged effects, for atoms that no edit m
 
 test('LEDGER-12 a long ledger is prepared in several parts, and is the same for it', () => {
   const mesh = new MergeClass({ make: EVERY_ENGINE.lww, replicas: 2 });
-  const records: IntentRecord[] = [];
+  const records: EditRecord[] = [];
   for (let nth = 0; nth < 1_700; nth++) {
     mesh.pass(1);
-    mesh.at(nth % 2).edit(nth % 7 === 6 ? erase(3, 1) : type(nth, 'x'), (engine, intent) => {
-      const { operation, removed, added } = engine.applyWithDifference(intent);
-      records.push({ intent, effects: [{ engine: 'lww', ...effectOf(intent, operation, removed, added) }] });
+    mesh.at(nth % 2).edit(nth % 7 === 6 ? erase(3, 1) : type(nth, 'x'), (engine, edit) => {
+      const { operation, removed, added } = engine.applyWithDifference(edit);
+      records.push({ intent: edit, effects: [{ engine: 'lww', ...effectOf(edit, operation, removed, added) }] });
       return operation;
     });
     if (nth % 100 === 99) mesh.meet();

@@ -8,13 +8,13 @@ import {
   knows,
   knowsId,
   type BoardAction,
-  type Intent,
+  type Edit,
 } from '#src/merge/intent.ts';
 import {
   areTwins,
   type ClockOff,
   type Fate,
-  type IntentRecord,
+  type EditRecord,
   type Ledger,
   type LedgerEntry,
   type Mark,
@@ -27,7 +27,7 @@ export type OracleMarks = Pick<Marks, 'lostAtoms' | 'markOf' | 'originOf'>;
 
 /** Atoms are listed by their keys. */
 interface Write {
-  readonly intent: Intent;
+  readonly intent: Edit;
   readonly shown: boolean;
   readonly made: readonly string[];
   readonly took: readonly string[];
@@ -37,7 +37,7 @@ interface Write {
 
 export function judgeFromScratch(
   engine: EngineName,
-  records: Iterable<IntentRecord>,
+  records: Iterable<EditRecord>,
   fields: readonly Pick<Content, 'atoms' | 'hidden'>[],
   clockOff: ClockOff = () => null,
 ): { readonly ledger: Ledger; readonly marks: OracleMarks } {
@@ -46,30 +46,30 @@ export function judgeFromScratch(
   for (const atom of fields.flatMap(({ atoms }) => atoms.map(atomKey))) board.set(atom, times(atom) + 1);
 
   const writes = [...records]
-    .flatMap(({ intent, effects }) => {
-      const id = idOf(intent);
+    .flatMap(({ intent: edit, effects }) => {
+      const id = idOf(edit);
       return effects
         .filter((effect) => effect.engine === engine)
         .map(({ bytes, shown, took }): Write => {
-          const length = bytes === null ? 0 : atomsBy(intent.deed);
+          const length = bytes === null ? 0 : atomsBy(edit.deed);
           const made = Array.from({ length }, (_, index) => atomKey({ intent: id, index }));
           const taken = unpacked(took);
           // Only an earlier edit's atom, so that no forged move leads in a circle.
-          const isEarlier = (atom: Atom) => atom.intent !== id && knowsId(intent.seen, atom.intent);
-          const from = intent.deed.do === 'move' ? (taken.find(isEarlier) ?? null) : null;
-          return { intent, shown, made, took: taken.map(atomKey), from };
+          const isEarlier = (atom: Atom) => atom.intent !== id && knowsId(edit.seen, atom.intent);
+          const from = edit.deed.do === 'move' ? (taken.find(isEarlier) ?? null) : null;
+          return { intent: edit, shown, made, took: taken.map(atomKey), from };
         });
     })
     .sort((a, b) => byWall(a.intent, b.intent));
   /** The first edit, by clock, that knowingly removed each atom. */
-  const takers = new Map<string, Intent>();
+  const takers = new Map<string, Edit>();
   const cells = new Map<string, Write[]>();
   for (const write of writes) {
-    const { intent, took } = write;
-    for (const atom of took) if (!takers.has(atom)) takers.set(atom, intent);
-    const cell = cells.get(cellOf(intent.deed));
+    const { intent: edit, took } = write;
+    for (const atom of took) if (!takers.has(atom)) takers.set(atom, edit);
+    const cell = cells.get(cellOf(edit.deed));
     if (cell) cell.push(write);
-    else cells.set(cellOf(intent.deed), [write]);
+    else cells.set(cellOf(edit.deed), [write]);
   }
 
   const origins = originsOf(writes);
@@ -79,60 +79,61 @@ export function judgeFromScratch(
   const hidden = new Set(fields.flatMap(({ hidden = [] }) => hidden.map(atomKey)));
   for (const [atom, count] of board)
     if (!hidden.has(atom)) items.set(itemOf(atom), (items.get(itemOf(atom)) ?? 0) + count);
-  const dropped = new Set(writes.flatMap(({ intent, took }) => (intent.deed.do === 'drop' ? took.map(itemOf) : [])));
+  const dropped = new Set(
+    writes.flatMap(({ intent: edit, took }) => (edit.deed.do === 'drop' ? took.map(itemOf) : [])),
+  );
   const isDoubled = (atom: string) => times(atom) > 0 && (items.get(itemOf(atom)) ?? 0) > 1;
   const isGoneUnseen = (atom: string) => times(atom) === 0 && !takers.has(atom);
 
-  const fateOf = ({ intent, made, took }: Write): Fate => {
+  const fateOf = ({ intent: edit, made, took }: Write): Fate => {
     if (made.some(isGoneUnseen)) return 'lost';
     if (made.some(isDoubled)) return 'doubled';
-    const isBack = (atom: string) => times(atom) > 0 || (intent.deed.do === 'drop' && items.has(itemOf(atom)));
+    const isBack = (atom: string) => times(atom) > 0 || (edit.deed.do === 'drop' && items.has(itemOf(atom)));
     if (took.some(isBack)) return 'resurrected';
     return made.some((atom) => times(atom) === 0) ? 'superseded' : 'visible';
   };
   const fates = new Map(writes.map((write) => [write, fateOf(write)]));
   /** A twin that was replaced only stands for another write if the person who replaced it had seen both. */
-  const standsFor = (twin: Write, { intent }: Write) =>
-    areTwins(twin.intent, intent) &&
-    twin.made.every((atom) => times(atom) > 0 || knows(takers.get(atom)!.seen, intent));
+  const standsFor = (twin: Write, { intent: edit }: Write) =>
+    areTwins(twin.intent, edit) && twin.made.every((atom) => times(atom) > 0 || knows(takers.get(atom)!.seen, edit));
   const twins = twinsOf(writes, (write) => fates.get(write) === 'lost', standsFor);
   for (const [write, twin] of twins)
     fates.set(write, twin.made.some((atom) => times(atom) === 0) ? 'superseded' : 'visible');
   const isLost = (write: Write) => fates.get(write) === 'lost';
 
-  const byOf = (write: Write): Intent | null => {
-    const { intent, made, shown } = write;
+  const byOf = (write: Write): Edit | null => {
+    const { intent: edit, made, shown } = write;
     const fate = fates.get(write)!;
     if (fate === 'visible' || fate === 'doubled') return null;
     if (fate === 'superseded') return takers.get((twins.get(write)?.made ?? made).find((atom) => times(atom) === 0)!)!;
-    const cell = cells.get(cellOf(intent.deed))!.filter((other) => other !== write);
-    const rivals = cell.filter((other) => areConcurrent(intent, other.intent));
+    const cell = cells.get(cellOf(edit.deed))!.filter((other) => other !== write);
+    const rivals = cell.filter((other) => areConcurrent(edit, other.intent));
     const rival = nearest(
-      intent,
+      edit,
       rivals.filter((other) => other.made.length + other.took.length > 0 && !isLost(other)),
     );
     if (fate === 'resurrected') return rival;
     // A write that never showed on its author's own board lost because of a clock, to a write that its
     // author had seen. That may be a removal that found nothing to remove.
     const older = nearest(
-      intent,
-      cell.filter((other) => knows(intent.seen, other.intent) && !isLost(other)),
+      edit,
+      cell.filter((other) => knows(edit.seen, other.intent) && !isLost(other)),
     );
-    const eraser = rival ?? nearest(intent, rivals);
+    const eraser = rival ?? nearest(edit, rivals);
     return shown ? (eraser ?? older) : (older ?? eraser);
   };
 
   const counts = { lost: 0, doubled: 0, resurrected: 0, superseded: 0, visible: 0 };
   const entries = writes.map((write): LedgerEntry => {
-    const { intent, shown } = write;
+    const { intent: edit, shown } = write;
     const fate = fates.get(write)!;
     counts[fate] += 1;
-    let by: Intent | null | undefined;
+    let by: Edit | null | undefined;
     return {
-      intent,
+      intent: edit,
       fate,
       shown,
-      clockOffMs: clockOff(intent),
+      clockOffMs: clockOff(edit),
       // Only computed when needed, because it searches all edits of the same cell.
       get by() {
         return by === undefined ? (by = byOf(write)) : by;
@@ -144,8 +145,8 @@ export function judgeFromScratch(
   });
   const lostAtoms = writes
     .filter(isLost)
-    .flatMap(({ intent, made }) =>
-      made.flatMap((atom, index) => (isGoneUnseen(atom) ? [{ intent: idOf(intent), index }] : [])),
+    .flatMap(({ intent: edit, made }) =>
+      made.flatMap((atom, index) => (isGoneUnseen(atom) ? [{ intent: idOf(edit), index }] : [])),
     );
   const markOf = (atom: Atom): Mark => {
     const key = atomKey(atom);
@@ -160,7 +161,7 @@ export function judgeFromScratch(
 /** For the atom of each move, the atom with which its item was inserted. */
 function originsOf(writes: readonly Write[]): ReadonlyMap<string, Atom> {
   // An author has seen more edits at a later one, so this is a causal order.
-  const known = ({ intent }: Write) => [...intent.seen.values()].reduce((sum, count) => sum + count, 0);
+  const known = ({ intent: edit }: Write) => [...edit.seen.values()].reduce((sum, count) => sum + count, 0);
   const moves = writes.filter(({ from }) => from !== null).sort((a, b) => known(a) - known(b));
   const origins = new Map<string, Atom>();
   for (const { made, from } of moves) for (const atom of made) origins.set(atom, origins.get(atomKey(from!)) ?? from!);
@@ -174,7 +175,7 @@ function twinsOf(
   standsFor: (twin: Write, gone: Write) => boolean,
 ): ReadonlyMap<Write, Write> {
   const gone = writes.filter(isGone);
-  const stayed = new Map<string, Write[]>(gone.map(({ intent }) => [JSON.stringify(intent.deed), []]));
+  const stayed = new Map<string, Write[]>(gone.map(({ intent: edit }) => [JSON.stringify(edit.deed), []]));
   if (gone.length > 0)
     for (const write of writes)
       if (!isGone(write) && write.made.length > 0) stayed.get(JSON.stringify(write.intent.deed))?.push(write);
@@ -187,8 +188,8 @@ function twinsOf(
 }
 
 /** What a write can overwrite as a whole in some engine: a field, or one item of a set. */
-function cellOf(deed: BoardAction): string {
-  return JSON.stringify([fieldOf(deed), deed.do === 'add' || deed.do === 'remove' ? deed.item : '']);
+function cellOf(action: BoardAction): string {
+  return JSON.stringify([fieldOf(action), action.do === 'add' || action.do === 'remove' ? action.item : '']);
 }
 
 /**
@@ -196,23 +197,25 @@ function cellOf(deed: BoardAction): string {
  *
  * @param writes sorted by clock
  */
-function nearest(intent: Intent, writes: readonly Write[]): Intent | null {
-  const later = writes.find((other) => byWall(other.intent, intent) > 0);
+function nearest(edit: Edit, writes: readonly Write[]): Edit | null {
+  const later = writes.find((other) => byWall(other.intent, edit) > 0);
   return (later ?? writes.at(-1))?.intent ?? null;
 }
 
-function byWall(a: Intent, b: Intent): number {
+function byWall(a: Edit, b: Edit): number {
   if (a.wall !== b.wall) return a.wall - b.wall;
   const [idA, idB] = [idOf(a), idOf(b)];
   return idA < idB ? -1 : idA > idB ? 1 : 0;
 }
 
-function atomsBy(deed: BoardAction): number {
-  return isRemoval(deed) ? 0 : deed.do === 'type' ? deed.text.length : 1;
+function atomsBy(action: BoardAction): number {
+  return isRemoval(action) ? 0 : action.do === 'type' ? action.text.length : 1;
 }
 
 function unpacked(runs: readonly string[]): Atom[] {
   return runs
     .map(runOf)
-    .flatMap(({ intent, first, length }) => Array.from({ length }, (_, nth) => ({ intent, index: first + nth })));
+    .flatMap(({ intent: edit, first, length }) =>
+      Array.from({ length }, (_, nth) => ({ intent: edit, index: first + nth })),
+    );
 }

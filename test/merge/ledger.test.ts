@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { packed } from '#src/merge/effect.ts';
 import type { Atom } from '#src/merge/engine.ts';
-import { idOf, keyOf, type BoardAction, type Intent, type ReplicaKey } from '#src/merge/intent.ts';
-import { effectOf, type IntentRecord } from '#src/merge/ledger.ts';
+import { idOf, keyOf, type BoardAction, type Edit, type ReplicaKey } from '#src/merge/intent.ts';
+import { effectOf, type EditRecord } from '#src/merge/ledger.ts';
 import { sentence } from '#src/merge/sentence.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { testNodeId } from '../support/node-ids.ts';
@@ -21,19 +21,19 @@ const nameOf = (node: NodeId) => NAMES.get(node)!;
 const TEN_O_TWO = (10 * 3_600 + 2 * 60) * 1_000;
 
 /** An edit this many seconds after 10:02, by an author who had seen the edits in `after`. */
-function intent(node: NodeId, second: number, deed: BoardAction, ...after: readonly Intent[]): Intent {
+function intent(node: NodeId, second: number, action: BoardAction, ...after: readonly Edit[]): Edit {
   const seen = new Map<ReplicaKey, number>();
   for (const other of after) for (const [key, count] of other.seen) seen.set(key, count);
   const author = { node, life: 1 };
   const number = (seen.get(keyOf(author)) ?? 0) + 1;
   seen.set(keyOf(author), number);
-  return { author, number, seen, wall: TEN_O_TWO + second * 1_000, deed };
+  return { author, number, seen, wall: TEN_O_TWO + second * 1_000, deed: action };
 }
 
-const atom = (of: Intent, index = 0): Atom => ({ intent: idOf(of), index });
+const atom = (of: Edit, index = 0): Atom => ({ intent: idOf(of), index });
 
 /** The effect of an edit: how many atoms it made, and which ones it removed. */
-const record = (of: Intent, made: number, took: readonly Atom[] = [], shown = true): IntentRecord => ({
+const record = (of: Edit, made: number, took: readonly Atom[] = [], shown = true): EditRecord => ({
   intent: of,
   effects: [{ engine: 'lww', bytes: made === 0 ? null : new Uint8Array(), shown, took: packed(took) }],
 });
@@ -41,11 +41,11 @@ const record = (of: Intent, made: number, took: readonly Atom[] = [], shown = tr
 const board = (...atoms: readonly Atom[]) => [{ atoms }];
 
 /** The fates of these edits, if the board shows these atoms. */
-function judged(records: readonly IntentRecord[], ...atoms: readonly Atom[]) {
+function judged(records: readonly EditRecord[], ...atoms: readonly Atom[]) {
   const ledger = ledgerOf('lww', records, board(...atoms));
-  const entryOf = (of: Intent) => ledger.entries.find((entry) => entry.intent === of)!;
-  const fates = records.map(({ intent }) => entryOf(intent).fate);
-  return { ...ledger, entryOf, fates, said: (of: Intent) => sentence(entryOf(of), nameOf) };
+  const entryOf = (of: Edit) => ledger.entries.find((entry) => entry.intent === of)!;
+  const fates = records.map(({ intent: edit }) => entryOf(edit).fate);
+  return { ...ledger, entryOf, fates, said: (of: Edit) => sentence(entryOf(of), nameOf) };
 }
 
 const red = intent(OTTER, 5, set('red'));

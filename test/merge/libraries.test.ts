@@ -36,7 +36,7 @@ describe.each([
 
   test('letters are told apart, also those of two units, and erased ones are gone', () => {
     const mesh = two(make);
-    for (const deed of [type(0, 'h😀llo'), erase(0, 1)]) mesh.at(0).edit(deed);
+    for (const action of [type(0, 'h😀llo'), erase(0, 1)]) mesh.at(0).edit(action);
     mesh.meet();
     expect(seen(mesh, 'text')[1]).toBe('😀llo');
     expect(atoms(mesh.at(1).engine, 'text')).toEqual([1, 2, 3, 4, 5].map((unit) => `0.1#${unit}`));
@@ -44,7 +44,8 @@ describe.each([
 
   test('what does nothing is no operation, and touches no field', () => {
     const [one] = two(make).members;
-    for (const deed of [drop(0), move(3, 0), erase(0, 5), remove('milk')]) expect(one!.edit(deed).operation).toBeNull();
+    for (const action of [drop(0), move(3, 0), erase(0, 5), remove('milk')])
+      expect(one!.edit(action).operation).toBeNull();
     expect(one!.engine.fields()).toEqual([]);
   });
 });
@@ -143,7 +144,7 @@ describe('Automerge', () => {
     twin.syncFrom(mesh.at(0));
     const edits = [mesh.at(1).edit(type(1, '😀x')), twin.edit(type(0, 'forged')), mesh.at(0).edit(type(2, 'c'))];
     const { engine } = mesh.at(2);
-    engine.together(() => edits.forEach(({ intent, operation }) => engine.receive(intent, operation!)));
+    engine.inTransaction(() => edits.forEach(({ intent: edit, operation }) => engine.receive(edit, operation!)));
     expect(engine.value().text.get('k')).toBe('a😀xbc');
     expect(atoms(engine, 'text')).toEqual(['0.1#0', '1.1#0', '1.1#1', '1.1#2', '0.1#1', '0.2#0']);
   });
@@ -151,9 +152,9 @@ describe('Automerge', () => {
   test('AUTOMERGE-6 what changes another field than its intent names is refused and changes nothing', () => {
     const mesh = two(onAutomerge);
     const { engine } = mesh.at(1);
-    for (const deed of [set(1), type(0, 'x')]) {
-      const { intent, operation } = mesh.at(0).edit(deed);
-      const lie = { ...intent, deed: { ...deed, key: 'two' } };
+    for (const action of [set(1), type(0, 'x')]) {
+      const { intent: edit, operation } = mesh.at(0).edit(action);
+      const lie = { ...edit, deed: { ...action, key: 'two' } };
       expect(engine.receive(lie, operation!)).toBe(false);
     }
     expect(engine.fields()).toEqual([]);

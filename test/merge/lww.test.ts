@@ -26,7 +26,7 @@ test('LWW-1 of equal times the higher node wins, then the higher life, then the 
 describe.each(BOTH)('$name', ({ make }) => {
   test('LWW-1, LWW-2 of two who count or type at once only the higher one has', () => {
     const mesh = new MergeClass({ make, replicas: 2 });
-    for (const deed of [plus(1), type(0, 'ab')]) mesh.editAndSync(0, deed);
+    for (const action of [plus(1), type(0, 'ab')]) mesh.editAndSync(0, action);
     mesh.pass(1);
     for (const [who, text] of [
       [1, 'YZ'],
@@ -83,8 +83,8 @@ describe('a clock that is 5 s fast', () => {
 
   test('LWW-3, LWW-4 erases what is written later by one who has seen its write', () => {
     const mesh = fast(byWall);
-    for (const deed of [set('fast'), add('milk')]) mesh.editAndSync(0, deed);
-    for (const deed of [set('later'), remove('milk')]) mesh.editAndSync(1, deed);
+    for (const action of [set('fast'), add('milk')]) mesh.editAndSync(0, action);
+    for (const action of [set('later'), remove('milk')]) mesh.editAndSync(1, action);
     expect([...seen(mesh, 'value'), ...seen(mesh, 'set')]).toEqual(['fast', 'fast', ['milk'], ['milk']]);
     mesh.pass(5_000);
     mesh.editAndSync(1, set('when true time has caught up'));
@@ -114,10 +114,10 @@ describe('a clock that is 5 s fast', () => {
 });
 
 test('LWW-5 a stamp that a hybrid clock never shows is refused', () => {
-  const { intent } = new MergeClass({ make: byHybrid, replicas: 1 }).at(0).edit(set('x'));
+  const { intent: edit } = new MergeClass({ make: byHybrid, replicas: 1 }).at(0).edit(set('x'));
   const received = [0, -1, 0.5, MAX_PHYSICAL + 1].map((physical) => {
     const operation = encodeBody({ over: [], at: { physical, logical: 0 } });
-    return newcomer(byHybrid).engine.receive(intent, operation);
+    return newcomer(byHybrid).engine.receive(edit, operation);
   });
   expect(received).toEqual([true, false, false, false]);
 });

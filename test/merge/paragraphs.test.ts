@@ -8,9 +8,9 @@ import { erase, seen, type } from './deeds.ts';
 function merged(earlier: BoardAction, later: BoardAction): unknown {
   const mesh = new MergeClass({ make: LIGHT_ENGINES['lww-paragraph'], replicas: 2 });
   mesh.editAndSync(0, type(0, 'one\ntwo\nthree'));
-  for (const [who, deed] of [earlier, later].entries()) {
+  for (const [who, action] of [earlier, later].entries()) {
     mesh.pass(1);
-    mesh.at(who).edit(deed);
+    mesh.at(who).edit(action);
   }
   mesh.meet();
   const [one, other] = seen(mesh, 'text');

@@ -56,7 +56,7 @@ test('SIBLING-4 what one took out of the cart is back, if another was shopping m
 test('SIBLING-4 what one dropped from a list is back, and what one moved is there twice', () => {
   const mesh = newClass();
   for (const item of ['a', 'b', 'c']) mesh.editAndSync(0, insert(9, item));
-  for (const deed of [drop(0), move(1, 0)]) mesh.at(0).edit(deed);
+  for (const action of [drop(0), move(1, 0)]) mesh.at(0).edit(action);
   mesh.at(1).edit(insert(9, 'd'));
   expect(seen(mesh, 'list')).toEqual([
     ['c', 'b'],

@@ -10,7 +10,7 @@ export const CHANNEL_MUTANTS: readonly Mutant[] = [
   textMutant(
     {
       name: 'channels-repeat-nothing',
-      module: 'services/channels/meeting.ts',
+      module: 'services/channels/connection.ts',
       caughtBy: wordsOnChannels,
       withFaultsOff: 'missed',
     },
@@ -22,7 +22,7 @@ export const CHANNEL_MUTANTS: readonly Mutant[] = [
   textMutant(
     {
       name: 'channels-hear-twice',
-      module: 'services/channels/meeting.ts',
+      module: 'services/channels/connection.ts',
       caughtBy: wordsOnChannels,
       withFaultsOff: 'missed',
     },

@@ -123,14 +123,14 @@ export const newcomers: Check = {
   name: 'newcomers in a ring',
   async finds() {
     const { OverlayClass } = await import('../support/overlay-class.ts');
-    const { partsOf } = await import('#src/network/parts.ts');
+    const { componentsOf } = await import('#src/network/parts.ts');
     let present = 8;
     const knows = (self: number, other: number) => Math.max(self, other) < present;
     const room = new OverlayClass({ nodes: 24, fullMeshUpTo: 0, activeView: 2, knows });
     // One alone would only open the ring.
     for (room.runFor(20_000); present < 24; present += 8)
       for (let step = 0; step < 100; step++) {
-        if (partsOf(room.graph()).filter((part) => part.some((index) => index < 8)).length > 1) return true;
+        if (componentsOf(room.graph()).filter((part) => part.some((index) => index < 8)).length > 1) return true;
         room.runFor(50);
       }
     return false;

@@ -13,8 +13,8 @@ export const CORE_MUTANTS: readonly Mutant[] = [
       caughtBy: scenario('store'),
       withFaultsOff: 'missed',
     },
-    'this.fresh.push({ bytes, leave, after: 0 });',
-    'leave();',
+    'this.currentOutputs.push({ bytes, release, afterWrite: 0 });',
+    'release();',
   ),
 
   /** A vector clock ignores the clocks in received messages. */

@@ -27,6 +27,6 @@ export const LOCK_MUTANTS: readonly Mutant[] = [
   textMutant(
     { name: 'lock-gives-tokens-again', module: 'services/store/tree.ts', caughtBy: lock, withFaultsOff: 'caught' },
     'numberedPath(operation.path, parent.numbers)',
-    'numberedPath(operation.path, this.under(above).length)',
+    'numberedPath(operation.path, this.childrenOf(above).length)',
   ),
 ];

@@ -1,6 +1,6 @@
 import type * as claims from '#src/services/membership/messages.ts';
 import type * as membership from '#src/services/membership/membership.ts';
-import type * as ownStanding from '#src/services/membership/member.ts';
+import type * as ownStanding from '#src/services/membership/peer.ts';
 import { scenario } from './checks.ts';
 import { mutant, type Mutant } from './mutant.ts';
 
@@ -13,15 +13,15 @@ export const MEMBERSHIP_MUTANTS: readonly Mutant[] = [
   mutant<typeof ownStanding>(
     {
       name: 'refutation-raises-nothing',
-      module: 'services/membership/member.ts',
+      module: 'services/membership/peer.ts',
       caughtBy: inScenario,
       withFaultsOff: 'caught',
     },
     ({ OwnStanding }) => ({
       OwnStanding: class extends OwnStanding {
-        override contradict(...[claim]: Parameters<ownStanding.OwnStanding['contradict']>) {
+        override refute(...[claim]: Parameters<ownStanding.OwnStanding['refute']>) {
           const { refutation } = this;
-          const contradicted = super.contradict(claim);
+          const contradicted = super.refute(claim);
           this.refutation = refutation;
           return contradicted;
         }

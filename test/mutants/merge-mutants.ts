@@ -33,7 +33,9 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
     ({ RunLog }) => ({
       RunLog: class extends RunLog {
         override missing(digest: Parameters<runs.RunLog['missing']>[0]) {
-          return super.missing(digest).filter((run) => editsOf(run)!.every(({ deed }) => deed.do !== 'remove'));
+          return super
+            .missing(digest)
+            .filter((run) => editsOf(run)!.every(({ deed: action }) => action.do !== 'remove'));
         }
       },
     }),
@@ -47,8 +49,8 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
       caughtBy: onTheBoard,
       withFaultsOff: 'caught',
     },
-    'content !== deed.item || !knowsId(seen, intent)',
-    'content !== deed.item',
+    'content !== action.item || !knowsId(seen, intent)',
+    'content !== action.item',
   ),
 
   /** Concurrent text at the same position stays in order of arrival. */
@@ -74,7 +76,7 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
     },
     ({ EditStore }) => ({
       EditStore: class extends EditStore {
-        override keep(): void {}
+        override append(): void {}
       },
     }),
   ),
@@ -89,8 +91,8 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
     },
     ({ EditLog }) => ({
       EditLog: class extends EditLog {
-        override judge(told: Parameters<log.EditLog['judge']>[0]) {
-          return super.judge({ ...told, news: [] });
+        override classify(told: Parameters<log.EditLog['classify']>[0]) {
+          return super.classify({ ...told, news: [] });
         }
       },
     }),

@@ -69,6 +69,6 @@ export const retryInTheNextGroup: Check = {
     tree.apply(command);
     next.restore(tree.snapshot());
     if (faults) next.apply(command);
-    return next.under('/').length > 1;
+    return next.childrenOf('/').length > 1;
   },
 };

@@ -106,7 +106,7 @@ describe('rules for one direction', () => {
 describe('all rules of a room', () => {
   test('LINK-1 a connection has two directions: it is cut when both are', () => {
     const one = new LinkRules({ version: 1, rules: [rule({ cut: true })] });
-    expect([one.cutsWay(a, b), one.cutsWay(b, a), one.isCut(a, b)]).toEqual([true, false, false]);
+    expect([one.cutsDirection(a, b), one.cutsDirection(b, a), one.isCut(a, b)]).toEqual([true, false, false]);
     const cuts = [rule({ cut: true }), rule({ cut: true }, 2, 1)];
     const both = new LinkRules({ version: 2, rules: cuts });
     expect([both.isCut(a, b), both.isCut(b, a), both.isCut(a, c)]).toEqual([true, true, false]);

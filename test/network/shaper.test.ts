@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { cosineOfTurn, drawLatency, exponential, naturalLog } from '#src/network/distribution.ts';
 import type { Rule } from '#src/network/link-rule.ts';
-import { type Fate, MAX_FLIPPED_BITS, Shaper } from '#src/network/shaper.ts';
+import { type FrameFate, MAX_FLIPPED_BITS, Shaper } from '#src/network/shaper.ts';
 import { Random } from '#src/runtime/random.ts';
 import type { Lane } from '#src/wire/lane.ts';
 import { tries } from '../support/tries.ts';
@@ -23,10 +23,10 @@ function fatesOf(target: Shaper, frames: number, lane: Lane = 'datagram') {
 }
 
 /** The delay of each frame's first copy. Leaves out lost frames. */
-const delaysOf = (fates: readonly Fate[]) =>
+const delaysOf = (fates: readonly FrameFate[]) =>
   fates.flatMap(({ copies }, now) => (copies.length === 0 ? [] : [copies[0]!.at - now]));
 
-const isLost = ({ dropped }: Fate) => dropped === 'lost';
+const isLost = ({ dropped }: FrameFate) => dropped === 'lost';
 
 /** Some of every kind of fault. */
 const ALL: Rule = {

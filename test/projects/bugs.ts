@@ -85,7 +85,7 @@ export const ONLY_ELECTS = MODEL.replace('command(_client, command, answer) {', 
 /** They need thousands of runs. `simulation/build-raft.test.ts` has the time. */
 export const RARE = ['replies to an old leader count', 'only the conflict is replaced'];
 
-/** What the first so many runs of a step find in the page. `judge.test.ts` shows that the grader plays the same runs. */
+/** What the first so many runs of a step find in the page. `grade-raft.test.ts` shows that the grader plays the same runs. */
 export function brokenBy(text: string, step: number, runs: number): Finding | null {
   return findBroken({ step, raft: compileRaft(text), secret: 'test', seeds: Array(runs).keys() });
 }

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { MAX_TITLE_LENGTH, type NetworkChange, networkChangeSchema, UNTOUCHED } from '#src/room/document.ts';
-import { nodeActSchema } from '#src/network/node-condition.ts';
+import { nodeOrderSchema } from '#src/network/node-condition.ts';
 import { titleOfChange, whatIsWrong } from '#src/room/titles.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { testNodeId } from '../support/node-ids.ts';
@@ -45,7 +45,7 @@ test.each<[v.GenericSchema, object, string]>([
   [networkChangeSchema, second({ latency: 5 }), "rule 2: there is no field 'latency'"],
   [networkChangeSchema, second({ from: 'Otter' }), 'rule 2: from is not a node id'],
   [networkChangeSchema, { do: 'partition', groups: [[otter], ['x']], style: 'cut' }, 'group 2: not a node id'],
-  [nodeActSchema, { id: wren, do: 'pause', ms: 0 }, 'pauseMs must be a number from 1 to 600000'],
+  [nodeOrderSchema, { id: wren, do: 'pause', ms: 0 }, 'pauseMs must be a number from 1 to 600000'],
 ])('NET-11 the sentence names the field, and the place of its rule or group', (schema, said, sentence) => {
   const result = v.safeParse(schema, said, { abortEarly: true });
   expect(whatIsWrong(result.issues![0])).toBe(sentence);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { countInLife } from '#src/clocks/vector-clock.ts';
+import { countInIncarnation } from '#src/clocks/vector-clock.ts';
 import { Node } from '#src/runtime/node.ts';
 import { decodeFrame } from '#src/wire/frame.ts';
 import { MAX_FRAME_BYTES } from '#src/wire/lane.ts';
@@ -23,7 +23,7 @@ describe('clocks', () => {
     expect(environment.types()).toEqual(['start', 'note', 'send', 'up', 'receive', 'drop', 'down', 'stop']);
     environment.events.forEach((event, index) => {
       expect(event.sequence).toBe(index + 1);
-      expect(countInLife(event.vector[self]!)).toBe(event.sequence);
+      expect(countInIncarnation(event.vector[self]!)).toBe(event.sequence);
       expect(event).toMatchObject({ node: self, incarnation: 3, wall: 1_000_000, monotonic: 0 });
     });
     const lamports = environment.events.map(({ lamport }) => lamport);

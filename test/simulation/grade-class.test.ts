@@ -22,7 +22,7 @@ const MAX_CLASS_SECONDS = 2 * 360;
 const filesOf = (texts: readonly (readonly [name: string, text: string])[], ending = 'ts') =>
   tempFolder(Object.fromEntries(texts.map(([name, text]) => [`${name}.${ending}`, text])));
 
-test('JUDGE-7 a class of 24 is graded rightly within six minutes on two cores', LONG, async () => {
+test('GRADER-7 a class of 24 is graded rightly within six minutes on two cores', LONG, async () => {
   // Code that stops at once is quick to grade, so here everybody's runs to the end.
   const bugs = Object.keys(BUGS).map((bug) => [bug, withBug(bug)] as const);
   const right = Array.from({ length: 24 - bugs.length }, (_, i) => [`right ${i}`, MODEL] as const);
@@ -69,7 +69,7 @@ test.for(EXERCISES)('$lab: the solution passes, and a typical mistake doesn’t'
   expect(rows).toMatchObject([{ passed: '1' }, { passed: '0', rule: expect.stringMatching(/./) }]);
 });
 
-test.for(LABS)('JUDGE-4 $name: every variant plays in the sandbox exactly as outside', LONG, async ({ name }) => {
+test.for(LABS)('GRADER-4 $name: every variant plays in the sandbox exactly as outside', LONG, async ({ name }) => {
   const usual = (await labNamed(name))!;
   const { lab, sandbox } = await openLab(usual, {});
   for (const variant of [{}, ...Object.values(usual.variants)]) {

@@ -20,7 +20,7 @@ const SAGA = readFileSync(join(REPOSITORY, 'src/labs/undo-the-coffee/saga.ts'), 
 const WRONG_SAGA = SAGA.replace('if (place > 0) letUndo(place - 1);', '');
 const saved = (code: object, lab = 'undo-the-coffee') => JSON.stringify({ lab, code });
 
-/** Each of these once gave a student's code an error of the judge's own realm, and with it the judge's prototypes. */
+/** Each of these once gave a student's code an error of the grader's own realm, and with it the grader's prototypes. */
 const LEAKS = {
   raft: (attack: string) => `
     const join = Array.prototype.join;
@@ -52,7 +52,7 @@ const forging = (result: string) => `
     return 'mark' in this ? ${result} : this;
   } });`;
 
-describe('JUDGE-1 a student’s code reaches nothing of the judge', () => {
+describe('GRADER-1 a student’s code reaches nothing of the grader', () => {
   test('a Raft can’t reach the grader’s process', async () => {
     const { row } = await grade(tempFolder({ 'mallory.ts': LEAKS.raft(SIGNAL_THE_GRADER) + EMPTY }), FEW_RUNS);
     expect(row('mallory')).toMatchObject({ passed: '0', rule: 'a new leader within five seconds' });
@@ -87,7 +87,7 @@ describe('JUDGE-1 a student’s code reaches nothing of the judge', () => {
   });
 });
 
-describe('JUDGE-5 one submission’s trouble is one line of the table', () => {
+describe('GRADER-5 one submission’s trouble is one line of the table', () => {
   test('stray files, links and huge files', async () => {
     const secret = join(tempFolder({ 'model.ts': MODEL }), 'model.ts');
     const folder = tempFolder({
@@ -143,7 +143,7 @@ describe('JUDGE-5 one submission’s trouble is one line of the table', () => {
       expect.soft(row(name)).toMatchObject({ name, passed: '0', why: expect.stringMatching(why) });
   });
 
-  test('JUDGE-4 one endless built-in call leaves its author without any mark', async () => {
+  test('GRADER-4 one endless built-in call leaves its author without any mark', async () => {
     const inStep2 = MODEL.replace(
       'log.push({ term: currentTerm, command });',
       '[].indexOf.call({ length: 2 ** 53 - 1 }, 1);',
@@ -154,7 +154,7 @@ describe('JUDGE-5 one submission’s trouble is one line of the table', () => {
     expect(row('slow')).toMatchObject({ passed: '', marks: ['', '', '', ''], why });
   });
 
-  test('a judging process that is killed leaves its submission without any mark', async () => {
+  test('a grading process that is killed leaves its submission without any mark', async () => {
     const out = join(tempFolder(), 'marks.csv');
     const folder = tempFolder({ 'anna.ts': EMPTY, 'slow.ts': also('[].indexOf.call({ length: 2 ** 53 - 1 }, 1);') });
     const command = [NODE, ...gradeCommand(), folder, '--out', out, ...FEW_RUNS];
@@ -189,7 +189,7 @@ describe('JUDGE-5 one submission’s trouble is one line of the table', () => {
   });
 });
 
-describe('JUDGE-6 what a student writes stays text', () => {
+describe('GRADER-6 what a student writes stays text', () => {
   test('it’s no formula, no markup and no escape of a terminal', async () => {
     const hostile = '=1+1;=1+1\t=1+1\n=1+1,=1+1 <img src=x> \u001b[2J\u009b\u202e';
     const inPicture = MODEL.replace('${command.client}/${command.number}', 'a/<img src=x>${self}/1');
@@ -221,7 +221,7 @@ describe('JUDGE-6 what a student writes stays text', () => {
   });
 });
 
-test('JUDGE-4 npm run grade gives the same marks with any number of jobs, and with any Node.js', async () => {
+test('GRADER-4 npm run grade gives the same marks with any number of jobs, and with any Node.js', async () => {
   // How deep it can recurse decides its timeouts, so a limit that differed would change its runs.
   const probes = also(`let depth = 0;
     const deeper = () => { depth += 1; deeper(); };

@@ -2,7 +2,7 @@ import { nameOf, RoomConnection } from '#client/session/room-connection.ts';
 import { Reporter } from '#client/session/student/reporter.ts';
 import { type Telemetry, telemetryOf } from '#client/session/student/telemetry.ts';
 import { MAX_CLOCK_ENTRIES } from '#src/clocks/vector-clock.ts';
-import { nextTo } from '#src/services/membership/overlay.ts';
+import { ringSuccessors } from '#src/services/membership/overlay.ts';
 import type { Happening } from '#src/trace/event.ts';
 import { Recorder } from '#src/trace/recorder.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
@@ -88,7 +88,7 @@ class BarePeer {
     const { mesh } = this.connection;
     const others = mesh.members().flatMap(({ id, role }) => (role === 'node' ? [id] : []));
     const link = { link: 'open', path: 'host', queuedBytes: 0, overflowed: 0 } as const;
-    const linked = new Set([...this.mates, ...nextTo(this.id, others, { activeView: 8 }, () => true)]);
+    const linked = new Set([...this.mates, ...ringSuccessors(this.id, others, { activeView: 8 }, () => true)]);
     const links = [...linked].map((id) => ({ ...link, id, rttMs: 2 + 3 * Math.random() }));
     mesh.report({ type: 'report', state: 'joined', links, beliefs: others.map((id) => ({ id, verdict: 'alive' })) });
     return true;

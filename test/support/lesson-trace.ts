@@ -89,7 +89,7 @@ export class Lesson {
       const links = rules
         .filter(({ from }) => from === id)
         .map(({ from: _, to, ...rule }) => ({ to, rule }) as ActiveFaults['links'][number]);
-      if (responsive) node.ordered({ title, version: this.version, under: { links, node: {} } });
+      if (responsive) node.recordOrder({ title, version: this.version, under: { links, node: {} } });
     }
     return this;
   }

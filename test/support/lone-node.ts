@@ -45,7 +45,7 @@ export class TestEnvironment implements Environment {
   wakeAt = (moment: number | null) => {
     this.wake = moment;
   };
-  lacks = (protocol: string) => {
+  onMissingProtocol = (protocol: string) => {
     this.lacking.push(protocol);
   };
   trace = (event: TraceEvent) => {

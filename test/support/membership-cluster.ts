@@ -1,6 +1,6 @@
 import { membership, type Membership } from '#src/services/membership/membership.ts';
 import type { MembershipMessage, MemberState } from '#src/services/membership/messages.ts';
-import type { MemberView, Verdict } from '#src/services/membership/member.ts';
+import type { MemberView, Verdict } from '#src/services/membership/peer.ts';
 import type { Detail, Host } from '#src/runtime/host.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 import { Random } from '#src/runtime/random.ts';

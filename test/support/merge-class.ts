@@ -1,13 +1,13 @@
 import { MAX_OPERATION_BYTES } from '#src/merge/effect.ts';
-import type { EngineWorld, MergeEngine, Operation } from '#src/merge/engine.ts';
-import { idOf, keyOf, knows, type BoardAction, type Intent, type ReplicaKey } from '#src/merge/intent.ts';
+import type { EngineWorld, MergeEngine, EngineOperation } from '#src/merge/engine.ts';
+import { idOf, keyOf, knows, type BoardAction, type Edit, type ReplicaKey } from '#src/merge/intent.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import { testNodeId } from './node-ids.ts';
 
 export type MakeEngine = (world: EngineWorld) => MergeEngine;
 
 /** How a member gives its own edit to its engine. */
-export type Apply = (engine: MergeEngine, intent: Intent) => Operation | null;
+export type Apply = (engine: MergeEngine, edit: Edit) => EngineOperation | null;
 
 export interface MergeClassOptions {
   readonly make: MakeEngine;
@@ -17,9 +17,9 @@ export interface MergeClassOptions {
 }
 
 /** An edit as it travels: the user's intent, and the operation that the engine made of it. */
-export interface Edit {
-  readonly intent: Intent;
-  readonly operation: Operation | null;
+export interface AppliedEdit {
+  readonly intent: Edit;
+  readonly operation: EngineOperation | null;
 }
 
 /** The wall-clock time at which a test begins. */
@@ -46,9 +46,9 @@ export class MergeClass {
   }
 
   /** One replica edits, a millisecond later, and all others sync with it at once. */
-  editAndSync(index: number, deed: BoardAction): void {
+  editAndSync(index: number, action: BoardAction): void {
     this.pass(1);
-    this.at(index).edit(deed);
+    this.at(index).edit(action);
     for (const member of this.members) if (member !== this.at(index)) member.syncFrom(this.at(index));
   }
 
@@ -68,7 +68,7 @@ export class Member {
   readonly engine: MergeEngine;
   readonly world: EngineWorld;
   /** All edits that it knows, including its own, in the order in which it learnt of them. */
-  readonly known: Edit[] = [];
+  readonly known: AppliedEdit[] = [];
   private readonly seen = new Map<ReplicaKey, number>();
   private readonly make: MakeEngine;
 
@@ -84,11 +84,11 @@ export class Member {
     return new Member(this.make, { self: { ...self, life: self.life + 1 }, wallClock });
   }
 
-  edit(deed: BoardAction, apply: Apply = (engine, intent) => engine.apply(intent)): Edit {
+  edit(action: BoardAction, apply: Apply = (engine, edit) => engine.apply(edit)): AppliedEdit {
     const { self, wallClock } = this.world;
     const number = (this.seen.get(keyOf(self)) ?? 0) + 1;
     const seen = new Map(this.seen).set(keyOf(self), number);
-    const intent: Intent = { author: self, number, seen, wall: wallClock(), deed };
+    const intent: Edit = { author: self, number, seen, wall: wallClock(), deed: action };
     const edit = { intent, operation: apply(this.engine, intent) };
     if ((edit.operation?.length ?? 0) > MAX_OPERATION_BYTES) throw new Error('too long');
     this.note(edit);
@@ -96,14 +96,14 @@ export class Member {
   }
 
   /** Whether it has everything that this edit depends on. */
-  isReadyFor({ intent }: Edit): boolean {
-    const isNext = (this.seen.get(keyOf(intent.author)) ?? 0) === intent.number - 1;
-    const own = keyOf(intent.author);
-    return isNext && [...intent.seen].every(([key, count]) => key === own || count <= (this.seen.get(key) ?? 0));
+  isReadyFor({ intent: edit }: AppliedEdit): boolean {
+    const isNext = (this.seen.get(keyOf(edit.author)) ?? 0) === edit.number - 1;
+    const own = keyOf(edit.author);
+    return isNext && [...edit.seen].every(([key, count]) => key === own || count <= (this.seen.get(key) ?? 0));
   }
 
   /** Copies the bytes, as every network does. */
-  take(edit: Edit): void {
+  take(edit: AppliedEdit): void {
     const { intent, operation } = edit;
     if (!this.isReadyFor(edit)) throw new Error(`${idOf(intent)} comes before its past`);
     if (operation !== null && !this.engine.receive(intent, operation.slice()))
@@ -113,12 +113,12 @@ export class Member {
 
   /** Takes every edit that the other has and this one lacks, as one message. */
   syncFrom(other: Member): void {
-    this.engine.together(() => {
+    this.engine.inTransaction(() => {
       for (const edit of other.known) if (!knows(this.seen, edit.intent)) this.take(edit);
     });
   }
 
-  private note(edit: Edit): void {
+  private note(edit: AppliedEdit): void {
     this.known.push(edit);
     this.seen.set(keyOf(edit.intent.author), edit.intent.number);
   }

@@ -45,11 +45,11 @@ export interface Session {
   readonly skewMs: readonly number[];
 }
 
-function sessionsOf(deed: fc.Arbitrary<BoardAction>): fc.Arbitrary<Session> {
+function sessionsOf(action: fc.Arbitrary<BoardAction>): fc.Arbitrary<Session> {
   return fc.record({
     steps: fc.array(
       fc.oneof(
-        { weight: 5, arbitrary: fc.record({ who, passMs, deed }) },
+        { weight: 5, arbitrary: fc.record({ who, passMs, deed: action }) },
         { weight: 2, arbitrary: fc.record({ who, passMs, hears: who }) },
       ),
       { minLength: 10, maxLength: 80, size: 'max' },
@@ -100,6 +100,6 @@ export function shown(engine: MergeEngine) {
   return {
     value: engine.value(),
     conflicts: sorted(engine.conflicts(), ({ between }) => between),
-    provenance: sorted(engine.fields(), ({ atoms }) => atoms.map(({ intent, index }) => `${intent} ${index}`)),
+    provenance: sorted(engine.fields(), ({ atoms }) => atoms.map(({ intent: edit, index }) => `${edit} ${index}`)),
   };
 }

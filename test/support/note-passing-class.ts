@@ -1,5 +1,5 @@
 import { gossip, type Gossip } from '#src/services/gossip/gossip.ts';
-import { historyOf, type Written } from '#src/services/notes/history.ts';
+import { historyOf, type WrittenNote } from '#src/services/notes/history.ts';
 import { notesOver, type Note, type Notes } from '#src/services/notes/notes.ts';
 import { RankedClass } from './ranked-class.ts';
 
@@ -50,7 +50,7 @@ export class NotePassingClass extends RankedClass<{ readonly gossip: Gossip; rea
     return this.ranks.map((other) => this.machine(rank).protocols.notes.clocks.vector[this.id(other)] ?? 0);
   }
 
-  history(): Written[] {
+  history(): WrittenNote[] {
     const notes = this.events.filter((event) => event.type === 'note').filter(({ protocol }) => protocol === 'notes');
     return historyOf(notes, null);
   }

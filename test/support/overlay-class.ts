@@ -1,7 +1,7 @@
 import { membership } from '#src/services/membership/membership.ts';
 import { type Overlay, type OverlayChoices, overlayOver } from '#src/services/membership/overlay.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
-import { partsOf } from '#src/network/parts.ts';
+import { componentsOf } from '#src/network/parts.ts';
 import { linksOf } from '#src/scenarios/scenario.ts';
 import type { ConnectingMs } from '#src/simulator/wanted-links.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
@@ -62,7 +62,7 @@ export class OverlayClass {
 
   /** Into how many parts the living nodes are split. */
   parts(): number {
-    return partsOf(this.graph()).length;
+    return componentsOf(this.graph()).length;
   }
 
   /** Runs until the living nodes are one mesh, and returns how long that took; null if not within `ms`. */

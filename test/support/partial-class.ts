@@ -1,4 +1,4 @@
-import { partsOf } from '#src/network/parts.ts';
+import { componentsOf } from '#src/network/parts.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { Classroom, idsOf, type Student } from './classroom.ts';
 import { rendererOf } from './renderer.ts';
@@ -110,7 +110,7 @@ export class PartialClass {
     return until(
       async () => {
         last = await this.graph();
-        return partsOf(last).length === 1 && holds(last) && last;
+        return componentsOf(last).length === 1 && holds(last) && last;
       },
       { what, deadlineMs, everyMs: LOOK_EVERY_MS },
       () => [...last].map(([place, others]) => `${place}: ${others.join(' ')}`),

@@ -1,4 +1,4 @@
-import type { Edit, Run } from '#src/services/board/edit.ts';
+import type { WireEdit, SignedRun } from '#src/services/board/edit.ts';
 import { RunLog, signedTextOf } from '#src/services/board/runs.ts';
 import { ROOM } from '#src/simulator/machine.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';
@@ -10,7 +10,7 @@ import { encodeBody } from '#src/wire/frame.ts';
  *
  * @param signer the node that signs all of them; by default, each one's author
  */
-export function signedRuns(lists: readonly (readonly Edit[])[], signer?: NodeId): Run[] {
+export function signedRuns(lists: readonly (readonly WireEdit[])[], signer?: NodeId): SignedRun[] {
   const log = new RunLog(new Map());
   return lists.map((list) => {
     const { node, life, number: first } = list[0]!;

@@ -1,4 +1,4 @@
-import type { Verdict } from '#src/services/membership/member.ts';
+import type { Verdict } from '#src/services/membership/peer.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { Student } from './classroom.ts';
 

@@ -119,7 +119,7 @@ describe('states and links', () => {
     const a = new Life(A);
     const told = [order(1, { slowMs: 5 }), order(null, null), order(2, {})];
     const traceIndex = traceIndexOf(told.map((each, i) => a.did(10 * (i + 1), each)));
-    const activeFaults = [5, 10, 20, 30].map((at) => traceIndex.burdensAt(A, at).node);
+    const activeFaults = [5, 10, 20, 30].map((at) => traceIndex.faultsAt(A, at).node);
     expect(activeFaults).toEqual([{}, { slowMs: 5 }, { slowMs: 5 }, {}]);
   });
 

@@ -7,7 +7,7 @@ import {
   MAX_LINE_CHARACTERS,
   TRACE_FORMAT,
   writeTraceFile,
-  type SummaryBy,
+  type NodeSummary,
   type TraceFileHead,
 } from '#src/trace/trace-file.ts';
 import { TraceFileReader } from '#src/trace/trace-reader.ts';
@@ -24,7 +24,7 @@ const HEAD: TraceFileHead = { room: TEST_ROOM, exportedAt: 1.7e12, names: { [A]:
 const life = new Life(A);
 const EVENTS = Object.values(ONE_OF_EACH).map((happening) => life.did(2.5, happening, { [B]: 0 }));
 
-function fileOf(entries: Iterable<TraceEvent | SummaryBy>): string {
+function fileOf(entries: Iterable<TraceEvent | NodeSummary>): string {
   return [...writeTraceFile(HEAD, entries)].join('');
 }
 

@@ -5,7 +5,7 @@ import type { AllServices } from '#src/labs/services.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { linkLab } from '#client/sandbox/link.ts';
 import { boardCopy } from '../board-copy.ts';
-import { call, cancelOf, keep, modules, once, serve } from './line.ts';
+import { call, cancelOf, registerCallback, modules, registerOnce, serve } from './bridge.ts';
 
 /** Gives a student's protocol for a lab its host. `../student-lab.ts` carries out the calls. */
 
@@ -32,28 +32,34 @@ const hostOf = (about: About): Host => ({
   random: () => call('random'),
   monotonic: () => call('monotonic'),
   wallClock: () => call('wallClock'),
-  after: (delay, callback) => begin('after', once(callback), String(delay)),
+  after: (delay, callback) => begin('after', registerOnce(callback), String(delay)),
   persist(some) {
     Object.assign(about.persisted, some);
     call('persist', some);
   },
   report: (some) => call('report', some),
   send: (to, type, body) => call('send', to, type, body),
-  callWithRetry: (to, type, body, onEnd) => begin('callWithRetry', once(withMap(onEnd)), to, type, body),
+  callWithRetry: (to, type, body, onEnd) => begin('callWithRetry', registerOnce(withMap(onEnd)), to, type, body),
   callUntil(isEnough, to, type, body, onEnd) {
-    const enough = keep(withMap((answers) => Boolean(isEnough(answers))));
-    return begin('callUntil', once(withMap(onEnd)), enough, to, type, body);
+    const enough = registerCallback(withMap((answers) => Boolean(isEnough(answers))));
+    return begin('callUntil', registerOnce(withMap(onEnd)), enough, to, type, body);
   },
   choose: (question, from, onChoice, until) =>
-    begin('choose', once(onChoice), question, from, until ? [String(until.withinMs), keep(until.otherwise)] : null),
+    begin(
+      'choose',
+      registerOnce(onChoice),
+      question,
+      from,
+      until ? [String(until.withinMs), registerCallback(until.otherwise)] : null,
+    ),
   sign: (text) => call('sign', text),
   hasSigned: (id, text, signature) => call('hasSigned', id, text, signature),
-  simulate: (assumed, run, onEnd) => call('simulate', once(onEnd), assumed, run),
+  simulate: (assumed, run, onEnd) => call('simulate', registerOnce(onEnd), assumed, run),
   tree: {
-    create: (name, how, onEnd) => call('create', once(onEnd), name, how),
+    create: (name, how, onEnd) => call('create', registerOnce(onEnd), name, how),
     remove: (name) => call('remove', name),
-    look: (name, onEnd) => call('look', once(onEnd), name),
-    watch: (name, version, onChange) => call('watch', once(onChange), name, version),
+    look: (name, onEnd) => call('look', registerOnce(onEnd), name),
+    watch: (name, version, onChange) => call('watch', registerOnce(onChange), name, version),
   },
   board: boardCopy(
     (known) => call('board', known),

@@ -1,9 +1,9 @@
 import { simpleDiffString, type SimpleDiff } from 'lib0/diff';
-import { type BoardAction, type Kind, MAX_POSITION, type Scalar } from '#src/merge/intent.ts';
+import { type BoardAction, type FieldKind, MAX_POSITION, type Scalar } from '#src/merge/intent.ts';
 import { deedsOf } from '../text-edits.ts';
 
 interface BarKind {
-  readonly value: Kind;
+  readonly value: FieldKind;
   readonly name: string;
   readonly example: string;
   /** The label of its input, or null without one. */

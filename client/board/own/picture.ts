@@ -1,6 +1,6 @@
 import type { Comparer } from '#src/merge/comparison.ts';
 import type { BoardValue, EngineName } from '#src/merge/engine.ts';
-import { idOf, KINDS, type BoardAction, type IntentId, type Kind, type Scalar } from '#src/merge/intent.ts';
+import { idOf, KINDS, type BoardAction, type EditId, type FieldKind, type Scalar } from '#src/merge/intent.ts';
 import type { Fate, Ledger } from '#src/merge/ledger.ts';
 import { sentence } from '#src/merge/sentence.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
@@ -14,7 +14,7 @@ export const MAX_ITEMS_SHOWN = 100;
 export const MAX_LEDGER_LINES = 100;
 
 export interface FieldPicture {
-  readonly kind: Kind;
+  readonly kind: FieldKind;
   readonly key: string;
   /** Only the first items of a long list. */
   readonly shown: readonly Scalar[];
@@ -27,7 +27,7 @@ export interface LedgerFocus {
 }
 
 export interface LedgerLine {
-  readonly intent: IntentId;
+  readonly intent: EditId;
   readonly key: string;
   readonly sentence: string;
   readonly mine: boolean;
@@ -86,7 +86,7 @@ export function fieldsOf(board: BoardValue): FieldPicture[] {
   return [...usual, ...all.filter((field) => !usual.some(({ kind, key }) => kind === field.kind && key === field.key))];
 }
 
-function pictured(kind: Kind, key: string, content: Scalar | readonly Scalar[]): FieldPicture {
+function pictured(kind: FieldKind, key: string, content: Scalar | readonly Scalar[]): FieldPicture {
   const all: readonly Scalar[] = [content].flat();
   // Two people who wrote the same value have nothing to choose from.
   const shown = kind === 'value' ? [...new Set(all)] : all;

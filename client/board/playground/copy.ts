@@ -1,16 +1,16 @@
 import { simpleDiffStringWithCursor } from 'lib0/diff';
-import { fieldId, fieldOf, kindOf, type BoardAction, type IntentId, type Kind } from '#src/merge/intent.ts';
-import type { Scene } from '#src/merge/scene.ts';
+import { fieldId, fieldOf, kindOf, type BoardAction, type EditId, type FieldKind } from '#src/merge/intent.ts';
+import type { MergeScene } from '#src/merge/scene.ts';
 import { carryOut, type Pieces } from '#src/merge/whole.ts';
 import { deedsOf } from '../text-edits.ts';
 
 export interface FieldName {
-  readonly kind: Kind;
+  readonly kind: FieldKind;
   readonly key: string;
 }
 
 /** In the order in which they're first edited. */
-export function fieldsOf({ before, apart }: Scene): FieldName[] {
+export function fieldsOf({ before, apart }: MergeScene): FieldName[] {
   const names = [before, ...Object.values(apart)].flat().map((edit) => ({ kind: kindOf(edit), key: edit.key }));
   return [...new Map(names.map((name) => [fieldId(name), name])).values()];
 }
@@ -20,7 +20,7 @@ export function contentsOf(field: FieldName, edits: readonly BoardAction[]): str
   const pieces = edits
     .filter((edit) => fieldOf(edit) === fieldId(field))
     // Nobody asks whose they are.
-    .reduce((before: Pieces, edit) => carryOut(edit, '' as IntentId, before), []);
+    .reduce((before: Pieces, edit) => carryOut(edit, '' as EditId, before), []);
   if (field.kind === 'counter') return [String(pieces.reduce((sum, { content }) => sum + Number(content), 0))];
   const contents = pieces.map(({ content }) => String(content));
   return field.kind === 'set' ? [...new Set(contents)].sort() : contents;

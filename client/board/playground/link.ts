@@ -1,17 +1,17 @@
 import { EXAMPLES, type Example } from '#src/merge/examples.ts';
-import { EditRefused, type BoardAction, type Kind } from '#src/merge/intent.ts';
-import { checkedScene, type Scene } from '#src/merge/scene.ts';
+import { EditRefused, type BoardAction, type FieldKind } from '#src/merge/intent.ts';
+import { checkedScene, type MergeScene } from '#src/merge/scene.ts';
 
 /** The playground's address says what it shows. It's all in the fragment, so no server sees people's edits. */
 
 export interface Shown {
-  readonly scene: Scene;
+  readonly scene: MergeScene;
   /** Null for somebody's own edits. */
   readonly example: Example | null;
 }
 
 /** For `#new-text` and so on: what a board of one's own begins with. */
-export const BEGINNINGS: { readonly [Of in Kind]: readonly BoardAction[] } = {
+export const BEGINNINGS: { readonly [Of in FieldKind]: readonly BoardAction[] } = {
   text: [{ do: 'type', key: 'note', position: 0, text: 'The exam is on Monday.' }],
   list: ['wake up', 'eat', 'study'].map((item, position) => ({ do: 'insert', key: 'plan', position, item })),
   set: ['bread', 'milk'].map((item) => ({ do: 'add', key: 'cart', item })),

@@ -1,10 +1,10 @@
-import { worstOf, type Comparer, type Verdict } from '#src/merge/comparison.ts';
+import { worstOf, type Comparer, type MergeVerdict } from '#src/merge/comparison.ts';
 import { ALL_ENGINES, type EngineName } from '#src/merge/engine.ts';
 import type { Example } from '#src/merge/examples.ts';
 import { EditRefused, type BoardAction } from '#src/merge/intent.ts';
 import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
 import { plainState } from '#src/merge/plain-state.ts';
-import { checkedScene, playScene, writerId, type Scene } from '#src/merge/scene.ts';
+import { checkedScene, playScene, writerId, type MergeScene } from '#src/merge/scene.ts';
 import type { Json } from '#src/vocabulary.ts';
 import { nthAuthor, type Author, type AuthorOf } from '../authors.ts';
 import { PageEngines } from '../engines.svelte.ts';
@@ -14,7 +14,7 @@ import { shownAt, type Shown } from './link.ts';
 /** Three copies still fit side by side. */
 const WRITERS = ['Dove', 'Swift', 'Vole'];
 
-export type Played = { [engine: string]: { readonly board: { [key: string]: Json }; readonly verdict: Verdict } };
+export type Played = { [engine: string]: { readonly board: { [key: string]: Json }; readonly verdict: MergeVerdict } };
 
 /** One person edits the copies of a board, predicts, and merges them. */
 export class Playground {
@@ -25,7 +25,7 @@ export class Playground {
   /** Why the last link or edit was refused. */
   problem: string | null = $state(null);
 
-  readonly scene: Scene = $derived(this.shown.scene);
+  readonly scene: MergeScene = $derived(this.shown.scene);
   readonly example: Example | null = $derived(this.shown.example);
   readonly fields = $derived(fieldsOf(this.scene));
   readonly writers: readonly Author[] = $derived(
@@ -110,7 +110,7 @@ export class Playground {
     this.prediction = null;
   }
 
-  #change(change: Partial<Scene>): void {
+  #change(change: Partial<MergeScene>): void {
     this.#unlessRefused('', () => {
       this.shown = { scene: checkedScene({ ...this.scene, ...change }), example: null };
       this.prediction = null;

@@ -1,4 +1,4 @@
-import type { Verdict } from '#src/services/membership/member.ts';
+import type { Verdict } from '#src/services/membership/peer.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { type MajorityVerdict, majorityVerdicts } from '../../session/beliefs.ts';
 import type { Beliefs, ObservedNode } from '../../session/snapshots.ts';

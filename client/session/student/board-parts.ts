@@ -3,7 +3,7 @@ import { AutomergeEngine } from '#src/merge/automerge/automerge-engine.ts';
 import { type Board, boardOf } from '#src/services/board/board.ts';
 import type { Conflict, EngineName } from '#src/merge/engine.ts';
 import { type BoardEngine, type EngineFactory, OUR_ENGINES } from '#src/merge/engines.ts';
-import { type BoardAction, EditRefused, idOf, type IntentId, type Scalar } from '#src/merge/intent.ts';
+import { type BoardAction, EditRefused, idOf, type EditId, type Scalar } from '#src/merge/intent.ts';
 import type { Fate } from '#src/merge/ledger.ts';
 import { plainState } from '#src/merge/plain-state.ts';
 import { sentence } from '#src/merge/sentence.ts';
@@ -122,16 +122,16 @@ function reportHoldings(board: Board, node: Pick<Node, 'dispatch'>, timers: Time
 }
 
 interface EditReceipt {
-  readonly intent: IntentId;
+  readonly intent: EditId;
   readonly at: Milliseconds;
 }
 
 interface ToldEntry {
-  readonly intent: IntentId;
+  readonly intent: EditId;
   readonly do: BoardAction['do'];
   readonly key: string;
   readonly fate: Fate;
-  readonly by: IntentId | null;
+  readonly by: EditId | null;
   readonly sentence: string;
 }
 

@@ -1,6 +1,6 @@
 import type { Board } from '#src/services/board/board.ts';
-import { idOf, type Intent, type IntentId } from '#src/merge/intent.ts';
-import type { IntentRecord } from '#src/merge/ledger.ts';
+import { idOf, type Edit, type EditId } from '#src/merge/intent.ts';
+import type { EditRecord } from '#src/merge/ledger.ts';
 import type { TimeSync } from '#src/services/timesync/time-sync.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { soon, type Timers } from '../../platform/timers.ts';
@@ -16,9 +16,9 @@ export type Offsets = ReadonlyMap<NodeId, Milliseconds>;
 
 /** For each edit, how far its author's clock was ahead of the median clock when the edit arrived here. */
 export class AuthorClockOffsets {
-  private readonly notes = new Map<IntentId, Milliseconds>();
+  private readonly notes = new Map<EditId, Milliseconds>();
   /** By author: edits that are waiting until the author's clock is known. */
-  private readonly waiting = new Map<NodeId, Intent[]>();
+  private readonly waiting = new Map<NodeId, Edit[]>();
   private seen: number;
 
   /** @param before the number of edits from earlier incarnations. Their clock offsets are unknown */
@@ -31,7 +31,7 @@ export class AuthorClockOffsets {
   }
 
   /** @param records all edits that the node knows, in order of arrival */
-  look(records: readonly IntentRecord[], offsets: Offsets): void {
+  look(records: readonly EditRecord[], offsets: Offsets): void {
     for (; this.seen < records.length; this.seen++) {
       const { intent } = records[this.seen]!;
       const { node } = intent.author;
@@ -45,7 +45,7 @@ export class AuthorClockOffsets {
     }
   }
 
-  readonly off = (intent: Intent): Milliseconds | null => this.notes.get(idOf(intent)) ?? null;
+  readonly off = (intent: Edit): Milliseconds | null => this.notes.get(idOf(intent)) ?? null;
 }
 
 /** Assumes that the median clock is right. */

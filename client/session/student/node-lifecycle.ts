@@ -159,7 +159,7 @@ export class NodeLifecycle<Protocols> {
       trueTime,
       random: randomUnit,
       wakeAt: (moment) => this.#wakeAt(node, moment),
-      lacks,
+      onMissingProtocol: lacks,
       trace,
       ...(this.#disk && { disk: this.#disk }),
     });

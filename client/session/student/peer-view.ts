@@ -1,4 +1,4 @@
-import type { MemberView } from '#src/services/membership/member.ts';
+import type { MemberView } from '#src/services/membership/peer.ts';
 import type { LinkState } from '#src/wire/link-messages.ts';
 import type { Member } from '#src/wire/signaling-messages.ts';
 import type { NodeId } from '#src/vocabulary.ts';

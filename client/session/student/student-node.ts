@@ -5,15 +5,15 @@ import { RuledTransport } from '#src/network/ruled-transport.ts';
 import type { Cancel } from '#src/runtime/host.ts';
 import type { Node } from '#src/runtime/node.ts';
 import type { ConsensusProtocols } from '#src/services/consensus.ts';
-import type { MemberView } from '#src/services/membership/member.ts';
+import type { MemberView } from '#src/services/membership/peer.ts';
 import type { Board } from '#src/services/board/board.ts';
-import type { Heard } from '#src/services/epidemic/epidemic.ts';
+import type { KnownRumour } from '#src/services/epidemic/epidemic.ts';
 import { notesOver, type Note, type NoteClocks, type Notes } from '#src/services/notes/notes.ts';
-import { addNodeProtocols, choose, type NodeProtocols } from '#src/services/node-protocols.ts';
+import { addNodeProtocols, applyChoices, type NodeProtocols } from '#src/services/node-protocols.ts';
 import { Random } from '#src/runtime/random.ts';
 import { Recorder } from '#src/trace/recorder.ts';
 import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
-import type { NodeState, Watch } from '#src/wire/link-messages.ts';
+import type { NodeState, WatchRequest } from '#src/wire/link-messages.ts';
 import { clockMemoryOf } from '../../platform/clock-memory.ts';
 import { takeDisk, deleteOldDisks } from '../../platform/disk/tab-disk.ts';
 import type { Fetched } from '../../platform/fetch-bytes.ts';
@@ -189,7 +189,7 @@ export class StudentNode {
     return this.#notes?.clocks ?? null;
   }
 
-  get rumour(): Heard | null {
+  get rumour(): KnownRumour | null {
     return this.#parts.currentEpidemic?.latest ?? null;
   }
 
@@ -320,7 +320,7 @@ export class StudentNode {
   choose(choices: RoomChoices): void {
     this.#parts.seekChosen(choices);
     this.#notes?.turnTo(choices.notesEdition);
-    this.#tell((program) => choose(program, choices));
+    this.#tell((program) => applyChoices(program, choices));
   }
 
   #others() {
@@ -362,7 +362,7 @@ export class StudentNode {
   #program(node: Node): NodeProtocols {
     const program = addNodeProtocols(node, this.roomConnection.mesh);
     this.#parts.addTo(node, program);
-    choose(program, this.choices);
+    applyChoices(program, this.choices);
     this.#notes = node.add(notesOver(program.gossip, clockMemoryOf(this.#room, this.roomConnection.mesh.self)));
     this.#notes.turnTo(this.choices.notesEdition);
     this.#notes.onNote = ({ id, from, to, payload, vector }) => {
@@ -388,7 +388,7 @@ export class StudentNode {
     return mesh.members().some(({ id, role }) => role === 'observer' && mesh.link(id)?.open);
   }
 
-  async #watched(by: NodeId, watch: Watch): Promise<void> {
+  async #watched(by: NodeId, watch: WatchRequest): Promise<void> {
     if (watch.after !== null && this.roomConnection.mesh.member(by)?.teaches) this.#parts.watchedByTeacher();
     this.#telemetry ??= import('./telemetry.ts').then(({ telemetryOf }) =>
       telemetryOf(this.roomConnection, this.recorder),

@@ -1,8 +1,8 @@
-import { type NetworkDocument, underLesson, UNTOUCHED } from '#src/room/document.ts';
-import type { NodeAct, NodeCondition } from '#src/network/node-condition.ts';
+import { type NetworkDocument, withLessonRules, UNTOUCHED } from '#src/room/document.ts';
+import type { NodeOrder, NodeCondition } from '#src/network/node-condition.ts';
 import type { RoomChoices } from '#src/room/choices.ts';
 import type { RuledTransport } from '#src/network/ruled-transport.ts';
-import { burdensOn, titleOfAct } from '#src/room/titles.ts';
+import { faultsOf, titleOfAct } from '#src/room/titles.ts';
 import type { Node } from '#src/runtime/node.ts';
 import type { ActiveFaults } from '#src/trace/event.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
@@ -29,7 +29,7 @@ interface OrderedTab {
 /** A tab that dies at once loses what it hasn't sent yet. */
 const SENT_WITHIN_MS: Milliseconds = 1_000;
 
-const NO_BURDENS = JSON.stringify(burdensOn('' as NodeId, UNTOUCHED));
+const NO_BURDENS = JSON.stringify(faultsOf('' as NodeId, UNTOUCHED));
 
 /** Carries out the teacher's orders for this tab. Each is an event of the node. */
 export class TeacherOrders {
@@ -52,7 +52,7 @@ export class TeacherOrders {
 
   take(document: NetworkDocument): void {
     const { transport, lifecycle } = this.#tab;
-    if (!transport.take(underLesson(document))) return;
+    if (!transport.take(withLessonRules(document))) return;
     this.document = document;
     const { wallOffsetMs = 0, driftPpm = 0 } = this.condition;
     lifecycle.wall.setOffset(wallOffsetMs);
@@ -79,14 +79,14 @@ export class TeacherOrders {
   }
 
   /** Returns null when it's done, or a sentence that says why it failed. */
-  act(act: NodeAct): string | null | Promise<string | null> {
+  act(act: NodeOrder): string | null | Promise<string | null> {
     const { lifecycle, lesson, nameOf } = this.#tab;
     const refusal = whyNot(act, lifecycle.state);
     if (refusal !== null) return refusal;
     const order = { title: titleOfAct(act, nameOf), version: null, under: null };
     const { node } = lifecycle;
     const asksOnly = act.do === 'edit' && act.deeds.length === 0;
-    if (!asksOnly) node?.ordered(order);
+    if (!asksOnly) node?.recordOrder(order);
     switch (act.do) {
       case 'edit':
         return this.#tab.edit(act.deeds);
@@ -110,12 +110,12 @@ export class TeacherOrders {
         break;
       case 'restart':
         // A crashed node can only record the order after its restart.
-        void lifecycle.restart(act.keepDisk).then(() => node ?? lifecycle.node?.ordered(order));
+        void lifecycle.restart(act.keepDisk).then(() => node ?? lifecycle.node?.recordOrder(order));
     }
     return null;
   }
 
-  #crash({ forMs, keepDisk = true }: Extract<NodeAct, { do: 'crash' }>): void {
+  #crash({ forMs, keepDisk = true }: Extract<NodeOrder, { do: 'crash' }>): void {
     const { lifecycle } = this.#tab;
     this.stoppedByTeacher = true;
     lifecycle.crash();
@@ -131,18 +131,18 @@ export class TeacherOrders {
   }
 
   #faults(): ActiveFaults {
-    return this.#tab.studentFaults.addTo(burdensOn(this.#tab.transport.self, this.document));
+    return this.#tab.studentFaults.addTo(faultsOf(this.#tab.transport.self, this.document));
   }
 
   #record(node: Node | null, title: string, version: number | null): void {
     const activeFaults = this.#faults();
     const written = JSON.stringify(activeFaults);
-    node?.ordered({ title, version, under: written === this.#written ? null : activeFaults });
+    node?.recordOrder({ title, version, under: written === this.#written ? null : activeFaults });
     if (node !== null) this.#written = written;
   }
 }
 
-function whyNot(act: NodeAct, state: NodeLifecycle<unknown>['state']): string | null {
+function whyNot(act: NodeOrder, state: NodeLifecycle<unknown>['state']): string | null {
   switch (state) {
     case 'starting':
       return 'This tab is not a node yet.';

@@ -2,14 +2,20 @@ import { tickOf } from '#src/trace/timeline.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { Recorder } from '#src/trace/recorder.ts';
 import type { NoteEvent } from '#src/trace/trace-index.ts';
-import { isRoutine, isCommon, levelOfEvent, MAX_SAMPLING_LEVEL, type MessageEvent } from '#src/trace/batch-summary.ts';
+import {
+  isRoutine,
+  isMessageEvent,
+  levelOfEvent,
+  MAX_SAMPLING_LEVEL,
+  type MessageEvent,
+} from '#src/trace/batch-summary.ts';
 import type { LeftOut } from '#src/trace/metrics.ts';
 import { LABS } from '#src/labs/contents.ts';
 import { DEFAULT_CHOICES, paceOf } from '#src/room/choices.ts';
 import type { Cancel } from '#src/runtime/host.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { encodeEventBatch } from '#src/wire/event-batch.ts';
-import type { Watch } from '#src/wire/link-messages.ts';
+import type { WatchRequest } from '#src/wire/link-messages.ts';
 import type { Timers } from '../../platform/timers.ts';
 import { trueTime } from '../../platform/true-time.ts';
 import { Allowance } from '../allowance.ts';
@@ -71,7 +77,7 @@ export class Telemetry {
     };
   }
 
-  watched(by: NodeId, { eventsPerSecond, after }: Watch): void {
+  watched(by: NodeId, { eventsPerSecond, after }: WatchRequest): void {
     const known = this.#watchers.get(by);
     if (known && after === null) known.eventsPerSecond = eventsPerSecond;
     else this.#watchers.set(by, new Watcher(this.#options, eventsPerSecond, after ?? 0, this.#oldNotes));
@@ -161,13 +167,13 @@ class Watcher {
     this.#position = next;
     this.#lost += dropped;
     const due = events
-      .filter((event, index) => (isCommon(event) ? first + index >= this.#watchedFrom : teaches || !isSecret(event)))
+      .filter((event, index) => (isMessageEvent(event) ? first + index >= this.#watchedFrom : teaches || !isSecret(event)))
       .map((event) => (teaches ? event : withoutDetail(event)));
     if (teaches) due.unshift(...this.#oldNotes.splice(0));
     const level = this.#nextLevel(due);
     const leftOut = new Map<string, LeftOut>();
     let told = due.filter((event) => {
-      if (!isCommon(event)) return true;
+      if (!isMessageEvent(event)) return true;
       const isTold = levelOfEvent(event) >= level;
       if (!isTold) leaveOut(leftOut, event);
       return isTold;
@@ -191,7 +197,7 @@ class Watcher {
     const atLevel = new Array<number>(MAX_SAMPLING_LEVEL + 1).fill(0);
     let rare = 0;
     for (const event of events) {
-      if (isCommon(event)) atLevel[levelOfEvent(event)]! += 1;
+      if (isMessageEvent(event)) atLevel[levelOfEvent(event)]! += 1;
       else rare += 1;
     }
     let level = MAX_SAMPLING_LEVEL;

@@ -2,7 +2,12 @@ import * as v from 'valibot';
 import { CHAPTERS } from '#src/labs/contents.ts';
 import { flag, type LinkRule } from '#src/network/link-rule.ts';
 import type { NetworkChange } from '#src/room/document.ts';
-import { type NodeAct, nodeActSchema, type NodeCondition, nodeConditionSchema } from '#src/network/node-condition.ts';
+import {
+  type NodeOrder,
+  nodeOrderSchema,
+  type NodeCondition,
+  nodeConditionSchema,
+} from '#src/network/node-condition.ts';
 import type { SomeChoices } from '#src/room/choices.ts';
 import { refusalOf } from '#src/room/titles.ts';
 import { assertChanges } from '#src/simulator/changes.ts';
@@ -144,7 +149,7 @@ export function openTeacherConsole(observer: Observer, leading: Promise<LessonLe
 }
 
 /** Faults for a node. Some last until they're cleared, others happen once. */
-export type NodeOrder = { readonly condition: NodeCondition } | { readonly act: NodeAct };
+export type ConditionOrOrder = { readonly condition: NodeCondition } | { readonly act: NodeOrder };
 
 /** The argument of `netsplit.teacher.node`. */
 export interface NodeFields extends Omit<NodeCondition, 'id'> {
@@ -156,7 +161,7 @@ export interface NodeFields extends Omit<NodeCondition, 'id'> {
 }
 
 /** All lasting faults become one order, in the place of the first. */
-export function nodeOrders(id: string, fields: NodeFields): readonly NodeOrder[] | Refusal {
+export function nodeOrders(id: string, fields: NodeFields): readonly ConditionOrOrder[] | Refusal {
   const crash = v.safeParse(flag('crash'), fields.crash);
   if (!crash.success) return refusalOf(crash.issues[0]);
   const standing: Record<string, unknown> = { id };
@@ -171,11 +176,11 @@ export function nodeOrders(id: string, fields: NodeFields): readonly NodeOrder[]
     }
   }
 
-  const checked: NodeOrder[] = [];
+  const checked: ConditionOrOrder[] = [];
   for (const order of orders) {
     const result =
       'act' in order
-        ? v.safeParse(v.object({ act: nodeActSchema }), order)
+        ? v.safeParse(v.object({ act: nodeOrderSchema }), order)
         : v.safeParse(v.object({ condition: nodeConditionSchema }), order);
     if (!result.success) return refusalOf(result.issues[0]);
     checked.push(result.output);

@@ -6,7 +6,7 @@ import type { BatchSummary } from '#src/trace/batch-summary.ts';
 import { TraceIndex } from '#src/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { decodeEventBatch } from '#src/wire/event-batch.ts';
-import type { Watch } from '#src/wire/link-messages.ts';
+import type { WatchRequest } from '#src/wire/link-messages.ts';
 import { Allowance } from '../allowance.ts';
 
 /** Enough for 24 nodes that send 500 messages a second, plus pings. */
@@ -61,7 +61,7 @@ interface ReportingNode {
 export interface WatchingOptions {
   readonly trueTime: () => Milliseconds;
   readonly linked: () => readonly NodeId[];
-  readonly ask: (node: NodeId, watch: Watch) => void;
+  readonly ask: (node: NodeId, watch: WatchRequest) => void;
   /** The event's time is corrected to this machine's clock. */
   readonly seen: (event: TraceEvent) => void;
   readonly accounted: (node: NodeId, told: BatchSummary) => void;

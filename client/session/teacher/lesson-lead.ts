@@ -13,7 +13,7 @@ import {
 import type { Assumptions } from '#src/labs/pick-your-model/assumptions.ts';
 import { MAX_RECORDED } from '#src/room/lesson-schema.ts';
 import { type Lesson, NO_LESSON, NOT_PLAYED, type SharedCode } from '#src/room/lesson.ts';
-import type { NodeAct } from '#src/network/node-condition.ts';
+import type { NodeOrder } from '#src/network/node-condition.ts';
 import { shuffled } from '#src/runtime/shuffled.ts';
 import { inRing } from '#src/services/membership/overlay.ts';
 import { type RecordedRound, recordedRound } from '#src/simulator/recorded-round.ts';
@@ -432,7 +432,7 @@ export class LessonLead {
     return now - this.#overdue.since > TAKE_OVER_MS;
   }
 
-  async #act(orders: readonly NodeAct[]): Promise<void> {
+  async #act(orders: readonly NodeOrder[]): Promise<void> {
     if (orders.length === 0) return;
     const { number, step } = this.#lesson;
     this.#isActing = true;
@@ -448,7 +448,7 @@ export class LessonLead {
   }
 
   /** Retries, because the node's page may still be loading, or may not know the round yet. */
-  async #order(act: NodeAct): Promise<void> {
+  async #order(act: NodeOrder): Promise<void> {
     for (let tries = 0; tries < MAX_TRIES && this.#lesson.phase === 'play'; tries++) {
       const refusal = await this.#observer.order(act);
       // While the server is away, no reply arrives. Only a decision can be retried: a node mustn't crash twice.

@@ -1,6 +1,6 @@
 import type { Lesson } from '#src/room/lesson.ts';
 import { type NetworkChange, type NetworkDocument, seenBy, UNTOUCHED } from '#src/room/document.ts';
-import type { NodeAct } from '#src/network/node-condition.ts';
+import type { NodeOrder } from '#src/network/node-condition.ts';
 import { isFullMesh } from '#src/room/choices.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
@@ -324,14 +324,14 @@ export class Observer {
     return null;
   }
 
-  async act(act: NodeAct): Promise<Refusal | null> {
+  async act(act: NodeOrder): Promise<Refusal | null> {
     const refusal = await this.order(act);
     if (refusal === null) this.onChange();
     return refusal;
   }
 
   /** Sends a command that's a step of a lab, so it doesn't count as the teacher's own change. */
-  async order(act: NodeAct): Promise<Refusal | null> {
+  async order(act: NodeOrder): Promise<Refusal | null> {
     if (!this.roomConnection.signaling.connected) {
       this.#say(act.id, { act });
       return NOBODY_ANSWERS;

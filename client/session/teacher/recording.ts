@@ -11,7 +11,7 @@ import {
   type LessonAt,
   lessonLine,
   MAX_FILE_EVENTS,
-  toldLine,
+  summaryLine,
 } from '#src/trace/trace-file.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { troubleOf } from '../../platform/disk/disk-trouble.ts';
@@ -322,7 +322,7 @@ class RecordingLines {
   }
 
   #putTold(node: NodeId, told: BatchSummary): void {
-    this.#put(toldLine({ node, told }));
+    this.#put(summaryLine({ node, told }));
     this.#told += 1;
   }
 

@@ -1,6 +1,6 @@
 import { site } from '../../route.ts';
 import type { NetworkChange } from '#src/room/document.ts';
-import type { NodeAct } from '#src/network/node-condition.ts';
+import type { NodeOrder } from '#src/network/node-condition.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { Refusal, Settings } from '#src/wire/signaling-messages.ts';
 import type { LessonLead } from './lesson-lead.ts';
@@ -69,7 +69,7 @@ export class TeacherSession implements TeacherActions {
   readonly setRoom = (settings: Settings) => this.#shown(this.#observer.changeRoom(settings));
   readonly classmates = (count: number) => this.#shown(this.#observer.classmates(count).then(() => null, sentenceOf));
   readonly change = (change: NetworkChange) => this.#say(this.#observer.changeNetwork(change));
-  readonly act = (act: NodeAct) => this.#say(this.#observer.act(act));
+  readonly act = (act: NodeOrder) => this.#say(this.#observer.act(act));
   readonly undo = () => this.#say(this.#observer.undo());
   readonly remove = (ids: readonly NodeId[]) => this.#observer.remove(ids);
   readonly end = () => this.#observer.end();

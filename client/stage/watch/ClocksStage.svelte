@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { historyOf, type Written } from '#src/services/notes/history.ts';
+  import { historyOf, type WrittenNote } from '#src/services/notes/history.ts';
   import type { NodeId } from '#src/vocabulary.ts';
   import { classAuthors, nthAuthor, type Author } from '../../board/authors.ts';
   import Button from '../../ui/Button.svelte';
@@ -77,7 +77,7 @@
       : `${name} has written the first note.`;
   });
 
-  function select({ key }: Written): void {
+  function select({ key }: WrittenNote): void {
     lastKey = history[end - 1]!.key;
     const keys = chosen.map((note) => note.key);
     if (keys.includes(key)) chosenKeys = keys.filter((other) => other !== key);

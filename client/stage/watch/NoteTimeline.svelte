@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Written } from '#src/services/notes/history.ts';
+  import type { WrittenNote } from '#src/services/notes/history.ts';
   import type { Counts } from '#src/services/notes/notes.ts';
   import type { NodeId } from '#src/vocabulary.ts';
   import type { Author } from '../../board/authors.ts';
@@ -10,9 +10,9 @@
   interface Props {
     diagram: NoteDiagram;
     /** The two that are compared. */
-    selected: readonly Written[];
+    selected: readonly WrittenNote[];
     authorOf: (id: NodeId) => Author;
-    onselect: (note: Written) => void;
+    onselect: (note: WrittenNote) => void;
   }
   const { diagram, selected, authorOf, onselect }: Props = $props();
   const { rows, notes, arrows } = $derived(diagram);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { verdictOn, type Written } from '#src/services/notes/history.ts';
+  import { causalRelation, type WrittenNote } from '#src/services/notes/history.ts';
   import type { NodeId } from '#src/vocabulary.ts';
   import type { Author } from '../../board/authors.ts';
   import { timeOfDay } from '../../views/words.ts';
@@ -7,22 +7,22 @@
 
   /** Two vectors, one above the other, compared entry by entry. Beside them is what the other clocks would have said. */
   interface Props {
-    a: Written;
-    b: Written;
+    a: WrittenNote;
+    b: WrittenNote;
     order: readonly NodeId[];
     authorOf: (id: NodeId) => Author;
   }
   const { a, b, order, authorOf }: Props = $props();
   const { ids, equal, different } = $derived(entriesThatMatter(a, b, order));
-  const verdict = $derived(verdictOn(a.vector, b.vector));
+  const verdict = $derived(causalRelation(a.vector, b.vector));
 
   const orderOf = (one: number, other: number) => (one < other ? 'before' : one > other ? 'after' : 'a tie');
   /** In tenths of a second, as they're shown. */
-  const tenths = ({ wall }: Written) => Math.floor(wall / 100);
+  const tenths = ({ wall }: WrittenNote) => Math.floor(wall / 100);
   const others = $derived([orderOf(a.lamport, b.lamport), orderOf(tenths(a), tenths(b))]);
 </script>
 
-{#snippet row(note: Written, other: Written)}
+{#snippet row(note: WrittenNote, other: WrittenNote)}
   <tr>
     <th scope="row">{authorOf(note.by).name}’s ‘{shortText(note.text)}’</th>
     {#each ids as id (id)}

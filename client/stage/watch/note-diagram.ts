@@ -1,5 +1,5 @@
 import { fieldsIn } from '#src/labs/report.ts';
-import { verdictOn, type ClockEvent, type Written } from '#src/services/notes/history.ts';
+import { causalRelation, type ClockEvent, type WrittenNote } from '#src/services/notes/history.ts';
 import type { Counts } from '#src/services/notes/notes.ts';
 import type { NoteEvent } from '#src/trace/trace-index.ts';
 import type { NodeId } from '#src/vocabulary.ts';
@@ -15,9 +15,9 @@ export interface NoteDiagram {
   /** The writers and readers of the notes. Their entries are the ones that the diagram shows, in this order. */
   readonly rows: readonly { readonly id: NodeId; readonly before: Counts }[];
   /** One for each column. */
-  readonly notes: readonly Written[];
+  readonly notes: readonly WrittenNote[];
   /** `column` is between two notes: after the one that was read, and before the reader's next. */
-  readonly arrows: readonly { readonly note: Written; readonly to: NodeId; readonly column: number | null }[];
+  readonly arrows: readonly { readonly note: WrittenNote; readonly to: NodeId; readonly column: number | null }[];
   /** How many other nodes have entries in these vectors. */
   readonly leftOut: number;
 }
@@ -27,7 +27,7 @@ export interface NoteDiagram {
  *
  * @param order of the rows
  */
-export function noteDiagram(history: readonly Written[], end: number, order: readonly NodeId[]): NoteDiagram {
+export function noteDiagram(history: readonly WrittenNote[], end: number, order: readonly NodeId[]): NoteDiagram {
   const ids = new Set<NodeId>();
   let start = end;
   for (; start > 0 && end - start < MAX_COLUMNS; start--) {
@@ -41,7 +41,7 @@ export function noteDiagram(history: readonly Written[], end: number, order: rea
   for (const { readers } of notes) for (const id of readers.keys()) if (ids.size < 3) ids.add(id);
 
   const earlier = history.slice(0, start);
-  const arrowTo = (to: NodeId, note: Written) => ({ note, to, column: columnOfReading(notes, note, to) });
+  const arrowTo = (to: NodeId, note: WrittenNote) => ({ note, to, column: columnOfReading(notes, note, to) });
   const arrows = [...ids].flatMap((to) => [
     ...notes
       .filter((note) => note.by !== to && (note.to === null ? note.readers.has(to) : note.to === to))
@@ -80,11 +80,11 @@ function together(late: NoteDiagram['arrows']): NoteDiagram['arrows'] {
 }
 
 /** Whether that was before the first of these notes. */
-function wasReadBefore(notes: readonly Written[], note: Written, reader: NodeId): boolean {
+function wasReadBefore(notes: readonly WrittenNote[], note: WrittenNote, reader: NodeId): boolean {
   return (columnOfReading(notes, note, reader) ?? Infinity) < 0;
 }
 
-function columnOfReading(notes: readonly Written[], note: Written, reader: NodeId): number | null {
+function columnOfReading(notes: readonly WrittenNote[], note: WrittenNote, reader: NodeId): number | null {
   const reading = note.readers.get(reader);
   if (reading === undefined) return null;
   // Clocks of different nodes never agree exactly, but the order of the reader's own events is certain.
@@ -93,7 +93,7 @@ function columnOfReading(notes: readonly Written[], note: Written, reader: NodeI
   return Math.max(notes.indexOf(note), next === -1 ? after : Math.min(after, next - 1)) + 0.5;
 }
 
-function largest(notes: readonly Written[]): Counts {
+function largest(notes: readonly WrittenNote[]): Counts {
   const counts: { [node: string]: number } = {};
   for (const { vector } of notes)
     for (const [id, count] of Object.entries(vector)) counts[id] = Math.max(count, counts[id] ?? 0);
@@ -104,7 +104,7 @@ function largest(notes: readonly Written[]): Counts {
  * The entries to compare. If there are too many, the two writers' come first, since they alone decide the verdict, and
  * then those that differ.
  */
-export function entriesThatMatter(a: Written, b: Written, order: readonly NodeId[]) {
+export function entriesThatMatter(a: WrittenNote, b: WrittenNote, order: readonly NodeId[]) {
   const all = [...new Set([...Object.keys(a.vector), ...Object.keys(b.vector)])] as NodeId[];
   const differs = (id: NodeId) => a.vector[id] !== b.vector[id];
   const chosen =
@@ -118,9 +118,9 @@ export function entriesThatMatter(a: Written, b: Written, order: readonly NodeId
 }
 
 /** The sentence for two notes. */
-export function notesSentence(a: Written, b: Written, nameOf: (id: NodeId) => string): string {
+export function notesSentence(a: WrittenNote, b: WrittenNote, nameOf: (id: NodeId) => string): string {
   const [one, other] = [a, b].map(({ by, text }) => `${nameOf(by)}’s ‘${shortText(text)}’`);
-  const verdict = verdictOn(a.vector, b.vector);
+  const verdict = causalRelation(a.vector, b.vector);
   if (verdict === 'concurrent') return `${one} and ${other} are concurrent: neither writer knew of the other note.`;
   const later = verdict === 'before' ? b : a;
   const why = a.by === b.by ? 'one person wrote both' : `${nameOf(later.by)} already knew of the other note`;

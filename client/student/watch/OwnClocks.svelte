@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { MAX_SAID_LENGTH } from '#src/room/choices.ts';
+  import { MAX_SHORT_TEXT_LENGTH } from '#src/room/choices.ts';
   import type { Counts } from '#src/services/notes/notes.ts';
   import type { NodeId } from '#src/vocabulary.ts';
   import Button from '../../ui/Button.svelte';
@@ -46,7 +46,7 @@
         aria-label="Your note"
         placeholder={suggestion}
         autocomplete="off"
-        maxlength={MAX_SAID_LENGTH}
+        maxlength={MAX_SHORT_TEXT_LENGTH}
         bind:value={draft}
       />
       <select aria-label="To" bind:value={() => to, (id) => (chosen = id)}>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { MAX_SAID_LENGTH } from '#src/room/choices.ts';
+  import { MAX_SHORT_TEXT_LENGTH } from '#src/room/choices.ts';
   import Button from '../../ui/Button.svelte';
   import { listOf } from '../../ui/list.ts';
   import { RUMOURS } from '../../views/things-to-say.ts';
@@ -47,7 +47,7 @@
       aria-label="A new rumour"
       placeholder={suggestion}
       autocomplete="off"
-      maxlength={MAX_SAID_LENGTH}
+      maxlength={MAX_SHORT_TEXT_LENGTH}
       bind:value={draft}
     />
     <Button type="submit" look="main" disabled={self.state === 'crashed' || heard?.isFresh === true}

@@ -1,5 +1,5 @@
 import type { LinkRule } from '#src/network/link-rule.ts';
-import type { Role } from '#src/services/raft/standings.ts';
+import type { RaftRole } from '#src/services/raft/standings.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
 import type { Scene, SceneLink, SceneNode } from '../../session/scene.ts';
@@ -51,7 +51,7 @@ export interface MeshLink extends DrawnLink {
 
 /** 'leader in term 4', 'follows Otter in term 4', 'candidate in term 5' */
 function describeRole(
-  { role, leader, term }: { readonly role: Role; readonly leader: string | null; readonly term: number },
+  { role, leader, term }: { readonly role: RaftRole; readonly leader: string | null; readonly term: number },
   nameOf: (id: string) => string,
 ): string {
   const follows = (role === 'follower' || role === 'learner') && leader !== null;

@@ -1,7 +1,7 @@
 import { levelOf } from '#src/trace/batch-summary.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { Flight, ReceiveEvent, SendEvent } from '#src/trace/messages.ts';
-import type { Order, TraceIndex } from '#src/trace/trace-index.ts';
+import type { TraceOrder, TraceIndex } from '#src/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { isBackground, lookOfProtocol } from '../protocol-looks.ts';
 import { type Arrow, arrowsOf, cross, type Layout, type Stroke, type Weight } from './arrows.ts';
@@ -30,7 +30,7 @@ export interface Picture {
   /** How many are in sight. */
   readonly messages: number;
   /** What the teacher did, except to nodes that aren't shown. */
-  readonly orders: readonly Order[];
+  readonly orders: readonly TraceOrder[];
 }
 
 const TIP_PX = 8;

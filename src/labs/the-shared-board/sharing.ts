@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { Milliseconds } from '../../vocabulary.ts';
 import { messagesOf, type LabHost, type LabProtocol, type Messages, type Player, type Reported } from '../lab.ts';
-import { type BoardAction, idOf, type IntentId, knowsId, MAX_POSITION } from '../../merge/intent.ts';
+import { type BoardAction, idOf, type EditId, knowsId, MAX_POSITION } from '../../merge/intent.ts';
 import { stateMark } from '../../services/board/tally.ts';
 import type { WithBoard } from '../services.ts';
 
@@ -112,7 +112,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   };
 
   const count = (): void => {
-    const opening = persisted.opening as IntentId;
+    const opening = persisted.opening as EditId;
     const lost: LostBy = { lww: null, siblings: null, crdt: null, yjs: null, automerge: null };
     let [edits, ownLost] = [0, 0];
     for (const [engine, { entries }] of board.ledger()) {

@@ -6,7 +6,7 @@ export default {
   empty: {
     'sharing.ts': {
       count: `
-    const opening = persisted.opening as IntentId;
+    const opening = persisted.opening as EditId;
     const lost: LostBy = { lww: null, siblings: null, crdt: null, yjs: null, automerge: null };
     let [edits, ownLost] = [0, 0];
     // The board merges in several ways at once. For each way, the ledger has a list of all edits.

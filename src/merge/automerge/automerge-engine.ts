@@ -7,8 +7,8 @@ import {
   type Atom,
   type Content,
   type EngineWorld,
-  type Operation,
-  type Outcome,
+  type EngineOperation,
+  type EditOutcome,
   type Difference,
 } from '../engine.ts';
 import {
@@ -18,9 +18,9 @@ import {
   kindOf,
   knowsId,
   type BoardAction,
-  type Intent,
-  type IntentId,
-  type Kind,
+  type Edit,
+  type EditId,
+  type FieldKind,
   type Scalar,
 } from '../intent.ts';
 
@@ -37,8 +37,8 @@ type Draft = { [field: string]: unknown };
 
 /** Another replica's edit. */
 interface Received {
-  readonly intent: Intent;
-  readonly operation: Operation;
+  readonly intent: Edit;
+  readonly operation: EngineOperation;
   readonly change: DecodedChange;
 }
 
@@ -54,11 +54,11 @@ export class AutomergeEngine extends MergeEngine {
   private doc: Automerge.Doc<Draft>;
   private readonly changes: Uint8Array[] = [];
   /** The edits that wrote values and items of sets, by Automerge's operation id. */
-  private readonly writers = new Map<string, IntentId>();
+  private readonly writers = new Map<string, EditId>();
   /** The edit that made each change, by the change's hash. Null for a change that creates a field's object. */
-  private readonly intents = new Map<string, IntentId | null>();
+  private readonly editByHash = new Map<string, EditId | null>();
   /**
-   * Edits of texts that the document doesn't have yet, or null outside `together`. Automerge reads a whole text
+   * Edits of texts that the document doesn't have yet, or null outside `inTransaction`. Automerge reads a whole text
    * whenever it receives changes, however few, so it gets all of a message at once.
    */
   private waiting: Received[] | null = null;
@@ -81,7 +81,7 @@ export class AutomergeEngine extends MergeEngine {
     this.automerge.free(this.doc);
   }
 
-  override together<Result>(receive: () => Result): Result {
+  override inTransaction<Result>(receive: () => Result): Result {
     this.waiting = [];
     try {
       return receive();
@@ -91,7 +91,7 @@ export class AutomergeEngine extends MergeEngine {
     }
   }
 
-  override read(field: string, kind: Kind): Content {
+  override read(field: string, kind: FieldKind): Content {
     this.flush();
     const present = this.doc[field];
     if (present === undefined) return NOTHING;
@@ -111,38 +111,38 @@ export class AutomergeEngine extends MergeEngine {
     return (this.doc[field] as string | undefined)?.length ?? 0;
   }
 
-  override applyWithDifference(intent: Intent): Outcome {
-    if (kindOf(intent.deed) !== 'text') return super.applyWithDifference(intent);
-    const operation = this.apply(intent);
+  override applyWithDifference(edit: Edit): EditOutcome {
+    if (kindOf(edit.deed) !== 'text') return super.applyWithDifference(edit);
+    const operation = this.apply(edit);
     return { operation, ...(operation === null ? { removed: [], added: [] } : this.latest) };
   }
 
-  protected override make(intent: Intent): Operation | null {
+  protected override applyLocal(edit: Edit): EngineOperation | null {
     const { automerge } = this;
     this.flush();
-    const deed = fitted(intent.deed, this);
-    if (deed === null) return null;
-    this.bear(deed);
+    const action = fitted(edit.deed, this);
+    if (action === null) return null;
+    this.createFieldObject(action);
     // Automerge only stores whole seconds, and nothing depends on them.
-    const options = { time: Math.floor(intent.wall / 1_000), patchCallback: this.follow(intent) };
-    this.doc = automerge.change(this.doc, options, (draft) => void perform(automerge, draft, deed));
+    const options = { time: Math.floor(edit.wall / 1_000), patchCallback: this.trackAtoms(edit) };
+    this.doc = automerge.change(this.doc, options, (draft) => void perform(automerge, draft, action));
     const change = automerge.getLastLocalChange(this.doc)!;
     this.changes.push(change);
     // A local change depends on all earlier ones, so it's the only head.
-    this.note(intent, automerge.getHeads(this.doc)[0]!, () => automerge.decodeChange(change));
+    this.recordAuthorship(edit, automerge.getHeads(this.doc)[0]!, () => automerge.decodeChange(change));
     return change;
   }
 
-  protected override take(intent: Intent, operation: Operation): boolean {
+  protected override applyRemote(edit: Edit, operation: EngineOperation): boolean {
     const change = readChange(this.automerge, operation);
     // The author's document already had this object.
-    this.bear(intent.deed);
-    if (change === null || !this.isNext(intent, change)) return false;
-    const received = { intent, operation, change };
+    this.createFieldObject(edit.deed);
+    if (change === null || !this.isNext(edit, change)) return false;
+    const received = { intent: edit, operation, change };
     // A field's first edit can't wait, because the answer decides whether the field is on the board.
-    if (this.waiting && kindOf(intent.deed) === 'text' && this.atomsOf(fieldOf(intent.deed)).length > 0) {
+    if (this.waiting && kindOf(edit.deed) === 'text' && this.atomsOf(fieldOf(edit.deed)).length > 0) {
       this.waiting.push(received);
-      this.note(intent, change.hash, () => change);
+      this.recordAuthorship(edit, change.hash, () => change);
       return true;
     }
     this.flush();
@@ -153,17 +153,17 @@ export class AutomergeEngine extends MergeEngine {
     const waiting = this.waiting?.splice(0) ?? [];
     if (waiting.length === 0 || this.addToTexts(waiting)) return;
     // One of them is forged. Find out which.
-    for (const { change } of waiting) this.intents.delete(change.hash);
+    for (const { change } of waiting) this.editByHash.delete(change.hash);
     for (const received of waiting) this.addOne(received);
   }
 
   private addOne(received: Received): boolean {
-    const { intent, operation, change } = received;
+    const { intent: edit, operation, change } = received;
     // A change on which it depends may have been dropped since it came.
-    if (!this.isNext(intent, change)) return false;
-    const isText = kindOf(intent.deed) === 'text';
-    if (!(isText ? this.addToTexts([received]) : this.add([operation], this.follow(intent)))) return false;
-    this.note(intent, change.hash, () => change);
+    if (!this.isNext(edit, change)) return false;
+    const isText = kindOf(edit.deed) === 'text';
+    if (!(isText ? this.addToTexts([received]) : this.add([operation], this.trackAtoms(edit)))) return false;
+    this.recordAuthorship(edit, change.hash, () => change);
     return true;
   }
 
@@ -209,12 +209,12 @@ export class AutomergeEngine extends MergeEngine {
    * at every replica. Otherwise two replicas that start at once would create two objects, and
    * Automerge would only show one.
    */
-  private bear(deed: BoardAction): void {
-    const field = fieldOf(deed);
-    if (this.doc[field] !== undefined || deed.do === 'set') return;
-    const birth = birthOf(this.automerge, field, kindOf(deed));
-    this.add([birth]);
-    this.intents.set(this.automerge.decodeChange(birth).hash, null);
+  private createFieldObject(action: BoardAction): void {
+    const field = fieldOf(action);
+    if (this.doc[field] !== undefined || action.do === 'set') return;
+    const creation = creationChangeOf(this.automerge, field, kindOf(action));
+    this.add([creation]);
+    this.editByHash.set(this.automerge.decodeChange(creation).hash, null);
   }
 
   /** Adds all of these changes, or none. */
@@ -234,30 +234,30 @@ export class AutomergeEngine extends MergeEngine {
   }
 
   /**
-   * Whether this is a new change by its author, only refers to ones that it had seen, and only changes the
-   * intent's field.
+   * Whether this is a new change by its author, only refers to ones that it had seen, and only changes the edit's
+   * field.
    */
-  private isNext({ author, deed, seen }: Intent, { actor, hash, deps, ops }: DecodedChange): boolean {
-    const field = fieldOf(deed);
+  private isNext({ author, deed: action, seen }: Edit, { actor, hash, deps, ops }: DecodedChange): boolean {
+    const field = fieldOf(action);
     const isInField = ({ obj, key }: DecodedChange['ops'][number]) =>
-      deed.do === 'set' || deed.do === 'increment' ? obj === ROOT && key === field : obj === objectOf(field);
+      action.do === 'set' || action.do === 'increment' ? obj === ROOT && key === field : obj === objectOf(field);
     const isSeen = (dep: string) => {
-      const id = this.intents.get(dep);
+      const id = this.editByHash.get(dep);
       return id === null || (id !== undefined && knowsId(seen, id));
     };
     return (
       actor === actorOf(keyOf(author)) &&
       deps.every(isSeen) &&
-      !this.intents.has(hash) &&
+      !this.editByHash.has(hash) &&
       ops.every(isInField) &&
-      (kindOf(deed) !== 'text' || ops.every((op) => op.action === 'del' || letterOf(op) !== ''))
+      (kindOf(action) !== 'text' || ops.every((op) => op.action === 'del' || letterOf(op) !== ''))
     );
   }
 
   /** Does to a field's atoms what Automerge does to its text or list. */
-  private follow(intent: Intent): Automerge.PatchCallback<Draft> {
-    const id = idOf(intent);
-    const atoms = this.atomsOf(fieldOf(intent.deed));
+  private trackAtoms(edit: Edit): Automerge.PatchCallback<Draft> {
+    const id = idOf(edit);
+    const atoms = this.atomsOf(fieldOf(edit.deed));
     const [removed, added]: [Atom[], Atom[]] = [[], []];
     this.latest = { removed, added };
     return (patches) => {
@@ -279,17 +279,17 @@ export class AutomergeEngine extends MergeEngine {
   }
 
   /** @param decode is slow, and texts don't need it */
-  private note(intent: Intent, hash: string, decode: () => DecodedChange): void {
-    const { deed } = intent;
-    const id = idOf(intent);
-    this.intents.set(hash, id);
-    if (deed.do === 'set' || deed.do === 'add') {
+  private recordAuthorship(edit: Edit, hash: string, decode: () => DecodedChange): void {
+    const { deed: action } = edit;
+    const id = idOf(edit);
+    this.editByHash.set(hash, id);
+    if (action.do === 'set' || action.do === 'add') {
       const { ops, startOp, actor } = decode();
       for (const nth of ops.keys()) this.writers.set(`${startOp + nth}@${actor}`, id);
     }
     // A counter only stores the sum of its increments, not who made them.
-    if (deed.do === 'increment') {
-      const atoms = this.atomsOf(fieldOf(deed));
+    if (action.do === 'increment') {
+      const atoms = this.atomsOf(fieldOf(action));
       atoms.push({ intent: id, index: 0 });
       atoms.sort((a, b) => (a.intent < b.intent ? -1 : 1));
     }
@@ -302,8 +302,8 @@ function letterOf(op: DecodedChange['ops'][number]): string {
 }
 
 /** The atoms of each letter that an edit typed, by the id of its operation. An emoji has several. */
-function lettersOf({ intent, change }: Received): [string, Atom[]][] {
-  const id = idOf(intent);
+function lettersOf({ intent: edit, change }: Received): [string, Atom[]][] {
+  const id = idOf(edit);
   let index = 0;
   return change.ops.map((op, nth) => [
     `${change.startOp + nth}@${change.actor}`,
@@ -319,31 +319,31 @@ function insertInto<Item>(list: Item[], at: number, count: number, item: Item): 
 }
 
 /** Only for an edit that changes something, at positions that exist. */
-function perform(automerge: AutomergeLibrary, draft: Draft, deed: BoardAction): unknown {
-  const field = fieldOf(deed);
+function perform(automerge: AutomergeLibrary, draft: Draft, action: BoardAction): unknown {
+  const field = fieldOf(action);
   // Reading a text from a draft would rebuild all of it.
-  const list = (kindOf(deed) === 'list' ? draft[field] : []) as unknown[];
-  switch (deed.do) {
+  const list = (kindOf(action) === 'list' ? draft[field] : []) as unknown[];
+  switch (action.do) {
     case 'set':
-      return write(draft, field, asValue(automerge, deed.value));
+      return write(draft, field, asValue(automerge, action.value));
     case 'increment':
-      return (draft[field] as Automerge.Counter).increment(deed.by);
+      return (draft[field] as Automerge.Counter).increment(action.by);
     case 'add':
-      return write(draft[field] as Draft, itemKey(deed.item), true);
+      return write(draft[field] as Draft, itemKey(action.item), true);
     case 'remove':
-      return delete (draft[field] as Draft)[itemKey(deed.item)];
+      return delete (draft[field] as Draft)[itemKey(action.item)];
     case 'type':
-      return automerge.splice(draft, [field], deed.position, 0, deed.text);
+      return automerge.splice(draft, [field], action.position, 0, action.text);
     case 'erase':
-      return automerge.splice(draft, [field], deed.position, deed.count);
+      return automerge.splice(draft, [field], action.position, action.count);
     case 'insert':
-      return automerge.insertAt(list, deed.position, new automerge.ImmutableString(deed.item));
+      return automerge.insertAt(list, action.position, new automerge.ImmutableString(action.item));
     case 'drop':
-      return automerge.deleteAt(list, deed.position);
+      return automerge.deleteAt(list, action.position);
     case 'move': {
-      const item = new automerge.ImmutableString(String(list[deed.from]));
-      automerge.deleteAt(list, deed.from);
-      return automerge.insertAt(list, deed.to, item);
+      const item = new automerge.ImmutableString(String(list[action.from]));
+      automerge.deleteAt(list, action.from);
+      return automerge.insertAt(list, action.to, item);
     }
   }
 }
@@ -372,7 +372,7 @@ function write(draft: Draft, key: string, value: unknown): void {
   draft[key] = value;
 }
 
-export function birthOf(automerge: AutomergeLibrary, field: string, kind: Kind): Uint8Array {
+export function creationChangeOf(automerge: AutomergeLibrary, field: string, kind: FieldKind): Uint8Array {
   const empty = automerge.init<Draft>({ actor: actorOf(field) });
   const born = automerge.change(empty, { time: 0 }, (doc) => {
     doc[field] = { value: null, counter: new automerge.Counter(0), set: {}, text: '', list: [] }[kind];
@@ -391,7 +391,7 @@ function objectOf(field: string): string {
  * Null for an invalid or damaged change. Automerge itself throws halfway through, and doesn't
  * verify the checksum.
  */
-function readChange(automerge: AutomergeLibrary, operation: Operation): DecodedChange | null {
+function readChange(automerge: AutomergeLibrary, operation: EngineOperation): DecodedChange | null {
   try {
     const change = automerge.decodeChange(operation);
     const checksum = operation.slice(4, 8);

@@ -7,12 +7,12 @@ import {
   readerOf,
   type Atom,
   type Content,
-  type Operation,
-  type Outcome,
+  type EngineOperation,
+  type EditOutcome,
 } from '../engine.ts';
-import { fieldOf, idOf, knowsId, type Intent, type Kind, type Seen } from '../intent.ts';
+import { fieldOf, idOf, knowsId, type Edit, type FieldKind, type Seen } from '../intent.ts';
 import type { Piece } from '../whole.ts';
-import { Sequence, settle } from './sequence.ts';
+import { Sequence, relocate } from './sequence.ts';
 
 /** Any id will do here, because `perform` only accepts the elements that it has. */
 const referenceSchema = v.custom<Atom>(
@@ -21,7 +21,7 @@ const referenceSchema = v.custom<Atom>(
 
 export const placeSchema = v.object({ parent: v.nullable(atomSchema), side: v.picklist(['lefts', 'rights']) });
 
-/** An intent may say 'the third item'. The operation says which one that was for its author. */
+/** An edit may say 'the third item'. The operation says which one that was for its author. */
 const changeSchema = v.strictObject({
   /** Where a text or a list's item is inserted. */
   place: v.optional(v.object({ ...placeSchema.entries, parent: v.nullable(referenceSchema) })),
@@ -46,7 +46,7 @@ export class CrdtEngine extends MergeEngine {
   /** Texts and lists. */
   private readonly sequences = new Map<string, Sequence>();
 
-  override read(field: string, kind: Kind): Content {
+  override read(field: string, kind: FieldKind): Content {
     if (kind !== 'text' && kind !== 'list') {
       const atoms = this.pieces.get(field) ?? [];
       return { atoms, contents: atoms.map(({ content }) => content) };
@@ -72,45 +72,45 @@ export class CrdtEngine extends MergeEngine {
     return this.sequences.get(field)?.length ?? 0;
   }
 
-  override applyWithDifference(intent: Intent): Outcome {
-    const { deed } = intent;
-    if (deed.do !== 'type' && deed.do !== 'erase') return super.applyWithDifference(intent);
-    const sequence = this.sequenceOf(fieldOf(deed));
-    const erased = deed.do === 'erase' ? sequence.slice(deed.position, deed.position + deed.count) : [];
-    const operation = this.apply(intent);
-    const typed = sequence.insertedBy(idOf(intent));
+  override applyWithDifference(edit: Edit): EditOutcome {
+    const { deed: action } = edit;
+    if (action.do !== 'type' && action.do !== 'erase') return super.applyWithDifference(edit);
+    const sequence = this.sequenceOf(fieldOf(action));
+    const erased = action.do === 'erase' ? sequence.slice(action.position, action.position + action.count) : [];
+    const operation = this.apply(edit);
+    const typed = sequence.insertedBy(idOf(edit));
     return { operation, removed: erased.map(({ id }) => id), added: typed.map(({ id }) => id) };
   }
 
-  protected override make(intent: Intent): Operation | null {
-    const change = this.changeBy(intent);
+  protected override applyLocal(edit: Edit): EngineOperation | null {
+    const change = this.changeBy(edit);
     if (change === null) return null;
-    this.perform(intent, change);
+    this.perform(edit, change);
     return encodeBody(change);
   }
 
-  protected override take(intent: Intent, operation: Operation): boolean {
+  protected override applyRemote(edit: Edit, operation: EngineOperation): boolean {
     const change = read(operation);
-    return change !== null && this.perform(intent, change);
+    return change !== null && this.perform(edit, change);
   }
 
   /** Turns an edit into a change of the current board. Null if there's nothing to do. */
-  private changeBy({ deed }: Intent): Change | null {
-    const sequence = this.sequenceOf(fieldOf(deed));
-    switch (deed.do) {
+  private changeBy({ deed: action }: Edit): Change | null {
+    const sequence = this.sequenceOf(fieldOf(action));
+    switch (action.do) {
       case 'remove':
-        return this.read(fieldOf(deed), 'set').contents.includes(deed.item) ? {} : null;
+        return this.read(fieldOf(action), 'set').contents.includes(action.item) ? {} : null;
       case 'type':
       case 'insert':
-        return { place: sequence.placeAt(deed.position) };
+        return { place: sequence.placeAt(action.position) };
       case 'erase':
       case 'drop': {
-        const count = deed.do === 'erase' ? deed.count : 1;
-        const gone = sequence.slice(deed.position, deed.position + count);
+        const count = action.do === 'erase' ? action.count : 1;
+        const gone = sequence.slice(action.position, action.position + count);
         return gone.length === 0 ? null : { from: gone[0]!.id, to: gone.at(-1)!.id };
       }
       case 'move': {
-        const { from, to } = deed;
+        const { from, to } = action;
         const [item] = sequence.slice(from, from + 1);
         // The position after the item is removed.
         return item ? { from: item.id, place: sequence.placeAt(to > from ? to + 1 : to) } : null;
@@ -121,10 +121,10 @@ export class CrdtEngine extends MergeEngine {
   }
 
   /** Returns false if it refers to something that its author can't have seen. */
-  private perform(intent: Intent, { place, from, to }: Change): boolean {
-    const { deed, seen } = intent;
-    const id = idOf(intent);
-    const field = fieldOf(deed);
+  private perform(edit: Edit, { place, from, to }: Change): boolean {
+    const { deed: action, seen } = edit;
+    const id = idOf(edit);
+    const field = fieldOf(action);
     const known = this.pieces.get(field) ?? [];
     const sequence = this.sequenceOf(field);
     // Another node may or may not have such an edit yet, so the result would depend on the order of arrival.
@@ -132,38 +132,38 @@ export class CrdtEngine extends MergeEngine {
     if (place && !sequence.has(place)) return false;
     const first = from && sequence.find(from);
     const last = to && sequence.find(to);
-    switch (deed.do) {
+    switch (action.do) {
       // A multi-value register keeps all concurrent values.
       case 'set':
         return this.keep(
           field,
           known.filter(({ intent }) => !knowsId(seen, intent)),
-          { intent: id, index: 0, content: deed.value },
+          { intent: id, index: 0, content: action.value },
         );
       // A counter is the sum of all increments.
       case 'increment':
-        return this.keep(field, known, { intent: id, index: 0, content: deed.by });
+        return this.keep(field, known, { intent: id, index: 0, content: action.by });
       // An observed-remove set without tombstones: an item is there while it has any additions.
       case 'add':
-        return this.keep(field, known, { intent: id, index: 0, content: deed.item });
+        return this.keep(field, known, { intent: id, index: 0, content: action.item });
       case 'remove':
         return this.keep(
           field,
-          known.filter(({ intent, content }) => content !== deed.item || !knowsId(seen, intent)),
+          known.filter(({ intent, content }) => content !== action.item || !knowsId(seen, intent)),
         );
       case 'type':
       case 'insert':
         if (!place) return false;
-        sequence.insert(id, place, deed.do === 'type' ? deed.text.split('') : [deed.item]);
+        sequence.insert(id, place, action.do === 'type' ? action.text.split('') : [action.item]);
         return true;
       case 'erase':
       case 'drop':
         if (!first || !last) return false;
-        for (const element of sequence.between(first, last)) settle(element, seen);
+        for (const element of sequence.between(first, last)) relocate(element, seen);
         return true;
       case 'move':
         if (!first || !place) return false;
-        settle(first, seen, sequence.insert(id, place, [first.content]));
+        relocate(first, seen, sequence.insert(id, place, [first.content]));
         return true;
     }
   }

@@ -1,15 +1,15 @@
 import { compareAtoms, type Atom } from '../engine.ts';
-import { knowsId, type IntentId, type Seen } from '../intent.ts';
+import { knowsId, type EditId, type Seen } from '../intent.ts';
 
-export type Side = 'lefts' | 'rights';
+export type ChildSide = 'lefts' | 'rights';
 
 /**
  * A new element's place in the tree. Without a parent, it's below the root, which only has right
  * children.
  */
-export interface Place {
+export interface TreePosition {
   readonly parent: Atom | null;
-  readonly side: Side;
+  readonly side: ChildSide;
 }
 
 /** A letter of a text, or a place in a list. */
@@ -51,10 +51,10 @@ const MAX_BLOCK_LENGTH = 128;
  * must come in causal order, each once.
  */
 export class Sequence {
-  private readonly root: Pick<Element, Side> = { lefts: NONE, rights: NONE };
+  private readonly root: Pick<Element, ChildSide> = { lefts: NONE, rights: NONE };
   /** The tree from left to right. Only an empty sequence has an empty block. */
   private readonly blocks: Block[] = [{ elements: [], visible: 0 }];
-  private readonly byIntent = new Map<IntentId, readonly Element[]>();
+  private readonly byEdit = new Map<EditId, readonly Element[]>();
 
   /** Includes hidden ones. */
   get all(): readonly Element[] {
@@ -89,8 +89,8 @@ export class Sequence {
     return found;
   }
 
-  insertedBy(intent: IntentId): readonly Element[] {
-    return this.byIntent.get(intent) ?? [];
+  insertedBy(editId: EditId): readonly Element[] {
+    return this.byEdit.get(editId) ?? [];
   }
 
   find({ intent, index }: Atom): Element | undefined {
@@ -110,7 +110,7 @@ export class Sequence {
   }
 
   /** The place for inserting at a visible position. Past the end means the end. */
-  placeAt(position: number): Place {
+  placeAt(position: number): TreePosition {
     const [before] = this.slice(position - 1, position);
     if (!before && position > 0) return this.placeAt(this.length);
     if ((before ?? this.root).rights.length === 0) return { parent: before?.id ?? null, side: 'rights' };
@@ -119,23 +119,23 @@ export class Sequence {
     return { parent: next.id, side: 'lefts' };
   }
 
-  has({ parent, side }: Place): boolean {
+  has({ parent, side }: TreePosition): boolean {
     return parent === null ? side === 'rights' : this.find(parent) !== undefined;
   }
 
   /** Inserts elements at an existing place, each as the right child of the previous one. */
-  insert(intent: IntentId, { parent, side }: Place, contents: readonly string[]): readonly Element[] {
+  insert(editId: EditId, { parent, side }: TreePosition, contents: readonly string[]): readonly Element[] {
     const node = parent === null ? undefined : this.find(parent)!;
     const siblings = (node ?? this.root)[side];
-    const later = siblings.findIndex(({ id }) => compareAtoms(id, { intent, index: 0 }) > 0);
+    const later = siblings.findIndex(({ id }) => compareAtoms(id, { intent: editId, index: 0 }) > 0);
     const at = later === -1 ? siblings.length : later;
     const { block, index } = this.gapOfChild(node, side, at > 0 ? siblings[at - 1] : undefined);
 
     const fresh = contents.map((content, index): Element => {
-      return { id: { intent, index }, content, isVisible: true, item: null, lefts: NONE, rights: NONE, block };
+      return { id: { intent: editId, index }, content, isVisible: true, item: null, lefts: NONE, rights: NONE, block };
     });
     for (let i = 1; i < fresh.length; i++) fresh[i - 1]!.rights = [fresh[i]!];
-    this.byIntent.set(intent, fresh);
+    this.byEdit.set(editId, fresh);
     (node ?? this.root)[side] = siblings.toSpliced(at, 0, fresh[0]!);
     block.elements.splice(index, 0, ...fresh);
     block.visible += fresh.length;
@@ -149,7 +149,7 @@ export class Sequence {
    * @param parent undefined for the root
    * @param sibling the child before it on its side, if there is one
    */
-  private gapOfChild(parent: Element | undefined, side: Side, sibling: Element | undefined): Gap {
+  private gapOfChild(parent: Element | undefined, side: ChildSide, sibling: Element | undefined): Gap {
     if (sibling) return this.gapAfter(outermost(sibling, 'rights'));
     if (!parent || side === 'rights') return this.gapAfter(parent);
     const next = outermost(parent, 'lefts');
@@ -188,7 +188,7 @@ function setVisible(element: Element, isVisible: boolean): void {
 }
 
 /** The first or last element of this subtree, in the order of the sequence. */
-function outermost(node: Element, side: Side): Element {
+function outermost(node: Element, side: ChildSide): Element {
   let outer = node;
   for (;;) {
     const next = outer[side].at(side === 'lefts' ? 0 : -1);
@@ -203,7 +203,7 @@ function outermost(node: Element, side: Side): Element {
  * register. A change only removes the places that its author had seen, so an item that is moved at
  * the same time stays. Of several places, people see the last.
  */
-export function settle(element: Element, seen: Seen, fresh = NONE): void {
+export function relocate(element: Element, seen: Seen, fresh = NONE): void {
   const item = element.item ?? { places: [element] };
   if (item.places.length === 0 && fresh.length === 0) return;
   const unseen = item.places.filter(({ id }) => !knowsId(seen, id.intent));

@@ -8,7 +8,7 @@ import {
   type Atom,
   type Content,
   type EngineWorld,
-  type Operation,
+  type EngineOperation,
 } from '../engine.ts';
 import {
   fieldOf,
@@ -16,9 +16,9 @@ import {
   keyOf,
   kindOf,
   type BoardAction,
-  type Intent,
-  type IntentId,
-  type Kind,
+  type Edit,
+  type EditId,
+  type FieldKind,
   type Replica,
 } from '../intent.ts';
 
@@ -38,9 +38,9 @@ export class LoroEngine extends MergeEngine {
   readonly name = 'loro';
   private readonly doc: Loro.LoroDoc;
   /** Loro only says which peer wrote a key of a map last. This is that peer's latest edit there, by `writerKey`. */
-  private readonly writers = new Map<string, IntentId>();
+  private readonly writers = new Map<string, EditId>();
   /** The edit behind each place in a list, by the id of its operation. */
-  private readonly places = new Map<string, IntentId>();
+  private readonly places = new Map<string, EditId>();
   /** By field: the letters of a text, and the increments of a counter. */
   private readonly atoms = new Map<string, Atom[]>();
 
@@ -58,7 +58,7 @@ export class LoroEngine extends MergeEngine {
     this.doc.free();
   }
 
-  override read(field: string, kind: Kind): Content {
+  override read(field: string, kind: FieldKind): Content {
     const { doc } = this;
     const name = containerOf(field);
     switch (kind) {
@@ -92,21 +92,21 @@ export class LoroEngine extends MergeEngine {
     return this.atomsOf(field).length;
   }
 
-  protected override make(intent: Intent): Operation | null {
-    const well = wellFormed(intent.deed);
-    const deed = fitted(well, this);
-    if (deed === null) return null;
+  protected override applyLocal(edit: Edit): EngineOperation | null {
+    const wellFormedAction = wellFormed(edit.deed);
+    const action = fitted(wellFormedAction, this);
+    if (action === null) return null;
     const from = this.doc.oplogVersion();
-    this.following(intent, () => {
-      this.perform(deed);
+    this.withAuthorship(edit, () => {
+      this.perform(action);
       this.doc.commit();
     });
     return this.doc.export({ mode: 'update', from });
   }
 
-  protected override take(intent: Intent, update: Operation): boolean {
+  protected override applyRemote(edit: Edit, update: EngineOperation): boolean {
     try {
-      this.following(intent, () => this.doc.import(update));
+      this.withAuthorship(edit, () => this.doc.import(update));
       return true;
     } catch {
       // Its checksum is wrong, and Loro has left the document alone.
@@ -114,55 +114,55 @@ export class LoroEngine extends MergeEngine {
     }
   }
 
-  private perform(deed: BoardAction): unknown {
+  private perform(action: BoardAction): unknown {
     const { doc } = this;
-    const name = containerOf(fieldOf(deed));
-    switch (deed.do) {
+    const name = containerOf(fieldOf(action));
+    switch (action.do) {
       case 'set':
-        return overwrite(doc.getMap(name), VALUE, deed.value);
+        return overwrite(doc.getMap(name), VALUE, action.value);
       case 'increment':
-        return doc.getCounter(name).increment(deed.by);
+        return doc.getCounter(name).increment(action.by);
       case 'add':
-        return overwrite(doc.getMap(name), deed.item, deed.item);
+        return overwrite(doc.getMap(name), action.item, action.item);
       case 'remove':
-        return doc.getMap(name).delete(deed.item);
+        return doc.getMap(name).delete(action.item);
       case 'type': {
         const text = doc.getText(name);
-        return text.insert(deed.position - Number(splitsCharacter(text, deed.position)), deed.text);
+        return text.insert(action.position - Number(splitsCharacter(text, action.position)), action.text);
       }
       case 'erase': {
         const text = doc.getText(name);
-        const end = deed.position + deed.count;
-        const from = deed.position - Number(splitsCharacter(text, deed.position));
+        const end = action.position + action.count;
+        const from = action.position - Number(splitsCharacter(text, action.position));
         return text.delete(from, end + Number(splitsCharacter(text, end)) - from);
       }
       case 'insert':
-        return doc.getMovableList(name).insert(deed.position, deed.item);
+        return doc.getMovableList(name).insert(action.position, action.item);
       case 'drop':
-        return doc.getMovableList(name).delete(deed.position, 1);
+        return doc.getMovableList(name).delete(action.position, 1);
       case 'move':
-        return doc.getMovableList(name).move(deed.from, deed.to);
+        return doc.getMovableList(name).move(action.from, action.to);
     }
   }
 
   /** Runs `change`, and remembers that what it adds to the document is this edit's. */
-  private following(intent: Intent, change: () => void): void {
-    const deed = wellFormed(intent.deed);
-    const [id, peer, field] = [idOf(intent), peerOf(intent.author), fieldOf(deed)];
+  private withAuthorship(edit: Edit, change: () => void): void {
+    const action = wellFormed(edit.deed);
+    const [id, peer, field] = [idOf(edit), peerOf(edit.author), fieldOf(action)];
     const nextOperation = this.doc.oplogVersion().get(peer) ?? 0;
     const onText = ({ events }: Loro.LoroEventBatch) => {
       for (const { diff } of events) if (diff.type === 'text') applyDelta(this.atomsOf(field), diff.diff, id);
     };
-    const unsubscribe = kindOf(deed) === 'text' ? this.doc.getText(containerOf(field)).subscribe(onText) : null;
+    const unsubscribe = kindOf(action) === 'text' ? this.doc.getText(containerOf(field)).subscribe(onText) : null;
     try {
       change();
     } finally {
       unsubscribe?.();
     }
-    if (deed.do === 'set') this.writers.set(writerKey(peer, field, VALUE), id);
-    if (deed.do === 'add') this.writers.set(writerKey(peer, field, deed.item), id);
-    if (deed.do === 'insert' || deed.do === 'move') this.places.set(`${nextOperation}@${peer}`, id);
-    if (deed.do === 'increment') this.atomsOf(field).push({ intent: id, index: 0 });
+    if (action.do === 'set') this.writers.set(writerKey(peer, field, VALUE), id);
+    if (action.do === 'add') this.writers.set(writerKey(peer, field, action.item), id);
+    if (action.do === 'insert' || action.do === 'move') this.places.set(`${nextOperation}@${peer}`, id);
+    if (action.do === 'increment') this.atomsOf(field).push({ intent: id, index: 0 });
   }
 
   private atomsOf(field: string): Atom[] {
@@ -173,10 +173,10 @@ export class LoroEngine extends MergeEngine {
 }
 
 /** Does to a text's atoms what Loro has done to the text. */
-function applyDelta(atoms: Atom[], delta: readonly Loro.Delta<string>[], intent: IntentId): void {
+function applyDelta(atoms: Atom[], delta: readonly Loro.Delta<string>[], editId: EditId): void {
   let position = 0;
   for (const { retain = 0, insert = '', delete: erased = 0 } of delta) {
-    atoms.splice(position, erased, ...insert.split('').map((_, index) => ({ intent, index })));
+    atoms.splice(position, erased, ...insert.split('').map((_, index) => ({ intent: editId, index })));
     position += retain + insert.length;
   }
 }

@@ -8,8 +8,8 @@ import {
   type Atom,
   type Content,
   type EngineWorld,
-  type Operation,
-  type Outcome,
+  type EngineOperation,
+  type EditOutcome,
 } from '../engine.ts';
 import {
   fieldOf,
@@ -18,8 +18,8 @@ import {
   kindOf,
   knowsId,
   type BoardAction,
-  type Intent,
-  type Kind,
+  type Edit,
+  type FieldKind,
   type Replica,
 } from '../intent.ts';
 
@@ -54,7 +54,7 @@ export class YjsEngine extends MergeEngine {
     this.doc.clientID = NO_CLIENT;
   }
 
-  override together<Result>(receive: () => Result): Result {
+  override inTransaction<Result>(receive: () => Result): Result {
     return this.doc.transact(receive);
   }
 
@@ -67,7 +67,7 @@ export class YjsEngine extends MergeEngine {
     return Y.encodeStateAsUpdate(this.doc).length;
   }
 
-  override read(field: string, kind: Kind): Content {
+  override read(field: string, kind: FieldKind): Content {
     const { doc, values } = this;
     switch (kind) {
       case 'value': {
@@ -106,10 +106,10 @@ export class YjsEngine extends MergeEngine {
     return this.doc.getText(field).length;
   }
 
-  override applyWithDifference(intent: Intent): Outcome {
-    if (kindOf(intent.deed) !== 'text') return super.applyWithDifference(intent);
+  override applyWithDifference(edit: Edit): EditOutcome {
+    if (kindOf(edit.deed) !== 'text') return super.applyWithDifference(edit);
     const { doc, client } = this;
-    const text = doc.getText(fieldOf(intent.deed));
+    const text = doc.getText(fieldOf(edit.deed));
     const firstClock = Y.getState(doc.store, client);
     let removed: readonly Atom[] = [];
     // Afterwards, Yjs merges the deleted items with their deleted neighbours.
@@ -117,30 +117,30 @@ export class YjsEngine extends MergeEngine {
       removed = deletedFrom(text, transaction).flatMap((item) => this.atomsOf(item));
     };
     doc.on('beforeObserverCalls', listener);
-    const operation = this.apply(intent);
+    const operation = this.apply(edit);
     doc.off('beforeObserverCalls', listener);
     return { operation, removed, added: this.atoms.get(client)?.slice(firstClock) ?? [] };
   }
 
-  protected override make(intent: Intent): Operation | null {
-    const well = wellFormed(intent.deed);
-    const deed = fitted(well, this);
-    if (deed === null) return null;
+  protected override applyLocal(edit: Edit): EngineOperation | null {
+    const wellFormedAction = wellFormed(edit.deed);
+    const action = fitted(wellFormedAction, this);
+    if (action === null) return null;
     this.doc.clientID = this.client;
-    const update = this.noted(this.client, intent, () => updateBy(this.doc, () => this.perform(deed)));
+    const update = this.withAuthorship(this.client, edit, () => updateBy(this.doc, () => this.perform(action)));
     this.doc.clientID = NO_CLIENT;
     return update;
   }
 
-  protected override take(intent: Intent, update: Operation): boolean {
+  protected override applyRemote(edit: Edit, update: EngineOperation): boolean {
     const { doc } = this;
-    const client = clientOf(intent.author);
+    const client = clientOf(edit.author);
     const wasSeen = ({ client, clock }: Y.ID) => {
       const atom = this.atoms.get(client)?.[clock];
-      return atom !== undefined && knowsId(intent.seen, atom.intent);
+      return atom !== undefined && knowsId(edit.seen, atom.intent);
     };
     if (!isNextUpdate(doc, client, update, wasSeen)) return false;
-    this.noted(client, intent, () => Y.applyUpdate(doc, update));
+    this.withAuthorship(client, edit, () => Y.applyUpdate(doc, update));
     return true;
   }
 
@@ -148,40 +148,40 @@ export class YjsEngine extends MergeEngine {
     return this.doc.getMap('values');
   }
 
-  private perform(deed: BoardAction): unknown {
+  private perform(action: BoardAction): unknown {
     const { doc, values } = this;
-    const field = fieldOf(deed);
-    switch (deed.do) {
+    const field = fieldOf(action);
+    switch (action.do) {
       case 'set':
-        return values.set(field, deed.value);
+        return values.set(field, action.value);
       case 'increment': {
         const [map, key] = this.name === 'yjs' ? [doc.getMap(field), String(this.client)] : [values, field];
-        return map.set(key, (Number(map.get(key)) || 0) + deed.by);
+        return map.set(key, (Number(map.get(key)) || 0) + action.by);
       }
       case 'add':
-        return doc.getMap(field).set(deed.item, true);
+        return doc.getMap(field).set(action.item, true);
       case 'remove':
-        return doc.getMap(field).delete(deed.item);
+        return doc.getMap(field).delete(action.item);
       case 'type':
-        return doc.getText(field).insert(deed.position, deed.text);
+        return doc.getText(field).insert(action.position, action.text);
       case 'erase':
-        return doc.getText(field).delete(deed.position, deed.count);
+        return doc.getText(field).delete(action.position, action.count);
       case 'insert':
-        return doc.getArray(field).insert(deed.position, [deed.item]);
+        return doc.getArray(field).insert(action.position, [action.item]);
       case 'drop':
-        return doc.getArray(field).delete(deed.position);
+        return doc.getArray(field).delete(action.position);
       case 'move': {
         const list = doc.getArray(field);
-        const item = list.get(deed.from);
-        list.delete(deed.from);
-        return list.insert(deed.to, [item]);
+        const item = list.get(action.from);
+        list.delete(action.from);
+        return list.insert(action.to, [item]);
       }
     }
   }
 
-  private noted<Result>(client: number, intent: Intent, act: () => Result): Result {
+  private withAuthorship<Result>(client: number, edit: Edit, act: () => Result): Result {
     const result = act();
-    const id = idOf(intent);
+    const id = idOf(edit);
     const atoms = this.atoms.get(client) ?? [];
     const count = Y.getState(this.doc.store, client);
     for (let index = 0; atoms.length < count; index++) atoms.push({ intent: id, index });

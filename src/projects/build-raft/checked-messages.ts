@@ -21,14 +21,18 @@ const ANSWERS = {
 
 export function checkedQuestion<M extends keyof Messages>(type: M, body: Messages[M][0]): Messages[M][0] {
   if (!Object.hasOwn(QUESTIONS, type)) throw new Error(`There’s no message ‘${type}’, only vote, append and command.`);
-  const checked = valid(`‘${type}’ can’t be asked like this.`, QUESTIONS[type] as v.GenericSchema, body) as object;
+  const checked = parseOrThrow(
+    `‘${type}’ can’t be asked like this.`,
+    QUESTIONS[type] as v.GenericSchema,
+    body,
+  ) as object;
   return (
     'entries' in checked ? { ...checked, entries: (checked.entries as Entry[]).map(checkedEntry) } : checked
   ) as never;
 }
 
 export const checkedAnswer = <M extends keyof Messages>(type: M, body: Messages[M][1]): Messages[M][1] =>
-  valid(`‘${type}’ can’t be answered like this.`, ANSWERS[type] as v.GenericSchema, body) as never;
+  parseOrThrow(`‘${type}’ can’t be answered like this.`, ANSWERS[type] as v.GenericSchema, body) as never;
 
 /** A log is saved again and again, and most of its entries stay the same. */
 const known = new WeakMap<Entry, Entry>();
@@ -44,7 +48,7 @@ export const checkedLog = (log: readonly Entry[], before: readonly Entry[]): rea
 export function checkedEntry(entry: Entry): Entry {
   const before = known.get(entry);
   if (before && before.term === entry.term && isSame(before.command, entry.command)) return before;
-  const copy = valid('This is no entry of a log.', entrySchema, entry) as Entry;
+  const copy = parseOrThrow('This is no entry of a log.', entrySchema, entry) as Entry;
   known.set(entry, copy);
   return copy;
 }
@@ -52,7 +56,7 @@ export function checkedEntry(entry: Entry): Entry {
 const isSame = (a: Command, b: Command) =>
   a.number === b.number && a.client === b.client && a.key === b.key && a.value === b.value && a.does === b.does;
 
-function valid(problem: string, schema: v.GenericSchema, value: unknown): unknown {
+function parseOrThrow(problem: string, schema: v.GenericSchema, value: unknown): unknown {
   const { success, output, issues } = v.safeParse(schema, value);
   if (success) return output;
   const [issue] = issues;

@@ -1,18 +1,18 @@
 import type { Command, Messages } from '../../services/raft/contract.ts';
 import type { Random } from '../../runtime/random.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import type { Seat, SimulatedGroup } from './group.ts';
+import type { SimulatedNode, SimulatedGroup } from './group.ts';
 
 /** Two keys are enough for commands to meet. */
 const KEYS = ['x', 'y'];
 const UNREAD_KEY = 'z';
 
-const THINKS_MS: Milliseconds = 300;
+const THINK_MS: Milliseconds = 300;
 
-/** After this long, it asks somebody else. */
-const PATIENCE_MS: Milliseconds = 1_000;
+/** After this long without an answer, a client asks another node. */
+const TIMEOUT_MS: Milliseconds = 1_000;
 
-/** Before it retries, if nobody leads. */
+/** The delay before a retry, if nobody leads. */
 const PAUSE_MS: Milliseconds = 50;
 
 /**
@@ -24,7 +24,7 @@ export class Clients {
   areDone = false;
   private readonly group: SimulatedGroup;
   private readonly random: Random;
-  private readonly asked = new Map<NodeId, number>();
+  private readonly commandCounts = new Map<NodeId, number>();
   private incarnations = 0;
 
   constructor(group: SimulatedGroup, random: Random) {
@@ -36,11 +36,11 @@ export class Clients {
    * Many clients at this node ask it for a command each, all at once, and never again. That makes its log long. They
    * write a key that nobody reads, so no rule depends on what becomes of them.
    */
-  flood(seat: Seat, count: number): void {
+  flood(seat: SimulatedNode, count: number): void {
     if (this.areDone || seat.state !== 'up') return;
     for (let i = 0; i < count; i++) {
-      const number = (this.asked.get(seat.id) ?? 0) + 1;
-      this.asked.set(seat.id, number);
+      const number = (this.commandCounts.get(seat.id) ?? 0) + 1;
+      this.commandCounts.set(seat.id, number);
       this.incarnations += 1;
       const command: Command = {
         client: `${seat.id}.${this.incarnations}`,
@@ -54,42 +54,42 @@ export class Clients {
   }
 
   /** A node has started. */
-  begin(seat: Seat): void {
-    const { group, asked } = this;
+  begin(seat: SimulatedNode): void {
+    const { group, commandCounts } = this;
     const random = this.random.fork(`${seat.id} ${(this.incarnations += 1)}`);
     const client = `${seat.id}.${this.incarnations}`;
-    const any = <T>(all: readonly T[]) => all[random.below(all.length)]!;
-    const after = (ms: Milliseconds, act: () => void) => group.time.after(ms, seat.inThisLife(act));
+    const pick = <T>(items: readonly T[]) => items[random.below(items.length)]!;
+    const after = (ms: Milliseconds, act: () => void) => group.time.after(ms, seat.inThisIncarnation(act));
 
     const next = (): void => {
       if (this.areDone) return;
-      const number = (asked.get(seat.id) ?? 0) + 1;
-      asked.set(seat.id, number);
-      const does = any(['get', 'append', 'append', 'put'] as const);
+      const number = (commandCounts.get(seat.id) ?? 0) + 1;
+      commandCounts.set(seat.id, number);
+      const does = pick(['get', 'append', 'append', 'put'] as const);
       const value = does === 'get' ? '' : `${number}${client.at(-3)} `;
-      const command: Command = { client, number, does, key: any(KEYS), value };
-      group.options.tell(seat.id, { kind: 'asks', command });
-      attempt(command, any(group.ids));
+      const command: Command = { client, number, does, key: pick(KEYS), value };
+      group.options.record(seat.id, { kind: 'asks', command });
+      attempt(command, pick(group.ids));
     };
 
-    const attempt = (command: Command, whom: NodeId): void => {
+    const attempt = (command: Command, target: NodeId): void => {
       let isOpen = true;
-      const tryAgain = (ms: Milliseconds, whom: NodeId) => {
+      const tryAgain = (ms: Milliseconds, target: NodeId) => {
         if (!isOpen) return;
         isOpen = false;
-        after(ms, () => attempt(command, whom));
+        after(ms, () => attempt(command, target));
       };
-      const hear = ({ done, value, leader }: Messages['command'][1]) => {
-        if (!done) return tryAgain(PAUSE_MS, leader ?? any(group.ids));
+      const onReply = ({ done, value, leader }: Messages['command'][1]) => {
+        if (!done) return tryAgain(PAUSE_MS, leader ?? pick(group.ids));
         if (!isOpen) return;
         isOpen = false;
-        group.options.tell(seat.id, { kind: 'is answered', command, value });
-        after(2 * THINKS_MS * random.next(), next);
+        group.options.record(seat.id, { kind: 'is answered', command, value });
+        after(2 * THINK_MS * random.next(), next);
       };
-      after(PATIENCE_MS, () => tryAgain(0, any(group.ids)));
-      seat.ask(whom, 'command', command, hear);
+      after(TIMEOUT_MS, () => tryAgain(0, pick(group.ids)));
+      seat.ask(target, 'command', command, onReply);
     };
 
-    after(THINKS_MS * random.next(), next);
+    after(THINK_MS * random.next(), next);
   }
 }

@@ -1,11 +1,11 @@
 import type { Command, Entry } from '../../services/raft/contract.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 
-/** What somebody's Raft does, as others see it: what leaves its node, what it saves, and what it applies. */
-type Deed =
-  /** A vote has left. One that a crash keeps from leaving may be forgotten. Who stands votes for itself. */
+/** What a student's Raft does, as others see it: what leaves its node, what it saves, and what it applies. */
+type RaftAction =
+  /** A vote has left the node. One that a crash keeps from leaving may be forgotten. A candidate votes for itself. */
   | { readonly kind: 'votes'; readonly term: number; readonly for: NodeId }
-  /** An `append` has left. Whoever sends one leads its term. */
+  /** An `append` has left the node, which shows that it leads that term. */
   | {
       readonly kind: 'leads';
       readonly to: NodeId;
@@ -28,11 +28,11 @@ type Deed =
   /** @property messages how many were sent since it was calm */
   | { readonly kind: 'end'; readonly messages: number };
 
-export type Fact = Deed & {
+export type RaftFact = RaftAction & {
   readonly at: Milliseconds;
   readonly id: NodeId;
   /** The line of its code that did it, such as `raft.ts:57`. Null if nobody asked for it. */
   readonly line: string | null;
 };
-export type FactOf<Kind extends Fact['kind']> = Extract<Fact, { kind: Kind }>;
-export type Tell = (id: NodeId, deed: Deed, line?: string | null) => void;
+export type FactOf<Kind extends RaftFact['kind']> = Extract<RaftFact, { kind: Kind }>;
+export type RecordFact = (id: NodeId, action: RaftAction, line?: string | null) => void;

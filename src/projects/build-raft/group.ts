@@ -5,7 +5,7 @@ import type { MessageAction } from '../../labs/action.ts';
 import { VirtualTime } from '../../simulator/virtual-time.ts';
 import { makeNodeId, type Milliseconds, type NodeId } from '../../vocabulary.ts';
 import { checkedAnswer, checkedEntry, checkedQuestion } from './checked-messages.ts';
-import type { Tell } from './facts.ts';
+import type { RecordFact } from './facts.ts';
 
 /**
  * Some nodes that run one Raft, in virtual time: their disks, their links, and whatever goes wrong. There's nothing else,
@@ -13,7 +13,7 @@ import type { Tell } from './facts.ts';
  */
 
 /** A message that has left. Its number says how many left before it. */
-export interface Letter {
+export interface SentMessage {
   readonly number: number;
   readonly from: NodeId;
   readonly to: NodeId;
@@ -33,13 +33,13 @@ export interface GroupOptions {
   readonly loss: number;
   readonly late: number;
   /** How many sides a node's dice have while faults last: with few, nodes often do the same at the same time. */
-  readonly sides: number;
+  readonly diceSides: number;
   readonly changes: readonly MessageAction[];
-  readonly tell: Tell;
+  readonly record: RecordFact;
   /** The line of somebody's code that is running. That takes long, so it's only for runs that are explained. */
   readonly lineNow: () => string | null;
   /** A node has started, for the first time or again. */
-  readonly started: (seat: Seat) => void;
+  readonly onStart: (seat: SimulatedNode) => void;
 }
 
 /** On a good network, and without faults. */
@@ -61,9 +61,9 @@ const linkOf = (from: NodeId, to: NodeId) => `${from} ${to}`;
 
 export class SimulatedGroup {
   readonly time = new VirtualTime();
-  readonly seats: readonly Seat[];
+  readonly seats: readonly SimulatedNode[];
   readonly ids: readonly NodeId[];
-  readonly letters: Letter[] = [];
+  readonly messages: SentMessage[] = [];
   /** When something was cut off or healed: the links that lose everything from then on. */
   readonly cuts: { readonly at: Milliseconds; readonly links: ReadonlySet<string> }[] = [];
   /** From now on, nothing gets lost or is late. */
@@ -79,14 +79,14 @@ export class SimulatedGroup {
     const chance = (about: string) => new RandomByLabel(random.fork(about));
     this.chance = { luck: chance('luck'), speed: chance('speed'), lateness: chance('lateness') };
     this.ids = Array.from({ length: size }, (_, i) => makeNodeId(Uint8Array.from({ length: 10 }, () => i + 1)));
-    this.seats = this.ids.map((id) => new Seat(id, this, random.fork(`node ${id}`)));
+    this.seats = this.ids.map((id) => new SimulatedNode(id, this, random.fork(`node ${id}`)));
   }
 
   start(): void {
     for (const seat of this.seats) seat.start();
   }
 
-  seat(id: NodeId): Seat {
+  seat(id: NodeId): SimulatedNode {
     return this.seats[this.ids.indexOf(id)]!;
   }
 
@@ -126,7 +126,7 @@ export class SimulatedGroup {
   }
 
   /** Takes a message on its way. */
-  carry(from: NodeId, to: NodeId, type: Letter['type'], isYes: boolean | null, deliver: () => boolean): void {
+  carry(from: NodeId, to: NodeId, type: SentMessage['type'], isYes: boolean | null, deliver: () => boolean): void {
     const { loss, late, changes } = this.options;
     const link = linkOf(from, to);
     const [luck, speed, lateness] = [this.chance.luck, this.chance.speed, this.chance.lateness].map((one) =>
@@ -136,9 +136,9 @@ export class SimulatedGroup {
     const usual = now + FASTEST_MS + SPREAD_MS * speed;
     const isLost = this.blocked.has(link) || (!this.isCalm && luck < loss);
     const isLate = !this.isCalm && luck < loss + late;
-    const number = this.letters.length;
-    const letter: Letter = { number, from, to, type, isYes, sentAt: now, arrivesAt: null };
-    this.letters.push(letter);
+    const number = this.messages.length;
+    const message: SentMessage = { number, from, to, type, isYes, sentAt: now, arrivesAt: null };
+    this.messages.push(message);
     let arrivals = isLost ? [] : [isLate ? usual + LATE_MS * lateness ** 2 : usual];
     for (const change of changes) {
       if (change.message !== number) continue;
@@ -153,8 +153,8 @@ export class SimulatedGroup {
     const isDelivered = changes.some((change) => change.message === number && change.does === 'deliver');
     for (const at of arrivals)
       this.time.at(at, () => {
-        // It may have been cut off in the meantime.
-        if ((isDelivered || !this.blocked.has(link)) && deliver()) letter.arrivesAt ??= at;
+        // The link may have been cut in the meantime.
+        if ((isDelivered || !this.blocked.has(link)) && deliver()) message.arrivesAt ??= at;
       });
   }
 
@@ -167,23 +167,23 @@ export class SimulatedGroup {
 type Answered = (body: never) => void;
 
 /** What a node has written, and when that is durable. */
-interface Write {
+interface DiskWrite {
   readonly at: Milliseconds;
-  readonly kept: Partial<Persisted>;
+  readonly state: Partial<Persisted>;
 }
 
 /** One node, with its computer. */
-export class Seat {
+export class SimulatedNode {
   readonly id: NodeId;
   state: 'up' | 'paused' | 'down' = 'down';
   private readonly group: SimulatedGroup;
   private readonly random: Random;
-  private life = 0;
-  private player: Player = {};
+  private incarnation = 0;
+  private handlers: Player = {};
   /** In order. The first one is durable. */
-  private writes: Write[] = [{ at: 0, kept: {} }];
-  /** What has to wait until it's no longer paused. */
-  private missed: (() => void)[] = [];
+  private writes: DiskWrite[] = [{ at: 0, state: {} }];
+  /** The callbacks that wait until the node is no longer paused. */
+  private backlog: (() => void)[] = [];
   private questions = 0;
   private readonly open = new Map<number, Answered>();
 
@@ -195,13 +195,13 @@ export class Seat {
 
   start(): void {
     if (this.state !== 'down') return;
-    const { group, life } = this;
+    const { group, incarnation } = this;
     this.state = 'up';
-    this.life += 1;
-    if (life > 0) group.options.tell(this.id, { kind: 'restarts' });
-    this.player = group.options.raft(this.host());
-    this.player.start?.();
-    group.options.started(this);
+    this.incarnation += 1;
+    if (incarnation > 0) group.options.record(this.id, { kind: 'restarts' });
+    this.handlers = group.options.raft(this.host());
+    this.handlers.start?.();
+    group.options.onStart(this);
   }
 
   /** It forgets everything but its disk. What is still being written may be lost, too. */
@@ -209,27 +209,27 @@ export class Seat {
     if (this.state === 'down') return;
     const { group, writes } = this;
     this.state = 'down';
-    this.missed = [];
+    this.backlog = [];
     this.open.clear();
     const durable = writes.filter(({ at }) => at <= group.time.now()).length;
-    const { kept } = writes[durable - 1 + this.random.below(writes.length - durable + 1)]!;
-    this.writes = [{ at: 0, kept }];
-    group.options.tell(this.id, { kind: 'crashes' });
+    const { state } = writes[durable - 1 + this.random.below(writes.length - durable + 1)]!;
+    this.writes = [{ at: 0, state }];
+    group.options.record(this.id, { kind: 'crashes' });
     group.time.after(forMs, () => this.start());
   }
 
   pause(forMs: Milliseconds): void {
     if (this.state !== 'up') return;
     this.state = 'paused';
-    this.group.options.tell(this.id, { kind: 'pauses' });
+    this.group.options.record(this.id, { kind: 'pauses' });
     this.group.time.after(forMs, () => this.resume());
   }
 
   resume(): void {
     if (this.state !== 'paused') return;
     this.state = 'up';
-    this.group.options.tell(this.id, { kind: 'resumes' });
-    for (const act of this.missed.splice(0)) this.inThisLife(act)();
+    this.group.options.record(this.id, { kind: 'resumes' });
+    for (const act of this.backlog.splice(0)) this.inThisIncarnation(act)();
   }
 
   /** Asks a node, which may be this one. */
@@ -243,30 +243,30 @@ export class Seat {
     const question = (this.questions += 1);
     const checked = checkedQuestion(type, body);
     this.open.set(question, onAnswer as Answered);
-    const [life, other, line] = [this.life, group.seat(to), group.options.lineNow()];
+    const [incarnation, other, line] = [this.incarnation, group.seat(to), group.options.lineNow()];
     if (!other) throw new Error(`You can’t ask ‘${to}’: it isn’t in your group.`);
     const askedAt = group.time.now();
-    const hear = (answer: Messages[M][1]) => {
-      if (life !== this.life || this.state === 'down') return false;
-      this.inThisLife(() => {
-        const then = this.open.get(question);
+    const receiveReply = (answer: Messages[M][1]) => {
+      if (incarnation !== this.incarnation || this.state === 'down') return false;
+      this.inThisIncarnation(() => {
+        const onReply = this.open.get(question);
         this.open.delete(question);
-        if (then && type === 'append' && !(answer as Messages['append'][1]).yes)
-          group.options.tell(id, { kind: 'is refused', by: to, prevIndex: (checked as Append).prevIndex, askedAt });
-        then?.(answer as never);
+        if (onReply && type === 'append' && !(answer as Messages['append'][1]).yes)
+          group.options.record(id, { kind: 'is refused', by: to, prevIndex: (checked as Append).prevIndex, askedAt });
+        onReply?.(answer as never);
       })();
       return true;
     };
-    if (to === id) return void group.time.after(0, () => other.hear(id, type, checked, hear));
+    if (to === id) return void group.time.after(0, () => other.receiveRequest(id, type, checked, receiveReply));
     this.whenDurable(() => {
-      if (type === 'vote') group.options.tell(id, { kind: 'votes', term: (body as Vote).term, for: id }, line);
-      if (type === 'append') group.options.tell(id, { kind: 'leads', to, ...(checked as Append) }, line);
-      group.carry(id, to, type, null, () => other.hear(id, type, checked, hear));
+      if (type === 'vote') group.options.record(id, { kind: 'votes', term: (body as Vote).term, for: id }, line);
+      if (type === 'append') group.options.record(id, { kind: 'leads', to, ...(checked as Append) }, line);
+      group.carry(id, to, type, null, () => other.receiveRequest(id, type, checked, receiveReply));
     });
   }
 
-  /** @returns false if nobody is there */
-  private hear<M extends keyof Messages>(
+  /** @returns false if the node is down */
+  private receiveRequest<M extends keyof Messages>(
     from: NodeId,
     type: M,
     body: Messages[M][0],
@@ -274,53 +274,53 @@ export class Seat {
   ): boolean {
     if (this.state === 'down') return false;
     const { group, id } = this;
-    const answer = (said: Messages[M][1]) => {
-      const checked = checkedAnswer(type, said);
+    const answer = (result: Messages[M][1]) => {
+      const checked = checkedAnswer(type, result);
       const line = group.options.lineNow();
       if (from === id) return void reply(checked);
       this.whenDurable(() => {
         const isYes = 'yes' in checked ? checked.yes : checked.done;
         if (type === 'vote' && isYes)
-          group.options.tell(id, { kind: 'votes', term: (body as Vote).term, for: from }, line);
+          group.options.record(id, { kind: 'votes', term: (body as Vote).term, for: from }, line);
         group.carry(id, from, `${type}-answer`, isYes, () => reply(checked));
       });
     };
-    this.inThisLife(() => this.player[type]?.(from, ownCopy(body) as never, answer))();
+    this.inThisIncarnation(() => this.handlers[type]?.(from, ownCopy(body) as never, answer))();
     return true;
   }
 
-  /** Waits for the end of a pause. A crash ends it all. */
-  inThisLife(act: () => void): () => void {
-    const { life } = this;
+  /** Wraps a callback, which then waits for the end of a pause, and is dropped after a crash. */
+  inThisIncarnation(act: () => void): () => void {
+    const { incarnation } = this;
     return () => {
-      if (life !== this.life || this.state === 'down') return;
-      if (this.state === 'paused') this.missed.push(act);
+      if (incarnation !== this.incarnation || this.state === 'down') return;
+      if (this.state === 'paused') this.backlog.push(act);
       else act();
     };
   }
 
   /** Messages leave when everything that was stored before is durable. */
   private whenDurable(send: () => void): void {
-    const { life } = this;
+    const { incarnation } = this;
     const { time } = this.group;
     const { at } = this.writes.at(-1)!;
     if (at <= time.now()) send();
     else
       time.at(at, () => {
-        if (life === this.life && this.state !== 'down') send();
+        if (incarnation === this.incarnation && this.state !== 'down') send();
       });
   }
 
   private host(): Host {
     const { group, id, random } = this;
     const { ids, time, options } = group;
-    const persisted = keptCopy(this.writes.at(-1)!.kept);
+    const persisted = keptCopy(this.writes.at(-1)!.state);
     return {
       self: id,
       group: ids,
       others: ids.filter((other) => other !== id),
       persisted,
-      random: () => (group.isCalm ? random.next() : random.below(options.sides) / options.sides),
+      random: () => (group.isCalm ? random.next() : random.below(options.diceSides) / options.diceSides),
       monotonic: time.now,
       after: (ms, callback) => {
         if (!(ms >= 0)) throw new RangeError(`host.after can’t wait for ${ms} ms.`);
@@ -328,7 +328,7 @@ export class Seat {
         let isCancelled = false;
         const cancel = time.after(
           ms,
-          this.inThisLife(() => {
+          this.inThisIncarnation(() => {
             if (!isCancelled) callback();
           }),
         );
@@ -337,16 +337,16 @@ export class Seat {
           cancel();
         };
       },
-      persist: (some) => {
-        const { at, kept } = this.writes.at(-1)!;
-        const now = { ...kept, ...some, ...(some.log && { log: some.log.map(checkedEntry) }) };
-        Object.assign(persisted, some);
+      persist: (changes) => {
+        const { at, state } = this.writes.at(-1)!;
+        const now = { ...state, ...changes, ...(changes.log && { log: changes.log.map(checkedEntry) }) };
+        Object.assign(persisted, changes);
         const durableAt = Math.max(at, time.now() + MAX_WRITE_MS * random.next());
         this.writes = [
           ...this.writes.filter((one, i, all) => (all[i + 1]?.at ?? Infinity) > time.now()),
-          { at: durableAt, kept: now },
+          { at: durableAt, state: now },
         ];
-        if (some.log) options.tell(id, { kind: 'saves', log: now.log! }, options.lineNow());
+        if (changes.log) options.record(id, { kind: 'saves', log: now.log! }, options.lineNow());
       },
       ask: (to, type, body, onAnswer) => this.ask(to, type, body, onAnswer),
       report: ({ applied: index, command = '' }) => {
@@ -355,7 +355,7 @@ export class Seat {
           throw new Error(
             'Report an entry like this: host.report({ applied: index, command: `${client}/${number}` }).',
           );
-        options.tell(id, { kind: 'applies', index, command }, options.lineNow());
+        options.record(id, { kind: 'applies', index, command }, options.lineNow());
       },
     };
   }

@@ -3,27 +3,27 @@ import { Random } from '../../runtime/random.ts';
 import type { MessageAction } from '../../labs/action.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { Clients } from './client.ts';
-import type { Fact, Tell } from './facts.ts';
+import type { RaftFact, RecordFact } from './facts.ts';
 import { type GroupOptions, SimulatedGroup } from './group.ts';
-import type { Broken } from './rules.ts';
-import type { Step } from './steps.ts';
+import type { BrokenRule } from './rules.ts';
+import type { ProjectStep } from './steps.ts';
 import { stormOver } from './storm.ts';
 
-/** One run of a step: some seconds of trouble, and what the rules say about it. */
+/** One run of a step: some seconds of faults, and what the rules say about it. */
 
 const NAMES = ['Ada', 'Ben', 'Cleo', 'Dan', 'Eva'];
 
 const STORM_MS: Milliseconds = 8_000;
 
-/** So that everybody hears what was decided before. */
+/** A run goes on this long after its faults, so that every node learns what was decided. */
 const SETTLE_MS: Milliseconds = 2_000;
 
-/** It takes long to see whether all recovers, so every fourth run waits for it. */
+/** Checking that the group recovers takes long, so only every fourth run does. */
 const CALM_MS: Milliseconds = 9_000;
 const CALM_SHARE = 0.25;
 
-/** Then the last commands have time for their answers. */
-const LAST_MS: Milliseconds = 6_000;
+/** Clients start no commands for this long before the end, so that the last ones get their answers. */
+const DRAIN_MS: Milliseconds = 6_000;
 
 /** Some networks are good, and some are terrible. */
 const MAX_LOSS_SHARE = 0.3;
@@ -34,12 +34,12 @@ const sizeOf = (seed: number) => (seed % 3 === 0 ? 5 : 3);
 
 const LOOK_EVERY_MS: Milliseconds = 100;
 
-export interface Run {
+export interface ProjectRun {
   /** Null if no rule was broken. */
-  readonly broken: (Broken & { readonly rule: string }) | null;
-  /** Whether it lasted long enough to see that all recovers. */
-  readonly waited: boolean;
-  readonly facts: readonly Fact[];
+  readonly broken: (BrokenRule & { readonly rule: string }) | null;
+  /** Whether it lasted long enough to check that the group recovers. */
+  readonly checksRecovery: boolean;
+  readonly facts: readonly RaftFact[];
   readonly group: SimulatedGroup;
   readonly nameOf: (id: NodeId) => string;
 }
@@ -53,23 +53,28 @@ export interface PlayOptions {
 }
 
 /** @throws whatever the code throws */
-export function play(step: Step, raft: Raft, seed: number, options: PlayOptions = {}): Run {
+export function play(step: ProjectStep, raft: Raft, seed: number, options: PlayOptions = {}): ProjectRun {
   const { secret = '', changes = [], lineNow = () => null } = options;
   const random = new Random(`${secret}/${seed}`);
-  const mood = random.fork('mood');
-  const [lossMood, lateMood, diceMood, calmMood] = [mood.next(), mood.next(), mood.next(), mood.next()] as const;
+  const severity = random.fork('mood');
+  const [lossDraw, lateDraw, diceDraw, calmDraw] = [
+    severity.next(),
+    severity.next(),
+    severity.next(),
+    severity.next(),
+  ] as const;
   // Code that does nothing only fails where it has to recover. So however few runs there are, the first one waits.
   const mustRecover = seed === 0;
-  const facts: Fact[] = [];
-  let broken: Run['broken'] = null;
+  const facts: RaftFact[] = [];
+  let broken: ProjectRun['broken'] = null;
   let sent = 0;
   const nameOf = (id: NodeId) => NAMES[group.ids.indexOf(id)]!;
 
-  const tell: Tell = (id, deed, line = null) => {
+  const record: RecordFact = (id, action, line = null) => {
     if (broken !== null) return;
-    const fact: Fact = { ...deed, id, line, at: group.time.now() };
+    const fact: RaftFact = { ...action, id, line, at: group.time.now() };
     facts.push(fact);
-    storm.see(fact);
+    storm.observe(fact);
     for (const [rule, check] of checks) {
       const found = check(fact);
       if (found) return void (broken = { ...found, rule });
@@ -81,17 +86,17 @@ export function play(step: Step, raft: Raft, seed: number, options: PlayOptions 
     random: random.fork('group'),
     raft,
     changes,
-    tell,
-    loss: MAX_LOSS_SHARE * lossMood ** 2,
-    late: MAX_LATE_SHARE * lateMood ** 2,
-    sides: diceMood < 0.5 ? 6 : 2 ** 32,
+    record,
+    loss: MAX_LOSS_SHARE * lossDraw ** 2,
+    late: MAX_LATE_SHARE * lateDraw ** 2,
+    diceSides: diceDraw < 0.5 ? 6 : 2 ** 32,
     lineNow,
-    started: (seat) => clients?.begin(seat),
+    onStart: (seat) => clients?.begin(seat),
   });
   const clients = step.hasClients ? new Clients(group, random.fork('clients')) : null;
   const checks = Object.entries(step.rules).map(([name, rule]) => [name, rule({ nodes: group.ids, nameOf })] as const);
-  const storm = stormOver(group, clients, step.troubles, STORM_MS, random.fork('storm'), mustRecover);
-  const waits = mustRecover || (calmMood < CALM_SHARE && storm.hasLongLogs !== true);
+  const storm = stormOver(group, clients, step.faults, STORM_MS, random.fork('storm'), mustRecover);
+  const checksRecovery = mustRecover || (calmDraw < CALM_SHARE && storm.hasLongLogs !== true);
   group.start();
 
   const isOver = () => broken !== null;
@@ -100,30 +105,30 @@ export function play(step: Step, raft: Raft, seed: number, options: PlayOptions 
   };
   const [first] = group.ids as [NodeId];
   runUntil(STORM_MS);
-  if (storm.lasts) {
+  if (storm.isPermanent) {
     runUntil(STORM_MS + CALM_MS);
-    if (group.isCalm) tell(first, { kind: 'end', messages: 0 });
-    return { broken, facts, group, nameOf, waited: group.isCalm };
+    if (group.isCalm) record(first, { kind: 'end', messages: 0 });
+    return { broken, facts, group, nameOf, checksRecovery: group.isCalm };
   }
   group.heal();
-  if (waits) tell(first, { kind: 'calm' });
-  const begun = group.letters.length;
-  runUntil(STORM_MS + (waits ? CALM_MS - LAST_MS : 0));
+  if (checksRecovery) record(first, { kind: 'calm' });
+  const begun = group.messages.length;
+  runUntil(STORM_MS + (checksRecovery ? CALM_MS - DRAIN_MS : 0));
   if (clients) clients.areDone = true;
-  runUntil(STORM_MS + (waits ? CALM_MS : SETTLE_MS));
-  sent = group.letters.length - begun;
-  tell(first, { kind: 'end', messages: sent });
-  return { broken, facts, group, nameOf, waited: waits };
+  runUntil(STORM_MS + (checksRecovery ? CALM_MS : SETTLE_MS));
+  sent = group.messages.length - begun;
+  record(first, { kind: 'end', messages: sent });
+  return { broken, facts, group, nameOf, checksRecovery };
 }
 
 /** Whether `later` plays the same runs as `step`, and only has more rules. */
-export const onlyAddsRules = (step: Step, later: Step): boolean =>
+export const onlyAddsRules = (step: ProjectStep, later: ProjectStep): boolean =>
   later.hasClients === step.hasClients &&
-  later.troubles.join() === step.troubles.join() &&
+  later.faults.join() === step.faults.join() &&
   Object.entries(step.rules).every(([name, rule]) => later.rules[name] === rule);
 
 /** Whether a run would also have gone well in a step that only adds rules. That's much faster than playing it again. */
-export function passesAlso({ broken, facts, group, nameOf }: Run, later: Step): boolean {
+export function passesAlso({ broken, facts, group, nameOf }: ProjectRun, later: ProjectStep): boolean {
   const checks = Object.values(later.rules).map((rule) => rule({ nodes: group.ids, nameOf }));
   return broken === null && facts.every((fact) => checks.every((check) => check(fact) === null));
 }

@@ -3,19 +3,19 @@ import type { Operation } from '../../checkers/history.ts';
 import { type CellAction, keyValueModel } from '../../checkers/models.ts';
 import type { Command, Entry } from '../../services/raft/contract.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import type { Fact, FactOf } from './facts.ts';
+import type { RaftFact, FactOf } from './facts.ts';
 
 /** What went wrong, and the one to three moments that show it. */
-export interface Broken {
+export interface BrokenRule {
   readonly says: string;
-  readonly moments: readonly (readonly [fact: Fact, says: string])[];
+  readonly moments: readonly (readonly [fact: RaftFact, says: string])[];
 }
 
 /** Sees everything that happens in a run, in order. The first rule that finds something ends the run. */
-export type Rule = (about: {
+export type ProjectRule = (context: {
   readonly nodes: readonly NodeId[];
   readonly nameOf: (id: NodeId) => string;
-}) => (fact: Fact) => Broken | null;
+}) => (fact: RaftFact) => BrokenRule | null;
 
 /** Time for an election, even if the first one is a draw. */
 const ELECTED_MS: Milliseconds = 5_000;
@@ -42,9 +42,9 @@ const nameOfCommand = (command: string, nameOf: (id: NodeId) => string) => {
 
 const idOf = ({ client, number }: Command) => `${client}/${number}`;
 
-const oneVote: Rule = ({ nameOf }) => {
+const oneVote: ProjectRule = ({ nameOf }) => {
   const votes = new Map<string, FactOf<'votes'>>();
-  const crashes = new Map<NodeId, Fact>();
+  const crashes = new Map<NodeId, RaftFact>();
   return (fact) => {
     if (fact.kind === 'crashes') crashes.set(fact.id, fact);
     if (fact.kind !== 'votes') return null;
@@ -66,8 +66,8 @@ const oneVote: Rule = ({ nameOf }) => {
   };
 };
 
-const oneLeader: Rule = ({ nameOf }) => {
-  const leaders = new Map<number, Fact>();
+const oneLeader: ProjectRule = ({ nameOf }) => {
+  const leaders = new Map<number, RaftFact>();
   return (fact) => {
     if (fact.kind !== 'leads') return null;
     const { id, term } = fact;
@@ -84,7 +84,7 @@ const oneLeader: Rule = ({ nameOf }) => {
   };
 };
 
-const elected: Rule = ({ nodes, nameOf }) => {
+const elected: ProjectRule = ({ nodes, nameOf }) => {
   const votes: FactOf<'votes'>[] = [];
   const seen = new Set<string>();
   return (fact) => {
@@ -107,35 +107,35 @@ const elected: Rule = ({ nodes, nameOf }) => {
 };
 
 /** Without faults, somebody leads in time. */
-const soonLed: Rule = ({ nameOf }) => {
-  let calm: Fact | null = null;
+const leaderInTime: ProjectRule = ({ nameOf }) => {
+  let calm: RaftFact | null = null;
   let last: FactOf<'leads'> | null = null;
-  let old: FactOf<'leads'> | null = null;
-  const stood: FactOf<'votes'>[] = [];
+  let staleLeader: FactOf<'leads'> | null = null;
+  const candidacies: FactOf<'votes'>[] = [];
   return (fact) => {
     if (fact.kind === 'calm' || fact.kind === 'stays so') calm = fact;
     if (
       fact.kind === 'votes' &&
       fact.for === fact.id &&
-      !stood.some((one) => one.id === fact.id && one.term === fact.term)
+      !candidacies.some((one) => one.id === fact.id && one.term === fact.term)
     )
-      stood.push(fact);
-    if (fact.kind === 'leads' && last !== null && fact.term < last.term) old = fact;
+      candidacies.push(fact);
+    if (fact.kind === 'leads' && last !== null && fact.term < last.term) staleLeader = fact;
     else if (fact.kind === 'leads') last = fact;
     if (fact.kind !== 'end' || calm === null || fact.at - calm.at < ELECTED_MS) return null;
     if (last !== null && last.at >= fact.at - SILENT_MS) return null;
-    const candidates = stood.filter(({ at }) => at > calm!.at).slice(-2);
-    const rivals = candidates.map((one): Broken['moments'][number] => {
+    const candidates = candidacies.filter(({ at }) => at > calm!.at).slice(-2);
+    const rivals = candidates.map((one): BrokenRule['moments'][number] => {
       const others = candidates.filter(({ term, id }) => term === one.term && id !== one.id);
       return [one, `${nameOf(one.id)} wants to lead term ${one.term}${others.length > 0 ? ', too' : ''}.`];
     });
-    const ghost = old !== null && old.at > calm.at ? old : null;
+    const zombie = staleLeader !== null && staleLeader.at > calm.at ? staleLeader : null;
     return {
       says: `Nobody led, although nothing had gone wrong for ${seconds(fact.at - calm.at)}.`,
       moments: [
         ...(last ? [[last, `${nameOf(last.id)} was the last to lead.`] as const] : []),
-        ...(ghost
-          ? [[ghost, `${nameOf(ghost.id)} still sends ‘append’ for term ${ghost.term}, which is over.`] as const]
+        ...(zombie
+          ? [[zombie, `${nameOf(zombie.id)} still sends ‘append’ for term ${zombie.term}, which is over.`] as const]
           : rivals),
         ...(last === null && rivals.length === 0
           ? [[calm, 'From here on, nothing went wrong, and nobody stood for election.'] as const]
@@ -146,8 +146,8 @@ const soonLed: Rule = ({ nameOf }) => {
 };
 
 /** Without faults, nobody replaces a leader that works. */
-const lastingLeader: Rule = ({ nameOf }) => {
-  let calm: Fact | null = null;
+const lastingLeader: ProjectRule = ({ nameOf }) => {
+  let calm: RaftFact | null = null;
   let last: FactOf<'leads'> | null = null;
   return (fact) => {
     if (fact.kind === 'calm' || fact.kind === 'stays so') calm = fact;
@@ -165,8 +165,8 @@ const lastingLeader: Rule = ({ nameOf }) => {
   };
 };
 
-const fewMessages: Rule = ({ nodes }) => {
-  let calm: Fact | null = null;
+const fewMessages: ProjectRule = ({ nodes }) => {
+  let calm: RaftFact | null = null;
   return (fact) => {
     if (fact.kind === 'calm') calm = fact;
     if (fact.kind !== 'end' || !calm) return null;
@@ -180,9 +180,9 @@ const fewMessages: Rule = ({ nodes }) => {
 };
 
 /** A leader that answers each refusal with the same question floods the network, so this ends the run early. */
-const backsUp: Rule = ({ nameOf }) => {
+const backsUp: ProjectRule = ({ nameOf }) => {
   /** By leader and follower: what the leader sent last, and the refusals of that. */
-  const attempts = new Map<string, { readonly sent: FactOf<'leads'>; readonly refusals: Fact[] }>();
+  const attempts = new Map<string, { readonly sent: FactOf<'leads'>; readonly refusals: RaftFact[] }>();
   return (fact) => {
     if (fact.kind === 'leads') {
       const sent = attempts.get(`${fact.id} ${fact.to}`)?.sent;
@@ -210,8 +210,8 @@ const backsUp: Rule = ({ nameOf }) => {
 };
 
 /** If two logs have an entry with the same index and term, it's the same command. */
-const matchingLogs: Rule = ({ nameOf }) => {
-  const known = new Map<string, { readonly by: Fact; readonly command: string }>();
+const matchingLogs: ProjectRule = ({ nameOf }) => {
+  const known = new Map<string, { readonly by: RaftFact; readonly command: string }>();
   return (fact) => {
     if (fact.kind !== 'leads') return null;
     for (const [i, { term, command }] of fact.entries.entries()) {
@@ -235,12 +235,12 @@ const matchingLogs: Rule = ({ nameOf }) => {
 };
 
 /** Everybody applies the same commands in the same order. What one node has applied, every later leader has. */
-const sameOrder: Rule = ({ nameOf }) => {
+const sameOrder: ProjectRule = ({ nameOf }) => {
   /** By index: who applied it first, and the newest term by then. */
   const applied: { readonly by: FactOf<'applies'>; readonly term: number }[] = [];
   const next = new Map<NodeId, number>();
   let newest = 0;
-  const lost = (fact: FactOf<'leads'>): Broken | null => {
+  const lost = (fact: FactOf<'leads'>): BrokenRule | null => {
     for (const [i, { command }] of fact.entries.entries()) {
       const index = fact.prevIndex + 1 + i;
       const first = applied[index];
@@ -285,8 +285,8 @@ const sameOrder: Rule = ({ nameOf }) => {
   };
 };
 
-/** Whoever has an entry that somebody has applied never drops it. */
-const keepsApplied: Rule = ({ nameOf }) => {
+/** A node that has an entry which anybody has applied never drops it. */
+const keepsApplied: ProjectRule = ({ nameOf }) => {
   /** A command that was asked for twice can be two entries, so the term counts, too. */
   const applied: { readonly by: FactOf<'applies'>; readonly entry: Entry }[] = [];
   const logs = new Map<NodeId, readonly Entry[]>();
@@ -319,9 +319,9 @@ const keepsApplied: Rule = ({ nameOf }) => {
   };
 };
 
-const allAnswered: Rule = ({ nameOf }) => {
+const allAnswered: ProjectRule = ({ nameOf }) => {
   const open = new Map<NodeId, FactOf<'asks'>>();
-  let calm: Fact | null = null;
+  let calm: RaftFact | null = null;
   return (fact) => {
     if (fact.kind === 'calm') calm = fact;
     if (fact.kind === 'crashes' || fact.kind === 'is answered') open.delete(fact.id);
@@ -338,10 +338,10 @@ const allAnswered: Rule = ({ nameOf }) => {
 };
 
 /** A client is only told that it's done if that's true, and then everybody does it. */
-const allApplied: Rule = ({ nodes, nameOf }) => {
+const allApplied: ProjectRule = ({ nodes, nameOf }) => {
   const applied = new Map<string, number>();
   const upTo = new Map<NodeId, number>();
-  let calm: Fact | null = null;
+  let calm: RaftFact | null = null;
   let last: { readonly by: FactOf<'is answered'>; readonly index: number } | null = null;
   return (fact) => {
     if (fact.kind === 'calm') calm = fact;
@@ -383,50 +383,50 @@ const actionOf = ({ does, key, value }: Command, read?: string): CellAction => {
 };
 
 /** All answers fit one store that serves one client at a time. */
-const oneStore: Rule = ({ nameOf }) => {
-  type Asked = Operation<CellAction> & { readonly asked: Fact; readonly told: Fact };
-  const all = new Map<string, Asked>();
+const oneStore: ProjectRule = ({ nameOf }) => {
+  type ClientOperation = Operation<CellAction> & { readonly call: RaftFact; readonly reply: RaftFact };
+  const all = new Map<string, ClientOperation>();
   return (fact) => {
     if (fact.kind === 'asks') {
       const { command, at } = fact;
       const open = { outcome: 'unknown', calledAt: at, returnedAt: Infinity } as const;
-      all.set(idOf(command), { process: command.client, action: actionOf(command), ...open, asked: fact, told: fact });
+      all.set(idOf(command), { process: command.client, action: actionOf(command), ...open, call: fact, reply: fact });
     }
     if (fact.kind === 'is answered') {
       const { command, value, at } = fact;
       const asked = all.get(idOf(command))!;
       const action = actionOf(command, value);
-      all.set(idOf(command), { ...asked, action, outcome: 'ok', returnedAt: at, told: fact });
+      all.set(idOf(command), { ...asked, action, outcome: 'ok', returnedAt: at, reply: fact });
     }
     if (fact.kind !== 'end') return null;
     const result = checkLinearizability([...all.values()], keyValueModel, MAX_MEMO_BYTES);
     if (result.verdict !== 'not linearizable') return null;
     const { state, order } = result.witness;
-    const odd = result.witness.unexplained as Asked;
+    const unexplained = result.witness.unexplained as ClientOperation;
     const isBefore = ({ action, returnedAt }: Operation<CellAction>) =>
-      action.kind !== 'read' && returnedAt <= odd.calledAt;
-    const last = order.findLast(isBefore) as Asked | undefined;
-    const who = nameOf(odd.told.id);
-    const { action } = odd;
+      action.kind !== 'read' && returnedAt <= unexplained.calledAt;
+    const last = order.findLast(isBefore) as ClientOperation | undefined;
+    const who = nameOf(unexplained.reply.id);
+    const { action } = unexplained;
     const got = action.kind === 'read' ? `read ‘${shown(action.value ?? '')}’` : `changed ${action.key}`;
     return {
       says: `${who} ${got}, but by then the store must have held ‘${shown(state ?? '')}’.`,
       moments: [
-        ...(last ? [[last.told, `${nameOf(last.told.id)}’s change of ${last.action.key} is done.`] as const] : []),
-        [odd.asked, `${who} asks.`],
-        [odd.told, `${who} ${got}.`],
+        ...(last ? [[last.reply, `${nameOf(last.reply.id)}’s change of ${last.action.key} is done.`] as const] : []),
+        [unexplained.call, `${who} asks.`],
+        [unexplained.reply, `${who} ${got}.`],
       ],
     };
   };
 };
 
-export type Rules = { readonly [name: string]: Rule };
+export type Rules = { readonly [name: string]: ProjectRule };
 
 export const ELECTION_RULES: Rules = {
   'one vote in each term': oneVote,
   'a majority elects the leader': elected,
   'one leader in each term': oneLeader,
-  'a new leader within five seconds': soonLed,
+  'a new leader within five seconds': leaderInTime,
   'a leader that works stays': lastingLeader,
   'few messages': fewMessages,
 };

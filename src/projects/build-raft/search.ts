@@ -1,6 +1,6 @@
 import type { Raft } from '../../services/raft/contract.ts';
 import type { StoryView } from '../../room/story.ts';
-import { play, type PlayOptions, type Run } from './play.ts';
+import { play, type PlayOptions, type ProjectRun } from './play.ts';
 import { storyOf } from './story.ts';
 import { STEPS } from './steps.ts';
 
@@ -16,7 +16,7 @@ export interface Finding {
   readonly seed: number;
 }
 
-/** When something is broken, so many more runs may show the same with less. */
+/** After a rule was broken, this many more runs are played, in search of a shorter example. */
 const MORE_RUNS = 12;
 
 interface Search {
@@ -36,7 +36,7 @@ export function findBroken({ step, raft, secret = '', seeds, lineNow, onRun = ()
     onRun(step, seed);
     return play(STEPS[step - 1]!, raft, seed, { secret, ...options });
   };
-  let best: { readonly run: Run; readonly seed: number } | null = null;
+  let best: { readonly run: ProjectRun; readonly seed: number } | null = null;
   let more = MORE_RUNS;
   for (const seed of seeds) {
     const run = playRun(seed);
@@ -107,4 +107,4 @@ export function* trySteps({ steps, runs, again = null, ...search }: Attempt): Ge
 }
 
 /** How much happened from the first moment to the last. */
-const lengthOf = ({ broken, facts }: Run): number => facts.length - facts.indexOf(broken!.moments[0]![0]);
+const lengthOf = ({ broken, facts }: ProjectRun): number => facts.length - facts.indexOf(broken!.moments[0]![0]);

@@ -2,7 +2,7 @@ import { shuffled } from '../../runtime/shuffled.ts';
 import type { Random } from '../../runtime/random.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { Clients } from './client.ts';
-import type { Fact } from './facts.ts';
+import type { RaftFact } from './facts.ts';
 import type { SimulatedGroup } from './group.ts';
 
 /**
@@ -10,20 +10,20 @@ import type { SimulatedGroup } from './group.ts';
  * voted, a leader whose first entry hasn't left yet. So many faults are aimed.
  */
 
-export type Trouble = 'pauses' | 'splits' | 'crashes';
+export type StormFault = 'pauses' | 'splits' | 'crashes';
 
 interface Storm {
   /** Called with everything that happens. */
-  readonly see: (fact: Fact) => void;
-  /** The faults never end: those who can talk to each other have to do without the others. */
-  readonly lasts: boolean;
+  readonly observe: (fact: RaftFact) => void;
+  /** The faults never end: the nodes that can talk to each other have to do without the others. */
+  readonly isPermanent: boolean;
   /** The logs get so long that a Raft that's right, but slow, may not catch up in time. */
   readonly hasLongLogs?: boolean;
 }
 
 type Link = readonly [from: NodeId, to: NodeId];
 
-const around = (id: NodeId, others: readonly NodeId[]) => ({
+const linksAround = (id: NodeId, others: readonly NodeId[]) => ({
   out: others.flatMap((to): Link[] => (to === id ? [] : [[id, to]])),
   in: others.flatMap((from): Link[] => (from === id ? [] : [[from, id]])),
 });
@@ -31,79 +31,80 @@ const around = (id: NodeId, others: readonly NodeId[]) => ({
 /** An election takes about a second. Some faults are shorter, and some are longer. */
 const MAX_FAULT_MS: Milliseconds = 4_000;
 
-/** The shares of runs in which an old leader haunts the group, nodes take turns, and logs have long tails. */
-const HAUNTED = 0.12;
-const TURNS = 0.35;
-const LONG_TAILS = 0.15;
+/** The shares of runs with a stale leader, with nodes that are cut off in turn, and with long uncommitted tails. */
+const STALE_LEADER_SHARE = 0.12;
+const TAKING_TURNS_SHARE = 0.35;
+const LONG_TAILS_SHARE = 0.15;
 
 /** @param mustEnd rules out the storms after which nobody checks that all recovers */
 export function stormOver(
   group: SimulatedGroup,
   clients: Clients | null,
-  troubles: readonly Trouble[],
+  faults: readonly StormFault[],
   untilMs: Milliseconds,
   random: Random,
   mustEnd: boolean,
 ): Storm {
-  const mood = random.next();
-  if (mood < HAUNTED && group.ids.length >= 5 && !mustEnd) return haunted(group);
-  if (mood < HAUNTED + TURNS) return takingTurns(group, random);
-  if (mood > 1 - LONG_TAILS && clients !== null && !mustEnd) return longTails(group, clients, random);
-  strikeAtRandom(group, troubles, untilMs, random.fork('random'));
-  return aimed(group, troubles, random);
+  const draw = random.next();
+  if (draw < STALE_LEADER_SHARE && group.ids.length >= 5 && !mustEnd) return staleLeader(group);
+  if (draw < STALE_LEADER_SHARE + TAKING_TURNS_SHARE) return takingTurns(group, random);
+  if (draw > 1 - LONG_TAILS_SHARE && clients !== null && !mustEnd) return longTails(group, clients, random);
+  strikeAtRandom(group, faults, untilMs, random.fork('random'));
+  return aimedFaults(group, faults, random);
 }
 
 /** Up to six faults of each kind, at any time. */
 function strikeAtRandom(
   group: SimulatedGroup,
-  troubles: readonly Trouble[],
+  faults: readonly StormFault[],
   untilMs: Milliseconds,
   random: Random,
 ): void {
-  for (const trouble of troubles)
+  for (const fault of faults)
     for (let left = random.below(6); left > 0; left--) {
       const id = group.ids[random.below(group.ids.length)]!;
       const forMs = MAX_FAULT_MS * random.next();
       const others = shuffled(group.ids, random.next).slice(0, 1 + random.below(group.ids.length));
-      const { out, in: back } = around(id, others);
-      const way = random.below(3);
+      const { out, in: incoming } = linksAround(id, others);
+      const direction = random.below(3);
       group.time.at(untilMs * random.next(), () => {
-        if (trouble === 'pauses') group.seat(id).pause(forMs);
-        if (trouble === 'crashes') group.seat(id).crash(forMs);
-        if (trouble === 'splits') group.block([...(way === 1 ? [] : out), ...(way === 2 ? [] : back)], forMs);
+        if (fault === 'pauses') group.seat(id).pause(forMs);
+        if (fault === 'crashes') group.seat(id).crash(forMs);
+        if (fault === 'splits')
+          group.block([...(direction === 1 ? [] : out), ...(direction === 2 ? [] : incoming)], forMs);
       });
     }
 }
 
 /** Right after a vote, right after an election, and right before a leader's first entry. */
-function aimed(group: SimulatedGroup, troubles: readonly Trouble[], random: Random): Storm {
+function aimedFaults(group: SimulatedGroup, faults: readonly StormFault[], random: Random): Storm {
   const struck = new Set<number>();
   let newest = 0;
   const soon = (ms: Milliseconds, strike: () => void) =>
     group.time.after(ms, () => {
       if (!group.isCalm) strike();
     });
-  const see = (fact: Fact) => {
-    if (fact.kind === 'votes' && troubles.includes('crashes') && random.next() < 0.1)
+  const observe = (fact: RaftFact) => {
+    if (fact.kind === 'votes' && faults.includes('crashes') && random.next() < 0.1)
       soon(15 + 20 * random.next(), () => group.seat(fact.id).crash(100 * random.next()));
     if (fact.kind !== 'leads') return;
     const { id, term } = fact;
-    const { out, in: back } = around(id, group.ids);
+    const { out, in: incoming } = linksAround(id, group.ids);
     if (fact.entries.length > 0 && !struck.has(term)) {
       struck.add(term);
       if (random.next() < 0.3)
-        soon(60 * random.next(), () => group.block([...out, ...back], 1_000 + 1_000 * random.next()));
+        soon(60 * random.next(), () => group.block([...out, ...incoming], 1_000 + 1_000 * random.next()));
     }
     if (term <= newest) return;
     newest = term;
     if (random.next() > 0.6) return;
-    const some = group.ids.filter(() => random.next() < 0.8);
-    const cut = around(id, some);
-    const way = random.below(3);
-    const links = [...(way === 1 ? [] : cut.out), ...(way === 2 ? [] : cut.in)];
+    const peers = group.ids.filter(() => random.next() < 0.8);
+    const cut = linksAround(id, peers);
+    const direction = random.below(3);
+    const links = [...(direction === 1 ? [] : cut.out), ...(direction === 2 ? [] : cut.in)];
     soon(1_500 * random.next() ** 2, () => group.block(links, 500 + 3_000 * random.next()));
   };
-  return { see, lasts: false };
+  return { observe, isPermanent: false };
 }
 
 /** Long enough to be replaced by the next one. */
@@ -117,17 +118,17 @@ function takingTurns(group: SimulatedGroup, random: Random): Storm {
   const struck = new Set<number>();
   let newest = 0;
   let heal = () => {};
-  const see = (fact: Fact) => {
+  const observe = (fact: RaftFact) => {
     const isFirst = fact.kind === 'applies' && fact.index > newest;
     if (fact.kind === 'applies') newest = Math.max(newest, fact.index);
     const begins = fact.kind === 'leads' && fact.entries.length > 0 && !struck.has(fact.term);
     if (fact.kind === 'leads' && begins) struck.add(fact.term);
     if (group.isCalm || !((begins && random.next() < 0.7) || (isFirst && random.next() < 0.5))) return;
     heal();
-    const { out, in: back } = around(fact.id, group.ids);
-    heal = group.block([...out, ...back], UNTIL_NEXT_MS);
+    const { out, in: incoming } = linksAround(fact.id, group.ids);
+    heal = group.block([...out, ...incoming], UNTIL_NEXT_MS);
   };
-  return { see, lasts: false };
+  return { observe, isPermanent: false };
 }
 
 const LEADS_FOR_MS: Milliseconds = 500;
@@ -136,38 +137,38 @@ const LEADS_FOR_MS: Milliseconds = 500;
  * A leader is cut off and replaced. Then others hear it again, but it hears nobody, and its successor falls silent. So
  * everybody else has to elect a third one, whatever the first one says.
  */
-function haunted(group: SimulatedGroup): Storm {
+function staleLeader(group: SimulatedGroup): Storm {
   let newest = 0;
   let leader: NodeId | null = null;
-  let ghost: NodeId | null = null;
+  let oldLeader: NodeId | null = null;
   const ledAt = new Map<NodeId, Milliseconds>();
-  let speak = () => {};
+  let unmute = () => {};
   const cutOff = (id: NodeId) => {
     // Somebody else may have been elected in the meantime.
     if (leader !== id) return;
-    ghost = id;
-    const { out, in: back } = around(id, group.ids);
-    speak = group.block(out, UNTIL_NEXT_MS);
-    group.block(back, UNTIL_NEXT_MS);
+    oldLeader = id;
+    const { out, in: incoming } = linksAround(id, group.ids);
+    unmute = group.block(out, UNTIL_NEXT_MS);
+    group.block(incoming, UNTIL_NEXT_MS);
   };
   const silence = (id: NodeId) => {
     // A node that heard of another candidate before it was cut off would disturb everybody for ever.
-    const stillLeads = group.time.now() - ledAt.get(ghost!)! < LEADS_FOR_MS;
+    const stillLeads = group.time.now() - ledAt.get(oldLeader!)! < LEADS_FOR_MS;
     if (leader !== id || group.isCalm || !stillLeads) return;
-    speak();
+    unmute();
     group.seat(id).pause(UNTIL_NEXT_MS);
     group.isCalm = true;
-    group.options.tell(ghost!, { kind: 'stays so' });
+    group.options.record(oldLeader!, { kind: 'stays so' });
   };
-  const see = (fact: Fact) => {
+  const observe = (fact: RaftFact) => {
     if (fact.kind !== 'leads') return;
     const { id } = fact;
     ledAt.set(id, fact.at);
     if (fact.term <= newest) return;
     [newest, leader] = [fact.term, id];
-    group.time.after(LEADS_FOR_MS, () => (ghost === null ? cutOff(id) : silence(id)));
+    group.time.after(LEADS_FOR_MS, () => (oldLeader === null ? cutOff(id) : silence(id)));
   };
-  return { see, lasts: true };
+  return { observe, isPermanent: true };
 }
 
 /** More than most Rafts send in one request, and more than they back up after a refusal. */
@@ -189,18 +190,18 @@ function longTails(group: SimulatedGroup, clients: Clients, random: Random): Sto
     group.time.after(ms, () => {
       if (!group.isCalm) act();
     });
-  const see = (fact: Fact) => {
+  const observe = (fact: RaftFact) => {
     if (fact.kind !== 'leads' || fact.term <= newestTerm) return;
     const { id, term } = fact;
     newestTerm = term;
     later(0, () => flood(id));
     later(REPLICATE_MS, () => {
       if (term !== newestTerm) return;
-      const { out, in: back } = around(id, group.ids);
+      const { out, in: incoming } = linksAround(id, group.ids);
       healPrevious();
-      healPrevious = group.block([...out, ...back], UNTIL_NEXT_MS);
+      healPrevious = group.block([...out, ...incoming], UNTIL_NEXT_MS);
       flood(id);
     });
   };
-  return { see, lasts: false, hasLongLogs: true };
+  return { observe, isPermanent: false, hasLongLogs: true };
 }

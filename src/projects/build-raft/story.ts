@@ -3,18 +3,18 @@ import { drawStory } from '../../labs/story.ts';
 import { MAX_ARROWS, type StoryView } from '../../room/story.ts';
 import type { WhatIf } from '../../simulator/what-if.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import type { Fact } from './facts.ts';
-import type { Run } from './play.ts';
+import type { RaftFact } from './facts.ts';
+import type { ProjectRun } from './play.ts';
 
 /** Draws a run like any round of the class. */
 
 /** If nothing was broken, the last leader's beginning is as good a moment as any. */
 const AROUND_MS: Milliseconds = 60;
 
-/** So much is drawn before the first moment and after the last one, as a share of the time between them. */
+/** How much is drawn before the first moment and after the last one, as a share of the time between them. */
 const MARGIN = 0.12;
 
-const yesOrNo = (message: object) => ((message as Letter).isYes ? 'yes' : 'no');
+const yesOrNo = (message: object) => ((message as SentMessage).isYes ? 'yes' : 'no');
 const WORDS: NonNullable<Story<AnyLabTypes>['words']> = {
   vote: 'vote?',
   append: 'append',
@@ -24,7 +24,7 @@ const WORDS: NonNullable<Story<AnyLabTypes>['words']> = {
   'command-answer': yesOrNo,
 };
 
-export function storyOf({ broken, facts, group, nameOf }: Run): StoryView | null {
+export function storyOf({ broken, facts, group, nameOf }: ProjectRun): StoryView | null {
   const last = facts.findLast(({ kind }) => kind === 'leads');
   const moments = broken?.moments ?? (last ? [[last, `${nameOf(last.id)} leads.`] as const] : []);
   if (moments.length === 0) return null;
@@ -33,8 +33,10 @@ export function storyOf({ broken, facts, group, nameOf }: Run): StoryView | null
   const margin = Math.max(AROUND_MS, MARGIN * (ends - begins));
   const span = { from: Math.max(0, begins - margin), to: ends + margin };
   const who = [...group.ids];
-  const during = group.letters.filter(({ sentAt, arrivesAt }) => (arrivesAt ?? sentAt) > span.from && sentAt < span.to);
-  const messages = mattering(during, moments) as readonly Message<AnyLabTypes>[];
+  const during = group.messages.filter(
+    ({ sentAt, arrivesAt }) => (arrivesAt ?? sentAt) > span.from && sentAt < span.to,
+  );
+  const messages = mostRelevant(during, moments) as readonly Message<AnyLabTypes>[];
   const past: Past<AnyLabTypes> = { messages, reports: reportsOf(facts, nameOf), nameOf };
   const story: Story<AnyLabTypes> = {
     who,
@@ -44,13 +46,16 @@ export function storyOf({ broken, facts, group, nameOf }: Run): StoryView | null
     moments: moments.map(([{ id, at }, says]) => [id, at, says]),
     shows: (_id, reported) => (reported as { is: string }).is,
   };
-  const trace = { livesDuring: (id: NodeId) => restsOf(facts, id) };
+  const trace = { livesDuring: (id: NodeId) => outagesOf(facts, id) };
   const drawn = drawStory({ lab: {} as AnyLab, trace, rules: [], nameOf }, [], past, story);
   return { ...drawn, splits: splitsOf(group, span), others: 0 };
 }
 
 /** When neighbouring rows couldn't reach each other at all. */
-function splitsOf({ cuts, ids }: Run['group'], span: { readonly from: Milliseconds; readonly to: Milliseconds }) {
+function splitsOf(
+  { cuts, ids }: ProjectRun['group'],
+  span: { readonly from: Milliseconds; readonly to: Milliseconds },
+) {
   const at = (time: Milliseconds) => Math.min(span.to, Math.max(span.from, time)) - span.from;
   return ids.slice(1).flatMap((below, is) => {
     const above = ids[is]!;
@@ -64,19 +69,24 @@ function splitsOf({ cuts, ids }: Run['group'], span: { readonly from: Millisecon
   });
 }
 
-type Letter = Run['group']['letters'][number];
+type SentMessage = ProjectRun['group']['messages'][number];
 
 /** If there are too many messages, heartbeats are left out that no moment is about. */
-function mattering(all: readonly Letter[], moments: readonly (readonly [Fact, string])[]): readonly Letter[] {
+function mostRelevant(
+  all: readonly SentMessage[],
+  moments: readonly (readonly [RaftFact, string])[],
+): readonly SentMessage[] {
   if (all.length <= MAX_ARROWS) return all;
-  const distance = ({ sentAt }: Letter) => Math.min(...moments.map(([{ at }]) => Math.abs(at - sentAt)));
-  const isDull = ({ type }: Letter) => (type.startsWith('append') ? 1 : 0);
-  const best = all.toSorted((a, b) => isDull(a) - isDull(b) || distance(a) - distance(b)).slice(0, MAX_ARROWS);
+  const distance = ({ sentAt }: SentMessage) => Math.min(...moments.map(([{ at }]) => Math.abs(at - sentAt)));
+  const isHeartbeat = ({ type }: SentMessage) => (type.startsWith('append') ? 1 : 0);
+  const best = all
+    .toSorted((a, b) => isHeartbeat(a) - isHeartbeat(b) || distance(a) - distance(b))
+    .slice(0, MAX_ARROWS);
   return all.filter((letter) => best.includes(letter));
 }
 
 /** What's written on a node's line: whom it follows. */
-function reportsOf(facts: readonly Fact[], nameOf: (id: NodeId) => string): Past<AnyLabTypes>['reports'] {
+function reportsOf(facts: readonly RaftFact[], nameOf: (id: NodeId) => string): Past<AnyLabTypes>['reports'] {
   return facts.flatMap((fact) => {
     const is =
       fact.kind === 'leads'
@@ -90,8 +100,8 @@ function reportsOf(facts: readonly Fact[], nameOf: (id: NodeId) => string): Past
   });
 }
 
-/** When a node was paused or down. */
-function restsOf(facts: readonly Fact[], id: NodeId) {
+/** The intervals in which a node was paused or down. */
+function outagesOf(facts: readonly RaftFact[], id: NodeId) {
   const ENDS = { pauses: 'resumes', crashes: 'restarts' } as const;
   const own = facts.filter((fact) => fact.id === id);
   return own.flatMap(({ kind, at }, i) => {
@@ -103,14 +113,14 @@ function restsOf(facts: readonly Fact[], id: NodeId) {
 }
 
 /** For ‘What if?’: the run and all of its messages. */
-export function toldOf(run: Run): WhatIf {
+export function whatIfOf(run: ProjectRun): WhatIf {
   const { broken, group, nameOf } = run;
   const result = broken ? broken.says : 'All rules were kept.';
   return {
     result,
     outcome: result,
     story: storyOf(run),
-    messages: group.letters.map(({ number, from, to, type, arrivesAt }) => ({
+    messages: group.messages.map(({ number, from, to, type, arrivesAt }) => ({
       number,
       type,
       from: nameOf(from),

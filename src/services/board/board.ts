@@ -1,19 +1,19 @@
 import type { Cancel, Host } from '../../runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../runtime/protocol.ts';
 import type { Json, Milliseconds, NodeId } from '../../vocabulary.ts';
-import { inParts, MAX_TOGETHER } from '../gossip/messages.ts';
-import { Rounds } from '../gossip/rounds.ts';
+import { inParts, MAX_BATCH_ITEMS } from '../gossip/messages.ts';
+import { SyncSchedule } from '../gossip/sync-schedule.ts';
 import { encodeBody, encodedBytes } from '../../wire/frame.ts';
 import {
   boardSchema,
   editsOf,
   MAX_RUN_EDITS,
-  toEdit,
+  toWireEdit,
   type BoardMessage,
-  type Edit,
-  type Head,
+  type WireEdit,
+  type RunHead,
   type Kind,
-  type Run,
+  type SignedRun,
 } from './edit.ts';
 import { MAX_OPERATION_BYTES, type Effect } from '../../merge/effect.ts';
 import type { EngineName } from '../../merge/engine.ts';
@@ -24,19 +24,19 @@ import {
   idOf,
   isRemoval,
   keyOf,
-  MAX_INTENTS,
+  MAX_EDITS,
   MAX_REPLICAS,
   MAX_WRITING_INCARNATION,
   replicaOf,
   type BoardAction,
-  type IntentId,
+  type EditId,
   type Replica,
   type ReplicaKey,
   type Seen,
 } from '../../merge/intent.ts';
 import { headOf, isFork, isSameHash, RunLog, signedTextOf, type Fork } from './runs.ts';
 import { EditSender } from './spreading.ts';
-import type { ClockOff, IntentRecord, Ledger } from '../../merge/ledger.ts';
+import type { ClockOff, EditRecord, Ledger } from '../../merge/ledger.ts';
 import { EditLog, EditStore, FULL_BOARD_BYTES, MAX_BOARD_BYTES } from './log.ts';
 import { editDetail, hasDetail, NODE_LIMITS } from './notes.ts';
 
@@ -52,8 +52,8 @@ import { editDetail, hasDetail, NODE_LIMITS } from './notes.ts';
  *     | -- repair: what b lacks -----------> |
  */
 
-/** Edits that others made before they noticed that the board is full still fit. */
-const FULL_BOARD_INTENTS = 0.9 * MAX_INTENTS;
+/** A node stops writing here, below the limit, so that concurrent edits of others still fit. */
+const FULL_BOARD_EDITS = 0.9 * MAX_EDITS;
 
 /** The most visible content in any engine: about 40 pages. */
 export const MAX_CONTENT_BYTES = 128 * 1024;
@@ -67,10 +67,10 @@ const FULL_BOARD_LETTERS = 200_000;
  */
 const MAX_ANSWER_PARTS = 8;
 
-/** In changes, because it takes a while. */
-const MEASURED_EVERY = 16;
+/** The visible content is only measured after this many changes, because measuring is slow. */
+const MEASURE_EVERY_CHANGES = 16;
 
-/** Lost edits are found within a few of these. */
+/** Between two digests. Lost edits are found within a few periods. */
 const PERIOD_MS: Milliseconds = 1_000;
 
 /** After a repair or a new link: enough time for the previous reply, and short for people. */
@@ -90,17 +90,17 @@ export class Board implements Protocol<BoardMessage> {
   /** Encoded edits that are in no run yet. Only this node's stay here beyond a step. */
   private readonly unsigned = new Map<ReplicaKey, Uint8Array[]>();
   private readonly store: EditStore;
-  private readonly rounds: Rounds;
+  private readonly rounds: SyncSchedule;
   /** New neighbours, with a whole part of the room behind them, and others to sync with soon. */
-  private readonly urgent = new Set<NodeId>();
+  private readonly syncSoonWith = new Set<NodeId>();
   private comparisons = 0;
-  private telling: EditSender;
+  private sender: EditSender;
   /** The latest edition that the room has asked for. */
-  private wanted = 0;
+  private wantedEdition = 0;
   private hasStarted = false;
   private readonly listeners = new Set<() => void>();
   /** An engine whose visible content has reached the limit. */
-  private crowded: EngineName | undefined;
+  private overfullEngine: EngineName | undefined;
   private changes = 0;
   private edits = 0;
   private acknowledged = 0;
@@ -112,20 +112,20 @@ export class Board implements Protocol<BoardMessage> {
     this.factories = factories;
     this.engines = this.newEngines();
     this.store = new EditStore(host.disk);
-    this.rounds = new Rounds(host, () => this.compare());
-    this.telling = this.newSender();
+    this.rounds = new SyncSchedule(host, () => this.syncWithNeighbour());
+    this.sender = this.newSender();
   }
 
   start(): void {
     this.hasStarted = true;
-    if (this.wanted > this.edition) this.store.wipe(this.wanted);
+    if (this.wantedEdition > this.edition) this.store.wipe(this.wantedEdition);
     this.load();
     this.rounds.start(PERIOD_MS);
   }
 
   stop(): void {
     this.rounds.stop();
-    this.telling.stop();
+    this.sender.stop();
   }
 
   /** How often the class's board has been wiped. Nodes with different editions ignore each other. */
@@ -135,10 +135,10 @@ export class Board implements Protocol<BoardMessage> {
 
   /** Begins an empty board, unless this node has this edition or a later one already. It may come before `start`. */
   turnTo(edition: number): void {
-    this.wanted = Math.max(this.wanted, edition);
+    this.wantedEdition = Math.max(this.wantedEdition, edition);
     if (!this.hasStarted || edition <= this.edition) return;
-    this.telling.stop();
-    this.telling = this.newSender();
+    this.sender.stop();
+    this.sender = this.newSender();
     this.unsigned.clear();
     this.forks.clear();
     this.store.wipe(edition);
@@ -150,31 +150,31 @@ export class Board implements Protocol<BoardMessage> {
    *
    * @param acknowledged called once the edit is durable
    */
-  edit(input: unknown, acknowledged: (id: IntentId) => void = () => {}) {
-    const deed = checkedAction(input);
-    this.checkRoom(deed);
+  edit(input: unknown, acknowledged: (id: EditId) => void = () => {}) {
+    const action = checkedAction(input);
+    this.assertWritable(action);
     const number = (this.log.seen.get(keyOf(this.self)) ?? 0) + 1;
     const seen = new Map(this.log.seen).set(keyOf(this.self), number);
-    const intent = { author: this.self, number, seen, wall: this.host.wallClock(), deed };
-    const id = idOf(intent);
-    const effects = this.engines.map((one) => one.apply(intent));
+    const edit = { author: this.self, number, seen, wall: this.host.wallClock(), deed: action };
+    const id = idOf(edit);
+    const effects = this.engines.map((engine) => engine.apply(edit));
     const tooLarge = effects.find(({ bytes }) => (bytes?.length ?? 0) > MAX_OPERATION_BYTES);
     if (tooLarge) throw new Error(`an operation of ${tooLarge.bytes?.length} bytes`);
-    const edit = toEdit(intent, this.log.seenBy(this.self), effects);
-    this.take(edit);
-    const bytes = encodeBody(edit);
-    this.addUnsigned(edit, bytes);
-    this.store.keep([bytes]);
+    const wireEdit = toWireEdit(edit, this.log.seenBy(this.self), effects);
+    this.addToLog(wireEdit);
+    const bytes = encodeBody(wireEdit);
+    this.addUnsigned(wireEdit, bytes);
+    this.store.append([bytes]);
     this.edits += 1;
-    this.host.record('edit', editDetail(this.edition, intent, 0));
-    this.telling.tell([]);
+    this.host.record('edit', editDetail(this.edition, edit, 0));
+    this.sender.enqueue([]);
     this.host.disk.whenDurable(() => {
       this.acknowledged += 1;
       this.host.record('acknowledged', { intent: id });
       acknowledged(id);
     });
     this.changed();
-    return { intent: id, at: intent.wall };
+    return { intent: id, at: edit.wall };
   }
 
   receive(from: NodeId, message: BoardMessage): void {
@@ -182,13 +182,13 @@ export class Board implements Protocol<BoardMessage> {
     if (!this.isInTeam(from) && message.type !== 'digest') return;
     switch (message.type) {
       case 'tell':
-        return this.told(from, message);
+        return this.receiveTell(from, message);
       case 'digest':
-        return this.compared(from, message);
+        return this.receiveDigest(from, message);
       case 'repair':
-        return this.repaired(from, message);
+        return this.receiveRepair(from, message);
       case 'evidence':
-        return this.examine(from, message.heads);
+        return this.receiveEvidence(from, message.heads);
     }
   }
 
@@ -197,12 +197,12 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   neighbourDown(id: NodeId): void {
-    this.telling.forget(id);
-    this.urgent.delete(id);
+    this.sender.forget(id);
+    this.syncSoonWith.delete(id);
   }
 
   resumed(): void {
-    this.rounds.quicken(SOON_MS);
+    this.rounds.bringForward(SOON_MS);
   }
 
   get engineNames(): readonly EngineName[] {
@@ -210,7 +210,7 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   engine(name: EngineName): BoardEngine | undefined {
-    return this.engines.find((one) => one.name === name);
+    return this.engines.find((engine) => engine.name === name);
   }
 
   get seen(): Seen {
@@ -218,7 +218,7 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   /** All edits, in order of arrival. Other engines can replay them. */
-  get records(): readonly IntentRecord[] {
+  get records(): readonly EditRecord[] {
     return this.log.records;
   }
 
@@ -233,9 +233,9 @@ export class Board implements Protocol<BoardMessage> {
 
   /** For a page that has just begun to watch: the recorder may have forgotten them, or never have known them. */
   noteOwnEditsAgain(): void {
-    const own = this.records.filter(({ intent }) => intent.author.node === this.self.node);
-    for (const { intent } of own.slice(0, NODE_LIMITS.edits))
-      this.host.record('edit', editDetail(this.edition, intent, Math.max(0, this.host.wallClock() - intent.wall)));
+    const own = this.records.filter(({ intent: edit }) => edit.author.node === this.self.node);
+    for (const { intent: edit } of own.slice(0, NODE_LIMITS.edits))
+      this.host.record('edit', editDetail(this.edition, edit, Math.max(0, this.host.wallClock() - edit.wall)));
   }
 
   onChange(listener: () => void): Cancel {
@@ -289,22 +289,22 @@ export class Board implements Protocol<BoardMessage> {
   private load(): void {
     const stored = this.store.load();
     for (const entry of stored) if ('fork' in entry) this.forks.set(keyOf(entry.fork[0]), entry.fork);
-    this.together(() => {
+    this.inTransaction(() => {
       for (const entry of stored) {
         if ('head' in entry && this.unsigned.has(keyOf(entry.head))) this.closeRun(entry.head);
-        if (!('edit' in entry) || this.forks.has(keyOf(entry.edit)) || !this.take(entry.edit)) continue;
+        if (!('edit' in entry) || this.forks.has(keyOf(entry.edit)) || !this.addToLog(entry.edit)) continue;
         this.addUnsigned(entry.edit, entry.bytes);
-        this.merge();
+        this.applyNewestEdit();
       }
     });
     // An earlier incarnation may have crashed before it could sign its last edits.
     this.signOwn();
-    this.measure();
+    this.measureContent();
   }
 
   /** Adds an edit to the log and the ledgers. Returns false, without any effect, if it isn't new. */
-  private take(edit: Edit): boolean {
-    if (!this.log.take(edit)) return false;
+  private addToLog(wireEdit: WireEdit): boolean {
+    if (!this.log.append(wireEdit)) return false;
     for (const { keeper } of this.engines) keeper.add(this.log.records.at(-1)!);
     return true;
   }
@@ -316,7 +316,7 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   /** The oldest of its author's unsigned edits become the run with this head. */
-  private closeRun(head: Head): Run {
+  private closeRun(head: RunHead): SignedRun {
     const unsigned = this.unsigned.get(keyOf(head))!;
     const run = { ...head, edits: unsigned.splice(0, head.last - head.first + 1) };
     if (unsigned.length === 0) this.unsigned.delete(keyOf(head));
@@ -325,20 +325,25 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   /** A head is on the disk before its run leaves, so no crash makes this node sign an edit twice. */
-  private signOwn(): Run[] {
+  private signOwn(): SignedRun[] {
     return [...this.unsigned].flatMap(([key, unsigned]) =>
       inParts(unsigned, ({ length }) => length, MAX_RUN_EDITS).map((edits) => {
         const author = replicaOf(key);
         const first = this.runs.countOf(author) + 1;
-        const said = { ...author, first, last: first + edits.length - 1, hash: this.runs.nextHash(author, edits) };
-        const head = { ...said, proof: this.host.sign(signedTextOf(said, this.edition)) };
-        this.store.keep([encodeBody(head)]);
+        const unsignedHead = {
+          ...author,
+          first,
+          last: first + edits.length - 1,
+          hash: this.runs.nextHash(author, edits),
+        };
+        const head = { ...unsignedHead, proof: this.host.sign(signedTextOf(unsignedHead, this.edition)) };
+        this.store.append([encodeBody(head)]);
         return this.closeRun(head);
       }),
     );
   }
 
-  private checkRoom(deed: BoardAction): void {
+  private assertWritable(action: BoardAction): void {
     if (this.self.life > MAX_WRITING_INCARNATION)
       throw new EditRefused(
         `This node has started more than ${MAX_WRITING_INCARNATION} times, so it can only read. Join in a new tab to write.`,
@@ -346,10 +351,10 @@ export class Board implements Protocol<BoardMessage> {
     if (this.forks.has(keyOf(this.self)))
       throw new EditRefused('Two different edits of this node have the same number. Reload the page to write again.');
     const { records, letters } = this.log;
-    const count = (most: number) => most.toLocaleString('en');
+    const count = (limit: number) => limit.toLocaleString('en');
     const full = (why: string) => new EditRefused(`This board is full: ${why}. Ask your teacher for a new board.`);
-    if (records.length >= FULL_BOARD_INTENTS)
-      throw full(`it has had ${count(FULL_BOARD_INTENTS)} edits, and keeps them all to count what was lost`);
+    if (records.length >= FULL_BOARD_EDITS)
+      throw full(`it has had ${count(FULL_BOARD_EDITS)} edits, and keeps them all to count what was lost`);
     if (this.store.bytes >= FULL_BOARD_BYTES)
       throw full(
         `its edits take ${FULL_BOARD_BYTES / 1024 ** 2} MiB, and each tab keeps them all to count what was lost`,
@@ -358,86 +363,86 @@ export class Board implements Protocol<BoardMessage> {
       throw full(`${count(FULL_BOARD_LETTERS)} letters were typed on it, and it keeps what was erased, too`);
     if (!this.log.hasRoomFor(this.self))
       throw full(`${count(MAX_REPLICAS)} tabs have written on it, and one that was reloaded counts as another`);
-    if (this.crowded === undefined || isRemoval(deed)) return;
-    const shown = `${MAX_CONTENT_BYTES / 1024} KiB (by ${this.crowded})`;
+    if (this.overfullEngine === undefined || isRemoval(action)) return;
+    const shown = `${MAX_CONTENT_BYTES / 1024} KiB (by ${this.overfullEngine})`;
     throw new EditRefused(`There is no more room on this board: it shows ${shown}. Take something away first.`);
   }
 
-  private told(from: NodeId, { runs }: Kind<'tell'>): void {
-    const fresh = this.receiveFrom(from, runs);
+  private receiveTell(from: NodeId, { runs }: Kind<'tell'>): void {
+    const fresh = this.acceptRuns(from, runs);
     for (const run of fresh)
       for (let number = run.first; number <= run.last; number++)
         this.host.record('received', { intent: idOf({ author: run, number }), from });
-    if (fresh.length > 0) this.telling.tell(fresh);
+    if (fresh.length > 0) this.sender.enqueue(fresh);
   }
 
-  private compared(from: NodeId, digest: Kind<'digest'>): void {
-    this.telling.compared(from, digest.log);
+  private receiveDigest(from: NodeId, digest: Kind<'digest'>): void {
+    this.sender.noteDigest(from, digest.log);
     // Send waiting edits first. Otherwise the reply would repeat them.
-    this.telling.flush();
-    const heads = this.runs.evidenceFor(digest).slice(0, MAX_TOGETHER);
+    this.sender.flush();
+    const heads = this.runs.evidenceFor(digest).slice(0, MAX_BATCH_ITEMS);
     if (heads.length > 0) this.send(from, { type: 'evidence', heads });
     const parts = inParts(this.runs.missing(digest), encodedBytes);
     for (const [i, runs] of parts.slice(0, MAX_ANSWER_PARTS).entries()) {
       const more = i === MAX_ANSWER_PARTS - 1 && parts.length > MAX_ANSWER_PARTS;
       this.send(from, { type: 'repair', runs, more });
     }
-    if (!digest.answer && this.isInTeam(from) && this.runs.lacksOf(digest)) this.sendDigest(from, true);
+    if (!digest.answer && this.isInTeam(from) && this.runs.isBehind(digest)) this.sendDigest(from, true);
   }
 
-  private repaired(from: NodeId, { runs, more }: Kind<'repair'>): void {
+  private receiveRepair(from: NodeId, { runs, more }: Kind<'repair'>): void {
     if (more) this.syncSoon(from);
-    const fresh = this.receiveFrom(from, runs);
+    const fresh = this.acceptRuns(from, runs);
     if (fresh.length === 0) return;
     this.host.record('repaired', { from, edits: fresh.reduce((sum, { edits }) => sum + edits.length, 0) });
-    this.rounds.quicken(SOON_MS);
+    this.rounds.bringForward(SOON_MS);
   }
 
   /** Applies and stores the runs that are new here, and returns them. */
-  private receiveFrom(from: NodeId, runs: readonly Run[]): readonly Run[] {
+  private acceptRuns(from: NodeId, runs: readonly SignedRun[]): readonly SignedRun[] {
     if (this.store.bytes >= MAX_BOARD_BYTES || this.log.letters > 2 * FULL_BOARD_LETTERS) {
       this.refuse(from, 'board', 'full', runs.length);
       return [];
     }
-    const fresh = this.together(() => runs.flatMap((run) => this.takeRun(from, run) ?? []));
+    const fresh = this.inTransaction(() => runs.flatMap((run) => this.acceptRun(from, run) ?? []));
     if (fresh.length === 0) return [];
-    this.store.keep(fresh.flatMap((run) => [...run.edits, encodeBody(headOf(run))]));
+    this.store.append(fresh.flatMap((run) => [...run.edits, encodeBody(headOf(run))]));
     this.changed();
     return fresh;
   }
 
   /** Takes all of a run or nothing. Returns this node's own copy of it, or null. */
-  private takeRun(from: NodeId, sent: Run): Run | null {
-    this.telling.has(from, sent);
+  private acceptRun(from: NodeId, sent: SignedRun): SignedRun | null {
+    this.sender.noteRun(from, sent);
     // Nobody else can have edits of this node's incarnation that it doesn't know.
     if (sent.node === this.self.node && sent.life >= this.self.life) return null;
     if (this.forks.has(keyOf(sent)) || sent.last <= this.runs.countOf(sent)) return null;
     const run = { ...headOf(sent), edits: sent.edits.map((bytes) => bytes.slice()) };
     const edits = editsOf(run);
     if (edits === null) return this.refuse(from, 'board', 'edit', encodedBytes(run));
-    const taking = this.log.judge({ ...run, number: run.first, news: edits.flatMap(({ news }) => news) });
-    if (taking === 'full' || this.log.records.length + edits.length > MAX_INTENTS)
+    const status = this.log.classify({ ...run, number: run.first, news: edits.flatMap(({ news }) => news) });
+    if (status === 'full' || this.log.records.length + edits.length > MAX_EDITS)
       return this.refuse(from, 'board', 'full', edits.length);
     // An earlier edit is still on its way, or was lost, or its author has forked. Syncing finds out which.
-    if (taking !== 'new' || !isSameHash(run.hash, this.runs.nextHash(run, run.edits))) {
+    if (status !== 'new' || !isSameHash(run.hash, this.runs.nextHash(run, run.edits))) {
       this.syncSoon(from);
       return null;
     }
     if (!this.isSigned(run)) return this.refuse(from, 'board', 'signature', encodedBytes(run));
     this.runs.add(run);
-    for (const edit of edits) {
-      this.take(edit);
-      for (const { engine, bytes } of this.merge()) this.refuse(from, engine, 'operation', bytes!.length);
+    for (const wireEdit of edits) {
+      this.addToLog(wireEdit);
+      for (const { engine, bytes } of this.applyNewestEdit()) this.refuse(from, engine, 'operation', bytes!.length);
     }
     return run;
   }
 
-  private isSigned(head: Head): boolean {
+  private isSigned(head: RunHead): boolean {
     return this.host.hasSigned(head.node, signedTextOf(head, this.edition), head.proof);
   }
 
   /** Drops the edits of every author that these heads prove to have forked. */
-  private examine(from: NodeId, heads: readonly Head[]): void {
+  private receiveEvidence(from: NodeId, heads: readonly RunHead[]): void {
     const before = this.forks.size;
     for (const head of heads) {
       if (this.forks.has(keyOf(head)) || this.forks.size === MAX_REPLICAS) continue;
@@ -447,12 +452,12 @@ export class Board implements Protocol<BoardMessage> {
       if (other === undefined || !this.isSigned(head) || !this.isSigned(other)) continue;
       const fork = [headOf(head), headOf(other)] as const;
       this.forks.set(keyOf(head), fork);
-      this.store.keep([encodeBody(fork)]);
+      this.store.append([encodeBody(fork)]);
       this.host.record('forked', { author: head.node, life: head.life, from });
     }
     if (this.forks.size === before) return;
-    // No engine can take an edit back, so all begin again without these.
-    this.telling.flush();
+    // No engine can undo an edit, so all are rebuilt without the forked authors.
+    this.sender.flush();
     this.reload();
   }
 
@@ -464,20 +469,18 @@ export class Board implements Protocol<BoardMessage> {
     this.runs = new RunLog(this.forks);
     this.load();
     this.changed();
-    this.rounds.quicken(SOON_MS);
+    this.rounds.bringForward(SOON_MS);
   }
 
   /** Gives the newest edit to all engines, and returns the effects whose operations are invalid. */
-  private merge(): readonly Effect[] {
-    const { intent, effects } = this.log.records.at(-1)!;
-    return effects.filter(
-      ({ engine, bytes }) => bytes !== null && this.engine(engine)?.receive(intent, bytes) === false,
-    );
+  private applyNewestEdit(): readonly Effect[] {
+    const { intent: edit, effects } = this.log.records.at(-1)!;
+    return effects.filter(({ engine, bytes }) => bytes !== null && this.engine(engine)?.receive(edit, bytes) === false);
   }
 
   /** Runs `receive` as one transaction in every engine. */
-  private together<Result>(receive: () => Result, [first, ...rest] = this.engines): Result {
-    return first ? first.together(() => this.together(receive, rest)) : receive();
+  private inTransaction<Result>(receive: () => Result, [first, ...rest] = this.engines): Result {
+    return first ? first.inTransaction(() => this.inTransaction(receive, rest)) : receive();
   }
 
   private isInTeam(id: NodeId): boolean {
@@ -486,19 +489,19 @@ export class Board implements Protocol<BoardMessage> {
 
   private syncSoon(neighbour: NodeId): void {
     if (!this.isInTeam(neighbour)) return;
-    this.urgent.add(neighbour);
-    this.rounds.quicken(SOON_MS);
+    this.syncSoonWith.add(neighbour);
+    this.rounds.bringForward(SOON_MS);
   }
 
-  private compare(): Milliseconds {
-    const [partner = this.rounds.partner((id) => this.isInTeam(id))] = this.urgent;
+  private syncWithNeighbour(): Milliseconds {
+    const [partner = this.rounds.pickPartner((id) => this.isInTeam(id))] = this.syncSoonWith;
     if (partner !== undefined) {
-      this.urgent.delete(partner);
-      this.rounds.last = partner;
+      this.syncSoonWith.delete(partner);
+      this.rounds.lastPartner = partner;
       this.comparisons += 1;
       this.sendDigest(partner, false);
     }
-    return this.urgent.size > 0 ? SOON_MS : PERIOD_MS;
+    return this.syncSoonWith.size > 0 ? SOON_MS : PERIOD_MS;
   }
 
   private sendDigest(to: NodeId, answer: boolean): void {
@@ -513,12 +516,12 @@ export class Board implements Protocol<BoardMessage> {
 
   private changed(): void {
     this.changes += 1;
-    if (this.changes % MEASURED_EVERY === 0) this.measure();
+    if (this.changes % MEASURE_EVERY_CHANGES === 0) this.measureContent();
     for (const listener of this.listeners) listener();
   }
 
-  private measure(): void {
-    this.crowded = this.engines.find(({ engine }) => engine.showsMoreThan(MAX_CONTENT_BYTES))?.name;
+  private measureContent(): void {
+    this.overfullEngine = this.engines.find(({ engine }) => engine.showsMoreThan(MAX_CONTENT_BYTES))?.name;
   }
 }
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { MAX_EDITION } from '../../room/choices.ts';
-import { MAX_TOGETHER } from '../gossip/messages.ts';
+import { MAX_BATCH_ITEMS } from '../gossip/messages.ts';
 import { bytesUpTo, MAX_PROOF_BYTES } from '../../wire/schema.ts';
 import { atMost, effectSchema, type Effect } from '../../merge/effect.ts';
 import { ENGINES, readerOf } from '../../merge/engine.ts';
@@ -8,18 +8,18 @@ import {
   actionSchema,
   integer,
   keyOf,
-  MAX_INTENTS,
+  MAX_EDITS,
   MAX_REPLICAS,
   replicaOf,
   replicaSchema,
-  type Intent,
+  type Edit,
   type Replica,
   type Seen,
 } from '../../merge/intent.ts';
 
 /** An edit as it's sent and stored, and the messages between neighbours. */
 
-/** This many of the shortest edits make a message of the usual size. */
+/** The most edits in one run. This many of the shortest make a message of the usual size. */
 export const MAX_RUN_EDITS = 2_048;
 
 /** A larger run wouldn't fit into a node's storage. */
@@ -30,12 +30,12 @@ export const HASH_BYTES = 16;
 
 const replica = replicaSchema.entries;
 
-const countSchema = v.object({ ...replica, count: integer(1, MAX_INTENTS) });
-export type Count = Replica & { readonly count: number };
+const countSchema = v.object({ ...replica, count: integer(1, MAX_EDITS) });
+export type EditCount = Replica & { readonly count: number };
 
 export const editSchema = v.object({
   ...replica,
-  number: integer(1, MAX_INTENTS),
+  number: integer(1, MAX_EDITS),
   /** The edits that its author had received from others since its previous edit. */
   news: atMost(countSchema, MAX_REPLICAS),
   wall: v.pipe(
@@ -45,7 +45,7 @@ export const editSchema = v.object({
   deed: actionSchema,
   effects: atMost(effectSchema, ENGINES.length),
 });
-export type Edit = v.InferOutput<typeof editSchema>;
+export type WireEdit = v.InferOutput<typeof editSchema>;
 
 export const readEdit = readerOf(editSchema);
 
@@ -54,12 +54,12 @@ const hash = bytesUpTo(HASH_BYTES);
 /** Says which edits a run has, and is signed by their author. `runs.ts` explains it. */
 export const headSchema = v.object({
   ...replica,
-  first: integer(1, MAX_INTENTS),
-  last: integer(1, MAX_INTENTS),
+  first: integer(1, MAX_EDITS),
+  last: integer(1, MAX_EDITS),
   hash,
   proof: bytesUpTo(MAX_PROOF_BYTES),
 });
-export type Head = v.InferOutput<typeof headSchema>;
+export type RunHead = v.InferOutput<typeof headSchema>;
 
 const runSchema = v.object({
   ...headSchema.entries,
@@ -69,10 +69,10 @@ const runSchema = v.object({
     v.check((edits) => edits.reduce((sum, { length }) => sum + length, 0) <= MAX_RUN_BYTES, 'too many bytes'),
   ),
 });
-export type Run = v.InferOutput<typeof runSchema>;
+export type SignedRun = v.InferOutput<typeof runSchema>;
 
 /** As many signatures in one message as gossip has. */
-const runs = atMost(runSchema, MAX_TOGETHER);
+const runs = atMost(runSchema, MAX_BATCH_ITEMS);
 
 export const editionSchema = integer(0, MAX_EDITION);
 
@@ -94,33 +94,39 @@ export const boardSchema = v.variant('type', [
   /** Runs that the digest lacked, and whether there are more. */
   v.object({ type: v.literal('repair'), edition, runs, more: v.boolean() }),
   /** Heads that contradict each other, or one that the digest named. */
-  v.object({ type: v.literal('evidence'), edition, heads: atMost(headSchema, MAX_TOGETHER) }),
+  v.object({ type: v.literal('evidence'), edition, heads: atMost(headSchema, MAX_BATCH_ITEMS) }),
 ]);
 export type BoardMessage = v.InferOutput<typeof boardSchema>;
 export type Kind<Type extends BoardMessage['type']> = Extract<BoardMessage, { type: Type }>;
 
 /**
- * Only includes what its author has seen since its previous edit. Every receiver has that one, and
- * so knows the rest.
+ * The wire form only lists what the author has seen since its previous edit. Every receiver has that one, and so knows
+ * the rest.
  */
-export function toEdit({ author, number, seen, wall, deed }: Intent, before: Seen, effects: Effect[]): Edit {
+export function toWireEdit(
+  { author, number, seen, wall, deed: action }: Edit,
+  before: Seen,
+  effects: Effect[],
+): WireEdit {
   const self = keyOf(author);
   const news = [...seen]
     .filter(([key, count]) => key !== self && count > (before.get(key) ?? 0))
     .map(([key, count]) => ({ ...replicaOf(key), count }));
-  return { ...author, number, news, wall, deed, effects };
+  return { ...author, number, news, wall, deed: action, effects };
 }
 
 /** @param before what the author had seen at its previous edit */
-export function intentOf({ node, life, number, news, wall, deed }: Edit, before: Seen): Intent {
+export function fromWireEdit({ node, life, number, news, wall, deed: action }: WireEdit, before: Seen): Edit {
   const author = { node, life };
   const seen = new Map([...before, ...news.map((other) => [keyOf(other), other.count] as const)]);
-  return { author, number, seen: seen.set(keyOf(author), number), wall, deed };
+  return { author, number, seen: seen.set(keyOf(author), number), wall, deed: action };
 }
 
 /** Null unless the run has exactly the edits that its head names. */
-export function editsOf({ node, life, first, last, edits }: Run): Edit[] | null {
-  const read = edits.map(readEdit).filter((edit) => edit !== null);
-  const isNamed = read.every((edit, i) => edit.node === node && edit.life === life && edit.number === first + i);
+export function editsOf({ node, life, first, last, edits }: SignedRun): WireEdit[] | null {
+  const read = edits.map(readEdit).filter((wireEdit) => wireEdit !== null);
+  const isNamed = read.every(
+    (wireEdit, i) => wireEdit.node === node && wireEdit.life === life && wireEdit.number === first + i,
+  );
   return isNamed && read.length > 0 && read.length === edits.length && last === first + read.length - 1 ? read : null;
 }

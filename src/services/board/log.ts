@@ -2,14 +2,14 @@ import * as v from 'valibot';
 import type { ProtocolDisk } from '../../runtime/host.ts';
 import { fromBase64, toBase64 } from '../../wire/base64.ts';
 import { encodeBody } from '../../wire/frame.ts';
-import { headSchema, intentOf, readEdit, type Edit, type Head } from './edit.ts';
+import { headSchema, fromWireEdit, readEdit, type WireEdit, type RunHead } from './edit.ts';
 import { readerOf } from '../../merge/engine.ts';
-import { keyOf, MAX_INTENTS, MAX_REPLICAS, type Replica, type ReplicaKey, type Seen } from '../../merge/intent.ts';
-import type { IntentRecord } from '../../merge/ledger.ts';
+import { keyOf, MAX_EDITS, MAX_REPLICAS, type Replica, type ReplicaKey, type Seen } from '../../merge/intent.ts';
+import type { EditRecord } from '../../merge/ledger.ts';
 import type { Fork } from './runs.ts';
 
-interface Known extends IntentRecord {
-  readonly edit: Edit;
+interface LoggedEdit extends EditRecord {
+  readonly edit: WireEdit;
 }
 
 /**
@@ -18,8 +18,8 @@ interface Known extends IntentRecord {
  */
 export class EditLog {
   /** In order of arrival. */
-  readonly records: Known[] = [];
-  /** How many were ever typed. */
+  readonly records: LoggedEdit[] = [];
+  /** How many letters were ever typed. */
   letters = 0;
   private readonly counts = new Map<ReplicaKey, number>();
   /** What each author had seen at its newest known edit. */
@@ -45,23 +45,24 @@ export class EditLog {
   }
 
   /** `gap`: something that its author had seen is still missing. `full`: there's no room for it. */
-  judge(edit: Replica & Pick<Edit, 'number' | 'news'>): 'new' | 'known' | 'gap' | 'full' {
-    const { number, news } = edit;
-    const count = this.countOf(edit);
+  classify(wireEdit: Replica & Pick<WireEdit, 'number' | 'news'>): 'new' | 'known' | 'gap' | 'full' {
+    const { number, news } = wireEdit;
+    const count = this.countOf(wireEdit);
     if (number <= count) return 'known';
     // The previous edit had seen everything else.
-    if (number > count + 1 || news.some((one) => one.count > this.countOf(one) && !this.isDropped(one))) return 'gap';
-    return this.hasRoomFor(edit) && this.records.length < MAX_INTENTS ? 'new' : 'full';
+    if (number > count + 1 || news.some((seen) => seen.count > this.countOf(seen) && !this.isDropped(seen)))
+      return 'gap';
+    return this.hasRoomFor(wireEdit) && this.records.length < MAX_EDITS ? 'new' : 'full';
   }
 
   /** Returns false, without any effect, if the edit isn't new. */
-  take(edit: Edit): boolean {
-    if (this.judge(edit) !== 'new') return false;
-    const intent = intentOf(edit, this.seenBy(edit));
-    this.counts.set(keyOf(edit), edit.number);
-    this.newest.set(keyOf(edit), intent.seen);
-    this.records.push({ intent, effects: edit.effects, edit });
-    if (edit.deed.do === 'type') this.letters += edit.deed.text.length;
+  append(wireEdit: WireEdit): boolean {
+    if (this.classify(wireEdit) !== 'new') return false;
+    const edit = fromWireEdit(wireEdit, this.seenBy(wireEdit));
+    this.counts.set(keyOf(wireEdit), wireEdit.number);
+    this.newest.set(keyOf(wireEdit), edit.seen);
+    this.records.push({ intent: edit, effects: wireEdit.effects, edit: wireEdit });
+    if (wireEdit.deed.do === 'type') this.letters += wireEdit.deed.text.length;
     return true;
   }
 
@@ -88,12 +89,12 @@ const KEY = 'runs ';
 const EDITION_KEY = 'edition';
 
 /** An edit, the head of the run that its author's latest edits form, or the proof of a fork. */
-export type Stored =
-  { readonly edit: Edit; readonly bytes: Uint8Array } | { readonly head: Head } | { readonly fork: Fork };
+export type StoredItem =
+  { readonly edit: WireEdit; readonly bytes: Uint8Array } | { readonly head: RunHead } | { readonly fork: Fork };
 
-function readStored(bytes: Uint8Array): Stored[] {
-  const edit = readEdit(bytes);
-  if (edit !== null) return [{ edit, bytes }];
+function readStored(bytes: Uint8Array): StoredItem[] {
+  const wireEdit = readEdit(bytes);
+  if (wireEdit !== null) return [{ edit: wireEdit, bytes }];
   const signed = readSigned(bytes);
   if (signed === null) return [];
   return [Array.isArray(signed) ? { fork: signed } : { head: signed }];
@@ -102,17 +103,17 @@ function readStored(bytes: Uint8Array): Stored[] {
 export class EditStore {
   private readonly store: ProtocolDisk;
   /** The newest block: lists of edits in base64, separated by spaces. */
-  private open = '';
+  private openBlock = '';
   private openBytes = 0;
-  private block = 0;
-  private total = 0;
+  private blockNumber = 0;
+  private totalBytes = 0;
 
   constructor(store: ProtocolDisk) {
     this.store = store;
   }
 
   get bytes(): number {
-    return this.total;
+    return this.totalBytes;
   }
 
   /** Which board is stored. */
@@ -126,38 +127,38 @@ export class EditStore {
     this.store.put(EDITION_KEY, edition);
   }
 
-  /** Loads everything, in the order in which it was stored. Call it before `keep`. */
-  load(): Stored[] {
+  /** Loads everything, in the order in which it was stored. Call it before `append`. */
+  load(): StoredItem[] {
     // An earlier version used another format. Then this node's board starts empty.
     for (const key of this.store.keys()) if (!key.startsWith(KEY) && key !== EDITION_KEY) this.store.delete(key);
     const keys = this.store.keys().filter((key) => key.startsWith(KEY));
-    this.block = keys.reduce((most, key) => Math.max(most, Number(key.slice(KEY.length))), 0) + 1;
-    this.open = '';
+    this.blockNumber = keys.reduce((highest, key) => Math.max(highest, Number(key.slice(KEY.length))), 0) + 1;
+    this.openBlock = '';
     this.openBytes = 0;
     const stored = keys
       .flatMap((key) => String(this.store.get(key)).split(' '))
       .flatMap((text) => readList(fromBase64(text) ?? new Uint8Array()) ?? []);
-    this.total = stored.reduce((sum, { length }) => sum + length, 0);
+    this.totalBytes = stored.reduce((sum, { length }) => sum + length, 0);
     return stored.flatMap(readStored);
   }
 
-  /** @param edits or anything else that is `Stored`, encoded by `encodeBody` */
-  keep(edits: readonly Uint8Array[]): void {
-    for (const edit of edits) {
-      if (this.openBytes + edit.length > BLOCK_BYTES) {
+  /** @param edits or any other `StoredItem`, encoded by `encodeBody` */
+  append(edits: readonly Uint8Array[]): void {
+    for (const wireEdit of edits) {
+      if (this.openBytes + wireEdit.length > BLOCK_BYTES) {
         this.write();
-        this.open = '';
+        this.openBlock = '';
         this.openBytes = 0;
-        this.block += 1;
+        this.blockNumber += 1;
       }
-      this.open += (this.open === '' ? '' : ' ') + toBase64(encodeBody([edit]));
-      this.openBytes += edit.length;
-      this.total += edit.length;
+      this.openBlock += (this.openBlock === '' ? '' : ' ') + toBase64(encodeBody([wireEdit]));
+      this.openBytes += wireEdit.length;
+      this.totalBytes += wireEdit.length;
     }
     this.write();
   }
 
   private write(): void {
-    if (this.open !== '') this.store.put(`${KEY}${this.block}`, this.open);
+    if (this.openBlock !== '') this.store.put(`${KEY}${this.blockNumber}`, this.openBlock);
   }
 }

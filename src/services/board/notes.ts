@@ -4,11 +4,11 @@ import {
   idOf,
   integer,
   keyOf,
-  MAX_INTENTS,
+  MAX_EDITS,
   MAX_REPLICAS,
   replicaOf,
   replicaSchema,
-  type Intent,
+  type Edit,
   type ReplicaKey,
   type Seen,
 } from '../../merge/intent.ts';
@@ -18,28 +18,28 @@ import type { Milliseconds } from '../../vocabulary.ts';
 import { editionSchema } from './edit.ts';
 
 /**
- * What a node tells observers about its board: each of its own edits (`edit`), and which edits it has (`has`). It only
- * speaks of itself, so no signature is needed, and no node can put words into another's mouth.
+ * The events with which a node reports its board to observers: each of its own edits (`edit`), and which edits it has
+ * (`has`). A node only reports about itself, so no signature is needed.
  */
 
 /** What one node can make an observer replay, on one board. Far more than anybody writes in a lesson. */
 export const NODE_LIMITS = { edits: 3_000, letters: 30_000, fields: 16 };
 
 export type BoardNote = { readonly edition: number } & (
-  { readonly intent: Intent; readonly madeAt: Milliseconds } | { readonly seen: Seen }
+  { readonly intent: Edit; readonly madeAt: Milliseconds } | { readonly seen: Seen }
 );
 
 /** @param agoMs 0, unless it repeats an old edit for a page that has just begun to watch */
-export function editDetail(edition: number, intent: Intent, agoMs: Milliseconds): NoteDetail {
-  const { author, number, wall, deed, seen } = intent;
+export function editDetail(edition: number, edit: Edit, agoMs: Milliseconds): NoteDetail {
+  const { author, number, wall, deed: action, seen } = edit;
   return {
-    intent: idOf(intent),
+    intent: idOf(edit),
     edition,
     life: author.life,
     number,
     wall,
     agoMs,
-    deed: JSON.stringify(deed),
+    deed: JSON.stringify(action),
     seen: seenText(seen),
   };
 }
@@ -53,7 +53,7 @@ function seenText(seen: Seen): string {
 }
 
 const { node, life } = replicaSchema.entries;
-const count = integer(1, MAX_INTENTS);
+const count = integer(1, MAX_EDITS);
 
 const seenSchema = v.pipe(
   v.string(),
@@ -83,9 +83,13 @@ export function readBoardNote({ protocol, kind, detail, node, at }: NoteEvent): 
     const has = v.safeParse(hasSchema, detail);
     return has.success ? has.output : null;
   }
-  const edit = kind === 'edit' ? v.safeParse(editSchema, detail) : null;
-  if (!edit?.success) return null;
-  const { edition, life, number, wall, agoMs, deed, seen } = edit.output;
+  const parsed = kind === 'edit' ? v.safeParse(editSchema, detail) : null;
+  if (!parsed?.success) return null;
+  const { edition, life, number, wall, agoMs, deed: action, seen } = parsed.output;
   const author = { node, life };
-  return { edition, madeAt: at - agoMs, intent: { author, number, wall, deed, seen: seen.set(keyOf(author), number) } };
+  return {
+    edition,
+    madeAt: at - agoMs,
+    intent: { author, number, wall, deed: action, seen: seen.set(keyOf(author), number) },
+  };
 }

@@ -1,7 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { encodeBody } from '../../wire/frame.ts';
-import { HASH_BYTES, type Head, type Kind, type Run } from './edit.ts';
+import { HASH_BYTES, type RunHead, type Kind, type SignedRun } from './edit.ts';
 import { keyOf, type Replica, type ReplicaKey } from '../../merge/intent.ts';
 
 /**
@@ -13,17 +13,20 @@ import { keyOf, type Replica, type ReplicaKey } from '../../merge/intent.ts';
  * can tell which branch is right, so all of them drop that incarnation's edits.
  */
 
-export type Fork = readonly [Head, Head];
+export type Fork = readonly [RunHead, RunHead];
 
 type Digest = Pick<Kind<'digest'>, 'log' | 'forked'>;
 
-/** It names the board. Otherwise a run of a wiped board would prove that its author has forked on the new one. */
-export function signedTextOf(head: Omit<Head, 'proof'>, edition = 0): string {
+/**
+ * The text includes the edition. Otherwise a run of a wiped board would prove that its author has forked on the new
+ * one.
+ */
+export function signedTextOf(head: Omit<RunHead, 'proof'>, edition = 0): string {
   const board = edition === 0 ? '' : ` on board ${edition}`;
   return `${keyOf(head)} wrote ${head.first} to ${head.last}${board}: ${bytesToHex(head.hash)}`;
 }
 
-export function headOf({ node, life, first, last, hash, proof }: Head): Head {
+export function headOf({ node, life, first, last, hash, proof }: RunHead): RunHead {
   // Copies, because the bytes can be part of a frame, which would stay in memory as a whole.
   return { node, life, first, last, hash: hash.slice(), proof: proof.slice() };
 }
@@ -33,7 +36,7 @@ export function isSameHash(a: Uint8Array, b: Uint8Array): boolean {
 }
 
 /** An honest author signs each edit once, so its runs never overlap. */
-export function isFork(a: Head, b: Head): boolean {
+export function isFork(a: RunHead, b: RunHead): boolean {
   const overlap = keyOf(a) === keyOf(b) && a.first <= b.last && b.first <= a.last;
   return overlap && !(a.first === b.first && a.last === b.last && isSameHash(a.hash, b.hash));
 }
@@ -41,9 +44,9 @@ export function isFork(a: Head, b: Head): boolean {
 /** The runs that a node has, exactly as their authors signed them. */
 export class RunLog {
   /** In causal order. */
-  private readonly runs: Run[] = [];
+  private readonly runs: SignedRun[] = [];
   /** Each from its first edit on, without a gap. */
-  private readonly chains = new Map<ReplicaKey, Run[]>();
+  private readonly chains = new Map<ReplicaKey, SignedRun[]>();
   private readonly forks: ReadonlyMap<ReplicaKey, Fork>;
 
   constructor(forks: ReadonlyMap<ReplicaKey, Fork>) {
@@ -56,7 +59,7 @@ export class RunLog {
   }
 
   /** The run that has its edit with this number. */
-  find(author: Replica, number: number): Run | undefined {
+  find(author: Replica, number: number): SignedRun | undefined {
     const run = this.chains.get(keyOf(author))?.findLast(({ first }) => first <= number);
     return run !== undefined && number <= run.last ? run : undefined;
   }
@@ -68,7 +71,7 @@ export class RunLog {
   }
 
   /** @param run the next one of its author */
-  add(run: Run): void {
+  add(run: SignedRun): void {
     const chain = this.chains.get(keyOf(run)) ?? [];
     this.chains.set(keyOf(run), chain);
     chain.push(run);
@@ -84,14 +87,14 @@ export class RunLog {
   }
 
   /** The runs that a node with this digest lacks. */
-  missing({ log, forked }: Digest): readonly Run[] {
+  missing({ log, forked }: Digest): readonly SignedRun[] {
     const has = new Map(log.map((end) => [keyOf(end), end.count]));
     for (const author of forked) has.set(keyOf(author), Infinity);
     return this.runs.filter((run) => run.last > (has.get(keyOf(run)) ?? 0));
   }
 
   /** The heads that prove forks to a node with this digest: both, or the one that differs from its own. */
-  evidenceFor({ log, forked }: Digest): Head[] {
+  evidenceFor({ log, forked }: Digest): RunHead[] {
     const known = new Set(forked.map(keyOf));
     const proven = [...this.forks].flatMap(([key, fork]) => (known.has(key) ? [] : fork));
     const differing = log.flatMap((end) => {
@@ -101,8 +104,8 @@ export class RunLog {
     return [...proven, ...differing];
   }
 
-  lacksOf({ log, forked }: Digest): boolean {
-    const isNews = (author: Replica) => !this.forks.has(keyOf(author));
-    return forked.some(isNews) || log.some((end) => isNews(end) && end.count > this.countOf(end));
+  isBehind({ log, forked }: Digest): boolean {
+    const isNotForked = (author: Replica) => !this.forks.has(keyOf(author));
+    return forked.some(isNotForked) || log.some((end) => isNotForked(end) && end.count > this.countOf(end));
   }
 }

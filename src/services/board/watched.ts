@@ -1,13 +1,4 @@
-import {
-  fieldOf,
-  idOf,
-  keyOf,
-  knows,
-  type Intent,
-  type IntentId,
-  type ReplicaKey,
-  type Seen,
-} from '../../merge/intent.ts';
+import { fieldOf, idOf, keyOf, knows, type Edit, type EditId, type ReplicaKey, type Seen } from '../../merge/intent.ts';
 import type { NoteEvent } from '../../trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { NODE_LIMITS, readBoardNote, type BoardNote } from './notes.ts';
@@ -17,23 +8,27 @@ import { NODE_LIMITS, readBoardNote, type BoardNote } from './notes.ts';
  * order, twice, or not at all. README.md has WATCHED-1 to WATCHED-5.
  */
 
-/** An edit that hasn't reached a node after this long was kept from it. Notes take a part of this time, too. */
+/**
+ * An edit that hasn't reached a node after this long counts as blocked by the network. This includes the delay of
+ * notes.
+ */
 export const KEPT_AWAY_MS: Milliseconds = 1_500;
 
 /** After a split, a node may need several steps to get everything, and all nodes get it within this time. */
 const MERGE_TAKES_MS: Milliseconds = 5_000;
 
-/** Of each node. Beyond them, an observer forgets the oldest. */
+/** For each node. Beyond this, an observer forgets the oldest. */
 const MAX_HOLDINGS = 20_000;
 
-/** Of each node. A lesson has a few dozen boards at most. */
+/** For each node. A lesson has a few dozen boards at most. */
 const MAX_EDITIONS = 200;
 
 interface NotedEdit {
-  readonly intent: Intent;
+  readonly intent: Edit;
   readonly madeAt: Milliseconds;
 }
 
+/** Which edits a node had at one time. */
 interface Holding {
   readonly at: Milliseconds;
   readonly seen: Seen;
@@ -45,7 +40,7 @@ export interface Side {
   readonly seen: Seen;
 }
 
-export interface Merge {
+export interface BoardMerge {
   readonly at: Milliseconds;
   /** At least two, just before they met. Each had edits that another lacked. */
   readonly sides: readonly Side[];
@@ -83,7 +78,7 @@ export class WatchedBoards {
 }
 
 export class WatchedBoard {
-  private readonly noted = new Map<IntentId, NotedEdit>();
+  private readonly noted = new Map<EditId, NotedEdit>();
   private readonly holdings = new Map<NodeId, Holding[]>();
   private readonly written = new Map<NodeId, { edits: NotedEdit[]; letters: number; readonly fields: Set<string> }>();
   private order = new CausalOrder([]);
@@ -94,14 +89,17 @@ export class WatchedBoard {
       holdings.splice(holdings.findLastIndex((other) => other.at <= at) + 1, 0, { at, seen: note.seen });
       if (holdings.length > MAX_HOLDINGS) holdings.shift();
       this.holdings.set(node, holdings);
-    } else if (!this.noted.has(idOf(note.intent)) && this.admits(node, note)) {
+    } else if (!this.noted.has(idOf(note.intent)) && this.admitWithinLimits(node, note)) {
       this.noted.set(idOf(note.intent), note);
       if (!this.order.add(note)) this.order = new CausalOrder([...this.noted.values()]);
     }
   }
 
-  /** In causal order. It's the same array, and only grows, until an edit comes that was given up. */
-  intents(now: Milliseconds): readonly Intent[] {
+  /**
+   * In causal order. The same array is returned, and only grows, until an edit arrives that others had stopped waiting
+   * for.
+   */
+  intents(now: Milliseconds): readonly Edit[] {
     return this.order.settle(now);
   }
 
@@ -109,18 +107,18 @@ export class WatchedBoard {
   seenBy(nodes: readonly NodeId[], time: Milliseconds): Seen {
     const seen = new Map<ReplicaKey, number>();
     for (const node of nodes) {
-      raise(seen, this.holdings.get(node)?.findLast(({ at }) => at <= time)?.seen);
+      mergeSeen(seen, this.holdings.get(node)?.findLast(({ at }) => at <= time)?.seen);
       // An edit is noted at once, and a holding a moment later.
-      raise(seen, this.written.get(node)?.edits.findLast(({ madeAt }) => madeAt <= time)?.intent.seen);
+      mergeSeen(seen, this.written.get(node)?.edits.findLast(({ madeAt }) => madeAt <= time)?.intent.seen);
     }
     return seen;
   }
 
-  /** How many edits most of these nodes have had for a while, but this observer was never told of. */
+  /** How many edits most of these nodes have had for a while, but that were never reported to this observer. */
   untold(nodes: readonly NodeId[], time: Milliseconds): number {
     const counts = nodes.map((node) => {
       const seen = this.seenBy([node], time - KEPT_AWAY_MS);
-      return sizeOf(seen) - [...this.noted.values()].filter(({ intent }) => knows(seen, intent)).length;
+      return sizeOf(seen) - [...this.noted.values()].filter(({ intent: edit }) => knows(seen, edit)).length;
     });
     return counts.sort((a, b) => a - b)[(counts.length - 1) >> 1] ?? 0;
   }
@@ -128,8 +126,8 @@ export class WatchedBoard {
   /** When the latest edit was made that `seen` has and `other` lacks. */
   latestBeyond(seen: Seen, other: Seen): Milliseconds {
     let latest = -Infinity;
-    for (const { intent, madeAt } of this.noted.values())
-      if (knows(seen, intent) && !knows(other, intent)) latest = Math.max(latest, madeAt);
+    for (const { intent: edit, madeAt } of this.noted.values())
+      if (knows(seen, edit) && !knows(other, edit)) latest = Math.max(latest, madeAt);
     return latest;
   }
 
@@ -137,7 +135,7 @@ export class WatchedBoard {
    * The latest time that nodes got edits which had been kept from them, in both directions. It needs no knowledge of
    * links, so it finds a wall, a pulled plug and a very slow link alike.
    */
-  lastMerge(time: Milliseconds): Merge | null {
+  lastMerge(time: Milliseconds): BoardMerge | null {
     const catchUps = [...this.holdings].flatMap(([node, holdings]) =>
       holdings.flatMap(({ at, seen }, nth) => {
         // Nothing was kept from a node that has only just come.
@@ -151,9 +149,9 @@ export class WatchedBoard {
       const first = catchUps.findLastIndex(({ at }, nth) => nth === 0 || at - catchUps[nth - 1]!.at > MERGE_TAKES_MS);
       const together = catchUps.splice(first);
       const sides = sidesOf(together);
-      const lacksOf = (one: Side, other: Side) =>
+      const isBehind = (one: Side, other: Side) =>
         [...other.seen].some(([key, count]) => count > (one.seen.get(key) ?? 0));
-      const writers = sides.filter((one) => sides.some((other) => lacksOf(one, other) && lacksOf(other, one)));
+      const writers = sides.filter((one) => sides.some((other) => isBehind(one, other) && isBehind(other, one)));
       if (writers.length > 1) return { at: together.at(-1)!.at, sides: writers };
     }
     return null;
@@ -162,20 +160,20 @@ export class WatchedBoard {
   private authorsKeptAway(before: Seen, after: Seen, at: Milliseconds): NodeId[] {
     return [...after].flatMap(([key, count]) => {
       const had = before.get(key) ?? 0;
-      const oldest = count > had ? this.noted.get(`${key}/${had + 1}` as IntentId) : undefined;
+      const oldest = count > had ? this.noted.get(`${key}/${had + 1}` as EditId) : undefined;
       return oldest && at - oldest.madeAt > KEPT_AWAY_MS ? oldest.intent.author.node : [];
     });
   }
 
-  private admits(node: NodeId, edit: NotedEdit): boolean {
-    const { deed } = edit.intent;
+  private admitWithinLimits(node: NodeId, notedEdit: NotedEdit): boolean {
+    const { deed: action } = notedEdit.intent;
     const written = this.written.get(node) ?? { edits: [], letters: 0, fields: new Set<string>() };
-    const letters = written.letters + (deed.do === 'type' ? deed.text.length : 0);
-    const hasField = written.fields.has(fieldOf(deed)) || written.fields.size < NODE_LIMITS.fields;
+    const letters = written.letters + (action.do === 'type' ? action.text.length : 0);
+    const hasField = written.fields.has(fieldOf(action)) || written.fields.size < NODE_LIMITS.fields;
     if (written.edits.length >= NODE_LIMITS.edits || letters > NODE_LIMITS.letters || !hasField) return false;
-    written.edits.splice(written.edits.findLastIndex(({ madeAt }) => madeAt <= edit.madeAt) + 1, 0, edit);
+    written.edits.splice(written.edits.findLastIndex(({ madeAt }) => madeAt <= notedEdit.madeAt) + 1, 0, notedEdit);
     written.letters = letters;
-    written.fields.add(fieldOf(deed));
+    written.fields.add(fieldOf(action));
     this.written.set(node, written);
     return true;
   }
@@ -196,60 +194,65 @@ function sidesOf(catchUps: readonly CatchUp[]): Side[] {
     const authors = [...new Set(own.flatMap((each) => each.authors))].sort().join();
     const side = sides.get(authors) ?? { nodes: [], seen: new Map<ReplicaKey, number>() };
     side.nodes.push(node);
-    raise(side.seen, own[0]!.before);
+    mergeSeen(side.seen, own[0]!.before);
     sides.set(authors, side);
   }
   return [...sides.values()];
 }
 
-/** Puts edits behind those that their authors had seen. An edit waits for these for a while, and then goes without. */
+/**
+ * Sorts edits after their dependencies. An edit waits for missing ones for a while, and is then placed without them.
+ */
 class CausalOrder {
   private waiting: NotedEdit[];
-  private readonly ordered: Intent[] = [];
+  private readonly ordered: Edit[] = [];
   /** By author: its ordered edits, with rising numbers. */
-  private readonly byAuthor = new Map<ReplicaKey, Intent[]>();
-  /** Edits that went without something. */
-  private readonly impatient: NotedEdit[] = [];
+  private readonly byAuthor = new Map<ReplicaKey, Edit[]>();
+  /** Edits that were placed although a dependency was missing. */
+  private readonly placedEarly: NotedEdit[] = [];
 
   constructor(edits: NotedEdit[]) {
     this.waiting = edits;
   }
 
   /** False if it's too late, because an edit that had seen this one has gone without it. */
-  add(edit: NotedEdit): boolean {
+  add(notedEdit: NotedEdit): boolean {
     // Nobody can have seen an edit before it was made, whatever they claim.
-    const wasSeenBy = ({ intent, madeAt }: NotedEdit) =>
-      knows(intent.seen, edit.intent) && edit.madeAt < madeAt + KEPT_AWAY_MS;
-    if (this.impatient.some(wasSeenBy)) return false;
-    this.waiting.push(edit);
+    const wasSeenBy = ({ intent: edit, madeAt }: NotedEdit) =>
+      knows(edit.seen, notedEdit.intent) && notedEdit.madeAt < madeAt + KEPT_AWAY_MS;
+    if (this.placedEarly.some(wasSeenBy)) return false;
+    this.waiting.push(notedEdit);
     return true;
   }
 
-  settle(now: Milliseconds): readonly Intent[] {
+  settle(now: Milliseconds): readonly Edit[] {
     // An author has seen more edits at a later one, so this is a causal order.
     this.waiting.sort((a, b) => sizeOf(a.intent.seen) - sizeOf(b.intent.seen));
-    this.waiting = this.waiting.filter((edit) => {
-      const { author, seen } = edit.intent;
+    this.waiting = this.waiting.filter((notedEdit) => {
+      const { author, seen } = notedEdit.intent;
       const isReady = [...seen].every(([key, count]) => count - Number(key === keyOf(author)) <= this.countOf(key));
-      if (!isReady && now < edit.madeAt + KEPT_AWAY_MS) return true;
-      if (!isReady) this.impatient.push(edit);
-      this.append(edit.intent);
+      if (!isReady && now < notedEdit.madeAt + KEPT_AWAY_MS) return true;
+      if (!isReady) this.placedEarly.push(notedEdit);
+      this.append(notedEdit.intent);
       return false;
     });
     return this.ordered;
   }
 
-  /** Whatever it claims, the edit has seen only edits that are here, and with each of them all that that one had seen. */
-  private append(intent: Intent): void {
-    const own = keyOf(intent.author);
-    if (intent.number <= this.countOf(own)) return;
+  /**
+   * Repairs the edit's `seen`, which is untrusted: it only names edits that are here, and includes all their
+   * dependencies.
+   */
+  private append(edit: Edit): void {
+    const own = keyOf(edit.author);
+    if (edit.number <= this.countOf(own)) return;
     const seen = new Map<ReplicaKey, number>();
-    for (const [key, count] of intent.seen)
-      raise(seen, this.byAuthor.get(key)?.findLast(({ number }) => number <= count)?.seen);
-    const sound = { ...intent, seen: seen.set(own, intent.number) };
-    this.ordered.push(sound);
+    for (const [key, count] of edit.seen)
+      mergeSeen(seen, this.byAuthor.get(key)?.findLast(({ number }) => number <= count)?.seen);
+    const repaired = { ...edit, seen: seen.set(own, edit.number) };
+    this.ordered.push(repaired);
     const earlier = this.byAuthor.get(own) ?? [];
-    earlier.push(sound);
+    earlier.push(repaired);
     this.byAuthor.set(own, earlier);
   }
 
@@ -258,7 +261,7 @@ class CausalOrder {
   }
 }
 
-function raise(seen: Map<ReplicaKey, number>, other: Seen | undefined): void {
+function mergeSeen(seen: Map<ReplicaKey, number>, other: Seen | undefined): void {
   for (const [key, count] of other ?? []) seen.set(key, Math.max(count, seen.get(key) ?? 0));
 }
 

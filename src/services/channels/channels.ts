@@ -1,7 +1,7 @@
 import type { Host } from '../../runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../runtime/protocol.ts';
 import type { Json, Milliseconds, NodeId } from '../../vocabulary.ts';
-import { MAX_MESSAGE_BYTES, Meeting } from './meeting.ts';
+import { MAX_MESSAGE_BYTES, ChannelConnection } from './connection.ts';
 import {
   type ChannelsMessage,
   channelsSchema,
@@ -17,12 +17,12 @@ import {
  */
 
 /** How often the list of open channels is repeated, in case it was lost. */
-export const HERE_MS: Milliseconds = 2_000;
+export const ANNOUNCE_EVERY_MS: Milliseconds = 2_000;
 
 /** A peer that leaves more unacknowledged is disconnected for a while. */
 export const MAX_WAITING_BYTES = 4 * MAX_MESSAGE_BYTES;
 
-export const REST_MS: Milliseconds = 1_000;
+export const RECONNECT_AFTER_MS: Milliseconds = 1_000;
 
 /** The message says why this can't be sent or opened, and what to do. */
 export class UnfitForChannel extends Error {
@@ -46,22 +46,22 @@ export interface Channel {
   close(): void;
 }
 
-interface Opening {
+interface OpenChannel {
   readonly name: string;
   readonly about: Uint8Array;
   readonly listener: ChannelListener;
-  readonly meetings: Map<NodeId, Meeting>;
-  /** By neighbour. A peer that took nothing has none for a while. */
-  readonly numbers: Map<NodeId, number>;
+  readonly connections: Map<NodeId, ChannelConnection>;
+  /** This end's connection number for each neighbour. After an overflow, that neighbour has none for a while. */
+  readonly connectionNumbers: Map<NodeId, number>;
 }
 
 export class Channels implements Protocol<ChannelsMessage> {
   private readonly host: Host<ChannelsMessage>;
-  private readonly openings = new Map<string, Opening>();
+  private readonly openChannels = new Map<string, OpenChannel>();
   private readonly neighbours = new Map<NodeId, NeighbourChannels>();
   private lastNumber = 0;
-  private round = 0;
-  private stale = 0;
+  private announcementCount = 0;
+  private staleMessages = 0;
   private overflows = 0;
 
   constructor(host: Host<ChannelsMessage>) {
@@ -69,24 +69,24 @@ export class Channels implements Protocol<ChannelsMessage> {
   }
 
   start(): void {
-    this.tellAgain();
+    this.announcePeriodically();
   }
 
   /** Peers that are there already are reported after this call has returned. Throws an `UnfitForChannel`. */
   open(name: string, about: Uint8Array, listener: ChannelListener): Channel {
-    const trouble = this.whyNotOpen(name, about);
-    if (trouble !== null) throw new UnfitForChannel(trouble);
-    const opening = { name, listener, about: about.slice(), meetings: new Map(), numbers: new Map() };
-    this.openings.set(name, opening);
-    for (const id of this.neighbours.keys()) this.number(opening, id);
-    this.tellAll();
+    const problem = this.whyNotOpen(name, about);
+    if (problem !== null) throw new UnfitForChannel(problem);
+    const opening = { name, listener, about: about.slice(), connections: new Map(), connectionNumbers: new Map() };
+    this.openChannels.set(name, opening);
+    for (const id of this.neighbours.keys()) this.assignConnectionNumber(opening, id);
+    this.announceToAll();
     // The caller needs the channel before its listener is called.
     this.host.after(0, () => {
-      for (const id of [...this.neighbours.keys()]) this.review(opening, id);
+      for (const id of [...this.neighbours.keys()]) this.reconcile(opening, id);
     });
     return {
       name,
-      peers: () => [...opening.meetings.keys()],
+      peers: () => [...opening.connections.keys()],
       send: (peer, bytes) => this.send(opening, peer, bytes),
       close: () => this.close(opening),
     };
@@ -94,152 +94,152 @@ export class Channels implements Protocol<ChannelsMessage> {
 
   neighbourUp(id: NodeId): void {
     this.neighbours.set(id, new NeighbourChannels());
-    for (const opening of this.openings.values()) this.number(opening, id);
-    this.tell(id, true);
+    for (const opening of this.openChannels.values()) this.assignConnectionNumber(opening, id);
+    this.announce(id, true);
   }
 
   neighbourDown(id: NodeId): void {
     this.neighbours.delete(id);
-    for (const opening of [...this.openings.values()]) {
-      opening.numbers.delete(id);
-      this.review(opening, id);
+    for (const opening of [...this.openChannels.values()]) {
+      opening.connectionNumbers.delete(id);
+      this.reconcile(opening, id);
     }
   }
 
   receive(from: NodeId, message: ChannelsMessage): void {
-    if (message.type === 'here') return this.heardOf(from, message);
-    const meeting = this.openings.get(message.channel)?.meetings.get(from);
-    if (meeting?.ends.from !== message.to || meeting.ends.to !== message.from) this.stale += 1;
-    else meeting.receive(message);
+    if (message.type === 'here') return this.receiveAnnouncement(from, message);
+    const connection = this.openChannels.get(message.channel)?.connections.get(from);
+    if (connection?.ends.from !== message.to || connection.ends.to !== message.from) this.staleMessages += 1;
+    else connection.receive(message);
   }
 
   inspect() {
-    const { stale, overflows } = this;
-    const channels = Array.from(this.openings.values(), ({ name, meetings }) => ({
+    const { staleMessages, overflows } = this;
+    const channels = Array.from(this.openChannels.values(), ({ name, connections }) => ({
       name,
-      peers: Array.from(meetings.values(), ({ ends, waitingBytes, refused }) => ({
+      peers: Array.from(connections.values(), ({ ends, waitingBytes, refused }) => ({
         peer: ends.peer,
         waitingBytes,
         refused,
       })),
     }));
-    return { channels, stale, overflows } satisfies Json;
+    return { channels, stale: staleMessages, overflows } satisfies Json;
   }
 
   private whyNotOpen(name: string, about: Uint8Array): string | null {
     if (name.length === 0 || name.length > MAX_NAME_LENGTH)
       return `A channel's name has 1 to ${MAX_NAME_LENGTH} characters, and this one has ${name.length}.`;
-    if (this.openings.has(name))
+    if (this.openChannels.has(name))
       return `This node has the channel '${name}' open already. Close it first, or take another name.`;
-    if (this.openings.size === MAX_CHANNELS)
+    if (this.openChannels.size === MAX_CHANNELS)
       return `This node has ${MAX_CHANNELS} channels open, and that is the limit. Close one first.`;
     if (about.length > MAX_ABOUT_BYTES)
       return `What a channel tells of who opened it takes ${about.length} bytes, and ${MAX_ABOUT_BYTES} is the limit.`;
     return null;
   }
 
-  private close(opening: Opening): void {
-    if (this.openings.get(opening.name) !== opening) return;
-    this.openings.delete(opening.name);
-    for (const meeting of opening.meetings.values()) this.end(opening, meeting, 'closed');
-    this.tellAll();
+  private close(opening: OpenChannel): void {
+    if (this.openChannels.get(opening.name) !== opening) return;
+    this.openChannels.delete(opening.name);
+    for (const connection of opening.connections.values()) this.end(opening, connection, 'closed');
+    this.announceToAll();
   }
 
-  private send(opening: Opening, peer: NodeId, bytes: Uint8Array): boolean {
+  private send(opening: OpenChannel, peer: NodeId, bytes: Uint8Array): boolean {
     if (bytes.length > MAX_MESSAGE_BYTES) {
       throw new UnfitForChannel(
         `This message takes ${bytes.length} bytes and a channel carries ${MAX_MESSAGE_BYTES}. Send it in parts.`,
       );
     }
-    const meeting = opening.meetings.get(peer);
-    if (meeting === undefined) return false;
-    if (meeting.waitingBytes + bytes.length > MAX_WAITING_BYTES) {
-      this.overflow(opening, meeting);
+    const connection = opening.connections.get(peer);
+    if (connection === undefined) return false;
+    if (connection.waitingBytes + bytes.length > MAX_WAITING_BYTES) {
+      this.overflow(opening, connection);
       return false;
     }
-    meeting.send(bytes);
+    connection.send(bytes);
     return true;
   }
 
-  /** The peer takes nothing, so both programs start over with a new connection. */
-  private overflow(opening: Opening, meeting: Meeting): void {
-    const { peer } = meeting.ends;
+  /** The peer acknowledges nothing, so both programs start over with a new connection. */
+  private overflow(opening: OpenChannel, connection: ChannelConnection): void {
+    const { peer } = connection.ends;
     const link = this.neighbours.get(peer);
     this.overflows += 1;
-    opening.numbers.delete(peer);
-    this.end(opening, meeting, 'overflow');
-    this.tell(peer, false);
+    opening.connectionNumbers.delete(peer);
+    this.end(opening, connection, 'overflow');
+    this.announce(peer, false);
     opening.listener.down(peer);
-    this.host.after(REST_MS, () => {
+    this.host.after(RECONNECT_AFTER_MS, () => {
       // The link may have closed since, and even opened again.
-      if (this.neighbours.get(peer) !== link || this.openings.get(opening.name) !== opening) return;
-      this.number(opening, peer);
-      this.tell(peer, false);
-      this.review(opening, peer);
+      if (this.neighbours.get(peer) !== link || this.openChannels.get(opening.name) !== opening) return;
+      this.assignConnectionNumber(opening, peer);
+      this.announce(peer, false);
+      this.reconcile(opening, peer);
     });
   }
 
-  private heardOf(from: NodeId, { round, asks, channels }: Kind<'here'>): void {
+  private receiveAnnouncement(from: NodeId, { round, asks, channels }: Kind<'here'>): void {
     const neighbour = this.neighbours.get(from);
-    // Its link isn't up here yet. It'll be asked then.
+    // The link isn't up at this end yet. `neighbourUp` will ask for the list.
     if (neighbour === undefined) return;
     if (neighbour.take(round, channels)) {
-      for (const opening of [...this.openings.values()]) this.review(opening, from);
+      for (const opening of [...this.openChannels.values()]) this.reconcile(opening, from);
     }
-    if (asks) this.tell(from, false);
+    if (asks) this.announce(from, false);
   }
 
   /** The neighbour may have opened, closed or reopened the channel. */
-  private review(opening: Opening, id: NodeId): void {
+  private reconcile(opening: OpenChannel, id: NodeId): void {
     const theirs = this.neighbours.get(id)?.channel(opening.name);
-    const own = opening.numbers.get(id);
-    const meeting = opening.meetings.get(id);
-    if (meeting !== undefined) {
-      if (meeting.ends.to === theirs?.opening && meeting.ends.from === own) return;
-      this.end(opening, meeting, 'left');
+    const own = opening.connectionNumbers.get(id);
+    const connection = opening.connections.get(id);
+    if (connection !== undefined) {
+      if (connection.ends.to === theirs?.opening && connection.ends.from === own) return;
+      this.end(opening, connection, 'left');
       opening.listener.down(id);
     }
-    if (this.openings.get(opening.name) !== opening) return;
-    if (theirs !== undefined && own !== undefined) this.meet(opening, id, own, theirs);
+    if (this.openChannels.get(opening.name) !== opening) return;
+    if (theirs !== undefined && own !== undefined) this.connect(opening, id, own, theirs);
   }
 
-  private meet(opening: Opening, peer: NodeId, from: number, { opening: to, about }: Told): void {
+  private connect(opening: OpenChannel, peer: NodeId, from: number, { opening: to, about }: AnnouncedChannel): void {
     const { name: channel, listener } = opening;
     const ends = { channel, peer, from, to };
     const arrived = (message: Uint8Array) => listener.message(peer, message);
-    opening.meetings.set(peer, new Meeting(this.host, ends, arrived));
+    opening.connections.set(peer, new ChannelConnection(this.host, ends, arrived));
     this.host.record('met', { channel, peer });
     listener.up(peer, about);
   }
 
-  private end({ meetings }: Opening, meeting: Meeting, why: string): void {
-    const { channel, peer } = meeting.ends;
-    meeting.end();
-    meetings.delete(peer);
+  private end({ connections }: OpenChannel, connection: ChannelConnection, why: string): void {
+    const { channel, peer } = connection.ends;
+    connection.end();
+    connections.delete(peer);
     this.host.record('parted', { channel, peer, why });
   }
 
-  private number(opening: Opening, id: NodeId): void {
+  private assignConnectionNumber(opening: OpenChannel, id: NodeId): void {
     this.lastNumber += 1;
-    opening.numbers.set(id, this.lastNumber);
+    opening.connectionNumbers.set(id, this.lastNumber);
   }
 
-  private tellAgain(): void {
-    this.tellAll();
-    this.host.after(HERE_MS, () => this.tellAgain());
+  private announcePeriodically(): void {
+    this.announceToAll();
+    this.host.after(ANNOUNCE_EVERY_MS, () => this.announcePeriodically());
   }
 
-  private tellAll(): void {
-    for (const id of this.neighbours.keys()) this.tell(id, false);
+  private announceToAll(): void {
+    for (const id of this.neighbours.keys()) this.announce(id, false);
   }
 
-  private tell(id: NodeId, asks: boolean): void {
-    this.round += 1;
-    const channels = [...this.openings.values()].flatMap(({ name, about, numbers }) => {
-      const opening = numbers.get(id);
+  private announce(id: NodeId, asks: boolean): void {
+    this.announcementCount += 1;
+    const channels = [...this.openChannels.values()].flatMap(({ name, about, connectionNumbers }) => {
+      const opening = connectionNumbers.get(id);
       return opening === undefined ? [] : [{ name, opening, about }];
     });
-    this.host.send(id, { type: 'here', round: this.round, asks, channels });
+    this.host.send(id, { type: 'here', round: this.announcementCount, asks, channels });
   }
 }
 
@@ -251,14 +251,15 @@ export const channels: ProtocolDefinition<ChannelsMessage, Channels> = {
   create: (host) => new Channels(host),
 };
 
-type Told = Kind<'here'>['channels'][number];
+type AnnouncedChannel = Kind<'here'>['channels'][number];
 
+/** A neighbour's latest list of open channels. */
 export class NeighbourChannels {
   private round = 0;
-  private channels = new Map<string, Told>();
+  private channels = new Map<string, AnnouncedChannel>();
 
   /** False if a newer list has arrived already. */
-  take(round: number, channels: readonly Told[]): boolean {
+  take(round: number, channels: readonly AnnouncedChannel[]): boolean {
     if (round <= this.round) return false;
     this.round = round;
     // Shares no memory with the frame.
@@ -266,7 +267,7 @@ export class NeighbourChannels {
     return true;
   }
 
-  channel(name: string): Told | undefined {
+  channel(name: string): AnnouncedChannel | undefined {
     return this.channels.get(name);
   }
 }

@@ -16,13 +16,13 @@ const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(Numb
 const name = v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_NAME_LENGTH));
 
 /** Each end numbers the connection. Messages with other numbers belong to an earlier one. */
-const meeting = { channel: name, from: count, to: count };
+const connection = { channel: name, from: count, to: count };
 
 /** All parts up to `upTo` have arrived, and `held` after a gap; `heard` is the last `sending` received. */
-const got = { upTo: count, held: count, heard: count };
+const ack = { upTo: count, held: count, heard: count };
 
 export const channelsSchema = v.variant('type', [
-  /** In place of the previous list. `asks` wants the receiver's list in return. */
+  /** The sender's open channels, in place of its previous list. `asks` requests the receiver's list in return. */
   v.object({
     type: v.literal('here'),
     round: count,
@@ -34,15 +34,15 @@ export const channelsSchema = v.variant('type', [
   }),
   v.object({
     type: v.literal('part'),
-    ...meeting,
-    ...got,
+    ...connection,
+    ...ack,
     number: count,
     sending: count,
     last: v.boolean(),
     bytes: bytesUpTo(PART_BYTES),
   }),
-  v.object({ type: v.literal('ack'), ...meeting, ...got }),
+  v.object({ type: v.literal('ack'), ...connection, ...ack }),
 ]);
 export type ChannelsMessage = v.InferOutput<typeof channelsSchema>;
 export type Kind<Type extends ChannelsMessage['type']> = Extract<ChannelsMessage, { type: Type }>;
-export type Got = Pick<Kind<'ack'>, 'upTo' | 'held' | 'heard'>;
+export type Ack = Pick<Kind<'ack'>, 'upTo' | 'held' | 'heard'>;

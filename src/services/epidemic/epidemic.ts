@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { DEFAULT_CHOICES, MAX_EDITION, MAX_SAID_LENGTH, type RoomChoices } from '../../room/choices.ts';
+import { DEFAULT_CHOICES, MAX_EDITION, MAX_SHORT_TEXT_LENGTH, type RoomChoices } from '../../room/choices.ts';
 import type { Cancel, Host } from '../../runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../runtime/protocol.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
@@ -16,23 +16,23 @@ export const MAX_RUMOURS = 1_000_000;
 
 const MAX_HOPS = 999;
 
-/** Rare enough that most nodes are told before they ask. */
-const ASKING = { everyRounds: 8, atLeastMs: 4_000 };
+/** How often a node pulls. It's rare enough that most nodes get a push first. */
+const PULL_PERIOD = { everyRounds: 8, atLeastMs: 4_000 };
 
-/** How long a rumour has the class to itself. */
-const UNDISTURBED = { rounds: 4, plusMs: 2_000 };
+/** How long after a rumour no other can be started. */
+const COOLDOWN = { rounds: 4, plusMs: 2_000 };
 
 const upTo = (limit: number) => v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(limit));
 const edition = upTo(MAX_EDITION);
 
 /** Nothing proves who has started a rumour. The origin only decides between two that have the same number. */
-const name = { number: upTo(MAX_RUMOURS), origin: nodeIdSchema };
-const rumour = v.object({ ...name, text: v.pipe(v.string(), v.maxLength(MAX_SAID_LENGTH)) });
+const rumourName = { number: upTo(MAX_RUMOURS), origin: nodeIdSchema };
+const rumour = v.object({ ...rumourName, text: v.pipe(v.string(), v.maxLength(MAX_SHORT_TEXT_LENGTH)) });
 
 const schema = v.variant('type', [
   v.object({ type: v.literal('tell'), edition, rumour, hops: upTo(MAX_HOPS) }),
   /** Is there a newer one than this? */
-  v.object({ type: v.literal('ask'), edition, has: v.nullable(v.object(name)) }),
+  v.object({ type: v.literal('ask'), edition, has: v.nullable(v.object(rumourName)) }),
   v.object({ type: v.literal('answer'), edition, rumour, hops: upTo(MAX_HOPS) }),
 ]);
 type Message = v.InferOutput<typeof schema>;
@@ -43,13 +43,13 @@ export type RumourName = Pick<Rumour, 'number' | 'origin'>;
 export type EpidemicChoices = Pick<RoomChoices, 'watching' | 'fanout' | 'roundMs' | 'rumourEdition' | 'antiEntropy'>;
 
 /** The newest rumour that a node has, and how it got it. */
-export interface Heard {
+export interface KnownRumour {
   readonly rumour: Rumour;
   /** Null if it has started the rumour itself. */
   readonly from: NodeId | null;
   readonly hops: number;
   readonly hasAsked: boolean;
-  /** The neighbours that it has told. Null until it has. */
+  /** The neighbours that it has pushed the rumour to. Null until it has. */
   readonly told: readonly NodeId[] | null;
   /** Whether it's too early to start another. */
   readonly isFresh: boolean;
@@ -60,14 +60,14 @@ export function isNewer(a: RumourName, b: RumourName | null): boolean {
 }
 
 export class Epidemic implements Protocol<Message> {
-  latest: Heard | null = null;
+  latest: KnownRumour | null = null;
   onChange = (): void => {};
   private readonly host: Host<Message>;
   private choices: EpidemicChoices = DEFAULT_CHOICES;
   private isRunning = false;
   /** The timers of the present rumour. A newer one cancels them, so a node never tells more than once a round. */
   private timers: Cancel[] = [];
-  private cancelAsking: Cancel | null = null;
+  private cancelPull: Cancel | null = null;
   private isCatchingUp = false;
 
   constructor(host: Host<Message>) {
@@ -76,21 +76,22 @@ export class Epidemic implements Protocol<Message> {
 
   start(): void {
     this.isRunning = true;
-    this.askIn(this.choices.roundMs);
+    this.pullIn(this.choices.roundMs);
   }
 
   /** At any time, also before `start`. */
   use(choices: EpidemicChoices): void {
     const before = this.choices;
     this.choices = choices;
-    if (choices.rumourEdition !== before.rumourEdition) this.become(null);
-    if (this.isRunning && (this.cancelAsking === null || choices.roundMs !== before.roundMs)) this.askLater();
+    if (choices.rumourEdition !== before.rumourEdition) this.setRumour(null);
+    if (this.isRunning && (this.cancelPull === null || choices.roundMs !== before.roundMs)) this.schedulePull();
   }
 
   /** Returns null, or a sentence that says why it can't. */
   startRumour(text: string): string | null {
     const number = (this.latest?.rumour.number ?? 0) + 1;
-    if (text.trim() === '' || text.length > MAX_SAID_LENGTH) return `A rumour has 1 to ${MAX_SAID_LENGTH} characters.`;
+    if (text.trim() === '' || text.length > MAX_SHORT_TEXT_LENGTH)
+      return `A rumour has 1 to ${MAX_SHORT_TEXT_LENGTH} characters.`;
     if (number > MAX_RUMOURS) return 'There have been too many rumours. Ask your teacher to press ‘Start again’.';
     if (this.latest?.isFresh) return 'Let the last rumour spread for a moment first.';
     this.learn({ number, origin: this.host.self, text }, null, 0, false);
@@ -110,10 +111,10 @@ export class Epidemic implements Protocol<Message> {
     }
   }
 
-  /** It may have missed something. A heal opens many links at once, and one question is enough for all of them. */
+  /** This node may have missed a rumour. A heal opens many links at once, and one pull is enough for all of them. */
   neighbourUp(id: NodeId): void {
     if (this.isCatchingUp) return;
-    this.askIn(this.choices.roundMs, id);
+    this.pullIn(this.choices.roundMs, id);
     this.isCatchingUp = true;
   }
 
@@ -121,44 +122,44 @@ export class Epidemic implements Protocol<Message> {
     const { host } = this;
     const { roundMs, rumourEdition: edition } = this.choices;
     const { number, origin, text } = rumour;
-    this.become({ rumour, from, hops, hasAsked, told: null, isFresh: true });
+    this.setRumour({ rumour, from, hops, hasAsked, told: null, isFresh: true });
     if (from === null) host.record('started', { edition, number, origin, text });
     else host.record('heard', { edition, number, origin, from, hops, hasAsked });
     this.timers = [
-      host.after(roundMs, () => this.tell()),
-      host.after(UNDISTURBED.rounds * roundMs + UNDISTURBED.plusMs, () => this.update({ isFresh: false })),
+      host.after(roundMs, () => this.push()),
+      host.after(COOLDOWN.rounds * roundMs + COOLDOWN.plusMs, () => this.update({ isFresh: false })),
     ];
   }
 
-  private tell(): void {
+  private push(): void {
     const { rumour, from, hops } = this.latest!;
     const { fanout, rumourEdition: edition } = this.choices;
-    const told = this.atRandom(
+    const targets = this.sample(
       this.host.neighbours().filter((id) => id !== from),
       fanout,
     );
-    for (const id of told) this.host.send(id, { type: 'tell', edition, rumour, hops });
-    this.host.record('told', { edition, number: rumour.number, origin: rumour.origin, count: told.length });
-    this.update({ told });
+    for (const id of targets) this.host.send(id, { type: 'tell', edition, rumour, hops });
+    this.host.record('told', { edition, number: rumour.number, origin: rumour.origin, count: targets.length });
+    this.update({ told: targets });
   }
 
-  private askLater(): void {
-    const periodMs = Math.max(ASKING.atLeastMs, ASKING.everyRounds * this.choices.roundMs);
+  private schedulePull(): void {
+    const periodMs = Math.max(PULL_PERIOD.atLeastMs, PULL_PERIOD.everyRounds * this.choices.roundMs);
     // Otherwise all nodes would ask at the same moment.
-    this.askIn(periodMs * (0.5 + this.host.random()));
+    this.pullIn(periodMs * (0.5 + this.host.random()));
   }
 
   /** @param preferred by default, or if its link has closed again, any neighbour */
-  private askIn(delayMs: Milliseconds, preferred?: NodeId): void {
-    this.cancelAsking?.();
+  private pullIn(delayMs: Milliseconds, preferred?: NodeId): void {
+    this.cancelPull?.();
     this.isCatchingUp = false;
-    this.cancelAsking = this.host.after(delayMs, () => {
+    this.cancelPull = this.host.after(delayMs, () => {
       const { watching, antiEntropy, rumourEdition: edition } = this.choices;
-      this.cancelAsking = null;
+      this.cancelPull = null;
       this.isCatchingUp = false;
       if (watching !== 'gossip' || !antiEntropy) return;
       const neighbours = this.host.neighbours();
-      const [to] = preferred && neighbours.includes(preferred) ? [preferred] : this.atRandom(neighbours, 1);
+      const [to] = preferred && neighbours.includes(preferred) ? [preferred] : this.sample(neighbours, 1);
       if (to !== undefined) {
         const known = this.latest?.rumour;
         this.host.send(to, {
@@ -168,23 +169,23 @@ export class Epidemic implements Protocol<Message> {
         });
         this.host.record('asked', { edition });
       }
-      this.askLater();
+      this.schedulePull();
     });
   }
 
-  private atRandom(ids: readonly NodeId[], count: number): NodeId[] {
-    const left = [...ids];
-    const pick = () => left.splice(Math.floor(this.host.random() * left.length), 1)[0]!;
+  private sample(ids: readonly NodeId[], count: number): NodeId[] {
+    const remaining = [...ids];
+    const pick = () => remaining.splice(Math.floor(this.host.random() * remaining.length), 1)[0]!;
     return Array.from({ length: Math.min(count, ids.length) }, pick);
   }
 
-  private become(heard: Heard | null): void {
+  private setRumour(heard: KnownRumour | null): void {
     for (const cancel of this.timers.splice(0)) cancel();
     this.latest = heard;
     this.onChange();
   }
 
-  private update(change: Partial<Heard>): void {
+  private update(change: Partial<KnownRumour>): void {
     this.latest = { ...this.latest!, ...change };
     this.onChange();
   }

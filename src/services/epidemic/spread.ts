@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { MAX_SAID_LENGTH } from '../../room/choices.ts';
+import { MAX_SHORT_TEXT_LENGTH } from '../../room/choices.ts';
 import type { NoteEvent } from '../../trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { MAX_CAPACITY } from '../../wire/signaling-limits.ts';
@@ -32,7 +32,7 @@ export interface Knower {
 
 /** Notes come from other tabs, which may report anything. */
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const startedSchema = v.object({ number: count, text: v.pipe(v.string(), v.maxLength(MAX_SAID_LENGTH)) });
+const startedSchema = v.object({ number: count, text: v.pipe(v.string(), v.maxLength(MAX_SHORT_TEXT_LENGTH)) });
 const heardSchema = v.object({ from: nodeIdSchema, hops: v.pipe(count, v.maxValue(999)), hasAsked: v.boolean() });
 const toldSchema = v.object({ count: v.pipe(count, v.maxValue(MAX_CAPACITY)) });
 

@@ -9,8 +9,8 @@ import {
   type Source,
   type SourceRun,
 } from './messages.ts';
-import { Rounds } from './rounds.ts';
-import { runsOf, textOf, toldOf, type Broadcast, type BroadcastStore } from './store.ts';
+import { SyncSchedule } from './sync-schedule.ts';
+import { runsOf, signedTextOf, toWire, type Broadcast, type BroadcastStore } from './store.ts';
 
 /**
  * Anti-entropy: from time to time a node compares its broadcasts with those of one neighbour, and each asks the other
@@ -30,39 +30,42 @@ export const PERIOD_MS: Milliseconds = 1_000;
 /** While nothing is new, the period doubles up to this. */
 export const SLOWEST_PERIOD_MS: Milliseconds = 4_000;
 
-/** Others lack what was repaired here: comparing again soon passes it on. */
+/** After a repair, a node compares again this soon, because its neighbours probably lack the same broadcasts. */
 const SOON_MS: Milliseconds = 150;
 
 /** A broadcast that seems to be missing may be on its way over an eager link. */
 const SETTLE_MS: Milliseconds = 100;
 
 /** A broken link may lose this many comparisons in a row. */
-const TRIES = 8;
+const MAX_FUTILE_COMPARISONS = 8;
 
-/** Then others are asked for the same. */
-const ANSWER_MS: Milliseconds = 3_000;
+/** If a neighbour hasn't answered after this long, others are asked for the same broadcasts. */
+const REPAIR_TIMEOUT_MS: Milliseconds = 3_000;
 
 export class AntiEntropy {
   private readonly host: Host<GossipMessage>;
   private readonly store: BroadcastStore;
   private readonly onGivenUp: (lost: Source & { readonly count: number }) => void;
   private period: Milliseconds = PERIOD_MS;
-  private isStirred = false;
-  private readonly rounds: Rounds;
+  private hasNewActivity = false;
+  private readonly rounds: SyncSchedule;
   /** The broadcasts that this node lacks, by the neighbour that has them. */
   private readonly offers = new Map<NodeId, readonly SourceRun[]>();
   private cancelPulling: Cancel | null = null;
-  /** One question at a time. */
-  private readonly asked = new Map<NodeId, { readonly runs: readonly SourceRun[]; readonly until: Milliseconds }>();
+  /** The open `want` request to each neighbour. There's one at a time. */
+  private readonly openRequests = new Map<
+    NodeId,
+    { readonly runs: readonly SourceRun[]; readonly until: Milliseconds }
+  >();
   /** By neighbour, the last two states that differed, and how often they have been compared. */
   private readonly differences = new Map<NodeId, { readonly states: string; readonly times: number }>();
 
-  /** @param onGivenUp nobody who was asked has these any more */
+  /** @param onGivenUp gets the broadcasts that no neighbour could supply any more */
   constructor(host: Host<GossipMessage>, store: BroadcastStore, onGivenUp: AntiEntropy['onGivenUp']) {
     this.host = host;
     this.store = store;
     this.onGivenUp = onGivenUp;
-    this.rounds = new Rounds(host, () => this.compare());
+    this.rounds = new SyncSchedule(host, () => this.compare());
   }
 
   get isRunning(): boolean {
@@ -81,59 +84,59 @@ export class AntiEntropy {
     this.offers.clear();
   }
 
-  stir(): void {
-    this.isStirred = true;
-    this.rounds.quicken(PERIOD_MS);
+  noteActivity(): void {
+    this.hasNewActivity = true;
+    this.rounds.bringForward(PERIOD_MS);
   }
 
-  /** At once: behind a link that opens there may be a whole part of the room. One end begins. */
+  /** Compares at once, because a new link may lead to a whole other side of a split. The lower id begins. */
   neighbourUp(id: NodeId): void {
-    this.stir();
+    this.noteActivity();
     if (this.isRunning && this.host.self < id) this.compareWith(id);
   }
 
   neighbourDown(id: NodeId): void {
     this.differences.delete(id);
     this.offers.delete(id);
-    this.asked.delete(id);
+    this.openRequests.delete(id);
   }
 
-  /** It has missed what was broadcast in the meantime. */
+  /** This node has missed what was broadcast while it was paused. */
   resumed(): void {
-    this.rounds.quicken(SOON_MS);
+    this.rounds.bringForward(SOON_MS);
   }
 
-  compared(from: NodeId, message: Kind<'summary' | 'digest'>): void {
+  receiveComparison(from: NodeId, message: Kind<'summary' | 'digest'>): void {
     const { store, host } = this;
     if (!this.isRunning) return;
     if (message.type === 'summary') {
       const { hash, count } = store.summary();
       // After a split, both sides may have as many broadcasts, but others.
       if (message.hash === hash && message.count === count) return;
-      if (this.isInVain(from, `${hash} ${message.hash}`)) return;
+      if (this.isFutile(from, `${hash} ${message.hash}`)) return;
     }
-    this.stir();
+    this.noteActivity();
     if (message.type === 'digest') {
-      this.offered(from, message);
+      this.noteOffer(from, message);
       if (message.answer || !store.isAheadOf(message.heard)) return;
     }
     host.send(from, { type: 'digest', heard: store.digest(), answer: message.type === 'digest' });
   }
 
-  /** It gets what fits into one message, and hears what is no longer kept. */
-  wanted(by: NodeId, runs: readonly SourceRun[]): void {
+  /** Replies with as many of these broadcasts as fit into one message, and says which are no longer kept. */
+  receiveWant(neighbour: NodeId, runs: readonly SourceRun[]): void {
     let parts = inParts(this.store.keptOf(runs), ({ bytes }) => bytes);
-    // It would refuse one without a signature, ask for it again and again, and never get those after it.
+    // The receiver would refuse a badly signed broadcast, ask for it again and again, and never get those after it.
     while (parts[0]?.every((broadcast) => this.checkSignature(broadcast)) === false)
       parts = inParts(this.store.keptOf(runs), ({ bytes }) => bytes);
-    const broadcasts = (parts[0] ?? []).map((broadcast) => toldOf(broadcast));
+    const broadcasts = (parts[0] ?? []).map((broadcast) => toWire(broadcast));
     const lost = runs.flatMap((run) => this.noLongerKept(run));
-    this.host.send(by, { type: 'repair', broadcasts, more: parts.length > 1, lost });
+    this.host.send(neighbour, { type: 'repair', broadcasts, more: parts.length > 1, lost });
   }
 
-  /** If it's wrong, this broadcast is no longer kept, and neither are the others that its source may have forged. */
+  /** If the signature is wrong, this drops the broadcast, and all unchecked ones of its source. */
   private checkSignature(broadcast: Broadcast): boolean {
-    broadcast.isChecked ||= this.host.hasSigned(broadcast.origin, textOf(broadcast), broadcast.proof);
+    broadcast.isChecked ||= this.host.hasSigned(broadcast.origin, signedTextOf(broadcast), broadcast.proof);
     if (!broadcast.isChecked) this.store.dropUnchecked(broadcast);
     return broadcast.isChecked;
   }
@@ -142,32 +145,32 @@ export class AntiEntropy {
    * Some differences stay, since nobody remembers more than 256 sources. So if comparing has changed nothing at either
    * end for a while, it's done half as often each time.
    */
-  private isInVain(by: NodeId, states: string): boolean {
-    const before = this.differences.get(by);
+  private isFutile(neighbour: NodeId, states: string): boolean {
+    const before = this.differences.get(neighbour);
     const times = before?.states === states ? before.times + 1 : 1;
-    this.differences.set(by, { states, times });
+    this.differences.set(neighbour, { states, times });
     const isPowerOfTwo = (times & (times - 1)) === 0;
-    return times > TRIES && !isPowerOfTwo;
+    return times > MAX_FUTILE_COMPARISONS && !isPowerOfTwo;
   }
 
-  /** @param news how many of the broadcasts were missing here */
-  repaired(by: NodeId, { more, lost }: Kind<'repair'>, news: number): void {
-    for (const past of lost) this.store.saidLost(past, this.host.monotonic());
-    const runs = this.asked.get(by)?.runs ?? [];
-    this.asked.delete(by);
-    if (news === 0) return;
-    this.host.record('repair', { peer: by, broadcasts: news });
-    if (more) this.pull(by, runs);
-    else this.rounds.quicken(SOON_MS);
+  /** @param newCount how many of the broadcasts were missing here */
+  receiveRepair(neighbour: NodeId, { more, lost }: Kind<'repair'>, newCount: number): void {
+    for (const past of lost) this.store.noteReportedLoss(past, this.host.monotonic());
+    const runs = this.openRequests.get(neighbour)?.runs ?? [];
+    this.openRequests.delete(neighbour);
+    if (newCount === 0) return;
+    this.host.record('repair', { peer: neighbour, broadcasts: newCount });
+    if (more) this.pull(neighbour, runs);
+    else this.rounds.bringForward(SOON_MS);
   }
 
-  /** It is asked for what is still missing a moment later. */
-  private offered(by: NodeId, { heard }: Kind<'digest'>): void {
+  /** Notes what a neighbour's digest offers, and pulls whatever is still missing a moment later. */
+  private noteOffer(neighbour: NodeId, { heard }: Kind<'digest'>): void {
     const runs = heard.flatMap(({ origin, life, ...theirs }) =>
       runsOf(theirs).flatMap((run) => this.store.lacking({ origin, life, ...run })),
     );
     if (runs.length === 0) return;
-    this.offers.set(by, runs);
+    this.offers.set(neighbour, runs);
     this.cancelPulling ??= this.host.after(SETTLE_MS, () => {
       this.cancelPulling = null;
       for (const [from, offer] of this.offers) this.pull(from, offer);
@@ -178,7 +181,7 @@ export class AntiEntropy {
   /** Asks for what is still missing and no other neighbour was asked for. */
   private pull(from: NodeId, offer: readonly SourceRun[]): void {
     const now = this.host.monotonic();
-    const open = [...this.asked].filter(([, { until }]) => until > now);
+    const open = [...this.openRequests].filter(([, { until }]) => until > now);
     if (open.some(([id]) => id === from)) return;
     const underWay = open.flatMap(([, { runs }]) => runs);
     const runs = offer
@@ -186,7 +189,7 @@ export class AntiEntropy {
       .filter((run) => !underWay.some((other) => overlap(run, other)))
       .slice(0, MAX_RUNS);
     if (runs.length === 0) return;
-    this.asked.set(from, { runs, until: now + ANSWER_MS });
+    this.openRequests.set(from, { runs, until: now + REPAIR_TIMEOUT_MS });
     this.host.send(from, { type: 'want', runs });
   }
 
@@ -208,14 +211,14 @@ export class AntiEntropy {
   /** Returns the time until the next comparison. */
   private compare(): Milliseconds {
     const { rounds, store, host } = this;
-    const partner = rounds.partner();
+    const partner = rounds.pickPartner();
     if (partner !== undefined) {
-      rounds.last = partner;
+      rounds.lastPartner = partner;
       this.compareWith(partner);
     }
     for (const lost of store.giveUp(host.monotonic())) this.onGivenUp(lost);
-    this.period = this.isStirred ? PERIOD_MS : Math.min(2 * this.period, SLOWEST_PERIOD_MS);
-    this.isStirred = false;
+    this.period = this.hasNewActivity ? PERIOD_MS : Math.min(2 * this.period, SLOWEST_PERIOD_MS);
+    this.hasNewActivity = false;
     return this.period;
   }
 }

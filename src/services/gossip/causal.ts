@@ -1,11 +1,11 @@
 import type { Cancel, Host } from '../../runtime/host.ts';
 import type { Milliseconds } from '../../vocabulary.ts';
 import { MAX_SOURCES, type GossipMessage, type Past } from './messages.ts';
-import { type Broadcast, type BroadcastStore, idOf, missing, NOTHING, sourceKey } from './store.ts';
+import { type Broadcast, type BroadcastStore, idOf, missing, NO_NUMBERS, sourceKey } from './store.ts';
 
 /**
  * Causal delivery holds a broadcast back until everything that its origin had delivered before it has been delivered
- * here. Each carries that whole past, one number for each source, so a node can judge it whatever else got lost.
+ * here. Each carries that whole past, one number for each source, so a node can check it whatever else got lost.
  * CAUSAL-3 to CAUSAL-8 are in README.md.
  */
 
@@ -16,25 +16,25 @@ export const MAX_HELD_MS: Milliseconds = 10_000;
 export const MAX_HELD = 1_024;
 export const MAX_HELD_BYTES = 8 * 1024 * 1024;
 
-export type Arrival = 'origin' | 'eager' | 'graft' | 'repair';
+export type ArrivalPath = 'origin' | 'eager' | 'graft' | 'repair';
 
-export interface Waited {
+export interface HoldBackResult {
   readonly heldMs: Milliseconds;
-  /** Something of its past is missing, and it waited no longer. */
+  /** The broadcast was delivered although some of its causal past is missing. */
   readonly outOfOrder: boolean;
 }
 
 interface Held {
   readonly broadcast: Broadcast;
-  readonly by: Arrival;
+  readonly by: ArrivalPath;
   readonly since: Milliseconds;
-  isLetGo: boolean;
+  isForced: boolean;
 }
 
-export class HoldBack {
+export class HoldBackQueue {
   private readonly host: Host<GossipMessage>;
   private readonly store: BroadcastStore;
-  private readonly deliver: (broadcast: Broadcast, by: Arrival, waited: Waited) => void;
+  private readonly deliver: (broadcast: Broadcast, by: ArrivalPath, waited: HoldBackResult) => void;
   private readonly held = new Set<Held>();
   /** By source, up to which broadcast nothing waits for those that are missing. */
   private readonly waived = new Map<string, number>();
@@ -42,7 +42,7 @@ export class HoldBack {
   private bytes = 0;
   private cancel: Cancel | null = null;
 
-  constructor(host: Host<GossipMessage>, store: BroadcastStore, deliver: HoldBack['deliver']) {
+  constructor(host: Host<GossipMessage>, store: BroadcastStore, deliver: HoldBackQueue['deliver']) {
     this.host = host;
     this.store = store;
     this.deliver = deliver;
@@ -52,15 +52,15 @@ export class HoldBack {
     return this.held.size;
   }
 
-  take(broadcast: Broadcast, by: Arrival): void {
-    const held = { broadcast, by, since: this.host.monotonic(), isLetGo: false };
+  take(broadcast: Broadcast, by: ArrivalPath): void {
+    const held = { broadcast, by, since: this.host.monotonic(), isForced: false };
     this.held.add(held);
     this.bytes += broadcast.bytes;
-    const cause = this.causeOf(held);
+    const cause = this.blockerOf(held);
     if (cause === undefined) return this.deliverReady();
     this.host.record('held', { id: idOf(broadcast), from: broadcast.origin, for: cause });
-    while (this.held.size > MAX_HELD || this.bytes > MAX_HELD_BYTES) this.letOldestGo();
-    this.arm();
+    while (this.held.size > MAX_HELD || this.bytes > MAX_HELD_BYTES) this.forceOldest();
+    this.armTimeout();
   }
 
   /** Each delivery may free others. */
@@ -84,21 +84,21 @@ export class HoldBack {
   stop(): void {
     this.cancel?.();
     this.cancel = null;
-    for (const held of this.held) held.isLetGo = true;
+    for (const held of this.held) held.isForced = true;
     this.deliverReady();
   }
 
   private firstReady(): Held | undefined {
-    for (const held of this.held) if (this.causeOf(held) === undefined) return held;
+    for (const held of this.held) if (this.blockerOf(held) === undefined) return held;
     return undefined;
   }
 
-  /** A source of which something has to be delivered first. */
-  private causeOf({ broadcast, by, isLetGo }: Held): string | undefined {
+  /** The key of a source whose broadcasts this one is still waiting for. */
+  private blockerOf({ broadcast, by, isForced: isForced }: Held): string | undefined {
     // A node has delivered its own earlier ones.
-    if (isLetGo || by === 'origin') return undefined;
+    if (isForced || by === 'origin') return undefined;
     const cause = pastOf(broadcast).find((past) => {
-      const delivered = this.store.source(past)?.delivered ?? NOTHING;
+      const delivered = this.store.source(past)?.delivered ?? NO_NUMBERS;
       const first = (this.waived.get(sourceKey(past)) ?? 0) + 1;
       return missing(delivered, { first, last: past.upTo }).length > 0;
     });
@@ -109,11 +109,11 @@ export class HoldBack {
     return (this.store.source(past)?.delivered.upTo ?? 0) < past.upTo;
   }
 
-  /** Stops waiting for the past of the oldest, on behalf of all other broadcasts too. */
-  private letOldestGo(): void {
+  /** Stops waiting for the past of the oldest broadcast, on behalf of all others too. */
+  private forceOldest(): void {
     const oldest: Held = this.held.values().next().value!;
-    oldest.isLetGo = true;
-    for (const past of pastOf(oldest.broadcast).filter((one) => this.isUnmet(one))) {
+    oldest.isForced = true;
+    for (const past of pastOf(oldest.broadcast).filter((each) => this.isUnmet(each))) {
       const key = sourceKey(past);
       const waived = Math.max(past.upTo, this.waived.get(key) ?? 0);
       this.waived.delete(key);
@@ -123,18 +123,18 @@ export class HoldBack {
     this.deliverReady();
   }
 
-  private arm(): void {
+  private armTimeout(): void {
     const [oldest] = this.held;
     if (oldest === undefined || this.cancel !== null) return;
-    this.cancel = this.host.after(Math.max(0, this.leftOf(oldest)), () => {
+    this.cancel = this.host.after(Math.max(0, this.remainingMs(oldest)), () => {
       this.cancel = null;
       // A timer may be early by a rounding.
-      for (let [next] = this.held; next && this.leftOf(next) < 1; [next] = this.held) this.letOldestGo();
-      this.arm();
+      for (let [next] = this.held; next && this.remainingMs(next) < 1; [next] = this.held) this.forceOldest();
+      this.armTimeout();
     });
   }
 
-  private leftOf({ since }: Held): Milliseconds {
+  private remainingMs({ since }: Held): Milliseconds {
     return since + MAX_HELD_MS - this.host.monotonic();
   }
 }
@@ -146,7 +146,7 @@ export function deliveredPast(store: BroadcastStore): Past[] {
   );
 }
 
-/** Beginning with its origin's own earlier ones. */
+/** A broadcast's causal past, beginning with its origin's own earlier broadcasts. */
 function pastOf({ origin, life, sequence, after }: Broadcast): readonly Past[] {
   return sequence === 1 ? after : [{ origin, life, upTo: sequence - 1 }, ...after];
 }

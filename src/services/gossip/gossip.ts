@@ -4,21 +4,28 @@ import type { Protocol, ProtocolDefinition } from '../../runtime/protocol.ts';
 import type { Json, Milliseconds, NodeId } from '../../vocabulary.ts';
 import { assertFit, copyJson } from '../../wire/schema.ts';
 import { AntiEntropy } from './anti-entropy.ts';
-import { deliveredPast, HoldBack, type Arrival, type Waited } from './causal.ts';
+import { deliveredPast, HoldBackQueue, type ArrivalPath, type HoldBackResult } from './causal.ts';
 import {
   gossipSchema,
   MAX_HOPS,
   MAX_PAYLOAD_BYTES,
   inParts,
-  MAX_TOGETHER_BYTES,
+  MAX_BATCH_BYTES,
   type GossipMessage,
   type Kind,
   type SentBroadcast,
 } from './messages.ts';
-import { type Broadcast, BroadcastStore, idOf, textOf, toldOf } from './store.ts';
+import { type Broadcast, BroadcastStore, idOf, signedTextOf, toWire } from './store.ts';
 import { Plumtree } from './tree.ts';
 
-export interface Delivery extends Waited {
+/**
+ * Reliable broadcast. Plumtree (`tree.ts`) pushes each broadcast along a spanning tree, anti-entropy repairs what the
+ * tree missed, and a hold-back queue (`causal.ts`) can add causal order.
+ *
+ * Invariant: an incarnation delivers each broadcast at most once.
+ */
+
+export interface Delivery extends HoldBackResult {
   readonly id: string;
   /** The origin, however many others passed it on. */
   readonly from: NodeId;
@@ -26,27 +33,27 @@ export interface Delivery extends Waited {
   readonly stamp: Json | undefined;
   /** How many links it came over; 0 at its origin. */
   readonly hops: number;
-  /** Told at once, asked for after a hint, or found missing in a comparison. */
-  readonly by: Arrival;
+  /** Whether it was pushed, requested after a hint, or repaired by anti-entropy. */
+  readonly by: ArrivalPath;
 }
 
 export type GossipChoices = Pick<RoomChoices, 'antiEntropy' | 'causal'>;
 
-/** Between two messages. Broadcasts at the pace of people leave at once; in a burst dozens go together. */
-export const GAP_MS: Milliseconds = 10;
+/** The least time between two pushes. A broadcast at a person's pace leaves at once, and a burst is batched. */
+export const PUSH_GAP_MS: Milliseconds = 10;
 
 export class Gossip implements Protocol<GossipMessage> {
   private readonly host: Host<GossipMessage>;
   private readonly store: BroadcastStore;
   private readonly tree: Plumtree;
-  private readonly entropy: AntiEntropy;
+  private readonly antiEntropy: AntiEntropy;
   /** Null while causal delivery is off. */
-  private holdBack: HoldBack | null = null;
+  private holdBack: HoldBackQueue | null = null;
   private choices: GossipChoices = DEFAULT_CHOICES;
   private readonly listeners = new Set<(delivery: Delivery) => void>();
   private queue: Queued[] = [];
-  private toldAt: Milliseconds = -Infinity;
-  private cancelTelling: Cancel | null = null;
+  private lastPushAt: Milliseconds = -Infinity;
+  private cancelPushTimer: Cancel | null = null;
   private isRunning = false;
   private broadcasts = 0;
   private delivered = 0;
@@ -57,14 +64,14 @@ export class Gossip implements Protocol<GossipMessage> {
     const store = new BroadcastStore(host.self, host.incarnation, () => host.neighbours());
     this.host = host;
     this.store = store;
-    this.entropy = new AntiEntropy(host, store, ({ origin, life, count }) => {
+    this.antiEntropy = new AntiEntropy(host, store, ({ origin, life, count }) => {
       host.record('missed', { from: origin, life, count });
       this.holdBack?.deliverReady();
     });
     this.tree = new Plumtree({
       host,
       store,
-      isBackedUp: () => this.entropy.isRunning,
+      isBackedUp: () => this.antiEntropy.isRunning,
       push: (broadcast, to, named) => this.push(broadcast, to, named),
     });
   }
@@ -74,15 +81,15 @@ export class Gossip implements Protocol<GossipMessage> {
     this.use(this.choices);
   }
 
-  /** At any time: nothing is lost or doubled by it. */
+  /** Applies the teacher's choices. Changing them at any time loses and duplicates nothing. */
   use(choices: GossipChoices): void {
     this.choices = choices;
     if (!this.isRunning) return;
     const { antiEntropy, causal } = choices;
-    if (antiEntropy && !this.entropy.isRunning) this.entropy.start();
-    if (!antiEntropy) this.entropy.stop();
+    if (antiEntropy && !this.antiEntropy.isRunning) this.antiEntropy.start();
+    if (!antiEntropy) this.antiEntropy.stop();
     if (causal) {
-      this.holdBack ??= new HoldBack(this.host, this.store, (...all) => this.deliver(...all));
+      this.holdBack ??= new HoldBackQueue(this.host, this.store, (...all) => this.deliver(...all));
       return;
     }
     this.holdBack?.stop();
@@ -92,29 +99,29 @@ export class Gossip implements Protocol<GossipMessage> {
   /** To everyone, this node included. Throws `UnfitPayload`. */
   broadcast(payload: Json, stamp?: Json): { readonly id: string } {
     assertFit(payload, MAX_PAYLOAD_BYTES, 'a broadcast');
-    const { self: origin, incarnation: life } = this.host;
+    const { self: origin, incarnation } = this.host;
     const sequence = ++this.broadcasts;
     const after = this.holdBack === null ? [] : deliveredPast(this.store);
-    const said = { origin, life, sequence, payload: copyJson(payload), after, ...(stamp && { stamp }) };
-    const own = { ...said, proof: this.host.sign(textOf(said)), hops: 0 };
-    const broadcast = this.store.take(own, null)!;
-    this.tree.learnt(broadcast, 'origin', null, []);
-    this.entropy.stir();
-    this.arrived(broadcast, 'origin');
+    const content = { origin, life: incarnation, sequence, payload: copyJson(payload), after, ...(stamp && { stamp }) };
+    const own = { ...content, proof: this.host.sign(signedTextOf(content)), hops: 0 };
+    const broadcast = this.store.add(own, null)!;
+    this.tree.receiveNew(broadcast, 'origin', null, []);
+    this.antiEntropy.noteActivity();
+    this.deliverOrHold(broadcast, 'origin');
     return { id: idOf(broadcast) };
   }
 
   receive(from: NodeId, message: GossipMessage): void {
     switch (message.type) {
       case 'tell':
-        this.takeAll(from, message.how, message.broadcasts);
+        this.acceptAll(from, message.how, message.broadcasts);
         return;
       case 'graft':
         for (const part of inParts(this.store.keptOf(message.runs), ({ bytes }) => bytes))
-          this.tell(
+          this.sendBroadcasts(
             from,
             'graft',
-            part.map((each) => toldOf(each)),
+            part.map((each) => toWire(each)),
           );
         return this.tree.receive(from, message);
       case 'have':
@@ -122,28 +129,28 @@ export class Gossip implements Protocol<GossipMessage> {
         return this.tree.receive(from, message);
       case 'summary':
       case 'digest':
-        return this.entropy.compared(from, message);
+        return this.antiEntropy.receiveComparison(from, message);
       case 'want':
-        return this.entropy.wanted(from, message.runs);
+        return this.antiEntropy.receiveWant(from, message.runs);
       case 'repair': {
-        const news = this.takeAll(from, 'repair', message.broadcasts);
-        return this.entropy.repaired(from, message, news);
+        const news = this.acceptAll(from, 'repair', message.broadcasts);
+        return this.antiEntropy.receiveRepair(from, message, news);
       }
     }
   }
 
   neighbourUp(id: NodeId): void {
     this.tree.neighbourUp();
-    this.entropy.neighbourUp(id);
+    this.antiEntropy.neighbourUp(id);
   }
 
   neighbourDown(id: NodeId): void {
     this.tree.neighbourDown(id);
-    this.entropy.neighbourDown(id);
+    this.antiEntropy.neighbourDown(id);
   }
 
   resumed(): void {
-    this.entropy.resumed();
+    this.antiEntropy.resumed();
   }
 
   onDeliver(listener: (delivery: Delivery) => void): Cancel {
@@ -152,8 +159,8 @@ export class Gossip implements Protocol<GossipMessage> {
   }
 
   /** The neighbours that get an origin's broadcasts from this node. */
-  passesOn(origin: NodeId): readonly NodeId[] {
-    return this.tree.passesOn(origin);
+  eagerPeers(origin: NodeId): readonly NodeId[] {
+    return this.tree.eagerPeers(origin);
   }
 
   inspect() {
@@ -162,74 +169,75 @@ export class Gossip implements Protocol<GossipMessage> {
   }
 
   /** @returns how many of them were new */
-  private takeAll(from: NodeId, how: Kind<'tell'>['how'] | 'repair', all: readonly SentBroadcast[]): number {
-    const news = all.filter((told) => this.take(from, how, told)).length;
-    this.tree.settle();
-    if (news > 0) this.entropy.stir();
-    return news;
+  private acceptAll(from: NodeId, how: Kind<'tell'>['how'] | 'repair', broadcasts: readonly SentBroadcast[]): number {
+    const newCount = broadcasts.filter((sent) => this.accept(from, how, sent)).length;
+    this.tree.flushPrunes();
+    if (newCount > 0) this.antiEntropy.noteActivity();
+    return newCount;
   }
 
-  private take(from: NodeId, how: Arrival, told: SentBroadcast): boolean {
+  private accept(from: NodeId, how: ArrivalPath, sent: SentBroadcast): boolean {
     const { store } = this;
-    if (store.hasHeard(told)) {
+    if (store.hasHeard(sent)) {
       this.duplicates += 1;
-      if (how === 'eager') this.tree.again(store.get(told), told, from);
+      if (how === 'eager') this.tree.receiveDuplicate(store.get(sent), sent, from);
       return false;
     }
-    const { told: _told, ...rest } = told;
-    const copy = { ...rest, hops: Math.min(told.hops + 1, MAX_HOPS) };
+    const { told: _told, ...rest } = sent;
+    const copy = { ...rest, hops: Math.min(sent.hops + 1, MAX_HOPS) };
     // The link proves who its origin is, and checking a signature takes milliseconds.
-    const isDirect = from === told.origin;
-    const isTrue = !store.isOwn(told) && (isDirect || this.host.hasSigned(told.origin, textOf(told), told.proof));
-    const broadcast = isTrue ? store.take(copy, how === 'repair' ? null : from, !isDirect) : null;
+    const isDirect = from === sent.origin;
+    const isAuthentic =
+      !store.isOwn(sent) && (isDirect || this.host.hasSigned(sent.origin, signedTextOf(sent), sent.proof));
+    const broadcast = isAuthentic ? store.add(copy, how === 'repair' ? null : from, !isDirect) : null;
     if (broadcast === null) {
       this.refused += 1;
       return false;
     }
-    this.tree.learnt(broadcast, how, from, told.told);
-    this.arrived(broadcast, how);
+    this.tree.receiveNew(broadcast, how, from, sent.told);
+    this.deliverOrHold(broadcast, how);
     return true;
   }
 
-  /** At once, or with others if the last message has only just left. */
+  /** Pushes at once, or in the next batch if the last push has only just left. */
   private push(broadcast: Broadcast, to: readonly NodeId[], named: readonly NodeId[]): void {
     if (to.length === 0) return;
     const { bytes } = broadcast;
-    if (this.queue.reduce((sum, queued) => sum + queued.bytes, bytes) > MAX_TOGETHER_BYTES) this.tellQueued();
-    this.queue.push({ told: toldOf(broadcast, named), bytes, to });
-    const wait = this.toldAt + GAP_MS - this.host.monotonic();
-    if (wait <= 0) this.tellQueued();
-    else this.cancelTelling ??= this.host.after(wait, () => this.tellQueued());
+    if (this.queue.reduce((sum, queued) => sum + queued.bytes, bytes) > MAX_BATCH_BYTES) this.flushPushes();
+    this.queue.push({ sent: toWire(broadcast, named), bytes, to });
+    const wait = this.lastPushAt + PUSH_GAP_MS - this.host.monotonic();
+    if (wait <= 0) this.flushPushes();
+    else this.cancelPushTimer ??= this.host.after(wait, () => this.flushPushes());
   }
 
-  private tellQueued(): void {
+  private flushPushes(): void {
     const { queue } = this;
     this.queue = [];
-    this.toldAt = this.host.monotonic();
-    this.cancelTelling?.();
-    this.cancelTelling = null;
+    this.lastPushAt = this.host.monotonic();
+    this.cancelPushTimer?.();
+    this.cancelPushTimer = null;
     for (const id of new Set(queue.flatMap(({ to }) => to)))
       for (const part of inParts(
         queue.filter(({ to }) => to.includes(id)),
         ({ bytes }) => bytes,
       ))
-        this.tell(
+        this.sendBroadcasts(
           id,
           'eager',
-          part.map(({ told }) => told),
+          part.map(({ sent }) => sent),
         );
   }
 
-  private tell(to: NodeId, how: Kind<'tell'>['how'], broadcasts: SentBroadcast[]): void {
+  private sendBroadcasts(to: NodeId, how: Kind<'tell'>['how'], broadcasts: SentBroadcast[]): void {
     this.host.send(to, { type: 'tell', how, broadcasts });
   }
 
-  private arrived(broadcast: Broadcast, by: Arrival): void {
+  private deliverOrHold(broadcast: Broadcast, by: ArrivalPath): void {
     if (this.holdBack === null) this.deliver(broadcast, by, { heldMs: 0, outOfOrder: false });
     else this.holdBack.take(broadcast, by);
   }
 
-  private deliver(broadcast: Broadcast, by: Arrival, waited: Waited): void {
+  private deliver(broadcast: Broadcast, by: ArrivalPath, waited: HoldBackResult): void {
     const { origin: from, sequence, hops, payload, stamp } = broadcast;
     const id = idOf(broadcast);
     const { heldMs, outOfOrder } = waited;
@@ -242,7 +250,7 @@ export class Gossip implements Protocol<GossipMessage> {
 }
 
 interface Queued {
-  readonly told: SentBroadcast;
+  readonly sent: SentBroadcast;
   readonly bytes: number;
   readonly to: readonly NodeId[];
 }

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { MAX_INCARNATION, TICKS_PER_LIFE } from '../../clocks/vector-clock.ts';
+import { MAX_INCARNATION, TICKS_PER_INCARNATION } from '../../clocks/vector-clock.ts';
 import { bytesUpTo, MAX_PROOF_BYTES, payloadSchema } from '../../wire/schema.ts';
 import { MAX_CAPACITY } from '../../wire/signaling-limits.ts';
 import { nodeIdSchema } from '../../wire/signaling-messages.ts';
@@ -13,24 +13,28 @@ export const MAX_STAMP_BYTES = 4 * 1024;
 /** 60 nodes of a large room, each started four times. */
 export const MAX_SOURCES = 256;
 
-/** So that no message blocks a link for long. */
-export const MAX_TOGETHER_BYTES = 64 * 1024;
+/** The size of a batch, so that no message blocks a link for long. */
+export const MAX_BATCH_BYTES = 64 * 1024;
 
 /** Each signature takes a millisecond to check, and five on an old phone, which shouldn't stand still for long. */
-export const MAX_TOGETHER = 32;
+export const MAX_BATCH_ITEMS = 32;
 
 /** Cuts a list into parts that fit into a message each. */
-export function inParts<Item>(items: readonly Item[], bytesOf: (item: Item) => number, most = MAX_TOGETHER): Item[][] {
+export function inParts<Item>(
+  items: readonly Item[],
+  bytesOf: (item: Item) => number,
+  maxItems = MAX_BATCH_ITEMS,
+): Item[][] {
   const parts: Item[][] = [];
-  let room = 0;
+  let freeBytes = 0;
   for (const item of items) {
     const bytes = bytesOf(item);
-    if (bytes > room || parts.at(-1)!.length === most) {
+    if (bytes > freeBytes || parts.at(-1)!.length === maxItems) {
       parts.push([]);
-      room = MAX_TOGETHER_BYTES;
+      freeBytes = MAX_BATCH_BYTES;
     }
     parts.at(-1)!.push(item);
-    room -= bytes;
+    freeBytes -= bytes;
   }
   return parts;
 }
@@ -39,17 +43,18 @@ export function inParts<Item>(items: readonly Item[], bytesOf: (item: Item) => n
 export const MAX_RUNS = 256;
 
 /** Runs of each source in a digest. The others follow once these gaps are closed. */
-export const MAX_RUNS_TOLD = 8;
+export const MAX_DIGEST_RUNS = 8;
 
-/** A push names the others it goes to. */
-export const MAX_NAMED = MAX_CAPACITY;
+/** How many of its other recipients a push can name. */
+export const MAX_NAMED_RECIPIENTS = MAX_CAPACITY;
 
 /** Beyond this, hops are no longer counted. */
 export const MAX_HOPS = 65_535;
 
+/** An incarnation, which the wire calls `life`. */
 const life = v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_INCARNATION));
 /** An incarnation has no more broadcasts than events. */
-const sequence = v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(TICKS_PER_LIFE));
+const sequence = v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(TICKS_PER_INCARNATION));
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 /** One incarnation of one node. Its broadcasts are counted from 1. */
 const source = { origin: nodeIdSchema, life };
@@ -63,7 +68,7 @@ const sourceRun = v.object({ ...source, first: sequence, last: sequence });
 const runs = atMost(sourceRun, MAX_RUNS);
 const past = v.object({ ...source, upTo: sequence });
 const pasts = atMost(past, MAX_SOURCES);
-const heard = v.object({ ...source, upTo: count, beyond: atMost(run, MAX_RUNS_TOLD) });
+const heard = v.object({ ...source, upTo: count, beyond: atMost(run, MAX_DIGEST_RUNS) });
 const origins = atMost(nodeIdSchema, MAX_SOURCES);
 
 const broadcastSchema = v.object({
@@ -78,9 +83,9 @@ const broadcastSchema = v.object({
   /** Links that the sender's copy came over. */
   hops: v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(MAX_HOPS)),
   /** The neighbours that get it from the sender, so that nobody sends it to them again; empty if as before. */
-  told: atMost(nodeIdSchema, MAX_NAMED),
+  told: atMost(nodeIdSchema, MAX_NAMED_RECIPIENTS),
 });
-const broadcasts = atMost(broadcastSchema, MAX_TOGETHER);
+const broadcasts = atMost(broadcastSchema, MAX_BATCH_ITEMS);
 
 export const gossipSchema = v.variant('type', [
   v.object({ type: v.literal('tell'), how: v.picklist(['eager', 'graft']), broadcasts }),
@@ -104,10 +109,10 @@ export type Kind<Type extends GossipMessage['type']> = Extract<GossipMessage, { 
 
 export type SentBroadcast = v.InferOutput<typeof broadcastSchema>;
 export type SourceDigest = v.InferOutput<typeof heard>;
-/** Both ends included. */
-export type Run = Readonly<v.InferOutput<typeof run>>;
+/** Consecutive sequence numbers, both ends included. */
+export type SequenceRun = Readonly<v.InferOutput<typeof run>>;
 export type SourceRun = Readonly<v.InferOutput<typeof sourceRun>>;
 /** All of one source's broadcasts up to a number. */
 export type Past = Readonly<v.InferOutput<typeof past>>;
 export type Source = Pick<SourceRun, 'origin' | 'life'>;
-export type Numbered = Pick<SentBroadcast, 'origin' | 'life' | 'sequence'>;
+export type BroadcastRef = Pick<SentBroadcast, 'origin' | 'life' | 'sequence'>;

@@ -1,19 +1,22 @@
 import type { Incarnation, Milliseconds, NodeId } from '../../vocabulary.ts';
 import { encodedBytes } from '../../wire/frame.ts';
 import {
-  MAX_RUNS_TOLD,
+  MAX_DIGEST_RUNS,
   MAX_SOURCES,
   type SourceDigest,
-  type Numbered,
+  type BroadcastRef,
   type Past,
-  type Run,
+  type SequenceRun,
   type Source,
   type SourceRun,
   type SentBroadcast,
 } from './messages.ts';
 
-/** A node that keeps restarting drives out only its own broadcasts. */
-const MAX_LIVES = 8;
+/**
+ * How many incarnations of one origin are remembered, so that a node that keeps restarting only evicts its own
+ * broadcasts.
+ */
+const MAX_INCARNATIONS_PER_ORIGIN = 8;
 
 /** A quarter of an hour of a lively class, with a few broadcasts a second. */
 export const MAX_KEPT = 4_096;
@@ -31,8 +34,8 @@ export const GIVEN_UP_AFTER_MS: Milliseconds = 5_000;
 export const MAX_GAPS = 64;
 
 /** Names of fields, ids, numbers, the signature. */
-const BYTES_OF_A_HEAD = 244;
-const BYTES_OF_A_PAST = 32;
+const HEADER_BYTES = 244;
+const BYTES_PER_DEPENDENCY = 32;
 
 export interface Broadcast extends Omit<SentBroadcast, 'told'> {
   /** The neighbour that pushed it; null if it came in any other way. */
@@ -44,9 +47,9 @@ export interface Broadcast extends Omit<SentBroadcast, 'told'> {
 
 export interface SourceState extends Source {
   /** Broadcasts that have arrived or were given up. */
-  readonly heard: Numbers;
+  readonly heard: SequenceSet;
   /** Those of them that aren't held back. */
-  readonly delivered: Numbers;
+  readonly delivered: SequenceSet;
   /** The oldest first. */
   readonly kept: Map<number, Broadcast>;
   keptBytes: number;
@@ -59,19 +62,19 @@ export interface SourceState extends Source {
 /** Which broadcasts a node has had, and the newest ones themselves to repair others with. */
 export class BroadcastStore {
   readonly self: NodeId;
-  private readonly life: Incarnation;
+  private readonly incarnation: Incarnation;
   private readonly neighbours: () => readonly NodeId[];
   private readonly known = new Map<string, SourceState>();
   /** By origin, the newest incarnation that was forgotten: it and older ones are not taken again. */
   private readonly forgotten = new Map<NodeId, Incarnation>();
-  private news = 0;
+  private freshnessClock = 0;
   private count = 0;
   private bytes = 0;
 
-  /** @param neighbours what they say isn't forgotten, however many others somebody invents */
-  constructor(self: NodeId, life: Incarnation, neighbours: () => readonly NodeId[] = () => []) {
+  /** @param neighbours their broadcasts are never forgotten, however many other sources an attacker invents */
+  constructor(self: NodeId, incarnation: Incarnation, neighbours: () => readonly NodeId[] = () => []) {
     this.self = self;
-    this.life = life;
+    this.incarnation = incarnation;
     this.neighbours = neighbours;
   }
 
@@ -89,10 +92,10 @@ export class BroadcastStore {
 
   /** Nobody knows better than this node what it has broadcast in this incarnation. */
   isOwn({ origin, life }: Source): boolean {
-    return origin === this.self && life >= this.life;
+    return origin === this.self && life >= this.incarnation;
   }
 
-  get(broadcast: Numbered): Broadcast | undefined {
+  get(broadcast: BroadcastRef): Broadcast | undefined {
     return this.source(broadcast)?.kept.get(broadcast.sequence);
   }
 
@@ -104,32 +107,34 @@ export class BroadcastStore {
     );
   }
 
-  hasHeard(broadcast: Numbered): boolean {
+  hasHeard(broadcast: BroadcastRef): boolean {
     return this.source(broadcast)?.heard.has(broadcast.sequence) ?? false;
   }
 
   /** Null if it is not new, of a forgotten incarnation, or would open one gap too many. */
-  take(told: Omit<SentBroadcast, 'told'>, via: NodeId | null, isChecked = true): Broadcast | null {
-    const source = this.source(told) ?? this.begin(told);
-    if (source?.heard.add(told.sequence) !== true) return null;
-    const { payload, stamp, after } = told;
+  add(sent: Omit<SentBroadcast, 'told'>, via: NodeId | null, isChecked = true): Broadcast | null {
+    const source = this.source(sent) ?? this.addSource(sent);
+    if (source?.heard.add(sent.sequence) !== true) return null;
+    const { payload, stamp, after } = sent;
     const contentBytes = encodedBytes(payload) + (stamp === undefined ? 0 : encodedBytes(stamp));
-    const bytes = BYTES_OF_A_HEAD + contentBytes + after.length * BYTES_OF_A_PAST;
-    const broadcast = { ...told, via, isChecked, bytes };
-    source.freshness = ++this.news;
-    source.kept.set(told.sequence, broadcast);
-    this.counted(source, bytes, 1);
-    while (this.count > MAX_KEPT || this.bytes > MAX_KEPT_BYTES) this.makeRoom();
+    const bytes = HEADER_BYTES + contentBytes + after.length * BYTES_PER_DEPENDENCY;
+    const broadcast = { ...sent, via, isChecked, bytes };
+    source.freshness = ++this.freshnessClock;
+    source.kept.set(sent.sequence, broadcast);
+    this.adjustTotals(source, bytes, 1);
+    while (this.count > MAX_KEPT || this.bytes > MAX_KEPT_BYTES) this.evictOne();
     return broadcast;
   }
 
-  /** They still count as heard, so they aren't taken again. */
+  /**
+   * Drops a source's broadcasts whose signature is unchecked. They still count as heard, so they aren't taken again.
+   */
   dropUnchecked(of: Source): void {
     const source = this.source(of)!;
     for (const { sequence, bytes, isChecked } of source.kept.values()) {
       if (isChecked) continue;
       source.kept.delete(sequence);
-      this.counted(source, -bytes, -1);
+      this.adjustTotals(source, -bytes, -1);
     }
   }
 
@@ -148,7 +153,7 @@ export class BroadcastStore {
       origin,
       life,
       upTo: heard.upTo,
-      beyond: heard.beyond.slice(0, MAX_RUNS_TOLD).map(({ first, last }) => ({ first, last })),
+      beyond: heard.beyond.slice(0, MAX_DIGEST_RUNS).map(({ first, last }) => ({ first, last })),
     }));
   }
 
@@ -174,15 +179,15 @@ export class BroadcastStore {
   isAheadOf(digest: readonly SourceDigest[]): boolean {
     const theirs = new Map(digest.map((heard) => [sourceKey(heard), heard]));
     return [...this.known].some(([key, { heard }]) =>
-      runsOf(heard).some((run) => missing(theirs.get(key) ?? NOTHING, run).length > 0),
+      runsOf(heard).some((run) => missing(theirs.get(key) ?? NO_NUMBERS, run).length > 0),
     );
   }
 
   /**
-   * A neighbour no longer keeps these. It may lie, so this only counts for what came before a broadcast that is here:
-   * its number proves that they existed.
+   * A neighbour says that it no longer keeps these. It may lie, so this only counts for what came before a broadcast
+   * that is here: its number proves that they existed.
    */
-  saidLost(past: Past, now: Milliseconds): void {
+  noteReportedLoss(past: Past, now: Milliseconds): void {
     const source = this.source(past);
     if (source === undefined) return;
     const upTo = Math.min(past.upTo, source.heard.newest);
@@ -208,11 +213,11 @@ export class BroadcastStore {
     return life <= (this.forgotten.get(origin) ?? 0);
   }
 
-  private begin({ origin, life }: Source): SourceState | undefined {
+  private addSource({ origin, life }: Source): SourceState | undefined {
     if (this.isForgotten({ origin, life })) return undefined;
-    const lives = [...this.known.values()].filter((one) => one.origin === origin);
-    if (lives.length === MAX_LIVES) {
-      const oldest = lives.reduce((a, b) => (b.life < a.life ? b : a));
+    const incarnations = [...this.known.values()].filter((source) => source.origin === origin);
+    if (incarnations.length === MAX_INCARNATIONS_PER_ORIGIN) {
+      const oldest = incarnations.reduce((a, b) => (b.life < a.life ? b : a));
       if (life < oldest.life) return undefined;
       this.forget(oldest);
     } else if (this.known.size === MAX_SOURCES) this.forgetStalest();
@@ -222,9 +227,9 @@ export class BroadcastStore {
       kept: new Map(),
       keptBytes: 0,
       // Nothing is delivered that was not heard, so its gaps are bounded by those and what is held.
-      heard: new Numbers(),
-      delivered: new Numbers(Infinity),
-      freshness: ++this.news,
+      heard: new SequenceSet(),
+      delivered: new SequenceSet(Infinity),
+      freshness: ++this.freshnessClock,
       lost: null,
     };
     this.known.set(sourceKey(source), source);
@@ -243,23 +248,23 @@ export class BroadcastStore {
   private forget(source: SourceState): void {
     const { origin, life, kept, keptBytes } = source;
     this.known.delete(sourceKey(source));
-    this.counted(source, -keptBytes, -kept.size);
+    this.adjustTotals(source, -keptBytes, -kept.size);
     const newest = Math.max(life, this.forgotten.get(origin) ?? 0);
     this.forgotten.delete(origin);
     if (this.forgotten.size === MAX_SOURCES) this.forgotten.delete(this.forgotten.keys().next().value!);
     this.forgotten.set(origin, newest);
   }
 
-  /** The oldest of the largest source: a node that floods the room drives out its own broadcasts first. */
-  private makeRoom(): void {
-    const takes = ({ kept, keptBytes }: SourceState) => (this.bytes > MAX_KEPT_BYTES ? keptBytes : kept.size);
-    const largest = [...this.known.values()].reduce((a, b) => (takes(b) > takes(a) ? b : a));
+  /** Evicts the oldest broadcast of the largest source, so a node that floods the room evicts its own first. */
+  private evictOne(): void {
+    const usage = ({ kept, keptBytes }: SourceState) => (this.bytes > MAX_KEPT_BYTES ? keptBytes : kept.size);
+    const largest = [...this.known.values()].reduce((a, b) => (usage(b) > usage(a) ? b : a));
     const oldest = largest.kept.values().next().value!;
     largest.kept.delete(oldest.sequence);
-    this.counted(largest, -oldest.bytes, -1);
+    this.adjustTotals(largest, -oldest.bytes, -1);
   }
 
-  private counted(source: SourceState, bytes: number, broadcasts: number): void {
+  private adjustTotals(source: SourceState, bytes: number, broadcasts: number): void {
     source.keptBytes += bytes;
     this.bytes += bytes;
     this.count += broadcasts;
@@ -267,16 +272,16 @@ export class BroadcastStore {
 }
 
 /** @param named the others it is sent to, if that has changed */
-export function toldOf(broadcast: Broadcast, named: readonly NodeId[] = []): SentBroadcast {
+export function toWire(broadcast: Broadcast, named: readonly NodeId[] = []): SentBroadcast {
   const { via: _via, isChecked: _isChecked, bytes: _bytes, ...rest } = broadcast;
   return { ...rest, told: [...named] };
 }
 
-/** Its origin signs this, since others may pass it on. */
-export function textOf(said: Numbered & Pick<SentBroadcast, 'payload' | 'stamp' | 'after'>): string {
-  const after = said.after.map((past) => `${sourceKey(past)}.${past.upTo}`);
-  const stamp = said.stamp === undefined ? '' : ` stamped ${JSON.stringify([said.stamp])}`;
-  return `${idOf(said)} after ${after.join(',')}${stamp}: ${JSON.stringify(said.payload)}`;
+/** The text that a broadcast's origin signs, since others may forward it. */
+export function signedTextOf(content: BroadcastRef & Pick<SentBroadcast, 'payload' | 'stamp' | 'after'>): string {
+  const after = content.after.map((past) => `${sourceKey(past)}.${past.upTo}`);
+  const stamp = content.stamp === undefined ? '' : ` stamped ${JSON.stringify([content.stamp])}`;
+  return `${idOf(content)} after ${after.join(',')}${stamp}: ${JSON.stringify(content.payload)}`;
 }
 
 export function sourceKey({ origin, life }: Source): string {
@@ -284,22 +289,23 @@ export function sourceKey({ origin, life }: Source): string {
 }
 
 /** The same all over the room, over restarts too. */
-export function idOf(broadcast: Numbered): string {
+export function idOf(broadcast: BroadcastRef): string {
   return `${sourceKey(broadcast)}.${broadcast.sequence}`;
 }
 
 /** All numbers from 1 to `upTo`, and the runs beyond it. */
-interface Heard {
+interface NumberRuns {
   readonly upTo: number;
   /** Rising, and no two of them meet. */
-  readonly beyond: readonly Run[];
+  readonly beyond: readonly SequenceRun[];
 }
 
-export const NOTHING: Heard = { upTo: 0, beyond: [] };
+export const NO_NUMBERS: NumberRuns = { upTo: 0, beyond: [] };
 
-export class Numbers implements Heard {
+/** A set of sequence numbers, stored as runs. */
+export class SequenceSet implements NumberRuns {
   upTo = 0;
-  readonly beyond: Run[] = [];
+  readonly beyond: SequenceRun[] = [];
   private readonly maxGaps: number;
 
   constructor(maxGaps = MAX_GAPS) {
@@ -319,9 +325,9 @@ export class Numbers implements Heard {
     return this.addRun({ first: number, last: number });
   }
 
-  addRun(run: Run): boolean {
+  addRun(run: SequenceRun): boolean {
     const { beyond: runs } = this;
-    // It meets the runs from `at` to `end`: mostly none, or the last one.
+    // The new run touches the runs from `at` to `end`: mostly none, or the last one.
     let at = runs.length;
     while (at > 0 && runs[at - 1]!.last >= run.first - 1) at -= 1;
     let end = at;
@@ -340,8 +346,8 @@ export class Numbers implements Heard {
 }
 
 /** The parts of `run` that are not in a set. */
-export function missing({ upTo, beyond }: Heard, { first, last }: Run): Run[] {
-  const gaps: Run[] = [];
+export function missing({ upTo, beyond }: NumberRuns, { first, last }: SequenceRun): SequenceRun[] {
+  const gaps: SequenceRun[] = [];
   let next = Math.max(first, upTo + 1);
   for (const run of beyond) {
     if (next > last || run.first > last) break;
@@ -352,15 +358,15 @@ export function missing({ upTo, beyond }: Heard, { first, last }: Run): Run[] {
   return gaps;
 }
 
-export function runsOf({ upTo, beyond }: Heard): readonly Run[] {
+export function runsOf({ upTo, beyond }: NumberRuns): readonly SequenceRun[] {
   return upTo === 0 ? beyond : [{ first: 1, last: upTo }, ...beyond];
 }
 
-export function runsOfAll(broadcasts: Iterable<Numbered>): SourceRun[] {
-  const sources = new Map<string, Source & { readonly numbers: Numbers }>();
+export function runsOfAll(broadcasts: Iterable<BroadcastRef>): SourceRun[] {
+  const sources = new Map<string, Source & { readonly numbers: SequenceSet }>();
   for (const { origin, life, sequence } of broadcasts) {
     const key = sourceKey({ origin, life });
-    const source = sources.get(key) ?? { origin, life, numbers: new Numbers(Infinity) };
+    const source = sources.get(key) ?? { origin, life, numbers: new SequenceSet(Infinity) };
     sources.set(key, source);
     source.numbers.add(sequence);
   }

@@ -1,14 +1,14 @@
 import type { Cancel, Host } from '../../runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import type { Arrival } from './causal.ts';
+import type { ArrivalPath } from './causal.ts';
 import {
   MAX_HOPS,
-  MAX_NAMED,
+  MAX_NAMED_RECIPIENTS,
   MAX_RUNS,
   MAX_SOURCES,
   type GossipMessage,
   type Kind,
-  type Numbered,
+  type BroadcastRef,
   type SourceRun,
   type SentBroadcast,
 } from './messages.ts';
@@ -23,7 +23,7 @@ import { idOf, runsOfAll, type Broadcast, type BroadcastStore } from './store.ts
  * first broadcast. TREE-1 to TREE-11 are in README.md.
  */
 
-/** By then an eager copy has come; and half a second of a burst is one hint. */
+/** Hints are batched for this long. An eager copy has usually arrived by then. */
 export const HAVE_AFTER_MS: Milliseconds = 500;
 
 /** More than a burst brings in half a second. Beyond it, anti-entropy finds them. */
@@ -32,46 +32,46 @@ const MAX_UNHINTED = 4_096;
 /** An eager copy may still come after the hint. */
 export const GRAFT_AFTER_MS: Milliseconds = 250;
 
-/** Then the next neighbour that sent a hint is asked. */
+/** If a graft brings nothing for this long, the next neighbour that sent a hint is asked. */
 export const NEXT_GRAFT_AFTER_MS: Milliseconds = 1_000;
 
 const MAX_WANTED = 1_024;
 
-/** One of the two may depend on this node itself. */
+/** How many links replace a lost parent. One of the two may depend on this node itself. */
 const GRAFTS_FOR_A_LOSS = 2;
 
 /** Copies that were on their way still come after a PRUNE. */
 const PRUNE_AGAIN_AFTER_MS: Milliseconds = 1_000;
 
-/** One origin's, as one node sees it. Links are eager unless they are known to be lazy. */
+/** One origin's spanning tree, as one node sees it. Links are eager unless they are known to be lazy. */
 interface Tree {
-  /** Sent the origin's latest broadcast; null if no neighbour is known to. */
-  supplier: NodeId | null;
-  /** They have the origin's broadcasts from elsewhere. */
+  /** The neighbour that sent the origin's latest broadcast, if one is known. */
+  parent: NodeId | null;
+  /** Neighbours that get the origin's broadcasts from elsewhere. */
   readonly lazy: Set<NodeId>;
-  /** They were asked not to send them to this node, and when. */
+  /** Neighbours that were asked not to push them to this node, and when. */
   readonly pruned: Map<NodeId, Milliseconds>;
-  /** The neighbours know who else gets them from this node. */
-  isSaid: boolean;
+  /** Whether the neighbours know which other nodes this one pushes to. */
+  areRecipientsAnnounced: boolean;
 }
 
-/** A hint named it, and it has not come. */
-interface Wanted extends Numbered {
+/** A broadcast that a hint has named, and that hasn't arrived. */
+interface Wanted extends BroadcastRef {
   dueAt: Milliseconds;
   readonly from: NodeId[];
 }
 
-interface World {
+interface TreeContext {
   readonly host: Host<GossipMessage>;
   readonly store: BroadcastStore;
-  /** `named` goes with it. */
+  /** Sends a broadcast eagerly, with `named` as the list of its recipients. */
   readonly push: (broadcast: Broadcast, to: readonly NodeId[], named: readonly NodeId[]) => void;
   /** Whether anti-entropy repairs what the trees miss. */
   readonly isBackedUp: () => boolean;
 }
 
 export class Plumtree {
-  private readonly world: World;
+  private readonly context: TreeContext;
   private readonly trees = new Map<NodeId, Tree>();
   /** By link, the origins that it is pruned for once the message at hand is handled. */
   private readonly pruning = new Map<NodeId, NodeId[]>();
@@ -81,23 +81,23 @@ export class Plumtree {
   private readonly wanted = new Map<string, Wanted>();
   private cancelAsking: Cancel | null = null;
 
-  constructor(world: World) {
-    this.world = world;
+  constructor(context: TreeContext) {
+    this.context = context;
   }
 
-  /** `broadcast` is new here. `from` sent it (null: it is this node's own), and to `told` as well. */
-  learnt(broadcast: Broadcast, how: Arrival, from: NodeId | null, told: readonly NodeId[]): void {
-    const { host, push } = this.world;
+  /** Handles a new broadcast. `from` sent it (null if it's this node's own), and pushed it to `recipients` as well. */
+  receiveNew(broadcast: Broadcast, how: ArrivalPath, from: NodeId | null, recipients: readonly NodeId[]): void {
+    const { host, push } = this.context;
     this.wanted.delete(idOf(broadcast));
     // This node's neighbours sync with it as it did with others: a push would mostly come twice.
     if (how === 'repair') return;
     const tree = this.treeOf(broadcast.origin);
-    if (from !== null) tree.supplier = from;
-    for (const id of told) if (host.neighbours().includes(id)) makeLazy(tree, id);
-    const eager = this.passesOn(broadcast.origin).filter((id) => id !== from);
-    const isNamed = !tree.isSaid && eager.length > 1 && eager.length <= MAX_NAMED;
+    if (from !== null) tree.parent = from;
+    for (const id of recipients) if (host.neighbours().includes(id)) makeLazy(tree, id);
+    const eager = this.eagerPeers(broadcast.origin).filter((id) => id !== from);
+    const isNamed = !tree.areRecipientsAnnounced && eager.length > 1 && eager.length <= MAX_NAMED_RECIPIENTS;
     push(broadcast, eager, isNamed ? eager : []);
-    tree.isSaid = true;
+    tree.areRecipientsAnnounced = true;
     if (tree.lazy.size > 0) this.hintSoon(broadcast);
   }
 
@@ -106,8 +106,8 @@ export class Plumtree {
    *
    * @param kept the first copy, if it is still kept
    */
-  again(kept: Broadcast | undefined, copy: SentBroadcast, from: NodeId): void {
-    const { host } = this.world;
+  receiveDuplicate(kept: Broadcast | undefined, copy: SentBroadcast, from: NodeId): void {
+    const { host } = this.context;
     const tree = this.treeOf(copy.origin);
     if (copy.origin === host.self) return this.prune(tree, copy.origin, from);
     if (kept === undefined) return;
@@ -116,21 +116,21 @@ export class Plumtree {
     if (first === from) return;
     if (first !== null) {
       const surplus = surplusLink(
-        { id: first, hops: kept.hops, isLeaving: tree.pruned.has(first) },
-        { id: from, hops, isLeaving: tree.pruned.has(from) },
+        { id: first, hops: kept.hops, isPruned: tree.pruned.has(first) },
+        { id: from, hops, isPruned: tree.pruned.has(from) },
       );
       if (surplus !== null) this.prune(tree, copy.origin, surplus);
       if (surplus === from) return;
-      // It sent the broadcast to this node first, so it doesn't need it from here.
+      // That neighbour sent the broadcast to this node first, so it doesn't need it from here.
       makeLazy(tree, first);
     }
     kept.via = from;
     kept.hops = hops;
-    tree.supplier = from;
+    tree.parent = from;
   }
 
-  settle(): void {
-    const { host } = this.world;
+  flushPrunes(): void {
+    const { host } = this.context;
     for (const [id, origins] of this.pruning) {
       host.send(id, { type: 'prune', origins });
       host.record('prune', { peer: id, origins: origins.length });
@@ -139,31 +139,31 @@ export class Plumtree {
   }
 
   receive(from: NodeId, message: Kind<'have' | 'graft' | 'prune'>): void {
-    if (message.type === 'have') return this.hinted(from, message.runs);
+    if (message.type === 'have') return this.receiveHint(from, message.runs);
     for (const origin of message.origins) {
       const tree = this.treeOf(origin);
       if (message.type === 'graft') {
-        if (tree.lazy.delete(from)) tree.isSaid = false;
+        if (tree.lazy.delete(from)) tree.areRecipientsAnnounced = false;
       }
       // An origin keeps all of its links eager: nobody has its broadcasts earlier.
-      else if (origin !== this.world.host.self) makeLazy(tree, from);
+      else if (origin !== this.context.host.self) makeLazy(tree, from);
     }
   }
 
   neighbourUp(): void {
-    for (const tree of this.trees.values()) tree.isSaid = false;
+    for (const tree of this.trees.values()) tree.areRecipientsAnnounced = false;
   }
 
   /** Links that have brought an origin's broadcasts are replaced by others that can. */
   neighbourDown(id: NodeId): void {
-    const { host } = this.world;
+    const { host } = this.context;
     const orphaned = new Map<NodeId, NodeId[]>();
     for (const [origin, tree] of this.trees) {
-      const isOrphaned = tree.supplier === id;
-      if (isOrphaned) tree.supplier = null;
+      const isOrphaned = tree.parent === id;
+      if (isOrphaned) tree.parent = null;
       tree.lazy.delete(id);
       tree.pruned.delete(id);
-      tree.isSaid = false;
+      tree.areRecipientsAnnounced = false;
       // An origin sends to all of its neighbours anyway.
       if (!isOrphaned || host.neighbours().includes(origin)) continue;
       const others = [...new Set([...tree.lazy, ...tree.pruned.keys()])];
@@ -175,9 +175,9 @@ export class Plumtree {
     for (const [other, origins] of orphaned) this.graft(other, origins, []);
   }
 
-  passesOn(origin: NodeId): readonly NodeId[] {
+  eagerPeers(origin: NodeId): readonly NodeId[] {
     const { lazy } = this.treeOf(origin);
-    return this.world.host.neighbours().filter((id) => !lazy.has(id));
+    return this.context.host.neighbours().filter((id) => !lazy.has(id));
   }
 
   /** An origin that was forgotten starts again with eager links. */
@@ -185,21 +185,21 @@ export class Plumtree {
     let tree = this.trees.get(origin);
     if (tree !== undefined) return tree;
     if (this.trees.size === MAX_SOURCES) this.trees.delete(this.trees.keys().next().value!);
-    tree = { supplier: null, lazy: new Set(), pruned: new Map(), isSaid: false };
+    tree = { parent: null, lazy: new Set(), pruned: new Map(), areRecipientsAnnounced: false };
     this.trees.set(origin, tree);
     return tree;
   }
 
   /** In this direction only. */
   private prune(tree: Tree, origin: NodeId, id: NodeId): void {
-    const now = this.world.host.monotonic();
+    const now = this.context.host.monotonic();
     if (now - (tree.pruned.get(id) ?? -Infinity) < PRUNE_AGAIN_AFTER_MS) return;
     tree.pruned.set(id, now);
     this.pruning.set(id, [...(this.pruning.get(id) ?? []), origin]);
   }
 
   private graft(id: NodeId, origins: NodeId[], runs: SourceRun[]): void {
-    const { host } = this.world;
+    const { host } = this.context;
     for (const origin of origins) this.treeOf(origin).pruned.delete(id);
     host.send(id, { type: 'graft', origins, runs });
     host.record('graft', { peer: id, origins: origins.length, runs: runs.length });
@@ -208,7 +208,7 @@ export class Plumtree {
   private hintSoon(broadcast: Broadcast): void {
     if (this.unhinted.length === MAX_UNHINTED) this.unhinted.shift();
     this.unhinted.push(broadcast);
-    this.cancelHint ??= this.world.host.after(HAVE_AFTER_MS, () => this.hint());
+    this.cancelHint ??= this.context.host.after(HAVE_AFTER_MS, () => this.hint());
   }
 
   /**
@@ -216,7 +216,7 @@ export class Plumtree {
    * hints. Without it all lazy neighbours must get it.
    */
   private hint(): void {
-    const { host, isBackedUp } = this.world;
+    const { host, isBackedUp } = this.context;
     const { unhinted } = this;
     this.unhinted = [];
     this.cancelHint = null;
@@ -230,34 +230,34 @@ export class Plumtree {
     }
   }
 
-  private hinted(by: NodeId, runs: readonly SourceRun[]): void {
-    const { store, host } = this.world;
+  private receiveHint(sender: NodeId, runs: readonly SourceRun[]): void {
+    const { store, host } = this.context;
     const dueAt = host.monotonic() + GRAFT_AFTER_MS;
     for (const { origin, life, first, last } of runs.flatMap((run) => store.lacking(run))) {
       for (let sequence = first; sequence <= last; sequence++) {
         const id = idOf({ origin, life, sequence });
         const wanted = this.wanted.get(id);
-        if (wanted?.from.includes(by) === true) continue;
-        if (wanted !== undefined) wanted.from.push(by);
+        if (wanted?.from.includes(sender) === true) continue;
+        if (wanted !== undefined) wanted.from.push(sender);
         else if (this.wanted.size === MAX_WANTED) break;
-        else this.wanted.set(id, { origin, life, sequence, dueAt, from: [by] });
+        else this.wanted.set(id, { origin, life, sequence, dueAt, from: [sender] });
       }
     }
-    this.askSoon();
+    this.graftSoon();
   }
 
-  private askSoon(): void {
+  private graftSoon(): void {
     if (this.wanted.size === 0) return;
-    this.cancelAsking ??= this.world.host.after(GRAFT_AFTER_MS, () => {
+    this.cancelAsking ??= this.context.host.after(GRAFT_AFTER_MS, () => {
       this.cancelAsking = null;
-      this.askForWanted();
-      this.askSoon();
+      this.graftWanted();
+      this.graftSoon();
     });
   }
 
   /** Asks the next neighbour that has sent a hint for each, if its link is open. */
-  private askForWanted(): void {
-    const { host } = this.world;
+  private graftWanted(): void {
+    const { host } = this.context;
     const now = host.monotonic();
     const asked = new Map<NodeId, Wanted[]>();
     for (const [id, wanted] of this.wanted) {
@@ -275,25 +275,25 @@ export class Plumtree {
   }
 }
 
-interface Bringer {
+interface IncomingLink {
   readonly id: NodeId;
   readonly hops: number;
-  /** It was pruned already: the copy was on its way by then. */
-  readonly isLeaving: boolean;
+  /** The link was pruned already, while the copy was on its way. */
+  readonly isPruned: boolean;
 }
 
 /**
- * Which of two links is pruned. Never one in favour of another that is leaving: without an eager link a node would live
- * on hints. The shorter way stays, of two equal ones the earlier.
+ * Which of two links is pruned. Never one in favour of a link that is pruned already: without an eager link, a node
+ * would depend on hints. The shorter path stays, or the earlier of two equal ones.
  */
-export function surplusLink(first: Bringer, second: Bringer): NodeId | null {
-  if (first.isLeaving && second.isLeaving) return null;
-  if (first.isLeaving || second.isLeaving) return first.isLeaving ? first.id : second.id;
+export function surplusLink(first: IncomingLink, second: IncomingLink): NodeId | null {
+  if (first.isPruned && second.isPruned) return null;
+  if (first.isPruned || second.isPruned) return first.isPruned ? first.id : second.id;
   return second.hops < first.hops ? first.id : second.id;
 }
 
 function makeLazy(tree: Tree, id: NodeId): void {
   if (tree.lazy.has(id)) return;
   tree.lazy.add(id);
-  tree.isSaid = false;
+  tree.areRecipientsAnnounced = false;
 }

@@ -1,11 +1,11 @@
 import { naturalLog } from '../../network/distribution.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import { Roster, type Member, type OwnStanding } from './member.ts';
+import { Roster, type Peer, type OwnStanding } from './peer.ts';
 import { isSigned, MAX_ACCUSERS, MAX_CLAIMS, outranks, type Claim, type MemberState } from './messages.ts';
 
 /**
- * Nodes without a link know each other by hearsay, which neighbours repeat every second. If nobody saw a node die, the
- * news stops. Even a line of nodes passes news on in half of this time.
+ * Nodes without a link only know each other through gossip, which neighbours repeat every second. If nobody saw a node
+ * die, that news just stops, and is stale after this long. Even a line of nodes passes news on in half of this time.
  */
 export function staleAfterMs(nodes: number): Milliseconds {
   return Math.min(Math.max(nodes * 1_000, MIN_STALE_MS), MAX_STALE_MS);
@@ -24,7 +24,9 @@ const REASONS: { readonly [State in MemberState]: string } = {
   left: 'it said that it leaves',
 };
 
-/** A node's beliefs about others, by what it sees, by what it hears, and with time. */
+/**
+ * A node's view of all other nodes. It changes with what the node observes, with the claims of others, and with time.
+ */
 export class Beliefs {
   readonly roster = new Roster();
   readonly news = new News();
@@ -32,56 +34,62 @@ export class Beliefs {
   private readonly own: OwnStanding;
   private readonly now: () => Milliseconds;
   /** A node's state has changed, according to `by`. */
-  private readonly changed: (member: Member, by: NodeId) => void;
-  /** Others accuse `member`. If it doesn't answer this node either, `convinced` must be called. */
-  private readonly look: (member: Member) => void;
+  private readonly onChange: (member: Peer, by: NodeId) => void;
+  /** Probes a member that others accuse. If it doesn't answer this node either, `acceptAccusation` must be called. */
+  private readonly verifyAccusation: (member: Peer) => void;
 
-  constructor(self: NodeId, own: OwnStanding, now: Beliefs['now'], changed: Beliefs['changed'], look: Beliefs['look']) {
+  constructor(
+    self: NodeId,
+    own: OwnStanding,
+    now: Beliefs['now'],
+    onChange: Beliefs['onChange'],
+    verifyAccusation: Beliefs['verifyAccusation'],
+  ) {
     this.self = self;
     this.own = own;
     this.now = now;
-    this.changed = changed;
-    this.look = look;
+    this.onChange = onChange;
+    this.verifyAccusation = verifyAccusation;
   }
 
-  /** It has a link to every living node that it knows. */
-  get isWhole(): boolean {
+  /** Whether this node has a link to every living node that it knows. */
+  get isFullyLinked(): boolean {
     for (const member of this.roster) if (!member.gone && !member.linked) return false;
     return true;
   }
 
-  /** If it was declared dead, it has to refute that itself. */
-  opened(id: NodeId): Member {
+  /** A link has opened. If that node was declared dead, it has to refute that itself. */
+  linkOpened(id: NodeId): Peer {
     const known = this.roster.get(id);
-    const member = known ?? this.roster.welcome(id, 'its link opened', this.now());
+    const member = known ?? this.roster.addNeighbour(id, 'its link opened', this.now());
     member.linked = true;
-    member.goneAt = null;
+    member.serverSawGoneAt = null;
     member.freshAt = this.now();
-    member.signAt = this.now();
+    member.lastContactAt = this.now();
     member.isSilent = false;
-    if (known === undefined) this.tell(member, this.self);
+    if (known === undefined) this.announce(member, this.self);
     return member;
   }
 
   /** @param why null if there's no suspicion */
-  closed(id: NodeId, why: string | null): void {
+  linkClosed(id: NodeId, why: string | null): void {
     const member = this.roster.get(id);
     if (member === undefined) return;
     member.linked = false;
     member.rttMs = null;
-    member.doubted = null;
-    if (why !== null) this.silent(member, why);
+    member.unverifiedClaim = null;
+    if (why !== null) this.noteSilence(member, why);
   }
 
-  heard(member: Member): void {
+  heard(member: Peer): void {
     member.heardAt = this.now();
     member.freshAt = this.now();
-    member.signAt = this.now();
-    member.doubted = null;
+    member.lastContactAt = this.now();
+    member.unverifiedClaim = null;
     member.isSilent = false;
   }
 
-  measured(id: NodeId, rttMs: Milliseconds | null): void {
+  recordRoundTrip(id: NodeId, rttMs: Milliseconds | null): void {
     const member = this.roster.get(id);
     if (rttMs === null || member === undefined) return;
     member.rttMs = rttMs;
@@ -100,28 +108,30 @@ export class Beliefs {
         return this.adopt(member, claim, from);
       }
       // With a link, this node checks for itself before it believes that.
-      if (member.doubted !== null && !outranks(claim, member.doubted.claim)) return;
-      member.doubted = { claim, from };
-      this.look(member);
-    } else if (known === undefined) this.tell(member, from);
+      if (member.unverifiedClaim !== null && !outranks(claim, member.unverifiedClaim.claim)) return;
+      member.unverifiedClaim = { claim, from };
+      this.verifyAccusation(member);
+    } else if (known === undefined) this.announce(member, from);
     else if (!outranks(member, claim)) this.confirm(member, claim.by);
   }
 
-  /** It doesn't answer this node either. */
-  convinced(member: Member): void {
-    const { doubted } = member;
-    member.doubted = null;
-    if (doubted !== null && outranks(doubted.claim, member)) {
-      this.adopt(member, doubted.claim, doubted.from);
+  /** The accused member doesn't answer this node either. */
+  acceptAccusation(member: Peer): void {
+    const { unverifiedClaim } = member;
+    member.unverifiedClaim = null;
+    if (unverifiedClaim !== null && outranks(unverifiedClaim.claim, member)) {
+      this.adopt(member, unverifiedClaim.claim, unverifiedClaim.from);
       this.confirm(member, [this.self]);
     }
   }
 
-  /** If the server saw it go, too, it's dead. */
-  silent(member: Member, reason: string): void {
+  /**
+   * This node gets no answer from a member, and suspects it. If the server saw it disconnect, too, it's declared dead.
+   */
+  noteSilence(member: Peer, reason: string): void {
     if (member.gone) return;
     member.isSilent = true;
-    if (member.goneAt !== null) {
+    if (member.serverSawGoneAt !== null) {
       return this.conclude(member, 'dead', `${reason}; and the server saw it go`);
     }
     const { heardAt, refutedAt } = member;
@@ -131,12 +141,12 @@ export class Beliefs {
     else this.conclude(member, 'suspect', reason);
   }
 
-  /** For suspects that didn't refute in time, and nodes without news. */
-  age(): void {
+  /** Declares suspects dead that didn't refute in time, and suspects nodes of which there's no news. */
+  checkTimeouts(): void {
     const now = this.now();
     const staleAfter = staleAfterMs(this.roster.living) * this.roster.pace;
     for (const member of this.roster) {
-      if (member.state === 'suspect' && member.suspectedFor(now) >= this.patience(member)) {
+      if (member.state === 'suspect' && member.suspectedFor(now) >= this.suspicionTimeoutMs(member)) {
         const waited = inSeconds(member.suspectedFor(now));
         this.conclude(member, 'dead', `it did not contradict its suspicion within ${waited}`);
       } else if (
@@ -145,20 +155,20 @@ export class Beliefs {
         this.own.state !== 'left' &&
         now - member.freshAt >= staleAfter
       ) {
-        this.silent(member, `nobody has heard it for ${inSeconds(now - member.freshAt)}`);
+        this.noteSilence(member, `nobody has heard it for ${inSeconds(now - member.freshAt)}`);
       }
     }
   }
 
   /** This node was paused, so the time doesn't count for anybody. */
-  excuse(gapMs: Milliseconds): void {
+  discountPause(gapMs: Milliseconds): void {
     for (const member of this.roster) {
-      if (member.state === 'suspect') member.excusedMs += gapMs;
+      if (member.state === 'suspect') member.pausedMs += gapMs;
       if (!member.gone) member.freshAt += gapMs;
     }
   }
 
-  newsFor(): readonly NodeId[] {
+  takeNews(): readonly NodeId[] {
     return this.news.take(MAX_CLAIMS - 1, this.roster.size + 1);
   }
 
@@ -166,9 +176,9 @@ export class Beliefs {
   claimsFor(to: NodeId, news: readonly NodeId[]): Claim[] {
     const now = this.now();
     const receiver = this.roster.get(to);
-    const accusal = receiver?.state === 'alive' ? receiver.doubted?.claim : receiver?.claim(now);
+    const accusation = receiver?.state === 'alive' ? receiver.unverifiedClaim?.claim : receiver?.claim(now);
     const others = news.flatMap((id) => (id === to ? [] : (this.roster.get(id)?.claim(now) ?? [])));
-    return accusal === undefined ? others : [accusal, ...others];
+    return accusation === undefined ? others : [accusation, ...others];
   }
 
   rows(): readonly Claim[] {
@@ -176,25 +186,25 @@ export class Beliefs {
     return [...this.roster].map((member) => member.claim(now));
   }
 
-  private meet(claim: Claim, heardAt: Milliseconds): Member | undefined {
+  private meet(claim: Claim, heardAt: Milliseconds): Peer | undefined {
     const isGone = claim.state === 'dead' || claim.state === 'left';
     if (!isGone && claim.heardMs >= MAX_STALE_MS) return undefined;
-    return this.roster.meet(claim.id, 'others told of it', this.now(), heardAt);
+    return this.roster.addFromGossip(claim.id, 'others told of it', this.now(), heardAt);
   }
 
-  private adopt(member: Member, claim: Claim, from: NodeId): void {
+  private adopt(member: Peer, claim: Claim, from: NodeId): void {
     const { state, life, refutation, by } = claim;
     const reborn = life > member.life && member.life > 0;
     const isCorrected = isSigned(claim) && !isSigned(member);
-    const rose = life > member.life || refutation > member.refutation || isCorrected;
-    if (rose) member.goneAt = null;
+    const hasAdvanced = life > member.life || refutation > member.refutation || isCorrected;
+    if (hasAdvanced) member.serverSawGoneAt = null;
     if (state === 'alive' && member.state !== 'alive') {
       member.refutedAt = this.now();
       member.isSilent = false;
     }
     // A suspicion with a higher refutation is a new one, so the suspect gets its full time again.
-    if (state !== member.state || reborn || (rose && state === 'suspect')) {
-      this.begin(member, state, reborn ? 'it came back in a new life' : REASONS[state]);
+    if (state !== member.state || reborn || (hasAdvanced && state === 'suspect')) {
+      this.enterState(member, state, reborn ? 'it came back in a new life' : REASONS[state]);
     }
     member.life = life;
     member.refutation = refutation;
@@ -202,37 +212,37 @@ export class Beliefs {
     member.proof = claim.proof.slice();
     member.by = by;
     const isItsOwnWord = state === 'alive' || state === 'left';
-    this.tell(member, isItsOwnWord ? member.id : (by[0] ?? from));
+    this.announce(member, isItsOwnWord ? member.id : (by[0] ?? from));
   }
 
   /** Further accusers make the wait shorter. */
-  private confirm(member: Member, by: readonly NodeId[]): void {
+  private confirm(member: Peer, accusers: readonly NodeId[]): void {
     if (member.state !== 'suspect') return;
-    const all = [...new Set([...member.by, ...by])].slice(0, MAX_ACCUSERS);
+    const all = [...new Set([...member.by, ...accusers])].slice(0, MAX_ACCUSERS);
     if (all.length === member.by.length) return;
     member.by = all;
     this.news.add(member.id);
   }
 
-  private conclude(member: Member, state: 'suspect' | 'dead', reason: string): void {
-    this.begin(member, state, reason);
+  private conclude(member: Peer, state: 'suspect' | 'dead', reason: string): void {
+    this.enterState(member, state, reason);
     member.by = [this.self];
-    this.tell(member, this.self);
+    this.announce(member, this.self);
   }
 
-  private begin(member: Member, state: MemberState, reason: string): void {
+  private enterState(member: Peer, state: MemberState, reason: string): void {
     member.state = state;
     member.reason = reason;
     member.since = this.now();
-    member.excusedMs = 0;
+    member.pausedMs = 0;
   }
 
-  private tell(member: Member, by: NodeId): void {
+  private announce(member: Peer, by: NodeId): void {
     this.news.add(member.id);
-    this.changed(member, by);
+    this.onChange(member, by);
   }
 
-  private patience(member: Member): Milliseconds {
+  private suspicionTimeoutMs(member: Peer): Milliseconds {
     const others = [...this.roster].filter((other) => other !== member && !other.gone).length;
     return suspicionMs(member.by.length - 1, others) * this.roster.pace;
   }
@@ -269,42 +279,45 @@ export function suspicionMs(confirmations: number, possible: number): Millisecon
 }
 
 /** Gossip needs log2 N rounds to reach everyone. Three times as many make it sure. */
-const TELLING_FACTOR = 3;
+const RETRANSMIT_FACTOR = 3;
 
 /** As many as a roster holds. */
 export const MAX_NEWS = 256;
 
-export function tellings(nodes: number): number {
-  return TELLING_FACTOR * (32 - Math.clz32(nodes));
+export function retransmitLimit(nodes: number): number {
+  return RETRANSMIT_FACTOR * (32 - Math.clz32(nodes));
 }
 
-/** The claims themselves are read from the roster when they're sent, so only the newest goes out. */
+/**
+ * The nodes whose state is to be piggybacked on messages. Claims are read from the roster when they're sent, so only
+ * the newest goes out.
+ */
 export class News {
   /** How often each was sent; the newest are at the end. */
-  private readonly told = new Map<NodeId, number>();
+  private readonly sendCounts = new Map<NodeId, number>();
 
   get size(): number {
-    return this.told.size;
+    return this.sendCounts.size;
   }
 
   add(id: NodeId): void {
-    this.told.delete(id);
-    this.told.set(id, 0);
-    if (this.told.size > MAX_NEWS) this.told.delete(this.told.keys().next().value!);
+    this.sendCounts.delete(id);
+    this.sendCounts.set(id, 0);
+    if (this.sendCounts.size > MAX_NEWS) this.sendCounts.delete(this.sendCounts.keys().next().value!);
   }
 
   /** The news sent least goes first, and among that the newest. */
-  take(most: number, nodes: number): readonly NodeId[] {
-    const { told } = this;
-    if (told.size === 0) return [];
-    const limit = tellings(nodes);
-    const taken = [...told]
+  take(maxCount: number, nodes: number): readonly NodeId[] {
+    const { sendCounts } = this;
+    if (sendCounts.size === 0) return [];
+    const limit = retransmitLimit(nodes);
+    const taken = [...sendCounts]
       .reverse()
       .sort(([, a], [, b]) => a - b)
-      .slice(0, most);
+      .slice(0, maxCount);
     for (const [id, times] of taken) {
-      if (times + 1 < limit) told.set(id, times + 1);
-      else told.delete(id);
+      if (times + 1 < limit) sendCounts.set(id, times + 1);
+      else sendCounts.delete(id);
     }
     return taken.map(([id]) => id);
   }

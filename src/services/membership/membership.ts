@@ -3,7 +3,7 @@ import type { Cancel, Host } from '../../runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../runtime/protocol.ts';
 import type { Json, Milliseconds, NodeId } from '../../vocabulary.ts';
 import { Beliefs } from './beliefs.ts';
-import { OwnStanding, type Member, type MemberView } from './member.ts';
+import { OwnStanding, type Peer, type MemberView } from './peer.ts';
 import { isSigned, membershipSchema, outranks, signedTextOf, type Claim, type MembershipMessage } from './messages.ts';
 import { Health, Probes } from './probes.ts';
 import { Sender } from './sender.ts';
@@ -18,14 +18,20 @@ export const TICK_MS: Milliseconds = 500;
 /** A timer that's this late means that the node was paused. */
 export const LATE_MS: Milliseconds = 200;
 
-/** Between urgent messages. It doubles as long as there is more news, so that a large class isn’t flooded. */
+/**
+ * The least time between urgent messages. It doubles as long as there is more news, so that a large class isn’t
+ * flooded.
+ */
 export const MIN_NEWS_GAP_MS: Milliseconds = 50;
 const MAX_NEWS_GAP_MS: Milliseconds = 1_600;
 
 /** A killed node's last messages may arrive this long after the server saw it go. */
 export const WITNESS_GRACE_MS: Milliseconds = 300;
 
-/** With two witnesses a shorter wait is enough: a killed tab is dead to everybody within 1.5 s. */
+/**
+ * If the server saw a node go, probes wait only this share of their time: a killed tab is dead to everybody within 1.5
+ * s.
+ */
 const WITNESSED_STRETCH = 2 / 3;
 
 export const LINK_CLOSED = 'its link closed';
@@ -41,9 +47,9 @@ export class Membership implements Protocol<MembershipMessage> {
   private onClaims: ((from: NodeId, claims: readonly Claim[]) => void) | null = null;
   private readonly stalls = new GapWatch(LATE_MS);
   private nextTickAt: Milliseconds = Infinity;
-  private toldAt: Milliseconds = -Infinity;
+  private newsSentAt: Milliseconds = -Infinity;
   private newsGapMs = MIN_NEWS_GAP_MS;
-  private cancelTelling: Cancel | null = null;
+  private cancelNewsTimer: Cancel | null = null;
 
   constructor(host: Host<MembershipMessage>) {
     this.host = host;
@@ -52,14 +58,14 @@ export class Membership implements Protocol<MembershipMessage> {
       host.self,
       this.own,
       () => host.monotonic(),
-      (member, by) => this.changed(member, by),
-      (member) => this.probes.look(member.id),
+      (member, by) => this.publishVerdict(member, by),
+      (member) => this.probes.verifyAccusation(member.id),
     );
     this.sender = new Sender(host, this.own, this.beliefs);
     this.probes = new Probes(host, this.sender, this.beliefs.roster, this.health, (id, why) => {
       const member = this.beliefs.roster.get(id)!;
-      this.beliefs.convinced(member);
-      if (this.here) this.beliefs.silent(member, why);
+      this.beliefs.acceptAccusation(member);
+      if (this.isPresent) this.beliefs.noteSilence(member, why);
     });
   }
 
@@ -85,47 +91,47 @@ export class Membership implements Protocol<MembershipMessage> {
     if (type !== 'roster') this.onClaims?.(from, claims);
     switch (type) {
       case 'ping':
-        this.beliefs.measured(from, message.rttMs);
-        return this.sender.say(from, { type: 'ack', number: message.number });
+        this.beliefs.recordRoundTrip(from, message.rttMs);
+        return this.sender.send(from, { type: 'ack', number: message.number });
       case 'ack':
-        return this.beliefs.measured(from, this.probes.acked(from, message.number));
+        return this.beliefs.recordRoundTrip(from, this.probes.acked(from, message.number));
       case 'ask':
-        return this.probes.run(from, message.number, message.target);
+        return this.probes.probeFor(from, message.number, message.target);
       case 'nack':
         return this.probes.nacked(from, message.number);
       case 'news':
       case 'leave':
         return;
       case 'roster':
-        if (message.answer) this.sender.roster(from, false);
+        if (message.answer) this.sender.sendRoster(from, false);
     }
   }
 
   heard(from: NodeId): void {
-    this.notice();
+    this.noticeStall();
     const member = this.beliefs.roster.get(from);
     if (member === undefined) return;
     this.beliefs.heard(member);
-    outlivesWitness(member);
+    clearOutdatedWitness(member);
     this.probes.heard(from);
   }
 
   neighbourUp(id: NodeId): void {
-    // If it had left, nodes that still believe so will say it, and it'll refute that.
+    // If this node had left, nodes that still believe so will say it, and it will refute that.
     this.own.state = 'alive';
-    this.beliefs.opened(id);
-    this.sender.roster(id, false);
+    this.beliefs.linkOpened(id);
+    this.sender.sendRoster(id, false);
   }
 
   neighbourDown(id: NodeId, reason: string): void {
     for (const part of [this.probes, this.sender]) part.forget(id);
-    const onPurpose = !this.here || reason === 'unwanted';
-    this.beliefs.closed(id, onPurpose ? null : LINK_CLOSED);
+    const onPurpose = !this.isPresent || reason === 'unwanted';
+    this.beliefs.linkClosed(id, onPurpose ? null : LINK_CLOSED);
   }
 
   /** The node may have seen more of the pause than this protocol's timers, or less. */
   resumed(gapMs: Milliseconds): void {
-    this.excuse(Math.max(gapMs, this.stall() ?? 0));
+    this.discountPause(Math.max(gapMs, this.takeStallMs() ?? 0));
   }
 
   get pace(): number {
@@ -149,26 +155,26 @@ export class Membership implements Protocol<MembershipMessage> {
     return () => this.listeners.delete(listener);
   }
 
-  /** This is only for the trace. */
+  /** Records in the trace whether a link goes through the relay. */
   relayed(peer: NodeId, isRelayed: boolean): void {
     this.host.record('relayed', { peer, isRelayed });
   }
 
   /**
-   * The server saw its socket close. That alone isn't enough, because the node may live on without it. But if it's
+   * The server saw a node's socket close. That alone isn't enough, because the node may live on without it. But if it's
    * silent here, too, it's dead: at once, or as soon as a probe shows it.
    */
   witnessedGone(id: NodeId): void {
     const member = this.beliefs.roster.get(id);
     if (member === undefined || member.gone) return;
-    const ask = (): void => {
-      if (member.goneAt !== null && !member.gone) this.probes.probe(id, WITNESSED_STRETCH);
+    const probe = (): void => {
+      if (member.serverSawGoneAt !== null && !member.gone) this.probes.probe(id, WITNESSED_STRETCH);
     };
     // Its last messages may still arrive, and pass for an answer to the first ping.
-    if (member.goneAt === null) this.host.after(WITNESS_GRACE_MS, ask);
-    member.goneAt = this.host.monotonic();
-    if (member.isSilent) this.beliefs.silent(member, member.reason);
-    else ask();
+    if (member.serverSawGoneAt === null) this.host.after(WITNESS_GRACE_MS, probe);
+    member.serverSawGoneAt = this.host.monotonic();
+    if (member.isSilent) this.beliefs.noteSilence(member, member.reason);
+    else probe();
   }
 
   /** A link that opens later brings this node back. */
@@ -192,20 +198,20 @@ export class Membership implements Protocol<MembershipMessage> {
     };
   }
 
-  private get here(): boolean {
+  private get isPresent(): boolean {
     return this.own.state === 'alive';
   }
 
   private tickIn(delay: Milliseconds): void {
     this.nextTickAt = this.host.monotonic() + delay;
     this.host.after(delay, () => {
-      this.notice();
-      if (this.here) {
-        this.probes.inTurn();
-        this.sender.inTurn();
+      this.noticeStall();
+      if (this.isPresent) {
+        this.probes.tick();
+        this.sender.tick();
       }
-      this.health.looked();
-      this.beliefs.age();
+      this.health.tick();
+      this.beliefs.checkTimeouts();
       this.tickIn(TICK_MS);
     });
   }
@@ -223,66 +229,66 @@ export class Membership implements Protocol<MembershipMessage> {
       this.beliefs.learn(claim, from);
       const member = this.beliefs.roster.get(claim.id);
       // This node knows its own neighbours better.
-      if (member?.linked === false) outlivesWitness(member);
+      if (member?.linked === false) clearOutdatedWitness(member);
       return;
     }
-    if (this.own.contradict(claim)) {
-      this.health.doubt();
-      this.tellSoon();
-    } else if (this.own.answers(claim)) {
-      // It has refuted that already, but wasn't heard.
-      this.sender.say(from, { type: 'news' });
+    if (this.own.refute(claim)) {
+      this.health.worsen();
+      this.spreadNewsSoon();
+    } else if (this.own.hasRefuted(claim)) {
+      // This node has refuted the claim already, but the sender hasn't heard that.
+      this.sender.send(from, { type: 'news' });
     }
   }
 
-  private changed(member: Member, by: NodeId): void {
+  private publishVerdict(member: Peer, by: NodeId): void {
     const { id: peer, verdict, reason } = member;
-    const before = member.told;
+    const before = member.reportedVerdict;
     if (before === verdict) return;
-    member.told = verdict;
+    member.reportedVerdict = verdict;
     // In a full mesh, everybody hears it from the node that found out.
     const isNews = before !== null || verdict !== 'alive';
-    const allHearIt = by !== this.host.self && member.linked && this.beliefs.isWhole;
-    if (isNews && !allHearIt) this.tellSoon();
+    const allHearIt = by !== this.host.self && member.linked && this.beliefs.isFullyLinked;
+    if (isNews && !allHearIt) this.spreadNewsSoon();
     this.host.record('verdict', { peer, verdict, reason, by });
     const view = member.view(this.host.monotonic());
     for (const listener of this.listeners) listener(view);
   }
 
-  private tellSoon(): void {
-    const waitMs = Math.max(0, this.toldAt + this.newsGapMs * this.beliefs.roster.pace - this.host.monotonic());
-    this.cancelTelling ??= this.host.after(waitMs, () => {
+  private spreadNewsSoon(): void {
+    const waitMs = Math.max(0, this.newsSentAt + this.newsGapMs * this.beliefs.roster.pace - this.host.monotonic());
+    this.cancelNewsTimer ??= this.host.after(waitMs, () => {
       const now = this.host.monotonic();
-      const isMore = now - this.toldAt < 2 * MAX_NEWS_GAP_MS * this.beliefs.roster.pace;
+      const isMore = now - this.newsSentAt < 2 * MAX_NEWS_GAP_MS * this.beliefs.roster.pace;
       this.newsGapMs = isMore ? Math.min(MAX_NEWS_GAP_MS, 2 * this.newsGapMs) : MIN_NEWS_GAP_MS;
-      this.cancelTelling = null;
-      this.toldAt = now;
+      this.cancelNewsTimer = null;
+      this.newsSentAt = now;
       this.sender.spreadNews();
     });
   }
 
-  /** At every event, because a message may come before the late timer. */
-  private notice(): void {
-    const gapMs = this.stall();
-    if (gapMs !== null) this.excuse(gapMs);
+  /** Called at every event, because a message may come before the late timer. */
+  private noticeStall(): void {
+    const gapMs = this.takeStallMs();
+    if (gapMs !== null) this.discountPause(gapMs);
   }
 
   /** By how much the next tick is late; returned once. */
-  private stall(): Milliseconds | null {
+  private takeStallMs(): Milliseconds | null {
     return this.stalls.take(this.nextTickAt, this.host.monotonic());
   }
 
   /** A pause of this node is nobody else's fault. */
-  private excuse(gapMs: Milliseconds): void {
-    this.health.doubt();
-    this.probes.excuse(gapMs);
-    this.beliefs.excuse(gapMs);
+  private discountPause(gapMs: Milliseconds): void {
+    this.health.worsen();
+    this.probes.discountPause(gapMs);
+    this.beliefs.discountPause(gapMs);
   }
 }
 
-/** If anybody has heard it since, it's alive, whatever the server saw. */
-function outlivesWitness(member: Member): void {
-  if (member.freshAt - (member.goneAt ?? Infinity) > WITNESS_GRACE_MS) member.goneAt = null;
+/** If anybody has heard the node since the server saw it go, it's alive after all. */
+function clearOutdatedWitness(member: Peer): void {
+  if (member.freshAt - (member.serverSawGoneAt ?? Infinity) > WITNESS_GRACE_MS) member.serverSawGoneAt = null;
 }
 
 export const membership: ProtocolDefinition<MembershipMessage, Membership> = {

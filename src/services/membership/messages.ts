@@ -22,11 +22,11 @@ export const MAX_HEARD_MS = 86_400_000;
 const STATES = ['alive', 'suspect', 'dead', 'left'] as const;
 export type MemberState = (typeof STATES)[number];
 
-const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
 /** Zero until anybody has heard a message from the node. */
-const lifeSchema = v.pipe(whole, v.maxValue(MAX_INCARNATION));
-const refutationSchema = v.pipe(whole, v.maxValue(MAX_REFUTATIONS));
+const incarnationSchema = v.pipe(nonNegativeInteger, v.maxValue(MAX_INCARNATION));
+const refutationSchema = v.pipe(nonNegativeInteger, v.maxValue(MAX_REFUTATIONS));
 
 /** The node's own signature of its incarnation and refutation. Empty as long as nobody has lied about these. */
 const proofSchema = bytesUpTo(MAX_PROOF_BYTES);
@@ -35,7 +35,7 @@ export const UNSIGNED: Uint8Array = new Uint8Array();
 const claimSchema = v.object({
   id: nodeIdSchema,
   state: v.picklist(STATES),
-  life: lifeSchema,
+  life: incarnationSchema,
   refutation: refutationSchema,
   proof: proofSchema,
   /** Those that suspect it or declared it dead, not those that pass the claim on. */
@@ -45,7 +45,7 @@ const claimSchema = v.object({
 });
 export type Claim = v.InferOutput<typeof claimSchema>;
 
-/** These decide between two claims on one node. */
+/** The fields that decide between two claims about one node. */
 export type Standing = Pick<Claim, 'life' | 'refutation' | 'proof' | 'state'>;
 
 export function isSigned({ proof }: Pick<Standing, 'proof'>): boolean {
@@ -85,7 +85,7 @@ const number = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
 const claims = v.pipe(v.array(claimSchema), v.maxLength(MAX_CLAIMS));
 
 /** Every message says this about its sender. */
-const ofItself = { life: lifeSchema, refutation: refutationSchema, proof: proofSchema };
+const senderFields = { life: incarnationSchema, refutation: refutationSchema, proof: proofSchema };
 
 export const membershipSchema = v.variant('type', [
   /** Are you alive? */
@@ -94,27 +94,29 @@ export const membershipSchema = v.variant('type', [
     number,
     /** The last round trip, which is the same for both. */
     rttMs: v.nullable(v.pipe(v.number(), v.minValue(0), v.maxValue(MAX_ROUND_TRIP_MS))),
-    ...ofItself,
+    ...senderFields,
     claims,
   }),
   /** Yes; or, after an `ask`: yes, the target is. */
-  v.object({ type: v.literal('ack'), number, ...ofItself, claims }),
+  v.object({ type: v.literal('ack'), number, ...senderFields, claims }),
   /** I get no answer from `target`. Do you? */
-  v.object({ type: v.literal('ask'), number, target: nodeIdSchema, ...ofItself, claims }),
+  v.object({ type: v.literal('ask'), number, target: nodeIdSchema, ...senderFields, claims }),
   /** Not yet, but I'm alive. */
-  v.object({ type: v.literal('nack'), number, ...ofItself, claims }),
-  v.object({ type: v.literal('news'), ...ofItself, claims }),
+  v.object({ type: v.literal('nack'), number, ...senderFields, claims }),
+  v.object({ type: v.literal('news'), ...senderFields, claims }),
   /** Part of the sender's whole view. `answer` asks for the receiver's. */
   v.object({
     type: v.literal('roster'),
     answer: v.boolean(),
-    ...ofItself,
+    ...senderFields,
     claims: v.pipe(v.array(claimSchema), v.maxLength(MAX_ROWS)),
   }),
-  v.object({ type: v.literal('leave'), ...ofItself, claims }),
+  v.object({ type: v.literal('leave'), ...senderFields, claims }),
 ]);
 export type MembershipMessage = v.InferOutput<typeof membershipSchema>;
 
-/** Without what the sender adds. */
-export type Bare = Unladen<MembershipMessage>;
-type Unladen<Message> = Message extends unknown ? Omit<Message, 'claims' | keyof typeof ofItself> : never;
+/** A message without the fields that `Sender` adds to each. */
+export type BareMessage = WithoutSenderFields<MembershipMessage>;
+type WithoutSenderFields<Message> = Message extends unknown
+  ? Omit<Message, 'claims' | keyof typeof senderFields>
+  : never;

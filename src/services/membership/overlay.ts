@@ -15,7 +15,7 @@ export interface Links {
 
 export type OverlayChoices = MeshChoices & Pick<RoomChoices, 'activeView'>;
 
-/** To voters, for everybody else. */
+/** How many links to Raft's voters a node keeps that isn't a voter itself. */
 const STORE_LINKS = 2;
 
 const REVIEW_MS: Milliseconds = 500;
@@ -35,16 +35,16 @@ const FULL_AGAIN_MS: Milliseconds = 5_000;
  * once (Law and Siu, 2003). OVERLAY-1 to OVERLAY-7 are in README.md.
  */
 export class Overlay implements Protocol<never> {
-  /** It keeps a few neighbours, and wants no links to the others. */
+  /** Whether this node only keeps a few neighbours, instead of a full mesh. */
   isPartial = false;
-  /** Those who keep the class's store. */
+  /** The members of the class's Raft. */
   voters: () => readonly NodeId[] = () => [];
   private readonly host: Host<never>;
   private readonly links: Links;
   private readonly isDead: (id: NodeId) => boolean;
   protected readonly lingerMs = LINGER_MS;
   private choices: OverlayChoices = DEFAULT_CHOICES;
-  private largeAt: Milliseconds = -Infinity;
+  private lastLargeAt: Milliseconds = -Infinity;
   /** Since when each link was wanted, and when it was last needed. */
   private readonly wanted = new Map<NodeId, { readonly since: Milliseconds; neededAt: Milliseconds }>();
 
@@ -67,20 +67,20 @@ export class Overlay implements Protocol<never> {
 
   use(choices: OverlayChoices): void {
     this.choices = choices;
-    this.largeAt = -Infinity;
+    this.lastLargeAt = -Infinity;
   }
 
   private review(): void {
     const { host, links, choices, wanted } = this;
     const now = host.monotonic();
     const contacts = links.contacts();
-    if (!isFullMesh(contacts.length + 1, choices)) this.largeAt = now;
-    this.isPartial = now - this.largeAt < FULL_AGAIN_MS;
+    if (!isFullMesh(contacts.length + 1, choices)) this.lastLargeAt = now;
+    this.isPartial = now - this.lastLargeAt < FULL_AGAIN_MS;
     if (!this.isPartial) return links.choose(null);
     const open = new Set(host.neighbours());
     // If calls are slow because many are made, calling others as well only makes it worse.
     const answerMs = ANSWER_MS * paceOf(contacts.length + 1) ** 2;
-    const answers = (id: NodeId) =>
+    const isResponsive = (id: NodeId) =>
       !this.isDead(id) && (open.has(id) || now - (wanted.get(id)?.since ?? now) < answerMs);
     const { groups = [], teams = [] } = choices.lesson ?? {};
     const mates = [...groups, ...teams].find((team) => team.includes(host.self)) ?? [];
@@ -90,8 +90,10 @@ export class Overlay implements Protocol<never> {
     const near = voters.filter((id) => open.has(id));
     const nearest = near.length < STORE_LINKS ? voters.filter(isHere) : near;
     const rings = [
-      ...nextTo(host.self, contacts, choices, answers),
-      ...(voters.includes(host.self) ? voters : nextTo(host.self, nearest, { activeView: 2 * STORE_LINKS }, answers)),
+      ...ringSuccessors(host.self, contacts, choices, isResponsive),
+      ...(voters.includes(host.self)
+        ? voters
+        : ringSuccessors(host.self, nearest, { activeView: 2 * STORE_LINKS }, isResponsive)),
     ];
     for (const id of [...rings, ...mates].filter(isHere)) {
       const { since } = wanted.get(id) ?? { since: now };
@@ -106,27 +108,28 @@ export class Overlay implements Protocol<never> {
  * The next node in each ring. If it doesn't answer, also the one after it, and so on: it may only be out of reach, and
  * once a split is over, such links connect the two sides again.
  */
-export function nextTo(
+export function ringSuccessors(
   self: NodeId,
   others: readonly NodeId[],
   { activeView }: Pick<OverlayChoices, 'activeView'>,
-  answers: (id: NodeId) => boolean,
+  isResponsive: (id: NodeId) => boolean,
 ): ReadonlySet<NodeId> {
   const next = new Set<NodeId>();
   for (let ring = 0; ring < activeView / 2; ring++) {
-    const own = placeOf(self, ring);
-    const ahead = others.map((id) => ({ id, by: (placeOf(id, ring) - own) >>> 0 })).sort((a, b) => a.by - b.by);
-    const found = ahead.findIndex(({ id }) => answers(id));
+    const own = ringPosition(self, ring);
+    const ahead = others.map((id) => ({ id, by: (ringPosition(id, ring) - own) >>> 0 })).sort((a, b) => a.by - b.by);
+    const found = ahead.findIndex(({ id }) => isResponsive(id));
     for (const { id } of found === -1 ? ahead : ahead.slice(0, found + 1)) next.add(id);
   }
   return next;
 }
 
-/** In the order of the first ring, so each is already linked to the next. */
-export const inRing = (ids: readonly NodeId[]): NodeId[] => ids.toSorted((a, b) => placeOf(a, 0) - placeOf(b, 0));
+/** Sorts ids in the order of the first ring, so that each is already linked to the next. */
+export const inRing = (ids: readonly NodeId[]): NodeId[] =>
+  ids.toSorted((a, b) => ringPosition(a, 0) - ringPosition(b, 0));
 
-/** Everybody finds the same: FNV-1a, then mixed. */
-function placeOf(id: NodeId, ring: number): number {
+/** A node's position on a ring, which all nodes compute alike: FNV-1a, then mixed. */
+function ringPosition(id: NodeId, ring: number): number {
   let hash = 0x811c9dc5 + ring;
   for (const letter of id) hash = Math.imul(hash ^ letter.charCodeAt(0), 0x01000193);
   hash = Math.imul(hash ^ (hash >>> 15), 0x2c1b3c6d);
@@ -137,7 +140,7 @@ export const overlayOver = (links: Links, isDead: (id: NodeId) => boolean): Prot
   name: 'overlay',
   version: 2,
   lane: 'stream',
-  /** It says nothing: all know the same. */
+  /** The overlay sends no messages, since all nodes compute the same rings. */
   schema: v.never(),
   create: (host) => new Overlay(host, links, isDead),
 });

@@ -1,7 +1,7 @@
 import type { Cancel, Host } from '../../runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { inSeconds } from './beliefs.ts';
-import type { Roster } from './member.ts';
+import type { Roster } from './peer.ts';
 import type { MembershipMessage } from './messages.ts';
 import type { Sender } from './sender.ts';
 
@@ -43,10 +43,10 @@ interface Probe {
   endsAt: Milliseconds;
   /** For the helpers; 0 if there are none. */
   readonly indirectMs: Milliseconds;
-  /** Helpers that haven't said yet that they had no answer. */
-  asked: Set<NodeId>;
-  refused: number;
-  next: () => void;
+  /** Helpers that haven't sent a nack yet. */
+  pendingHelpers: Set<NodeId>;
+  nacks: number;
+  onTimeout: () => void;
   dueAt: Milliseconds;
   cancel: Cancel;
 }
@@ -60,8 +60,8 @@ export class Probes {
   private readonly indirectProbes: IndirectProbes;
   private readonly open = new Map<NodeId, Probe>();
   private readonly pinged = new Map<NodeId, { readonly number: number; readonly at: Milliseconds }>();
-  private numbers = 0;
-  private ranAgainAt: Milliseconds = -Infinity;
+  private pingCount = 0;
+  private resumedAt: Milliseconds = -Infinity;
 
   constructor(
     host: Host<MembershipMessage>,
@@ -82,8 +82,8 @@ export class Probes {
     return this.open.size + this.indirectProbes.size;
   }
 
-  /** Dead nodes aren't probed: they're told that they're dead. */
-  inTurn(): void {
+  /** Probes the neighbour that is most overdue. Dead nodes aren't probed: `Sender` tells them that they're dead. */
+  tick(): void {
     const target = this.nextTarget(this.host.monotonic());
     if (target !== null) this.probe(target, this.health.stretch * this.roster.pace);
   }
@@ -98,22 +98,22 @@ export class Probes {
   }
 
   /**
-   * Others accuse it. Nobody else is asked, and the wait isn't stretched, since this node isn't alone with its
-   * suspicion.
+   * Probes a node that others accuse. No helpers are asked, and the wait isn't stretched, since this node isn't alone
+   * with its suspicion.
    */
-  look(target: NodeId): void {
+  verifyAccusation(target: NodeId): void {
     this.begin(target, DIRECT_MS * this.roster.pace, 0);
   }
 
   ping(target: NodeId): number {
-    this.numbers += 1;
-    this.pinged.set(target, { number: this.numbers, at: this.host.monotonic() });
-    this.sender.say(target, {
+    this.pingCount += 1;
+    this.pinged.set(target, { number: this.pingCount, at: this.host.monotonic() });
+    this.sender.send(target, {
       type: 'ping',
-      number: this.numbers,
+      number: this.pingCount,
       rttMs: this.roster.get(target)?.rttMs ?? null,
     });
-    return this.numbers;
+    return this.pingCount;
   }
 
   /** Any message from a node answers its probes. */
@@ -128,26 +128,26 @@ export class Probes {
     const probe = this.find(number);
     if (probe !== undefined) this.close(probe);
     const ping = this.pinged.get(from);
-    if (ping?.number !== number || ping.at < this.ranAgainAt) return null;
+    if (ping?.number !== number || ping.at < this.resumedAt) return null;
     return this.host.monotonic() - ping.at;
   }
 
   /** This node was paused. An answer that comes now says nothing about the link. */
-  excuse(gapMs: Milliseconds): void {
-    this.ranAgainAt = this.host.monotonic();
+  discountPause(gapMs: Milliseconds): void {
+    this.resumedAt = this.host.monotonic();
     for (const probe of this.open.values()) {
       probe.cancel();
       probe.endsAt += gapMs;
-      this.arm(probe, Math.max(0, probe.dueAt + gapMs - this.ranAgainAt), probe.next);
+      this.arm(probe, Math.max(0, probe.dueAt + gapMs - this.resumedAt), probe.onTimeout);
     }
   }
 
   nacked(from: NodeId, number: number): void {
     const probe = this.find(number);
-    if (probe?.asked.delete(from) === true) probe.refused += 1;
+    if (probe?.pendingHelpers.delete(from) === true) probe.nacks += 1;
   }
 
-  run(asker: NodeId, number: number, target: NodeId): void {
+  probeFor(asker: NodeId, number: number, target: NodeId): void {
     this.indirectProbes.run(asker, number, target);
   }
 
@@ -165,20 +165,20 @@ export class Probes {
     const isCalm = living.every((id) => this.roster.get(id)!.state === 'alive');
     const { pace } = this.roster;
     let target: NodeId | null = null;
-    let most = 0;
+    let highestUrgency = 0;
     // Each starts after its own id, so nodes that joined together don't all ping in the same order.
     for (let distance = 1; distance < ring.length; distance++) {
       const id = ring[(own + distance) % ring.length]!;
       const isClose = distance === 1 || distance === living.length;
-      const { signAt, probedAt, rttAt } = this.roster.get(id)!;
+      const { lastContactAt, probedAt, rttAt } = this.roster.get(id)!;
       // A node with a bad link, for which others vouch, mustn't always come first.
-      const silentMs = (now - Math.max(signAt, probedAt)) / pace;
+      const silentMs = (now - Math.max(lastContactAt, probedAt)) / pace;
       const waited = Math.max(
         silentMs / (isClose || !isCalm ? QUIET_MS : FAR_QUIET_MS),
         Math.min(2, (now - Math.max(rttAt, probedAt)) / pace / MEASURED_FOR_MS),
       );
       const urgency = isClose ? 2 * waited : waited;
-      if (waited >= 1 && urgency > most && !this.open.has(id)) [target, most] = [id, urgency];
+      if (waited >= 1 && urgency > highestUrgency && !this.open.has(id)) [target, highestUrgency] = [id, urgency];
     }
     return target;
   }
@@ -198,9 +198,9 @@ export class Probes {
       at: now,
       endsAt,
       indirectMs,
-      asked: new Set(),
-      refused: 0,
-      next: () => {},
+      pendingHelpers: new Set(),
+      nacks: 0,
+      onTimeout: () => {},
       dueAt: now,
       cancel: () => {},
     };
@@ -211,27 +211,27 @@ export class Probes {
   private askOthers(probe: Probe): void {
     const { number, target, indirectMs } = probe;
     // Helpers that are silent themselves know nothing about the target, and would distort this node's health.
-    // So those help that were heard last.
-    const signAt = (id: NodeId) => this.roster.get(id)!.signAt;
+    // The helpers are therefore the nodes that were heard last.
+    const lastContactAt = (id: NodeId) => this.roster.get(id)!.lastContactAt;
     const helpers = this.host
       .neighbours()
       .filter((id) => id !== target && this.roster.get(id)?.state === 'alive')
-      .toSorted((a, b) => signAt(b) - signAt(a))
+      .toSorted((a, b) => lastContactAt(b) - lastContactAt(a))
       .slice(0, HELPERS);
-    probe.asked = new Set(helpers);
-    for (const helper of helpers) this.sender.say(helper, { type: 'ask', number, target });
+    probe.pendingHelpers = new Set(helpers);
+    for (const helper of helpers) this.sender.send(helper, { type: 'ask', number, target });
     this.arm(probe, indirectMs, () => this.giveUp(probe));
   }
 
   private arm(probe: Probe, delay: Milliseconds, next: () => void): void {
-    probe.next = next;
+    probe.onTimeout = next;
     probe.dueAt = this.host.monotonic() + delay;
     probe.cancel = this.host.after(delay, next);
   }
 
-  private giveUp({ target, at, indirectMs, asked, refused }: Probe): void {
+  private giveUp({ target, at, indirectMs, pendingHelpers, nacks }: Probe): void {
     this.open.delete(target);
-    if (indirectMs > 0) this.health.unanswered(asked.size + refused, refused);
+    if (indirectMs > 0) this.health.unanswered(pendingHelpers.size + nacks, nacks);
     const ago = inSeconds(this.host.monotonic() - at);
     this.onSilent(target, `asked ${ago} ago, and neither this node nor others that it asked had an answer`);
   }
@@ -255,7 +255,7 @@ export const NACK_MS: Milliseconds = 350;
 const DROP_MS: Milliseconds = 1_400;
 
 /** Enough for a large mesh that asks about a dead node all at once. */
-const MAX_ERRANDS = 64;
+const MAX_INDIRECT_PROBES = 64;
 
 interface IndirectProbe {
   readonly asker: NodeId;
@@ -283,8 +283,8 @@ class IndirectProbes {
   }
 
   run(asker: NodeId, number: number, target: NodeId): void {
-    if (!this.host.neighbours().includes(target)) return this.sender.say(asker, { type: 'nack', number });
-    if (this.open.size === MAX_ERRANDS) return;
+    if (!this.host.neighbours().includes(target)) return this.sender.send(asker, { type: 'nack', number });
+    if (this.open.size === MAX_INDIRECT_PROBES) return;
     const indirectProbe: IndirectProbe = { asker, number, target, cancel: () => {} };
     this.open.add(indirectProbe);
     indirectProbe.cancel = this.host.after(NACK_MS, () => this.nack(indirectProbe));
@@ -296,13 +296,13 @@ class IndirectProbes {
       if (indirectProbe.target !== target) continue;
       indirectProbe.cancel();
       this.open.delete(indirectProbe);
-      this.sender.say(indirectProbe.asker, { type: 'ack', number: indirectProbe.number });
+      this.sender.send(indirectProbe.asker, { type: 'ack', number: indirectProbe.number });
     }
   }
 
   /** An answer that comes later is still passed on. */
   private nack(indirectProbe: IndirectProbe): void {
-    this.sender.say(indirectProbe.asker, { type: 'nack', number: indirectProbe.number });
+    this.sender.send(indirectProbe.asker, { type: 'nack', number: indirectProbe.number });
     indirectProbe.cancel = this.host.after(DROP_MS - NACK_MS, () => this.open.delete(indirectProbe));
   }
 }
@@ -310,7 +310,7 @@ class IndirectProbes {
 /** As in Lifeguard: waits grow to nine times the usual. */
 export const MAX_SCORE = 8;
 
-const CALM_LOOKS = 2;
+const CALM_TICKS = 2;
 
 /**
  * Lifeguard's local health. A node that doesn't get what others get should doubt itself first, and wait longer before
@@ -320,7 +320,7 @@ export class Health {
   /** 0 is healthy. */
   score = 0;
   /** Ticks since anything last changed it. */
-  private calmLooks = 0;
+  private calmTicks = 0;
 
   /** How many times longer than usual this node waits for answers. */
   get stretch(): number {
@@ -332,23 +332,23 @@ export class Health {
   }
 
   /** If the helpers got no answer either, this node is fine. Each helper that said nothing speaks against it. */
-  unanswered(asked: number, refused: number): void {
-    this.change(asked === 0 ? 1 : asked - refused);
+  unanswered(helpers: number, nacks: number): void {
+    this.change(helpers === 0 ? 1 : helpers - nacks);
   }
 
   /** At every tick. A node that others ping in time pings nobody itself, so it couldn't recover otherwise. */
-  looked(): void {
-    this.calmLooks += 1;
-    if (this.calmLooks >= CALM_LOOKS) this.change(-1);
+  tick(): void {
+    this.calmTicks += 1;
+    if (this.calmTicks >= CALM_TICKS) this.change(-1);
   }
 
   /** A timer came late, or others suspected this node. */
-  doubt(): void {
+  worsen(): void {
     this.change(1);
   }
 
-  private change(by: number): void {
-    this.calmLooks = 0;
-    this.score = Math.min(MAX_SCORE, Math.max(0, this.score + by));
+  private change(delta: number): void {
+    this.calmTicks = 0;
+    this.score = Math.min(MAX_SCORE, Math.max(0, this.score + delta));
   }
 }

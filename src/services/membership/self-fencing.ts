@@ -8,11 +8,12 @@ import type { Claim } from './messages.ts';
 const HEARD_MS: Milliseconds = 3_000;
 
 /** A refutation takes a round trip, if anybody hears it at all. */
-const CONTRADICTED_MS: Milliseconds = 2_000;
+const REFUTATION_MS: Milliseconds = 2_000;
 
 const CHECK_MS: Milliseconds = 250;
 
-interface Word {
+/** Whether a neighbour's latest message called this node dead. */
+interface Opinion {
   readonly dead: boolean;
   readonly at: Milliseconds;
 }
@@ -23,7 +24,7 @@ interface Word {
  */
 export class SelfFencing implements Protocol<never> {
   private readonly host: Host<never>;
-  private readonly words = new Map<NodeId, Word>();
+  private readonly opinions = new Map<NodeId, Opinion>();
   private readonly listeners = new Set<(isDead: boolean) => void>();
   /** Since when a majority has called it dead; null while none does. */
   private accusedAt: Milliseconds | null = null;
@@ -44,11 +45,11 @@ export class SelfFencing implements Protocol<never> {
     this.accusedAt = null;
   }
 
-  heardOf(from: NodeId, claims: readonly Claim[]): void {
+  receiveClaims(from: NodeId, claims: readonly Claim[]): void {
     const { self, incarnation } = this.host;
     const claim = claims.find(({ id }) => id === self);
     const dead = claim?.state === 'dead' && claim.life === incarnation;
-    this.words.set(from, { dead, at: this.host.monotonic() });
+    this.opinions.set(from, { dead, at: this.host.monotonic() });
   }
 
   onChange(listener: (isDead: boolean) => void): void {
@@ -64,17 +65,17 @@ export class SelfFencing implements Protocol<never> {
 
   private check(): void {
     const now = this.host.monotonic();
-    for (const [id, { at }] of this.words) if (now - at > HEARD_MS) this.words.delete(id);
-    if (this.words.size === 0) return;
-    const accusers = [...this.words.values()].filter(({ dead }) => dead).length;
-    const isAccused = 2 * accusers > this.words.size;
+    for (const [id, { at }] of this.opinions) if (now - at > HEARD_MS) this.opinions.delete(id);
+    if (this.opinions.size === 0) return;
+    const accusers = [...this.opinions.values()].filter(({ dead }) => dead).length;
+    const isAccused = 2 * accusers > this.opinions.size;
     this.accusedAt = isAccused ? (this.accusedAt ?? now) : null;
-    const isDead = isAccused && (this.declaredDead || now - this.accusedAt! >= CONTRADICTED_MS);
+    const isDead = isAccused && (this.declaredDead || now - this.accusedAt! >= REFUTATION_MS);
     if (isDead === this.declaredDead) return;
     this.declaredDead = isDead;
     this.host.record(isDead ? 'declared-dead' : 'declared-alive', {
       by: accusers,
-      of: this.words.size,
+      of: this.opinions.size,
     });
     for (const listener of this.listeners) listener(isDead);
   }

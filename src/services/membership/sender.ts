@@ -2,8 +2,8 @@ import type { Host } from '../../runtime/host.ts';
 import { shuffled } from '../../runtime/shuffled.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { Beliefs } from './beliefs.ts';
-import type { OwnStanding } from './member.ts';
-import { MAX_ROWS, type Bare, type MembershipMessage } from './messages.ts';
+import type { OwnStanding } from './peer.ts';
+import { MAX_ROWS, type BareMessage, type MembershipMessage } from './messages.ts';
 
 /** If a node knows of others without a link, it compares views with a neighbour this often. */
 export const EXCHANGE_MS: Milliseconds = 1_000;
@@ -14,10 +14,12 @@ export const FULL_MESH_EXCHANGE_MS: Milliseconds = 10_000;
 /** How often a suspected or dead neighbour is told so, as long as its link is open. */
 export const REMIND_MS: Milliseconds = 2_000;
 
-/** If everybody tells this many, news misses 2%. They hear it with the next ping. */
-const MIN_TOLD = 4;
+/** If every node sends news to this many, it misses 2% of the class. Those get it with the next ping. */
+const MIN_FANOUT = 4;
 
-/** Once the node has left, it sends nothing. */
+/**
+ * Sends the protocol's messages, each with this node's standing and piggybacked news. After leaving, it sends nothing.
+ */
 export class Sender {
   private readonly host: Host<MembershipMessage>;
   private readonly own: OwnStanding;
@@ -32,27 +34,27 @@ export class Sender {
     this.beliefs = beliefs;
   }
 
-  say(to: NodeId, message: Bare, news = this.beliefs.newsFor()): void {
+  send(to: NodeId, message: BareMessage, news = this.beliefs.takeNews()): void {
     if (this.own.state === 'left') return;
     const { life, refutation, proof } = this.own;
     this.host.send(to, { ...message, life, refutation, proof, claims: this.beliefs.claimsFor(to, news) });
   }
 
-  sayToAll(message: Bare, ids = this.host.neighbours()): void {
-    const news = this.beliefs.newsFor();
-    for (const id of ids) this.say(id, message, news);
+  sendToAll(message: BareMessage, ids = this.host.neighbours()): void {
+    const news = this.beliefs.takeNews();
+    for (const id of ids) this.send(id, message, news);
   }
 
   /** In a lecture, a few will do: each of them passes it on. */
   spreadNews(): void {
     const { host, beliefs } = this;
     const all = host.neighbours();
-    const count = Math.max(MIN_TOLD, Math.ceil(all.length / beliefs.roster.pace ** 2));
-    const isForAll = count >= all.length || beliefs.isWhole;
-    this.sayToAll({ type: 'news' }, isForAll ? all : shuffled(all, () => host.random()).slice(0, count));
+    const count = Math.max(MIN_FANOUT, Math.ceil(all.length / beliefs.roster.pace ** 2));
+    const isForAll = count >= all.length || beliefs.isFullyLinked;
+    this.sendToAll({ type: 'news' }, isForAll ? all : shuffled(all, () => host.random()).slice(0, count));
   }
 
-  roster(to: NodeId, answer: boolean): void {
+  sendRoster(to: NodeId, answer: boolean): void {
     if (this.own.state === 'left') return;
     const { life, refutation, proof } = this.own;
     const rows = this.beliefs.rows();
@@ -63,26 +65,26 @@ export class Sender {
   }
 
   leave(): void {
-    this.sayToAll({ type: 'leave' });
+    this.sendToAll({ type: 'leave' });
     this.own.state = 'left';
   }
 
-  /** So that views agree again after a split. */
-  inTurn(): void {
+  /** Reminds suspects of their state, and exchanges rosters, so that views agree again after a split. */
+  tick(): void {
     const now = this.host.monotonic();
     const neighbours = this.host.neighbours();
     for (const id of neighbours) {
       const isAlive = this.beliefs.roster.get(id)?.state === 'alive';
       if (isAlive || now - (this.remindedAt.get(id) ?? -Infinity) < REMIND_MS) continue;
       this.remindedAt.set(id, now);
-      this.say(id, { type: 'news' });
+      this.send(id, { type: 'news' });
     }
-    const everyMs = this.beliefs.isWhole ? FULL_MESH_EXCHANGE_MS : EXCHANGE_MS * this.beliefs.roster.pace ** 2;
+    const everyMs = this.beliefs.isFullyLinked ? FULL_MESH_EXCHANGE_MS : EXCHANGE_MS * this.beliefs.roster.pace ** 2;
     if (now - this.exchangedAt < everyMs) return;
     this.exchangedAt = now;
     this.exchanges += 1;
     const partner = neighbours[this.exchanges % neighbours.length];
-    if (partner !== undefined) this.roster(partner, true);
+    if (partner !== undefined) this.sendRoster(partner, true);
   }
 
   forget(id: NodeId): void {

@@ -8,7 +8,7 @@ import { MAX_COUNT, type Counts } from './notes.ts';
 
 /** The notes of a class, as an observer knows them from the nodes' own events. The clocks are the writers' own. */
 
-export interface Written {
+export interface WrittenNote {
   /** Its writer and its number. */
   readonly key: string;
   readonly by: NodeId;
@@ -43,10 +43,10 @@ export type ClockEvent = Pick<NoteEvent, 'node' | 'incarnation' | 'sequence' | '
  * @param edition null for that of the latest event, as in a recording
  * @returns the notes in the order in which they were written
  */
-export function historyOf(events: readonly ClockEvent[], edition: number | null): Written[] {
+export function historyOf(events: readonly ClockEvent[], edition: number | null): WrittenNote[] {
   const wanted = edition ?? events.at(-1)?.detail['edition'];
   const current = events.filter(({ detail }) => detail['edition'] === wanted);
-  const notes = new Map<string, Written & { readers: Map<NodeId, { at: Milliseconds; tick: number }> }>();
+  const notes = new Map<string, WrittenNote & { readers: Map<NodeId, { at: Milliseconds; tick: number }> }>();
   for (const event of current) {
     const { node: by, kind, detail, wall, at } = event;
     if (kind !== 'wrote' || !v.is(wroteSchema, detail)) continue;
@@ -71,10 +71,10 @@ function countsOf(text: string): Counts {
   return Object.fromEntries(entries.map(([id, count]) => [id!, Number(count)]));
 }
 
-export type Verdict = 'before' | 'after' | 'concurrent';
+export type CausalRelation = 'before' | 'after' | 'concurrent';
 
 /** For two different notes. One happened before the other if none of its entries is larger. */
-export function verdictOn(a: Counts, b: Counts): Verdict {
+export function causalRelation(a: Counts, b: Counts): CausalRelation {
   const isAtMost = (one: Counts, other: Counts) =>
     Object.entries(one).every(([id, count]) => count <= (other[id] ?? 0));
   const [aFirst, bFirst] = [isAtMost(a, b), isAtMost(b, a)];

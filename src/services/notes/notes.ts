@@ -42,7 +42,7 @@ export interface NoteClocks {
   readonly lamport: number;
 }
 
-const AT_FIRST: NoteClocks = { edition: 0, vector: {}, lamport: 0 };
+const INITIAL_CLOCKS: NoteClocks = { edition: 0, vector: {}, lamport: 0 };
 
 /** The clocks count what a person did, so they're kept with the node's identity, and not on its disk. */
 export interface ClockMemory {
@@ -70,18 +70,18 @@ export class Notes implements Protocol<never> {
     this.gossip = gossip;
     this.memory = memory;
     const saved = memory.load();
-    this.clocks = v.is(clocksSchema, saved) ? saved : AT_FIRST;
+    this.clocks = v.is(clocksSchema, saved) ? saved : INITIAL_CLOCKS;
     gossip.onDeliver((delivery) => this.delivered(delivery));
   }
 
   start(): void {}
 
-  /** It has no messages of its own. Gossip carries its notes. */
+  /** This protocol has no messages of its own. Gossip carries its notes. */
   receive(): void {}
 
   /** Sets the clocks back to 0, unless they have this edition or a later one already. */
   turnTo(edition: number): void {
-    if (edition > this.clocks.edition) this.set({ ...AT_FIRST, edition });
+    if (edition > this.clocks.edition) this.set({ ...INITIAL_CLOCKS, edition });
   }
 
   /** Throws `UnfitPayload`, and then the clocks haven't changed. */
@@ -111,11 +111,11 @@ export class Notes implements Protocol<never> {
     const { edition, lamport } = this.clocks;
     const vector = { ...this.clocks.vector };
     // One entry stays free for this node.
-    let room = MAX_CAPACITY - 1 - Object.keys(vector).length;
+    let freeEntries = MAX_CAPACITY - 1 - Object.keys(vector).length;
     for (const [id, count] of Object.entries(stamp.vector)) {
       // Nobody knows better than this node how many notes it has written.
       if (id === this.host.self || count <= (vector[id] ?? 0)) continue;
-      if (id in vector || room-- > 0) vector[id] = count;
+      if (id in vector || freeEntries-- > 0) vector[id] = count;
     }
     this.set({ edition, vector, lamport: Math.max(lamport, stamp.lamport) });
     this.host.record('read', { edition, from, number: stamp.vector[from] ?? 0 });

@@ -1,5 +1,5 @@
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import { type Context, FOUNDERS_TURN_MS } from './context.ts';
+import { type RaftContext, FOUNDERS_TURN_MS } from './context.ts';
 
 /** How long a node waits for all neighbours to answer. After that, half of them are enough. */
 const ALL_ANSWERS_MS: Milliseconds = 1_000;
@@ -10,7 +10,7 @@ const MAX_SEEK_MS: Milliseconds = 4_000;
 /** How long the founders of a large class wait until all of them are linked. */
 const GATHER_MS: Milliseconds = 15_000;
 
-/** It stops a loop that somebody typed into the console. */
+/** A limit, in case somebody has typed a loop into the console. */
 const MAX_WAITING_CALLS = 256;
 
 interface Seeking {
@@ -27,10 +27,10 @@ interface Seeking {
  * Invariant: in a large class, a node only founds one after it has heard from a majority of the founders.
  */
 export class Bootstrap {
-  private readonly context: Context;
+  private readonly context: RaftContext;
   private state: { readonly name: 'idle' } | Seeking = { name: 'idle' };
 
-  constructor(context: Context) {
+  constructor(context: RaftContext) {
     this.context = context;
   }
 

@@ -1,7 +1,7 @@
 import { isLaterTurn, isNewer } from '../../room/versioned-choice.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { hashOf, isSame } from './configuration.ts';
-import { type Context, FRESH_MS } from './context.ts';
+import { type RaftContext, FRESH_MS } from './context.ts';
 import { type Configuration, type ConfigurationId, nodeOf } from './messages.ts';
 import { majorityOf } from './standings.ts';
 import type { Takeover } from './takeover.ts';
@@ -25,13 +25,13 @@ const MAX_VERIFY_MS: Milliseconds = 2_400;
  * members has moved. It only moves to another lineage for the same reasons, or if more of its neighbours are there.
  */
 export class CatchUp {
-  private readonly context: Context;
+  private readonly context: RaftContext;
   private readonly takeover: Takeover;
   private state: 'settled' | 'verifying' = 'settled';
   private verifyAfterMs = FIRST_VERIFY_MS;
   private readonly exchangedAt = new Map<NodeId, Milliseconds>();
 
-  constructor(context: Context, takeover: Takeover) {
+  constructor(context: RaftContext, takeover: Takeover) {
     this.context = context;
     this.takeover = takeover;
   }
@@ -41,15 +41,15 @@ export class CatchUp {
   }
 
   /** A message has shown that its sender is in another configuration. The one who is behind gets the other's. */
-  compareWith(from: NodeId, its: ConfigurationId | null): void {
+  compareWith(from: NodeId, theirs: ConfigurationId | null): void {
     const { configuration, host, questions, answerWithinMs } = this.context;
     const now = host.monotonic();
     const sinceExchangeMs = now - (this.exchangedAt.get(from) ?? -Infinity);
-    if (its === null || sinceExchangeMs < EXCHANGE_EVERY_MS * (configuration?.pace ?? 1)) return;
+    if (theirs === null || sinceExchangeMs < EXCHANGE_EVERY_MS * (configuration?.pace ?? 1)) return;
     this.exchangedAt.set(from, now);
-    if (this.mayFollow(from, its))
+    if (this.mayFollow(from, theirs))
       questions.ask(from, { what: 'group' }, ({ group }) => group && this.consider(from, group), answerWithinMs);
-    else if (configuration !== null && isNewer(configuration, its)) questions.announce(from, configuration);
+    else if (configuration !== null && isNewer(configuration, theirs)) questions.announce(from, configuration);
     else this.verifyNewConfiguration();
   }
 
@@ -103,8 +103,8 @@ export class CatchUp {
   private haveWitnessesMovedTo(lineage: string, own: ConfigurationId): boolean {
     const { witnesses } = this;
     const moved = witnesses.filter((id) => {
-      const its = this.configurationOf(id);
-      return its?.line === lineage && isLaterTurn(its.turn, own.turn);
+      const theirs = this.configurationOf(id);
+      return theirs?.line === lineage && isLaterTurn(theirs.turn, own.turn);
     });
     return moved.length >= majorityOf(witnesses.length);
   }

@@ -1,11 +1,11 @@
 import type { NodeId } from '../../vocabulary.ts';
 import type { Reply } from '../store/commands.ts';
-import { type Context, FRESH_MS } from './context.ts';
+import { type RaftContext, FRESH_MS } from './context.ts';
 import { LONG_LOG } from './member.ts';
 import { type Ask, nodeOf, type QuestionOf } from './messages.ts';
 import type { Reconfiguration } from './reconfiguration.ts';
 
-/** It stops a loop that somebody typed into the console. */
+/** A limit, in case somebody has typed a loop into the console. */
 const MAX_WATCHES = 4_096;
 
 /** The leader waits this many leases before it ends one, because its clock may be 5% fast and the owner's 5% slow. */
@@ -22,7 +22,7 @@ const LEASES_TO_WAIT = 1.125;
  * Invariant: while a write is proposed, a retry doesn't add it to this leader's log again.
  */
 export class ClientRequests {
-  private readonly context: Context;
+  private readonly context: RaftContext;
   private readonly reconfiguration: Reconfiguration;
   /** Writes, by client and number. */
   private readonly proposed = new Set<string>();
@@ -30,7 +30,7 @@ export class ClientRequests {
   private readonly watching = new Map<string, () => void>();
   private expiryCount = 0;
 
-  constructor(context: Context, reconfiguration: Reconfiguration) {
+  constructor(context: RaftContext, reconfiguration: Reconfiguration) {
     this.context = context;
     this.reconfiguration = reconfiguration;
   }

@@ -1,24 +1,24 @@
 import type { Host } from '../../runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { Tree } from '../store/tree.ts';
-import type { Member } from './member.ts';
+import type { RaftMember } from './member.ts';
 import type { Configuration, ElectionMessage } from './messages.ts';
-import type { ElectionState, Notes } from './notes.ts';
+import type { ElectionState, RaftNotes } from './notes.ts';
 import type { Questions } from './questions.ts';
 
 /** What the parts of `group.ts` know of their node, and what they can ask it to do. */
-export interface Context {
+export interface RaftContext {
   readonly host: Host<ElectionMessage>;
   readonly tree: Tree;
   readonly questions: Questions;
-  readonly notes: Notes;
+  readonly notes: RaftNotes;
 
   /** Null until the node has founded the first one, or heard of one. */
   readonly configuration: Configuration | null;
   readonly enteredAt: Milliseconds;
   readonly members: readonly NodeId[];
   /** This node's Raft. Null unless it's a member of the configuration. */
-  readonly member: Member | null;
+  readonly member: RaftMember | null;
   /** The leader that this node hears, directly or through others. */
   readonly leader: NodeId | null;
   /** Already divided by `slowness`. */

@@ -56,7 +56,7 @@ export interface Host {
   /** What this node has saved, even before a crash. */
   readonly persisted: Partial<Persisted>;
   /** Messages that are sent afterwards wait until this is on disk. */
-  persist(some: Partial<Persisted>): void;
+  persist(changes: Partial<Persisted>): void;
   /** The answer may come late, or never. */
   ask<M extends 'vote' | 'append'>(
     to: NodeId,

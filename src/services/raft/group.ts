@@ -9,12 +9,12 @@ import { Bootstrap } from './bootstrap.ts';
 import { CatchUp } from './catch-up.ts';
 import { ClientRequests } from './client-requests.ts';
 import { carriedOver, idOf, isSame, withHash } from './configuration.ts';
-import { type Context, SHORT_SILENCE_MS } from './context.ts';
+import { type RaftContext, SHORT_SILENCE_MS } from './context.ts';
 import type { Raft } from './contract.ts';
 import { Learner } from './learner.ts';
-import { Member, type MemberOptions, type StopSign } from './member.ts';
+import { RaftMember, type RaftMemberOptions, type StopSign } from './member.ts';
 import {
-  type Answer,
+  type RaftReply,
   type AnswerTo,
   type Ask,
   type Configuration,
@@ -26,7 +26,7 @@ import {
   nodeOf,
   type QuestionOf,
 } from './messages.ts';
-import { type ElectionPicture, type ElectionState, Notes } from './notes.ts';
+import { type ElectionPicture, type ElectionState, RaftNotes } from './notes.ts';
 import { ANSWER_MS, Questions } from './questions.ts';
 import ourRaft from './raft.ts';
 import { Reconfiguration } from './reconfiguration.ts';
@@ -70,23 +70,23 @@ export type ElectionChoices = Pick<RoomChoices, 'election' | 'electionSlowness'>
 /** For each lineage, the last epoch in which this node was a member. */
 type LeftConfigurations = readonly (readonly [lineage: string, epoch: number])[];
 
-/** `Context` explains the fields that it shares with its parts. */
-export class RaftGroup implements Protocol<ElectionMessage>, Context {
+/** `RaftContext` explains the fields that it shares with its parts. */
+export class RaftGroup implements Protocol<ElectionMessage>, RaftContext {
   // The node replaces these with what its other services know.
-  isDead: Context['isDead'] = () => false;
-  isAlive: Context['isAlive'] = (id) => this.host.neighbours().includes(id);
+  isDead: RaftContext['isDead'] = () => false;
+  isAlive: RaftContext['isAlive'] = (id) => this.host.neighbours().includes(id);
   maxMembers = () => MAX_MEMBERS;
   pace = () => 1;
-  founders: Context['founders'] = () => null;
+  founders: RaftContext['founders'] = () => null;
   /** Whether this node may soon stop, like a phone in a pocket. */
   mayStop = () => false;
 
   readonly host: Host<ElectionMessage>;
   readonly tree: Tree;
-  readonly notes: Notes;
+  readonly notes: RaftNotes;
   readonly questions: Questions;
   configuration: Configuration | null = null;
-  member: Member | null = null;
+  member: RaftMember | null = null;
   enteredAt: Milliseconds = 0;
   slowMotion = 1;
   graceMs: Milliseconds = 0;
@@ -106,7 +106,7 @@ export class RaftGroup implements Protocol<ElectionMessage>, Context {
   constructor(host: Host<ElectionMessage>, tree: Tree) {
     this.host = host;
     this.tree = tree;
-    this.notes = new Notes(host, () => ({ group: this.configuration, birth: this.birth, state: this.state() }));
+    this.notes = new RaftNotes(host, () => ({ group: this.configuration, birth: this.birth, state: this.state() }));
     const ownStatus = () => ({
       group: idOf(this.configuration),
       birth: this.birth,
@@ -153,7 +153,7 @@ export class RaftGroup implements Protocol<ElectionMessage>, Context {
     this.takeover.afterRemoval(others);
   }
 
-  /** Calls it once the node is in a configuration. @returns false if too many calls are waiting already */
+  /** Runs `call` once the node is in a configuration. @returns false if too many calls are waiting already */
   whenKnown(call: () => void): boolean {
     return this.bootstrap.whenKnown(call);
   }
@@ -286,7 +286,7 @@ export class RaftGroup implements Protocol<ElectionMessage>, Context {
     return (this.host.disk.get('left') as LeftConfigurations | undefined) ?? [];
   }
 
-  /** @param isNamed whether this node is to lead it first. Then it stands for election at once. */
+  /** @param isNamed whether this node is to lead it first, in which case it stands for election at once */
   private enter(configuration: Configuration, isNamed: boolean): void {
     const { host, tree, notes } = this;
     const { turn, line, by, members, entriesBefore, term } = configuration;
@@ -304,14 +304,14 @@ export class RaftGroup implements Protocol<ElectionMessage>, Context {
     const hasLeft = this.leftConfigurations.some(([lineage, epoch]) => lineage === line && !isLaterTurn(turn, epoch));
     if (members.includes(memberOf(host.self, this.birth)) && !hasLeft) {
       notes.add('members', { voters: members.map(nodeOf).join(' '), learners: 0, entriesBefore });
-      this.member = new Member(configuration, this.memberOptions(isNamed), isNamed);
+      this.member = new RaftMember(configuration, this.memberOptions(isNamed), isNamed);
     }
-    notes.waits(0);
+    notes.setElectionTimeout(0);
     notes.roleMayHaveChanged();
     this.member?.start();
   }
 
-  private memberOptions(isNamed: boolean): MemberOptions {
+  private memberOptions(isNamed: boolean): RaftMemberOptions {
     const { host, questions, tree, notes, raft, reconfiguration } = this;
     return {
       host,
@@ -321,13 +321,13 @@ export class RaftGroup implements Protocol<ElectionMessage>, Context {
       raft,
       slowness: () => this.slowness,
       graceMs: () => this.graceMs,
-      stopped: (stopSign, term) => this.succeed(stopSign, term),
-      leads: (leads) => {
+      onStopSign: (stopSign, term) => this.succeed(stopSign, term),
+      onLeadershipChange: (leads) => {
         this.requests.forgetProposals();
         if (leads) reconfiguration.startLeading(isNamed);
         else reconfiguration.stopLeading();
       },
-      diverged: () => {
+      onDiverged: () => {
         // Once Raft has finished its step, the tree is built again from the first state and the log.
         const { member } = this;
         host.after(0, () => member === this.member && this.stepDown());
@@ -338,8 +338,8 @@ export class RaftGroup implements Protocol<ElectionMessage>, Context {
   // Messages
 
   receive(from: NodeId, message: ElectionMessage): void {
-    if (message.type === 'pass') return this.questions.pass(from, message);
-    this.questions.take(from, message);
+    if (message.type === 'pass') return this.questions.receiveRelayed(from, message);
+    this.questions.noteMessage(from, message);
     if (message.type === 'begin') this.catchUp.consider(from, message.next);
     else if (!isSame(message.group, this.configuration)) this.catchUp.compareWith(from, message.group);
     if (message.type === 'ask') this.answer(from, message);
@@ -350,12 +350,12 @@ export class RaftGroup implements Protocol<ElectionMessage>, Context {
     const { configuration, member, leader } = this;
     const { takesCommands } = this.reconfiguration;
     const { question } = ask;
-    const reply = (answer: Answer) => this.questions.answer(from, ask, answer);
+    const reply = (answer: RaftReply) => this.questions.answer(from, ask, answer);
     switch (question.what) {
       case 'vote':
       case 'append':
         if (isSame(ask.group, configuration) && configuration?.members.includes(memberOf(from, ask.birth)))
-          member?.asked(from, question, reply);
+          member?.handleRequest(from, question, reply);
         return;
       case 'command':
         return this.requests.handle(from, ask, question);
@@ -402,7 +402,7 @@ export class RaftGroup implements Protocol<ElectionMessage>, Context {
     this.askWho(id);
   }
 
-  // Everything that's done again and again
+  // Periodic work
 
   private tick(): void {
     const { host, leader, bootstrap, takeover, reconfiguration, requests } = this;
@@ -434,7 +434,7 @@ export class RaftGroup implements Protocol<ElectionMessage>, Context {
     return (configuration.pace * LEARN_EVERY_TICKS) / (this.hasLease ? 2 : 1);
   }
 
-  /** That's how learners follow the log, and how they renew their leases, for which the leader itself must hear them. */
+  /** By asking, learners follow the log and renew their leases. For a lease, the leader itself must hear them. */
   private askSomebodyWho(leader: NodeId | null): void {
     const neighbours = this.host.neighbours();
     if (leader !== null && (neighbours.includes(leader) || this.hasLease)) return this.askWho(leader);

@@ -2,11 +2,11 @@ import * as v from 'valibot';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { NodeId } from '../../vocabulary.ts';
 
-/** A lesson has some dozens. */
+/** How many configurations are remembered. A lesson has some dozens. */
 export const MAX_GROUPS = 64;
 
-/** In one group: hours of a busy log. */
-const MAX_STATEMENTS = 40_000;
+/** For each configuration: enough for hours of a busy log. */
+const MAX_CLAIMS = 40_000;
 
 export type RaftRule =
   | 'one leader a term'
@@ -20,16 +20,16 @@ type NameOf = (node: NodeId) => string;
 
 export interface RaftViolation {
   readonly rule: RaftRule;
-  readonly say: (nameOf: NameOf) => string;
+  readonly describe: (nameOf: NameOf) => string;
   /** The same, with ids for names. */
   readonly text: string;
   /** The events that contradict each other, the one that was heard first before the other. */
   readonly events: readonly [TraceEvent, TraceEvent];
 }
 
-function violation(rule: RaftRule, events: RaftViolation['events'], sayOf: Claim['say']): RaftViolation {
-  const say = (nameOf: NameOf) => sayOf(nameOf(events[0].node), nameOf(events[1].node));
-  return { rule, events, say, text: say((node) => node) };
+function violation(rule: RaftRule, events: RaftViolation['events'], describeWith: Claim['describe']): RaftViolation {
+  const describe = (nameOf: NameOf) => describeWith(nameOf(events[0].node), nameOf(events[1].node));
+  return { rule, events, describe, text: describe((node) => node) };
 }
 
 const count = v.number();
@@ -57,12 +57,12 @@ export function raftNoteOf(event: TraceEvent): RaftNote | null {
   return note.success && member.success ? { ...note.output, ...member.output, event } : null;
 }
 
-/** Whoever says something about the same must say the same. */
+/** A statement by a member. All claims with the same rule and subject must have the same value. */
 interface Claim {
   readonly rule: RaftRule;
-  readonly about: string;
+  readonly subject: string;
   readonly value: string | number;
-  readonly say: (first: string, second: string) => string;
+  readonly describe: (first: string, second: string) => string;
 }
 
 function claimsOf(note: RaftNote): Claim[] {
@@ -70,25 +70,25 @@ function claimsOf(note: RaftNote): Claim[] {
   switch (note.kind) {
     case 'role': {
       const { term, role } = note;
-      const say = (a: string, b: string) => `two leaders in term ${term}: ${a}, ${b}`;
-      return role === 'leader' ? [{ rule: 'one leader a term', about: `${term}`, value: member, say }] : [];
+      const describe = (a: string, b: string) => `two leaders in term ${term}: ${a}, ${b}`;
+      return role === 'leader' ? [{ rule: 'one leader a term', subject: `${term}`, value: member, describe }] : [];
     }
     case 'vote': {
       const { term, for: value } = note;
-      const say = (who: string) => `${who} voted twice in term ${term}`;
-      return [{ rule: 'one vote a term', about: `${member} ${term}`, value, say }];
+      const describe = (name: string) => `${name} voted twice in term ${term}`;
+      return [{ rule: 'one vote a term', subject: `${member} ${term}`, value, describe }];
     }
     case 'log':
       return [sameLog(note.to, note)];
     case 'committed': {
       const { index, digest: value } = note;
-      const say = (a: string, b: string) => `${a} and ${b} have committed different entries up to ${index}`;
-      return [sameLog(index, note), { rule: 'the committed stays', about: `${index}`, value, say }];
+      const describe = (a: string, b: string) => `${a} and ${b} have committed different entries up to ${index}`;
+      return [sameLog(index, note), { rule: 'the committed stays', subject: `${index}`, value, describe }];
     }
     case 'applied': {
       const { index, state: value } = note;
-      const say = (a: string, b: string) => `the state machines of ${a} and ${b} differ after entry ${index}`;
-      return [{ rule: 'state machines agree', about: `${index}`, value, say }];
+      const describe = (a: string, b: string) => `the state machines of ${a} and ${b} differ after entry ${index}`;
+      return [{ rule: 'state machines agree', subject: `${index}`, value, describe }];
     }
     case 'members':
       return [];
@@ -96,14 +96,14 @@ function claimsOf(note: RaftNote): Claim[] {
 }
 
 function sameLog(index: number, { term, digest: value }: { readonly term: number; readonly digest: number }): Claim {
-  const say = (a: string, b: string) => `the logs of ${a} and ${b} differ before entry ${index} of term ${term}`;
-  return { rule: 'logs match', about: `${index} ${term}`, value, say };
+  const describe = (a: string, b: string) => `the logs of ${a} and ${b} differ before entry ${index} of term ${term}`;
+  return { rule: 'logs match', subject: `${index} ${term}`, value, describe };
 }
 
-interface Group {
+interface ConfigurationRecord {
   /** The first claim about each subject, to compare later ones with. */
   readonly claims: Map<string, { readonly value: Claim['value']; readonly event: TraceEvent; isDisputed: boolean }>;
-  readonly members: Map<string, Past>;
+  readonly members: Map<string, MemberHistory>;
 }
 
 /**
@@ -111,45 +111,54 @@ interface Group {
  * several in any order.
  */
 export class RaftInvariants {
-  private readonly groups = new Map<string, Group>();
-  private readonly most: number;
+  private readonly groups = new Map<string, ConfigurationRecord>();
+  private readonly maxClaims: number;
 
-  constructor(mostStatements = MAX_STATEMENTS) {
-    this.most = mostStatements;
+  constructor(maxClaims = MAX_CLAIMS) {
+    this.maxClaims = maxClaims;
   }
 
   add(event: TraceEvent): readonly RaftViolation[] {
     const note = raftNoteOf(event);
     if (note === null) return [];
-    const group = obtained(this.groups, note.group, MAX_GROUPS, () => ({ claims: new Map(), members: new Map() }));
-    const past = obtained(group.members, `${event.node}.${note.birth}`, this.most, () => new Past());
-    const disputed = claimsOf(note).flatMap(({ rule, about, value, say }) => {
-      const first = obtained(group.claims, `${rule} ${about}`, this.most, () => ({ value, event, isDisputed: false }));
+    const group = getOrCreate(this.groups, note.group, MAX_GROUPS, () => ({ claims: new Map(), members: new Map() }));
+    const history = getOrCreate(
+      group.members,
+      `${event.node}.${note.birth}`,
+      this.maxClaims,
+      () => new MemberHistory(),
+    );
+    const disputed = claimsOf(note).flatMap(({ rule, subject, value, describe }) => {
+      const first = getOrCreate(group.claims, `${rule} ${subject}`, this.maxClaims, () => ({
+        value,
+        event,
+        isDisputed: false,
+      }));
       if (first.value === value || first.isDisputed) return [];
       first.isDisputed = true;
-      return [violation(rule, [first.event, event], say)];
+      return [violation(rule, [first.event, event], describe)];
     });
-    return [...disputed, ...past.add(note)];
+    return [...disputed, ...history.add(note)];
   }
 }
 
-/** If there are too many, the oldest is forgotten. */
-function obtained<Value>(map: Map<string, Value>, key: string, most: number, create: () => Value): Value {
+/** Gets a value, or creates it. If there are too many, the oldest is forgotten. */
+function getOrCreate<Value>(map: Map<string, Value>, key: string, limit: number, create: () => Value): Value {
   const known = map.get(key);
   if (known !== undefined) return known;
-  if (map.size >= most) map.delete(map.keys().next().value!);
+  if (map.size >= limit) map.delete(map.keys().next().value!);
   const value = create();
   map.set(key, value);
   return value;
 }
 
 /** One member's claims over all its incarnations. It has kept its disk, so all of them still hold. */
-class Past {
+class MemberHistory {
   private last = { incarnation: 0, sequence: 0 };
-  /** It first says which entries it has found on its disk. */
+  /** Whether the member is still reporting the entries that it has found on its disk. */
   private isStarting = true;
-  /** The last one of them; null if an event was missed. */
-  private found: number | null = null;
+  /** The last entry that it has found on its disk; null if an event was missed. */
+  private lastIndexOnDisk: number | null = null;
   private term: { readonly term: number; readonly event: TraceEvent } | null = null;
   private committed: { readonly index: number; readonly event: TraceEvent } | null = null;
 
@@ -157,37 +166,43 @@ class Past {
   add(note: RaftNote): RaftViolation[] {
     const { event } = note;
     const { last, term, committed } = this;
-    const isNewLife = event.incarnation > last.incarnation;
-    if (!isNewLife && (event.incarnation < last.incarnation || event.sequence <= last.sequence)) return [];
-    if (isNewLife) this.isStarting = true;
-    if (isNewLife || event.sequence !== last.sequence + 1) this.found = null;
+    const isNewIncarnation = event.incarnation > last.incarnation;
+    if (!isNewIncarnation && (event.incarnation < last.incarnation || event.sequence <= last.sequence)) return [];
+    if (isNewIncarnation) this.isStarting = true;
+    if (isNewIncarnation || event.sequence !== last.sequence + 1) this.lastIndexOnDisk = null;
     this.last = event;
-    const { isStarting, found } = this;
-    const takesBack = (rule: RaftRule, before: TraceEvent, text: string) => [
-      violation(rule, [before, event], (who) => `${who} ${text}`),
+    const { isStarting, lastIndexOnDisk } = this;
+    const retraction = (rule: RaftRule, before: TraceEvent, text: string) => [
+      violation(rule, [before, event], (name) => `${name} ${text}`),
     ];
 
     if (note.kind === 'members') {
-      [this.isStarting, this.found] = [true, note.entriesBefore];
+      [this.isStarting, this.lastIndexOnDisk] = [true, note.entriesBefore];
       return [];
     }
     if (note.kind === 'log') {
-      if (isStarting) this.found = note.from - 1 === found ? note.to : null;
+      if (isStarting) this.lastIndexOnDisk = note.from - 1 === lastIndexOnDisk ? note.to : null;
       if (isStarting || committed === null || note.from > committed.index) return [];
       const text = `has replaced entry ${note.from}, after it had said that entry ${committed.index} is committed`;
-      return takesBack('the committed stays', committed.event, text);
+      return retraction('the committed stays', committed.event, text);
     }
     this.isStarting = false;
     if (note.kind === 'committed' && note.index > (committed?.index ?? 0)) this.committed = note;
     // Its first role in an incarnation comes after everything that it found on its disk.
-    if (note.kind === 'role' && isStarting && found !== null && committed !== null && found < committed.index) {
+    if (
+      note.kind === 'role' &&
+      isStarting &&
+      lastIndexOnDisk !== null &&
+      committed !== null &&
+      lastIndexOnDisk < committed.index
+    ) {
       const text = `came back without entry ${committed.index}, which it had said to be committed`;
-      return takesBack('the committed stays', committed.event, text);
+      return retraction('the committed stays', committed.event, text);
     }
     // Only a member counts terms itself. A learner repeats what it hears.
     if (note.kind !== 'vote' && (note.kind !== 'role' || note.role === 'learner')) return [];
     if (term === null || note.term > term.term) this.term = note;
     if (term === null || note.term >= term.term) return [];
-    return takesBack('terms do not fall', term.event, `went back from term ${term.term} to term ${note.term}`);
+    return retraction('terms do not fall', term.event, `went back from term ${term.term} to term ${note.term}`);
   }
 }

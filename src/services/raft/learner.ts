@@ -1,6 +1,6 @@
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { isSame } from './configuration.ts';
-import { type Context, SHORT_SILENCE_MS, STUCK_MS } from './context.ts';
+import { type RaftContext, SHORT_SILENCE_MS, STUCK_MS } from './context.ts';
 import type { AnswerTo, Configuration } from './messages.ts';
 
 /**
@@ -16,11 +16,11 @@ export class Learner {
   lastKnownLeader: NodeId | null = null;
   term: number;
   applied = 0;
-  private readonly context: Context;
+  private readonly context: RaftContext;
   private readonly configuration: Configuration;
   private heardAt: Milliseconds;
 
-  constructor(context: Context, configuration: Configuration) {
+  constructor(context: RaftContext, configuration: Configuration) {
     this.context = context;
     this.configuration = configuration;
     this.term = configuration.term;

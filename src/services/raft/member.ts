@@ -11,14 +11,14 @@ import {
   MAX_ENTRIES,
   membersSchema,
   nodeOf,
-  type Answer,
+  type RaftReply,
   type ElectionMessage,
   type Configuration,
   type QuestionOf,
 } from './messages.ts';
-import type { Notes } from './notes.ts';
+import type { RaftNotes } from './notes.ts';
 import type { Questions } from './questions.ts';
-import type { Role } from './standings.ts';
+import type { RaftRole } from './standings.ts';
 
 /** After this many elections that nobody has won, timeouts don't double any more. */
 const MAX_DOUBLINGS = 3;
@@ -35,7 +35,7 @@ const QUORUM_MS: Milliseconds = 500;
 /** On a busy machine or a bad network, answers may take seconds. They still count. */
 const ANSWER_MS: Milliseconds = 5_000;
 
-/** Then the leader begins the next group, with a new log. */
+/** With this many entries, the leader begins the next configuration, which has a new log. */
 export const LONG_LOG = 1_000;
 
 /** Room for the stop signs of many leaders in a row. A member saves no longer log, so its disk can't be filled. */
@@ -54,15 +54,15 @@ const stopSignSchema = v.object({
   next: membersSchema,
   by: configurationSchema.entries.by,
   pace: configurationSchema.entries.pace,
-  /** The next group begins a line of its own, which nodes in any other successor of this group can join. */
+  /** The next configuration begins a lineage of its own, which nodes in any other successor of this one can join. */
   newLine: v.optional(v.boolean(), false),
 });
-const meaningSchema = v.union([storeCommandSchema, stopSignSchema]);
+const entryContentSchema = v.union([storeCommandSchema, stopSignSchema]);
 
-/** Null for an entry that means nothing: whoever leads could have put anything into the log. */
-function meaningOf({ command }: Entry): StoreCommand | StopSign | null {
+/** Null for an entry that can't be parsed: a leader could have put anything into the log. */
+function parseEntry({ command }: Entry): StoreCommand | StopSign | null {
   try {
-    const { success, output } = v.safeParse(meaningSchema, JSON.parse(command.value));
+    const { success, output } = v.safeParse(entryContentSchema, JSON.parse(command.value));
     return success ? output : null;
   } catch {
     return null;
@@ -70,76 +70,77 @@ function meaningOf({ command }: Entry): StoreCommand | StopSign | null {
 }
 
 const commandIn = (entry: Entry): StoreCommand | null => {
-  const meant = meaningOf(entry);
-  return meant !== null && 'operation' in meant ? meant : null;
+  const content = parseEntry(entry);
+  return content !== null && 'operation' in content ? content : null;
 };
 
-interface KeptEntry {
+interface StoredEntry {
   readonly of: string;
   readonly entry: Entry;
 }
 
-/** The last entry that counts in a group's log. It names the members of the next group, and who leads that. */
+/** The last entry that counts in a configuration's log. It names the next configuration's members and first leader. */
 export type StopSign = v.InferOutput<typeof stopSignSchema>;
 
-export interface MemberOptions {
+export interface RaftMemberOptions {
   readonly host: NodeHost<ElectionMessage>;
   readonly questions: Questions;
   readonly tree: Tree;
-  readonly notes: Notes;
+  readonly notes: RaftNotes;
   readonly raft: Raft;
   readonly slowness: () => number;
   /** How much longer it waits for its leader, because it runs late itself. */
   readonly graceMs: () => Milliseconds;
-  /** The tree has the state that the next group begins with. */
-  readonly stopped: (stopSign: StopSign, term: number) => void;
-  readonly leads: (leads: boolean) => void;
+  /** Called when a stop sign is applied. The tree then has the state that the next configuration begins with. */
+  readonly onStopSign: (stopSign: StopSign, term: number) => void;
+  readonly onLeadershipChange: (leads: boolean) => void;
   /** Entries that the tree has executed were replaced, which takes a liar or a wrong Raft. */
-  readonly diverged: () => void;
+  readonly onDiverged: () => void;
 }
 
 /**
- * Connects one group's Raft with this node.
+ * Runs one configuration's Raft on this node: it gives it a disk, timers and messages, and applies its entries to the
+ * tree.
  *
  * A node that was cut off comes back with a high term, which would end the term of a leader that everybody else hears.
  * So as long as a member hears its leader, or leads, it ignores candidates with a higher term.
  */
-export class Member {
-  role: Role = 'follower';
+export class RaftMember {
+  role: RaftRole = 'follower';
   leader: NodeId | null = null;
   term = 0;
   applied = 0;
-  private readonly options: MemberOptions;
+  private readonly options: RaftMemberOptions;
   private readonly group: string;
   private readonly members: readonly NodeId[];
   private readonly entriesBefore: number;
-  private player!: Player;
-  private kept: Persisted = { term: 0, votedFor: null, log: [] };
+  private handlers!: Player;
+  private persisted: Persisted = { term: 0, votedFor: null, log: [] };
   /** Of the log up to each entry. */
   private digests: number[] = [];
   private heardLeaderAt: Milliseconds;
-  /** The last term in which somebody led, as far as it knows. */
-  private ledTerm = 0;
+  /** The last term that had a leader, as far as this member knows. */
+  private lastTermWithLeader = 0;
   private readonly answeredAt = new Map<NodeId, Milliseconds>();
   private readonly replies = new Map<string, Reply | null>();
-  private proposals = 0;
+  private proposalCount = 0;
   private votes = 0;
   private isOver = false;
 
-  /** @param isFirst it needn't wait before it stands for election */
-  constructor(group: Configuration, options: MemberOptions, isFirst: boolean) {
+  /** @param isFirst whether it stands for election at once, without waiting for a timeout */
+  constructor(group: Configuration, options: RaftMemberOptions, isFirst: boolean) {
     this.options = options;
     this.group = `${groupOf(group)} ${group.hash}`;
     this.members = group.members.map(nodeOf);
     this.entriesBefore = group.entriesBefore;
     this.heardLeaderAt = this.now;
     this.load(group.term);
-    this.ledTerm = this.term;
-    this.player = options.raft(this.makeHost(isFirst));
+    this.lastTermWithLeader = this.term;
+    this.handlers = options.raft(this.makeHost(isFirst));
   }
 
   start(): void {
-    this.player.start?.();
+    this.handlers.start?.();
   }
 
   end(): void {
@@ -147,29 +148,29 @@ export class Member {
   }
 
   get votedFor(): NodeId | null {
-    return this.kept.votedFor;
+    return this.persisted.votedFor;
   }
 
   get length(): number {
-    return this.kept.log.length;
+    return this.persisted.log.length;
   }
 
   /** Some of these may be committed after all. */
   uncommitted(): StoreCommand[] {
-    return this.kept.log.slice(this.applied).flatMap((entry) => commandIn(entry) ?? []);
+    return this.persisted.log.slice(this.applied).flatMap((entry) => commandIn(entry) ?? []);
   }
 
   /** Null stands for an entry that is no command. */
   committedAfter(index: number): (StoreCommand | null)[] {
-    return this.kept.log.slice(index, Math.min(this.applied, index + MAX_ENTRIES)).map(commandIn);
+    return this.persisted.log.slice(index, Math.min(this.applied, index + MAX_ENTRIES)).map(commandIn);
   }
 
-  /** Most members still answer it. */
+  /** Whether it leads, and a majority still answers it. */
   get isLeader(): boolean {
     if (this.role !== 'leader') return false;
     const since = this.now - QUORUM_MS * this.options.slowness();
-    const there = this.members.filter((id) => id === this.self || (this.answeredAt.get(id) ?? -Infinity) > since);
-    return there.length > this.members.length / 2;
+    const responsive = this.members.filter((id) => id === this.self || (this.answeredAt.get(id) ?? -Infinity) > since);
+    return responsive.length > this.members.length / 2;
   }
 
   /** The leader, if this node has heard from it so recently that nobody else can have been elected. */
@@ -182,27 +183,27 @@ export class Member {
     return this.isLeader ? 0 : this.now - this.heardLeaderAt;
   }
 
-  asked(from: NodeId, question: QuestionOf<'vote' | 'append'>, answer: (answer: Answer) => void): void {
+  handleRequest(from: NodeId, question: QuestionOf<'vote' | 'append'>, answer: (answer: RaftReply) => void): void {
     const { what, ...body } = question;
     const { term } = body;
     if (!this.isCredible(term) || (question.what === 'append' && !maySave(question))) return;
     if (what === 'vote' && term > this.term && this.heardLeader !== null) return;
-    const reply = (said: Messages['vote' | 'append'][1]) => {
+    const reply = (result: Messages['vote' | 'append'][1]) => {
       if (this.isOver) return;
-      if (what === 'append' && said.term === term) this.follow(from);
-      answer({ to: what, ...said });
+      if (what === 'append' && result.term === term) this.follow(from);
+      answer({ to: what, ...result });
     };
-    this.player[what]?.(from, body as never, reply);
+    this.handlers[what]?.(from, body as never, reply);
   }
 
   /** Null only commits everything before it. `onEnd` gets null if nothing happened, or if nobody will ever know. */
   propose(command: StoreCommand | StopSign | null, onEnd: (reply: Reply | null) => void = () => {}): void {
     const client = `${this.self}.${this.options.host.incarnation}`;
-    const number = (this.proposals += 1);
+    const number = (this.proposalCount += 1);
     const key = `${client}/${number}`;
     this.replies.set(key, null);
     const entry: Command = { client, number, does: 'put', key: '', value: JSON.stringify(command) };
-    this.player.command?.(this.self, entry, ({ done }) => {
+    this.handlers.command?.(this.self, entry, ({ done }) => {
       const reply = done ? (this.replies.get(key) ?? null) : null;
       this.replies.delete(key);
       onEnd(reply);
@@ -222,7 +223,7 @@ export class Member {
   }
 
   private follow(leader: NodeId): void {
-    this.ledTerm = this.term;
+    this.lastTermWithLeader = this.term;
     this.role = 'follower';
     this.leader = leader;
     this.heardLeaderAt = this.now;
@@ -235,8 +236,8 @@ export class Member {
       self: host.self,
       group: members,
       others: members.filter((id) => id !== host.self),
-      persisted: this.kept,
-      persist: (some) => this.isOver || this.persist({ ...this.kept, ...some }),
+      persisted: this.persisted,
+      persist: (changes) => this.isOver || this.persist({ ...this.persisted, ...changes }),
       random: () => host.random(),
       monotonic: () => host.monotonic(),
       after: (delayMs, callback) => {
@@ -252,9 +253,9 @@ export class Member {
         if (leads === undefined) return;
         this.role = leads ? 'leader' : 'follower';
         this.leader = leads ? host.self : null;
-        if (leads) this.ledTerm = this.term;
-        if (leads) notes.waits(0);
-        this.options.leads(leads);
+        if (leads) this.lastTermWithLeader = this.term;
+        if (leads) notes.setElectionTimeout(0);
+        this.options.onLeadershipChange(leads);
       },
     };
   }
@@ -265,7 +266,7 @@ export class Member {
    */
   private extraPatienceMs(delayMs: Milliseconds): Milliseconds {
     const { slowness, graceMs } = this.options;
-    const failedElections = Math.max(0, this.term - this.ledTerm - 1);
+    const failedElections = Math.max(0, this.term - this.lastTermWithLeader - 1);
     const backoffMs = delayMs * slowness() * (2 ** Math.min(failedElections, MAX_DOUBLINGS) - 1);
     return backoffMs + graceMs() * Math.min(1, delayMs / FULL_GRACE_FROM_MS);
   }
@@ -278,7 +279,7 @@ export class Member {
   private setTimer(waitMs: Milliseconds, extraMs: Milliseconds, callback: () => void): Cancel {
     const { host, notes } = this.options;
     const wasLeader = this.role === 'leader';
-    if (!wasLeader) notes.waits(waitMs + extraMs);
+    if (!wasLeader) notes.setElectionTimeout(waitMs + extraMs);
     const fire = () => {
       if (this.isOver) return;
       callback();
@@ -320,25 +321,25 @@ export class Member {
   }
 
   private execute(index: number): void {
-    const { tree, notes, stopped } = this.options;
-    const entry = this.kept.log[index - 1];
+    const { tree, notes, onStopSign } = this.options;
+    const entry = this.persisted.log[index - 1];
     // A student's Raft may be wrong.
     if (entry === undefined || index !== this.applied + 1)
       throw new Error(
-        `It applied entry ${index}, but had ${this.kept.log.length} in its log, and ${this.applied} applied.`,
+        `It applied entry ${index}, but had ${this.persisted.log.length} in its log, and ${this.applied} applied.`,
       );
     const { term, command } = entry;
     this.applied = index;
-    const meant = meaningOf(entry);
-    if (meant !== null && 'operation' in meant) {
-      const reply = tree.apply(meant);
+    const content = parseEntry(entry);
+    if (content !== null && 'operation' in content) {
+      const reply = tree.apply(content);
       const key = `${command.client}/${command.number}`;
       if (this.replies.has(key)) this.replies.set(key, reply);
     }
-    const shown = this.entriesBefore + index;
-    notes.add('committed', { index: shown, term, digest: this.digests[index - 1]! });
-    notes.add('applied', { index: shown, state: tree.digest });
-    if (meant !== null && 'next' in meant) stopped(meant, term);
+    const globalIndex = this.entriesBefore + index;
+    notes.add('committed', { index: globalIndex, term, digest: this.digests[index - 1]! });
+    notes.add('applied', { index: globalIndex, state: tree.digest });
+    if (content !== null && 'next' in content) onStopSign(content, term);
   }
 
   // The disk
@@ -347,39 +348,39 @@ export class Member {
   private load(term: number): void {
     const { disk } = this.options.host;
     const log: Entry[] = [];
-    // After them come those of an earlier group, which are overwritten: deleting a long log takes a disk too long.
+    // Further entries are of an earlier configuration. They get overwritten, because deleting a long log is too slow.
     for (;;) {
-      const kept = disk.get(`e${log.length + 1}`) as unknown as KeptEntry | undefined;
+      const kept = disk.get(`e${log.length + 1}`) as unknown as StoredEntry | undefined;
       if (kept?.of !== this.group) break;
       log.push(kept.entry);
     }
     const vote = (disk.get('vote') as Pick<Persisted, 'term' | 'votedFor'> | undefined) ?? { term, votedFor: null };
     this.noteLog(log, 0);
-    this.kept = { ...vote, log };
+    this.persisted = { ...vote, log };
     this.term = vote.term;
   }
 
   private persist({ term, votedFor, log }: Persisted): void {
-    const { kept } = this;
+    const { persisted } = this;
     const { disk } = this.options.host;
-    const differs = log.findIndex((entry, i) => entry !== kept.log[i]);
+    const differs = log.findIndex((entry, i) => entry !== persisted.log[i]);
     const first = differs === -1 ? log.length : differs;
     // Only a student's Raft can fail these checks. It's stopped, and nothing is saved.
     if (!this.isCredible(term)) throw new Error(`It jumped from term ${this.term} to term ${term}.`);
     if (!maySave({ term: term + MAX_TERM_JUMP, prevIndex: first, entries: log.slice(first) }))
       throw new Error('It saved a log that is too long, or an entry that is too large or from a future term.');
-    if (first < this.applied) this.options.diverged();
-    for (let i = log.length; i < kept.log.length; i++) disk.delete(`e${i + 1}`);
+    if (first < this.applied) this.options.onDiverged();
+    for (let i = log.length; i < persisted.log.length; i++) disk.delete(`e${i + 1}`);
     for (let i = first; i < log.length; i++)
       disk.put(`e${i + 1}`, { of: this.group, entry: log[i] as unknown as Json });
-    if (term !== kept.term || votedFor !== kept.votedFor) {
+    if (term !== persisted.term || votedFor !== persisted.votedFor) {
       disk.put('vote', { term, votedFor });
       if (votedFor !== null) this.options.notes.add('vote', { term, for: votedFor });
     }
-    if (term !== kept.term) [this.role, this.leader, this.votes] = ['follower', null, 0];
+    if (term !== persisted.term) [this.role, this.leader, this.votes] = ['follower', null, 0];
     this.term = term;
-    this.kept = { term, votedFor, log: [...log] };
-    if (first < log.length || log.length < kept.log.length) this.noteLog(log, first);
+    this.persisted = { term, votedFor, log: [...log] };
+    if (first < log.length || log.length < persisted.log.length) this.noteLog(log, first);
   }
 
   /** Each run of one term gets a note. */

@@ -46,7 +46,7 @@ export const configurationSchema = v.object({
   state: v.nullable(snapshotSchema),
   /** How many times slower it is for the size of its class. Leases are only safe if all members agree on that. */
   pace: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_PACE)), 1),
-  /** These go on rising from one configuration to the next. */
+  /** The term and the index go on rising from one configuration to the next. */
   term: carriedOver,
   entriesBefore: carriedOver,
 });
@@ -76,16 +76,16 @@ const questionSchema = v.variant('what', [
   v.object({ what: v.literal('command'), number: count, operation: operationSchema }),
   /** Who leads? I'm here, and have followed the log up to this entry. */
   v.object({ what: v.literal('who'), applied: count, wants: v.picklist(['to know', 'to lead', 'a group']) }),
-  /** I'm in another group. What is yours? */
+  /** I'm in another configuration. What is yours? */
   v.object({ what: v.literal('group') }),
 ]);
-export type Question = v.InferOutput<typeof questionSchema>;
-export type QuestionOf<What extends Question['what']> = Extract<Question, { what: What }>;
+export type RaftRequest = v.InferOutput<typeof questionSchema>;
+export type QuestionOf<What extends RaftRequest['what']> = Extract<RaftRequest, { what: What }>;
 
 const leader = v.nullable(nodeIdSchema);
 const answerSchema = v.variant('to', [
   v.object({ to: v.picklist(['vote', 'append']), term: count, yes: v.boolean() }),
-  /** Without a reply, it didn't happen, unless it still does. */
+  /** Without a reply, the command hasn't taken effect, but it still may. */
   v.object({ to: v.literal('command'), reply: v.nullable(replySchemaOf(jsonSchema)), leader }),
   v.object({
     to: v.literal('who'),
@@ -97,15 +97,15 @@ const answerSchema = v.variant('to', [
   }),
   v.object({ to: v.literal('group'), group: v.nullable(configurationSchema) }),
 ]);
-export type Answer = v.InferOutput<typeof answerSchema>;
-export type AnswerTo<What> = Extract<Answer, { to: What }>;
+export type RaftReply = v.InferOutput<typeof answerSchema>;
+export type AnswerTo<What> = Extract<RaftReply, { to: What }>;
 
 /** Every message says this about its sender: its configuration, the incarnation of its disk, and its own. */
 const status = {
   group: v.nullable(configurationIdSchema),
   birth: incarnationSchema,
   life: incarnationSchema,
-  /** It may soon stop, like a phone in a pocket. */
+  /** The node may soon stop, like a phone in a pocket. */
   mayStop: v.boolean(),
 };
 
@@ -115,7 +115,7 @@ const answerToSchema = v.object({ type: v.literal('answer'), ...status, number: 
 export const messageSchema = v.variant('type', [
   askSchema,
   answerToSchema,
-  /** The sender's group has begun the next one, or the receiver is behind. */
+  /** The sender has begun the next configuration, or the receiver is behind. */
   v.object({ type: v.literal('begin'), ...status, next: configurationSchema }),
   /** In a large class, a member passes messages between two nodes that have no link. */
   v.object({

@@ -3,12 +3,12 @@ import type { Cancel, Detail, Host } from '../../runtime/host.ts';
 import { MIN_WAIT_MS } from '../../trace/election-notes.ts';
 import type { Incarnation, Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { ElectionMessage, ConfigurationId } from './messages.ts';
-import type { Role } from './standings.ts';
+import type { RaftRole } from './standings.ts';
 
 export interface ElectionState {
-  /** Null while the class has no group. */
+  /** Null while the class has no configuration. */
   readonly algorithm: 'raft' | null;
-  readonly role: Role;
+  readonly role: RaftRole;
   readonly leader: NodeId | null;
   readonly term: number;
 }
@@ -20,33 +20,37 @@ export interface ElectionPicture extends Omit<ElectionState, 'algorithm'> {
   readonly timer: { readonly leftMs: Milliseconds; readonly share: number } | null;
 }
 
-interface Noted {
+interface NoteContext {
   readonly group: ConfigurationId | null;
   readonly birth: Incarnation;
   readonly state: ElectionState;
 }
 
-export class Notes {
+/** Records a node's Raft events for observers, each with its configuration. */
+export class RaftNotes {
   private readonly host: Host<ElectionMessage>;
-  private readonly now: () => Noted;
+  private readonly context: () => NoteContext;
   private readonly listeners = new Set<() => void>();
-  private before = '';
+  private lastRole = '';
   private wait = { ofMs: 0, endsAt: 0 };
 
-  constructor(host: Host<ElectionMessage>, now: () => Noted) {
+  constructor(host: Host<ElectionMessage>, context: () => NoteContext) {
     this.host = host;
-    this.now = now;
+    this.context = context;
   }
 
-  /** Once it's durable, since nobody should see what a crash could undo. */
+  /** Records the event once the step is durable, since nobody should see what a crash could undo. */
   add(kind: string, detail: Detail): void {
-    const { group, birth } = this.now();
-    const who = { group: groupOf(group!), birth };
-    this.host.disk.whenDurable(() => this.host.record(kind, { ...who, ...detail }));
+    const { group, birth } = this.context();
+    const member = { group: groupOf(group!), birth };
+    this.host.disk.whenDurable(() => this.host.record(kind, { ...member, ...detail }));
   }
 
-  /** For a leader. Short waits aren't recorded: nobody could watch them run down. */
-  waits(ofMs: Milliseconds): void {
+  /**
+   * Notes the election timeout that has begun, or 0 for none. Short ones aren't recorded: nobody could watch them run
+   * down.
+   */
+  setElectionTimeout(ofMs: Milliseconds): void {
     if (Math.max(ofMs, this.wait.ofMs) >= MIN_WAIT_MS) this.add('waits', { leftMs: ofMs, ofMs });
     this.wait = { ofMs, endsAt: this.host.monotonic() + ofMs };
   }
@@ -58,11 +62,11 @@ export class Notes {
   }
 
   roleMayHaveChanged(): void {
-    const { group, state } = this.now();
+    const { group, state } = this.context();
     if (group === null) return;
-    const now = JSON.stringify([groupOf(group), state]);
-    if (now === this.before) return;
-    this.before = now;
+    const role = JSON.stringify([groupOf(group), state]);
+    if (role === this.lastRole) return;
+    this.lastRole = role;
     this.add('role', { ...state });
     for (const listener of this.listeners) listener();
   }

@@ -4,13 +4,13 @@ import type { Host } from '../../runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import {
   passedSchema,
-  type Answer,
+  type RaftReply,
   type AnswerTo,
   type Ask,
   type ElectionMessage,
   type Configuration,
   type Passed,
-  type Question,
+  type RaftRequest,
   type QuestionOf,
   type DirectMessage,
   type Status,
@@ -43,8 +43,8 @@ export class Questions {
   private readonly isMember: (id: NodeId) => boolean;
   /** For nodes without a link to this one: who has passed on their latest message, and the latest numbers. */
   private readonly routes = new Map<NodeId, { readonly by: NodeId; readonly numbers: readonly number[] }>();
-  private readonly open = new OpenRequests<number, Answer>();
-  private number: number;
+  private readonly open = new OpenRequests<number, RaftReply>();
+  private lastNumber: number;
 
   constructor(
     host: Host<ElectionMessage>,
@@ -56,7 +56,7 @@ export class Questions {
     this.ownStatus = ownStatus;
     this.receive = receive;
     this.isMember = isMember;
-    this.number = host.incarnation * QUESTIONS_PER_INCARNATION;
+    this.lastNumber = host.incarnation * QUESTIONS_PER_INCARNATION;
   }
 
   statusOf(id: NodeId): Status | undefined {
@@ -67,24 +67,24 @@ export class Questions {
     return id === this.host.self ? 0 : this.host.monotonic() - (this.statuses.get(id)?.at ?? -Infinity);
   }
 
-  /** Without an answer in time, `then` isn't called. */
-  ask<What extends Question['what']>(
+  /** Without an answer in time, `onAnswer` isn't called. */
+  ask<What extends RaftRequest['what']>(
     to: NodeId,
     question: QuestionOf<What>,
-    then: (answer: AnswerTo<What>) => void,
+    onAnswer: (answer: AnswerTo<What>) => void,
     forMs: Milliseconds = ANSWER_MS,
   ): void {
     if (this.open.size >= MAX_OPEN_QUESTIONS) return;
-    const number = (this.number += 1);
+    const number = (this.lastNumber += 1);
     const cancelDeadline = this.host.after(forMs, () => this.open.forget(number));
     this.open.add(number, to, question.what, (answer) => {
       cancelDeadline();
-      then(answer as AnswerTo<What>);
+      onAnswer(answer as AnswerTo<What>);
     });
     this.send(to, { type: 'ask', ...this.ownStatus(), number, question });
   }
 
-  answer(to: NodeId, { number }: Pick<Ask, 'number'>, answer: Answer): void {
+  answer(to: NodeId, { number }: Pick<Ask, 'number'>, answer: RaftReply): void {
     this.send(to, { type: 'answer', ...this.ownStatus(), number, answer });
   }
 
@@ -93,27 +93,30 @@ export class Questions {
   }
 
   /** Notes the sender's status. If the message is an answer, the code that asked gets it. */
-  take(from: NodeId, message: DirectMessage): void {
+  noteMessage(from: NodeId, message: DirectMessage): void {
     const { group, birth, life, mayStop } = message;
     this.statuses.set(from, { group, birth, life, mayStop, at: this.host.monotonic() });
-    if (message.type === 'answer') this.open.replied(from, message.number, message.answer.to, message.answer);
+    if (message.type === 'answer') this.open.receiveReply(from, message.number, message.answer.to, message.answer);
   }
 
-  /** Members are linked to each other, and everybody else to some of them. So one step is enough. */
-  pass(by: NodeId, passed: Passed): void {
+  /**
+   * Relays a message, or accepts a relayed one. Members are linked to each other, and everybody else to some of them,
+   * so one hop is enough.
+   */
+  receiveRelayed(relay: NodeId, passed: Passed): void {
     const { host, routes } = this;
     const { from, to, said, proof } = passed;
     if (to !== host.self) {
-      if (from === by && host.neighbours().includes(to)) host.send(to, passed);
+      if (from === relay && host.neighbours().includes(to)) host.send(to, passed);
       return;
     }
-    const message = this.isMember(by) ? parse(said) : null;
+    const message = this.isMember(relay) ? parse(said) : null;
     if (message === null || !this.isNew(from, message) || !host.hasSealed(from, said, proof)) return;
     const numbers = [...(routes.get(from)?.numbers ?? []), message.number];
     const newest = Math.max(...numbers);
     routes.delete(from);
     if (routes.size >= MAX_ROUTES) routes.delete(routes.keys().next().value!);
-    routes.set(from, { by, numbers: numbers.filter((each) => each > newest - MAX_OVERTAKEN) });
+    routes.set(from, { by: relay, numbers: numbers.filter((each) => each > newest - MAX_OVERTAKEN) });
     this.receive(from, message);
   }
 
@@ -131,8 +134,8 @@ export class Questions {
     const neighbours = host.neighbours();
     if (neighbours.includes(to) || message.type === 'begin') return void host.send(to, message);
     const members = neighbours.filter((id) => this.isMember(id));
-    const [known, any] = [this.routes.get(to)?.by, members[Math.floor(host.random() * members.length)]];
-    const by = known !== undefined && members.includes(known) ? known : any;
+    const [known, randomMember] = [this.routes.get(to)?.by, members[Math.floor(host.random() * members.length)]];
+    const by = known !== undefined && members.includes(known) ? known : randomMember;
     if (by === undefined) return;
     const said = JSON.stringify(message);
     host.send(by, { type: 'pass', from: host.self, to, said, proof: host.seal(to, said) });

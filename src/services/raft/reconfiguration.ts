@@ -1,8 +1,8 @@
 import { isLaterTurn } from '../../room/versioned-choice.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { isSame } from './configuration.ts';
-import { type Context, SHORT_SILENCE_MS } from './context.ts';
-import { LONG_LOG, MAX_LOG_LENGTH, type Member } from './member.ts';
+import { type RaftContext, SHORT_SILENCE_MS } from './context.ts';
+import { LONG_LOG, MAX_LOG_LENGTH, type RaftMember } from './member.ts';
 import { type Configuration, memberOf, nodeOf } from './messages.ts';
 import { majorityOf } from './standings.ts';
 
@@ -33,10 +33,10 @@ export class Reconfiguration {
   leadingSince: Milliseconds = 0;
   /** Whether this node led when the last configuration stopped. */
   ledPredecessor = false;
-  private readonly context: Context;
+  private readonly context: RaftContext;
   private state: 'not leading' | 'roll call' | 'serving' | 'stopping' = 'not leading';
 
-  constructor(context: Context) {
+  constructor(context: RaftContext) {
     this.context = context;
   }
 
@@ -65,7 +65,7 @@ export class Reconfiguration {
     this.endRollCallSoon(member);
   }
 
-  private endRollCallSoon(member: Member): void {
+  private endRollCallSoon(member: RaftMember): void {
     const { host, slowness } = this.context;
     host.after(ROLL_CALL_MS * slowness, () => {
       if (member !== this.context.member || member.role !== 'leader') return;
@@ -119,9 +119,9 @@ export class Reconfiguration {
    */
   private isInRivalSuccessor(id: NodeId): boolean {
     const own = this.context.configuration!;
-    const its = this.context.questions.statusOf(id)?.group;
-    if (its?.line !== own.line || isSame(its, own)) return false;
-    return its.turn === own.turn || isLaterTurn(its.turn, own.turn);
+    const theirs = this.context.questions.statusOf(id)?.group;
+    if (theirs?.line !== own.line || isSame(theirs, own)) return false;
+    return theirs.turn === own.turn || isLaterTurn(theirs.turn, own.turn);
   }
 
   /** Their number is odd, so that a class that's split in two has a majority on one side. */

@@ -1,7 +1,7 @@
 /** What pages need to know of Raft, without Raft itself. */
 
 export const ROLES = ['follower', 'candidate', 'leader', 'learner'] as const;
-export type Role = (typeof ROLES)[number];
+export type RaftRole = (typeof ROLES)[number];
 
 /** Any two majorities have a member in common. */
 export const majorityOf = (members: number): number => Math.floor(members / 2) + 1;

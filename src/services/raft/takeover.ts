@@ -1,7 +1,7 @@
 import type { RoomChoices } from '../../room/choices.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { Bootstrap } from './bootstrap.ts';
-import { type Context, FOUNDERS_TURN_MS, STUCK_MS } from './context.ts';
+import { type RaftContext, FOUNDERS_TURN_MS, STUCK_MS } from './context.ts';
 import { majorityOf } from './standings.ts';
 
 /** After a removal, the class has this long to elect a leader in the usual way. Then one node founds a configuration. */
@@ -32,13 +32,13 @@ export class Takeover {
   state: 'idle' | 'asking the leader' | 'about to found' = 'idle';
   /** The room's latest choice of a leader. */
   order: RoomChoices['election'] = null;
-  private readonly context: Context;
+  private readonly context: RaftContext;
   private readonly bootstrap: Bootstrap;
   /** The number of the last order that this node has acted on. */
   private handledOrder = 0;
   private repair: Repair | null = null;
 
-  constructor(context: Context, bootstrap: Bootstrap) {
+  constructor(context: RaftContext, bootstrap: Bootstrap) {
     this.context = context;
     this.bootstrap = bootstrap;
   }

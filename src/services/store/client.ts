@@ -21,7 +21,7 @@ import {
   type StoreOperation,
 } from './commands.ts';
 import { Holdings } from './holdings.ts';
-import { Tree, WRITE_WINDOW, type Look } from './tree.ts';
+import { Tree, WRITE_WINDOW, type EntryView } from './tree.ts';
 
 export type OnEnd = (outcome: KvOutcome) => void;
 
@@ -34,17 +34,17 @@ export const MAX_OPEN = 256;
 /** Without an answer by then, a message was lost or the leader is gone. */
 const ATTEMPT_MS: Milliseconds = 400;
 
-/** Before somebody is asked again who didn't know a leader. */
-const PAUSE_MS: Milliseconds = 100;
+/** The delay before a retry, if the node that was asked knew no leader. */
+const RETRY_MS: Milliseconds = 100;
 
-/** Before the node is asked that was named as the leader. */
-const HOP_MS: Milliseconds = 5;
+/** The delay before a retry at the node that was named as the leader. */
+const REDIRECT_MS: Milliseconds = 5;
 
-/** How long an ephemeral place outlives its silent node, unless it says otherwise. */
+/** By default, how long an ephemeral entry outlives its silent node. */
 export const LEASE_MS: Milliseconds = 3_000;
 
 export interface CreateOptions {
-  /** It's removed when this incarnation of its node ends. */
+  /** The entry is removed when this incarnation of its node ends. */
   readonly ephemeral?: boolean;
   /** Its name gets a number, higher than any before. */
   readonly numbered?: boolean;
@@ -66,7 +66,7 @@ interface Call {
  * takes effect only once. Each `onEnd` is called once, after the call has returned.
  */
 export class Kv implements Protocol<never> {
-  readonly machine: Tree;
+  readonly stateMachine: Tree;
   readonly tree = treeOver(this, false);
   /** For a program that has nothing better to do than wait for a leader. */
   readonly patientTree = treeOver(this, true);
@@ -74,13 +74,13 @@ export class Kv implements Protocol<never> {
   readonly host: Host<never>;
   private readonly group: RaftGroup;
   private readonly calls = new Set<Call>();
-  private writes = 0;
+  private lastWriteNumber = 0;
   /** The leader, according to the node that was asked last. */
-  private named: NodeId | null = null;
+  private leaderHint: NodeId | null = null;
 
   constructor(host: Host<never>, machine: Tree, group: RaftGroup) {
     this.host = host;
-    this.machine = machine;
+    this.stateMachine = machine;
     this.group = group;
     new Holdings(machine, host);
   }
@@ -113,8 +113,8 @@ export class Kv implements Protocol<never> {
    * @returns how to forget a read; a write goes on
    */
   do(operation: StoreOperation, onEnd: OnEnd, isPatient = false): Cancel {
-    const fault = this.faultOf(operation, isPatient);
-    if (fault !== null) return this.host.after(0, () => onEnd(refusal(fault)));
+    const refusalReason = this.reasonToRefuse(operation, isPatient);
+    if (refusalReason !== null) return this.host.after(0, () => onEnd(refusal(refusalReason)));
     // The caller may change its object while the call waits.
     const copy = copyJson(operation as Json) as StoreOperation;
     const call: Call = { operation: copy, onEnd, number: 0, unsettled: 0, cancel: () => {} };
@@ -130,7 +130,7 @@ export class Kv implements Protocol<never> {
     return () => this.calls.delete(call);
   }
 
-  private faultOf(operation: StoreOperation, isPatient: boolean): RefusalReason | null {
+  private reasonToRefuse(operation: StoreOperation, isPatient: boolean): RefusalReason | null {
     if (this.calls.size >= MAX_OPEN) return 'busy';
     if (!isPatient && operation.kind !== 'look' && this.isDeclaredDead()) return 'declared-dead';
     const path = 'path' in operation ? operation.path : '/';
@@ -141,22 +141,22 @@ export class Kv implements Protocol<never> {
     return values.every((value) => isValue(value)) ? null : 'bad-value';
   }
 
-  /** The oldest one, unless it has begun. */
+  /** Starts the oldest write, unless it has begun. */
   private writeNext(): void {
     const call = [...this.calls].find(({ operation }) => operation.kind !== 'look');
     if (call === undefined || call.number > 0) return;
-    call.number = this.writes += 1;
+    call.number = this.lastWriteNumber += 1;
     this.host.after(0, () => this.attempt(call));
   }
 
   private attempt(call: Call): void {
     if (!this.calls.has(call)) return;
-    const { host, group, named } = this;
+    const { host, group, leaderHint } = this;
     const all = [host.self, ...host.neighbours()];
-    const to = named ?? group.leader ?? all[Math.floor(host.random() * all.length)]!;
-    this.named = null;
+    const to = leaderHint ?? group.leader ?? all[Math.floor(host.random() * all.length)]!;
+    this.leaderHint = null;
     let isWaiting = true;
-    const again = (ms: Milliseconds) => {
+    const retryIn = (ms: Milliseconds) => {
       if (isWaiting) this.after(ms, () => this.attempt(call));
       isWaiting = false;
     };
@@ -165,12 +165,12 @@ export class Kv implements Protocol<never> {
       if (reply !== null && isReplyTo(operation, reply)) return this.end(call, outcomeOf(reply));
       // Somebody has lied about this node's writes, so its numbers move past the lie.
       if (reply !== null && number > 0 && number === call.number && this.calls.has(call))
-        call.number = this.writes += WRITE_WINDOW;
-      this.named = leader === to ? null : leader;
-      again(this.named === null ? PAUSE_MS : HOP_MS);
+        call.number = this.lastWriteNumber += WRITE_WINDOW;
+      this.leaderHint = leader === to ? null : leader;
+      retryIn(this.leaderHint === null ? RETRY_MS : REDIRECT_MS);
     };
     call.unsettled += 1;
-    this.after(ATTEMPT_MS, () => again(HOP_MS));
+    this.after(ATTEMPT_MS, () => retryIn(REDIRECT_MS));
     const { number, operation } = call;
     group.questions.ask(to, { what: 'command', number, operation }, answered, TIMEOUT_MS * group.slowness);
   }
@@ -210,7 +210,8 @@ function outcomeOf(reply: Reply): KvOutcome {
 }
 
 /** Null if there is nothing, or if the call has failed. */
-export const lookOf = (end: KvOutcome): Look | null => (isDone(end) ? ((end.value ?? null) as Look | null) : null);
+export const lookOf = (end: KvOutcome): EntryView | null =>
+  isDone(end) ? ((end.value ?? null) as EntryView | null) : null;
 
 export type TreeClient = ReturnType<typeof treeOver>;
 
@@ -231,17 +232,17 @@ function treeOver(kv: Kv, isPatient: boolean) {
     /** `lookOf` says what it has found. */
     look: (path: string, onEnd: OnEnd) => kv.do({ kind: 'look', path }, onEnd, isPatient),
 
-    get: (path: string, onEnd: OnEnd) => part(path, ({ value }) => value, onEnd),
+    get: (path: string, onEnd: OnEnd) => lookUpField(path, ({ value }) => value, onEnd),
 
     /** Ends with the names. */
-    children: (path: string, onEnd: OnEnd) => part(path, ({ children }) => [...children], onEnd),
+    children: (path: string, onEnd: OnEnd) => lookUpField(path, ({ children }) => [...children], onEnd),
 
     /** Calls back once, as soon as the version differs from this one. A missing place has version 0. */
     watch(path: string, version: number, onChange: () => void): Cancel {
       const watch = () => kv.do({ kind: 'look', path, known: version }, ended, true);
       const ended = (end: KvOutcome) => {
         if (isDone(end)) onChange();
-        else cancel = kv.after(PAUSE_MS, () => (cancel = watch()));
+        else cancel = kv.after(RETRY_MS, () => (cancel = watch()));
       };
       let cancel = watch();
       return () => cancel();
@@ -254,10 +255,10 @@ function treeOver(kv: Kv, isPatient: boolean) {
     },
   };
 
-  const part = (path: string, of: (look: Look) => Json, onEnd: OnEnd) =>
+  const lookUpField = (path: string, pick: (look: EntryView) => Json, onEnd: OnEnd) =>
     client.look(path, (end) => {
       const look = lookOf(end);
-      if (look !== null) onEnd({ ok: true, value: of(look) });
+      if (look !== null) onEnd({ ok: true, value: pick(look) });
       else onEnd(isDone(end) ? refusal('no-place') : end);
     });
   return client;
@@ -275,7 +276,7 @@ const kvOver = (tree: Tree, group: RaftGroup): ProtocolDefinition<never, Kv> => 
   name: 'kv',
   version: 4,
   lane: 'stream',
-  /** It says nothing: the group does. */
+  /** The store has no messages of its own. Raft carries its requests. */
   schema: v.never(),
   create: (host) => new Kv(host, tree, group),
 });

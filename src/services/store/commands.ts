@@ -2,14 +2,14 @@ import * as v from 'valibot';
 import { MAX_INCARNATION } from '../../clocks/vector-clock.ts';
 import { isNodeId, type Json } from '../../vocabulary.ts';
 import { encodedBytes } from '../../wire/frame.ts';
-import { isJson, isWhole, MAX_JSON_DEPTH } from '../../wire/schema.ts';
+import { isJson, isWellFormed, MAX_JSON_DEPTH } from '../../wire/schema.ts';
 
 export const MAX_PATH_LENGTH = 256;
 export const MAX_VALUE_BYTES = 4 * 1024;
 const PART = /^[^/\p{Cc}]{1,128}$/u;
 
 export function isPath(path: unknown): path is string {
-  if (typeof path !== 'string' || path.length > MAX_PATH_LENGTH || !isWhole(path)) return false;
+  if (typeof path !== 'string' || path.length > MAX_PATH_LENGTH || !isWellFormed(path)) return false;
   const [before, ...parts] = path.split('/');
   return before === '' && (path === '/' || parts.every((part) => PART.test(part)));
 }
@@ -22,7 +22,7 @@ const MAX_VALUE_TEXT_BYTES = 2 * MAX_VALUE_BYTES;
 
 export const isValue = (value: unknown): value is Json =>
   isJson(value, MAX_VALUE_DEPTH) &&
-  isWhole(value) &&
+  isWellFormed(value) &&
   encodedBytes(value) <= MAX_VALUE_BYTES &&
   encodedBytes(JSON.stringify(value)) <= MAX_VALUE_TEXT_BYTES;
 
@@ -34,7 +34,7 @@ export const numberedPath = (path: string, number: number): string => path + Str
 /** Reads what `numberedPath` wrote. */
 export const numberIn = (path: string): number => Number(path.slice(-10));
 
-/** A key is a place under `/kv`. It may contain slashes, which the name of a place can't. */
+/** A key is an entry under `/kv`. It may contain slashes, which the name of an entry can't. */
 export const keyPath = (key: string): string =>
   `/kv/${typeof key === 'string' ? key.replaceAll('%', '%25').replaceAll('/', '%2F') : ''}`;
 export const keyIn = (name: string): string => name.replaceAll('%2F', '/').replaceAll('%25', '%');
@@ -54,14 +54,14 @@ const owner = nodeIncarnationSchema;
 export const clientSchema = v.pipe(v.string(), v.maxLength(64), v.regex(/^[\w.]*$/));
 
 export const operationSchema = v.variant('kind', [
-  /** With `known`, it only ends once the place has another version, and doesn't say which. */
+  /** With `known`, the request only ends once the entry has another version, and doesn't say which. */
   v.object({ kind: v.literal('look'), path, known: v.optional(count) }),
   v.object({
     kind: v.literal('create'),
     path,
     value,
     numbered: v.boolean(),
-    /** It's removed when this incarnation ends, or has been silent for `leaseMs`. */
+    /** The entry is removed when this incarnation ends, or has been silent for `leaseMs`. */
     owner: v.nullable(owner),
     leaseMs: count,
   }),
@@ -69,9 +69,9 @@ export const operationSchema = v.variant('kind', [
   /** Null stands for what isn't there. With `from`, it only happens if that's there. */
   v.object({ kind: v.literal('put'), path, value, from: v.optional(value) }),
   v.object({ kind: v.literal('remove'), path, deep: v.boolean() }),
-  /** This incarnation has been silent for so long. */
+  /** Removes the owner's entries whose leases are no longer than its silence. */
   v.object({ kind: v.literal('expire'), owner, silentMs: count }),
-  /** Sets the place above a queue of numbered ones, if nobody has had a higher number. */
+  /** A fenced write: sets a lock's value, unless a higher token than this one has held the lock. */
   v.object({ kind: v.literal('guard'), path, value, token: count }),
 ]);
 export type StoreOperation = v.InferOutput<typeof operationSchema>;
@@ -81,7 +81,7 @@ export const commandSchema = v.object({ client: clientSchema, number: count, ope
 export type StoreCommand = v.InferOutput<typeof commandSchema>;
 
 /** Why an operation had no effect, and never will. */
-export const WHY = {
+export const REFUSAL_TEXTS = {
   'no-match': 'The key holds another value than the one that was asked for.',
   full: 'The store has no room for it: delete something, or put less.',
   exists: 'That name is already taken.',
@@ -96,12 +96,12 @@ export const WHY = {
   'bad-value': 'A value is plain JSON of at most 4 KiB, nested at most ten deep.',
   'declared-dead': 'Most nodes have declared this one dead. It can write again once they hear from it.',
 } as const;
-export type RefusalReason = keyof typeof WHY;
+export type RefusalReason = keyof typeof REFUSAL_TEXTS;
 
 export function replySchemaOf<Value extends Json>(valueSchema: v.GenericSchema<unknown, Value>) {
   return v.variant('ok', [
     v.object({ ok: v.literal(true), value: valueSchema }),
-    v.object({ ok: v.literal(false), reason: v.picklist(Object.keys(WHY) as RefusalReason[]) }),
+    v.object({ ok: v.literal(false), reason: v.picklist(Object.keys(REFUSAL_TEXTS) as RefusalReason[]) }),
   ]);
 }
 
@@ -111,14 +111,14 @@ export type Reply =
 export type KvOutcome =
   /** A read has a `value`. */
   | { readonly ok: true; readonly value?: Json }
-  /** It took no effect, and never will. */
+  /** The call had no effect, and never will. */
   | { readonly ok: false; readonly reason: RefusalReason; readonly why: string }
-  /** It may still take effect. */
+  /** The call may still take effect. */
   | { readonly unknown: true };
 
 export const isDone = (end: object): end is { readonly ok: true; readonly value?: Json } =>
   'ok' in end && end.ok === true;
 
-export const refusal = (reason: RefusalReason) => ({ ok: false, reason, why: WHY[reason] }) as const;
+export const refusal = (reason: RefusalReason) => ({ ok: false, reason, why: REFUSAL_TEXTS[reason] }) as const;
 
 export const UNKNOWN: KvOutcome = { unknown: true };

@@ -44,13 +44,13 @@ const refused = (reason: string, why: string): Refused => ({ ok: false, reason, 
 const NOT_HELD = refused('not-held', 'This node doesn’t hold the lock with this token.');
 const TOO_SLOW = refused('too-slow', 'The lease was over before the answer came. Ask for a longer one.');
 
-interface Held {
+interface HeldLock {
   readonly token: number;
   readonly leaseMs: Milliseconds;
 }
 
 /**
- * A lock is a queue of numbered, ephemeral places, and the node that is first holds it. The place's number is the
+ * A lock is a queue of numbered, ephemeral entries, and the node that is first holds it. The entry's number is the
  * fencing token. LOCK-1 to LOCK-11 are in README.md.
  */
 export class Lock implements Protocol<never> {
@@ -59,9 +59,9 @@ export class Lock implements Protocol<never> {
   private readonly group: RaftGroup;
   /** Each ends a call that waits for a lock. */
   private readonly waiting = new Map<string, (outcome: AcquireOutcome) => void>();
-  private readonly locks = new Map<string, Held>();
+  private readonly locks = new Map<string, HeldLock>();
   /** The leader has heard of this node after this time, by its own monotonic clock, so all leases run from then on. */
-  private keptSince: Milliseconds = -Infinity;
+  private leasesRunFrom: Milliseconds = -Infinity;
 
   constructor(host: Host<never>, kv: Kv, group: RaftGroup) {
     this.host = host;
@@ -79,8 +79,8 @@ export class Lock implements Protocol<never> {
   acquire(name: string, options: AcquireOptions, onEnd: (outcome: AcquireOutcome) => void): void {
     const { host, kv, waiting } = this;
     const { leaseMs = 5_000, waitMs = 10_000 } = options;
-    const fault = this.faultOf(name, leaseMs, waitMs);
-    if (fault !== null) return void host.after(0, () => onEnd(fault));
+    const rejection = this.reasonToRefuse(name, leaseMs, waitMs);
+    if (rejection !== null) return void host.after(0, () => onEnd(rejection));
     const tree = kv.patientTree;
     const path = pathOf(name);
     const lateAt = this.now + waitMs;
@@ -94,12 +94,12 @@ export class Lock implements Protocol<never> {
       stopWatching();
       waiting.delete(name);
       for (const cancel of timers) cancel();
-      if (!isDone(outcome) && token > 0) this.leave(name, token);
+      if (!isDone(outcome) && token > 0) this.leaveQueue(name, token);
       onEnd(outcome);
     };
     waiting.set(name, end);
 
-    const look = (): void => {
+    const checkQueue = (): void => {
       if (isOver || token === 0) return;
       const since = this.now;
       tree.look(path, (found) => {
@@ -108,7 +108,7 @@ export class Lock implements Protocol<never> {
         const at = queue.indexOf(token);
         if (at === -1 || (at === 0 && this.now >= since + leaseMs)) return end(TOO_SLOW);
         if (at === 0) {
-          this.keep(since);
+          this.extendLeases(since);
           this.locks.set(name, { token, leaseMs });
           host.record('held', { name, token, leaseMs });
           return end({ ok: true, token });
@@ -117,33 +117,33 @@ export class Lock implements Protocol<never> {
         if (this.now >= lateAt)
           return end(refused('held', `${this.holder(name, first) ?? 'Somebody'} holds the lock with token ${first}.`));
         // Only the next in the queue is woken, not everybody.
-        const before = placeOf(name, queue[at - 1]!);
-        tree.look(before, (there) => {
+        const predecessor = queuePathOf(name, queue[at - 1]!);
+        tree.look(predecessor, (there) => {
           const version = lookOf(there)?.version;
-          if (version === undefined) look();
-          else if (!isOver) stopWatching = tree.watch(before, version, look);
+          if (version === undefined) checkQueue();
+          else if (!isOver) stopWatching = tree.watch(predecessor, version, checkQueue);
         });
       });
     };
     const timers = [
-      host.after(waitMs, look),
+      host.after(waitMs, checkQueue),
       host.after(waitMs + TIMEOUT_MS * this.group.slowness, () => end(refusal('no-leader'))),
     ];
 
-    const queue = (): void =>
+    const enqueue = (): void =>
       tree.create(`${path}/n-`, null, { ephemeral: true, numbered: true, leaseMs }, (created) => {
         if (isDone(created)) {
           token = tokenOf(created.value as string);
-          if (isOver) this.leave(name, token);
-          else look();
-        } else if (!isOver) tree.create('/locks', null, {}, () => tree.create(path, null, {}, queue));
+          if (isOver) this.leaveQueue(name, token);
+          else checkQueue();
+        } else if (!isOver) tree.create('/locks', null, {}, () => tree.create(path, null, {}, enqueue));
       });
-    queue();
+    enqueue();
   }
 
   /**
-   * It goes out even if the lease is over. Between a look at the clock and the write there is room for any pause, so
-   * only the token can protect the value.
+   * The write goes out even if the lease is over. A pause of any length may come between reading the clock and writing,
+   * so only the token can protect the value.
    */
   write(name: string, token: number, value: Json, onEnd: (outcome: WriteOutcome) => void): void {
     this.kv.do({ kind: 'guard', path: pathOf(name), token, value }, (end) => {
@@ -169,7 +169,7 @@ export class Lock implements Protocol<never> {
       isLate = true;
       onEnd({ unknown: true });
     });
-    this.leave(name, token, () => {
+    this.leaveQueue(name, token, () => {
       cancel();
       if (!isLate) onEnd({ ok: true });
     });
@@ -177,28 +177,28 @@ export class Lock implements Protocol<never> {
 
   /** The lock in this node's copy of the tree, and whether this node believes that it holds it. */
   state(name: string) {
-    const { machine } = this.kv;
-    const [first] = machine.under(pathOf(name));
+    const { stateMachine } = this.kv;
+    const [first] = stateMachine.childrenOf(pathOf(name));
     const token = first === undefined ? 0 : tokenOf(first);
-    const guarded = machine.get(pathOf(name)) as { readonly value: Json; readonly unchecked: Json } | null;
+    const guarded = stateMachine.get(pathOf(name)) as { readonly value: Json; readonly unchecked: Json } | null;
     const { value, unchecked } = guarded ?? { value: null, unchecked: null };
     const lock = this.held(name);
-    const leftMs = lock === null ? 0 : this.untilOf(lock) - this.now;
+    const leftMs = lock === null ? 0 : this.expiryOf(lock) - this.now;
     return { name, holder: this.holder(name, token), token, value, unchecked, held: lock?.token ?? null, leftMs };
   }
 
-  /** A node that did not run looks at its clock before it does anything else. */
+  /** A node that was paused checks its leases before it does anything else. */
   resumed(): void {
     for (const name of this.locks.keys()) if (this.held(name) === null) this.lose(name, 'expired');
   }
 
-  /** The others will give its locks away. */
+  /** The other nodes will give this node's locks away, so it drops them. */
   declaredDead(): void {
     for (const name of this.locks.keys()) this.lose(name, 'declared-dead');
     for (const end of this.waiting.values()) end(refusal('declared-dead'));
   }
 
-  private faultOf(name: unknown, leaseMs: Milliseconds, waitMs: Milliseconds): Refused | null {
+  private reasonToRefuse(name: unknown, leaseMs: Milliseconds, waitMs: Milliseconds): Refused | null {
     if (typeof name !== 'string' || !NAME.test(name))
       return refused('bad-name', 'The name of a lock is text of 1 to 64 characters, without /.');
     if (!(leaseMs >= MIN_LEASE_MS && leaseMs <= MAX_MS && waitMs >= 0 && waitMs <= MAX_MS))
@@ -215,58 +215,58 @@ export class Lock implements Protocol<never> {
   private renew(): void {
     this.resumed();
     const { leader } = this.group;
-    if (this.locks.size > 0 && leader !== null) this.group.askWho(leader, (since) => this.keep(since));
+    if (this.locks.size > 0 && leader !== null) this.group.askWho(leader, (since) => this.extendLeases(since));
     this.host.after(RENEW_EVERY_MS, () => this.renew());
   }
 
-  /** An expired lock stays lost. */
-  private keep(since: Milliseconds): void {
+  /** Extends all leases. A lock that has expired stays lost. */
+  private extendLeases(since: Milliseconds): void {
     this.resumed();
-    this.keptSince = Math.max(this.keptSince, since);
+    this.leasesRunFrom = Math.max(this.leasesRunFrom, since);
   }
 
   private lose(name: string, why: 'expired' | 'declared-dead'): void {
     const { token } = this.locks.get(name)!;
     this.host.record('lost', { name, token, why });
     this.locks.delete(name);
-    this.leave(name, token);
+    this.leaveQueue(name, token);
   }
 
-  /** Whoever waits behind it comes next. */
-  private leave(name: string, token: number, then = () => {}): void {
-    this.kv.patientTree.remove(placeOf(name, token), false, then);
+  /** Leaves a lock's queue, so that the next in line gets it. */
+  private leaveQueue(name: string, token: number, onEnd = () => {}): void {
+    this.kv.patientTree.remove(queuePathOf(name, token), false, onEnd);
   }
 
   /** As far as this node knows. */
   private holder(name: string, token: number): NodeId | null {
-    const owner = this.kv.machine.at(placeOf(name, token))?.owner ?? null;
+    const owner = this.kv.stateMachine.at(queuePathOf(name, token))?.owner ?? null;
     return owner === null ? null : nodeOf(owner);
   }
 
-  private held(name: string): Held | null {
+  private held(name: string): HeldLock | null {
     const lock = this.locks.get(name);
-    return lock && this.now < this.untilOf(lock) ? lock : null;
+    return lock && this.now < this.expiryOf(lock) ? lock : null;
   }
 
-  /** Nobody sets this clock. */
+  /** The monotonic clock, which nobody can set. */
   private get now(): Milliseconds {
     return this.host.monotonic();
   }
 
-  private untilOf({ leaseMs }: Held): Milliseconds {
-    return this.keptSince + leaseMs;
+  private expiryOf({ leaseMs }: HeldLock): Milliseconds {
+    return this.leasesRunFrom + leaseMs;
   }
 }
 
 const pathOf = (name: string) => `/locks/${name}`;
-const placeOf = (name: string, token: number) => numberedPath(`${pathOf(name)}/n-`, token - 1);
+const queuePathOf = (name: string, token: number) => numberedPath(`${pathOf(name)}/n-`, token - 1);
 const tokenOf = (place: string) => numberIn(place) + 1;
 
 export const lockOver = (kv: Kv, group: RaftGroup): ProtocolDefinition<never, Lock> => ({
   name: 'lock',
   version: 3,
   lane: 'stream',
-  /** It says nothing: the store does. */
+  /** Locks have no messages of their own. They use the store. */
   schema: v.never(),
   create: (host) => new Lock(host, kv, group),
 });

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { Json, Milliseconds } from '../../vocabulary.ts';
 import { crc32, encodeBody, encodedBytes } from '../../wire/frame.ts';
-import { isJson, isWhole } from '../../wire/schema.ts';
+import { isJson, isWellFormed } from '../../wire/schema.ts';
 import {
   clientSchema,
   isPath,
@@ -17,7 +17,7 @@ import {
   type StoreOperation,
 } from './commands.ts';
 
-export const MAX_PLACES = 1_000;
+export const MAX_TREE_ENTRIES = 1_000;
 
 /** A group's first state still fits into one message. */
 export const MAX_TREE_BYTES = 512 * 1024;
@@ -34,7 +34,8 @@ export const WRITE_WINDOW = 2 ** 20;
 /** Versions are only compared for equality, so after this one comes 1 again. */
 const MAX_VERSION = 2 ** 48;
 
-interface Place {
+/** Like a znode of ZooKeeper. Snapshots call these `places`. */
+interface TreeEntry {
   readonly value: Json;
   /** Null if it stays when a node ends. */
   readonly owner: string | null;
@@ -45,14 +46,14 @@ interface Place {
   readonly numbers: number;
 }
 
-export interface Look {
+export interface EntryView {
   readonly value: Json;
   readonly version: number;
   /** Sorted. */
   readonly children: readonly string[];
 }
 
-interface Answered {
+interface LastReply {
   readonly number: number;
   readonly reply: Reply;
 }
@@ -63,7 +64,7 @@ const count = upTo(Number.MAX_SAFE_INTEGER);
 /** A hash covers the snapshot's text, so its fields are in the same order here and wherever a place is made. */
 const placeSchema = v.object({
   // `guard` wraps a value in one more level.
-  value: v.custom<Json>((value) => isJson(value, MAX_VALUE_DEPTH + 1) && isWhole(value), 'not a place’s value'),
+  value: v.custom<Json>((value) => isJson(value, MAX_VALUE_DEPTH + 1) && isWellFormed(value), 'not a place’s value'),
   owner: v.nullable(nodeIncarnationSchema),
   leaseMs: count,
   version: upTo(MAX_VERSION),
@@ -77,7 +78,7 @@ const answeredSchema = v.object({ number: count, reply: replySchemaOf(v.union([v
 export const snapshotSchema = v.object({
   places: v.pipe(
     v.array(v.tuple([pathSchema, placeSchema])),
-    v.maxLength(MAX_PLACES),
+    v.maxLength(MAX_TREE_ENTRIES),
     v.check((places) => bytesOf(places) <= MAX_TREE_BYTES, 'too many bytes'),
     v.check((places) => new Map(places).get('/')?.owner === null, 'no lasting root'),
   ),
@@ -87,8 +88,8 @@ export const snapshotSchema = v.object({
 });
 export type Snapshot = v.InferOutput<typeof snapshotSchema>;
 
-const BARE: Place = { value: null, owner: null, leaseMs: 0, version: 0, numbers: 0 };
-const EMPTY: Snapshot = { places: [['/', BARE]], clients: [], changes: 0, digest: 0 };
+const EMPTY_ENTRY: TreeEntry = { value: null, owner: null, leaseMs: 0, version: 0, numbers: 0 };
+const EMPTY: Snapshot = { places: [['/', EMPTY_ENTRY]], clients: [], changes: 0, digest: 0 };
 const DONE: Reply = { ok: true, value: null };
 
 /** The state machine: a tree of small values, as in ZooKeeper. */
@@ -97,8 +98,8 @@ export class Tree {
   readonly listeners: ((path: string | null) => void)[] = [];
   /** Equal histories have equal digests. */
   digest = 0;
-  private places = new Map<string, Place>(EMPTY.places);
-  private clients = new Map<string, Answered>();
+  private places = new Map<string, TreeEntry>(EMPTY.places);
+  private clients = new Map<string, LastReply>();
   private changes = 0;
   private bytes = 0;
 
@@ -122,7 +123,7 @@ export class Tree {
   replyTo({ client, number, operation }: StoreCommand): Reply | null {
     const newest = operation.kind === 'look' || operation.kind === 'expire' ? undefined : this.clients.get(client);
     if (newest === undefined || number > newest.number || number <= newest.number - WRITE_WINDOW) return null;
-    return number === newest.number ? newest.reply : no('superseded');
+    return number === newest.number ? newest.reply : refuse('superseded');
   }
 
   snapshot(): Snapshot {
@@ -145,12 +146,12 @@ export class Tree {
     return this.places.get(path)?.value ?? null;
   }
 
-  look(path: string): Look | null {
+  look(path: string): EntryView | null {
     const place = this.places.get(path);
-    return place === undefined ? null : { value: place.value, version: place.version, children: this.under(path) };
+    return place === undefined ? null : { value: place.value, version: place.version, children: this.childrenOf(path) };
   }
 
-  at(path: string): Place | undefined {
+  at(path: string): TreeEntry | undefined {
     return this.places.get(path);
   }
 
@@ -163,7 +164,7 @@ export class Tree {
   }
 
   /** Directly under it, sorted. */
-  under(path: string): string[] {
+  childrenOf(path: string): string[] {
     const start = path === '/' ? path : `${path}/`;
     const below = [...this.places.keys()].filter((each) => each.startsWith(start));
     const names = below.map((each) => each.slice(start.length));
@@ -175,18 +176,18 @@ export class Tree {
       case 'create':
         return this.create(operation);
       case 'set':
-        return this.places.has(operation.path) ? this.set(operation.path, operation.value) : no('no-place');
+        return this.places.has(operation.path) ? this.set(operation.path, operation.value) : refuse('no-place');
       case 'put': {
         const { path, value, from } = operation;
-        if (from !== undefined && !isSame(this.get(path), from)) return no('no-match');
+        if (from !== undefined && !isSame(this.get(path), from)) return refuse('no-match');
         if (value !== null) return this.set(path, value);
-        if (path === '/') return no('no-place');
+        if (path === '/') return refuse('no-place');
         this.remove(path);
         return DONE;
       }
       case 'remove':
-        if (operation.path === '/' || !this.places.has(operation.path)) return no('no-place');
-        if (!operation.deep && this.under(operation.path).length > 0) return no('not-empty');
+        if (operation.path === '/' || !this.places.has(operation.path)) return refuse('no-place');
+        if (!operation.deep && this.childrenOf(operation.path).length > 0) return refuse('not-empty');
         this.remove(operation.path);
         return DONE;
       case 'expire': {
@@ -202,10 +203,11 @@ export class Tree {
   /** A token is stale once somebody with a higher number has been first in the queue. */
   private guard({ path, token, value }: StoreOperation & { kind: 'guard' }): Reply {
     const place = this.places.get(path);
-    const [first] = this.under(path);
+    const [first] = this.childrenOf(path);
     const newest = first === undefined ? (place?.numbers ?? 0) : numberIn(first) + 1;
     // `newest` is NaN if the first name isn't numbered.
-    if (place === undefined || !(token >= 1 && token <= newest && Number.isSafeInteger(newest))) return no('no-place');
+    if (place === undefined || !(token >= 1 && token <= newest && Number.isSafeInteger(newest)))
+      return refuse('no-place');
     const before = place.value as { readonly value?: Json } | null;
     const guarded = token === newest ? value : (before?.value ?? null);
     const reply = this.set(path, { value: guarded, unchecked: value });
@@ -217,26 +219,26 @@ export class Tree {
     const above = parentOf(operation.path);
     const parent = this.places.get(above);
     // There is nothing under an ephemeral place, since it would lose its parent.
-    if (parent === undefined || parent.owner !== null) return no('no-place');
-    if (numbered && parent.numbers === MAX_NUMBERED) return no('full');
+    if (parent === undefined || parent.owner !== null) return refuse('no-place');
+    if (numbered && parent.numbers === MAX_NUMBERED) return refuse('full');
     const path = numbered ? numberedPath(operation.path, parent.numbers) : operation.path;
-    if (!isPath(path)) return no('bad-path');
-    if (this.places.has(path)) return no('exists');
-    const reply = this.set(path, value, { ...BARE, owner, leaseMs });
+    if (!isPath(path)) return refuse('bad-path');
+    if (this.places.has(path)) return refuse('exists');
+    const reply = this.set(path, value, { ...EMPTY_ENTRY, owner, leaseMs });
     if (!reply.ok) return reply;
     this.places.set(above, { ...parent, version: this.changes, numbers: parent.numbers + (numbered ? 1 : 0) });
-    this.tell(above);
+    this.notify(above);
     return { ok: true, value: path };
   }
 
-  private set(path: string, value: Json, place = this.places.get(path) ?? BARE): Reply {
+  private set(path: string, value: Json, place = this.places.get(path) ?? EMPTY_ENTRY): Reply {
     const before = this.places.get(path);
     const growth = sizeOf(path, value) - (before ? sizeOf(path, before.value) : 0);
-    if (growth > 0 && this.bytes + growth > MAX_TREE_BYTES) return no('full');
-    if (before === undefined && this.places.size >= MAX_PLACES) return no('full');
+    if (growth > 0 && this.bytes + growth > MAX_TREE_BYTES) return refuse('full');
+    if (before === undefined && this.places.size >= MAX_TREE_ENTRIES) return refuse('full');
     this.bytes += growth;
     this.places.set(path, { ...place, value, version: this.nextVersion() });
-    this.tell(path);
+    this.notify(path);
     return DONE;
   }
 
@@ -247,12 +249,12 @@ export class Tree {
     for (const [at, { value }] of gone) {
       this.bytes -= sizeOf(at, value);
       this.places.delete(at);
-      this.tell(at);
+      this.notify(at);
     }
     const above = parentOf(path);
     const parent = this.places.get(above);
     if (parent !== undefined) this.places.set(above, { ...parent, version: this.changes });
-    this.tell(above);
+    this.notify(above);
   }
 
   private nextVersion(): number {
@@ -260,16 +262,16 @@ export class Tree {
     return this.changes;
   }
 
-  private tell(path: string): void {
+  private notify(path: string): void {
     for (const listener of this.listeners) listener(path);
   }
 }
 
-const no = (reason: (Reply & { ok: false })['reason']): Reply => ({ ok: false, reason });
+const refuse = (reason: (Reply & { ok: false })['reason']): Reply => ({ ok: false, reason });
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 const sizeOf = (path: string, value: Json): number => encodedBytes([path, value]);
 
-function bytesOf(places: readonly (readonly [string, Pick<Place, 'value'>])[]): number {
+function bytesOf(places: readonly (readonly [string, Pick<TreeEntry, 'value'>])[]): number {
   return places.reduce((sum, [path, { value }]) => sum + sizeOf(path, value), 0);
 }
 

@@ -15,6 +15,8 @@ import type { Cancel, Host } from '../../runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../runtime/protocol.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 
+/** Measures the offset and drift of each neighbour's clocks, as NTP does. It never sets a clock. */
+
 /** The range of JavaScript's dates: sums of such times stay finite. */
 export const MAX_TIME_MS = 8.64e15;
 
@@ -42,8 +44,8 @@ export const PERIOD_MS: Milliseconds = 1_000;
  */
 export const MAX_ASKS_PER_SECOND = 2;
 
-/** The filter fills up later. */
-const KNOWN_AFTER = WINDOW_SAMPLES / 2;
+/** A neighbour counts as known after this many answers, although its filter only fills up later. */
+const KNOWN_AFTER_ANSWERS = WINDOW_SAMPLES / 2;
 
 /** Once a node knows all its neighbours, a large class costs no more than a small one. */
 export const KNOWN_EVERY_MS: Milliseconds = 4_000;
@@ -54,7 +56,7 @@ export class TimeSync implements Protocol<TimeSyncMessage> {
   /** How many times longer than usual it waits between questions. */
   pace: () => number = () => 1;
   private readonly host: Host<TimeSyncMessage>;
-  private readonly peers = new Map<NodeId, Peer>();
+  private readonly peers = new Map<NodeId, PeerClocks>();
   /** Compared with this node's monotonic clock: there's no delay, so no error. */
   private readonly ownWall = new ComparedClock();
   private questions = 0;
@@ -73,7 +75,7 @@ export class TimeSync implements Protocol<TimeSyncMessage> {
     const monotonic = host.monotonic();
     const wall = host.wallClock();
     if (message.type === 'answer') return this.learn(from, message, monotonic);
-    if (message.type === 'set') return this.peers.get(from)?.begin();
+    if (message.type === 'set') return this.peers.get(from)?.restartCount();
     host.send(from, {
       type: 'answer',
       number: message.number,
@@ -84,7 +86,7 @@ export class TimeSync implements Protocol<TimeSyncMessage> {
 
   neighbourUp(id: NodeId): void {
     const wasQuiet = [...this.peers.keys()].every((known) => this.knows(known));
-    this.peers.set(id, new Peer());
+    this.peers.set(id, new PeerClocks());
     if (!wasQuiet) return;
     this.cancelAsking();
     this.askNextSoon();
@@ -138,7 +140,7 @@ export class TimeSync implements Protocol<TimeSyncMessage> {
   }
 
   private knows(id: NodeId): boolean {
-    return this.peers.get(id)!.answers >= KNOWN_AFTER;
+    return this.peers.get(id)!.answers >= KNOWN_AFTER_ANSWERS;
   }
 
   /** Neighbours with too few samples come first, and among them the one that has waited longest. */
@@ -178,7 +180,7 @@ export const timeSync: ProtocolDefinition<TimeSyncMessage, TimeSync> = {
 /** Longer than any delay of a lesson; a question that was lost blocks the next one for this long. */
 export const ANSWER_TIMEOUT_MS: Milliseconds = 3_000;
 
-class Peer {
+class PeerClocks {
   readonly wall = new ComparedClock();
   readonly monotonic = new ComparedClock();
   /** Answers since one of its clocks was last set. */
@@ -196,14 +198,13 @@ class Peer {
     this.askedAt = now;
   }
 
-  begin(): void {
+  restartCount(): void {
     this.answers = 0;
   }
 
   /**
-   * @returns how far its clocks jumped since the last answer, null for those that did not. Null as a whole if this
-   *   answers
-   *   no open question, or contains impossible times.
+   * @returns how far each of its clocks has jumped since the last answer, or null for one that hasn't. Null as a whole
+   * if this answers no open question, or contains impossible times.
    */
   answered({ number, wall, monotonic }: TimeSyncAnswer, heard: Milliseconds) {
     if (this.open?.number !== number) return null;

@@ -33,7 +33,7 @@ function trialOf(lab: AnyLab, specification: LabSpecification): Trial<LabNode> {
         lesson = { ...lesson, settings, groups: [members.map(({ id }) => id)] };
         round = new RoundState(lab, lesson);
       }
-      const { id, node, protocols, life } = members[index]!;
+      const { id, node, protocols, incarnation: life } = members[index]!;
       node.dispatch(() => protocols.use(assignmentOf(lesson, id)));
       if (index === 0 && life === 1) node.dispatch(() => specification.choose?.(protocols));
     },

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { entriesThatMatter, MAX_ROWS, noteDiagram } from '#client/stage/watch/note-diagram.ts';
-import { verdictOn } from '#src/services/notes/history.ts';
+import { causalRelation } from '#src/services/notes/history.ts';
 import type { Counts } from '#src/services/notes/notes.ts';
 import { NotePassingClass } from '../../support/note-passing-class.ts';
 import { tries } from '../../support/tries.ts';
@@ -43,7 +43,7 @@ test.each([4, 12])('WATCH-4 among %i nodes, every vector in the diagram follows 
       for (const b of history.filter((other) => other !== a)) {
         const { ids } = entriesThatMatter(a, b, order);
         const only = (vector: Counts) => Object.fromEntries(ids.map((id) => [id, vector[id] ?? 0]));
-        expect(verdictOn(only(a.vector), only(b.vector))).toBe(verdictOn(a.vector, b.vector));
+        expect(causalRelation(only(a.vector), only(b.vector))).toBe(causalRelation(a.vector, b.vector));
       }
   });
   fc.assert(check, { numRuns: tries(8, 200) });

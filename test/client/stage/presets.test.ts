@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { carryOut, type NetworkActions, type Step } from '#client/stage/network-steps.ts';
 import { canApply, type PresetId, PRESETS, type Target } from '#client/stage/presets.ts';
 import { networkChangeSchema } from '#src/room/document.ts';
-import { nodeActSchema } from '#src/network/node-condition.ts';
+import { nodeOrderSchema } from '#src/network/node-condition.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 
 const ids = Array.from({ length: 7 }, (_, i) => testNodeId(i));
@@ -36,7 +36,7 @@ test('MESH-9 presets ask for what they need, and for nothing that the server wou
   for (const preset of PRESETS) expect(canApply(preset, target({}))).toBe(preset.needs === 'nothing');
   const full = target({ nodes: [a, b], way: { from: a, to: b } });
   for (const step of PRESETS.flatMap((preset) => preset.steps(full)))
-    if (step.do === 'act') v.parse(nodeActSchema, step.act);
+    if (step.do === 'act') v.parse(nodeOrderSchema, step.act);
     else v.parse(networkChangeSchema, step);
 });
 

@@ -95,10 +95,12 @@ describe('the election of a class', () => {
   test('begins by itself only while nobody elects, and no node that is here has been told to', () => {
     const room = new ElectingClass(3, 1);
     const scene = () => replayScene(room.traceIndex, room.names, room.now);
-    const { id, incarnation: life } = scene().nodes[0]!;
+    const { id, incarnation } = scene().nodes[0]!;
     expect(room.story().sentence).toBe('Nobody is elected yet.');
     expect(needsElection(scene(), room.traceIndex, null)).toBe(true);
-    expect(needsElection(scene(), room.traceIndex, { algorithm: 'raft', turn: 1, by: { id, life } })).toBe(false);
+    expect(needsElection(scene(), room.traceIndex, { algorithm: 'raft', turn: 1, by: { id, life: incarnation } })).toBe(
+      false,
+    );
     expect(needsElection(scene(), room.traceIndex, { algorithm: 'raft', turn: 1, by: { id, life: 9 } })).toBe(true);
     // A page that was just reloaded has the nodes, but not yet their events.
     expect(needsElection(scene(), new TraceIndex(), null)).toBe(false);

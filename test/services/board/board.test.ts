@@ -3,12 +3,12 @@ import * as v from 'valibot';
 import { describe, expect, test, vi } from 'vitest';
 import { boardOf, MAX_CONTENT_BYTES, type Board } from '#src/services/board/board.ts';
 import { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
-import { boardSchema, type BoardMessage, type Edit } from '#src/services/board/edit.ts';
+import { boardSchema, type BoardMessage, type WireEdit } from '#src/services/board/edit.ts';
 import { OUR_ENGINES, type EngineFactory } from '#src/merge/engines.ts';
 import { MAX_REPLICAS, MAX_WRITING_INCARNATION, type Replica } from '#src/merge/intent.ts';
 import { EditStore, FULL_BOARD_BYTES, MAX_BOARD_BYTES } from '#src/services/board/log.ts';
 import { LastWriteWins } from '#src/merge/lww.ts';
-import { TOGETHER_MS } from '#src/services/board/spreading.ts';
+import { BATCH_MS } from '#src/services/board/spreading.ts';
 import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
 import type { ProtocolDisk } from '#src/runtime/host.ts';
 import { MAX_STORED_BYTES, StableStore } from '#src/runtime/outbox.ts';
@@ -59,8 +59,8 @@ describe('an edit', () => {
   test('BOARD-1 shows at once at its author, and soon at all others, over a chain of links', () => {
     const mesh = new BoardClass(3);
     mesh.chain();
-    const { intent, at } = mesh.board(0).edit(add('a'));
-    expect([intent, at]).toEqual([`${mesh.id(0)}/1/1`, mesh.machine(0).wall.now()]);
+    const { intent: edit, at } = mesh.board(0).edit(add('a'));
+    expect([edit, at]).toEqual([`${mesh.id(0)}/1/1`, mesh.machine(0).wall.now()]);
     expect(mesh.items(0)).toEqual(['a']);
     mesh.runFor(150);
     expect([mesh.items(1), mesh.items(2)]).toEqual([['a'], ['a']]);
@@ -77,7 +77,7 @@ describe('an edit', () => {
     }
     mesh.runFor(12 - letters.length);
     expect([mesh.items(1), mesh.told('tell')]).toEqual([['a'], 1]);
-    mesh.runFor(TOGETHER_MS + 10);
+    mesh.runFor(BATCH_MS + 10);
     expect([mesh.items(1), mesh.told('tell')]).toEqual([letters, 2]);
   });
 
@@ -101,9 +101,9 @@ describe('an edit', () => {
     [{ do: 'type', key: 'k', position: 0, text: 'x'.repeat(1_001) }, 'type a longer one in parts'],
     [erase(-1, 1), 'A position is a whole number from 0 to'],
     [erase(0, 4_001), 'erase more in parts'],
-  ])('BOARD-2 that is none is refused with a sentence, and nothing happens: %j', (deed, says) => {
+  ])('BOARD-2 that is none is refused with a sentence, and nothing happens: %j', (action, says) => {
     const board = new BoardClass(1).board(0);
-    expect(() => board.edit(deed)).toThrow(says);
+    expect(() => board.edit(action)).toThrow(says);
     expect(board.inspect()).toMatchObject({ intents: 0, storedBytes: 0 });
   });
 
@@ -126,7 +126,7 @@ describe('an edit', () => {
     const edits = ['a', 'b', 'c'].map((item) => mesh.board(0).edit(add(item), (id) => acknowledged.push(id)));
     expect(acknowledged).toEqual([]);
     mesh.runFor(1_000);
-    expect(acknowledged).toEqual(edits.map(({ intent }) => intent));
+    expect(acknowledged).toEqual(edits.map(({ intent: edit }) => edit));
     mesh.link(0, 1);
     mesh.runFor(5_000);
     // Edits that it received are also on its disk, even if their authors are gone for good.
@@ -192,7 +192,7 @@ describe('what was missed', () => {
     for (const item of ['a', 'b']) mesh.board(0).edit(add(item));
     const digest = { type: 'digest' as const, log: [], forked: [], answer: true };
     mesh.step(0, (board) => board.receive(mesh.id(1), digest));
-    mesh.runFor(TOGETHER_MS - 1);
+    mesh.runFor(BATCH_MS - 1);
     expect([mesh.notes('received').length, mesh.notes('repaired').length]).toEqual([2, 0]);
   });
 
@@ -250,7 +250,7 @@ describe('what was missed', () => {
 });
 
 describe('authors', () => {
-  const editOf = (author: Replica, number: number, item: string): Edit => {
+  const editOf = (author: Replica, number: number, item: string): WireEdit => {
     const effects = [{ engine: 'crdt' as const, bytes: encodeBody({}), shown: true, took: [] }];
     return { ...author, number, news: [], wall: 0, deed: add(item), effects };
   };
@@ -263,7 +263,7 @@ describe('authors', () => {
     mesh.link(1, 2);
     const liar = { node: mesh.id(3), life: 1 };
     const say = (to: number, message: BoardMessage) => mesh.step(to, (board) => board.receive(liar.node, message));
-    const tell = (to: number, ...edits: Edit[][]) => say(to, { type: 'tell', runs: signedRuns(edits, liar.node) });
+    const tell = (to: number, ...edits: WireEdit[][]) => say(to, { type: 'tell', runs: signedRuns(edits, liar.node) });
     const everybodysItems = () => [0, 1, 2].map((rank) => mesh.items(rank).join());
     return { mesh, liar, say, tell, everybodysItems };
   }
@@ -343,7 +343,7 @@ describe('authors', () => {
     mesh.board(2).edit(add('real'));
     mesh.runFor(1_000);
     expect(everybodysItems()).toEqual(['real', 'real', 'real']);
-    mesh.machine(3).life = MAX_WRITING_INCARNATION;
+    mesh.machine(3).incarnation = MAX_WRITING_INCARNATION;
     mesh.restart(3);
     expect(() => mesh.board(3).edit(add('late'))).toThrow('Join in a new tab to write.');
   });
@@ -434,7 +434,7 @@ describe('a new board', () => {
 
   test('BOARD-17 a run of the old board neither gets onto the new one, nor proves that its author has forked', () => {
     const mesh = written(3);
-    const [{ edit }] = mesh.board(0).records as unknown as [{ edit: Edit }];
+    const [{ edit }] = mesh.board(0).records as unknown as [{ edit: WireEdit }];
     const [old] = signedRuns([[edit]]);
     for (const rank of mesh.ranks) mesh.step(rank, (board) => board.turnTo(1));
     const say = (message: BoardMessage) =>
@@ -470,13 +470,13 @@ describe('the disk', () => {
   test('BOARD-3 keeps edits in their order and in few entries, however often a tab is reloaded', () => {
     const { disk, open } = stores();
     const author = { node: testNodeId(0), life: 1 };
-    const edits = Array.from({ length: 600 }, (_, n): Edit => {
+    const edits = Array.from({ length: 600 }, (_, n): WireEdit => {
       return { ...author, number: n + 1, news: [], wall: 0, deed: add('a'), effects: [] };
     });
     for (let from = 0; from < edits.length; from += 100) {
       const board = open();
       expect(board.load()).toEqual(edits.slice(0, from).map((edit) => ({ edit, bytes: encodeBody(edit) })));
-      for (const edit of edits.slice(from, from + 100)) board.keep([encodeBody(edit)]);
+      for (const edit of edits.slice(from, from + 100)) board.append([encodeBody(edit)]);
     }
     expect(disk.size).toBeLessThan(30);
   });
@@ -498,12 +498,12 @@ function lesson(seed: number) {
   const random = new Random(seed);
   const boardNow = () => mesh.machine(0).protocols;
   const picture = () => pictureOf(boardNow().engineNames.map((name) => boardNow().engine(name)!));
-  const pictures = fc.sample(anyDeed(), { numRuns: 40, seed }).map((deed, n) => {
+  const pictures = fc.sample(anyDeed(), { numRuns: 40, seed }).map((action, n) => {
     if (n === 15) mesh.split([0], { cut: true });
     if (n === 20) mesh.crash(0);
     if (n === 20) mesh.restart(0);
     if (n === 30) mesh.heal();
-    mesh.step(random.below(3), (board) => board.edit(deed));
+    mesh.step(random.below(3), (board) => board.edit(action));
     mesh.runFor(20);
     return picture();
   });
@@ -522,10 +522,10 @@ test('BOARD-10 a board that is gone through once more shows what it showed then,
     const { board, pictures, picture } = lesson(seed);
     const world = { self: { node: testNodeId(9), life: 1 }, wallClock: () => 0 };
     const engines = ENGINES.map((make) => ({ engine: make(world) }));
-    const again = board.records.map(({ intent, effects }) => {
+    const again = board.records.map(({ intent: edit, effects }) => {
       for (const { engine } of engines) {
         const { bytes } = effects.find((effect) => effect.engine === engine.name)!;
-        if (bytes !== null) expect(engine.receive(intent, bytes)).toBe(true);
+        if (bytes !== null) expect(engine.receive(edit, bytes)).toBe(true);
       }
       return pictureOf(engines);
     });

@@ -29,9 +29,9 @@ test.each([
   ['backwards, and twice', (notes: NoteEvent[]) => [...notes, ...notes].reverse()],
 ])('WATCHED-1 from notes that come %s, an observer gets the boards that the nodes have', (_, mix) => {
   const { mesh, now } = healed();
-  const intents = mesh.watched(mix(mesh.boardNotes)).edition(0).intents(now);
+  const edits = mesh.watched(mix(mesh.boardNotes)).edition(0).intents(now);
   for (const make of OUR_ENGINES) {
-    const { engine } = replay(make, intents).read();
+    const { engine } = replay(make, edits).read();
     expect(engine.value()).toEqual(mesh.machine(0).protocols.engine(engine.name)!.engine.value());
   }
 });
@@ -106,11 +106,11 @@ describe('WATCHED-4 a node that lies', () => {
 
   test('only speaks in its own name, and has only seen edits that exist', () => {
     const honest = healed().mesh;
-    const { mesh, intents } = lying({
+    const { mesh, intents: edits } = lying({
       intent: `${honest.id(0)}/1/9`,
       seen: JSON.stringify([[honest.id(2), 1, 99_999]]),
     });
-    const { author, seen } = intents.at(-1)!;
+    const { author, seen } = edits.at(-1)!;
     expect(author.node).toBe(mesh.id(3));
     // Node 2 had seen node 0's edit.
     expect(seen).toEqual(new Map([0, 2, 3].map((rank) => [`${mesh.id(rank)}/1`, 1])));

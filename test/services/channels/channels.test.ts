@@ -1,7 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { channels, HERE_MS, MAX_WAITING_BYTES, REST_MS, UnfitForChannel } from '#src/services/channels/channels.ts';
-import { MAX_MESSAGE_BYTES } from '#src/services/channels/meeting.ts';
+import {
+  channels,
+  ANNOUNCE_EVERY_MS,
+  MAX_WAITING_BYTES,
+  RECONNECT_AFTER_MS,
+  UnfitForChannel,
+} from '#src/services/channels/channels.ts';
+import { MAX_MESSAGE_BYTES } from '#src/services/channels/connection.ts';
 import { MAX_ABOUT_BYTES, MAX_CHANNELS, MAX_NAME_LENGTH } from '#src/services/channels/messages.ts';
 import { MAX_DATAGRAM_BYTES } from '#src/wire/lane.ts';
 import { tries } from '../../support/tries.ts';
@@ -60,7 +66,7 @@ describe('who is there', () => {
     const { cluster, open, pass } = channelsCluster(2, { among: [0] });
     cluster.linkAll();
     const a = open(0);
-    pass(HERE_MS / 2);
+    pass(ANNOUNCE_EVERY_MS / 2);
     const up: Uint8Array[] = [];
     const { node } = cluster.members[1]!;
     const late = node.extend(() => node.add(channels));
@@ -83,7 +89,7 @@ describe('who is there', () => {
     pass(SOON_MS);
     rules({});
     expect([...a.peers(), ...b.peers()]).toEqual([]);
-    pass(HERE_MS);
+    pass(ANNOUNCE_EVERY_MS);
     expect([a.peers(), b.peers()]).toEqual([[1], [0]]);
   });
 
@@ -114,7 +120,7 @@ describe('who is there', () => {
     pass(0);
     again.channel.send(id(1), bytesOf('of the second'));
     rules({});
-    pass(2 * HERE_MS + SOON_MS);
+    pass(2 * ANNOUNCE_EVERY_MS + SOON_MS);
     expect(b.heard.map(({ what }) => (typeof what === 'string' ? what : text(what)))).toEqual([
       'up',
       'down',
@@ -186,7 +192,8 @@ describe('what is sent', () => {
         }
         // Chance decides how long a lossy link takes, so this waits for the messages, and then for any that come twice.
         const haveArrived = () => b.messages(0).length >= toB!.length && a.messages(1).length >= toA!.length;
-        for (let waitedMs = 0; waitedMs < STUCK_MS && !haveArrived(); waitedMs += HERE_MS) pass(HERE_MS);
+        for (let waitedMs = 0; waitedMs < STUCK_MS && !haveArrived(); waitedMs += ANNOUNCE_EVERY_MS)
+          pass(ANNOUNCE_EVERY_MS);
         pass(LONG_MS);
         expect([b.messages(0).length, a.messages(1).length]).toEqual([toB!.length, toA!.length]);
         expect(b.messages(0).every((bytes, i) => Buffer.compare(bytes, toB![i]!) === 0)).toBe(true);
@@ -233,7 +240,7 @@ describe('what is sent', () => {
     expect(a.heard.at(-1)).toEqual({ from: 1, what: 'down' });
     expect(at(0).inspect()).toMatchObject({ overflows: 1, channels: [{ peers: [] }] });
     rules({});
-    pass(REST_MS + HERE_MS + SOON_MS);
+    pass(RECONNECT_AFTER_MS + ANNOUNCE_EVERY_MS + SOON_MS);
     a.channel.send(id(1), bytesOf('after'));
     pass(SOON_MS);
     expect(a.heard.map(({ what }) => what)).toEqual(['up', 'down', 'up']);

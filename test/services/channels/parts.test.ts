@@ -1,9 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { NeighbourChannels } from '#src/services/channels/channels.ts';
-import { Incoming, MAX_MESSAGE_BYTES, Outgoing, type Sending, WINDOW_PARTS } from '#src/services/channels/meeting.ts';
+import {
+  Incoming,
+  MAX_MESSAGE_BYTES,
+  Outgoing,
+  type Transmission,
+  WINDOW_PARTS,
+} from '#src/services/channels/connection.ts';
 import { PART_BYTES } from '#src/services/channels/messages.ts';
 
-const part = (number: number, more: Partial<Sending> = {}): Sending => ({
+const part = (number: number, more: Partial<Transmission> = {}): Transmission => ({
   number,
   sending: number,
   last: true,
@@ -27,7 +33,7 @@ describe('what goes', () => {
     const outgoing = new Outgoing();
     for (let n = 0; n < WINDOW_PARTS + 5; n++) outgoing.add(Uint8Array.of(n));
     expect(outgoing.due(0).length).toBe(WINDOW_PARTS);
-    outgoing.heard({ upTo: 10_000, held: 0, heard: 0 }, 1);
+    outgoing.receiveAck({ upTo: 10_000, held: 0, heard: 0 }, 1);
     expect(outgoing.bytes).toBe(5);
   });
 });

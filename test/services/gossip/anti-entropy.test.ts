@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { PERIOD_MS, SLOWEST_PERIOD_MS } from '#src/services/gossip/anti-entropy.ts';
-import { MAX_SOURCES, MAX_TOGETHER_BYTES } from '#src/services/gossip/messages.ts';
+import { MAX_SOURCES, MAX_BATCH_BYTES } from '#src/services/gossip/messages.ts';
 import { GIVEN_UP_AFTER_MS, MAX_KEPT } from '#src/services/gossip/store.ts';
 import { DEFAULT_CHOICES } from '#src/room/choices.ts';
 import { encodedBytes } from '#src/wire/frame.ts';
@@ -77,7 +77,7 @@ test('ENTROPY-4 an answer carries about 64 KiB, and who wants more asks on', () 
   expect([payloads(1).length, of('want').length]).toEqual([40, 7]);
   const answers = of('repair').map(({ message }) => message);
   expect(answers.map(({ more }) => more)).toEqual([...Array(6).fill(true), false]);
-  for (const answer of answers) expect(encodedBytes(answer)).toBeLessThan(MAX_TOGETHER_BYTES);
+  for (const answer of answers) expect(encodedBytes(answer)).toBeLessThan(MAX_BATCH_BYTES);
 });
 
 test('ENTROPY-5 neighbours compare when their link opens, and what was repaired goes on at once', () => {

@@ -1,6 +1,6 @@
 import { gossip, type Delivery, type Gossip, type GossipChoices } from '#src/services/gossip/gossip.ts';
 import type { GossipMessage, Kind, SentBroadcast } from '#src/services/gossip/messages.ts';
-import { textOf } from '#src/services/gossip/store.ts';
+import { signedTextOf } from '#src/services/gossip/store.ts';
 import { DEFAULT_CHOICES } from '#src/room/choices.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 import { ROOM } from '#src/simulator/machine.ts';
@@ -96,7 +96,7 @@ export const STRANGER = testNodeId(7);
 /** A stranger's first broadcast, with these changes, and signed. */
 export function makeBroadcast(change: Partial<SentBroadcast> = {}): SentBroadcast {
   const said = { origin: STRANGER, life: 1, sequence: 1, payload: 'hi', after: [], hops: 0, told: [], ...change };
-  const proof = simulatedSigner(said.origin).sign(`${ROOM}/gossip ${textOf(said)}`);
+  const proof = simulatedSigner(said.origin).sign(`${ROOM}/gossip ${signedTextOf(said)}`);
   return { ...said, proof, ...change };
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { GAP_MS } from '#src/services/gossip/gossip.ts';
-import { MAX_PAYLOAD_BYTES, MAX_SOURCES, MAX_TOGETHER_BYTES } from '#src/services/gossip/messages.ts';
+import { PUSH_GAP_MS } from '#src/services/gossip/gossip.ts';
+import { MAX_PAYLOAD_BYTES, MAX_SOURCES, MAX_BATCH_BYTES } from '#src/services/gossip/messages.ts';
 import type { Json } from '#src/vocabulary.ts';
 import { encodedBytes } from '#src/wire/frame.ts';
 import { UnfitPayload } from '#src/wire/schema.ts';
@@ -115,15 +115,15 @@ test('GOSSIP-10 what follows closely goes together, after the first, in its orde
   const { at, cluster, run, of, payloads } = gossipCluster(2);
   cluster.linkAll();
   for (let n = 0; n < 20; n++) at(0).broadcast(n);
-  run(2 * GAP_MS);
+  run(2 * PUSH_GAP_MS);
   expect(of('tell').map(({ message }) => message.broadcasts.length)).toEqual([1, 19]);
   expect(payloads(1)).toEqual(Array.from({ length: 20 }, (_, n) => n));
   for (let n = 0; n < 30; n++) at(0).broadcast('x'.repeat(10_000));
   // As soon as there's enough for a full message, it's sent.
   run(2);
   expect(payloads(1).length).toBeGreaterThan(40);
-  run(GAP_MS + 5);
+  run(PUSH_GAP_MS + 5);
   expect(payloads(1)).toHaveLength(50);
   expect(of('tell').length).toBeLessThan(10);
-  for (const { message } of of('tell')) expect(encodedBytes(message)).toBeLessThan(MAX_TOGETHER_BYTES + 1_000);
+  for (const { message } of of('tell')) expect(encodedBytes(message)).toBeLessThan(MAX_BATCH_BYTES + 1_000);
 });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { MAX_SOURCES, type Run, type SentBroadcast } from '#src/services/gossip/messages.ts';
-import { BroadcastStore, MAX_KEPT, MAX_KEPT_BYTES, missing, Numbers, runsOf } from '#src/services/gossip/store.ts';
+import { MAX_SOURCES, type SequenceRun, type SentBroadcast } from '#src/services/gossip/messages.ts';
+import { BroadcastStore, MAX_KEPT, MAX_KEPT_BYTES, missing, SequenceSet, runsOf } from '#src/services/gossip/store.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import { makeBroadcast } from './gossip-cluster.ts';
@@ -11,7 +11,7 @@ const [self, a, b] = [testNodeId(0), testNodeId(1), testNodeId(2)];
 function storeOf() {
   const store = new BroadcastStore(self, 1);
   const take = (origin = a, sequence = 1, change: Partial<SentBroadcast> = {}) =>
-    store.take(makeBroadcast({ origin, sequence, ...change }), null) !== null;
+    store.add(makeBroadcast({ origin, sequence, ...change }), null) !== null;
   return { store, take };
 }
 
@@ -58,10 +58,10 @@ describe('GOSSIP-7 of many lives', () => {
 
 test('GOSSIP-1 the numbers that were heard are those of a plain set, whatever comes in whatever order', () => {
   const anyRun = fc.tuple(fc.integer({ min: 1, max: 60 }), fc.nat(8));
-  const numbersOf = ({ first, last }: Run) => Array.from({ length: last - first + 1 }, (_, i) => first + i);
+  const numbersOf = ({ first, last }: SequenceRun) => Array.from({ length: last - first + 1 }, (_, i) => first + i);
   fc.assert(
     fc.property(fc.array(anyRun, { maxLength: 40 }), anyRun, (all, [start, more]) => {
-      const heard = new Numbers();
+      const heard = new SequenceSet();
       const plain = new Set<number>();
       for (const [first, length] of all) {
         expect(heard.addRun({ first, last: first + length })).toBe(true);

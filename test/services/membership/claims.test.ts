@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { Beliefs, MAX_STALE_MS, tellings, MIN_SUSPICION_MS } from '#src/services/membership/beliefs.ts';
+import { Beliefs, MAX_STALE_MS, retransmitLimit, MIN_SUSPICION_MS } from '#src/services/membership/beliefs.ts';
 import {
   MAX_HEARD_MS,
   MAX_REFUTATIONS,
@@ -11,7 +11,7 @@ import {
   membershipSchema,
   UNSIGNED,
 } from '#src/services/membership/messages.ts';
-import { MAX_MEMBERS, OwnStanding } from '#src/services/membership/member.ts';
+import { MAX_MEMBERS, OwnStanding } from '#src/services/membership/peer.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { MAX_DATAGRAM_BYTES } from '#src/wire/lane.ts';
 import { encodedBytes } from '#src/wire/frame.ts';
@@ -35,7 +35,7 @@ function believer() {
     () => clock.now,
     () => {},
     // The suspected node never replies.
-    (member) => beliefs.convinced(member),
+    (member) => beliefs.acceptAccusation(member),
   );
   const state = (id = PEER) => beliefs.roster.get(id)?.state;
   return { beliefs, clock, state };
@@ -75,7 +75,7 @@ describe('the order of claims', () => {
       fc.property(heardTwice, (orders) => {
         const [one, two] = orders.map((heard) => {
           const { beliefs } = believer();
-          beliefs.opened(PEER);
+          beliefs.linkOpened(PEER);
           for (const each of heard) beliefs.learn(claim(each), OTHER);
           const { state, life, refutation } = beliefs.roster.get(PEER)!;
           return { state, life, refutation };
@@ -90,19 +90,19 @@ test('SWIM-6 a node contradicts what is bad news of its present life, by a refut
   const own = new OwnStanding(2, () => SIGNED);
   for (const [refutation, state] of (['suspect', 'dead', 'left'] as const).entries()) {
     const accusation = claim({ state, life: 2, refutation });
-    expect(own.contradict(accusation)).toBe(true);
+    expect(own.refute(accusation)).toBe(true);
     expect(outranks(own, accusation)).toBe(true);
     // The same accusation again, from a node that doesn't know about the refutation yet.
-    expect(own.contradict(accusation)).toBe(false);
+    expect(own.refute(accusation)).toBe(false);
   }
-  expect(own.contradict(claim({ state: 'dead', life: 1, refutation: 9 }))).toBe(false);
-  expect(own.contradict(claim({ state: 'alive', life: 2, refutation: 3 }))).toBe(false);
+  expect(own.refute(claim({ state: 'dead', life: 1, refutation: 9 }))).toBe(false);
+  expect(own.refute(claim({ state: 'alive', life: 2, refutation: 3 }))).toBe(false);
   expect(own.proof).toEqual(UNSIGNED);
   // A forged number doesn't raise its own.
   const forged = claim({ state: 'dead', life: 2, refutation: MAX_REFUTATIONS });
-  expect([own.contradict(forged), outranks(own, forged), own.refutation]).toEqual([true, true, 3]);
+  expect([own.refute(forged), outranks(own, forged), own.refutation]).toEqual([true, true, 3]);
   own.state = 'left';
-  expect(own.contradict(claim({ state: 'dead', life: 2, refutation: 3, proof: SIGNED }))).toBe(false);
+  expect(own.refute(claim({ state: 'dead', life: 2, refutation: 3, proof: SIGNED }))).toBe(false);
 });
 
 describe('what a node makes of a claim', () => {
@@ -110,10 +110,10 @@ describe('what a node makes of a claim', () => {
     const { beliefs, clock, state } = believer();
     const at = (now: number) => {
       clock.now = now;
-      beliefs.age();
+      beliefs.checkTimeouts();
       return state();
     };
-    beliefs.opened(PEER);
+    beliefs.linkOpened(PEER);
     beliefs.learn(claim({ state: 'suspect', by: [PEER] }), PEER);
     expect(at(MIN_SUSPICION_MS - 1)).toBe('suspect');
     // Its refutation of the first suspicion got lost.
@@ -126,11 +126,11 @@ describe('what a node makes of a claim', () => {
     'MEMBER-8 who said %o since then is not buried by an old word of the server',
     (rise) => {
       const { beliefs, state } = believer();
-      const member = beliefs.opened(PEER);
+      const member = beliefs.linkOpened(PEER);
       beliefs.learn(claim(), PEER);
-      member.goneAt = 0;
+      member.serverSawGoneAt = 0;
       beliefs.learn(claim(rise), OTHER);
-      beliefs.silent(member, 'silent for a while');
+      beliefs.noteSilence(member, 'silent for a while');
       expect(state()).toBe('suspect');
     },
   );
@@ -155,7 +155,7 @@ describe('what a node makes of a claim', () => {
       beliefs.learn(claim({ id, ...change }), OTHER);
       return state(id);
     };
-    beliefs.opened(linked);
+    beliefs.linkOpened(linked);
     clock.now = 1_000;
     learn(first, { state: 'dead', heardMs: 200 });
     learn(second, { state: 'dead', heardMs: 100 });
@@ -166,7 +166,7 @@ describe('what a node makes of a claim', () => {
     expect([learn(late[0]!), state(first), state(second)]).toEqual(['alive', undefined, 'dead']);
     expect([learn(late[1]!), learn(late[2]!)]).toEqual(['alive', undefined]);
     // A node with a link displaces one without.
-    beliefs.opened(late[3]!);
+    beliefs.linkOpened(late[3]!);
     expect([state(late[3]), state(linked), state(third)]).toEqual(['alive', 'alive', undefined]);
     expect(beliefs.roster.size).toBe(MAX_MEMBERS);
   });
@@ -175,11 +175,11 @@ describe('what a node makes of a claim', () => {
 describe('news', () => {
   test('SWIM-9 the accused hears of it with every message, the others a few times', () => {
     const { beliefs } = believer();
-    beliefs.opened(PEER);
+    beliefs.linkOpened(PEER);
     beliefs.learn(claim({ state: 'suspect', by: [OTHER] }), OTHER);
     for (let i = 0; i < 50; i++) expect(beliefs.claimsFor(PEER, [])[0]).toMatchObject({ id: PEER, state: 'suspect' });
-    for (let i = 0; i < tellings(2); i++) expect(beliefs.claimsFor(OTHER, beliefs.newsFor())).toHaveLength(1);
-    expect(beliefs.claimsFor(OTHER, beliefs.newsFor())).toEqual([]);
+    for (let i = 0; i < retransmitLimit(2); i++) expect(beliefs.claimsFor(OTHER, beliefs.takeNews())).toHaveLength(1);
+    expect(beliefs.claimsFor(OTHER, beliefs.takeNews())).toEqual([]);
   });
 });
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { verdictOn } from '#src/services/notes/history.ts';
+import { causalRelation } from '#src/services/notes/history.ts';
 import { MAX_COUNT } from '#src/services/notes/notes.ts';
 import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
 import { testNodeId } from '../../support/node-ids.ts';
@@ -67,7 +67,7 @@ test.each([
       expect(a.lamport).toBe(1 + Math.max(0, ...past.filter((other) => other !== a).map(({ lamport }) => lamport)));
       for (const b of history.filter((other) => other !== a)) {
         const truth = past.includes(b) ? 'after' : pastOfNote.get(b.text)!.has(a.text) ? 'before' : 'concurrent';
-        expect(verdictOn(a.vector, b.vector)).toBe(truth);
+        expect(causalRelation(a.vector, b.vector)).toBe(truth);
       }
     }
   });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_CHOICES } from '#src/room/choices.ts';
-import { addNodeProtocols, choose, type NodeProtocols } from '#src/services/node-protocols.ts';
+import { addNodeProtocols, applyChoices, type NodeProtocols } from '#src/services/node-protocols.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 
 /** By then, all clocks are synced, and the partial views of a large class are full. */
@@ -35,7 +35,7 @@ function classOf(nodes: number) {
     delay: () => 5,
     protocols: (node, _life, _index, links) => {
       const program = addNodeProtocols(node, links);
-      choose(program, DEFAULT_CHOICES);
+      applyChoices(program, DEFAULT_CHOICES);
       return program;
     },
   });

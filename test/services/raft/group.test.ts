@@ -86,7 +86,7 @@ describe('GROUP-3 everybody is a member, in an odd number', () => {
     const room = new StoreClass({ nodes: 4 });
     room.ended(room.put(0, 'x', 1));
     room.runFor(1_000);
-    expect(room.ranks.map((rank) => room.of(rank).kv.machine.get('/kv/x'))).toEqual([1, 1, 1, 1]);
+    expect(room.ranks.map((rank) => room.of(rank).kv.stateMachine.get('/kv/x'))).toEqual([1, 1, 1, 1]);
   });
 });
 

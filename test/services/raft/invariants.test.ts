@@ -42,7 +42,7 @@ function foundIn(events: readonly TraceEvent[], invariants = new RaftInvariants(
 }
 
 /** The sentences about broken invariants. */
-const wrong = (...notes: Note[]) => foundIn(eventsOf(notes)).map(({ say }) => say(nameOf));
+const wrong = (...notes: Note[]) => foundIn(eventsOf(notes)).map(({ describe }) => describe(nameOf));
 
 test('INV-1 one leader a term', () => {
   const two = 'two leaders in term 4: Ant, Bee';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_CHOICES } from '#src/room/choices.ts';
 import { addConsensus, type ConsensusProtocols } from '#src/services/consensus.ts';
-import { addNodeProtocols, choose } from '#src/services/node-protocols.ts';
+import { addNodeProtocols, applyChoices } from '#src/services/node-protocols.ts';
 import { MAX_MEMBERS } from '#src/services/raft/messages.ts';
 import type { AcquireOutcome } from '#src/services/store/lock.ts';
 import { isDone, type KvOutcome } from '#src/services/store/commands.ts';
@@ -19,7 +19,7 @@ test('GROUP-8 GROUP-10 in a large class everybody reaches the store, though few 
     protocols: (node, _life, _index, links) => {
       const program = addNodeProtocols(node, links);
       program.consensus = addConsensus(node, program);
-      choose(program, DEFAULT_CHOICES);
+      applyChoices(program, DEFAULT_CHOICES);
       return program.consensus;
     },
   });

@@ -120,7 +120,7 @@ describe('GROUP-11 what is saved has been checked', () => {
     for (const number of [1_000, Number.MAX_SAFE_INTEGER]) {
       const room = new StoreClass({ founded: false });
       const clients = [[`${room.id(0)}.1.call`, { number, reply: { ok: true, value: null } }]];
-      begin(room, { state: { ...room.of(0).kv.machine.snapshot(), clients } });
+      begin(room, { state: { ...room.of(0).kv.stateMachine.snapshot(), clients } });
       expect(room.of(0).elections.configuration!.line).toBe('mine');
       room.runFor(3_000);
       expectWorkingStore(room);

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import type { Host } from '#src/runtime/host.ts';
-import type { Answer, ElectionMessage, Passed, Question } from '#src/services/raft/messages.ts';
+import type { RaftReply, ElectionMessage, Passed, RaftRequest } from '#src/services/raft/messages.ts';
 import { Questions } from '#src/services/raft/questions.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 
 const [self, member, far, other] = [0, 1, 2, 3].map(testNodeId) as [NodeId, NodeId, NodeId, NodeId];
-const WHO: Question = { what: 'who', applied: 0, wants: 'to know' };
+const WHO: RaftRequest = { what: 'who', applied: 0, wants: 'to know' };
 const SIGNS = { group: null, birth: 1, life: 1, mayStop: false };
 
 type Node = ReturnType<typeof questionsOf>;
@@ -31,7 +31,7 @@ function questionsOf(id: NodeId) {
     () => SIGNS,
     (from, message) => {
       if ('number' in message) heard.push([from, message.number]);
-      questions.take(from, message);
+      questions.noteMessage(from, message);
     },
     (each) => each === member,
   );
@@ -45,7 +45,7 @@ test('GROUP-8 a member passes on what was said, word for word, once, and to the 
   const numbers = () => here.heard.map(([from, number]) => [from, number - here.heard[0]![1]]);
 
   // One overtakes another on its way. Then they come again.
-  for (const passed of [first, third, second, third, first]) here.questions.pass(member, passed);
+  for (const passed of [first, third, second, third, first]) here.questions.receiveRelayed(member, passed);
   expect(numbers()).toEqual([
     [far, 0],
     [far, 2],
@@ -58,9 +58,9 @@ test('GROUP-8 a member passes on what was said, word for word, once, and to the 
     { ...first, said: changed, from: other },
     { ...first, said: '{' },
   ])
-    here.questions.pass(member, lie);
-  elsewhere.questions.pass(member, { ...first, to: other });
-  here.questions.pass(other, asks.sent[0]!);
+    here.questions.receiveRelayed(member, lie);
+  elsewhere.questions.receiveRelayed(member, { ...first, to: other });
+  here.questions.receiveRelayed(other, asks.sent[0]!);
   expect(here.heard).toHaveLength(3);
   expect(elsewhere.heard).toEqual([]);
 });
@@ -69,12 +69,12 @@ test('GROUP-8 an answer that is passed on must come from whoever was asked, and 
   const [asks, answers, liar] = [far, self, other].map(questionsOf) as [Node, Node, Node];
   const leaders: (NodeId | null)[] = [];
   asks.questions.ask(self, WHO, ({ leader }) => leaders.push(leader));
-  answers.questions.pass(member, asks.sent[0]!);
+  answers.questions.receiveRelayed(member, asks.sent[0]!);
   const question = { number: answers.heard[0]![1] };
-  const leads = (leader: NodeId): Answer => ({ to: 'who', leader, term: 1, leads: true, commands: [] });
+  const leads = (leader: NodeId): RaftReply => ({ to: 'who', leader, term: 1, leads: true, commands: [] });
   liar.questions.answer(far, question, leads(other));
   answers.questions.answer(far, question, leads(self));
-  for (const passed of [...liar.sent, ...answers.sent, ...answers.sent]) asks.questions.pass(member, passed);
+  for (const passed of [...liar.sent, ...answers.sent, ...answers.sent]) asks.questions.receiveRelayed(member, passed);
   expect(leaders).toEqual([self]);
   expect(asks.questions.statusOf(other)).toBeUndefined();
 });

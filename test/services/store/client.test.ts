@@ -56,7 +56,7 @@ test('KV-3, KV-10 a write is retried until the next leader answers, and takes ef
   expect(
     room
       .of(room.leader!)
-      .kv.machine.under('/')
+      .kv.stateMachine.childrenOf('/')
       .filter((name) => name.startsWith('n-')),
   ).toHaveLength(1);
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { LEASE_MS, lookOf, type CreateOptions } from '#src/services/store/client.ts';
 import type { KvOutcome, StoreOperation } from '#src/services/store/commands.ts';
-import { MAX_CLIENTS, MAX_PLACES, Tree, type Look } from '#src/services/store/tree.ts';
+import { MAX_CLIENTS, MAX_TREE_ENTRIES, Tree, type EntryView } from '#src/services/store/tree.ts';
 import type { Json } from '#src/vocabulary.ts';
 import { StoreClass } from '../../support/store-class.ts';
 
@@ -17,7 +17,7 @@ class TreeClass extends StoreClass {
     return this.ended(this.ask(2, ({ tree }, onEnd) => tree.remove(path, deep, onEnd)));
   }
 
-  look(path: string): Look | null {
+  look(path: string): EntryView | null {
     return lookOf(this.ended(this.ask(3, ({ tree }, onEnd) => tree.look(path, onEnd)))!);
   }
 
@@ -73,7 +73,7 @@ describe('PLACE-3 what is ephemeral ends', () => {
     expect(room.create(2, '/here/below')).toEqual(refused('no-place'));
     room.crash(owner);
     room.runFor(LEASE_MS - 500);
-    const names = () => room.of(room.leader!).kv.machine.under('/');
+    const names = () => room.of(room.leader!).kv.stateMachine.childrenOf('/');
     expect(names()).toEqual(['here', 'stays']);
     room.runFor(1_500);
     expect(names()).toEqual(['stays']);
@@ -109,7 +109,7 @@ test('PLACE-4 whoever watches a place hears of its next change, once, whoever le
 
 test('KV-6, PLACE-5 what has no room is refused and changes nothing, until something is deleted or made shorter', () => {
   const { tree, put } = written();
-  for (let i = 1; i < MAX_PLACES; i++) put(`/kv/${i}`, 0);
+  for (let i = 1; i < MAX_TREE_ENTRIES; i++) put(`/kv/${i}`, 0);
   const { digest } = tree;
   expect(put('/kv/more', 0)).toEqual({ ok: false, reason: 'full' });
   expect([tree.get('/kv/more'), digest === tree.digest]).toEqual([null, false]);

@@ -1,5 +1,5 @@
-import { firstIndex, ValueOverTime, type Change } from '#src/trace/by-time.ts';
-import { ROLES, type Role } from '#src/services/raft/standings.ts';
+import { firstIndex, ValueOverTime, type TimedValue } from '#src/trace/by-time.ts';
+import { ROLES, type RaftRole } from '#src/services/raft/standings.ts';
 import type { NoteDetail } from '#src/trace/state-notes.ts';
 import { tickOf } from '#src/trace/timeline.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';
@@ -7,7 +7,7 @@ import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 
 /** What one node believes. Others may disagree. */
 export interface Belief {
-  readonly role: Role;
+  readonly role: RaftRole;
   readonly leader: string | null;
   /** 0 in an election without terms. */
   readonly term: number;
@@ -27,8 +27,8 @@ export interface Electorate {
   /** False if a node may lead without a majority. */
   readonly needsMajority: boolean;
   /** The earliest first. */
-  beliefsOf(node: NodeId): readonly Change<Belief>[];
-  votesOf(node: NodeId): readonly Change<Vote>[];
+  beliefsOf(node: NodeId): readonly TimedValue<Belief>[];
+  votesOf(node: NodeId): readonly TimedValue<Vote>[];
   /** According to that node. Empty if it hasn't said. */
   votersOf(node: NodeId, time: Milliseconds): readonly NodeId[];
   /** How many votes have reached a candidate. Null if candidates don't report that. */
@@ -37,7 +37,10 @@ export interface Electorate {
   unheardSince(leader: NodeId, time: Milliseconds): ReadonlyMap<NodeId, Milliseconds>;
 }
 
-export function latest<Value>(changes: readonly Change<Value>[], time: Milliseconds): Change<Value> | undefined {
+export function latest<Value>(
+  changes: readonly TimedValue<Value>[],
+  time: Milliseconds,
+): TimedValue<Value> | undefined {
   return changes[firstIndex(changes.length, (i) => changes[i]!.at > time) - 1];
 }
 
@@ -68,8 +71,8 @@ const MAX_VOTERS = 64;
 
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
 
-function readAll<Value>(changes: readonly Change<NoteDetail>[], read: (note: NoteDetail) => Value | null) {
-  return changes.flatMap(({ at, order, value: note }): Change<Value>[] => {
+function readAll<Value>(changes: readonly TimedValue<NoteDetail>[], read: (note: NoteDetail) => Value | null) {
+  return changes.flatMap(({ at, order, value: note }): TimedValue<Value>[] => {
     const value = read(note);
     return value === null ? [] : [{ at, order, value }];
   });

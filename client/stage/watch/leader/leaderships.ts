@@ -164,7 +164,7 @@ export class Leaderships {
   #reaches(a: NodeId, b: NodeId, time: Milliseconds): boolean {
     const traceIndex = this.#traceIndex;
     const passes = (from: NodeId, to: NodeId) => {
-      const rule = traceIndex.burdensAt(from, time).links.find((link) => link.to === to)?.rule;
+      const rule = traceIndex.faultsAt(from, time).links.find((link) => link.to === to)?.rule;
       return rule?.['cut'] !== true && rule?.['blackhole'] !== true && !traceIndex.linkClosedFor(from, to, time);
     };
     const state = traceIndex.stateAt(b, time);
@@ -184,7 +184,7 @@ export class Leaderships {
     const isUnplugged = (node: NodeId, peer: NodeId) => traceIndex.linkClosedFor(node, peer, time) === 'unplugged';
     const hasLinks = (node: NodeId) => this.#electorate.nodes.some((peer) => traceIndex.linkOpenAt(node, peer, time));
     if (others.some((id) => isUnplugged(leader, id) && hasLinks(id)) && !hasLinks(leader)) return 'unplugged';
-    if (traceIndex.burdensAt(leader, time).node['unplugged'] === true) return 'unplugged';
+    if (traceIndex.faultsAt(leader, time).node['unplugged'] === true) return 'unplugged';
     if (to <= lostAt + 1) return 'stepped down';
     const isSilent = until - lostAt > CLOSED_WITHIN_MS && this.#lastSeen(leader, until)! <= lostAt;
     if (isSilent) return 'crashed';

@@ -4,7 +4,7 @@ import { NodeLifecycle, type LastingDisk } from '#client/session/student/node-li
 import { TeacherOrders } from '#client/session/student/teacher-orders.ts';
 import { MemoryNetwork } from '#src/network/memory.ts';
 import { UNTOUCHED, type NetworkDocument } from '#src/room/document.ts';
-import type { NodeAct } from '#src/network/node-condition.ts';
+import type { NodeOrder } from '#src/network/node-condition.ts';
 import { RuledTransport } from '#src/network/ruled-transport.ts';
 import { Random } from '#src/runtime/random.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';
@@ -77,7 +77,7 @@ function tabWithTeacher(trouble?: DiskTrouble) {
     nameOf: () => 'Heron',
   });
   const take = (change: Partial<NetworkDocument>) => teacherOrders.take({ ...UNTOUCHED, ...change });
-  const act = (told: object) => teacherOrders.act({ id: SELF, ...told } as NodeAct);
+  const act = (told: object) => teacherOrders.act({ id: SELF, ...told } as NodeOrder);
   const orders = () => events.filter(({ type }) => type === 'order');
   /** What has happened to the node, with orders by their titles. */
   const told = () =>

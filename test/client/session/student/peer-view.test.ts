@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { viewPeer } from '#client/session/student/peer-view.ts';
-import { Member } from '#src/services/membership/member.ts';
+import { Peer } from '#src/services/membership/peer.ts';
 import type { MemberState } from '#src/services/membership/messages.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 
 /** @param state the membership's view of it; null if no node has reported on it */
 function seen(state: MemberState | null, { present = true, cut = false } = {}) {
   const [id, other] = [testNodeId(1), testNodeId(2)];
-  const held = new Member(id, 'others told of it', 0, 0);
+  const held = new Peer(id, 'others told of it', 0, 0);
   held.state = state ?? 'alive';
   held.by = [other];
   const member = { id, name: 'Owl', role: 'node', incarnation: 1, plugged: true, present } as const;

@@ -7,7 +7,7 @@ import { describeEvent } from '#src/trace/describe-event.ts';
 import type { Happening, TraceEvent } from '#src/trace/event.ts';
 import { eventSchema } from '#src/trace/event-schema.ts';
 import { MAX_RECORDED_EVENTS, Recorder } from '#src/trace/recorder.ts';
-import { isCommon } from '#src/trace/batch-summary.ts';
+import { isMessageEvent } from '#src/trace/batch-summary.ts';
 import { tickOf } from '#src/trace/timeline.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { encodeEventBatch } from '#src/wire/event-batch.ts';
@@ -151,7 +151,7 @@ test('TELL-4 TELL-5 beyond the budget both ends keep the same half of the messag
     if (message % 100 === 0) a.did({ type: 'note', protocol: 'p', kind: 'k', detail: {} });
   }
   settle();
-  const [sends, receipts] = [a, b].map((tab) => eventsOf(tab).filter(isCommon).length);
+  const [sends, receipts] = [a, b].map((tab) => eventsOf(tab).filter(isMessageEvent).length);
   expect(sends! / messages).toBeCloseTo(0.5, 1);
   expect(receipts).toBe(sends);
   const { causality, traffic } = watching.traceIndex;
@@ -184,7 +184,7 @@ test('TELL-4 a lab’s own messages are told even after a pause, when everything
   a.sends(TEACHER, 10, 'sleeping-holder');
   settle();
   expect(accountOf(a)!.leftOut).toBeGreaterThan(EVENTS_PER_SECOND);
-  expect(eventsOf(a).filter((event) => isCommon(event) && event.protocol === 'sleeping-holder')).toHaveLength(10);
+  expect(eventsOf(a).filter((event) => isMessageEvent(event) && event.protocol === 'sleeping-holder')).toHaveLength(10);
 });
 
 test('TELL-5 what the recorder lost while the way was busy is said', () => {

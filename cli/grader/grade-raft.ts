@@ -3,10 +3,11 @@ import { type Attempt, findBroken, type Finding, trySteps } from '#src/projects/
 import { STEPS } from '#src/projects/build-raft/steps.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { BadCode } from '#client/sandbox/script.ts';
-import { type Listener, type StepResult, stoppedAt } from './result.ts';
+import { type GradingListener, type StepResult, stoppedAt } from './result.ts';
 import { openRaft, type StudentRaft } from './student-raft.ts';
 
-export interface Order extends Required<Pick<Attempt, 'steps' | 'runs' | 'secret' | 'again'>> {
+/** Which Raft to grade, and how. */
+export interface RaftOrder extends Required<Pick<Attempt, 'steps' | 'runs' | 'secret' | 'again'>> {
   readonly file: string;
   readonly code: string;
   /** For marks, all runs of all steps count. Otherwise, the first problem ends it. */
@@ -16,13 +17,14 @@ export interface Order extends Required<Pick<Attempt, 'steps' | 'runs' | 'secret
 /** How one run went. */
 interface Outcome {
   readonly isGood: boolean;
-  readonly waited: boolean;
+  /** Whether the run lasted long enough to check that the group recovers. */
+  readonly checksRecovery: boolean;
 }
 
 const MAX_PRINTED = 30;
 
-/** Judges one Raft, and tells the listener the result of each step. */
-export async function judge(order: Order, listener: Listener): Promise<void> {
+/** Grades one Raft, and reports the result of each step to the listener. */
+export async function gradeRaft(order: RaftOrder, listener: GradingListener): Promise<void> {
   let student: StudentRaft;
   const printed: (readonly [id: NodeId, line: string])[] = [];
   try {
@@ -47,19 +49,19 @@ export async function judge(order: Order, listener: Listener): Promise<void> {
   };
 
   /** Plays the run again, this time with the lines of its moments and with what it printed. */
-  const explained = (step: number, finding: Finding | null): Pick<StepResult, 'finding' | 'printed'> => {
+  const explain = (step: number, finding: Finding | null): Pick<StepResult, 'finding' | 'printed'> => {
     if (finding === null) return { finding, printed: [] };
     sandbox.isTracing = true;
     const traced = findBroken({ raft, secret, onRun, step, seeds: [finding.seed], lineNow: sandbox.lineNow });
     const { group, nameOf } = playRun(step, finding.seed);
     sandbox.isTracing = false;
     const withNames = ([id, line]: (typeof printed)[number]) =>
-      group.ids.reduce((text, one) => text.replaceAll(one, nameOf(one)), `${nameOf(id)}: ${line}`);
+      group.ids.reduce((text, member) => text.replaceAll(member, nameOf(member)), `${nameOf(id)}: ${line}`);
     return { finding: traced ?? finding, printed: printed.slice(-MAX_PRINTED).map(withNames) };
   };
 
-  /** A call that the host refuses crosses the line some time after it was made, so only a trace shows its line. */
-  const located = (error: unknown): unknown => {
+  /** A call that the host refuses crosses the bridge some time after it was made, so only a trace shows its line. */
+  const withSourceLine = (error: unknown): unknown => {
     if (!(error instanceof BadCode) || error.problem.line !== null) return error;
     sandbox.isTracing = true;
     try {
@@ -79,8 +81,8 @@ export async function judge(order: Order, listener: Listener): Promise<void> {
       listener.onProgress((index + seed / runs) / steps.length);
       const run = playRun(step, seed);
       if (next && onlyAddsRules(STEPS[step - 1]!, next))
-        forNext.push({ isGood: passesAlso(run, next), waited: run.waited });
-      return { isGood: run.broken === null, waited: run.waited };
+        forNext.push({ isGood: passesAlso(run, next), checksRecovery: run.checksRecovery });
+      return { isGood: run.broken === null, checksRecovery: run.checksRecovery };
     });
     if (forNext.length > 0) outcomes.set(step + 1, forNext);
     return own;
@@ -97,18 +99,21 @@ export async function judge(order: Order, listener: Listener): Promise<void> {
     if (order.isGraded) for (const [index, step] of steps.entries()) listener.onResult(grade(step, index));
     else
       for (const tried of trySteps({ raft, secret, onRun, steps, runs, again }))
-        listener.onResult({ ...tried, mark: 0, problem: null, ...explained(tried.step, tried.finding) });
+        listener.onResult({ ...tried, mark: 0, problem: null, ...explain(tried.step, tried.finding) });
   } catch (error) {
     const { step, runs: played } = current;
-    listener.onResult(stoppedAt(step, played, located(error)));
+    listener.onResult(stoppedAt(step, played, withSourceLine(error)));
   }
 }
 
-/** Code that does nothing breaks no rule, except where it had to recover. So both kinds of runs must go well. */
+/**
+ * Code that does nothing breaks no safety rule, so the mark multiplies the pass rates of runs with and without a
+ * recovery.
+ */
 function markOf(played: readonly Outcome[]): number {
-  const shareOf = (waited: boolean) => {
-    const some = played.filter((run) => run.waited === waited);
-    return some.length === 0 ? 1 : some.filter(({ isGood }) => isGood).length / some.length;
+  const shareOf = (checksRecovery: boolean) => {
+    const runs = played.filter((run) => run.checksRecovery === checksRecovery);
+    return runs.length === 0 ? 1 : runs.filter(({ isGood }) => isGood).length / runs.length;
   };
   return shareOf(true) * shareOf(false);
 }

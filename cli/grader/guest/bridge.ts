@@ -2,26 +2,26 @@ import type { Cancel } from '#src/runtime/host.ts';
 import type { Module } from '#client/sandbox/link.ts';
 
 /**
- * The end of the line that lies in QuickJS, next to the student's code. `../sandbox.ts` is the other end. That code can
- * change anything here, and only ever harms itself.
+ * The guest's end of the bridge, which runs in QuickJS next to the student's code. `../sandbox.ts` is the other end.
+ * The student's code can change anything here, but only harms itself.
  */
 
 /** Sends JSON to the sandbox, and returns its answer. */
 declare function send(text: string): string;
 
-type Entry = (...args: never[]) => unknown;
+type EntryPoint = (...args: never[]) => unknown;
 
 /** The student's files, by name. */
 export const modules = new Map<string, Module>();
 
-const entries = new Map<string | number, Entry>();
+const entryPoints = new Map<string | number, EntryPoint>();
 let lastCallback = 0;
 let isTracing = false;
 
 /** The calls that haven't crossed yet, as JSON, with commas between them. */
 let posted = '';
 
-/** Crossing takes long, so calls that need no answer wait for the next one that does, or for the end of the step. */
+/** Crossing the bridge is slow, so calls without a result are batched until one needs a result, or the step ends. */
 export function post(name: string, ...args: readonly unknown[]): void {
   const trace = isTracing ? JSON.stringify(new Error().stack) : '""';
   const call = `["${name}",${trace},${JSON.stringify(args)}]`;
@@ -41,16 +41,16 @@ export function call<Answer = void>(name: string, ...args: readonly unknown[]): 
 }
 
 /** @returns the number by which the sandbox can call this back, any number of times */
-export function keep(callback: Entry): number {
+export function registerCallback(callback: EntryPoint): number {
   lastCallback += 1;
-  entries.set(lastCallback, callback);
+  entryPoints.set(lastCallback, callback);
   return lastCallback;
 }
 
-/** Like `keep`, for one call whose result stays here. */
-export function once<Args extends never[]>(callback: (...args: Args) => void): number {
-  const number = keep((...args) => {
-    entries.delete(number);
+/** Like `registerCallback`, for a single call whose result stays in the guest. */
+export function registerOnce<Args extends never[]>(callback: (...args: Args) => void): number {
+  const number = registerCallback((...args) => {
+    entryPoints.delete(number);
     callback(...(args as Args));
   });
   return number;
@@ -60,17 +60,17 @@ export function once<Args extends never[]>(callback: (...args: Args) => void): n
 export const cancelOf =
   (callback: number): Cancel =>
   () => {
-    if (entries.delete(callback)) post('cancel', callback);
+    if (entryPoints.delete(callback)) post('cancel', callback);
   };
 
-/** `load` runs once, before the snapshot. All others run in an incarnation. */
-export function serve(named: { readonly load: Entry; readonly [name: string]: Entry }): void {
-  for (const [name, entry] of Object.entries(named)) entries.set(name, entry);
+/** Registers the entry points. `load` runs once, before the snapshot. All others run in an incarnation. */
+export function serve(byName: { readonly load: EntryPoint; readonly [name: string]: EntryPoint }): void {
+  for (const [name, entry] of Object.entries(byName)) entryPoints.set(name, entry);
 }
 
-entries.set('trace', () => void (isTracing = true));
+entryPoints.set('trace', () => void (isTracing = true));
 
-function shown(value: unknown): string {
+function printable(value: unknown): string {
   try {
     return typeof value === 'string' ? value : JSON.stringify(value);
   } catch {
@@ -78,8 +78,8 @@ function shown(value: unknown): string {
   }
 }
 
-function print(...all: readonly unknown[]): void {
-  if (isTracing) post('print', all.map(shown).join(' '));
+function print(...values: readonly unknown[]): void {
+  if (isTracing) post('print', values.map(printable).join(' '));
 }
 
 const refuse = (message: string) => () => {
@@ -110,6 +110,6 @@ Object.assign(globalThis, {
   define: (file: string, module: Module) => void modules.set(file, module),
   receive(text: string): string {
     const input = JSON.parse(text) as never[];
-    return output(entries.get(input.shift()!)?.(...input));
+    return output(entryPoints.get(input.shift()!)?.(...input));
   },
 });

@@ -1,6 +1,6 @@
 import type { Cancel, Host } from '../../runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import { type ChannelsMessage, type Got, type Kind, PART_BYTES } from './messages.ts';
+import { type ChannelsMessage, type Ack, type Kind, PART_BYTES } from './messages.ts';
 
 /** How long an acknowledgement waits, to travel with a part that goes the other way. */
 const ACK_MS: Milliseconds = 15;
@@ -13,21 +13,24 @@ export interface Ends {
   readonly to: number;
 }
 
-export class Meeting {
+/**
+ * A reliable, ordered connection to one peer on one channel: a small TCP, with a sliding window and cumulative acks.
+ */
+export class ChannelConnection {
   readonly ends: Ends;
   private readonly host: Host<ChannelsMessage>;
-  private readonly arrived: (message: Uint8Array) => void;
+  private readonly onMessage: (message: Uint8Array) => void;
   private readonly outgoing = new Outgoing();
   private readonly incoming = new Incoming();
   private ackAt: Milliseconds = Infinity;
   private wakeAt: Milliseconds = Infinity;
-  private wake: Cancel | null = null;
-  private over = false;
+  private cancelWake: Cancel | null = null;
+  private isClosed = false;
 
   constructor(host: Host<ChannelsMessage>, ends: Ends, arrived: (message: Uint8Array) => void) {
     this.host = host;
     this.ends = ends;
-    this.arrived = arrived;
+    this.onMessage = arrived;
   }
 
   get waitingBytes(): number {
@@ -45,33 +48,33 @@ export class Meeting {
 
   receive(message: Kind<'part'> | Kind<'ack'>): void {
     const now = this.host.monotonic();
-    this.outgoing.heard(message, now);
-    const whole = message.type === 'part' ? this.incoming.take(message) : [];
+    this.outgoing.receiveAck(message, now);
+    const completed = message.type === 'part' ? this.incoming.take(message) : [];
     if (message.type === 'part') {
       // Out of order or a duplicate: acknowledge at once.
-      const isOdd = this.incoming.got.held > 0 || message.number !== this.incoming.got.upTo;
-      this.ackAt = isOdd ? now : Math.min(this.ackAt, now + ACK_MS);
+      const isUnexpected = this.incoming.ack.held > 0 || message.number !== this.incoming.ack.upTo;
+      this.ackAt = isUnexpected ? now : Math.min(this.ackAt, now + ACK_MS);
     }
-    for (const each of whole) if (!this.over) this.arrived(each);
+    for (const each of completed) if (!this.isClosed) this.onMessage(each);
     this.pump();
   }
 
   end(): void {
-    this.over = true;
-    this.wake?.();
+    this.isClosed = true;
+    this.cancelWake?.();
   }
 
   private pump(): void {
-    if (this.over) return;
+    if (this.isClosed) return;
     const { peer, channel, from, to } = this.ends;
     const now = this.host.monotonic();
     for (const sending of this.outgoing.due(now)) {
-      const part = { channel, from, to, ...this.incoming.got, ...sending };
+      const part = { channel, from, to, ...this.incoming.ack, ...sending };
       this.host.send(peer, { type: 'part', ...part });
       this.ackAt = Infinity;
     }
     if (this.ackAt <= now) {
-      this.host.send(peer, { type: 'ack', channel, from, to, ...this.incoming.got });
+      this.host.send(peer, { type: 'ack', channel, from, to, ...this.incoming.ack });
       this.ackAt = Infinity;
     }
     this.rearm(now);
@@ -80,13 +83,13 @@ export class Meeting {
   private rearm(now: Milliseconds): void {
     const next = Math.min(this.ackAt, this.outgoing.resendAt);
     if (next === this.wakeAt) return;
-    this.wake?.();
+    this.cancelWake?.();
     this.wakeAt = next;
-    this.wake = next === Infinity ? null : this.host.after(Math.max(0, next - now), () => this.woken());
+    this.cancelWake = next === Infinity ? null : this.host.after(Math.max(0, next - now), () => this.woken());
   }
 
   private woken(): void {
-    this.wake = null;
+    this.cancelWake = null;
     this.wakeAt = Infinity;
     this.pump();
   }
@@ -98,27 +101,28 @@ export const MAX_MESSAGE_BYTES = 8 * 1024 * 1024;
 export class Incoming {
   /** Messages that were too long. */
   refused = 0;
+  /** All parts up to this number have arrived. */
   private upTo = 0;
-  private heard = 0;
+  private lastTransmission = 0;
   /** After a gap, by number. */
-  private readonly beyond = new Map<number, Part>();
+  private readonly outOfOrder = new Map<number, Part>();
   private pieces: Uint8Array[] = [];
   private bytes = 0;
 
-  get got(): Got {
-    return { upTo: this.upTo, held: this.beyond.size, heard: this.heard };
+  get ack(): Ack {
+    return { upTo: this.upTo, held: this.outOfOrder.size, heard: this.lastTransmission };
   }
 
-  /** The messages that this part completes share no memory with it. */
-  take(part: Sending): Uint8Array[] {
-    this.heard = part.sending;
+  /** Returns the messages that this part completes. They share no memory with it. */
+  take(part: Transmission): Uint8Array[] {
+    this.lastTransmission = part.sending;
     if (part.number <= this.upTo || part.number > this.upTo + WINDOW_PARTS) return [];
-    this.beyond.set(part.number, part);
+    this.outOfOrder.set(part.number, part);
     const whole: Uint8Array[] = [];
     for (;;) {
-      const next = this.beyond.get(this.upTo + 1);
+      const next = this.outOfOrder.get(this.upTo + 1);
       if (next === undefined) return whole;
-      this.beyond.delete(next.number);
+      this.outOfOrder.delete(next.number);
       this.upTo = next.number;
       const message = this.append(next);
       if (message !== null) whole.push(message);
@@ -152,14 +156,14 @@ function joined(pieces: readonly Uint8Array[], length: number): Uint8Array {
 /** Parts in flight: 480 KiB keep a link of 100 Mbit/s with a round trip of 40 ms busy. */
 export const WINDOW_PARTS = 32;
 
-/** Also before the first round trip. Acknowledgements are delayed, too. */
+/** Also the timeout before the first round trip is measured. It leaves room for delayed acknowledgements. */
 const MIN_TIMEOUT_MS: Milliseconds = 250;
 
 /** The longest round trip that link rules can cause: two minutes. */
 const MAX_TIMEOUT_MS: Milliseconds = 120_000;
 
-/** So a healed link is soon used again. */
-const MAX_SILENCE_MS: Milliseconds = 4_000;
+/** The backoff stops growing here, so that a healed link is soon used again. */
+const MAX_BACKOFF_MS: Milliseconds = 4_000;
 
 /** More would exceed the longest backoff on any link. */
 const MAX_DOUBLINGS = 5;
@@ -168,7 +172,7 @@ const MAX_DOUBLINGS = 5;
 const MAX_TIMED = 4 * WINDOW_PARTS;
 
 /** The weight of a new measurement, as in TCP (RFC 6298). */
-const NEW_SHARE = 1 / 8;
+const RTT_GAIN = 1 / 8;
 
 export interface Part {
   readonly number: number;
@@ -178,11 +182,11 @@ export interface Part {
 }
 
 /** Each transmission of a part has its own number, so an answer shows which one it answers. */
-export interface Sending extends Part {
+export interface Transmission extends Part {
   readonly sending: number;
 }
 
-interface Waiting extends Part {
+interface UnackedPart extends Part {
   sentAt: Milliseconds;
 }
 
@@ -194,16 +198,16 @@ export class Outgoing {
   /** Counts all unacknowledged parts, sent or not. */
   bytes = 0;
   resendAt: Milliseconds = Infinity;
-  private readonly waiting: Waiting[] = [];
+  private readonly unacked: UnackedPart[] = [];
   /** How many of these were sent since the last timeout. */
-  private sent = 0;
+  private sentSinceTimeout = 0;
   private window = WINDOW_PARTS;
-  private made = 0;
-  private farthest = 0;
+  private partCount = 0;
+  private highestSent = 0;
   private isOldestLost = false;
   private roundTripMs: Milliseconds | null = null;
-  private silences = 0;
-  private sendings = 0;
+  private timeoutsInARow = 0;
+  private transmissionCount = 0;
   /** By transmission, until it's answered. */
   private readonly sentAt = new Map<number, Milliseconds>();
 
@@ -212,72 +216,72 @@ export class Outgoing {
     for (let at = 0; at === 0 || at < copy.length; at += PART_BYTES) {
       const bytes = copy.subarray(at, at + PART_BYTES);
       const last = at + PART_BYTES >= copy.length;
-      this.made += 1;
-      this.waiting.push({ number: this.made, last, bytes, sentAt: -Infinity });
+      this.partCount += 1;
+      this.unacked.push({ number: this.partCount, last, bytes, sentAt: -Infinity });
     }
     this.bytes += copy.length;
   }
 
-  due(now: Milliseconds): Sending[] {
+  due(now: Milliseconds): Transmission[] {
     if (this.resendAt <= now) this.goBack();
-    const parts = this.isOldestLost ? this.waiting.slice(0, 1) : [];
+    const parts = this.isOldestLost ? this.unacked.slice(0, 1) : [];
     this.isOldestLost = false;
-    const end = Math.min(this.waiting.length, this.window);
-    parts.push(...this.waiting.slice(this.sent, end));
-    this.sent = Math.max(this.sent, end);
-    if (parts.length > 0 && this.resendAt === Infinity) this.resendAt = now + this.patienceMs;
-    return parts.map((part) => this.leave(part, now));
+    const end = Math.min(this.unacked.length, this.window);
+    parts.push(...this.unacked.slice(this.sentSinceTimeout, end));
+    this.sentSinceTimeout = Math.max(this.sentSinceTimeout, end);
+    if (parts.length > 0 && this.resendAt === Infinity) this.resendAt = now + this.timeoutMs;
+    return parts.map((part) => this.transmit(part, now));
   }
 
-  heard({ upTo, held, heard }: Got, now: Milliseconds): void {
-    this.measure(heard, now);
-    const count = Math.min(upTo, this.farthest) - (this.made - this.waiting.length);
-    if (count > 0) this.arrived(this.waiting.splice(0, count), now);
-    const oldest = this.waiting[0];
+  receiveAck({ upTo, held, heard }: Ack, now: Milliseconds): void {
+    this.measureRoundTrip(heard, now);
+    const count = Math.min(upTo, this.highestSent) - (this.partCount - this.unacked.length);
+    if (count > 0) this.acknowledge(this.unacked.splice(0, count), now);
+    const oldest = this.unacked[0];
     if (held === 0 || oldest === undefined) return;
     // Later parts have arrived, and this one has had enough time.
     const hadTime = now - oldest.sentAt >= (this.roundTripMs ?? MIN_TIMEOUT_MS);
-    this.isOldestLost = this.sent > 0 && hadTime;
+    this.isOldestLost = this.sentSinceTimeout > 0 && hadTime;
   }
 
-  private leave(part: Waiting, now: Milliseconds): Sending {
+  private transmit(part: UnackedPart, now: Milliseconds): Transmission {
     const { number, last, bytes } = part;
     part.sentAt = now;
-    this.farthest = Math.max(this.farthest, number);
-    this.sendings += 1;
-    this.sentAt.set(this.sendings, now);
+    this.highestSent = Math.max(this.highestSent, number);
+    this.transmissionCount += 1;
+    this.sentAt.set(this.transmissionCount, now);
     if (this.sentAt.size > MAX_TIMED) this.sentAt.delete(this.sentAt.keys().next().value!);
-    return { number, last, bytes, sending: this.sendings };
+    return { number, last, bytes, sending: this.transmissionCount };
   }
 
   private goBack(): void {
-    this.silences += 1;
+    this.timeoutsInARow += 1;
     this.resendAt = Infinity;
-    this.sent = 0;
+    this.sentSinceTimeout = 0;
     this.window = 1;
   }
 
-  private arrived(parts: readonly Waiting[], now: Milliseconds): void {
-    this.sent = Math.max(0, this.sent - parts.length);
+  private acknowledge(parts: readonly UnackedPart[], now: Milliseconds): void {
+    this.sentSinceTimeout = Math.max(0, this.sentSinceTimeout - parts.length);
     this.window = Math.min(WINDOW_PARTS, 2 * this.window);
     for (const { bytes } of parts) this.bytes -= bytes.length;
-    this.silences = 0;
-    const isSomethingSent = this.made - this.waiting.length < this.farthest;
-    this.resendAt = isSomethingSent ? now + this.patienceMs : Infinity;
+    this.timeoutsInARow = 0;
+    const isSomethingSent = this.partCount - this.unacked.length < this.highestSent;
+    this.resendAt = isSomethingSent ? now + this.timeoutMs : Infinity;
   }
 
-  private measure(heard: number, now: Milliseconds): void {
+  private measureRoundTrip(heard: number, now: Milliseconds): void {
     const sentAt = this.sentAt.get(heard);
     if (sentAt === undefined) return;
     this.sentAt.delete(heard);
     const before = this.roundTripMs ?? now - sentAt;
-    this.roundTripMs = before + NEW_SHARE * (now - sentAt - before);
+    this.roundTripMs = before + RTT_GAIN * (now - sentAt - before);
   }
 
   /** Two round trips, doubled after each timeout so that a slow link isn't flooded. */
-  private get patienceMs(): Milliseconds {
+  private get timeoutMs(): Milliseconds {
     const usual = Math.max(MIN_TIMEOUT_MS, 2 * (this.roundTripMs ?? 0));
-    const longest = Math.max(MAX_SILENCE_MS, Math.min(usual, MAX_TIMEOUT_MS));
-    return Math.min(longest, usual * 2 ** Math.min(this.silences, MAX_DOUBLINGS));
+    const longest = Math.max(MAX_BACKOFF_MS, Math.min(usual, MAX_TIMEOUT_MS));
+    return Math.min(longest, usual * 2 ** Math.min(this.timeoutsInARow, MAX_DOUBLINGS));
   }
 }

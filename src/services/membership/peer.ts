@@ -4,11 +4,13 @@ import { isSigned, MAX_HEARD_MS, outranks, UNSIGNED, type Claim, type MemberStat
 
 export type Verdict = 'alive' | 'suspect' | 'dead';
 
-export type MemberView = ReturnType<Member['view']>;
+export type MemberView = ReturnType<Peer['view']>;
 
-export class Member {
+/** What the failure detector knows of one other node. */
+export class Peer {
   readonly id: NodeId;
   state: MemberState = 'alive';
+  /** Its incarnation. The field is named as in a `Claim`, so that the two can be compared. */
   life: Incarnation = 0;
   /** How often it has refuted a suspicion in this incarnation. The higher count wins. */
   refutation = 0;
@@ -22,24 +24,24 @@ export class Member {
   since: Milliseconds;
   linked = false;
   heardAt: Milliseconds | null = null;
-  /** The same, or when its link opened, if that was later. */
-  signAt: Milliseconds = -Infinity;
+  /** When this node last heard it, or when its link opened, if that was later. */
+  lastContactAt: Milliseconds = -Infinity;
   /** When anybody last heard it, as far as is known here. */
   freshAt: Milliseconds;
   probedAt: Milliseconds = -Infinity;
   rttMs: Milliseconds | null = null;
   rttAt: Milliseconds = -Infinity;
   /** For how much of the suspicion's time this node was paused. */
-  excusedMs: Milliseconds = 0;
+  pausedMs: Milliseconds = 0;
   refutedAt: Milliseconds | null = null;
   /** This node itself has found it silent, and has heard nothing from it since. */
   isSilent = false;
   /** When the server saw it go. */
-  goneAt: Milliseconds | null = null;
+  serverSawGoneAt: Milliseconds | null = null;
   /** Another node's claim about it, while this node checks for itself. */
-  doubted: { readonly claim: Claim; readonly from: NodeId } | null = null;
+  unverifiedClaim: { readonly claim: Claim; readonly from: NodeId } | null = null;
   /** The last verdict that listeners got. */
-  told: Verdict | null = null;
+  reportedVerdict: Verdict | null = null;
 
   constructor(id: NodeId, reason: string, now: Milliseconds, freshAt: Milliseconds) {
     this.id = id;
@@ -58,7 +60,7 @@ export class Member {
   }
 
   suspectedFor(now: Milliseconds): Milliseconds {
-    return now - this.since - this.excusedMs;
+    return now - this.since - this.pausedMs;
   }
 
   claim(now: Milliseconds): Claim {
@@ -80,12 +82,12 @@ export class Member {
 export const MAX_MEMBERS = 256;
 
 /**
- * Every other node that this one knows. Only for lack of room, those are forgotten that nobody has heard for longest.
+ * Every other node that this one knows. When it's full, it forgets those that nobody has heard for longest.
  */
 export class Roster {
-  private readonly members = new Map<NodeId, Member>();
+  private readonly members = new Map<NodeId, Peer>();
 
-  get(id: NodeId): Member | undefined {
+  get(id: NodeId): Peer | undefined {
     return this.members.get(id);
   }
 
@@ -104,7 +106,7 @@ export class Roster {
     return paceOf(this.living + 1);
   }
 
-  [Symbol.iterator](): IterableIterator<Member> {
+  [Symbol.iterator](): IterableIterator<Peer> {
     return this.members.values();
   }
 
@@ -112,28 +114,28 @@ export class Roster {
    * Undefined if only a living node, or one that was heard later, could make room: otherwise two nodes would keep
    * bringing back what the other forgets.
    */
-  meet(id: NodeId, reason: string, now: Milliseconds, freshAt: Milliseconds): Member | undefined {
+  addFromGossip(id: NodeId, reason: string, now: Milliseconds, freshAt: Milliseconds): Peer | undefined {
     const full = this.members.size >= MAX_MEMBERS;
     if (full && !this.forgetOne((member) => member.gone && member.freshAt < freshAt)) return undefined;
-    return this.add(new Member(id, reason, now, freshAt));
+    return this.add(new Peer(id, reason, now, freshAt));
   }
 
-  /** Its link has opened. If there's no room, a node without a link is forgotten. */
-  welcome(id: NodeId, reason: string, now: Milliseconds): Member {
+  /** Adds a node whose link has opened. If there's no room, a node without a link is forgotten. */
+  addNeighbour(id: NodeId, reason: string, now: Milliseconds): Peer {
     if (this.members.size >= MAX_MEMBERS && !this.forgetOne((member) => member.gone)) {
       this.forgetOne(() => true);
     }
-    return this.add(new Member(id, reason, now, now));
+    return this.add(new Peer(id, reason, now, now));
   }
 
-  private add(member: Member): Member {
+  private add(member: Peer): Peer {
     this.members.set(member.id, member);
     return member;
   }
 
-  /** Nobody has heard it for longest, of those without a link that `mayGo`. */
-  private forgetOne(mayGo: (member: Member) => boolean): boolean {
-    let oldest: Member | null = null;
+  /** Forgets the node that nobody has heard for longest, among those without a link that `mayGo`. */
+  private forgetOne(mayGo: (member: Peer) => boolean): boolean {
+    let oldest: Peer | null = null;
     for (const member of this.members.values()) {
       if (member.linked || !mayGo(member)) continue;
       if (oldest === null || member.freshAt < oldest.freshAt) oldest = member;
@@ -142,7 +144,7 @@ export class Roster {
   }
 }
 
-/** Nobody else can raise either number. */
+/** This node's own incarnation and refutation count. Nobody else can raise either. */
 export class OwnStanding {
   readonly life: Incarnation;
   refutation = 0;
@@ -169,7 +171,7 @@ export class OwnStanding {
    *
    * @param claim if it's signed and ahead of this node, its signature has been checked
    */
-  contradict(claim: Claim): boolean {
+  refute(claim: Claim): boolean {
     const { life, refutation, state } = claim;
     if (this.state === 'left' || (this.mustSign && !isSigned(claim))) return false;
     const isAhead = life > this.life || (life === this.life && refutation > this.refutation);
@@ -182,9 +184,9 @@ export class OwnStanding {
     return isAccused || beginsToSign;
   }
 
-  /** Whether it has refuted this claim already. */
-  answers(claim: Claim): boolean {
-    const isAboutThisLife = claim.life === this.life || (this.mustSign && !isSigned(claim));
-    return this.state === 'alive' && claim.state !== 'alive' && isAboutThisLife && outranks(this, claim);
+  /** Whether this node has refuted the claim already. */
+  hasRefuted(claim: Claim): boolean {
+    const isAboutThisIncarnation = claim.life === this.life || (this.mustSign && !isSigned(claim));
+    return this.state === 'alive' && claim.state !== 'alive' && isAboutThisIncarnation && outranks(this, claim);
   }
 }

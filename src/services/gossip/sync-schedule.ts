@@ -5,18 +5,18 @@ import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 const JITTER = 0.1;
 
 /** Says when a node syncs next, and with which neighbour. */
-export class Rounds {
+export class SyncSchedule {
   /** The last partner. */
-  last: NodeId | null = null;
+  lastPartner: NodeId | null = null;
   private readonly host: Host<never>;
-  private readonly act: () => Milliseconds;
+  private readonly sync: () => Milliseconds;
   private nextAt: Milliseconds = Infinity;
   private cancel: Cancel | null = null;
 
-  /** @param act syncs, and returns the time until the next round */
-  constructor(host: Host<never>, act: () => Milliseconds) {
+  /** @param sync syncs, and returns the time until the next round */
+  constructor(host: Host<never>, sync: () => Milliseconds) {
     this.host = host;
-    this.act = act;
+    this.sync = sync;
   }
 
   get isRunning(): boolean {
@@ -27,7 +27,7 @@ export class Rounds {
     this.cancel?.();
     const wait = delay * (1 + JITTER * this.host.random());
     this.nextAt = this.host.monotonic() + wait;
-    this.cancel = this.host.after(wait, () => this.start(this.act()));
+    this.cancel = this.host.after(wait, () => this.start(this.sync()));
   }
 
   stop(): void {
@@ -37,14 +37,14 @@ export class Rounds {
   }
 
   /** The next round comes after this time, if it isn't earlier anyway. */
-  quicken(delay: Milliseconds): void {
+  bringForward(delay: Milliseconds): void {
     if (this.isRunning && this.host.monotonic() + delay * (1 + JITTER) < this.nextAt) this.start(delay);
   }
 
   /** Any neighbour but the last one, if there are others. */
-  partner(isEligible: (id: NodeId) => boolean = () => true): NodeId | undefined {
+  pickPartner(isEligible: (id: NodeId) => boolean = () => true): NodeId | undefined {
     const neighbours = this.host.neighbours().filter(isEligible);
-    const others = neighbours.length > 1 ? neighbours.filter((id) => id !== this.last) : neighbours;
+    const others = neighbours.length > 1 ? neighbours.filter((id) => id !== this.lastPartner) : neighbours;
     return others[Math.floor(this.host.random() * others.length)];
   }
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { judge, type Order } from '#cli/grader/judge.ts';
+import { gradeRaft, type RaftOrder } from '#cli/grader/grade-raft.ts';
 import { ProgressBar } from '#cli/grader/progress.ts';
 import type { StepResult } from '#cli/grader/result.ts';
 import { openRaft } from '#cli/grader/student-raft.ts';
@@ -11,10 +11,10 @@ import { MODEL, ONLY_ELECTS, withBug } from './bugs.ts';
 import { also, SUBMISSIONS } from './submissions.ts';
 
 /** What `node try.mjs` is told. `simulation/grade.test.ts` starts the real programs. */
-async function tried(code: string, some: Partial<Order> = {}): Promise<StepResult[]> {
+async function tried(code: string, some: Partial<RaftOrder> = {}): Promise<StepResult[]> {
   const results: StepResult[] = [];
   const order = { file: 'raft.ts', code, steps: [1], runs: 1, secret: 'test', again: null, isGraded: false, ...some };
-  await judge(order, { onResult: (result) => void results.push(result), onProgress: () => {} });
+  await gradeRaft(order, { onResult: (result) => void results.push(result), onProgress: () => {} });
   return results;
 }
 
@@ -22,7 +22,7 @@ const problemOf = async (code: string) => (await tried(code))[0]?.problem;
 const lineOf = (code: string, text: string) => code.split('\n').findIndex((line) => line.includes(text)) + 1;
 
 describe('the sandbox', () => {
-  test('JUDGE-4 plays the same runs as the page, even if a node asks itself', async () => {
+  test('GRADER-4 plays the same runs as the page, even if a node asks itself', async () => {
     const asksItself = also(`let hasAnswered = false;
       const stale = { term: 0, prevIndex: 0, prevTerm: 0, entries: [], commit: 0 };
       host.after(1500, () => host.ask(host.self, 'append', stale, () => hasAnswered || host.random()));`).replace(
@@ -36,7 +36,7 @@ describe('the sandbox', () => {
     }
   });
 
-  test('JUDGE-2 no node and no incarnation sees what another has left in its globals or prototypes', async () => {
+  test('GRADER-2 no node and no incarnation sees what another has left in its globals or prototypes', async () => {
     const leaves = also(`if (globalThis.left || [].left) throw new Error('It was left here.');
       globalThis.left = Array.prototype.left = true;`);
     const [result] = await tried(leaves, { steps: [3], runs: 3 });
@@ -44,19 +44,19 @@ describe('the sandbox', () => {
   });
 
   test.each(['reads-files', 'makes-code', 'ends-process', 'syntax-error', 'no-export', 'waits', 'memory-bomb'])(
-    'JUDGE-1 JUDGE-3 stops: %s',
+    'GRADER-1 GRADER-3 stops: %s',
     async (name) => {
       const { text, why } = SUBMISSIONS[name]!;
       expect(await problemOf(text)).toMatch(why);
     },
   );
 
-  test('JUDGE-3 code that catches the end of its memory is stopped all the same', async () => {
+  test('GRADER-3 code that catches the end of its memory is stopped all the same', async () => {
     expect(await problemOf(also('try { new ArrayBuffer(2 ** 30); } catch {}'))).toMatch(/more than 32 MB of memory/);
   });
 
   test.each(['Date.now()', 'new Date()', 'Math.random()', 'performance.now()'])(
-    'JUDGE-4 there is no %s',
+    'GRADER-4 there is no %s',
     async (call) => {
       expect(await problemOf(also(`${call};`))).toMatch(/not defined|Use host\.(random|monotonic)/);
     },
@@ -66,7 +66,7 @@ describe('the sandbox', () => {
     ['send("{")', /can’t read/],
     [`send('[[["constructor","",[]]]]')`, /can’t read/],
     [`send('[[["persist","",[{"log":7}]]]]')`, /can’t be called like this/],
-  ])('JUDGE-1 code that speaks on the line itself only stops itself: %s', async (call, why) => {
+  ])('GRADER-1 code that uses the bridge itself only stops itself: %s', async (call, why) => {
     expect(await problemOf(also(`try { ${call}; } catch {}`))).toMatch(why);
   });
 });
@@ -105,7 +105,7 @@ describe('trying a Raft', () => {
   });
 });
 
-test.each([',', ';', '\t', ' ', '|', ':'])('JUDGE-6 no cell is a formula if lines are split at %j', (separator) => {
+test.each([',', ';', '\t', ' ', '|', ':'])('GRADER-6 no cell is a formula if lines are split at %j', (separator) => {
   const texts = ['=1+1', '+1', '-1', '@A1', '"=1"', ' =1'].flatMap((text) => [text, `a${separator}${text}`]);
   const cells = csvText([texts]).split(separator);
   expect(cells.filter((cell) => /^["\s]*[=+\-@]/.test(cell))).toEqual([]);
