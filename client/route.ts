@@ -1,6 +1,6 @@
 import { type Milliseconds, parseRoomCode, type RoomCode } from '#src/vocabulary.ts';
 
-export type Route =
+export type PageRoute =
   | { readonly page: 'lobby' }
   | { readonly page: 'student'; readonly code: RoomCode }
   | { readonly page: 'teacher'; readonly code: RoomCode; readonly key: string }
@@ -10,7 +10,7 @@ export type Route =
 /** 128 bits in hexadecimal, in the fragment, so that they never reach a server's log. */
 const KEY = /^#([0-9a-f]{32})$/;
 
-function routeOf({ pathname, hash }: Pick<Location, 'pathname' | 'hash'>): Route {
+function routeOf({ pathname, hash }: Pick<Location, 'pathname' | 'hash'>): PageRoute {
   if (pathname === '/') return { page: 'lobby' };
   const [, typed, teach] = /^\/r\/([^/]+)(\/teach)?\/?$/.exec(pathname) ?? [];
   const code = typed === undefined ? undefined : parseRoomCode(typed);
@@ -33,7 +33,7 @@ export interface Addresses {
   readonly write: (lab: string) => string;
   /** What students download to build Raft in their own editor. */
   readonly folder: string;
-  readonly routeOf: (address: Pick<Location, 'pathname' | 'hash'>) => Route;
+  readonly routeOf: (address: Pick<Location, 'pathname' | 'hash'>) => PageRoute;
   /** The lab whose protocol is written on this page. */
   readonly labOf: (address: Pick<Location, 'pathname' | 'hash'>) => string;
 }
@@ -49,16 +49,16 @@ export interface TabLink {
   timeout(ms: Milliseconds): { emit(event: string, ...args: unknown[]): unknown };
 }
 
-export type Outcome<Value> =
+export type LobbyOutcome<Value> =
   { readonly ok: true; readonly value: Value } | { readonly ok: false; readonly problem: string };
 
 /** What works differently without a server. Null if a server does it. */
 interface Site extends Addresses {
   readonly connect: (() => TabLink) | null;
-  readonly createRoom: (() => Promise<Outcome<{ readonly code: RoomCode; readonly key: string }>>) | null;
+  readonly createRoom: (() => Promise<LobbyOutcome<{ readonly code: RoomCode; readonly key: string }>>) | null;
 }
 
-/** The demo replaces it before anything else runs (`demo/begin.ts`). */
+/** The site's addresses. The demo replaces them before anything else runs (`demo/begin.ts`). */
 export const site: Site = {
   isShared: true,
   home: '/',

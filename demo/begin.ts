@@ -1,4 +1,4 @@
-import { type Addresses, type Route, site } from '#client/route.ts';
+import { type Addresses, type PageRoute, site } from '#client/route.ts';
 import { saveClassmateCount, loadClassmateCount } from '#client/session/teacher/classmate-count.ts';
 import { parseRoomCode, type RoomCode } from '#src/vocabulary.ts';
 import { REFUSALS } from '#src/wire/refusals.ts';
@@ -29,7 +29,7 @@ function memoryStorage(): Pick<Storage, 'getItem' | 'setItem' | 'removeItem'> {
 /** `#CODE`, or `#CODE.KEY.COUNT` for a teacher. COUNT is how many simulated students the page starts with. */
 const NAMED = /^#([^.]+)(?:\.([0-9a-f]{32}))?(?:\.(\d+))?$/;
 
-function routeOf({ pathname, hash }: Pick<Location, 'pathname' | 'hash'>): Route {
+function routeOf({ pathname, hash }: Pick<Location, 'pathname' | 'hash'>): PageRoute {
   const [, typed = '', key] = NAMED.exec(hash) ?? [];
   const code = parseRoomCode(typed);
   if (code === undefined) return { page: 'nowhere' };

@@ -6,7 +6,7 @@ export interface ChannelSource {
   open(name: string, about: Uint8Array, listener: ChannelListener): Channel;
 }
 
-interface Held {
+interface AppChannel {
   readonly about: Uint8Array;
   readonly listener: ChannelListener;
   /** Null while the node is down. */
@@ -19,36 +19,36 @@ interface Held {
  */
 export class AppChannels implements ChannelSource {
   #protocol: Channels | null = null;
-  #held = new Map<string, Held>();
+  #channels = new Map<string, AppChannel>();
 
   begin(protocol: Channels): void {
     this.end();
     this.#protocol = protocol;
-    for (const [name, held] of this.#held) held.channel = protocol.open(name, held.about, held.listener);
+    for (const [name, entry] of this.#channels) entry.channel = protocol.open(name, entry.about, entry.listener);
   }
 
   end(): void {
     this.#protocol = null;
-    for (const held of this.#held.values()) {
-      const peers = held.channel?.peers() ?? [];
-      held.channel = null;
-      for (const peer of peers) held.listener.down(peer);
+    for (const entry of this.#channels.values()) {
+      const peers = entry.channel?.peers() ?? [];
+      entry.channel = null;
+      for (const peer of peers) entry.listener.down(peer);
     }
   }
 
   open(name: string, about: Uint8Array, listener: ChannelListener): Channel {
     if (!this.#protocol) throw new Error('The node of this tab has crashed. Restart it, then connect again.');
-    const held: Held = { about, listener: guardedListener(listener), channel: null };
-    held.channel = this.#protocol.open(name, about, held.listener);
-    this.#held.set(name, held);
+    const entry: AppChannel = { about, listener: guardedListener(listener), channel: null };
+    entry.channel = this.#protocol.open(name, about, entry.listener);
+    this.#channels.set(name, entry);
     return {
       name,
-      peers: () => held.channel?.peers() ?? [],
-      send: (peer: NodeId, bytes: Uint8Array) => held.channel?.send(peer, bytes) ?? false,
+      peers: () => entry.channel?.peers() ?? [],
+      send: (peer: NodeId, bytes: Uint8Array) => entry.channel?.send(peer, bytes) ?? false,
       close: () => {
-        if (this.#held.get(name) === held) this.#held.delete(name);
-        held.channel?.close();
-        held.channel = null;
+        if (this.#channels.get(name) === entry) this.#channels.delete(name);
+        entry.channel?.close();
+        entry.channel = null;
       },
     };
   }

@@ -24,18 +24,18 @@ export function appsOf(tab: Tab): OfferedApps {
 }
 
 function channelsOf(tab: Tab): AppChannels {
-  const held = new AppChannels();
+  const appChannels = new AppChannels();
   let node: Node | null = null;
   const follow = () => {
     if (tab.node === node) return;
     node = tab.node;
-    if (node === null) return held.end();
+    if (node === null) return appChannels.end();
     const added = node;
-    added.extend(() => held.begin(added.add(channels)));
+    added.extend(() => appChannels.begin(added.add(channels)));
   };
   tab.subscribe(follow);
   follow();
-  return held;
+  return appChannels;
 }
 
 export type OfferedApps = ReturnType<typeof appsOver>;

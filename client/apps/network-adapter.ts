@@ -24,9 +24,9 @@ export class NetsplitNetworkAdapter extends EventEmitter<AdapterEvents> {
   #peers = new Map<NodeId, PeerId>();
   #timer: ReturnType<typeof setTimeout> | undefined;
   #isReady = false;
-  #nowReady: () => void = () => {};
+  #resolveReady: () => void = () => {};
   #whenReady = new Promise<void>((resolve) => {
-    this.#nowReady = resolve;
+    this.#resolveReady = resolve;
   });
 
   constructor(name: string, channels: ChannelSource) {
@@ -49,9 +49,9 @@ export class NetsplitNetworkAdapter extends EventEmitter<AdapterEvents> {
     this.peerMetadata = peerMetadata;
     const about = writeAbout({ peerId, peerMetadata });
     this.#channel = this.#channels.open(`automerge/${this.name}`, about, {
-      up: (node, said) => this.#up(node, said),
+      up: (node, aboutBytes) => this.#up(node, aboutBytes),
       down: (node) => this.#down(node),
-      message: (node, bytes) => this.#arrived(node, bytes),
+      message: (node, bytes) => this.#onMessage(node, bytes),
     });
     this.#timer = setTimeout(() => this.#becomeReady(), READY_AFTER_MS);
   }
@@ -72,8 +72,8 @@ export class NetsplitNetworkAdapter extends EventEmitter<AdapterEvents> {
     this.#channel?.send(node, writeMessage(message));
   });
 
-  #up(node: NodeId, said: Uint8Array): void {
-    const about = readAbout(said);
+  #up(node: NodeId, aboutBytes: Uint8Array): void {
+    const about = readAbout(aboutBytes);
     if (!about) return;
     this.#peers.set(node, about.peerId);
     this.emit('peer-candidate', about);
@@ -87,7 +87,7 @@ export class NetsplitNetworkAdapter extends EventEmitter<AdapterEvents> {
     this.emit('peer-disconnected', { peerId });
   }
 
-  #arrived(node: NodeId, bytes: Uint8Array): void {
+  #onMessage(node: NodeId, bytes: Uint8Array): void {
     const message = readMessage(bytes);
     if (message && this.#peers.has(node)) this.emit('message', message);
   }
@@ -95,7 +95,7 @@ export class NetsplitNetworkAdapter extends EventEmitter<AdapterEvents> {
   #becomeReady(): void {
     clearTimeout(this.#timer);
     this.#isReady = true;
-    this.#nowReady();
+    this.#resolveReady();
   }
 }
 
@@ -138,16 +138,16 @@ export function readMessage(bytes: Uint8Array): Message | null {
   return { ...rest, ...(hasData && { data: bytes.slice(from) }) };
 }
 
-export interface About {
+export interface PeerInfo {
   readonly peerId: PeerId;
   readonly peerMetadata: PeerMetadata;
 }
 
-function writeAbout({ peerId, peerMetadata }: About): Uint8Array {
+function writeAbout({ peerId, peerMetadata }: PeerInfo): Uint8Array {
   return encodeBody({ peerId, peerMetadata: defined({ ...peerMetadata }) });
 }
 
-export function readAbout(bytes: Uint8Array): About | null {
+export function readAbout(bytes: Uint8Array): PeerInfo | null {
   const body = decodeBody(bytes);
   if (!body.ok || !isRecord(body.value)) return null;
   const { peerId, peerMetadata } = body.value;

@@ -96,7 +96,7 @@ export class NetsplitProvider extends ObservableV2<ProviderEvents> {
       message: (peer, bytes) => this.#message(peer, bytes),
     });
     this.#resync = setInterval(
-      guarded(() => this.#askOne()),
+      guarded(() => this.#resyncNextPeer()),
       this.#resyncMs,
     );
     this.emit('status', [{ status: 'connected' }]);
@@ -128,7 +128,7 @@ export class NetsplitProvider extends ObservableV2<ProviderEvents> {
 
   #up(peer: NodeId, about: Uint8Array): void {
     this.#peers.set(peer, { client: clientIn(about), synced: false });
-    this.#ask(peer);
+    this.#requestSync(peer);
     const known = [...this.awareness.getStates().keys()];
     const update = encodeAwarenessUpdate(this.awareness, known);
     this.#send(peer, { type: 'awareness', update });
@@ -158,7 +158,7 @@ export class NetsplitProvider extends ObservableV2<ProviderEvents> {
   #message(peer: NodeId, bytes: Uint8Array): void {
     this.#from = peer;
     try {
-      this.#take(peer, readMessage(bytes));
+      this.#apply(peer, readMessage(bytes));
     } catch (error) {
       this.emit('connection-error', [error as Error]);
     } finally {
@@ -166,7 +166,7 @@ export class NetsplitProvider extends ObservableV2<ProviderEvents> {
     }
   }
 
-  #take(peer: NodeId, message: YjsMessage): void {
+  #apply(peer: NodeId, message: YjsMessage): void {
     switch (message.type) {
       case 'step 1': {
         const update = this.#Y.encodeStateAsUpdate(this.doc, message.vector);
@@ -174,7 +174,7 @@ export class NetsplitProvider extends ObservableV2<ProviderEvents> {
       }
       case 'step 2':
         this.#Y.applyUpdate(this.doc, message.update, this);
-        return this.#hasSynced(peer);
+        return this.#markSynced(peer);
       case 'update':
         return this.#Y.applyUpdate(this.doc, message.update, this);
       case 'awareness':
@@ -212,34 +212,34 @@ export class NetsplitProvider extends ObservableV2<ProviderEvents> {
     try {
       this.#channel?.send(peer, bytes);
     } catch (error) {
-      // It's too large. That must not throw in the code that changed the document.
+      // The message is too large. That must not throw in the code that changed the document.
       this.emit('connection-error', [error as Error]);
     }
   }
 
-  #ask(peer: NodeId): void {
+  #requestSync(peer: NodeId): void {
     this.#send(peer, { type: 'step 1', vector: this.#Y.encodeStateVector(this.doc) });
   }
 
-  #askOne(): void {
+  #resyncNextPeer(): void {
     const peers = this.peers;
     if (peers.length === 0) return;
-    this.#ask(peers[this.#resyncs % peers.length]!);
+    this.#requestSync(peers[this.#resyncs % peers.length]!);
     this.#resyncs += 1;
   }
 
-  #hasSynced(peer: NodeId): void {
+  #markSynced(peer: NodeId): void {
     const known = this.#peers.get(peer);
     if (known) known.synced = true;
-    this.#reviewSynced();
+    this.#emitSyncIfChanged();
   }
 
   #peersChanged(): void {
     this.emit('peers', [{ peers: this.peers }]);
-    this.#reviewSynced();
+    this.#emitSyncIfChanged();
   }
 
-  #reviewSynced(): void {
+  #emitSyncIfChanged(): void {
     if (this.synced === this.#wasSynced) return;
     this.#wasSynced = this.synced;
     this.emit('sync', [this.#wasSynced]);

@@ -10,49 +10,49 @@
   import type { NodeId } from '#src/vocabulary.ts';
   import type { ClassSnapshot } from '../session/class-view.svelte.ts';
   import { classAuthors } from './authors.ts';
-  import { actOf, boardsOf, MAX_SIDES } from './class-board.ts';
+  import { boardPhaseOf, boardsOf, MAX_SIDES } from './class-board.ts';
   import Comparison from './Comparison.svelte';
   import { PageEngines } from './engines.svelte.ts';
   import { Replays } from './replays.ts';
   import Sides from './Sides.svelte';
 
-  /** The class's board from above, live or in a recording: what each side has, and what became of it when they met. */
+  /** The whole class's board, live or in a recording: what each side has, and what became of it when they met. */
   interface Props {
-    seen: ClassSnapshot;
-    /** From the room's document. Null for the one that most nodes have, as in a recording. */
+    classSnapshot: ClassSnapshot;
+    /** From the room's document. Null for the edition that most nodes have, as in a recording. */
     edition: number | null;
     /** What to say while the board is empty. */
     hint?: string;
   }
   const props: Props = $props();
-  const { scene } = $derived(props.seen);
+  const { scene } = $derived(props.classSnapshot);
 
-  const boards = boardsOf(untrack(() => props.seen.traceIndex));
+  const boards = boardsOf(untrack(() => props.classSnapshot.traceIndex));
   const engines = new PageEngines();
-  let slices = $state(0);
-  const replays = new Replays(() => (slices += 1));
+  let replayedSlices = $state(0);
+  const replays = new Replays(() => (replayedSlices += 1));
   onDestroy(() => replays.stop());
 
   const board = $derived(boards.edition(props.edition ?? boards.editionAt(scene.at) ?? 0));
   /** A scene comes four times a second. The boards are only drawn again if this text changes. */
   const latest = $derived.by(() => {
-    const act = actOf(board, scene);
-    const intents = board.intents(scene.at);
-    const text = JSON.stringify([act, intents.length], (_, value: unknown) =>
+    const phase = boardPhaseOf(board, scene);
+    const edits = board.intents(scene.at);
+    const text = JSON.stringify([phase, edits.length], (_, value: unknown) =>
       value instanceof Map ? [...value] : value,
     );
-    return { act, intents, text };
+    return { phase, edits, text };
   });
   const text = $derived(latest.text);
-  const intents = $derived(latest.intents);
-  const act = $derived.by(() => {
+  const edits = $derived(latest.edits);
+  const phase = $derived.by(() => {
     void text;
-    return untrack(() => latest.act);
+    return untrack(() => latest.phase);
   });
 
   const names = $derived(JSON.stringify(scene.nodes.map(({ id, name }) => [id, name])));
   const authorOf = $derived(classAuthors(new Map(JSON.parse(names) as [NodeId, string][])));
-  const untold = $derived(
+  const missingEdits = $derived(
     board.untold(
       scene.nodes.map(({ id }) => id),
       scene.at,
@@ -60,18 +60,18 @@
   );
 
   function replayed(wanted: ReadonlyMap<EngineName, EngineFactory>) {
-    void slices;
-    return replays.of(new Map([['crdt', LIGHT_ENGINES.crdt], ...wanted]), intents, (intent) => intent);
+    void replayedSlices;
+    return replays.catchUp(new Map([['crdt', LIGHT_ENGINES.crdt], ...wanted]), edits, (edit) => edit);
   }
 
   const split = $derived.by(() => {
-    if (act.is === 'together') return {};
-    const { sides } = act;
-    return { wasShared: (intent: Edit) => sides.every(({ seen }) => knows(seen, intent)) };
+    if (phase.kind === 'together') return {};
+    const { sides } = phase;
+    return { wasShared: (edit: Edit) => sides.every(({ seen }) => knows(seen, edit)) };
   });
 
   const sides = $derived.by(() => {
-    const all: readonly Side[] = act.is === 'together' ? [{ nodes: [], seen: act.seen }] : act.sides;
+    const all: readonly Side[] = phase.kind === 'together' ? [{ nodes: [], seen: phase.seen }] : phase.sides;
     const crdt = replayed(new Map())?.get('crdt');
     if (!crdt) return null;
     return all.slice(0, MAX_SIDES).map(({ nodes, seen }, nth) => {
@@ -82,51 +82,51 @@
   const isEmpty = $derived(sides?.every(({ board }) => board.fields.length === 0) === true);
 
   const comparer: Comparer | null = $derived.by(() => {
-    if (act.is === 'apart') return null;
-    const { seen } = act;
+    if (phase.kind === 'apart') return null;
+    const { seen } = phase;
     return (wanted, options) => {
       const all = replayed(wanted);
       if (all === null) return null;
       const order = all.get('crdt')!.read(seen).engine as CrdtEngine;
       const merged = Array.from(wanted.keys(), (name) => all.get(name)!.read(seen));
-      return replays.areJudged(merged) ? compare(merged, order, { ...options, ...split }) : null;
+      return replays.areLedgersReady(merged) ? compare(merged, order, { ...options, ...split }) : null;
     };
   });
   /** Edits also collide without a split: if two type at once, or if a clock is wrong. */
-  const compares = $derived(
-    act.is === 'merged' ||
+  const showsComparison = $derived(
+    phase.kind === 'merged' ||
       comparer?.(new Map([['lww', LIGHT_ENGINES.lww]]), {})?.fields.some(({ results }) => worstOf(results) !== 'kept'),
   );
 
   const LIST = new Intl.ListFormat('en-GB');
   const headline = $derived.by(() => {
-    if (act.is === 'merged') return 'What each side had when they met';
-    if (act.is === 'apart') return 'The class is split. Each side has a board of its own.';
-    if (compares) return 'Everybody has the same edits, and some of them collided.';
+    if (phase.kind === 'merged') return 'What each side had when they met';
+    if (phase.kind === 'apart') return 'The class is split. Each side has a board of its own.';
+    if (showsComparison) return 'Everybody has the same edits, and some of them collided.';
     return isEmpty ? 'The board is empty.' : 'Everybody has the same board.';
   });
 </script>
 
 <section class="board" aria-label="The class’s board">
-  <h2 class:small-print={act.is === 'merged'} aria-live="polite">{headline}</h2>
-  {#if act.is === 'together' && isEmpty}
+  <h2 class:small-print={phase.kind === 'merged'} aria-live="polite">{headline}</h2>
+  {#if phase.kind === 'together' && isEmpty}
     <p class="hint dim">{props.hint}</p>
   {:else if sides === null}
     <p class="hint dim">Reading the edits…</p>
-  {:else if act.is !== 'together' || !compares}
-    <Sides {sides} {authorOf} large={act.is !== 'merged'} />
+  {:else if phase.kind !== 'together' || !showsComparison}
+    <Sides {sides} {authorOf} large={phase.kind !== 'merged'} />
   {/if}
-  {#if act.is !== 'together' && act.sides.length > MAX_SIDES}
-    <p class="dim">{act.sides.length - MAX_SIDES} more sides don’t fit here.</p>
+  {#if phase.kind !== 'together' && phase.sides.length > MAX_SIDES}
+    <p class="dim">{phase.sides.length - MAX_SIDES} more sides don’t fit here.</p>
   {/if}
-  {#if comparer && compares}<Comparison {comparer} {engines} {authorOf} />{/if}
-  {#if act.is === 'merged' && act.away.length > 0}
-    <p class="dim">Still cut off: {LIST.format(act.away.map((id) => authorOf(id)!.name))}.</p>
+  {#if comparer && showsComparison}<Comparison {comparer} {engines} {authorOf} />{/if}
+  {#if phase.kind === 'merged' && phase.away.length > 0}
+    <p class="dim">Still cut off: {LIST.format(phase.away.map((id) => authorOf(id)!.name))}.</p>
   {/if}
-  {#if untold > 0}
+  {#if missingEdits > 0}
     <p class="alarm">
-      This page lacks {untold} of the edits, so phones may show something else. Their authors left before it began to watch,
-      or wrote more than it shows. A new board mends that.
+      This page lacks {missingEdits} of the edits, so phones may show something else. Their authors left before it began to
+      watch, or wrote more than it shows. A new board mends that.
     </p>
   {/if}
 </section>

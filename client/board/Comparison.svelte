@@ -9,7 +9,7 @@
   import Costs from './Costs.svelte';
   import type { PageEngines } from './engines.svelte.ts';
   import Results from './Results.svelte';
-  import { IN_ORDER } from './verdicts.ts';
+  import { ENGINE_ORDER } from './verdicts.ts';
 
   /** What the ways of merging have made of the same edits: last write wins beside a CRDT, all of them, or their costs. */
   interface Props {
@@ -18,9 +18,9 @@
     engines: PageEngines;
     authorOf: AuthorOf;
     /** Shown from the start, beside the usual two. */
-    also?: EngineName | undefined;
+    extraEngine?: EngineName | undefined;
   }
-  const { comparer, engines, authorOf, also }: Props = $props();
+  const { comparer, engines, authorOf, extraEngine }: Props = $props();
 
   const VIEWS = [
     { value: 'few', name: 'Side by side' },
@@ -30,7 +30,7 @@
   let view = $state<(typeof VIEWS)[number]['value']>('few');
   let folds = $state(true);
 
-  const wanted = $derived(IN_ORDER.filter((name) => view !== 'few' || ['lww', 'crdt', also].includes(name)));
+  const wanted = $derived(ENGINE_ORDER.filter((name) => view !== 'few' || ['lww', 'crdt', extraEngine].includes(name)));
   const ready = $derived(
     new Map(wanted.flatMap((name) => (engines.get(name) ? [[name, engines.get(name)!] as const] : []))),
   );
@@ -43,7 +43,7 @@
 
   $effect(() => {
     const names = wanted;
-    untrack(() => engines.want(names));
+    untrack(() => engines.loadInBackground(names));
   });
 </script>
 
@@ -68,7 +68,7 @@
     {#if 'failed' in missing}
       <p class="beside wrap" role="alert">
         {name} couldn’t be loaded: {missing.failed}.
-        <Button onclick={() => engines.want([engine])}>Try again</Button>
+        <Button onclick={() => engines.loadInBackground([engine])}>Try again</Button>
       </p>
     {:else}
       <label class="beside dim">Loading {name}… <progress value={missing.share}></progress></label>

@@ -6,11 +6,11 @@
   const { costs }: { costs: readonly EngineCosts[] } = $props();
 
   const COLUMNS = [
-    { name: 'Bytes sent', of: ({ sentBytes }: EngineCosts) => sentBytes },
-    { name: 'Bytes stored', of: ({ storedBytes }: EngineCosts) => storedBytes },
-    { name: 'Tombstones', of: ({ tombstones }: EngineCosts) => tombstones },
+    { name: 'Bytes sent', costOf: ({ sentBytes }: EngineCosts) => sentBytes },
+    { name: 'Bytes stored', costOf: ({ storedBytes }: EngineCosts) => storedBytes },
+    { name: 'Tombstones', costOf: ({ tombstones }: EngineCosts) => tombstones },
   ];
-  const most = $derived(COLUMNS.map(({ of }) => Math.max(1, ...costs.map((each) => of(each) ?? 0))));
+  const maxima = $derived(COLUMNS.map(({ costOf }) => Math.max(1, ...costs.map((each) => costOf(each) ?? 0))));
 </script>
 
 <table class="ruled">
@@ -24,14 +24,14 @@
     {#each costs as each (each.engine)}
       <tr>
         <th scope="row">{ENGINE_WORDS[each.engine].name}</th>
-        {#each COLUMNS as { name, of }, nth (name)}
-          {@const count = of(each)}
+        {#each COLUMNS as { name, costOf }, nth (name)}
+          {@const count = costOf(each)}
           <td>
             {#if count === null}
               <span class="dim">its whole history</span>
             {:else}
               {count.toLocaleString('en')}
-              <span class="bar" style:width="{(100 * count) / most[nth]!}%"></span>
+              <span class="bar" style:width="{(100 * count) / maxima[nth]!}%"></span>
             {/if}
           </td>
         {/each}

@@ -8,12 +8,12 @@
     kind: FieldKind;
     parts: readonly (ComparedPart | Fold)[];
     authorOf: AuthorOf;
-    /** False among siblings: that they share parts is plain to see. */
+    /** False among siblings, where it's obvious that they share parts. */
     marksCopies?: boolean;
   }
   const { kind, parts, authorOf, marksCopies = true }: Props = $props();
 
-  /** What is lost gets its author's name. */
+  /** A lost part is tagged with its author's name instead. */
   const TAGS = { doubled: 'twice', resurrected: 'removed, but back' };
 
   /** What a counter had before the split. */
@@ -26,7 +26,7 @@
     return Number(text) < 0 ? `−${-Number(text)}` : `+${text}`;
   }
 
-  /** It comes after the tag, so that no line breaks between a word and its tag. */
+  /** A part's trailing space comes after its tag, so that no line breaks between a word and its tag. */
   function spaceAfter({ text, mark }: ComparedPart): string {
     return kind === 'text' && mark !== 'kept' && text.trim() !== '' ? text.slice(text.trimEnd().length) : '';
   }

@@ -43,7 +43,7 @@
     <section aria-label={key} style:--scale={scaleOf(field)}>
       {#if fields.length > 1}<h3>{key}</h3>{/if}
       {#each rowsOf(field) as { engine, result } (engine)}
-        {@const { word, whose, why, isHarm } = verdictWords(engine, kind, result, authorOf)}
+        {@const { word, whose, explanation, isHarm } = verdictWords(engine, kind, result, authorOf)}
         <article aria-label={ENGINE_WORDS[engine].name}>
           <p class="name">{ENGINE_WORDS[engine].name}</p>
           <div class="result">
@@ -60,7 +60,7 @@
             <b>{word}{whose && ':'}</b>
             {whose}
           </p>
-          <p class="why dim">{why}</p>
+          <p class="why dim">{explanation}</p>
         </article>
       {/each}
     </section>

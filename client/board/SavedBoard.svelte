@@ -11,20 +11,20 @@
   import Results from './Results.svelte';
 
   /** The comparison at the end of a round, for the saved lesson. It's drawn once, and has nothing to click. */
-  const { seen, at }: { seen: ClassSnapshot; at: Milliseconds } = $props();
+  const { classSnapshot, at }: { classSnapshot: ClassSnapshot; at: Milliseconds } = $props();
 
   const comparison = $derived.by(() => {
-    const boards = boardsOf(seen.traceIndex);
+    const boards = boardsOf(classSnapshot.traceIndex);
     const edition = boards.editionAt(at);
     if (edition === null) return null;
     const board = boards.edition(edition);
-    const known = board.seenBy(seen.traceIndex.nodes(), at);
-    const intents = board.intents(seen.scene.at).filter((intent) => knows(known, intent));
+    const known = board.seenBy(classSnapshot.traceIndex.nodes(), at);
+    const edits = board.intents(classSnapshot.scene.at).filter((edit) => knows(known, edit));
     const { lww, siblings, crdt, yjs } = LIGHT_ENGINES;
-    const merged = [lww, siblings, crdt, yjs].map((make) => replay(make, intents).read());
+    const merged = [lww, siblings, crdt, yjs].map((make) => replay(make, edits).read());
     return compare(merged, merged.find(({ engine }) => engine.name === 'crdt')!.engine as CrdtEngine, { folds: false });
   });
-  const authorOf = $derived(classAuthors(new Map(seen.scene.nodes.map(({ id, name }) => [id, name]))));
+  const authorOf = $derived(classAuthors(new Map(classSnapshot.scene.nodes.map(({ id, name }) => [id, name]))));
 </script>
 
 {#if comparison}<Results {comparison} {authorOf} large={false} />{/if}

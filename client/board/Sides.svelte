@@ -8,12 +8,12 @@
   interface Props {
     sides: readonly { readonly nodes: readonly NodeId[]; readonly board: Comparison }[];
     authorOf: AuthorOf;
-    /** Whether it's all there is to see. */
+    /** Whether the sides are all that the page shows. */
     large: boolean;
   }
   const { sides, authorOf, large }: Props = $props();
 
-  /** More are counted. */
+  /** With more nodes on a side, the rest is given as a number. */
   const MAX_NAMES = 8;
 
   /** Up to this many letters get the largest type. */

@@ -2,7 +2,7 @@ import type { NodeId } from '#src/vocabulary.ts';
 
 const COLOURS = ['blue', 'pink', 'green', 'olive', 'amber'].map((hue) => `var(--hue-${hue})`);
 
-/** So that nobody has to tell colours apart. With the colours, they make twenty different looks. */
+/** Underlines help if colours are hard to tell apart. With the colours, they make twenty different looks. */
 const UNDERLINES = ['solid', 'dotted', 'dashed', 'double'];
 
 export interface Author {

@@ -7,7 +7,7 @@ import type { Scene, SceneLink } from '../session/scene.ts';
 
 const BOARDS = new WeakMap<TraceIndex, WatchedBoards>();
 
-/** From the first call on, it follows the index for as long as that lives. So it keeps edits that the index forgets. */
+/** The boards of a trace. From the first call on, they follow the index, so they keep edits that the index evicts. */
 export function boardsOf(traceIndex: TraceIndex): WatchedBoards {
   const known = BOARDS.get(traceIndex);
   if (known) return known;
@@ -18,29 +18,29 @@ export function boardsOf(traceIndex: TraceIndex): WatchedBoards {
   return boards;
 }
 
-/** Which act of the scene the class is in: it writes together, it's split, or it has merged. */
-export type Act =
-  | { readonly is: 'together'; readonly seen: Seen }
-  | { readonly is: 'apart'; readonly sides: readonly Side[] }
+/** Whether the class writes together, is split, or has merged after a split. */
+export type BoardPhase =
+  | { readonly kind: 'together'; readonly seen: Seen }
+  | { readonly kind: 'apart'; readonly sides: readonly Side[] }
   /** `away`: nodes that are still cut off. */
-  | { readonly is: 'merged'; readonly seen: Seen; readonly sides: readonly Side[]; readonly away: readonly NodeId[] };
+  | { readonly kind: 'merged'; readonly seen: Seen; readonly sides: readonly Side[]; readonly away: readonly NodeId[] };
 
 /** More don't fit side by side. */
 export const MAX_SIDES = 4;
 
-/** A few students whose plug is out mustn't keep a merge from the rest. */
-const FEW = 1 / 3;
+/** The class counts as merged while at most this share is cut off, so that a few pulled plugs don't hide a merge. */
+const MAX_AWAY_SHARE = 1 / 3;
 
-export function actOf(board: WatchedBoard, scene: Scene): Act {
+export function boardPhaseOf(board: WatchedBoard, scene: Scene): BoardPhase {
   const sides = groupsOf(scene).map((nodes) => ({ nodes, seen: board.seenBy(nodes, scene.at) }));
   const [main = { nodes: [], seen: new Map() }, ...others] = sides;
   const away = others.flatMap(({ nodes }) => nodes);
   const writtenAwayAt = Math.max(...others.map(({ seen }) => board.latestBeyond(seen, main.seen)));
-  const areFew = away.length <= FEW * (away.length + main.nodes.length);
+  const areFew = away.length <= MAX_AWAY_SHARE * (away.length + main.nodes.length);
   const merge = board.lastMerge(scene.at);
   if (merge && areFew && writtenAwayAt < merge.at)
-    return { is: 'merged', seen: main.seen, sides: inOrder(merge.sides, scene), away };
-  return others.length > 0 ? { is: 'apart', sides: inOrder(sides, scene) } : { is: 'together', seen: main.seen };
+    return { kind: 'merged', seen: main.seen, sides: inOrder(merge.sides, scene), away };
+  return others.length > 0 ? { kind: 'apart', sides: inOrder(sides, scene) } : { kind: 'together', seen: main.seen };
 }
 
 /** By name, so that a side stays where it is when the class heals. If there are many, the largest come first. */

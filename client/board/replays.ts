@@ -4,30 +4,29 @@ import type { Edit } from '#src/merge/intent.ts';
 import { Replay, type Merged } from '#src/merge/replay.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 
-/** For one drawing. A long board takes several, and the page answers in between. */
+/** The time for replaying in one drawing. A long board takes several, and the page stays responsive in between. */
 const SLICE_MS: Milliseconds = 25;
 
 /** Follows a growing list of edits with a replay for each engine that a page shows. */
 export class Replays {
   readonly #replays = new Map<EngineName, Replay>();
-  readonly #again: () => void;
+  readonly #onProgress: () => void;
   #source: object | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** @param again is called soon after a method has found them behind, and should ask again */
-  constructor(again: () => void) {
-    this.#again = again;
+  /** @param onProgress is called soon after a method has run out of time, and should call that method again */
+  constructor(onProgress: () => void) {
+    this.#onProgress = onProgress;
   }
 
   /**
-   * Null while they're behind.
-   *
-   * @param edits in causal order. Another array than last time makes the replays begin again
+   * Replays for one slice of time, and returns null if that wasn't enough. `edits` are in causal order; another array
+   * than last time starts the replays over.
    */
-  of<Item>(
+  catchUp<Item>(
     engines: ReadonlyMap<EngineName, EngineFactory>,
     edits: readonly Item[],
-    intentOf: (edit: Item) => Edit,
+    editOf: (edit: Item) => Edit,
   ): ReadonlyMap<EngineName, Replay> | null {
     if (edits !== this.#source) this.stop();
     this.#source = edits;
@@ -35,30 +34,30 @@ export class Replays {
     for (const [name, make] of engines) {
       const replay = this.#replays.get(name) ?? new Replay(make);
       this.#replays.set(name, replay);
-      while (replay.length < edits.length && performance.now() < until) replay.add(intentOf(edits[replay.length]!));
+      while (replay.length < edits.length && performance.now() < until) replay.add(editOf(edits[replay.length]!));
       if (replay.length === edits.length) continue;
-      this.#goOnSoon();
+      this.#continueSoon();
       return null;
     }
     return this.#replays;
   }
 
-  /** False while their ledgers are too far behind to be compared at once. */
-  areJudged(all: readonly Pick<Merged, 'engine' | 'keeper'>[]): boolean {
+  /** Updates the engines' ledgers for one slice of time. False if that wasn't enough. */
+  areLedgersReady(all: readonly Pick<Merged, 'engine' | 'keeper'>[]): boolean {
     const until = performance.now() + SLICE_MS;
     for (const { engine, keeper } of all) {
       while (!keeper.prepare(() => engine.fields())) {
         if (performance.now() < until) continue;
-        this.#goOnSoon();
+        this.#continueSoon();
         return false;
       }
     }
     return true;
   }
 
-  #goOnSoon(): void {
+  #continueSoon(): void {
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(this.#again);
+    this.#timer = setTimeout(this.#onProgress);
   }
 
   stop(): void {

@@ -8,7 +8,7 @@ export interface VerdictWords {
   readonly word: string;
   /** Who is affected, such as 'Dove’s words'. Empty if nobody is. */
   readonly whose: string;
-  readonly why: string;
+  readonly explanation: string;
   /** Whether somebody's edit didn't get the effect that they wanted, without the engine saying so. */
   readonly isHarm: boolean;
 }
@@ -26,7 +26,7 @@ const WORDS: { readonly [One in MergeVerdict]: readonly [word: string, isHarm: b
 };
 
 /** As pages list them: from the simplest rule to the libraries. */
-export const IN_ORDER: readonly EngineName[] = [
+export const ENGINE_ORDER: readonly EngineName[] = [
   'lww',
   'lww-hybrid',
   'lww-paragraph',
@@ -43,7 +43,7 @@ export function isOfInterest(engine: EngineName, kind: FieldKind): boolean {
   return (engine !== 'lww-paragraph' || kind === 'text') && (engine !== 'yjs-read-write' || kind === 'counter');
 }
 
-/** More people are counted. */
+/** With more people than this, the text gives their number instead of their names. */
 const MAX_NAMED = 3;
 
 const LIST = new Intl.ListFormat('en-GB');
@@ -55,10 +55,10 @@ export function verdictWords(
   authorOf: AuthorOf,
 ): VerdictWords {
   const [word, isHarm] = WORDS[result.verdict];
-  return { word, isHarm, whose: whose(kind, result, authorOf), why: why(engine, kind, result) };
+  return { word, isHarm, whose: affectedText(kind, result, authorOf), explanation: explain(engine, kind, result) };
 }
 
-function whose(kind: FieldKind, { verdict, authors }: FieldResult, authorOf: AuthorOf): string {
+function affectedText(kind: FieldKind, { verdict, authors }: FieldResult, authorOf: AuthorOf): string {
   const names = authors.flatMap((id) => authorOf(id)?.name ?? []);
   if (names.length === 0) return '';
   const owners = names.length > MAX_NAMED ? `${names.length} people’s` : LIST.format(names.map((name) => `${name}’s`));
@@ -75,7 +75,7 @@ function whose(kind: FieldKind, { verdict, authors }: FieldResult, authorOf: Aut
   return `${owners} ${thing[kind]}`;
 }
 
-function why(engine: EngineName, kind: FieldKind, { verdict, byClock }: FieldResult): string {
+function explain(engine: EngineName, kind: FieldKind, { verdict, byClock }: FieldResult): string {
   switch (verdict) {
     case 'lost':
       if (byClock) return 'Its author’s clock was behind, so the new write counts as older than what was there.';
@@ -143,7 +143,7 @@ function whyKept(engine: EngineName, kind: FieldKind): string {
     return kind === 'value' || kind === 'text'
       ? 'A write replaces what its author had seen, whatever the clocks say.'
       : 'It keeps each version, and the reader unites them.';
-  const whys = {
+  const explanations = {
     text: 'It merges letter by letter, so no version replaces another.',
     list: 'It merges item by item, so no version replaces another.',
     set: 'Each item is merged on its own.',
@@ -153,5 +153,5 @@ function whyKept(engine: EngineName, kind: FieldKind): string {
         ? 'Each writer has a sum of its own, and the reader adds them up.'
         : 'It sends ‘add 1’ instead of the total, and sums are the same in any order.',
   };
-  return whys[kind];
+  return explanations[kind];
 }

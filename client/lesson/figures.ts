@@ -1,4 +1,4 @@
-import type { Rows } from '../platform/save-file.ts';
+import type { CsvRows } from '../platform/save-file.ts';
 import type { Measurement } from '#src/room/lesson.ts';
 import type { PlayedRound } from '../session/snapshots.ts';
 
@@ -17,7 +17,7 @@ export const rightOf = (answers: PlayedRound['answers']): number =>
   answers.reduce((sum, { isRight, count }) => sum + (isRight ? count : 0), 0);
 
 /** A row for each thing that was measured in each round. */
-export function figuresOf(rounds: readonly PlayedRound[]): Rows {
+export function figuresOf(rounds: readonly PlayedRound[]): CsvRows {
   const head = ['when', 'lab', 'settings', 'measure', 'this class', 'theory', 'answered', 'right'];
   return [
     head,

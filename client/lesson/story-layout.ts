@@ -1,6 +1,6 @@
 import type { StoryView } from '#src/room/story.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
-import { type Arrow, arrowsOf, type Layout, type Point } from '../views/spacetime/arrows.ts';
+import { type Arrow, arrowsOf, type DiagramLayout, type DiagramPoint } from '../views/spacetime/arrows.ts';
 
 /** A narrow page has the names above the rows, and the captions below the picture. */
 const NARROW = 600;
@@ -65,7 +65,7 @@ export function layoutOf(story: StoryView, width: number, height: number, chosen
   const isMoment = (row: number, at: Milliseconds | null) =>
     at !== null && moments.some((one) => one.row === row && Math.abs(one.at - at) <= NEAR_MS);
 
-  const layout: Layout = {
+  const layout: DiagramLayout = {
     from: 0,
     to: lastsMs,
     x,
@@ -94,7 +94,7 @@ export function layoutOf(story: StoryView, width: number, height: number, chosen
   const arrows = arrowsOf(messages, layout, MARK);
 
   /** What the bold arrows are called, where they are long enough. Words don't cover each other. */
-  const messageNames: (Arrow & Point & { readonly says: string })[] = [];
+  const messageNames: (Arrow & DiagramPoint & { readonly says: string })[] = [];
   for (const arrow of arrows) {
     const { begin, end, weight, says } = arrow;
     const at = { x: (begin.x + end.x) / 2, y: (begin.y + end.y) / 2 };

@@ -18,17 +18,17 @@
   const url = $derived(chosen || findings.urls[0]);
 </script>
 
-<FullPageNotice title={verdict.says} why={verdict.todo}>
+<FullPageNotice title={verdict.text} explanation={verdict.advice}>
   {#if findings.problem}
     <a href="/check">Start again</a>
   {:else}
     <ul>
-      {#each lines as { mark, says, todo } (says)}
+      {#each lines as { mark, text, advice } (text)}
         <li class:good={mark === '✓'} class:alarm={mark === '✕' || mark === '!'}>
           <span class="mono" aria-hidden="true">{mark}</span>
           <p>
-            {says}
-            {#if todo !== verdict.todo}<span class="dim">{todo}</span>{/if}
+            {text}
+            {#if advice !== verdict.advice}<span class="dim">{advice}</span>{/if}
           </p>
         </li>
       {/each}
@@ -37,11 +37,11 @@
           <div class="qr"><QrCode text={url} label="QR code of {url}" /></div>
           <div>
             <p>
-              Scan this with {findings.ways.length > 0 ? 'another' : 'a second'} device, or open
+              Scan this with {findings.paths.length > 0 ? 'another' : 'a second'} device, or open
             </p>
             <p class="mono">{new URL(url).host}<wbr />{new URL(url).pathname}</p>
             <p class="dim small">Each device tries the way to every other one.</p>
-            <OtherAddresses joinUrls={findings.urls} joinUrl={url} onchoose={(it) => (chosen = it)} />
+            <OtherAddresses joinUrls={findings.urls} joinUrl={url} onchoose={(chosenUrl) => (chosen = chosenUrl)} />
           </div>
         </li>
       {/if}

@@ -64,10 +64,10 @@
             browser, copy the Teach link under ‘Class’.
           </p>
           <div class="row">
-            <Button disabled={form.busy !== null} onclick={() => void form.make()}>
+            <Button disabled={form.busy !== null} onclick={() => void form.createRoom()}>
               {form.busy === 'making' ? 'Making a room…' : 'Make a room'}
             </Button>
-            <Button look="plain" disabled={form.busy !== null} onclick={() => void form.make(SOLO_CLASSMATES)}>
+            <Button look="plain" disabled={form.busy !== null} onclick={() => void form.createRoom(SOLO_CLASSMATES)}>
               Try it alone
             </Button>
           </div>
@@ -82,7 +82,7 @@
           Six simulated students come and live in this page. They are real nodes, and you teach them.
         </p>
         <div class="row">
-          <Button look="main" disabled={form.busy !== null} onclick={() => void form.make(SOLO_CLASSMATES)}>
+          <Button look="main" disabled={form.busy !== null} onclick={() => void form.createRoom(SOLO_CLASSMATES)}>
             {form.busy === 'making' ? 'They are coming…' : 'Start'}
           </Button>
         </div>

@@ -5,70 +5,71 @@ import type { Findings } from './connection-check.svelte.ts';
 /** ✓ is fine, ! will do, ✕ stops a class from working, – doesn't matter here, … isn't known yet. */
 type Mark = '✓' | '!' | '✕' | '–' | '…';
 
-export interface Line {
+export interface CheckLine {
   readonly mark: Mark;
-  readonly says: string;
+  readonly text: string;
   /** Empty if there's nothing to do. */
-  readonly todo: string;
+  readonly advice: string;
 }
 
-const line = (mark: Mark, says: string, todo = ''): Line => ({ mark, says, todo });
+const line = (mark: Mark, text: string, advice = ''): CheckLine => ({ mark, text, advice });
 
-export function verdictOf(findings: Findings, lines: readonly Line[]): Line {
-  const { problem, server, ways } = findings;
+export function verdictOf(findings: Findings, lines: readonly CheckLine[]): CheckLine {
+  const { problem, server, paths } = findings;
   const first = (mark: Mark) => lines.find((each) => each.mark === mark);
-  const bad = first('✕');
-  // What two devices have found says more than what one has.
-  const makeshift = lines.findLast(({ mark }) => mark === '!');
+  const failure = first('✕');
+  // The last warning wins, because what two devices have found says more than what one has.
+  const warning = lines.findLast(({ mark }) => mark === '!');
   if (problem) return line('✕', 'Nothing can be checked here.', problem);
   if (first('…') && server !== 'gone') return line('…', 'Checking…', 'This takes some seconds.');
-  if (bad) return { ...bad, says: 'A class will not work here yet.' };
-  if (makeshift) return { ...makeshift, says: 'A class will work here, but only through the relay.' };
-  if (ways.length > 0) return line('✓', 'Ready for a class.', 'There is nothing to change.');
+  if (failure) return { ...failure, text: 'A class will not work here yet.' };
+  if (warning) return { ...warning, text: 'A class will work here, but only through the relay.' };
+  if (paths.length > 0) return line('✓', 'Ready for a class.', 'There is nothing to change.');
   return line('✓', 'So far so good.', 'Now open this page on a second device.');
 }
 
-export function linesOf(findings: Findings): readonly Line[] {
-  const devices = findings.ways.length > 0 ? [aboutDevices(findings)] : [];
-  return [aboutServer(findings), aboutUdp(findings), aboutRelay(findings), ...devices];
+export function linesOf(findings: Findings): readonly CheckLine[] {
+  const devices = findings.paths.length > 0 ? [devicesLine(findings)] : [];
+  return [serverLine(findings), udpLine(findings), relayLine(findings), ...devices];
 }
 
-function aboutServer({ server, ice, urls }: Findings): Line {
+function serverLine({ server, ice, urls }: Findings): CheckLine {
   if (server === 'connecting') return line('…', 'Does the server answer?');
-  const join = 'Bring this computer into the Wi-Fi of the class, and start Netsplit again.';
-  if (ice && urls.length === 0) return line('✕', 'Only this computer reaches the server.', join);
+  const wifiAdvice = 'Bring this computer into the Wi-Fi of the class, and start Netsplit again.';
+  if (ice && urls.length === 0) return line('✕', 'Only this computer reaches the server.', wifiAdvice);
   if (server === 'connected') return line('✓', 'The connection to the server holds.');
-  const todo = 'Does Netsplit still run? Then let WebSockets pass the web filter or proxy.';
-  return line('✕', 'The connection to the server does not hold.', todo);
+  const advice = 'Does Netsplit still run? Then let WebSockets pass the web filter or proxy.';
+  return line('✕', 'The connection to the server does not hold.', advice);
 }
 
-const isDirect = ({ ways }: Findings) => ways.length > 0 && ways.every((way) => way === 'host' || way === 'srflx');
+const isDirect = ({ paths }: Findings) =>
+  paths.length > 0 && paths.every((path) => path === 'host' || path === 'srflx');
 
-function aboutUdp(findings: Findings): Line {
+function udpLine(findings: Findings): CheckLine {
   const { udp, ice, relay } = findings;
   if (udp === undefined) return line('…', 'Does UDP reach the server?');
   if (udp) return line('✓', 'UDP reaches the server.');
   const port = ice?.stunPort;
-  const cure = port
+  const fix = port
     ? `UDP port ${port} must pass the Wi-Fi, and the firewall of the computer that runs Netsplit.`
     : 'UDP port 3478 must be free when Netsplit starts.';
-  const says = 'UDP does not reach the server.';
+  const text = 'UDP does not reach the server.';
   // If the relay doesn't answer either, its own line says what follows.
-  if (isDirect(findings) || relay === 'silent') return line('–', says, cure);
-  if (relay === 'missing') return line('✕', says, cure);
-  return line('!', says, `Every lab works like that. For direct links, ${cure}`);
+  if (isDirect(findings) || relay === 'silent') return line('–', text, fix);
+  if (relay === 'missing') return line('✕', text, fix);
+  return line('!', text, `Every lab works like that. For direct links, ${fix}`);
 }
 
-function aboutRelay(findings: Findings): Line {
+function relayLine(findings: Findings): CheckLine {
   const { relay, udp, ice } = findings;
   if (relay === undefined) return line('…', 'Is there a relay?');
-  const then = 'if the Wi-Fi keeps devices apart.';
-  if (relay === 'by-udp') return line('✓', `A relay helps ${then}`);
-  if (relay === 'by-tcp') return line('✓', `A relay helps, by TCP, ${then}`);
+  const condition = 'if the Wi-Fi keeps devices apart.';
+  if (relay === 'by-udp') return line('✓', `A relay helps ${condition}`);
+  if (relay === 'by-tcp') return line('✓', `A relay helps, by TCP, ${condition}`);
   if (relay === 'missing')
     return line(
       '–',
-      `There is no relay to help ${then}`,
+      `There is no relay to help ${condition}`,
       'Start Netsplit without NO_RELAY, or name a relay in ICE_SERVERS.',
     );
   const mark = udp || isDirect(findings) ? '–' : '✕';
@@ -82,13 +83,13 @@ function aboutRelay(findings: Findings): Line {
   );
 }
 
-function aboutDevices({ ways, ice }: Findings): Line {
-  if (ways.includes(null)) return line('…', 'Do the devices reach each other?');
-  const join = 'switch off “client isolation” in the Wi-Fi, or leave its guest network.';
-  if (ways.includes('none'))
-    return line('✕', 'These devices do not reach each other.', `Put them into one Wi-Fi, and ${join}`);
-  if (ways.includes('relay'))
-    return line('!', relaySentence(relayPlaceOf(ice)), `Every lab works like that. For direct links, ${join}`);
-  const all = `This device reaches ${ways.length} others directly.`;
-  return line('✓', ways.length > 1 ? all : 'These two devices reach each other directly.');
+function devicesLine({ paths, ice }: Findings): CheckLine {
+  if (paths.includes(null)) return line('…', 'Do the devices reach each other?');
+  const wifiAdvice = 'switch off “client isolation” in the Wi-Fi, or leave its guest network.';
+  if (paths.includes('none'))
+    return line('✕', 'These devices do not reach each other.', `Put them into one Wi-Fi, and ${wifiAdvice}`);
+  if (paths.includes('relay'))
+    return line('!', relaySentence(relayPlaceOf(ice)), `Every lab works like that. For direct links, ${wifiAdvice}`);
+  const all = `This device reaches ${paths.length} others directly.`;
+  return line('✓', paths.length > 1 ? all : 'These two devices reach each other directly.');
 }

@@ -17,7 +17,7 @@ export interface Findings {
   readonly ice?: IceAdvice;
   readonly udp?: boolean;
   readonly relay?: 'by-udp' | 'by-tcp' | 'silent' | 'missing';
-  readonly ways: readonly PathResult[];
+  readonly paths: readonly PathResult[];
   /** Where other devices can open this check. Empty if only this computer can reach the server. */
   readonly urls: readonly string[];
 }
@@ -26,51 +26,51 @@ export interface Findings {
 const ROOM_NAME = 'Connection check';
 
 export class ConnectionCheck {
-  findings = $state.raw<Findings>({ server: 'connecting', ways: [], urls: [] });
+  findings = $state.raw<Findings>({ server: 'connecting', paths: [], urls: [] });
   /** By the other device's id and incarnation. */
-  #ways: ReadonlyMap<string, PathResult> = new Map();
+  #paths: ReadonlyMap<string, PathResult> = new Map();
 
   /** Without a room in the page's address, creates one and adds it there, for a reload. */
   async start(): Promise<void> {
     const code = location.pathname.split('/')[2] as RoomCode | undefined;
     const room = code ? await lobby.findRoom(code) : await lobby.createRoom();
-    if (!room.ok) return this.#found({ problem: room.problem });
+    if (!room.ok) return this.#update({ problem: room.problem });
     if ('key' in room.value) history.replaceState(null, '', `/check/${room.value.code}#${room.value.key}`);
     else if (room.value.name !== ROOM_NAME)
-      return this.#found({ problem: 'This code is of a class, and a check would disturb it.' });
+      return this.#update({ problem: 'This code is of a class, and a check would disturb it.' });
     const key = location.hash.slice(1);
     const connection = new RoomConnection({
       room: room.value.code,
       kind: 'node',
       ...(key && { key }),
       name: () => ROOM_NAME,
-      changed: () => this.#look(connection),
-      admitted: () => void this.#ask(connection),
+      changed: () => this.#updatePaths(connection),
+      admitted: () => void this.#probeServers(connection),
     });
     connection.start();
   }
 
-  #look({ server, phase, mesh }: RoomConnection): void {
-    const ways = mesh.members().map(({ id, incarnation }): [string, PathResult] => {
-      const { open, path, lastLost } = mesh.link(id)!;
-      const life = `${id} ${incarnation}`;
-      const isApart = lastLost === 'timeout' || lastLost === 'unreachable';
+  #updatePaths({ server, phase, mesh }: RoomConnection): void {
+    const paths = mesh.members().map(({ id, incarnation }): [string, PathResult] => {
+      const { open, path, lastLostReason } = mesh.link(id)!;
+      const deviceKey = `${id} ${incarnation}`;
+      const isApart = lastLostReason === 'timeout' || lastLostReason === 'unreachable';
       // A device that can't be reached any more has probably gone to sleep, so its path stays.
-      return [life, (open ? path : null) ?? this.#ways.get(life) ?? (isApart ? 'none' : null)];
+      return [deviceKey, (open ? path : null) ?? this.#paths.get(deviceKey) ?? (isApart ? 'none' : null)];
     });
     // When the last device has left, the results stay on the page.
-    this.#ways = new Map(ways.length > 0 ? ways : [...this.#ways].filter(([, way]) => way));
+    this.#paths = new Map(paths.length > 0 ? paths : [...this.#paths].filter(([, result]) => result));
     const refusal = 'message' in phase ? phase.message : undefined;
     const problem = phase.at === 'no-webrtc' ? 'This browser has no WebRTC.' : refusal;
-    this.#found({ problem, server, ways: [...this.#ways.values()] });
+    this.#update({ problem, server, paths: [...this.#paths.values()] });
   }
 
-  async #ask({ signaling, admission }: RoomConnection): Promise<void> {
+  async #probeServers({ signaling, admission }: RoomConnection): Promise<void> {
     const { ice, joinUrls } = admission!;
     // This page created the room. Others only join once it has this name.
     if (location.hash !== '') await signaling.settings({ name: ROOM_NAME });
-    const open = joinUrls.filter((url) => new URL(url).hostname !== 'localhost');
-    this.#found({ ice, urls: open.map((url) => url.replace('/r/', '/check/')) });
+    const publicUrls = joinUrls.filter((url) => new URL(url).hostname !== 'localhost');
+    this.#update({ ice, urls: publicUrls.map((url) => url.replace('/r/', '/check/')) });
     const { direct, relayed } = iceSetupFor(ice, serverAddress(location, joinUrls));
     const relays = relayed?.iceServers?.filter(isTurn) ?? [];
     const byTcp = relays.filter(({ urls }) => /^turns|=tcp/.test(String(urls)));
@@ -80,14 +80,14 @@ export class ConnectionCheck {
       findsAddress('relay', byUdp),
       findsAddress('relay', byTcp),
     ]);
-    const unheard = relays.length > 0 ? 'silent' : 'missing';
-    this.#found({
+    const noRelay = relays.length > 0 ? 'silent' : 'missing';
+    this.#update({
       udp: udp || udpRelay,
-      relay: udpRelay ? 'by-udp' : tcpRelay ? 'by-tcp' : unheard,
+      relay: udpRelay ? 'by-udp' : tcpRelay ? 'by-tcp' : noRelay,
     });
   }
 
-  #found(news: Partial<Findings>): void {
-    this.findings = { ...this.findings, ...news };
+  #update(changes: Partial<Findings>): void {
+    this.findings = { ...this.findings, ...changes };
   }
 }

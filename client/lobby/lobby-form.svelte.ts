@@ -9,26 +9,26 @@ export class LobbyForm {
   makeProblem = $state<string | null>(null);
   joinProblem = $state<string | null>(null);
   readonly #actions: LobbyActions;
-  readonly #go: (path: string) => void;
+  readonly #navigate: (path: string) => void;
 
-  constructor(actions: LobbyActions, go: (path: string) => void) {
+  constructor(actions: LobbyActions, navigate: (path: string) => void) {
     this.#actions = actions;
-    this.#go = go;
+    this.#navigate = navigate;
   }
 
-  async make(classmates = 0): Promise<void> {
+  async createRoom(classmates = 0): Promise<void> {
     if (this.busy !== null) return;
     this.busy = 'making';
     this.makeProblem = null;
-    const made = await this.#actions.createRoom();
+    const created = await this.#actions.createRoom();
     this.busy = null;
-    if (!made.ok) {
-      this.makeProblem = made.problem;
+    if (!created.ok) {
+      this.makeProblem = created.problem;
       return;
     }
-    const { code, key } = made.value;
+    const { code, key } = created.value;
     if (classmates > 0) this.#actions.setClassmateCount(code, classmates);
-    this.#go(site.teacher(code, key));
+    this.#navigate(site.teacher(code, key));
   }
 
   async join(): Promise<void> {
@@ -49,6 +49,6 @@ export class LobbyForm {
     else if (found.value.ended) this.joinProblem = ROOM_ENDED_TEXT;
     else if (found.value.locked) this.joinProblem = ROOM_LOCKED_TEXT;
     else if (found.value.full) this.joinProblem = ROOM_FULL_TEXT;
-    else this.#go(site.student(code));
+    else this.#navigate(site.student(code));
   }
 }

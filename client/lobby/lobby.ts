@@ -1,4 +1,4 @@
-import { type Outcome, site } from '../route.ts';
+import { type LobbyOutcome, site } from '../route.ts';
 import * as v from 'valibot';
 import { roomCodeSchema } from '#src/wire/signaling-messages.ts';
 import { saveClassmateCount } from '../session/teacher/classmate-count.ts';
@@ -6,8 +6,8 @@ import type { RoomCode } from '#src/vocabulary.ts';
 
 export interface LobbyActions {
   setClassmateCount(room: RoomCode, classmates: number): void;
-  createRoom(): Promise<Outcome<NewRoom>>;
-  findRoom(code: RoomCode): Promise<Outcome<FoundRoom>>;
+  createRoom(): Promise<LobbyOutcome<NewRoom>>;
+  findRoom(code: RoomCode): Promise<LobbyOutcome<FoundRoom>>;
 }
 
 const newRoomSchema = v.object({
@@ -35,15 +35,15 @@ const NOT_UNDERSTOOD = 'The server answered something else than expected. Reload
 
 export const lobby: LobbyActions = {
   setClassmateCount: saveClassmateCount,
-  createRoom: () => site.createRoom?.() ?? ask('/rooms', { method: 'POST' }, newRoomSchema),
-  findRoom: (code) => ask(`/rooms/${code}`, {}, foundRoomSchema),
+  createRoom: () => site.createRoom?.() ?? fetchJson('/rooms', { method: 'POST' }, newRoomSchema),
+  findRoom: (code) => fetchJson(`/rooms/${code}`, {}, foundRoomSchema),
 };
 
-async function ask<Schema extends v.GenericSchema>(
+async function fetchJson<Schema extends v.GenericSchema>(
   path: string,
   request: RequestInit,
   schema: Schema,
-): Promise<Outcome<v.InferOutput<Schema>>> {
+): Promise<LobbyOutcome<v.InferOutput<Schema>>> {
   let response: Response;
   let body: unknown;
   try {

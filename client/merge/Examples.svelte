@@ -1,6 +1,6 @@
 <script lang="ts">
   import { EXAMPLE_GROUPS, type Example } from '#src/merge/examples.ts';
-  import { BEGINNINGS } from '../board/playground/link.ts';
+  import { STARTERS } from '../board/playground/link.ts';
 
   const { current }: { current: Example | null } = $props();
 </script>
@@ -16,7 +16,7 @@
   {/each}
   <h2>Make your own</h2>
   <ul class="beside wrap">
-    {#each Object.keys(BEGINNINGS) as kind (kind)}
+    {#each Object.keys(STARTERS) as kind (kind)}
       <li><a class="kind" href="#new-{kind}">{kind}</a></li>
     {/each}
   </ul>

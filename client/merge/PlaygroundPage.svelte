@@ -11,7 +11,7 @@
   /** Browsers limit how often a page may change its address. */
   const ADDRESS_AFTER_MS = 400;
 
-  // So that a reload loses no edit.
+  // Keeps the edits in the address, so that a reload loses none.
   $effect(() => {
     const fragment = fragmentOf(playground.shown);
     const timer = setTimeout(() => history.replaceState(null, '', fragment), ADDRESS_AFTER_MS);
@@ -32,7 +32,7 @@
 <svelte:head><title>Merge playground · Netsplit</title></svelte:head>
 
 <div class="page">
-  <PageHeader code="" about="Merge playground" />
+  <PageHeader code="" subtitle="Merge playground" />
   <main bind:this={main}>
     <Copies {playground} onnext={(name) => (location.hash = name)}>
       <CopyButton

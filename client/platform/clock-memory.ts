@@ -1,7 +1,10 @@
 import type { ClockMemory } from '#src/services/notes/notes.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 
-/** Beside the tab's identity. Unlike its disk, this is written at once, so a note never waits for it. */
+/**
+ * Keeps the notes' logical clocks in sessionStorage. Unlike the disk, that is written at once, so a note never waits
+ * for it.
+ */
 export function clockMemoryOf(room: RoomCode, id: NodeId): ClockMemory {
   const key = `netsplit.clocks.${room}.${id}`;
   return {

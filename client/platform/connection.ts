@@ -69,10 +69,10 @@ function forceGarbageCollection(): void {
   if (performance.now() - collectedAt < COLLECT_EVERY_MS) return;
   collectedAt = performance.now();
   try {
-    // Read it, or the minifier removes it.
+    // The buffer must be read, or the minifier removes the allocation.
     for (let i = 0; i < 8; i++) if (new ArrayBuffer(2 ** 26).byteLength === 0) return;
   } catch {
-    // There isn't enough memory. Then the browser collects, too.
+    // Running out of memory makes the browser collect, too.
   }
 }
 
@@ -94,9 +94,9 @@ export class Connection {
   #closed = false;
 
   /** Starts connecting at once. */
-  constructor(calls: boolean, config: RTCConfiguration, listener: ConnectionListener) {
+  constructor(isCaller: boolean, config: RTCConfiguration, listener: ConnectionListener) {
     this.#listener = listener;
-    this.#peer = new SimplePeer({ initiator: calls, config, objectMode: true });
+    this.#peer = new SimplePeer({ initiator: isCaller, config, objectMode: true });
     this.#peer.getStats = answerWithoutStatistics;
     const peerConnection = this.#peer._pc;
     if (!peerConnection) {
@@ -143,8 +143,8 @@ export class Connection {
     const { bufferedAmount } = this.#datagram;
     const now = performance.now();
     const isStale = this.#waiting.oldestMs(bufferedAmount, now) > STALE_MS;
-    const most = isStale ? MAX_STALE_BACKLOG_BYTES : MAX_DATAGRAM_BACKLOG_BYTES;
-    if (bufferedAmount > most) return 'overflow';
+    const limit = isStale ? MAX_STALE_BACKLOG_BYTES : MAX_DATAGRAM_BACKLOG_BYTES;
+    if (bufferedAmount > limit) return 'overflow';
     this.#waiting.add(bytes.length, now);
     this.#datagram.send(bytes as Uint8Array<ArrayBuffer>);
     return 'sent';
@@ -187,8 +187,8 @@ export class Connection {
   #listen(peerConnection: RTCPeerConnection): void {
     const peer = this.#peer;
     peer.on('signal', (signal) => {
-      const carried = asSignal(signal);
-      if (carried) this.#listener.signal(carried);
+      const converted = asSignal(signal);
+      if (converted) this.#listener.signal(converted);
     });
     peerConnection.addEventListener('iceconnectionstatechange', () => {
       if (peerConnection.iceConnectionState === 'checking') this.#listener.trying();
@@ -316,7 +316,7 @@ function reasonOf(code: string | undefined): CloseReason {
   }
 }
 
-interface Sent {
+interface SentDatagram {
   /** All bytes since the first datagram, including this one. */
   readonly end: number;
   readonly at: Milliseconds;
@@ -324,7 +324,7 @@ interface Sent {
 
 /** Works out how long datagrams wait in the browser's buffer, which only reports its size. */
 export class WaitingDatagrams {
-  #sent: Sent[] = [];
+  #sent: SentDatagram[] = [];
   #bytes = 0;
 
   add(bytes: number, now: Milliseconds): void {
@@ -334,8 +334,8 @@ export class WaitingDatagrams {
 
   /** @param buffered how many bytes are still waiting */
   oldestMs(buffered: number, now: Milliseconds): Milliseconds {
-    const left = this.#bytes - buffered;
-    const first = this.#sent.findIndex(({ end }) => end > left);
+    const departed = this.#bytes - buffered;
+    const first = this.#sent.findIndex(({ end }) => end > departed);
     this.#sent.splice(0, first === -1 ? this.#sent.length : first);
     return this.#sent.length === 0 ? 0 : now - this.#sent[0]!.at;
   }

@@ -18,16 +18,16 @@ import type { Timers } from './timers.ts';
 const MAX_EARLY_BYTES = 256 * 1024;
 
 /** The busiest lab sends a tenth of this over a link. */
-const MAX_MESSAGES_A_SECOND = 3_000;
+const MAX_MESSAGES_PER_SECOND = 3_000;
 
 /** One unreadable message may be our own bug. This many are the other side's fault. */
-const MAX_GARBAGE = 8;
+const MAX_UNREADABLE_MESSAGES = 8;
 
 export type ManagementMessage = Exclude<LinkMessage, { type: 'hello' }>;
 
 export interface ConversationListener {
   signal(signal: AttemptSignal): void;
-  climbed(rung: Rung): void;
+  reachedRung(rung: Rung): void;
   /** Both have said hello. */
   joined(hello: Member): void;
   frame(bytes: Uint8Array, lane: Lane): void;
@@ -37,15 +37,17 @@ export interface ConversationListener {
 }
 
 export interface ConversationOptions extends PathRaceOptions {
-  readonly with: NodeId;
+  readonly peerId: NodeId;
   readonly room: RoomCode;
-  /** A function, because the student may rename the node while the two tabs connect. */
+  /**
+   * This tab's own description. It's a function, because the student may rename the node while the two tabs connect.
+   */
   readonly self: () => Member;
-  readonly shares: Shares;
+  readonly shares: TimeShares;
 }
 
 /** How much of this tab's time one neighbour may take. Beyond that, its datagrams are dropped and other messages wait. */
-export interface Shares {
+export interface TimeShares {
   readonly datagram: FairShare;
   readonly reliable: FairShare;
 }
@@ -53,7 +55,7 @@ export interface Shares {
 /** A backlog of this size would take minutes to handle. No honest neighbour sends so much. */
 const MAX_WAITING_BYTES = 16 * 1024 * 1024;
 
-export const sharesOf = (timers: Timers): Shares => ({
+export const sharesOf = (timers: Timers): TimeShares => ({
   datagram: new FairShare(timers, 0),
   reliable: new FairShare(timers, MAX_WAITING_BYTES),
 });
@@ -69,14 +71,14 @@ export class Conversation {
   #reassembler = new Reassembler();
   #lanesOpen = false;
   #hello: Member | null = null;
-  /** As last sent to the other side. */
+  /** This tab's description, as last sent to the other side. */
   #sentMember: Member | null = null;
   #joined = false;
   #early: { lane: Lane; bytes: Uint8Array }[] = [];
   #earlyBytes = 0;
-  #garbage = 0;
-  #counted = 0;
-  #countedSince = 0;
+  #unreadableCount = 0;
+  #messagesThisSecond = 0;
+  #secondStartedAt = 0;
 
   /** @throws while the browser allows no more connections */
   constructor(options: ConversationOptions, listener: ConversationListener) {
@@ -84,23 +86,24 @@ export class Conversation {
     this.#listener = listener;
     this.#race = new PathRace(options, {
       signal: (signal) => {
-        if (signal.type === 'answer') this.#listener?.climbed('offered');
+        if (signal.type === 'answer') this.#listener?.reachedRung('offered');
         this.#listener?.signal(signal);
       },
-      trying: () => this.#listener?.climbed('candidates'),
+      trying: () => this.#listener?.reachedRung('candidates'),
       open: () => this.#sayHello(),
       message: (lane, bytes) => {
-        if (this.#isFlooded()) return this.#giveUp();
+        if (this.#isFlooded()) return this.#closeForMisbehaviour();
         const isDatagram = lane === 'datagram';
         const share = isDatagram ? options.shares.datagram : options.shares.reliable;
-        if (!share.take(bytes.length, () => this.#heard(lane, bytes)) && !isDatagram) this.#giveUp();
+        if (!share.submit(bytes.length, () => this.#onMessage(lane, bytes)) && !isDatagram)
+          this.#closeForMisbehaviour();
       },
       close: (reason) => this.#end(reason),
     });
   }
 
   signal(signal: AttemptSignal): void {
-    if (signal.type === 'answer') this.#listener?.climbed('offered');
+    if (signal.type === 'answer') this.#listener?.reachedRung('offered');
     this.#race.signal(signal);
   }
 
@@ -111,7 +114,7 @@ export class Conversation {
     return lane === 'datagram' ? connection.sendDatagram(frame) : connection.sendStream(chunksOf(frame));
   }
 
-  manage(message: LinkMessage): void {
+  sendManagement(message: LinkMessage): void {
     this.#race.winner?.sendManagement(encodeLinkMessage(message));
   }
 
@@ -136,55 +139,55 @@ export class Conversation {
 
   #sayHello(): void {
     this.#lanesOpen = true;
-    this.#listener?.climbed('channel');
+    this.#listener?.reachedRung('channel');
     const { room, self } = this.#options;
     this.#sentMember = self();
-    this.manage({ type: 'hello', version: LINK_VERSION, room, member: this.#sentMember });
+    this.sendManagement({ type: 'hello', version: LINK_VERSION, room, member: this.#sentMember });
     this.#joinIfReady();
   }
 
   /** Counts every message, because even one that's then dropped has cost the browser some time. */
   #isFlooded(): boolean {
     const now = performance.now();
-    if (now - this.#countedSince >= 1_000) {
-      this.#countedSince = now;
-      this.#counted = 0;
+    if (now - this.#secondStartedAt >= 1_000) {
+      this.#secondStartedAt = now;
+      this.#messagesThisSecond = 0;
     }
-    return ++this.#counted > MAX_MESSAGES_A_SECOND;
+    return ++this.#messagesThisSecond > MAX_MESSAGES_PER_SECOND;
   }
 
-  #heard(lane: ConnectionLane, bytes: Uint8Array): void {
+  #onMessage(lane: ConnectionLane, bytes: Uint8Array): void {
     if (!this.#listener) return;
-    if (lane === 'management') return this.#heardManagement(bytes);
-    if (this.#joined) return this.#heardData(lane, bytes);
+    if (lane === 'management') return this.#onManagement(bytes);
+    if (this.#joined) return this.#onData(lane, bytes);
     this.#earlyBytes += bytes.length;
-    if (this.#earlyBytes > MAX_EARLY_BYTES) return this.#giveUp();
+    if (this.#earlyBytes > MAX_EARLY_BYTES) return this.#closeForMisbehaviour();
     this.#early.push({ lane, bytes });
   }
 
-  #heardManagement(bytes: Uint8Array): void {
+  #onManagement(bytes: Uint8Array): void {
     const message = decodeLinkMessage(bytes);
-    if (!message) return this.#heardGarbage();
-    if (message.type === 'hello') return this.#heardHello(message);
+    if (!message) return this.#onUnreadable();
+    if (message.type === 'hello') return this.#onHello(message);
     if (this.#joined) this.#listener?.management(message);
   }
 
-  #heardHello({ room, member }: { room: RoomCode; member: Member }): void {
+  #onHello({ room, member }: { room: RoomCode; member: Member }): void {
     if (this.#joined) return;
-    if (room !== this.#options.room || member.id !== this.#options.with) return this.#giveUp();
+    if (room !== this.#options.room || member.id !== this.#options.peerId) return this.#closeForMisbehaviour();
     this.#hello = member;
     this.#joinIfReady();
   }
 
-  #heardData(lane: Lane, bytes: Uint8Array): void {
+  #onData(lane: Lane, bytes: Uint8Array): void {
     if (lane === 'datagram') return this.#listener?.frame(bytes, lane);
     const frame = this.#reassembler.accept(bytes);
-    if (frame === 'garbage') this.#heardGarbage();
+    if (frame === 'garbage') this.#onUnreadable();
     else if (frame !== 'incomplete') this.#listener?.frame(frame, lane);
   }
 
-  #heardGarbage(): void {
-    if (++this.#garbage > MAX_GARBAGE) this.#giveUp();
+  #onUnreadable(): void {
+    if (++this.#unreadableCount > MAX_UNREADABLE_MESSAGES) this.#closeForMisbehaviour();
   }
 
   #joinIfReady(): void {
@@ -193,12 +196,12 @@ export class Conversation {
     const early = this.#early;
     this.#early = [];
     const self = this.#options.self();
-    if (self !== this.#sentMember) this.manage({ type: 'roster', members: [self] });
+    if (self !== this.#sentMember) this.sendManagement({ type: 'roster', members: [self] });
     this.#listener?.joined(this.#hello);
-    for (const { lane, bytes } of early) this.#heardData(lane, bytes);
+    for (const { lane, bytes } of early) this.#onData(lane, bytes);
   }
 
-  #giveUp(): void {
+  #closeForMisbehaviour(): void {
     this.#end('garbage');
     this.#race.close();
   }

@@ -1,14 +1,14 @@
 import type { Milliseconds } from '#src/vocabulary.ts';
 import type { Timers } from './timers.ts';
 
-/** A neighbour may take half of the tab's time. The rest is for the page, which never stands still, and for others. */
-const SHARE = 0.5;
+/** A neighbour may take half of the tab's time. The rest is for other neighbours, and keeps the page responsive. */
+const MAX_TIME_SHARE = 0.5;
 
-/** How much it may take at once. */
-const TURN_MS: Milliseconds = 50;
+/** How much of the tab's time a neighbour may take in one go. */
+const MAX_BURST_MS: Milliseconds = 50;
 
 /** A message that waits takes memory besides its bytes. */
-const BYTES_BESIDE_A_MESSAGE = 256;
+const MESSAGE_OVERHEAD_BYTES = 256;
 
 /** A neighbour that has taken too much of the tab's time has to wait, so none can keep the page busy. */
 export class FairShare {
@@ -16,8 +16,8 @@ export class FairShare {
   readonly #maxWaitingBytes: number;
   #waiting: { readonly bytes: number; readonly handle: () => void }[] = [];
   #waitingBytes = 0;
-  /** When what it has taken so far will be no more than its share. */
-  #evenAt: Milliseconds = 0;
+  /** The moment from which the time that the neighbour has used is within its share again. */
+  #debtPaidAt: Milliseconds = 0;
 
   /** @param maxWaitingBytes 0 if nothing may wait */
   constructor(timers: Timers, maxWaitingBytes: number) {
@@ -25,41 +25,41 @@ export class FairShare {
     this.#maxWaitingBytes = maxWaitingBytes;
   }
 
-  /** @returns false if too much waits already. Then the message is never handled. */
-  take(bytes: number, handle: () => void): boolean {
-    if (this.#waiting.length === 0 && this.#isItsTurn()) {
+  /** Handles a message now, or queues it. Returns false, and drops it, if too much is waiting already. */
+  submit(bytes: number, handle: () => void): boolean {
+    if (this.#waiting.length === 0 && this.#hasBudget()) {
       this.#spend(handle);
       return true;
     }
-    const takes = bytes + BYTES_BESIDE_A_MESSAGE;
-    if (this.#waitingBytes + takes > this.#maxWaitingBytes) return false;
-    this.#waitingBytes += takes;
-    if (this.#waiting.push({ bytes: takes, handle }) === 1) this.#goOnLater();
+    const costBytes = bytes + MESSAGE_OVERHEAD_BYTES;
+    if (this.#waitingBytes + costBytes > this.#maxWaitingBytes) return false;
+    this.#waitingBytes += costBytes;
+    if (this.#waiting.push({ bytes: costBytes, handle }) === 1) this.#drainLater();
     return true;
   }
 
-  #isItsTurn(): boolean {
-    return this.#evenAt - this.#timers.now() < TURN_MS;
+  #hasBudget(): boolean {
+    return this.#debtPaidAt - this.#timers.now() < MAX_BURST_MS;
   }
 
   #spend(handle: () => void): void {
-    const begun = this.#timers.now();
+    const startedAt = this.#timers.now();
     handle();
-    this.#evenAt = Math.max(begun, this.#evenAt) + (this.#timers.now() - begun) / SHARE;
+    this.#debtPaidAt = Math.max(startedAt, this.#debtPaidAt) + (this.#timers.now() - startedAt) / MAX_TIME_SHARE;
   }
 
-  #goOnLater(): void {
-    this.#timers.after(TURN_MS, () => {
+  #drainLater(): void {
+    this.#timers.after(MAX_BURST_MS, () => {
       let done = 0;
       try {
-        while (done < this.#waiting.length && this.#isItsTurn()) {
+        while (done < this.#waiting.length && this.#hasBudget()) {
           const { bytes, handle } = this.#waiting[done++]!;
           this.#waitingBytes -= bytes;
           this.#spend(handle);
         }
       } finally {
         this.#waiting.splice(0, done);
-        if (this.#waiting.length > 0) this.#goOnLater();
+        if (this.#waiting.length > 0) this.#drainLater();
       }
     });
   }

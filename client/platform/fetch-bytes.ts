@@ -3,10 +3,10 @@ import { site } from '../route.ts';
 import type { Timers } from './timers.ts';
 
 /** If no data arrives for this long, the download fails. */
-export const SILENT_MS: Milliseconds = 15_000;
+export const STALL_TIMEOUT_MS: Milliseconds = 15_000;
 
 /** In uncompressed bytes. */
-export interface Fetched {
+export interface DownloadProgress {
   readonly received: number;
   readonly total: number;
 }
@@ -19,26 +19,26 @@ export async function fetchBytes(
   address: string,
   total: number,
   timers: Pick<Timers, 'after'>,
-  tell: (fetched: Fetched) => void,
+  onProgress: (progress: DownloadProgress) => void,
 ): Promise<Uint8Array<ArrayBuffer>> {
-  const control = new AbortController();
-  const giveUp = () => control.abort(new Error('the server fell silent'));
-  let cancel = timers.after(SILENT_MS, giveUp);
+  const controller = new AbortController();
+  const giveUp = () => controller.abort(new Error('the server fell silent'));
+  let cancel = timers.after(STALL_TIMEOUT_MS, giveUp);
   const bytes = new Uint8Array(total);
   let received = 0;
-  const take = (part: Uint8Array): void => {
-    if (received + part.length > total) throw new Error('the server has another version');
-    bytes.set(part, received);
-    received += part.length;
+  const onChunk = (chunk: Uint8Array): void => {
+    if (received + chunk.length > total) throw new Error('the server has another version');
+    bytes.set(chunk, received);
+    received += chunk.length;
     cancel();
-    cancel = timers.after(SILENT_MS, giveUp);
-    tell({ received, total });
+    cancel = timers.after(STALL_TIMEOUT_MS, giveUp);
+    onProgress({ received, total });
   };
-  tell({ received, total });
+  onProgress({ received, total });
   try {
-    await read(address, control.signal, take);
+    await read(address, controller.signal, onChunk);
   } catch (error) {
-    control.abort();
+    controller.abort();
     // This is how `fetch` reports that there was no answer.
     if (error instanceof TypeError) throw new Error('the server does not answer', { cause: error });
     throw error;
@@ -49,11 +49,11 @@ export async function fetchBytes(
   return bytes;
 }
 
-async function read(address: string, signal: AbortSignal, take: (part: Uint8Array) => void): Promise<void> {
+async function read(address: string, signal: AbortSignal, onChunk: (chunk: Uint8Array) => void): Promise<void> {
   const response = await fetch(address, { signal });
   if (!response.ok || !response.body) throw new Error(`the server says ${response.status}`);
   // The demo's files are stored compressed, because its host may not compress them.
   const body = site.isShared ? response.body : response.body.pipeThrough(new DecompressionStream('gzip'));
   const reader = body.getReader();
-  for (let part = await reader.read(); !part.done; part = await reader.read()) take(part.value);
+  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) onChunk(chunk.value);
 }

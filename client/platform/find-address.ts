@@ -3,17 +3,17 @@ import type { Milliseconds } from '#src/vocabulary.ts';
 /** An answer takes milliseconds. The rest is enough to resend a lost packet four times. */
 const TIMEOUT_MS: Milliseconds = 5_000;
 
-/** `srflx` comes from STUN, `relay` from TURN. */
+/** Whether ICE finds a candidate of this kind: `srflx` comes from STUN, `relay` from TURN. */
 export async function findsAddress(kind: 'srflx' | 'relay', iceServers: RTCIceServer[]): Promise<boolean> {
   const connection = new RTCPeerConnection({ iceServers, iceTransportPolicy: kind === 'relay' ? 'relay' : 'all' });
   /** Phones reveal their own address, and leave out the one from STUN if it's the same. */
-  let isShown = false;
+  let revealsOwnAddress = false;
   const found = new Promise<boolean>((resolve) => {
     setTimeout(() => resolve(false), TIMEOUT_MS);
     connection.onicecandidate = ({ candidate }) => {
-      if (candidate === null) resolve(kind === 'srflx' && isShown && iceServers.length > 0);
+      if (candidate === null) resolve(kind === 'srflx' && revealsOwnAddress && iceServers.length > 0);
       else if (candidate.type === kind) resolve(true);
-      else if (candidate.type === 'host') isShown ||= !candidate.address?.endsWith('.local');
+      else if (candidate.type === 'host') revealsOwnAddress ||= !candidate.address?.endsWith('.local');
     };
   });
   connection.createDataChannel('');

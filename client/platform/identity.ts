@@ -19,13 +19,13 @@ export interface Identity {
   /** The secret key that its id follows from, in base64. It never leaves this tab. */
   readonly key: string;
   readonly incarnation: Incarnation;
-  /** Undefined while it's still an animal. */
+  /** The name that the student has typed. Undefined until they do. */
   readonly chosenName: string | undefined;
-  /** An animal. */
+  /** The animal's name that the tab goes by until then. */
   readonly givenName: string | undefined;
 }
 
-/** Each node or observer of a page has its own. */
+/** Each node or observer of a page stores its identity under a key of its own. */
 const storageKey = (storageName: string): string => `netsplit.${storageName}`;
 const CHANNEL = 'netsplit.identity';
 
@@ -44,35 +44,35 @@ const storedSchema = v.object({
 
 type Probe = { readonly ask: NodeId; readonly instance: string } | { readonly held: NodeId };
 
-/** Higher than any: only asks whether the id is in use. */
+/** Sorts after every real instance, so a probe with it only asks whether the id is in use, and never wins it. */
 const NO_INSTANCE = 'z';
 
 /** Holds an identity while the page is open, signs with its key, and tells duplicated tabs that it's in use. */
 export class IdentityHolder implements Signer {
-  #keptAs: string;
+  #storageName: string;
   #identity: Identity;
   #keys: KeyPair | undefined;
   /** Null until the server has admitted this tab. */
   #signer: TicketSigner | null = null;
-  #makeSeals: typeof Seals | null = null;
+  #sealsClass: typeof Seals | null = null;
   #seals: Seals | undefined;
   #instance = randomHex(8);
   #channel = new BroadcastChannel(CHANNEL);
-  #lost: (() => void) | undefined;
+  #onClaimLost: (() => void) | undefined;
 
   /** The next incarnation of the stored identity, or a new one. Call `claim` before anybody else hears of it. */
-  constructor(keptAs: string) {
-    const stored = load(keptAs);
-    this.#keptAs = keptAs;
-    this.#identity = stored ? { ...stored, incarnation: stored.incarnation + 1 } : fresh();
-    this.#channel.onmessage = (event: MessageEvent<Probe>) => this.#heard(event.data);
+  constructor(storageName: string) {
+    const stored = load(storageName);
+    this.#storageName = storageName;
+    this.#identity = stored ? { ...stored, incarnation: stored.incarnation + 1 } : newIdentity();
+    this.#channel.onmessage = (event: MessageEvent<Probe>) => this.#onProbe(event.data);
   }
 
   /** If another tab has the stored identity, this one gets a new one. */
   async claim(timers: Timers): Promise<void> {
     const isHeld = this.#identity.incarnation > 1 && (await this.#probe(timers));
     if (isHeld) this.#keys = undefined;
-    this.#keep(isHeld ? fresh() : this.#identity);
+    this.#save(isHeld ? newIdentity() : this.#identity);
   }
 
   get identity(): Identity {
@@ -95,7 +95,7 @@ export class IdentityHolder implements Signer {
 
   /** Call it before `seal` and `hasSealed`. Their library is too large for a tab's first load. */
   async loadSeals(): Promise<void> {
-    this.#makeSeals = (await import('#src/room/seals.ts')).Seals;
+    this.#sealsClass = (await import('#src/room/seals.ts')).Seals;
   }
 
   /** Whether the server has admitted that member to this room. */
@@ -119,16 +119,16 @@ export class IdentityHolder implements Signer {
     return this.#loadedSeals().hasSealed(id, text, proof);
   }
 
-  choose(chosenName: string): void {
-    this.#keep({ ...this.#identity, chosenName });
+  setChosenName(chosenName: string): void {
+    this.#save({ ...this.#identity, chosenName });
   }
 
-  give(givenName: string): void {
-    this.#keep({ ...this.#identity, givenName });
+  setGivenName(givenName: string): void {
+    this.#save({ ...this.#identity, givenName });
   }
 
   renew(): void {
-    this.#keep({ ...this.#identity, incarnation: this.#identity.incarnation + 1 });
+    this.#save({ ...this.#identity, incarnation: this.#identity.incarnation + 1 });
   }
 
   release(): void {
@@ -154,7 +154,7 @@ export class IdentityHolder implements Signer {
   }
 
   forget(): void {
-    sessionStorage.removeItem(storageKey(this.#keptAs));
+    sessionStorage.removeItem(storageKey(this.#storageName));
   }
 
   #admittedSigner(): TicketSigner {
@@ -163,23 +163,23 @@ export class IdentityHolder implements Signer {
   }
 
   #loadedSeals(): Seals {
-    if (this.#makeSeals === null) throw new Error('this tab has not loaded its seals');
+    if (this.#sealsClass === null) throw new Error('this tab has not loaded its seals');
     const { id, key } = this.#identity;
-    return (this.#seals ??= new this.#makeSeals(id, fromBase64(key)!, this.#admittedSigner()));
+    return (this.#seals ??= new this.#sealsClass(id, fromBase64(key)!, this.#admittedSigner()));
   }
 
-  #keep(identity: Identity): void {
+  #save(identity: Identity): void {
     this.#identity = identity;
-    sessionStorage.setItem(storageKey(this.#keptAs), JSON.stringify(identity));
+    sessionStorage.setItem(storageKey(this.#storageName), JSON.stringify(identity));
   }
 
   #probe(timers: Timers): Promise<boolean> {
     return new Promise((resolve) => {
       const settle = (held: boolean): void => {
-        this.#lost = undefined;
+        this.#onClaimLost = undefined;
         resolve(held);
       };
-      this.#lost = () => settle(true);
+      this.#onClaimLost = () => settle(true);
       timers.after(PROBE_MS, () => settle(false));
       this.#channel.postMessage({
         ask: this.#identity.id,
@@ -189,18 +189,18 @@ export class IdentityHolder implements Signer {
   }
 
   /** A tab that already holds the id keeps it. If two are still asking, the lower instance gets it. */
-  #heard(probe: Probe): void {
+  #onProbe(probe: Probe): void {
     const { id } = this.#identity;
     if ('held' in probe) {
-      if (probe.held === id) this.#lost?.();
+      if (probe.held === id) this.#onClaimLost?.();
     } else if (probe.ask === id) {
-      if (this.#lost && probe.instance < this.#instance) this.#lost();
+      if (this.#onClaimLost && probe.instance < this.#instance) this.#onClaimLost();
       else this.#channel.postMessage({ held: id } satisfies Probe);
     }
   }
 }
 
-function fresh(): Identity {
+function newIdentity(): Identity {
   const key = randomBytes(SECRET_KEY_BYTES);
   return {
     id: idOfKey(new KeyPair(key).publicKey),
@@ -211,8 +211,8 @@ function fresh(): Identity {
   };
 }
 
-function load(keptAs: string): Identity | undefined {
-  const text = sessionStorage.getItem(storageKey(keptAs));
+function load(storageName: string): Identity | undefined {
+  const text = sessionStorage.getItem(storageKey(storageName));
   if (text === null) return undefined;
   let value: unknown;
   try {

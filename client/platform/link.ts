@@ -4,14 +4,14 @@ import type { Lane, SendOutcome } from '#src/wire/lane.ts';
 import type { ByeReason, LinkMessage, Path, Rung } from '#src/wire/link-messages.ts';
 import type { Member, Signal } from '#src/wire/signaling-messages.ts';
 import type { AttemptSignal, CloseReason } from './connection.ts';
-import { Conversation, type ManagementMessage, type Shares, sharesOf } from './conversation.ts';
+import { Conversation, type ManagementMessage, type TimeShares, sharesOf } from './conversation.ts';
 import type { IceSetup, RelayMemory } from './ice.ts';
 import type { Pacer } from './pacer.ts';
 import { randomBytes, randomUnit } from './random.ts';
 import type { Timers } from './timers.ts';
 
 /** Through the server, or through a tab that's linked to both. */
-export type Route = 'server' | NodeId;
+export type SignalRoute = 'server' | NodeId;
 
 export type LostReason =
   | CloseReason
@@ -31,16 +31,16 @@ export interface LinkOwner {
   readonly ice: IceSetup;
   readonly relayMemory: RelayMemory;
   /** Calls queue up. Answers don't, because the caller has already waited. */
-  readonly turns: Pacer;
+  readonly callPacer: Pacer;
   /** How many times longer than usual to wait, in a class of this size. */
   readonly pace: number;
   selfMember(): Member;
   /** Whether a lost link reconnects. */
-  wants(to: NodeId): boolean;
-  /** Whether this tab must knock, because the other may not know that it should call. */
+  wantsLinkTo(to: NodeId): boolean;
+  /** Whether this tab must knock (ask for a call), because the other may not know that it should call. */
   mustKnock(to: NodeId): boolean;
-  route(to: NodeId): Route | null;
-  post(route: Route, to: NodeId, nonce: string, signal: Signal): void;
+  route(to: NodeId): SignalRoute | null;
+  sendSignal(route: SignalRoute, to: NodeId, nonce: string, signal: Signal): void;
 
   joined(link: Link, hello: Member): void;
   /** Called when an open link has closed. */
@@ -67,40 +67,40 @@ type Knock = Extract<Signal, { type: 'knock' }>;
  */
 export class Link {
   readonly id: NodeId;
-  readonly calls: boolean;
+  readonly isCaller: boolean;
   phase: LinkPhase = 'idle';
   rung: Rung = 'waiting';
   path: Path | null = null;
   /** Failed attempts in a row. */
   failures = 0;
-  lastLost: LostReason | null = null;
+  lastLostReason: LostReason | null = null;
   /** The other node's incarnation when this link was joined. */
   incarnation: Incarnation = 0;
 
   #mesh: LinkOwner;
-  #talk: Conversation | null = null;
+  #conversation: Conversation | null = null;
   #nonce = '';
   /** The other end has received a call or a knock, so it believes that the link is wanted. */
-  #asked = false;
+  #hasRequested = false;
   #calledAt: Milliseconds = -Infinity;
   /** The other end has knocked since the last call. */
   #isAwaited = false;
   /** The newest nonce with which the other end has called, knocked or changed its mind. */
-  #heard = '';
-  /** When the other end has asked for an answer or a call. */
-  #asks: Milliseconds[] = [];
-  readonly #shares: Shares;
-  /** It has sent garbage, or far too much. */
-  #unheardUntil: Milliseconds = 0;
+  #newestPeerNonce = '';
+  /** When the other end recently asked for an answer or a call, for rate limiting. */
+  #requestTimes: Milliseconds[] = [];
+  readonly #shares: TimeShares;
+  /** The other end is ignored until then, because it has sent garbage, or far too much. */
+  #ignoredUntil: Milliseconds = 0;
   /** Signals that the current attempt has sent so far. */
-  #sent: Signal[] = [];
-  #route: Route = 'server';
-  #timer: Cancel | null = null;
-  #leaveTurn: Cancel | null = null;
+  #sentSignals: Signal[] = [];
+  #route: SignalRoute = 'server';
+  #cancelTimer: Cancel | null = null;
+  #releasePacerSlot: Cancel | null = null;
 
   constructor(id: NodeId, mesh: LinkOwner) {
     this.id = id;
-    this.calls = callsOther(mesh.selfMember().id, id);
+    this.isCaller = isCallerOf(mesh.selfMember().id, id);
     this.#mesh = mesh;
     this.#shares = sharesOf(mesh.timers);
   }
@@ -115,128 +115,131 @@ export class Link {
   }
 
   want(): void {
-    this.#step('want', 'unwanted');
+    this.#transition('want', 'unwanted');
   }
 
   unwant(bye: ByeReason | null, reason: LostReason = 'unwanted'): void {
-    const leaving = this.#talk;
+    const leaving = this.#conversation;
     if (leaving && bye) {
-      leaving.manage({ type: 'bye', reason: bye });
+      leaving.sendManagement({ type: 'bye', reason: bye });
       leaving.ignore();
       this.#mesh.timers.after(BYE_FLUSH_MS, () => leaving.close());
-      this.#talk = null;
+      this.#conversation = null;
     }
-    this.#step('unwant', reason);
+    this.#transition('unwant', reason);
   }
 
   /** This end no longer wants the link, so the other can stop trying. */
-  neverMind(): void {
-    if (!this.#asked || this.open) return;
-    this.#asked = false;
+  withdrawRequest(): void {
+    if (!this.#hasRequested || this.open) return;
+    this.#hasRequested = false;
     const route = this.#mesh.route(this.id);
-    if (route) this.#mesh.post(route, this.id, this.#makeNonce(), { type: 'never-mind' });
+    if (route) this.#mesh.sendSignal(route, this.id, this.#makeNonce(), { type: 'never-mind' });
   }
 
-  /** Replies to a call that this end's student has cut the link. A flood of calls gets few replies. */
-  refuse(route: Route): void {
-    if (this.#mayAsk()) this.#mesh.post(route, this.id, this.#makeNonce(), { type: 'cut' });
+  /** Answers a call by saying that this end's student has cut the link. A flood of calls gets few answers. */
+  refuse(route: SignalRoute): void {
+    if (this.#admitRequest()) this.#mesh.sendSignal(route, this.id, this.#makeNonce(), { type: 'cut' });
   }
 
   /** Knocks at once, because the other end believes that the link is still cut, and won't call by itself. */
   mended(): void {
-    if (!this.calls && this.phase === 'waiting' && this.rung === 'waiting') this.#knock();
+    if (!this.isCaller && this.phase === 'waiting' && this.rung === 'waiting') this.#knock();
   }
 
   /** The page is closing, so this can't wait. */
   abandon(): void {
-    this.#talk?.manage({ type: 'bye', reason: 'leaving' });
-    this.#talk?.close();
+    this.#conversation?.sendManagement({ type: 'bye', reason: 'leaving' });
+    this.#conversation?.close();
   }
 
-  /** The other tab has restarted. */
+  /** Starts over, because the other tab has restarted. */
   renew(): void {
     if (this.phase === 'idle') return;
-    this.#step('unwant', 'replaced');
+    this.#transition('unwant', 'replaced');
     this.failures = 0;
-    this.#step('want', 'replaced');
+    this.#transition('want', 'replaced');
   }
 
-  /** A neighbour that has passed a signal on could repeat it later, which would close a link that works. */
-  isNews(nonce: string): boolean {
-    if (nonce <= this.#heard) return false;
-    this.#heard = nonce;
+  /**
+   * Accepts a nonce only if it's newer than all before. A neighbour that has forwarded a signal could replay it later,
+   * which would close a link that works.
+   */
+  acceptNonce(nonce: string): boolean {
+    if (nonce <= this.#newestPeerNonce) return false;
+    this.#newestPeerNonce = nonce;
     return true;
   }
 
-  /** @returns false if the signal was ignored, because it's stale or this neighbour isn't heard */
-  signal(route: Route, nonce: string, signal: AttemptSignal | Knock): boolean {
-    if (this.#mesh.timers.now() < this.#unheardUntil) return false;
+  /** @returns false if the signal was ignored, because it's stale or this neighbour is being ignored */
+  signal(route: SignalRoute, nonce: string, signal: AttemptSignal | Knock): boolean {
+    if (this.#mesh.timers.now() < this.#ignoredUntil) return false;
     if (signal.type === 'knock') {
-      if (!this.calls || !this.isNews(nonce) || !this.#mayAsk()) return false;
-      if (this.#callIsUnheard()) this.#callAgain();
+      if (!this.isCaller || !this.acceptNonce(nonce) || !this.#admitRequest()) return false;
+      if (this.#callSeemsLost()) this.#resendCall();
       else {
         this.#isAwaited = true;
-        this.#step('knock', 'replaced');
+        this.#transition('knock', 'replaced');
       }
       return true;
     }
     // An offer through the relay belongs to an attempt that has already begun.
     if (signal.type === 'offer' && !signal.viaRelay) {
-      if (nextPhase(this.calls, this.phase, 'offer') === null) return false;
-      if (!this.isNews(nonce) || !this.#mayAsk()) return false;
+      if (nextPhase(this.isCaller, this.phase, 'offer') === null) return false;
+      if (!this.acceptNonce(nonce) || !this.#admitRequest()) return false;
       this.#nonce = nonce;
       this.#route = route;
-      this.#step('offer', 'replaced');
-      this.#talk?.signal(signal);
+      this.#transition('offer', 'replaced');
+      this.#conversation?.signal(signal);
       return true;
     }
-    if (nonce !== this.#nonce || !this.#talk) return false;
-    this.#talk.signal(signal);
+    if (nonce !== this.#nonce || !this.#conversation) return false;
+    this.#conversation.signal(signal);
     this.#expectProgress();
     return true;
   }
 
   /** A neighbour couldn't forward a signal of this attempt. */
   unreachable(nonce: string): void {
-    if (nonce === this.#nonce && this.phase === 'connecting') this.#lose('no-route');
+    if (nonce === this.#nonce && this.phase === 'connecting') this.#fail('no-route');
   }
 
   send(frame: Uint8Array, lane: Lane): SendOutcome {
-    return this.open && this.#talk ? this.#talk.send(frame, lane) : 'no-link';
+    return this.open && this.#conversation ? this.#conversation.send(frame, lane) : 'no-link';
   }
 
   get managementBacklogBytes(): number {
-    return this.#talk?.managementBacklogBytes ?? 0;
+    return this.#conversation?.managementBacklogBytes ?? 0;
   }
 
-  manage(message: LinkMessage): void {
-    if (this.open) this.#talk?.manage(message);
+  sendManagement(message: LinkMessage): void {
+    if (this.open) this.#conversation?.sendManagement(message);
   }
 
   /**
    * The other tab asks for a call long after this one has called: the messages crossed, or it wasn't allowed to answer
    * then.
    */
-  #callIsUnheard(): boolean {
+  #callSeemsLost(): boolean {
     if (this.phase !== 'connecting' || this.rung !== 'signaled') return false;
     return this.#mesh.timers.now() - this.#calledAt >= KNOCK_AFTER_MS;
   }
 
   /** If the other end has accepted the call after all, it ignores this one, and no work is lost. */
-  #callAgain(): void {
+  #resendCall(): void {
     this.#calledAt = this.#mesh.timers.now();
-    for (const signal of this.#sent) this.#mesh.post(this.#route, this.id, this.#nonce, signal);
+    for (const signal of this.#sentSignals) this.#mesh.sendSignal(this.#route, this.id, this.#nonce, signal);
   }
 
-  #step(event: LinkEvent, reason: LostReason): void {
-    const next = nextPhase(this.calls, this.phase, event);
+  #transition(event: LinkEvent, reason: LostReason): void {
+    const next = nextPhase(this.isCaller, this.phase, event);
     if (next === null) return;
     const wasOpen = this.open;
-    this.#timer?.();
-    this.#timer = null;
-    this.#leaveTurn?.();
-    this.#leaveTurn = null;
-    if (next !== 'open') this.#drop();
+    this.#cancelTimer?.();
+    this.#cancelTimer = null;
+    this.#releasePacerSlot?.();
+    this.#releasePacerSlot = null;
+    if (next !== 'open') this.#closeConversation();
     this.phase = next;
     if (wasOpen) this.#mesh.lost(this, reason);
     this.#enter(next);
@@ -246,14 +249,14 @@ export class Link {
   #enter(phase: LinkPhase): void {
     switch (phase) {
       case 'idle':
-        this.#asked = false;
+        this.#hasRequested = false;
         this.failures = 0;
         return;
       case 'waiting':
         return this.#wait();
       case 'connecting':
-        if (this.calls)
-          this.#leaveTurn = this.#mesh.turns.enter(
+        if (this.isCaller)
+          this.#releasePacerSlot = this.#mesh.callPacer.enter(
             () => this.#call(),
             () => this.#isAwaited,
           );
@@ -261,118 +264,118 @@ export class Link {
         return;
       case 'open':
         this.failures = 0;
-        this.lastLost = null;
-        this.#climb('joined');
+        this.lastLostReason = null;
+        this.#reachRung('joined');
         void this.#learnPath();
     }
   }
 
   /** The caller waits before it calls again. The other gives it time to call, and then knocks. */
   #wait(): void {
-    if (!this.calls && (this.failures > 0 || this.#mesh.mustKnock(this.id))) this.#knock();
-    const patienceMs = this.calls ? 0 : KNOCK_AFTER_MS * this.#mesh.pace;
-    const unheardMs = this.#unheardUntil - this.#mesh.timers.now();
-    this.#timer = this.#mesh.timers.after(Math.max(unheardMs, patienceMs + restMs(this.failures)), () => {
-      if (!this.calls) this.failures++;
-      this.#step('retry', 'timeout');
+    if (!this.isCaller && (this.failures > 0 || this.#mesh.mustKnock(this.id))) this.#knock();
+    const graceMs = this.isCaller ? 0 : KNOCK_AFTER_MS * this.#mesh.pace;
+    const ignoredMs = this.#ignoredUntil - this.#mesh.timers.now();
+    this.#cancelTimer = this.#mesh.timers.after(Math.max(ignoredMs, graceMs + backoffMs(this.failures)), () => {
+      if (!this.isCaller) this.failures++;
+      this.#transition('retry', 'timeout');
     });
   }
 
   #knock(): void {
     const route = this.#mesh.route(this.id);
     if (!route) return;
-    this.#climb('signaled');
-    this.#asked = true;
-    this.#mesh.post(route, this.id, this.#makeNonce(), { type: 'knock' });
+    this.#reachRung('signaled');
+    this.#hasRequested = true;
+    this.#mesh.sendSignal(route, this.id, this.#makeNonce(), { type: 'knock' });
   }
 
   #call(): void {
     this.#isAwaited = false;
     const route = this.#mesh.route(this.id);
-    if (!route) return this.#loseSoon('no-route');
+    if (!route) return this.#failSoon('no-route');
     this.#nonce = this.#makeNonce();
     this.#calledAt = this.#mesh.timers.now();
-    this.#asked = true;
+    this.#hasRequested = true;
     this.#route = route;
     this.#attempt();
   }
 
-  /** Higher than all before it, over reloads, too, and nobody can guess it. */
+  /** Nonces can't be guessed, and each is higher than all before it, over reloads, too. */
   #makeNonce(): string {
     const { timers } = this.#mesh;
-    madeAt = Math.max(madeAt + 1, Math.floor(timers.now()));
-    const order = [this.#mesh.selfMember().incarnation, madeAt].map((n) => n.toString(36).padStart(8, '0'));
+    lastNonceAt = Math.max(lastNonceAt + 1, Math.floor(timers.now()));
+    const order = [this.#mesh.selfMember().incarnation, lastNonceAt].map((n) => n.toString(36).padStart(8, '0'));
     return order.join('') + Array.from(randomBytes(6), (byte) => (byte % 36).toString(36)).join('');
   }
 
   /** Each connection costs this page some work. A tab that keeps asking for new ones is broken or hostile. */
-  #mayAsk(): boolean {
+  #admitRequest(): boolean {
     const now = this.#mesh.timers.now();
-    this.#asks = this.#asks.filter((at) => now - at < ASKS_WITHIN_MS);
-    return this.#asks.length < MAX_ASKS && this.#asks.push(now) > 0;
+    this.#requestTimes = this.#requestTimes.filter((at) => now - at < REQUEST_WINDOW_MS);
+    return this.#requestTimes.length < MAX_REQUESTS && this.#requestTimes.push(now) > 0;
   }
 
   #attempt(): void {
     try {
-      this.#talk = this.#converse();
+      this.#conversation = this.#openConversation();
     } catch {
-      return this.#loseSoon('failed');
+      return this.#failSoon('failed');
     }
-    this.#climb('signaled');
+    this.#reachRung('signaled');
     this.#expectProgress();
   }
 
-  /** Steps can't nest, so this runs after the step that began the attempt. */
-  #loseSoon(reason: LostReason): void {
-    this.#timer = this.#mesh.timers.after(0, () => this.#lose(reason));
+  /** Transitions can't nest, so this fails the attempt after the transition that began it. */
+  #failSoon(reason: LostReason): void {
+    this.#cancelTimer = this.#mesh.timers.after(0, () => this.#fail(reason));
   }
 
-  #converse(): Conversation {
+  #openConversation(): Conversation {
     const options = {
-      calls: this.calls,
-      with: this.id,
+      isCaller: this.isCaller,
+      peerId: this.id,
       room: this.#mesh.room,
       self: () => this.#mesh.selfMember(),
       ice: this.#mesh.ice,
       timers: this.#mesh.timers,
       headStartMs: this.#mesh.pace * (this.#mesh.relayMemory.wasNeeded ? SHORT_HEAD_START_MS : HEAD_START_MS),
-      trustsDirectPath: this.lastLost !== 'timeout',
+      trustsDirectPath: this.lastLostReason !== 'timeout',
       shares: this.#shares,
     };
     return new Conversation(options, {
       signal: (signal) => {
-        if (this.calls) this.#sent.push(signal);
-        this.#mesh.post(this.#route, this.id, this.#nonce, signal);
+        if (this.isCaller) this.#sentSignals.push(signal);
+        this.#mesh.sendSignal(this.#route, this.id, this.#nonce, signal);
       },
-      climbed: (rung) => this.#climb(rung),
+      reachedRung: (rung) => this.#reachRung(rung),
       joined: (hello) => {
         this.incarnation = hello.incarnation;
-        this.#step('joined', 'unwanted');
+        this.#transition('joined', 'unwanted');
         this.#mesh.joined(this, hello);
       },
       frame: (bytes, lane) => this.#mesh.frame(this, bytes, lane),
       management: (message) => this.#mesh.management(this, message),
-      ended: (reason) => this.#lose(reason),
+      ended: (reason) => this.#fail(reason),
     });
   }
 
-  #lose(reason: LostReason): void {
+  #fail(reason: LostReason): void {
     this.failures++;
-    this.lastLost = reason;
-    if (reason === 'garbage') this.#unheardUntil = this.#mesh.timers.now() + UNHEARD_MS;
+    this.lastLostReason = reason;
+    if (reason === 'garbage') this.#ignoredUntil = this.#mesh.timers.now() + IGNORE_MS;
     this.#mesh.failed(this, reason);
-    this.#step(this.#mesh.wants(this.id) ? 'lost' : 'unwant', reason);
+    this.#transition(this.#mesh.wantsLinkTo(this.id) ? 'lost' : 'unwant', reason);
   }
 
-  #drop(): void {
-    this.#talk?.close();
-    this.#talk = null;
-    this.#sent = [];
+  #closeConversation(): void {
+    this.#conversation?.close();
+    this.#conversation = null;
+    this.#sentSignals = [];
     this.path = null;
     this.rung = 'waiting';
   }
 
-  #climb(rung: Rung): void {
+  #reachRung(rung: Rung): void {
     if (this.rung === rung) return;
     this.rung = rung;
     this.#expectProgress();
@@ -381,20 +384,20 @@ export class Link {
 
   #expectProgress(): void {
     if (this.phase !== 'connecting') return;
-    this.#timer?.();
-    this.#timer = this.#mesh.timers.after(stepTimeoutMs(this.failures, this.#mesh.pace), () =>
-      this.#lose(this.rung === 'signaled' ? 'no-answer' : 'timeout'),
+    this.#cancelTimer?.();
+    this.#cancelTimer = this.#mesh.timers.after(stepTimeoutMs(this.failures, this.#mesh.pace), () =>
+      this.#fail(this.rung === 'signaled' ? 'no-answer' : 'timeout'),
     );
   }
 
   async #learnPath(): Promise<void> {
-    const talk = this.#talk;
-    const path = (await talk?.path()) ?? null;
-    if (this.#talk !== talk || !this.open) return;
+    const conversation = this.#conversation;
+    const path = (await conversation?.path()) ?? null;
+    if (this.#conversation !== conversation || !this.open) return;
     const { timers } = this.#mesh;
-    // All links look at the same moment, so an idle tab wakes up once, not once for each of them.
-    const waitMs = LOOK_AGAIN_MS - (timers.now() % LOOK_AGAIN_MS);
-    this.#timer = timers.after(waitMs, () => void this.#learnPath());
+    // All links check at the same moment, so an idle tab wakes up once, not once for each of them.
+    const waitMs = PATH_CHECK_EVERY_MS - (timers.now() % PATH_CHECK_EVERY_MS);
+    this.#cancelTimer = timers.after(waitMs, () => void this.#learnPath());
     if (this.path === path) return;
     this.path = path;
     if (path === 'relay') this.#mesh.relayMemory.remember();
@@ -415,9 +418,9 @@ export type LinkEvent =
   | 'joined'
   | 'lost';
 
-/** Returns null if nothing changes. Re-entering a phase restarts it, with a new call, knock or rest. */
-export function nextPhase(calls: boolean, phase: LinkPhase, event: LinkEvent): LinkPhase | null {
-  const first = calls ? 'connecting' : 'waiting';
+/** Returns null if nothing changes. Re-entering a phase restarts it, with a new call, knock or backoff. */
+export function nextPhase(isCaller: boolean, phase: LinkPhase, event: LinkEvent): LinkPhase | null {
+  const first = isCaller ? 'connecting' : 'waiting';
   if (phase === 'idle') return event === 'want' ? first : null;
   switch (event) {
     case 'want':
@@ -427,9 +430,9 @@ export function nextPhase(calls: boolean, phase: LinkPhase, event: LinkEvent): L
     case 'retry':
       return phase === 'waiting' ? first : null;
     case 'knock':
-      return calls && phase !== 'connecting' ? 'connecting' : null;
+      return isCaller && phase !== 'connecting' ? 'connecting' : null;
     case 'offer':
-      return calls ? null : 'connecting';
+      return isCaller ? null : 'connecting';
     case 'joined':
       return phase === 'connecting' ? 'open' : null;
     case 'lost':
@@ -441,31 +444,33 @@ export function nextPhase(calls: boolean, phase: LinkPhase, event: LinkEvent): L
  * Both tabs get the same answer. Everybody calls about half of the others: if the lower id always called, the lowest
  * would call the whole class.
  */
-export function callsOther(self: NodeId, other: NodeId): boolean {
+export function isCallerOf(self: NodeId, other: NodeId): boolean {
   const even = (self.charCodeAt(self.length - 1) + other.charCodeAt(other.length - 1)) % 2 === 0;
   return even === self < other;
 }
 
 /** When the last nonce was made. No two are of the same millisecond. */
-let madeAt: Milliseconds = 0;
+let lastNonceAt: Milliseconds = 0;
 
 const BYE_FLUSH_MS: Milliseconds = 40;
 
 /** How long a direct connection looks for a path before the relay is tried, too. On a LAN, it needs a tenth of a second. */
 const HEAD_START_MS: Milliseconds = 1_000;
 
-/** The same in a tab that has needed the relay before. As in Happy Eyeballs, it's enough for a good path to win. */
+/**
+ * The head start in a tab that has needed the relay before. As in Happy Eyeballs, it's enough for a good path to win.
+ */
 const SHORT_HEAD_START_MS: Milliseconds = 250;
 
 /** Browsers may switch from their first path to a better one, or to a relay. */
-const LOOK_AGAIN_MS: Milliseconds = 10_000;
+const PATH_CHECK_EVERY_MS: Milliseconds = 10_000;
 
 /** As long as a node ignores a neighbour that sends invalid frames. */
-const UNHEARD_MS: Milliseconds = 30_000;
+const IGNORE_MS: Milliseconds = 30_000;
 
-/** A tab whose attempts fail waits longer each time, so it asks six times in as many seconds. */
-const MAX_ASKS = 10;
-const ASKS_WITHIN_MS: Milliseconds = 10_000;
+/** An honest tab backs off, so it makes about six requests in six seconds. More than this many are ignored. */
+const MAX_REQUESTS = 10;
+const REQUEST_WINDOW_MS: Milliseconds = 10_000;
 
 /** The caller doesn't need a knock. If it hasn't called by then, something was lost. */
 const KNOCK_AFTER_MS: Milliseconds = 1_500;
@@ -478,7 +483,7 @@ function stepTimeoutMs(failures: number, pace: number): Milliseconds {
   return Math.min(40_000, 10_000 * pace * 2 ** failures);
 }
 
-/** Random, so a class doesn't call all at once. */
-function restMs(failures: number): Milliseconds {
+/** Exponential backoff, with jitter so that a class doesn't call all at once. */
+function backoffMs(failures: number): Milliseconds {
   return Math.min(8_000, 300 * 2 ** failures) * (0.5 + randomUnit() / 2);
 }

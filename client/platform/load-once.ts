@@ -1,4 +1,4 @@
-import { fetchBytes, type Fetched } from './fetch-bytes.ts';
+import { fetchBytes, type DownloadProgress } from './fetch-bytes.ts';
 import type { Timers } from './timers.ts';
 
 /**
@@ -11,8 +11,8 @@ export function loadOnce<Library>(
   start: (bytes: Uint8Array<ArrayBuffer>) => Promise<Library>,
 ) {
   let ready: Promise<Library> | null = null;
-  return (timers: Pick<Timers, 'after'>, tell: (fetched: Fetched) => void): Promise<Library> =>
-    (ready ??= fetchBytes(address, size, timers, tell)
+  return (timers: Pick<Timers, 'after'>, onProgress: (progress: DownloadProgress) => void): Promise<Library> =>
+    (ready ??= fetchBytes(address, size, timers, onProgress)
       .then(start)
       .catch((error: unknown) => {
         ready = null;

@@ -10,14 +10,14 @@ import { MAX_CAPACITY, MAX_OBSERVERS } from '#src/wire/signaling-limits.ts';
 import type { Member, Relay, Signal } from '#src/wire/signaling-messages.ts';
 import type { ManagementMessage } from './conversation.ts';
 import { type IceSetup, type RelayMemory, WITHOUT_SERVERS } from './ice.ts';
-import { Link, type LinkOwner, type LostReason, type Route } from './link.ts';
+import { Link, type LinkOwner, type LostReason, type SignalRoute } from './link.ts';
 import { callsAtOnce, Pacer } from './pacer.ts';
 import { randomUnit } from './random.ts';
 import type { Timers } from './timers.ts';
 import { WantedLinks } from './wanted-links.ts';
 
 /** As long as the server keeps a seat. If a tab hasn't found another path by then, it won't. */
-const UNLISTED_MS: Milliseconds = 60_000;
+const UNLISTED_GRACE_MS: Milliseconds = 60_000;
 
 /** As many as fit into a room. A longer roster is wrong. */
 const MAX_MEMBERS = MAX_CAPACITY + MAX_OBSERVERS;
@@ -28,17 +28,17 @@ export const MAX_NAMES_KEPT = 256;
 /** Who has cut a link: the teacher, this tab's student, or the one at the other end. */
 export type CutBy = 'teacher' | 'self' | 'peer';
 
-export interface SignalPost {
+export interface SignalSender {
   readonly connected: boolean;
   signal(relay: Relay): void;
 }
 
-/** Carries events from nodes to observers. Each end only gets its own calls. */
+/** Carries events from nodes to observers. A node is only called with `subscribed`, an observer with the other two. */
 export interface TelemetryListener {
   linked?(to: NodeId): void;
-  watched?(by: NodeId, watch: WatchRequest): void;
+  subscribed?(via: NodeId, watch: WatchRequest): void;
   /** `batch` hasn't been checked yet. */
-  eventsReceived?(by: NodeId, batch: Uint8Array): void;
+  eventsReceived?(via: NodeId, batch: Uint8Array): void;
 }
 
 export interface MeshOptions {
@@ -48,7 +48,7 @@ export interface MeshOptions {
   readonly signer: Signer;
   /** Whether the member's ticket proves that the server has admitted it. */
   readonly hasTicket: (member: Member) => boolean;
-  readonly post: SignalPost;
+  readonly signaling: SignalSender;
   /** Called often, so draw at most once per frame. */
   readonly changed: () => void;
   /** Whether the node will choose its own links. */
@@ -67,7 +67,7 @@ export class Mesh implements Transport, Links, LinkOwner {
   readonly timers: Timers;
   ice: IceSetup = WITHOUT_SERVERS;
   relayMemory: RelayMemory = { wasNeeded: false, remember() {} };
-  readonly turns = new Pacer(
+  readonly callPacer = new Pacer(
     () => callsAtOnce(this.#members.size),
     () => this.timers.now(),
   );
@@ -90,17 +90,19 @@ export class Mesh implements Transport, Links, LinkOwner {
   #rules = new LinkRules();
   #wanted = new WantedLinks();
   /** The links that this tab's student has cut. They stay cut while the other end reloads. */
-  #cutHere = new Set<NodeId>();
-  /** Those that the other end has cut, as far as it has said. Forgetting one only costs a call, which it refuses. */
-  #cutThere = new Set<NodeId>();
+  #cutBySelf = new Set<NodeId>();
+  /**
+   * The links that the other end has cut, as far as it has said. Forgetting one only costs a call, which it refuses.
+   */
+  #cutByPeer = new Set<NodeId>();
   /** Members that the server no longer lists, but that are still linked. */
   #unlisted = new Set<NodeId>();
-  /** Nobody can bring these back. They come from the server, which limits them. */
+  /** Members that the teacher has removed: nobody can bring them back. The server limits how many there are. */
   #removed = new Set<NodeId>();
   /** The names of former nodes, because their edits are still here. */
-  #left = new Map<NodeId, string>();
+  #formerNames = new Map<NodeId, string>();
   #node: TransportListener | null = null;
-  #nodeLives = true;
+  #isNodeUp = true;
   #running = true;
 
   constructor(options: MeshOptions) {
@@ -110,51 +112,51 @@ export class Mesh implements Transport, Links, LinkOwner {
     this.timers = options.timers;
   }
 
-  takeRoster(members: readonly Member[]): void {
+  setRoster(members: readonly Member[]): void {
     const listed = new Set(members.map((member) => member.id));
-    for (const id of this.#members.keys()) if (!listed.has(id)) this.takeUnlisted(id);
-    const news = members.filter((member) => this.#learn(member));
+    for (const id of this.#members.keys()) if (!listed.has(id)) this.markUnlisted(id);
+    const updated = members.filter((member) => this.#storeMember(member));
     const { willChoose } = this.#options;
     if (this.#wanted.chosen === null && this.neighbours().length === 0 && willChoose?.(this.contacts().length))
       this.#wanted.chosen = new Set();
-    for (const member of news) this.#review(member);
+    for (const member of updated) this.#reconcileLink(member);
   }
 
-  /** If it's still linked, it stays, because the mesh outlives the server. */
-  takeUnlisted(id: NodeId): void {
+  /** The server no longer lists this member. If it's still linked, it stays, because the mesh outlives the server. */
+  markUnlisted(id: NodeId): void {
     if (this.#links.get(id)?.open) this.#unlisted.add(id);
-    else this.takeGone(id);
+    else this.dropMember(id);
   }
 
-  takeMember(member: Member): void {
-    if (this.#learn(member)) this.#review(member);
+  updateMember(member: Member): void {
+    if (this.#storeMember(member)) this.#reconcileLink(member);
   }
 
-  takeGone(id: NodeId): void {
+  dropMember(id: NodeId): void {
     this.#unlisted.delete(id);
     const member = this.#members.get(id);
     if (member) {
-      this.#left.delete(id);
-      this.#left.set(id, member.name);
-      const [first] = this.#left.keys();
-      if (this.#left.size > MAX_NAMES_KEPT) this.#left.delete(first!);
+      this.#formerNames.delete(id);
+      this.#formerNames.set(id, member.name);
+      const [first] = this.#formerNames.keys();
+      if (this.#formerNames.size > MAX_NAMES_KEPT) this.#formerNames.delete(first!);
     }
     this.#links.get(id)?.unwant(null, 'closed-there');
     this.#links.delete(id);
     this.#members.delete(id);
-    this.#cutThere.delete(id);
+    this.#cutByPeer.delete(id);
     this.changed();
   }
 
   /** @returns whether any of them was a member until now */
-  takeRemoved(ids: readonly NodeId[]): boolean {
+  banMembers(ids: readonly NodeId[]): boolean {
     const members = ids.filter((id) => this.#members.has(id));
     for (const id of ids) this.#removed.add(id);
-    for (const id of members) this.takeGone(id);
+    for (const id of members) this.dropMember(id);
     return members.length > 0;
   }
 
-  takeSignal(route: Route, from: NodeId, nonce: string, signal: Signal): void {
+  receiveSignal(route: SignalRoute, from: NodeId, nonce: string, signal: Signal): void {
     const member = this.#members.get(from);
     if (!member) {
       this.counters.strangerSignals++;
@@ -165,71 +167,71 @@ export class Mesh implements Transport, Links, LinkOwner {
       return;
     }
     if (signal.type === 'never-mind') {
-      if (this.#linkTo(from).isNews(nonce)) this.#takeWant(from, false);
+      if (this.#linkTo(from).acceptNonce(nonce)) this.#onPeerWant(from, false);
       return;
     }
     if (signal.type === 'cut') {
-      if (this.#linkTo(from).isNews(nonce)) this.#takeCut(member);
+      if (this.#linkTo(from).acceptNonce(nonce)) this.#onPeerCut(member);
       return;
     }
-    const calls = signal.type === 'offer' || signal.type === 'knock';
-    if (this.#cutHere.has(from)) {
+    const isCall = signal.type === 'offer' || signal.type === 'knock';
+    if (this.#cutBySelf.has(from)) {
       this.counters.cutSignals++;
-      if (calls) this.#linkTo(from).refuse(route);
+      if (isCall) this.#linkTo(from).refuse(route);
       return;
     }
     // A tab that calls is plugged in and has mended the link, even if that news hasn't arrived yet.
-    if (calls) {
-      this.#cutThere.delete(from);
-      this.#wanted.heard(from, true);
-      this.takeMember({ ...member, plugged: true });
+    if (isCall) {
+      this.#cutByPeer.delete(from);
+      this.#wanted.setWantedByPeer(from, true);
+      this.updateMember({ ...member, plugged: true });
     }
-    const fresh = this.#linkTo(from).signal(route, nonce, signal);
-    if (!fresh) this.counters.staleSignals++;
+    const isAccepted = this.#linkTo(from).signal(route, nonce, signal);
+    if (!isAccepted) this.counters.staleSignals++;
     // A call closes a link that only looked open.
-    else if (calls) this.#wanted.heard(from, true);
+    else if (isCall) this.#wanted.setWantedByPeer(from, true);
   }
 
-  obey(rules: LinkRules): void {
+  applyRules(rules: LinkRules): void {
     this.#rules = rules;
-    for (const member of this.#members.values()) this.#review(member);
+    for (const member of this.#members.values()) this.#reconcileLink(member);
   }
 
   get ownCuts(): ReadonlySet<NodeId> {
-    return this.#cutHere;
+    return this.#cutBySelf;
   }
 
-  /** For this tab's student. It needs no server. */
+  /** Cuts or mends a link for this tab's student. It needs no server. */
   setCut(id: NodeId, isCut: boolean): void {
-    if (isCut) this.#cutHere.add(id);
-    else this.#cutHere.delete(id);
+    if (isCut) this.#cutBySelf.add(id);
+    else this.#cutBySelf.delete(id);
     // If both ends had cut it, this one has refused the call by which the other mended it.
-    this.#cutThere.delete(id);
-    if (this.#cutHere.size > MAX_MEMBERS)
-      for (const other of this.#cutHere) if (!this.#members.has(other)) this.#cutHere.delete(other);
+    this.#cutByPeer.delete(id);
+    if (this.#cutBySelf.size > MAX_MEMBERS)
+      for (const other of this.#cutBySelf) if (!this.#members.has(other)) this.#cutBySelf.delete(other);
     // Only a call tells the other end that the link is mended, so it's made even if this node doesn't need it.
-    this.#takeWant(id, !isCut);
+    this.#onPeerWant(id, !isCut);
     this.#links.get(id)?.mended();
   }
 
   mendAll(): void {
-    this.#cutThere.clear();
-    for (const id of this.#cutHere) this.setCut(id, false);
-    for (const member of this.#members.values()) this.#review(member);
+    this.#cutByPeer.clear();
+    for (const id of this.#cutBySelf) this.setCut(id, false);
+    for (const member of this.#members.values()) this.#reconcileLink(member);
   }
 
   /** Neighbours hear about it even without a server. */
   setSelf(self: Member): void {
     // Nobody calls an unplugged node, so it may have missed that a link was mended.
-    if (self.plugged && !this.#self.plugged) this.#cutThere.clear();
+    if (self.plugged && !this.#self.plugged) this.#cutByPeer.clear();
     this.#self = self;
-    for (const member of this.#members.values()) this.#review(member);
-    this.#tell({ type: 'roster', members: [self] }, 'node');
+    for (const member of this.#members.values()) this.#reconcileLink(member);
+    this.#sendToAll({ type: 'roster', members: [self] }, 'node');
     this.changed();
   }
 
   report(report: Report): void {
-    this.#tell(report, 'observer');
+    this.#sendToAll(report, 'observer');
   }
 
   members(): readonly Member[] {
@@ -251,7 +253,7 @@ export class Mesh implements Transport, Links, LinkOwner {
   /** Also works for former nodes. */
   nameOf(id: NodeId): string | undefined {
     const member = id === this.self ? this.#self : this.#members.get(id);
-    return member?.name ?? this.#left.get(id);
+    return member?.name ?? this.#formerNames.get(id);
   }
 
   link(id: NodeId): Link | undefined {
@@ -261,14 +263,14 @@ export class Mesh implements Transport, Links, LinkOwner {
   /** Links to other nodes close without a bye. Observers stay linked, because they watch the machine, not the node. */
   crash(): void {
     this.#node = null;
-    this.#nodeLives = false;
+    this.#isNodeUp = false;
     this.#wanted.chosen = new Set();
-    for (const member of this.#members.values()) this.#review(member);
+    for (const member of this.#members.values()) this.#reconcileLink(member);
   }
 
   /** Call `start` before, with the new incarnation's listener. */
   revive(self: Member): void {
-    this.#nodeLives = true;
+    this.#isNodeUp = true;
     this.setSelf(self);
   }
 
@@ -322,39 +324,39 @@ export class Mesh implements Transport, Links, LinkOwner {
   }
 
   /** Messages from that node may still get through. */
-  cutsWayTo(id: NodeId): boolean {
+  isSendingCutTo(id: NodeId): boolean {
     return this.#isNode(id) && this.#rules.cutsDirection(this.self, id);
   }
 
   /** Who keeps this node from sending to that one. Null if nobody does. */
   cutBy(id: NodeId): CutBy | null {
-    if (this.#cutHere.has(id)) return 'self';
-    if (this.cutsWayTo(id)) return 'teacher';
-    return this.#cutThere.has(id) ? 'peer' : null;
+    if (this.#cutBySelf.has(id)) return 'self';
+    if (this.isSendingCutTo(id)) return 'teacher';
+    return this.#cutByPeer.has(id) ? 'peer' : null;
   }
 
   /** Whether the teacher or the student at either end has closed the link. */
   isCutByAnybody(id: NodeId): boolean {
-    return this.isCut(id) || this.#cutHere.has(id) || this.#cutThere.has(id);
+    return this.isCut(id) || this.#cutBySelf.has(id) || this.#cutByPeer.has(id);
   }
 
-  #may({ id, plugged }: Member): boolean {
-    return this.#isNode(id) && !this.isCutByAnybody(id) && this.#nodeLives && this.#self.plugged && plugged;
+  #mayLinkTo({ id, plugged }: Member): boolean {
+    return this.#isNode(id) && !this.isCutByAnybody(id) && this.#isNodeUp && this.#self.plugged && plugged;
   }
 
-  #should(member: Member): boolean {
+  #shouldLinkTo(member: Member): boolean {
     if (!this.#running) return false;
     if (this.#self.role === 'observer') return member.role === 'node';
-    return member.role === 'observer' || (this.#may(member) && this.#wanted.either(member.id));
+    return member.role === 'observer' || (this.#mayLinkTo(member) && this.#wanted.isWantedByEither(member.id));
   }
 
   /** Nodes that this one could be linked to now. */
   contacts(): readonly NodeId[] {
     // Without a server, nobody knows who is there.
-    const isThere = ({ id, present }: Member) =>
-      present || !this.#options.post.connected || this.#links.get(id)?.open === true;
+    const isReachable = ({ id, present }: Member) =>
+      present || !this.#options.signaling.connected || this.#links.get(id)?.open === true;
     return this.members()
-      .filter((member) => this.#may(member) && isThere(member))
+      .filter((member) => this.#mayLinkTo(member) && isReachable(member))
       .map(({ id }) => id);
   }
 
@@ -365,8 +367,9 @@ export class Mesh implements Transport, Links, LinkOwner {
     // A node must not hear about links during a step.
     queueMicrotask(() => {
       for (const member of this.members()) {
-        if (this.#isNode(member.id) && !this.#wanted.here(member.id)) this.#links.get(member.id)?.neverMind();
-        this.#review(member);
+        if (this.#isNode(member.id) && !this.#wanted.isWantedHere(member.id))
+          this.#links.get(member.id)?.withdrawRequest();
+        this.#reconcileLink(member);
       }
     });
   }
@@ -375,9 +378,9 @@ export class Mesh implements Transport, Links, LinkOwner {
     return this.#self;
   }
 
-  wants(to: NodeId): boolean {
+  wantsLinkTo(to: NodeId): boolean {
     const member = this.#members.get(to);
-    return member !== undefined && this.#should(member);
+    return member !== undefined && this.#shouldLinkTo(member);
   }
 
   mustKnock(to: NodeId): boolean {
@@ -385,30 +388,30 @@ export class Mesh implements Transport, Links, LinkOwner {
   }
 
   /** Through the server if both are connected to it, otherwise through any linked tab. */
-  route(to: NodeId): Route | null {
-    if (this.#options.post.connected && this.#members.get(to)?.present) return 'server';
+  route(to: NodeId): SignalRoute | null {
+    if (this.#options.signaling.connected && this.#members.get(to)?.present) return 'server';
     const relays = [...this.#links.values()].filter((link) => link.open && link.id !== to);
     return relays[Math.floor(randomUnit() * relays.length)]?.id ?? null;
   }
 
-  post(route: Route, to: NodeId, nonce: string, signal: Signal): void {
-    if (route === 'server') this.#options.post.signal({ to, nonce, signal });
+  sendSignal(route: SignalRoute, to: NodeId, nonce: string, signal: Signal): void {
+    if (route === 'server') this.#options.signaling.signal({ to, nonce, signal });
     else {
-      const proof = isSigned(signal) ? this.#options.signer.sign(this.#signed(this.self, to, nonce, signal)) : null;
-      this.#links.get(route)?.manage({ type: 'introduce', to, nonce, signal, proof });
+      const proof = isSigned(signal) ? this.#options.signer.sign(this.#signedText(this.self, to, nonce, signal)) : null;
+      this.#links.get(route)?.sendManagement({ type: 'introduce', to, nonce, signal, proof });
     }
   }
 
   joined(link: Link, hello: Member): void {
     if (this.#isNode(link.id)) this.#wanted.opened(link.id);
-    this.takeMember(this.#described(hello));
+    this.updateMember(this.#sanitiseMember(hello));
     if (!link.open) return;
-    if (!this.#options.post.connected) {
+    if (!this.#options.signaling.connected) {
       const members = [this.#self, ...this.members()].slice(0, MAX_MEMBERS);
-      link.manage({ type: 'roster', members });
+      link.sendManagement({ type: 'roster', members });
     }
     if (this.#isNode(link.id)) this.#node?.up(link.id);
-    this.#tellWant(link);
+    this.#sendWant(link);
     this.#options.telemetry?.linked?.(link.id);
     this.changed();
   }
@@ -417,8 +420,8 @@ export class Mesh implements Transport, Links, LinkOwner {
     this.#wanted.closed(link.id);
     if (this.#isNode(link.id)) this.#node?.down(link.id, reason);
     if (!this.#unlisted.has(link.id)) return;
-    this.timers.after(UNLISTED_MS, () => {
-      if (this.#unlisted.has(link.id)) this.takeUnlisted(link.id);
+    this.timers.after(UNLISTED_GRACE_MS, () => {
+      if (this.#unlisted.has(link.id)) this.markUnlisted(link.id);
     });
   }
 
@@ -436,7 +439,7 @@ export class Mesh implements Transport, Links, LinkOwner {
     this.#options.changed();
   }
 
-  /** Decides how far the other tab is trusted. */
+  /** Handles a management message. This is where it's decided how far the other tab is trusted. */
   management(link: Link, message: ManagementMessage): void {
     const { telemetry, reported, teacherMessage } = this.#options;
     const member = this.#members.get(link.id);
@@ -444,13 +447,13 @@ export class Mesh implements Transport, Links, LinkOwner {
       case 'bye':
         // Ignore what an earlier incarnation says.
         if (!member || member.incarnation > link.incarnation) return;
-        if (message.reason === 'unwanted') this.#takeWant(link.id, false);
-        else if (message.reason === 'cut') this.#takeCut(member);
-        else if (message.reason === 'unplugged') this.takeMember({ ...member, plugged: false });
-        else if (!this.#mustKeepInSight(member)) this.takeGone(link.id);
+        if (message.reason === 'unwanted') this.#onPeerWant(link.id, false);
+        else if (message.reason === 'cut') this.#onPeerCut(member);
+        else if (message.reason === 'unplugged') this.updateMember({ ...member, plugged: false });
+        else if (!this.#mustStayListed(member)) this.dropMember(link.id);
         return;
       case 'want':
-        return this.#takeWant(link.id, message.wanted);
+        return this.#onPeerWant(link.id, message.wanted);
       case 'introduce':
         return this.#introduce(link, message);
       case 'introduced':
@@ -458,11 +461,11 @@ export class Mesh implements Transport, Links, LinkOwner {
       case 'unreachable':
         return this.#links.get(message.to)?.unreachable(message.nonce);
       case 'roster':
-        return this.#heardOf(link.id, message.members);
+        return this.#onPeerRoster(link.id, message.members);
       case 'report':
         return reported?.(link.id, message);
       case 'watch':
-        if (member?.role === 'observer') telemetry?.watched?.(link.id, message);
+        if (member?.role === 'observer') telemetry?.subscribed?.(link.id, message);
         return;
       case 'events':
         if (member?.role === 'node') telemetry?.eventsReceived?.(link.id, message.batch);
@@ -473,8 +476,8 @@ export class Mesh implements Transport, Links, LinkOwner {
   }
 
   /** A node could say goodbye to the teacher's page alone, so that nobody can remove it. The server knows better. */
-  #mustKeepInSight({ present }: Member): boolean {
-    return this.#self.role === 'observer' && this.#options.post.connected && present;
+  #mustStayListed({ present }: Member): boolean {
+    return this.#self.role === 'observer' && this.#options.signaling.connected && present;
   }
 
   #introduce(from: Link, { to, nonce, signal, proof }: Introduce): void {
@@ -482,25 +485,25 @@ export class Mesh implements Transport, Links, LinkOwner {
     const isCut = this.#rules.isCut(from.id, to);
     if (isCut || !target?.open) {
       this.counters[isCut ? 'cutIntroductions' : 'introductionsUnreachable']++;
-      return from.manage({ type: 'unreachable', to, nonce });
+      return from.sendManagement({ type: 'unreachable', to, nonce });
     }
     this.counters.introductionsPassed++;
-    target.manage({ type: 'introduced', from: from.id, nonce, signal, proof });
+    target.sendManagement({ type: 'introduced', from: from.id, nonce, signal, proof });
   }
 
   /**
    * The server knows who has sent a signal, but a neighbour could invent one, or put itself between two others. So the
    * sender signs its description, which names the certificate of its connection.
    */
-  #introduced(by: NodeId, { from, nonce, signal, proof }: Introduced): void {
+  #introduced(via: NodeId, { from, nonce, signal, proof }: Introduced): void {
     const { signer } = this.#options;
     const isProven = () =>
-      proof !== null && signer.hasSigned(from, this.#signed(from, this.self, nonce, signal), proof);
-    if (!isSigned(signal) || isProven()) this.takeSignal(by, from, nonce, signal);
+      proof !== null && signer.hasSigned(from, this.#signedText(from, this.self, nonce, signal), proof);
+    if (!isSigned(signal) || isProven()) this.receiveSignal(via, from, nonce, signal);
     else this.counters.forgedSignals++;
   }
 
-  #signed(from: NodeId, to: NodeId, nonce: string, signal: Signal): string {
+  #signedText(from: NodeId, to: NodeId, nonce: string, signal: Signal): string {
     return [this.room, from, to, nonce, signal.type, 'sdp' in signal ? signal.sdp : ''].join(' ');
   }
 
@@ -508,36 +511,39 @@ export class Mesh implements Transport, Links, LinkOwner {
    * A tab may describe itself. About others, it may only say that the server has admitted a node, and must show its
    * ticket. Nobody becomes an observer that way, and the node itself says the rest once its link opens.
    */
-  #heardOf(teller: NodeId, members: readonly Member[]): void {
-    const { post, hasTicket } = this.#options;
+  #onPeerRoster(sender: NodeId, members: readonly Member[]): void {
+    const { signaling, hasTicket } = this.#options;
     for (const member of members) {
       const { id, role } = member;
       if (this.#members.has(id)) {
-        if (id === teller) this.takeMember(this.#described(member));
-      } else if (!post.connected && role === 'node' && id !== this.self) {
+        if (id === sender) this.updateMember(this.#sanitiseMember(member));
+      } else if (!signaling.connected && role === 'node' && id !== this.self) {
         // Each check takes milliseconds, so the first forgery ends the list.
         if (!hasTicket(member)) return;
-        this.takeMember({ ...this.#described(member), incarnation: 1, plugged: true, present: false });
+        this.updateMember({ ...this.#sanitiseMember(member), incarnation: 1, plugged: true, present: false });
       }
     }
   }
 
-  /** Only the server says who teaches, and which names are taken. While it's down, this tab sees to the names. */
-  #described(told: Member): Member {
-    const known = this.#members.get(told.id);
-    const names = [this.#self, ...this.members()].filter(({ id }) => id !== told.id).map(({ name }) => name);
-    const name = known && this.#options.post.connected ? known.name : freeName(told.name, names);
-    const { role, present, teaches = false, ticket } = known ?? { ...told, teaches: false };
-    return { ...told, role, present, teaches, name, ...(ticket !== undefined && { ticket }) };
+  /**
+   * Keeps of a peer's claims about a member only what a peer may say. Only the server says who teaches, and which names
+   * are taken. While it's down, this tab makes the names unique.
+   */
+  #sanitiseMember(claimed: Member): Member {
+    const known = this.#members.get(claimed.id);
+    const names = [this.#self, ...this.members()].filter(({ id }) => id !== claimed.id).map(({ name }) => name);
+    const name = known && this.#options.signaling.connected ? known.name : freeName(claimed.name, names);
+    const { role, present, teaches = false, ticket } = known ?? { ...claimed, teaches: false };
+    return { ...claimed, role, present, teaches, name, ...(ticket !== undefined && { ticket }) };
   }
 
-  #tell(message: LinkMessage, role: Member['role']): void {
+  #sendToAll(message: LinkMessage, role: Member['role']): void {
     for (const link of this.#links.values())
-      if (link.open && this.#members.get(link.id)?.role === role) link.manage(message);
+      if (link.open && this.#members.get(link.id)?.role === role) link.sendManagement(message);
   }
 
   /** @returns false if nothing is new */
-  #learn(member: Member): boolean {
+  #storeMember(member: Member): boolean {
     if (member.id === this.self || this.#removed.has(member.id)) return false;
     const known = this.#members.get(member.id);
     if (!known && this.#members.size >= MAX_MEMBERS) return false;
@@ -545,11 +551,11 @@ export class Mesh implements Transport, Links, LinkOwner {
     const isBackAtServer = member.present && (known?.present === false || this.#unlisted.has(member.id));
     this.#members.set(member.id, member);
     if (member.present) this.#unlisted.delete(member.id);
-    if (known && known.incarnation < member.incarnation) this.#cutThere.delete(member.id);
+    if (known && known.incarnation < member.incarnation) this.#cutByPeer.delete(member.id);
     const link = this.#linkTo(member.id);
     const joinedIn = link.open ? link.incarnation : known?.incarnation;
     if (joinedIn !== undefined && joinedIn < member.incarnation) link.renew();
-    // It may have answered a call with credentials that the relay no longer knows.
+    // The member may have answered a call with credentials that the relay no longer knows.
     else if (isBackAtServer && this.relayMemory.wasNeeded && link.phase === 'connecting') link.renew();
     return true;
   }
@@ -561,37 +567,37 @@ export class Mesh implements Transport, Links, LinkOwner {
   }
 
   /** Links to observers can't be cut. */
-  #takeCut(member: Member): void {
+  #onPeerCut(member: Member): void {
     if (!this.#isNode(member.id)) return;
-    this.#cutThere.add(member.id);
-    this.#review(member);
+    this.#cutByPeer.add(member.id);
+    this.#reconcileLink(member);
   }
 
-  #takeWant(id: NodeId, wanted: boolean): void {
-    this.#wanted.heard(id, wanted);
+  #onPeerWant(id: NodeId, wanted: boolean): void {
+    this.#wanted.setWantedByPeer(id, wanted);
     const member = this.#members.get(id);
-    if (member) this.#review(member);
+    if (member) this.#reconcileLink(member);
   }
 
-  #review(member: Member): void {
+  #reconcileLink(member: Member): void {
     const link = this.#linkTo(member.id);
-    if (this.#should(member)) {
+    if (this.#shouldLinkTo(member)) {
       link.want();
-      if (link.open) this.#tellWant(link);
+      if (link.open) this.#sendWant(link);
     } else {
-      const may = this.#may(member);
-      if (may) link.neverMind();
-      const why = this.#cutHere.has(member.id) ? 'cut' : may ? 'unwanted' : null;
-      const bye = this.#self.plugged ? why : 'unplugged';
-      link.unwant(bye, this.isCutByAnybody(member.id) ? 'cut' : may ? 'unwanted' : 'unplugged');
+      const mayLink = this.#mayLinkTo(member);
+      if (mayLink) link.withdrawRequest();
+      const byeReason = this.#cutBySelf.has(member.id) ? 'cut' : mayLink ? 'unwanted' : null;
+      const bye = this.#self.plugged ? byeReason : 'unplugged';
+      link.unwant(bye, this.isCutByAnybody(member.id) ? 'cut' : mayLink ? 'unwanted' : 'unplugged');
       this.#wanted.closed(member.id);
     }
     this.changed();
   }
 
-  #tellWant(link: Link): void {
-    const news = this.#isNode(link.id) ? this.#wanted.news(link.id) : null;
-    if (news) link.manage({ type: 'want', ...news });
+  #sendWant(link: Link): void {
+    const update = this.#isNode(link.id) ? this.#wanted.takeUpdate(link.id) : null;
+    if (update) link.sendManagement({ type: 'want', ...update });
   }
 }
 

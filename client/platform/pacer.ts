@@ -18,19 +18,19 @@ export function callsAtOnce(others: number): number {
 const MIN_CALLS_AT_ONCE = 2;
 
 /** A slower call had to queue somewhere, because other tabs need the same machine. */
-export const BRISK_MS: Milliseconds = 1_500;
+export const SLOW_CALL_MS: Milliseconds = 1_500;
 
 /** Starts a few calls at a time, in order. The limit adapts like TCP's congestion window. */
 export class Pacer {
-  readonly #most: () => number;
+  readonly #maxCalls: () => number;
   readonly #now: () => Milliseconds;
   #window = Infinity;
-  #inside = 0;
+  #running = 0;
   #queue: { readonly enter: () => void; readonly isAwaited: () => boolean }[] = [];
 
-  /** @param most the limit while all calls are quick */
-  constructor(most: () => number, now: () => Milliseconds) {
-    this.#most = most;
+  /** @param maxCalls the limit while all calls are quick */
+  constructor(maxCalls: () => number, now: () => Milliseconds) {
+    this.#maxCalls = maxCalls;
     this.#now = now;
   }
 
@@ -43,7 +43,7 @@ export class Pacer {
     let enteredAt: Milliseconds = 0;
     const enter = (): void => {
       state = 'inside';
-      this.#inside++;
+      this.#running++;
       enteredAt = this.#now();
       begin();
     };
@@ -57,17 +57,17 @@ export class Pacer {
   }
 
   get #limit(): number {
-    return Math.min(this.#window, this.#most());
+    return Math.min(this.#window, this.#maxCalls());
   }
 
   #mayEnter(): boolean {
-    return this.#inside < Math.floor(this.#limit);
+    return this.#running < Math.floor(this.#limit);
   }
 
   #leave(tookMs: Milliseconds): void {
-    this.#inside--;
+    this.#running--;
     const limit = this.#limit;
-    this.#window = tookMs > BRISK_MS ? Math.max(MIN_CALLS_AT_ONCE, limit / 2) : limit + 1 / limit;
+    this.#window = tookMs > SLOW_CALL_MS ? Math.max(MIN_CALLS_AT_ONCE, limit / 2) : limit + 1 / limit;
     while (this.#queue.length > 0 && this.#mayEnter()) {
       const awaited = this.#queue.findIndex(({ isAwaited }) => isAwaited());
       this.#queue.splice(Math.max(0, awaited), 1)[0]!.enter();

@@ -6,7 +6,7 @@ import type { Timers } from './timers.ts';
 
 export interface PathRaceOptions {
   /** Whether this side makes the offers, and decides who wins. */
-  readonly calls: boolean;
+  readonly isCaller: boolean;
   readonly ice: IceSetup;
   readonly timers: Pick<Timers, 'after' | 'now'>;
   /** How long the direct connection may look for a path after the other side's latest signal, if both are idle. */
@@ -16,9 +16,9 @@ export interface PathRaceOptions {
 }
 
 /** A busy machine gets a longer head start, but the attempt must not time out before the relay is tried. */
-const MAX_ALLOWANCE_MS: Milliseconds = 5_000;
+const MAX_EXTRA_HEAD_START_MS: Milliseconds = 5_000;
 
-type Way = 'direct' | 'relayed';
+type PathKind = 'direct' | 'relayed';
 
 /**
  * Direct first, in the manner of Happy Eyeballs (RFC 8305). A direct connection gets a head start. If it has found no
@@ -33,9 +33,9 @@ export class PathRace {
   winner: Connection | null = null;
   readonly #options: PathRaceOptions;
   readonly #listener: ConnectionListener;
-  /** Those that are still in the race. */
-  readonly #connections = new Map<Way, Connection>();
-  readonly #opened = new Set<Way>();
+  /** The connections that are still in the race. */
+  readonly #connections = new Map<PathKind, Connection>();
+  readonly #opened = new Set<PathKind>();
   /** An attempt has one relayed connection at most. */
   #mayStartRelayed: boolean;
   #cancelHeadStart: Cancel | null = null;
@@ -53,13 +53,13 @@ export class PathRace {
   }
 
   signal(signal: AttemptSignal): void {
-    const { calls, timers, headStartMs } = this.#options;
-    if (!calls && signal.viaRelay && signal.type === 'offer') this.#startRelayed();
+    const { isCaller, timers, headStartMs } = this.#options;
+    if (!isCaller && signal.viaRelay && signal.type === 'offer') this.#startRelayed();
     this.#connections.get(signal.viaRelay ? 'relayed' : 'direct')?.signal(signal);
-    if (!calls || !this.#mayStartRelayed) return;
+    if (!isCaller || !this.#mayStartRelayed) return;
     this.#cancelHeadStart?.();
     this.#answeredAfterMs ??= timers.now() - this.#startedAt;
-    this.#cancelHeadStart = timers.after(headStartMs + Math.min(this.#answeredAfterMs, MAX_ALLOWANCE_MS), () => {
+    this.#cancelHeadStart = timers.after(headStartMs + Math.min(this.#answeredAfterMs, MAX_EXTRA_HEAD_START_MS), () => {
       if (!this.#isDirectOnItsWay()) this.#startRelayed();
     });
   }
@@ -83,67 +83,67 @@ export class PathRace {
     }
   }
 
-  #start(way: Way, configuration: RTCConfiguration): void {
+  #start(kind: PathKind, configuration: RTCConfiguration): void {
     const listener = this.#listener;
-    const isInRace = () => this.#connections.has(way);
-    const connection = new Connection(this.#options.calls, configuration, {
+    const isInRace = () => this.#connections.has(kind);
+    const connection = new Connection(this.#options.isCaller, configuration, {
       signal: (signal) => {
-        if (isInRace()) listener.signal(way === 'relayed' ? { ...signal, viaRelay: true } : signal);
+        if (isInRace()) listener.signal(kind === 'relayed' ? { ...signal, viaRelay: true } : signal);
       },
       trying: () => {
         if (isInRace() && this.winner === null) listener.trying();
       },
       open: () => {
-        if (isInRace()) this.#onOpen(way);
+        if (isInRace()) this.#onOpen(kind);
       },
       message: (lane, bytes) => {
-        if (isInRace() && this.winner === null) this.#decide(way);
+        if (isInRace() && this.winner === null) this.#declareWinner(kind);
         if (isInRace()) listener.message(lane, bytes);
       },
       close: (reason) => {
-        if (isInRace()) this.#onClose(way, reason);
+        if (isInRace()) this.#onClose(kind, reason);
       },
     });
-    this.#connections.set(way, connection);
+    this.#connections.set(kind, connection);
   }
 
-  #onOpen(way: Way): void {
-    this.#opened.add(way);
+  #onOpen(kind: PathKind): void {
+    this.#opened.add(kind);
     if (this.winner !== null) return this.#listener.open();
-    const { calls } = this.#options;
-    if (calls && way === 'relayed' && this.#isDirectOnItsWay()) this.#drop(way);
-    else if (calls || this.#connections.size === 1) this.#decide(way);
+    const { isCaller } = this.#options;
+    if (isCaller && kind === 'relayed' && this.#isDirectOnItsWay()) this.#drop(kind);
+    else if (isCaller || this.#connections.size === 1) this.#declareWinner(kind);
   }
 
-  #onClose(way: Way, reason: CloseReason): void {
-    this.#connections.delete(way);
+  #onClose(kind: PathKind, reason: CloseReason): void {
+    this.#connections.delete(kind);
     const [other] = this.#connections.keys();
     if (other !== undefined) {
-      if (this.#opened.has(other)) this.#decide(other);
+      if (this.#opened.has(other)) this.#declareWinner(other);
     } else if (reason === 'unreachable' && this.#mayStartRelayed) {
       // The browser has given up by itself. The other side waits for the caller's second offer.
-      if (this.#options.calls) this.#startRelayed();
+      if (this.#options.isCaller) this.#startRelayed();
     } else {
       this.close();
       this.#listener.close(reason);
     }
   }
 
-  #decide(way: Way): void {
-    this.winner = this.#connections.get(way)!;
-    this.#keepOnly(way);
-    if (this.#opened.has(way)) this.#listener.open();
+  #declareWinner(kind: PathKind): void {
+    this.winner = this.#connections.get(kind)!;
+    this.#keepOnly(kind);
+    if (this.#opened.has(kind)) this.#listener.open();
   }
 
-  #keepOnly(kept: Way | null): void {
+  #keepOnly(kept: PathKind | null): void {
     this.#mayStartRelayed = false;
     this.#cancelHeadStart?.();
-    for (const way of this.#connections.keys()) if (way !== kept) this.#drop(way);
+    for (const kind of this.#connections.keys()) if (kind !== kept) this.#drop(kind);
   }
 
-  #drop(way: Way): void {
-    const connection = this.#connections.get(way);
-    this.#connections.delete(way);
+  #drop(kind: PathKind): void {
+    const connection = this.#connections.get(kind);
+    this.#connections.delete(kind);
     connection?.close();
   }
 }

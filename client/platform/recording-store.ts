@@ -32,8 +32,8 @@ export interface Chunk {
 /** Every promise rejects if the browser doesn't allow it. */
 export interface RecordingStore {
   list(): Promise<RecordingInfo[]>;
-  /** Saves `info` and chunk `info.next - 1`, and deletes the chunks in `gone`, all in one transaction. */
-  append(info: RecordingInfo, chunk: Chunk, gone: readonly number[]): Promise<void>;
+  /** Saves `info` and chunk `info.next - 1`, and deletes the `evicted` chunks, all in one transaction. */
+  append(info: RecordingInfo, chunk: Chunk, evicted: readonly number[]): Promise<void>;
   chunk(id: string, number: number): Promise<Chunk | undefined>;
   delete(id: string): Promise<void>;
   close(): void;
@@ -48,9 +48,9 @@ interface Schema extends DBSchema {
 
 export async function openRecordingStore(): Promise<RecordingStore> {
   const database = await openDB<Schema>(NAME, 1, {
-    upgrade: (fresh) => {
-      fresh.createObjectStore('recordings', { keyPath: 'id' });
-      fresh.createObjectStore('chunks');
+    upgrade: (created) => {
+      created.createObjectStore('recordings', { keyPath: 'id' });
+      created.createObjectStore('chunks');
     },
   });
   return new DatabaseStore(database);
@@ -67,13 +67,13 @@ class DatabaseStore implements RecordingStore {
     return this.#database.getAll('recordings');
   }
 
-  async append(info: RecordingInfo, chunk: Chunk, gone: readonly number[]): Promise<void> {
+  async append(info: RecordingInfo, chunk: Chunk, evicted: readonly number[]): Promise<void> {
     const transaction = this.#database.transaction(['recordings', 'chunks'], 'readwrite');
     const chunks = transaction.objectStore('chunks');
     await Promise.all([
       transaction.objectStore('recordings').put(info),
       chunks.put(chunk, [info.id, info.next - 1]),
-      ...gone.map((number) => chunks.delete([info.id, number])),
+      ...evicted.map((number) => chunks.delete([info.id, number])),
       transaction.done,
     ]);
   }

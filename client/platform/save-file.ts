@@ -1,10 +1,10 @@
 import type { RoomCode } from '#src/vocabulary.ts';
 
 /** By then, the browser has saved the file, however large it is. */
-const KEPT_MS = 60_000;
+const REVOKE_URL_AFTER_MS = 60_000;
 
-export function fileName(room: RoomCode, date: Date, ending: 'ndjson' | 'html' | 'csv'): string {
-  return `netsplit-${room}-${date.toISOString().slice(0, 16).replace(':', '-')}.${ending}`;
+export function fileName(room: RoomCode, date: Date, extension: 'ndjson' | 'html' | 'csv'): string {
+  return `netsplit-${room}-${date.toISOString().slice(0, 16).replace(':', '-')}.${extension}`;
 }
 
 export function saveFile(file: Blob, name: string): void {
@@ -13,17 +13,17 @@ export function saveFile(file: Blob, name: string): void {
   link.href = url;
   link.download = name;
   link.click();
-  setTimeout(() => URL.revokeObjectURL(url), KEPT_MS);
+  setTimeout(() => URL.revokeObjectURL(url), REVOKE_URL_AFTER_MS);
 }
 
-export type Rows = readonly (readonly (string | number)[])[];
+export type CsvRows = readonly (readonly (string | number)[])[];
 
-export function csvFile(rows: Rows): Blob {
+export function csvFile(rows: CsvRows): Blob {
   // Without a byte order mark, some spreadsheets garble names with accents.
   return new Blob(['\ufeff', csvText(rows)], { type: 'text/csv' });
 }
 
-export function csvText(rows: Rows): string {
+export function csvText(rows: CsvRows): string {
   return rows.map((cells) => `${cells.map(cell).join(',')}\r\n`).join('');
 }
 

@@ -1,6 +1,6 @@
 /** Phones and tablets turn off a screen that nobody touches, and that stops their tabs. */
 
-const TOLD = 'netsplit.screen';
+const WARNED_KEY = 'netsplit.screen';
 
 /**
  * Browsers only allow this over https. @returns whether students have to keep the screen on by hand, and haven't been
@@ -9,22 +9,22 @@ const TOLD = 'netsplit.screen';
 export function keepScreenOn(): boolean {
   if (!matchMedia('(pointer: coarse)').matches) return false;
   const { wakeLock } = navigator as { wakeLock?: WakeLock };
-  if (!wakeLock) return sessionStorage.getItem(TOLD) === null;
-  const ask = (): void => {
+  if (!wakeLock) return sessionStorage.getItem(WARNED_KEY) === null;
+  const requestLock = (): void => {
     if (!document.hidden) void wakeLock.request('screen').catch(() => {});
   };
-  document.addEventListener('visibilitychange', ask);
-  ask();
+  document.addEventListener('visibilitychange', requestLock);
+  requestLock();
   return false;
 }
 
 /** Phones and tablets soon stop tabs that nobody sees. */
-export function mayFallAsleep(): boolean {
+export function mayBeSuspended(): boolean {
   return document.hidden && matchMedia('(pointer: coarse)').matches;
 }
 
 export function rememberSleepWarning(): void {
-  sessionStorage.setItem(TOLD, 'yes');
+  sessionStorage.setItem(WARNED_KEY, 'yes');
 }
 
 /** Macs, iPhones and iPads ask once whether the browser may find devices on the local network. */

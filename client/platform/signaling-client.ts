@@ -18,14 +18,14 @@ import type {
   Settings,
   Signal,
 } from '#src/wire/signaling-messages.ts';
-import type { SignalPost } from './mesh.ts';
+import type { SignalSender } from './mesh.ts';
 
 /** On a LAN, an answer takes a few milliseconds. */
-const ANSWER_MS: Milliseconds = 5_000;
+const ANSWER_TIMEOUT_MS: Milliseconds = 5_000;
 
 /** Quick at first, because a restarted server is back within seconds. Jitter spreads out a class of 60. */
 const RECONNECT_MS: Milliseconds = 250;
-const LONGEST_RECONNECT_MS: Milliseconds = 3_000;
+const MAX_RECONNECT_MS: Milliseconds = 3_000;
 
 export interface SignalingListener extends Pick<
   ServerToTab,
@@ -52,7 +52,7 @@ const TOO_LARGE = {
 type ServerSocket = Pick<Socket<ServerToTab, TabToServer>, keyof TabLink>;
 
 /** The tab's end of the control plane. It reconnects for as long as it runs. */
-export class SignalingClient implements SignalPost {
+export class SignalingClient implements SignalSender {
   #socket: ServerSocket;
   #entered = false;
 
@@ -66,7 +66,7 @@ export class SignalingClient implements SignalPost {
         transports: ['websocket'],
         autoConnect: false,
         reconnectionDelay: RECONNECT_MS,
-        reconnectionDelayMax: LONGEST_RECONNECT_MS,
+        reconnectionDelayMax: MAX_RECONNECT_MS,
         randomizationFactor: 0.5,
       });
     this.#socket.on('connect', () => listener.connected());
@@ -107,13 +107,13 @@ export class SignalingClient implements SignalPost {
     return this.#entered && this.#socket.connected;
   }
 
-  /** @param keys those that the id follows from */
+  /** @param keys the key pair that the tab's id is derived from */
   async enter(request: Omit<Enter, 'publicKey' | 'signature'>, keys: KeyPair): Promise<Answer<Admission>> {
     const { id: socketId } = this.#socket;
     if (socketId === undefined) return { ok: false, refusal: NO_ANSWER };
     const signature = toBase64(keys.sign(challengeOf(request.room, socketId)));
     const enter = { ...request, publicKey: toBase64(keys.publicKey), signature };
-    const answer = await this.#ask<Admission>((reply) => this.#timed().emit('enter', enter, reply));
+    const answer = await this.#request<Admission>((reply) => this.#withTimeout().emit('enter', enter, reply));
     this.#entered = answer.ok;
     return answer;
   }
@@ -123,33 +123,33 @@ export class SignalingClient implements SignalPost {
   }
 
   present(present: Present): Promise<Answer<object>> {
-    return this.#ask((reply) => this.#timed().emit('present', present, reply));
+    return this.#request((reply) => this.#withTimeout().emit('present', present, reply));
   }
 
   unplug(id: NodeId): Promise<Answer<object>> {
-    return this.#ask((reply) => this.#timed().emit('unplug', { id }, reply));
+    return this.#request((reply) => this.#withTimeout().emit('unplug', { id }, reply));
   }
 
   settings(settings: Settings): Promise<Answer<{ room: RoomInfo }>> {
-    return this.#ask((reply) => this.#timed().emit('settings', settings, reply));
+    return this.#request((reply) => this.#withTimeout().emit('settings', settings, reply));
   }
 
   remove(ids: readonly NodeId[]): Promise<Answer<object>> {
-    return this.#ask((reply) => this.#timed().emit('remove', { ids: [...ids] }, reply));
+    return this.#request((reply) => this.#withTimeout().emit('remove', { ids: [...ids] }, reply));
   }
 
   end(): Promise<Answer<object>> {
-    return this.#ask((reply) => this.#timed().emit('end', reply));
+    return this.#request((reply) => this.#withTimeout().emit('end', reply));
   }
 
   async network(change: NetworkChange): Promise<Answer<{ document: NetworkDocument }>> {
     // The server would close the connection without an answer.
     if (JSON.stringify(change).length > MAX_CHANGE_CHARACTERS) return TOO_LARGE;
-    return this.#ask((reply) => this.#timed().emit('network', change, reply));
+    return this.#request((reply) => this.#withTimeout().emit('network', change, reply));
   }
 
   act(act: NodeOrder): Promise<Answer<object>> {
-    return this.#ask((reply) => this.#timed().emit('act', act, reply));
+    return this.#request((reply) => this.#withTimeout().emit('act', act, reply));
   }
 
   leave(): void {
@@ -157,11 +157,11 @@ export class SignalingClient implements SignalPost {
     this.stop();
   }
 
-  #timed() {
-    return this.#socket.timeout(ANSWER_MS);
+  #withTimeout() {
+    return this.#socket.timeout(ANSWER_TIMEOUT_MS);
   }
 
-  #ask<Value>(emit: (reply: (error: Error | null, answer: Answer<Value>) => void) => void): Promise<Answer<Value>> {
+  #request<Value>(emit: (reply: (error: Error | null, answer: Answer<Value>) => void) => void): Promise<Answer<Value>> {
     return new Promise((resolve) => {
       emit((error, answer) => resolve(error ? { ok: false, refusal: NO_ANSWER } : answer));
     });

@@ -47,13 +47,13 @@ export class TabTimers implements Timers {
     const id = ++this.#lastId;
     const pageTimer = setTimeout(() => this.#fire(id), delayMs);
     this.#pending.set(id, { at: this.now() + delayMs, callback, pageTimer });
-    this.#order({ id, delayMs });
+    this.#postToWorker({ id, delayMs });
     return () => {
       const pending = this.#pending.get(id);
       if (!pending) return;
       this.#pending.delete(id);
       clearTimeout(pending.pageTimer);
-      this.#order({ cancel: id });
+      this.#postToWorker({ cancel: id });
     };
   }
 
@@ -65,7 +65,7 @@ export class TabTimers implements Timers {
     pending.callback();
   }
 
-  #order(order: TimerOrder): void {
+  #postToWorker(order: TimerOrder): void {
     this.#worker?.postMessage(order);
   }
 
@@ -74,23 +74,26 @@ export class TabTimers implements Timers {
     this.#worker = new Worker(new URL('./timer-worker.ts', import.meta.url), { type: 'module' });
     this.#worker.onmessage = (event: MessageEvent<number>) => this.#fire(event.data);
     for (const [id, { at }] of this.#pending) {
-      this.#order({ id, delayMs: Math.max(0, at - this.now()) });
+      this.#postToWorker({ id, delayMs: Math.max(0, at - this.now()) });
     }
   };
 }
 
-/** Does once what many changes ask for. `act` returns whether it's wanted again, though nothing has changed. */
-export function soon(timers: Pick<Timers, 'after'>, waitMs: () => Milliseconds, act: () => boolean): () => void {
+/**
+ * Returns a function that schedules `run` once, however often it's called meanwhile. If `run` returns true, it's
+ * scheduled again.
+ */
+export function coalesced(timers: Pick<Timers, 'after'>, waitMs: () => Milliseconds, run: () => boolean): () => void {
   let isDue = false;
-  const ask = (): void => {
+  const request = (): void => {
     if (isDue) return;
     isDue = true;
     timers.after(waitMs(), () => {
       isDue = false;
-      if (act()) ask();
+      if (run()) request();
     });
   };
-  return ask;
+  return request;
 }
 
 const channel = new MessageChannel();

@@ -4,12 +4,12 @@ import type { Link, LostReason } from './link.ts';
  * A sentence for students. Null if there's nothing to worry about: the link is open, not wanted, or still on its first
  * attempt.
  */
-export function troubleOf(link: Link, name: string): string | null {
+export function linkProblemOf(link: Link, name: string): string | null {
   if (link.open || link.phase === 'idle' || link.failures === 0) return null;
-  return link.lastLost === null ? silence(name) : sentence(link.lastLost, name, link.hasRelay);
+  return link.lastLostReason === null ? noAnswerText(name) : textFor(link.lastLostReason, name, link.hasRelay);
 }
 
-function sentence(reason: LostReason, name: string, hasRelay: boolean): string {
+function textFor(reason: LostReason, name: string, hasRelay: boolean): string {
   switch (reason) {
     case 'timeout':
     case 'unreachable':
@@ -30,10 +30,10 @@ function sentence(reason: LostReason, name: string, hasRelay: boolean): string {
     case 'unwanted':
     case 'unplugged':
     case 'cut':
-      return silence(name);
+      return noAnswerText(name);
   }
 }
 
-function silence(name: string): string {
+function noAnswerText(name: string): string {
   return `${name} has not answered yet. It may be asleep, or gone.`;
 }

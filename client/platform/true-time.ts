@@ -1,6 +1,6 @@
 import type { Milliseconds } from '#src/vocabulary.ts';
 
-/** Unaffected by faults of the node's clocks. */
+/** The real time since 1970, which faults of the node's clocks don't affect. */
 export function trueTime(): Milliseconds {
   return performance.timeOrigin + performance.now();
 }

@@ -5,38 +5,38 @@ export class WantedLinks {
   /** The links that this end wants. Null: all. */
   chosen: ReadonlySet<NodeId> | null = null;
   /** Links that the other end wants. */
-  readonly #there = new Set<NodeId>();
+  readonly #wantedByPeer = new Set<NodeId>();
   /** Open links whose other end knows that this one no longer wants them. */
-  readonly #unwantedSaid = new Set<NodeId>();
+  readonly #announcedUnwanted = new Set<NodeId>();
 
-  here(id: NodeId): boolean {
+  isWantedHere(id: NodeId): boolean {
     return this.chosen?.has(id) ?? true;
   }
 
-  either(id: NodeId): boolean {
-    return this.here(id) || this.#there.has(id);
+  isWantedByEither(id: NodeId): boolean {
+    return this.isWantedHere(id) || this.#wantedByPeer.has(id);
   }
 
-  heard(id: NodeId, wanted: boolean): void {
-    if (wanted) this.#there.add(id);
-    else this.#there.delete(id);
+  setWantedByPeer(id: NodeId, wanted: boolean): void {
+    if (wanted) this.#wantedByPeer.add(id);
+    else this.#wantedByPeer.delete(id);
   }
 
   opened(id: NodeId): void {
-    this.#there.add(id);
-    this.#unwantedSaid.delete(id);
+    this.#wantedByPeer.add(id);
+    this.#announcedUnwanted.delete(id);
   }
 
   closed(id: NodeId): void {
-    this.#there.delete(id);
+    this.#wantedByPeer.delete(id);
   }
 
   /** What the other end of an open link must be told now, or null. */
-  news(id: NodeId): { readonly wanted: boolean } | null {
-    const wanted = this.here(id);
-    if (wanted === !this.#unwantedSaid.has(id)) return null;
-    if (wanted) this.#unwantedSaid.delete(id);
-    else this.#unwantedSaid.add(id);
+  takeUpdate(id: NodeId): { readonly wanted: boolean } | null {
+    const wanted = this.isWantedHere(id);
+    if (wanted === !this.#announcedUnwanted.has(id)) return null;
+    if (wanted) this.#announcedUnwanted.delete(id);
+    else this.#announcedUnwanted.add(id);
     return { wanted };
   }
 }

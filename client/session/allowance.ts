@@ -1,24 +1,24 @@
 import type { Milliseconds } from '#src/vocabulary.ts';
 
-/** Limits a node's events per second, and allows bursts. Both ends keep count. */
+/** A token bucket that limits a node's events per second. The node and the observer each keep one. */
 export class Allowance {
-  #left: number;
-  #at: Milliseconds;
+  #tokens: number;
+  #refilledAt: Milliseconds;
 
   constructor(burst: number, now: Milliseconds) {
-    this.#left = burst;
-    this.#at = now;
+    this.#tokens = burst;
+    this.#refilledAt = now;
   }
 
-  /** @returns how many events are left now */
-  earn(eventsPerSecond: number, burst: number, now: Milliseconds): number {
-    const earned = (eventsPerSecond * Math.max(0, now - this.#at)) / 1_000;
-    this.#left = Math.min(burst, this.#left + earned);
-    this.#at = now;
-    return this.#left;
+  /** Adds the tokens earned since the last call, and returns how many events may be sent now. */
+  refill(eventsPerSecond: number, burst: number, now: Milliseconds): number {
+    const earned = (eventsPerSecond * Math.max(0, now - this.#refilledAt)) / 1_000;
+    this.#tokens = Math.min(burst, this.#tokens + earned);
+    this.#refilledAt = now;
+    return this.#tokens;
   }
 
   spend(events: number): void {
-    this.#left -= events;
+    this.#tokens -= events;
   }
 }

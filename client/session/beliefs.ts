@@ -1,22 +1,22 @@
 import type { Verdict } from '#src/services/membership/peer.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import type { Report } from '#src/wire/link-messages.ts';
-import { remembered } from './remembered.ts';
-import type { Beliefs, ObservedNode } from './snapshots.ts';
+import { memoized } from './remembered.ts';
+import type { ClassBeliefs, ObservedNode } from './snapshots.ts';
 
-const heldIn = remembered(
+const verdictsById = memoized(
   (beliefs: Report['beliefs']) => new Map(beliefs.map(({ id, verdict }) => [id, verdict] as const)),
 );
 
-/** A crashed node believes nothing. */
+/** Each node's failure detector's verdicts on the others. Crashed and unreachable nodes are left out. */
 export function beliefsOf(
   nodes: readonly ObservedNode[],
   reports: ReadonlyMap<NodeId, Pick<Report, 'beliefs'>>,
-): Beliefs {
+): ClassBeliefs {
   return new Map(
     nodes.flatMap(({ id, watched, state }) => {
-      const held = watched && state !== 'crashed' ? reports.get(id)?.beliefs : undefined;
-      return held ? [[id, heldIn(held)] as const] : [];
+      const verdicts = watched && state !== 'crashed' ? reports.get(id)?.beliefs : undefined;
+      return verdicts ? [[id, verdictsById(verdicts)] as const] : [];
     }),
   );
 }
@@ -30,25 +30,25 @@ export interface MajorityVerdict {
 }
 
 /** Sorted by id. A node has no vote on itself. */
-export function majorityVerdicts(beliefs: Beliefs): readonly MajorityVerdict[] {
+export function majorityVerdicts(beliefs: ClassBeliefs): readonly MajorityVerdict[] {
   const votes = new Map<NodeId, Map<Verdict, NodeId[]>>();
-  for (const [by, held] of beliefs) {
-    for (const [of, verdict] of held) {
-      if (of === by) continue;
-      const cast = votes.get(of) ?? new Map<Verdict, NodeId[]>();
-      votes.set(of, cast.set(verdict, [...(cast.get(verdict) ?? []), by]));
+  for (const [voter, verdicts] of beliefs) {
+    for (const [subject, verdict] of verdicts) {
+      if (subject === voter) continue;
+      const votersByVerdict = votes.get(subject) ?? new Map<Verdict, NodeId[]>();
+      votes.set(subject, votersByVerdict.set(verdict, [...(votersByVerdict.get(verdict) ?? []), voter]));
     }
   }
   return [...votes]
-    .map(([id, cast]): MajorityVerdict => {
-      const voters = [...cast.values()].reduce((sum, { length }) => sum + length, 0);
-      const [won] = [...cast].find(([, for_]) => 2 * for_.length > voters) ?? [null];
-      const of = (verdict: Verdict) => (cast.get(verdict) ?? []).toSorted();
+    .map(([id, votersByVerdict]): MajorityVerdict => {
+      const voterCount = [...votersByVerdict.values()].reduce((sum, { length }) => sum + length, 0);
+      const [winner] = [...votersByVerdict].find(([, supporters]) => 2 * supporters.length > voterCount) ?? [null];
+      const votersFor = (verdict: Verdict) => (votersByVerdict.get(verdict) ?? []).toSorted();
       return {
         id,
-        verdict: won,
-        votes: { alive: of('alive'), suspect: of('suspect'), dead: of('dead') },
-        disputed: cast.size > 1,
+        verdict: winner,
+        votes: { alive: votersFor('alive'), suspect: votersFor('suspect'), dead: votersFor('dead') },
+        disputed: votersByVerdict.size > 1,
       };
     })
     .sort((a, b) => (a.id < b.id ? -1 : 1));

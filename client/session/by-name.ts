@@ -1,6 +1,6 @@
 import type { NodeId } from '#src/vocabulary.ts';
 
-/** By id, too, so that lists never jump. Ignores the locale, because it runs many times a second. */
+/** Orders by name, then by id, so that lists never jump. Ignores the locale, because it runs many times a second. */
 export function byName(
   a: { readonly id: NodeId; readonly name: string },
   b: { readonly id: NodeId; readonly name: string },

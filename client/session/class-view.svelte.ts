@@ -4,12 +4,12 @@ import { trueTime } from '../platform/true-time.ts';
 import { Observer } from './teacher/observer.ts';
 import { Publisher } from './publisher.ts';
 import { liveScene, type Observed, type Scene } from './scene.ts';
-import type { Phase, ServerView, LinkQueue } from './snapshots.ts';
+import type { JoinPhase, ServerView, LinkQueue } from './snapshots.ts';
 
 /** Moving messages are drawn this late: events arrive every 200 ms, and both ends must have reported a message. */
-const BEHIND_MS: Milliseconds = 600;
+const ANIMATION_DELAY_MS: Milliseconds = 600;
 
-export const liveMotion = (): Milliseconds => trueTime() - BEHIND_MS;
+export const liveAnimationTime = (): Milliseconds => trueTime() - ANIMATION_DELAY_MS;
 
 export interface ClassSnapshot {
   readonly scene: Scene;
@@ -20,8 +20,8 @@ export interface ClassSnapshot {
   readonly queues: readonly LinkQueue[] | null;
 }
 
-export function classSeenBy(observer: Observer, observed: Observed): ClassSnapshot {
-  const { traceIndex } = observer.watching;
+export function classSnapshotOf(observer: Observer, observed: Observed): ClassSnapshot {
+  const { traceIndex } = observer.collector;
   return {
     scene: liveScene(observed, observer.network, traceIndex, trueTime()),
     traceIndex,
@@ -31,7 +31,7 @@ export function classSeenBy(observer: Observer, observed: Observed): ClassSnapsh
 }
 
 export interface GodViewSnapshot extends ClassSnapshot {
-  readonly phase: Phase;
+  readonly phase: JoinPhase;
   readonly server: ServerView;
 }
 
@@ -41,12 +41,12 @@ export class GodView {
 
   #observer: Observer;
   #publisher = new Publisher(() => {
-    this.snapshot = this.#draw();
+    this.snapshot = this.#takeSnapshot();
   });
 
   constructor(room: RoomCode, name: string) {
     this.#observer = new Observer({ room, name, changed: () => this.#publisher.soon() });
-    this.snapshot = $state.raw(this.#draw());
+    this.snapshot = $state.raw(this.#takeSnapshot());
   }
 
   start(): void {
@@ -63,8 +63,8 @@ export class GodView {
     void this.#observer.roomConnection.enter();
   }
 
-  #draw(): GodViewSnapshot {
+  #takeSnapshot(): GodViewSnapshot {
     const { phase, server } = this.#observer.roomConnection;
-    return { phase, server, ...classSeenBy(this.#observer, this.#observer.observed()) };
+    return { phase, server, ...classSnapshotOf(this.#observer, this.#observer.observed()) };
   }
 }

@@ -4,13 +4,15 @@ import { randomUnit } from '../platform/random.ts';
 /** How often to redraw durations that grow without any event, such as a node's silence. */
 export const TICK_MS: Milliseconds = 250;
 
-/** People can't follow more. */
+/** People can't follow more than ten redraws a second. */
 const MIN_GAP_MS: Milliseconds = 100;
 
-/** The largest share of a tab's time for drawing, if the tab exists to watch. */
-const LOOKING_SHARE = 1 / 40;
+/** The largest share of its time that an observer's tab spends drawing. */
+const OBSERVER_SHARE = 1 / 40;
 
-/** The same if a node runs in the tab: on a slow or crowded machine, the node comes first. */
+/**
+ * The largest share of its time that a node's tab spends drawing: on a slow or crowded machine, the node comes first.
+ */
 export const NODE_SHARE = 1 / 200;
 
 /** Spreads the pages of one machine, so they don't all draw at the same moment. */
@@ -32,44 +34,44 @@ export class Publisher {
   #drawAgainAt: Milliseconds = -Infinity;
   #painted = new MessageChannel();
   #frame: number | null = null;
-  #delay: ReturnType<typeof setTimeout> | null = null;
-  #stale: ReturnType<typeof setTimeout> | null = null;
+  #delayTimer: ReturnType<typeof setTimeout> | null = null;
+  #staleTimer: ReturnType<typeof setTimeout> | null = null;
 
-  constructor(draw: () => void, { share = LOOKING_SHARE, staleIn = () => TICK_MS }: PublisherOptions = {}) {
+  constructor(draw: () => void, { share = OBSERVER_SHARE, staleIn = () => TICK_MS }: PublisherOptions = {}) {
     this.#draw = draw;
     this.#share = share;
     this.#staleIn = staleIn;
   }
 
-  // Unlike the node's, these timers may slow down in the background.
+  // Uses the browser's timers, which may slow down in the background. The node's timers must not.
 
   start(): void {
     this.soon();
   }
 
   stop(): void {
-    if (this.#stale !== null) clearTimeout(this.#stale);
-    if (this.#delay !== null) clearTimeout(this.#delay);
+    if (this.#staleTimer !== null) clearTimeout(this.#staleTimer);
+    if (this.#delayTimer !== null) clearTimeout(this.#delayTimer);
     if (this.#frame !== null) cancelAnimationFrame(this.#frame);
-    this.#stale = null;
-    this.#delay = null;
+    this.#staleTimer = null;
+    this.#delayTimer = null;
     this.#frame = null;
   }
 
   soon(minWaitMs: Milliseconds = 0): void {
-    if (this.#delay !== null || this.#frame !== null) return;
+    if (this.#delayTimer !== null || this.#frame !== null) return;
     const wait = Math.max(minWaitMs, this.#drawAgainAt - performance.now());
     if (wait <= 0) return this.#nextFrame();
-    this.#delay = setTimeout(() => {
-      this.#delay = null;
+    this.#delayTimer = setTimeout(() => {
+      this.#delayTimer = null;
       this.#nextFrame();
     }, wait);
   }
 
-  /** For what the user has just done. */
+  /** Redraws in the next frame, to answer something that the user has just done. */
   atOnce(): void {
-    if (this.#delay !== null) clearTimeout(this.#delay);
-    this.#delay = null;
+    if (this.#delayTimer !== null) clearTimeout(this.#delayTimer);
+    this.#delayTimer = null;
     this.#drawAgainAt = -Infinity;
     this.soon();
   }
@@ -88,8 +90,8 @@ export class Publisher {
       };
       this.#draw();
       this.#painted.port2.postMessage(null);
-      if (this.#stale !== null) clearTimeout(this.#stale);
-      this.#stale = setTimeout(() => this.soon(), this.#staleIn());
+      if (this.#staleTimer !== null) clearTimeout(this.#staleTimer);
+      this.#staleTimer = setTimeout(() => this.soon(), this.#staleIn());
     });
   }
 }

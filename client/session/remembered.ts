@@ -1,8 +1,8 @@
 /** Computes a value once for each object. */
-export function remembered<From extends object, Value>(make: (from: From) => Value): (from: From) => Value {
-  const known = new WeakMap<From, Value>();
+export function memoized<From extends object, Value>(compute: (from: From) => Value): (from: From) => Value {
+  const cache = new WeakMap<From, Value>();
   return (from) => {
-    if (!known.has(from)) known.set(from, make(from));
-    return known.get(from)!;
+    if (!cache.has(from)) cache.set(from, compute(from));
+    return cache.get(from)!;
   };
 }

@@ -12,22 +12,24 @@ import { IdentityHolder } from '../platform/identity.ts';
 import { Mesh, type MeshOptions } from '../platform/mesh.ts';
 import { SignalingClient, type SignalingListener } from '../platform/signaling-client.ts';
 import { TabTimers } from '../platform/timers.ts';
-import type { Phase, ServerView } from './snapshots.ts';
+import type { JoinPhase, ServerView } from './snapshots.ts';
 
 /** Long enough to help a busy server, and too short to notice. */
 const RETRY_MS: Milliseconds = 1_000;
 
 /** After these errors, this tab must not retry, not even on request. */
-const FINAL: ReadonlySet<RefusalCode> = new Set(['removed', 'superseded', 'room-ended', 'god-view-off']);
+const FINAL_REFUSALS: ReadonlySet<RefusalCode> = new Set(['removed', 'superseded', 'room-ended', 'god-view-off']);
 
-/** After these errors, it soon retries. A full disk may take longer, so a person is told. */
-const UNNOTICED: ReadonlySet<RefusalCode> = new Set(['too-fast', 'closing']);
-const PASSING: ReadonlySet<RefusalCode> = new Set([...UNNOTICED, 'not-saved']);
+/**
+ * After these errors, the tab soon retries without a word. A full disk (`not-saved`) may take longer, so it's shown.
+ */
+const SILENT_REFUSALS: ReadonlySet<RefusalCode> = new Set(['too-fast', 'closing']);
+const TRANSIENT_REFUSALS: ReadonlySet<RefusalCode> = new Set([...SILENT_REFUSALS, 'not-saved']);
 
-/** One of several nodes in a page. */
-export interface Seat {
+/** The place of one simulated student, in a page that runs several nodes. */
+export interface ClassmateSeat {
   /** The key under which the page stores its identity. */
-  readonly keptAs: string;
+  readonly storageName: string;
   /** Called when another tab has taken that identity. */
   readonly rejoinAsNewNode: () => void;
 }
@@ -43,19 +45,19 @@ export interface RoomConnectionOptions extends Pick<
   'room' | 'changed' | 'reported' | 'telemetry' | 'willChoose'
 > {
   readonly kind: 'node' | 'observer';
-  readonly seat?: Seat | undefined;
+  readonly seat?: ClassmateSeat | undefined;
   /** The teacher's key. An observer without it can only watch. */
   readonly key?: string;
-  readonly name: (holder: IdentityHolder) => string;
-  /** The tab's identity is certain, but it hasn't joined the room yet. */
+  readonly name: (identityHolder: IdentityHolder) => string;
+  /** Called once the tab has claimed its identity, before it joins the room. */
   readonly ready?: () => void;
-  /** For the first time or again. */
+  /** Called whenever the server admits the tab, for the first time or again. */
   readonly admitted?: () => void;
   readonly network?: (document: NetworkDocument) => void;
   /** Returns null, or a sentence that says why it failed. */
   readonly act?: (act: NodeOrder) => string | null | Promise<string | null>;
   /** The server has lost its connection to that node. */
-  readonly lostSight?: (id: NodeId) => void;
+  readonly memberDisconnected?: (id: NodeId) => void;
   /** The teacher has just removed somebody. */
   readonly removed?: () => void;
   /** The page is closing. Messages sent now may still arrive. */
@@ -67,9 +69,9 @@ export class RoomConnection implements SignalingListener {
   readonly code: RoomCode;
   readonly timers = new TabTimers();
   readonly signaling: SignalingClient;
-  readonly holder: IdentityHolder;
+  readonly identityHolder: IdentityHolder;
   readonly mesh: Mesh;
-  phase: Phase = { at: 'entering' };
+  phase: JoinPhase = { at: 'entering' };
   server: ServerView = 'connecting';
   roomInfo: RoomInfo | null = null;
   admission: Admission | null = null;
@@ -77,8 +79,8 @@ export class RoomConnection implements SignalingListener {
 
   #options: RoomConnectionOptions;
   /** No other tab has this one's identity. */
-  #isCertain = false;
-  #retry: Cancel | null = null;
+  #hasClaimedIdentity = false;
+  #cancelRetry: Cancel | null = null;
   #stopped = false;
   #onAdmitted!: () => void;
   /** Resolves once the tab has its ticket, and can sign. */
@@ -89,20 +91,20 @@ export class RoomConnection implements SignalingListener {
     this.#options = options;
     this.code = room;
     this.signaling = new SignalingClient(this, room);
-    this.holder = new IdentityHolder(seat?.keptAs ?? kind);
-    const { id, incarnation } = this.holder.identity;
+    this.identityHolder = new IdentityHolder(seat?.storageName ?? kind);
+    const { id, incarnation } = this.identityHolder.identity;
     this.mesh = new Mesh({
       self: { id, incarnation, name: '', role: kind, plugged: true, present: true },
       room,
       timers: this.timers,
-      signer: this.holder,
-      post: this.signaling,
+      signer: this.identityHolder,
+      signaling: this.signaling,
       changed,
-      hasTicket: (member) => this.holder.hasTicket(member),
+      hasTicket: (member) => this.identityHolder.hasTicket(member),
       ...(reported && { reported }),
       ...(telemetry && { telemetry }),
       ...(willChoose && { willChoose }),
-      teacherMessage: (what) => this.#taught(what as unknown as TeacherMessage),
+      teacherMessage: (what) => this.#onTeacherMessage(what as unknown as TeacherMessage),
     });
     this.mesh.relayMemory = relayMemory;
   }
@@ -112,7 +114,7 @@ export class RoomConnection implements SignalingListener {
   }
 
   start(): void {
-    if (!webRtcSupported()) return this.#at({ at: 'no-webrtc' });
+    if (!webRtcSupported()) return this.#setPhase({ at: 'no-webrtc' });
     this.timers.start();
     this.signaling.start();
     addEventListener('pagehide', this.#onPageHide);
@@ -124,41 +126,41 @@ export class RoomConnection implements SignalingListener {
     this.#stopped = true;
     removeEventListener('pagehide', this.#onPageHide);
     removeEventListener('pageshow', this.#onPageShow);
-    this.#retry?.();
+    this.#cancelRetry?.();
     this.mesh.stop();
     this.signaling.leave();
-    this.holder.release();
+    this.identityHolder.release();
     this.timers.stop();
   }
 
   /** Tells peers at once, and the server when it's there. */
-  present(change: { name?: string; plugged?: boolean }): void {
+  announce(change: { name?: string; plugged?: boolean }): void {
     this.mesh.setSelf({ ...this.self, ...change });
-    if (this.signaling.connected) void this.#tellServer(change);
+    if (this.signaling.connected) void this.#sendPresence(change);
     this.#options.changed();
   }
 
-  async #tellServer(change: Present): Promise<void> {
+  async #sendPresence(change: Present): Promise<void> {
     const answer = await this.signaling.present(change);
-    // Somebody was faster with this name. To get a free one, it joins again.
+    // Another tab has taken this name first. Joining again gets a free one.
     if (!answer.ok && answer.refusal.code === 'name-taken') void this.enter();
   }
 
-  /** For others, a restarted node is like a reloaded page. */
+  /** Starts a new incarnation. To the others, a restarted node looks like a reloaded page. */
   renew(): void {
-    this.holder.renew();
-    const { incarnation } = this.holder.identity;
+    this.identityHolder.renew();
+    const { incarnation } = this.identityHolder.identity;
     this.mesh.revive({ ...this.self, incarnation });
     void this.enter();
     this.#options.changed();
   }
 
   async enter(): Promise<void> {
-    if (!this.#isCertain || this.server !== 'connected' || this.phase.at === 'out') return;
+    if (!this.#hasClaimedIdentity || this.server !== 'connected' || this.phase.at === 'out') return;
     const { room, key } = this.#options;
     const { id, incarnation, name, role, plugged } = this.self;
     const request = { room, id, incarnation, name, role, plugged, ...(key !== undefined && { key }) };
-    const answer = await this.signaling.enter(request, this.holder.keys);
+    const answer = await this.signaling.enter(request, this.identityHolder.keys);
     if (this.#stopped) return;
     if (answer.ok) this.#admit(answer, name);
     else this.refused(answer.refusal);
@@ -177,24 +179,24 @@ export class RoomConnection implements SignalingListener {
 
   member(member: Member): void {
     const before = this.mesh.member(member.id);
-    this.mesh.takeMember(member);
-    const goneInThisLife = before?.present === true && before.incarnation === member.incarnation;
-    if (goneInThisLife && !member.present) this.#options.lostSight?.(member.id);
+    this.mesh.updateMember(member);
+    const wasPresentInThisIncarnation = before?.present === true && before.incarnation === member.incarnation;
+    if (wasPresentInThisIncarnation && !member.present) this.#options.memberDisconnected?.(member.id);
   }
 
   gone(id: NodeId): void {
-    this.mesh.takeGone(id);
-    this.#options.lostSight?.(id);
+    this.mesh.dropMember(id);
+    this.#options.memberDisconnected?.(id);
   }
 
   removed(ids: readonly NodeId[]): void {
-    this.mesh.takeRemoved(ids);
+    this.mesh.banMembers(ids);
     this.#options.removed?.();
   }
 
-  /** Its lost connection was already reported. */
+  /** The server has dropped a member that stayed away. `memberDisconnected` was already called for it. */
   expired(id: NodeId): void {
-    this.mesh.takeUnlisted(id);
+    this.mesh.markUnlisted(id);
   }
 
   room(room: RoomInfo): void {
@@ -203,7 +205,7 @@ export class RoomConnection implements SignalingListener {
   }
 
   signal(from: NodeId, nonce: string, signal: Signal): void {
-    this.mesh.takeSignal('server', from, nonce, signal);
+    this.mesh.receiveSignal('server', from, nonce, signal);
   }
 
   network(document: NetworkDocument): void {
@@ -214,12 +216,12 @@ export class RoomConnection implements SignalingListener {
   }
 
   async act(act: NodeOrder): Promise<ActAnswer> {
-    const { act: obey } = this.#options;
-    const message = obey ? await obey(act) : 'This tab takes no orders.';
+    const { act: perform } = this.#options;
+    const message = perform ? await perform(act) : 'This tab takes no orders.';
     return message === null ? { ok: true } : { ok: false, message };
   }
 
-  #taught({ document, act }: TeacherMessage): void {
+  #onTeacherMessage({ document, act }: TeacherMessage): void {
     if (document) this.network(document);
     if (act) void this.act(act);
   }
@@ -227,58 +229,59 @@ export class RoomConnection implements SignalingListener {
   /** If a single message is rejected, nothing changes. If joining is rejected, the tab has to react. */
   refused(refusal: Refusal): void {
     if (this.signaling.connected) return;
-    if (FINAL.has(refusal.code)) return this.out(refusal);
+    if (FINAL_REFUSALS.has(refusal.code)) return this.out(refusal);
     if (refusal.code === 'id-taken') return this.startAnew();
-    if (PASSING.has(refusal.code)) {
-      this.#retry?.();
-      this.#retry = this.timers.after(RETRY_MS, () => void this.enter());
+    if (TRANSIENT_REFUSALS.has(refusal.code)) {
+      this.#cancelRetry?.();
+      this.#cancelRetry = this.timers.after(RETRY_MS, () => void this.enter());
     }
-    if (!UNNOTICED.has(refusal.code)) this.#at({ at: 'refused', ...refusal });
+    if (!SILENT_REFUSALS.has(refusal.code)) this.#setPhase({ at: 'refused', ...refusal });
   }
 
   out(refusal: Refusal): void {
     this.mesh.stop();
     this.signaling.stop();
-    this.#at({ at: 'out', ...refusal });
+    this.#setPhase({ at: 'out', ...refusal });
   }
 
-  /** A page with a single node reloads, so that nothing of the old one stays. */
+  /** Joins as a new node. A page with a single node reloads for that, so that nothing of the old one stays. */
   startAnew(): void {
-    this.holder.forget();
+    this.identityHolder.forget();
     const { seat } = this.#options;
     if (seat) seat.rejoinAsNewNode();
     else location.reload();
   }
 
   async #identify(): Promise<void> {
-    await this.holder.claim(this.timers);
+    await this.identityHolder.claim(this.timers);
     if (this.#stopped) return;
-    const { id, incarnation } = this.holder.identity;
-    this.mesh.setSelf({ ...this.self, id, incarnation, name: this.#options.name(this.holder) });
-    this.#isCertain = true;
+    const { id, incarnation } = this.identityHolder.identity;
+    this.mesh.setSelf({ ...this.self, id, incarnation, name: this.#options.name(this.identityHolder) });
+    this.#hasClaimedIdentity = true;
     this.#options.ready?.();
     void this.enter();
   }
 
-  #admit(admission: Admission, wanted: string): void {
+  #admit(admission: Admission, requestedName: string): void {
     const relayBefore = this.admission?.ice.relay;
     this.admission = admission;
-    this.holder.admitted(admission);
+    this.identityHolder.admitted(admission);
     this.#onAdmitted();
     this.roomInfo = admission.room;
     this.mesh.ice = iceSetupFor(admission.ice, serverAddress(location, admission.joinUrls));
     this.network(admission.network);
-    if (this.mesh.takeRemoved(admission.removed)) this.#options.removed?.();
-    this.mesh.takeRoster(admission.members);
+    if (this.mesh.banMembers(admission.removed)) this.#options.removed?.();
+    this.mesh.setRoster(admission.members);
     if (relayBefore && relayBefore.instance !== admission.ice.relay?.instance) this.mesh.renewRelayedLinks();
-    this.#at({ at: 'inside' });
+    this.#setPhase({ at: 'inside' });
     this.#options.admitted?.();
-    // Unless it has just chosen another name, it takes the one that it was given.
-    const given = admission.members.find(({ id }) => id === this.self.id)?.name;
-    if (given && given !== wanted && this.self.name === wanted) this.mesh.setSelf({ ...this.self, name: given });
+    // The tab takes the name that the server assigned, unless its student has just chosen another.
+    const assignedName = admission.members.find(({ id }) => id === this.self.id)?.name;
+    if (assignedName && assignedName !== requestedName && this.self.name === requestedName)
+      this.mesh.setSelf({ ...this.self, name: assignedName });
   }
 
-  #at(phase: Phase): void {
+  #setPhase(phase: JoinPhase): void {
     this.phase = phase;
     this.#options.changed();
   }
@@ -296,24 +299,24 @@ export class RoomConnection implements SignalingListener {
 }
 
 /** Enough for the few nodes that left before somebody joined. */
-const STRANGER_LETTERS = 4;
+const ID_SUFFIX_LENGTH = 4;
 
-export function nameOf(holder: IdentityHolder): string {
-  const { chosenName, givenName } = holder.identity;
+export function nameOf(identityHolder: IdentityHolder): string {
+  const { chosenName, givenName } = identityHolder.identity;
   if (chosenName !== undefined) return chosenName;
-  if (givenName === undefined) holder.give(animalName(new Set()));
-  return holder.identity.givenName!;
+  if (givenName === undefined) identityHolder.setGivenName(animalName(new Set()));
+  return identityHolder.identity.givenName!;
 }
 
 /** Another animal is easier to call across a room than a number. Null if nobody else has this tab's name. */
-export function anotherName(holder: IdentityHolder, self: Member, others: readonly Member[]): string | null {
-  if (holder.identity.chosenName !== undefined || !others.some(({ name }) => name === self.name)) return null;
+export function anotherName(identityHolder: IdentityHolder, self: Member, others: readonly Member[]): string | null {
+  if (identityHolder.identity.chosenName !== undefined || !others.some(({ name }) => name === self.name)) return null;
   const another = animalName(new Set(others.map(({ name }) => name)));
-  holder.give(another);
+  identityHolder.setGivenName(another);
   return another;
 }
 
 /** Edits of nodes that this page has never met still need an author. */
-export function nameOfStranger(id: NodeId): string {
-  return `closed tab ${id.slice(-STRANGER_LETTERS)}`;
+export function nameOfUnknownNode(id: NodeId): string {
+  return `closed tab ${id.slice(-ID_SUFFIX_LENGTH)}`;
 }

@@ -9,17 +9,17 @@
   import RoomSettings from './RoomSettings.svelte';
   import StoreRaft from './StoreRaft.svelte';
   import { countLinks, nodeWords } from './roster.ts';
-  import type { TeacherDesk } from './teacher-desk.svelte.ts';
+  import type { TeacherPageState } from './teacher-desk.svelte.ts';
 
   interface Props {
     snapshot: TeacherSnapshot;
     actions: TeacherActions;
-    desk: TeacherDesk;
+    pageState: TeacherPageState;
     /** The server can't be reached, so nothing can be changed. */
     offline: boolean;
     now: Milliseconds;
   }
-  const { snapshot, actions, desk, offline, now }: Props = $props();
+  const { snapshot, actions, pageState, offline, now }: Props = $props();
   const counts = $derived(countLinks(snapshot.links));
   const others = $derived(snapshot.nodes.length - 1);
   const unlinked = $derived(snapshot.nodes.filter(({ id }) => snapshot.unlinked.includes(id)).map(({ name }) => name));
@@ -40,14 +40,14 @@
   <ul>
     {#each snapshot.nodes as node (node.id)}
       {@const open = counts.get(node.id) ?? 0}
-      {@const selected = desk.selection.nodes.includes(node.id)}
+      {@const selected = pageState.selection.nodes.includes(node.id)}
       <li class:selected>
         <button
           type="button"
           class="node beside"
           aria-pressed={selected}
           title="{node.name}: {nodeWords(node)}"
-          onclick={(event) => desk.selection.node(node.id, event.shiftKey)}
+          onclick={(event) => pageState.selection.selectNode(node.id, event.shiftKey)}
         >
           <NodeDisc look={lookOfObserved(node)} />
           <b class="clip">{node.name}</b>
@@ -68,11 +68,11 @@
       question="Nobody has had a link to {shortNameList(unlinked)} for over a minute. This sends them out of the room."
       confirm="Yes, remove them"
       disabled={offline}
-      onconfirm={() => void desk.remove(snapshot.unlinked)}
+      onconfirm={() => void pageState.remove(snapshot.unlinked)}
     />
   {/if}
   <div role="alert">
-    {#if desk.problem}<p class="alarm small">{desk.problem}</p>{/if}
+    {#if pageState.problem}<p class="alarm small">{pageState.problem}</p>{/if}
   </div>
 </section>
 <RecordingNote recording={snapshot.recording} {now} onexport={() => actions.exportRecording()} />

@@ -6,17 +6,17 @@
   import JoinHere from '../views/JoinHere.svelte';
   import OtherAddresses from '../views/OtherAddresses.svelte';
   import QrCode from '../views/QrCode.svelte';
-  import { Edits } from './edits.svelte.ts';
-  import type { TeacherDesk } from './teacher-desk.svelte.ts';
+  import { PendingChanges } from './edits.svelte.ts';
+  import type { TeacherPageState } from './teacher-desk.svelte.ts';
 
   interface Props {
     snapshot: TeacherSnapshot;
     actions: TeacherActions;
-    desk: TeacherDesk;
+    pageState: TeacherPageState;
   }
-  const { snapshot, actions, desk }: Props = $props();
+  const { snapshot, actions, pageState }: Props = $props();
 
-  const classmates = new Edits(
+  const classmates = new PendingChanges(
     () => ({ count: 0 }),
     ({ count = 0 }) => actions.classmates(count),
   );
@@ -24,17 +24,21 @@
 
 <div class="empty beside wrap">
   {#if site.isShared}
-    <div class="qr"><QrCode text={desk.joinUrl} label="QR code of {desk.joinUrl}" /></div>
+    <div class="qr"><QrCode text={pageState.joinUrl} label="QR code of {pageState.joinUrl}" /></div>
   {/if}
   <div class="words">
     <h2>Nobody is here yet.</h2>
     {#if site.isShared}
       <p class="dim">Open this link on a second device, or in a second tab:</p>
       <p class="mono">
-        <a href={site.student(snapshot.code)} target="_blank" rel="noopener">{desk.joinUrl}</a>
+        <a href={site.student(snapshot.code)} target="_blank" rel="noopener">{pageState.joinUrl}</a>
       </p>
       <p class="code">{snapshot.code}</p>
-      <OtherAddresses joinUrls={snapshot.joinUrls} joinUrl={desk.joinUrl} onchoose={(url) => (desk.joinUrl = url)} />
+      <OtherAddresses
+        joinUrls={snapshot.joinUrls}
+        joinUrl={pageState.joinUrl}
+        onchoose={(url) => (pageState.joinUrl = url)}
+      />
     {:else}
       <JoinHere code={snapshot.code} />
     {/if}

@@ -7,14 +7,14 @@
 
   interface Props {
     lesson: TeacherLessonView;
-    seen: ClassSnapshot;
+    classSnapshot: ClassSnapshot;
     /** Null in a recording. */
     open: ((settings: TeacherLessonView['again'][number]['settings']) => unknown) | null;
   }
-  const { lesson, seen, open }: Props = $props();
+  const { lesson, classSnapshot, open }: Props = $props();
   const loadBoard = () => import('../board/ClassBoard.svelte');
 
-  const most = $derived(Math.max(1, ...lesson.answers.map(({ count }) => count)));
+  const maxCount = $derived(Math.max(1, ...lesson.answers.map(({ count }) => count)));
 </script>
 
 {#if lesson.phase === 'ask' || lesson.phase === 'answers'}
@@ -27,7 +27,7 @@
           <span class="letter dim" aria-hidden="true">{'ABCDEFGH'[i]}</span>
           <span>{text}</span>
           {#if lesson.phase === 'answers'}
-            <span class="bar"><span style:width="{(100 * count) / most}%"></span></span>
+            <span class="bar"><span style:width="{(100 * count) / maxCount}%"></span></span>
             <b>{count}</b>
           {/if}
         </li>
@@ -36,7 +36,7 @@
   </section>
 {:else}
   {#if lesson.shares}
-    <div class="boards"><Fetched what="the boards" from={loadBoard} props={{ seen, edition: null }} /></div>
+    <div class="boards"><Fetched what="the boards" from={loadBoard} props={{ classSnapshot, edition: null }} /></div>
   {/if}
   <Result {lesson} recorded={lesson.recorded}>
     {#if lesson.table}

@@ -9,12 +9,12 @@
 
   interface Props {
     snapshot: TeacherSnapshot;
-    seen: ClassSnapshot;
+    classSnapshot: ClassSnapshot;
     actions: TeacherActions;
     offline: boolean;
     onwatch: (name: Watch) => void;
   }
-  const { snapshot, seen, actions, offline, onwatch }: Props = $props();
+  const { snapshot, classSnapshot, actions, offline, onwatch }: Props = $props();
 
   const FREE_PLAY = [
     ['board', 'Open the board'],
@@ -26,7 +26,7 @@
   let opening = $state<string | null>(null);
   let problem = $state<string | null>(null);
   const played = $derived(new Set(snapshot.rounds.map(({ name }) => name)));
-  const next = $derived(LABS.find(({ name }) => !played.has(name)) ?? LABS[0]!);
+  const nextLab = $derived(LABS.find(({ name }) => !played.has(name)) ?? LABS[0]!);
   const disabled = $derived(offline || opening !== null);
 
   async function open(name: string): Promise<void> {
@@ -43,8 +43,8 @@
     simulated students join.
   </p>
   <p>
-    <Button look="main" {disabled} onclick={() => void open(next.name)}
-      >{played.size > 0 ? 'Go on' : 'Start'} with ‘{next.title}’</Button
+    <Button look="main" {disabled} onclick={() => void open(nextLab.name)}
+      >{played.size > 0 ? 'Go on' : 'Start'} with ‘{nextLab.title}’</Button
     >
   </p>
   {#if offline}<p class="dim">Labs are loaded from the server, so you can’t open one until it’s back.</p>{/if}
@@ -59,7 +59,7 @@
   </p>
   <UnplugSwitch {snapshot} {actions} />
 </section>
-{#if snapshot.rounds.length > 0}<LessonDownloads {snapshot} {seen} />{/if}
+{#if snapshot.rounds.length > 0}<LessonDownloads {snapshot} {classSnapshot} />{/if}
 <nav aria-label="Labs">
   {#each CHAPTERS as { title, labs } (title)}
     <h3>{title}</h3>

@@ -19,30 +19,30 @@
   }
   const { lesson, actions, offline = false, children }: Props = $props();
 
-  const NEXT = { ask: 'Show the answers', answers: 'Play', play: 'End it now' } as const;
-  const BACK = {
+  const NEXT_LABELS = { ask: 'Show the answers', answers: 'Play', play: 'End it now' } as const;
+  const BACK_LABELS = {
     answers: 'Ask again',
     play: 'Back to the answers',
     result: 'Play it again',
   } as const;
 
   /** A problem is only shown until the lesson moves on: a change that got no reply in time may have worked after all. */
-  let problem = $state<{ readonly says: string | null; readonly at: string } | null>(null);
+  let problem = $state<{ readonly text: string | null; readonly at: string } | null>(null);
   const position = $derived(`${lesson.round} ${lesson.phase}`);
   let isBusy = $state(false);
-  async function act(done: Promise<string | null>): Promise<void> {
+  async function run(done: Promise<string | null>): Promise<void> {
     isBusy = true;
-    const says = await done;
-    problem = { says, at: position };
+    const text = await done;
+    problem = { text, at: position };
     isBusy = false;
   }
 
   const authors = $derived(lesson.authors.map(({ name }) => name));
-  const most = $derived(Math.max(1, ...lesson.answers.map(({ count }) => count)));
-  const favourite = $derived(lesson.answers.find(({ count }) => count === most));
-  const now = $derived(lesson.steps.findIndex(({ isDone }) => !isDone));
+  const maxCount = $derived(Math.max(1, ...lesson.answers.map(({ count }) => count)));
+  const favourite = $derived(lesson.answers.find(({ count }) => count === maxCount));
+  const currentStep = $derived(lesson.steps.findIndex(({ isDone }) => !isDone));
   const nextLab = $derived(LABS[LABS.findIndex(({ name }) => name === lesson.name) + 1]);
-  const open = $derived(
+  const missingNames = $derived(
     `${lesson.missing.slice(0, 3).join(', ')}${lesson.missing.length > 3 ? ` and ${lesson.missing.length - 3} more` : ''}`,
   );
 </script>
@@ -61,7 +61,7 @@
           ? 'Let neighbours argue. Then ask again, or play.'
           : lesson.missing.length === 0
             ? 'All have answered.'
-            : `Still thinking: ${open}`}
+            : `Still thinking: ${missingNames}`}
       {lesson.of > 0 && lesson.simulated > 0 ? 'Simulated students don’t answer.' : ''}
     </p>
     {#if lesson.teams > 1}
@@ -77,7 +77,11 @@
     <p class="result" role="status">This round can’t finish</p>
     <p>Somebody it needs has left or reloaded their page. Start over with everybody who is here.</p>
   {:else if lesson.phase === 'play'}
-    <StepList steps={lesson.steps.map(({ says }) => says)} at={now} howFar={lesson.steps[now]?.howFar ?? null} />
+    <StepList
+      steps={lesson.steps.map(({ says }) => says)}
+      at={currentStep}
+      progress={lesson.steps[currentStep]?.progress ?? null}
+    />
     {#if lesson.isDisturbed}
       <p class="dim">You changed the network, so this round won’t count in the plots.</p>
     {/if}
@@ -89,11 +93,11 @@
         {authors.length === 1 ? 'uses' : 'use'} their own code.
       </p>
     {/if}
-    {#if lesson.waitsFor.length > 0}
-      <p>Waiting for {shortNameList(lesson.waitsFor)} to choose.</p>
+    {#if lesson.waitingFor.length > 0}
+      <p>Waiting for {shortNameList(lesson.waitingFor)} to choose.</p>
       {#if actions}
         <p>
-          <Button disabled={isBusy} onclick={() => void act(actions.chooseForThem())}>Go on without waiting</Button>
+          <Button disabled={isBusy} onclick={() => void run(actions.chooseForThem())}>Go on without waiting</Button>
         </p>
       {/if}
     {/if}
@@ -108,7 +112,7 @@
       <p>You all played {lesson.sharedBy}’s code, so this round isn’t in the plots.</p>
       {#if actions}
         <p>
-          <Button disabled={isBusy} onclick={() => void act(actions.playCodeOf(null))}
+          <Button disabled={isBusy} onclick={() => void run(actions.playCodeOf(null))}
             >Play the lab’s own protocol</Button
           >
         </p>
@@ -120,7 +124,7 @@
       {#if actions}
         {#each lesson.authors as { id, name } (id)}
           <p>
-            <Button disabled={isBusy} onclick={() => void act(actions.playCodeOf(id))}
+            <Button disabled={isBusy} onclick={() => void run(actions.playCodeOf(id))}
               >Let everybody play {name}’s code</Button
             >
           </p>
@@ -174,7 +178,7 @@
   <section class="go">
     <h2>Try a variant</h2>
     {#each lesson.again as { says, settings } (says)}
-      <Button disabled={isBusy} onclick={() => void act(actions.open(lesson.name, settings))}
+      <Button disabled={isBusy} onclick={() => void run(actions.open(lesson.name, settings))}
         >{says === lesson.variant ? `✓ ${says}` : says}</Button
       >
     {/each}
@@ -186,24 +190,26 @@
       <Button
         look={lesson.phase === 'play' && lesson.canEnd ? 'normal' : 'main'}
         disabled={isBusy}
-        onclick={() => void act(actions.next())}>{lesson.canEnd ? NEXT[lesson.phase] : 'Start over'}</Button
+        onclick={() => void run(actions.next())}>{lesson.canEnd ? NEXT_LABELS[lesson.phase] : 'Start over'}</Button
       >
     {:else if nextLab}
-      <Button look="main" disabled={isBusy || offline} onclick={() => void act(actions.open(nextLab.name))}
+      <Button look="main" disabled={isBusy || offline} onclick={() => void run(actions.open(nextLab.name))}
         >Next: {nextLab.title}</Button
       >
     {/if}
     {#if lesson.phase !== 'ask'}
-      <Button look="plain" disabled={isBusy} onclick={() => void act(actions.back())}>{BACK[lesson.phase]}</Button>
+      <Button look="plain" disabled={isBusy} onclick={() => void run(actions.back())}
+        >{BACK_LABELS[lesson.phase]}</Button
+      >
     {/if}
     {@render children?.()}
     <Button
       look={lesson.phase === 'result' && !nextLab ? 'main' : 'plain'}
       disabled={isBusy}
-      onclick={() => void act(actions.close())}>Close the lab</Button
+      onclick={() => void run(actions.close())}>Close the lab</Button
     >
     {#if offline}<p class="dim small">Once you close this lab, you need the server to open one.</p>{/if}
-    {#if problem?.says && problem.at === position}<p class="alarm" role="alert">{problem.says}</p>{/if}
+    {#if problem?.text && problem.at === position}<p class="alarm" role="alert">{problem.text}</p>{/if}
   </section>
 {/if}
 

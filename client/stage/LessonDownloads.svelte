@@ -6,8 +6,10 @@
   import { figuresOf } from '../lesson/figures.ts';
   import SaveLesson from './SaveLesson.svelte';
 
-  const { snapshot, seen }: { snapshot: Pick<TeacherSnapshot, 'code' | 'room' | 'rounds'>; seen: ClassSnapshot } =
-    $props();
+  const {
+    snapshot,
+    classSnapshot,
+  }: { snapshot: Pick<TeacherSnapshot, 'code' | 'room' | 'rounds'>; classSnapshot: ClassSnapshot } = $props();
   const { code, rounds } = $derived(snapshot);
 </script>
 
@@ -15,7 +17,7 @@
   <h3 id="memory">{rounds.length === 1 ? '1 round' : `${rounds.length} rounds`} played</h3>
   <p class="small dim">Questions, answers, results and plots, to keep or to hand out.</p>
   <p class="beside wrap">
-    <SaveLesson {snapshot} {seen} />
+    <SaveLesson {snapshot} {classSnapshot} />
     <Button look="plain" onclick={() => saveFile(csvFile(figuresOf(rounds)), fileName(code, new Date(), 'csv'))}
       >Figures</Button
     >

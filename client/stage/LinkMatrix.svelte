@@ -29,7 +29,7 @@
   };
   const { selection } = $derived(networkTools);
   const nodes = $derived(inTable(scene.nodes, selection.nodes));
-  const chosen = $derived(new Set(selection.ways.map(keyOf)));
+  const selectedKeys = $derived(new Set(selection.directions.map(keyOf)));
   const states = $derived(
     new Map(
       drawnMesh(scene).links.flatMap(({ a, b, ends, look }) => [
@@ -45,13 +45,13 @@
       title: `${from.name} → everyone`,
       cells: nodes.map((to) => {
         if (from === to) return null;
-        const way = { from: from.id, to: to.id };
-        const rule = networkTools.ruleOf(way);
+        const direction = { from: from.id, to: to.id };
+        const rule = networkTools.ruleOf(direction);
         const look = lookOfDirection(rule);
-        const sign = look === 'clear' ? (states.get(keyOf(way)) ?? 'no neighbours') : look;
+        const sign = look === 'clear' ? (states.get(keyOf(direction)) ?? 'no neighbours') : look;
         const words = look === 'clear' ? sign : ruleWords(rule);
-        const says = `${from.name} to ${to.name}: ${words}`;
-        return { look, sign, words, says, isSelected: chosen.has(keyOf(way)) };
+        const label = `${from.name} to ${to.name}: ${words}`;
+        return { look, sign, words, label, isSelected: selectedKeys.has(keyOf(direction)) };
       }),
     })),
   );
@@ -61,15 +61,15 @@
   }
 
   function choose(row: NodeId | null, column: NodeId | null): void {
-    const ways = nodes.flatMap(({ id: from }) =>
+    const directions = nodes.flatMap(({ id: from }) =>
       nodes.flatMap(({ id: to }): LinkDirection[] =>
         from !== to && (row ?? from) === from && (column ?? to) === to ? [{ from, to }] : [],
       ),
     );
     const nameOf = (id: NodeId | null) => nodes.find((node) => node.id === id)?.name;
     const title = `${nameOf(row) ?? 'Everyone'} → ${nameOf(column) ?? 'everyone'}`;
-    if (ways.length > 1) selection.many(title, ways);
-    else if (ways[0]) selection.link(ways[0]);
+    if (directions.length > 1) selection.selectDirections(title, directions);
+    else if (directions[0]) selection.selectLink(directions[0]);
   }
 </script>
 
@@ -89,7 +89,7 @@
       columns={nodes.map(({ id, name }) => ({ id, name, title: `Everyone → ${name}` }))}
       {rows}
       selected={selection.nodes}
-      holds="nodes"
+      cellKind="nodes"
       onchoose={choose}
     >
       {#snippet mark({ look, sign, words }, isRoomy)}

@@ -8,7 +8,7 @@
     nameOf: (id: string) => string;
   }
   const { link, nameOf }: Props = $props();
-  const says = (state: LinkState | null): string => (state === null ? 'nothing yet' : `it is ${state}`);
+  const stateText = (state: LinkState | null): string => (state === null ? 'nothing yet' : `it is ${state}`);
   const agreed = $derived(link.fromA === link.fromB && link.fromA !== null);
 </script>
 
@@ -16,12 +16,12 @@
   <b>{nameOf(link.a)} – {nameOf(link.b)}</b>
   <span class="dim">
     {#if agreed}
-      Both say {says(link.fromA)}.
+      Both say {stateText(link.fromA)}.
     {:else}
-      {nameOf(link.a)} says {says(link.fromA)}; {nameOf(link.b)} says {says(link.fromB)}.
+      {nameOf(link.a)} says {stateText(link.fromA)}; {nameOf(link.b)} says {stateText(link.fromB)}.
     {/if}
     {#if link.path !== null}
-      <span title={PATH_WORDS[link.path].why}>Path: {PATH_WORDS[link.path].word}.</span>
+      <span title={PATH_WORDS[link.path].explanation}>Path: {PATH_WORDS[link.path].word}.</span>
     {/if}
     {#if link.rttMs !== null}There and back in <span class="mono">{duration(link.rttMs)}</span>.{/if}
   </span>

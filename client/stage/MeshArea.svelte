@@ -15,38 +15,42 @@
     label: string;
     mesh: DrawnMesh;
     motion: FlightSource | null;
-    desk: StageState;
+    pageState: StageState;
     /** Null if nothing can be changed. */
     tools: NetworkTools | null;
     /** How many pixels at the top are covered by something else. */
     top?: number;
-    /** The team that the picture of time shows. */
+    /** The team that the space-time diagram shows. */
     framed?: readonly { readonly id: string }[];
     /** Gets null if no messages are ever shown. */
     legend?: Snippet<[count: MotionCount | null]> | undefined;
   }
-  const { label, mesh, motion, desk, tools, top = 0, framed = [], legend }: Props = $props();
+  const { label, mesh, motion, pageState, tools, top = 0, framed = [], legend }: Props = $props();
 
-  const { selection } = $derived(desk);
+  const { selection } = $derived(pageState);
   const selectedNodes = $derived(new Set<string>(selection.nodes));
   const selectedLinks = $derived(
-    desk.pointed === null ? selection.linkKeys : new Set([...selection.linkKeys, desk.pointed]),
+    pageState.hoveredLink === null ? selection.linkKeys : new Set([...selection.linkKeys, pageState.hoveredLink]),
   );
   let count = $state.raw<MotionCount | null>(null);
   let bottom = $state(0);
-  /** The room for saying who has pulled a plug. It's never given back, or the class would move with every pull. */
+  /**
+   * The height reserved for saying who has pulled a plug. It never shrinks, or the class would move with every pull.
+   */
   let pullsPx = $state(0);
   /** On a phone, there's no room for the legend next to the picture. */
   const narrow = $derived((innerWidth.current ?? Infinity) < 600);
 
-  function onnode(id: string, more: boolean): void {
+  function onnode(id: string, extendsSelection: boolean): void {
     const node = parseNodeId(id);
-    if (node !== undefined) (tools ?? selection).node(node, more);
+    if (node === undefined) return;
+    if (tools) tools.clickNode(node, extendsSelection);
+    else selection.selectNode(node, extendsSelection);
   }
 
   function onlink(key: string): void {
     const [a, b] = key.split(' ').map(parseNodeId);
-    if (a !== undefined && b !== undefined) tools?.link(a, b);
+    if (a !== undefined && b !== undefined) tools?.clickLink(a, b);
   }
 
   function onnodekey(key: string, id: string): boolean {

@@ -3,15 +3,15 @@
   import { linkKey } from '../views/mesh/drawn.ts';
   import { wordsOfLink } from '../views/mesh/drawn-mesh.ts';
   import { duration, PATH_WORDS } from '../views/words.ts';
-  import type { TeacherDesk } from './teacher-desk.svelte.ts';
+  import type { TeacherPageState } from './teacher-desk.svelte.ts';
 
   interface Props {
     node: SceneNode;
     scene: Scene;
-    desk: TeacherDesk;
+    pageState: TeacherPageState;
     nameOf: (id: string) => string;
   }
-  const { node, scene, desk, nameOf }: Props = $props();
+  const { node, scene, pageState, nameOf }: Props = $props();
   const links = $derived(
     scene.links
       .filter((link) => link.a === node.id || link.b === node.id)
@@ -31,12 +31,14 @@
         type="button"
         class="small"
         title={wordsOfLink(link, nameOf)}
-        onfocus={() => (desk.pointed = key)}
-        onpointerenter={() => (desk.pointed = key)}
+        onfocus={() => (pageState.hoveredLink = key)}
+        onpointerenter={() => (pageState.hoveredLink = key)}
         onclick={() =>
-          desk.selection.link(link.a === node.id ? { from: link.a, to: link.b } : { from: link.b, to: link.a })}
-        onblur={() => (desk.pointed = null)}
-        onpointerleave={() => (desk.pointed = null)}
+          pageState.selection.selectLink(
+            link.a === node.id ? { from: link.a, to: link.b } : { from: link.b, to: link.a },
+          )}
+        onblur={() => (pageState.hoveredLink = null)}
+        onpointerleave={() => (pageState.hoveredLink = null)}
       >
         <span class="clip">to {other}</span>
         <span class="dim">

@@ -6,7 +6,7 @@
   import NumberField from '../ui/NumberField.svelte';
   import Switch from '../ui/Switch.svelte';
   import type { Condition } from '../views/rule-words.ts';
-  import { Edits } from './edits.svelte.ts';
+  import { PendingChanges } from './edits.svelte.ts';
   import type { NetworkTools } from './network-tools.svelte.ts';
   import { cutLinks, directionsOf } from './network-steps.ts';
   import { CONDITION_FIELDS, JUMP, PAUSE } from './rule-fields.ts';
@@ -20,26 +20,28 @@
 
   const ids = $derived(nodes.map(({ id }) => id));
   const base = $derived<Condition>(nodes[0]?.condition ?? {});
-  const edits = new Edits<Condition>(() => base, send);
-  const ways = $derived(directionsOf(ids, networkTools.ids));
-  const allCut = $derived(ways.length > 0 && ways.every((way) => networkTools.ruleOf(way).cut === true));
+  const edits = new PendingChanges<Condition>(() => base, send);
+  const directions = $derived(directionsOf(ids, networkTools.ids));
+  const allCut = $derived(
+    directions.length > 0 && directions.every((direction) => networkTools.ruleOf(direction).cut === true),
+  );
   const key = $derived(ids.join());
   let jumpMs = $state(5_000);
   let pauseMs = $state(4_000);
 
   $effect.pre(() => {
     void key;
-    edits.forget();
+    edits.discard();
   });
 
   /** Sends undefined values as 0, which clears the fault. */
   function send(changed: Condition): Promise<string | null> {
-    const said = Object.fromEntries(Object.entries(changed).map(([field, value]) => [field, value ?? 0]));
-    return networkTools.send(ids.map((id) => ({ do: 'node', condition: { ...said, id } })));
+    const fields = Object.fromEntries(Object.entries(changed).map(([field, value]) => [field, value ?? 0]));
+    return networkTools.send(ids.map((id) => ({ do: 'node', condition: { ...fields, id } })));
   }
 
-  const tell = (actOf: (id: NodeId) => NodeOrder): void =>
-    void networkTools.do(ids.map((id) => ({ do: 'act', act: actOf(id) })));
+  const orderAll = (actOf: (id: NodeId) => NodeOrder): void =>
+    void networkTools.perform(ids.map((id) => ({ do: 'act', act: actOf(id) })));
 </script>
 
 <Switch
@@ -57,19 +59,21 @@
   />
 {/each}
 <NumberField field={PAUSE} {disabled} value={pauseMs} onset={(ms = 4_000) => (pauseMs = ms)}>
-  <Button {disabled} onclick={() => tell((id) => ({ do: 'pause', ms: pauseMs, id }))}>Pause for</Button>
+  <Button {disabled} onclick={() => orderAll((id) => ({ do: 'pause', ms: pauseMs, id }))}>Pause for</Button>
 </NumberField>
 <NumberField field={JUMP} {disabled} value={jumpMs} onset={(ms = 0) => (jumpMs = ms)}>
-  <Button {disabled} onclick={() => tell((id) => ({ do: 'jump', byMs: jumpMs, id }))}>Jump clock</Button>
+  <Button {disabled} onclick={() => orderAll((id) => ({ do: 'jump', byMs: jumpMs, id }))}>Jump clock</Button>
 </NumberField>
 <div class="acts">
-  <Button {disabled} onclick={() => tell((id) => ({ do: 'crash', id }))}>Crash</Button>
-  <Button {disabled} onclick={() => tell((id) => ({ do: 'restart', keepDisk: true, id }))}>Restart</Button>
-  <Button {disabled} onclick={() => tell((id) => ({ do: 'restart', keepDisk: false, id }))}>Restart, empty disk</Button>
+  <Button {disabled} onclick={() => orderAll((id) => ({ do: 'crash', id }))}>Crash</Button>
+  <Button {disabled} onclick={() => orderAll((id) => ({ do: 'restart', keepDisk: true, id }))}>Restart</Button>
+  <Button {disabled} onclick={() => orderAll((id) => ({ do: 'restart', keepDisk: false, id }))}
+    >Restart, empty disk</Button
+  >
   <Button
     {disabled}
     aria-pressed={allCut}
-    onclick={() => void networkTools.do([cutLinks(ways, networkTools.ruleOf, !allCut)])}
+    onclick={() => void networkTools.perform([cutLinks(directions, networkTools.ruleOf, !allCut)])}
   >
     {allCut ? 'Heal its links' : 'Cut its links'}
   </Button>

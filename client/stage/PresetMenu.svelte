@@ -2,7 +2,7 @@
   import Button from '../ui/Button.svelte';
   import type { NetworkTools } from './network-tools.svelte.ts';
   import PresetPicture from './PresetPicture.svelte';
-  import { ASK, canApply, type Preset, PRESETS } from './presets.ts';
+  import { NEED_HINTS, canApply, type Preset, PRESETS } from './presets.ts';
 
   interface Props {
     networkTools: NetworkTools;
@@ -29,8 +29,8 @@
           <PresetPicture id={preset.id} />
           <span>
             <b>{preset.name}</b>
-            <span class="small dim what">{preset.what}</span>
-            {#if !fits}<span class="small ask">{ASK[preset.needs]}</span>{/if}
+            <span class="small dim what">{preset.description}</span>
+            {#if !fits}<span class="small ask">{NEED_HINTS[preset.needs]}</span>{/if}
           </span>
         </button>
       </li>

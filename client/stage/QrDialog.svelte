@@ -17,7 +17,7 @@
   const { joinUrl, joinUrls, code, joined, onchoose, onclose }: Props = $props();
 </script>
 
-<Dialog title="Join this room" whole {onclose}>
+<Dialog title="Join this room" fullScreen {onclose}>
   <div class="show beside wrap">
     {#if site.isShared}
       <div class="qr"><QrCode text={joinUrl} label="QR code of {joinUrl}" /></div>

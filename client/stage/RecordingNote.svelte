@@ -14,7 +14,7 @@
   let problem = $state<string | null>(null);
   let busy = $state(false);
   const length = $derived(recording.since === null ? null : clockLabel(now - recording.since, 1_000));
-  const about = $derived(
+  const summary = $derived(
     [
       `${recording.events.toLocaleString('en')} events are saved on this device.`,
       recording.dropped > 0 ? `${recording.dropped.toLocaleString('en')} older ones are no longer in it.` : '',
@@ -35,7 +35,7 @@
       The recording has not begun yet.
     {:else}
       <span class="dot" aria-hidden="true">●</span> <span class="mono">{length}</span>
-      <span class="dim">{about}</span>
+      <span class="dim">{summary}</span>
     {/if}
   </p>
   {#if recording.problem !== null}<p class="alarm">{recording.problem}</p>{/if}

@@ -9,36 +9,36 @@
   import EditableText from '../ui/EditableText.svelte';
   import NumberField from '../ui/NumberField.svelte';
   import Switch from '../ui/Switch.svelte';
-  import { Edits } from './edits.svelte.ts';
+  import { PendingChanges } from './edits.svelte.ts';
 
   interface Props {
     room: RoomInfo;
     classmates: number;
-    /** Even if the class is small. */
+    /** Whether labs are played in teams even if the class is small. */
     inTeams: boolean;
     actions: TeacherActions;
     offline: boolean;
   }
   const { room, classmates, inTeams, actions, offline }: Props = $props();
 
-  const edits = new Edits<Settings>(
+  const edits = new PendingChanges<Settings>(
     () => room,
     (settings) => actions.setRoom(settings),
   );
-  const here = new Edits<{ count: number }>(
+  const classmateEdits = new PendingChanges<{ count: number }>(
     () => ({ count: classmates }),
     ({ count = 0 }) => actions.classmates(count),
   );
-  const choices = new Edits<{ inTeams: boolean }>(
+  const choices = new PendingChanges<{ inTeams: boolean }>(
     () => ({ inTeams }),
     (choices) => actions.change({ do: 'choose', choices }),
   );
   const { locked = false, godView = false, capacity } = $derived(edits.shown);
-  const problem = $derived(edits.problem ?? here.problem ?? choices.problem);
-  const nodes = { unit: 'nodes', scale: 1, stops: [], placeholder: '' };
-  const CAPACITY = { ...nodes, name: 'capacity', label: 'Room for', min: 1, max: MAX_CAPACITY };
-  const HERE = {
-    ...nodes,
+  const problem = $derived(edits.problem ?? classmateEdits.problem ?? choices.problem);
+  const countField = { unit: 'nodes', scale: 1, stops: [], placeholder: '' };
+  const CAPACITY = { ...countField, name: 'capacity', label: 'Room for', min: 1, max: MAX_CAPACITY };
+  const CLASSMATES = {
+    ...countField,
     name: 'here',
     label: 'In this page, to try things alone',
     min: 0,
@@ -48,7 +48,7 @@
 
 <section aria-labelledby="room">
   <h2 id="room">
-    Room <span role="status">{edits.isSaving || here.isSaving ? '· saving…' : ''}</span>
+    Room <span role="status">{edits.isSaving || classmateEdits.isSaving ? '· saving…' : ''}</span>
   </h2>
   <div class="beside">
     Name
@@ -66,10 +66,10 @@
     onset={(capacity = MAX_CAPACITY) => void edits.set({ capacity: Math.round(capacity) })}
   />
   <NumberField
-    field={HERE}
-    value={here.shown.count}
+    field={CLASSMATES}
+    value={classmateEdits.shown.count}
     disabled={offline}
-    onset={(count = 0) => void here.set({ count })}
+    onset={(count = 0) => void classmateEdits.set({ count })}
   />
   <Switch
     on={locked}

@@ -7,18 +7,19 @@
 
   interface Props {
     snapshot: Pick<TeacherSnapshot, 'code' | 'room' | 'rounds'>;
-    seen: ClassSnapshot;
+    classSnapshot: ClassSnapshot;
     look?: 'normal' | 'plain';
   }
-  const { snapshot, seen, look = 'normal' }: Props = $props();
+  const { snapshot, classSnapshot, look = 'normal' }: Props = $props();
   let SavedBoard = $state.raw<typeof import('../board/SavedBoard.svelte').default | null>(null);
 
-  // As soon as there's such a round, because the server may be gone when the lesson is saved.
+  // The board's view is loaded as soon as a round has used a board, because the server may be gone when the lesson is
+  // saved.
   const hasBoards = $derived(snapshot.rounds.some(({ shares }) => shares));
   const loading = $derived(hasBoards ? import('../board/SavedBoard.svelte').catch(() => null) : null);
   $effect(() => void loading);
 
-  /** Its code comes with the page, so a lesson can still be saved when the server has stopped. */
+  /** `bookOf` is bundled with the page, so a lesson can still be saved when the server has stopped. */
   async function save(): Promise<void> {
     const { code, room, rounds } = snapshot;
     SavedBoard = (await loading)?.default ?? null;
@@ -27,7 +28,7 @@
 </script>
 
 {#snippet boards({ shares, at }: PlayedRound)}
-  {#if shares && SavedBoard}<SavedBoard {seen} {at} />{/if}
+  {#if shares && SavedBoard}<SavedBoard {classSnapshot} {at} />{/if}
 {/snippet}
 
 <Button {look} onclick={() => void save()}>Save the lesson</Button>

@@ -10,31 +10,33 @@
   import LinkNote from './LinkNote.svelte';
   import NodeNote from './NodeNote.svelte';
   import NodePanel from './NodePanel.svelte';
-  import type { TeacherDesk } from './teacher-desk.svelte.ts';
+  import type { TeacherPageState } from './teacher-desk.svelte.ts';
   import WayPanel from './WayPanel.svelte';
 
   interface Props {
-    seen: ClassSnapshot;
-    desk: TeacherDesk;
+    classSnapshot: ClassSnapshot;
+    pageState: TeacherPageState;
     lesson: TeacherLessonView | null;
     offline: boolean;
   }
-  const { seen, desk, lesson, offline }: Props = $props();
+  const { classSnapshot, pageState, lesson, offline }: Props = $props();
 
-  const { scene } = $derived(seen);
-  const { networkTools, selection } = $derived(desk);
+  const { scene } = $derived(classSnapshot);
+  const { networkTools, selection } = $derived(pageState);
   const names = $derived(new Map<string, string>(scene.nodes.map((node) => [node.id, node.name])));
   const nameOf = (id: string): string => names.get(id) ?? id;
-  const now = $derived(selection.now);
+  const selected = $derived(selection.current);
   const nodes = $derived(scene.nodes.filter(({ id }) => selection.nodes.includes(id)));
-  const way = $derived(selection.way);
+  const direction = $derived(selection.direction);
   const link = $derived(
-    way === null
+    direction === null
       ? undefined
-      : scene.links.find(({ a, b }) => (a === way.from && b === way.to) || (a === way.to && b === way.from)),
+      : scene.links.find(
+          ({ a, b }) => (a === direction.from && b === direction.to) || (a === direction.to && b === direction.from),
+        ),
   );
   /** Both directions. Their order stays the same, whichever is selected. */
-  const both = $derived(
+  const directionOptions = $derived(
     (link ? [link.a, link.b] : []).map((from) => {
       const to = from === link!.a ? link!.b : link!.a;
       return { value: from, name: `${nameOf(from)} → ${nameOf(to)}` };
@@ -42,36 +44,36 @@
   );
   const title = $derived(nodes.length === 1 ? nodes[0]!.name : shortNameList(nodes.map(({ name }) => name)));
   const player = $derived(nodes.length === 1 ? lesson?.groups.flat().find(({ id }) => id === nodes[0]!.id) : undefined);
-  const remove = (id: NodeId): void => void desk.remove([id]);
+  const remove = (id: NodeId): void => void pageState.remove([id]);
 </script>
 
-{#if now.kind !== 'nothing'}
+{#if selected.kind !== 'nothing'}
   <section aria-labelledby="selected">
     <header class="beside">
       <h2 id="selected">
-        {#if now.kind === 'nodes'}
+        {#if selected.kind === 'nodes'}
           {nodes.length === 1 ? 'Node' : `${nodes.length} nodes`} <b>{title}</b>
-        {:else if now.kind === 'ways'}
-          {now.title}
+        {:else if selected.kind === 'ways'}
+          {selected.title}
         {:else}
           Link
         {/if}
       </h2>
       <Button look="plain" title="Select nothing (Esc)" onclick={() => selection.clear()}>Close</Button>
     </header>
-    {#if now.kind === 'link'}
+    {#if selected.kind === 'link'}
       <Choice
         label="Direction"
-        options={both}
-        chosen={way!.from}
-        onchoose={(from) => from !== way!.from && selection.link({ from, to: way!.from })}
+        options={directionOptions}
+        chosen={direction!.from}
+        onchoose={(from) => from !== direction!.from && selection.selectLink({ from, to: direction!.from })}
       />
     {/if}
-    {#if now.kind === 'nodes'}
+    {#if selected.kind === 'nodes'}
       <NodePanel {nodes} {networkTools} disabled={offline} />
       {#if nodes.length === 1}
         <div class="more">
-          <NodeNote node={nodes[0]!} {scene} {desk} {nameOf} />
+          <NodeNote node={nodes[0]!} {scene} {pageState} {nameOf} />
           <ConfirmButton
             label="Remove"
             name="Remove {nodes[0]!.name}"
@@ -82,7 +84,7 @@
         </div>
       {/if}
     {:else}
-      <WayPanel ways={selection.ways} {networkTools} disabled={offline} />
+      <WayPanel directions={selection.directions} {networkTools} disabled={offline} />
       {#if link}<div class="more"><LinkNote {link} {nameOf} /></div>{/if}
     {/if}
   </section>

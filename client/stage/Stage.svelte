@@ -5,7 +5,7 @@
   import type { TeacherLessonView } from '../session/snapshots.ts';
   import Later from '../ui/Later.svelte';
   import { linkKey } from '../views/mesh/drawn.ts';
-  import { drawnMesh, NEW_NODES_A_FRAME, someInTime } from '../views/mesh/drawn-mesh.ts';
+  import { drawnMesh, NEW_NODES_PER_FRAME, nodesForDiagram } from '../views/mesh/drawn-mesh.ts';
   import MeshLegend from '../views/mesh/MeshLegend.svelte';
   import { flightsIn, type MotionCount } from '../views/mesh/flight-source.ts';
   import SpaceTime from '../views/spacetime/SpaceTime.svelte';
@@ -16,15 +16,15 @@
   import type { NetworkTools } from './network-tools.svelte.ts';
   import type { StageState } from './stage-state.svelte.ts';
 
-  /** Live or recorded, with or without tools. */
+  /** The picture of the class above its space-time diagram: live or recorded, with or without the teacher's tools. */
   interface Props {
     /** For screen readers. */
     label: string;
-    seen: ClassSnapshot;
+    classSnapshot: ClassSnapshot;
     /** The moment at which moving messages are drawn. Null if none are. */
     motion: (() => Milliseconds) | null;
     lesson: TeacherLessonView | null;
-    desk: StageState;
+    pageState: StageState;
     /** Null if nothing can be changed. */
     tools?: NetworkTools | null;
     /** Covers the top of the picture. */
@@ -37,9 +37,9 @@
     playback?: Snippet;
   }
   const props: Props = $props();
-  const { label, seen, lesson, desk } = $derived(props);
+  const { label, classSnapshot, lesson, pageState } = $derived(props);
   const { tools = null, toolbar, view = null, cover = null, playback } = $derived(props);
-  const { scene, traceIndex, version, queues } = $derived(seen);
+  const { scene, traceIndex, version, queues } = $derived(classSnapshot);
 
   /** Lives as long as the stage, so no question makes it read all elections again. `traceIndex` never changes. */
   const watch = new ElectionWatch(untrack(() => traceIndex));
@@ -51,21 +51,21 @@
   const ACTIVE_MS = 1_500;
 
   /** The lab that is being played. */
-  const played = $derived(lesson !== null && lesson.groups.length > 0 ? lesson.name : null);
+  const playedLab = $derived(lesson !== null && lesson.groups.length > 0 ? lesson.name : null);
   /** In a class of twenty, only links in use are drawn. All of them would be a tangle. */
-  const active = $derived.by(() => {
+  const activeLinks = $derived.by(() => {
     void version;
-    if (played === null) return new Set<string>();
+    if (playedLab === null) return new Set<string>();
     const flights = traceIndex.flightsDuring(scene.at - ACTIVE_MS, scene.at);
-    return new Set(flights.flatMap(({ protocol, from, to }) => (protocol === played ? linkKey(from, to) : [])));
+    return new Set(flights.flatMap(({ protocol, from, to }) => (protocol === playedLab ? linkKey(from, to) : [])));
   });
-  const mesh = $derived(drawnMesh(scene, lesson, active));
-  /** A lecture appears piece by piece: the page, the picture, its nodes, and last the picture of time. */
-  const steps = $derived(Math.floor(mesh.nodes.length / NEW_NODES_A_FRAME));
-  const motion = $derived(props.motion && flightsIn(traceIndex, props.motion, played));
-  const { selection } = $derived(desk);
-  const ofEvents = $derived([desk.event, desk.second].flatMap((event) => event?.node ?? []));
-  const some = $derived(someInTime(mesh, lesson, selection.nodes, ofEvents));
+  const mesh = $derived(drawnMesh(scene, lesson, activeLinks));
+  /** A lecture appears piece by piece: the page, the picture, its nodes, and last the space-time diagram. */
+  const framesToFill = $derived(Math.floor(mesh.nodes.length / NEW_NODES_PER_FRAME));
+  const motion = $derived(props.motion && flightsIn(traceIndex, props.motion, playedLab));
+  const { selection } = $derived(pageState);
+  const nodesOfEvents = $derived([pageState.event, pageState.secondEvent].flatMap((event) => event?.node ?? []));
+  const shownInDiagram = $derived(nodesForDiagram(mesh, lesson, selection.nodes, nodesOfEvents));
   let top = $state(0);
 </script>
 
@@ -80,14 +80,14 @@
     <div class="picture" class:framed={view !== null}>
       <div class="over" bind:offsetHeight={top}>
         {@render toolbar?.()}
-        <ElectionProblems {watch} {version} {scene} onshow={(events) => desk.showInTime(events)} />
+        <ElectionProblems {watch} {version} {scene} onshow={(events) => pageState.showInTime(events)} />
       </div>
       {#if view}
         <div class="view scroll">{@render view()}</div>
       {:else}
-        <Later frames={Math.min(1, steps)}>
-          {@const framed = some !== null && played !== null ? some.nodes : []}
-          <MeshArea {label} {mesh} {motion} {desk} {tools} {top} {framed} {legend} />
+        <Later frames={Math.min(1, framesToFill)}>
+          {@const framed = shownInDiagram !== null && playedLab !== null ? shownInDiagram.nodes : []}
+          <MeshArea {label} {mesh} {motion} {pageState} {tools} {top} {framed} {legend} />
         </Later>
       {/if}
     </div>
@@ -95,19 +95,19 @@
   {@render playback?.()}
   {#if !cover}
     <div class="time">
-      <Later frames={2 * steps}>
+      <Later frames={2 * framesToFill}>
         <SpaceTime
           {traceIndex}
           {version}
           nodes={mesh.nodes}
-          {some}
+          subset={shownInDiagram}
           now={scene.at}
           {queues}
-          selected={desk.event}
-          second={desk.second}
+          selected={pageState.event}
+          second={pageState.secondEvent}
           selectedNode={selection.nodes[0] ?? null}
-          onselect={(event) => desk.select(event)}
-          onselectnode={(id) => selection.node(id)}
+          onselect={(event) => pageState.select(event)}
+          onselectnode={(id) => selection.selectNode(id)}
         />
       </Later>
     </div>

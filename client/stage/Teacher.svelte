@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import type { RoomCode } from '#src/vocabulary.ts';
-  import { liveMotion } from '../session/class-view.svelte.ts';
+  import { liveAnimationTime } from '../session/class-view.svelte.ts';
   import { TeacherSession } from '../session/teacher/teacher.svelte.ts';
   import TeacherPage from './TeacherPage.svelte';
 
@@ -19,4 +19,9 @@
   });
 </script>
 
-<TeacherPage snapshot={session.snapshot} actions={session} seen={session.seen} motion={liveMotion} />
+<TeacherPage
+  snapshot={session.snapshot}
+  actions={session}
+  classSnapshot={session.classSnapshot}
+  motion={liveAnimationTime}
+/>

@@ -24,7 +24,7 @@
   import SaveLesson from './SaveLesson.svelte';
   import SelectionPanel from './SelectionPanel.svelte';
   import Stage from './Stage.svelte';
-  import { TeacherDesk, VIEWS } from './teacher-desk.svelte.ts';
+  import { TeacherPageState, VIEWS } from './teacher-desk.svelte.ts';
   import StoreRaft from './StoreRaft.svelte';
   import ToolBar from './ToolBar.svelte';
   import { WATCH_STAGES } from './watch/stages.ts';
@@ -32,23 +32,23 @@
   interface Props {
     snapshot: TeacherSnapshot;
     actions: TeacherActions;
-    seen: ClassSnapshot;
+    classSnapshot: ClassSnapshot;
     /** The moment at which moving messages are drawn. Null if none are. */
     motion: (() => Milliseconds) | null;
   }
   const props: Props = $props();
-  const { snapshot, actions, seen, motion } = $derived(props);
-  const desk = new TeacherDesk(
+  const { snapshot, actions, classSnapshot, motion } = $derived(props);
+  const pageState = new TeacherPageState(
     () => props.actions,
     () => props.snapshot,
   );
   const { lesson } = $derived(snapshot);
   const offline = $derived(snapshot.server !== 'connected');
   const wrongKey = $derived(snapshot.phase.at === 'refused' && snapshot.phase.code === 'wrong-key');
-  const linksMissing = $derived(seen.scene.links.some(({ fromA }) => fromA !== 'open' && fromA !== 'cut'));
-  const { cover } = desk;
+  const linksMissing = $derived(classSnapshot.scene.links.some(({ fromA }) => fromA !== 'open' && fromA !== 'cut'));
+  const { cover } = pageState;
   const hasNodes = $derived(snapshot.nodes.length > 0);
-  const watched = $derived(cover.isShown || !hasNodes ? null : desk.watched);
+  const watched = $derived(cover.isShown || !hasNodes ? null : pageState.watched);
   /** The projector follows the room: to a lab's picture, and back to what the phones show. Also after a reload. */
   const followed = $derived(
     lesson ? (LABS.find(({ name }) => name === lesson.name)?.watch ?? null) : snapshot.network.choices.watching,
@@ -58,9 +58,9 @@
     // A lab brings its picture back, even if the phones showed the same one before.
     const isInLab = labName !== undefined;
     const name = followed;
-    untrack(() => desk.follow(name, isInLab));
+    untrack(() => pageState.follow(name, isInLab));
   });
-  // While the server is there, because all of them must also work without it.
+  // Loads the views ahead while the server is there, because all of them must also work without it.
   $effect(() => {
     if (hasNodes) for (const load of Object.values(WATCH_STAGES)) load().catch(() => {});
   });
@@ -106,22 +106,22 @@
   const LOOKS = ['joined', 'joining', 'isolated', 'unplugged', 'paused', 'crashed', 'unknown'] as const;
 
   // An effect, because it announces changes to screen readers.
-  $effect(() => desk.watchRoster());
-  onDestroy(() => desk.announcer.stop());
+  $effect(() => pageState.watchRoster());
+  onDestroy(() => pageState.announcer.stop());
 </script>
 
-<svelte:window onkeydown={(event) => desk.key(event)} />
+<svelte:window onkeydown={(event) => pageState.onKeydown(event)} />
 <svelte:head><title>Teach {snapshot.code} · Netsplit</title></svelte:head>
 
 {#snippet asNode()}
   <a href={site.student(snapshot.code)}>Join this room as a node</a>
 {/snippet}
 
-{#snippet arrival()}<EmptyRoom {snapshot} {actions} {desk} />{/snippet}
+{#snippet arrival()}<EmptyRoom {snapshot} {actions} {pageState} />{/snippet}
 
 {#snippet question()}
   {#if lesson}
-    <LabCover {lesson} {seen} open={(settings) => actions.lesson.open(lesson.name, settings)} />
+    <LabCover {lesson} {classSnapshot} open={(settings) => actions.lesson.open(lesson.name, settings)} />
   {/if}
 {/snippet}
 
@@ -130,25 +130,30 @@
     <Fetched
       what="this view"
       from={WATCH_STAGES[watched]}
-      props={{ seen, motion, desk, lesson, teacher: { snapshot, actions, desk } }}
+      props={{ classSnapshot, motion, pageState, lesson, teacher: { snapshot, actions, pageState } }}
     />
   {/if}
 {/snippet}
 
 {#snippet toolbar()}
-  <ToolBar networkTools={desk.networkTools} canUndo={snapshot.canUndo} {offline} canAim={desk.view === null} />
+  <ToolBar
+    networkTools={pageState.networkTools}
+    canUndo={snapshot.canUndo}
+    {offline}
+    canAim={pageState.view === null}
+  />
   {#if snapshot.network.choices.raft}<StoreRaft raft={snapshot.network.choices.raft} {actions} {offline} />{/if}
 {/snippet}
 
 {#snippet view()}
-  {#if desk.view === 'links'}
-    <LinkMatrix networkTools={desk.networkTools} scene={seen.scene} />
-  {:else if desk.view !== null && desk.watched === null}
-    {#key desk.view}
+  {#if pageState.view === 'links'}
+    <LinkMatrix networkTools={pageState.networkTools} scene={classSnapshot.scene} />
+  {:else if pageState.view !== null && pageState.watched === null}
+    {#key pageState.view}
       <Fetched
         what="this view"
-        from={() => loadView(desk.view!)}
-        props={{ seen, snapshot, actions, selection: desk.selection }}
+        from={() => loadView(pageState.view!)}
+        props={{ classSnapshot, snapshot, actions, selection: pageState.selection }}
       />
     {/key}
   {/if}
@@ -158,22 +163,22 @@
   <div class="room">
     <PageHeader
       code={snapshot.code}
-      about={lesson ? `${lesson.title} · ${PHASES[lesson.phase]}` : (snapshot.room?.name ?? '')}
-      onhelp={() => (desk.helpOpen = true)}
+      subtitle={lesson ? `${lesson.title} · ${PHASES[lesson.phase]}` : (snapshot.room?.name ?? '')}
+      onhelp={() => (pageState.helpOpen = true)}
     >
       {#if site.isShared}
-        <span class="host dim clip" title={desk.joinUrl}>{new URL(desk.joinUrl).host}</span>
+        <span class="host dim clip" title={pageState.joinUrl}>{new URL(pageState.joinUrl).host}</span>
       {/if}
-      <Button title="How to join (Q)" onclick={() => (desk.qrOpen = true)}>
+      <Button title="How to join (Q)" onclick={() => (pageState.qrOpen = true)}>
         {site.isShared ? 'Show QR' : 'Join in a second tab'}
       </Button>
-      {#snippet places()}
+      {#snippet navigation()}
         {#if snapshot.nodes.length > 0}
           <Choice
             label="What the stage shows"
             options={VIEW_OPTIONS}
-            chosen={cover.isShown ? '' : (desk.view ?? PICTURE)}
-            onchoose={(chosen) => desk.look(chosen === PICTURE ? null : chosen)}
+            chosen={cover.isShown ? '' : (pageState.view ?? PICTURE)}
+            onchoose={(chosen) => pageState.toggleView(chosen === PICTURE ? null : chosen)}
           />
         {/if}
       {/snippet}
@@ -184,19 +189,19 @@
     <main class="staged">
       <Stage
         label="The mesh as the nodes report it"
-        {seen}
+        {classSnapshot}
         {motion}
         {lesson}
-        {desk}
-        tools={desk.networkTools}
+        {pageState}
+        tools={pageState.networkTools}
         {toolbar}
-        view={desk.view === null ? null : view}
+        view={pageState.view === null ? null : view}
         cover={cover.isShown ? question : snapshot.nodes.length === 0 ? arrival : watched ? watch : null}
       />
-      {#if !watched || lesson || desk.panel === 'class' || desk.selection.now.kind !== 'nothing'}
+      {#if !watched || lesson || pageState.panel === 'class' || pageState.selection.current.kind !== 'nothing'}
         <aside>
-          {#if desk.selection.now.kind !== 'nothing'}
-            <SelectionPanel {seen} {desk} {lesson} {offline} />
+          {#if pageState.selection.current.kind !== 'nothing'}
+            <SelectionPanel {classSnapshot} {pageState} {lesson} {offline} />
           {:else}
             <Choice
               label="Beside the stage"
@@ -204,48 +209,48 @@
                 { value: 'lab', name: lesson ? 'Lab' : 'Labs' },
                 { value: 'class', name: `Class (${snapshot.nodes.length})`, title: 'Class (C)' },
               ]}
-              chosen={desk.panel}
-              onchoose={(panel) => (desk.panel = panel)}
+              chosen={pageState.panel}
+              onchoose={(panel) => (pageState.panel = panel)}
             />
-            {#if desk.panel === 'class'}
-              <ClassPanel {snapshot} {actions} {desk} {offline} now={seen.scene.at} />
+            {#if pageState.panel === 'class'}
+              <ClassPanel {snapshot} {actions} {pageState} {offline} now={classSnapshot.scene.at} />
             {:else if lesson}
               <LabPanel {lesson} actions={actions.lesson} {offline}>
-                {#if cover.what}
+                {#if cover.content}
                   <Button look="plain" onclick={() => cover.show(!cover.isShown)}
-                    >Show the {cover.isShown ? 'class' : cover.what}</Button
+                    >Show the {cover.isShown ? 'class' : cover.content}</Button
                   >
                 {/if}
                 {#if lesson.shares && lesson.phase === 'play' && watched !== 'board'}
-                  <Button onclick={() => desk.show('board')}>Show the boards</Button>
+                  <Button onclick={() => pageState.show('board')}>Show the boards</Button>
                 {/if}
-                {#if lesson.phase === 'result'}<SaveLesson {snapshot} {seen} look="plain" />{/if}
+                {#if lesson.phase === 'result'}<SaveLesson {snapshot} {classSnapshot} look="plain" />{/if}
               </LabPanel>
             {:else}
-              <LabList {snapshot} {seen} {actions} {offline} onwatch={(name) => void desk.watch(name)} />
+              <LabList {snapshot} {classSnapshot} {actions} {offline} onwatch={(name) => void pageState.watch(name)} />
             {/if}
           {/if}
         </aside>
       {/if}
     </main>
   </div>
-  <p class="unseen" aria-live="polite">{desk.announcer.sentence}</p>
-  {#if desk.qrOpen}
+  <p class="unseen" aria-live="polite">{pageState.announcer.sentence}</p>
+  {#if pageState.qrOpen}
     <QrDialog
-      joinUrl={desk.joinUrl}
+      joinUrl={pageState.joinUrl}
       joinUrls={snapshot.joinUrls}
       code={snapshot.code}
       joined={snapshot.nodes.length}
-      onchoose={(url) => (desk.joinUrl = url)}
-      onclose={() => (desk.qrOpen = false)}
+      onchoose={(url) => (pageState.joinUrl = url)}
+      onclose={() => (pageState.qrOpen = false)}
     />
   {/if}
-  {#if desk.helpOpen}
+  {#if pageState.helpOpen}
     <Help
       keys={KEYS}
       looks={LOOKS}
-      about="Every node reports its own links to this page over a connection that no fault touches. You see what they report, so the two ends of a link may disagree."
-      onclose={() => (desk.helpOpen = false)}
+      intro="Every node reports its own links to this page over a connection that no fault touches. You see what they report, so the two ends of a link may disagree."
+      onclose={() => (pageState.helpOpen = false)}
     />
   {/if}
 {:else}

@@ -17,8 +17,8 @@
     { value: 'cut', name: 'cut' },
     { value: 'blackhole', name: 'black hole' },
   ] as const;
-  const held = $derived(TOOLS.find(({ tool }) => tool === networkTools.tool)!);
-  const splits = $derived(networkTools.tool === 'wall' || networkTools.tool === 'lasso');
+  const activeTool = $derived(TOOLS.find(({ tool }) => tool === networkTools.tool)!);
+  const isSplitTool = $derived(networkTools.tool === 'wall' || networkTools.tool === 'lasso');
 </script>
 
 <div class="bar beside wrap" role="toolbar" aria-label="Tools">
@@ -49,20 +49,20 @@
 </div>
 {#if offline}
   <p class="hint small dim">Until the server is back, you can watch the network, but not change it.</p>
-{:else if canAim && held.hint !== ''}
+{:else if canAim && activeTool.hint !== ''}
   <div class="hint small beside wrap">
-    {#if splits}
+    {#if isSplitTool}
       <Choice
         label="How the sides are parted"
         options={STYLES}
         chosen={networkTools.style}
         onchoose={(style) => (networkTools.style = style)}
       />
-      {#if networkTools.counts}
-        <b class="mono" role="status">{networkTools.counts.one} | {networkTools.counts.other}</b>
+      {#if networkTools.sideCounts}
+        <b class="mono" role="status">{networkTools.sideCounts.one} | {networkTools.sideCounts.other}</b>
       {/if}
     {/if}
-    <span class="dim words">{held.hint}</span>
+    <span class="dim words">{activeTool.hint}</span>
   </div>
 {/if}
 <div role="alert">

@@ -1,12 +1,14 @@
 <script lang="ts">
   import type { TeacherActions, TeacherSnapshot } from '../session/snapshots.ts';
   import Switch from '../ui/Switch.svelte';
-  import { Edits } from './edits.svelte.ts';
+  import { PendingChanges } from './edits.svelte.ts';
 
-  /** The teacher's leave to pull classmates' plugs. It has no effect during a lab, so it isn't shown then. */
+  /**
+   * Lets the teacher allow students to pull classmates' plugs. It has no effect during a lab, so it isn't shown then.
+   */
   const { snapshot, actions }: { snapshot: TeacherSnapshot; actions: Pick<TeacherActions, 'change'> } = $props();
 
-  const edits = new Edits<{ studentsMayUnplug: boolean }>(
+  const edits = new PendingChanges<{ studentsMayUnplug: boolean }>(
     () => ({ studentsMayUnplug: snapshot.network.choices.studentsMayUnplug }),
     (choices) => actions.change({ do: 'choose', choices }),
   );

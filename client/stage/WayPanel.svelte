@@ -1,64 +1,66 @@
+<!-- @component Edits the rule of one direction of a link, or of several directions at once. -->
 <script lang="ts">
   import Button from '../ui/Button.svelte';
   import Choice from '../ui/Choice.svelte';
   import NumberField from '../ui/NumberField.svelte';
   import type { Rule } from '#src/network/link-rule.ts';
   import { ruleWords } from '../views/rule-words.ts';
-  import { Edits } from './edits.svelte.ts';
+  import { PendingChanges } from './edits.svelte.ts';
   import type { NetworkTools } from './network-tools.svelte.ts';
   import type { LinkDirection } from './network-steps.ts';
   import { RULE_FIELDS } from './rule-fields.ts';
 
   interface Props {
-    ways: readonly LinkDirection[];
+    directions: readonly LinkDirection[];
     networkTools: NetworkTools;
     disabled: boolean;
   }
-  const { ways, networkTools, disabled }: Props = $props();
+  const { directions, networkTools, disabled }: Props = $props();
 
   const SHAPES = [
     { value: 'uniform', name: 'even' },
     { value: 'normal', name: 'bell' },
     { value: 'long-tailed', name: 'long tail' },
   ] as const;
-  /** The first direction's values. `Edits` only sends changed ones, which then apply to all directions. */
-  const base = $derived<Rule>(ways[0] === undefined ? {} : networkTools.ruleOf(ways[0]));
-  const edits = new Edits<Rule>(() => base, send);
+  /** The first direction's values. `PendingChanges` only sends changed ones, which then apply to all directions. */
+  const base = $derived<Rule>(directions[0] === undefined ? {} : networkTools.ruleOf(directions[0]));
+  const edits = new PendingChanges<Rule>(() => base, send);
   const rule = $derived(edits.shown);
-  const link = $derived(ways.length === 1 ? ways[0] : undefined);
-  const back = $derived(link === undefined ? null : { from: link.to, to: link.from });
-  const key = $derived(ways.map(({ from, to }) => `${from}${to}`).join());
-  const asBack = $derived(back !== null && ruleWords(networkTools.ruleOf(back)) === ruleWords(base));
+  const link = $derived(directions.length === 1 ? directions[0] : undefined);
+  const reverse = $derived(link === undefined ? null : { from: link.to, to: link.from });
+  const key = $derived(directions.map(({ from, to }) => `${from}${to}`).join());
+  const isSymmetric = $derived(reverse !== null && ruleWords(networkTools.ruleOf(reverse)) === ruleWords(base));
 
   $effect.pre(() => {
     void key;
-    edits.forget();
+    edits.discard();
   });
 
   function send(changed: Rule): Promise<string | null> {
-    const rules = ways.map((way) => ({
-      ...without({ ...networkTools.ruleOf(way), ...changed }),
-      ...way,
+    const rules = directions.map((direction) => ({
+      ...withoutOrphans({ ...networkTools.ruleOf(direction), ...changed }),
+      ...direction,
     }));
     return networkTools.send([{ do: 'links', rules }]);
   }
 
   /** Drops settings that need another one, such as bursts without loss. The server would reject them. */
-  function without(all: Rule): Rule {
-    const said = Object.entries(all).filter(([, value]) => value !== undefined && value !== false);
-    const kept = new Map(said);
+  function withoutOrphans(all: Rule): Rule {
+    const entries = Object.entries(all).filter(([, value]) => value !== undefined && value !== false);
+    const kept = new Map(entries);
     for (const { name, dependsOn } of RULE_FIELDS)
       if (dependsOn !== undefined && (all[dependsOn] ?? 0) === 0) kept.delete(name);
     return Object.fromEntries(kept) as Rule;
   }
 
-  function bothWays(): void {
-    if (back !== null) void networkTools.do([{ do: 'links', rules: [{ ...without(rule), ...back }] }]);
+  function copyToReverse(): void {
+    if (reverse !== null)
+      void networkTools.perform([{ do: 'links', rules: [{ ...withoutOrphans(rule), ...reverse }] }]);
   }
 
   function clear(): void {
-    edits.forget();
-    void networkTools.do([{ do: 'links', rules: ways.map((way) => ({ ...way })) }]);
+    edits.discard();
+    void networkTools.perform([{ do: 'links', rules: directions.map((direction) => ({ ...direction })) }]);
   }
 </script>
 
@@ -92,8 +94,8 @@
     {disabled}
     onclick={() => void edits.set({ blackhole: rule.blackhole !== true })}>Black hole</Button
   >
-  {#if back !== null}
-    <Button disabled={disabled || asBack} onclick={bothWays}>Both ways</Button>
+  {#if reverse !== null}
+    <Button disabled={disabled || isSymmetric} onclick={copyToReverse}>Both ways</Button>
   {/if}
   <Button look="plain" disabled={disabled || ruleWords(rule) === 'nothing'} onclick={clear}>Clear</Button>
 </div>

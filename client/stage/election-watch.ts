@@ -6,19 +6,22 @@ import type { NoteEvent, TraceIndex } from '#src/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { RaftInvariants, raftNoteOf, type RaftViolation } from '#src/services/raft/invariants.ts';
 
-/** A group that is broken breaks a rule with every entry: the first ones say why. */
+/** Once a Raft is broken, every entry violates a rule. The first findings say why. */
 export const MAX_FINDINGS = 100;
 
-/** With their vector clocks a few megabytes a group; the store of a lesson has some hundred entries. */
+/**
+ * With their vector clocks, these take a few megabytes for each configuration. A lesson's store has some hundred
+ * entries.
+ */
 export const MAX_WATCHED_STATEMENTS = 5_000;
 
-/** Takes some 20 ms on a phone. */
-const READ_AT_ONCE = 1_000;
+/** A batch takes some 20 ms on a phone. */
+const BATCH_SIZE = 1_000;
 
 const isOfElection = (event: TraceEvent): event is NoteEvent => event.type === 'note' && event.protocol === 'election';
 
-/** With the time when the evidence was complete. */
-export interface Finding extends RaftViolation {
+/** A violation, with the time when its evidence was complete. */
+export interface ElectionFinding extends RaftViolation {
   readonly since: Milliseconds;
 }
 
@@ -26,7 +29,7 @@ export interface Finding extends RaftViolation {
 export class ElectionWatch {
   private readonly traceIndex: TraceIndex;
   private readonly invariants = new RaftInvariants(MAX_WATCHED_STATEMENTS);
-  private readonly found: Finding[] = [];
+  private readonly findings: ElectionFinding[] = [];
   /** The trace forgets old events, but somebody may lead for hours. */
   private readonly standings = new Map<NodeId, ValueOverTime<TraceEvent>>();
   private unfollow: () => void = () => {};
@@ -38,15 +41,15 @@ export class ElectionWatch {
     this.traceIndex = traceIndex;
   }
 
-  /** After a long lesson, the page needs pauses in between. */
+  /** Catches up in batches, so that the page stays responsive after a long lesson. */
   start(): void {
     for (const [, events] of this.traceIndex.rows()) this.waiting.push(...events.filter(isOfElection));
     this.unfollow = this.traceIndex.follow((event) => {
       if (!isOfElection(event)) return;
       this.waiting.push(event);
-      if (this.waiting.length === 1) this.readSome();
+      if (this.waiting.length === 1) this.processBatch();
     });
-    this.readSome();
+    this.processBatch();
   }
 
   stop(): void {
@@ -54,15 +57,15 @@ export class ElectionWatch {
     this.waiting = [];
   }
 
-  private readSome(): void {
-    for (const event of this.waiting.slice(0, READ_AT_ONCE)) this.take(event);
-    this.waiting = this.waiting.slice(READ_AT_ONCE);
-    if (this.waiting.length > 0) setTimeout(() => this.readSome());
+  private processBatch(): void {
+    for (const event of this.waiting.slice(0, BATCH_SIZE)) this.check(event);
+    this.waiting = this.waiting.slice(BATCH_SIZE);
+    if (this.waiting.length > 0) setTimeout(() => this.processBatch());
   }
 
   /** Newest first. */
-  findingsAt(time: Milliseconds): Finding[] {
-    return this.found.filter(({ since }) => since <= time).sort((a, b) => b.since - a.since);
+  findingsAt(time: Milliseconds): ElectionFinding[] {
+    return this.findings.filter(({ since }) => since <= time).sort((a, b) => b.since - a.since);
   }
 
   failuresAt(time: Milliseconds): NoteEvent[] {
@@ -73,16 +76,16 @@ export class ElectionWatch {
     return this.standings.get(node)?.at(time);
   }
 
-  private take(event: NoteEvent): void {
+  private check(event: NoteEvent): void {
     if (event.kind === 'gave up' && this.failures.length < MAX_FINDINGS) this.failures.push(event);
-    if (raftNoteOf(event)?.kind === 'role') this.stands(event);
+    if (raftNoteOf(event)?.kind === 'role') this.recordStanding(event);
     for (const violation of this.invariants.add(event)) {
-      if (this.found.length >= MAX_FINDINGS) return;
-      this.found.push({ ...violation, since: Math.max(...violation.events.map(({ at }) => at)) });
+      if (this.findings.length >= MAX_FINDINGS) return;
+      this.findings.push({ ...violation, since: Math.max(...violation.events.map(({ at }) => at)) });
     }
   }
 
-  private stands(event: NoteEvent): void {
+  private recordStanding(event: NoteEvent): void {
     const known = this.standings.get(event.node);
     if (known === undefined && this.standings.size >= MAX_COUNTED_NODES) return;
     const standings = known ?? new ValueOverTime<TraceEvent>();

@@ -5,7 +5,7 @@ import type { Selection } from './stage-state.svelte.ts';
 
 /** A lab's own view also works when the lab isn't open. */
 export type ClassViewProps = {
-  readonly seen: ClassSnapshot;
+  readonly classSnapshot: ClassSnapshot;
   readonly snapshot: TeacherSnapshot;
   readonly actions: TeacherActions;
   /** Shared with the picture. */

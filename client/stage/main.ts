@@ -5,7 +5,7 @@ import Keyless from './Keyless.svelte';
 import Teacher from './Teacher.svelte';
 
 const { pathname } = location;
-/** public/teacher-key.js has moved it from the address. */
+/** public/teacher-key.js has moved the teacher's key from the address to sessionStorage. */
 const key = sessionStorage.getItem(`netsplit.key ${pathname}`) ?? '';
 const route = site.routeOf({ pathname, hash: location.hash || key });
 // Opening the Teach link in this tab only changes the fragment.

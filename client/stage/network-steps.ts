@@ -9,14 +9,14 @@ export interface LinkDirection {
   readonly to: NodeId;
 }
 
-export type RuleOf = (way: LinkDirection) => Rule;
+export type RuleOf = (direction: LinkDirection) => Rule;
 
-export type Step = NetworkChange | { readonly do: 'act'; readonly act: NodeOrder };
+export type NetworkStep = NetworkChange | { readonly do: 'act'; readonly act: NodeOrder };
 
-export type LinksStep = Extract<Step, { do: 'links' }>;
+export type LinksStep = Extract<NetworkStep, { do: 'links' }>;
 
 /** Stops at the first step that's rejected, and returns the reason. */
-export async function carryOut(steps: readonly Step[], actions: NetworkActions): Promise<string | null> {
+export async function carryOut(steps: readonly NetworkStep[], actions: NetworkActions): Promise<string | null> {
   for (const step of steps) {
     const problem = await (step.do === 'act' ? actions.act(step.act) : actions.change(step));
     if (problem !== null) return problem;
@@ -24,27 +24,27 @@ export async function carryOut(steps: readonly Step[], actions: NetworkActions):
   return null;
 }
 
-export const bothWays = (a: NodeId, b: NodeId): readonly LinkDirection[] => [
+export const bothDirections = (a: NodeId, b: NodeId): readonly LinkDirection[] => [
   { from: a, to: b },
   { from: b, to: a },
 ];
 
 /** Every direction from or to one of these nodes, once. */
-export function directionsOf(some: readonly NodeId[], all: readonly NodeId[]): readonly LinkDirection[] {
+export function directionsOf(ids: readonly NodeId[], all: readonly NodeId[]): readonly LinkDirection[] {
   return all.flatMap((from) =>
-    all.filter((to) => from !== to && (some.includes(from) || some.includes(to))).map((to) => ({ from, to })),
+    all.filter((to) => from !== to && (ids.includes(from) || ids.includes(to))).map((to) => ({ from, to })),
   );
 }
 
-export function applyRule(ways: readonly LinkDirection[], ruleOf: RuleOf, what: Rule): LinksStep {
-  return { do: 'links', rules: ways.map((way) => ({ ...ruleOf(way), ...what, ...way })) };
+export function applyRule(directions: readonly LinkDirection[], ruleOf: RuleOf, rule: Rule): LinksStep {
+  return { do: 'links', rules: directions.map((direction) => ({ ...ruleOf(direction), ...rule, ...direction })) };
 }
 
 /** If `cut` is false, removes cuts and black holes instead. */
-export function cutLinks(ways: readonly LinkDirection[], ruleOf: RuleOf, cut: boolean): LinksStep {
-  const changed = ways.map((way) => {
-    const { cut: _cut, blackhole: _blackhole, ...rest } = ruleOf(way);
-    return cut ? { ...ruleOf(way), cut, ...way } : { ...rest, ...way };
+export function cutLinks(directions: readonly LinkDirection[], ruleOf: RuleOf, cut: boolean): LinksStep {
+  const changed = directions.map((direction) => {
+    const { cut: _cut, blackhole: _blackhole, ...rest } = ruleOf(direction);
+    return cut ? { ...ruleOf(direction), cut, ...direction } : { ...rest, ...direction };
   });
   return { do: 'links', rules: changed };
 }

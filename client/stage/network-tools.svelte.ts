@@ -1,3 +1,5 @@
+// The teacher's tools for breaking the network: turns clicks and strokes in the picture into changes for the server.
+
 import type { NodeId } from '#src/vocabulary.ts';
 import type { RulesDocument } from '#src/network/link-rule.ts';
 import { rulesOf } from '../session/scene.ts';
@@ -6,17 +8,17 @@ import { groupsOf } from '../views/mesh/drawn-mesh.ts';
 import type { Box, Point } from '../views/mesh/geometry.ts';
 import { splitByStroke, splitGroups } from '../views/mesh/wall.ts';
 import {
-  bothWays,
+  bothDirections,
   carryOut,
   cutLinks,
   applyRule,
   type NetworkActions,
   type RuleOf,
-  type Step,
+  type NetworkStep,
   type LinkDirection,
   directionsOf,
 } from './network-steps.ts';
-import { type Preset, SLOW, type Target } from './presets.ts';
+import { type Preset, SLOW, type PresetTarget } from './presets.ts';
 import type { Selection } from './stage-state.svelte.ts';
 
 export const TOOLS = [
@@ -46,7 +48,7 @@ const PAUSE_MS = 4_000;
 export class NetworkTools {
   tool = $state<Tool>('select');
   style = $state<PartitionStyle>('cut');
-  /** While the teacher prepares a split. */
+  /** The side that each node would be on, while the teacher prepares a split. */
   sides = $state.raw<Sides | null>(null);
   stroke = $state.raw<readonly Point[]>([]);
   problem = $state<string | null>(null);
@@ -64,7 +66,7 @@ export class NetworkTools {
     const rules = rulesOf(this.#network());
     return ({ from, to }) => rules.rule(from, to) ?? {};
   });
-  readonly counts = $derived.by(() => {
+  readonly sideCounts = $derived.by(() => {
     const sides = [...(this.sides?.values() ?? [])];
     const one = sides.filter((side) => side === 'one').length;
     return this.sides === null ? null : { one, other: sides.length - one };
@@ -84,18 +86,18 @@ export class NetworkTools {
     this.#actions = actions;
   }
 
-  get target(): Target {
-    const { nodes, way } = this.selection;
-    return { ids: this.ids, nodes, way, ruleOf: this.ruleOf };
+  get target(): PresetTarget {
+    const { nodes, direction } = this.selection;
+    return { ids: this.ids, nodes, direction, ruleOf: this.ruleOf };
   }
 
   /** The caller has to show why a step was rejected. */
-  send(steps: readonly Step[]): Promise<string | null> {
+  send(steps: readonly NetworkStep[]): Promise<string | null> {
     return carryOut(steps, this.#actions());
   }
 
   /** If the server rejects a step, the reason appears next to the tools. */
-  async do(steps: readonly Step[]): Promise<string | null> {
+  async perform(steps: readonly NetworkStep[]): Promise<string | null> {
     this.problem = await this.send(steps);
     return this.problem;
   }
@@ -109,34 +111,34 @@ export class NetworkTools {
   }
 
   apply(preset: Preset): void {
-    void this.do(preset.steps(this.target));
+    void this.perform(preset.steps(this.target));
   }
 
   selectTool(tool: Tool): void {
     this.tool = tool;
-    this.#forget();
+    this.#clearSplit();
     this.problem = null;
   }
 
-  node(id: NodeId, more: boolean): void {
-    const ways = directionsOf([id], this.ids);
+  clickNode(id: NodeId, extendsSelection: boolean): void {
+    const directions = directionsOf([id], this.ids);
     switch (this.tool) {
       case 'cut':
-        return void this.do([cutLinks(ways, this.ruleOf, !this.#allCut(ways))]);
+        return void this.perform([cutLinks(directions, this.ruleOf, !this.#allCut(directions))]);
       case 'slow':
-        return void this.do([applyRule(ways, this.ruleOf, SLOW)]);
+        return void this.perform([applyRule(directions, this.ruleOf, SLOW)]);
       case 'pause':
-        return void this.do([{ do: 'act', act: { do: 'pause', id, ms: PAUSE_MS } }]);
+        return void this.perform([{ do: 'act', act: { do: 'pause', id, ms: PAUSE_MS } }]);
       default:
-        this.selection.node(id, more);
+        this.selection.selectNode(id, extendsSelection);
     }
   }
 
-  link(a: NodeId, b: NodeId): void {
-    const ways = bothWays(a, b);
-    if (this.tool === 'cut') void this.do([cutLinks(ways, this.ruleOf, !this.#allCut(ways))]);
-    else if (this.tool === 'slow') void this.do([applyRule(ways, this.ruleOf, SLOW)]);
-    else this.selection.link({ from: a, to: b });
+  clickLink(a: NodeId, b: NodeId): void {
+    const directions = bothDirections(a, b);
+    if (this.tool === 'cut') void this.perform([cutLinks(directions, this.ruleOf, !this.#allCut(directions))]);
+    else if (this.tool === 'slow') void this.perform([applyRule(directions, this.ruleOf, SLOW)]);
+    else this.selection.selectLink({ from: a, to: b });
   }
 
   draw(stroke: readonly Point[], places: ReadonlyMap<string, Point>, box: Box, done: boolean): void {
@@ -159,8 +161,9 @@ export class NetworkTools {
   async split(): Promise<void> {
     const { sides } = this;
     if (sides === null) return;
-    const on = (side: 'one' | 'other'): NodeId[] => [...sides].filter(([, its]) => its === side).map(([id]) => id);
-    const [one, other] = [on('one'), on('other')];
+    const idsOn = (side: 'one' | 'other'): NodeId[] =>
+      [...sides].filter(([, ownSide]) => ownSide === side).map(([id]) => id);
+    const [one, other] = [idsOn('one'), idsOn('other')];
     this.sides = null;
     if (one.length === 0 || other.length === 0) {
       this.problem = 'All nodes are on one side. Draw the line between nodes.';
@@ -170,7 +173,7 @@ export class NetworkTools {
       one,
       other,
     }) as NodeId[][];
-    const problem = await this.do([{ do: 'partition', groups, style: this.style }]);
+    const problem = await this.perform([{ do: 'partition', groups, style: this.style }]);
     // If it was rejected, the teacher can retry without drawing the line again.
     if (problem !== null && this.sides === null) this.sides = sides;
     if (problem === null) this.#onSplit();
@@ -191,12 +194,12 @@ export class NetworkTools {
     this.problem = null;
   }
 
-  #forget(): void {
+  #clearSplit(): void {
     this.sides = null;
     this.stroke = [];
   }
 
-  #allCut(ways: readonly LinkDirection[]): boolean {
-    return ways.every((way) => this.ruleOf(way).cut === true);
+  #allCut(directions: readonly LinkDirection[]): boolean {
+    return directions.every((direction) => this.ruleOf(direction).cut === true);
   }
 }

@@ -1,21 +1,28 @@
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { Rule } from '#src/network/link-rule.ts';
-import { bothWays, applyRule, directionsOf, type RuleOf, type Step, type LinkDirection } from './network-steps.ts';
+import {
+  bothDirections,
+  applyRule,
+  directionsOf,
+  type RuleOf,
+  type NetworkStep,
+  type LinkDirection,
+} from './network-steps.ts';
 
-export interface Target {
+export interface PresetTarget {
   /** Sorted by name. */
   readonly ids: readonly NodeId[];
   readonly nodes: readonly NodeId[];
-  readonly way: LinkDirection | null;
+  readonly direction: LinkDirection | null;
   readonly ruleOf: RuleOf;
 }
 
 export interface Preset {
   readonly id: PresetId;
   readonly name: string;
-  readonly what: string;
+  readonly description: string;
   readonly needs: 'nothing' | 'node' | 'nodes' | 'link';
-  readonly steps: (target: Target) => readonly Step[];
+  readonly steps: (target: PresetTarget) => readonly NetworkStep[];
 }
 
 export type PresetId =
@@ -41,7 +48,7 @@ const AHEAD_MS: Milliseconds = 5_000;
 /** Long enough for a failure detector to declare a node dead. */
 const LONG_PAUSE_MS: Milliseconds = 15_000;
 
-export const ASK: { readonly [Need in Preset['needs']]: string } = {
+export const NEED_HINTS: { readonly [Need in Preset['needs']]: string } = {
   nothing: 'Needs two nodes in the room.',
   node: 'Select a node first.',
   nodes: 'Select one or more nodes first.',
@@ -52,24 +59,24 @@ export const PRESETS: readonly Preset[] = [
   {
     id: 'clean-cut',
     name: 'Clean cut',
-    what: 'Half of the class on each side; every connection between them is closed.',
+    description: 'Half of the class on each side; every connection between them is closed.',
     needs: 'nothing',
     steps: ({ ids }) => [{ do: 'partition', groups: halves(ids), style: 'cut' }],
   },
   {
     id: 'one-way',
     name: 'One way',
-    what: 'What the selected way carries arrives; what is sent back vanishes.',
+    description: 'What the selected way carries arrives; what is sent back vanishes.',
     needs: 'link',
-    steps: ({ way, ruleOf }) => {
-      const back = { from: way!.to, to: way!.from };
+    steps: ({ direction, ruleOf }) => {
+      const back = { from: direction!.to, to: direction!.from };
       return [applyRule([back], ruleOf, { blackhole: true })];
     },
   },
   {
     id: 'bridge',
     name: 'Bridge',
-    what: 'The class is split, and only the selected node sees both sides.',
+    description: 'The class is split, and only the selected node sees both sides.',
     needs: 'node',
     steps: ({ ids, nodes }) => {
       const bridge = nodes[0]!;
@@ -81,47 +88,47 @@ export const PRESETS: readonly Preset[] = [
   {
     id: 'minority',
     name: 'Minority with the leader',
-    what: 'The selected node keeps one neighbour; all others are on the other side.',
+    description: 'The selected node keeps one neighbour; all others are on the other side.',
     needs: 'node',
     steps: ({ ids, nodes }) => {
       const leader = nodes[0]!;
       const neighbour = nodes[1] ?? ids.find((id) => id !== leader);
-      const few = neighbour === undefined ? [leader] : [leader, neighbour];
-      const rest = ids.filter((id) => !few.includes(id));
-      return [{ do: 'partition', groups: [few, rest], style: 'cut' }];
+      const minority = neighbour === undefined ? [leader] : [leader, neighbour];
+      const rest = ids.filter((id) => !minority.includes(id));
+      return [{ do: 'partition', groups: [minority, rest], style: 'cut' }];
     },
   },
   {
     id: 'flaky',
     name: 'Flaky Wi-Fi',
-    what: 'All links of the selected nodes lose frames in bursts, and some come very late.',
+    description: 'All links of the selected nodes lose frames in bursts, and some come very late.',
     needs: 'nodes',
     steps: ({ ids, nodes, ruleOf }) => [applyRule(directionsOf(nodes, ids), ruleOf, FLAKY)],
   },
   {
     id: 'slow',
     name: 'Slow link, big buffer',
-    what: '20 kB/s before a queue of 200 kB: nothing is lost, everything is late (bufferbloat).',
+    description: '20 kB/s before a queue of 200 kB: nothing is lost, everything is late (bufferbloat).',
     needs: 'link',
-    steps: ({ way, ruleOf }) => [applyRule(bothWays(way!.from, way!.to), ruleOf, BUFFERBLOAT)],
+    steps: ({ direction, ruleOf }) => [applyRule(bothDirections(direction!.from, direction!.to), ruleOf, BUFFERBLOAT)],
   },
   {
     id: 'clock-ahead',
     name: 'Clock 5 s ahead',
-    what: 'The time of day of the selected nodes runs five seconds early.',
+    description: 'The time of day of the selected nodes runs five seconds early.',
     needs: 'nodes',
     steps: ({ nodes }) => nodes.map((id) => ({ do: 'node', condition: { id, wallOffsetMs: AHEAD_MS } })),
   },
   {
     id: 'long-pause',
     name: 'Long pause',
-    what: 'The selected nodes are paused for 15 s, long enough to be declared dead.',
+    description: 'The selected nodes are paused for 15 s, long enough to be declared dead.',
     needs: 'nodes',
     steps: ({ nodes }) => nodes.map((id) => ({ do: 'act', act: { do: 'pause', id, ms: LONG_PAUSE_MS } })),
   },
 ];
 
-export function canApply(preset: Preset, { ids, nodes, way }: Target): boolean {
+export function canApply(preset: Preset, { ids, nodes, direction }: PresetTarget): boolean {
   switch (preset.needs) {
     case 'nothing':
       return ids.length > 1;
@@ -129,7 +136,7 @@ export function canApply(preset: Preset, { ids, nodes, way }: Target): boolean {
     case 'nodes':
       return nodes.length > 0;
     case 'link':
-      return way !== null;
+      return direction !== null;
   }
 }
 

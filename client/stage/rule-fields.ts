@@ -7,14 +7,14 @@ import {
   type Rule,
 } from '#src/network/link-rule.ts';
 import { MAX_DRIFT_PPM, MAX_PAUSE_MS, MAX_SLOW_MS, MAX_WALL_OFFSET_MS } from '#src/network/node-condition.ts';
-import type { Field } from '../ui/field.ts';
+import type { NumberFieldSpec } from '../ui/field.ts';
 import type { Condition } from '../views/rule-words.ts';
 
-type Figure<Of> = {
+type NumericKey<Of> = {
   [Name in keyof Of]-?: Of[Name] extends number | undefined ? Name : never;
 }[keyof Of];
-export type NumericRuleField = Figure<Rule>;
-export type ConditionFigure = Figure<Condition>;
+export type NumericRuleField = NumericKey<Rule>;
+export type NumericConditionField = NumericKey<Condition>;
 
 const TIMES_MS = [5, 10, 20, 50, 100, 150, 200, 300, 500, 1_000, 2_000, 5_000, 10_000, 30_000];
 const SHARES = [0.01, 0.02, 0.05, 0.1, 0.15, 0.2, 0.3, 0.4, 0.5, 0.7, 0.9, 1];
@@ -28,15 +28,15 @@ const count = { unit: '', scale: 1, min: 0, placeholder: '0' };
 const time = { ...count, unit: 'ms', stops: [undefined, ...TIMES_MS] };
 const share = { ...count, unit: '%', scale: 0.01, stops: [undefined, ...SHARES], max: 1 };
 
-const around = (values: readonly number[], max: number) => ({
+const symmetricField = (values: readonly number[], max: number) => ({
   ...count,
   min: -max,
   max,
   stops: [...values.toReversed().map((value) => -value), undefined, ...values],
 });
-const offset = { ...around(OFFSETS_MS, MAX_WALL_OFFSET_MS), unit: 's', scale: 1_000 };
+const offset = { ...symmetricField(OFFSETS_MS, MAX_WALL_OFFSET_MS), unit: 's', scale: 1_000 };
 
-export const RULE_FIELDS: readonly Field<NumericRuleField>[] = [
+export const RULE_FIELDS: readonly NumberFieldSpec<NumericRuleField>[] = [
   { ...time, name: 'latencyMs', label: 'Latency', max: MAX_LATENCY_MS },
   { ...time, name: 'jitterMs', label: 'Spread', max: 3 * MAX_LATENCY_MS, dependsOn: 'latencyMs' },
   { ...share, name: 'loss', label: 'Loss' },
@@ -76,15 +76,15 @@ export const RULE_FIELDS: readonly Field<NumericRuleField>[] = [
   },
 ];
 
-export const CONDITION_FIELDS: readonly Field<ConditionFigure>[] = [
+export const CONDITION_FIELDS: readonly NumberFieldSpec<NumericConditionField>[] = [
   { ...offset, name: 'wallOffsetMs', label: 'Clock ahead' },
-  { ...around(DRIFTS_PPM, MAX_DRIFT_PPM), name: 'driftPpm', label: 'Drift', unit: 'ppm' },
+  { ...symmetricField(DRIFTS_PPM, MAX_DRIFT_PPM), name: 'driftPpm', label: 'Drift', unit: 'ppm' },
   { ...share, name: 'sendOmission', label: 'Sends lose' },
   { ...share, name: 'receiveOmission', label: 'Misses' },
   { ...time, name: 'slowMs', label: 'Slow by', max: MAX_SLOW_MS },
 ];
 
-export const PAUSE: Field = {
+export const PAUSE: NumberFieldSpec = {
   ...count,
   name: 'pause',
   label: 'Pause for',
@@ -94,4 +94,4 @@ export const PAUSE: Field = {
   min: 1,
   max: MAX_PAUSE_MS,
 };
-export const JUMP: Field = { ...offset, name: 'jump', label: 'Jump clock' };
+export const JUMP: NumberFieldSpec = { ...offset, name: 'jump', label: 'Jump clock' };

@@ -8,47 +8,47 @@ import type { LinkDirection } from './network-steps.ts';
 export class StageState {
   readonly selection = new Selection();
   /** The `linkKey` that is hovered or focused in a list. */
-  pointed = $state<string | null>(null);
+  hoveredLink = $state<string | null>(null);
   event = $state.raw<TraceEvent | null>(null);
   /** A second event to show, because it contradicts the selected one. */
-  second = $state.raw<TraceEvent | null>(null);
+  secondEvent = $state.raw<TraceEvent | null>(null);
 
   select(event: TraceEvent | null): void {
-    [this.event, this.second] = [event, null];
+    [this.event, this.secondEvent] = [event, null];
   }
 
   showInTime(events: readonly TraceEvent[]): void {
-    [this.event, this.second] = [events[0] ?? null, events[1] ?? null];
+    [this.event, this.secondEvent] = [events[0] ?? null, events[1] ?? null];
   }
 
   clear(): void {
     this.selection.clear();
     this.select(null);
-    this.pointed = null;
+    this.hoveredLink = null;
   }
 }
 
-/** It covers the class until the teacher hides it. Each phase shows it again. */
+/** A lab's question or result, which covers the class until the teacher hides it. Each new phase shows it again. */
 export class Cover {
-  #aside = $state<string | null>(null);
+  #hiddenInPhase = $state<string | null>(null);
   readonly #lesson: () => TeacherLessonView | null;
   readonly #phase = $derived.by(() => {
     const lesson = this.#lesson();
     return lesson && `${lesson.round} ${lesson.phase}`;
   });
-  readonly what = $derived.by(() => {
+  readonly content = $derived.by(() => {
     const lesson = this.#lesson();
     if (lesson?.phase === 'ask' || lesson?.phase === 'answers') return 'question';
     return lesson?.phase === 'result' ? 'result' : null;
   });
-  readonly isShown = $derived(this.what !== null && this.#aside !== this.#phase);
+  readonly isShown = $derived(this.content !== null && this.#hiddenInPhase !== this.#phase);
 
   constructor(lesson: () => TeacherLessonView | null) {
     this.#lesson = lesson;
   }
 
   show(isShown: boolean): void {
-    this.#aside = isShown ? null : this.#phase;
+    this.#hiddenInPhase = isShown ? null : this.#phase;
   }
 }
 
@@ -57,52 +57,56 @@ export type Selected =
   /** Where only one can be used, it's the first. */
   | { readonly kind: 'nodes'; readonly ids: readonly NodeId[] }
   /** A link, and the direction that's being edited. */
-  | { readonly kind: 'link'; readonly way: LinkDirection }
+  | { readonly kind: 'link'; readonly direction: LinkDirection }
   /** A row or a column of the table of links. */
-  | { readonly kind: 'ways'; readonly title: string; readonly ways: readonly LinkDirection[] };
+  | { readonly kind: 'ways'; readonly title: string; readonly directions: readonly LinkDirection[] };
 
 const NOTHING: Selected = { kind: 'nothing' };
 
 export class Selection {
-  now = $state.raw<Selected>(NOTHING);
+  current = $state.raw<Selected>(NOTHING);
 
-  readonly nodes = $derived(this.now.kind === 'nodes' ? this.now.ids : []);
-  readonly way = $derived(this.now.kind === 'link' ? this.now.way : null);
-  readonly ways = $derived<readonly LinkDirection[]>(
-    this.now.kind === 'ways' ? this.now.ways : this.now.kind === 'link' ? [this.now.way] : [],
+  readonly nodes = $derived(this.current.kind === 'nodes' ? this.current.ids : []);
+  readonly direction = $derived(this.current.kind === 'link' ? this.current.direction : null);
+  readonly directions = $derived<readonly LinkDirection[]>(
+    this.current.kind === 'ways'
+      ? this.current.directions
+      : this.current.kind === 'link'
+        ? [this.current.direction]
+        : [],
   );
   readonly linkKeys = $derived(
-    new Set(this.ways.map(({ from, to }) => (from < to ? linkKey(from, to) : linkKey(to, from)))),
+    new Set(this.directions.map(({ from, to }) => (from < to ? linkKey(from, to) : linkKey(to, from)))),
   );
 
   clear(): void {
-    this.now = NOTHING;
+    this.current = NOTHING;
   }
 
-  /** With `more`, adds the node to the selection or removes it. */
-  node(id: NodeId, more = false): void {
-    const was = this.nodes;
-    const rest = was.filter((other) => other !== id);
-    if (more) this.#nodes(rest.length < was.length ? rest : [...was, id]);
-    else this.#nodes(was.length === 1 && rest.length === 0 ? [] : [id]);
+  /** With `extend`, adds the node to the selection or removes it. */
+  selectNode(id: NodeId, extend = false): void {
+    const before = this.nodes;
+    const rest = before.filter((other) => other !== id);
+    if (extend) this.#setNodes(rest.length < before.length ? rest : [...before, id]);
+    else this.#setNodes(before.length === 1 && rest.length === 0 ? [] : [id]);
   }
 
-  link(way: LinkDirection): void {
-    this.now = { kind: 'link', way };
+  selectLink(direction: LinkDirection): void {
+    this.current = { kind: 'link', direction };
   }
 
-  many(title: string, ways: readonly LinkDirection[]): void {
-    this.now = { kind: 'ways', title, ways };
+  selectDirections(title: string, directions: readonly LinkDirection[]): void {
+    this.current = { kind: 'ways', title, directions };
   }
 
-  keep(present: ReadonlySet<string>): void {
-    const { now } = this;
+  keepOnly(present: ReadonlySet<string>): void {
+    const { current } = this;
     const gone = (id: string): boolean => !present.has(id);
-    if (now.kind === 'nodes' && now.ids.some(gone)) this.#nodes(now.ids.filter((id) => !gone(id)));
-    else if (this.ways.some(({ from, to }) => gone(from) || gone(to))) this.clear();
+    if (current.kind === 'nodes' && current.ids.some(gone)) this.#setNodes(current.ids.filter((id) => !gone(id)));
+    else if (this.directions.some(({ from, to }) => gone(from) || gone(to))) this.clear();
   }
 
-  #nodes(ids: readonly NodeId[]): void {
-    this.now = ids.length === 0 ? NOTHING : { kind: 'nodes', ids };
+  #setNodes(ids: readonly NodeId[]): void {
+    this.current = ids.length === 0 ? NOTHING : { kind: 'nodes', ids };
   }
 }

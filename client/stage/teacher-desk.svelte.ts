@@ -1,3 +1,6 @@
+// What the teacher's page keeps for itself: the view on the stage, the open panel and dialogs, and its keyboard
+// shortcuts.
+
 import { LABS } from '#src/labs/contents.ts';
 import { WATCH_TITLES, WATCHES, type Watch } from '#src/room/choices.ts';
 import type { NodeId } from '#src/vocabulary.ts';
@@ -15,11 +18,11 @@ export const VIEWS = [
   ...LABS.flatMap(({ name, view }) => (view ? [{ name, ...view }] : [])),
 ] as const;
 
-export class TeacherDesk extends StageState {
+export class TeacherPageState extends StageState {
   readonly networkTools: NetworkTools;
   /** One of `VIEWS` by name; null for the picture. */
   view = $state<string | null>(null);
-  /** The same, if it's one of the four things to watch. */
+  /** `view`, if it's one of the four demonstrations in `WATCHES`. Otherwise null. */
   readonly watched = $derived(WATCHES.find((name) => name === this.view) ?? null);
   panel = $state<'lab' | 'class'>('lab');
   readonly cover = new Cover(() => this.#snapshot().lesson);
@@ -31,12 +34,12 @@ export class TeacherDesk extends StageState {
   readonly #actions: () => TeacherActions;
   readonly #snapshot: () => TeacherSnapshot;
   /** A wall that was begun from the board leads back to it. */
-  #afterWall: 'board' | null = null;
+  #viewAfterWall: 'board' | null = null;
   /** What this page has asked the room to watch, oldest first, until the room's document says so. */
   #requestedWatches: (Watch | null)[] = [];
-  #known = new Map<NodeId, string>();
+  #knownNames = new Map<NodeId, string>();
   /** The first roster isn't announced. */
-  #greeted = false;
+  #hasSeenRoster = false;
 
   constructor(actions: () => TeacherActions, snapshot: () => TeacherSnapshot) {
     super();
@@ -47,7 +50,7 @@ export class TeacherDesk extends StageState {
       () => snapshot().nodes,
       () => snapshot().network,
       actions,
-      () => this.#split(),
+      () => this.#onSplit(),
     );
   }
 
@@ -69,16 +72,16 @@ export class TeacherDesk extends StageState {
     const { nodes, phase } = this.#snapshot();
     if (phase.at !== 'inside') return;
     const now = new Map(nodes.map((node) => [node.id, node.name]));
-    this.selection.keep(new Set(now.keys()));
-    if (this.#greeted) {
-      for (const [id, name] of now) if (!this.#known.has(id)) this.announcer.note(name, 'joined');
-      for (const [id, name] of this.#known) if (!now.has(id)) this.announcer.note(name, 'left');
+    this.selection.keepOnly(new Set(now.keys()));
+    if (this.#hasSeenRoster) {
+      for (const [id, name] of now) if (!this.#knownNames.has(id)) this.announcer.note(name, 'joined');
+      for (const [id, name] of this.#knownNames) if (!now.has(id)) this.announcer.note(name, 'left');
     }
-    this.#greeted = true;
-    this.#known = now;
+    this.#hasSeenRoster = true;
+    this.#knownNames = now;
   }
 
-  /** Puts it on the projector and on the phones. Null takes it away from both. */
+  /** Puts a demonstration on the projector and on the phones. Null takes it away from both. */
   async watch(watching: Watch | null): Promise<void> {
     this.show(watching);
     const expected = [this.#snapshot().network.choices.watching, ...this.#requestedWatches].at(-1);
@@ -99,35 +102,35 @@ export class TeacherDesk extends StageState {
     if (request < 0 && (watching !== null || this.watched !== null)) this.view = watching;
   }
 
-  #split(): void {
-    if (this.#afterWall === null) return;
+  #onSplit(): void {
+    if (this.#viewAfterWall === null) return;
     this.networkTools.selectTool('select');
-    this.show(this.#afterWall);
+    this.show(this.#viewAfterWall);
   }
 
-  look(view: string | null): void {
+  toggleView(view: string | null): void {
     this.show(view === this.view && !this.cover.isShown ? null : view);
     const { lesson, server } = this.#snapshot();
     if (this.watched !== null && lesson === null && server === 'connected') void this.watch(this.watched);
   }
 
   show(view: string | null): void {
-    this.#afterWall = null;
+    this.#viewAfterWall = null;
     this.view = view;
     this.cover.show(false);
   }
 
-  hold(tool: Tool): void {
+  pickTool(tool: Tool): void {
     this.cover.show(false);
-    // The other things to watch show the class, so tools work in them.
+    // The other demonstrations show the class, so tools work in them.
     if (this.view !== null && (this.watched === null || this.watched === 'board')) {
-      this.#afterWall = this.view === 'board' ? 'board' : null;
+      this.#viewAfterWall = this.view === 'board' ? 'board' : null;
       this.view = null;
     }
     this.networkTools.selectTool(tool);
   }
 
-  key(event: KeyboardEvent): void {
+  onKeydown(event: KeyboardEvent): void {
     if (this.#snapshot().phase.at !== 'inside') return;
     const mayChange = this.#snapshot().server === 'connected';
     if (mayChange && isUndo(event)) {
@@ -141,8 +144,8 @@ export class TeacherDesk extends StageState {
     if (key === null) return;
     const tool = TOOLS.find((each) => each.key === key.toUpperCase())?.tool;
     const view = VIEWS.find((each) => each.key === key);
-    if (tool !== undefined) this.hold(mayChange ? tool : 'select');
-    else if (view) this.look(view.name);
+    if (tool !== undefined) this.pickTool(mayChange ? tool : 'select');
+    else if (view) this.toggleView(view.name);
     else if (key === 'c') this.panel = this.panel === 'class' ? 'lab' : 'class';
     else if (key === 'h') void this.networkTools.heal();
     else if (key === 'r') document.querySelector<HTMLElement>('[data-presets]')?.click();
@@ -150,7 +153,7 @@ export class TeacherDesk extends StageState {
     else if (key === '?') this.helpOpen = true;
     else if (key === 'Escape') {
       this.networkTools.cancel();
-      this.pointed = null;
+      this.hoveredLink = null;
     } else return;
     event.preventDefault();
   }

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import type { RoomCode } from '#src/vocabulary.ts';
-  import { GodView, liveMotion } from '../session/class-view.svelte.ts';
+  import { GodView, liveAnimationTime } from '../session/class-view.svelte.ts';
   import { StageState } from '../stage/stage-state.svelte.ts';
   import Stage from '../stage/Stage.svelte';
   import Button from '../ui/Button.svelte';
@@ -13,7 +13,7 @@
   }
   const props: Props = $props();
   const view = untrack(() => new GodView(props.code, props.name));
-  const desk = new StageState();
+  const pageState = new StageState();
   const { phase } = $derived(view.snapshot);
 
   onMount(() => {
@@ -34,7 +34,13 @@
   <p class="dim">Asking all nodes what they see…</p>
 {:else}
   <div class="above">
-    <Stage label="The room from above" seen={view.snapshot} motion={liveMotion} lesson={null} {desk} />
+    <Stage
+      label="The room from above"
+      classSnapshot={view.snapshot}
+      motion={liveAnimationTime}
+      lesson={null}
+      {pageState}
+    />
   </div>
 {/if}
 

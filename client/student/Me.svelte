@@ -7,26 +7,26 @@
   import NodeDisc from '../views/marks/NodeDisc.svelte';
   import { aboutMe } from './about-me.ts';
   import Plug from './Plug.svelte';
-  import type { StudentDesk } from './student-desk.svelte.ts';
+  import type { StudentPageState } from './student-desk.svelte.ts';
 
   interface Props {
     snapshot: StudentSnapshot;
     actions: StudentActions;
-    desk: StudentDesk;
+    pageState: StudentPageState;
     role: Snippet<[radius: number]>;
   }
-  const { snapshot, actions, desk, role }: Props = $props();
-  const about = $derived(aboutMe(snapshot));
+  const { snapshot, actions, pageState, role }: Props = $props();
+  const status = $derived(aboutMe(snapshot));
   let problem = $state<string | null>(null);
   /** Usually false, so the list of the teacher's changes only loads when it's needed. */
-  const isTouched = $derived(
-    Object.values(snapshot.orders).some(Boolean) || snapshot.peers.some(({ cutBy }) => cutBy === 'teacher'),
+  const hasTeacherChanges = $derived(
+    Object.values(snapshot.imposedFaults).some(Boolean) || snapshot.peers.some(({ cutBy }) => cutBy === 'teacher'),
   );
 </script>
 
 <section aria-label="My node">
   <div class="me">
-    <NodeDisc look={snapshot.self.state} size={76} upon={role} />
+    <NodeDisc look={snapshot.self.state} size={76} overlay={role} />
     <div class="who">
       <h2>
         <EditableText
@@ -40,27 +40,27 @@
         {#if problem}<p class="alarm small">{problem}</p>{/if}
       </div>
       <p class="dim" role="status">
-        {about.plain}
-        {#if about.alarm}<span class="alarm">{about.alarm}</span>{/if}
+        {status.plain}
+        {#if status.alarm}<span class="alarm">{status.alarm}</span>{/if}
       </p>
     </div>
   </div>
   {#if snapshot.self.state === 'crashed'}
     <div class="restart beside wrap">
       <Button look="main" onclick={() => actions.restart(true)}>Restart</Button>
-      {#if snapshot.diskTrouble === null}
+      {#if snapshot.diskProblem === null}
         <Button onclick={() => actions.restart(false)}>Restart with an empty disk</Button>
       {/if}
     </div>
   {:else}
     <Plug
-      plugged={desk.plugged}
-      held={snapshot.orders.unplugged}
-      by={snapshot.orders.unpluggedBy}
-      onclick={() => desk.togglePlug()}
+      plugged={pageState.plugged}
+      isHeld={snapshot.imposedFaults.unplugged}
+      pulledBy={snapshot.imposedFaults.unpluggedBy}
+      onclick={() => pageState.togglePlug()}
     />
   {/if}
-  {#if isTouched}
+  {#if hasTeacherChanges}
     {#await import('./TeacherChanges.svelte') then { default: TeacherChanges }}<TeacherChanges {snapshot} />{/await}
   {/if}
 </section>

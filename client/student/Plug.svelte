@@ -1,22 +1,22 @@
 <script lang="ts">
   interface Props {
     plugged: boolean;
-    /** Somebody else has pulled it, and holds it. */
-    held: boolean;
+    /** Somebody else has pulled the plug, so the student can't put it back. */
+    isHeld: boolean;
     /** The name of that classmate. Null if it's the teacher. */
-    by: string | null;
+    pulledBy: string | null;
     onclick: () => void;
   }
-  const { plugged, held, by, onclick }: Props = $props();
+  const { plugged, isHeld, pulledBy, onclick }: Props = $props();
   const words = $derived.by(() => {
-    if (by !== null) return { is: `Pulled by ${by}`, then: 'It goes back in by itself' };
-    if (held) return { is: 'Pulled by the teacher', then: 'It stays out until your teacher lets go' };
+    if (pulledBy !== null) return { is: `Pulled by ${pulledBy}`, then: 'It goes back in by itself' };
+    if (isHeld) return { is: 'Pulled by the teacher', then: 'It stays out until your teacher lets go' };
     if (plugged) return { is: 'Plugged in', then: 'Pull it and see who notices' };
     return { is: 'Unplugged', then: 'Plug it in and see who comes back' };
   });
 </script>
 
-<button type="button" role="switch" aria-checked={plugged} aria-label="Plugged in" aria-disabled={held} {onclick}>
+<button type="button" role="switch" aria-checked={plugged} aria-label="Plugged in" aria-disabled={isHeld} {onclick}>
   <svg width="84" height="36" viewBox="0 0 84 36" aria-hidden="true">
     <path class="cable" d={plugged ? 'M2 18h20' : 'M2 26c6 0 5-8 10-8'} />
     <g class="plug" class:pulled={!plugged}>
@@ -29,7 +29,7 @@
     <b>{words.is}</b>
     <span class="small dim">{words.then}</span>
   </span>
-  {#if !held}<kbd class="dim" aria-hidden="true">P</kbd>{/if}
+  {#if !isHeld}<kbd class="dim" aria-hidden="true">P</kbd>{/if}
 </button>
 
 <style>

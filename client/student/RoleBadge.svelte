@@ -14,7 +14,11 @@
 </script>
 
 {#if election && node.id === snapshot.self.id}
-  <RoleMark look={{ ...election, patience: runs ? (election.timer?.share ?? null) : null }} {radius} withTerm={runs} />
+  <RoleMark
+    look={{ ...election, timeoutShareLeft: runs ? (election.timer?.share ?? null) : null }}
+    {radius}
+    withTerm={runs}
+  />
 {:else if election && node.id === election.leader}
-  <RoleMark look={{ role: 'leader', term: election.term, patience: null }} {radius} />
+  <RoleMark look={{ role: 'leader', term: election.term, timeoutShareLeft: null }} {radius} />
 {/if}

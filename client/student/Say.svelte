@@ -2,24 +2,24 @@
   import type { StudentSnapshot } from '../session/snapshots.ts';
   import Button from '../ui/Button.svelte';
   import { payloadText, timeOfDay } from '../views/words.ts';
-  import { MAX_SAY_LENGTH, type StudentDesk } from './student-desk.svelte.ts';
+  import { MAX_SAY_LENGTH, type StudentPageState } from './student-desk.svelte.ts';
 
   interface Props {
     snapshot: StudentSnapshot;
-    desk: StudentDesk;
+    pageState: StudentPageState;
   }
-  const { snapshot, desk }: Props = $props();
+  const { snapshot, pageState }: Props = $props();
   const crashed = $derived(snapshot.self.state === 'crashed');
   const newestFirst = $derived(snapshot.deliveries.toReversed());
   /** As many as fit a screen. When messages come fast, each of these is laid out and painted many times. */
-  const AT_FIRST = 12;
-  let all = $state(false);
-  const shown = $derived(all ? newestFirst : newestFirst.slice(0, AT_FIRST));
+  const INITIALLY_SHOWN = 12;
+  let showsAll = $state(false);
+  const shown = $derived(showsAll ? newestFirst : newestFirst.slice(0, INITIALLY_SHOWN));
   const older = $derived(newestFirst.length - shown.length);
 
   function send(event: SubmitEvent): void {
     event.preventDefault();
-    desk.say();
+    pageState.say();
   }
 </script>
 
@@ -33,7 +33,7 @@
       disabled={crashed}
       autocomplete="off"
       maxlength={MAX_SAY_LENGTH}
-      bind:value={desk.draft}
+      bind:value={pageState.draft}
     />
     <Button type="submit" look="main" disabled={crashed}>Send</Button>
   </form>
@@ -61,7 +61,7 @@
     </ol>
     {#if older > 0}
       <div class="older">
-        <Button look="plain" onclick={() => (all = true)}>Show {older} older</Button>
+        <Button look="plain" onclick={() => (showsAll = true)}>Show {older} older</Button>
       </div>
     {/if}
   {/if}

@@ -4,7 +4,7 @@
   import Button from '../ui/Button.svelte';
   import Fetched from '../ui/Fetched.svelte';
   import PhaseNotice from '../views/PhaseNotice.svelte';
-  import { StudentDesk } from './student-desk.svelte.ts';
+  import { StudentPageState } from './student-desk.svelte.ts';
   import StudentRoom from './StudentRoom.svelte';
 
   interface Props {
@@ -14,7 +14,7 @@
   }
   const props: Props = $props();
   const { snapshot, actions } = $derived(props);
-  const desk = new StudentDesk(
+  const pageState = new StudentPageState(
     () => props.actions,
     () => props.snapshot,
   );
@@ -29,24 +29,24 @@
   const LOOKS = ['joined', 'joining', 'suspected', 'dead', 'isolated', 'unplugged', 'paused', 'crashed'] as const;
 </script>
 
-<svelte:window onkeydown={(event) => desk.key(event)} />
+<svelte:window onkeydown={(event) => pageState.onKeydown(event)} />
 
 {#snippet anew()}
   <Button look="main" onclick={() => actions.startAnew()}>Start as a new node</Button>
 {/snippet}
 
 {#if snapshot.phase.at === 'inside'}
-  <StudentRoom {snapshot} {actions} {desk} lab={props.lab} />
-  {#if desk.helpOpen}
+  <StudentRoom {snapshot} {actions} {pageState} lab={props.lab} />
+  {#if pageState.helpOpen}
     <Fetched
       what="the help"
       from={() => import('../views/Help.svelte')}
       props={{
         keys: KEYS,
         looks: LOOKS,
-        about:
+        intro:
           'This tab is a node. It talks straight to the other tabs of your class, and shows what it knows of them: not the truth, only what has reached it.',
-        onclose: () => (desk.helpOpen = false),
+        onclose: () => (pageState.helpOpen = false),
       }}
     />
   {/if}

@@ -18,47 +18,50 @@
   import DeviceNotices from './DeviceNotices.svelte';
   import Me from './Me.svelte';
   import Say from './Say.svelte';
-  import { PARTS, type StudentDesk } from './student-desk.svelte.ts';
+  import { PARTS, type StudentPageState } from './student-desk.svelte.ts';
 
   interface Props {
     snapshot: StudentSnapshot;
     actions: StudentActions;
-    desk: StudentDesk;
+    pageState: StudentPageState;
     /** Replaces all other parts. */
     lab: Snippet;
   }
-  const { snapshot, actions, desk, lab }: Props = $props();
+  const { snapshot, actions, pageState, lab }: Props = $props();
 
   const code = $derived(snapshot.room?.code ?? '');
   /** Derived, so that the browser only gets it when it changes, not with each drawing. */
   const title = $derived(`${snapshot.self.name} · ${code} · Netsplit`);
-  const above = $derived(desk.above && snapshot.room?.godView === true);
+  const showsWholeClass = $derived(pageState.showsWholeClass && snapshot.room?.godView === true);
   const crashed = $derived(snapshot.self.state === 'crashed');
-  const elects = $derived(snapshot.election !== null);
+  const hasElection = $derived(snapshot.election !== null);
   /** Loaded with the first election, because most lessons have none. */
-  let elected = $state.raw<typeof import('./elected.ts') | null>(null);
+  let electionViews = $state.raw<typeof import('./elected.ts') | null>(null);
   $effect(() => {
-    if (elects)
+    if (hasElection)
       void import('./elected.ts').then(
-        (it) => (elected = it),
+        (module) => (electionViews = module),
         () => {},
       );
   });
-  /** What the class does together, if anything. It takes the place of all other parts. */
-  const together = $derived(snapshot.lesson ? 'Lab' : snapshot.watching && WATCH_TITLES[snapshot.watching]);
-  /** Whenever the lesson advances, or the teacher brings something to watch, the page switches to it. */
-  const turn = $derived(snapshot.lesson ? `${snapshot.lesson.round} ${snapshot.lesson.phase}` : together);
+  /**
+   * The title of what the class does together, if anything: a lab or a demonstration. It takes the place of all other
+   * parts.
+   */
+  const activityTitle = $derived(snapshot.lesson ? 'Lab' : snapshot.watching && WATCH_TITLES[snapshot.watching]);
+  /** Changes whenever the lesson advances or the teacher starts a demonstration. The page then switches to it. */
+  const activityKey = $derived(snapshot.lesson ? `${snapshot.lesson.round} ${snapshot.lesson.phase}` : activityTitle);
   /** The latest lab, which students can still write when the teacher has closed it. */
-  let latest = $state.raw<{ readonly name: string; readonly title: string } | null>(null);
+  let latestLab = $state.raw<{ readonly name: string; readonly title: string } | null>(null);
   $effect(() => {
-    if (turn !== null) desk.part = 'lab';
-    else if (untrack(() => latest !== null || desk.part === 'lab')) desk.part = 'me';
-    latest = untrack(() => snapshot.lesson) ?? untrack(() => latest);
+    if (activityKey !== null) pageState.part = 'lab';
+    else if (untrack(() => latestLab !== null || pageState.part === 'lab')) pageState.part = 'me';
+    latestLab = untrack(() => snapshot.lesson) ?? untrack(() => latestLab);
   });
   const reachesNobody = $derived(
     snapshot.self.state === 'isolated' && snapshot.peers.some(({ link }) => link !== 'cut'),
   );
-  const parts = $derived(together === null ? PARTS : [...PARTS, { part: 'lab', label: together } as const]);
+  const parts = $derived(activityTitle === null ? PARTS : [...PARTS, { part: 'lab', label: activityTitle } as const]);
   const linksMissing = $derived(
     snapshot.peers.some(({ link }) => link !== 'open' && (link !== 'closed' || !snapshot.partial)),
   );
@@ -67,15 +70,15 @@
 <svelte:head><title>{title}</title></svelte:head>
 
 {#snippet role(radius: number)}
-  {#if elected}<elected.Upon {snapshot} node={snapshot.self} {radius} />{/if}
+  {#if electionViews}<electionViews.Upon {snapshot} node={snapshot.self} {radius} />{/if}
 {/snippet}
 
 <div class="page">
-  <PageHeader {code} about={snapshot.room?.name ?? ''} onhelp={() => (desk.helpOpen = true)}>
+  <PageHeader {code} subtitle={snapshot.room?.name ?? ''} onhelp={() => (pageState.helpOpen = true)}>
     <div class="wide">
-      {#if together !== null}
-        <Button onclick={() => desk.toggleLab()}>
-          {desk.part === 'lab' ? 'Back to my node' : together}
+      {#if activityTitle !== null}
+        <Button onclick={() => pageState.toggleLab()}>
+          {pageState.part === 'lab' ? 'Back to my node' : activityTitle}
         </Button>
       {/if}
     </div>
@@ -83,17 +86,17 @@
   <div class="notices">
     <RoomNotices {snapshot} links={snapshot.peers} {linksMissing} />
     <DeviceNotices {reachesNobody} />
-    {#if snapshot.diskTrouble !== null}<Notice>{DISK_WORDS[snapshot.diskTrouble]}</Notice>{/if}
+    {#if snapshot.diskProblem !== null}<Notice>{DISK_WORDS[snapshot.diskProblem]}</Notice>{/if}
   </div>
-  <main data-part={desk.part}>
-    {#if desk.part === 'lab'}<div class="lab part">{@render lab()}</div>{/if}
+  <main data-part={pageState.part}>
+    {#if pageState.part === 'lab'}<div class="lab part">{@render lab()}</div>{/if}
     <div class="me part">
-      <Me {snapshot} {actions} {desk} {role} />
-      {#if elected}<elected.Leader {snapshot} />{/if}
-      {#if latest && snapshot.lesson === null}
+      <Me {snapshot} {actions} {pageState} {role} />
+      {#if electionViews}<electionViews.Leader {snapshot} />{/if}
+      {#if latestLab && snapshot.lesson === null}
         <section aria-labelledby="latest">
-          <h2 id="latest">{latest.title}</h2>
-          <WriteLink lab={latest.name} server={snapshot.server} />
+          <h2 id="latest">{latestLab.title}</h2>
+          <WriteLink lab={latestLab.name} server={snapshot.server} />
         </section>
       {/if}
       <section aria-labelledby="clocks">
@@ -115,19 +118,23 @@
     </div>
     <section class="mesh part" aria-labelledby="mesh">
       <header class="beside wrap">
-        <h2 id="mesh">{above ? 'The room from above' : 'The mesh as I know it'}</h2>
+        <h2 id="mesh">{showsWholeClass ? 'The room from above' : 'The mesh as I know it'}</h2>
         {#if snapshot.room?.godView}
-          <Switch on={desk.above} label="See everything" onchange={(on) => (desk.above = on)} />
+          <Switch
+            on={pageState.showsWholeClass}
+            label="See everything"
+            onchange={(on) => (pageState.showsWholeClass = on)}
+          />
         {/if}
       </header>
-      {#if above && snapshot.room}
+      {#if showsWholeClass && snapshot.room}
         <Fetched
           what="the view from above"
           from={() => import('./Above.svelte')}
           props={{
             code: snapshot.room.code,
             name: snapshot.self.name,
-            onclose: () => (desk.above = false),
+            onclose: () => (pageState.showsWholeClass = false),
           }}
         />
       {:else if crashed}
@@ -146,12 +153,14 @@
         <Fetched what="my links" from={() => import('./links/OwnLinks.svelte')} props={{ snapshot, actions }} />
       {/if}
     </section>
-    <div class="say part"><Say {snapshot} {desk} /></div>
+    <div class="say part"><Say {snapshot} {pageState} /></div>
   </main>
   <nav aria-label="Parts of this page">
     {#each parts as { part, label } (part)}
-      <button type="button" aria-current={desk.part === part ? 'true' : undefined} onclick={() => (desk.part = part)}
-        >{label}</button
+      <button
+        type="button"
+        aria-current={pageState.part === part ? 'true' : undefined}
+        onclick={() => (pageState.part = part)}>{label}</button
       >
     {/each}
   </nav>

@@ -3,12 +3,12 @@
   import { teacherChanges } from './about-me.ts';
 
   const { snapshot }: { snapshot: StudentSnapshot } = $props();
-  const told = $derived(teacherChanges(snapshot));
+  const sentences = $derived(teacherChanges(snapshot));
 </script>
 
-{#if told.length > 0}
+{#if sentences.length > 0}
   <ul class="stack" aria-label="What the teacher has done to me">
-    {#each told as sentence (sentence)}<li>{sentence}</li>{/each}
+    {#each sentences as sentence (sentence)}<li>{sentence}</li>{/each}
   </ul>
 {/if}
 

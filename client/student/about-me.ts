@@ -10,24 +10,24 @@ export interface AboutMe {
 }
 
 export function aboutMe(snapshot: StudentSnapshot): AboutMe {
-  const { self, peers, room, orders, partial } = snapshot;
+  const { self, peers, room, imposedFaults, partial } = snapshot;
   switch (self.state) {
     case 'unplugged':
       return {
-        plain: orders.unplugged
-          ? `My plug is pulled by ${orders.unpluggedBy ?? 'the teacher'}. Nobody hears me.`
+        plain: imposedFaults.unplugged
+          ? `My plug is pulled by ${imposedFaults.unpluggedBy ?? 'the teacher'}. Nobody hears me.`
           : 'I am unplugged. Nobody hears me.',
         alarm: null,
       };
     case 'paused':
       return {
-        plain: `${orders.struck ? 'Your teacher has paused me.' : 'I am paused.'} I hear nothing and do nothing until I go on${inSeconds(self.pausedForMs)}.`,
+        plain: `${imposedFaults.stoppedByTeacher ? 'Your teacher has paused me.' : 'I am paused.'} I hear nothing and do nothing until I go on${inSeconds(self.pausedForMs)}.`,
         alarm: null,
       };
     case 'crashed':
       return {
-        plain: `${orders.struck ? 'Your teacher has crashed me' : 'I have crashed'}${
-          snapshot.diskTrouble === null
+        plain: `${imposedFaults.stoppedByTeacher ? 'Your teacher has crashed me' : 'I have crashed'}${
+          snapshot.diskProblem === null
             ? '. Only what I had stored is left. Restart me, and I go on with that.'
             : ', and nothing was stored. Restart me, and I begin with nothing.'
         }`,
@@ -64,10 +64,10 @@ export function aboutMe(snapshot: StudentSnapshot): AboutMe {
   const lost = partial ? [] : peers.filter((peer) => peer.plugged && peer.link === 'closed');
   // If a split silently drops everything, links stay open.
   const silent = peers.filter((peer) => peer.link === 'open' && peer.verdict === 'dead');
-  const [trouble, those] = lost.length > 0 ? ['cannot reach', lost] : ['hear nothing from', silent];
+  const [verb, affected] = lost.length > 0 ? ['cannot reach', lost] : ['hear nothing from', silent];
   return {
     plain: connecting.length === 0 ? linked : `${linked} Connecting to ${shortNameList(connecting)}.`,
-    alarm: those.length === 0 ? null : `I ${trouble} ${shortNameList(those.map((peer) => peer.name))}.`,
+    alarm: affected.length === 0 ? null : `I ${verb} ${shortNameList(affected.map((peer) => peer.name))}.`,
   };
 }
 
@@ -80,41 +80,42 @@ function inSeconds(ms: Milliseconds | null): string {
 /** The longest list of names that is easier to read than their number. */
 const MAX_NAMES = 2;
 
-/** The node's state and plug are shown elsewhere. */
-export function teacherChanges({ orders, peers, self }: StudentSnapshot): readonly string[] {
-  const told: string[] = [];
+/** What the teacher has done to this node, in sentences. Its state and plug are shown elsewhere. */
+export function teacherChanges({ imposedFaults, peers, self }: StudentSnapshot): readonly string[] {
+  const sentences: string[] = [];
   const cut = peers.filter((peer) => peer.cutBy === 'teacher').map(({ name }) => name);
-  const { clockAheadMs, driftPpm, slowMs, sendOmission, receiveOmission } = orders;
-  if (cut.length > MAX_NAMES) told.push(`Your teacher has cut ${cut.length} of my links.`);
+  const { clockAheadMs, driftPpm, slowMs, sendOmission, receiveOmission } = imposedFaults;
+  if (cut.length > MAX_NAMES) sentences.push(`Your teacher has cut ${cut.length} of my links.`);
   else if (cut.length > 0)
-    told.push(`Your teacher has cut my ${cut.length === 1 ? 'link' : 'links'} to ${shortNameList(cut)}.`);
+    sentences.push(`Your teacher has cut my ${cut.length === 1 ? 'link' : 'links'} to ${shortNameList(cut)}.`);
 
   const clock = [
     ...(clockAheadMs === 0 ? [] : [`is ${aheadOrBehind(clockAheadMs)}`]),
     ...(driftPpm === 0 ? [] : [`runs ${percent(Math.abs(driftPpm) / 1e6)} ${driftPpm > 0 ? 'fast' : 'slow'}`]),
   ];
-  if (clock.length > 0) told.push(`My clock ${listOf(clock)} because the teacher set it so.`);
+  if (clock.length > 0) sentences.push(`My clock ${listOf(clock)} because the teacher set it so.`);
 
-  if (self.state === 'crashed') return told;
-  if (slowMs > 0) told.push(`Your teacher has made me slow: I need ${duration(slowMs)} for each message.`);
-  if (sendOmission > 0) told.push(`Your teacher lets ${percent(sendOmission)} of what I send get lost.`);
-  if (receiveOmission > 0) told.push(`Your teacher lets ${percent(receiveOmission)} of what is sent to me get lost.`);
-  return told;
+  if (self.state === 'crashed') return sentences;
+  if (slowMs > 0) sentences.push(`Your teacher has made me slow: I need ${duration(slowMs)} for each message.`);
+  if (sendOmission > 0) sentences.push(`Your teacher lets ${percent(sendOmission)} of what I send get lost.`);
+  if (receiveOmission > 0)
+    sentences.push(`Your teacher lets ${percent(receiveOmission)} of what is sent to me get lost.`);
+  return sentences;
 }
 
 function aheadOrBehind(ms: number): string {
-  return `${span(Math.abs(ms))} ${ms > 0 ? 'ahead' : 'behind'}`;
+  return `${durationText(Math.abs(ms))} ${ms > 0 ? 'ahead' : 'behind'}`;
 }
 
 /** As a person sets it: '5 s', not '5.0 s'. */
-function span(ms: number): string {
-  if (ms < 1_000) return `${short(ms)} ms`;
-  if (ms < 120_000) return `${short(ms / 1_000)} s`;
-  return ms < 7_200_000 ? `${short(ms / 60_000)} min` : `${short(ms / 3_600_000)} h`;
+function durationText(ms: number): string {
+  if (ms < 1_000) return `${rounded(ms)} ms`;
+  if (ms < 120_000) return `${rounded(ms / 1_000)} s`;
+  return ms < 7_200_000 ? `${rounded(ms / 60_000)} min` : `${rounded(ms / 3_600_000)} h`;
 }
 
-const percent = (share: number): string => `${short(share * 100)}%`;
-const short = (figure: number): string => String(Number(figure.toPrecision(3)));
+const percent = (share: number): string => `${rounded(share * 100)}%`;
+const rounded = (figure: number): string => String(Number(figure.toPrecision(3)));
 
 export function leaderSentence({
   election,

@@ -9,23 +9,23 @@ import { StudentNode } from '../session/student/student-node.ts';
  * it.
  */
 
-const ASK_AGAIN_MS = 2_000;
+const RETRY_MS = 2_000;
 
 const TOUCHES = ['pointermove', 'pointerdown', 'keydown'] as const;
 
-function write(id: 'arriving' | 'links', text: string): void {
-  const words = document.getElementById(id);
-  if (words) words.textContent = text;
+function setText(id: 'arriving' | 'links', text: string): void {
+  const element = document.getElementById(id);
+  if (element) element.textContent = text;
 }
 
 /**
  * Loads files that the build has listed in the document, so that they're there even if the server dies. One at a time,
  * so that nothing else has to wait. @returns whether all of them have arrived
  */
-async function fetchAhead(what: 'page' | 'follows'): Promise<boolean> {
-  const files = document.querySelector<HTMLMetaElement>(`meta[name="${what}"]`);
-  const arrives = what === 'page' ? preload : isFetched;
-  for (const path of files?.content.split(' ') ?? []) if (!(await arrives(path))) return false;
+async function fetchAhead(fileList: 'page' | 'follows'): Promise<boolean> {
+  const files = document.querySelector<HTMLMetaElement>(`meta[name="${fileList}"]`);
+  const load = fileList === 'page' ? preload : isFetched;
+  for (const path of files?.content.split(' ') ?? []) if (!(await load(path))) return false;
   return true;
 }
 
@@ -58,9 +58,12 @@ async function isFetched(path: string): Promise<boolean> {
 
 async function showPage(studentNode: StudentNode): Promise<void> {
   while (!(await fetchAhead('page'))) {
-    if (studentNode.roomConnection.phase.at === 'inside') write('arriving', 'This tab is a node');
-    write('links', 'Its page could not be fetched. It follows when the server answers again; if not, reload it then.');
-    await new Promise((resolve) => setTimeout(resolve, ASK_AGAIN_MS));
+    if (studentNode.roomConnection.phase.at === 'inside') setText('arriving', 'This tab is a node');
+    setText(
+      'links',
+      'Its page could not be fetched. It follows when the server answers again; if not, reload it then.',
+    );
+    await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
   }
   (await import('./page.ts')).showStudent(studentNode);
 }
@@ -74,13 +77,13 @@ if (route.page === 'student') {
     for (const kind of TOUCHES) addEventListener(kind, resolve, { once: true });
   });
   await arrive(studentNode, {
-    progress: (open, of) => write('links', `${linkedTo(open, of)}.`),
+    progress: (open, total) => setText('links', `${linkedTo(open, total)}.`),
     touched,
-    linked: () => write('arriving', `You are ${studentNode.roomConnection.self.name}`),
+    linked: () => setText('arriving', `You are ${studentNode.roomConnection.self.name}`),
   });
   await showPage(studentNode);
   await settled(studentNode);
   await fetchAhead('follows');
 } else {
-  (await import('./page.ts')).showNowhere();
+  (await import('./page.ts')).showNotFound();
 }

@@ -9,6 +9,6 @@ export function showStudent(studentNode: StudentNode): void {
   void warmUpSigning();
 }
 
-export function showNowhere(): void {
+export function showNotFound(): void {
   showPage(PageNotFound, {});
 }

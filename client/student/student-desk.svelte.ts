@@ -1,3 +1,5 @@
+// What a student's page keeps for itself: the part that is shown, the draft of a message, and its keyboard shortcuts.
+
 import type { StudentActions, StudentSnapshot } from '../session/snapshots.ts';
 import { shortcut } from '../ui/shortcut.ts';
 
@@ -7,16 +9,16 @@ export const PARTS = [
   { part: 'mesh', label: 'Mesh' },
   { part: 'say', label: 'Say' },
 ] as const;
-export type Part = (typeof PARTS)[number]['part'] | 'lab';
+export type PagePart = (typeof PARTS)[number]['part'] | 'lab';
 
 /** In characters. */
 export const MAX_SAY_LENGTH = 280;
 
-export class StudentDesk {
-  part = $state<Part>('me');
+export class StudentPageState {
+  part = $state<PagePart>('me');
   helpOpen = $state(false);
   /** Shows the whole class, if the teacher allows it. */
-  above = $state(false);
+  showsWholeClass = $state(false);
   draft = $state('');
   readonly #actions: () => StudentActions;
   readonly #snapshot: () => StudentSnapshot;
@@ -31,7 +33,7 @@ export class StudentDesk {
   }
 
   togglePlug(): void {
-    if (this.#snapshot().orders.unplugged) return;
+    if (this.#snapshot().imposedFaults.unplugged) return;
     if (this.plugged) this.#actions().unplug();
     else this.#actions().plug();
   }
@@ -49,7 +51,7 @@ export class StudentDesk {
     this.draft = '';
   }
 
-  key(event: KeyboardEvent): void {
+  onKeydown(event: KeyboardEvent): void {
     if (this.#snapshot().phase.at !== 'inside') return;
     const key = shortcut(event);
     if (key === 'p') this.togglePlug();

@@ -16,20 +16,20 @@
   let asking = $state(false);
   let group = $state<HTMLElement>();
 
-  async function ask(on: boolean): Promise<void> {
+  async function setAsking(on: boolean): Promise<void> {
     asking = on;
     await tick();
     group?.querySelector<HTMLElement>(on ? '.keep button' : 'button')?.focus();
   }
 
-  function key(event: KeyboardEvent): void {
+  function onKeydown(event: KeyboardEvent): void {
     if (event.key !== 'Escape') return;
     event.preventDefault();
     event.stopPropagation();
-    void ask(false);
+    void setAsking(false);
   }
 
-  function go(): void {
+  function onConfirmed(): void {
     asking = false;
     onconfirm();
   }
@@ -38,10 +38,12 @@
 <div class="confirm wrap" class:beside={asking} bind:this={group} role="group" aria-label={name}>
   {#if asking}
     <p class="small">{question}</p>
-    <Button look="danger" onclick={go} onkeydown={key}>{confirm}</Button>
-    <span class="keep"><Button look="plain" onclick={() => void ask(false)} onkeydown={key}>Keep</Button></span>
+    <Button look="danger" onclick={onConfirmed} onkeydown={onKeydown}>{confirm}</Button>
+    <span class="keep"
+      ><Button look="plain" onclick={() => void setAsking(false)} onkeydown={onKeydown}>Keep</Button></span
+    >
   {:else}
-    <Button {disabled} aria-label={name} onclick={() => void ask(true)}>{label}</Button>
+    <Button {disabled} aria-label={name} onclick={() => void setAsking(true)}>{label}</Button>
   {/if}
 </div>
 

@@ -12,13 +12,13 @@
   }
   const { text, copied, refused, children }: Props = $props();
   let field: HTMLInputElement;
-  let said = $state('');
+  let status = $state('');
 
   /** Plain http has no clipboard API, but what is selected in a field can be copied everywhere. */
   function copy({ currentTarget }: { currentTarget: HTMLElement }): void {
     field.value = text();
     field.select();
-    said = document.execCommand('copy') ? copied : refused;
+    status = document.execCommand('copy') ? copied : refused;
     field.value = '';
     currentTarget.focus();
   }
@@ -26,7 +26,7 @@
 
 <div class="beside wrap">
   <Button onclick={copy}>{@render children()}</Button>
-  <span role="status" class="dim">{said}</span>
+  <span role="status" class="dim">{status}</span>
   <input readonly tabindex="-1" aria-hidden="true" bind:this={field} />
 </div>
 

@@ -5,11 +5,11 @@
   interface Props {
     title: string;
     /** Fills the screen, for a projector. */
-    whole?: boolean;
+    fullScreen?: boolean;
     onclose: () => void;
     children: Snippet;
   }
-  const { title, whole = false, onclose, children }: Props = $props();
+  const { title, fullScreen = false, onclose, children }: Props = $props();
   const titleId = $props.id();
 
   function show(dialog: HTMLDialogElement): void {
@@ -17,7 +17,7 @@
   }
 </script>
 
-<dialog class:whole aria-labelledby={titleId} closedby="any" {onclose} {@attach show}>
+<dialog class:whole={fullScreen} aria-labelledby={titleId} closedby="any" {onclose} {@attach show}>
   <div class="inside">
     <div class="head beside">
       <h2 id={titleId}>{title}</h2>

@@ -21,14 +21,14 @@
     opener?.focus();
   }
 
-  function key(event: KeyboardEvent): void {
+  function onKeydown(event: KeyboardEvent): void {
     if (event.key === 'Enter') void finish(true);
     else if (event.key === 'Escape') void finish(false);
     else return;
     event.preventDefault();
   }
 
-  function begin(input: HTMLInputElement): void {
+  function focusAndSelect(input: HTMLInputElement): void {
     input.focus();
     input.select();
   }
@@ -55,9 +55,9 @@
     autocomplete="off"
     spellcheck="false"
     bind:value={draft}
-    onkeydown={key}
+    onkeydown={onKeydown}
     onblur={() => void finish(true)}
-    {@attach begin}
+    {@attach focusAndSelect}
   />
 {/if}
 

@@ -1,3 +1,4 @@
+<!-- @component Loads a component on demand, and says so while it's loading or if that fails. -->
 <script lang="ts" generics="Props extends Record<string, unknown>">
   import type { Component } from 'svelte';
 

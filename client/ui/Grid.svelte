@@ -8,9 +8,9 @@
 
   interface Cell {
     /** For screen readers, and as a tooltip. */
-    readonly says: string;
+    readonly label: string;
     /** Highlighted, because it differs from most others. */
-    readonly isLit?: boolean;
+    readonly isHighlighted?: boolean;
     readonly isSelected?: boolean;
   }
 
@@ -18,9 +18,9 @@
     /** Below the name. */
     readonly words?: string;
     /** Its values may be out of date. */
-    readonly isAway?: boolean;
+    readonly isStale?: boolean;
     /** A line separates it from those above. */
-    readonly isApart?: boolean;
+    readonly startsGroup?: boolean;
     /** One for each column; null where a node meets itself. */
     readonly cells: readonly (Shown | null)[];
   }
@@ -40,15 +40,15 @@
     /** Ids of nodes whose rows and columns stand out. */
     selected?: readonly string[];
     /** With `nodes`, cells are marks with a column for each node, and shrink to fit a whole class. */
-    holds?: 'words' | 'marks' | 'nodes';
+    cellKind?: 'words' | 'marks' | 'nodes';
     /** Null stands for a whole row or column, if its name was clicked. */
     onchoose?: (row: Id | null, column: Id | null) => void;
     /** `isRoomy` if there's room for words. */
     mark: Snippet<[cell: Shown, isRoomy: boolean]>;
   }
   const { label, columns, rows, totals = [], selected = [], ...rest }: Props = $props();
-  const { holds = 'words', onchoose, mark } = $derived(rest);
-  const isSquare = $derived(holds === 'nodes');
+  const { cellKind = 'words', onchoose, mark } = $derived(rest);
+  const isSquare = $derived(cellKind === 'nodes');
 
   /** Up to this many nodes, cells are wide, except on a phone. */
   const MAX_ROOMY = 8;
@@ -59,10 +59,10 @@
   const isDense = $derived(isSquare && columns.length > MAX_MIDDLE && !onchoose);
 
   /** The cell that Tab focuses. Names count as row 0 and column 0. */
-  let at = $state({ row: 1, column: 0 });
+  let focused = $state({ row: 1, column: 0 });
   const stop = $derived({
-    row: Math.min(at.row, rows.length + totals.length),
-    column: Math.min(at.column, columns.length),
+    row: Math.min(focused.row, rows.length + totals.length),
+    column: Math.min(focused.column, columns.length),
   });
   const tabindex = (row: number, column: number): 0 | -1 => (row === stop.row && column === stop.column ? 0 : -1);
 
@@ -76,10 +76,10 @@
   function focus({ target }: FocusEvent): void {
     const cell = target instanceof Element && target.closest<HTMLTableCellElement>('td, th');
     const row = cell && cell.closest('tr');
-    if (row) at = { row: row.rowIndex, column: cell.cellIndex };
+    if (row) focused = { row: row.rowIndex, column: cell.cellIndex };
   }
 
-  function key(event: KeyboardEvent & { currentTarget: HTMLTableElement }): void {
+  function onKeydown(event: KeyboardEvent & { currentTarget: HTMLTableElement }): void {
     const [down, right] = STEPS.get(event.key) ?? [];
     if (down !== undefined && right !== undefined)
       event.currentTarget.rows[stop.row + down]?.cells[stop.column + right]?.focus();
@@ -98,13 +98,13 @@
   role="grid"
   tabindex="-1"
   aria-label={label}
-  class:isMarked={holds !== 'words'}
+  class:isMarked={cellKind !== 'words'}
   class:isSquare
   class:isRoomy
   class:isDense
   class:pressed={onchoose}
   onfocusin={focus}
-  onkeydown={key}
+  onkeydown={onKeydown}
   onclick={choose}
 >
   <thead>
@@ -119,9 +119,9 @@
   </thead>
   {#each [rows, totals] as part, p (p)}
     <tbody class:totals={p > 0}>
-      {#each part as { id, name, words, title = name, isAway, isApart, cells }, i (id)}
+      {#each part as { id, name, words, title = name, isStale, startsGroup, cells }, i (id)}
         {@const row = 1 + i + p * rows.length}
-        <tr class:isAway class:isApart class:selected={selected.includes(id)}>
+        <tr class:isStale class:startsGroup class:selected={selected.includes(id)}>
           <th role="rowheader" {title} tabindex={tabindex(row, 0)}>
             <span class="clip">{name}</span>
             {#if words}<span class="clip words">{words}</span>{/if}
@@ -131,11 +131,11 @@
               role="gridcell"
               tabindex={tabindex(row, j + 1)}
               class:self={cell === null}
-              class:lit={cell?.isLit}
+              class:lit={cell?.isHighlighted}
               class:selected={selected.includes(columns[j]!.id)}
               aria-selected={cell?.isSelected}
-              aria-label={cell && `${cell.says}${cell.isLit ? ', unlike most' : ''}`}
-              title={cell?.says}
+              aria-label={cell && `${cell.label}${cell.isHighlighted ? ', unlike most' : ''}`}
+              title={cell?.label}
               >{#if cell}{@render mark(cell, isRoomy)}{/if}</td
             >
           {/each}
@@ -203,11 +203,11 @@
     font-weight: 400;
   }
 
-  .isAway {
+  .isStale {
     color: var(--ink-2);
   }
 
-  .isApart > *,
+  .startsGroup > *,
   .totals > :first-child > * {
     border-top: 1px solid var(--mark);
   }

@@ -1,9 +1,9 @@
 <script lang="ts" generics="Name extends string">
   import type { Snippet } from 'svelte';
-  import { type Field, stopOf } from './field.ts';
+  import { type NumberFieldSpec, stopOf } from './field.ts';
 
   interface Props {
-    field: Field<Name>;
+    field: NumberFieldSpec<Name>;
     value: number | undefined;
     disabled?: boolean;
     /** Not called while dragging. Undefined clears the value. */
@@ -16,20 +16,20 @@
   const inUnit = (amount: number): string => String(Number((amount / field.scale).toFixed(3)));
 
   /** The slider's stop while it's being dragged. */
-  let held = $state<number | null>(null);
+  let draggedStop = $state<number | null>(null);
   let problem = $state('');
-  const at = $derived(held ?? stopOf(field.stops, value));
-  const shown = $derived(held === null ? value : field.stops[held]);
+  const stopIndex = $derived(draggedStop ?? stopOf(field.stops, value));
+  const shown = $derived(draggedStop === null ? value : field.stops[draggedStop]);
   const text = $derived(shown === undefined ? '' : inUnit(shown));
 
-  function letGo(): void {
-    const chosen = field.stops[at];
-    held = null;
+  function onRelease(): void {
+    const chosen = field.stops[stopIndex];
+    draggedStop = null;
     problem = '';
     if (chosen !== value) onset(chosen);
   }
 
-  function type({ currentTarget: input }: { currentTarget: HTMLInputElement }): void {
+  function onTyped({ currentTarget: input }: { currentTarget: HTMLInputElement }): void {
     const typed = Number.isNaN(input.valueAsNumber) ? undefined : input.valueAsNumber * field.scale;
     const { min, max, unit } = field;
     const isOutside = typed !== undefined && (typed < min || typed > max);
@@ -52,10 +52,10 @@
       aria-label="{field.label}, slider"
       aria-valuetext={text === '' ? field.placeholder : `${text} ${field.unit}`}
       max={field.stops.length - 1}
-      value={at}
+      value={stopIndex}
       {disabled}
-      oninput={(event) => (held = event.currentTarget.valueAsNumber)}
-      onchange={letGo}
+      oninput={(event) => (draggedStop = event.currentTarget.valueAsNumber)}
+      onchange={onRelease}
     />
   {/if}
   <span class="exact mono">
@@ -67,7 +67,7 @@
       placeholder={field.placeholder}
       value={text}
       {disabled}
-      onchange={type}
+      onchange={onTyped}
     />
     <span class="unit">{text === '' && Number.isNaN(Number(field.placeholder)) ? '' : field.unit}</span>
   </span>

@@ -10,11 +10,11 @@ export class Announcer {
   #waiting = new Map<string, string[]>();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** @param what for example 'joined'; events of one kind become one sentence */
-  note(who: string, what: string): void {
-    const names = this.#waiting.get(what) ?? [];
-    names.push(who);
-    this.#waiting.set(what, names);
+  /** @param event for example 'joined'; events of one kind become one sentence */
+  note(name: string, event: string): void {
+    const names = this.#waiting.get(event) ?? [];
+    names.push(name);
+    this.#waiting.set(event, names);
     this.#timer ??= setTimeout(() => this.#speak(), this.sentence === '' ? 0 : MIN_GAP_MS);
   }
 
@@ -26,7 +26,7 @@ export class Announcer {
 
   #speak(): void {
     this.#timer = undefined;
-    this.sentence = [...this.#waiting].map(([what, names]) => `${listed(names)} ${what}.`).join(' ');
+    this.sentence = [...this.#waiting].map(([event, names]) => `${listed(names)} ${event}.`).join(' ');
     this.#waiting.clear();
   }
 }

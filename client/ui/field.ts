@@ -1,4 +1,4 @@
-export interface Field<Name extends string = string> {
+export interface NumberFieldSpec<Name extends string = string> {
   readonly name: Name;
   readonly label: string;
   readonly unit: string;
@@ -13,7 +13,7 @@ export interface Field<Name extends string = string> {
   readonly dependsOn?: Name;
 }
 
-export function stopOf(stops: Field['stops'], value: number | undefined): number {
+export function stopOf(stops: NumberFieldSpec['stops'], value: number | undefined): number {
   const empty = stops.indexOf(undefined);
   if (value === undefined || (value === 0 && !stops.includes(0))) return empty;
   const distances = stops.map((stop) => Math.abs((stop ?? Infinity) - value));

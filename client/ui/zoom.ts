@@ -1,9 +1,9 @@
-/** See tokens.css. */
+/** The CSS zoom of the whole page: see tokens.css. */
 export function pageZoom(): number {
   return Number(getComputedStyle(document.documentElement).zoom) || 1;
 }
 
-/** In layout pixels. */
+/** Where the pointer is on an element, in layout pixels, whatever the zoom. */
 export function pointOn(element: Element, event: MouseEvent): { x: number; y: number } {
   const frame = element.getBoundingClientRect();
   let zoom = 1;

@@ -10,7 +10,7 @@
   <div>
     <dt>Time of day</dt>
     <dd class="mono strong">
-      {clocks.atRest ? minuteOfDay(clocks.wall) : secondOfDay(clocks.wall)}
+      {clocks.isIdle ? minuteOfDay(clocks.wallClockMs) : secondOfDay(clocks.wallClockMs)}
     </dd>
   </div>
   <div>

@@ -5,11 +5,11 @@
 
   interface Props {
     title: string;
-    why: string;
+    explanation: string;
     mark?: Snippet;
     children?: Snippet;
   }
-  const { title, why, mark, children }: Props = $props();
+  const { title, explanation, mark, children }: Props = $props();
 </script>
 
 <svelte:head><title>{title} · Netsplit</title></svelte:head>
@@ -19,7 +19,7 @@
   <div class="face">
     {#if mark}<div class="mark">{@render mark()}</div>{/if}
     <h1>{title}</h1>
-    <p role="status">{why}</p>
+    <p role="status">{explanation}</p>
     {#if children}<div class="do beside wrap">{@render children()}</div>{/if}
   </div>
 </main>

@@ -6,14 +6,14 @@
   interface Props {
     keys: readonly { readonly key: string; readonly does: string }[];
     looks: readonly NodeLook[];
-    about: string;
+    intro: string;
     onclose: () => void;
   }
-  const { keys, looks, about, onclose }: Props = $props();
+  const { keys, looks, intro, onclose }: Props = $props();
 </script>
 
 <Dialog title="Help" {onclose}>
-  <p>{about}</p>
+  <p>{intro}</p>
   <h3 class="small dim">Keys</h3>
   <dl>
     {#each keys as { key, does } (key)}

@@ -6,12 +6,12 @@
   interface Props {
     /** Empty on pages outside a room. */
     code: string;
-    about: string;
+    subtitle: string;
     onhelp?: () => void;
     children?: Snippet;
-    places?: Snippet;
+    navigation?: Snippet;
   }
-  const { code, about, onhelp, children, places }: Props = $props();
+  const { code, subtitle, onhelp, children, navigation }: Props = $props();
 </script>
 
 <header class:full={children !== undefined}>
@@ -20,10 +20,10 @@
     <h1 class="code"><span class="unseen">Room</span> {code}</h1>
   {/if}
   {@render children?.()}
-  <svelte:element this={code === '' && about !== '' ? 'h1' : 'span'} class="about clip dim" title={about}>
-    {about}
+  <svelte:element this={code === '' && subtitle !== '' ? 'h1' : 'span'} class="about clip dim" title={subtitle}>
+    {subtitle}
   </svelte:element>
-  {#if places}<span class="places">{@render places()}</span>{/if}
+  {#if navigation}<span class="places">{@render navigation()}</span>{/if}
   <span class="quiet">
     <ThemeMenu />
     {#if onhelp}

@@ -5,7 +5,7 @@
 
 <FullPageNotice
   title="No such page"
-  why="This address leads nowhere. A room’s address ends with its six letters, like /r/K7MHTA."
+  explanation="This address leads nowhere. A room’s address ends with its six letters, like /r/K7MHTA."
 >
   <a href={site.home}>To the start</a>
 </FullPageNotice>

@@ -15,26 +15,26 @@
 
 <ul>
   {#each peers as peer (peer.id)}
-    {@const climbing = peer.link === 'connecting'}
-    {@const why = explainVerdict(peer)}
+    {@const isConnecting = peer.link === 'connecting'}
+    {@const explanation = explainVerdict(peer)}
     <li>
       <div class="line">
         <NodeDisc look={lookOfPeer(peer, partial)} />
         <b class="clip" title={peer.name}>{peer.name}</b>
-        <span class="small dim belief" title={peer.path && PATH_WORDS[peer.path].why}>
+        <span class="small dim belief" title={peer.path && PATH_WORDS[peer.path].explanation}>
           {describePeer(peer, partial)}
         </span>
       </div>
-      {#if why !== ''}<p class="tiny dim more">{why}</p>{/if}
-      {#if climbing}
+      {#if explanation !== ''}<p class="tiny dim more">{explanation}</p>{/if}
+      {#if isConnecting}
         <div class="more">
-          <Ladder rung={peer.rung} stuck={peer.trouble !== null} />
-          {#if peer.trouble === null}
+          <Ladder rung={peer.rung} stuck={peer.linkProblem !== null} />
+          {#if peer.linkProblem === null}
             <p class="tiny dim">{RUNG_WORDS[peer.rung]}</p>
           {/if}
         </div>
       {/if}
-      {#if peer.trouble !== null}<p class="small alarm more">{peer.trouble}</p>{/if}
+      {#if peer.linkProblem !== null}<p class="small alarm more">{peer.linkProblem}</p>{/if}
     </li>
   {/each}
 </ul>

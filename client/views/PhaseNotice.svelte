@@ -1,14 +1,14 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { site } from '../route.ts';
-  import type { Phase, ServerView } from '../session/snapshots.ts';
+  import type { JoinPhase, ServerView } from '../session/snapshots.ts';
   import Button from '../ui/Button.svelte';
   import FullPageNotice from './FullPageNotice.svelte';
   import NodeDisc from './marks/NodeDisc.svelte';
   import { isPermanent, refusalTitle } from './refusal-titles.ts';
 
   interface Props {
-    phase: Exclude<Phase, { at: 'inside' }>;
+    phase: Exclude<JoinPhase, { at: 'inside' }>;
     server: ServerView;
     code: string;
     onretry: () => void;
@@ -22,21 +22,21 @@
 {#if phase.at === 'no-webrtc'}
   <FullPageNotice
     title="This browser has no WebRTC"
-    why="Nodes talk to each other straight from browser to browser, and this browser cannot or may not. Open this page in a current Chrome, Edge, Firefox or Safari."
+    explanation="Nodes talk to each other straight from browser to browser, and this browser cannot or may not. Open this page in a current Chrome, Edge, Firefox or Safari."
   />
 {:else if phase.at === 'entering' && server === 'gone'}
   <FullPageNotice
     title="The server does not answer"
-    why="Nobody can let this tab in without it. Check that you are in the same Wi-Fi as your teacher. This page keeps knocking by itself."
+    explanation="Nobody can let this tab in without it. Check that you are in the same Wi-Fi as your teacher. This page keeps knocking by itself."
   >
     <Button look="main" onclick={onretry}>Try again now</Button>
   </FullPageNotice>
 {:else if phase.at === 'entering'}
-  <FullPageNotice title="Entering {room}" why="The server is being asked who else is there.">
+  <FullPageNotice title="Entering {room}" explanation="The server is being asked who else is there.">
     {#snippet mark()}<NodeDisc look="joining" size={64} />{/snippet}
   </FullPageNotice>
 {:else}
-  <FullPageNotice title={refusalTitle(phase.code)} why={phase.message}>
+  <FullPageNotice title={refusalTitle(phase.code)} explanation={phase.message}>
     {#if instead}
       {@render instead()}
     {:else if phase.at === 'refused' && !isPermanent(phase.code)}

@@ -15,7 +15,7 @@
   }
   const { snapshot, links, linksMissing, isTeacher = false }: Props = $props();
   const { server, withoutStun, relayPlace } = $derived(snapshot);
-  /** Of the links whose path is known, from 0 to 1. */
+  /** The share of relayed links among those whose path is known, from 0 to 1. */
   const relayedShare = $derived.by(() => {
     const known = links.filter(({ path }) => path !== null);
     return known.length === 0 ? 0 : known.filter(({ path }) => path === 'relay').length / known.length;
@@ -26,10 +26,10 @@
   $effect(() => {
     if (server === 'connected') hadRelayedLinks = relayedShare > 0;
   });
-  let isRelayNoted = $state(false);
+  let isRelayNoticeHidden = $state(false);
 </script>
 
-{#snippet noted()}<Button look="plain" onclick={() => (isRelayNoted = true)}>Hide</Button>{/snippet}
+{#snippet hideButton()}<Button look="plain" onclick={() => (isRelayNoticeHidden = true)}>Hide</Button>{/snippet}
 
 {#if server === 'gone' && hadRelayedLinks && relayPlace !== 'site'}
   <Notice>
@@ -43,8 +43,8 @@
   </Notice>
 {:else if server === 'gone'}
   <Notice>The server is gone. The mesh goes on without it; nobody new can join.</Notice>
-{:else if isTeacher && relayedShare > 0 && !isRelayNoted}
-  <Notice action={noted}>{relaySentence(relayPlace, relayedShare < 0.9)}</Notice>
+{:else if isTeacher && relayedShare > 0 && !isRelayNoticeHidden}
+  <Notice action={hideButton}>{relaySentence(relayPlace, relayedShare < 0.9)}</Notice>
 {/if}
 {#if withoutStun && linksMissing}
   <Notice>

@@ -3,9 +3,9 @@
     steps: readonly string[];
     at: number;
     /** From 0 to 1; null if unknown. */
-    howFar?: number | null;
+    progress?: number | null;
   }
-  const { steps, at, howFar = null }: Props = $props();
+  const { steps, at, progress = null }: Props = $props();
 </script>
 
 <ol class="dim">
@@ -14,8 +14,8 @@
       <span class="mark mono" aria-hidden="true">{index < at ? '✓' : index + 1}</span>
       <span>
         {step}
-        {#if index === at && howFar !== null}
-          <progress value={howFar} aria-label="How far it is"></progress>
+        {#if index === at && progress !== null}
+          <progress value={progress} aria-label="How far it is"></progress>
         {/if}
       </span>
     </li>

@@ -6,7 +6,14 @@
   import { inSight } from '../ui/in-sight.ts';
   import { scrollable } from '../ui/scrollable.ts';
   import { bytes } from './rule-words.ts';
-  import { minuteBefore, pathOf, roundedUp, type Second, slowestDirection, type DirectionLatency } from './traffic.ts';
+  import {
+    minuteBefore,
+    pathOf,
+    roundedUp,
+    type TrafficSecond,
+    slowestDirection,
+    type DirectionLatency,
+  } from './traffic.ts';
   import { duration } from './words.ts';
 
   interface Props {
@@ -18,23 +25,23 @@
   }
   const { traceIndex, now, queues, nameOf }: Props = $props();
 
-  let isSeen = $state(false);
+  let isVisible = $state(false);
   // The newest second isn't over, and reports about the previous one may still be on their way.
-  const end = $derived(isSeen ? Math.floor(now / 1_000) - 1 : null);
-  let minute = $state.raw<readonly Second[]>([]);
+  const end = $derived(isVisible ? Math.floor(now / 1_000) - 1 : null);
+  let minute = $state.raw<readonly TrafficSecond[]>([]);
   let slowest = $state.raw<DirectionLatency | null>(null);
   let fullest = $state.raw<LinkQueue | null>(null);
   $effect(() => {
-    if (end !== null) untrack(() => look(end));
+    if (end !== null) untrack(() => refresh(end));
   });
-  function look(end: number): void {
+  function refresh(end: number): void {
     const longestFirst = [...(queues ?? [])].sort((a, b) => b.bytes - a.bytes);
     fullest = longestFirst[0] ?? null;
     slowest = slowestDirection(end, traceIndex);
-    const waiting = queues && longestFirst.reduce((sum, { bytes }) => sum + bytes, 0);
-    minute = minuteBefore(end, traceIndex, minute, waiting);
+    const queuedBytes = queues && longestFirst.reduce((sum, { bytes }) => sum + bytes, 0);
+    minute = minuteBefore(end, traceIndex, minute, queuedBytes);
   }
-  const way = ({ from, to }: DirectionLatency | LinkQueue) => `${nameOf(from)} to ${nameOf(to)}`;
+  const directionText = ({ from, to }: DirectionLatency | LinkQueue) => `${nameOf(from)} to ${nameOf(to)}`;
   const size = (count: number): string => bytes(Number(count.toPrecision(2)));
 </script>
 
@@ -42,28 +49,28 @@
   title: string,
   sentence: string,
   values: readonly (number | null)[],
-  amount: (value: number) => string,
-  least: number,
+  format: (value: number) => string,
+  minTop: number,
 )}
-  {@const top = roundedUp(Math.max(least, ...values.map((value) => value ?? 0)))}
+  {@const top = roundedUp(Math.max(minTop, ...values.map((value) => value ?? 0)))}
   <section>
     <h3>{title}</h3>
-    <b>{amount(values.at(-1) ?? 0)}</b>
+    <b>{format(values.at(-1) ?? 0)}</b>
     <p class="dim">{sentence}</p>
   </section>
   <div class="line">
-    <span class="dim">{amount(top)}</span>
+    <span class="dim">{format(top)}</span>
     <svg viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
       <path d={pathOf(values, top)} />
     </svg>
   </div>
 {/snippet}
 
-<div class="traffic" {@attach inSight((seen) => (isSeen = seen))} {@attach scrollable}>
+<div class="traffic" {@attach inSight((seen) => (isVisible = seen))} {@attach scrollable}>
   {@render line(
     'Messages a second',
     slowest
-      ? `Slowest link: ${way(slowest)}, ${duration(Math.max(0, slowest.meanMs))}`
+      ? `Slowest link: ${directionText(slowest)}, ${duration(Math.max(0, slowest.meanMs))}`
       : 'No message has arrived lately.',
     minute.map(({ messages }) => messages),
     String,
@@ -72,8 +79,8 @@
   {#if queues !== null}
     {@render line(
       'Waiting in queues',
-      fullest?.bytes ? `Longest queue: ${way(fullest)}, ${size(fullest.bytes)}` : 'Every link keeps up.',
-      minute.map(({ waiting }) => waiting),
+      fullest?.bytes ? `Longest queue: ${directionText(fullest)}, ${size(fullest.bytes)}` : 'Every link keeps up.',
+      minute.map(({ queuedBytes }) => queuedBytes),
       size,
       1_000,
     )}

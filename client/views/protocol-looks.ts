@@ -19,7 +19,7 @@ const LOOKS: ReadonlyMap<string, ProtocolLook> = new Map([
   ['ping', { name: 'pings', color: 'var(--hue-green)' }],
 ]);
 
-/** They run during every lesson and send most of the messages, so views play them down. */
+/** These protocols run during every lesson and send most of the messages, so views play them down. */
 const BACKGROUND: ReadonlySet<string> = new Set(['membership', 'overlay', 'patience', 'timesync', 'ping']);
 
 /** For labs, which are shown without the others. */
@@ -37,7 +37,7 @@ export function isReply(kind: string): boolean {
 
 export const isBackground = (protocol: string): boolean => BACKGROUND.has(protocol);
 
-/** Unlisted ones come last. */
+/** Sorts protocols as in the legend. Unlisted ones come last. */
 export function inOrder(protocols: Iterable<string>): readonly string[] {
   const seen = new Set(protocols);
   const known = [...LOOKS.keys()].filter((protocol) => seen.delete(protocol));

@@ -24,8 +24,8 @@ function latencyWords({ latencyMs = 0, jitterMs = 0, latencyShape = 'uniform' }:
   return `${formatDuration(latencyMs)}${spread}`;
 }
 
-function chance(share: number | undefined, what: string): string {
-  return share === undefined || share === 0 ? '' : `${percent(share)} ${what}`;
+function chance(share: number | undefined, effect: string): string {
+  return share === undefined || share === 0 ? '' : `${percent(share)} ${effect}`;
 }
 
 /** '200 ms', '1.5 s', '−5 s', '2 min'. */

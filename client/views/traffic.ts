@@ -7,22 +7,22 @@ const SECONDS = 60;
 /** Nodes may report events this late. It's also long enough for a fair mean latency. */
 const RECENT_SECONDS = 10;
 
-export interface Second {
+export interface TrafficSecond {
   /** Whole seconds since 1970. */
   readonly at: number;
   /** Sent by all nodes; null where nothing was recorded. */
   readonly messages: number | null;
   /** Bytes in all queues; null if the chart wasn't visible then. */
-  readonly waiting: number | null;
+  readonly queuedBytes: number | null;
 }
 
 /** Only the last seconds are counted again: a large class has 100,000 events a minute. */
 export function minuteBefore(
   end: number,
   traceIndex: TraceIndex,
-  before: readonly Second[],
-  waiting: number | null,
-): Second[] {
+  before: readonly TrafficSecond[],
+  queuedBytes: number | null,
+): TrafficSecond[] {
   return Array.from({ length: SECONDS }, (_, i) => {
     const at = end - SECONDS + i;
     const known = before[at - (before[0]?.at ?? 0)];
@@ -30,7 +30,7 @@ export function minuteBefore(
     return {
       at,
       messages: isOld ? known.messages : messagesIn(at, traceIndex),
-      waiting: at === end - 1 ? waiting : (known?.waiting ?? null),
+      queuedBytes: at === end - 1 ? queuedBytes : (known?.queuedBytes ?? null),
     };
   });
 }
@@ -50,16 +50,16 @@ export interface DirectionLatency {
 }
 
 export function slowestDirection(end: number, traceIndex: TraceIndex): DirectionLatency | null {
-  const ways = new Map<string, DirectionLatency & { count: number; meanMs: Milliseconds }>();
+  const directions = new Map<string, DirectionLatency & { count: number; meanMs: Milliseconds }>();
   const flights = traceIndex.flightsDuring((end - RECENT_SECONDS) * 1_000, end * 1_000);
   for (const { from, to, sentAt, arrivesAt } of flights) {
     if (arrivesAt === null || arrivesAt > end * 1_000) continue;
-    const way = ways.get(`${from} ${to}`) ?? { from, to, count: 0, meanMs: 0 };
-    ways.set(`${from} ${to}`, way);
-    way.count += 1;
-    way.meanMs += (arrivesAt - sentAt - way.meanMs) / way.count;
+    const direction = directions.get(`${from} ${to}`) ?? { from, to, count: 0, meanMs: 0 };
+    directions.set(`${from} ${to}`, direction);
+    direction.count += 1;
+    direction.meanMs += (arrivesAt - sentAt - direction.meanMs) / direction.count;
   }
-  return [...ways.values()].sort((a, b) => b.meanMs - a.meanMs)[0] ?? null;
+  return [...directions.values()].sort((a, b) => b.meanMs - a.meanMs)[0] ?? null;
 }
 
 /** 1, 2, 5, 10, 20, 50 …, so that the top of an axis rarely changes. */

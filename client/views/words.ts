@@ -2,31 +2,32 @@ import { MS_A_DAY_PER_PPM } from '#src/clocks/clock-sync.ts';
 import { shortened } from '#src/trace/describe-event.ts';
 import type { Json, Milliseconds } from '#src/vocabulary.ts';
 import type { Path, Rung } from '#src/wire/link-messages.ts';
-import type { DiskTrouble } from '../platform/disk/disk-trouble.ts';
+import type { DiskProblem } from '../platform/disk/disk-trouble.ts';
 import type { OtherClockView, PeerView } from '../session/snapshots.ts';
 import { listOf } from '../ui/list.ts';
 
-const FORGETS = 'A reload or a crash makes my node forget everything.';
+const AMNESIA_TEXT = 'A reload or a crash makes my node forget everything.';
 
-export const DISK_WORDS: { readonly [T in DiskTrouble]: string } = {
-  refused: `This browser stores nothing for this page; a private window may be why. ${FORGETS}`,
-  blocked: `This browser did not open its storage in time. ${FORGETS}`,
-  full: `This browser has no room left to store anything. ${FORGETS}`,
-  broken: `This browser’s storage failed. ${FORGETS}`,
+export const DISK_WORDS: { readonly [T in DiskProblem]: string } = {
+  refused: `This browser stores nothing for this page; a private window may be why. ${AMNESIA_TEXT}`,
+  blocked: `This browser did not open its storage in time. ${AMNESIA_TEXT}`,
+  full: `This browser has no room left to store anything. ${AMNESIA_TEXT}`,
+  broken: `This browser’s storage failed. ${AMNESIA_TEXT}`,
 };
 
-export const PATH_WORDS: { readonly [P in Path]: { readonly word: string; readonly why: string } } = {
+export const PATH_WORDS: { readonly [P in Path]: { readonly word: string; readonly explanation: string } } = {
   host: {
     word: 'direct',
-    why: 'Straight from one device to the other, inside the same network.',
+    explanation: 'Straight from one device to the other, inside the same network.',
   },
   srflx: {
     word: 'direct, by STUN',
-    why: 'Straight from one device to the other. A STUN server told them the addresses to use.',
+    explanation: 'Straight from one device to the other. A STUN server told them the addresses to use.',
   },
   relay: {
     word: '◇ relayed by the server',
-    why: 'The two devices cannot reach each other, so the server passes every packet on. When it stops, this link ends.',
+    explanation:
+      'The two devices cannot reach each other, so the server passes every packet on. When it stops, this link ends.',
   },
 };
 
@@ -57,8 +58,8 @@ export function timeOfDay(wall: Milliseconds): string {
 }
 
 /** 'Otter', 'Otter and Lynx', 'Otter, Lynx and 3 more'. */
-export function shortNameList(names: readonly string[], most = 3): string {
-  const shown = names.length > most ? names.slice(0, most - 1) : names;
+export function shortNameList(names: readonly string[], maxNames = 3): string {
+  const shown = names.length > maxNames ? names.slice(0, maxNames - 1) : names;
   const rest = names.length - shown.length;
   return listOf(rest === 0 ? shown : [...shown, `${rest} more`]);
 }
@@ -125,14 +126,14 @@ export function offsetWords({ offset }: OtherClockView): string {
 }
 
 /** 'gains 0.3 s a day: 4.0 ± 1.2 ppm'. */
-export function driftWords({ offset, drift, asAssumed }: OtherClockView): string {
+export function driftWords({ offset, drift, isDriftWithinBounds }: OtherClockView): string {
   if (offset === null) return '';
   if (drift === null) return 'drift not known yet';
   const { ppm, errorPpm } = drift;
   if (Math.abs(ppm) <= errorPpm) return `no drift seen, ± ${formatPpm(errorPpm)} ppm`;
   const perDay = duration(Math.abs(ppm) * MS_A_DAY_PER_PPM);
-  const said = `${ppm > 0 ? 'gains' : 'loses'} ${perDay} a day: ${formatPpm(Math.abs(ppm))} ± ${formatPpm(errorPpm)} ppm`;
-  return asAssumed ? said : `${said}, more than a good clock`;
+  const text = `${ppm > 0 ? 'gains' : 'loses'} ${perDay} a day: ${formatPpm(Math.abs(ppm))} ± ${formatPpm(errorPpm)} ppm`;
+  return isDriftWithinBounds ? text : `${text}, more than a good clock`;
 }
 
 function formatPpm(ppm: number): string {

@@ -14,7 +14,7 @@
 </script>
 
 <div class="page">
-  <PageHeader code="" {about} />
+  <PageHeader code="" subtitle={about} />
   <main>
     <section class="writing" aria-label="The code">
       <div class="bar">{@render files()}</div>

@@ -8,7 +8,7 @@ import { encodeBody, encodeFrame, type FrameHeader } from '#src/wire/frame.ts';
 import { chunksOf, LABEL_BYTES, type Lane } from '#src/wire/lane.ts';
 import { decodeLinkMessage, LINK_VERSION, type LinkMessage } from '#src/wire/link-messages.ts';
 import type { Classroom, Student } from '../support/classroom.ts';
-import { callsOther } from '#client/platform/link.ts';
+import { isCallerOf } from '#client/platform/link.ts';
 import { until } from '../support/until.ts';
 
 type AnyLane = Lane | 'management';
@@ -103,7 +103,7 @@ export class HostileTab {
     };
     const limits = { what: 'a description', deadlineMs: patienceMs };
     let link: number;
-    if (callsOther(victim, other.id)) {
+    if (isCallerOf(victim, other.id)) {
       await pass({ type: 'knock' }, nonce);
       const call = await until(() => signals('offer'), limits).catch(() => null);
       if (call === null) return null;

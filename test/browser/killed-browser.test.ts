@@ -67,15 +67,15 @@ describe('a browser that is killed while its node stores and sends', () => {
   async function link(page: Page, self: Member, other: Page, reader: Member): Promise<void> {
     await carryTo(page, other);
     await carryTo(other, page);
-    await page.evaluate((them) => window.keeper!.mesh.takeMember(them), reader);
-    await other.evaluate((them) => window.keeper!.mesh.takeMember(them), self);
+    await page.evaluate((them) => window.keeper!.mesh.updateMember(them), reader);
+    await other.evaluate((them) => window.keeper!.mesh.updateMember(them), self);
     for (const each of [page, other]) await holds(each, () => window.keeper!.mesh.neighbours().length === 1);
   }
 
   function carryTo(from: Page, to: Page): Promise<unknown> {
     return from.exposeFunction('carry', (...letter: Parameters<NonNullable<typeof window.carry>>) =>
       to.evaluate(
-        ([sender, { nonce, signal }]) => window.keeper!.mesh.takeSignal('server', sender, nonce, signal),
+        ([sender, { nonce, signal }]) => window.keeper!.mesh.receiveSignal('server', sender, nonce, signal),
         letter,
       ),
     );

@@ -22,13 +22,13 @@ test.each([
   ['no-such-room', 'Nothing can be checked here.', 'no room with this code'],
 ])('%s: %s', (state, verdict, part) => {
   const findings = CHECKS.get(state)!;
-  const { says, todo } = verdictOf(findings, linesOf(findings));
+  const { text: says, advice: todo } = verdictOf(findings, linesOf(findings));
   expect([says, todo]).toEqual([verdict, expect.stringContaining(part)]);
 });
 
 test('UDP that does not reach the server is of no matter where devices reach each other without it', () => {
   const findings = { ...CHECKS.get('ready')!, udp: false };
   const lines = linesOf(findings);
-  expect(verdictOf(findings, lines).says).toBe(READY);
+  expect(verdictOf(findings, lines).text).toBe(READY);
   expect(lines.map(({ mark }) => mark)).toEqual(['✓', '–', '–', '✓']);
 });

@@ -39,7 +39,7 @@ test('the lobby takes a code in lower case, with spaces and dashes, and says wha
   expect([gone, form.joinProblem]).toEqual([[], expect.stringContaining('“k7m0th” is not a code')]);
   form.typed = ' k7m-h ta';
   await form.join();
-  await form.make();
+  await form.createRoom();
   expect(gone).toEqual([`/r/${CODE}`, `/r/${CODE}/teach#${KEY}`]);
 });
 
@@ -56,6 +56,6 @@ test.each([
 
 test('whoever tries it alone finds six nodes in the new room', async () => {
   const { form, gone, brought } = lobby();
-  await form.make(6);
+  await form.createRoom(6);
   expect([gone, brought]).toEqual([[`/r/${CODE}/teach#${KEY}`], [[CODE, 6]]]);
 });

@@ -33,11 +33,11 @@ class BarePeer {
       kind: 'node',
       name: nameOf,
       changed: () => this.reporter.changed(),
-      seat: { keptAs: `bare.${seat}`, rejoinAsNewNode: () => {} },
+      seat: { storageName: `bare.${seat}`, rejoinAsNewNode: () => {} },
       network: () => this.reporter.changed(),
       // It chooses no neighbours, so only observers want a link.
       willChoose: () => true,
-      telemetry: { watched: (by, watch) => this.telemetry.watched(by, watch) },
+      telemetry: { subscribed: (by, watch) => this.telemetry.subscribe(by, watch) },
     });
     const { timers, mesh } = this.connection;
     this.telemetry = telemetryOf(this.connection, this.recorder);

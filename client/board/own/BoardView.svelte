@@ -18,7 +18,9 @@
   const { view, actions }: Props = $props();
   const { fields, comparer } = $derived(view);
   const engines = new PageEngines();
-  const twice = $derived(new Set(fields.map(({ key }) => key).filter((key, nth, all) => all.indexOf(key) !== nth)));
+  const ambiguousKeys = $derived(
+    new Set(fields.map(({ key }) => key).filter((key, nth, all) => all.indexOf(key) !== nth)),
+  );
   let merged: HTMLElement;
   let isLedgerOpen = $state(false);
   let isMergeInSight = $state(false);
@@ -43,16 +45,16 @@
     </p>
     {#key view.edition}
       {#each fields as field (fieldId(field))}
-        <Field {field} edition={view.edition} {actions} ambiguous={twice.has(field.key)} />
+        <Field {field} edition={view.edition} {actions} ambiguous={ambiguousKeys.has(field.key)} />
       {/each}
     {/key}
     <details>
       <summary>Add another field</summary>
-      <EditBar {fields} onedit={(deed) => actions.edit([deed], view.edition)} />
+      <EditBar {fields} onedit={(action) => actions.edit([action], view.edition)} />
     </details>
   </div>
   <div class="stack merged" bind:this={merged}>
-    {#if view.lacks !== null}<p class="small dim">{view.lacks}</p>{/if}
+    {#if view.missingEngine !== null}<p class="small dim">{view.missingEngine}</p>{/if}
     <h2>How the edits that I have were merged</h2>
     <div class="stack" {@attach inSight((isSeen) => (isMergeInSight = isSeen))}>
       {#if shown?.comparer}

@@ -9,25 +9,25 @@
   interface Props {
     fields: readonly FieldPicture[];
     /** Returns why it was refused, or null. */
-    onedit: (deed: BoardAction) => string | null;
+    onedit: (action: BoardAction) => string | null;
   }
   const { fields, onedit }: Props = $props();
   const listId = $props.id();
 
   let chosen = $state(BAR_KINDS[0]!.value);
   let key = $state('');
-  let what = $state('');
+  let text = $state('');
   let refused = $state<string | null>(null);
   const kind = $derived(BAR_KINDS.find(({ value }) => value === chosen)!);
-  const labels = $derived(Object.keys(kind.acts));
+  const labels = $derived(Object.keys(kind.actions));
   const known = $derived(fields.filter((field) => field.kind === chosen));
 
   function act(label: string): void {
     const name = key.trim() || kind.example;
-    refused = onedit(kind.acts[label]!(name, what));
+    refused = onedit(kind.actions[label]!(name, text));
     if (refused !== null) return;
     key = name;
-    what = '';
+    text = '';
   }
 
   function submit(event: SubmitEvent): void {
@@ -59,14 +59,14 @@
   <datalist id={listId}>
     {#each known as field (field.key)}<option value={field.key}></option>{/each}
   </datalist>
-  {#if kind.what !== null}
+  {#if kind.inputLabel !== null}
     <input
       class="what"
       type="text"
-      aria-label={kind.what}
-      placeholder={kind.what}
+      aria-label={kind.inputLabel}
+      placeholder={kind.inputLabel}
       autocomplete="off"
-      bind:value={what}
+      bind:value={text}
     />
   {/if}
   <span class="beside">

@@ -22,8 +22,8 @@
   const siblings = $derived(kind === 'value' && shown.length > 1);
   let refused = $state<string | null>(null);
 
-  function edit(deed: BoardAction): string | null {
-    return actions.edit([deed], ownEdition);
+  function edit(action: BoardAction): string | null {
+    return actions.edit([action], ownEdition);
   }
 </script>
 
@@ -51,10 +51,10 @@
       fieldKey={key}
       text={String(shown[0])}
       read={() => actions.textNow(key)}
-      edit={(deeds) => actions.edit(deeds, ownEdition)}
+      edit={(edits) => actions.edit(edits, ownEdition)}
     />
   {:else}
-    <Items {field} onedit={(deed) => (refused = edit(deed))} />
+    <Items {field} onedit={(action) => (refused = edit(action))} />
   {/if}
   {#if refused !== null}<p class="small alarm" role="alert">{refused}</p>{/if}
 </div>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import type { Scalar } from '#src/merge/intent.ts';
-  import { ValueDesk } from './editing.svelte.ts';
+  import { ValueEditor } from './editing.svelte.ts';
 
   /** Text that becomes an input when it's pressed. A refused edit stays in it. */
   interface Props {
@@ -16,32 +16,32 @@
   const { value, label, choosing = false, onsave }: Props = $props();
   const text = $derived(String(value));
 
-  const desk = new ValueDesk((changed) => onsave(changed));
+  const editor = new ValueEditor((changed) => onsave(changed));
   let opener = $state<HTMLButtonElement>();
 
-  async function key(event: KeyboardEvent): Promise<void> {
+  async function onKeydown(event: KeyboardEvent): Promise<void> {
     if (event.isComposing || (event.key !== 'Enter' && event.key !== 'Escape')) return;
     event.preventDefault();
-    if (event.key === 'Enter') desk.save();
-    else desk.close();
+    if (event.key === 'Enter') editor.save();
+    else editor.close();
     await tick();
     opener?.focus();
   }
 
-  function begin(input: HTMLInputElement): void {
+  function focusAndSelect(input: HTMLInputElement): void {
     input.focus();
     input.select();
   }
 </script>
 
-{#if desk.draft === null}
+{#if editor.draft === null}
   <button
     type="button"
     class="in-place"
     bind:this={opener}
     title={choosing ? `Choose this ${label}, or write another` : `Change ${label}`}
     aria-label="{text || 'Write a name…'}: change {label}"
-    onclick={() => desk.open(value, choosing)}
+    onclick={() => editor.open(value, choosing)}
     >{#if text === ''}<span class="dim">Write a name…</span>{:else}{text}{/if}</button
   >
 {:else}
@@ -49,15 +49,15 @@
     type="text"
     class="in-place"
     aria-label={label}
-    aria-invalid={desk.refused !== null}
+    aria-invalid={editor.refused !== null}
     autocomplete="off"
     spellcheck="false"
-    bind:value={desk.draft}
-    onkeydown={key}
-    onblur={() => desk.leave()}
-    {@attach begin}
+    bind:value={editor.draft}
+    onkeydown={onKeydown}
+    onblur={() => editor.leave()}
+    {@attach focusAndSelect}
   />
-  {#if desk.refused !== null}<p class="tiny alarm" role="alert">{desk.refused}</p>{/if}
+  {#if editor.refused !== null}<p class="tiny alarm" role="alert">{editor.refused}</p>{/if}
 {/if}
 
 <style>

@@ -7,24 +7,24 @@
   interface Props {
     field: FieldPicture;
     /** Returns why it was refused, or null. */
-    onedit: (deed: BoardAction) => string | null;
+    onedit: (action: BoardAction) => string | null;
   }
   const { field, onedit }: Props = $props();
   const { key } = $derived(field);
   const items = $derived(field.shown.map(String));
   const isList = $derived(field.kind === 'list');
 
-  let fresh = $state('');
+  let draft = $state('');
 
   function add(event: SubmitEvent): void {
     event.preventDefault();
-    const item = fresh.trim();
+    const item = draft.trim();
     if (item === '') return;
     if (onedit(isList ? { do: 'insert', key, position: MAX_POSITION, item } : { do: 'add', key, item }) === null)
-      fresh = '';
+      draft = '';
   }
 
-  function take(item: string, position: number): void {
+  function removeItem(item: string, position: number): void {
     onedit(isList ? { do: 'drop', key, position } : { do: 'remove', key, item });
   }
 </script>
@@ -42,16 +42,19 @@
             onclick={() => onedit({ do: 'move', key, from: n, to: n - 1 })}>↑</button
           >
         {/if}
-        <button type="button" aria-label="Take {item} out of {key}" title="Take it out" onclick={() => take(item, n)}
-          >×</button
+        <button
+          type="button"
+          aria-label="Take {item} out of {key}"
+          title="Take it out"
+          onclick={() => removeItem(item, n)}>×</button
         >
       </span>
     </li>
   {/each}
 </ul>
-{#if field.more > 0}<p class="tiny dim">and {field.more} more</p>{/if}
+{#if field.hiddenItems > 0}<p class="tiny dim">and {field.hiddenItems} more</p>{/if}
 <form class="beside" onsubmit={add}>
-  <input class="in-place" aria-label="Add to {key}" placeholder="Another item…" autocomplete="off" bind:value={fresh} />
+  <input class="in-place" aria-label="Add to {key}" placeholder="Another item…" autocomplete="off" bind:value={draft} />
   <Button type="submit">Add</Button>
 </form>
 

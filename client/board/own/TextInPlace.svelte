@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import type { BoardAction } from '#src/merge/intent.ts';
-  import { TextDesk } from './editing.svelte.ts';
+  import { TextEditor } from './editing.svelte.ts';
 
   /** An editable text. Other people's typing appears while you type. */
   interface Props {
@@ -10,26 +10,26 @@
     /** The text as the board has it now, which may be newer than `text`. */
     read: () => string;
     /** Returns null, or why an edit was refused. */
-    edit: (deeds: readonly BoardAction[]) => string | null;
+    edit: (actions: readonly BoardAction[]) => string | null;
   }
   const props: Props = $props();
   const { fieldKey, text } = $derived(props);
 
-  const desk = new TextDesk({
+  const editor = new TextEditor({
     key: untrack(() => props.fieldKey),
     read: () => props.read(),
-    edit: (deeds) => props.edit(deeds),
+    edit: (actions) => props.edit(actions),
   });
   let area = $state<HTMLTextAreaElement>();
 
   $effect(() => {
     void text;
-    if (area) desk.changedElsewhere(area);
+    if (area) editor.changedElsewhere(area);
   });
-  onDestroy(() => desk.close());
+  onDestroy(() => editor.close());
 
-  function begin(textarea: HTMLTextAreaElement): void {
-    textarea.value = untrack(() => desk.open());
+  function fillIn(textarea: HTMLTextAreaElement): void {
+    textarea.value = untrack(() => editor.open());
   }
 </script>
 
@@ -37,15 +37,15 @@
   bind:this={area}
   class="in-place"
   aria-label={fieldKey}
-  aria-invalid={desk.refused !== null}
+  aria-invalid={editor.refused !== null}
   placeholder="Write something…"
   spellcheck="false"
   rows="3"
-  oninput={(event) => desk.typed(event.currentTarget, event instanceof InputEvent && event.isComposing)}
-  oncompositionend={(event) => desk.typed(event.currentTarget, false)}
-  onblur={() => desk.flush()}
-  {@attach begin}></textarea>
-{#if desk.refused !== null}<p class="small alarm" role="alert">{desk.refused}</p>{/if}
+  oninput={(event) => editor.typed(event.currentTarget, event instanceof InputEvent && event.isComposing)}
+  oncompositionend={(event) => editor.typed(event.currentTarget, false)}
+  onblur={() => editor.flush()}
+  {@attach fillIn}></textarea>
+{#if editor.refused !== null}<p class="small alarm" role="alert">{editor.refused}</p>{/if}
 
 <style>
   textarea {

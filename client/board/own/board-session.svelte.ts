@@ -10,7 +10,7 @@ import type { BoardActions, BoardState } from './picture.ts';
 const NO_NODE = 'Your node has crashed, and its board with it. Restart it to get back what was stored.';
 const PAUSED = 'Your node is paused. You can write again when it goes on.';
 
-/** Draws a tab's board as pictures, a few a second, while it changes and is visible. */
+/** Publishes snapshots of a tab's board, a few a second, while it changes and is visible. */
 export class BoardSession implements BoardActions {
   state: BoardState = $state.raw({ at: 'fetching', share: null });
 
@@ -19,7 +19,7 @@ export class BoardSession implements BoardActions {
   #unsubscribe: Cancel = () => {};
   /** The board it listens to. */
   #board: Board | null = null;
-  #offChange: Cancel = () => {};
+  #stopFollowing: Cancel = () => {};
   #replays = new Replays(() => {
     this.#isStale = true;
     this.#publisher.atOnce();
@@ -50,13 +50,13 @@ export class BoardSession implements BoardActions {
     this.#publisher.atOnce();
   }
 
-  edit(deeds: readonly BoardAction[], edition: number): string | null {
-    const { lifecycle: lives, node, board } = this.#studentNode;
+  edit(actions: readonly BoardAction[], edition: number): string | null {
+    const { lifecycle, node, board } = this.#studentNode;
     if (!node || !board) return NO_NODE;
-    if (lives?.state === 'paused') return PAUSED;
+    if (lifecycle?.state === 'paused') return PAUSED;
     try {
       if (edition !== board.edition) return null;
-      for (const deed of deeds) node.step(() => board.edit(deed));
+      for (const action of actions) node.step(() => board.edit(action));
       return null;
     } catch (error) {
       if (error instanceof EditRefused) return error.message;
@@ -87,32 +87,32 @@ export class BoardSession implements BoardActions {
   #draw(): void {
     const { board } = this.#studentNode;
     if (board !== this.#board) this.#follow(board);
-    if (!board) return void (this.state = this.#without());
+    if (!board) return void (this.state = this.#stateWithoutBoard());
     if (!this.#isStale) return;
     this.#isStale = false;
-    const { nameOf, roomConnection, boardLacks } = this.#studentNode;
+    const { nameOf, roomConnection, missingBoardEngine } = this.#studentNode;
     const { self } = roomConnection.mesh;
     const nodes = roomConnection.mesh.members().flatMap(({ id, role }) => (role === 'node' ? id : []));
     const names = new Map([self, ...nodes].map((id) => [id, nameOf(id)]));
-    this.state = openBoardOf(board, { self, names, replays: this.#replays, lacks: boardLacks });
+    this.state = openBoardOf(board, { self, names, replays: this.#replays, missingEngine: missingBoardEngine });
   }
 
-  #without(): BoardState {
-    const { lifecycle: lives, boardFetch } = this.#studentNode;
-    if (lives?.state === 'crashed') return { at: 'away', sentence: NO_NODE };
+  #stateWithoutBoard(): BoardState {
+    const { lifecycle, boardFetch } = this.#studentNode;
+    if (lifecycle?.state === 'crashed') return { at: 'away', sentence: NO_NODE };
     if (this.#problem !== null) return { at: 'failed', sentence: this.#problem };
     return { at: 'fetching', share: boardFetch && boardFetch.received / boardFetch.total };
   }
 
   /** Each incarnation has a new board. */
   #follow(board: Board | null): void {
-    this.#offChange();
+    this.#stopFollowing();
     this.#board = board;
     this.#isStale = true;
     const changed = (): void => {
       this.#isStale = true;
       this.#publisher.soon();
     };
-    this.#offChange = board?.onChange(changed) ?? (() => {});
+    this.#stopFollowing = board?.onChange(changed) ?? (() => {});
   }
 }

@@ -1,15 +1,15 @@
 import { simpleDiffString, type SimpleDiff } from 'lib0/diff';
 import { type BoardAction, type FieldKind, MAX_POSITION, type Scalar } from '#src/merge/intent.ts';
-import { deedsOf } from '../text-edits.ts';
+import { actionsOf } from '../text-edits.ts';
 
 interface BarKind {
   readonly value: FieldKind;
   readonly name: string;
   readonly example: string;
   /** The label of its input, or null without one. */
-  readonly what: string | null;
+  readonly inputLabel: string | null;
   /** By their labels. Enter does the first one. */
-  readonly acts: { readonly [label: string]: (key: string, what: string) => BoardAction };
+  readonly actions: { readonly [label: string]: (key: string, input: string) => BoardAction };
 }
 
 /** In every engine, a position past the end means the end. */
@@ -20,15 +20,15 @@ export const BAR_KINDS: readonly BarKind[] = [
     value: 'value',
     name: 'Value',
     example: 'captain',
-    what: 'a name, a colour …',
-    acts: { Write: (key, value) => ({ do: 'set', key, value }) },
+    inputLabel: 'a name, a colour …',
+    actions: { Write: (key, value) => ({ do: 'set', key, value }) },
   },
   {
     value: 'counter',
     name: 'Counter',
     example: 'goals',
-    what: null,
-    acts: {
+    inputLabel: null,
+    actions: {
       '+1': (key) => ({ do: 'increment', key, by: 1 }),
       '−1': (key) => ({ do: 'increment', key, by: -1 }),
     },
@@ -37,8 +37,8 @@ export const BAR_KINDS: readonly BarKind[] = [
     value: 'set',
     name: 'Set',
     example: 'fruit',
-    what: 'an item',
-    acts: {
+    inputLabel: 'an item',
+    actions: {
       Add: (key, item) => ({ do: 'add', key, item }),
       Remove: (key, item) => ({ do: 'remove', key, item }),
     },
@@ -47,8 +47,8 @@ export const BAR_KINDS: readonly BarKind[] = [
     value: 'text',
     name: 'Text',
     example: 'report',
-    what: 'some words',
-    acts: {
+    inputLabel: 'some words',
+    actions: {
       'Type at the end': (key, text) => ({ do: 'type', key, position: END, text: spaced(text) }),
       'At the start': (key, text) => ({ do: 'type', key, position: 0, text: spaced(text) }),
     },
@@ -57,8 +57,8 @@ export const BAR_KINDS: readonly BarKind[] = [
     value: 'list',
     name: 'List',
     example: 'order',
-    what: 'an item',
-    acts: {
+    inputLabel: 'an item',
+    actions: {
       'Add last': (key, item) => ({ do: 'insert', key, position: END, item }),
       'Add first': (key, item) => ({ do: 'insert', key, position: 0, item }),
     },
@@ -70,9 +70,9 @@ function spaced(text: string): string {
 }
 
 /** A value that somebody is editing. Others' writes don't change the input. */
-export class ValueDesk {
+export class ValueEditor {
   draft = $state<string | null>(null);
-  /** Why it was refused. It's still in the input. */
+  /** Why the draft was refused. It's still in the input. */
   refused = $state<string | null>(null);
 
   readonly #save: (value: Scalar) => string | null;
@@ -125,15 +125,15 @@ export function applyChange(text: string, { index, remove, insert }: TextChange)
  */
 export function rebased(change: TextChange, other: TextChange): TextChange {
   const isBehind = change.remove > 0 && change.index === other.index;
-  const index = carried(change.index, other) + (isBehind ? other.insert.length : 0);
+  const index = positionAfter(change.index, other) + (isBehind ? other.insert.length : 0);
   // Text that the other typed at the end of the erased part stays.
   const end = change.index + change.remove;
-  const newEnd = end <= other.index + other.remove ? Math.min(end, other.index) : carried(end, other);
+  const newEnd = end <= other.index + other.remove ? Math.min(end, other.index) : positionAfter(end, other);
   return { ...change, index, remove: Math.max(0, newEnd - index) };
 }
 
 /** Where a position is after an edit. A position in erased text moves to its end. */
-function carried(position: number, { index, remove, insert }: TextChange): number {
+function positionAfter(position: number, { index, remove, insert }: TextChange): number {
   if (position <= index) return position;
   return Math.max(position - remove, index) + insert.length;
 }
@@ -152,11 +152,11 @@ interface TextSource {
   readonly key: string;
   readonly read: () => string;
   /** Returns why it was refused, or null. */
-  readonly edit: (deeds: readonly BoardAction[]) => string | null;
+  readonly edit: (actions: readonly BoardAction[]) => string | null;
 }
 
 /** Sends somebody's typing to the board in words, and inserts what others type. */
-export class TextDesk {
+export class TextEditor {
   refused = $state<string | null>(null);
 
   readonly #source: TextSource;
@@ -164,8 +164,8 @@ export class TextDesk {
   #base = '';
   #draft = '';
   #isComposing = false;
-  #pause: ReturnType<typeof setTimeout> | undefined;
-  #limit: ReturnType<typeof setTimeout> | undefined;
+  #pauseTimer: ReturnType<typeof setTimeout> | undefined;
+  #deadlineTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(source: TextSource) {
     this.#source = source;
@@ -179,13 +179,13 @@ export class TextDesk {
     this.#draft = area.value;
     this.#isComposing = isComposing;
     if (isComposing) return;
-    clearTimeout(this.#pause);
+    clearTimeout(this.#pauseTimer);
     const flush = () => {
       this.flush();
       this.#show(area);
     };
-    this.#pause = setTimeout(flush, PAUSE_MS);
-    this.#limit ??= setTimeout(flush, MAX_WAIT_MS);
+    this.#pauseTimer = setTimeout(flush, PAUSE_MS);
+    this.#deadlineTimer ??= setTimeout(flush, MAX_WAIT_MS);
   }
 
   /** Keeps the caret between the same letters. */
@@ -197,21 +197,21 @@ export class TextDesk {
 
   /** Drops what wasn't sent yet: its field has gone, and it mustn't land on a new board. */
   close(): void {
-    clearTimeout(this.#pause);
-    clearTimeout(this.#limit);
+    clearTimeout(this.#pauseTimer);
+    clearTimeout(this.#deadlineTimer);
   }
 
   flush(): void {
-    clearTimeout(this.#pause);
-    clearTimeout(this.#limit);
-    this.#pause = this.#limit = undefined;
+    clearTimeout(this.#pauseTimer);
+    clearTimeout(this.#deadlineTimer);
+    this.#pauseTimer = this.#deadlineTimer = undefined;
     if (this.#draft === this.#base) return;
     const { key, read, edit } = this.#source;
     const change = this.#rebase();
     // Another engine's text may be longer or shorter, but the end is the end in all of them.
     const appends = change.remove === 0 && change.index === this.#base.length;
-    const deeds = deedsOf(key, change).map((deed) => (appends ? { ...deed, position: END } : deed));
-    this.refused = edit(deeds);
+    const actions = actionsOf(key, change).map((action) => (appends ? { ...action, position: END } : action));
+    this.refused = edit(actions);
     // Refused text is still in the input.
     if (this.refused === null) this.#base = this.#draft = read();
   }
@@ -230,6 +230,6 @@ export class TextDesk {
     const [start, end] = [area.selectionStart, area.selectionEnd];
     if (area.value === this.#draft) return;
     area.value = this.#draft;
-    area.setSelectionRange(carried(start, change), carried(end, change));
+    area.setSelectionRange(positionAfter(start, change), positionAfter(end, change));
   }
 }

@@ -3,32 +3,32 @@ import type { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
 import { mergedOf } from '#src/merge/replay.ts';
 import type { Board } from '#src/services/board/board.ts';
 import type { NodeId } from '#src/vocabulary.ts';
-import { clockNotesOf } from '../../session/student/clock-notes.ts';
+import { authorClockOffsetsOf } from '../../session/student/clock-notes.ts';
 import { classAuthors } from '../authors.ts';
 import type { Replays } from '../replays.ts';
 import { fieldsOf, ledgerPicture, type OpenBoard } from './picture.ts';
 
 export interface BoardContext {
   readonly self: NodeId;
-  /** Of all nodes in the room. */
+  /** The names of all nodes in the room. */
   readonly names: ReadonlyMap<NodeId, string>;
   /** For the engines that the board doesn't have. */
   readonly replays: Replays;
-  readonly lacks: string | null;
+  readonly missingEngine: string | null;
 }
 
 /** Ledgers and comparisons take a while, so they're only made if a view asks for them. */
-export function openBoardOf(board: Board, { self, names, replays, lacks }: BoardContext): OpenBoard {
+export function openBoardOf(board: Board, { self, names, replays, missingEngine }: BoardContext): OpenBoard {
   const crdt = () => board.engine('crdt')!.engine as CrdtEngine;
   const authorOf = classAuthors(names);
   const comparer: Comparer = (wanted, options) => {
     const others = new Map([...wanted].filter(([name]) => !board.engine(name)));
-    const replayed = replays.of(others, board.records, ({ intent }) => intent);
+    const replayed = replays.catchUp(others, board.records, ({ intent }) => intent);
     if (replayed === null) return null;
     const merged = Array.from(wanted.keys(), (name) =>
       others.has(name) ? replayed.get(name)!.read() : mergedOf(board.engine(name)!, board.records),
     );
-    return replays.areJudged(merged) ? compare(merged, crdt(), options) : null;
+    return replays.areLedgersReady(merged) ? compare(merged, crdt(), options) : null;
   };
   return {
     at: 'open',
@@ -39,10 +39,10 @@ export function openBoardOf(board: Board, { self, names, replays, lacks }: Board
     authorOf,
     ledgerOf({ engine: name, fate }) {
       const { engine, keeper } = board.engine(name)!;
-      if (!replays.areJudged([{ engine, keeper }])) return null;
-      const ledger = keeper.ledger(engine.fields(), clockNotesOf(board).off);
+      if (!replays.areLedgersReady([{ engine, keeper }])) return null;
+      const ledger = keeper.ledger(engine.fields(), authorClockOffsetsOf(board).offsetOf);
       return ledgerPicture(ledger, fate, self, (node) => authorOf(node)!.name);
     },
-    lacks,
+    missingEngine,
   };
 }

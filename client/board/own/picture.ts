@@ -9,7 +9,7 @@ import { USUAL_KEYS } from '../usual-fields.ts';
 
 /** A node's board at one moment, for the views. */
 
-/** More are counted. */
+/** Items and lines beyond these limits are only counted. */
 export const MAX_ITEMS_SHOWN = 100;
 export const MAX_LEDGER_LINES = 100;
 
@@ -18,7 +18,7 @@ export interface FieldPicture {
   readonly key: string;
   /** Only the first items of a long list. */
   readonly shown: readonly Scalar[];
-  readonly more: number;
+  readonly hiddenItems: number;
 }
 
 export interface LedgerFocus {
@@ -35,14 +35,14 @@ export interface LedgerLine {
 
 export interface LedgerPicture {
   readonly counts: Ledger['counts'];
-  /** Those with one fate, the newest first. */
+  /** The edits with the chosen fate, the newest first. */
   readonly lines: readonly LedgerLine[];
   readonly moreLines: number;
 }
 
 /** This tab's board, or why there's none. */
 export type BoardState =
-  /** How much has been loaded, and of how much. Null if unknown. */
+  /** `share` is how much has been downloaded, from 0 to 1. Null if unknown. */
   | { readonly at: 'fetching'; readonly share: number | null }
   | { readonly at: 'failed'; readonly sentence: string }
   | { readonly at: 'away'; readonly sentence: string }
@@ -50,9 +50,9 @@ export type BoardState =
 
 export interface OpenBoard {
   readonly at: 'open';
-  /** Another for each new board, so that no draft outlives its board. */
+  /** Differs for each new board, so that no draft outlives its board. */
   readonly edition: number;
-  /** As our CRDTs have them. People edit these, and all engines get the edits. */
+  /** The fields as our CRDTs have them. People edit these, and all engines get the edits. */
   readonly fields: readonly FieldPicture[];
   readonly engines: readonly EngineName[];
   /** Null until two people have written. */
@@ -61,7 +61,7 @@ export interface OpenBoard {
   /** Null while it's being worked out. */
   readonly ledgerOf: (focus: LedgerFocus) => LedgerPicture | null;
   /** Why this tab's board lacks an engine, in a sentence. Null if it has all. */
-  readonly lacks: string | null;
+  readonly missingEngine: string | null;
 }
 
 export interface BoardActions {
@@ -70,7 +70,7 @@ export interface BoardActions {
    *
    * @param edition the board that they were meant for. If it has been wiped, they're dropped
    */
-  edit(deeds: readonly BoardAction[], edition: number): string | null;
+  edit(actions: readonly BoardAction[], edition: number): string | null;
   textNow(key: string): string;
 }
 
@@ -80,17 +80,22 @@ const EMPTY = { text: '', list: [], counter: 0, value: '' };
 export function fieldsOf(board: BoardValue): FieldPicture[] {
   const usual = (Object.keys(USUAL_KEYS) as (keyof typeof USUAL_KEYS)[]).map((kind) => {
     const key = USUAL_KEYS[kind];
-    return pictured(kind, key, board[kind].has(key) ? board[kind].get(key)! : EMPTY[kind]);
+    return fieldPictureOf(kind, key, board[kind].has(key) ? board[kind].get(key)! : EMPTY[kind]);
   });
-  const all = KINDS.flatMap((kind) => Array.from(board[kind], ([key, content]) => pictured(kind, key, content)));
+  const all = KINDS.flatMap((kind) => Array.from(board[kind], ([key, content]) => fieldPictureOf(kind, key, content)));
   return [...usual, ...all.filter((field) => !usual.some(({ kind, key }) => kind === field.kind && key === field.key))];
 }
 
-function pictured(kind: FieldKind, key: string, content: Scalar | readonly Scalar[]): FieldPicture {
+function fieldPictureOf(kind: FieldKind, key: string, content: Scalar | readonly Scalar[]): FieldPicture {
   const all: readonly Scalar[] = [content].flat();
   // Two people who wrote the same value have nothing to choose from.
   const shown = kind === 'value' ? [...new Set(all)] : all;
-  return { kind, key, shown: shown.slice(0, MAX_ITEMS_SHOWN), more: Math.max(0, shown.length - MAX_ITEMS_SHOWN) };
+  return {
+    kind,
+    key,
+    shown: shown.slice(0, MAX_ITEMS_SHOWN),
+    hiddenItems: Math.max(0, shown.length - MAX_ITEMS_SHOWN),
+  };
 }
 
 export function ledgerPicture(
@@ -99,8 +104,8 @@ export function ledgerPicture(
   self: NodeId,
   nameOf: (node: NodeId) => string,
 ): LedgerPicture {
-  const fitting = entries.filter((entry) => entry.fate === fate).reverse();
-  const lines = fitting.slice(0, MAX_LEDGER_LINES).map((entry) => {
+  const matching = entries.filter((entry) => entry.fate === fate).reverse();
+  const lines = matching.slice(0, MAX_LEDGER_LINES).map((entry) => {
     const { intent } = entry;
     return {
       intent: idOf(intent),
@@ -109,7 +114,7 @@ export function ledgerPicture(
       mine: intent.author.node === self,
     };
   });
-  return { counts, lines, moreLines: fitting.length - lines.length };
+  return { counts, lines, moreLines: matching.length - lines.length };
 }
 
 /** Local time: '10:42:07'. */

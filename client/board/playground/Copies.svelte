@@ -18,9 +18,9 @@
   }
   const { playground, onnext, children }: Props = $props();
   const { scene, example, fields, writers, nextWriter, hasEdits, options, prediction, answer } = $derived(playground);
-  const { name: engine } = $derived(ENGINE_WORDS[playground.about]);
+  const { name: engine } = $derived(ENGINE_WORDS[playground.predictedEngine]);
   const next = $derived(example && EXAMPLES[EXAMPLES.indexOf(example) + 1]);
-  const missing = $derived(playground.engines.whyMissing(playground.about));
+  const missing = $derived(playground.engines.whyMissing(playground.predictedEngine));
 </script>
 
 {#snippet editors(writer: string | null, edits: readonly BoardAction[])}
@@ -30,7 +30,7 @@
       {field}
       contents={contentsOf(field, edits)}
       label={writer === null ? `The ${field.key} before the split` : `${writer}’s ${field.key}`}
-      onedit={(more) => playground.edit(writer, more)}
+      onedit={(newEdits) => playground.edit(writer, newEdits)}
     />
   {/each}
 {/snippet}
@@ -74,7 +74,7 @@
       comparer={playground.comparer}
       engines={playground.engines}
       authorOf={playground.authorOf}
-      also={example?.about}
+      extraEngine={example?.about}
     />
     <p class="lesson" role="status">
       {#if prediction !== null}

@@ -2,7 +2,7 @@
   import { tick } from 'svelte';
   import { MAX_POSITION, type BoardAction } from '#src/merge/intent.ts';
   import Button from '../../ui/Button.svelte';
-  import { typed, type FieldName } from './copy.ts';
+  import { editsFromTyping, type FieldName } from './copy.ts';
 
   /** One field of one copy. It only shows `contents`: what somebody does is reported, and may be refused. */
   interface Props {
@@ -38,7 +38,7 @@
     rows={text.split('\n').length}
     spellcheck="false"
     value={text}
-    oninput={({ currentTarget }) => void report(currentTarget, typed(key, text, currentTarget))}></textarea>
+    oninput={({ currentTarget }) => void report(currentTarget, editsFromTyping(key, text, currentTarget))}></textarea>
 {:else if kind === 'value'}
   <input
     class="box"

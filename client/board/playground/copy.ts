@@ -2,7 +2,7 @@ import { simpleDiffStringWithCursor } from 'lib0/diff';
 import { fieldId, fieldOf, kindOf, type BoardAction, type EditId, type FieldKind } from '#src/merge/intent.ts';
 import type { MergeScene } from '#src/merge/scene.ts';
 import { carryOut, type Pieces } from '#src/merge/whole.ts';
-import { deedsOf } from '../text-edits.ts';
+import { actionsOf } from '../text-edits.ts';
 
 export interface FieldName {
   readonly kind: FieldKind;
@@ -19,7 +19,7 @@ export function fieldsOf({ before, apart }: MergeScene): FieldName[] {
 export function contentsOf(field: FieldName, edits: readonly BoardAction[]): string[] {
   const pieces = edits
     .filter((edit) => fieldOf(edit) === fieldId(field))
-    // Nobody asks whose they are.
+    // The id is empty because authors don't matter here.
     .reduce((before: Pieces, edit) => carryOut(edit, '' as EditId, before), []);
   if (field.kind === 'counter') return [String(pieces.reduce((sum, { content }) => sum + Number(content), 0))];
   const contents = pieces.map(({ content }) => String(content));
@@ -27,14 +27,18 @@ export function contentsOf(field: FieldName, edits: readonly BoardAction[]): str
 }
 
 /** The caret tells which of two equal letters was typed. */
-export function typed(key: string, before: string, { value, selectionStart }: HTMLTextAreaElement): BoardAction[] {
+export function editsFromTyping(
+  key: string,
+  before: string,
+  { value, selectionStart }: HTMLTextAreaElement,
+): BoardAction[] {
   const caretBefore = selectionStart - Math.max(0, value.length - before.length);
-  return deedsOf(key, simpleDiffStringWithCursor(before, value, Math.max(0, caretBefore)));
+  return actionsOf(key, simpleDiffStringWithCursor(before, value, Math.max(0, caretBefore)));
 }
 
 /** Typing a value is one write, however many letters it takes. */
-export function withEdits(edits: readonly BoardAction[], more: readonly BoardAction[]): BoardAction[] {
-  const [last, next] = [edits.at(-1), more[0]];
+export function withEdits(edits: readonly BoardAction[], newEdits: readonly BoardAction[]): BoardAction[] {
+  const [last, next] = [edits.at(-1), newEdits[0]];
   const isSameWrite = last?.do === 'set' && next?.do === 'set' && last.key === next.key;
-  return [...(isSameWrite ? edits.slice(0, -1) : edits), ...more];
+  return [...(isSameWrite ? edits.slice(0, -1) : edits), ...newEdits];
 }

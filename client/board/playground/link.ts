@@ -4,14 +4,14 @@ import { checkedScene, type MergeScene } from '#src/merge/scene.ts';
 
 /** The playground's address says what it shows. It's all in the fragment, so no server sees people's edits. */
 
-export interface Shown {
+export interface ShownScene {
   readonly scene: MergeScene;
   /** Null for somebody's own edits. */
   readonly example: Example | null;
 }
 
 /** For `#new-text` and so on: what a board of one's own begins with. */
-export const BEGINNINGS: { readonly [Of in FieldKind]: readonly BoardAction[] } = {
+export const STARTERS: { readonly [Of in FieldKind]: readonly BoardAction[] } = {
   text: [{ do: 'type', key: 'note', position: 0, text: 'The exam is on Monday.' }],
   list: ['wake up', 'eat', 'study'].map((item, position) => ({ do: 'insert', key: 'plan', position, item })),
   set: ['bread', 'milk'].map((item) => ({ do: 'add', key: 'cart', item })),
@@ -21,16 +21,16 @@ export const BEGINNINGS: { readonly [Of in FieldKind]: readonly BoardAction[] } 
 
 const EDITS = 'edits=';
 
-export function fragmentOf({ scene, example }: Shown): string {
+export function fragmentOf({ scene, example }: ShownScene): string {
   return `#${example?.name ?? EDITS + encodeURIComponent(JSON.stringify(scene))}`;
 }
 
 /** Throws an `EditRefused` if the link is damaged. */
-export function shownAt(fragment: string): Shown {
+export function shownAt(fragment: string): ShownScene {
   const text = fragment.slice(1);
   const example = text === '' ? EXAMPLES[0] : EXAMPLES.find(({ name }) => name === text);
   if (example) return { scene: example.scene, example };
-  const [, before] = Object.entries(BEGINNINGS).find(([kind]) => text === `new-${kind}`) ?? [];
+  const [, before] = Object.entries(STARTERS).find(([kind]) => text === `new-${kind}`) ?? [];
   if (before) return { scene: { before, apart: { Dove: [], Swift: [] } }, example: null };
   if (!text.startsWith(EDITS)) throw new EditRefused('There’s no example with that name.');
   return { scene: checkedScene(parsed(text.slice(EDITS.length))), example: null };

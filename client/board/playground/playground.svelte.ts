@@ -9,17 +9,17 @@ import type { Json } from '#src/vocabulary.ts';
 import { nthAuthor, type Author, type AuthorOf } from '../authors.ts';
 import { PageEngines } from '../engines.svelte.ts';
 import { contentsOf, fieldsOf, withEdits } from './copy.ts';
-import { shownAt, type Shown } from './link.ts';
+import { shownAt, type ShownScene } from './link.ts';
 
 /** Three copies still fit side by side. */
 const WRITERS = ['Dove', 'Swift', 'Vole'];
 
-export type Played = { [engine: string]: { readonly board: { [key: string]: Json }; readonly verdict: MergeVerdict } };
+export type PlayResult = { [engine: string]: { readonly board: { [key: string]: Json }; readonly verdict: MergeVerdict } };
 
 /** One person edits the copies of a board, predicts, and merges them. */
 export class Playground {
   readonly engines = new PageEngines();
-  shown: Shown = $state.raw(shownAt(''));
+  shown: ShownScene = $state.raw(shownAt(''));
   isMerged = $state(false);
   prediction: string | null = $state(null);
   /** Why the last link or edit was refused. */
@@ -37,7 +37,7 @@ export class Playground {
     this.writers.length < WRITERS.length ? WRITERS.find((name) => !Object.hasOwn(this.scene.apart, name)) : undefined,
   );
   /** The engine whose result people predict. */
-  readonly about: EngineName = $derived(this.example?.about ?? 'crdt');
+  readonly predictedEngine: EngineName = $derived(this.example?.about ?? 'crdt');
 
   readonly authorOf: AuthorOf = (node) => this.writers.find((_, nth) => writerId(nth) === node) ?? null;
 
@@ -48,11 +48,14 @@ export class Playground {
 
   /** What the engine in question shows in the first field. Null until it's loaded. */
   readonly answer: string | null = $derived.by(() => {
-    const engine = this.engines.get(this.about);
+    const engine = this.engines.get(this.predictedEngine);
     return engine ? this.#outcomes([engine])[0]! : null;
   });
 
-  /** The answer, among what other engines make of it and what each copy has. Sorted, so the order gives nothing away. */
+  /**
+   * The choices for a prediction: the answer, other engines' results, and each copy's contents. Sorted, so the order
+   * gives nothing away.
+   */
   readonly options: readonly string[] = $derived.by(() => {
     const [field] = this.fields;
     if (this.answer === null || field === undefined) return [];
@@ -65,7 +68,7 @@ export class Playground {
 
   open(fragment: string): void {
     this.#unlessRefused('This link can’t be opened. ', () => this.#show(shownAt(fragment)));
-    this.engines.want([this.about]);
+    this.engines.loadInBackground([this.predictedEngine]);
   }
 
   /** @param writer null for the board before the split */
@@ -88,7 +91,7 @@ export class Playground {
   }
 
   /** `netsplit.merge.play`. The page shows the scene, too. */
-  async play(input: unknown): Promise<Played> {
+  async play(input: unknown): Promise<PlayResult> {
     const scene = checkedScene(input);
     const engines = await Promise.all(ALL_ENGINES.map((name) => this.engines.load(name)));
     this.#show({ scene, example: null });
@@ -104,7 +107,7 @@ export class Playground {
     });
   }
 
-  #show(shown: Shown): void {
+  #show(shown: ShownScene): void {
     this.shown = shown;
     this.isMerged = false;
     this.prediction = null;

@@ -8,10 +8,10 @@
   import { beliefSummary, beliefTable } from './belief-table.ts';
 
   /** Each row has one node's beliefs about the others. */
-  const { seen, snapshot, selection }: ClassViewProps = $props();
+  const { classSnapshot, snapshot, selection }: ClassViewProps = $props();
   const nodes = $derived(inTable(snapshot.nodes, selection.nodes));
-  const table = $derived(beliefTable(nodes, snapshot.beliefs, drawnMesh(seen.scene).groups));
-  const isLit = $derived(table.rows.some(({ cells }) => cells.some((cell) => cell?.isLit)));
+  const table = $derived(beliefTable(nodes, snapshot.beliefs, drawnMesh(classSnapshot.scene).groups));
+  const hasMistakes = $derived(table.rows.some(({ cells }) => cells.some((cell) => cell?.isHighlighted)));
 </script>
 
 <section>
@@ -24,9 +24,9 @@
       <span><VerdictMark verdict="alive" /> alive</span>
       <span><VerdictMark verdict="suspect" /> suspected</span>
       <span><VerdictMark verdict="dead" /> dead</span>
-      {#if isLit}<span><i></i> false</span>{/if}
+      {#if hasMistakes}<span><i></i> false</span>{/if}
     </p>
-    <Grid label="Who believes whom dead" {...table} selected={selection.nodes} holds="nodes">
+    <Grid label="Who believes whom dead" {...table} selected={selection.nodes} cellKind="nodes">
       {#snippet mark({ verdict, look })}
         {#if look}
           <NodeDisc {look} size={18} />

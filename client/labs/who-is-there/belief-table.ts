@@ -1,7 +1,7 @@
 import type { Verdict } from '#src/services/membership/peer.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { type MajorityVerdict, majorityVerdicts } from '../../session/beliefs.ts';
-import type { Beliefs, ObservedNode } from '../../session/snapshots.ts';
+import type { ClassBeliefs, ObservedNode } from '../../session/snapshots.ts';
 import { LOOK_WORDS, lookOfObserved, type NodeLook } from '../../views/marks/node-look.ts';
 import { shortNameList } from '../../views/words.ts';
 
@@ -21,37 +21,37 @@ interface BeliefColumn {
   readonly majority: MajorityVerdict | null;
   /** The node's true state. */
   readonly look: NodeLook;
-  /** Whether it lives, as seen from above; null where that is not known. */
-  readonly lives: boolean | null;
-  /** The majority holds it for what it is not. */
+  /** Whether the node is really alive. Null if the teacher's page can't know. */
+  readonly isAlive: boolean | null;
+  /** Whether the majority's verdict is wrong. */
   readonly mistaken: boolean;
 }
 
 interface BeliefRow<Id = NodeId> {
   readonly id: Id;
   readonly name: string;
-  /** It says nothing: it has crashed, or is out of sight. */
-  readonly isAway?: boolean;
-  /** It's on another side of a wall than the row above. */
-  readonly isApart?: boolean;
-  /** One a column; null of itself. */
+  /** The node reports no beliefs: it has crashed, or this page has no link to it. */
+  readonly isStale?: boolean;
+  /** The node is on another side of a wall than the row above. */
+  readonly startsGroup?: boolean;
+  /** One for each column; null where the node meets itself. */
   readonly cells: readonly (BeliefCell | null)[];
 }
 
 interface BeliefCell {
-  /** Null where nothing is said. */
+  /** Null if the node has reported no verdict. */
   readonly verdict: Verdict | 'tie' | null;
-  /** In place of a verdict, what is seen from above. */
+  /** The node's true state, in place of a verdict. */
   readonly look?: NodeLook;
-  readonly says: string;
-  /** It's false. */
-  readonly isLit?: boolean;
+  readonly label: string;
+  /** Whether the verdict is wrong. */
+  readonly isHighlighted?: boolean;
 }
 
 /** @param sides of a wall, if there is one. Nodes on the same side are next to each other */
 export function beliefTable(
   all: readonly ObservedNode[],
-  beliefs: Beliefs,
+  beliefs: ClassBeliefs,
   sides: readonly (readonly string[])[] = [],
 ): BeliefTable {
   const sideOf = ({ id }: { readonly id: string }) => sides.findIndex((side) => side.includes(id));
@@ -60,49 +60,49 @@ export function beliefTable(
   const columns = nodes.map((node) => columnOf(node, majority.get(node.id) ?? null));
   const rows = nodes.map((node, i) => {
     const { id, name } = node;
-    const isApart = i > 0 && sideOf(node) !== sideOf(nodes[i - 1]!);
-    const held = beliefs.get(id);
-    const cells = columns.map((of): BeliefCell | null => {
-      if (of.id === id) return null;
-      const verdict = held?.get(of.id) ?? null;
-      return { verdict, says: cellWords(name, of.name, verdict), isLit: isFalse(verdict, of.lives) };
+    const startsGroup = i > 0 && sideOf(node) !== sideOf(nodes[i - 1]!);
+    const verdicts = beliefs.get(id);
+    const cells = columns.map((column): BeliefCell | null => {
+      if (column.id === id) return null;
+      const verdict = verdicts?.get(column.id) ?? null;
+      return { verdict, label: cellWords(name, column.name, verdict), isHighlighted: isFalse(verdict, column.isAlive) };
     });
-    return { id, name, isAway: held === undefined, isApart, cells };
+    return { id, name, isStale: verdicts === undefined, startsGroup, cells };
   });
-  const most = columns.map((column): BeliefCell => {
+  const majorityCells = columns.map((column): BeliefCell => {
     const verdict = column.majority && (column.majority.verdict ?? 'tie');
-    return { verdict, says: majorityWords(column), isLit: column.mistaken };
+    return { verdict, label: majorityWords(column), isHighlighted: column.mistaken };
   });
-  const seen = columns.map(({ name, look }) => ({
+  const truthCells = columns.map(({ name, look }) => ({
     verdict: null,
     look,
-    says: `${name}: ${LOOK_WORDS[look]}`,
+    label: `${name}: ${LOOK_WORDS[look]}`,
   }));
   const totals = [
-    { id: 'majority', name: 'Majority', cells: most },
-    { id: 'above', name: 'From above', cells: seen },
+    { id: 'majority', name: 'Majority', cells: majorityCells },
+    { id: 'above', name: 'From above', cells: truthCells },
   ];
   return { columns, rows, totals };
 }
 
 function columnOf(node: ObservedNode, majority: MajorityVerdict | null): BeliefColumn {
-  const lives = livesOf(node);
+  const isAlive = isAliveOf(node);
   const { id, name } = node;
-  const mistaken = isFalse(majority?.verdict ?? null, lives);
-  return { id, name, majority, look: lookOfObserved(node), lives, mistaken };
+  const mistaken = isFalse(majority?.verdict ?? null, isAlive);
+  return { id, name, majority, look: lookOfObserved(node), isAlive, mistaken };
 }
 
-const isFalse = (verdict: Verdict | null, lives: boolean | null): boolean =>
-  (lives === true && verdict === 'dead') || (lives === false && verdict === 'alive');
+const isFalse = (verdict: Verdict | null, isAlive: boolean | null): boolean =>
+  (isAlive === true && verdict === 'dead') || (isAlive === false && verdict === 'alive');
 
-/** A node that cannot be seen may be dead, or only far away. */
-function livesOf({ state, watched, present }: ObservedNode): boolean | null {
+/** Null for a node that doesn't report: it may be dead, or only unreachable. */
+function isAliveOf({ state, watched, present }: ObservedNode): boolean | null {
   if (state === 'crashed') return false;
   if (watched && state !== null) return true;
   return watched || present ? null : false;
 }
 
-/** More sentences than this are not read; the table has all. */
+/** Nobody reads more sentences than this, and the table has the rest. */
 const MAX_SENTENCES = 2;
 
 const NUMBERS = 'none one two three four five six seven eight nine ten eleven twelve'.split(' ');
@@ -112,8 +112,8 @@ function numberWord(count: number): string {
   return NUMBERS[count] ?? String(count);
 }
 
-/** Nodes of which the class holds the same, by the same count. */
-interface Case {
+/** Nodes that have got the same number of votes for each verdict, and so share a sentence. */
+interface SameVerdicts {
   readonly names: string[];
   readonly column: BeliefColumn;
 }
@@ -122,12 +122,12 @@ interface Case {
 export function beliefSummary(table: BeliefTable): string {
   const reported = table.columns.filter(({ majority }) => majority !== null);
   if (reported.length === 0) return 'No node has said yet which others it believes to be there.';
-  const cases = casesOf(reported);
+  const cases = groupByVerdicts(reported);
   if (cases.length === 0) {
-    const gone = reported.filter(({ lives }) => lives === false).map(({ name }) => name);
-    const but =
+    const gone = reported.filter(({ isAlive }) => isAlive === false).map(({ name }) => name);
+    const exception =
       gone.length === 0 ? '' : `, though ${shortNameList(gone)} no longer ${gone.length === 1 ? 'lives' : 'live'}`;
-    return `Everybody thinks that everybody is alive${but}.`;
+    return `Everybody thinks that everybody is alive${exception}.`;
   }
   const nameOf = new Map(table.rows.map(({ id, name }) => [id, name] as const));
   const sentences = cases
@@ -141,18 +141,20 @@ export function beliefSummary(table: BeliefTable): string {
   return sentences.join(' ');
 }
 
-/** In the order in which they matter: where most are mistaken, where not all agree, where most are dead. */
-function casesOf(columns: readonly BeliefColumn[]): Case[] {
-  const cases = new Map<string, Case>();
+/**
+ * The most interesting first: where the majority is wrong, then where nodes disagree, then by the share that say dead.
+ */
+function groupByVerdicts(columns: readonly BeliefColumn[]): SameVerdicts[] {
+  const cases = new Map<string, SameVerdicts>();
   for (const column of columns) {
     const { votes } = column.majority!;
     if (votes.dead.length + votes.suspect.length === 0) continue;
-    const key = [...counts(column), column.lives].join();
-    const there = cases.get(key);
-    if (there) there.names.push(column.name);
+    const key = [...counts(column), column.isAlive].join();
+    const existing = cases.get(key);
+    if (existing) existing.names.push(column.name);
     else cases.set(key, { names: [column.name], column });
   }
-  const weight = ({ column }: Case): number => {
+  const weight = ({ column }: SameVerdicts): number => {
     const [alive, suspect, dead] = counts(column);
     const doubt = (dead + suspect / 2) / (alive + suspect + dead);
     return (column.mistaken ? 4 : 0) + (column.majority!.disputed ? 2 : 0) + doubt;
@@ -165,32 +167,32 @@ function counts({ majority }: BeliefColumn): [alive: number, suspect: number, de
   return [alive.length, suspect.length, dead.length];
 }
 
-function sentenceOf({ names, column }: Case, nameOf: (id: NodeId) => string): string {
+function sentenceOf({ names, column }: SameVerdicts, nameOf: (id: NodeId) => string): string {
   const { votes } = column.majority!;
   const [alive, suspect, dead] = counts(column);
   const all = alive + suspect + dead;
   const them = shortNameList(names);
   const it = names.length === 1 ? 'it' : 'them';
   const are = names.length === 1 ? 'is' : 'are';
-  /** One that is alone can be named, if it is the same one in every column of the case. */
+  /** A single voter is named, but only in a sentence about a single node: in other columns it may be another. */
   const who = (ids: readonly NodeId[]): string =>
     ids.length === 1 && names.length === 1 ? nameOf(ids[0]!) : numberWord(ids.length);
   const main =
     dead > 0
-      ? `${capital(share(dead, all, who(votes.dead)))} ${dead === 1 ? 'thinks' : 'think'} ${them} ${are} dead`
-      : `${capital(share(suspect, all, who(votes.suspect)))} ${suspect === 1 ? 'suspects' : 'suspect'} ${them}`;
+      ? `${capital(shareText(dead, all, who(votes.dead)))} ${dead === 1 ? 'thinks' : 'think'} ${them} ${are} dead`
+      : `${capital(shareText(suspect, all, who(votes.suspect)))} ${suspect === 1 ? 'suspects' : 'suspect'} ${them}`;
   const others = [
     dead > 0 && suspect > 0 ? `${who(votes.suspect)} ${suspect === 1 ? 'suspects' : 'suspect'} ${it}` : '',
     alive > 0
       ? `${who(votes.alive)} ${alive === 1 ? 'thinks' : 'think'} ${it === 'it' ? 'it’s' : 'they’re'} alive`
       : '',
   ].filter((words) => words !== '');
-  const truth = column.mistaken && column.lives === true ? `, though ${it === 'it' ? 'it lives' : 'they live'}` : '';
+  const truth = column.mistaken && column.isAlive === true ? `, though ${it === 'it' ? 'it lives' : 'they live'}` : '';
   return `${[main + truth, ...others].join('; ')}.`;
 }
 
 /** 'all seven', 'seven of eight', 'Heron alone' */
-function share(count: number, all: number, who: string): string {
+function shareText(count: number, all: number, who: string): string {
   if (count === all) return all === 1 ? who : all === 2 ? 'both' : `all ${numberWord(all)}`;
   if (who !== numberWord(count)) return `${who} alone`;
   return `${numberWord(count)} of ${numberWord(all)}`;
@@ -200,17 +202,17 @@ function capital(words: string): string {
   return words.charAt(0).toUpperCase() + words.slice(1);
 }
 
-function cellWords(by: string, of: string, verdict: Verdict | null): string {
-  if (verdict === null) return `${by} has said nothing of ${of}`;
-  return verdict === 'suspect' ? `${by} suspects ${of}` : `${by} thinks that ${of} is ${verdict}`;
+function cellWords(believer: string, subject: string, verdict: Verdict | null): string {
+  if (verdict === null) return `${believer} has said nothing of ${subject}`;
+  return verdict === 'suspect' ? `${believer} suspects ${subject}` : `${believer} thinks that ${subject} is ${verdict}`;
 }
 
 /** Describes a whole column. */
-function majorityWords({ name, majority, mistaken, lives }: BeliefColumn): string {
+function majorityWords({ name, majority, mistaken, isAlive }: BeliefColumn): string {
   if (majority === null) return `Nobody says anything of ${name}`;
   const { alive, suspect, dead } = majority.votes;
   const votes = `${alive.length} alive, ${suspect.length} suspected, ${dead.length} dead`;
-  const most = majority.verdict === 'suspect' ? 'suspected' : (majority.verdict ?? 'no majority');
-  const wrong = mistaken ? `; but it ${lives === true ? 'lives' : 'does not live'}` : '';
-  return `${name}: ${most} (${votes})${wrong}`;
+  const verdictText = majority.verdict === 'suspect' ? 'suspected' : (majority.verdict ?? 'no majority');
+  const wrong = mistaken ? `; but it ${isAlive === true ? 'lives' : 'does not live'}` : '';
+  return `${name}: ${verdictText} (${votes})${wrong}`;
 }

@@ -1,22 +1,22 @@
-export type DiskTrouble =
+export type DiskProblem =
   /** The browser forbids it: storage is switched off, or the window is private. */
   | 'refused'
-  /** It didn't open in time. */
+  /** The database didn't open in time. */
   | 'blocked'
   | 'full'
   /** A read or write failed, or the browser closed the database. */
   | 'broken';
 
 export class DiskFailure extends Error {
-  readonly trouble: DiskTrouble;
+  readonly problem: DiskProblem;
 
-  constructor(trouble: DiskTrouble) {
-    super(`the node's disk: ${trouble}`);
-    this.trouble = trouble;
+  constructor(problem: DiskProblem) {
+    super(`the node's disk: ${problem}`);
+    this.problem = problem;
   }
 }
 
-export function troubleOf(error: unknown, otherwise: DiskTrouble = 'broken'): DiskTrouble {
-  if (error instanceof DiskFailure) return error.trouble;
+export function diskProblemOf(error: unknown, otherwise: DiskProblem = 'broken'): DiskProblem {
+  if (error instanceof DiskFailure) return error.problem;
   return error instanceof Error && error.name === 'QuotaExceededError' ? 'full' : otherwise;
 }

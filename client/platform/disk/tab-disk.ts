@@ -4,10 +4,10 @@ import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { IdentityHolder } from '../identity.ts';
 import type { Timers } from '../timers.ts';
 import { trueTime } from '../true-time.ts';
-import { DiskFailure, type DiskTrouble, troubleOf } from './disk-trouble.ts';
+import { DiskFailure, type DiskProblem, diskProblemOf } from './disk-trouble.ts';
 
 /** Usually takes milliseconds, but up to a second while a class starts on one old laptop. */
-const OPEN_LIMIT_MS: Milliseconds = 5_000;
+const OPEN_TIMEOUT_MS: Milliseconds = 5_000;
 
 interface Entry {
   /** The store lists keys in the order in which they were first written, but IndexedDB sorts them. */
@@ -20,44 +20,44 @@ interface Schema extends DBSchema {
 }
 
 /**
- * Only one transaction runs at a time; everything written during it goes into the next one. So batches become durable
- * in order, each as a whole, and a slow disk gets fewer, larger ones.
+ * A node's disk in IndexedDB. Only one transaction runs at a time; everything written during it goes into the next one.
+ * So batches become durable in order, each as a whole, and a slow disk gets fewer, larger ones.
  */
 export class TabDisk implements Disk {
   #database: IDBPDatabase<Schema>;
-  #lost: (trouble: DiskTrouble) => void;
-  #found: [string, Json][] = [];
+  #onLost: (problem: DiskProblem) => void;
+  #loaded: [string, Json][] = [];
   #orders = new Map<string, number>();
   #nextOrder = 0;
   /** Undefined deletes the key. */
   #queued = new Map<string, Entry | undefined>();
   #waiting: (() => void)[] = [];
   #writing = false;
-  #over = false;
+  #isClosed = false;
 
-  private constructor(database: IDBPDatabase<Schema>, lost: (trouble: DiskTrouble) => void) {
+  private constructor(database: IDBPDatabase<Schema>, onLost: (problem: DiskProblem) => void) {
     this.#database = database;
-    this.#lost = lost;
+    this.#onLost = onLost;
   }
 
   /**
-   * Rejects with a DiskFailure if the browser provides no storage. `lost` is called at most once, if the disk fails
+   * Rejects with a DiskFailure if the browser provides no storage. `onLost` is called at most once, if the disk fails
    * later.
    */
-  static async open(name: string, timers: Timers, lost: (trouble: DiskTrouble) => void): Promise<TabDisk> {
-    const database = await withinLimit(timers, () =>
+  static async open(name: string, timers: Timers, onLost: (problem: DiskProblem) => void): Promise<TabDisk> {
+    const database = await openWithTimeout(timers, () =>
       openDB<Schema>(name, 1, {
-        upgrade: (fresh) => void fresh.createObjectStore('entries'),
+        upgrade: (created) => void created.createObjectStore('entries'),
         terminated: () => disk.#fail('broken'),
       }),
     );
-    const disk = new TabDisk(database, lost);
+    const disk = new TabDisk(database, onLost);
     await disk.reset(true);
     return disk;
   }
 
   load(): Iterable<readonly [string, Json]> {
-    return this.#found.splice(0);
+    return this.#loaded.splice(0);
   }
 
   write(batch: readonly DiskWrite[], done: () => void): void {
@@ -75,15 +75,15 @@ export class TabDisk implements Disk {
       if (!keep) await this.#database.clear('entries');
       const { store, done } = this.#database.transaction('entries');
       const [keys, entries] = await Promise.all([store.getAllKeys(), store.getAll(), done]);
-      this.#take(keys, entries);
+      this.#adoptEntries(keys, entries);
     } catch (error) {
       this.close();
-      throw new DiskFailure(troubleOf(error));
+      throw new DiskFailure(diskProblemOf(error));
     }
   }
 
   close(): void {
-    this.#over = true;
+    this.#isClosed = true;
     this.#database.close();
   }
 
@@ -98,15 +98,15 @@ export class TabDisk implements Disk {
     this.#queued.set(key, { order, value });
   }
 
-  #take(keys: readonly string[], entries: readonly Entry[]): void {
+  #adoptEntries(keys: readonly string[], entries: readonly Entry[]): void {
     const found = keys.map((key, i) => ({ key, ...entries[i]! })).sort((a, b) => a.order - b.order);
-    this.#found = found.map(({ key, value }) => [key, value]);
+    this.#loaded = found.map(({ key, value }) => [key, value]);
     this.#orders = new Map(found.map(({ key, order }) => [key, order]));
     this.#nextOrder = (found.at(-1)?.order ?? -1) + 1;
   }
 
   #writeQueued(): void {
-    if (this.#over) return;
+    if (this.#isClosed) return;
     const writes = this.#queued;
     const waiting = this.#waiting;
     this.#queued = new Map();
@@ -121,30 +121,33 @@ export class TabDisk implements Disk {
           if (this.#waiting.length > 0 && !this.#writing) this.#writeQueued();
         }
       },
-      (error: unknown) => this.#fail(troubleOf(error)),
+      (error: unknown) => this.#fail(diskProblemOf(error)),
     );
   }
 
   async #commit(writes: ReadonlyMap<string, Entry | undefined>): Promise<void> {
-    const act = this.#database.transaction('entries', 'readwrite', { durability: 'strict' });
+    const transaction = this.#database.transaction('entries', 'readwrite', { durability: 'strict' });
     const requests = [...writes].map(([key, entry]) =>
-      entry === undefined ? act.store.delete(key) : act.store.put(entry, key),
+      entry === undefined ? transaction.store.delete(key) : transaction.store.put(entry, key),
     );
-    act.commit();
-    await Promise.all([...requests, act.done]);
+    transaction.commit();
+    await Promise.all([...requests, transaction.done]);
   }
 
-  #fail(trouble: DiskTrouble): void {
-    if (this.#over) return;
+  #fail(problem: DiskProblem): void {
+    if (this.#isClosed) return;
     this.close();
-    this.#lost(trouble);
+    this.#onLost(problem);
   }
 }
 
-async function withinLimit(timers: Timers, open: () => Promise<IDBPDatabase<Schema>>): Promise<IDBPDatabase<Schema>> {
+async function openWithTimeout(
+  timers: Timers,
+  open: () => Promise<IDBPDatabase<Schema>>,
+): Promise<IDBPDatabase<Schema>> {
   let late = false;
   return new Promise((resolve, reject) => {
-    const cancel = timers.after(OPEN_LIMIT_MS, () => {
+    const cancel = timers.after(OPEN_TIMEOUT_MS, () => {
       late = true;
       reject(new DiskFailure('blocked'));
     });
@@ -159,7 +162,7 @@ async function withinLimit(timers: Timers, open: () => Promise<IDBPDatabase<Sche
         },
         (error: unknown) => {
           cancel();
-          reject(new DiskFailure(troubleOf(error, 'refused')));
+          reject(new DiskFailure(diskProblemOf(error, 'refused')));
         },
       );
   });
@@ -167,24 +170,24 @@ async function withinLimit(timers: Timers, open: () => Promise<IDBPDatabase<Sche
 
 /** A tab can't clean up when it closes for good, so others delete its disk later. */
 
-/** Room and id follow. */
-const LAST_USED = 'netsplit.disk.';
+/** The start of the localStorage key that says when a disk was last used. The room and the id follow. */
+const LAST_USED_PREFIX = 'netsplit.disk.';
 
 /** A tab has the same id in every room, but is a different node in each. */
 export function diskName(room: RoomCode, id: NodeId): string {
   return `netsplit.node.${room}.${id}`;
 }
 
-export async function takeDisk(
+export async function openNodeDisk(
   room: RoomCode,
   id: NodeId,
   timers: Timers,
-  lost: (trouble: DiskTrouble) => void,
+  onLost: (problem: DiskProblem) => void,
 ): Promise<TabDisk> {
-  const disk = await TabDisk.open(diskName(room, id), timers, lost);
+  const disk = await TabDisk.open(diskName(room, id), timers, onLost);
   try {
     // One entry per disk, so that tabs never overwrite each other's.
-    localStorage.setItem(`${LAST_USED}${room}.${id}`, String(Math.round(trueTime())));
+    localStorage.setItem(`${LAST_USED_PREFIX}${room}.${id}`, String(Math.round(trueTime())));
   } catch {
     // Storage is full. Then nobody will delete this disk, which does no harm.
   }
@@ -197,22 +200,22 @@ export const MAX_KEPT_DISKS = 16;
 export async function deleteOldDisks(timers: Timers): Promise<void> {
   // In parallel: if a tab has just opened one of them, deleting it waits until that tab closes.
   await Promise.all(
-    shelved()
+    storedDisks()
       .slice(MAX_KEPT_DISKS)
       .map(async ({ room, id }) => {
         if (await IdentityHolder.isHeld(id, timers)) return;
         await deleteDB(diskName(room, id));
-        localStorage.removeItem(`${LAST_USED}${room}.${id}`);
+        localStorage.removeItem(`${LAST_USED_PREFIX}${room}.${id}`);
       }),
   );
 }
 
 /** Most recently used first. */
-function shelved(): { readonly room: RoomCode; readonly id: NodeId }[] {
+function storedDisks(): { readonly room: RoomCode; readonly id: NodeId }[] {
   return Object.keys(localStorage)
-    .filter((key) => key.startsWith(LAST_USED))
+    .filter((key) => key.startsWith(LAST_USED_PREFIX))
     .map((key) => {
-      const [room, id] = key.slice(LAST_USED.length).split('.') as [RoomCode, NodeId];
+      const [room, id] = key.slice(LAST_USED_PREFIX.length).split('.') as [RoomCode, NodeId];
       return { room, id, usedAt: Number(localStorage.getItem(key)) };
     })
     .sort((a, b) => b.usedAt - a.usedAt);

@@ -28,19 +28,19 @@ export async function importTrace(file: Blob, progress: (share: number) => void 
     const bytes = await file.slice(at, at + SLICE_BYTES).arrayBuffer();
     const portion = reader.push(decoder.decode(bytes, { stream: true }));
     if (!portion.ok) return portion;
-    take(traceIndex, portion);
+    addPortion(traceIndex, portion);
     lessons.push(...portion.lessons);
     progress(Math.min(1, (at + SLICE_BYTES) / file.size));
     await nextTask();
   }
   const end = reader.end();
   if (!end.ok) return end;
-  take(traceIndex, end);
+  addPortion(traceIndex, end);
   const names = new Map(Object.entries(end.head.names) as [NodeId, string][]);
   return { ok: true, head: end.head, traceIndex, names, lessons };
 }
 
-function take(traceIndex: TraceIndex, { events, told }: Extract<Portion, { ok: true }>): void {
+function addPortion(traceIndex: TraceIndex, { events, told }: Extract<Portion, { ok: true }>): void {
   for (const event of events) traceIndex.add(event);
-  for (const one of told) traceIndex.account(one.node, one.told);
+  for (const summary of told) traceIndex.account(summary.node, summary.told);
 }

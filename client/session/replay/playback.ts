@@ -11,9 +11,9 @@ export class Playback {
   #traceIndex: TraceIndex;
   #now: () => Milliseconds;
   #speed: Speed = 1;
-  /** The position at `#since`, which is null while paused. */
-  #base: Milliseconds;
-  #since: Milliseconds | null = null;
+  /** The position at `#playingSince`, which is null while paused. */
+  #basePosition: Milliseconds;
+  #playingSince: Milliseconds | null = null;
 
   constructor(traceIndex: TraceIndex, now: () => Milliseconds) {
     const { from, to } = traceIndex.span ?? { from: 0, to: 0 };
@@ -21,16 +21,16 @@ export class Playback {
     this.to = to;
     this.#traceIndex = traceIndex;
     this.#now = now;
-    this.#base = from;
+    this.#basePosition = from;
   }
 
   get position(): Milliseconds {
-    if (this.#since === null) return this.#base;
-    return Math.min(this.to, this.#base + (this.#now() - this.#since) * this.#speed);
+    if (this.#playingSince === null) return this.#basePosition;
+    return Math.min(this.to, this.#basePosition + (this.#now() - this.#playingSince) * this.#speed);
   }
 
   get playing(): boolean {
-    return this.#since !== null && this.position < this.to;
+    return this.#playingSince !== null && this.position < this.to;
   }
 
   get speed(): Speed {
@@ -63,7 +63,7 @@ export class Playback {
   }
 
   #move(position: Milliseconds, plays: boolean): void {
-    this.#base = Math.min(this.to, Math.max(this.from, position));
-    this.#since = plays ? this.#now() : null;
+    this.#basePosition = Math.min(this.to, Math.max(this.from, position));
+    this.#playingSince = plays ? this.#now() : null;
   }
 }

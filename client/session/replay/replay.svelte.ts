@@ -12,7 +12,7 @@ import type { TeacherLessonView } from '../snapshots.ts';
 /** Shorter recordings play slowly at first, or nobody would see them. */
 const SHORT_MS: Milliseconds = 5_000;
 
-export interface Moment {
+export interface ReplayFrame {
   readonly at: Milliseconds;
   readonly playing: boolean;
   readonly speed: Speed;
@@ -46,7 +46,7 @@ export class OpenRecording {
     if (to - from < SHORT_MS) this.playback.setSpeed(SPEEDS[0]);
   }
 
-  moment(): Moment {
+  moment(): ReplayFrame {
     const { position, playing, speed } = this.playback;
     return {
       at: position,
@@ -61,9 +61,9 @@ export class OpenRecording {
 export type ReplayState =
   | { readonly at: 'empty' }
   | { readonly at: 'reading'; readonly name: string; readonly share: number }
-  | { readonly at: 'open'; readonly opened: OpenRecording; readonly moment: Moment };
+  | { readonly at: 'open'; readonly opened: OpenRecording; readonly moment: ReplayFrame };
 
-export class Replay {
+export class ReplaySession {
   state = $state.raw<ReplayState>({ at: 'empty' });
   problem = $state<string | null>(null);
 
@@ -84,8 +84,8 @@ export class Replay {
 
   /** Opens a simulated run, if the address's hash names one. */
   async simulate(hash: string): Promise<void> {
-    const asked = new URLSearchParams(hash.slice(1));
-    const [assumed, run] = [assumedIn((name) => asked.get(name)), Number(asked.get('run'))];
+    const params = new URLSearchParams(hash.slice(1));
+    const [assumed, run] = [assumedIn((name) => params.get(name)), Number(params.get('run'))];
     if (assumed === null || !Number.isSafeInteger(run)) return;
     const name = `${Object.values(assumed).join(', ')}: run ${run}`;
     await this.#read(name, async () => {
@@ -106,12 +106,12 @@ export class Replay {
       const opened = new OpenRecording(name, head, traceIndex, names, lesson);
       this.state = { at: 'open', opened, moment: opened.moment() };
     } else {
-      this.problem = `${name} could not be opened. ${whyNot(imported)}`;
+      this.problem = `${name} could not be opened. ${failureText(imported)}`;
       this.state = before.at === 'open' ? before : { at: 'empty' };
     }
   }
 
-  turn(act: (playback: Playback) => void): void {
+  control(act: (playback: Playback) => void): void {
     if (this.state.at !== 'open') return;
     act(this.state.opened.playback);
     this.#publisher.atOnce();
@@ -128,7 +128,7 @@ export class Replay {
   }
 }
 
-function whyNot(imported: Imported | null): string {
+function failureText(imported: Imported | null): string {
   if (imported === null) return 'The server does not answer: try again when it does.';
   return imported.ok ? 'There are no events in this recording.' : imported.problem;
 }

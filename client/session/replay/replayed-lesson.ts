@@ -27,89 +27,89 @@ const noteSchema = v.pipe(
   })),
 );
 
-interface Turn extends LessonNote {
+interface LessonVersion extends LessonNote {
   readonly at: Milliseconds;
   /** Null between labs, and if this page doesn't know the lab. */
   readonly lab: AnyLab | null;
 }
 
-/** Leaves out unreadable lessons, so the rest can be shown. */
+/** The lesson at any moment of a recording. Unreadable versions of it are left out, so that the rest can be shown. */
 export class ReplayedLesson {
-  readonly #turns: readonly Turn[];
+  readonly #versions: readonly LessonVersion[];
   readonly #events: readonly TraceEvent[];
   readonly #nodes: readonly { readonly id: NodeId; readonly name: string }[];
   readonly #rounds: readonly PlayedRound[];
-  #notes: { readonly turn: Turn; readonly notes: RoundState; next: number } | null = null;
+  #cache: { readonly version: LessonVersion; readonly notes: RoundState; next: number } | null = null;
 
-  private constructor(turns: readonly Turn[], traceIndex: TraceIndex, names: ReadonlyMap<NodeId, string>) {
-    this.#turns = turns;
-    const labs = new Set(turns.map(({ lesson }) => lesson.lab));
-    const concerns = (event: TraceEvent) =>
+  private constructor(versions: readonly LessonVersion[], traceIndex: TraceIndex, names: ReadonlyMap<NodeId, string>) {
+    this.#versions = versions;
+    const labs = new Set(versions.map(({ lesson }) => lesson.lab));
+    const isRelevant = (event: TraceEvent) =>
       event.type === 'note' ? labs.has(event.protocol) : ['crash', 'pause', 'start', 'resume'].includes(event.type);
-    this.#events = traceIndex.between(-Infinity, Infinity).filter(concerns);
+    this.#events = traceIndex.between(-Infinity, Infinity).filter(isRelevant);
     this.#nodes = traceIndex.nodes().map((id) => ({ id, name: names.get(id) ?? id }));
     const rounds: PlayedRound[] = [];
     this.#rounds = rounds;
-    for (const turn of turns) {
-      const view = turn.lesson.phase === 'result' ? this.#view(turn, turn.at) : null;
-      if (view) rounds.push(playedRound(view, turn.lab!, turn.at));
+    for (const version of versions) {
+      const view = version.lesson.phase === 'result' ? this.#view(version, version.at) : null;
+      if (view) rounds.push(playedRound(view, version.lab!, version.at));
     }
   }
 
-  /** Null if no lab was open in it. */
+  /** Null if no lab was open during the recording. */
   static async of(
     lessons: readonly LessonAt[],
     traceIndex: TraceIndex,
     names: ReadonlyMap<NodeId, string>,
   ): Promise<ReplayedLesson | null> {
-    const turns: Turn[] = [];
+    const versions: LessonVersion[] = [];
     for (const { at, is } of lessons) {
-      const read = v.safeParse(noteSchema, is);
-      if (!read.success) continue;
-      const { lab } = read.output.lesson;
+      const parsed = v.safeParse(noteSchema, is);
+      if (!parsed.success) continue;
+      const { lab } = parsed.output.lesson;
       const known = lab === null ? null : await fetchLab(lab).catch(() => null);
-      turns.push({ ...read.output, at, lab: known });
+      versions.push({ ...parsed.output, at, lab: known });
     }
-    const hasLab = turns.some(({ lab }) => lab !== null);
-    return hasLab ? new ReplayedLesson(turns, traceIndex, names) : null;
+    const hasLab = versions.some(({ lab }) => lab !== null);
+    return hasLab ? new ReplayedLesson(versions, traceIndex, names) : null;
   }
 
   get labs(): readonly { readonly title: string; readonly from: Milliseconds; readonly to: Milliseconds }[] {
     const labs: { title: string; from: Milliseconds; to: Milliseconds }[] = [];
-    this.#turns.forEach(({ lab, at }, i) => {
+    this.#versions.forEach(({ lab, at }, i) => {
       if (lab === null) return;
-      const to = this.#turns[i + 1]?.at ?? Infinity;
-      if (this.#turns[i - 1]?.lab === lab) labs.at(-1)!.to = to;
+      const to = this.#versions[i + 1]?.at ?? Infinity;
+      if (this.#versions[i - 1]?.lab === lab) labs.at(-1)!.to = to;
       else labs.push({ title: lab.title, from: at, to });
     });
     return labs;
   }
 
   at(at: Milliseconds): TeacherLessonView | null {
-    const turn = this.#turns.findLast((each) => each.at <= at);
-    return turn ? this.#view(turn, at) : null;
+    const version = this.#versions.findLast((each) => each.at <= at);
+    return version ? this.#view(version, at) : null;
   }
 
-  #view(turn: Turn, at: Milliseconds): TeacherLessonView | null {
-    const { lab, lesson, classmates } = turn;
+  #view(version: LessonVersion, at: Milliseconds): TeacherLessonView | null {
+    const { lab, lesson, classmates } = version;
     if (lab === null) return null;
     return leadView({
       lab,
       lesson,
-      notes: this.#notesAt(lab, turn, at),
+      notes: this.#notesAt(lab, version, at),
       nodes: this.#nodes.map((node) => ({ ...node, isClassmate: classmates.includes(node.id) })),
-      rounds: this.#rounds.filter((round) => round.at < turn.at),
+      rounds: this.#rounds.filter((round) => round.at < version.at),
     });
   }
 
   /** During playback, only adds the events since the last call. */
-  #notesAt(lab: AnyLab, turn: Turn, at: Milliseconds): RoundState {
+  #notesAt(lab: AnyLab, version: LessonVersion, at: Milliseconds): RoundState {
     const events = this.#events;
-    const before = this.#notes;
-    const goesOn = before?.turn === turn && (events[before.next - 1]?.at ?? -Infinity) <= at;
-    const now = goesOn ? before : { turn, notes: new RoundState(lab, turn.lesson), next: 0 };
+    const before = this.#cache;
+    const canContinue = before?.version === version && (events[before.next - 1]?.at ?? -Infinity) <= at;
+    const now = canContinue ? before : { version, notes: new RoundState(lab, version.lesson), next: 0 };
     while (now.next < events.length && events[now.next]!.at <= at) now.notes.add(events[now.next++]!);
-    this.#notes = now;
+    this.#cache = now;
     return now.notes;
   }
 }

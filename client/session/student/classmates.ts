@@ -3,9 +3,9 @@ import { consoleOf, type NetsplitConsole } from './console.ts';
 import { MAX_CLASSMATES } from '../teacher/classmate-count.ts';
 import { StudentNode } from './student-node.ts';
 
-const LOOK_EVERY_MS: Milliseconds = 100;
+const POLL_EVERY_MS: Milliseconds = 100;
 
-/** Real nodes that live in one page, each with its own identity, disk, clocks and links. */
+/** The simulated students: real nodes that share one page, each with its own identity, disk, clocks and links. */
 export class Classmates {
   readonly #room: RoomCode;
   /** By seat. If a seat is taken again, its node continues with the next incarnation. */
@@ -23,7 +23,7 @@ export class Classmates {
     return this.#nodes.map(({ roomConnection }) => roomConnection.mesh.self);
   }
 
-  /** Those that are in the room or on their way: all but the ones that were removed. */
+  /** The simulated students that are in the room or on their way: all but the removed ones. */
   get expected(): readonly NodeId[] {
     return this.#nodes.flatMap(({ roomConnection: { phase, mesh } }) => (phase.at === 'out' ? [] : mesh.self));
   }
@@ -35,35 +35,35 @@ export class Classmates {
     while (this.#nodes.length > count) this.#nodes.pop()!.stop();
     // A node that was removed from the room can never return, but a new one can join.
     for (const { roomConnection } of this.#nodes) if (roomConnection.phase.at === 'out') roomConnection.startAnew();
-    while (this.#nodes.length < count) this.#sit(this.#nodes.length);
-    await Promise.all(this.#nodes.map((_, seat) => this.#settled(seat)));
+    while (this.#nodes.length < count) this.#startAt(this.#nodes.length);
+    await Promise.all(this.#nodes.map((_, seat) => this.#whenJoined(seat)));
     return this.#nodes.map(consoleOf);
   }
 
-  #sit(seat: number): void {
+  #startAt(seat: number): void {
     const node = new StudentNode(this.#room, {
-      keptAs: `classmate.${seat}`,
+      storageName: `classmate.${seat}`,
       rejoinAsNewNode: () => {
         node.stop();
-        this.#sit(seat);
+        this.#startAt(seat);
       },
     });
     this.#nodes[seat] = node;
     node.start();
   }
 
-  async #settled(seat: number): Promise<void> {
+  async #whenJoined(seat: number): Promise<void> {
     for (;;) {
       const node = this.#nodes[seat];
       if (!node) throw new Error('This classmate has left again.');
       const { phase } = node.roomConnection;
       if (phase.at === 'refused' || phase.at === 'out') {
-        for (const one of this.#nodes.splice(seat)) one.stop();
+        for (const classmate of this.#nodes.splice(seat)) classmate.stop();
         throw new Error(`${phase.code}: ${phase.message}`);
       }
       const isLinking = node.peers().some(({ link }) => link === 'connecting');
       if (node.state() !== 'joining' && !isLinking) return;
-      await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
+      await new Promise((resolve) => setTimeout(resolve, POLL_EVERY_MS));
     }
   }
 }

@@ -3,27 +3,27 @@ import { idOf, type Edit, type EditId } from '#src/merge/intent.ts';
 import type { EditRecord } from '#src/merge/ledger.ts';
 import type { TimeSync } from '#src/services/timesync/time-sync.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
-import { soon, type Timers } from '../../platform/timers.ts';
+import { coalesced, type Timers } from '../../platform/timers.ts';
 
 /** If two clocks differ, nobody can say which one is wrong. */
 const MIN_CLOCKS = 3;
 
 /** By then, the time sync has measured a new neighbour's clock, or noticed that it has jumped. */
-export const LOOK_AFTER_MS: Milliseconds = 1_000;
+export const UPDATE_AFTER_MS: Milliseconds = 1_000;
 
 /** How far each known clock is ahead of this node's. Includes this node, with 0. */
 export type Offsets = ReadonlyMap<NodeId, Milliseconds>;
 
 /** For each edit, how far its author's clock was ahead of the median clock when the edit arrived here. */
 export class AuthorClockOffsets {
-  private readonly notes = new Map<EditId, Milliseconds>();
+  private readonly offsetByEdit = new Map<EditId, Milliseconds>();
   /** By author: edits that are waiting until the author's clock is known. */
   private readonly waiting = new Map<NodeId, Edit[]>();
-  private seen: number;
+  private processed: number;
 
-  /** @param before the number of edits from earlier incarnations. Their clock offsets are unknown */
-  constructor(before = 0) {
-    this.seen = before;
+  /** @param earlierEdits the number of edits from earlier incarnations. Their clock offsets are unknown */
+  constructor(earlierEdits = 0) {
+    this.processed = earlierEdits;
   }
 
   get isWaiting(): boolean {
@@ -31,29 +31,29 @@ export class AuthorClockOffsets {
   }
 
   /** @param records all edits that the node knows, in order of arrival */
-  look(records: readonly EditRecord[], offsets: Offsets): void {
-    for (; this.seen < records.length; this.seen++) {
-      const { intent } = records[this.seen]!;
+  update(records: readonly EditRecord[], offsets: Offsets): void {
+    for (; this.processed < records.length; this.processed++) {
+      const { intent } = records[this.processed]!;
       const { node } = intent.author;
       const others = this.waiting.get(node);
       if (others === undefined) this.waiting.set(node, [intent]);
       else others.push(intent);
     }
     for (const [node, ahead] of offsetsFromMedian(offsets)) {
-      for (const intent of this.waiting.get(node) ?? []) this.notes.set(idOf(intent), ahead);
+      for (const intent of this.waiting.get(node) ?? []) this.offsetByEdit.set(idOf(intent), ahead);
       this.waiting.delete(node);
     }
   }
 
-  readonly off = (intent: Edit): Milliseconds | null => this.notes.get(idOf(intent)) ?? null;
+  readonly offsetOf = (intent: Edit): Milliseconds | null => this.offsetByEdit.get(idOf(intent)) ?? null;
 }
 
 /** Assumes that the median clock is right. */
 function offsetsFromMedian(offsets: Offsets): Offsets {
   if (offsets.size < MIN_CLOCKS) return new Map();
   const sorted = [...offsets.values()].sort((a, b) => a - b);
-  const middle = sorted[sorted.length >> 1]!;
-  return new Map(Array.from(offsets, ([node, offset]) => [node, offset - middle] as const));
+  const median = sorted[sorted.length >> 1]!;
+  return new Map(Array.from(offsets, ([node, offset]) => [node, offset - median] as const));
 }
 
 export function offsetsOf(self: NodeId, timeSync: Pick<TimeSync, 'views'> | undefined): Offsets {
@@ -61,27 +61,27 @@ export function offsetsOf(self: NodeId, timeSync: Pick<TimeSync, 'views'> | unde
   return new Map([[self, 0], ...others]);
 }
 
-const NOTES = new WeakMap<Board, AuthorClockOffsets>();
+const OFFSETS_BY_BOARD = new WeakMap<Board, AuthorClockOffsets>();
 
-export function clockNotesOf(board: Board): AuthorClockOffsets {
-  return NOTES.get(board) ?? new AuthorClockOffsets();
+export function authorClockOffsetsOf(board: Board): AuthorClockOffsets {
+  return OFFSETS_BY_BOARD.get(board) ?? new AuthorClockOffsets();
 }
 
 export function trackAuthorClocks(board: Board, offsets: () => Offsets, timers: Timers): void {
-  let notes = new AuthorClockOffsets();
+  let authorOffsets = new AuthorClockOffsets();
   // The node starts later in this task, and only then reads its edits from the disk.
-  queueMicrotask(() => NOTES.set(board, (notes = new AuthorClockOffsets(board.records.length))));
+  queueMicrotask(() => OFFSETS_BY_BOARD.set(board, (authorOffsets = new AuthorClockOffsets(board.records.length))));
   let { edition } = board;
-  const look = soon(
+  const updateSoon = coalesced(
     timers,
-    () => LOOK_AFTER_MS,
+    () => UPDATE_AFTER_MS,
     () => {
       // A new board numbers its edits from 1 again.
-      if (edition !== board.edition) NOTES.set(board, (notes = new AuthorClockOffsets()));
+      if (edition !== board.edition) OFFSETS_BY_BOARD.set(board, (authorOffsets = new AuthorClockOffsets()));
       ({ edition } = board);
-      notes.look(board.records, offsets());
-      return notes.isWaiting;
+      authorOffsets.update(board.records, offsets());
+      return authorOffsets.isWaiting;
     },
   );
-  board.onChange(look);
+  board.onChange(updateSoon);
 }

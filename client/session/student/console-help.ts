@@ -4,7 +4,7 @@ import reference from '../../CONSOLE.md?raw';
 
 interface Topic {
   readonly name: string;
-  readonly about: string;
+  readonly summary: string;
   readonly text: string;
   readonly part: string;
 }
@@ -14,8 +14,8 @@ function readTopics(markdown: string): Topic[] {
   return markdown.split(/^# /m).flatMap((part) => {
     const [head = '', ...sections] = part.split(/^## /m);
     return sections.map((section) => {
-      const [, name = '', about = '', text = ''] = /^(.+?): (.+)\n([^]*)/.exec(section) ?? [];
-      return { name, about, text, part: head.split('\n', 1)[0]! };
+      const [, name = '', summary = '', text = ''] = /^(.+?): (.+)\n([^]*)/.exec(section) ?? [];
+      return { name, summary, text, part: head.split('\n', 1)[0]! };
     });
   });
 }
@@ -28,12 +28,12 @@ export function helpOn(wanted?: string): string {
       .replace(/^```.*\n/gm, '')
       .replaceAll('`', '')
       .trim();
-    return `${found.name}: ${found.about}\n\n${text}`;
+    return `${found.name}: ${found.summary}\n\n${text}`;
   }
   const width = Math.max(...topics.map(({ name }) => name.length));
-  const lines = topics.map(({ name, about, part }, i) => {
+  const lines = topics.map(({ name, summary, part }, i) => {
     const title = part === topics[i - 1]?.part ? '' : `\n${part}\n`;
-    return `${title}  ${name.padEnd(width)}  ${about}`;
+    return `${title}  ${name.padEnd(width)}  ${summary}`;
   });
   const first = wanted === undefined ? '' : `There is no topic '${wanted}'. `;
   return `${first}netsplit.help('${topics[0]!.name}') prints a topic.\n${lines.join('\n')}`;

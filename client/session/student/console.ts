@@ -26,7 +26,9 @@ export function consoleOf(studentNode: StudentNode) {
     state: studentNode.state(),
   });
   /** Calls the store or a lock, which are loaded together with the elections. */
-  const ask = async <End = KvOutcome>(act: (consensus: ConsensusProtocols, onEnd: (end: End) => void) => void) => {
+  const callConsensus = async <End = KvOutcome>(
+    act: (consensus: ConsensusProtocols, onEnd: (end: End) => void) => void,
+  ) => {
     const consensus = await studentNode.consensus();
     return consensus.call<End>((onEnd) => act(consensus, onEnd));
   };
@@ -69,30 +71,30 @@ export function consoleOf(studentNode: StudentNode) {
     board: boardOf(studentNode),
     election: {
       use: async (algorithm: string) => (await studentNode.consensus()).elect(algorithm),
-      state: () => studentNode.consensusNow?.elections.state() ?? NOBODY_ELECTED,
+      state: () => studentNode.loadedConsensus?.elections.state() ?? NOBODY_ELECTED,
     },
     kv: {
-      put: (key: string, value: Json) => ask(({ kv }, onEnd) => kv.put(key, value, onEnd)),
-      get: (key: string) => ask(({ kv }, onEnd) => kv.get(key, onEnd)),
-      cas: (key: string, from: Json, to: Json) => ask(({ kv }, onEnd) => kv.cas(key, from, to, onEnd)),
-      delete: (key: string) => ask(({ kv }, onEnd) => kv.delete(key, onEnd)),
+      put: (key: string, value: Json) => callConsensus(({ kv }, onEnd) => kv.put(key, value, onEnd)),
+      get: (key: string) => callConsensus(({ kv }, onEnd) => kv.get(key, onEnd)),
+      cas: (key: string, from: Json, to: Json) => callConsensus(({ kv }, onEnd) => kv.cas(key, from, to, onEnd)),
+      delete: (key: string) => callConsensus(({ kv }, onEnd) => kv.delete(key, onEnd)),
     },
     tree: {
       create: (path: string, value: Json = null, options: CreateOptions = {}) =>
-        ask(({ kv }, onEnd) => kv.tree.create(path, value, options, onEnd)),
-      get: (path: string) => ask(({ kv }, onEnd) => kv.tree.get(path, onEnd)),
-      set: (path: string, value: Json) => ask(({ kv }, onEnd) => kv.tree.set(path, value, onEnd)),
-      delete: (path: string) => ask(({ kv }, onEnd) => kv.tree.remove(path, false, onEnd)),
-      children: (path: string) => ask(({ kv }, onEnd) => kv.tree.children(path, onEnd)),
-      watch: (path: string) => ask(({ kv }, onEnd) => kv.tree.changed(path, onEnd)),
+        callConsensus(({ kv }, onEnd) => kv.tree.create(path, value, options, onEnd)),
+      get: (path: string) => callConsensus(({ kv }, onEnd) => kv.tree.get(path, onEnd)),
+      set: (path: string, value: Json) => callConsensus(({ kv }, onEnd) => kv.tree.set(path, value, onEnd)),
+      delete: (path: string) => callConsensus(({ kv }, onEnd) => kv.tree.remove(path, false, onEnd)),
+      children: (path: string) => callConsensus(({ kv }, onEnd) => kv.tree.children(path, onEnd)),
+      watch: (path: string) => callConsensus(({ kv }, onEnd) => kv.tree.changed(path, onEnd)),
     },
     lock: {
       acquire: (name: string, options: AcquireOptions = {}) =>
-        ask<AcquireOutcome>(({ lock }, onEnd) => lock.acquire(name, options, onEnd)),
+        callConsensus<AcquireOutcome>(({ lock }, onEnd) => lock.acquire(name, options, onEnd)),
       write: (name: string, token: number, value: Json) =>
-        ask<WriteOutcome>(({ lock }, onEnd) => lock.write(name, token, value, onEnd)),
+        callConsensus<WriteOutcome>(({ lock }, onEnd) => lock.write(name, token, value, onEnd)),
       release: (name: string, token: number) =>
-        ask<ReleaseOutcome>(({ lock }, onEnd) => lock.release(name, token, onEnd)),
+        callConsensus<ReleaseOutcome>(({ lock }, onEnd) => lock.release(name, token, onEnd)),
       state: async (name: string) => (await studentNode.consensus()).lock.state(name),
     },
     lab: {
@@ -131,7 +133,7 @@ export async function help(topic?: string): Promise<void> {
 /** The methods of `BoardConsole`, which is loaded later. */
 const BOARD_CALLS = 'set increment add remove type erase insert drop move engines state conflicts ledger costs';
 type BoardCall = keyof BoardConsole;
-type MaybeSoon<Call extends BoardCall> = (
+type MaybeAsync<Call extends BoardCall> = (
   ...args: Parameters<BoardConsole[Call]>
 ) => ReturnType<BoardConsole[Call]> | Promise<ReturnType<BoardConsole[Call]>>;
 
@@ -139,7 +141,7 @@ type MaybeSoon<Call extends BoardCall> = (
 function boardOf(studentNode: StudentNode) {
   const calls: BoardCalls = {};
   for (const name of BOARD_CALLS.split(' ')) calls[name] = (...args) => studentNode.callBoard(name, args);
-  return calls as { readonly [Call in BoardCall]: MaybeSoon<Call> };
+  return calls as { readonly [Call in BoardCall]: MaybeAsync<Call> };
 }
 
 export type NetsplitConsole = ReturnType<typeof consoleOf>;

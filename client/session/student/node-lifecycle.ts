@@ -4,12 +4,12 @@ import type { Cancel } from '#src/runtime/host.ts';
 import { Node } from '#src/runtime/node.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { Incarnation, Milliseconds, RoomCode } from '#src/vocabulary.ts';
-import { DiskFailure, type DiskTrouble } from '../../platform/disk/disk-trouble.ts';
+import { DiskFailure, type DiskProblem } from '../../platform/disk/disk-trouble.ts';
 import { randomUnit } from '../../platform/random.ts';
 import type { Timers } from '../../platform/timers.ts';
 import { trueTime } from '../../platform/true-time.ts';
 
-export interface LastingDisk extends Disk {
+export interface DurableDisk extends Disk {
   /** Empties it unless `keep`. Rejects with a DiskFailure. */
   reset(keep: boolean): Promise<void>;
   close(): void;
@@ -21,14 +21,14 @@ export interface NodeLifecycleOptions<Protocols> {
   readonly signer: Signer;
   readonly timers: Timers;
   /** Rejects with a DiskFailure if there is none. */
-  readonly openDisk: (lost: (trouble: DiskTrouble) => void) => Promise<LastingDisk>;
+  readonly openDisk: (onLost: (trouble: DiskProblem) => void) => Promise<DurableDisk>;
   readonly incarnation: () => Incarnation;
   readonly protocols: (node: Node) => Protocols;
   /** Called when neighbours use a protocol that this node doesn't run, or its disk has data of one. */
-  readonly lacks?: (protocol: string) => void;
-  readonly begun: (node: Node) => void;
+  readonly onMissingProtocol?: (protocol: string) => void;
+  readonly onStarted: (node: Node) => void;
   /** Called after a crash: the node's links must be closed. */
-  readonly ended: () => void;
+  readonly onCrashed: () => void;
   /** Called before a restart: from now on, `incarnation` must return a higher number. */
   readonly renew: () => void;
   readonly trace: (event: TraceEvent) => void;
@@ -38,7 +38,7 @@ export interface NodeLifecycleOptions<Protocols> {
 export type DiskView =
   | { readonly state: 'opening' | 'ready' }
   /** The node runs without a disk, so it forgets everything when it crashes. */
-  | { readonly state: 'none'; readonly trouble: DiskTrouble };
+  | { readonly state: 'none'; readonly trouble: DiskProblem };
 
 /** The computer that a node runs on, with its clocks and its disk. */
 export class NodeLifecycle<Protocols> {
@@ -53,9 +53,9 @@ export class NodeLifecycle<Protocols> {
   resumesAt: Milliseconds | null = null;
 
   #options: NodeLifecycleOptions<Protocols>;
-  #disk: LastingDisk | null = null;
-  #wake: Cancel | null = null;
-  #resume: Cancel | null = null;
+  #disk: DurableDisk | null = null;
+  #cancelWake: Cancel | null = null;
+  #cancelResume: Cancel | null = null;
   #restarting: Promise<void> | null = null;
 
   constructor(options: NodeLifecycleOptions<Protocols>) {
@@ -70,9 +70,9 @@ export class NodeLifecycle<Protocols> {
       this.#disk = await this.#options.openDisk((trouble) => this.#diskLost(trouble));
       this.disk = { state: 'ready' };
     } catch (error) {
-      this.disk = { state: 'none', trouble: troubleIn(error) };
+      this.disk = { state: 'none', trouble: diskProblemIn(error) };
     }
-    if (this.state === 'starting') this.#begin();
+    if (this.state === 'starting') this.#startIncarnation();
     else this.#disk?.close();
   }
 
@@ -89,8 +89,8 @@ export class NodeLifecycle<Protocols> {
     this.node?.pause();
     this.state = 'paused';
     this.resumesAt = this.#options.timers.now() + ms;
-    this.#resume?.();
-    this.#resume = this.#options.timers.after(ms, () => {
+    this.#cancelResume?.();
+    this.#cancelResume = this.#options.timers.after(ms, () => {
       this.state = 'up';
       this.resumesAt = null;
       this.node?.resume();
@@ -104,7 +104,7 @@ export class NodeLifecycle<Protocols> {
     this.node?.crash();
     this.#discardNode();
     this.state = 'crashed';
-    this.#options.ended();
+    this.#options.onCrashed();
     this.#options.changed();
   }
 
@@ -126,29 +126,29 @@ export class NodeLifecycle<Protocols> {
       await this.#disk?.reset(keepDisk);
     } catch (error) {
       this.#disk = null;
-      this.disk = { state: 'none', trouble: troubleIn(error) };
+      this.disk = { state: 'none', trouble: diskProblemIn(error) };
     }
     // The page may have been closed in the meantime.
     if (this.state !== 'crashed') return;
     this.#options.renew();
-    this.#begin();
+    this.#startIncarnation();
   }
 
-  #begin(): void {
+  #startIncarnation(): void {
     const { transport } = this.#options;
-    const node = this.#boot();
+    const node = this.#createNode();
     this.node = node;
     this.state = 'up';
     this.protocols = this.#options.protocols(node);
     transport.start(node);
     node.start();
-    this.#options.begun(node);
+    this.#options.onStarted(node);
     for (const neighbour of transport.neighbours()) node.up(neighbour);
     this.#options.changed();
   }
 
-  #boot(): Node {
-    const { room, signer, transport, lacks, trace } = this.#options;
+  #createNode(): Node {
+    const { room, signer, transport, onMissingProtocol, trace } = this.#options;
     const node: Node = new Node({
       transport,
       incarnation: this.#options.incarnation(),
@@ -159,7 +159,7 @@ export class NodeLifecycle<Protocols> {
       trueTime,
       random: randomUnit,
       wakeAt: (moment) => this.#wakeAt(node, moment),
-      onMissingProtocol: lacks,
+      onMissingProtocol: lacks: onMissingProtocol,
       trace,
       ...(this.#disk && { disk: this.#disk }),
     });
@@ -168,15 +168,15 @@ export class NodeLifecycle<Protocols> {
 
   #wakeAt(node: Node, moment: Milliseconds | null): void {
     const { timers } = this.#options;
-    this.#wake?.();
-    this.#wake = null;
+    this.#cancelWake?.();
+    this.#cancelWake = null;
     if (moment === null) return;
     const delayMs = Math.max(0, this.monotonic.trueTimeOf(moment) - timers.now());
-    this.#wake = timers.after(delayMs, () => node.wake());
+    this.#cancelWake = timers.after(delayMs, () => node.wake());
   }
 
   /** If the disk fails, the node crashes too: messages that wait for a write must never be sent. */
-  #diskLost(trouble: DiskTrouble): void {
+  #diskLost(trouble: DiskProblem): void {
     this.#disk = null;
     this.disk = { state: 'none', trouble };
     if (this.state === 'up' || this.state === 'paused') void this.restart(true);
@@ -184,17 +184,17 @@ export class NodeLifecycle<Protocols> {
   }
 
   #discardNode(): void {
-    this.#wake?.();
-    this.#resume?.();
-    this.#wake = null;
-    this.#resume = null;
+    this.#cancelWake?.();
+    this.#cancelResume?.();
+    this.#cancelWake = null;
+    this.#cancelResume = null;
     this.resumesAt = null;
     this.node = null;
     this.protocols = null;
   }
 }
 
-function troubleIn(error: unknown): DiskTrouble {
-  if (error instanceof DiskFailure) return error.trouble;
+function diskProblemIn(error: unknown): DiskProblem {
+  if (error instanceof DiskFailure) return error.problem;
   throw error;
 }

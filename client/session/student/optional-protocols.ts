@@ -5,8 +5,8 @@ import type { Board } from '#src/services/board/board.ts';
 import type { Epidemic, epidemic } from '#src/services/epidemic/epidemic.ts';
 import type { Node } from '#src/runtime/node.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
-import type { Fetched } from '../../platform/fetch-bytes.ts';
-import { mayFallAsleep } from '../../platform/screen.ts';
+import type { DownloadProgress } from '../../platform/fetch-bytes.ts';
+import { mayBeSuspended } from '../../platform/screen.ts';
 import type { RaftGroup } from '#src/services/raft/group.ts';
 import type { CodeProblem } from '../../sandbox/protocol-code.ts';
 import type { BoardParts } from './board-parts.ts';
@@ -24,8 +24,8 @@ export class OptionalProtocols {
   readonly elections: LazyProtocol<typeof addConsensus>;
   readonly epidemic: LazyProtocol<typeof epidemic>;
   readonly lesson: LazyProtocol<TabLesson>;
-  /** The progress of loading its largest engine. Null otherwise. */
-  boardFetch: Fetched | null = null;
+  /** The progress of downloading the board's largest engine. Null unless that is under way. */
+  boardFetch: DownloadProgress | null = null;
   #tab: Tab;
   /** The student's Raft that this incarnation runs on. */
   #raft: { readonly node: Node; readonly code: string | null; end: () => void } | null = null;
@@ -38,31 +38,35 @@ export class OptionalProtocols {
     this.board = new LazyProtocol(
       tab,
       () => this.#fetchBoard(),
-      (parts, node, program) => {
-        const { timeSync } = program;
+      (parts, node, protocols) => {
+        const { timeSync } = protocols;
         const board = node.extend(() => {
           const added = node.add(parts.definition);
           added.turnTo(tab.choices.boardEdition);
           return added;
         });
         const { timers, mesh } = tab.roomConnection;
-        this.#board = { node, board, onWatched: parts.accompany(board, { node, timeSync, self: mesh.self, timers }) };
+        this.#board = {
+          node,
+          board,
+          onWatched: parts.startBackgroundTasks(board, { node, timeSync, self: mesh.self, timers }),
+        };
       },
     );
     this.elections = new LazyProtocol(
       tab,
       async () => {
-        const { holder } = tab.roomConnection;
-        const [consensus] = await Promise.all([import('#src/services/consensus.ts'), holder.loadSeals()]);
+        const { identityHolder } = tab.roomConnection;
+        const [consensus] = await Promise.all([import('#src/services/consensus.ts'), identityHolder.loadSeals()]);
         return consensus.addConsensus;
       },
-      (parts, node, program) => {
-        const { elections, fencing } = (program.consensus = parts(node, program));
-        elections.mayStop = mayFallAsleep;
-        // It loads late, and also follows the room's choices.
+      (parts, node, protocols) => {
+        const { elections, fencing } = (protocols.consensus = parts(node, protocols));
+        elections.mayStop = mayBeSuspended;
+        // The elections were loaded after the room's choices had arrived, so they have to catch up.
         tab.lifecycle.node?.dispatch(() => elections.use(tab.choices));
         for (const part of [elections, fencing]) part.onChange(changed);
-        this.#runOn(tab.choices.raft, elections, node);
+        this.#useRaft(tab.choices.raft, elections, node);
       },
     );
     this.epidemic = new LazyProtocol(
@@ -97,12 +101,12 @@ export class OptionalProtocols {
   }
 
   /** A new incarnation starts with everything that has been loaded. */
-  addTo(node: Node, program: NodeProtocols): void {
+  addTo(node: Node, protocols: NodeProtocols): void {
     const { board, elections, epidemic, lesson } = this;
-    for (const part of [board, elections, epidemic, lesson]) part.addTo(node, program);
+    for (const part of [board, elections, epidemic, lesson]) part.addTo(node, protocols);
   }
 
-  lacks(protocol: string): void {
+  loadMissing(protocol: string): void {
     if (protocol === 'board') this.board.loadInBackground();
     if (protocol === 'epidemic') this.epidemic.loadInBackground();
     if (protocol === 'election') this.elections.loadInBackground();
@@ -113,40 +117,40 @@ export class OptionalProtocols {
     this.#board?.onWatched();
   }
 
-  seekChosen(choices: RoomChoices): void {
+  loadChosen(choices: RoomChoices): void {
     const { election, lesson, raft, watching, boardEdition } = choices;
     if (watching === 'gossip') this.epidemic.loadInBackground();
     const epidemic = this.currentEpidemic;
     if (epidemic) this.#tab.node?.dispatch(() => epidemic.use(choices));
     if (watching === 'board') this.board.loadInBackground();
-    // Before the lesson, whose round may need the new board.
+    // The board comes before the lesson, whose round may need the new edition.
     const board = this.currentBoard;
     if (board && board.edition < boardEdition) this.#tab.node?.dispatch(() => board.turnTo(boardEdition));
     if (lesson?.lab) this.lesson.loadInBackground();
     this.lesson.parts?.take(lesson);
     if (election !== null || raft !== null) this.elections.loadInBackground();
     const { node, protocols } = this.#tab.lifecycle;
-    if (node && protocols?.consensus) this.#runOn(raft, protocols.consensus.elections, node);
+    if (node && protocols?.consensus) this.#useRaft(raft, protocols.consensus.elections, node);
   }
 
   /** The teacher may let the class's store run on a student's Raft. */
-  #runOn(chosen: RoomChoices['raft'], elections: RaftGroup, node: Node): void {
+  #useRaft(chosen: RoomChoices['raft'], elections: RaftGroup, node: Node): void {
     if (this.#raft?.node === node && this.#raft.code === (chosen?.code ?? null)) return;
     this.#raft?.end();
-    const mine = { node, code: chosen?.code ?? null, end: () => {} };
+    const current = { node, code: chosen?.code ?? null, end: () => {} };
     const isFirst = this.#raft?.node !== node;
-    this.#raft = mine;
+    this.#raft = current;
     if (chosen === null) {
       if (!isFirst) node.dispatch(() => elections.play());
       return;
     }
-    const within = (act: () => void) => void (this.#raft === mine && node.dispatch(act));
+    const within = (act: () => void) => void (this.#raft === current && node.dispatch(act));
     const onFailed = ({ message, line }: CodeProblem) =>
       elections.giveUp(line === null ? message : `Line ${line}: ${message}`);
     void import('../../sandbox/own-raft.ts').then(({ ownRaft }) => {
-      if (this.#raft !== mine) return;
+      if (this.#raft !== current) return;
       const { raft, end } = ownRaft({ code: chosen.code, within, onFailed });
-      mine.end = end;
+      current.end = end;
       node.dispatch(() => elections.play(raft));
     });
   }
@@ -174,11 +178,11 @@ export const FETCH_AGAIN_MS: Milliseconds = 10_000;
 class LazyProtocol<Parts> {
   parts: Parts | null = null;
   readonly load: () => Promise<Parts>;
-  /** Adds it to a node, which may already be running. */
-  readonly add: (parts: Parts, node: Node, program: NodeProtocols) => void;
+  /** Adds the protocol to a node, which may already be running. */
+  readonly add: (parts: Parts, node: Node, protocols: NodeProtocols) => void;
   readonly #tab: Tab;
   #fetching: Promise<Parts> | null = null;
-  #isSought = false;
+  #isRetrying = false;
 
   constructor(tab: Tab, load: LazyProtocol<Parts>['load'], add: LazyProtocol<Parts>['add']) {
     this.#tab = tab;
@@ -193,15 +197,15 @@ class LazyProtocol<Parts> {
 
   /** Retries until it's loaded. */
   loadInBackground(): void {
-    if (this.#isSought) return;
-    this.#isSought = true;
+    if (this.#isRetrying) return;
+    this.#isRetrying = true;
     const { timers } = this.#tab.roomConnection;
-    const seek = () => void this.fetch().catch(() => timers.after(FETCH_AGAIN_MS, seek));
-    seek();
+    const attempt = () => void this.fetch().catch(() => timers.after(FETCH_AGAIN_MS, attempt));
+    attempt();
   }
 
-  addTo(node: Node, program: NodeProtocols): void {
-    if (this.parts) this.add(this.parts, node, program);
+  addTo(node: Node, protocols: NodeProtocols): void {
+    if (this.parts) this.add(this.parts, node, protocols);
   }
 
   async #fetch(): Promise<Parts> {

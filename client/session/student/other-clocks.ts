@@ -6,9 +6,9 @@ export function otherClocks(peers: readonly PeerView[], timeSync: TimeSync | nul
   const linked = timeSync === null ? [] : peers.filter(({ link }) => link === 'open');
   return linked.map(({ id, name }) => {
     const wall = timeSync?.view(id)?.wall;
-    if (wall === undefined) return { id, name, offset: null, drift: null, asAssumed: true };
+    if (wall === undefined) return { id, name, offset: null, drift: null, isDriftWithinBounds: true };
     const { offsetMs: ms, errorMs, asAssumed } = wall;
-    return { id, name, offset: { ms, errorMs }, drift: knownDrift(wall), asAssumed };
+    return { id, name, offset: { ms, errorMs }, drift: knownDrift(wall), isDriftWithinBounds: asAssumed };
   });
 }
 

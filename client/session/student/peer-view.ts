@@ -4,19 +4,19 @@ import type { Member } from '#src/wire/signaling-messages.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import type { Link } from '../../platform/link.ts';
 import type { CutBy } from '../../platform/mesh.ts';
-import { troubleOf } from '../../platform/trouble.ts';
+import { linkProblemOf } from '../../platform/trouble.ts';
 import type { PeerView } from '../snapshots.ts';
 
-/** `held`: what the membership protocol knows about it. */
+/** @param membership what the membership protocol knows about the peer */
 export function viewPeer(
   { id, name, plugged, present }: Member,
   link: Link | undefined,
   cutBy: CutBy | null,
-  held: MemberView | undefined,
+  membership: MemberView | undefined,
   nameOf: (id: NodeId) => string,
 ): PeerView {
-  // If no node has reported on it, only the server's word is left. That can't see through a cut.
-  const verdict = held?.verdict ?? (present && cutBy === null ? 'alive' : 'suspect');
+  // If no node has reported on the peer, all we have is the server's presence, which knows nothing of cuts.
+  const verdict = membership?.verdict ?? (present && cutBy === null ? 'alive' : 'suspect');
   return {
     id,
     name,
@@ -24,14 +24,14 @@ export function viewPeer(
     cutBy,
     rung: link?.rung ?? 'waiting',
     path: link?.path ?? null,
-    rttMs: link?.open ? (held?.rttMs ?? null) : null,
+    rttMs: link?.open ? (membership?.rttMs ?? null) : null,
     verdict,
-    state: held?.state ?? verdict,
-    reason: held?.reason ?? '',
-    suspectedBy: (held?.suspectedBy ?? []).map(nameOf),
-    silentMs: held?.silentMs ?? null,
+    state: membership?.state ?? verdict,
+    reason: membership?.reason ?? '',
+    suspectedBy: (membership?.suspectedBy ?? []).map(nameOf),
+    silentMs: membership?.silentMs ?? null,
     plugged,
-    trouble: link ? troubleOf(link, name) : null,
+    linkProblem: link ? linkProblemOf(link, name) : null,
   };
 }
 

@@ -1,3 +1,6 @@
+// Sends observers the node's current state: its links, and its verdicts on the others. Events go through
+// `telemetry.ts`.
+
 import type { RuledTransport } from '#src/network/ruled-transport.ts';
 import type { Cancel } from '#src/runtime/host.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
@@ -8,15 +11,15 @@ import type { PeerView } from '../snapshots.ts';
 /** One report has everything that changed in this time. */
 const REPORT_DELAY_MS: Milliseconds = 200;
 
-/** Without a change, because round trips vary all the time. */
+/** How often to report even without a change, because round trips vary all the time. */
 const REPORT_EVERY_MS: Milliseconds = 2_000;
 
 export class Reporter {
   #timers: Timers;
   #report: () => boolean;
   #pace: () => number;
-  #soon: Cancel | null = null;
-  #later: Cancel | null = null;
+  #cancelDelayed: Cancel | null = null;
+  #cancelPeriodic: Cancel | null = null;
 
   /** @param report returns whether anybody gets it */
   constructor(timers: Timers, report: () => boolean, pace: () => number) {
@@ -26,20 +29,22 @@ export class Reporter {
   }
 
   stop(): void {
-    this.#soon?.();
-    this.#later?.();
+    this.#cancelDelayed?.();
+    this.#cancelPeriodic?.();
   }
 
   changed(): void {
-    this.#soon ??= this.#timers.after(REPORT_DELAY_MS * this.#pace(), () => {
-      this.#soon = null;
+    this.#cancelDelayed ??= this.#timers.after(REPORT_DELAY_MS * this.#pace(), () => {
+      this.#cancelDelayed = null;
       this.#reportNow();
     });
   }
 
   #reportNow(): void {
-    this.#later?.();
-    this.#later = this.#report() ? this.#timers.after(REPORT_EVERY_MS * this.#pace(), () => this.#reportNow()) : null;
+    this.#cancelPeriodic?.();
+    this.#cancelPeriodic = this.#report()
+      ? this.#timers.after(REPORT_EVERY_MS * this.#pace(), () => this.#reportNow())
+      : null;
   }
 }
 

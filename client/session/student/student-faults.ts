@@ -9,18 +9,18 @@ interface Tab {
   readonly roomConnection: RoomConnection;
   readonly teacherOrders: { record(title: string): void };
   readonly nameOf: (id: NodeId) => string;
-  plug(): void;
+  updatePlug(): void;
 }
 
 /** The server puts a plug back within a second of its time. If it has died, the tab does so itself. */
-const WITHOUT_SERVER_MS: Milliseconds = PULL_MS + 3_000;
+const PULL_FALLBACK_MS: Milliseconds = PULL_MS + 3_000;
 
 const NO_SUCH_CLASSMATE = 'No classmate has this id. netsplit.peers() lists them.';
 
 /** What students have done to this node: its own student's cuts and plug, and a classmate's pull. */
 export class StudentFaults {
   /** Whether its own student has left the plug in. */
-  ownPlug = true;
+  isOwnPlugIn = true;
   /** Null unless a classmate holds the plug. */
   pull: Pull | null = null;
 
@@ -59,7 +59,7 @@ export class StudentFaults {
     return answer.ok ? null : answer.refusal.message;
   }
 
-  take({ heals, pulls, choices }: NetworkDocument): void {
+  applyDocument({ heals, pulls, choices }: NetworkDocument): void {
     const { mesh, timers } = this.#tab.roomConnection;
     const isHealed = heals > this.#heals;
     const opensLab = isLabOpen(choices) && !this.#isLabOpen;
@@ -70,12 +70,12 @@ export class StudentFaults {
     const pull = mayPull(choices) ? pulls.find(({ id }) => id === mesh.self) : undefined;
     if (pull?.at !== this.#pulledAt) {
       this.#cancelTimer?.();
-      this.#cancelTimer = pull ? timers.after(WITHOUT_SERVER_MS, () => this.#letGo()) : null;
+      this.#cancelTimer = pull ? timers.after(PULL_FALLBACK_MS, () => this.#endPull()) : null;
       this.pull = pull ?? null;
       this.#pulledAt = pull?.at ?? this.#pulledAt;
     }
-    if (isHealed) this.ownPlug = true;
-    this.#tab.plug();
+    if (isHealed) this.isOwnPlugIn = true;
+    this.#tab.updatePlug();
     if (isHealed || opensLab) mesh.mendAll();
   }
 
@@ -88,10 +88,10 @@ export class StudentFaults {
     };
   }
 
-  #letGo(): void {
+  #endPull(): void {
     const { roomConnection, teacherOrders, nameOf } = this.#tab;
     this.pull = null;
-    this.#tab.plug();
+    this.#tab.updatePlug();
     teacherOrders.record(`${nameOf(roomConnection.mesh.self)}’s plug goes back in`);
   }
 }

@@ -15,8 +15,8 @@ import { Recorder } from '#src/trace/recorder.ts';
 import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { NodeState, WatchRequest } from '#src/wire/link-messages.ts';
 import { clockMemoryOf } from '../../platform/clock-memory.ts';
-import { takeDisk, deleteOldDisks } from '../../platform/disk/tab-disk.ts';
-import type { Fetched } from '../../platform/fetch-bytes.ts';
+import { openNodeDisk, deleteOldDisks } from '../../platform/disk/tab-disk.ts';
+import type { DownloadProgress } from '../../platform/fetch-bytes.ts';
 import { randomHex } from '../../platform/random.ts';
 import { trueTime } from '../../platform/true-time.ts';
 import { byName } from '../by-name.ts';
@@ -24,42 +24,48 @@ import { NodeLifecycle } from './node-lifecycle.ts';
 import { OptionalProtocols } from './optional-protocols.ts';
 import { viewPeer } from './peer-view.ts';
 import { Reporter, reportOf } from './reporter.ts';
-import { anotherName, nameOf, nameOfStranger, RoomConnection, type Seat } from '../room-connection.ts';
+import { anotherName, nameOf, nameOfUnknownNode, RoomConnection, type ClassmateSeat } from '../room-connection.ts';
 import type { PeerView } from '../snapshots.ts';
 import { StudentFaults } from './student-faults.ts';
 import type { TabLesson } from './tab-lesson.ts';
 import { TeacherOrders } from './teacher-orders.ts';
 import type { Telemetry } from './telemetry.ts';
 
-/** For `delivered()`. A lesson has far fewer. */
+/** How many broadcasts `netsplit.delivered()` keeps. A lesson has far fewer. */
 export const MAX_DELIVERIES = 1_000;
 
 /** Stops a loop that somebody typed into the console. */
-const MAX_SAID_A_SECOND = 200;
+const MAX_BROADCASTS_PER_SECOND = 200;
 
 /** A first connection that takes longer has failed, even if it succeeds later. */
 const JOINING_MS: Milliseconds = 10_000;
 
 /** By then, the tab has joined, and can look for disks of closed tabs. */
-const TIDY_AFTER_MS: Milliseconds = 15_000;
+const DELETE_OLD_DISKS_AFTER_MS: Milliseconds = 15_000;
 
-const NOT_YET = 'This tab is not a node yet. Wait until it has joined.';
+const NOT_A_NODE_YET = 'This tab is not a node yet. Wait until it has joined.';
 
 export type BoardCalls = Record<string, (...args: unknown[]) => unknown>;
 
-/** `deliveries`: only the broadcasts, which can come fast. `now`: something that the class is waiting for. */
-export type Change = 'deliveries' | 'all' | 'now';
+/**
+ * What a listener is told. `deliveries`: only broadcasts have arrived. `all`: anything may have changed. `now`: the
+ * class is waiting for this change, so draw it at once.
+ */
+export type NodeChange = 'deliveries' | 'all' | 'now';
 
-export interface Delivery extends Note {
+export interface DeliveredNote extends Note {
   /** True time, not the node's own clock. */
   readonly receivedAt: Milliseconds;
 }
 
-/** A node with its protocols: a student's tab, or one of several nodes in a page. */
+/**
+ * A student's tab without its page, or one simulated student. Joins the room, runs a node on the mesh through all
+ * crashes and restarts, and reports to observers. The mesh and the clocks outlive an incarnation; protocols don't.
+ */
 export class StudentNode {
   readonly roomConnection: RoomConnection;
   readonly recorder = new Recorder();
-  readonly deliveries: Delivery[] = [];
+  readonly deliveries: DeliveredNote[] = [];
   readonly lifecycle: NodeLifecycle<NodeProtocols>;
   /** The mesh, with the teacher's faults applied. */
   readonly transport: RuledTransport;
@@ -68,10 +74,10 @@ export class StudentNode {
   readonly isSimulated: boolean;
 
   readonly #room: RoomCode;
-  #parts: OptionalProtocols;
-  /** Of the latest incarnation. */
+  #optional: OptionalProtocols;
+  /** The notes service of the latest incarnation. */
   #notes: Notes | null = null;
-  #listeners = new Set<(what: Change) => void>();
+  #listeners = new Set<(change: NodeChange) => void>();
   #reporter: Reporter;
   /** Loaded when somebody watches. */
   #telemetry: Promise<Telemetry> | null = null;
@@ -79,27 +85,27 @@ export class StudentNode {
   #hasBeenLinked = false;
   #relayed = new Set<NodeId>();
 
-  constructor(room: RoomCode, seat?: Seat) {
+  constructor(room: RoomCode, seat?: ClassmateSeat) {
     this.#room = room;
     this.roomConnection = new RoomConnection({
       room,
       kind: 'node',
       seat,
       name: nameOf,
-      ready: () => this.#live(),
+      ready: () => this.#startLifecycle(),
       admitted: () => this.#admitted(),
-      network: (document) => this.takeNetwork(document),
-      lostSight: (id) => this.#tell(({ membership }) => membership.witnessedGone(id)),
+      network: (document) => this.applyNetwork(document),
+      memberDisconnected: (id) => this.#dispatch(({ membership }) => membership.witnessedGone(id)),
       removed: () =>
-        this.#tell(({ consensus }) => consensus?.elections.afterRemoval(this.#others().map(({ id }) => id))),
-      leaving: () => this.#tell(({ membership }) => membership.leave()),
+        this.#dispatch(({ consensus }) => consensus?.elections.afterRemoval(this.#otherNodes().map(({ id }) => id))),
+      leaving: () => this.#dispatch(({ membership }) => membership.leave()),
       act: (act) => this.teacherOrders.act(act),
       changed: () => this.#somethingChanged(),
-      telemetry: { watched: (by, watch) => void this.#watched(by, watch) },
+      telemetry: { subscribed: (observer, watch) => void this.#subscribeObserver(observer, watch) },
       willChoose: (contacts) => !isFullMesh(contacts + 1, this.choices),
     });
     this.isSimulated = seat !== undefined;
-    const { timers, mesh, holder } = this.roomConnection;
+    const { timers, mesh, identityHolder } = this.roomConnection;
     this.#reporter = new Reporter(
       timers,
       () => this.#report(),
@@ -109,17 +115,17 @@ export class StudentNode {
     this.lifecycle = new NodeLifecycle<NodeProtocols>({
       room,
       transport: this.transport,
-      signer: holder,
+      signer: identityHolder,
       timers,
-      openDisk: (lost) => takeDisk(room, mesh.self, timers, lost),
-      incarnation: () => holder.identity.incarnation,
-      protocols: (node) => this.#program(node),
-      lacks: (protocol) => this.#parts.lacks(protocol),
-      begun: (node) => {
-        this.teacherOrders.begun(node);
+      openDisk: (lost) => openNodeDisk(room, mesh.self, timers, lost),
+      incarnation: () => identityHolder.identity.incarnation,
+      protocols: (node) => this.#addProtocols(node),
+      onMissingProtocol: (protocol) => this.#optional.loadMissing(protocol),
+      onStarted: (node) => {
+        this.teacherOrders.onNodeStarted(node);
         this.lesson?.begun();
       },
-      ended: () => {
+      onCrashed: () => {
         this.deliveries.length = 0;
         mesh.crash();
       },
@@ -133,7 +139,7 @@ export class StudentNode {
       },
       changed: () => this.#somethingChanged(),
     });
-    this.#parts = new OptionalProtocols(this);
+    this.#optional = new OptionalProtocols(this);
     this.teacherOrders = new TeacherOrders(this);
   }
 
@@ -152,35 +158,36 @@ export class StudentNode {
     this.roomConnection.stop();
   }
 
-  subscribe(listener: (what: Change) => void): Cancel {
+  subscribe(listener: (change: NodeChange) => void): Cancel {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
   rename(name: string): void {
-    this.roomConnection.holder.choose(name);
-    this.roomConnection.present({ name });
+    this.roomConnection.identityHolder.setChosenName(name);
+    this.roomConnection.announce({ name });
   }
 
   /** While the teacher or a classmate holds the plug, this only takes effect later. */
   setPlugged(plugged: boolean): void {
-    this.studentFaults.ownPlug = plugged;
-    this.plug();
+    this.studentFaults.isOwnPlugIn = plugged;
+    this.updatePlug();
   }
 
-  takeNetwork(document: NetworkDocument): void {
-    this.teacherOrders.take(document);
+  applyNetwork(document: NetworkDocument): void {
+    this.teacherOrders.applyDocument(document);
     this.#somethingChanged();
   }
 
   /** @param to null for everybody */
   broadcast(payload: Json, to: NodeId | null = null): { id: string; sentAt: Milliseconds } {
     const { node } = this.#requireRunning();
-    if (this.roomConnection.admission === null) throw new Error(NOT_YET);
+    if (this.roomConnection.admission === null) throw new Error(NOT_A_NODE_YET);
     const sentAt = trueTime();
     const { self } = this.roomConnection.mesh;
     const recent = this.deliveries.filter(({ from, receivedAt }) => from === self && sentAt - receivedAt < 1_000);
-    if (recent.length >= MAX_SAID_A_SECOND) throw new Error('These are too many broadcasts at once. Wait a moment.');
+    if (recent.length >= MAX_BROADCASTS_PER_SECOND)
+      throw new Error('These are too many broadcasts at once. Wait a moment.');
     return { id: node.step(() => this.#notes!.write(payload, to)).id, sentAt };
   }
 
@@ -190,12 +197,12 @@ export class StudentNode {
   }
 
   get rumour(): KnownRumour | null {
-    return this.#parts.currentEpidemic?.latest ?? null;
+    return this.#optional.currentEpidemic?.latest ?? null;
   }
 
   /** Returns null, or a sentence that says why it can't. */
   startRumour(text: string): string | null {
-    const epidemic = this.#parts.currentEpidemic;
+    const epidemic = this.#optional.currentEpidemic;
     if (epidemic === null) return 'This node isn’t ready for rumours yet. Try again in a moment.';
     return this.node!.step(() => epidemic.startRumour(text));
   }
@@ -211,25 +218,25 @@ export class StudentNode {
   }
 
   get lesson(): TabLesson | null {
-    return this.#parts.lesson.parts;
+    return this.#optional.lesson.parts;
   }
 
-  /** Null until this tab takes part in it. */
+  /** Null until this tab has loaded the board. */
   get board(): Board | null {
-    return this.#parts.currentBoard;
+    return this.#optional.currentBoard;
   }
 
-  get boardFetch(): Fetched | null {
-    return this.#parts.boardFetch;
+  get boardFetch(): DownloadProgress | null {
+    return this.#optional.boardFetch;
   }
 
-  get boardLacks(): string | null {
-    return this.#parts.board.parts?.lacks ?? null;
+  get missingBoardEngine(): string | null {
+    return this.#optional.board.parts?.missingEngine ?? null;
   }
 
   /** Rejects if the server doesn't reply, or if the node is down. */
   async openBoard(): Promise<Board> {
-    await this.#parts.board.fetch();
+    await this.#optional.board.fetch();
     this.#requireRunning();
     return this.board!;
   }
@@ -237,29 +244,29 @@ export class StudentNode {
   /** Returns a promise if the board has to load first. */
   callBoard(name: string, args: unknown[]): unknown {
     const { node } = this.#requireRunning();
-    const { parts } = this.#parts.board;
+    const { parts } = this.#optional.board;
     if (!parts) return this.openBoard().then(() => this.callBoard(name, args));
     const calls = parts.consoleOf(this.board!, this.nameOf) as unknown as BoardCalls;
     return node.step(() => calls[name]!(...args));
   }
 
   /** Null until this tab takes part in an election. */
-  get consensusNow(): ConsensusProtocols | null {
+  get loadedConsensus(): ConsensusProtocols | null {
     return this.lifecycle.protocols?.consensus ?? null;
   }
 
   async consensus(): Promise<ConsensusProtocols> {
-    await this.#parts.elections.fetch();
+    await this.#optional.elections.fetch();
     return this.#requireRunning().protocols.consensus!;
   }
 
   pause(ms: Milliseconds): void {
     if (!(ms > 0 && ms <= MAX_PAUSE_MS)) throw new RangeError(`A pause lasts up to ${MAX_PAUSE_MS} ms, not ${ms}.`);
-    this.#ownWill().pause(ms);
+    this.#lifecycleForOwnAction().pause(ms);
   }
 
   crash(): void {
-    this.#ownWill().crash();
+    this.#lifecycleForOwnAction().crash();
   }
 
   restart(keepDisk: boolean): Promise<void> {
@@ -277,14 +284,14 @@ export class StudentNode {
     if (state === 'paused' || state === 'crashed') return state;
     if (!admission || state !== 'up') return 'joining';
     if (!self.plugged) return 'unplugged';
-    const expected = this.#others().filter((member) => member.plugged);
+    const expected = this.#otherNodes().filter((member) => member.plugged);
     if (expected.length === 0 || mesh.neighbours().length > 0) return 'joined';
     if (expected.every(({ id }) => mesh.isCutByAnybody(id))) return 'isolated';
     const waited = this.roomConnection.timers.now() - this.#enteredAt;
     return this.#hasBeenLinked || waited > JOINING_MS ? 'isolated' : 'joining';
   }
 
-  /** It keeps a few neighbours, and wants no links to the others. */
+  /** Whether this node keeps only a few neighbours, as in a large class. */
   get isPartial(): boolean {
     return this.lifecycle.protocols?.overlay.isPartial ?? false;
   }
@@ -293,7 +300,7 @@ export class StudentNode {
   peers(): PeerView[] {
     const membership = this.lifecycle.protocols?.membership;
     const { mesh } = this.roomConnection;
-    return this.#others()
+    return this.#otherNodes()
       .map((member) => {
         const { id } = member;
         return viewPeer(member, mesh.link(id), mesh.cutBy(id), membership?.view(id), this.nameOf);
@@ -305,81 +312,81 @@ export class StudentNode {
     return this.lifecycle.protocols?.membership.members() ?? [];
   }
 
-  plug(): void {
-    const { ownPlug, pull } = this.studentFaults;
-    const plugged = ownPlug && pull === null && this.teacherOrders.condition.unplugged !== true;
-    if (this.roomConnection.self.plugged !== plugged) this.roomConnection.present({ plugged });
+  updatePlug(): void {
+    const { isOwnPlugIn, pull } = this.studentFaults;
+    const plugged = isOwnPlugIn && pull === null && this.teacherOrders.condition.unplugged !== true;
+    if (this.roomConnection.self.plugged !== plugged) this.roomConnection.announce({ plugged });
   }
 
-  readonly nameOf = (id: NodeId): string => this.roomConnection.mesh.nameOf(id) ?? nameOfStranger(id);
+  readonly nameOf = (id: NodeId): string => this.roomConnection.mesh.nameOf(id) ?? nameOfUnknownNode(id);
 
   get choices(): RoomChoices {
     return this.teacherOrders.document.choices;
   }
 
   choose(choices: RoomChoices): void {
-    this.#parts.seekChosen(choices);
+    this.#optional.loadChosen(choices);
     this.#notes?.turnTo(choices.notesEdition);
-    this.#tell((program) => applyChoices(program, choices));
+    this.#dispatch((protocols) => applyChoices(protocols, choices));
   }
 
-  #others() {
+  #otherNodes() {
     return this.roomConnection.mesh.members().filter((member) => member.role === 'node');
   }
 
   #admitted(): void {
     this.#enteredAt = this.roomConnection.timers.now();
-    const { holder, self } = this.roomConnection;
-    const name = anotherName(holder, self, this.#others());
-    if (name !== null) this.roomConnection.present({ name });
+    const { identityHolder, self } = this.roomConnection;
+    const name = anotherName(identityHolder, self, this.#otherNodes());
+    if (name !== null) this.roomConnection.announce({ name });
   }
 
   #requireRunning(): { readonly node: Node; readonly protocols: NodeProtocols } {
     const { state, node, protocols } = this.lifecycle;
     if (state === 'crashed') throw new Error('This node has crashed. Restart it first.');
-    if (!node || !protocols) throw new Error(NOT_YET);
+    if (!node || !protocols) throw new Error(NOT_A_NODE_YET);
     return { node, protocols };
   }
 
   /** For the student's own actions, so that the page doesn't blame the teacher for them. */
-  #ownWill(): NodeLifecycle<NodeProtocols> {
+  #lifecycleForOwnAction(): NodeLifecycle<NodeProtocols> {
     const lifecycle = this.#requireStarted();
     this.teacherOrders.stoppedByTeacher = false;
     return lifecycle;
   }
 
   #requireStarted(): NodeLifecycle<NodeProtocols> {
-    if (this.lifecycle.state === 'starting') throw new Error(NOT_YET);
+    if (this.lifecycle.state === 'starting') throw new Error(NOT_A_NODE_YET);
     return this.lifecycle;
   }
 
-  #live(): void {
+  #startLifecycle(): void {
     const { timers } = this.roomConnection;
     void this.lifecycle.start();
-    timers.after(TIDY_AFTER_MS, () => void deleteOldDisks(timers));
+    timers.after(DELETE_OLD_DISKS_AFTER_MS, () => void deleteOldDisks(timers));
   }
 
-  #program(node: Node): NodeProtocols {
-    const program = addNodeProtocols(node, this.roomConnection.mesh);
-    this.#parts.addTo(node, program);
-    applyChoices(program, this.choices);
-    this.#notes = node.add(notesOver(program.gossip, clockMemoryOf(this.#room, this.roomConnection.mesh.self)));
+  #addProtocols(node: Node): NodeProtocols {
+    const protocols = addNodeProtocols(node, this.roomConnection.mesh);
+    this.#optional.addTo(node, protocols);
+    applyChoices(protocols, this.choices);
+    this.#notes = node.add(notesOver(protocols.gossip, clockMemoryOf(this.#room, this.roomConnection.mesh.self)));
     this.#notes.turnTo(this.choices.notesEdition);
     this.#notes.onNote = ({ id, from, to, payload, vector }) => {
       this.deliveries.push({ id, from, to, payload, vector, receivedAt: trueTime() });
       if (this.deliveries.length > MAX_DELIVERIES) this.deliveries.shift();
       this.changed('deliveries');
     };
-    program.membership.onVerdict(() => this.#somethingChanged());
-    return program;
+    protocols.membership.onVerdict(() => this.#somethingChanged());
+    return protocols;
   }
 
-  edit(deeds: readonly unknown[]): string | Promise<string | null> {
+  edit(actions: readonly unknown[]): string | Promise<string | null> {
     const { node } = this;
-    if (!node) return NOT_YET;
-    const { parts } = this.#parts.board;
-    if (parts) return parts.editAll(node, this.board!, deeds);
-    this.#parts.board.loadInBackground();
+    if (!node) return NOT_A_NODE_YET;
+    const { parts } = this.#optional.board;
+    if (parts) return parts.editAll(node, this.board!, actions);
+    this.#optional.board.loadInBackground();
     return 'This tab is still fetching its board.';
   }
 
@@ -388,26 +395,26 @@ export class StudentNode {
     return mesh.members().some(({ id, role }) => role === 'observer' && mesh.link(id)?.open);
   }
 
-  async #watched(by: NodeId, watch: WatchRequest): Promise<void> {
-    if (watch.after !== null && this.roomConnection.mesh.member(by)?.teaches) this.#parts.watchedByTeacher();
+  async #subscribeObserver(observer: NodeId, watch: WatchRequest): Promise<void> {
+    if (watch.after !== null && this.roomConnection.mesh.member(observer)?.teaches) this.#optional.watchedByTeacher();
     this.#telemetry ??= import('./telemetry.ts').then(({ telemetryOf }) =>
       telemetryOf(this.roomConnection, this.recorder),
     );
     try {
-      (await this.#telemetry).watched(by, watch);
+      (await this.#telemetry).subscribe(observer, watch);
     } catch {
-      // It couldn't be loaded. Observers ask again.
+      // The telemetry module couldn't be loaded. Observers will subscribe again.
       this.#telemetry = null;
     }
   }
 
-  #tell(act: (program: NodeProtocols) => void): void {
+  #dispatch(act: (protocols: NodeProtocols) => void): void {
     const { node, protocols } = this.lifecycle;
     if (node && protocols) node.dispatch(() => act(protocols));
   }
 
-  changed(what: Change = 'all'): void {
-    for (const listener of this.#listeners) listener(what);
+  changed(change: NodeChange = 'all'): void {
+    for (const listener of this.#listeners) listener(change);
   }
 
   #somethingChanged(): void {
@@ -424,7 +431,7 @@ export class StudentNode {
       if (isRelayed === this.#relayed.has(id)) continue;
       if (isRelayed) this.#relayed.add(id);
       else this.#relayed.delete(id);
-      this.#tell(({ membership }) => membership.relayed(id, isRelayed));
+      this.#dispatch(({ membership }) => membership.relayed(id, isRelayed));
     }
   }
 

@@ -1,3 +1,6 @@
+// What a student's page reads and calls: turns a `StudentNode` into snapshots, and passes the student's actions on to
+// it.
+
 import type { Cancel } from '#src/runtime/host.ts';
 import { cleanName, problemWithName } from '#src/room/names.ts';
 import { mayPull } from '#src/room/pulls.ts';
@@ -11,13 +14,13 @@ import { relayPlaceOf } from '../relay-place.ts';
 import type {
   ClocksView,
   DeliveryView,
-  OrdersView,
+  ImposedFaultsView,
   OtherClockView,
   PeerView,
   StudentActions,
   StudentSnapshot,
 } from '../snapshots.ts';
-import type { Change, StudentNode } from './student-node.ts';
+import type { NodeChange, StudentNode } from './student-node.ts';
 
 const CLOCKS_EVERY_MS: Milliseconds = 1_000;
 
@@ -25,7 +28,7 @@ const CLOCKS_EVERY_MS: Milliseconds = 1_000;
  * A page that nobody has touched for this long only redraws when something happens: while a class joins, its tabs have
  * better things to do.
  */
-const RESTS_AFTER_MS: Milliseconds = 15_000;
+const IDLE_AFTER_MS: Milliseconds = 15_000;
 
 /** By then, a node has measured the round trips of its new links. */
 const MEASURED_AFTER_MS: Milliseconds = 15_000;
@@ -33,7 +36,7 @@ const MEASURED_AFTER_MS: Milliseconds = 15_000;
 const MINUTE_MS: Milliseconds = 60_000;
 
 /** Spreads the redraws of one machine's idle pages, whose clocks all show the next minute at once. */
-const SPREAD_MS: Milliseconds = 3_000;
+const JITTER_MS: Milliseconds = 3_000;
 
 const TOUCHES = ['pointermove', 'pointerdown', 'keydown', 'wheel', 'focus'] as const;
 
@@ -43,7 +46,7 @@ const SHOWN_DELIVERIES = 50;
  * A broadcast is drawn this much later. Where tabs share a machine, the first ones to get it would otherwise draw while
  * the others still wait for it.
  */
-const SPREADS_WITHIN_MS: Milliseconds = 30;
+const BROADCAST_DRAW_DELAY_MS: Milliseconds = 30;
 
 export class StudentSession implements StudentActions {
   snapshot: StudentSnapshot;
@@ -56,19 +59,19 @@ export class StudentSession implements StudentActions {
   #publisher = new Publisher(
     () => {
       this.#deliveries = this.#readDeliveries();
-      if (this.#changed !== 'deliveries' || this.#runsOn()) this.snapshot = this.#draw();
+      if (this.#changed !== 'deliveries' || this.#isAnimating()) this.snapshot = this.#takeSnapshot();
       this.#isSettled = this.#changed === null;
       this.#changed = null;
-      // In the same frame, so the clocks don't need one of their own.
-      this.#runClocks();
+      // Updated in the same frame, so that the clocks don't need one of their own.
+      this.#updateClocks();
     },
     { share: NODE_SHARE, staleIn: () => this.#staleIn() },
   );
-  /** Since the last drawing. */
-  #changed: Change | null = null;
+  /** What has changed since the last drawing. */
+  #changed: NodeChange | null = null;
   /** The last drawing showed no change. */
   #isSettled = false;
-  #stirredAt: Milliseconds = -Infinity;
+  #touchedAt: Milliseconds = -Infinity;
   #clockTimer: ReturnType<typeof setTimeout> | undefined;
   #unsubscribe: Cancel | null = null;
 
@@ -76,24 +79,24 @@ export class StudentSession implements StudentActions {
     this.#studentNode = studentNode;
     this.#clocks = $state.raw(this.#readClocks([], true));
     this.#deliveries = $state.raw(this.#readDeliveries());
-    this.snapshot = $state.raw(this.#draw());
+    this.snapshot = $state.raw(this.#takeSnapshot());
   }
 
   start(): void {
-    this.#unsubscribe = this.#studentNode.subscribe((what) => {
-      if (what === 'now') return this.#drawAtOnce();
-      if (this.#changed !== 'all') this.#changed = what;
-      this.#publisher.soon(what === 'deliveries' ? SPREADS_WITHIN_MS : 0);
+    this.#unsubscribe = this.#studentNode.subscribe((change) => {
+      if (change === 'now') return this.#drawAtOnce();
+      if (this.#changed !== 'all') this.#changed = change;
+      this.#publisher.soon(change === 'deliveries' ? BROADCAST_DRAW_DELAY_MS : 0);
     });
     this.#publisher.start();
-    this.#runClocks();
-    for (const touch of TOUCHES) addEventListener(touch, this.#stir, { passive: true });
+    this.#updateClocks();
+    for (const touch of TOUCHES) addEventListener(touch, this.#onTouch, { passive: true });
   }
 
   stop(): void {
     this.#unsubscribe?.();
     clearTimeout(this.#clockTimer);
-    for (const touch of TOUCHES) removeEventListener(touch, this.#stir);
+    for (const touch of TOUCHES) removeEventListener(touch, this.#onTouch);
     this.#publisher.stop();
   }
 
@@ -168,7 +171,7 @@ export class StudentSession implements StudentActions {
     this.#publisher.atOnce();
   }
 
-  #draw(): StudentSnapshot {
+  #takeSnapshot(): StudentSnapshot {
     const studentNode = this.#studentNode;
     const { roomConnection } = studentNode;
     const { self, admission } = roomConnection;
@@ -186,13 +189,13 @@ export class StudentSession implements StudentActions {
         plugged: self.plugged,
         state: studentNode.state(),
         pausedForMs: studentNode.pausedForMs(),
-        declaredDead: studentNode.consensusNow?.fencing.declaredDead ?? false,
+        declaredDead: studentNode.loadedConsensus?.fencing.declaredDead ?? false,
       },
-      orders: ordersOf(studentNode),
+      imposedFaults: imposedFaultsOf(studentNode),
       mayUnplug: mayPull(studentNode.choices),
       peers,
       partial: studentNode.isPartial,
-      election: studentNode.consensusNow?.elections.picture() ?? null,
+      election: studentNode.loadedConsensus?.elections.picture() ?? null,
       get clocks() {
         return session.#clocks.own;
       },
@@ -207,7 +210,7 @@ export class StudentSession implements StudentActions {
       lesson: studentNode.lesson?.view() ?? null,
       watching: studentNode.choices.watching,
       rumour: studentNode.rumour,
-      diskTrouble: disk.state === 'none' ? disk.trouble : null,
+      diskProblem: disk.state === 'none' ? disk.trouble : null,
     };
   }
 
@@ -217,7 +220,7 @@ export class StudentSession implements StudentActions {
   }
 
   /** Whether something on the page changes by itself, such as a timer. */
-  #runsOn(): boolean {
+  #isAnimating(): boolean {
     const { self, peers, election, phase } = this.snapshot;
     return (
       phase.at !== 'inside' ||
@@ -229,41 +232,41 @@ export class StudentSession implements StudentActions {
 
   /** An idle page shows minutes. With each, it also shows the latest round trips and logical clocks. */
   #staleIn(): Milliseconds {
-    if (this.#runsOn()) return TICK_MS;
-    const nextMinuteMs = MINUTE_MS - (this.#clocks.own.wall % MINUTE_MS);
+    if (this.#isAnimating()) return TICK_MS;
+    const nextMinuteMs = MINUTE_MS - (this.#clocks.own.wallClockMs % MINUTE_MS);
     const staleMs = this.#isSettled ? nextMinuteMs : Math.min(nextMinuteMs, MEASURED_AFTER_MS);
-    return staleMs + SPREAD_MS * randomUnit();
+    return staleMs + JITTER_MS * randomUnit();
   }
 
-  #stir = (): void => {
-    this.#stirredAt = performance.now();
-    if (this.#clocks.own.atRest) this.#runClocks();
+  #onTouch = (): void => {
+    this.#touchedAt = performance.now();
+    if (this.#clocks.own.isIdle) this.#updateClocks();
   };
 
   /** On an idle page, the clocks are only read when the rest is redrawn. */
-  #runClocks(): void {
-    const atRest = performance.now() - this.#stirredAt >= RESTS_AFTER_MS;
-    if (!document.hidden) this.#clocks = this.#readClocks(this.snapshot.peers, atRest);
+  #updateClocks(): void {
+    const isIdle = performance.now() - this.#touchedAt >= IDLE_AFTER_MS;
+    if (!document.hidden) this.#clocks = this.#readClocks(this.snapshot.peers, isIdle);
     clearTimeout(this.#clockTimer);
-    if (!atRest) this.#clockTimer = setTimeout(() => this.#runClocks(), CLOCKS_EVERY_MS);
+    if (!isIdle) this.#clockTimer = setTimeout(() => this.#updateClocks(), CLOCKS_EVERY_MS);
   }
 
-  #readClocks(peers: readonly PeerView[], atRest: boolean): Clocks {
+  #readClocks(peers: readonly PeerView[], isIdle: boolean): Clocks {
     const timeSync = this.#studentNode.lifecycle.protocols?.timeSync ?? null;
     return {
-      own: { ...this.#ownClocks(), atRest },
+      own: { ...this.#ownClocks(), isIdle },
       others: otherClocks(peers, timeSync),
     };
   }
 
-  #ownClocks(): Omit<ClocksView, 'atRest'> {
+  #ownClocks(): Omit<ClocksView, 'isIdle'> {
     const { lifecycle, node, noteClocks, nameOf } = this.#studentNode;
-    if (!node || !noteClocks) return { wall: lifecycle.wall.now(), lamport: null, vector: [] };
+    if (!node || !noteClocks) return { wallClockMs: lifecycle.wall.now(), lamport: null, vector: [] };
     const own = this.#studentNode.roomConnection.self.id;
     const vector = Object.entries({ [own]: 0, ...noteClocks.vector })
       .map(([id, count]) => ({ id: id as NodeId, name: nameOf(id as NodeId), count }))
       .sort((a, b) => Number(b.id === own) - Number(a.id === own) || byName(a, b));
-    return { wall: node.clocks().wall, lamport: noteClocks.lamport, vector };
+    return { wallClockMs: node.clocks().wall, lamport: noteClocks.lamport, vector };
   }
 }
 
@@ -272,13 +275,13 @@ interface Clocks {
   readonly others: readonly OtherClockView[];
 }
 
-function ordersOf({ teacherOrders, studentFaults }: StudentNode): OrdersView {
-  const { condition, stoppedByTeacher: struck, jumpedMs } = teacherOrders;
+function imposedFaultsOf({ teacherOrders, studentFaults }: StudentNode): ImposedFaultsView {
+  const { condition, stoppedByTeacher, jumpedMs } = teacherOrders;
   // The teacher holds a plug for longer than a classmate, so that's what the student needs to know.
   const unpluggedBy = condition.unplugged ? null : (studentFaults.pull?.byName ?? null);
   const unplugged = condition.unplugged === true || unpluggedBy !== null;
   const { wallOffsetMs = 0, driftPpm = 0, slowMs = 0 } = condition;
   const { sendOmission = 0, receiveOmission = 0 } = condition;
   const clockAheadMs = wallOffsetMs + jumpedMs;
-  return { unplugged, unpluggedBy, struck, clockAheadMs, driftPpm, slowMs, sendOmission, receiveOmission };
+  return { unplugged, unpluggedBy, stoppedByTeacher, clockAheadMs, driftPpm, slowMs, sendOmission, receiveOmission };
 }

@@ -22,7 +22,7 @@ export interface LessonTab {
   /** Null between a crash and the restart, and once the tab has left. */
   readonly node: Node | null;
   readonly nameOf: (id: NodeId) => string;
-  readonly consensusNow: ConsensusProtocols | null;
+  readonly loadedConsensus: ConsensusProtocols | null;
   readonly board: Board | null;
   readonly isSimulated: boolean;
   consensus(): Promise<ConsensusProtocols>;
@@ -192,7 +192,7 @@ export class TabLesson {
 
   /** Called before each round, because the student may have edited the code. */
   #ownPlayer(lab: AnyLab, node: Node): NonNullable<LabEnvironment['ownPlayer']> {
-    const { code: room, holder } = this.#tab.roomConnection;
+    const { code: room, identityHolder } = this.#tab.roomConnection;
     return (host, round, signer) => {
       const changed = this.#codeFor(lab.name);
       this.#ownCode = null;
@@ -205,7 +205,7 @@ export class TabLesson {
         round,
         signer,
         room,
-        issuerKey: holder.issuerKey,
+        issuerKey: identityHolder.issuerKey,
         changed,
         within: (act) => node.dispatch(act),
         onFailed: ({ message, file, line }) => {
@@ -237,7 +237,7 @@ export class TabLesson {
 
   /** Those that the lab uses, and that are loaded. */
   #servicesFor({ uses = {} }: AnyLab, node: Node): NodeServices {
-    const tree = uses.tree && this.#tab.consensusNow?.kv.patientTree;
+    const tree = uses.tree && this.#tab.loadedConsensus?.kv.patientTree;
     const board = uses.board && this.#tab.board;
     const loaded = uses.simulator && this.#simulator;
     const simulator: NodeServices['simulator'] = (model, run, onEnd) =>

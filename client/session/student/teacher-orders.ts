@@ -14,22 +14,22 @@ import type { TabLesson } from './tab-lesson.ts';
 
 interface OrderedTab {
   readonly transport: RuledTransport;
-  readonly roomConnection: { readonly mesh: Pick<Mesh, 'obey'>; readonly timers: Pick<Timers, 'after'> };
+  readonly roomConnection: { readonly mesh: Pick<Mesh, 'applyRules'>; readonly timers: Pick<Timers, 'after'> };
   readonly lifecycle: NodeLifecycle<unknown>;
   readonly lesson: TabLesson | null;
-  readonly studentFaults: Pick<StudentFaults, 'take' | 'addTo'>;
+  readonly studentFaults: Pick<StudentFaults, 'applyDocument' | 'addTo'>;
   readonly nameOf: (id: NodeId) => string;
-  plug(): void;
+  updatePlug(): void;
   choose(choices: RoomChoices): void;
-  edit(deeds: readonly unknown[]): string | Promise<string | null>;
+  edit(actions: readonly unknown[]): string | Promise<string | null>;
   startRumour(text: string): string | null;
   sendNote(text: string, to: NodeId): string | null;
 }
 
-/** A tab that dies at once loses what it hasn't sent yet. */
+/** How long to wait before a crash that follows a send: a tab that dies at once loses what it hasn't sent yet. */
 const SENT_WITHIN_MS: Milliseconds = 1_000;
 
-const NO_BURDENS = JSON.stringify(faultsOf('' as NodeId, UNTOUCHED));
+const NO_FAULTS = JSON.stringify(faultsOf('' as NodeId, UNTOUCHED));
 
 /** Carries out the teacher's orders for this tab. Each is an event of the node. */
 export class TeacherOrders {
@@ -39,7 +39,7 @@ export class TeacherOrders {
 
   readonly #tab: OrderedTab;
   /** The faults for this node, as the current incarnation has recorded them. */
-  #written = NO_BURDENS;
+  #recordedFaults = NO_FAULTS;
 
   constructor(tab: OrderedTab) {
     this.#tab = tab;
@@ -50,24 +50,24 @@ export class TeacherOrders {
     return this.document.conditions.find(({ id }) => id === self) ?? {};
   }
 
-  take(document: NetworkDocument): void {
+  applyDocument(document: NetworkDocument): void {
     const { transport, lifecycle } = this.#tab;
     if (!transport.take(withLessonRules(document))) return;
     this.document = document;
     const { wallOffsetMs = 0, driftPpm = 0 } = this.condition;
     lifecycle.wall.setOffset(wallOffsetMs);
     if (driftPpm !== lifecycle.wall.driftPpm) lifecycle.drift(driftPpm);
-    this.#tab.plug();
-    this.#tab.roomConnection.mesh.obey(transport.rules);
-    this.#tab.studentFaults.take(document);
+    this.#tab.updatePlug();
+    this.#tab.roomConnection.mesh.applyRules(transport.rules);
+    this.#tab.studentFaults.applyDocument(document);
     this.#tab.choose(document.choices);
     this.#record(lifecycle.node, document.title, document.version);
   }
 
   /** An incarnation starts with the faults that applied before. */
-  begun(node: Node): void {
+  onNodeStarted(node: Node): void {
     this.stoppedByTeacher = false;
-    this.#written = NO_BURDENS;
+    this.#recordedFaults = NO_FAULTS;
     const { title, version } = this.document;
     if (version > 0) this.#record(node, title, version);
     else if (this.#faults().links.length > 0) this.#record(node, 'its own cuts stay', null);
@@ -81,12 +81,12 @@ export class TeacherOrders {
   /** Returns null when it's done, or a sentence that says why it failed. */
   act(act: NodeOrder): string | null | Promise<string | null> {
     const { lifecycle, lesson, nameOf } = this.#tab;
-    const refusal = whyNot(act, lifecycle.state);
+    const refusal = refusalOf(act, lifecycle.state);
     if (refusal !== null) return refusal;
     const order = { title: titleOfAct(act, nameOf), version: null, under: null };
     const { node } = lifecycle;
-    const asksOnly = act.do === 'edit' && act.deeds.length === 0;
-    if (!asksOnly) node?.recordOrder(order);
+    const isEmptyEdit = act.do === 'edit' && act.deeds.length === 0;
+    if (!isEmptyEdit) node?.recordOrder(order);
     switch (act.do) {
       case 'edit':
         return this.#tab.edit(act.deeds);
@@ -136,13 +136,13 @@ export class TeacherOrders {
 
   #record(node: Node | null, title: string, version: number | null): void {
     const activeFaults = this.#faults();
-    const written = JSON.stringify(activeFaults);
-    node?.recordOrder({ title, version, under: written === this.#written ? null : activeFaults });
-    if (node !== null) this.#written = written;
+    const serialised = JSON.stringify(activeFaults);
+    node?.recordOrder({ title, version, under: serialised === this.#recordedFaults ? null : activeFaults });
+    if (node !== null) this.#recordedFaults = serialised;
   }
 }
 
-function whyNot(act: NodeOrder, state: NodeLifecycle<unknown>['state']): string | null {
+function refusalOf(act: NodeOrder, state: NodeLifecycle<unknown>['state']): string | null {
   switch (state) {
     case 'starting':
       return 'This tab is not a node yet.';

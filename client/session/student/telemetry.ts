@@ -1,3 +1,6 @@
+// Sends a node's events to the observers that have subscribed, in batches. Above an observer's budget, messages are
+// sampled by hash, so that sender and receiver report the same ones. See TELL-1 to TELL-11 in ../README.md.
+
 import { tickOf } from '#src/trace/timeline.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { Recorder } from '#src/trace/recorder.ts';
@@ -22,7 +25,7 @@ import { Allowance } from '../allowance.ts';
 import type { RoomConnection } from '../room-connection.ts';
 
 /** Often enough for a live view, and rarely enough to batch events. */
-export const TELL_EVERY_MS: Milliseconds = 200;
+export const SEND_EVERY_MS: Milliseconds = 200;
 
 /** If a burst lasts longer, messages are sampled. */
 const BURST_SECONDS = 1;
@@ -38,10 +41,10 @@ export interface TelemetryOptions {
   readonly recorder: Recorder;
   readonly trueTime: () => Milliseconds;
   readonly classSize: () => number;
-  readonly way: (to: NodeId) => LinkLoad;
-  readonly tell: (to: NodeId, batch: Uint8Array) => void;
+  readonly load: (to: NodeId) => LinkLoad;
+  readonly send: (to: NodeId, batch: Uint8Array) => void;
   /** Whether the server has confirmed that this observer is the teacher's page. */
-  readonly teaches: (observer: NodeId) => boolean;
+  readonly isTeacher: (observer: NodeId) => boolean;
 }
 
 /** If more than this is queued on a LAN, the observer can't keep up. A batch has 64 kB at most. */
@@ -53,19 +56,19 @@ export function telemetryOf(roomConnection: RoomConnection, recorder: Recorder):
     recorder,
     trueTime,
     classSize: () => roomConnection.mesh.classSize,
-    way: (to) => {
+    load: (to) => {
       const link = roomConnection.mesh.link(to);
       if (!link?.open) return 'gone';
       return link.managementBacklogBytes > MAX_BACKLOG_BYTES ? 'busy' : 'clear';
     },
-    tell: (to, batch) => roomConnection.mesh.link(to)?.manage({ type: 'events', batch }),
-    teaches: (observer) => roomConnection.mesh.member(observer)?.teaches === true,
+    send: (to, batch) => roomConnection.mesh.link(to)?.sendManagement({ type: 'events', batch }),
+    isTeacher: (observer) => roomConnection.mesh.member(observer)?.teaches === true,
   });
 }
 
 export class Telemetry {
   #options: TelemetryOptions;
-  #watchers = new Map<NodeId, Watcher>();
+  #subscriptions = new Map<NodeId, Subscription>();
   #timer: Cancel | null = null;
   /** A round can outlast the recorder, and a teacher's page that is reloaded needs all of its notes. */
   #oldNotes: readonly NoteEvent[] = [];
@@ -77,36 +80,37 @@ export class Telemetry {
     };
   }
 
-  watched(by: NodeId, { eventsPerSecond, after }: WatchRequest): void {
-    const known = this.#watchers.get(by);
+  subscribe(observer: NodeId, { eventsPerSecond, after }: WatchRequest): void {
+    const known = this.#subscriptions.get(observer);
     if (known && after === null) known.eventsPerSecond = eventsPerSecond;
-    else this.#watchers.set(by, new Watcher(this.#options, eventsPerSecond, after ?? 0, this.#oldNotes));
-    this.#timer ??= this.#tellLater();
+    else
+      this.#subscriptions.set(observer, new Subscription(this.#options, eventsPerSecond, after ?? 0, this.#oldNotes));
+    this.#timer ??= this.#sendLater();
   }
 
   stop(): void {
     this.#timer?.();
     this.#timer = null;
-    this.#watchers.clear();
+    this.#subscriptions.clear();
   }
 
-  #tellLater(): Cancel {
-    return this.#options.timers.after(TELL_EVERY_MS, () => {
-      for (const [id, watcher] of this.#watchers) this.#tell(id, watcher);
-      this.#timer = this.#watchers.size > 0 ? this.#tellLater() : null;
+  #sendLater(): Cancel {
+    return this.#options.timers.after(SEND_EVERY_MS, () => {
+      for (const [id, subscription] of this.#subscriptions) this.#sendTo(id, subscription);
+      this.#timer = this.#subscriptions.size > 0 ? this.#sendLater() : null;
     });
   }
 
-  #tell(to: NodeId, watcher: Watcher): void {
-    const way = this.#options.way(to);
-    if (way === 'gone') this.#watchers.delete(to);
-    if (way !== 'clear' || !watcher.isDue()) return;
-    for (const batch of watcher.batches(this.#options.teaches(to))) this.#options.tell(to, batch);
+  #sendTo(to: NodeId, subscription: Subscription): void {
+    const load = this.#options.load(to);
+    if (load === 'gone') this.#subscriptions.delete(to);
+    if (load !== 'clear' || !subscription.isDue()) return;
+    for (const batch of subscription.batches(this.#options.isTeacher(to))) this.#options.send(to, batch);
   }
 }
 
 /** What a lab notes is for the teacher alone: answers, choices, roles and students' code. */
-const isSecret = (event: TraceEvent): event is NoteEvent => event.type === 'note' && NAMES.has(event.protocol);
+const isSecret = (event: TraceEvent): event is NoteEvent => event.type === 'note' && LAB_NAMES.has(event.protocol);
 
 /** The detail of a lab's message is for the teacher alone, too: it may show who lies. */
 function withoutDetail(event: TraceEvent): TraceEvent {
@@ -120,12 +124,12 @@ function withNote(notes: readonly NoteEvent[], note: NoteEvent): readonly NoteEv
   return [...notes.filter(({ detail }) => detail['round'] === note.detail['round']), note].slice(-MAX_OLD_NOTES);
 }
 
-const NAMES = new Set(LABS.map(({ name }) => name));
+const LAB_NAMES = new Set(LABS.map(({ name }) => name));
 
 /** A class of 60 reports one in eight heartbeats, and a lecture of 150 one in 64. */
-const leastLevelOf = (nodes: number) => Math.max(0, Math.ceil(2 * Math.log2(nodes / DEFAULT_CHOICES.fullMeshUpTo)));
+const minSamplingLevel = (nodes: number) => Math.max(0, Math.ceil(2 * Math.log2(nodes / DEFAULT_CHOICES.fullMeshUpTo)));
 
-class Watcher {
+class Subscription {
   eventsPerSecond: number;
   #options: TelemetryOptions;
   #position: number;
@@ -136,7 +140,7 @@ class Watcher {
   readonly #allowance: Allowance;
   #level = 0;
   #lost = 0;
-  /** How many turns it has sat out. */
+  /** How many sending intervals have passed without a batch. */
   #skipped = 0;
 
   constructor(options: TelemetryOptions, eventsPerSecond: number, after: number, oldNotes: readonly NoteEvent[]) {
@@ -156,34 +160,36 @@ class Watcher {
     const { recorder, classSize } = this.#options;
     const isDue =
       this.#skipped >= Math.floor(2 * (paceOf(classSize()) - 1)) ||
-      !recorder.since(this.#position, Infinity).events.every((one) => 'protocol' in one && isRoutine(one.protocol));
+      !recorder
+        .since(this.#position, Infinity)
+        .events.every((event) => 'protocol' in event && isRoutine(event.protocol));
     this.#skipped = isDue ? 0 : this.#skipped + 1;
     return isDue;
   }
 
-  *batches(teaches: boolean): Generator<Uint8Array> {
+  *batches(isTeacher: boolean): Generator<Uint8Array> {
     const first = Math.max(this.#position, this.#options.recorder.dropped);
     const { events, next, dropped } = this.#options.recorder.since(this.#position, Infinity);
     this.#position = next;
     this.#lost += dropped;
     const due = events
-      .filter((event, index) => (isMessageEvent(event) ? first + index >= this.#watchedFrom : teaches || !isSecret(event)))
+      .filter((event, index) => (isMessageEvent(event) ? first + index >= this.#watchedFrom : isTeacher || !isSecret(event)))
       .map((event) => (teaches ? event : withoutDetail(event)));
-    if (teaches) due.unshift(...this.#oldNotes.splice(0));
+    if (isTeacher) due.unshift(...this.#oldNotes.splice(0));
     const level = this.#nextLevel(due);
     const leftOut = new Map<string, LeftOut>();
-    let told = due.filter((event) => {
+    let sampled = due.filter((event) => {
       if (!isMessageEvent(event)) return true;
-      const isTold = levelOfEvent(event) >= level;
-      if (!isTold) leaveOut(leftOut, event);
-      return isTold;
+      const isSampled = levelOfEvent(event) >= level;
+      if (!isSampled) leaveOut(leftOut, event);
+      return isSampled;
     });
-    this.#allowance.spend(told.length);
+    this.#allowance.spend(sampled.length);
     let rest: ReadonlyMap<string, LeftOut> = leftOut;
-    while (told.length > 0 || rest.size > 0 || this.#lost > 0) {
+    while (sampled.length > 0 || rest.size > 0 || this.#lost > 0) {
       const head = { sentAt: this.#options.trueTime(), level, lost: this.#lost, leftOut: rest };
-      const { bytes, taken, tooLarge } = encodeEventBatch(head, told);
-      told = told.slice(taken);
+      const { bytes, taken, tooLarge } = encodeEventBatch(head, sampled);
+      sampled = sampled.slice(taken);
       this.#lost = tooLarge;
       rest = NOTHING_LEFT_OUT;
       yield bytes;
@@ -193,7 +199,11 @@ class Watcher {
   /** The lowest sampling level at which these events fit the allowance. It falls by one level at a time. */
   #nextLevel(events: readonly TraceEvent[]): number {
     const { eventsPerSecond } = this;
-    const allowed = this.#allowance.earn(eventsPerSecond, eventsPerSecond * BURST_SECONDS, this.#options.timers.now());
+    const allowed = this.#allowance.refill(
+      eventsPerSecond,
+      eventsPerSecond * BURST_SECONDS,
+      this.#options.timers.now(),
+    );
     const atLevel = new Array<number>(MAX_SAMPLING_LEVEL + 1).fill(0);
     let rare = 0;
     for (const event of events) {
@@ -206,7 +216,7 @@ class Watcher {
       level -= 1;
       kept += atLevel[level]!;
     }
-    this.#level = Math.max(level, this.#level - 1, leastLevelOf(this.#options.classSize()));
+    this.#level = Math.max(level, this.#level - 1, minSamplingLevel(this.#options.classSize()));
     return this.#level;
   }
 }

@@ -4,7 +4,7 @@ import type { ObservedNode } from '../snapshots.ts';
 /** A reloaded page is back within this time. A closed one isn't. */
 export const GONE_AFTER_MS: Milliseconds = 10_000;
 
-/** Tells nodes that have left a round for good from those whose page is only reloading. */
+/** Distinguishes nodes that have left a round for good from those whose page is only reloading. */
 export class Absences {
   #since = new Map<NodeId, Milliseconds>();
 
@@ -15,11 +15,13 @@ export class Absences {
   gone(
     ids: readonly NodeId[],
     nodes: readonly Pick<ObservedNode, 'id' | 'present' | 'watched'>[],
-    isServerThere: boolean,
+    isServerConnected: boolean,
     now: Milliseconds,
   ): readonly NodeId[] {
-    const here = nodes.filter(({ present, watched }) => watched || (present && isServerThere)).map(({ id }) => id);
-    const missing = ids.filter((id) => !here.includes(id));
+    const connected = nodes
+      .filter(({ present, watched }) => watched || (present && isServerConnected))
+      .map(({ id }) => id);
+    const missing = ids.filter((id) => !connected.includes(id));
     this.#since = new Map(missing.map((id) => [id, this.#since.get(id) ?? now]));
     return missing.filter((id) => now - this.#since.get(id)! >= GONE_AFTER_MS);
   }

@@ -1,6 +1,6 @@
 import type { RoomCode } from '#src/vocabulary.ts';
 
-/** A reload restarts the nodes in the teacher's page. */
+/** The count is stored, so that a reloaded teacher's page can restart its simulated students. */
 
 const KEY = 'netsplit.classmates';
 
@@ -16,6 +16,6 @@ export function saveClassmateCount(room: RoomCode, count: number): void {
 
 /** Null if this tab has never had any in this room. */
 export function loadClassmateCount(room: RoomCode): number | null {
-  const [kept, count] = (sessionStorage.getItem(KEY) ?? '').split(' ');
-  return kept === room ? Number(count) : null;
+  const [storedRoom, count] = (sessionStorage.getItem(KEY) ?? '').split(' ');
+  return storedRoom === room ? Number(count) : null;
 }

@@ -19,7 +19,7 @@ import { majorityVerdicts } from '../beliefs.ts';
 import { help } from '../student/console.ts';
 import type { LessonLead } from './lesson-lead.ts';
 import type { Observer } from './observer.ts';
-import type { Beliefs } from '../snapshots.ts';
+import type { ClassBeliefs } from '../snapshots.ts';
 
 const TRACE_LIMIT = 1_000;
 
@@ -29,9 +29,9 @@ type Partition = Extract<NetworkChange, { do: 'partition' }>;
 function consoleOf(observer: Observer, leading: Promise<LessonLead>) {
   const { roomConnection } = observer;
 
-  async function agreed(refusal: Promise<Refusal | null>): Promise<{ version: number }> {
-    const said = await refusal;
-    if (said) throw new Error(`${said.code}: ${said.message}`);
+  async function versionOrThrow(refusal: Promise<Refusal | null>): Promise<{ version: number }> {
+    const refused = await refusal;
+    if (refused) throw new Error(`${refused.code}: ${refused.message}`);
     return { version: roomConnection.document.version };
   }
 
@@ -45,20 +45,20 @@ function consoleOf(observer: Observer, leading: Promise<LessonLead>) {
       state: roomConnection.phase.at === 'inside' ? 'joined' : 'joining',
     }),
     trace: ({ since = 0, limit = TRACE_LIMIT }: { since?: number; limit?: number } = {}) =>
-      observer.watching.recent.since(since, limit).events,
-    metrics: () => observer.watching.traceIndex.traffic.all(),
+      observer.collector.recent.since(since, limit).events,
+    metrics: () => observer.collector.traceIndex.traffic.all(),
     teacher: {
       links: (rules: readonly LinkRule[]) =>
-        agreed(observer.changeNetwork({ do: 'links', rules: rules as LinkRule[] })),
+        versionOrThrow(observer.changeNetwork({ do: 'links', rules: rules as LinkRule[] })),
       partition: (groups: readonly (readonly NodeId[])[], { style = 'cut' }: { style?: Partition['style'] } = {}) =>
-        agreed(observer.changeNetwork({ do: 'partition', groups: groups as NodeId[][], style })),
-      heal: () => agreed(observer.changeNetwork({ do: 'heal' })),
-      choose: (choices: SomeChoices) => agreed(observer.changeNetwork({ do: 'choose', choices })),
+        versionOrThrow(observer.changeNetwork({ do: 'partition', groups: groups as NodeId[][], style })),
+      heal: () => versionOrThrow(observer.changeNetwork({ do: 'heal' })),
+      choose: (choices: SomeChoices) => versionOrThrow(observer.changeNetwork({ do: 'choose', choices })),
       node: async (id: NodeId, fields: NodeFields) => {
         const orders = nodeOrders(id, fields);
-        if ('code' in orders) return agreed(Promise.resolve(orders));
+        if ('code' in orders) return versionOrThrow(Promise.resolve(orders));
         for (const order of orders)
-          await agreed(
+          await versionOrThrow(
             'act' in order
               ? observer.act(order.act)
               : observer.changeNetwork({ do: 'node', condition: order.condition }),
@@ -71,7 +71,7 @@ function consoleOf(observer: Observer, leading: Promise<LessonLead>) {
         return { ...roomConnection.document, ...observed, ...beliefs };
       },
       believes: () => beliefsAsJson(observer.beliefs(observer.observed().nodes)),
-      told: () => Object.fromEntries(observer.watching.traceIndex.accounts()),
+      told: () => Object.fromEntries(observer.collector.traceIndex.accounts()),
       recording: () => observer.recording?.view() ?? null,
       exportRecording: () => observer.exportRecording(),
       classmates: (count: number) => observer.classmates(count),
@@ -87,8 +87,8 @@ function consoleOf(observer: Observer, leading: Promise<LessonLead>) {
         assertChanges(changes);
         const lead = await leading;
         const recorded = await lead.recorded();
-        const told = recorded && (await playAgain(lead.view()!.name, recorded)(changes, null));
-        return told && { result: told.result, messages: told.messages };
+        const replayed = recorded && (await playAgain(lead.view()!.name, recorded)(changes, null));
+        return replayed && { result: replayed.result, messages: replayed.messages };
       },
       lesson: async () => {
         const view = (await leading).view();
@@ -104,7 +104,7 @@ function consoleOf(observer: Observer, leading: Promise<LessonLead>) {
           result,
           answers: Object.fromEntries(answers.map(({ text, count }) => [text, count])),
           steps: steps.map(({ says, isDone }) => ({ says, done: isDone })),
-          right: phase === 'result' ? answers.flatMap((one) => (one.isRight ? one.text : [])) : [],
+          right: phase === 'result' ? answers.flatMap((answer) => (answer.isRight ? answer.text : [])) : [],
           outcome,
           teams: (endings.length > 0 ? endings : [whole]).map((team) => ({
             members: team.names,
@@ -134,9 +134,9 @@ function consoleOf(observer: Observer, leading: Promise<LessonLead>) {
   };
 }
 
-function beliefsAsJson(beliefs: Beliefs) {
+function beliefsAsJson(beliefs: ClassBeliefs) {
   return {
-    beliefs: Object.fromEntries([...beliefs].map(([by, held]) => [by, Object.fromEntries(held)])),
+    beliefs: Object.fromEntries([...beliefs].map(([believer, verdicts]) => [believer, Object.fromEntries(verdicts)])),
     majority: majorityVerdicts(beliefs),
   };
 }
@@ -164,13 +164,13 @@ export interface NodeFields extends Omit<NodeCondition, 'id'> {
 export function nodeOrders(id: string, fields: NodeFields): readonly ConditionOrOrder[] | Refusal {
   const crash = v.safeParse(flag('crash'), fields.crash);
   if (!crash.success) return refusalOf(crash.issues[0]);
-  const standing: Record<string, unknown> = { id };
+  const condition: Record<string, unknown> = { id };
   const orders: ({ condition: unknown } | { act: unknown })[] = [];
   for (const [field, value] of Object.entries(fields)) {
     const actOf = ACTS.get(field);
     if (!actOf) {
-      if (!orders.some((order) => 'condition' in order)) orders.push({ condition: standing });
-      standing[field] = value;
+      if (!orders.some((order) => 'condition' in order)) orders.push({ condition });
+      condition[field] = value;
     } else if (value !== undefined && value !== false) {
       orders.push({ act: { ...actOf(value), id } });
     }
@@ -194,10 +194,10 @@ const ACTS: ReadonlyMap<string, (value: unknown) => object> = new Map([
   ['wallJumpMs', (byMs: unknown) => ({ do: 'jump', byMs })],
   ['edits', (deeds: unknown) => ({ do: 'edit', deeds })],
   ['crash', () => ({ do: 'crash' })],
-  ['restart', (how: unknown) => ({ do: 'restart', keepDisk: keepDiskOf(how) })],
+  ['restart', (option: unknown) => ({ do: 'restart', keepDisk: keepDiskOf(option) })],
 ]);
 
-function keepDiskOf(how: unknown): unknown {
-  if (typeof how !== 'object' || how === null) return how;
-  return (how as { readonly keepDisk?: unknown }).keepDisk ?? true;
+function keepDiskOf(option: unknown): unknown {
+  if (typeof option !== 'object' || option === null) return option;
+  return (option as { readonly keepDisk?: unknown }).keepDisk ?? true;
 }

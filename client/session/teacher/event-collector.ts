@@ -1,3 +1,6 @@
+// The observer's end of telemetry: subscribes to every linked node, divides one budget of events among them, and puts
+// what arrives on one time axis. Any node may be hostile, so everything is bounded.
+
 import { MAX_VECTOR_ENTRIES, type Tick } from '#src/clocks/vector-clock.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import { MAX_RECORDED_EVENTS, ObservedClock, Recorder } from '#src/trace/recorder.ts';
@@ -13,7 +16,7 @@ import { Allowance } from '../allowance.ts';
 export const TOTAL_EVENTS_PER_SECOND = 4_000;
 
 /** All tabs of a day's lessons. Beyond that, the oldest is forgotten. */
-const MAX_TELLERS = MAX_VECTOR_ENTRIES;
+const MAX_REPORTING_NODES = MAX_VECTOR_ENTRIES;
 
 /**
  * A node may send all that this page has missed, which is a full recorder, and for a while, more rare events than its
@@ -25,30 +28,30 @@ const BURST = 2 * MAX_RECORDED_EVENTS;
 const MAX_AGE_MS: Milliseconds = 12 * 3_600_000;
 
 /** The longest honest text lists the nodes of a full class. A page that had to draw 30,000 letters would freeze. */
-const MAX_TEXT = 1_000;
+const MAX_TEXT_LENGTH = 1_000;
 
-/** Labs check these themselves, and need all of them. */
-const OF_LABS = ['told', 'own code'];
+/** Labs check these notes themselves, and need them whole. */
+const UNTRUNCATED_NOTE_KINDS = ['told', 'own code'];
 
 /** An event without what would overload a page, or make a recording unreadable. */
 function withinBounds(event: TraceEvent, nodes: number, isKnown: (id: string) => boolean): TraceEvent {
   const { vector, ...rest } = event;
-  const most = event.type === 'note' && OF_LABS.includes(event.kind) ? Infinity : MAX_TEXT;
+  const maxLength = event.type === 'note' && UNTRUNCATED_NOTE_KINDS.includes(event.kind) ? Infinity : MAX_TEXT_LENGTH;
   const isTooLong = Object.keys(vector).length > nodes;
   return {
-    // A hostile node may invent others.
+    // A hostile node may invent ids for its vector clock.
     vector: isTooLong ? Object.fromEntries(Object.entries(vector).filter(([id]) => isKnown(id))) : vector,
-    ...(cut(rest, most) as typeof rest),
+    ...(truncate(rest, maxLength) as typeof rest),
   };
 }
 
-function cut(value: unknown, most: number): unknown {
-  if (typeof value === 'string') return value.slice(0, most);
+function truncate(value: unknown, maxLength: number): unknown {
+  if (typeof value === 'string') return value.slice(0, maxLength);
   // JSON has no infinite numbers.
   if (typeof value === 'number') return Number.isFinite(value) ? value : 0;
-  if (Array.isArray(value)) return value.map((one) => cut(one, most));
+  if (Array.isArray(value)) return value.map((item) => truncate(item, maxLength));
   if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, cut(one, most)]));
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, truncate(item, maxLength)]));
 }
 
 interface ReportingNode {
@@ -58,13 +61,13 @@ interface ReportingNode {
   unreadable: number;
 }
 
-export interface WatchingOptions {
+export interface EventCollectorOptions {
   readonly trueTime: () => Milliseconds;
   readonly linked: () => readonly NodeId[];
-  readonly ask: (node: NodeId, watch: WatchRequest) => void;
+  readonly subscribe: (node: NodeId, watch: WatchRequest) => void;
   /** The event's time is corrected to this machine's clock. */
-  readonly seen: (event: TraceEvent) => void;
-  readonly accounted: (node: NodeId, told: BatchSummary) => void;
+  readonly onEvent: (event: TraceEvent) => void;
+  readonly onSummary: (node: NodeId, summary: BatchSummary) => void;
 }
 
 export class EventCollector {
@@ -72,55 +75,55 @@ export class EventCollector {
   /** The newest events, in the order of arrival. */
   readonly recent = new Recorder();
 
-  #options: WatchingOptions;
-  #tellers = new Map<NodeId, ReportingNode>();
-  #sharedBy = 0;
+  #options: EventCollectorOptions;
+  #reporters = new Map<NodeId, ReportingNode>();
+  #linkedCount = 0;
   #eventsPerSecond = TOTAL_EVENTS_PER_SECOND;
 
-  constructor(options: WatchingOptions) {
+  constructor(options: EventCollectorOptions) {
     this.#options = options;
   }
 
   /** Asks for the events that this page has missed. */
   linked(node: NodeId): void {
-    this.#share(node);
+    this.#divideBudget(node);
   }
 
-  review(): void {
-    if (this.#options.linked().length !== this.#sharedBy) this.#share(null);
+  rebalance(): void {
+    if (this.#options.linked().length !== this.#linkedCount) this.#divideBudget(null);
   }
 
-  told(node: NodeId, bytes: Uint8Array): void {
+  receiveBatch(node: NodeId, bytes: Uint8Array): void {
     const batch = decodeEventBatch(bytes, node);
-    const teller = this.#tellerOf(node);
+    const reporter = this.#reporterOf(node);
     if (batch === undefined) {
-      teller.unreadable += 1;
+      reporter.unreadable += 1;
       return;
     }
     const { sentAt, level, lost, leftOut, events } = batch;
-    const { clock, allowance } = teller;
+    const { clock, allowance } = reporter;
     const now = this.#options.trueTime();
     clock.arrived(sentAt, now);
-    const at = (time: Milliseconds) => Math.min(now, Math.max(now - MAX_AGE_MS, clock.correct(time)));
-    const nodes = Math.max(this.#tellers.size, this.#sharedBy);
-    // Only hostile nodes need this.
+    const correctedTime = (time: Milliseconds) => Math.min(now, Math.max(now - MAX_AGE_MS, clock.correct(time)));
+    const nodes = Math.max(this.#reporters.size, this.#linkedCount);
+    // Computed lazily, because only a hostile node's vector needs it.
     let known: ReadonlySet<string> | undefined;
     const isKnown = (id: string) =>
-      (known ??= new Set<string>([...this.#tellers.keys(), ...this.#options.linked()])).has(id);
-    const taken = events.slice(0, Math.max(0, allowance.earn(this.#eventsPerSecond, BURST, now)));
-    allowance.spend(taken.length);
-    for (const event of taken) this.#take({ ...withinBounds(event, nodes, isKnown), at: at(event.at) });
-    for (const event of events) teller.newest = Math.max(teller.newest, tickOf(event));
-    const dropped = events.length - taken.length;
-    const told = {
-      at: at(sentAt),
+      (known ??= new Set<string>([...this.#reporters.keys(), ...this.#options.linked()])).has(id);
+    const accepted = events.slice(0, Math.max(0, allowance.refill(this.#eventsPerSecond, BURST, now)));
+    allowance.spend(accepted.length);
+    for (const event of accepted) this.#add({ ...withinBounds(event, nodes, isKnown), at: correctedTime(event.at) });
+    for (const event of events) reporter.newest = Math.max(reporter.newest, tickOf(event));
+    const dropped = events.length - accepted.length;
+    const summary = {
+      at: correctedTime(sentAt),
       level,
-      events: taken.length,
+      events: accepted.length,
       leftOut,
       lost: Math.min(Number.MAX_SAFE_INTEGER, lost + dropped),
     };
-    this.traceIndex.account(node, told);
-    this.#options.accounted(node, told);
+    this.traceIndex.account(node, summary);
+    this.#options.onSummary(node, summary);
   }
 
   /** For each node, the newest event that a known event depends on. Once they're here, no cause is missing. */
@@ -133,39 +136,39 @@ export class EventCollector {
     return causalFrontier;
   }
 
-  hasReceived(due: ReadonlyMap<NodeId, Tick>, of: readonly NodeId[]): boolean {
-    return of.every((node) => (this.#tellers.get(node)?.newest ?? 0) >= (due.get(node) ?? 0));
+  hasReceived(frontier: ReadonlyMap<NodeId, Tick>, nodes: readonly NodeId[]): boolean {
+    return nodes.every((node) => (this.#reporters.get(node)?.newest ?? 0) >= (frontier.get(node) ?? 0));
   }
 
   unreadable(node: NodeId): number {
-    return this.#tellers.get(node)?.unreadable ?? 0;
+    return this.#reporters.get(node)?.unreadable ?? 0;
   }
 
-  #take(event: TraceEvent): void {
+  #add(event: TraceEvent): void {
     if (!this.traceIndex.add(event)) return;
     this.recent.record(event);
-    this.#options.seen(event);
+    this.#options.onEvent(event);
   }
 
-  #share(fresh: NodeId | null): void {
+  #divideBudget(newlyLinked: NodeId | null): void {
     const nodes = this.#options.linked();
-    this.#sharedBy = nodes.length;
+    this.#linkedCount = nodes.length;
     const eventsPerSecond = TOTAL_EVENTS_PER_SECOND / Math.max(1, nodes.length);
     this.#eventsPerSecond = eventsPerSecond;
     for (const node of nodes) {
-      const after = node === fresh ? (this.#tellers.get(node)?.newest ?? 0) : null;
-      this.#options.ask(node, { type: 'watch', eventsPerSecond, after });
+      const after = node === newlyLinked ? (this.#reporters.get(node)?.newest ?? 0) : null;
+      this.#options.subscribe(node, { type: 'watch', eventsPerSecond, after });
     }
   }
 
-  #tellerOf(node: NodeId): ReportingNode {
-    let teller = this.#tellers.get(node);
-    if (!teller) {
-      if (this.#tellers.size >= MAX_TELLERS) this.#tellers.delete(this.#tellers.keys().next().value!);
+  #reporterOf(node: NodeId): ReportingNode {
+    let reporter = this.#reporters.get(node);
+    if (!reporter) {
+      if (this.#reporters.size >= MAX_REPORTING_NODES) this.#reporters.delete(this.#reporters.keys().next().value!);
       const allowance = new Allowance(BURST, this.#options.trueTime());
-      teller = { clock: new ObservedClock(), allowance, newest: 0, unreadable: 0 };
-      this.#tellers.set(node, teller);
+      reporter = { clock: new ObservedClock(), allowance, newest: 0, unreadable: 0 };
+      this.#reporters.set(node, reporter);
     }
-    return teller;
+    return reporter;
   }
 }

@@ -74,11 +74,11 @@ export function leadView({ lab, lesson, notes, nodes, rounds }: LessonNow): Teac
     of: people.length,
     simulated: nodes.length - people.length,
     missing: open.map(({ name }) => name),
-    waitsFor: [...new Set(lesson.phase === 'play' ? notes.open.map(({ id }) => nameOf(id)) : [])],
+    waitingFor: [...new Set(lesson.phase === 'play' ? notes.open.map(({ id }) => nameOf(id)) : [])],
     // A run in the simulator has no question and no script.
     steps: (lesson.question ? scriptOf(lab, lesson.settings) : []).map(({ label: says, howFar }, index) => ({
       says,
-      howFar: howFar && groups[0] ? howFar(groups[0]) : null,
+      progress: howFar && groups[0] ? howFar(groups[0]) : null,
       isDone: isOver || index < lesson.step,
     })),
     groups: groups.map((group) =>

@@ -88,7 +88,7 @@ export class LessonLead {
       changed();
     });
     observer.onChange = () => void this.disturb();
-    for (const event of observer.watching.recent.since(0, Infinity).events) this.#onEvent(event);
+    for (const event of observer.collector.recent.since(0, Infinity).events) this.#onEvent(event);
     observer.listen((event) => this.#onEvent(event));
     this.#schedulePoll();
   }
@@ -128,7 +128,7 @@ export class LessonLead {
 
   /** Without the server, nobody can join. */
   async #addClassmates(count: number): Promise<void> {
-    const { classmatesHere, roomConnection } = this.#observer;
+    const { classmateCount: classmatesHere, roomConnection } = this.#observer;
     if (count <= 0 || !roomConnection.signaling.connected) return;
     this.#classmatesBefore ??= classmatesHere;
     await this.#observer.classmates(Math.min(MAX_CLASSMATES, classmatesHere + count));
@@ -317,7 +317,7 @@ export class LessonLead {
       lab,
       lesson,
       groups,
-      trace: this.#observer.watching.traceIndex,
+      trace: this.#observer.collector.traceIndex,
       rules: this.#rules,
       nameOf: this.#names(),
       storyOfRun: async (run) =>
@@ -337,7 +337,7 @@ export class LessonLead {
 
   /** The class can change this round if the simulator comes to the same end by itself. */
   async #offerWhatIf(lab: AnyLab, round: Lesson): Promise<void> {
-    const recorded = recordedRound(lab, round, this.#observer.watching.traceIndex, trueTime(), this.#names());
+    const recorded = recordedRound(lab, round, this.#observer.collector.traceIndex, trueTime(), this.#names());
     if (recorded === null || JSON.stringify(recorded).length > MAX_RECORDED) return;
     const { playAgain } = await import('../simulator.ts');
     const again = await playAgain(lab.name, recorded)([], null);
@@ -364,7 +364,7 @@ export class LessonLead {
   }
 
   async #endSoon(lab: AnyLab, lesson: Lesson): Promise<void> {
-    const { watching, roomConnection } = this.#observer;
+    const { collector: watching, roomConnection } = this.#observer;
     const now = roomConnection.timers.now();
     const round = lesson.number;
     // Another of the teacher's pages may have ended the round that this one was waiting for.
@@ -395,7 +395,7 @@ export class LessonLead {
     if (phase !== 'play') this.#rules = [];
     else if (this.#rules.at(-1)?.links !== links) {
       this.#rules.push({ at: trueTime(), links });
-      this.#observer.watching.traceIndex.playUnder(links);
+      this.#observer.collector.traceIndex.playUnder(links);
     }
   }
 
@@ -462,7 +462,7 @@ export class LessonLead {
     const round = `${lesson.number} ${lesson.groups.length}`;
     if (this.#notes?.round !== round) {
       const notes = new RoundState(lab, lesson);
-      for (const event of this.#observer.watching.recent.since(0, Infinity).events) notes.add(event);
+      for (const event of this.#observer.collector.recent.since(0, Infinity).events) notes.add(event);
       this.#notes = { round, notes };
     }
     return this.#notes.notes;

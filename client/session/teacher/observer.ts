@@ -18,17 +18,17 @@ import { saveClassmateCount, loadClassmateCount } from './classmate-count.ts';
 import { Recording } from './recording.ts';
 import { RoomConnection, type TeacherMessage } from '../room-connection.ts';
 import type { Observed } from '../scene.ts';
-import type { Beliefs, ObservedLink, ObservedNode, LinkQueue } from '../snapshots.ts';
+import type { ClassBeliefs, ObservedLink, ObservedNode, LinkQueue } from '../snapshots.ts';
 import { EventCollector } from './event-collector.ts';
 import { UnlinkedNodes } from './unlinked-nodes.ts';
 
-const NOTHING_TO_TAKE_BACK: Refusal = {
+const NOTHING_TO_UNDO: Refusal = {
   code: 'changed-meanwhile',
   message: 'There is nothing that this page could take back.',
 };
 
-/** The page has sent the command itself, and can't know whether it worked. */
-const NOBODY_ANSWERS: Refusal = {
+/** The server is away, so the page has sent the command itself, and can't know whether it worked. */
+const SENT_WITHOUT_SERVER: Refusal = {
   code: 'closing',
   message: 'The server does not answer. The node was told by this page.',
 };
@@ -49,35 +49,35 @@ export interface ObserverOptions {
 /** Watches the whole mesh from outside. It's linked to every node, but isn't one itself. */
 export class Observer {
   readonly roomConnection: RoomConnection;
-  readonly watching = new EventCollector({
+  readonly collector = new EventCollector({
     trueTime,
     linked: () => this.#linkedNodes(),
-    ask: (node, watch) => this.roomConnection.mesh.link(node)?.manage(watch),
-    seen: (event) => {
+    subscribe: (node, watch) => this.roomConnection.mesh.link(node)?.sendManagement(watch),
+    onEvent: (event) => {
       this.recording?.event(event);
       this.#listener?.(event);
     },
-    accounted: (node, told) => this.recording?.account(node, told),
+    onSummary: (node, summary) => this.recording?.account(node, summary),
   });
   readonly unlinked: UnlinkedNodes;
   /** Null if the page only watches. */
   readonly recording: Recording | null;
   #reports = new Map<NodeId, Report>();
   /** What each node has reported about its link to each other one. */
-  #ends = new Map<NodeId, ReadonlyMap<NodeId, Report['links'][number]>>();
+  #linkReports = new Map<NodeId, ReadonlyMap<NodeId, Report['links'][number]>>();
   readonly room: RoomCode;
   #classmates: Promise<Classmates> | null = null;
-  #here: Classmates | null = null;
+  #loadedClassmates: Classmates | null = null;
   #listener: ((event: TraceEvent) => void) | null = null;
   /** Called when the teacher has changed the network or told a node to do something. */
   onChange: () => void = () => {};
-  /** Includes those that are about to join. */
-  classmatesHere = 0;
+  /** The number of simulated students in this page, including those that are about to join. */
+  classmateCount = 0;
   #undo = new UndoStack();
   /** The newest document, and the last one before the teacher's latest change. Steps of a lab don't count as changes. */
   #documents = { newest: UNTOUCHED, beforeEdit: UNTOUCHED };
   /** The document that this page had when the server last refused its lesson. Null if no resync is due. */
-  #doubted: NetworkDocument | null = null;
+  #documentAtRefusal: NetworkDocument | null = null;
 
   constructor({ room, key, name, changed }: ObserverOptions) {
     this.room = room;
@@ -89,11 +89,11 @@ export class Observer {
       ready: () => {
         void this.recording?.start(room, this.roomConnection.mesh.self);
         if (key === undefined) return;
-        this.#bringBack();
+        this.#restoreClassmates();
         this.unlinked.start();
       },
       changed: () => {
-        this.watching.review();
+        this.collector.rebalance();
         changed();
       },
       network: (document) => {
@@ -101,32 +101,32 @@ export class Observer {
         this.#documents = { newest: document, beforeEdit: document.editedIn === newest.editedIn ? beforeEdit : newest };
       },
       admitted: () => {
-        this.#tellUnlinked();
+        this.#reportUnlinked();
         void this.#catchUp();
       },
       telemetry: {
         linked: (to) => {
-          this.watching.linked(to);
-          this.#teach(to);
+          this.collector.linked(to);
+          this.#sendDocumentDirectly(to);
         },
-        eventsReceived: (by, batch) => this.watching.told(by, batch),
+        eventsReceived: (node, batch) => this.collector.receiveBatch(node, batch),
       },
       reported: (from, report) => {
         this.#reports.set(from, report);
-        this.#ends.set(from, new Map(report.links.map((link) => [link.id, link])));
+        this.#linkReports.set(from, new Map(report.links.map((link) => [link.id, link])));
         changed();
       },
       // The link to a killed tab looks open for another 15 seconds. A living node reports again.
-      lostSight: (id) => this.#reports.delete(id),
+      memberDisconnected: (id) => this.#reports.delete(id),
     });
     const { timers } = this.roomConnection;
     this.recording =
       key === undefined ? null : new Recording({ timers, trueTime, openStore: openRecordingStore, changed });
     this.unlinked = new UnlinkedNodes({
       timers,
-      look: () => this.#unlinkedNodes(),
+      unlinkedNow: () => this.#unlinkedNodes(),
       changed: () => {
-        this.#tellUnlinked();
+        this.#reportUnlinked();
         changed();
       },
     });
@@ -160,7 +160,7 @@ export class Observer {
         const isReported =
           !signaling.connected && (state === 'unplugged' || state === 'joined' || state === 'isolated');
         const plugged = isReported ? state !== 'unplugged' : wasPlugged;
-        const isClassmate = this.#here?.ids.includes(id) ?? false;
+        const isClassmate = this.#loadedClassmates?.ids.includes(id) ?? false;
         return { id, name, incarnation, isClassmate, plugged, present, watched, state };
       })
       .sort(byName);
@@ -169,8 +169,8 @@ export class Observer {
   #links(nodes: readonly ObservedNode[]): ObservedLink[] {
     const watched = new Set(nodes.filter((node) => node.watched).map((node) => node.id));
     return this.#pairs(nodes.map((node) => node.id).sort()).map(([a, b]) => {
-      const atA = watched.has(a) ? this.#end(a, b) : undefined;
-      const atB = watched.has(b) ? this.#end(b, a) : undefined;
+      const atA = watched.has(a) ? this.#linkReport(a, b) : undefined;
+      const atB = watched.has(b) ? this.#linkReport(b, a) : undefined;
       return {
         a,
         b,
@@ -189,12 +189,12 @@ export class Observer {
     if (isFullMesh(ids.length, choices)) return ids.flatMap((a, i) => ids.slice(i + 1).map((b) => [a, b] as const));
     const later = new Map(ids.map((id) => [id, new Set<NodeId>()]));
     const add = (a: NodeId, b: NodeId) => later.has(a) && later.has(b) && later.get(a < b ? a : b)!.add(a < b ? b : a);
-    for (const from of ids) for (const to of this.#ends.get(from)?.keys() ?? []) add(from, to);
+    for (const from of ids) for (const to of this.#linkReports.get(from)?.keys() ?? []) add(from, to);
     for (const { from, to } of [...rules, ...(choices.lesson?.links ?? [])]) add(from, to);
     return [...later].flatMap(([a, others]) => [...others].map((b) => [a, b] as const));
   }
 
-  beliefs(nodes: readonly ObservedNode[]): Beliefs {
+  beliefs(nodes: readonly ObservedNode[]): ClassBeliefs {
     return beliefsOf(nodes, this.#reports);
   }
 
@@ -204,8 +204,8 @@ export class Observer {
     );
   }
 
-  /** So that the server knows who can make way when the room is full. */
-  #tellUnlinked(): void {
+  /** Tells the server which nodes have no links, so that it knows who can make way when the room is full. */
+  #reportUnlinked(): void {
     const { signaling } = this.roomConnection;
     if (signaling.connected) void signaling.present({ unlinked: [...this.unlinked.ids] });
   }
@@ -246,7 +246,7 @@ export class Observer {
     // The server also tells this page like any other, so the document may be here already.
     this.roomConnection.network(answer.document);
     if (answer.document.editedIn === editedIn) return null;
-    this.#undo.made(this.#documents.beforeEdit, answer.document);
+    this.#undo.push(this.#documents.beforeEdit, answer.document);
     this.onChange();
     return null;
   }
@@ -257,7 +257,7 @@ export class Observer {
     if (!roomConnection.signaling.connected) {
       const choices = { ...network.choices, lesson };
       roomConnection.network({ ...network, version: network.version + 1, choices, at: trueTime() });
-      for (const id of this.#linkedNodes()) this.#teach(id);
+      for (const id of this.#linkedNodes()) this.#sendDocumentDirectly(id);
       return null;
     }
     return this.#sendLesson({ do: 'choose', choices: { lesson } });
@@ -272,23 +272,23 @@ export class Observer {
   }
 
   /** Entering the room again brings the server's document, and `#catchUp` sends this page's if that one is newer. */
-  #resyncUnlessReplaced(doubted: NetworkDocument): void {
-    const isDue = this.#doubted !== null;
-    this.#doubted = doubted;
+  #resyncUnlessReplaced(document: NetworkDocument): void {
+    const isDue = this.#documentAtRefusal !== null;
+    this.#documentAtRefusal = document;
     if (isDue) return;
     this.roomConnection.timers.after(RESYNC_AFTER_MS, () => {
-      if (this.network === this.#doubted) void this.roomConnection.enter();
-      this.#doubted = null;
+      if (this.network === this.#documentAtRefusal) void this.roomConnection.enter();
+      this.#documentAtRefusal = null;
     });
   }
 
-  #teach(id: NodeId): void {
+  #sendDocumentDirectly(id: NodeId): void {
     if (this.roomConnection.signaling.connected) return;
-    this.#say(id, { document: seenBy(id, this.network) });
+    this.#sendDirectly(id, { document: seenBy(id, this.network) });
   }
 
-  #say(id: NodeId, what: TeacherMessage): void {
-    this.roomConnection.mesh.link(id)?.manage({ type: 'teach', what: what as Json });
+  #sendDirectly(id: NodeId, message: TeacherMessage): void {
+    this.roomConnection.mesh.link(id)?.sendManagement({ type: 'teach', what: message as Json });
   }
 
   /**
@@ -297,14 +297,14 @@ export class Observer {
    */
   async #catchUp(): Promise<void> {
     const { network, roomConnection } = this;
-    const [own, servers] = [network.choices.lesson, roomConnection.admission?.network.choices.lesson];
-    if (own === null || JSON.stringify(own) === JSON.stringify(servers)) return;
-    const lesson = { ...own, turn: Math.max(own.turn, (servers?.turn ?? 0) + 1) };
+    const [own, onServer] = [network.choices.lesson, roomConnection.admission?.network.choices.lesson];
+    if (own === null || JSON.stringify(own) === JSON.stringify(onServer)) return;
+    const lesson = { ...own, turn: Math.max(own.turn, (onServer?.turn ?? 0) + 1) };
     await this.#sendLesson({ do: 'choose', choices: { lesson }, since: network.version });
   }
 
   areLinked(teams: readonly (readonly NodeId[])[]): boolean {
-    const isOpen = (a: NodeId, b: NodeId) => a === b || this.#end(a, b)?.link === 'open';
+    const isOpen = (a: NodeId, b: NodeId) => a === b || this.#linkReport(a, b)?.link === 'open';
     return teams.every((team) => team.every((a) => team.every((b) => isOpen(a, b))));
   }
 
@@ -315,10 +315,10 @@ export class Observer {
 
   async undo(): Promise<Refusal | null> {
     const change = this.#undo.next(this.network);
-    if (!change) return NOTHING_TO_TAKE_BACK;
+    if (!change) return NOTHING_TO_UNDO;
     const answer = await this.roomConnection.signaling.network(change);
     if (!answer.ok) return answer.refusal;
-    this.#undo.taken(answer.document);
+    this.#undo.pop(answer.document);
     this.roomConnection.network(answer.document);
     this.onChange();
     return null;
@@ -333,8 +333,8 @@ export class Observer {
   /** Sends a command that's a step of a lab, so it doesn't count as the teacher's own change. */
   async order(act: NodeOrder): Promise<Refusal | null> {
     if (!this.roomConnection.signaling.connected) {
-      this.#say(act.id, { act });
-      return NOBODY_ANSWERS;
+      this.#sendDirectly(act.id, { act });
+      return SENT_WITHOUT_SERVER;
     }
     const answer = await this.roomConnection.signaling.act(act);
     return answer.ok ? null : answer.refusal;
@@ -342,8 +342,8 @@ export class Observer {
 
   async classmates(count: number): Promise<NetsplitConsole[]> {
     this.#classmates ??= import('../student/classmates.ts').then(({ Classmates }) => new Classmates(this.room));
-    const classmates = this.#here ?? (await this.#classmates);
-    this.#here = classmates;
+    const classmates = this.#loadedClassmates ?? (await this.#classmates);
+    this.#loadedClassmates = classmates;
     const coming = classmates.setCount(count);
     this.#countClassmates(classmates);
     try {
@@ -355,21 +355,21 @@ export class Observer {
 
   /** Whether some of this page's simulated students are still loading, joining, or linking to this page. */
   get areClassmatesArriving(): boolean {
-    if (this.#here === null) return this.#classmates !== null;
+    if (this.#loadedClassmates === null) return this.#classmates !== null;
     const arrived = this.nodes().filter(({ state }) => state !== null && state !== 'joining');
-    return this.#here.expected.some((id) => !arrived.some((node) => node.id === id));
+    return this.#loadedClassmates.expected.some((id) => !arrived.some((node) => node.id === id));
   }
 
   #countClassmates({ count }: Classmates): void {
-    this.classmatesHere = count;
+    this.classmateCount = count;
     saveClassmateCount(this.room, count);
   }
 
   /** Starts the simulated students that ran here before a reload, or that the lobby asked for. */
-  #bringBack(): void {
-    const kept = loadClassmateCount(this.room) ?? 0;
+  #restoreClassmates(): void {
+    const count = loadClassmateCount(this.room) ?? 0;
     // If the room rejects them, the teacher can try again, and then sees why.
-    if (kept > 0 && this.#classmates === null) void this.classmates(kept).catch(() => {});
+    if (count > 0 && this.#classmates === null) void this.classmates(count).catch(() => {});
   }
 
   #linkedNodes(): NodeId[] {
@@ -387,8 +387,8 @@ export class Observer {
     return members.flatMap(({ id, role, present }) => (role === 'node' && present && !known.has(id) ? [id] : []));
   }
 
-  #end(at: NodeId, other: NodeId): Report['links'][number] | undefined {
-    return this.#ends.get(at)?.get(other);
+  #linkReport(at: NodeId, other: NodeId): Report['links'][number] | undefined {
+    return this.#linkReports.get(at)?.get(other);
   }
 }
 
@@ -401,7 +401,7 @@ export class UndoStack {
   /** `editedIn` of the document after the last step. */
   #editedIn = 0;
 
-  made(before: NetworkDocument, after: NetworkDocument): void {
+  push(before: NetworkDocument, after: NetworkDocument): void {
     if (after.editedIn === before.editedIn || after.editedIn === this.#editedIn) return;
     if (before.editedIn !== this.#editedIn) this.#before = [];
     this.#editedIn = after.editedIn;
@@ -417,7 +417,7 @@ export class UndoStack {
     return { do: 'restore', editedIn: now.editedIn, rules, conditions, choices };
   }
 
-  taken(after: NetworkDocument): void {
+  pop(after: NetworkDocument): void {
     this.#before.pop();
     this.#editedIn = after.editedIn;
   }

@@ -14,7 +14,7 @@ import {
   summaryLine,
 } from '#src/trace/trace-file.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
-import { troubleOf } from '../../platform/disk/disk-trouble.ts';
+import { diskProblemOf } from '../../platform/disk/disk-trouble.ts';
 import type { Chunk, RecordingInfo, RecordingStore } from '../../platform/recording-store.ts';
 import type { Timers } from '../../platform/timers.ts';
 import type { RecordingView } from '../snapshots.ts';
@@ -56,9 +56,9 @@ export class Recording {
   #store: RecordingStore = new MemoryStore();
   #info: RecordingInfo | null = null;
   /** Events that arrived before the page knew which recording to continue. */
-  #early: TraceEvent[] = [];
+  #earlyEvents: TraceEvent[] = [];
   #lines = new RecordingLines();
-  #newest = new Map<NodeId, Tick>();
+  #newestTicks = new Map<NodeId, Tick>();
   #names = new Map<NodeId, string>();
   #notSaved = 0;
   #problem: string | null = null;
@@ -71,8 +71,8 @@ export class Recording {
     this.#limits = options.limits ?? LIMITS;
   }
 
-  /** @param by the page that records: its id is the same after a reload */
-  async start(room: RoomCode, by: NodeId): Promise<void> {
+  /** @param recordedBy the page that records: its id is the same after a reload */
+  async start(room: RoomCode, recordedBy: NodeId): Promise<void> {
     let found: RecordingInfo[] = [];
     try {
       this.#store = await this.#options.openStore();
@@ -83,16 +83,16 @@ export class Recording {
         'This browser keeps nothing on this device: the recording lasts only as long as this page. Export it before you close it.';
     }
     const now = this.#options.trueTime();
-    const mine = found
-      .filter((info) => info.room === room && info.by === by)
+    const resumed = found
+      .filter((info) => info.room === room && info.by === recordedBy)
       .filter(({ updatedAt }) => now - updatedAt < SAME_LESSON_MS)
       .sort((a, b) => a.startedAt - b.startedAt)
       .at(-1);
-    this.#info = mine ?? newRecording(room, by, now);
-    this.#newest = new Map(this.#info.newest);
+    this.#info = resumed ?? newRecording(room, recordedBy, now);
+    this.#newestTicks = new Map(this.#info.newest);
     this.#names = new Map([...this.#info.names, ...this.#names]);
-    this.#otherBytes = found.filter((info) => info !== mine).reduce((sum, i) => sum + i.bytes, 0);
-    for (const event of this.#early.splice(0)) this.event(event);
+    this.#otherBytes = found.filter((info) => info !== resumed).reduce((sum, i) => sum + i.bytes, 0);
+    for (const event of this.#earlyEvents.splice(0)) this.event(event);
     this.#timer = this.#saveLater();
     this.#options.changed();
   }
@@ -105,26 +105,26 @@ export class Recording {
 
   event(event: TraceEvent): void {
     if (this.#info === null) {
-      if (this.#early.length < MAX_EARLY_EVENTS) this.#early.push(event);
+      if (this.#earlyEvents.length < MAX_EARLY_EVENTS) this.#earlyEvents.push(event);
       else this.#notSaved += 1;
       return;
     }
     const tick = tickOf(event);
-    if (tick <= (this.#newest.get(event.node) ?? 0)) return;
+    if (tick <= (this.#newestTicks.get(event.node) ?? 0)) return;
     if (this.#lines.characters > MAX_WAITING_CHARACTERS) {
       this.#notSaved += 1;
       return;
     }
     this.#lines.event(event);
-    this.#newest.set(event.node, tick);
+    this.#newestTicks.set(event.node, tick);
   }
 
   lesson(is: unknown): void {
     this.#lines.lesson({ at: this.#options.trueTime(), is });
   }
 
-  account(node: NodeId, told: BatchSummary): void {
-    this.#lines.account(node, told);
+  account(node: NodeId, summary: BatchSummary): void {
+    this.#lines.account(node, summary);
   }
 
   name(node: NodeId, name: string): void {
@@ -148,17 +148,17 @@ export class Recording {
     if (info === null) throw new Error('The recording has not begun yet. Try again in a moment.');
     const pieces: Blob[] = [];
     let events = 0;
-    let told = 0;
+    let summaries = 0;
     for (let number = info.first; number < info.next; number++) {
       const chunk = await this.#store.chunk(info.id, number);
       if (chunk === undefined) continue;
       pieces.push(new Blob([chunk.text]));
       events += chunk.events;
-      told += chunk.told;
+      summaries += chunk.told;
     }
     const names = Object.fromEntries(this.#names);
     const head = headLine({ room: info.room, exportedAt: this.#options.trueTime(), names });
-    const lines = [head, ...pieces, endLine(events, told)];
+    const lines = [head, ...pieces, endLine(events, summaries)];
     return { room: info.room, file: new Blob(lines, { type: 'application/x-ndjson' }) };
   }
 
@@ -190,12 +190,14 @@ export class Recording {
     this.#options.changed();
   }
 
-  /** The device may be full before our own limit is reached. Then other recordings go, one at a time. */
+  /**
+   * If the device is full before our own limit is reached, deletes other recordings, one at a time, and tries again.
+   */
   async #appendOnFullDisk(chunk: Chunk): Promise<void> {
     try {
       await this.#append(chunk);
     } catch (error) {
-      const [oldest] = troubleOf(error, 'broken') === 'full' ? await this.#others() : [];
+      const [oldest] = diskProblemOf(error, 'broken') === 'full' ? await this.#otherRecordings() : [];
       if (oldest === undefined) throw error;
       await this.#delete(oldest);
       await this.#appendOnFullDisk(chunk);
@@ -204,18 +206,18 @@ export class Recording {
 
   async #append(chunk: Chunk): Promise<void> {
     await this.#makeRoom(chunk.text.length);
-    let { events, told, bytes, dropped, first } = this.#info!;
+    let { events, told: summaries, bytes, dropped, first } = this.#info!;
     const { id, next } = this.#info!;
     events += chunk.events;
-    told += chunk.told;
+    summaries += chunk.told;
     bytes += chunk.text.length;
-    const gone: number[] = [];
+    const evicted: number[] = [];
     while (first < next && this.#isTooLarge(events, bytes)) {
       const oldest = await this.#store.chunk(id, first);
-      gone.push(first);
+      evicted.push(first);
       first += 1;
       events -= oldest?.events ?? 0;
-      told -= oldest?.told ?? 0;
+      summaries -= oldest?.told ?? 0;
       bytes -= oldest?.text.length ?? 0;
       dropped += oldest?.events ?? 0;
     }
@@ -223,27 +225,27 @@ export class Recording {
       ...this.#info!,
       updatedAt: this.#options.trueTime(),
       events,
-      told,
+      told: summaries,
       bytes,
       dropped,
       first,
       next: next + 1,
-      newest: new Map(this.#newest),
+      newest: new Map(this.#newestTicks),
       names: new Map(this.#names),
     };
-    await this.#store.append(info, chunk, gone);
+    await this.#store.append(info, chunk, evicted);
     this.#info = info;
-    if (gone.length > 0) this.#problem = fullOf(this.#limits.events);
+    if (evicted.length > 0) this.#problem = fullText(this.#limits.events);
   }
 
-  async #makeRoom(more: number): Promise<void> {
-    const isFull = () => this.#otherBytes + this.#info!.bytes + more > this.#limits.storedBytes;
+  async #makeRoom(added: number): Promise<void> {
+    const isFull = () => this.#otherBytes + this.#info!.bytes + added > this.#limits.storedBytes;
     if (!isFull()) return;
-    for (const other of await this.#others()) if (isFull()) await this.#delete(other);
+    for (const other of await this.#otherRecordings()) if (isFull()) await this.#delete(other);
   }
 
   /** Recordings of other lessons, the oldest first. */
-  async #others(): Promise<RecordingInfo[]> {
+  async #otherRecordings(): Promise<RecordingInfo[]> {
     const all = await this.#store.list();
     return all.filter(({ id }) => id !== this.#info!.id).sort((a, b) => a.updatedAt - b.updatedAt);
   }
@@ -259,11 +261,11 @@ export class Recording {
   }
 }
 
-function newRecording(room: RoomCode, by: NodeId, startedAt: Milliseconds): RecordingInfo {
+function newRecording(room: RoomCode, recordedBy: NodeId, startedAt: Milliseconds): RecordingInfo {
   return {
-    id: `${room} ${new Date(startedAt).toISOString()} ${by}`,
+    id: `${room} ${new Date(startedAt).toISOString()} ${recordedBy}`,
     room,
-    by,
+    by: recordedBy,
     startedAt,
     updatedAt: startedAt,
     events: 0,
@@ -277,7 +279,7 @@ function newRecording(room: RoomCode, by: NodeId, startedAt: Milliseconds): Reco
   };
 }
 
-function fullOf(events: number): string {
+function fullText(events: number): string {
   return `The recording is full. It keeps the newest ${events.toLocaleString('en')} events, as many as a file may have: export it if you need the older ones.`;
 }
 
@@ -285,48 +287,48 @@ function fullOf(events: number): string {
 class RecordingLines {
   #lines: string[] = [];
   #events = 0;
-  #told = 0;
+  #summaryCount = 0;
   #characters = 0;
-  #untold = new Map<NodeId, BatchSummary>();
+  #pendingSummaries = new Map<NodeId, BatchSummary>();
 
   get characters(): number {
     return this.#characters;
   }
 
   event(event: TraceEvent): void {
-    this.#put(eventLine(event));
+    this.#putLine(eventLine(event));
     this.#events += 1;
   }
 
   lesson(lesson: LessonAt): void {
-    this.#put(lessonLine(lesson));
+    this.#putLine(lessonLine(lesson));
   }
 
-  account(node: NodeId, told: BatchSummary): void {
-    const before = this.#untold.get(node);
-    if (before !== undefined && before.level !== told.level) this.#putTold(node, before);
-    const isSame = before?.level === told.level;
-    this.#untold.set(node, isSame ? sumOf(before, told) : told);
+  account(node: NodeId, summary: BatchSummary): void {
+    const before = this.#pendingSummaries.get(node);
+    if (before !== undefined && before.level !== summary.level) this.#putSummary(node, before);
+    const isSame = before?.level === summary.level;
+    this.#pendingSummaries.set(node, isSame ? sumOf(before, summary) : summary);
   }
 
   take(): Chunk | null {
-    for (const [node, told] of this.#untold) this.#putTold(node, told);
-    this.#untold.clear();
+    for (const [node, summary] of this.#pendingSummaries) this.#putSummary(node, summary);
+    this.#pendingSummaries.clear();
     if (this.#lines.length === 0) return null;
-    const chunk = { text: this.#lines.join(''), events: this.#events, told: this.#told };
+    const chunk = { text: this.#lines.join(''), events: this.#events, told: this.#summaryCount };
     this.#lines = [];
     this.#events = 0;
-    this.#told = 0;
+    this.#summaryCount = 0;
     this.#characters = 0;
     return chunk;
   }
 
-  #putTold(node: NodeId, told: BatchSummary): void {
-    this.#put(summaryLine({ node, told }));
-    this.#told += 1;
+  #putSummary(node: NodeId, summary: BatchSummary): void {
+    this.#putLine(summaryLine({ node, told: summary }));
+    this.#summaryCount += 1;
   }
 
-  #put(line: string): void {
+  #putLine(line: string): void {
     this.#lines.push(line);
     this.#characters += line.length;
   }
@@ -334,13 +336,13 @@ class RecordingLines {
 
 function sumOf(a: BatchSummary, b: BatchSummary): BatchSummary {
   const leftOut = new Map<string, LeftOut>(a.leftOut);
-  for (const [protocol, more] of b.leftOut) {
-    const there = leftOut.get(protocol);
+  for (const [protocol, added] of b.leftOut) {
+    const existing = leftOut.get(protocol);
     leftOut.set(protocol, {
-      sent: more.sent + (there?.sent ?? 0),
-      sentBytes: more.sentBytes + (there?.sentBytes ?? 0),
-      received: more.received + (there?.received ?? 0),
-      receivedBytes: more.receivedBytes + (there?.receivedBytes ?? 0),
+      sent: added.sent + (existing?.sent ?? 0),
+      sentBytes: added.sentBytes + (existing?.sentBytes ?? 0),
+      received: added.received + (existing?.received ?? 0),
+      receivedBytes: added.receivedBytes + (existing?.receivedBytes ?? 0),
     });
   }
   return { ...b, events: a.events + b.events, lost: a.lost + b.lost, leftOut };
@@ -354,10 +356,10 @@ export class MemoryStore implements RecordingStore {
     return Promise.resolve([...this.#recordings.values()].map(({ info }) => info));
   }
 
-  async append(info: RecordingInfo, chunk: Chunk, gone: readonly number[]): Promise<void> {
+  async append(info: RecordingInfo, chunk: Chunk, evicted: readonly number[]): Promise<void> {
     const chunks = this.#recordings.get(info.id)?.chunks ?? new Map<number, Chunk>();
     chunks.set(info.next - 1, chunk);
-    for (const number of gone) chunks.delete(number);
+    for (const number of evicted) chunks.delete(number);
     this.#recordings.set(info.id, { info, chunks });
     return Promise.resolve();
   }

@@ -5,9 +5,9 @@ import type { Observer } from './observer.ts';
 export class SharedLesson {
   readonly #room: Pick<Observer, 'network' | 'advanceLesson'>;
   readonly #changed: () => void;
-  #ordered: Promise<unknown> = Promise.resolve();
-  #supplement: Promise<unknown> = Promise.resolve();
-  #changes = 0;
+  #lastUpdate: Promise<unknown> = Promise.resolve();
+  #lastSupplement: Promise<unknown> = Promise.resolve();
+  #inFlight = 0;
 
   constructor(room: Pick<Observer, 'network' | 'advanceLesson'>, changed: () => void) {
     this.#room = room;
@@ -19,38 +19,37 @@ export class SharedLesson {
   }
 
   get isChanging(): boolean {
-    return this.#changes > 0;
+    return this.#inFlight > 0;
   }
 
   /**
-   * Carries out what the teacher has ordered. Returns whether it did.
-   *
-   * @param belongs for a change that took time to prepare: whether the lesson is still the one that it was made for
+   * Applies a change that the teacher has ordered, and returns whether it did. For a change that took time to prepare,
+   * `stillApplies` says whether the lesson is still the one that it was made for.
    */
-  update(some: Partial<Lesson>, belongs: (now: Lesson) => boolean = () => true): Promise<boolean> {
-    const done = this.#supplement.then(() => belongs(this.now) && this.#send(some).then(() => true));
-    this.#ordered = done.catch(() => {});
+  update(changes: Partial<Lesson>, stillApplies: (now: Lesson) => boolean = () => true): Promise<boolean> {
+    const done = this.#lastSupplement.then(() => stillApplies(this.now) && this.#send(changes).then(() => true));
+    this.#lastUpdate = done.catch(() => {});
     return done;
   }
 
   /**
-   * Adds what nobody has ordered, if it still belongs to the lesson then. It and the teacher's orders wait for each
-   * other, because each would make the other's turn outdated. Returns whether it was added.
+   * Applies a change that the page makes by itself, if `stillApplies` by then, and returns whether it did. Supplements
+   * and updates wait for each other, because each would make the other's `turn` outdated.
    */
-  supplement(some: Partial<Lesson>, belongs: (now: Lesson) => boolean): Promise<boolean> {
-    const done = this.#ordered.then(() => belongs(this.now) && this.#send(some).then(() => true));
-    this.#supplement = done.catch(() => {});
+  supplement(changes: Partial<Lesson>, stillApplies: (now: Lesson) => boolean): Promise<boolean> {
+    const done = this.#lastUpdate.then(() => stillApplies(this.now) && this.#send(changes).then(() => true));
+    this.#lastSupplement = done.catch(() => {});
     return done;
   }
 
-  async #send(some: Partial<Lesson>): Promise<void> {
+  async #send(changes: Partial<Lesson>): Promise<void> {
     const lesson = this.now;
-    this.#changes++;
+    this.#inFlight++;
     try {
-      const refusal = await this.#room.advanceLesson({ ...lesson, ...some, turn: lesson.turn + 1 });
+      const refusal = await this.#room.advanceLesson({ ...lesson, ...changes, turn: lesson.turn + 1 });
       if (refusal) throw new Error(`${refusal.code}: ${refusal.message}`);
     } finally {
-      this.#changes--;
+      this.#inFlight--;
       this.#changed();
     }
   }

@@ -1,3 +1,6 @@
+// What the teacher's page reads and calls: turns an `Observer` into snapshots, and passes the teacher's actions on to
+// it.
+
 import { site } from '../../route.ts';
 import type { NetworkChange } from '#src/room/document.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
@@ -8,22 +11,22 @@ import { openTeacherConsole } from './console-teacher.ts';
 import { Observer } from './observer.ts';
 import { Publisher } from '../publisher.ts';
 import { relayPlaceOf } from '../relay-place.ts';
-import { type ClassSnapshot, classSeenBy } from '../class-view.svelte.ts';
+import { type ClassSnapshot, classSnapshotOf } from '../class-view.svelte.ts';
 import type { LessonActions, TeacherActions, TeacherSnapshot } from '../snapshots.ts';
 
-const sentenceOf = (error: unknown) => (error instanceof Error ? error.message : String(error));
+const messageOf = (error: unknown) => (error instanceof Error ? error.message : String(error));
 
 export class TeacherSession implements TeacherActions {
   snapshot: TeacherSnapshot;
-  seen: ClassSnapshot;
+  classSnapshot: ClassSnapshot;
 
   readonly lesson: LessonActions = {
-    open: (name, settings) => this.#led((lead) => lead.open(name, settings)),
-    next: () => this.#led((lead) => lead.next()),
-    back: () => this.#led((lead) => lead.back()),
-    chooseForThem: () => this.#led((lead) => lead.chooseForThem()),
-    playCodeOf: (id) => this.#led((lead) => lead.playCodeOf(id)),
-    close: () => this.#led((lead) => lead.close()),
+    open: (name, settings) => this.#withLead((lead) => lead.open(name, settings)),
+    next: () => this.#withLead((lead) => lead.next()),
+    back: () => this.#withLead((lead) => lead.back()),
+    chooseForThem: () => this.#withLead((lead) => lead.chooseForThem()),
+    playCodeOf: (id) => this.#withLead((lead) => lead.playCodeOf(id)),
+    close: () => this.#withLead((lead) => lead.close()),
   };
 
   /** Loaded separately, because it brings all labs with it. */
@@ -32,8 +35,8 @@ export class TeacherSession implements TeacherActions {
   #key: string;
   #observer: Observer;
   #publisher = new Publisher(() => {
-    this.snapshot = this.#draw();
-    this.seen = classSeenBy(this.#observer, this.snapshot);
+    this.snapshot = this.#takeSnapshot();
+    this.classSnapshot = classSnapshotOf(this.#observer, this.snapshot);
   });
 
   constructor(code: RoomCode, key: string) {
@@ -45,15 +48,15 @@ export class TeacherSession implements TeacherActions {
       name: 'Teacher',
       changed: () => this.#publisher.soon(),
     });
-    const first = this.#draw();
+    const first = this.#takeSnapshot();
     this.snapshot = $state.raw(first);
-    this.seen = $state.raw(classSeenBy(this.#observer, first));
+    this.classSnapshot = $state.raw(classSnapshotOf(this.#observer, first));
   }
 
   start(): void {
     this.#observer.roomConnection.start();
     this.#publisher.start();
-    const leading = this.#leading();
+    const leading = this.#loadLead();
     // If somebody calls it from the console, they see the error. The page retries when a lab is opened.
     leading.catch(() => {});
     openTeacherConsole(this.#observer, leading);
@@ -66,44 +69,48 @@ export class TeacherSession implements TeacherActions {
     this.#observer.roomConnection.stop();
   }
 
-  readonly setRoom = (settings: Settings) => this.#shown(this.#observer.changeRoom(settings));
-  readonly classmates = (count: number) => this.#shown(this.#observer.classmates(count).then(() => null, sentenceOf));
-  readonly change = (change: NetworkChange) => this.#say(this.#observer.changeNetwork(change));
-  readonly act = (act: NodeOrder) => this.#say(this.#observer.act(act));
-  readonly undo = () => this.#say(this.#observer.undo());
+  readonly setRoom = (settings: Settings) => this.#redrawAfter(this.#observer.changeRoom(settings));
+  readonly classmates = (count: number) =>
+    this.#redrawAfter(this.#observer.classmates(count).then(() => null, messageOf));
+  readonly change = (change: NetworkChange) => this.#refusalText(this.#observer.changeNetwork(change));
+  readonly act = (act: NodeOrder) => this.#refusalText(this.#observer.act(act));
+  readonly undo = () => this.#refusalText(this.#observer.undo());
   readonly remove = (ids: readonly NodeId[]) => this.#observer.remove(ids);
   readonly end = () => this.#observer.end();
   readonly teachUrl = () => new URL(site.teacher(this.#code, this.#key), this.snapshot.joinUrls[0]).href;
   readonly exportRecording = () => this.#observer.exportRecording();
   readonly retry = () => void this.#observer.roomConnection.enter();
 
-  async #leading(): Promise<LessonLead> {
+  async #loadLead(): Promise<LessonLead> {
     const { LessonLead } = await import('./lesson-lead.ts');
     this.#lead ??= new LessonLead(this.#observer, () => this.#publisher.soon());
     this.#publisher.soon();
     return this.#lead;
   }
 
-  #led(act: (lead: LessonLead) => Promise<void>): Promise<string | null> {
-    return this.#shown(
-      this.#leading()
+  #withLead(act: (lead: LessonLead) => Promise<void>): Promise<string | null> {
+    return this.#redrawAfter(
+      this.#loadLead()
         .then(act)
-        .then(() => null, sentenceOf),
+        .then(() => null, messageOf),
     );
   }
 
-  async #say(refusal: Promise<Refusal | null>): Promise<string | null> {
-    return (await this.#shown(refusal))?.message ?? null;
+  async #refusalText(refusal: Promise<Refusal | null>): Promise<string | null> {
+    return (await this.#redrawAfter(refusal))?.message ?? null;
   }
 
-  /** Otherwise, a switch would still show the old state, and the next click would repeat the same change. */
-  async #shown<Answer>(done: Promise<Answer>): Promise<Answer> {
+  /**
+   * Redraws as soon as an action is done. Otherwise a switch would still show the old state, and the next click would
+   * repeat the same change.
+   */
+  async #redrawAfter<Answer>(done: Promise<Answer>): Promise<Answer> {
     const answer = await done;
     this.#publisher.atOnce();
     return answer;
   }
 
-  #draw(): TeacherSnapshot {
+  #takeSnapshot(): TeacherSnapshot {
     const { roomConnection } = this.#observer;
     const ice = roomConnection.admission?.ice;
     const observed = this.#observer.observed();
@@ -113,7 +120,7 @@ export class TeacherSession implements TeacherActions {
       room: roomConnection.roomInfo,
       code: this.#code,
       joinUrls: roomConnection.admission?.joinUrls ?? [new URL(site.student(this.#code), location.href).href],
-      classmates: this.#observer.classmatesHere,
+      classmates: this.#observer.classmateCount,
       lesson: this.#lead?.view() ?? null,
       rounds: this.#lead?.rounds ?? [],
       ...observed,

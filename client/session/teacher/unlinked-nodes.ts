@@ -5,11 +5,11 @@ import type { Timers } from '../../platform/timers.ts';
 const UNLINKED_MS: Milliseconds = 60_000;
 
 /** Nodes often come or go together. Then the server hears about all of them at once. */
-const LOOK_EVERY_MS: Milliseconds = 5_000;
+const POLL_EVERY_MS: Milliseconds = 5_000;
 
 export interface UnlinkedNodesOptions {
   readonly timers: Timers;
-  readonly look: () => readonly NodeId[];
+  readonly unlinkedNow: () => readonly NodeId[];
   readonly changed: () => void;
 }
 
@@ -18,7 +18,7 @@ export interface UnlinkedNodesOptions {
  * them apart from everybody.
  */
 export class UnlinkedNodes {
-  /** The longest first. */
+  /** The node that has been unlinked the longest comes first. */
   ids: readonly NodeId[] = [];
   #since = new Map<NodeId, Milliseconds>();
   #options: UnlinkedNodesOptions;
@@ -27,16 +27,16 @@ export class UnlinkedNodes {
     this.#options = options;
   }
 
-  /** It ends with the timers. */
+  /** There is no `stop`: polling ends when the timers are stopped. */
   start(): void {
-    this.#look();
-    this.#options.timers.after(LOOK_EVERY_MS, () => this.start());
+    this.#poll();
+    this.#options.timers.after(POLL_EVERY_MS, () => this.start());
   }
 
-  #look(): void {
-    const { timers, look, changed } = this.#options;
+  #poll(): void {
+    const { timers, unlinkedNow, changed } = this.#options;
     const now = timers.now();
-    const since = look().map((id) => [id, this.#since.get(id) ?? now] as const);
+    const since = unlinkedNow().map((id) => [id, this.#since.get(id) ?? now] as const);
     this.#since = new Map(since.sort(([, a], [, b]) => a - b));
     const ids = [...this.#since.keys()].filter((id) => now - this.#since.get(id)! >= UNLINKED_MS);
     if (ids.join() === this.ids.join()) return;

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { Replay } from '../../session/replay/replay.svelte.ts';
+  import { ReplaySession } from '../../session/replay/replay.svelte.ts';
   import ReplayPage from './ReplayPage.svelte';
 
-  const replay = new Replay();
+  const replay = new ReplaySession();
 
   onMount(() => {
     replay.start();
@@ -16,5 +16,5 @@
   state={replay.state}
   problem={replay.problem}
   onopen={(file) => void replay.open(file)}
-  onturn={(act) => replay.turn(act)}
+  oncontrol={(act) => replay.control(act)}
 />

@@ -9,16 +9,16 @@
     state: ReplayState;
     problem: string | null;
     onopen: (file: File) => void;
-    onturn: (act: (playback: Playback) => void) => void;
+    oncontrol: (act: (playback: Playback) => void) => void;
   }
-  const { state: replay, problem, onopen, onturn }: Props = $props();
+  const { state: replay, problem, onopen, oncontrol }: Props = $props();
 
   const DAY = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
-  let over = $state(false);
+  let isDraggedOver = $state(false);
 
   function drop(event: DragEvent): void {
     event.preventDefault();
-    over = false;
+    isDraggedOver = false;
     const file = event.dataTransfer?.files[0];
     if (file) onopen(file);
   }
@@ -28,25 +28,25 @@
 <svelte:window
   ondragover={(event) => {
     event.preventDefault();
-    over = true;
+    isDraggedOver = true;
   }}
-  ondragleave={() => (over = false)}
+  ondragleave={() => (isDraggedOver = false)}
   ondrop={drop}
 />
 
-<div class="room" class:over>
+<div class="room" class:over={isDraggedOver}>
   {#if replay.at === 'open'}
     {@const { head, name } = replay.opened}
-    <PageHeader code={head.room} about="{name}, of {DAY.format(head.exportedAt)}">
+    <PageHeader code={head.room} subtitle="{name}, of {DAY.format(head.exportedAt)}">
       <OpenFile {onopen} label="Open another" />
     </PageHeader>
   {:else}
-    <PageHeader code="" about="" />
+    <PageHeader code="" subtitle="" />
   {/if}
   {#if problem !== null}<p class="problem alarm" role="alert">{problem}</p>{/if}
   {#if replay.at === 'open'}
     {#key replay.opened}
-      <ReplayRoom opened={replay.opened} moment={replay.moment} {onturn} />
+      <ReplayRoom opened={replay.opened} moment={replay.moment} {oncontrol} />
     {/key}
   {:else if replay.at === 'reading'}
     <main class="empty">

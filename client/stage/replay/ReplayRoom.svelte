@@ -3,7 +3,7 @@
   import { WATCH_TITLES, WATCHES, type Watch } from '#src/room/choices.ts';
   import type { TraceEvent } from '#src/trace/event.ts';
   import type { Playback } from '../../session/replay/playback.ts';
-  import type { Moment, OpenRecording } from '../../session/replay/replay.svelte.ts';
+  import type { ReplayFrame, OpenRecording } from '../../session/replay/replay.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Choice from '../../ui/Choice.svelte';
   import Fetched from '../../ui/Fetched.svelte';
@@ -17,12 +17,12 @@
 
   interface Props {
     opened: OpenRecording;
-    moment: Moment;
-    onturn: (act: (playback: Playback) => void) => void;
+    moment: ReplayFrame;
+    oncontrol: (act: (playback: Playback) => void) => void;
   }
-  const { opened, moment, onturn }: Props = $props();
+  const { opened, moment, oncontrol }: Props = $props();
 
-  class ReplayDesk extends StageState {
+  class ReplayPageState extends StageState {
     override select(event: TraceEvent | null): void {
       super.select(event);
       if (event) seek(event.at);
@@ -34,13 +34,13 @@
       seek(events.at(-1)?.at ?? moment.at);
     }
   }
-  const desk = new ReplayDesk();
+  const pageState = new ReplayPageState();
   const { lesson } = $derived(moment);
   const { traceIndex } = $derived(opened);
   const cover = new Cover(() => moment.lesson);
   const motion = () => opened.playback.position;
-  const seen = $derived({ scene: moment.scene, traceIndex, version: traceIndex.changes, queues: null });
-  /** The protocol whose notes each thing to watch is drawn from. */
+  const classSnapshot = $derived({ scene: moment.scene, traceIndex, version: traceIndex.changes, queues: null });
+  /** For each view, the protocol whose notes it's drawn from. */
   const PROTOCOLS = { gossip: 'epidemic', clocks: 'notes', leader: 'election', board: 'board' };
   const options = $derived([
     { value: 'picture', name: 'Picture' } as const,
@@ -53,24 +53,24 @@
   let shown = $state<Watch | 'picture'>('picture');
 
   function seek(at: number): void {
-    onturn((playback) => {
+    oncontrol((playback) => {
       playback.pause();
       playback.seek(at);
     });
   }
 
-  function key(pressed: KeyboardEvent): void {
+  function onKeydown(pressed: KeyboardEvent): void {
     const name = shortcut(pressed);
-    if (name === ' ') onturn((playback) => (playback.playing ? playback.pause() : playback.play()));
-    else if (name === '.') onturn((playback) => playback.step(1));
-    else if (name === ',') onturn((playback) => playback.step(-1));
-    else if (name === 'Escape') desk.clear();
+    if (name === ' ') oncontrol((playback) => (playback.playing ? playback.pause() : playback.play()));
+    else if (name === '.') oncontrol((playback) => playback.step(1));
+    else if (name === ',') oncontrol((playback) => playback.step(-1));
+    else if (name === 'Escape') pageState.clear();
     else return;
     pressed.preventDefault();
   }
 </script>
 
-<svelte:window onkeydown={key} />
+<svelte:window onkeydown={onKeydown} />
 
 {#snippet playback()}
   <div>
@@ -79,23 +79,27 @@
         <Choice label="What the stage shows" {options} chosen={shown} onchoose={(name) => (shown = name)} />
       </div>
     {/if}
-    <PlaybackBar {opened} {moment} {onturn} />
+    <PlaybackBar {opened} {moment} {oncontrol} />
   </div>
 {/snippet}
 {#snippet watch()}
   {#if shown !== 'picture'}
-    <Fetched what="this view" from={WATCH_STAGES[shown]} props={{ seen, motion, desk, lesson, teacher: null }} />
+    <Fetched
+      what="this view"
+      from={WATCH_STAGES[shown]}
+      props={{ classSnapshot, motion, pageState, lesson, teacher: null }}
+    />
   {/if}
 {/snippet}
-{#snippet question()}{#if lesson}<LabCover {lesson} {seen} open={null} />{/if}{/snippet}
+{#snippet question()}{#if lesson}<LabCover {lesson} {classSnapshot} open={null} />{/if}{/snippet}
 
 <main class="staged">
   <Stage
     label="The mesh as it was"
-    {seen}
+    {classSnapshot}
     {motion}
     {lesson}
-    {desk}
+    {pageState}
     cover={shown !== 'picture' ? watch : cover.isShown ? question : null}
     {playback}
   />
@@ -103,9 +107,11 @@
     <aside aria-label="The lab">
       {#if lesson}
         <LabPanel {lesson} actions={null} />
-        {#if cover.what}
+        {#if cover.content}
           <section>
-            <Button onclick={() => cover.show(!cover.isShown)}>Show the {cover.isShown ? 'class' : cover.what}</Button>
+            <Button onclick={() => cover.show(!cover.isShown)}
+              >Show the {cover.isShown ? 'class' : cover.content}</Button
+            >
           </section>
         {/if}
       {:else}

@@ -5,16 +5,16 @@
   import LiveBoard from './LiveBoard.svelte';
   import type { WatchProps } from './watch.ts';
 
-  const { seen, teacher }: WatchProps = $props();
+  const { classSnapshot, teacher }: WatchProps = $props();
   const nodes = $derived(
-    seen.scene.nodes.map((node) => ({ id: node.id, name: node.name, unpluggedBy: pullerOf(node) })),
+    classSnapshot.scene.nodes.map((node) => ({ id: node.id, name: node.name, unpluggedBy: pullerOf(node) })),
   );
 </script>
 
 {#if teacher}
-  <LiveBoard {seen} {teacher} />
+  <LiveBoard {classSnapshot} {teacher} />
 {:else}
-  <div class="recorded"><ClassBoard {seen} edition={null} /></div>
+  <div class="recorded"><ClassBoard {classSnapshot} edition={null} /></div>
 {/if}
 <div class="pulled"><PulledPlugs {nodes} /></div>
 

@@ -14,8 +14,8 @@
 
   /** The class's latest notes with their vector clocks, and two of them compared. */
   const watch: WatchProps = $props();
-  const { seen, lesson, teacher, desk } = $derived(watch);
-  const { scene, traceIndex } = $derived(seen);
+  const { classSnapshot, lesson, teacher, pageState } = $derived(watch);
+  const { scene, traceIndex } = $derived(classSnapshot);
   const lab = $derived(lesson?.name === 'what-came-first' && lesson.groups.length > 0 ? lesson : null);
   const edition = $derived(teacher?.snapshot.network.choices.notesEdition ?? null);
 
@@ -28,7 +28,7 @@
   const labRound = $derived(lab?.round ?? null);
   /** In a lecture, the team of the selected node. */
   const team = $derived.by(() => {
-    const group = lab?.groups.find((players) => players.some(({ id }) => id === desk.selection.nodes[0]));
+    const group = lab?.groups.find((players) => players.some(({ id }) => id === pageState.selection.nodes[0]));
     return (group ?? lab?.groups[0] ?? []).map(({ id }) => id).join();
   });
   const history = $derived.by(() => {
@@ -48,11 +48,11 @@
   const orderText = $derived(scene.nodes.map(({ id }) => id).join());
   const order = $derived(orderText.split(',') as NodeId[]);
   const diagram = $derived(noteDiagram(history, end, order));
-  const inClass = $derived(classAuthors(new Map(scene.nodes.map(({ id, name }) => [id, name]))));
+  const classAuthorOf = $derived(classAuthors(new Map(scene.nodes.map(({ id, name }) => [id, name]))));
 
   /** Here, a colour stands for an entry, so the lines of the diagram must all have different ones. */
   function authorOf(id: NodeId): Author {
-    const { name } = inClass(id)!;
+    const { name } = classAuthorOf(id)!;
     const row = diagram.rows.findIndex((row) => row.id === id);
     return row === -1 ? { name, colour: 'var(--ink)', line: 'solid' } : nthAuthor(row, name);
   }
@@ -96,25 +96,27 @@
   const disabled = $derived(teacher?.snapshot.server !== 'connected');
   const simulated = $derived(teacher ? simulatedStudents(teacher.snapshot) : []);
 
-  /** Among the first few, so that their notes have to do with each other. */
-  function letOneWrite(): void {
-    const few = simulated.slice(0, 3);
-    const from = Math.floor(few.length * Math.random());
-    const to = (from + 1 + Math.floor((few.length - 1) * Math.random())) % few.length;
+  /** Picks among the first three simulated students, so that their notes are often causally related. */
+  function simulateNote(): void {
+    const writers = simulated.slice(0, 3);
+    const from = Math.floor(writers.length * Math.random());
+    const to = (from + 1 + Math.floor((writers.length - 1) * Math.random())) % writers.length;
     const text = NOTES[history.length % NOTES.length]!;
-    void teacher!.desk.networkTools.do([{ do: 'act', act: { do: 'note', id: few[from]!.id, to: few[to]!.id, text } }]);
+    void teacher!.pageState.networkTools.perform([
+      { do: 'act', act: { do: 'note', id: writers[from]!.id, to: writers[to]!.id, text } },
+    ]);
   }
 
   async function startAgain(): Promise<void> {
     backToNow();
     const choices = { notesEdition: edition! + 1 };
-    teacher!.desk.networkTools.problem = await teacher!.actions.change({ do: 'choose', choices });
+    teacher!.pageState.networkTools.problem = await teacher!.actions.change({ do: 'choose', choices });
   }
 </script>
 
 {#snippet controls()}
   <div class="beside">
-    {#if simulated.length > 1}<Button {disabled} onclick={letOneWrite}>Simulate a note</Button>{/if}
+    {#if simulated.length > 1}<Button {disabled} onclick={simulateNote}>Simulate a note</Button>{/if}
     <Button look="plain" {disabled} onclick={() => void startAgain()}>Start again</Button>
   </div>
 {/snippet}

@@ -3,13 +3,13 @@
   import { spreadOf } from '#src/services/epidemic/spread.ts';
   import { classAuthors } from '../../board/authors.ts';
   import Button from '../../ui/Button.svelte';
-  import type { Field } from '../../ui/field.ts';
+  import type { NumberFieldSpec } from '../../ui/field.ts';
   import NumberField from '../../ui/NumberField.svelte';
   import Switch from '../../ui/Switch.svelte';
   import { drawnMesh } from '../../views/mesh/drawn-mesh.ts';
   import Legend from '../../views/mesh/Legend.svelte';
   import { RUMOURS } from '../../views/things-to-say.ts';
-  import { Edits } from '../edits.svelte.ts';
+  import { PendingChanges } from '../edits.svelte.ts';
   import { rumourSentence, spreadInLab, withRumour } from './rumour.ts';
   import SpreadCurve from './SpreadCurve.svelte';
   import { simulatedStudents, type WatchProps } from './watch.ts';
@@ -17,8 +17,8 @@
 
   /** A rumour on its way through the class, beside a curve of who knows it and one of what it has cost. */
   const watch: WatchProps = $props();
-  const { seen, lesson, teacher } = $derived(watch);
-  const { scene, traceIndex } = $derived(seen);
+  const { classSnapshot, lesson, teacher } = $derived(watch);
+  const { scene, traceIndex } = $derived(classSnapshot);
   const lab = $derived(lesson?.name === 'rumours' && lesson.groups.length > 0 ? lesson : null);
   const choices = $derived(teacher?.snapshot.network.choices ?? null);
 
@@ -45,7 +45,7 @@
     return rumourSentence(spread, { nodes, at: scene.at });
   });
 
-  /** The curves end a moment after the last node has heard it. In the lab, calls after that don't count. */
+  /** The curves end a moment after the last node has heard the rumour. In the lab, calls after that don't count. */
   const curves = $derived.by(() => {
     if (spread === null) return null;
     const { knowers, startedAt } = spread;
@@ -56,22 +56,22 @@
     return { tellings, seconds, to: startedAt + 1_000 * seconds };
   });
 
-  const edits = new Edits<RoomChoices>(
+  const edits = new PendingChanges<RoomChoices>(
     () => choices!,
-    (made) => teacher!.actions.change({ do: 'choose', choices: made }),
+    (changed) => teacher!.actions.change({ do: 'choose', choices: changed }),
   );
   const disabled = $derived(teacher?.snapshot.server !== 'connected');
   const simulated = $derived(teacher ? simulatedStudents(teacher.snapshot) : []);
-  let turn = 0;
+  let simulatedCount = 0;
 
-  function letOneStart(): void {
-    const { id } = simulated[turn % simulated.length]!;
-    const text = RUMOURS[turn % RUMOURS.length]!;
-    turn += 1;
-    void teacher!.desk.networkTools.do([{ do: 'act', act: { do: 'rumour', id, text } }]);
+  function simulateRumour(): void {
+    const { id } = simulated[simulatedCount % simulated.length]!;
+    const text = RUMOURS[simulatedCount % RUMOURS.length]!;
+    simulatedCount += 1;
+    void teacher!.pageState.networkTools.perform([{ do: 'act', act: { do: 'rumour', id, text } }]);
   }
 
-  const FANOUT: Field = {
+  const FANOUT: NumberFieldSpec = {
     name: 'fanout',
     label: 'Each tells',
     unit: 'others',
@@ -81,7 +81,7 @@
     min: 1,
     max: MAX_FANOUT,
   };
-  const ROUND: Field = {
+  const ROUND: NumberFieldSpec = {
     name: 'roundMs',
     label: 'A hop takes',
     unit: 's',
@@ -110,7 +110,7 @@
     />
   </div>
   <div class="beside">
-    {#if simulated.length > 0}<Button {disabled} onclick={letOneStart}>Simulate a rumour</Button>{/if}
+    {#if simulated.length > 0}<Button {disabled} onclick={simulateRumour}>Simulate a rumour</Button>{/if}
     <Button look="plain" {disabled} onclick={() => void edits.set({ rumourEdition: rumourEdition + 1 })}
       >Start again</Button
     >

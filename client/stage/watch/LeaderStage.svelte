@@ -17,8 +17,8 @@
 
   /** The election of the class's Raft or, while ‘Two kings’ is open, that of the lab. */
   const watch: WatchProps = $props();
-  const { seen, desk, lesson, teacher, motion } = $derived(watch);
-  const { scene, traceIndex, version } = $derived(seen);
+  const { classSnapshot, pageState, lesson, teacher, motion } = $derived(watch);
+  const { scene, traceIndex, version } = $derived(classSnapshot);
   const electionWatch = getElectionWatch();
 
   const lab = $derived(LABS.some(({ name, watch }) => name === lesson?.name && watch === 'leader') ? lesson : null);
@@ -34,13 +34,13 @@
   const team = $derived(
     Math.max(
       0,
-      electorates.findIndex(({ nodes }) => nodes.includes(desk.selection.nodes[0]!)),
+      electorates.findIndex(({ nodes }) => nodes.includes(pageState.selection.nodes[0]!)),
     ),
   );
   const story = $derived(electionStory(electorates[team]!, traceIndex, scene));
   const sentence = $derived(electorates.length > 1 ? `Team ${team + 1}: ${story.sentence}` : story.sentence);
 
-  const tool = $derived(teacher?.desk.networkTools.tool);
+  const tool = $derived(teacher?.pageState.networkTools.tool);
   const aimsAtLinks = $derived(tool === 'cut' || tool === 'slow');
   const mesh = $derived(electionMesh(electorates, traceIndex, scene, lab, aimsAtLinks));
 
@@ -52,13 +52,13 @@
   const showsLogs = $derived(panel === 'logs' && lab === null);
 
   function showInTime(events: readonly TraceEvent[]): void {
-    desk.showInTime(events);
-    teacher?.desk.show(null);
+    pageState.showInTime(events);
+    teacher?.pageState.show(null);
   }
 </script>
 
 {#snippet controls()}
-  {#if teacher}<ElectionControls {seen} {teacher} />{/if}
+  {#if teacher}<ElectionControls {classSnapshot} {teacher} />{/if}
 {/snippet}
 
 {#snippet legend(count: MotionCount | null)}<MeshLegend {mesh} {count} />{/snippet}
@@ -79,7 +79,7 @@
     {/if}
     {#if showsLogs}
       <ElectionProblems watch={electionWatch} {version} {scene} onshow={showInTime} />
-      <Logs nodes={scene.nodes} {traceIndex} time={scene.at} {version} selected={desk.selection.nodes} />
+      <Logs nodes={scene.nodes} {traceIndex} time={scene.at} {version} selected={pageState.selection.nodes} />
     {:else}
       {#if lab === null}<ElectionProblems watch={electionWatch} {version} {scene} onshow={showInTime} onlyAlarms />{/if}
       <Ballot

@@ -10,22 +10,22 @@
   import { PRESETS } from '../presets.ts';
   import UnplugSwitch from '../UnplugSwitch.svelte';
   import OnPhones from './OnPhones.svelte';
-  import { simulatedStudents, type Teaching } from './watch.ts';
+  import { simulatedStudents, type TeacherControls } from './watch.ts';
 
   /** The class's board on the projector, with all that the teacher needs for it. */
   interface Props {
-    seen: ClassSnapshot;
-    teacher: Teaching;
+    classSnapshot: ClassSnapshot;
+    teacher: TeacherControls;
   }
-  const { seen, teacher }: Props = $props();
-  const { snapshot, actions, desk } = $derived(teacher);
-  const { networkTools } = $derived(desk);
+  const { classSnapshot, teacher }: Props = $props();
+  const { snapshot, actions, pageState } = $derived(teacher);
+  const { networkTools } = $derived(pageState);
   const { watching, boardEdition } = $derived(snapshot.network.choices);
   const offline = $derived(snapshot.server !== 'connected');
   const isInLab = $derived(snapshot.lesson !== null);
   const cannotSplit = $derived(offline || snapshot.nodes.length < 2);
   const classmates = $derived(simulatedStudents(snapshot));
-  let turn = 0;
+  let clicks = 0;
   /** The name of the example that is shown instead of the class's board. Empty for none. */
   let example = $state('');
 
@@ -33,17 +33,20 @@
     networkTools.problem = await actions.change({ do: 'choose', choices });
   }
 
-  /** The first and the last by name, who are on different sides of a clean cut. Then their neighbours, and so on. */
-  function letThemWrite(): void {
+  /**
+   * Lets two simulated students edit: the first and the last by name, who are on different sides of a clean cut. Each
+   * further click takes the next pair inwards.
+   */
+  function simulateEdits(): void {
     const writers = new Set([
-      classmates.at(turn % classmates.length)!,
-      classmates.at(-1 - (turn % classmates.length))!,
+      classmates.at(clicks % classmates.length)!,
+      classmates.at(-1 - (clicks % classmates.length))!,
     ]);
     const steps = [...writers].map(
-      ({ id }, nth) => ({ do: 'act', act: { do: 'edit', id, deeds: simulatedEdits(2 * turn + nth) } }) as const,
+      ({ id }, nth) => ({ do: 'act', act: { do: 'edit', id, deeds: simulatedEdits(2 * clicks + nth) } }) as const,
     );
-    turn += 1;
-    void networkTools.do(steps);
+    clicks += 1;
+    void networkTools.perform(steps);
   }
 
   const hint = $derived(
@@ -61,13 +64,15 @@
       <Button disabled={cannotSplit} onclick={() => networkTools.apply(PRESETS.find(({ id }) => id === 'clean-cut')!)}
         >Split in two</Button
       >
-      <Button disabled={cannotSplit} title="Draw a wall (W)" onclick={() => desk.hold('wall')}>Draw a wall</Button>
+      <Button disabled={cannotSplit} title="Draw a wall (W)" onclick={() => pageState.pickTool('wall')}
+        >Draw a wall</Button
+      >
       <Button
         disabled={offline}
         title="Heal all links, and undo what students broke (H)"
         onclick={() => void networkTools.heal()}>Heal</Button
       >
-      {#if classmates.length > 0}<Button onclick={letThemWrite}>Let simulated students write</Button>{/if}
+      {#if classmates.length > 0}<Button onclick={simulateEdits}>Let simulated students write</Button>{/if}
       {#if !isInLab}
         <ConfirmButton
           label="New board"
@@ -91,7 +96,7 @@
   </div>
   {#if networkTools.problem}<p class="alarm" role="alert">{networkTools.problem}</p>{/if}
   {#if example === ''}
-    <ClassBoard {seen} edition={boardEdition} {hint} />
+    <ClassBoard {classSnapshot} edition={boardEdition} {hint} />
   {:else}
     <ProjectedExample bind:name={example} />
   {/if}

@@ -9,7 +9,7 @@
   /** A line for each node, with the notes that it wrote and their vectors. Arrows lead to where they were read. */
   interface Props {
     diagram: NoteDiagram;
-    /** The two that are compared. */
+    /** The two notes that are compared. */
     selected: readonly WrittenNote[];
     authorOf: (id: NodeId) => Author;
     onselect: (note: WrittenNote) => void;
@@ -35,9 +35,9 @@
         nth === -1
           ? { x: xOf(column!) - 0.3 * columnPx, y: toY + 0.4 * rowPx }
           : { x: xOf(nth) + 0.2 * columnPx, y: yOf(note.by) };
-      // A note that hasn't been read yet gets most of the way.
-      const shortOf = { x: xOf(nth + 0.45), y: toY + 0.3 * rowPx * Math.sign(from.y - toY) };
-      const end = column === null ? shortOf : { x: xOf(column), y: toY };
+      // The arrow of a note that hasn't been read yet stops short of its reader.
+      const unreadEnd = { x: xOf(nth + 0.45), y: toY + 0.3 * rowPx * Math.sign(from.y - toY) };
+      const end = column === null ? unreadEnd : { x: xOf(column), y: toY };
       const earlier = nth === -1 ? rows.map(({ id }) => note.vector[id] ?? 0).join(' ') : null;
       return {
         ...arrowPaths(from, end, 15),
@@ -50,7 +50,7 @@
     }),
   );
 
-  const spoken = (vector: Counts) => rows.map(({ id }) => `${authorOf(id).name} ${vector[id] ?? 0}`).join(', ');
+  const ariaTextOf = (vector: Counts) => rows.map(({ id }) => `${authorOf(id).name} ${vector[id] ?? 0}`).join(', ');
 </script>
 
 {#snippet numbers(vector: Counts)}
@@ -87,7 +87,7 @@
       style:left="{xOf(nth)}px"
       style:top="{yOf(note.by)}px"
       aria-pressed={selected.some(({ key }) => key === note.key)}
-      aria-label="{authorOf(note.by).name} wrote ‘{note.text}’: {spoken(note.vector)}"
+      aria-label="{authorOf(note.by).name} wrote ‘{note.text}’: {ariaTextOf(note.vector)}"
       onclick={() => onselect(note)}
     >
       <span class="above text">{shortText(note.text)}</span>

@@ -19,7 +19,7 @@
   const orderOf = (one: number, other: number) => (one < other ? 'before' : one > other ? 'after' : 'a tie');
   /** In tenths of a second, as they're shown. */
   const tenths = ({ wall }: WrittenNote) => Math.floor(wall / 100);
-  const others = $derived([orderOf(a.lamport, b.lamport), orderOf(tenths(a), tenths(b))]);
+  const otherVerdicts = $derived([orderOf(a.lamport, b.lamport), orderOf(tenths(a), tenths(b))]);
 </script>
 
 {#snippet row(note: WrittenNote, other: WrittenNote)}
@@ -57,8 +57,10 @@
             ? 'never larger'
             : 'never smaller'}{/if}
       </td>
-      {#each others as said, nth (nth)}
-        <td class="apart" class:alarm={said !== verdict}>{said === verdict ? said : `‘${said}’`}</td>
+      {#each otherVerdicts as otherVerdict, nth (nth)}
+        <td class="apart" class:alarm={otherVerdict !== verdict}
+          >{otherVerdict === verdict ? otherVerdict : `‘${otherVerdict}’`}</td
+        >
       {/each}
     </tr>
   </tbody>

@@ -27,11 +27,11 @@
   }
   const { name, watch, sentence, mesh, protocol, meshShare, controls, legend, children }: Props = $props();
 
-  /** So few leave room for names that the last row can read. */
+  /** Up to this many nodes, there is room for names that the last row can read. */
   const MAX_ENLARGED = 12;
 
-  const { seen, desk, teacher } = $derived(watch);
-  const motion = $derived(watch.motion && flightsIn(seen.traceIndex, watch.motion, protocol));
+  const { classSnapshot, pageState, teacher } = $derived(watch);
+  const motion = $derived(watch.motion && flightsIn(classSnapshot.traceIndex, watch.motion, protocol));
 </script>
 
 <div class="watch" style:--columns="minmax(0, {meshShare}fr) minmax(0, {1 - meshShare}fr)">
@@ -40,7 +40,7 @@
     <div class="tools">
       <div>
         <ToolBar
-          networkTools={teacher.desk.networkTools}
+          networkTools={teacher.pageState.networkTools}
           canUndo={snapshot.canUndo}
           offline={snapshot.server !== 'connected'}
           canAim
@@ -58,8 +58,8 @@
       label={teacher ? 'The mesh as the nodes report it' : 'The mesh as it was'}
       {mesh}
       {motion}
-      {desk}
-      tools={teacher?.desk.networkTools ?? null}
+      {pageState}
+      tools={teacher?.pageState.networkTools ?? null}
       {legend}
     />
   </div>

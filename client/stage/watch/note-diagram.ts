@@ -6,10 +6,10 @@ import type { NodeId } from '#src/vocabulary.ts';
 
 /** A space-time diagram of a few notes, and the comparison of two, as plain data. */
 
-/** More can't be read from the last row. */
+/** More rows and columns can't be read from the back of the room. */
 export const MAX_ROWS = 4;
 export const MAX_COLUMNS = 5;
-const MAX_ENTRIES = 6;
+const MAX_COMPARED_ENTRIES = 6;
 
 export interface NoteDiagram {
   /** The writers and readers of the notes. Their entries are the ones that the diagram shows, in this order. */
@@ -23,9 +23,8 @@ export interface NoteDiagram {
 }
 
 /**
- * The last few notes before `end`, as many as fit. An arrow's column is null while its note hasn't been read.
- *
- * @param order of the rows
+ * The last few notes before `end`, as many as fit, with rows in the given `order`. An arrow's column is null while its
+ * note hasn't been read.
  */
 export function noteDiagram(history: readonly WrittenNote[], end: number, order: readonly NodeId[]): NoteDiagram {
   const ids = new Set<NodeId>();
@@ -46,7 +45,7 @@ export function noteDiagram(history: readonly WrittenNote[], end: number, order:
     ...notes
       .filter((note) => note.by !== to && (note.to === null ? note.readers.has(to) : note.to === to))
       .map((note) => arrowTo(to, note)),
-    ...together(
+    ...mergeLateArrows(
       earlier
         .filter((note) => note.readers.has(to) && !wasReadBefore(notes, note, to))
         .map((note) => arrowTo(to, note)),
@@ -59,7 +58,7 @@ export function noteDiagram(history: readonly WrittenNote[], end: number, order:
   return {
     rows: rows.map((id) => ({
       id,
-      before: largest(earlier.filter((note) => note.by === id || wasReadBefore(notes, note, id))),
+      before: mergedVector(earlier.filter((note) => note.by === id || wasReadBefore(notes, note, id))),
     })),
     notes,
     arrows,
@@ -71,15 +70,15 @@ export function noteDiagram(history: readonly WrittenNote[], end: number, order:
  * Earlier notes that were only read now, as after a split, explain a jump in their reader's numbers. Those that arrived
  * between the same two columns become one arrow, with the largest of their entries.
  */
-function together(late: NoteDiagram['arrows']): NoteDiagram['arrows'] {
+function mergeLateArrows(late: NoteDiagram['arrows']): NoteDiagram['arrows'] {
   return [...new Set(late.map(({ column }) => column))].map((column) => {
     const arrows = late.filter((arrow) => arrow.column === column);
     const last = arrows.at(-1)!;
-    return { ...last, note: { ...last.note, vector: largest(arrows.map(({ note }) => note)) } };
+    return { ...last, note: { ...last.note, vector: mergedVector(arrows.map(({ note }) => note)) } };
   });
 }
 
-/** Whether that was before the first of these notes. */
+/** Whether `reader` read `note` before the first of `notes` was written. */
 function wasReadBefore(notes: readonly WrittenNote[], note: WrittenNote, reader: NodeId): boolean {
   return (columnOfReading(notes, note, reader) ?? Infinity) < 0;
 }
@@ -93,7 +92,7 @@ function columnOfReading(notes: readonly WrittenNote[], note: WrittenNote, reade
   return Math.max(notes.indexOf(note), next === -1 ? after : Math.min(after, next - 1)) + 0.5;
 }
 
-function largest(notes: readonly WrittenNote[]): Counts {
+function mergedVector(notes: readonly WrittenNote[]): Counts {
   const counts: { [node: string]: number } = {};
   for (const { vector } of notes)
     for (const [id, count] of Object.entries(vector)) counts[id] = Math.max(count, counts[id] ?? 0);
@@ -108,7 +107,9 @@ export function entriesThatMatter(a: WrittenNote, b: WrittenNote, order: readonl
   const all = [...new Set([...Object.keys(a.vector), ...Object.keys(b.vector)])] as NodeId[];
   const differs = (id: NodeId) => a.vector[id] !== b.vector[id];
   const chosen =
-    all.length <= MAX_ENTRIES ? all : [...new Set([a.by, b.by, ...all.filter(differs)])].slice(0, MAX_ENTRIES);
+    all.length <= MAX_COMPARED_ENTRIES
+      ? all
+      : [...new Set([a.by, b.by, ...all.filter(differs)])].slice(0, MAX_COMPARED_ENTRIES);
   const rest = all.filter((id) => !chosen.includes(id));
   return {
     ids: chosen.toSorted((one, other) => order.indexOf(one) - order.indexOf(other)),
@@ -117,14 +118,14 @@ export function entriesThatMatter(a: WrittenNote, b: WrittenNote, order: readonl
   };
 }
 
-/** The sentence for two notes. */
+/** Says how two notes are causally related, and why. */
 export function notesSentence(a: WrittenNote, b: WrittenNote, nameOf: (id: NodeId) => string): string {
   const [one, other] = [a, b].map(({ by, text }) => `${nameOf(by)}’s ‘${shortText(text)}’`);
   const verdict = causalRelation(a.vector, b.vector);
   if (verdict === 'concurrent') return `${one} and ${other} are concurrent: neither writer knew of the other note.`;
   const later = verdict === 'before' ? b : a;
-  const why = a.by === b.by ? 'one person wrote both' : `${nameOf(later.by)} already knew of the other note`;
-  return `${one} happened ${verdict} ${other}: ${why}.`;
+  const reason = a.by === b.by ? 'one person wrote both' : `${nameOf(later.by)} already knew of the other note`;
+  return `${one} happened ${verdict} ${other}: ${reason}.`;
 }
 
 export function shortText(text: string): string {

@@ -8,14 +8,14 @@ import type { DrawnMesh } from '../../views/mesh/drawn-mesh.ts';
 /** The words and the picture for a rumour, in free play or in the lab 'Rumours'. */
 
 /** For this long, the sentence is about the node that has just caught up. */
-const NEWS_MS: Milliseconds = 8_000;
+const CATCH_UP_SHOWN_MS: Milliseconds = 8_000;
 
-/** More are counted. */
+/** With more nodes than this, the sentence gives their number instead of their names. */
 const MAX_NAMED = 3;
 
 export const messagesOf = ({ tellings }: Spread): number => tellings.reduce((sum, { count }) => sum + count, 0);
 
-const counted = (count: number, what: string) => `${count} ${what}${count === 1 ? '' : 's'}`;
+const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 export function rumourSentence(spread: Spread, { nodes, at }: Pick<Scene, 'nodes' | 'at'>): string {
   const { knowers } = spread;
@@ -24,7 +24,7 @@ export function rumourSentence(spread: Spread, { nodes, at }: Pick<Scene, 'nodes
   const howMany = unaware.length === 0 ? `All ${nodes.length}` : `${knowers.length} of ${nodes.length}`;
   const last = knowers.at(-1);
   if (last === undefined) return 'Everybody who knew the rumour has left, or has forgotten it.';
-  if (last.hasAsked && at - last.at < NEWS_MS)
+  if (last.hasAsked && at - last.at < CATCH_UP_SHOWN_MS)
     return `${nameOf(last.id)} has caught up by asking ${nameOf(last.from)} for news. ${howMany} know the rumour.`;
   if (unaware.length === 0)
     return `${howMany} know the rumour. Telling it took ${counted(messagesOf(spread), 'message')}.`;
@@ -42,7 +42,7 @@ function unawareWords(unaware: readonly SceneNode[]): string {
   return `${names} ${unaware.length === 1 ? 'hasn’t' : 'haven’t'} heard it`;
 }
 
-/** Those who know it take its colour and show their number, and an arrow says from whom they have it. */
+/** Nodes that know the rumour take its colour and show their hop count, and an arrow says from whom they have it. */
 export function withRumour(mesh: DrawnMesh, spread: Spread | null, color: string): DrawnMesh {
   const knowers = new Map<string, Knower>(spread?.knowers.map((knower) => [knower.id, knower]));
   const nameOf = (id: NodeId) => mesh.nodes.find((node) => node.id === id)?.name ?? 'somebody';
@@ -66,8 +66,8 @@ export function withRumour(mesh: DrawnMesh, spread: Spread | null, color: string
 }
 
 /**
- * The same from the reports of a round of 'Rumours'. Its numbers are rounds, not hops. In a lecture, it adds up the
- * teams.
+ * A rumour's spread, from the reports of a round of the lab 'Rumours'. Its numbers are rounds, not hops. In a lecture,
+ * it adds up the teams.
  */
 export function spreadInLab(notes: readonly NoteEvent[], round: number, until: Milliseconds): Spread | null {
   const knowers = new Map<NodeId, Knower>();
@@ -78,8 +78,8 @@ export function spreadInLab(notes: readonly NoteEvent[], round: number, until: M
     if (kind !== 'told' || detail['round'] !== round || at > until) continue;
     const { rumour, heardIn, from, calls: callsSoFar } = detail;
     if (typeof rumour === 'string' && Number.isInteger(heardIn) && !knowers.has(id)) {
-      const teller = parseNodeId(String(from)) ?? null;
-      knowers.set(id, { id, at, from: teller, hops: Number(heardIn) % 100, hasAsked: false, isTelling: true });
+      const source = parseNodeId(String(from)) ?? null;
+      knowers.set(id, { id, at, from: source, hops: Number(heardIn) % 100, hasAsked: false, isTelling: true });
       texts.add(rumour);
     }
     // A node calls once a round at most, and reports after each.

@@ -2,23 +2,23 @@ import type { Milliseconds } from '#src/vocabulary.ts';
 import type { ClassSnapshot } from '../../session/class-view.svelte.ts';
 import type { TeacherActions, TeacherLessonView, TeacherSnapshot } from '../../session/snapshots.ts';
 import type { StageState } from '../stage-state.svelte.ts';
-import type { TeacherDesk } from '../teacher-desk.svelte.ts';
+import type { TeacherPageState } from '../teacher-desk.svelte.ts';
 
-/** What each of the four things to watch gets, live or in a recording. */
+/** What each of the four demonstrations (gossip, clocks, leader, board) gets, live or in a recording. */
 export type WatchProps = {
-  readonly seen: ClassSnapshot;
+  readonly classSnapshot: ClassSnapshot;
   /** The moment at which moving messages are drawn. Null if none are. */
   readonly motion: (() => Milliseconds) | null;
-  readonly desk: StageState;
+  readonly pageState: StageState;
   readonly lesson: TeacherLessonView | null;
   /** Null in a recording, where nothing can be changed. */
-  readonly teacher: Teaching | null;
+  readonly teacher: TeacherControls | null;
 };
 
-export interface Teaching {
+export interface TeacherControls {
   readonly snapshot: TeacherSnapshot;
   readonly actions: TeacherActions;
-  readonly desk: TeacherDesk;
+  readonly pageState: TeacherPageState;
 }
 
 /** The simulated students that can do something now. */

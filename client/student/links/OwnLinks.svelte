@@ -14,14 +14,14 @@
   type Props = {
     snapshot: StudentSnapshot;
     actions: StudentActions;
-    /** Below something to watch, which has the most room, and says what has happened to this node's plug. */
+    /** True below a demonstration, which needs the room, and already says what has happened to this node's plug. */
     isSmall?: boolean;
   };
   const { snapshot, actions, isSmall = false }: Props = $props();
-  const { self, peers, partial, orders, lesson } = $derived(snapshot);
+  const { self, peers, partial, imposedFaults, lesson } = $derived(snapshot);
 
   let showsAll = $state(false);
-  /** In a lecture, a finger couldn't hit one of so many. */
+  /** In a lecture, only linked peers are shown at first: a finger couldn't hit one of so many. */
   const shown = $derived(partial && !showsAll ? peers.filter(({ link }) => link !== 'closed') : peers);
   const mesh = $derived(drawnByStudent({ self, peers: shown, partial }));
 
@@ -33,7 +33,7 @@
       : null,
   );
 
-  /** Those of the largest full mesh, unless the teacher has raised that. More are chosen from a menu. */
+  /** As many links as in the largest default full mesh. With more, the student chooses from a menu. */
   const MAX_TAPPED_LINKS = 24;
   const hasMenu = $derived(lesson === null && shown.length > MAX_TAPPED_LINKS);
   let chosenId = $state('');
@@ -55,8 +55,9 @@
 
   const status = $derived.by(() => {
     if (lesson !== null) return 'While a lab is open, you can’t cut links.';
-    if (orders.unpluggedBy !== null && !isSmall) return `${orders.unpluggedBy} has pulled your plug.`;
-    const namesOf = (by: PeerView['cutBy']) => peers.filter(({ cutBy }) => cutBy === by).map(({ name }) => name);
+    if (imposedFaults.unpluggedBy !== null && !isSmall) return `${imposedFaults.unpluggedBy} has pulled your plug.`;
+    const namesOf = (cutter: PeerView['cutBy']) =>
+      peers.filter(({ cutBy }) => cutBy === cutter).map(({ name }) => name);
     const [own, theirs] = [namesOf('self'), namesOf('peer')];
     const whose = theirs.length === 1 ? 'its link' : 'their links';
     const cutOff = theirs.length === 0 ? '' : `${shortNameList(theirs)} cut ${whose} to you. `;
@@ -66,13 +67,13 @@
   });
 </script>
 
-{#snippet upon(node: DrawnNode, radius: number)}
+{#snippet overlay(node: DrawnNode, radius: number)}
   {#if snapshot.election}<RoleBadge {snapshot} {node} {radius} />{/if}
 {/snippet}
 
 <div class="links" class:isSmall class:crowded={shown.length > 8}>
   <p class="small" class:dim={problem === null} class:alarm={problem !== null} role="status">{problem ?? status}</p>
-  <MeshPicture label="Me and my links" nodes={mesh.nodes} links={mesh.links} centreId={self.id} {upon} {taps} />
+  <MeshPicture label="Me and my links" nodes={mesh.nodes} links={mesh.links} centreId={self.id} {overlay} {taps} />
   <div class="below">
     {#if !isSmall}
       <Legend nodes={mesh.nodes} links={mesh.links} />

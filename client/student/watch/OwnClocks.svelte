@@ -19,11 +19,11 @@
   let draft = $state('');
   /** Until the student chooses: whoever wrote last, or else the next in the alphabet. */
   let chosen = $state<NodeId | 'everybody' | null>(null);
-  const usual = $derived(
+  const defaultRecipient = $derived(
     deliveries.findLast(({ from, to }) => to === self.id && from !== self.id)?.from ??
       (peers.find(({ name }) => name > self.name) ?? peers[0])?.id,
   );
-  const to = $derived(peers.find(({ id }) => id === (chosen ?? usual))?.id ?? 'everybody');
+  const to = $derived(peers.find(({ id }) => id === (chosen ?? defaultRecipient))?.id ?? 'everybody');
   let problem = $state<string | null>(null);
 
   function send(event: SubmitEvent): void {

@@ -13,16 +13,16 @@
   let draft = $state('');
   let problem = $state<string | null>(null);
 
-  const how = $derived.by(() => {
+  const routeText = $derived.by(() => {
     if (heard === null) return '';
     const { from, hops, hasAsked, told } = heard;
-    const way = `It has come over ${hops === 1 ? 'one link' : `${hops} links`}.`;
-    const came =
+    const hopsText = `It has come over ${hops === 1 ? 'one link' : `${hops} links`}.`;
+    const originText =
       from === null
         ? 'You started it.'
-        : `${hasAsked ? `You asked ${nameOf(from)} for news` : `${nameOf(from)} told you`}. ${way}`;
-    if (told === null) return `${came} You’re about to pass it on.`;
-    return `${came} ${told.length === 0 ? 'You had nobody else to tell.' : `You told ${listOf(told.map(nameOf))}.`}`;
+        : `${hasAsked ? `You asked ${nameOf(from)} for news` : `${nameOf(from)} told you`}. ${hopsText}`;
+    if (told === null) return `${originText} You’re about to pass it on.`;
+    return `${originText} ${told.length === 0 ? 'You had nobody else to tell.' : `You told ${listOf(told.map(nameOf))}.`}`;
   });
 
   function start(event: SubmitEvent): void {
@@ -36,7 +36,7 @@
   <div class="heard" role="status">
     {#if heard}
       <p class="rumour">‘{heard.rumour.text}’</p>
-      <p>{how}</p>
+      <p>{routeText}</p>
     {:else}
       <p class="rumour dim">You haven’t heard a rumour.</p>
     {/if}

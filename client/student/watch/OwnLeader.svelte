@@ -14,7 +14,7 @@
 
 <section class="stack" aria-label="My part in the election">
   <div class="me beside">
-    <NodeDisc look={snapshot.self.state} size={68} upon={role} />
+    <NodeDisc look={snapshot.self.state} size={68} overlay={role} />
     <div>
       <p class="belief" role="status">{belief}</p>
       <p>{vote}</p>

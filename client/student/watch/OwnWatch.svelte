@@ -8,7 +8,7 @@
 
   /** What the teacher has put on the phones, below this node's plug. The board itself follows, from `board/own/`. */
   const { snapshot, actions }: OwnWatchProps = $props();
-  const { self, peers, orders, watching } = $derived(snapshot);
+  const { self, peers, imposedFaults, watching } = $derived(snapshot);
 
   const PARTS = {
     gossip: { title: 'Gossip', Part: OwnGossip },
@@ -24,8 +24,8 @@
   const reached = $derived(peers.filter(({ link, verdict }) => link === 'open' && verdict !== 'dead').length);
   const status = $derived.by(() => {
     const onBoard = (sentence: string) => (watching === 'board' ? ` ${sentence}` : '');
-    if (orders.unpluggedBy !== null)
-      return `${orders.unpluggedBy} has pulled your plug. It goes back in by itself.${onBoard('Write anyway.')}`;
+    if (imposedFaults.unpluggedBy !== null)
+      return `${imposedFaults.unpluggedBy} has pulled your plug. It goes back in by itself.${onBoard('Write anyway.')}`;
     if (!self.plugged) return `You’re unplugged.${onBoard('Write anyway: your edits merge when you come back.')}`;
     if (peers.length === 0) return 'You’re the only one here so far.';
     // In a lecture, a node only has links to a few of the others.
@@ -39,7 +39,7 @@
     <h2>{title}</h2>
     <p class="dim" class:tall={watching === 'board'} role="status">{status}</p>
   </div>
-  <Button disabled={orders.unplugged} onclick={() => (self.plugged ? actions.unplug() : actions.plug())}>
+  <Button disabled={imposedFaults.unplugged} onclick={() => (self.plugged ? actions.unplug() : actions.plug())}>
     {self.plugged ? 'Unplug me' : 'Plug me in'}
   </Button>
 </section>

@@ -10,8 +10,10 @@ interface OwnElection {
   readonly canUnplugLeader: boolean;
 }
 
-export function ownElection(snapshot: Pick<StudentSnapshot, 'election' | 'self' | 'peers' | 'orders'>): OwnElection {
-  const { election, self, peers, orders } = snapshot;
+export function ownElection(
+  snapshot: Pick<StudentSnapshot, 'election' | 'self' | 'peers' | 'imposedFaults'>,
+): OwnElection {
+  const { election, self, peers, imposedFaults } = snapshot;
   if (election === null || self.state === 'crashed') {
     const belief = self.state === 'crashed' ? 'I have crashed.' : 'I haven’t heard of an election yet.';
     return { belief, vote: '', task: '', canUnplugLeader: false };
@@ -25,7 +27,7 @@ export function ownElection(snapshot: Pick<StudentSnapshot, 'election' | 'self' 
     belief: leaderSentence(snapshot),
     // A learner's belief already says that it has no vote, if it knows a leader.
     vote: role !== 'learner' ? voted : election.leader === null ? 'I have no vote.' : '',
-    task: taskOf(canUnplugLeader, self.plugged, orders.unplugged),
+    task: taskOf(canUnplugLeader, self.plugged, imposedFaults.unplugged),
     canUnplugLeader,
   };
 }

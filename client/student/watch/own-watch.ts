@@ -1,6 +1,6 @@
 import type { StudentActions, StudentSnapshot } from '../../session/snapshots.ts';
 
-/** What a phone's part of each thing to watch gets. */
+/** What a phone's part of each demonstration gets. */
 export type OwnWatchProps = {
   readonly snapshot: StudentSnapshot;
   readonly actions: StudentActions;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Names without a shape are written as text. */
+  /** A lab's badge in a node's disc: a shape or a colour if its name is known here, and otherwise the name as text. */
   interface Props {
     badge: string;
     radius: number;
@@ -8,7 +8,7 @@
   }
   const { badge, radius, onColor = false }: Props = $props();
 
-  const SHAPES: { readonly [badge: string]: string } = {
+  const BADGE_PATHS: { readonly [badge: string]: string } = {
     sword: 'M-4.5 1.5 4-7l4-1-1 4-8.5 8.5M-6.5-.5l7 7M-3 3l-4.5 4.5',
     lock: 'M-6-1H6V8H-6zM-3.5-1v-3a3.5 3.5 0 0 1 7 0v3',
     cup: 'M-8-4H3v7a4 4 0 0 1-4 4H-4a4 4 0 0 1-4-4zM3-2h2a2 2 0 0 1 0 4H3',
@@ -19,8 +19,8 @@
 <g transform="scale({(radius / 17).toFixed(2)})" aria-hidden="true">
   {#if COLOURS.includes(badge)}
     <circle class={badge} r="9" />
-  {:else if SHAPES[badge]}
-    <path d={SHAPES[badge]} />
+  {:else if BADGE_PATHS[badge]}
+    <path d={BADGE_PATHS[badge]} />
   {:else}
     <text class:onColor y={onColor ? 7.5 : 4.5} text-anchor="middle">{badge}</text>
   {/if}

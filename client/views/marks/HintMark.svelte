@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Hint } from './hints.ts';
 
-  /** Around the origin of its SVG group. */
+  /** A small icon for one of a node's faults, drawn around the origin of its SVG group. */
   const { hint }: { hint: Hint } = $props();
 </script>
 

@@ -9,30 +9,30 @@
   }
   const { look, radius: r, withTerm = false }: Props = $props();
 
-  const away = $derived(r + (r < 14 ? 3.5 : 5));
+  const ringRadius = $derived(r + (r < 14 ? 3.5 : 5));
   const stroke = $derived(r < 14 ? 1.8 : 2.5);
   const crown = $derived(r < 14 ? 0.75 : r > 28 ? 1.25 : 1);
 </script>
 
 <g class="role">
   {#if look.role === 'leader'}
-    <circle class="ring" r={away} stroke-width={stroke} />
+    <circle class="ring" r={ringRadius} stroke-width={stroke} />
     <path
       class="crown"
-      transform="translate(0 {-away - 4}) scale({crown})"
+      transform="translate(0 {-ringRadius - 4}) scale({crown})"
       d="M-9 0l-2-11 6.5 5L0-15l4.5 9 6.5-5-2 11z"
     />
   {:else if look.role === 'candidate'}
-    <circle class="ring" r={away} stroke-width={stroke} stroke-dasharray="6 4.5" />
+    <circle class="ring" r={ringRadius} stroke-width={stroke} stroke-dasharray="6 4.5" />
   {/if}
-  {#if look.patience !== null}
+  {#if look.timeoutShareLeft !== null}
     <circle
       class="left"
       r={r - (r < 14 ? 3.2 : 4.5)}
       stroke-width={stroke}
       pathLength="1"
       transform="rotate(-90)"
-      style:--spent={1 - look.patience}
+      style:--spent={1 - look.timeoutShareLeft}
     />
   {/if}
   {#if withTerm && look.term > 0 && r >= 14}

@@ -14,23 +14,23 @@ export const LINK_WORDS: { readonly [Look in LinkLook]: string } = {
 };
 
 /** If one end is silent, the other's report counts for both. */
-export interface Ends {
+export interface LinkEnds {
   readonly a: LinkState;
   readonly b: LinkState;
   readonly path?: Path | null;
 }
 
-export function lookOfLink({ a, b, path }: Ends): LinkLook {
+export function lookOfLink({ a, b, path }: LinkEnds): LinkLook {
   if (a === b) return a === 'open' && path === 'relay' ? 'relayed' : a;
   if (a === 'open' || b === 'open') return 'split';
   if (a === 'cut' || b === 'cut') return 'cut';
   return a === 'connecting' || b === 'connecting' ? 'connecting' : 'closed';
 }
 
-/** By its worst fault. */
+/** One direction of a link is drawn by its worst fault. */
 export type DirectionLook = 'clear' | 'slow' | 'lossy' | 'garbled' | 'blackhole' | 'cut';
 
-export const WAY_WORDS: { readonly [Look in DirectionLook]: string } = {
+export const DIRECTION_WORDS: { readonly [Look in DirectionLook]: string } = {
   clear: 'as good as it is',
   slow: 'slow',
   lossy: 'lossy',

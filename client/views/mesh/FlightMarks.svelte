@@ -15,7 +15,7 @@
   const { stage, motion, oncount }: Props = $props();
 
   /** If a replay jumps forwards, messages older than this are skipped. */
-  const MAX_CAUGHT_UP_MS = 2_000;
+  const MAX_CATCH_UP_MS = 2_000;
 
   /** Half of a screen's frame rate: smooth enough for a mark that crosses a link in 250 ms. */
   const FRAME_MS = 30;
@@ -27,9 +27,9 @@
     const colors = new CanvasColors(canvas);
     const unwatch = colors.watch(() => {});
     const painter = new FlightPainter(canvas, colors, prefersReducedMotion.current);
-    const inSight = new VisibleFlights();
+    const visible = new VisibleFlights();
     const protocols = new Set<string>();
-    let seenUntil = motion.now() - MAX_CAUGHT_UP_MS;
+    let seenUntil = motion.now() - MAX_CATCH_UP_MS;
     let frame = 0;
     let drawnAt = -Infinity;
     let countedAt = -Infinity;
@@ -38,15 +38,15 @@
       if (at - drawnAt < FRAME_MS) return;
       drawnAt = at;
       const now = motion.now();
-      const from = Math.max(Math.min(seenUntil, now), now - MAX_CAUGHT_UP_MS);
+      const from = Math.max(Math.min(seenUntil, now), now - MAX_CATCH_UP_MS);
       seenUntil = now;
-      inSight.take(motion.flightsBetween(from, now), now);
-      const drawn = inSight.drawn();
+      visible.add(motion.flightsBetween(from, now), now);
+      const drawn = visible.drawn();
       for (const { protocol } of drawn) protocols.add(protocol);
       painter.draw(drawn, now, stage.places);
       if (at - countedAt < COUNT_EVERY_MS) return;
       countedAt = at;
-      oncount({ drawn: drawn.length, all: inSight.all, protocols: inOrder(protocols) });
+      oncount({ drawn: drawn.length, all: visible.all, protocols: inOrder(protocols) });
     };
     // Browsers run no frames in a hidden tab, so nothing is drawn there.
     frame = requestAnimationFrame(draw);

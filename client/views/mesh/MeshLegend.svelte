@@ -20,7 +20,7 @@
     (['leader', 'candidate'] as const).filter((role) => mesh.nodes.some((node) => node.role?.role === role)),
   );
   const elected = $derived(mesh.nodes.some(({ role }) => role !== null && role.term > 0));
-  const waiting = $derived(mesh.nodes.some(({ role }) => (role?.patience ?? null) !== null));
+  const waiting = $derived(mesh.nodes.some(({ role }) => (role?.timeoutShareLeft ?? null) !== null));
   const hints = $derived(HINTS.filter((hint) => mesh.nodes.some((node) => node.hints.includes(hint))));
 </script>
 
@@ -34,7 +34,7 @@
     <li>
       <svg width="22" height={top + 11} viewBox="-11 {-top} 22 {top + 11}" aria-hidden="true">
         <circle class="node" r="5.5" />
-        <RoleMark look={{ role, term: 0, patience: null }} radius={5.5} />
+        <RoleMark look={{ role, term: 0, timeoutShareLeft: null }} radius={5.5} />
       </svg>
       {role}
     </li>
@@ -44,7 +44,7 @@
     <li>
       <svg width="22" height="22" viewBox="-11 -11 22 22" aria-hidden="true">
         <circle class="node" r="9.5" />
-        <RoleMark look={{ role: 'follower', term: 0, patience: 0.7 }} radius={9.5} />
+        <RoleMark look={{ role: 'follower', term: 0, timeoutShareLeft: 0.7 }} radius={9.5} />
       </svg>
       patience: once it is gone, the node wants to lead
     </li>

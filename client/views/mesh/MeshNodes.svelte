@@ -3,7 +3,7 @@
   import HintMark from '../marks/HintMark.svelte';
   import NodeMark from '../marks/NodeMark.svelte';
   import RoleMark from '../marks/RoleMark.svelte';
-  import { type MeshNode, NEW_NODES_A_FRAME } from './drawn-mesh.ts';
+  import { type MeshNode, NEW_NODES_PER_FRAME } from './drawn-mesh.ts';
   import type { MeshStage } from './mesh-stage.svelte.ts';
   import NodeName from './NodeName.svelte';
 
@@ -19,28 +19,28 @@
   }
   const { nodes, stage, selected, sides, onkey, onpress }: Props = $props();
 
-  let room = $state(NEW_NODES_A_FRAME);
+  let drawnCount = $state(NEW_NODES_PER_FRAME);
   $effect(() => {
-    if (room >= nodes.length) return;
-    const frame = requestAnimationFrame(() => (room += NEW_NODES_A_FRAME));
+    if (drawnCount >= nodes.length) return;
+    const frame = requestAnimationFrame(() => (drawnCount += NEW_NODES_PER_FRAME));
     return () => cancelAnimationFrame(frame);
   });
 
   const SIDE_WORDS = { one: 'on the first side', other: 'on the second side' } as const;
   /** Clockwise along the ring, from the upper right. */
   function hintAt(i: number, radius: number): string {
-    const away = radius + 5;
-    const turn = -0.9 + (i * 17) / away;
-    return `translate(${(away * Math.cos(turn)).toFixed(1)} ${(away * Math.sin(turn)).toFixed(1)})`;
+    const distancePx = radius + 5;
+    const angle = -0.9 + (i * 17) / distancePx;
+    return `translate(${(distancePx * Math.cos(angle)).toFixed(1)} ${(distancePx * Math.sin(angle)).toFixed(1)})`;
   }
 
-  function spoken(node: MeshNode): string {
+  function ariaLabelOf(node: MeshNode): string {
     const side = sides?.get(node.id);
     return side === undefined ? `${node.name}: ${node.words}` : `${node.name}: ${SIDE_WORDS[side]}, ${node.words}`;
   }
 </script>
 
-{#each nodes.slice(0, room) as node (node.id)}
+{#each nodes.slice(0, drawnCount) as node (node.id)}
   {@const place = stage.places.get(node.id)}
   {@const name = stage.names.get(node.id)}
   {#if place}
@@ -56,7 +56,7 @@
         tabindex="0"
         data-node={node.id}
         aria-pressed={sides ? sides.get(node.id) === 'one' : selected.has(node.id)}
-        aria-label={spoken(node)}
+        aria-label={ariaLabelOf(node)}
         onclick={(event) => {
           if (event.detail === 0) onpress(node.id);
         }}

@@ -6,18 +6,18 @@
   import MeshLinks from './MeshLinks.svelte';
   import { nameAround } from './name.ts';
   import NodeName from './NodeName.svelte';
-  import { type Place, placeAround } from './ring.ts';
+  import { type NodePlace, placeAround } from './ring.ts';
 
   interface Props {
     label: string;
     nodes: readonly DrawnNode[];
     links: readonly DrawnLink[];
     centreId: string;
-    upon: Snippet<[node: DrawnNode, radius: number]>;
+    overlay: Snippet<[node: DrawnNode, radius: number]>;
     /** What a tap on a node, or on the link to it, does. */
     taps: ReadonlyMap<string, { readonly label: string; readonly act: () => void }>;
   }
-  const { label, nodes, links, centreId, upon, taps }: Props = $props();
+  const { label, nodes, links, centreId, overlay, taps }: Props = $props();
 
   let width = $state(0);
   let height = $state(0);
@@ -34,7 +34,7 @@
   const REACH_PX = 34;
 
   /** A wedge from the centre over the link, the disc and its name, so that a finger needn't hit a hairline. */
-  function wedgeTo(place: Place): string {
+  function wedgeTo(place: NodePlace): string {
     const centre = places.get(centreId)!;
     const length = distance(centre, place) || 1;
     const [dx, dy] = [(place.x - centre.x) / length, (place.y - centre.y) / length];
@@ -69,7 +69,7 @@
         {@const { x, y, radius } = place}
         <g transform="translate({x.toFixed(1)} {y.toFixed(1)})">
           <NodeMark look={node.look} {radius} />
-          {@render upon(node, radius)}
+          {@render overlay(node, radius)}
           {#if place.isNameless}
             <title>{node.name}: {node.words}</title>
           {:else}

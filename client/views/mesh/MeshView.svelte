@@ -6,20 +6,20 @@
   import type { Box, Point } from './geometry.ts';
   import MeshLinks from './MeshLinks.svelte';
   import MeshNodes from './MeshNodes.svelte';
-  import { MeshInput, type HandActions } from './mesh-input.ts';
+  import { MeshInput, type MeshInputActions } from './mesh-input.ts';
   import { MeshStage } from './mesh-stage.svelte.ts';
   import type { FlightSource, MotionCount } from './flight-source.ts';
   import Wall from './Wall.svelte';
   import { smooth } from './wall.ts';
 
-  interface Props extends HandActions {
+  interface Props extends MeshInputActions {
     label: string;
     mesh: DrawnMesh;
     motion: FlightSource | null;
     /** In pixels. No node is placed there. */
     insets: { readonly top: number; readonly bottom: number };
     selectedNodes: ReadonlySet<string>;
-    /** The team that the picture of time shows. */
+    /** The team that the space-time diagram shows. */
     framed: readonly { readonly id: string }[];
     /** Keys of links. */
     selectedLinks: ReadonlySet<string>;
@@ -32,23 +32,26 @@
   const { sides, framed, drawing, stroke, oncount } = $derived(props);
 
   const stage = new MeshStage();
-  const hand = new MeshInput(stage, () => props);
+  const input = new MeshInput(stage, () => props);
   let width = $state(0);
   let height = $state(0);
-  let pointed = $state<string | null>(null);
+  let hoveredLink = $state<string | null>(null);
   const box = $derived<Box>({
     left: 4,
     top: insets.top,
     right: width - 4,
     bottom: height - insets.bottom,
   });
-  /** Keys of links, or ids of their nodes. */
-  const strong = $derived(new Set([...selectedNodes, ...selectedLinks, ...(pointed === null ? [] : [pointed])]));
-  const isStrong = ({ key, a, b }: MeshLink): boolean => strong.has(key) || strong.has(a) || strong.has(b);
+  /** The keys of highlighted links, and the ids of nodes whose links are all highlighted. */
+  const highlighted = $derived(
+    new Set([...selectedNodes, ...selectedLinks, ...(hoveredLink === null ? [] : [hoveredLink])]),
+  );
+  const isHighlighted = ({ key, a, b }: MeshLink): boolean =>
+    highlighted.has(key) || highlighted.has(a) || highlighted.has(b);
   /** With more links, the stubs at a wall only blur the picture, and the wall says the same. */
   const MAX_WITH_STUBS = 500;
   const plain = $derived(
-    mesh.links.filter((link) => !isStrong(link) && (!link.walled || mesh.links.length <= MAX_WITH_STUBS)),
+    mesh.links.filter((link) => !isHighlighted(link) && (!link.walled || mesh.links.length <= MAX_WITH_STUBS)),
   );
 
   const FRAME_PX = 4;
@@ -64,8 +67,8 @@
   // An effect, not a derived value, because the stage remembers where everything was.
   $effect(() => {
     if (width === 0 || box.bottom <= box.top) return;
-    const asked = [mesh, box] as const;
-    untrack(() => stage.arrange(...asked));
+    const inputs = [mesh, box] as const;
+    untrack(() => stage.arrange(...inputs));
   });
 </script>
 
@@ -77,32 +80,32 @@
       viewBox="0 0 {width} {height}"
       role="group"
       aria-label={label}
-      onpointerdown={(event) => hand.down(event)}
+      onpointerdown={(event) => input.down(event)}
       onpointermove={(event) => {
-        hand.move(event);
-        pointed = drawing || hand.busy ? null : hand.pointed;
+        input.move(event);
+        hoveredLink = drawing || input.busy ? null : input.hoveredLink;
       }}
-      onpointerup={(event) => hand.up(event)}
-      onpointercancel={() => hand.cancel()}
-      onpointerleave={() => (pointed = null)}
-      ondblclick={(event) => hand.twice(event)}
-      class:over={pointed !== null}
+      onpointerup={(event) => input.up(event)}
+      onpointercancel={() => input.cancel()}
+      onpointerleave={() => (hoveredLink = null)}
+      ondblclick={(event) => input.doubleClick(event)}
+      class:over={hoveredLink !== null}
     >
       {#if mesh.isPartitioned}<Wall {stage} />{:else if frame}<rect class="framed" {...frame} />{/if}
       <MeshLinks
         links={plain}
         places={stage.places}
-        look={strong.size > 0 || mesh.arrows?.length ? 'faint' : undefined}
+        look={highlighted.size > 0 || mesh.arrows?.length ? 'faint' : undefined}
       />
-      <MeshLinks links={mesh.links.filter(isStrong)} places={stage.places} look="strong" />
+      <MeshLinks links={mesh.links.filter(isHighlighted)} places={stage.places} look="strong" />
       {#if mesh.arrows}<Arrows arrows={mesh.arrows} places={stage.places} />{/if}
       <MeshNodes
         nodes={mesh.nodes}
         {stage}
         selected={selectedNodes}
         {sides}
-        onkey={(event, id) => hand.key(event, id)}
-        onpress={(id) => hand.press(id)}
+        onkey={(event, id) => input.key(event, id)}
+        onpress={(id) => input.press(id)}
       />
       {#if stroke.length > 1}<path class="stroke" d={smooth(stroke)} />{/if}
     </svg>

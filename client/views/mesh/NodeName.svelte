@@ -15,7 +15,7 @@
 <g transform="translate({name.x.toFixed(1)} {name.y.toFixed(1)})">
   <text
     class:overLinks
-    transform="rotate({name.turn.toFixed(1)})"
+    transform="rotate({name.rotation.toFixed(1)})"
     text-anchor={name.anchor}
     dy="0.35em"
     font-size={name.fontPx}
@@ -23,8 +23,8 @@
     <title>{node.name}: {node.words}</title>
     {name.text}
   </text>
-  {#if name.more}
-    <text class="more" y={LINE_PX} dy="0.35em" text-anchor="middle" font-size={name.fontPx}>{name.more}</text>
+  {#if name.caption}
+    <text class="more" y={LINE_PX} dy="0.35em" text-anchor="middle" font-size={name.fontPx}>{name.caption}</text>
   {/if}
 </g>
 

@@ -2,7 +2,7 @@
   import { distance } from './geometry.ts';
   import type { MeshStage } from './mesh-stage.svelte.ts';
   import { nearestIn } from './placement.ts';
-  import type { Place } from './ring.ts';
+  import type { NodePlace } from './ring.ts';
   import { wallPath } from './wall.ts';
 
   /** Bridges open the wall, and it surrounds nodes that were dragged to another side. */
@@ -10,11 +10,12 @@
 
   /** Between a disc and the wall, which would cross its name. */
   const GAP_PX = 24;
-  const isStray = (place: Place): boolean => place.area !== null && distance(place, nearestIn(place.area, place)) > 0;
-  const around = $derived([...stage.goals].filter(([, place]) => place.area === null || isStray(place)));
+  const isStray = (place: NodePlace): boolean =>
+    place.area !== null && distance(place, nearestIn(place.area, place)) > 0;
+  const around = $derived([...stage.targets].filter(([, place]) => place.area === null || isStray(place)));
 </script>
 
-<path class="wall" d={wallPath(stage.goals, stage.box)} />
+<path class="wall" d={wallPath(stage.targets, stage.box)} />
 {#each around as [id, place] (id)}
   {@const { x, y, radius } = stage.places.get(id) ?? place}
   <circle class:wall={isStray(place)} cx={x} cy={y} r={radius + GAP_PX} />

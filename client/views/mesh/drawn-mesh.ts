@@ -1,3 +1,6 @@
+// Turns a scene into what the picture of the class shows: the looks of nodes and links, and the groups that walls
+// separate.
+
 import type { LinkRule } from '#src/network/link-rule.ts';
 import type { RaftRole } from '#src/services/raft/standings.ts';
 import type { NodeId } from '#src/vocabulary.ts';
@@ -5,7 +8,7 @@ import { MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
 import type { Scene, SceneLink, SceneNode } from '../../session/scene.ts';
 import type { ObservedLink, TeacherLessonView } from '../../session/snapshots.ts';
 import { type Hint, hintsOf } from '../marks/hints.ts';
-import { type Ends, LINK_WORDS, lookOfLink } from '../marks/link-look.ts';
+import { type LinkEnds, LINK_WORDS, lookOfLink } from '../marks/link-look.ts';
 import { LOOK_WORDS, lookOfObserved, type RoleLook } from '../marks/node-look.ts';
 import { conditionWords } from '../rule-words.ts';
 import { type DrawnLink, type DrawnNode, linkKey } from './drawn.ts';
@@ -42,7 +45,7 @@ export interface MeshNode extends DrawnNode {
   /** The name of the classmate who holds its plug. */
   readonly unpluggedBy?: string | null;
   /** Below the name, such as its faults or its role in a lab. */
-  readonly more: string | null;
+  readonly caption: string | null;
 }
 
 export interface MeshLink extends DrawnLink {
@@ -55,11 +58,11 @@ function describeRole(
   nameOf: (id: string) => string,
 ): string {
   const follows = (role === 'follower' || role === 'learner') && leader !== null;
-  const what = follows ? `${role === 'learner' ? 'learns from' : 'follows'} ${nameOf(leader)}` : role;
-  return term === 0 ? what : `${what} in term ${term}`;
+  const roleText = follows ? `${role === 'learner' ? 'learns from' : 'follows'} ${nameOf(leader)}` : role;
+  return term === 0 ? roleText : `${roleText} in term ${term}`;
 }
 
-/** From the fifth group on, they repeat. The wall separates the groups anyway. */
+/** From the fifth group on, the colours repeat. The wall separates the groups anyway. */
 const GROUP_COLORS = ['var(--hue-blue)', 'var(--hue-amber)', 'var(--hue-green)', 'var(--hue-pink)'];
 
 function colorOf([side, other]: readonly number[], groups: number): string | null {
@@ -68,38 +71,44 @@ function colorOf([side, other]: readonly number[], groups: number): string | nul
 }
 
 /**
- * `play`: only links within the lab's groups are drawn. `active`: the keys of links that have recently carried its
+ * With a `lab`, only links within its groups are drawn. `active` has the keys of links that have recently carried its
  * messages.
  */
 export function drawnMesh(
   scene: Pick<Scene, 'nodes' | 'links' | 'partial'>,
-  play: Play | null = null,
+  lab: LabGroups | null = null,
   active: ReadonlySet<string> = new Set(),
 ): DrawnMesh {
-  const whole = drawnNetwork(scene);
-  return play === null || play.groups.length === 0 ? whole : drawnPlay(whole, play, active);
+  const network = drawnNetwork(scene);
+  return lab === null || lab.groups.length === 0 ? network : withLabGroups(network, lab, active);
 }
 
-type Play = Pick<TeacherLessonView, 'groups' | 'pairs' | 'phase'>;
+type LabGroups = Pick<TeacherLessonView, 'groups' | 'pairs' | 'phase'>;
 
 /** In larger groups, only links that carry the lab's messages are drawn: nobody could follow them all. */
-const MAX_LINKED = 8;
+const MAX_GROUP_WITH_ALL_LINKS = 8;
 
-function drawnPlay(whole: DrawnMesh, { groups, pairs, phase }: Play, active: ReadonlySet<string>): DrawnMesh {
-  const players = new Map<string, Play['groups'][number][number]>(groups.flat().map((player) => [player.id, player]));
+function withLabGroups(
+  network: DrawnMesh,
+  { groups, pairs, phase }: LabGroups,
+  active: ReadonlySet<string>,
+): DrawnMesh {
+  const players = new Map<string, LabGroups['groups'][number][number]>(
+    groups.flat().map((player) => [player.id, player]),
+  );
   const groupOf = new Map(groups.flatMap((group, i) => group.map(({ id }) => [id as string, i])));
   const ruled = new Set(pairs.map((pair) => [...pair].sort().join(' ')));
-  const matters = ({ a, b }: MeshLink) =>
+  const isRelevant = ({ a, b }: MeshLink) =>
     groupOf.has(a) &&
     groupOf.get(a) === groupOf.get(b) &&
-    (groups[groupOf.get(a)!]!.length <= MAX_LINKED || active.has(linkKey(a, b))) &&
+    (groups[groupOf.get(a)!]!.length <= MAX_GROUP_WITH_ALL_LINKS || active.has(linkKey(a, b))) &&
     (ruled.size === 0 || ruled.has([a, b].sort().join(' ')));
   // Nodes without a group watch together.
   const together = [...groups.keys(), undefined].map((i) =>
-    whole.nodes.flatMap(({ id }) => (groupOf.get(id) === i ? [id] : [])),
+    network.nodes.flatMap(({ id }) => (groupOf.get(id) === i ? [id] : [])),
   );
   return {
-    nodes: whole.nodes.map((node) => {
+    nodes: network.nodes.map((node) => {
       const player = players.get(node.id);
       const { badge = null, revealed = null, isClassmate = false } = player ?? {};
       const part = player?.part ?? 'watches';
@@ -109,22 +118,22 @@ function drawnPlay(whole: DrawnMesh, { groups, pairs, phase }: Play, active: Rea
       return {
         ...node,
         badge,
-        more: revealed ?? node.more ?? part,
+        caption: revealed ?? node.caption ?? part,
         color: null,
         role: null,
         words,
       };
     }),
     // After the round, a wall is the teacher's. Without all links, nodes on the same side would look alone.
-    links: whole.isPartitioned && phase === 'result' ? whole.links : whole.links.filter(matters),
-    groups: whole.isPartitioned ? whole.groups : together.filter(({ length }) => length > 0),
-    isPartitioned: whole.isPartitioned,
+    links: network.isPartitioned && phase === 'result' ? network.links : network.links.filter(isRelevant),
+    groups: network.isPartitioned ? network.groups : together.filter(({ length }) => length > 0),
+    isPartitioned: network.isPartitioned,
   };
 }
 
 function drawnNetwork(scene: Pick<Scene, 'nodes' | 'links' | 'partial'>): DrawnMesh {
   const names = new Map<string, string>(scene.nodes.map(({ id, name }) => [id, name]));
-  const rules: Passage[] = [];
+  const rules: DirectionRule[] = [];
   for (const { a, b, aToB, bToA } of scene.links) {
     if (aToB.cut || aToB.blackhole) rules.push({ from: a, to: b, cut: true });
     if (bToA.cut || bToA.blackhole) rules.push({ from: b, to: a, cut: true });
@@ -132,12 +141,12 @@ function drawnNetwork(scene: Pick<Scene, 'nodes' | 'links' | 'partial'>): DrawnM
   const ids = scene.nodes.map(({ id }) => id);
   const groups = groupsOf(ids, rules).toSorted((a, b) => b.length - a.length);
   const sides = sidesOf(groups);
-  const parted = (a: string, b: string): boolean => !sides.get(a)!.some((side) => sides.get(b)!.includes(side));
+  const isSeparated = (a: string, b: string): boolean => !sides.get(a)!.some((side) => sides.get(b)!.includes(side));
   return {
     nodes: scene.nodes.map((node) => drawnSceneNode(node, colorOf(sides.get(node.id)!, groups.length), names)),
     links: scene.links
       .filter(({ a, b }) => names.has(a) && names.has(b))
-      .map((link) => drawnSceneLink(link, parted(link.a, link.b)))
+      .map((link) => drawnSceneLink(link, isSeparated(link.a, link.b)))
       .filter(({ look }) => !scene.partial || look !== 'closed'),
     groups,
     isPartitioned: groups.length > 1,
@@ -146,9 +155,9 @@ function drawnNetwork(scene: Pick<Scene, 'nodes' | 'links' | 'partial'>): DrawnM
 
 function drawnSceneNode(node: SceneNode, color: string | null, names: ReadonlyMap<string, string>): MeshNode {
   const look = lookOfObserved(node);
-  const laid = conditionWords(node.condition);
+  const faultWords = conditionWords(node.condition);
   const { standing } = node;
-  const elected = standing === null ? '' : describeRole(standing, (id) => names.get(id) ?? id);
+  const roleWords = standing === null ? '' : describeRole(standing, (id) => names.get(id) ?? id);
   const state = look === 'joined' ? '' : LOOK_WORDS[look];
   const unpluggedBy = pullerOf(node);
   return {
@@ -159,14 +168,17 @@ function drawnSceneNode(node: SceneNode, color: string | null, names: ReadonlyMa
     role: standing,
     hints: hintsOf(node.condition),
     unpluggedBy,
-    more: [state, laid].filter((words) => words !== '').join(', ') || null,
-    words: [unpluggedBy === null ? LOOK_WORDS[look] : `unplugged by ${unpluggedBy}`, elected, laid]
+    caption: [state, faultWords].filter((words) => words !== '').join(', ') || null,
+    words: [unpluggedBy === null ? LOOK_WORDS[look] : `unplugged by ${unpluggedBy}`, roleWords, faultWords]
       .filter((words) => words !== '')
       .join(', '),
   };
 }
 
-/** In a recording, the name comes from the unplugged node, which may report anything. */
+/**
+ * The name of the classmate who has pulled this node's plug. In a recording, it comes from that node, which may report
+ * anything.
+ */
 export function pullerOf({ condition: { unpluggedBy } }: SceneNode): string | null {
   return typeof unpluggedBy === 'string' ? unpluggedBy.slice(0, MAX_NAME_LENGTH) : null;
 }
@@ -177,7 +189,7 @@ function drawnSceneLink(link: SceneLink, walled: boolean): MeshLink {
   return { key: linkKey(a, b), a, b, ends, aToB, bToA, walled, look: combinedLookOf({ ends, aToB, bToA }) };
 }
 
-function endsOf(link: Pick<ObservedLink, 'fromA' | 'fromB' | 'path'>): Ends {
+function endsOf(link: Pick<ObservedLink, 'fromA' | 'fromB' | 'path'>): LinkEnds {
   const known = link.fromA ?? link.fromB ?? 'closed';
   return { a: link.fromA ?? known, b: link.fromB ?? known, path: link.path };
 }
@@ -190,24 +202,28 @@ export function wordsOfLink(
   return `${nameOf(link.a)} and ${nameOf(link.b)}: ${LINK_WORDS[lookOfLink(endsOf(link))]}`;
 }
 
-/** A lecture appears within a few frames: in one, the page would stand still. */
-export const NEW_NODES_A_FRAME = 25;
+/** A lecture appears over a few frames. Drawn in one, it would freeze the page. */
+export const NEW_NODES_PER_FRAME = 25;
 
-/** With more lines in a picture of time, no arrow can be followed to its end. */
+/** With more lines in a space-time diagram, no arrow can be followed to its end. */
 const MAX_LINES = 40;
 
-/** In a lecture: the selected nodes, the team or the neighbours of the first, and those in `also`. Null if all fit. */
-export function someInTime(
+/**
+ * The nodes that a lecture's space-time diagram shows: the selected ones, the team or the neighbours of the first, and
+ * those in `required`. Null if all fit.
+ */
+export function nodesForDiagram(
   { nodes, links }: DrawnMesh,
-  play: Pick<Play, 'groups'> | null,
+  lab: Pick<LabGroups, 'groups'> | null,
   selected: readonly string[],
-  also: readonly string[],
+  required: readonly string[],
 ): { readonly title: string; readonly nodes: readonly MeshNode[] } | null {
   if (nodes.length <= MAX_LINES) return null;
-  const first = selected[0] ?? play?.groups[0]?.[0]?.id ?? nodes[0]!.id;
-  const team = play?.groups.find((group) => group.some(({ id }) => id === first))?.map(({ id }) => id);
-  const near = team ?? links.flatMap(({ a, b, walled }) => (!walled && (a === first || b === first) ? [a, b] : []));
-  const shown = new Set([...new Set([first, ...also, ...selected, ...near])].slice(0, MAX_LINES));
+  const first = selected[0] ?? lab?.groups[0]?.[0]?.id ?? nodes[0]!.id;
+  const team = lab?.groups.find((group) => group.some(({ id }) => id === first))?.map(({ id }) => id);
+  const neighbours =
+    team ?? links.flatMap(({ a, b, walled }) => (!walled && (a === first || b === first) ? [a, b] : []));
+  const shown = new Set([...new Set([first, ...required, ...selected, ...neighbours])].slice(0, MAX_LINES));
   const { name } = nodes.find(({ id }) => id === first) ?? nodes[0]!;
   return { title: `${name}’s ${team ? 'team' : 'neighbours'}`, nodes: nodes.filter(({ id }) => shown.has(id)) };
 }
@@ -220,15 +236,15 @@ export function sidesOf<Node>(groups: readonly (readonly Node[])[]): ReadonlyMap
 }
 
 /** If at least this share of the nodes were bridges, only a few links are missing, and there's no wall. */
-const MAX_BRIDGES = 0.5;
+const MAX_BRIDGE_SHARE = 0.5;
 
-type Passage = Pick<LinkRule, 'from' | 'to' | 'cut' | 'blackhole'>;
+type DirectionRule = Pick<LinkRule, 'from' | 'to' | 'cut' | 'blackhole'>;
 
 /**
  * The partition that the rules add up to: groups between which nothing passes in either direction. A node that
  * can reach two groups is in both. If nothing is split, there's one group.
  */
-export function groupsOf(ids: readonly string[], rules: readonly Passage[]): readonly (readonly string[])[] {
+export function groupsOf(ids: readonly string[], rules: readonly DirectionRule[]): readonly (readonly string[])[] {
   // A wall through a lecture takes ten thousand rules, so nodes are numbers here.
   const numbers = new Map(ids.map((id, i) => [id, i]));
   const closed = new Uint8Array(ids.length ** 2);
@@ -237,23 +253,25 @@ export function groupsOf(ids: readonly string[], rules: readonly Passage[]): rea
     if ((cut || blackhole) && a !== undefined && b !== undefined) closed[a * ids.length + b] = 1;
   }
   if (!closed.includes(1)) return [ids];
-  const parted: Parted = (a, b) => closed[a * ids.length + b]! + closed[b * ids.length + a]! === 2;
-  const groups = componentsOf([...numbers.values()], parted).flatMap((component) => groupsWithin(component, parted));
+  const isSeparated: IsSeparated = (a, b) => closed[a * ids.length + b]! + closed[b * ids.length + a]! === 2;
+  const groups = componentsOf([...numbers.values()], isSeparated).flatMap((component) =>
+    groupsWithin(component, isSeparated),
+  );
   return groups.map((group) => group.map((i) => ids[i]!));
 }
 
-type Parted = (a: number, b: number) => boolean;
+type IsSeparated = (a: number, b: number) => boolean;
 
-function componentsOf(nodes: readonly number[], parted: Parted): number[][] {
-  const left = new Set(nodes);
+function componentsOf(nodes: readonly number[], isSeparated: IsSeparated): number[][] {
+  const unvisited = new Set(nodes);
   const components: number[][] = [];
   for (const first of nodes) {
-    if (!left.delete(first)) continue;
+    if (!unvisited.delete(first)) continue;
     const component = [first];
     for (const member of component)
-      for (const other of left)
-        if (!parted(member, other)) {
-          left.delete(other);
+      for (const other of unvisited)
+        if (!isSeparated(member, other)) {
+          unvisited.delete(other);
           component.push(other);
         }
     components.push(component);
@@ -266,17 +284,20 @@ function componentsOf(nodes: readonly number[], parted: Parted): number[][] {
  * component and few nodes are in two of them, those few are bridges. Otherwise only some links are missing, and
  * the component is one group.
  */
-function groupsWithin(component: readonly number[], parted: Parted): (readonly number[])[] {
-  const areLinked = (some: readonly number[]) => some.every((a, i) => some.slice(i + 1).every((b) => !parted(a, b)));
+function groupsWithin(component: readonly number[], isSeparated: IsSeparated): (readonly number[])[] {
+  const areLinked = (members: readonly number[]) =>
+    members.every((a, i) => members.slice(i + 1).every((b) => !isSeparated(a, b)));
   // In a lecture, everything below takes too long for each redraw.
   if (areLinked(component)) return [component];
   const groups = new Map<string, readonly number[]>();
   for (const node of component) {
-    const near = component.filter((other) => !parted(node, other));
-    if (areLinked(near)) groups.set(near.join(' '), near);
+    const neighbours = component.filter((other) => !isSeparated(node, other));
+    if (areLinked(neighbours)) groups.set(neighbours.join(' '), neighbours);
   }
   const sides = sidesOf([...groups.values()]);
   const bridges = [...sides.values()].filter(({ length }) => length > 1).length;
   const covered = sides.size === component.length;
-  return covered && groups.size > 1 && bridges < component.length * MAX_BRIDGES ? [...groups.values()] : [component];
+  return covered && groups.size > 1 && bridges < component.length * MAX_BRIDGE_SHARE
+    ? [...groups.values()]
+    : [component];
 }

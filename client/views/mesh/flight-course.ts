@@ -4,11 +4,11 @@ import { type CanvasColors, clearCanvas } from '../canvas.ts';
 import { isBackground, isReply, lookOfProtocol } from '../protocol-looks.ts';
 import { type Disc, lineBetween, type Point } from './geometry.ts';
 
-/** Anything shorter would only flicker, so it's drawn for this long. The legend says so. */
+/** A shorter flight would only flicker, so it's drawn for this long. The legend says so. */
 export const SHORTEST_FLIGHT_MS: Milliseconds = 250;
 
 /** A lost message travels this part of its link and then falls, for this long. */
-const DIES_AT = 0.5;
+const LOST_AT_SHARE = 0.5;
 export const FALL_MS: Milliseconds = 700;
 const FALL_PX = 26;
 /** Nobody knows how long a lost message would have taken, so this is a typical time. */
@@ -17,29 +17,29 @@ const LOST_TRAVEL_MS: Milliseconds = 500;
 /** More marks than this only blur the picture. The legend says how many there are. */
 export const MAX_FLIGHTS_DRAWN = 300;
 
-interface Course {
+interface FlightPosition {
   /** 0 at the sender, 1 at the receiver. */
   readonly along: number;
   readonly fallenPx: number;
   readonly lost: boolean;
-  readonly over: boolean;
+  readonly isOver: boolean;
 }
 
 /** Without a known receipt, a message waits in the middle of its link until it's given up as lost, and then falls. */
-export function courseOf(flight: Flight, now: Milliseconds): Course {
+export function positionOf(flight: Flight, now: Milliseconds): FlightPosition {
   const { sentAt, arrivesAt, givenUpAt } = flight;
-  const past = now - sentAt;
+  const elapsedMs = now - sentAt;
   if (arrivesAt !== null) {
-    const along = past / Math.max(SHORTEST_FLIGHT_MS, arrivesAt - sentAt);
-    return { along: clamp(along), fallenPx: 0, lost: false, over: along >= 1 };
+    const along = elapsedMs / Math.max(SHORTEST_FLIGHT_MS, arrivesAt - sentAt);
+    return { along: clamp(along), fallenPx: 0, lost: false, isOver: along >= 1 };
   }
-  const along = DIES_AT * clamp(past / LOST_TRAVEL_MS);
+  const along = LOST_AT_SHARE * clamp(elapsedMs / LOST_TRAVEL_MS);
   const falling = now - Math.max(givenUpAt, sentAt + LOST_TRAVEL_MS);
   return {
     along,
     fallenPx: FALL_PX * clamp(falling / FALL_MS) ** 2,
     lost: falling >= 0,
-    over: falling >= FALL_MS,
+    isOver: falling >= FALL_MS,
   };
 }
 
@@ -52,7 +52,7 @@ const clamp = (share: number): number => Math.max(0, Math.min(1, share));
 export class VisibleFlights {
   #known = new Map<string, Flight>();
 
-  take(flights: readonly Flight[], now: Milliseconds): void {
+  add(flights: readonly Flight[], now: Milliseconds): void {
     for (const flight of flights) this.#known.set(flight.key, flight);
     this.expire(now);
   }
@@ -60,7 +60,7 @@ export class VisibleFlights {
   expire(now: Milliseconds): void {
     // If a replay jumps back, messages that haven't been sent yet disappear.
     for (const [key, flight] of this.#known)
-      if (courseOf(flight, now).over || flight.sentAt > now) this.#known.delete(key);
+      if (positionOf(flight, now).isOver || flight.sentAt > now) this.#known.delete(key);
   }
 
   get all(): number {
@@ -78,18 +78,18 @@ const CROSS_RADIUS = 4;
 /** Background messages are smaller, so that the lesson's own stand out. */
 const BACKGROUND_SCALE = 0.45;
 
-/** On a canvas, because hundreds of moving SVG elements would be slow. */
+/** Draws messages in flight on a canvas, because hundreds of moving SVG elements would be slow. */
 export class FlightPainter {
   readonly #context: CanvasRenderingContext2D;
   readonly #colors: CanvasColors;
-  readonly #still: boolean;
+  readonly #reducedMotion: boolean;
   #blank = true;
 
-  /** @param still light up links instead of moving marks */
-  constructor(canvas: HTMLCanvasElement, colors: CanvasColors, still: boolean) {
+  /** @param reducedMotion light up links instead of moving marks */
+  constructor(canvas: HTMLCanvasElement, colors: CanvasColors, reducedMotion: boolean) {
     this.#context = canvas.getContext('2d')!;
     this.#colors = colors;
-    this.#still = still;
+    this.#reducedMotion = reducedMotion;
   }
 
   draw(flights: readonly Flight[], now: Milliseconds, places: ReadonlyMap<string, Disc>): void {
@@ -100,12 +100,12 @@ export class FlightPainter {
       const from = places.get(flight.from);
       const to = places.get(flight.to);
       if (from === undefined || to === undefined) continue;
-      const course = courseOf(flight, now);
+      const position = positionOf(flight, now);
       const line = lineBetween(from, to);
       const scale = scaleOf(flight.protocol, from);
-      if (course.lost) this.#cross(placeOn(line, course), scale);
-      else if (this.#still) this.#light(line, flight, scale);
-      else this.#disc(placeOn(line, course), flight, scale);
+      if (position.lost) this.#cross(placeOn(line, position), scale);
+      else if (this.#reducedMotion) this.#light(line, flight, scale);
+      else this.#disc(placeOn(line, position), flight, scale);
     }
   }
 
@@ -155,7 +155,7 @@ function scaleOf(protocol: string, { radius }: Disc): number {
   return Math.min(isBackground(protocol) ? BACKGROUND_SCALE : 1, radius / (2 * MARK_RADIUS));
 }
 
-function placeOn([from, to]: readonly [Point, Point], { along, fallenPx }: Course): Point {
+function placeOn([from, to]: readonly [Point, Point], { along, fallenPx }: FlightPosition): Point {
   return {
     x: from.x + (to.x - from.x) * along,
     y: from.y + (to.y - from.y) * along + fallenPx,

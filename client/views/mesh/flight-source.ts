@@ -5,7 +5,7 @@ import type { Milliseconds } from '#src/vocabulary.ts';
 export interface MotionCount {
   readonly drawn: number;
   readonly all: number;
-  /** Those with visible messages since the view was opened. */
+  /** The protocols that have had visible messages since the view was opened. */
   readonly protocols: readonly string[];
 }
 

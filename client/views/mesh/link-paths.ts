@@ -1,12 +1,12 @@
 import type { Rule } from '#src/network/link-rule.ts';
 import {
   type DirectionLook,
-  type Ends,
+  type LinkEnds,
   LINK_WORDS,
   type LinkLook,
   lookOfDirection,
   lookOfLink,
-  WAY_WORDS,
+  DIRECTION_WORDS,
 } from '../marks/link-look.ts';
 import { type Disc, distance, lineBetween, type Point } from './geometry.ts';
 
@@ -32,7 +32,7 @@ export type PathKind = (typeof PATH_KINDS)[number];
 export type LinkPaths = { [Kind in PathKind]?: string };
 
 export interface LinkShape {
-  readonly ends: Ends;
+  readonly ends: LinkEnds;
   readonly aToB: Rule;
   readonly bToA: Rule;
   /** Its nodes are on different sides of a wall, so only stubs are drawn. */
@@ -42,7 +42,7 @@ export interface LinkShape {
 export type CombinedLook = Exclude<LinkLook, 'open'> | Exclude<DirectionLook, 'cut'> | 'one-way' | 'uneven';
 
 export const COMBINED_WORDS: { readonly [Look in CombinedLook]: string } = {
-  ...WAY_WORDS,
+  ...DIRECTION_WORDS,
   ...LINK_WORDS,
   clear: 'open',
   'one-way': 'one way only',
@@ -57,20 +57,20 @@ const LANE_PX = 3.2;
 const ARROW_PX = 11;
 
 export function combinedLookOf({ ends, aToB, bToA }: Omit<LinkShape, 'walled'>): CombinedLook {
-  const [there, back] = [lookOfDirection(aToB), lookOfDirection(bToA)];
-  if (there === 'cut' && back === 'cut') return 'cut';
+  const [forward, back] = [lookOfDirection(aToB), lookOfDirection(bToA)];
+  if (forward === 'cut' && back === 'cut') return 'cut';
   // An end that can't send reports the whole link as cut, although it's still open.
-  const oneCut = there === 'cut' || back === 'cut';
-  const seen = lookOfLink(ends);
-  const isRelayed = seen === 'relayed';
-  if (seen !== 'open' && !isRelayed && !(oneCut && isHalfOpen(ends))) return seen;
-  if (isClosed(there) && isClosed(back)) return 'blackhole';
-  if (there === back) return isRelayed && there === 'clear' ? seen : there;
-  return isClosed(there) || isClosed(back) ? 'one-way' : 'uneven';
+  const oneCut = forward === 'cut' || back === 'cut';
+  const reported = lookOfLink(ends);
+  const isRelayed = reported === 'relayed';
+  if (reported !== 'open' && !isRelayed && !(oneCut && isHalfOpen(ends))) return reported;
+  if (isClosed(forward) && isClosed(back)) return 'blackhole';
+  if (forward === back) return isRelayed && forward === 'clear' ? reported : forward;
+  return isClosed(forward) || isClosed(back) ? 'one-way' : 'uneven';
 }
 
-function isClosed(way: DirectionLook): boolean {
-  return way === 'cut' || way === 'blackhole';
+function isClosed(look: DirectionLook): boolean {
+  return look === 'cut' || look === 'blackhole';
 }
 
 function isHalfOpen({ a, b }: LinkShape['ends']): boolean {
@@ -116,12 +116,12 @@ export function addLink(paths: LinkPaths, shape: LinkShape, a: Disc, b: Disc): v
     case 'one-way': {
       const toB = !isClosed(lookOfDirection(shape.aToB));
       const works = toB ? shape.aToB : shape.bToA;
-      add(kindOfWay(lookOfDirection(works)), line.whole(0, ARROW_PX - 2, toB));
+      add(pathKindOf(lookOfDirection(works)), line.whole(0, ARROW_PX - 2, toB));
       return add('arrow', line.arrow(toB));
     }
     case 'uneven':
-      add(kindOfWay(lookOfDirection(shape.aToB)), line.whole(LANE_PX, ARROW_PX - 3, true));
-      add(kindOfWay(lookOfDirection(shape.bToA)), line.whole(-LANE_PX, ARROW_PX - 3, false));
+      add(pathKindOf(lookOfDirection(shape.aToB)), line.whole(LANE_PX, ARROW_PX - 3, true));
+      add(pathKindOf(lookOfDirection(shape.bToA)), line.whole(-LANE_PX, ARROW_PX - 3, false));
       return add('arrow', line.arrow(true, LANE_PX, 0.8) + line.arrow(false, -LANE_PX, 0.8));
   }
 }
@@ -133,11 +133,11 @@ export function linkSample(shape: LinkShape): LinkPaths {
 }
 
 /** Without the teacher's rules. */
-export function linkBetween(ends: Ends): LinkShape {
+export function linkBetween(ends: LinkEnds): LinkShape {
   return { ends, aToB: {}, bToA: {}, walled: false };
 }
 
-function kindOfWay(look: DirectionLook): PathKind {
+function pathKindOf(look: DirectionLook): PathKind {
   return look === 'slow' || look === 'lossy' || look === 'garbled' ? look : 'open';
 }
 
@@ -155,8 +155,8 @@ class Line {
   }
 
   /** @param short how far the line ends from the target's disc, in pixels */
-  whole(aside = 0, short = 0, toB = true): string {
-    return toB ? this.#piece(0, this.#length - short, aside) : this.#piece(short, this.#length, aside);
+  whole(offset = 0, short = 0, toB = true): string {
+    return toB ? this.#piece(0, this.#length - short, offset) : this.#piece(short, this.#length, offset);
   }
 
   half(fromA: boolean): string {
@@ -195,11 +195,11 @@ class Line {
     return `M${this.#at(this.#length / 2)}m-5 0l5 5 5-5-5-5Z`;
   }
 
-  arrow(toB: boolean, aside = 0, scale = 1): string {
+  arrow(toB: boolean, offset = 0, scale = 1): string {
     const tip = toB ? this.#length - 1 : 1;
     const back = toB ? tip - ARROW_PX * scale : tip + ARROW_PX * scale;
     const half = 4.6 * scale;
-    return `M${this.#at(tip, aside)}L${this.#at(back, aside + half)}L${this.#at(back, aside - half)}Z`;
+    return `M${this.#at(tip, offset)}L${this.#at(back, offset + half)}L${this.#at(back, offset - half)}Z`;
   }
 
   scissors(): string {
@@ -212,13 +212,13 @@ class Line {
     return blade(1) + blade(-1) + handle(1) + handle(-1);
   }
 
-  #piece(from: number, to: number, aside = 0): string {
-    return `M${this.#at(from, aside)}L${this.#at(to, aside)}`;
+  #piece(from: number, to: number, offset = 0): string {
+    return `M${this.#at(from, offset)}L${this.#at(to, offset)}`;
   }
 
-  #at(along: number, aside = 0): string {
-    const x = this.#a.x + this.#ux * along - this.#uy * aside;
-    const y = this.#a.y + this.#uy * along + this.#ux * aside;
+  #at(along: number, offset = 0): string {
+    const x = this.#a.x + this.#ux * along - this.#uy * offset;
+    const y = this.#a.y + this.#uy * along + this.#ux * offset;
     return `${x.toFixed(1)} ${y.toFixed(1)}`;
   }
 }

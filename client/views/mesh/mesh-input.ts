@@ -5,13 +5,13 @@ import type { MeshStage } from './mesh-stage.svelte.ts';
 /** A press that moves less than this is a click. */
 const CLICK_PX = 5;
 /** Points closer to each other than this add nothing to a line. */
-const FINE_PX = 3;
+const MIN_STEP_PX = 3;
 
-export interface HandActions {
+export interface MeshInputActions {
   /** The pointer draws a line instead of selecting and dragging. */
   readonly drawing: boolean;
-  /** @param more add it to the selection */
-  readonly onnode: (id: string, more: boolean) => void;
+  /** @param extendsSelection add the node to the selection */
+  readonly onnode: (id: string, extendsSelection: boolean) => void;
   readonly onlink: (key: string) => void;
   readonly onnothing: () => void;
   /** Called while a line is drawn, and once more when it's done or cancelled. */
@@ -33,12 +33,12 @@ type Press =
   | { readonly on: 'stroke'; points: Point[] };
 
 export class MeshInput {
-  pointed: string | null = null;
+  hoveredLink: string | null = null;
   #stage: MeshStage;
-  #actions: () => HandActions;
+  #actions: () => MeshInputActions;
   #press: Press | null = null;
 
-  constructor(stage: MeshStage, actions: () => HandActions) {
+  constructor(stage: MeshStage, actions: () => MeshInputActions) {
     this.#stage = stage;
     this.#actions = actions;
   }
@@ -61,11 +61,11 @@ export class MeshInput {
     const at = pointOf(event);
     const press = this.#press;
     if (press === null) {
-      this.pointed = this.#stage.nodeAt(at) === null ? this.#stage.linkAt(at) : null;
+      this.hoveredLink = this.#stage.nodeAt(at) === null ? this.#stage.linkAt(at) : null;
     } else if (press.on === 'stroke') {
-      if (distance(at, press.points.at(-1)!) < FINE_PX) return;
+      if (distance(at, press.points.at(-1)!) < MIN_STEP_PX) return;
       press.points = [...press.points, at];
-      this.#tell(press.points, false);
+      this.#emitStroke(press.points, false);
     } else if (press.on === 'node') {
       if (!press.moved && distance(at, press.at) < CLICK_PX) return;
       press.moved = true;
@@ -78,7 +78,7 @@ export class MeshInput {
     this.#press = null;
     if (press === null) return;
     const actions = this.#actions();
-    if (press.on === 'stroke') this.#tell([...press.points, pointOf(event)], true);
+    if (press.on === 'stroke') this.#emitStroke([...press.points, pointOf(event)], true);
     else if (press.on === 'node') {
       if (!press.moved) actions.onnode(press.id, event.shiftKey);
     } else {
@@ -89,11 +89,11 @@ export class MeshInput {
   }
 
   cancel(): void {
-    if (this.#press?.on === 'stroke') this.#tell([], true);
+    if (this.#press?.on === 'stroke') this.#emitStroke([], true);
     this.#press = null;
   }
 
-  twice(event: MouseEvent): void {
+  doubleClick(event: MouseEvent): void {
     const id = this.#stage.nodeAt(pointOf(event));
     if (id !== null) this.#stage.release(id);
   }
@@ -120,7 +120,7 @@ export class MeshInput {
     return true;
   }
 
-  #tell(points: readonly Point[], done: boolean): void {
+  #emitStroke(points: readonly Point[], done: boolean): void {
     this.#actions().onstroke(points, this.#stage.places, this.#stage.box, done);
   }
 }

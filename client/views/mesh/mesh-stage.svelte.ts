@@ -1,3 +1,5 @@
+// Where each node of the picture is: lays them out, animates their moves, and finds what is under the pointer.
+
 import { cubicOut } from 'svelte/easing';
 import { prefersReducedMotion, Tween } from 'svelte/motion';
 import type { DrawnMesh } from './drawn-mesh.ts';
@@ -13,9 +15,9 @@ const LINK_REACH_PX = 9;
 export class MeshStage {
   box = $state.raw<Box>({ left: 0, top: 0, right: 0, bottom: 0 });
   #mesh = $state.raw<DrawnMesh>({ nodes: [], links: [], groups: [], isPartitioned: false });
-  readonly #moving = new Tween<Places>(new Map(), { easing: cubicOut, interpolate: between });
-  readonly names = $derived(placeNames(this.#mesh.nodes, this.goals, this.box));
-  #arranged = '';
+  readonly #moving = new Tween<Places>(new Map(), { easing: cubicOut, interpolate: interpolatePlaces });
+  readonly names = $derived(placeNames(this.#mesh.nodes, this.targets, this.box));
+  #layoutKey = '';
   /** The places of nodes that nobody drags. */
   #homes: Places = new Map();
   #dragged = new Map<string, Point>();
@@ -24,20 +26,20 @@ export class MeshStage {
     return this.#moving.current;
   }
 
-  /** Where they are going. */
-  get goals(): Places {
+  /** Where the nodes will be once they've stopped moving. */
+  get targets(): Places {
     return this.#moving.target;
   }
 
   arrange(mesh: DrawnMesh, box: Box): void {
     this.#mesh = mesh;
     const key = JSON.stringify([mesh.groups, mesh.isPartitioned, box]);
-    if (key === this.#arranged) return;
-    this.#arranged = key;
+    if (key === this.#layoutKey) return;
+    this.#layoutKey = key;
     const isResized = widthOf(box) !== widthOf(this.box) || heightOf(box) !== heightOf(this.box);
-    const isStill = this.places === this.goals;
+    const isStill = this.places === this.targets;
     this.box = box;
-    this.#homes = placeNodes(mesh, box, this.goals);
+    this.#homes = placeNodes(mesh, box, this.targets);
     for (const id of this.#dragged.keys()) if (!this.#homes.has(id)) this.#dragged.delete(id);
     this.#move(isResized && isStill ? 0 : MOVE_MS);
   }
@@ -70,7 +72,7 @@ export class MeshStage {
     return nearest(links, LINK_REACH_PX);
   }
 
-  /** The nearest one within 45° of its direction. */
+  /** The nearest node within 45° of `direction`, for the arrow keys. */
   neighbour(id: string, direction: Point): string | null {
     const from = this.places.get(id);
     if (from === undefined) return null;
@@ -93,8 +95,8 @@ function nearest(all: readonly (readonly [string, number])[], within: number): s
   return best?.[0] ?? null;
 }
 
-/** Newcomers appear at their places. */
-function between(before: Places, after: Places): (share: number) => Places {
+/** Moves nodes from their old places to their new ones. Newcomers appear at theirs at once. */
+function interpolatePlaces(before: Places, after: Places): (share: number) => Places {
   return (share) =>
     new Map(
       [...after].map(([id, place]) => {

@@ -1,22 +1,22 @@
 import { type Box, centreOf, type Point } from './geometry.ts';
-import type { Place } from './ring.ts';
+import type { NodePlace } from './ring.ts';
 
-export interface Named {
+export interface LabelledNode {
   readonly id: string;
   readonly name: string;
-  /** Shown if the name is below its disc and there's room. */
-  readonly more?: string | null;
+  /** A second line, shown if the name is below its disc and there's room. */
+  readonly caption?: string | null;
 }
 
-/** Seen from the centre of its disc. */
+/** A name's position, relative to the centre of its disc. */
 export interface PlacedName extends Point {
   readonly anchor: 'start' | 'middle' | 'end';
   /** Degrees, clockwise. */
-  readonly turn: number;
+  readonly rotation: number;
   readonly fontPx: number;
   /** Cut to fit. */
   readonly text: string;
-  readonly more: string | null;
+  readonly caption: string | null;
 }
 
 /** Sides of a disc, in radians clockwise from the right. */
@@ -25,23 +25,23 @@ export const [RIGHT, BELOW, LEFT, ABOVE] = [0, Math.PI / 2, Math.PI, -Math.PI / 
 const MAX_WIDTH_PX = 150;
 const RAY_WIDTH_PX = 100;
 const GAP_PX = 8;
-/** There may be one on a disc. */
+/** Space for a leader's crown above a disc. */
 const CROWN_PX = 12;
 /** From a name to the line below it. */
 export const LINE_PX = 18;
 
 /** Keeps names off the links to the node in the middle. */
-export function nameAround(node: Named, place: Place, box: Box): PlacedName {
+export function nameAround(node: LabelledNode, place: NodePlace, box: Box): PlacedName {
   const side = place.ray ?? (place.y < centreOf(box).y ? ABOVE : BELOW);
   return nameAt(side, node, place, box, Math.min(MAX_WIDTH_PX, place.spacing - GAP_PX));
 }
 
 export function nameAt(
   side: number,
-  { name, more }: Named,
-  { x, y, radius, ray }: Place,
+  { name, caption }: LabelledNode,
+  { x, y, radius, ray }: NodePlace,
   box: Box,
-  mostPx = MAX_WIDTH_PX,
+  maxWidthPx = MAX_WIDTH_PX,
 ): PlacedName {
   const fontPx = radius < 14 ? 13 : 16;
   const [dx, dy] = [Math.cos(side), Math.sin(side)];
@@ -52,16 +52,16 @@ export function nameAt(
   const across = Math.max((box.right - x) / dx, (box.left - x) / dx);
   const down = Math.max((box.bottom - y) / dy, (box.top - y) / dy);
   const room = isCentred ? 2 * Math.min(x - box.left, box.right - x) : Math.min(across, down) - away - GAP_PX;
-  const widthPx = Math.min(ray === null ? mostPx : RAY_WIDTH_PX, room);
+  const widthPx = Math.min(ray === null ? maxWidthPx : RAY_WIDTH_PX, room);
   return {
     x: away * dx,
     y: away * dy,
     fontPx,
     anchor: isCentred ? 'middle' : isLeft ? 'end' : 'start',
     // Never upside down.
-    turn: ray === null ? 0 : (side * 180) / Math.PI + (isLeft ? 180 : 0),
+    rotation: ray === null ? 0 : (side * 180) / Math.PI + (isLeft ? 180 : 0),
     text: fitText(name, widthPx, fontPx),
-    more: isCentred && dy > 0 && more ? fitText(more, widthPx, fontPx) : null,
+    caption: isCentred && dy > 0 && caption ? fitText(caption, widthPx, fontPx) : null,
   };
 }
 
@@ -82,7 +82,7 @@ export function fitText(text: string, widthPx: number, fontPx: number): string {
   return `${kept.trimEnd()}…`;
 }
 
-/** An upper limit. */
+/** An upper bound of the text's width. */
 export function textWidthPx(text: string, fontPx: number): number {
   let ems = 0;
   for (const letter of text) ems += letterEms(letter);

@@ -5,28 +5,28 @@ import {
   fitText,
   LEFT,
   LINE_PX,
-  type Named,
+  type LabelledNode,
   nameAt,
   type PlacedName,
   RIGHT,
   textWidthPx,
 } from './name.ts';
-import { FEW, type Places } from './ring.ts';
+import { MAX_WITH_RAYS, type Places } from './ring.ts';
 
 /** Puts each name on a side of its disc where it's inside the picture and covers nothing. */
-export function placeNames(nodes: readonly Named[], places: Places, box: Box): ReadonlyMap<string, PlacedName> {
+export function placeNames(nodes: readonly LabelledNode[], places: Places, box: Box): ReadonlyMap<string, PlacedName> {
   const taken = [...places.values()].map((place) => squareAround(place, place.radius + 2));
   const names = new Map<string, PlacedName>();
   for (const node of nodes) {
     const place = places.get(node.id);
     if (place === undefined || place.isNameless) continue;
     if (place.ray !== null) {
-      names.set(node.id, nameAt(place.ray, node, place, (places.size > FEW.nodes && place.area) || box));
+      names.set(node.id, nameAt(place.ray, node, place, (places.size > MAX_WITH_RAYS.nodes && place.area) || box));
       continue;
     }
     const at = (side: number): PlacedName => nameAt(side, node, place, box);
     const below = withinRow(at(BELOW), place, places);
-    const options = [below, { ...below, more: null }, at(ABOVE), at(RIGHT), at(LEFT)];
+    const options = [below, { ...below, caption: null }, at(ABOVE), at(RIGHT), at(LEFT)];
     const [best] = options
       .map((name) => {
         const frame = frameOf(name, place);
@@ -44,17 +44,17 @@ export function placeNames(nodes: readonly Named[], places: Places, box: Box): R
 
 /** The line below a name goes halfway to the next disc in its row, whose own line takes the other half. */
 function withinRow(name: PlacedName, disc: Point, places: Places): PlacedName {
-  if (name.more === null) return name;
+  if (name.caption === null) return name;
   const row = [...places.values()].filter((other) => other !== disc && Math.abs(other.y - disc.y) < LINE_PX);
   const widthPx = Math.min(...row.map(({ x }) => Math.abs(x - disc.x)));
-  return { ...name, more: fitText(name.more, widthPx, name.fontPx) };
+  return { ...name, caption: fitText(name.caption, widthPx, name.fontPx) };
 }
 
-function frameOf({ x, y, anchor, text, fontPx, more }: PlacedName, disc: Point): Box {
+function frameOf({ x, y, anchor, text, fontPx, caption }: PlacedName, disc: Point): Box {
   const width = textWidthPx(text, fontPx);
   const left = disc.x + x - { start: 0, middle: width / 2, end: width }[anchor];
   const top = disc.y + y - fontPx * 0.6;
-  return { left, top, right: left + width, bottom: top + fontPx * 1.2 + (more === null ? 0 : LINE_PX) };
+  return { left, top, right: left + width, bottom: top + fontPx * 1.2 + (caption === null ? 0 : LINE_PX) };
 }
 
 function squareAround({ x, y }: Point, half: number): Box {

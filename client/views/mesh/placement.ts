@@ -1,6 +1,6 @@
 import { type DrawnMesh, sidesOf } from './drawn-mesh.ts';
 import { type Box, centreOf, distance, heightOf, middleOf, type Point, widthOf } from './geometry.ts';
-import { FEW, type Part, placeGroups, type Places } from './ring.ts';
+import { MAX_WITH_RAYS, type GroupArea, placeGroups, type Places } from './ring.ts';
 
 /** Between a group and the wall, and for bridges on the wall. */
 const WALL_PX = 14;
@@ -9,20 +9,26 @@ const BRIDGE_PX = 40;
 const BRIDGE_SPACING_PX = 108;
 const ASIDE_PX = 46;
 
-/** Puts bridges on the borders. Nodes in `at` move as little as possible; the others are new. */
+/**
+ * Places all nodes, with bridges on the borders between groups. Nodes in `previous` move as little as possible; the
+ * others are new.
+ */
 export function placeNodes(
   { groups, isPartitioned }: Pick<DrawnMesh, 'groups' | 'isPartitioned'>,
   box: Box,
-  at: ReadonlyMap<string, Point> = new Map(),
+  previous: ReadonlyMap<string, Point> = new Map(),
 ): Places {
   const sides = sidesOf(groups);
   const bridges = [...sides.keys()].filter((id) => sides.get(id)!.length > 1).sort();
-  const own = groups.map((group) => group.filter((id) => !bridges.includes(id))).filter(({ length }) => length > 0);
+  const withoutBridges = groups
+    .map((group) => group.filter((id) => !bridges.includes(id)))
+    .filter(({ length }) => length > 0);
   const wall = isPartitioned ? WALL_PX + (bridges.length > 0 ? BRIDGE_PX : 0) : 0;
-  const parts = isPartitioned ? divide(own, box, at) : tile(own, box, NARROWEST_PX);
-  const places = new Map(placeGroups(parts, wall, at));
+  const parts = isPartitioned ? divide(withoutBridges, box, previous) : tile(withoutBridges, box, NARROWEST_PX);
+  const places = new Map(placeGroups(parts, wall, previous));
   // Without names, tiles may be as narrow as they like.
-  if (!isPartitioned && [...places.values()][0]?.isNameless) return placeGroups(tile(own, box, 1), wall, at);
+  if (!isPartitioned && [...places.values()][0]?.isNameless)
+    return placeGroups(tile(withoutBridges, box, 1), wall, previous);
   const radius = [...places.values()][0]?.radius ?? 0;
   for (const [i, id] of bridges.entries()) {
     const [a = box, b = box] = sides
@@ -42,14 +48,14 @@ export function placeNodes(
 
 /** Dragged nodes push others aside. `dragged` has shares of the picture, from 0 to 1. */
 export function withDragged(places: Places, dragged: ReadonlyMap<string, Point>, box: Box): Places {
-  const put = new Map(
+  const draggedPoints = new Map(
     [...dragged].map(([id, { x, y }]) => [id, { x: box.left + x * widthOf(box), y: box.top + y * heightOf(box) }]),
   );
   return new Map(
     [...places].map(([id, place]) => {
-      let point = put.get(id) ?? place;
-      if (!put.has(id))
-        for (const other of put.values()) {
+      let point = draggedPoints.get(id) ?? place;
+      if (!draggedPoints.has(id))
+        for (const other of draggedPoints.values()) {
           const push = (place.radius * 2.5) / (distance(point, other) || 1);
           if (push > 1) point = { x: other.x + (point.x - other.x) * push, y: other.y + (point.y - other.y) * push };
         }
@@ -58,20 +64,20 @@ export function withDragged(places: Places, dragged: ReadonlyMap<string, Point>,
   );
 }
 
-/** Counts as this many more nodes, so that a lone node's side of the wall isn't a slit. */
+/** Each group counts as this many more nodes, so that a lone node's side of the wall isn't a slit. */
 const SPARE_NODES = 2;
-/** Of a side of the wall: width by height, or the other way round. */
+/** The smallest aspect ratio of a side of the wall, in either orientation. */
 const FLATTEST_SIDE = 0.7;
 
 /**
- * Larger groups get more. Groups stay on the side where their nodes already are, so a wall stays where somebody drew
- * it.
+ * Divides the box among the groups, by their size. Groups stay on the side where their nodes already are, so a wall
+ * stays where somebody drew it.
  */
-function divide(groups: readonly (readonly string[])[], box: Box, at: ReadonlyMap<string, Point>): Part[] {
+function divide(groups: readonly (readonly string[])[], box: Box, previous: ReadonlyMap<string, Point>): GroupArea[] {
   if (groups.length < 2) return groups.map((members) => ({ members, area: box }));
   const middles = new Map(
     groups.map((members) => {
-      const known = members.flatMap((id) => at.get(id) ?? []);
+      const known = members.flatMap((id) => previous.get(id) ?? []);
       return [members, known.length > 0 ? middleOf(known) : centreOf(box)];
     }),
   );
@@ -85,12 +91,12 @@ function divide(groups: readonly (readonly string[])[], box: Box, at: ReadonlyMa
   const axis = isSideways ? 'x' : 'y';
   const order = groups.toSorted((a, b) => middles.get(a)![axis] - middles.get(b)![axis]);
   const [firsts, others] = [order.slice(0, order.length / 2), order.slice(order.length / 2)];
-  const weight = (some: typeof order): number => some.flat().length + some.length * SPARE_NODES;
+  const weight = (subset: typeof order): number => subset.flat().length + subset.length * SPARE_NODES;
   const share = weight(firsts) / weight(order);
   const [x, y] = [box.left + width * share, box.top + height * share];
   return [
-    ...divide(firsts, isSideways ? { ...box, right: x } : { ...box, bottom: y }, at),
-    ...divide(others, isSideways ? { ...box, left: x } : { ...box, top: y }, at),
+    ...divide(firsts, isSideways ? { ...box, right: x } : { ...box, bottom: y }, previous),
+    ...divide(others, isSideways ? { ...box, left: x } : { ...box, top: y }, previous),
   ];
 }
 
@@ -99,14 +105,14 @@ const TILE_SHAPE = 1.5;
 /** Enough for two discs with their names. */
 const NARROWEST_PX = 180;
 
-/** For groups without a wall between them. */
-function tile(groups: readonly (readonly string[])[], box: Box, narrowest: number): Part[] {
+/** Lays out groups without a wall between them in a grid. */
+function tile(groups: readonly (readonly string[])[], box: Box, narrowest: number): GroupArea[] {
   const shape = widthOf(box) / heightOf(box) / TILE_SHAPE;
-  const most = Math.min(groups.length, Math.floor(widthOf(box) / narrowest));
-  const fitting = Math.max(1, Math.min(most, Math.round(Math.sqrt(groups.length * shape))));
+  const maxColumns = Math.min(groups.length, Math.floor(widthOf(box) / narrowest));
+  const fitting = Math.max(1, Math.min(maxColumns, Math.round(Math.sqrt(groups.length * shape))));
   const rows = Math.ceil(groups.length / fitting);
   // A lecture has no pixels to spare for an empty last row.
-  const columns = groups.flat().length > FEW.nodes ? Math.ceil(groups.length / rows) : fitting;
+  const columns = groups.flat().length > MAX_WITH_RAYS.nodes ? Math.ceil(groups.length / rows) : fitting;
   const [width, height] = [widthOf(box) / columns, heightOf(box) / rows];
   return groups.map((members, i) => {
     const left = box.left + (i % columns) * width;
@@ -115,7 +121,7 @@ function tile(groups: readonly (readonly string[])[], box: Box, narrowest: numbe
   });
 }
 
-/** At least `margin` away from the edges. */
+/** The nearest point in the box that is at least `margin` away from its edges. */
 export function nearestIn({ left, top, right, bottom }: Box, { x, y }: Point, margin = 0): Point {
   return {
     x: Math.max(left + margin, Math.min(right - margin, x)),

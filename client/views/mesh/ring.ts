@@ -1,8 +1,8 @@
 import { type Box, centreOf, type Disc, heightOf, middleOf, type Point, widthOf } from './geometry.ts';
 
-/** On an oval, so that no link passes under a node. */
+/** Where a node is drawn. Each group lies on an oval, so that no link passes under a node. */
 
-export interface Place extends Disc {
+export interface NodePlace extends Disc {
   /** Its side of the wall, or its team's tile. Null for a bridge, and if its name may go anywhere. */
   readonly area: Box | null;
   /** In a crowded group, names point outwards, like rays: this way, in radians clockwise from the right. */
@@ -13,9 +13,9 @@ export interface Place extends Disc {
   readonly isNameless?: boolean;
 }
 
-export type Places = ReadonlyMap<string, Place>;
+export type Places = ReadonlyMap<string, NodePlace>;
 
-export interface Part {
+export interface GroupArea {
   readonly members: readonly string[];
   readonly area: Box;
 }
@@ -38,7 +38,7 @@ const NAME_ENDS_PX = 25;
 /** Names that point outwards need up to this much all around, and discs this share of the distance. */
 const RAY_PX = 120;
 const CROWDING = 0.34;
-/** With less between them, discs would cover each other. */
+/** The largest radius of a disc, as a share of the spacing. With more, discs would cover each other. */
 const TOUCHING = 0.42;
 /** An oval flatter or taller than this no longer looks like a ring. Two nodes always fit side by side. */
 const FLATTEST = 2;
@@ -48,18 +48,23 @@ const PAIR_PX = 130;
 /** Names that point outwards are this high. */
 const RAY_SPACING_PX = 10.5;
 /** With more nodes, and in more groups, names that point outwards would reach into other groups. */
-export const FEW = { nodes: 24, groups: 4 };
+export const MAX_WITH_RAYS = { nodes: 24, groups: 4 };
 /** Two rows of discs with their names. */
 const LOWEST_TEAM_PX = 170;
 /** A team in two columns: the room for a name on each side, for the discs between them, and for one row. */
 const COLUMNS_PX = { name: 72, shortestName: 50, between: 30, row: 14, around: 18 };
 
 /**
- * `wall` is the space to keep from a wall between the groups. Nodes in `at` move as little as possible; the others are
- * new.
+ * `wall` is the space to keep from a wall between the groups. Nodes in `previous` move as little as possible; the
+ * others are new.
  */
-export function placeGroups(groups: readonly Part[], wall = 0, at: ReadonlyMap<string, Point> = new Map()): Places {
-  const areMany = groups.length > FEW.groups && sum(groups.map(({ members }) => members.length)) > FEW.nodes;
+export function placeGroups(
+  groups: readonly GroupArea[],
+  wall = 0,
+  previous: ReadonlyMap<string, Point> = new Map(),
+): Places {
+  const areMany =
+    groups.length > MAX_WITH_RAYS.groups && sum(groups.map(({ members }) => members.length)) > MAX_WITH_RAYS.nodes;
   const named = groups.map(
     ({ members: { length }, area }) => ringIn(area, length, wall, areMany) ?? columnsIn(area, length, wall),
   );
@@ -70,14 +75,17 @@ export function placeGroups(groups: readonly Part[], wall = 0, at: ReadonlyMap<s
     ...(isNamed ? named[i]! : ringWithoutNames(area, members.length, wall)),
   }));
   const nearest = Math.min(...rings.map(({ spacing }) => spacing));
-  const least = Math.min(MIN_RADIUS, nearest * (areMany ? CROWDING : TOUCHING));
-  const radius = Math.max(least, Math.min(MAX_RADIUS, ...rings.map((ring) => ring.radius)));
+  const minRadius = Math.min(MIN_RADIUS, nearest * (areMany ? CROWDING : TOUCHING));
+  const radius = Math.max(minRadius, Math.min(MAX_RADIUS, ...rings.map((ring) => ring.radius)));
   return new Map(
     rings.flatMap(({ members, area, ring, names, spacing }) => {
       const isSideways = names === 'sideways';
-      const alike = { radius, area: wall > 0 || isSideways ? area : null, spacing, isNameless: !isNamed };
-      const points = isSideways ? inColumns(ring, members) : around(ring, members, at);
-      return points.map(([id, point]): [string, Place] => [id, { ...point, ...alike, ray: rayOf(point, ring, names) }]);
+      const common = { radius, area: wall > 0 || isSideways ? area : null, spacing, isNameless: !isNamed };
+      const points = isSideways ? inColumns(ring, members) : around(ring, members, previous);
+      return points.map(([id, point]): [string, NodePlace] => [
+        id,
+        { ...point, ...common, ray: rayOf(point, ring, names) },
+      ]);
     }),
   );
 }
@@ -110,7 +118,7 @@ interface Ring {
   readonly ring: Oval;
   readonly names: 'upright' | 'rays' | 'sideways' | null;
   readonly spacing: number;
-  /** The largest for which all discs and names fit. */
+  /** The largest radius of a disc at which all discs and names fit. */
   readonly radius: number;
 }
 
@@ -204,17 +212,17 @@ function edgeOf({ rx, ry }: Oval) {
 }
 
 /** Clockwise. Nodes keep their order, and newcomers enter at the top. */
-function around(ring: Oval, ids: readonly string[], at: ReadonlyMap<string, Point>): [string, Point][] {
+function around(ring: Oval, ids: readonly string[], previous: ReadonlyMap<string, Point>): [string, Point][] {
   const { x, y, rx, ry } = ring;
   if (ids.length === 1) return [[ids[0]!, { x, y }]];
-  const middle = middleOf(ids.flatMap((id) => at.get(id) ?? []));
+  const middle = middleOf(ids.flatMap((id) => previous.get(id) ?? []));
   const edge = edgeOf(ring);
   const turnOf = (point: Point): number =>
     edge.turnOf(Math.atan2((point.x - middle.x) / rx, (middle.y - point.y) / ry));
-  const turns = new Map(ids.map((id) => [id, at.has(id) ? turnOf(at.get(id)!) : WHOLE_TURN]));
+  const turns = new Map(ids.map((id) => [id, previous.has(id) ? turnOf(previous.get(id)!) : WHOLE_TURN]));
   const order = ids.toSorted((a, b) => turns.get(a)! - turns.get(b)! || (a < b ? -1 : 1));
   const step = WHOLE_TURN / ids.length;
-  const turned = order.flatMap((id, i) => (at.has(id) ? turns.get(id)! - i * step : []));
+  const turned = order.flatMap((id, i) => (previous.has(id) ? turns.get(id)! - i * step : []));
   let start = Math.atan2(sum(turned.map(Math.sin)), sum(turned.map(Math.cos)));
   // Two nodes are side by side, or one above the other.
   const level = rx >= ry ? -Math.PI / 2 : 0;

@@ -17,7 +17,7 @@ export function wallPath(places: Places, box: Box): string {
   return lines.join('');
 }
 
-/** With curves between the middles of its segments. */
+/** An SVG path for a stroke, with curves between the middles of its segments. */
 export function smooth(line: readonly Point[]): string {
   const f = (value: number): string => value.toFixed(1);
   const [first, last] = [line[0]!, line.at(-1)!];
@@ -31,10 +31,10 @@ export function smooth(line: readonly Point[]): string {
 
 /** Anything shorter is a click with an unsteady hand. */
 const MIN_STROKE_PX = 24;
-/** Of a stroke's end, for the direction in which it's extended. */
+/** How much of a stroke's end decides the direction in which it's extended. */
 const TAIL_PX = 40;
 /** If a stroke's ends are closer to each other than this share of its length, it's a lasso. */
-const HALF_CLOSED = 0.45;
+const LASSO_MAX_GAP = 0.45;
 
 export interface Split {
   /** To the right of the stroke, in the direction it was drawn, or inside it. */
@@ -52,10 +52,10 @@ export function splitByStroke(
   box: Box,
   lasso = false,
 ): Split | null {
-  const way = lengthOf(stroke);
-  if (way < MIN_STROKE_PX) return null;
+  const pathLength = lengthOf(stroke);
+  if (pathLength < MIN_STROKE_PX) return null;
   const ends = distance(stroke[0]!, stroke.at(-1)!);
-  const area = lasso || ends < way * HALF_CLOSED ? stroke : oneSideOf(stroke, box);
+  const area = lasso || ends < pathLength * LASSO_MAX_GAP ? stroke : oneSideOf(stroke, box);
   const one: string[] = [];
   const other: string[] = [];
   for (const [id, point] of nodes) (isInside(point, area) ? one : other).push(id);
@@ -95,9 +95,9 @@ function beyond(stroke: readonly Point[], far: number): Point {
 }
 
 function lengthOf(stroke: readonly Point[]): number {
-  let way = 0;
-  for (let i = 1; i < stroke.length; i++) way += distance(stroke[i - 1]!, stroke[i]!);
-  return way;
+  let pathLength = 0;
+  for (let i = 1; i < stroke.length; i++) pathLength += distance(stroke[i - 1]!, stroke[i]!);
+  return pathLength;
 }
 
 /** Walls add up: a new one splits every group that it runs through. */

@@ -3,19 +3,19 @@
   import { pointOn } from '../../ui/zoom.ts';
   import { CanvasColors } from '../canvas.ts';
   import { ticksOf } from './clock.ts';
-  import { press } from './keys.ts';
+  import { handleKey } from './keys.ts';
   import type { SpaceTimeProps, SpaceTimeView } from './space-time.svelte.ts';
   import { paint } from './paint.ts';
 
   interface Props extends SpaceTimeProps {
     view: SpaceTimeView;
-    /** Read out by a screen reader when they change. */
-    words: string;
+    /** A screen reader reads this out whenever it changes. */
+    announcement: string;
   }
-  const { view, nodes, now, selected, selectedNode, words, onselectnode }: Props = $props();
+  const { view, nodes, now, selected, selectedNode, announcement, onselectnode }: Props = $props();
 
   let box = $state<HTMLElement>();
-  let isOver = $state(false);
+  let isOverEvent = $state(false);
   const bottom = $derived(view.y(nodes.length - 0.5));
   const { strokes, orders } = $derived(view.picture);
 
@@ -26,61 +26,61 @@
     return colors.watch(repaint);
   }
 
-  function turn(event: WheelEvent & { readonly currentTarget: HTMLElement }): void {
+  function onWheel(event: WheelEvent & { readonly currentTarget: HTMLElement }): void {
     const { scrollHeight, clientHeight } = event.currentTarget;
     const scrolls = scrollHeight > clientHeight && !event.shiftKey;
-    if (event.ctrlKey) view.zoom(Math.exp(event.deltaY / 200), place(event).x);
+    if (event.ctrlKey) view.zoom(Math.exp(event.deltaY / 200), pointOf(event).x);
     else if (event.deltaX !== 0) view.scrollBy(-event.deltaX);
     else if (!scrolls) view.scrollBy(-event.deltaY);
     else return;
     event.preventDefault();
   }
 
-  const place = (event: MouseEvent) => pointOn(box!, event);
+  const pointOf = (event: MouseEvent) => pointOn(box!, event);
 
   /** A press that moves further isn't a click. */
   const CLICK_PX = 4;
   /** If two fingers were closer than this, zooming would jump. */
   const MIN_PINCH_PX = 20;
   /** The x of each finger or of the pressed mouse, by pointer id. */
-  const held = new Map<number, number>();
-  let moved = 0;
+  const pressedXs = new Map<number, number>();
+  let movedPx = 0;
 
-  function down(event: PointerEvent): void {
+  function onPointerDown(event: PointerEvent): void {
     // A press on the frame itself is one on its scrollbar.
     if (event.button !== 0 || event.target === event.currentTarget) return;
-    if (held.size === 0) moved = 0;
-    held.set(event.pointerId, place(event).x);
+    if (pressedXs.size === 0) movedPx = 0;
+    pressedXs.set(event.pointerId, pointOf(event).x);
     box!.setPointerCapture(event.pointerId);
   }
 
-  function move(event: PointerEvent): void {
-    const { x, y } = place(event);
-    const before = held.get(event.pointerId);
+  function onPointerMove(event: PointerEvent): void {
+    const { x, y } = pointOf(event);
+    const before = pressedXs.get(event.pointerId);
     if (before === undefined) {
-      isOver = view.eventAt({ x, y }) !== null;
+      isOverEvent = view.eventAt({ x, y }) !== null;
       return;
     }
-    held.set(event.pointerId, x);
-    moved += Math.abs(x - before);
-    if (moved <= CLICK_PX) return;
-    const other = [...held].find(([id]) => id !== event.pointerId)?.[1];
+    pressedXs.set(event.pointerId, x);
+    movedPx += Math.abs(x - before);
+    if (movedPx <= CLICK_PX) return;
+    const other = [...pressedXs].find(([id]) => id !== event.pointerId)?.[1];
     if (other === undefined) return view.scrollBy(x - before);
-    const [was, is] = [before, x].map((each) => Math.max(MIN_PINCH_PX, Math.abs(each - other)));
-    view.zoom(was! / is!, other);
+    const [gapBefore, gapAfter] = [before, x].map((each) => Math.max(MIN_PINCH_PX, Math.abs(each - other)));
+    view.zoom(gapBefore! / gapAfter!, other);
   }
 
-  function up(event: PointerEvent): void {
-    if (!held.delete(event.pointerId) || moved > CLICK_PX) return;
-    const at = place(event);
+  function onPointerUp(event: PointerEvent): void {
+    if (!pressedXs.delete(event.pointerId) || movedPx > CLICK_PX) return;
+    const at = pointOf(event);
     const node = nodes[view.rowAt(at.y)];
     if (at.x < 0 && node) onselectnode?.(node.id);
     else view.select(view.eventAt(at));
   }
 
-  function key(event: KeyboardEvent): void {
+  function onKeydown(event: KeyboardEvent): void {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    if (press(event.key, view, selected)) event.preventDefault();
+    if (handleKey(event.key, view, selected)) event.preventDefault();
   }
 </script>
 
@@ -92,13 +92,13 @@
   aria-label="Space-time diagram. Arrow keys go from event to event. The button Events lists them."
   style:--pitch="{view.pitch}px"
   bind:clientHeight={view.height}
-  onkeydown={key}
-  onwheel={turn}
-  onpointerdown={down}
-  onpointermove={move}
-  onpointerup={up}
-  onpointercancel={(event) => held.delete(event.pointerId)}
-  {@attach inSight((isSeen) => (view.isSeen = isSeen))}
+  onkeydown={onKeydown}
+  onwheel={onWheel}
+  onpointerdown={onPointerDown}
+  onpointermove={onPointerMove}
+  onpointerup={onPointerUp}
+  onpointercancel={(event) => pressedXs.delete(event.pointerId)}
+  {@attach inSight((isSeen) => (view.isVisible = isSeen))}
 >
   <div class="names" style:padding-block="{view.y(-0.5)}px">
     {#each nodes as { id, name } (id)}
@@ -107,7 +107,7 @@
   </div>
   <div
     class="picture"
-    style:cursor={isOver ? 'pointer' : 'grab'}
+    style:cursor={isOverEvent ? 'pointer' : 'grab'}
     style:--bottom="{bottom}px"
     aria-hidden="true"
     bind:this={box}
@@ -125,7 +125,7 @@
     {#if now < view.to}<span class="now" style:left="{view.x(now)}px"></span>{/if}
     <canvas {@attach draw}></canvas>
   </div>
-  <span class="unseen" aria-live="polite">{words}</span>
+  <span class="unseen" aria-live="polite">{announcement}</span>
 </div>
 
 <style>

@@ -19,9 +19,9 @@
 
   const PAGE = 50;
   let page = $state(0);
-  const last = $derived(Math.max(0, Math.ceil(events.length / PAGE) - 1));
-  const at = $derived(Math.min(page, last));
-  const shown = $derived(events.slice(at * PAGE, (at + 1) * PAGE));
+  const lastPage = $derived(Math.max(0, Math.ceil(events.length / PAGE) - 1));
+  const shownPage = $derived(Math.min(page, lastPage));
+  const shown = $derived(events.slice(shownPage * PAGE, (shownPage + 1) * PAGE));
 </script>
 
 <section aria-label="The picture as a table">
@@ -33,25 +33,25 @@
         id: String(i),
         name: clockLabel(event.at - start, 1),
         cells: [
-          { says: labelOf(event, nameOf) },
-          { says: describeEvent(event, nameOf) },
-          { says: String(event.lamport) },
+          { label: labelOf(event, nameOf) },
+          { label: describeEvent(event, nameOf) },
+          { label: String(event.lamport) },
         ],
       }))}
       selected={selected ? [String(shown.indexOf(selected))] : []}
       onchoose={(row) => row !== null && onselect(shown[Number(row)]!)}
     >
-      {#snippet mark({ says })}{says}{/snippet}
+      {#snippet mark({ label })}{label}{/snippet}
     </Grid>
   </div>
   <nav class="beside" aria-label="Pages of the table">
-    <Button look="plain" disabled={at === 0} onclick={() => (page = at - 1)}>Earlier</Button>
+    <Button look="plain" disabled={shownPage === 0} onclick={() => (page = shownPage - 1)}>Earlier</Button>
     <span class="dim">
       {events.length === 0
         ? 'Nothing happened in this window.'
-        : `${at * PAGE + 1} to ${at * PAGE + shown.length} of ${events.length}`}
+        : `${shownPage * PAGE + 1} to ${shownPage * PAGE + shown.length} of ${events.length}`}
     </span>
-    <Button look="plain" disabled={at === last} onclick={() => (page = at + 1)}>Later</Button>
+    <Button look="plain" disabled={shownPage === lastPage} onclick={() => (page = shownPage + 1)}>Later</Button>
   </nav>
 </section>
 

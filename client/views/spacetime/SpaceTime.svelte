@@ -15,23 +15,23 @@
 
   interface Props extends SpaceTimeProps {
     queues: readonly LinkQueue[] | null;
-    /** In a lecture, only these have a line at first. */
-    some?: { readonly title: string; readonly nodes: SpaceTimeProps['nodes'] } | null;
+    /** In a lecture, only these nodes have a line at first. */
+    subset?: { readonly title: string; readonly nodes: SpaceTimeProps['nodes'] } | null;
   }
-  const { some = null, queues, nodes, ...rest }: Props = $props();
+  const { subset = null, queues, nodes, ...rest }: Props = $props();
   let showsAll = $state(false);
-  const shown = $derived({ ...rest, nodes: some === null || showsAll ? nodes : some.nodes });
+  const shown = $derived({ ...rest, nodes: subset === null || showsAll ? nodes : subset.nodes });
   const { traceIndex, version, now, selected, second = null } = $derived(rest);
   const view = new SpaceTimeView(() => shown);
 
-  const PARTS = [
+  const TABS = [
     { value: 'time', name: 'Time' },
     { value: 'events', name: 'Events' },
     { value: 'traffic', name: 'Traffic' },
   ] as const;
-  let part = $state<(typeof PARTS)[number]['value']>('time');
-  function look(at: typeof part): void {
-    part = at;
+  let tab = $state<(typeof TABS)[number]['value']>('time');
+  function showTab(at: typeof tab): void {
+    tab = at;
     // Nobody can read rows that keep moving.
     if (at === 'events') view.follow(false);
   }
@@ -45,14 +45,14 @@
     const events = [selected, second].filter((event) => event !== null);
     if (ready && events.length > 0) untrack(() => view.show(events));
     if (second === null) return;
-    part = 'time';
+    tab = 'time';
     // On a phone, the diagram is further down.
     box?.scrollIntoView({ block: 'nearest' });
   });
 
-  const words = $derived.by(() => {
+  const caption = $derived.by(() => {
     if (selected === null) {
-      if (some !== null && !showsAll) return `${some.title}. Select another node to see theirs.`;
+      if (subset !== null && !showsAll) return `${subset.title}. Select another node to see theirs.`;
       const { messages, arrows } = view.picture;
       if (arrows.length < messages) return `One in ${Math.round(messages / arrows.length)} messages is drawn.`;
       return arrows.some(({ isLost }) => isLost) ? 'A message that ends in a cross was lost.' : '';
@@ -73,18 +73,18 @@
 
 <section class="spacetime" aria-label="Space and time" bind:this={box}>
   <header class="beside wrap">
-    <Choice label="What has happened" options={PARTS} chosen={part} onchoose={look} />
-    {#if part !== 'traffic' && version > 0}
+    <Choice label="What has happened" options={TABS} chosen={tab} onchoose={showTab} />
+    {#if tab !== 'traffic' && version > 0}
       <div class="beside" role="toolbar" aria-label="The space-time diagram">
         {@render tool('Previous event', ',', '‹', () => view.step(-1))}
         {@render tool('Next event', '.', '›', () => view.step(1))}
         {@render tool('Less detail', '−', '−', () => view.zoomBy(-1))}
         {@render tool('More detail', '+', '+', () => view.zoomBy(1))}
       </div>
-      {#if part === 'time' && words !== ''}<p class="dim">{words}</p>{/if}
-      {#if some !== null}
+      {#if tab === 'time' && caption !== ''}<p class="dim">{caption}</p>{/if}
+      {#if subset !== null}
         <Button look="plain" onclick={() => (showsAll = !showsAll)}>
-          {showsAll ? `Only ${some.title}` : `Show all ${nodes.length}`}
+          {showsAll ? `Only ${subset.title}` : `Show all ${nodes.length}`}
         </Button>
       {/if}
       {#if !view.following}
@@ -93,12 +93,12 @@
     {/if}
   </header>
   <!-- Hidden rather than removed, so that it keeps its data. -->
-  <div class="rest" hidden={part !== 'traffic'}><Traffic {traceIndex} {now} {queues} {nameOf} /></div>
-  {#if version === 0 && part !== 'traffic'}
+  <div class="rest" hidden={tab !== 'traffic'}><Traffic {traceIndex} {now} {queues} {nameOf} /></div>
+  {#if version === 0 && tab !== 'traffic'}
     <p class="nothing dim">
       Nothing has happened yet. Each node will be a line here, and each message an arrow from one line to another.
     </p>
-  {:else if part === 'events'}
+  {:else if tab === 'events'}
     <EventTable
       events={view.events}
       start={view.recorded.from}
@@ -106,14 +106,14 @@
       {nameOf}
       onselect={(event) => view.select(event)}
     />
-  {:else if part === 'time'}
+  {:else if tab === 'time'}
     <Diagram
       {...shown}
       {view}
-      words={selected ? `${labelOf(selected, nameOf)} ${describeEvent(selected, nameOf)}` : ''}
+      announcement={selected ? `${labelOf(selected, nameOf)} ${describeEvent(selected, nameOf)}` : ''}
     />
   {/if}
-  {#if selected !== null && part !== 'traffic'}
+  {#if selected !== null && tab !== 'traffic'}
     <EventDetails event={selected} start={view.recorded.from} {nameOf} onclose={() => view.select(null)} />
   {/if}
 </section>

@@ -2,13 +2,13 @@ import type { Milliseconds } from '#src/vocabulary.ts';
 
 /** Time goes to the right, and each node has a row. */
 
-export interface Point {
+export interface DiagramPoint {
   readonly x: number;
   readonly y: number;
 }
 
 /** In pixels. Rows are counted from the top. */
-export interface Layout {
+export interface DiagramLayout {
   readonly from: Milliseconds;
   readonly to: Milliseconds;
   x(at: Milliseconds): number;
@@ -16,10 +16,10 @@ export interface Layout {
   /** How far something covers a row, from its centre line. Arrows begin and end there. */
   edge?(row: number, at: Milliseconds): number;
   /** The height at which a lost message was stopped, if that's known. */
-  stopY?(message: Message): number | undefined;
+  stopY?(message: DiagramMessage): number | undefined;
 }
 
-/** From the lowest to the top. */
+/** In drawing order: later ones cover earlier ones. */
 export const WEIGHTS = ['faint', 'quiet', 'plain', 'bold'] as const;
 export type Weight = (typeof WEIGHTS)[number];
 
@@ -34,7 +34,7 @@ export interface Stroke {
   readonly isDotted?: boolean;
 }
 
-export interface Message extends Pick<Stroke, 'weight' | 'color'> {
+export interface DiagramMessage extends Pick<Stroke, 'weight' | 'color'> {
   readonly from: number;
   readonly to: number;
   readonly sentAt: Milliseconds;
@@ -44,8 +44,8 @@ export interface Message extends Pick<Stroke, 'weight' | 'color'> {
 }
 
 export interface Arrow extends Stroke {
-  readonly begin: Point;
-  readonly end: Point;
+  readonly begin: DiagramPoint;
+  readonly end: DiagramPoint;
   readonly isLost: boolean;
 }
 
@@ -56,32 +56,32 @@ const LOST_AFTER = 0.55;
 const HEAD_ANGLE = 0.39;
 
 /**
- * Lost messages end in a cross, and are as steep as the others: most would have taken about as long. `leastPx` is how
- * far they go to the right at least.
+ * Lost messages end in a cross, and are as steep as the others: most would have taken about as long. They go at least
+ * `minLostPx` to the right.
  */
-export function arrowsOf<Sent extends Message>(
+export function arrowsOf<Sent extends DiagramMessage>(
   messages: readonly Sent[],
-  layout: Layout,
+  layout: DiagramLayout,
   tipPx: number,
-  leastPx = 0,
+  minLostPx = 0,
 ): (Sent & Arrow)[] {
   const times = messages
     .flatMap(({ sentAt, arrivesAt }) => (arrivesAt === null ? [] : arrivesAt - sentAt))
     .sort((a, b) => a - b);
   const usualMs = times[Math.floor(times.length / 2)] ?? 0;
-  const point = (row: number, at: Milliseconds, down: number): Point => {
-    return { x: layout.x(at), y: layout.y(row) + down * (layout.edge?.(row, at) ?? 0) };
+  const point = (row: number, at: Milliseconds, direction: number): DiagramPoint => {
+    return { x: layout.x(at), y: layout.y(row) + direction * (layout.edge?.(row, at) ?? 0) };
   };
   return messages.map((message) => {
     const { from, to, sentAt, arrivesAt, isOnItsWay } = message;
     const isLost = arrivesAt === null && !isOnItsWay;
-    const down = Math.sign(to - from);
-    const begin = point(from, sentAt, down);
-    let end = point(to, arrivesAt ?? sentAt + usualMs, -down);
+    const direction = Math.sign(to - from);
+    const begin = point(from, sentAt, direction);
+    let end = point(to, arrivesAt ?? sentAt + usualMs, -direction);
     if (arrivesAt === null) {
       const y = layout.stopY?.(message) ?? begin.y + LOST_AFTER * (end.y - begin.y);
       const share = (y - begin.y) / (end.y - begin.y);
-      end = { x: begin.x + Math.max(leastPx, share * (end.x - begin.x)), y };
+      end = { x: begin.x + Math.max(minLostPx, share * (end.x - begin.x)), y };
     }
     return {
       ...message,
@@ -90,13 +90,13 @@ export function arrowsOf<Sent extends Message>(
       isLost,
       isDotted: arrivesAt === null,
       color: isLost ? 'var(--alarm)' : message.color,
-      line: `M${words(begin)}L${words(end)}`,
-      tip: isLost ? `M${words(end)}${cross(tipPx)}` : isOnItsWay ? '' : headAt(begin, end, tipPx),
+      line: `M${coordinates(begin)}L${coordinates(end)}`,
+      tip: isLost ? `M${coordinates(end)}${cross(tipPx)}` : isOnItsWay ? '' : headAt(begin, end, tipPx),
     };
   });
 }
 
-const words = ({ x, y }: Point): string => `${x.toFixed(1)} ${y.toFixed(1)}`;
+const coordinates = ({ x, y }: DiagramPoint): string => `${x.toFixed(1)} ${y.toFixed(1)}`;
 
 /** A path from the middle of the cross. */
 export function cross(px: number): string {
@@ -105,9 +105,9 @@ export function cross(px: number): string {
   return `m${-3 * thick} ${-2 * thick}l${thick} ${-thick}l${px} ${px}l${-thick} ${thick}zm${px} ${-thick}${bar}`;
 }
 
-function headAt(begin: Point, end: Point, px: number): string {
+function headAt(begin: DiagramPoint, end: DiagramPoint, px: number): string {
   const angle = Math.atan2(end.y - begin.y, end.x - begin.x);
   const side = (turned: number) =>
-    words({ x: end.x - px * Math.cos(angle + turned), y: end.y - px * Math.sin(angle + turned) });
-  return `M${words(end)}L${side(HEAD_ANGLE)}L${side(-HEAD_ANGLE)}z`;
+    coordinates({ x: end.x - px * Math.cos(angle + turned), y: end.y - px * Math.sin(angle + turned) });
+  return `M${coordinates(end)}L${side(HEAD_ANGLE)}L${side(-HEAD_ANGLE)}z`;
 }

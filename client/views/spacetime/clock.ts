@@ -1,5 +1,5 @@
 import type { Milliseconds } from '#src/vocabulary.ts';
-import type { Layout } from './arrows.ts';
+import type { DiagramLayout } from './arrows.ts';
 
 const STEPS: readonly Milliseconds[] = [
   0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 15_000, 30_000, 60_000, 120_000,
@@ -8,11 +8,11 @@ const STEPS: readonly Milliseconds[] = [
 
 const HOUR: Milliseconds = 3_600_000;
 
-/** So that labels don't touch. */
+/** The smallest distance between two ticks, so that their labels don't touch. */
 const TICK_PX = 90;
 
 /** `start` is labelled 0. There are no ticks before it. */
-export function ticksOf(layout: Layout, start: Milliseconds) {
+export function ticksOf(layout: DiagramLayout, start: Milliseconds) {
   const { from, to } = layout;
   const pxPerMs = (layout.x(to) - layout.x(from)) / (to - from);
   const hours = () => HOUR * Math.ceil(TICK_PX / (HOUR * pxPerMs));

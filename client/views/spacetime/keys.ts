@@ -12,14 +12,14 @@ export const SPACE_TIME_KEYS = [
 ] as const;
 
 /** True if the key did something. */
-export function press(key: string, view: SpaceTimeView, selected: TraceEvent | null): boolean {
-  const by = ['.', 'ArrowRight', 'ArrowDown'].includes(key) ? 1 : -1;
+export function handleKey(key: string, view: SpaceTimeView, selected: TraceEvent | null): boolean {
+  const direction = ['.', 'ArrowRight', 'ArrowDown'].includes(key) ? 1 : -1;
   const isSideways = key === 'ArrowLeft' || key === 'ArrowRight';
   if (key === ' ') view.follow(!view.following);
-  else if (key === '.' || key === ',') view.step(by);
-  else if (isSideways && selected) view.step(by, [selected.node]);
-  else if (isSideways) view.scrollBy((-by * view.width) / 5);
-  else if (selected && key.startsWith('Arrow')) view.stepAcross(by);
+  else if (key === '.' || key === ',') view.step(direction);
+  else if (isSideways && selected) view.step(direction, [selected.node]);
+  else if (isSideways) view.scrollBy((-direction * view.width) / 5);
+  else if (selected && key.startsWith('Arrow')) view.stepAcross(direction);
   else if (selected && key === 'Escape') view.select(null);
   else if (key === '+' || key === '=') view.zoomBy(1);
   else if (key === '-') view.zoomBy(-1);

@@ -11,7 +11,7 @@ const LINES_AT_ONCE = 64;
 export function paint(canvas: HTMLCanvasElement, colors: CanvasColors, strokes: readonly Stroke[]): void {
   const context = clearCanvas(canvas);
   const looks = new Map<string, Stroke[]>();
-  for (const stroke of WEIGHTS.flatMap((weight) => strokes.filter((one) => one.weight === weight))) {
+  for (const stroke of WEIGHTS.flatMap((weight) => strokes.filter((each) => each.weight === weight))) {
     const look = `${stroke.weight} ${stroke.color} ${stroke.isDotted}`;
     if (!looks.has(look)) looks.set(look, []);
     looks.get(look)!.push(stroke);
@@ -23,8 +23,8 @@ export function paint(canvas: HTMLCanvasElement, colors: CanvasColors, strokes: 
     context.globalAlpha = ALPHAS[weight];
     context.setLineDash(isDotted ? [3, 3] : []);
     for (let i = 0; i < alike.length; i += LINES_AT_ONCE) {
-      const some = alike.slice(i, i + LINES_AT_ONCE);
-      context.stroke(new Path2D(some.map(({ line }) => line).join('')));
+      const batch = alike.slice(i, i + LINES_AT_ONCE);
+      context.stroke(new Path2D(batch.map(({ line }) => line).join('')));
     }
     context.fill(new Path2D(alike.map(({ tip }) => tip).join('')));
   }

@@ -4,7 +4,7 @@ import type { Flight, ReceiveEvent, SendEvent } from '#src/trace/messages.ts';
 import type { TraceOrder, TraceIndex } from '#src/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { isBackground, lookOfProtocol } from '../protocol-looks.ts';
-import { type Arrow, arrowsOf, cross, type Layout, type Stroke, type Weight } from './arrows.ts';
+import { type Arrow, arrowsOf, cross, type DiagramLayout, type Stroke, type Weight } from './arrows.ts';
 
 export interface SpaceTimeNode {
   readonly id: NodeId;
@@ -13,7 +13,7 @@ export interface SpaceTimeNode {
   readonly color?: string | null;
 }
 
-export interface Past {
+export interface DiagramInput {
   readonly traceIndex: TraceIndex;
   readonly nodes: readonly SpaceTimeNode[];
   /** The true time or, in a replay, the moment that's shown. */
@@ -23,11 +23,11 @@ export interface Past {
   readonly second?: TraceEvent | null;
 }
 
-export interface Picture {
+export interface DiagramPicture {
   readonly strokes: readonly Stroke[];
   /** Two for a message that arrived twice. */
   readonly arrows: readonly Arrow[];
-  /** How many are in sight. */
+  /** How many messages are in the visible span, drawn or not. */
   readonly messages: number;
   /** What the teacher did, except to nodes that aren't shown. */
   readonly orders: readonly TraceOrder[];
@@ -36,7 +36,10 @@ export interface Picture {
 const TIP_PX = 8;
 const LOST_PX = 16;
 
-export function pictureOf(layout: Layout, { traceIndex, nodes, now, selected, second = null }: Past): Picture {
+export function pictureOf(
+  layout: DiagramLayout,
+  { traceIndex, nodes, now, selected, second = null }: DiagramInput,
+): DiagramPicture {
   const { from, to } = layout;
   const cone = selected && traceIndex.causality.cone(selected);
   const weightOf = (event: TraceEvent): Weight => {
@@ -51,11 +54,11 @@ export function pictureOf(layout: Layout, { traceIndex, nodes, now, selected, se
 
   const rowOf = new Map(nodes.map(({ id }, row) => [id, row]));
   const end = Math.min(to, Math.max(now, traceIndex.span?.to ?? now));
-  const lives = nodes.flatMap(({ id, color }, row) =>
-    traceIndex.livesDuring(id, from, end).flatMap((life): Stroke[] => {
-      if (life.state !== 'up' && life.state !== 'paused') return [];
-      const line = `M${layout.x(life.from)} ${layout.y(row)}H${layout.x(life.to)}`;
-      return [{ line, weight: 'quiet', color: color ?? 'var(--node)', isDotted: life.state === 'paused' }];
+  const lifelines = nodes.flatMap(({ id, color }, row) =>
+    traceIndex.livesDuring(id, from, end).flatMap((period): Stroke[] => {
+      if (period.state !== 'up' && period.state !== 'paused') return [];
+      const line = `M${layout.x(period.from)} ${layout.y(row)}H${layout.x(period.to)}`;
+      return [{ line, weight: 'quiet', color: color ?? 'var(--node)', isDotted: period.state === 'paused' }];
     }),
   );
 
@@ -64,9 +67,9 @@ export function pictureOf(layout: Layout, { traceIndex, nodes, now, selected, se
     .filter((flight) => rowOf.has(flight.from) && rowOf.has(flight.to) && !isBackground(flight.protocol));
   const messages = thinned(flights).flatMap(({ send, receipts, givenUpAt }) => {
     const isOnItsWay = receipts.length === 0 && givenUpAt > now;
-    const way = { from: rowOf.get(send.node)!, to: rowOf.get(send.to)!, sentAt: send.at, isOnItsWay };
+    const route = { from: rowOf.get(send.node)!, to: rowOf.get(send.to)!, sentAt: send.at, isOnItsWay };
     return (receipts.length > 0 ? receipts : [null]).map((receive) => ({
-      ...way,
+      ...route,
       arrivesAt: receive?.at ?? null,
       weight: weightOfMessage(send, receive),
       color: lookOfProtocol(send.protocol).color,
@@ -89,7 +92,7 @@ export function pictureOf(layout: Layout, { traceIndex, nodes, now, selected, se
   const orders = traceIndex
     .orders()
     .filter(({ at, version, node }) => at >= from && at <= to && (version !== null || rowOf.has(node)));
-  return { strokes: [...lives, ...arrows, ...marks, ...rings], arrows, messages: flights.length, orders };
+  return { strokes: [...lifelines, ...arrows, ...marks, ...rings], arrows, messages: flights.length, orders };
 }
 
 /** A hundred heartbeats a second would hide the one message that matters. Verdicts are still shown. */
@@ -106,12 +109,14 @@ export function labelOf({ node, incarnation, sequence }: TraceEvent, nameOf: (no
 /** About one for each pixel of a laptop's width. With more, nobody could follow an arrow. */
 export const MAX_DRAWN_MESSAGES = 1_000;
 
-/** It always leaves out the same messages, so that arrows don't flicker while somebody scrolls. */
+/**
+ * Samples messages by hash. It always leaves out the same ones, so that arrows don't flicker while somebody scrolls.
+ */
 function thinned(flights: readonly Flight[]): readonly Flight[] {
-  let left = flights;
-  for (let level = 1; left.length > MAX_DRAWN_MESSAGES; level++)
-    left = left.filter(({ from, message }) => levelOf(from, message) >= level);
-  return left;
+  let kept = flights;
+  for (let level = 1; kept.length > MAX_DRAWN_MESSAGES; level++)
+    kept = kept.filter(({ from, message }) => levelOf(from, message) >= level);
+  return kept;
 }
 
 const INK = 'var(--ink)';
@@ -120,7 +125,7 @@ const INK = 'var(--ink)';
 type Mark = readonly [shape: string, color?: string];
 
 const BAR: Mark = ['m-1-6h2v12h-2z'];
-const THORN: Mark = ['m-3 6l3-6 3 6z', 'var(--alarm)'];
+const WARNING: Mark = ['m-3 6l3-6 3 6z', 'var(--alarm)'];
 
 const MARKS: { readonly [Type in TraceEvent['type']]?: Mark } = {
   start: BAR,
@@ -129,8 +134,8 @@ const MARKS: { readonly [Type in TraceEvent['type']]?: Mark } = {
   pause: ['m-3-5h2v10h-2zm4 0h2v10h-2z'],
   crash: [cross(10), INK],
   order: ['m0-5l5 5-5 5-5-5z', INK],
-  drop: THORN,
-  quarantine: THORN,
+  drop: WARNING,
+  quarantine: WARNING,
 };
 
 function markOf(event: TraceEvent): Mark {

@@ -1,9 +1,9 @@
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
-import type { Layout } from './arrows.ts';
-import { isShown, type Past, type Picture, pictureOf } from './picture.ts';
+import type { DiagramLayout } from './arrows.ts';
+import { isShown, type DiagramInput, type DiagramPicture, pictureOf } from './picture.ts';
 
-export interface SpaceTimeProps extends Past {
+export interface SpaceTimeProps extends DiagramInput {
   /** `TraceIndex.changes` at the page's last update. Later changes aren't drawn yet. */
   readonly version: number;
   readonly selectedNode?: NodeId | null;
@@ -14,7 +14,7 @@ export interface SpaceTimeProps extends Past {
 /** For the seconds above the rows, and for the teacher's actions below them. */
 const MARGIN_PX = 24;
 
-/** So that names don't touch. */
+/** The smallest distance between two rows, so that their names don't touch. */
 const MIN_PITCH_PX = 18;
 
 /** In a tall window, two rows still look like neighbours. */
@@ -37,14 +37,17 @@ const ZOOM = 1.5;
 /** About as exact as a finger. */
 const REACH_PX = 14;
 
-const NOTHING: Picture = { strokes: [], arrows: [], messages: 0, orders: [] };
+const NOTHING: DiagramPicture = { strokes: [], arrows: [], messages: 0, orders: [] };
 
-/** The page owns the selection. */
-export class SpaceTimeView implements Layout {
-  /** Without the names. */
+/**
+ * The visible span of the space-time diagram: scrolls, zooms, and steps from event to event. The page owns the
+ * selection.
+ */
+export class SpaceTimeView implements DiagramLayout {
+  /** The width of the picture, without the column of names. */
   width = $state(0);
   height = $state(0);
-  isSeen = $state(true);
+  isVisible = $state(true);
   /** The moment at the right edge; null while the picture follows the present. */
   #to = $state<Milliseconds | null>(null);
   /** Null until somebody zooms. Until then, a short recording fills the picture. */
@@ -101,7 +104,7 @@ export class SpaceTimeView implements Layout {
 
   readonly picture = $derived.by(() => {
     const { version } = this.#props();
-    return version > 0 && this.width > 0 && this.isSeen ? pictureOf(this, this.#props()) : NOTHING;
+    return version > 0 && this.width > 0 && this.isVisible ? pictureOf(this, this.#props()) : NOTHING;
   });
 
   readonly events = $derived.by(() => {
@@ -144,24 +147,24 @@ export class SpaceTimeView implements Layout {
    * With no event selected, from the edge of the picture. Events of the same moment come row by row, so that none is
    * skipped.
    */
-  step(by: 1 | -1, nodes = this.#props().nodes.map(({ id }) => id)): void {
+  step(direction: 1 | -1, nodes = this.#props().nodes.map(({ id }) => id)): void {
     const events = nodes.flatMap((node) => this.#eventsOf(node)).sort((a, b) => a.at - b.at);
     const here = events.indexOf(this.#props().selected!);
     const edge =
-      by > 0 ? events.findIndex(({ at }) => at >= this.from) : events.findLastIndex(({ at }) => at <= this.to);
-    this.select(events[here < 0 ? edge : here + by]);
+      direction > 0 ? events.findIndex(({ at }) => at >= this.from) : events.findLastIndex(({ at }) => at <= this.to);
+    this.select(events[here < 0 ? edge : here + direction]);
   }
 
   /** Empty rows are skipped. */
-  stepAcross(by: 1 | -1): void {
+  stepAcross(direction: 1 | -1): void {
     const { nodes, selected } = this.#props();
     if (selected === null) return;
     const here = nodes.findIndex(({ id }) => id === selected.node);
-    const others = by > 0 ? nodes.slice(here + 1) : nodes.slice(0, here).reverse();
+    const others = direction > 0 ? nodes.slice(here + 1) : nodes.slice(0, here).reverse();
     this.select(others.map(({ id }) => this.#nearest(id, selected.at)).find((event) => event !== undefined));
   }
 
-  /** The one nearest in time on that row. */
+  /** The event on that row that is nearest in time, if it's within reach of the pointer. */
   eventAt({ x, y }: { readonly x: number; readonly y: number }): TraceEvent | null {
     const node = this.#props().nodes[this.rowAt(y)];
     const found = node && this.#nearest(node.id, this.timeAt(x));

@@ -65,7 +65,7 @@
   <TeacherPage
     snapshot={teacher}
     actions={teacherActions}
-    seen={{ scene: sceneOf(teacher, past), traceIndex: past, version: past.changes, queues: [] }}
+    classSnapshot={{ scene: sceneOf(teacher, past), traceIndex: past, version: past.changes, queues: [] }}
     motion={motionOf(teacher, past)}
   />
 {:else if page === 'lobby'}

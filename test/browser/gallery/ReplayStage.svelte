@@ -22,7 +22,7 @@
   problem={null}
   onopen={() => {}}
   onfetch={() => {}}
-  onturn={(act) => {
+  oncontrol={(act) => {
     if (opened === null) return;
     act(opened.playback);
     state = stateOf(opened);

@@ -11,7 +11,7 @@ const ALONE: Findings = {
   },
   udp: true,
   relay: 'by-udp',
-  ways: [],
+  paths: [],
   urls: ['http://192.168.1.20:4000/check/K7MHTA'],
 };
 const WITHOUT_RELAY = {
@@ -19,20 +19,20 @@ const WITHOUT_RELAY = {
   ice: { stunPort: 3478, relay: null, servers: [] },
 } as const;
 
-const ASKING: Findings = { server: 'connecting', ways: [], urls: [] };
+const ASKING: Findings = { server: 'connecting', paths: [], urls: [] };
 
 export const CHECKS: ReadonlyMap<string, Findings> = new Map<string, Findings>([
   ['asking', ASKING],
   ['trying', { ...ASKING, server: 'connected', ice: ALONE.ice!, urls: ALONE.urls }],
   ['alone', { ...ALONE, ...WITHOUT_RELAY }],
-  ['in-no-network', { ...ALONE, ...WITHOUT_RELAY, ways: ['host'], urls: [] }],
-  ['ready', { ...ALONE, ...WITHOUT_RELAY, ways: ['host'] }],
-  ['three-ready', { ...ALONE, ways: ['host', 'srflx'] }],
-  ['relayed', { ...ALONE, ways: ['relay'] }],
-  ['apart', { ...ALONE, ...WITHOUT_RELAY, ways: ['none'] }],
+  ['in-no-network', { ...ALONE, ...WITHOUT_RELAY, paths: ['host'], urls: [] }],
+  ['ready', { ...ALONE, ...WITHOUT_RELAY, paths: ['host'] }],
+  ['three-ready', { ...ALONE, paths: ['host', 'srflx'] }],
+  ['relayed', { ...ALONE, paths: ['relay'] }],
+  ['apart', { ...ALONE, ...WITHOUT_RELAY, paths: ['none'] }],
   ['udp-blocked', { ...ALONE, udp: false, relay: 'by-tcp' }],
   ['udp-blocked-no-relay', { ...ALONE, ...WITHOUT_RELAY, udp: false }],
-  ['all-blocked', { ...ALONE, udp: false, relay: 'silent', ways: ['none'] }],
+  ['all-blocked', { ...ALONE, udp: false, relay: 'silent', paths: ['none'] }],
   ['no-websocket', { ...ASKING, server: 'gone' }],
   ['server-gone', { ...ALONE, server: 'gone' }],
   ['no-such-room', { ...ASKING, problem: REFUSALS['unknown-room'] }],

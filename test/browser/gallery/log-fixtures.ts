@@ -1,4 +1,4 @@
-import type { Named } from '#client/stage/watch/leader/log-table.ts';
+import type { NamedNode } from '#client/stage/watch/leader/log-table.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import { TraceIndex } from '#src/trace/trace-index.ts';
 import type { NodeId } from '#src/vocabulary.ts';
@@ -9,7 +9,7 @@ import { ANIMALS } from './names.ts';
 const VOTE_MS = 9;
 
 export interface LogsFixture {
-  readonly nodes: readonly Named[];
+  readonly nodes: readonly NamedNode[];
   readonly traceIndex: TraceIndex;
   readonly time: number;
   readonly version: number;

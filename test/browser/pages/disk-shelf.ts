@@ -1,4 +1,4 @@
-import { diskName, type TabDisk, takeDisk, deleteOldDisks } from '#client/platform/disk/tab-disk.ts';
+import { diskName, type TabDisk, openNodeDisk, deleteOldDisks } from '#client/platform/disk/tab-disk.ts';
 import { IdentityHolder } from '#client/platform/identity.ts';
 import { TabTimers } from '#client/platform/timers.ts';
 import type { Json, NodeId } from '#src/vocabulary.ts';
@@ -56,7 +56,7 @@ const shelf = {
 };
 
 function open(id: NodeId): Promise<TabDisk> {
-  return takeDisk(TEST_ROOM, id, timers, (trouble) => {
+  return openNodeDisk(TEST_ROOM, id, timers, (trouble) => {
     throw new Error(`the disk failed: ${trouble}`);
   });
 }

@@ -72,7 +72,7 @@ class Keeper {
       room: TEST_ROOM,
       timers,
       signer: simulatedSigner(self.id),
-      post: { connected: true, signal: (relay) => void window.carry!(self.id, relay) },
+      signaling: { connected: true, signal: (relay) => void window.carry!(self.id, relay) },
       changed: () => {},
     });
     this.mesh.ice = { direct: { iceServers: [{ urls: `stun:${location.hostname}:${stunPort}` }] }, relayed: null };
@@ -84,8 +84,8 @@ class Keeper {
       openDisk: (lost) => TabDisk.open(self.id, timers, lost),
       incarnation: () => self.incarnation,
       protocols: (node) => node.add(storeThenSend),
-      begun: () => {},
-      ended: () => {},
+      onStarted: () => {},
+      onCrashed: () => {},
       renew: () => {},
       trace: this.recorder.record,
       changed: () => {},

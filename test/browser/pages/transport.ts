@@ -44,7 +44,7 @@ function addMesh(): Mesh {
   const post = {
     connected: true,
     signal: ({ to, nonce, signal }: Relay) =>
-      queueMicrotask(() => meshes.get(to)?.takeSignal('server', id, nonce, signal)),
+      queueMicrotask(() => meshes.get(to)?.receiveSignal('server', id, nonce, signal)),
   };
   const self = {
     id,
@@ -60,7 +60,7 @@ function addMesh(): Mesh {
     room: ROOM,
     timers,
     signer: simulatedSigner(id),
-    post,
+    signaling: post,
     changed: () => {},
   });
   mesh.ice = { direct: { iceServers: [{ urls: `stun:${location.hostname}:${stunPort}` }] }, relayed: null };
@@ -73,7 +73,7 @@ function want(a: Transport, b: Transport, plugged: boolean): void {
     [meshes.get(a.self)!, b.self],
     [meshes.get(b.self)!, a.self],
   ] as const)
-    mesh.takeMember({
+    mesh.updateMember({
       id: other,
       name: other,
       role: 'node',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { actOf } from '#client/board/class-board.ts';
+import { boardPhaseOf } from '#client/board/class-board.ts';
 import type { Scene } from '#client/session/scene.ts';
 import { plus } from '../../merge/deeds.ts';
 import { NotingClass } from '../../support/noting-class.ts';
@@ -12,8 +12,11 @@ function shown(mesh: NotingClass, ...groups: number[][]) {
       .map((rank) => ({ a: mesh.id(group[0]!), b: mesh.id(rank), fromA: 'open', fromB: 'open', aToB: {}, bToA: {} })),
   );
   const nodes = mesh.ranks.map((rank) => ({ id: mesh.id(rank), state: 'joined' }));
-  const act = actOf(mesh.watched().edition(0), { at: mesh.time.now(), nodes, links } as unknown as Scene);
-  return [act.is, ...(act.is === 'together' ? [] : act.sides.map((side) => side.nodes.map((id) => mesh.rankOf(id))))];
+  const act = boardPhaseOf(mesh.watched().edition(0), { at: mesh.time.now(), nodes, links } as unknown as Scene);
+  return [
+    act.kind,
+    ...(act.kind === 'together' ? [] : act.sides.map((side) => side.nodes.map((id) => mesh.rankOf(id)))),
+  ];
 }
 
 test('VIEW-8 the projector follows a class through a split, and each side keeps its place', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clockNotesOf, LOOK_AFTER_MS, trackAuthorClocks } from '#client/session/student/clock-notes.ts';
+import { authorClockOffsetsOf, UPDATE_AFTER_MS, trackAuthorClocks } from '#client/session/student/clock-notes.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import { BoardClass } from './board-class.ts';
 
@@ -20,9 +20,9 @@ async function noted() {
   const write = (ahead: number) => {
     seen = offsets(ahead);
     edit();
-    boards.time.runFor(LOOK_AFTER_MS);
+    boards.time.runFor(UPDATE_AFTER_MS);
     const { records } = boards.board(0);
-    return records.map(({ intent }) => clockNotesOf(boards.board(0)).off(intent));
+    return records.map(({ intent }) => authorClockOffsetsOf(boards.board(0)).offsetOf(intent));
   };
   return { write };
 }

@@ -23,7 +23,7 @@ function afterSplit(heron: readonly BoardAction[], otter: readonly BoardAction[]
     self: boards.members[0]!.id,
     names,
     replays: new Replays(() => {}),
-    lacks: null,
+    missingEngine: null,
   });
 }
 
@@ -49,7 +49,7 @@ test('a long list and a long ledger show their beginning, and say how much more 
     Array.from({ length: 101 }, (_, nth) => insert(`${nth}`)),
     [insert('x')],
   );
-  const { shown, more } = view.fields.at(-1)!;
+  const { shown, hiddenItems: more } = view.fields.at(-1)!;
   expect([shown.length, more]).toEqual([MAX_ITEMS_SHOWN, 2]);
   const { lines, moreLines } = view.ledgerOf({ engine: 'lww', fate: 'lost' })!;
   expect([lines.length, moreLines]).toEqual([MAX_LEDGER_LINES, 1]);

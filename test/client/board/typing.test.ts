@@ -1,13 +1,20 @@
 import fc from 'fast-check';
 import { simpleDiffString } from 'lib0/diff';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { deedsOf } from '#client/board/text-edits.ts';
-import { applyChange, type Area, BAR_KINDS, rebased, TextDesk, ValueDesk } from '#client/board/own/editing.svelte.ts';
+import { actionsOf } from '#client/board/text-edits.ts';
+import {
+  applyChange,
+  type Area,
+  BAR_KINDS,
+  rebased,
+  TextEditor,
+  ValueEditor,
+} from '#client/board/own/editing.svelte.ts';
 import { checkedAction, KINDS, type BoardAction, type Scalar } from '#src/merge/intent.ts';
 
 test('every kind of field can be edited by the bar, with edits that a board takes', () => {
   expect(BAR_KINDS.map(({ value }) => value)).toEqual([...KINDS]);
-  for (const { acts, example } of BAR_KINDS)
+  for (const { actions: acts, example } of BAR_KINDS)
     for (const deed of Object.values(acts)) checkedAction(deed(example, 'what'));
 });
 
@@ -25,7 +32,7 @@ test('VIEW-4 what an edit did makes one text of the other, in parts that a board
   const text = fc.string({ unit: letter, maxLength: 12 });
   const check = (before: string, after: string) => {
     let made = before;
-    for (const deed of deedsOf('k', simpleDiffString(before, after))) {
+    for (const deed of actionsOf('k', simpleDiffString(before, after))) {
       made = done(made, checkedAction(deed));
       expect(made).not.toMatch(/\p{Surrogate}/u);
     }
@@ -57,7 +64,7 @@ describe('a text that is typed into', () => {
       void Object.assign(area, { selectionStart, selectionEnd });
     const area: Area = { value: text, selectionStart: 0, selectionEnd: 0, setSelectionRange };
     setSelectionRange(text.length, text.length);
-    const desk = new TextDesk({
+    const editor = new TextEditor({
       key: 'report',
       read: () => board.text,
       edit: (deeds) => {
@@ -65,14 +72,14 @@ describe('a text that is typed into', () => {
         return board.refuses;
       },
     });
-    desk.open();
+    editor.open();
     const type = (added: string, isComposing = false) => {
       const at = area.selectionEnd;
       area.value = area.value.slice(0, at) + added + area.value.slice(at);
       setSelectionRange(at + added.length, at + added.length);
-      desk.typed(area, isComposing);
+      editor.typed(area, isComposing);
     };
-    return { board, area, desk, type };
+    return { board, area, editor, type };
   }
 
   test('VIEW-4 goes to the board when the hands rest, and does not wait for ever', () => {
@@ -91,53 +98,53 @@ describe('a text that is typed into', () => {
   });
 
   test('VIEW-4 takes in what others type, with the caret where it was, but not into a letter that is composed', () => {
-    const { board, area, desk, type } = typing('we won');
+    const { board, area, editor, type } = typing('we won');
     type('!');
     board.text = 'today we won';
-    desk.changedElsewhere(area);
+    editor.changedElsewhere(area);
     expect([area.value, area.selectionEnd]).toEqual(['today we won!', 13]);
     type('´', true);
     board.text = 'So today we won!';
-    desk.changedElsewhere(area);
+    editor.changedElsewhere(area);
     expect(area.value).toBe('today we won!´');
   });
 
   test('VIEW-3 loses nothing to a refusal, says why, and tries again with what is typed next', () => {
-    const { board, area, desk, type } = typing('we won');
+    const { board, area, editor, type } = typing('we won');
     board.refuses = 'This board is full.';
     type(' 3:1');
-    desk.flush();
+    editor.flush();
     board.text = 'We won';
-    desk.changedElsewhere(area);
-    expect([area.value, desk.refused]).toEqual(['We won 3:1', board.refuses]);
+    editor.changedElsewhere(area);
+    expect([area.value, editor.refused]).toEqual(['We won 3:1', board.refuses]);
     board.refuses = null;
     type('.');
-    desk.flush();
-    expect([board.text, desk.refused]).toEqual(['We won 3:1.', null]);
+    editor.flush();
+    expect([board.text, editor.refused]).toEqual(['We won 3:1.', null]);
   });
 });
 
 test('VIEW-3 a value is written when it is left changed, or chosen among others as it is; what is refused stays', () => {
   const saved: Scalar[] = [];
   let refusal: string | null = null;
-  const desk = new ValueDesk((value) => {
+  const editor = new ValueEditor((value) => {
     saved.push(value);
     return refusal;
   });
   for (const choosing of [false, true]) {
-    desk.open(5, choosing);
-    desk.leave();
+    editor.open(5, choosing);
+    editor.leave();
   }
   expect(saved).toEqual([]);
-  desk.open(5, true);
-  desk.save();
-  desk.open(5, false);
-  desk.draft = 'Noor';
-  desk.leave();
-  expect([desk.draft, saved]).toEqual([null, [5, 'Noor']]);
+  editor.open(5, true);
+  editor.save();
+  editor.open(5, false);
+  editor.draft = 'Noor';
+  editor.leave();
+  expect([editor.draft, saved]).toEqual([null, [5, 'Noor']]);
   refusal = 'This board is full.';
-  desk.open('Ida', false);
-  desk.draft = 'Mia';
-  desk.save();
-  expect([desk.draft, desk.refused]).toEqual(['Mia', refusal]);
+  editor.open('Ida', false);
+  editor.draft = 'Mia';
+  editor.save();
+  expect([editor.draft, editor.refused]).toEqual(['Mia', refusal]);
 });

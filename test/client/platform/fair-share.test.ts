@@ -12,7 +12,7 @@ function tab(maxWaitingBytes = 1_000_000) {
   const share = new FairShare(timers, maxWaitingBytes);
   const handled: number[] = [];
   const send = (number: number, takesMs: number) =>
-    share.take(MESSAGE_BYTES, () => {
+    share.submit(MESSAGE_BYTES, () => {
       handled.push(number);
       spentMs += takesMs;
     });

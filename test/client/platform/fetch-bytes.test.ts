@@ -3,7 +3,7 @@ import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { fetchBytes, SILENT_MS, type Fetched } from '#client/platform/fetch-bytes.ts';
+import { fetchBytes, STALL_TIMEOUT_MS, type DownloadProgress } from '#client/platform/fetch-bytes.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 
 const FILE = Uint8Array.from({ length: 1_000 }, (_, i) => i % 251);
@@ -17,7 +17,7 @@ async function fetching(answer: (response: ServerResponse) => void, total = FILE
     server.close();
   });
   const time = new VirtualTime();
-  const told: Fetched[] = [];
+  const told: DownloadProgress[] = [];
   const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
   const result = fetchBytes(address, total, time, (far) => told.push(far));
   return { time, told, result };
@@ -50,10 +50,10 @@ test('a server that falls silent is given up, and one that is slow is not', asyn
   });
   const outcome = result.catch(String);
   await vi.waitUntil(() => told.at(-1)!.received === 10);
-  time.runFor(SILENT_MS - 1);
+  time.runFor(STALL_TIMEOUT_MS - 1);
   goOn();
   await vi.waitUntil(() => told.at(-1)!.received === 20);
-  time.runFor(SILENT_MS - 1);
+  time.runFor(STALL_TIMEOUT_MS - 1);
   expect(time.runUntilQuiet(0)).toBe(false);
   time.runFor(1);
   expect(await outcome).toBe('Error: the server fell silent');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { WaitingDatagrams } from '#client/platform/connection.ts';
-import { BRISK_MS, Pacer } from '#client/platform/pacer.ts';
+import { SLOW_CALL_MS, Pacer } from '#client/platform/pacer.ts';
 
 test('a few calls are made at a time, in their order; whoever has left the queue never begins', () => {
   const pacer = new Pacer(
@@ -30,7 +30,7 @@ test('slow calls let fewer in, down to two; brisk ones let more in again, up to 
     leaves[inside.shift()!]!();
     return inside.length;
   };
-  expect(Array.from({ length: 5 }, () => done(BRISK_MS + 1))).toEqual([3, 2, 2, 2, 2]);
+  expect(Array.from({ length: 5 }, () => done(SLOW_CALL_MS + 1))).toEqual([3, 2, 2, 2, 2]);
   const grown = Array.from({ length: 12 }, () => done(0));
   expect(grown).toEqual([...grown].sort());
   expect(grown.at(-1)).toBe(4);

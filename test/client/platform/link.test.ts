@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { callsOther, nextPhase, type LinkEvent, type LinkPhase } from '#client/platform/link.ts';
+import { isCallerOf, nextPhase, type LinkEvent, type LinkPhase } from '#client/platform/link.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 
 function run(calls: boolean, events: readonly LinkEvent[], from: LinkPhase = 'idle'): LinkPhase {
@@ -16,8 +16,8 @@ test('of every two one calls the other, as both know, and everybody calls about 
   const ids = Array.from({ length: 30 }, (_, index) => testNodeId(index));
   for (const self of ids) {
     const others = ids.filter((other) => other !== self);
-    for (const other of others) expect(callsOther(self, other)).toBe(!callsOther(other, self));
-    const called = others.filter((other) => callsOther(self, other)).length;
+    for (const other of others) expect(isCallerOf(self, other)).toBe(!isCallerOf(other, self));
+    const called = others.filter((other) => isCallerOf(self, other)).length;
     expect(Math.abs(called - 15)).toBeLessThanOrEqual(5);
   }
 });

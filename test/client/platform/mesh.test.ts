@@ -37,7 +37,7 @@ class Room {
       member(index, { role: index < nodes ? 'node' : 'observer' }),
     );
     for (const self of members) this.#enter(self, willChoose);
-    for (const mesh of this.meshes) mesh.takeRoster(members);
+    for (const mesh of this.meshes) mesh.setRoster(members);
   }
 
   links(): number[][] {
@@ -50,7 +50,7 @@ class Room {
   }
 
   obey(rules: LinkRules): void {
-    for (const mesh of this.meshes) mesh.obey(rules);
+    for (const mesh of this.meshes) mesh.applyRules(rules);
   }
 
   async runFor(ms: number): Promise<void> {
@@ -74,7 +74,7 @@ class Room {
       signal: ({ to, nonce, signal }: Relay) => {
         this.signals.push(signal.type);
         const target = this.meshes[this.#indexOf(to)];
-        const pass = () => target?.takeSignal('server', self.id, nonce, signal);
+        const pass = () => target?.receiveSignal('server', self.id, nonce, signal);
         if (this.held) this.held.push(pass);
         else queueMicrotask(pass);
       },
@@ -84,7 +84,7 @@ class Room {
       self,
       room: TEST_ROOM,
       timers: time,
-      post,
+      signaling: post,
       changed() {},
       willChoose,
       signer: simulatedSigner(self.id),
@@ -115,21 +115,21 @@ test('LINKS-12 only whom the server calls a teacher is obeyed, whatever others s
   await room.runFor(200);
   const [node, other] = room.meshes as [Mesh, Mesh];
   const say = async (what: string) => {
-    other.link(node.self)!.manage({ type: 'teach', what });
+    other.link(node.self)!.sendManagement({ type: 'teach', what });
     await room.runFor(50);
     return room.heard[0]!.includes(`taught ${what}`);
   };
   other.setSelf(member(1, { teaches: true }));
   await room.runFor(50);
   expect(await say('one')).toBe(false);
-  node.takeMember(member(1, { teaches: true }));
+  node.updateMember(member(1, { teaches: true }));
   expect(await say('two')).toBe(true);
 });
 
 test('LINKS-18 calls to a hundred who never answer don’t keep a tab waiting that asks for one', async () => {
   const room = new Room(2);
   room.obey(cut(0, 1));
-  for (const mesh of room.meshes) for (let i = 2; i < 102; i++) mesh.takeMember(member(i));
+  for (const mesh of room.meshes) for (let i = 2; i < 102; i++) mesh.updateMember(member(i));
   room.obey(HEALED);
   await room.runFor(60_000);
   expect(room.links()).toEqual([[1], [0]]);
@@ -160,7 +160,9 @@ describe('LINKS-14 a call that a neighbour passes on', () => {
 
   test('can’t be repeated later', async () => {
     const { room, mesh, relay, from, pass } = await withRelay();
-    const signal = mesh.link(from)!.calls ? ({ type: 'knock' } as const) : ({ type: 'offer', sdp: 'call 1' } as const);
+    const signal = mesh.link(from)!.isCaller
+      ? ({ type: 'knock' } as const)
+      : ({ type: 'offer', sdp: 'call 1' } as const);
     pass(relay, from, 'zzz', signal);
     await room.runFor(LONG_MS);
     expect(room.links()[0]).toEqual([1, 2]);
@@ -177,10 +179,10 @@ test('LINKS-15 a tab that keeps calling is heard ten times in ten seconds', asyn
   const room = new Room(2);
   await room.runFor(200);
   const [mesh, other] = room.meshes as [Mesh, Mesh];
-  const signal = mesh.link(other.self)!.calls
+  const signal = mesh.link(other.self)!.isCaller
     ? ({ type: 'knock' } as const)
     : ({ type: 'offer', sdp: 'call 1' } as const);
-  for (let n = 100; n < 200; n++) mesh.takeSignal('server', other.self, `z${n}`, signal);
+  for (let n = 100; n < 200; n++) mesh.receiveSignal('server', other.self, `z${n}`, signal);
   expect(mesh.counters.staleSignals).toBeGreaterThanOrEqual(90);
 });
 
@@ -265,12 +267,12 @@ describe('links that nodes choose', () => {
     room.obey(cut(0, 1, false));
     await room.runFor(200);
     expect(room.links()).toEqual([[1], [0]]);
-    expect([one!.cutsWayTo(other!.self), other!.cutsWayTo(one!.self)]).toEqual([true, false]);
+    expect([one!.isSendingCutTo(other!.self), other!.isSendingCutTo(one!.self)]).toEqual([true, false]);
     room.obey(cut(0, 1));
     await room.runFor(LONG_MS);
     expect([room.links(), one!.contacts()]).toEqual([[[], []], []]);
     // Signals from behind the cut and from strangers are ignored.
-    for (const id of [other!.self, testNodeId(7)]) one!.takeSignal('server', id, 'abc', { type: 'knock' });
+    for (const id of [other!.self, testNodeId(7)]) one!.receiveSignal('server', id, 'abc', { type: 'knock' });
     expect(one!.counters).toMatchObject({ cutSignals: 1, strangerSignals: 1 });
     room.obey(HEALED);
     await room.runFor(200);
@@ -281,8 +283,8 @@ describe('links that nodes choose', () => {
     const room = new Room(3, 1);
     const [mesh] = room.meshes;
     expect(mesh!.contacts()).toEqual([1, 2].map(testNodeId));
-    mesh!.takeMember(member(1, { plugged: false }));
-    mesh!.takeMember(member(2, { present: false }));
+    mesh!.updateMember(member(1, { plugged: false }));
+    mesh!.updateMember(member(2, { present: false }));
     expect(mesh!.contacts()).toEqual([]);
     room.server.connected = false;
     expect(mesh!.contacts()).toEqual([testNodeId(2)]);
@@ -344,8 +346,8 @@ describe('what a tab believes of the others', () => {
     const room = new Room(2);
     await room.runFor(200);
     const [mesh] = room.meshes;
-    mesh!.takeMember(member(1, { name: 'Otter', incarnation: 2 }));
-    mesh!.takeMember(member(1, { name: 'older' }));
+    mesh!.updateMember(member(1, { name: 'Otter', incarnation: 2 }));
+    mesh!.updateMember(member(1, { name: 'older' }));
     expect(mesh!.nameOf(testNodeId(1))).toBe('Otter');
     await room.runFor(LONG_MS);
     expect(room.heard[0]).toEqual(['up 1', 'down 1 replaced', 'up 1']);
@@ -357,12 +359,12 @@ describe('what a tab believes of the others', () => {
       const room = new Room(2);
       await room.runFor(200);
       const [mesh, other] = room.meshes;
-      mesh!.takeRoster([]);
+      mesh!.setRoster([]);
       expect(room.links()[0]).toEqual([1]);
       other!.crash();
       await room.runFor(LONG_MS);
       expect(mesh!.members()).toHaveLength(1);
-      if (isBack) mesh!.takeMember(member(1));
+      if (isBack) mesh!.updateMember(member(1));
       await room.runFor(6 * LONG_MS);
       expect(mesh!.members()).toHaveLength(isBack ? 1 : 0);
     },
@@ -393,7 +395,7 @@ describe('what a tab believes of the others', () => {
   test('LINKS-19 without a server, a tab can neither invent a member nor bring back one that was removed', () => {
     const room = new Room(2);
     const [mesh] = room.meshes as [Mesh];
-    mesh.takeRemoved([testNodeId(8)]);
+    mesh.banMembers([testNodeId(8)]);
     room.server.connected = false;
     const withTicketOf = (owner: number) => ({ ticket: ticketOf(testNodeId(owner)) });
     for (const invented of [member(7), member(7, withTicketOf(1)), member(8, withTicketOf(8))])
@@ -407,7 +409,7 @@ describe('what a tab believes of the others', () => {
     room.server.connected = false;
     const rumour = member(7, { ticket: ticketOf(testNodeId(7)), incarnation: 9_000_000, plugged: false });
     mesh.management(mesh.link(testNodeId(1))!, { type: 'roster', members: [rumour] });
-    mesh.takeMember(member(7, { incarnation: 2 }));
+    mesh.updateMember(member(7, { incarnation: 2 }));
     expect(mesh.member(testNodeId(7))).toEqual(member(7, { incarnation: 2 }));
   });
 
@@ -426,7 +428,7 @@ describe('what a tab believes of the others', () => {
   test('a bye of an earlier life does not end the present one; the names of those who left are known, of so many', () => {
     const [mesh] = new Room(1).meshes;
     for (let index = 1; index <= MAX_NAMES_KEPT + 1; index++) {
-      mesh!.takeMember(member(index, { name: `N${index}`, incarnation: 2 }));
+      mesh!.updateMember(member(index, { name: `N${index}`, incarnation: 2 }));
       const link = mesh!.link(testNodeId(index))!;
       for (link.incarnation = 1; link.incarnation <= 2; link.incarnation++) {
         expect(mesh!.members()).toHaveLength(1);
@@ -498,7 +500,7 @@ describe.each([
   test('LINKS-21 opens if it was mended while the other end was unplugged', async () => {
     const { room, cutter, peer } = await withCut();
     peer.setSelf(member(other, { plugged: false }));
-    cutter.takeMember(member(other, { plugged: false }));
+    cutter.updateMember(member(other, { plugged: false }));
     cutter.setCut(peer.self, false);
     await room.runFor(LONG_MS);
     peer.setSelf(member(other));
@@ -518,7 +520,7 @@ describe.each([
 
   test('LINKS-22 a flood of calls gets ten replies, so the server doesn’t punish the wrong tab', async () => {
     const { room, cutter, peer } = await withCut();
-    for (let i = 0; i < 500; i++) cutter.takeSignal('server', peer.self, `zz${i}`, { type: 'knock' });
+    for (let i = 0; i < 500; i++) cutter.receiveSignal('server', peer.self, `zz${i}`, { type: 'knock' });
     const replies = room.signals.filter((type) => type === 'cut').length;
     expect(replies).toBeGreaterThan(0);
     expect(replies).toBeLessThanOrEqual(10);

@@ -44,7 +44,7 @@ function start(calls: boolean, trustsDirectPath = true) {
   const time = new VirtualTime();
   const heard: string[] = [];
   const race = new PathRace(
-    { calls, ice: ICE, timers: time, headStartMs: HEAD_START_MS, trustsDirectPath },
+    { isCaller: calls, ice: ICE, timers: time, headStartMs: HEAD_START_MS, trustsDirectPath },
     {
       signal: ({ type, viaRelay }) => heard.push(viaRelay ? `${type} via relay` : type),
       trying() {},

@@ -40,7 +40,7 @@ describe('who believes whom dead', () => {
 
   test('BELIEF-3 false beliefs are highlighted, whatever most nodes believe', () => {
     const lit = ({ rows }: ReturnType<typeof tableOf>) =>
-      rows.filter(({ cells }) => cells.some((cell) => cell?.isLit)).map(({ name }) => name);
+      rows.filter(({ cells }) => cells.some((cell) => cell?.isHighlighted)).map(({ name }) => name);
     expect(lit(tableOf(otterDies))).toEqual(['Heron']);
     expect(lit(tableOf(otterDies, {}, names))).toEqual(['Crow']);
   });

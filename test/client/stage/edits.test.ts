@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Edits } from '#client/stage/edits.svelte.ts';
+import { PendingChanges } from '#client/stage/edits.svelte.ts';
 
 interface Values {
   loss?: number;
@@ -14,7 +14,7 @@ function edits() {
     sent.push(values);
     return new Promise<string | null>((done) => answers.push(done));
   };
-  return { sent, answers, edits: new Edits<Values>(() => ({ loss: 0.1 }), send) };
+  return { sent, answers, edits: new PendingChanges<Values>(() => ({ loss: 0.1 }), send) };
 }
 
 test('MESH-8 a change is sent at once, with the one under way, and shown until the server has it', async () => {

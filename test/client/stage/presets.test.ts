@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { carryOut, type NetworkActions, type Step } from '#client/stage/network-steps.ts';
-import { canApply, type PresetId, PRESETS, type Target } from '#client/stage/presets.ts';
+import { carryOut, type NetworkActions, type NetworkStep } from '#client/stage/network-steps.ts';
+import { canApply, type PresetId, PRESETS, type PresetTarget } from '#client/stage/presets.ts';
 import { networkChangeSchema } from '#src/room/document.ts';
 import { nodeOrderSchema } from '#src/network/node-condition.ts';
 import { testNodeId } from '../../support/node-ids.ts';
@@ -9,11 +9,11 @@ import { testNodeId } from '../../support/node-ids.ts';
 const ids = Array.from({ length: 7 }, (_, i) => testNodeId(i));
 const [a, b, c] = ids as [(typeof ids)[0], (typeof ids)[0], (typeof ids)[0]];
 const ruleOf = () => ({ latencyMs: 200 });
-const target = (change: Partial<Target>): Target => {
-  return { ids, nodes: [], way: null, ruleOf, ...change };
+const target = (change: Partial<PresetTarget>): PresetTarget => {
+  return { ids, nodes: [], direction: null, ruleOf, ...change };
 };
 
-test.each<[PresetId, Partial<Target>, string]>([
+test.each<[PresetId, Partial<PresetTarget>, string]>([
   ['clean-cut', {}, '0123 456'],
   ['bridge', { nodes: [b] }, '0231 4561'],
   ['minority', { nodes: [c] }, '20 13456'],
@@ -27,14 +27,14 @@ test.each<[PresetId, Partial<Target>, string]>([
 
 test('MESH-9 one way silences the way back alone, and keeps what lay upon it', () => {
   const oneWay = PRESETS.find(({ id }) => id === 'one-way')!;
-  expect(oneWay.steps(target({ way: { from: a, to: b } }))).toEqual([
+  expect(oneWay.steps(target({ direction: { from: a, to: b } }))).toEqual([
     { do: 'links', rules: [{ from: b, to: a, latencyMs: 200, blackhole: true }] },
   ]);
 });
 
 test('MESH-9 presets ask for what they need, and for nothing that the server would refuse', () => {
   for (const preset of PRESETS) expect(canApply(preset, target({}))).toBe(preset.needs === 'nothing');
-  const full = target({ nodes: [a, b], way: { from: a, to: b } });
+  const full = target({ nodes: [a, b], direction: { from: a, to: b } });
   for (const step of PRESETS.flatMap((preset) => preset.steps(full)))
     if (step.do === 'act') v.parse(nodeOrderSchema, step.act);
     else v.parse(networkChangeSchema, step);
@@ -47,7 +47,7 @@ test('steps end with the first that is refused, and give its sentence', async ()
     return Promise.resolve(says);
   };
   const actions = { act: answer('act', null), change: answer('change', 'No.') };
-  const steps: Step[] = [
+  const steps: NetworkStep[] = [
     { do: 'act', act: { do: 'crash', id: a } },
     { do: 'links', rules: [] },
   ];

@@ -44,7 +44,7 @@ test('what is told late still counts, and what waited in queues is remembered fo
   for (const event of late) traceIndex.add(event);
   const after = minuteBefore(101, traceIndex, before, 200).slice(-6);
   expect(after.map(({ messages }) => messages)).toEqual([1, 0, 0, 1, 0, 0]);
-  expect(after.map(({ waiting }) => waiting)).toEqual([null, null, null, 5_000, null, 200]);
+  expect(after.map(({ queuedBytes: waiting }) => waiting)).toEqual([null, null, null, 5_000, null, 200]);
 });
 
 test('where nodes tell of only one message in four, it counts as four', () => {

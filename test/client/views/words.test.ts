@@ -45,5 +45,5 @@ test.each([
   ['gains 346 ms a day: 4.0 ± 1.2 ppm', { ppm: 4, errorPpm: 1.2 }],
   ['loses 35.6 s a day: 412 ± 3.0 ppm, more than a good clock', { ppm: -412, errorPpm: 3 }],
 ])('of its drift it is said: %s', (said, drift) => {
-  expect(driftWords(clock({ drift, asAssumed: drift.ppm !== -412 }))).toBe(said);
+  expect(driftWords(clock({ drift, isDriftWithinBounds: drift.ppm !== -412 }))).toBe(said);
 });

@@ -3,28 +3,28 @@
   import { MAX_SLOWNESS, type RoomChoices } from '#src/room/choices.ts';
   import type { ClassSnapshot } from '../../../session/class-view.svelte.ts';
   import Button from '../../../ui/Button.svelte';
-  import type { Field } from '../../../ui/field.ts';
+  import type { NumberFieldSpec } from '../../../ui/field.ts';
   import NumberField from '../../../ui/NumberField.svelte';
-  import { Edits } from '../../edits.svelte.ts';
+  import { PendingChanges } from '../../edits.svelte.ts';
   import StoreRaft from '../../StoreRaft.svelte';
-  import type { Teaching } from '../watch.ts';
-  import { isElecting, needsElection, newGroup } from './group.ts';
-  import { logTable, mostInformed } from './log-table.ts';
+  import type { TeacherControls } from '../watch.ts';
+  import { isElecting, needsElection, nextElectionOrder } from './group.ts';
+  import { logTable, mostUpToDate } from './log-table.ts';
 
   /** The teacher begins an election here, and slows it down. The first one begins by itself. */
-  const { seen, teacher }: { seen: ClassSnapshot; teacher: Teaching } = $props();
+  const { classSnapshot, teacher }: { classSnapshot: ClassSnapshot; teacher: TeacherControls } = $props();
   const { snapshot, actions } = $derived(teacher);
-  const { nodes } = $derived(seen.scene);
+  const { nodes } = $derived(classSnapshot.scene);
   const { choices } = $derived(snapshot.network);
   const offline = $derived(snapshot.server !== 'connected');
   const disabled = $derived(offline || !nodes.some(({ present }) => present));
-  const edits = new Edits<RoomChoices>(
+  const edits = new PendingChanges<RoomChoices>(
     () => choices,
-    (made) => actions.change({ do: 'choose', choices: made }),
+    (changed) => actions.change({ do: 'choose', choices: changed }),
   );
-  const logs = $derived(logTable(nodes, seen.traceIndex, seen.scene.at, 1));
-  const informed = $derived(mostInformed(logs));
-  const SLOWNESS: Field<'electionSlowness'> = {
+  const logs = $derived(logTable(nodes, classSnapshot.traceIndex, classSnapshot.scene.at, 1));
+  const mostUpToDateNode = $derived(mostUpToDate(logs));
+  const SLOWNESS: NumberFieldSpec<'electionSlowness'> = {
     name: 'electionSlowness',
     label: 'Slowed down',
     unit: '×',
@@ -36,19 +36,23 @@
   };
 
   const isFreePlay = $derived(choices.watching === 'leader' && snapshot.lesson === null);
-  const mustElect = $derived(isFreePlay && !disabled && needsElection(seen.scene, seen.traceIndex, choices.election));
+  const mustElect = $derived(
+    isFreePlay && !disabled && needsElection(classSnapshot.scene, classSnapshot.traceIndex, choices.election),
+  );
   $effect(() => {
     if (mustElect) untrack(elect);
   });
 
   function elect(): void {
-    const election = newGroup(nodes, informed, choices.election);
+    const election = nextElectionOrder(nodes, mostUpToDateNode, choices.election);
     if (election) void edits.set({ election });
   }
 
-  /** The others get a vote as they join, even if they had none in the old group. */
+  /**
+   * Founds a new configuration with one node. The others get a vote as they join, even if they had none in the old one.
+   */
   async function refound(): Promise<void> {
-    const founding = newGroup(nodes, informed, choices.election);
+    const founding = nextElectionOrder(nodes, mostUpToDateNode, choices.election);
     if (founding === null) return;
     const { turn, by } = founding;
     edits.problem = await actions.change({ do: 'refound', turn, by });
@@ -72,8 +76,8 @@
       <span class="alarm" role="status"
         >Too few voters are left, so nothing can be decided until enough of them are back.</span
       >
-      {informed
-        ? `If they are gone for good, ${informed.name}, who knows most, can found a new group. Anything that only the others knew is lost.`
+      {mostUpToDateNode
+        ? `If they are gone for good, ${mostUpToDateNode.name}, who knows most, can found a new group. Anything that only the others knew is lost.`
         : 'If they won’t come back, found a new group with those who are here. Anything that the old group knew is lost.'}
     </p>
     <Button {disabled} onclick={() => void refound()}>Found a new group</Button>

@@ -4,15 +4,15 @@
   import type { Milliseconds } from '#src/vocabulary.ts';
   import Grid from '../../../ui/Grid.svelte';
   import { shortNameList } from '../../../views/words.ts';
-  import { ballotOf, type LogCell, logTable, type Named } from './log-table.ts';
+  import { ballotOf, type LogCell, logTable, type NamedNode } from './log-table.ts';
   import { storeTable } from './store-table.ts';
 
   /** Every node's log as cells, the votes as they come in, and what each copy of the store holds. */
   interface Props {
-    /** By name. */
-    nodes: readonly Named[];
+    /** Sorted by name. */
+    nodes: readonly NamedNode[];
     traceIndex: TraceIndex;
-    /** Of which moment. */
+    /** The moment that is shown. */
     time: Milliseconds;
     /** Rises whenever something new is known. */
     version: number;
@@ -21,24 +21,24 @@
   }
   const { nodes, traceIndex, time, version, selected }: Props = $props();
 
-  /** Besides the cells: a name and what the node is. */
-  const BESIDE = 330;
-  const BESIDE_ON_A_PHONE = 100;
-  const CELL = 34;
+  /** The width that a row needs for the node's name and role, besides its cells. */
+  const LABEL_PX = 330;
+  const PHONE_LABEL_PX = 100;
+  const CELL_PX = 34;
   const MAX_COLUMNS = 28;
   const MIN_COLUMNS = 6;
-  /** How many terms look different from each other: neighbours always do. */
-  const COLORS = 4;
-  let room = $state(0);
+  /** How many colours the terms cycle through, so that consecutive terms always differ. */
+  const TERM_COLORS = 4;
+  let widthPx = $state(0);
   const narrow = $derived((innerWidth.current ?? Infinity) < 600);
-  const fitting = $derived(Math.floor((room - (narrow ? BESIDE_ON_A_PHONE : BESIDE)) / CELL));
+  const fitting = $derived(Math.floor((widthPx - (narrow ? PHONE_LABEL_PX : LABEL_PX)) / CELL_PX));
   const width = $derived(Math.max(MIN_COLUMNS, Math.min(MAX_COLUMNS, fitting)));
   const table = $derived.by(() => {
     void version;
     return logTable(nodes, traceIndex, time, width);
   });
   const ballot = $derived(ballotOf(table.rows, traceIndex.elections, time));
-  /** Once there is a result, nobody asks who hasn't voted. */
+  /** Voters that haven't voted are only listed until somebody is elected. */
   const isOpen = $derived(!ballot?.candidates.some(({ isElected }) => isElected));
   const copies = $derived(storeTable(table.rows, traceIndex, time));
   const firstLearner = $derived(table.rows.findIndex((row) => !row.isVoter));
@@ -48,9 +48,9 @@
       name,
       title: `${name} ${words}`,
       words: narrow ? role : words,
-      isAway: !isUp,
-      isApart: i === firstLearner && i > 0,
-      cells: cells.map((cell) => ({ ...cell, says: wordsOf(cell) })),
+      isStale: !isUp,
+      startsGroup: i === firstLearner && i > 0,
+      cells: cells.map((cell) => ({ ...cell, label: wordsOf(cell) })),
     })),
   );
 
@@ -65,11 +65,11 @@
   {#if isInSnapshot}
     <i class="snap"></i>
   {:else if term !== null}
-    <i class="mono" class:done={isCommitted} data-color={term % COLORS}>{term}</i>
+    <i class="mono" class:done={isCommitted} data-color={term % TERM_COLORS}>{term}</i>
   {/if}
 {/snippet}
 
-<section class="stack" bind:clientWidth={room}>
+<section class="stack" bind:clientWidth={widthPx}>
   <p class:alarm={table.isStuck} role="status">{table.summary}</p>
   {#if table.rows.length > 0}
     <p class="tiny dim marks">
@@ -82,7 +82,7 @@
       columns={table.columns.map((index) => ({ id: String(index), name: String(index) }))}
       rows={logs}
       {selected}
-      holds="marks"
+      cellKind="marks"
       mark={entry}
     />
     {#if ballot}
@@ -98,16 +98,16 @@
             {shortNameList(voters, 9)}
           </li>
         {/each}
-        {#if isOpen && ballot.others.length > 0}
-          <li class="dim">{shortNameList(ballot.others, 9)}: no vote in this term yet</li>
+        {#if isOpen && ballot.notVoted.length > 0}
+          <li class="dim">{shortNameList(ballot.notVoted, 9)}: no vote in this term yet</li>
         {/if}
       </ul>
     {/if}
     {#if copies.keys.length > 0}
       <h2>
         What the store holds at each node
-        {#if copies.more > 0}
-          <span class="dim">and {copies.more} more {copies.more === 1 ? 'key' : 'keys'}</span>
+        {#if copies.hiddenKeys > 0}
+          <span class="dim">and {copies.hiddenKeys} more {copies.hiddenKeys === 1 ? 'key' : 'keys'}</span>
         {/if}
       </h2>
       {#if copies.summary !== ''}<p class="small">{copies.summary}</p>{/if}
@@ -116,7 +116,7 @@
         columns={copies.keys.map((key) => ({ id: key, name: key }))}
         rows={copies.rows}
       >
-        {#snippet mark({ says })}<span class="clip mono">{says}</span>{/snippet}
+        {#snippet mark({ label })}<span class="clip mono">{label}</span>{/snippet}
       </Grid>
     {/if}
   {/if}

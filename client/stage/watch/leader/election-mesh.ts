@@ -21,11 +21,11 @@ export function electionMesh(
   lab: TeacherLessonView | null,
   withAllLinks: boolean,
 ): DrawnMesh {
-  const whole = drawnMesh(scene);
-  const mesh = lab === null ? whole : drawnMesh(scene, lab);
+  const fullMesh = drawnMesh(scene);
+  const mesh = lab === null ? fullMesh : drawnMesh(scene, lab);
   const isSmall = mesh.nodes.length <= MAX_SMALL_CLASS;
   const names = new Map<string, string>(mesh.nodes.map(({ id, name }) => [id, name]));
-  const parts = new Map(
+  const beliefs = new Map(
     electorates.flatMap((electorate) =>
       electorate.nodes.flatMap((id) => {
         const belief = beliefAt(electorate, traceIndex, id, scene.at);
@@ -36,9 +36,9 @@ export function electionMesh(
     ),
   );
   const nodes = mesh.nodes.map((node): MeshNode => {
-    const part = parts.get(node.id);
-    if (part === undefined || node.look === 'unknown') return { ...node, badge: null };
-    const { role, term, leader, votedFor } = part;
+    const nodeBelief = beliefs.get(node.id);
+    if (nodeBelief === undefined || node.look === 'unknown') return { ...node, badge: null };
+    const { role, term, leader, votedFor } = nodeBelief;
     const [leaderName, votedName] = [leader, votedFor].map((id) => (id === node.id ? undefined : names.get(id ?? '')));
     const follows = leaderName ? `follows ${leaderName}` : votedName ? `voted for ${votedName}` : 'no leader';
     const words = { leader: 'leads', candidate: 'candidate', learner: 'has no vote', follower: follows }[role];
@@ -49,16 +49,17 @@ export function electionMesh(
       // A candidate and its voters have the colour of its votes. In a split class, colours tell the sides apart.
       color:
         node.color ??
-        (leader === null && parts.get(votedFor as NodeId)?.role === 'candidate' ? 'var(--hue-amber)' : null),
-      role: { role, term, patience: node.role?.patience ?? null },
-      more: node.look !== 'joined' ? node.more : isSmall || role === 'leader' ? words : null,
+        (leader === null && beliefs.get(votedFor as NodeId)?.role === 'candidate' ? 'var(--hue-amber)' : null),
+      role: { role, term, timeoutShareLeft: node.role?.timeoutShareLeft ?? null },
+      caption: node.look !== 'joined' ? node.caption : isSmall || role === 'leader' ? words : null,
     };
   });
-  const asks = (id: string) => ['leader', 'candidate'].includes(parts.get(id as NodeId)?.role ?? '');
+  const isLeaderOrCandidate = (id: string) => ['leader', 'candidate'].includes(beliefs.get(id as NodeId)?.role ?? '');
   const teamOf = new Map<string, number>(electorates.flatMap(({ nodes }, team) => nodes.map((id) => [id, team])));
-  const matters = ({ a, b, look, walled }: MeshLink) =>
-    teamOf.get(a) === teamOf.get(b) && (asks(a) || asks(b) || (!walled && (look === 'cut' || look === 'one-way')));
+  const isRelevant = ({ a, b, look, walled }: MeshLink) =>
+    teamOf.get(a) === teamOf.get(b) &&
+    (isLeaderOrCandidate(a) || isLeaderOrCandidate(b) || (!walled && (look === 'cut' || look === 'one-way')));
   // Without any links, a class that waits for an election would look as if it had fallen apart.
-  const isWaiting = !nodes.some(({ id, look }) => look === 'joined' && asks(id)) && isSmall;
-  return { ...mesh, nodes, links: withAllLinks || isWaiting ? whole.links : whole.links.filter(matters) };
+  const isWaiting = !nodes.some(({ id, look }) => look === 'joined' && isLeaderOrCandidate(id)) && isSmall;
+  return { ...mesh, nodes, links: withAllLinks || isWaiting ? fullMesh.links : fullMesh.links.filter(isRelevant) };
 }

@@ -4,8 +4,8 @@ import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { Scene } from '../../../session/scene.ts';
 import { listOf } from '../../../ui/list.ts';
 import { shortNameList } from '../../../views/words.ts';
-import type { Belief, Electorate } from './electorate.ts';
-import { Leaderships, type Cause, type Outage } from './leaderships.ts';
+import type { ElectionBelief, Electorate } from './electorate.ts';
+import { Leaderships, type OutageCause, type Outage } from './leaderships.ts';
 
 /** All that the projector says about an election at one moment, live or replayed. */
 export interface ElectionStory {
@@ -13,7 +13,7 @@ export interface ElectionStory {
   /** Null until a leader was lost. */
   readonly stopwatch: Stopwatch | null;
   /** Leaders first, then the candidates with most votes. Empty in an election without votes. */
-  readonly tallies: readonly Tally[];
+  readonly tallies: readonly VoteTally[];
   /** The names of the nodes that have no vote. */
   readonly learners: readonly string[];
 }
@@ -22,11 +22,11 @@ export interface Stopwatch {
   readonly from: Milliseconds;
   /** Null while it runs. */
   readonly to: Milliseconds | null;
-  /** It goes on from the time: ‘1.2 s without a leader’. */
+  /** Follows the time on the stopwatch: ‘1.2 s without a leader’. */
   readonly caption: string;
 }
 
-export interface Tally {
+export interface VoteTally {
   readonly id: NodeId;
   readonly name: string;
   readonly term: number;
@@ -39,7 +39,7 @@ export interface Tally {
   readonly voters: number;
 }
 
-const CAUSES: { readonly [Why in Cause]: readonly [now: string, then: string] } = {
+const CAUSES: { readonly [Why in OutageCause]: readonly [now: string, then: string] } = {
   unplugged: ['is unplugged', 'was unplugged'],
   crashed: ['has crashed', 'crashed'],
   paused: ['is paused', 'was paused'],
@@ -57,7 +57,7 @@ export function electionStory(
   traceIndex: TraceIndex,
   scene: Pick<Scene, 'at' | 'nodes' | 'links'>,
 ): ElectionStory {
-  const election = new Election(electorate, traceIndex, scene);
+  const election = new ElectionNarrator(electorate, traceIndex, scene);
   return {
     sentence: election.sentence(),
     stopwatch: election.stopwatch(),
@@ -66,14 +66,14 @@ export function electionStory(
   };
 }
 
-class Election {
-  readonly tallies: readonly Tally[];
+class ElectionNarrator {
+  readonly tallies: readonly VoteTally[];
   readonly #electorate: Electorate;
   readonly #scene: Pick<Scene, 'at' | 'nodes' | 'links'>;
   readonly #nodes: ReadonlyMap<string, Scene['nodes'][number]>;
-  readonly #beliefs = new Map<NodeId, Belief>();
+  readonly #beliefs = new Map<NodeId, ElectionBelief>();
   readonly #outage: Outage | null;
-  /** Unlike stale leaders, these can act as one. */
+  /** The leaders that can act as one. Stale leaders are left out. */
   readonly #leaders: readonly NodeId[];
 
   constructor(electorate: Electorate, traceIndex: TraceIndex, scene: Pick<Scene, 'at' | 'nodes' | 'links'>) {
@@ -104,7 +104,7 @@ class Election {
     return (this.#nodes.get(id)?.state ?? null) !== null;
   }
 
-  withRole(role: Belief['role']): NodeId[] {
+  withRole(role: ElectionBelief['role']): NodeId[] {
     return [...this.#beliefs].flatMap(([id, belief]) => (belief.role === role ? [id] : []));
   }
 
@@ -133,8 +133,8 @@ class Election {
     const { lost, cause, from, end } = this.#outage;
     const happened = `${this.nameOf(lost)} ${CAUSES[cause][1]}`;
     if (end === null) {
-      const lacks = this.#leaders.length > 0 ? 'without a leader for the majority' : 'without a leader';
-      return { from, to: null, caption: `${lacks}, since ${happened}` };
+      const lackText = this.#leaders.length > 0 ? 'without a leader for the majority' : 'without a leader';
+      return { from, to: null, caption: `${lackText}, since ${happened}` };
     }
     const next = end.leader === lost ? 'it led again' : `${this.nameOf(end.leader)} took over`;
     return { from, to: end.at, caption: `passed without a leader: ${happened}, then ${next}` };
@@ -183,7 +183,7 @@ class Election {
     ).length;
   }
 
-  #tallyOf(id: NodeId): Tally {
+  #tallyOf(id: NodeId): VoteTally {
     const electorate = this.#electorate;
     const now = this.#scene.at;
     const { role, term, group } = this.#beliefs.get(id)!;
@@ -196,7 +196,7 @@ class Election {
     });
     const needed = majorityOf(voters.length);
     const isElected = role === 'leader';
-    // With one more vote, it wouldn't be a candidate any more.
+    // A candidate is shown with less than a majority: with one more vote, it would be the leader.
     const counted = Math.min(electorate.countOf(id, term, now) ?? votes.length, needed - 1);
     return {
       id,

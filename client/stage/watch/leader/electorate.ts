@@ -6,12 +6,12 @@ import type { TraceIndex } from '#src/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 
 /** What one node believes. Others may disagree. */
-export interface Belief {
+export interface ElectionBelief {
   readonly role: RaftRole;
   readonly leader: string | null;
   /** 0 in an election without terms. */
   readonly term: number;
-  /** Raft's group. A lab has only one. */
+  /** The id of Raft's configuration. A lab has only one. */
   readonly group: string;
 }
 
@@ -27,9 +27,9 @@ export interface Electorate {
   /** False if a node may lead without a majority. */
   readonly needsMajority: boolean;
   /** The earliest first. */
-  beliefsOf(node: NodeId): readonly TimedValue<Belief>[];
+  beliefsOf(node: NodeId): readonly TimedValue<ElectionBelief>[];
   votesOf(node: NodeId): readonly TimedValue<Vote>[];
-  /** According to that node. Empty if it hasn't said. */
+  /** The voters, according to that node. Empty if it hasn't reported them. */
   votersOf(node: NodeId, time: Milliseconds): readonly NodeId[];
   /** How many votes have reached a candidate. Null if candidates don't report that. */
   countOf(candidate: NodeId, term: number, time: Milliseconds): number | null;
@@ -44,7 +44,7 @@ export function latest<Value>(
   return changes[firstIndex(changes.length, (i) => changes[i]!.at > time) - 1];
 }
 
-/** The Raft that the class's store runs on. */
+/** The electorate of the Raft that the class's store runs on. */
 export function classElectorate(traceIndex: TraceIndex, nodes: readonly NodeId[]): Electorate {
   const { elections } = traceIndex;
   const beliefs = new Map(nodes.map((id) => [id, readAll(elections.roles.historyOf(id), beliefIn)]));
@@ -66,7 +66,7 @@ export function classElectorate(traceIndex: TraceIndex, nodes: readonly NodeId[]
   };
 }
 
-/** More than any group has. A hostile tab can name as many as it likes. */
+/** More than any configuration has. A hostile tab can name as many as it likes. */
 const MAX_VOTERS = 64;
 
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
@@ -78,8 +78,8 @@ function readAll<Value>(changes: readonly TimedValue<NoteDetail>[], read: (note:
   });
 }
 
-function beliefIn({ role: said, leader, term, group }: NoteDetail): Belief | null {
-  const role = ROLES.find((each) => each === said);
+function beliefIn({ role: claimedRole, leader, term, group }: NoteDetail): ElectionBelief | null {
+  const role = ROLES.find((each) => each === claimedRole);
   if (role === undefined || !isCount(term) || typeof group !== 'string') return null;
   return { role, leader: typeof leader === 'string' ? leader : null, term, group };
 }
@@ -110,9 +110,10 @@ export function labElectorates(
   teams: readonly (readonly NodeId[])[],
   now: Milliseconds,
 ): Electorate[] {
-  const players = new Map(teams.flat().map((id) => [id, new Player(id)]));
+  const players = new Map(teams.flat().map((id) => [id, new LabPlayerHistory(id)]));
   for (const note of traceIndex.notesOf(lab.name))
-    if (note.detail['round'] === lab.round) players.get(note.node)?.take(note.kind, note.detail, note.at, tickOf(note));
+    if (note.detail['round'] === lab.round)
+      players.get(note.node)?.addReport(note.kind, note.detail, note.at, tickOf(note));
   return teams.map((nodes) => ({
     nodes,
     needsMajority: lab.needsMajority,
@@ -137,8 +138,8 @@ export function labElectorates(
 }
 
 /** A lab's node only reports what has changed. This adds its reports up. */
-class Player {
-  readonly beliefs = new ValueOverTime<Belief>();
+class LabPlayerHistory {
+  readonly beliefs = new ValueOverTime<ElectionBelief>();
   readonly votes = new ValueOverTime<Vote>();
   readonly #id: NodeId;
   #reported: NoteDetail = {};
@@ -149,22 +150,23 @@ class Player {
     this.#id = id;
   }
 
-  take(kind: string, detail: NoteDetail, at: Milliseconds, order: number): void {
+  addReport(kind: string, detail: NoteDetail, at: Milliseconds, order: number): void {
     if (kind === 'ready') this.#isRepeating = detail['isBack'] === true;
     else if (kind !== 'told') return;
-    const forgets = kind === 'ready' || this.#isRepeating;
+    const isAfterRestart = kind === 'ready' || this.#isRepeating;
     if (kind === 'told') this.#isRepeating = false;
-    this.#reported = { ...this.#reported, ...detail, ...(forgets ? { leader: null } : {}) };
+    this.#reported = { ...this.#reported, ...detail, ...(isAfterRestart ? { leader: null } : {}) };
 
     const { leader: named, term: count, votedFor } = this.#reported;
     const leader = typeof named === 'string' ? named : null;
     const term = isCount(count) ? count : 0;
-    const isNewVote = typeof detail['votedFor'] === 'string' && !forgets;
+    const isNewVote = typeof detail['votedFor'] === 'string' && !isAfterRestart;
     if (isNewVote) this.votes.set(at, order, { candidate: String(votedFor), term, group: '' });
     const before = this.beliefs.changes.at(-1)?.value;
     // A leader that has stepped down still has its own vote, but doesn't ask for more.
-    const stands = votedFor === this.#id && leader === null && !forgets && (isNewVote || before?.role === 'candidate');
-    const role = leader === this.#id ? 'leader' : stands ? 'candidate' : 'follower';
+    const isCandidate =
+      votedFor === this.#id && leader === null && !isAfterRestart && (isNewVote || before?.role === 'candidate');
+    const role = leader === this.#id ? 'leader' : isCandidate ? 'candidate' : 'follower';
     if (role !== before?.role || leader !== before.leader || term !== before.term)
       this.beliefs.set(at, order, { role, leader, term, group: '' });
   }

@@ -3,9 +3,9 @@ import { nextTurn } from '#src/room/versioned-choice.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';
 import type { Scene, SceneNode } from '../../../session/scene.ts';
 
-/** When the teacher's page begins an election, and the new group that it forms. */
+/** Decides when the teacher's page begins an election, and which node founds the new configuration. */
 
-type Election = RoomChoices['election'];
+type ElectionOrder = RoomChoices['election'];
 
 /** Whether any node reports a state in an election. */
 export function isElecting(nodes: Scene['nodes']): boolean {
@@ -19,28 +19,32 @@ export function isElecting(nodes: Scene['nodes']): boolean {
 export function needsElection(
   { nodes, at }: Pick<Scene, 'nodes' | 'at'>,
   traceIndex: TraceIndex,
-  order: Election,
+  order: ElectionOrder,
 ): boolean {
-  const here = nodes.filter(({ present }) => present);
-  const watched = here.filter((node) => node.watched);
+  const presentNodes = nodes.filter(({ present }) => present);
+  const watched = presentNodes.filter((node) => node.watched);
   const isKnown =
-    2 * watched.length > here.length && watched.every(({ id }) => traceIndex.stateAt(id, at) !== 'never-seen');
-  const isOrdered = here.some(
+    2 * watched.length > presentNodes.length && watched.every(({ id }) => traceIndex.stateAt(id, at) !== 'never-seen');
+  const isOrdered = presentNodes.some(
     ({ id, incarnation, state }) => id === order?.by.id && incarnation === order.by.life && state !== 'crashed',
   );
-  return isKnown && !isOrdered && !isElecting(nodes) && here.some(({ state }) => state === 'joined');
+  return isKnown && !isOrdered && !isElecting(nodes) && presentNodes.some(({ state }) => state === 'joined');
 }
 
 /**
- * The room's next order to elect. Its turn doesn't depend on what nodes report, so none of them can use turns up.
- * Null if nobody is here.
- *
- * @param informed the node that knows most. It forms the group, which keeps its log.
+ * The room's next order to elect, or null if nobody is here. Its epoch (`turn`) doesn't depend on what nodes report, so
+ * none of them can use epochs up. `mostUpToDate` founds the configuration, which keeps that node's log.
  */
-export function newGroup(nodes: Scene['nodes'], informed: Pick<SceneNode, 'id'> | null, before: Election): Election {
-  const here = nodes.filter(({ present }) => present);
+export function nextElectionOrder(
+  nodes: Scene['nodes'],
+  mostUpToDate: Pick<SceneNode, 'id'> | null,
+  before: ElectionOrder,
+): ElectionOrder {
+  const presentNodes = nodes.filter(({ present }) => present);
   const founder =
-    nodes.find(({ id }) => id === informed?.id) ?? here.find(({ state }) => state === 'joined') ?? here[0];
+    nodes.find(({ id }) => id === mostUpToDate?.id) ??
+    presentNodes.find(({ state }) => state === 'joined') ??
+    presentNodes[0];
   if (founder === undefined) return null;
   const by = { id: founder.id, life: founder.incarnation };
   return { algorithm: 'raft', turn: nextTurn(before?.turn ?? 0), by };

@@ -2,7 +2,7 @@ import { majorityOf } from '#src/services/raft/standings.ts';
 import { firstIndex } from '#src/trace/by-time.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
-import { latest, type Belief, type Electorate } from './electorate.ts';
+import { latest, type ElectionBelief, type Electorate } from './electorate.ts';
 
 /** The time in which one node believed that it led. It may have lost its majority long before it noticed. */
 export interface Leadership {
@@ -14,12 +14,13 @@ export interface Leadership {
   readonly to: Milliseconds;
 }
 
-export type Cause = 'unplugged' | 'crashed' | 'paused' | 'left' | 'cut off' | 'lost its majority' | 'stepped down';
+export type OutageCause =
+  'unplugged' | 'crashed' | 'paused' | 'left' | 'cut off' | 'lost its majority' | 'stepped down';
 
 /** A time without a leader that reached a majority. */
 export interface Outage {
   readonly lost: NodeId;
-  readonly cause: Cause;
+  readonly cause: OutageCause;
   readonly from: Milliseconds;
   /** Null while it lasts. */
   readonly end: { readonly at: Milliseconds; readonly leader: NodeId } | null;
@@ -40,14 +41,14 @@ export function beliefAt(
   traceIndex: TraceIndex,
   node: NodeId,
   time: Milliseconds,
-): Belief | null {
+): ElectionBelief | null {
   const change = latest(electorate.beliefsOf(node), time);
   const state = traceIndex.stateAt(node, time);
   if (change === undefined || (state !== 'up' && state !== 'paused')) return null;
   return traceIndex.incarnationAt(node, change.at) === traceIndex.incarnationAt(node, time) ? change.value : null;
 }
 
-/** Which nodes have led an electorate up to a moment, seen from above. */
+/** Which nodes have led an electorate up to a moment, judged from the events of all nodes. */
 export class Leaderships {
   /** The newest first. */
   readonly #all: readonly Leadership[];
@@ -70,7 +71,7 @@ export class Leaderships {
       .slice(0, MAX_LEADERSHIPS);
   }
 
-  beliefOf(node: NodeId, time = this.#now): Belief | null {
+  beliefOf(node: NodeId, time = this.#now): ElectionBelief | null {
     return beliefAt(this.#electorate, this.#traceIndex, node, time);
   }
 
@@ -79,10 +80,10 @@ export class Leaderships {
     return this.#all.filter((each) => each.from <= time && time < each.to && this.#majorityTest(each, time)(time));
   }
 
-  /** The one that lasts, or else the latest. Null if the first leader still leads. */
+  /** The ongoing outage, or else the latest. Null if the first leader still leads. */
   latestOutage(): Outage | null {
-    const lasting = this.#outageUntil(this.#now, null);
-    if (lasting !== null) return lasting;
+    const ongoing = this.#outageUntil(this.#now, null);
+    if (ongoing !== null) return ongoing;
     for (const next of this.#all) {
       const outage = this.#outageUntil(next.from - INSTANT_MS, next);
       if (outage !== null) return outage;
@@ -102,9 +103,9 @@ export class Leaderships {
     if (last === null) return null;
     const { leader: lost, group } = last.of;
     const cause = this.#causeOf(last.of, last.at, time);
-    // Whenever a node comes or goes, the leader begins the next group and is confirmed there. Nobody has missed it.
-    const goesOn = (next?.leader ?? lost) === lost && (next ?? this.beliefOf(lost))?.group !== group;
-    if (cause === 'stepped down' && goesOn && this.#reachesMajority(lost, time)) return null;
+    // Whenever a node comes or goes, the leader begins the next configuration and is confirmed there. That's no outage.
+    const isReconfiguration = (next?.leader ?? lost) === lost && (next ?? this.beliefOf(lost))?.group !== group;
+    if (cause === 'stepped down' && isReconfiguration && this.#reachesMajority(lost, time)) return null;
     return { lost, cause, from: last.at, end: next && { at: next.from, leader: next.leader } };
   }
 
@@ -132,7 +133,7 @@ export class Leaderships {
     return events[firstIndex(events.length, (i) => events[i]!.at > time) - 1]?.at;
   }
 
-  /** The test is for moments up to `end`. */
+  /** Returns a test for whether this leader had its majority at a moment up to `end`. */
   #majorityTest({ leader, term, from }: Leadership, end: Milliseconds): (time: Milliseconds) => boolean {
     const traceIndex = this.#traceIndex;
     const incarnation = traceIndex.incarnationAt(leader, from);
@@ -153,10 +154,10 @@ export class Leaderships {
       );
   }
 
-  #reachesMajority(node: NodeId, time: Milliseconds, counts: (voter: NodeId) => boolean = () => true): boolean {
+  #reachesMajority(node: NodeId, time: Milliseconds, isCounted: (voter: NodeId) => boolean = () => true): boolean {
     if (this.#traceIndex.stateAt(node, time) !== 'up') return false;
     const voters = this.#electorate.votersOf(node, time);
-    const reached = voters.filter((id) => id === node || (this.#reaches(node, id, time) && counts(id)));
+    const reached = voters.filter((id) => id === node || (this.#reaches(node, id, time) && isCounted(id)));
     return voters.length === 0 || reached.length >= majorityOf(voters.length);
   }
 
@@ -171,7 +172,7 @@ export class Leaderships {
     return (state === 'up' || state === 'never-seen') && passes(a, b) && passes(b, a);
   }
 
-  #causeOf(leadership: Leadership, lostAt: Milliseconds, until: Milliseconds): Cause {
+  #causeOf(leadership: Leadership, lostAt: Milliseconds, until: Milliseconds): OutageCause {
     const { leader, from, to } = leadership;
     const traceIndex = this.#traceIndex;
     const time = Math.min(until, lostAt + CLOSED_WITHIN_MS);
@@ -188,7 +189,7 @@ export class Leaderships {
     if (to <= lostAt + 1) return 'stepped down';
     const isSilent = until - lostAt > CLOSED_WITHIN_MS && this.#lastSeen(leader, until)! <= lostAt;
     if (isSilent) return 'crashed';
-    const left = others.filter((id) => traceIndex.stateAt(id, time) === 'up' && !isUnplugged(leader, id));
-    return left.length + 1 < majorityOf(others.length + 1) ? 'lost its majority' : 'cut off';
+    const remaining = others.filter((id) => traceIndex.stateAt(id, time) === 'up' && !isUnplugged(leader, id));
+    return remaining.length + 1 < majorityOf(others.length + 1) ? 'lost its majority' : 'cut off';
   }
 }

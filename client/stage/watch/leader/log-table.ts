@@ -5,11 +5,11 @@ import type { NoteDetail } from '#src/trace/state-notes.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 
-/** The logs of a class side by side, by what their nodes have said of them. */
+/** The logs of a class side by side, as their nodes have reported them. */
 export interface LogTable {
   /** The indexes that are shown, the newest last. */
   readonly columns: readonly number[];
-  /** Voters first, then those who only learn. */
+  /** Voters first, then learners. */
   readonly rows: readonly LogRow[];
   /** The voters, whether they're here or not. */
   readonly voters: ReadonlySet<NodeId>;
@@ -23,25 +23,30 @@ export interface LogRow extends LogStanding {
   readonly id: NodeId;
   readonly name: string;
   readonly isVoter: boolean;
-  /** Where its log ends. */
+  /** The term and index of the log's last entry. */
   readonly lastTerm: number;
   readonly lastIndex: number;
-  /** One a column. */
+  /** One for each column. */
   readonly cells: readonly LogCell[];
 }
 
 export interface LogCell {
   readonly index: number;
-  /** Null where it has nothing. */
+  /** Null if the node has no entry at this index. */
   readonly term: number | null;
   readonly isCommitted: boolean;
-  /** No longer kept by itself: a snapshot stands for it. */
+  /** The entry was compacted into a snapshot. */
   readonly isInSnapshot: boolean;
 }
 
 /** @param width how many entries fit */
-export function logTable(nodes: readonly Named[], traceIndex: TraceIndex, time: Milliseconds, width: number): LogTable {
-  const notes = new GroupNotes(nodes, traceIndex, time);
+export function logTable(
+  nodes: readonly NamedNode[],
+  traceIndex: TraceIndex,
+  time: Milliseconds,
+  width: number,
+): LogTable {
+  const notes = new ConfigurationNotes(nodes, traceIndex, time);
   const voters = notes.voters();
   const present = nodes.flatMap((node) => {
     const log = notes.logOf(node.id);
@@ -63,15 +68,15 @@ export function logTable(nodes: readonly Named[], traceIndex: TraceIndex, time: 
     };
   });
   const sorted = [...rows.filter((row) => row.isVoter), ...rows.filter((row) => !row.isVoter)];
-  const verdict = rows.length === 0 ? verdictWithoutLogs(notes) : verdictOn(sorted, voters.size);
-  return { columns, rows: sorted, voters, ...verdict };
+  const logSummary = rows.length === 0 ? summaryWithoutLogs(notes) : summaryOf(sorted, voters.size);
+  return { columns, rows: sorted, voters, ...logSummary };
 }
 
 /** The node whose log has everything that can have been committed. Null if no node with a log is running. */
-export function mostInformed({ rows }: LogTable): LogRow | null {
+export function mostUpToDate({ rows }: LogTable): LogRow | null {
   const survivors = rows.filter((row) => row.isUp);
-  const [most = null] = survivors.sort((a, b) => b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex);
-  return most;
+  const [best = null] = survivors.sort((a, b) => b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex);
+  return best;
 }
 
 function cellOf({ runs, baseIndex }: LogImage, index: number, commit: number): LogCell {
@@ -83,55 +88,56 @@ function lastIndexOf({ runs, baseIndex }: LogImage): number {
   return runs.at(-1)?.to ?? baseIndex;
 }
 
-type Verdict = Pick<LogTable, 'summary' | 'isStuck'>;
+type LogSummary = Pick<LogTable, 'summary' | 'isStuck'>;
 
-function verdictWithoutLogs(notes: GroupNotes): Verdict {
+function summaryWithoutLogs(notes: ConfigurationNotes): LogSummary {
   if (!notes.isElecting)
     return {
       summary: 'Nobody has a log yet. Elect a leader, and everybody keeps one.',
       isStuck: false,
     };
-  if (notes.isFounderThere) return { summary: 'The election has just begun: no node has a log yet.', isStuck: false };
+  if (notes.isFounderUp) return { summary: 'The election has just begun: no node has a log yet.', isStuck: false };
   const summary =
     'Nobody of the group that decides is here, so nothing can be decided. Elect again, and those who are here form a new group.';
   return { summary, isStuck: true };
 }
 
-function verdictOn(rows: readonly LogRow[], voters: number): Verdict {
+function summaryOf(rows: readonly LogRow[], voters: number): LogSummary {
   const needed = majorityOf(voters);
-  const there = rows.filter((row) => row.isVoter && row.isUp).length;
+  const upCount = rows.filter((row) => row.isVoter && row.isUp).length;
   const leaders = rows.filter((row) => row.isLeader).map(({ name }) => name);
-  const many = `${leaders.join(' and ')} hold themselves for the leader; only one can commit.`;
-  const who = leaders.length === 0 ? 'Nobody leads.' : leaders.length === 1 ? `${leaders[0]} leads.` : many;
-  const decides = `Of ${voters} voters ${needed} decide.`;
-  if (there >= needed) return { summary: `${who} ${decides}`, isStuck: false };
-  const left = there === 0 ? 'none is' : there === 1 ? 'only one is' : `only ${there} are`;
-  return { summary: `${who} ${decides} But ${left} there: nothing can be decided.`, isStuck: true };
+  const rivalsText = `${leaders.join(' and ')} hold themselves for the leader; only one can commit.`;
+  const leaderText =
+    leaders.length === 0 ? 'Nobody leads.' : leaders.length === 1 ? `${leaders[0]} leads.` : rivalsText;
+  const quorumText = `Of ${voters} voters ${needed} decide.`;
+  if (upCount >= needed) return { summary: `${leaderText} ${quorumText}`, isStuck: false };
+  const remainingText = upCount === 0 ? 'none is' : upCount === 1 ? 'only one is' : `only ${upCount} are`;
+  return { summary: `${leaderText} ${quorumText} But ${remainingText} there: nothing can be decided.`, isStuck: true };
 }
 
 /** A member's current role. */
 interface LogStanding {
   readonly isLeader: boolean;
-  /** It runs: what it says of itself is so now. */
+  /** Whether the node is running, so that its last report still holds. */
   readonly isUp: boolean;
-  /** In a word. */
+  /** The role in one word. */
   readonly role: string;
   /** The role in words, with the leader that it follows or voted for. */
   readonly words: string;
 }
 
-function standingIn(notes: GroupNotes, id: NodeId, voters: number): LogStanding {
-  const life = notes.lifeOf(id);
-  if (life !== 'up') return { isLeader: false, isUp: false, role: life, words: life };
-  const said = notes.last('roles', id);
-  const role = typeof said?.['role'] === 'string' ? said['role'] : 'silent';
-  const words = said === undefined ? 'says nothing' : wordsOf(notes, id, said, voters);
+function standingIn(notes: ConfigurationNotes, id: NodeId, voters: number): LogStanding {
+  const lifeState = notes.stateOf(id);
+  if (lifeState !== 'up') return { isLeader: false, isUp: false, role: lifeState, words: lifeState };
+  const reported = notes.last('roles', id);
+  const role = typeof reported?.['role'] === 'string' ? reported['role'] : 'silent';
+  const words = reported === undefined ? 'says nothing' : wordsOf(notes, id, reported, voters);
   return { isLeader: role === 'leader', isUp: true, role, words };
 }
 
-function wordsOf(notes: GroupNotes, id: NodeId, said: NoteDetail, voters: number): string {
-  const term = numberIn(said, 'term');
-  const { role, leader } = said;
+function wordsOf(notes: ConfigurationNotes, id: NodeId, reported: NoteDetail, voters: number): string {
+  const term = numberIn(reported, 'term');
+  const { role, leader } = reported;
   if (role === 'leader') return `leads term ${term}`;
   if (role === 'learner') return leader === null ? 'learns, hears no leader' : 'learns';
   if (role === 'candidate') return candidateWords(notes.last('counts', id), term, voters);
@@ -150,29 +156,29 @@ function candidateWords(count: NoteDetail | undefined, term: number, voters: num
 }
 
 /** The nodes that are drawn. */
-export interface Named {
+export interface NamedNode {
   readonly id: NodeId;
   readonly name: string;
-  /** False for one whose tab is gone: it may not have said so. */
+  /** False if its tab is gone, which it may not have been able to report. */
   readonly present?: boolean;
-  /** Its latest report. Null if this page gets none. */
+  /** The state in its latest report. Null if this page gets none. */
   readonly state?: string | null;
 }
 
-type Kind = 'roles' | 'votes' | 'counts' | 'committed';
+type NoteKind = 'roles' | 'votes' | 'counts' | 'committed';
 
 /**
- * What nodes have reported, up to a moment, about the newest election group. Reports about older groups don't
- * count, because each group restarts its terms and log positions.
+ * What nodes have reported, up to a moment, about the newest configuration. Reports about older ones don't count,
+ * because each configuration restarts its terms and log positions.
  */
-class GroupNotes {
-  private readonly nodes: readonly Named[];
+class ConfigurationNotes {
+  private readonly nodes: readonly NamedNode[];
   private readonly traceIndex: TraceIndex;
   private readonly elections: ElectionNotes;
   private readonly time: Milliseconds;
   private readonly group: string;
 
-  constructor(nodes: readonly Named[], traceIndex: TraceIndex, time: Milliseconds) {
+  constructor(nodes: readonly NamedNode[], traceIndex: TraceIndex, time: Milliseconds) {
     this.nodes = nodes;
     this.traceIndex = traceIndex;
     this.elections = traceIndex.elections;
@@ -180,48 +186,50 @@ class GroupNotes {
     this.group = this.newestGroup();
   }
 
-  /** The last of a kind that this node said of this run. */
-  last(kind: Kind, id: NodeId): NoteDetail | undefined {
+  /** The node's latest note of this kind, if it's about this configuration. */
+  last(kind: NoteKind, id: NodeId): NoteDetail | undefined {
     const note = this.elections.last(this.elections[kind], id, this.time);
     return note?.['group'] === this.group ? note : undefined;
   }
 
-  /** Null for who has said nothing of a log. */
+  /** Null if the node has reported no log in this configuration. */
   logOf(id: NodeId): LogImage | null {
     const log = this.elections.logAt(id, this.time);
     return log?.group === this.group ? log : null;
   }
 
-  /** According to the node with the highest term, and among these, the latest report. */
+  /** The voters according to the node with the highest term, and among these, the latest report. */
   voters(): ReadonlySet<NodeId> {
-    const said = this.nodes.flatMap(({ id }) => {
+    const reported = this.nodes.flatMap(({ id }) => {
       const [members] = this.elections.members.datedAt(id, this.time);
       const { group, voters } = members?.value ?? {};
       if (members === undefined || group !== this.group || typeof voters !== 'string') return [];
       return [{ term: numberIn(this.last('roles', id), 'term'), at: members.at, voters }];
     });
-    const [newest] = said.sort((a, b) => b.term - a.term || b.at - a.at);
+    const [newest] = reported.sort((a, b) => b.term - a.term || b.at - a.at);
     return new Set((newest?.voters ?? '').split(' ').filter(Boolean) as NodeId[]);
   }
 
-  /** `up`, or why it is not: one whose tab is gone may not have said so, and one without a server is still heard. */
-  lifeOf(id: NodeId): string {
+  /**
+   * `up`, or why the node isn't. A closed tab can't report that it's gone, and a node without a server still reports.
+   */
+  stateOf(id: NodeId): string {
     const node = this.nodes.find((each) => each.id === id);
     const isGone = node?.present === false && (node.state ?? null) === null;
     return isGone ? 'gone' : this.traceIndex.stateAt(id, this.time);
   }
 
-  /** Somebody who is here votes, or waits to be let in. */
+  /** Whether some running node has reported a role in this configuration. */
   get isElecting(): boolean {
-    return this.nodes.some(({ id }) => this.lifeOf(id) === 'up' && this.last('roles', id) !== undefined);
+    return this.nodes.some(({ id }) => this.stateOf(id) === 'up' && this.last('roles', id) !== undefined);
   }
 
-  /** The node that began this run lives on since then. */
-  get isFounderThere(): boolean {
+  /** Whether the incarnation that founded this configuration is still running. */
+  get isFounderUp(): boolean {
     const turn = turnOf(this.group);
     return this.nodes.some(({ id }) => {
-      const life = this.traceIndex.incarnationAt(id, this.time);
-      return this.lifeOf(id) === 'up' && groupOf({ turn, by: { id, life } }) === this.group;
+      const incarnation = this.traceIndex.incarnationAt(id, this.time);
+      return this.stateOf(id) === 'up' && groupOf({ turn, by: { id, life: incarnation } }) === this.group;
     });
   }
 
@@ -229,7 +237,7 @@ class GroupNotes {
     return this.nodes.find((node) => node.id === id)?.name ?? 'someone who left';
   }
 
-  /** Groups are named by their turn first; of two that were begun at once the higher id's stands. */
+  /** The configuration with the highest epoch. If two were founded at once, the one with the higher id wins. */
   private newestGroup(): string {
     const { elections, time } = this;
     const groups = this.nodes.flatMap(({ id }) => {
@@ -250,12 +258,12 @@ function numberIn(note: NoteDetail | undefined, field: string): number {
 /** The votes of the newest term that anybody voted in, by name, in the order in which they were given. */
 export interface Ballot {
   readonly term: number;
-  /** How many votes elect. */
+  /** How many votes make a majority. */
   readonly needed: number;
   /** The one with most votes first. */
   readonly candidates: readonly BallotLine[];
   /** Voters that have given no vote in this term, as far as is known. */
-  readonly others: readonly string[];
+  readonly notVoted: readonly string[];
 }
 
 export interface BallotLine {
@@ -267,10 +275,10 @@ export interface BallotLine {
 /** @param rows the nodes, as the table of their logs has them. Null before the first vote */
 export function ballotOf(rows: readonly LogRow[], elections: ElectionNotes, time: Milliseconds): Ballot | null {
   const votes = rows.flatMap((row) => {
-    const [given] = elections.votes.datedAt(row.id, time);
-    const { term, for: candidate, group } = given?.value ?? {};
-    if (given === undefined || typeof term !== 'number' || typeof candidate !== 'string') return [];
-    return [{ row, term, candidate, turn: turnOf(String(group)), at: given.at }];
+    const [vote] = elections.votes.datedAt(row.id, time);
+    const { term, for: candidate, group } = vote?.value ?? {};
+    if (vote === undefined || typeof term !== 'number' || typeof candidate !== 'string') return [];
+    return [{ row, term, candidate, turn: turnOf(String(group)), at: vote.at }];
   });
   const newest = votes.toSorted((a, b) => b.turn - a.turn || b.term - a.term)[0];
   if (newest === undefined) return null;
@@ -289,6 +297,6 @@ export function ballotOf(rows: readonly LogRow[], elections: ElectionNotes, time
     term,
     needed: majorityOf(voters.length),
     candidates: candidates.sort((a, b) => b.voters.length - a.voters.length),
-    others: voters.filter((row) => !cast.some((vote) => vote.row === row)).map(({ name }) => name),
+    notVoted: voters.filter((row) => !cast.some((vote) => vote.row === row)).map(({ name }) => name),
   };
 }

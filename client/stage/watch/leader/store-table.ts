@@ -9,7 +9,7 @@ interface StoreTable {
   readonly keys: readonly string[];
   readonly rows: readonly StoreRow[];
   /** How many other keys there are. */
-  readonly more: number;
+  readonly hiddenKeys: number;
   /** A sentence about the highlighted differences. Empty if all copies are the same. */
   readonly summary: string;
 }
@@ -17,59 +17,62 @@ interface StoreTable {
 interface StoreRow {
   readonly id: LogRow['id'];
   readonly name: string;
-  readonly isAway: boolean;
-  /** One a key. */
+  readonly isStale: boolean;
+  /** One for each key. */
   readonly cells: readonly StoreCell[];
 }
 
 interface StoreCell {
-  /** JSON, cut where it is long. */
-  readonly says: string;
-  /** It is not what most of those that are there hold; where nothing has a majority, all of them. */
-  readonly isLit: boolean;
+  /** The value as JSON, shortened if it's long. */
+  readonly label: string;
+  /** Whether this copy differs from the majority of the running nodes. Without a majority, all copies do. */
+  readonly isHighlighted: boolean;
 }
 
 const NOTHING = 'nothing';
 
 /** @param rows the nodes, as the table of their logs has them */
 export function storeTable(rows: readonly LogRow[], traceIndex: TraceIndex, time: Milliseconds): StoreTable {
-  const held = rows.map((row) => {
-    const life = traceIndex.incarnationAt(row.id, time);
-    const said = traceIndex.elections.holdings.at(row.id, time);
-    const notes = said.filter((note) => note['life'] === life);
+  const copies = rows.map((row) => {
+    const incarnation = traceIndex.incarnationAt(row.id, time);
+    const reported = traceIndex.elections.holdings.at(row.id, time);
+    const notes = reported.filter((note) => note['life'] === incarnation);
     return { row, notes: new Map(notes.map((note) => [shortened(String(note['key'])), note])) };
   });
-  const counts = held.flatMap(({ notes }) => [...notes.values()].map(({ keys }) => Number(keys)));
-  const keys = [...new Set(held.flatMap(({ notes }) => [...notes.keys()]))].filter((key) =>
-    held.some(({ notes }) => holds(notes.get(key))),
+  const counts = copies.flatMap(({ notes }) => [...notes.values()].map(({ keys }) => Number(keys)));
+  const keys = [...new Set(copies.flatMap(({ notes }) => [...notes.keys()]))].filter((key) =>
+    copies.some(({ notes }) => hasValue(notes.get(key))),
   );
-  const usual = new Map(
-    keys.map((key) => [key, majorityOf(held.flatMap(({ row, notes }) => (row.isUp ? [markOf(notes.get(key))] : [])))]),
+  const majorityChecksums = new Map(
+    keys.map((key) => [
+      key,
+      majorityValue(copies.flatMap(({ row, notes }) => (row.isUp ? [checksumOf(notes.get(key))] : []))),
+    ]),
   );
-  const made = held.map(({ row: { id, name, isUp }, notes }): StoreRow => {
+  const storeRows = copies.map(({ row: { id, name, isUp }, notes }): StoreRow => {
     const cells = keys.map((key): StoreCell => {
       const note = notes.get(key);
-      const says = holds(note) ? shortened(String(note!['text'])) : NOTHING;
-      return { says, isLit: isUp && usual.get(key) !== markOf(note) };
+      const label = hasValue(note) ? shortened(String(note!['text'])) : NOTHING;
+      return { label, isHighlighted: isUp && majorityChecksums.get(key) !== checksumOf(note) };
     });
-    return { id, name, isAway: !isUp, cells };
+    return { id, name, isStale: !isUp, cells };
   });
-  const lit = keys.filter((_, i) => made.some(({ cells }) => cells[i]!.isLit));
-  const summary = lit.length === 0 ? '' : `Copies differ in ${lit.join(', ')}.`;
-  return { keys, rows: made, more: Math.max(0, ...counts.map((n) => n - keys.length)), summary };
+  const differing = keys.filter((_, i) => storeRows.some(({ cells }) => cells[i]!.isHighlighted));
+  const summary = differing.length === 0 ? '' : `Copies differ in ${differing.join(', ')}.`;
+  return { keys, rows: storeRows, hiddenKeys: Math.max(0, ...counts.map((n) => n - keys.length)), summary };
 }
 
-function holds(note: NoteDetail | undefined): boolean {
+function hasValue(note: NoteDetail | undefined): boolean {
   return typeof note?.['text'] === 'string';
 }
 
-function markOf(note: NoteDetail | undefined): string {
-  return holds(note) ? String(note!['sum']) : NOTHING;
+function checksumOf(note: NoteDetail | undefined): string {
+  return hasValue(note) ? String(note!['sum']) : NOTHING;
 }
 
 /** The value of more than half of them, or null. */
-function majorityOf(marks: readonly string[]): string | null {
+function majorityValue(checksums: readonly string[]): string | null {
   const counts = new Map<string, number>();
-  for (const mark of marks) counts.set(mark, (counts.get(mark) ?? 0) + 1);
-  return [...counts].find(([, count]) => 2 * count > marks.length)?.[0] ?? null;
+  for (const checksum of checksums) counts.set(checksum, (counts.get(checksum) ?? 0) + 1);
+  return [...counts].find(([, count]) => 2 * count > checksums.length)?.[0] ?? null;
 }

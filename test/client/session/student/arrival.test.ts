@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { arrive } from '#client/session/student/arrival.ts';
 import { anotherName } from '#client/session/room-connection.ts';
-import type { Change } from '#client/session/student/student-node.ts';
+import type { NodeChange } from '#client/session/student/student-node.ts';
 import type { IdentityHolder } from '#client/platform/identity.ts';
-import type { PeerView, Phase, ServerView } from '#client/session/snapshots.ts';
+import type { PeerView, JoinPhase, ServerView } from '#client/session/snapshots.ts';
 import type { Member } from '#src/wire/signaling-messages.ts';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -11,16 +11,16 @@ afterEach(() => void vi.useRealTimers());
 
 /** A tab that has joined its room and waits for its links. */
 function tab(...links: PeerView['link'][]) {
-  const roomConnection = { phase: { at: 'inside' } as Phase, server: 'connected' as ServerView };
+  const roomConnection = { phase: { at: 'inside' } as JoinPhase, server: 'connected' as ServerView };
   const told: string[] = [];
-  const listeners = new Set<(what: Change) => void>();
+  const listeners = new Set<(what: NodeChange) => void>();
   let hasArrived = false;
   let touch = () => {};
   const touched = new Promise<void>((resolve) => (touch = resolve));
   const studentNode = {
     roomConnection,
     peers: () => links.map((link) => ({ link })),
-    subscribe: (listener: (what: Change) => void) => {
+    subscribe: (listener: (what: NodeChange) => void) => {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
@@ -29,7 +29,7 @@ function tab(...links: PeerView['link'][]) {
   const linked = vi.fn<() => void>();
   void arrive(studentNode, { progress, linked, touched }).then(() => (hasArrived = true));
   /** Reports a change, then lets time pass. @returns whether the page may follow */
-  const after = async (ms: number, changed: Change | null = 'all') => {
+  const after = async (ms: number, changed: NodeChange | null = 'all') => {
     if (changed) for (const listener of listeners) listener(changed);
     await vi.advanceTimersByTimeAsync(ms);
     return hasArrived;
@@ -89,7 +89,7 @@ test('why a tab is not in its room is said at once', async () => {
 
 test('a tab that finds its animal taken picks another, unless its student chose it', () => {
   const rename = (taken: string, chosenName?: string) => {
-    const holder = { identity: { chosenName }, give: vi.fn() } as unknown as IdentityHolder;
+    const holder = { identity: { chosenName }, setGivenName: vi.fn() } as unknown as IdentityHolder;
     return anotherName(holder, { name: 'Otter' } as Member, [{ name: taken } as Member]);
   };
   expect(rename('Otter')).toMatch(/^(?!Otter$)/);

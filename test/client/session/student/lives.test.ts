@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { DiskFailure, type DiskTrouble } from '#client/platform/disk/disk-trouble.ts';
-import { NodeLifecycle, type LastingDisk } from '#client/session/student/node-lifecycle.ts';
+import { DiskFailure, type DiskProblem } from '#client/platform/disk/disk-trouble.ts';
+import { NodeLifecycle, type DurableDisk } from '#client/session/student/node-lifecycle.ts';
 import { TeacherOrders } from '#client/session/student/teacher-orders.ts';
 import { MemoryNetwork } from '#src/network/memory.ts';
 import { UNTOUCHED, type NetworkDocument } from '#src/room/document.ts';
@@ -14,7 +14,7 @@ import { echo, type EchoProtocol } from '../../../support/lone-node.ts';
 import { TEST_ROOM, testNodeId } from '../../../support/node-ids.ts';
 import { SlowDisk } from '../../../support/slow-disk.ts';
 
-class TestDisk extends SlowDisk implements LastingDisk {
+class TestDisk extends SlowDisk implements DurableDisk {
   closed = false;
 
   reset(keep: boolean): Promise<void> {
@@ -31,7 +31,7 @@ class TestDisk extends SlowDisk implements LastingDisk {
 const [SELF, OTHER] = [testNodeId(1), testNodeId(2)];
 
 /** A tab with or without its disk, linked to another node and controlled by a teacher. */
-function tabWithTeacher(trouble?: DiskTrouble) {
+function tabWithTeacher(trouble?: DiskProblem) {
   const time = new VirtualTime();
   const network = new MemoryNetwork(time, () => 1, new Random('network'));
   const [own, other] = [network.transport(SELF), network.transport(OTHER)];
@@ -44,7 +44,7 @@ function tabWithTeacher(trouble?: DiskTrouble) {
   const disk = new TestDisk();
   const events: TraceEvent[] = [];
   let incarnation = 1;
-  let loseDisk: (trouble: DiskTrouble) => void = () => {};
+  let loseDisk: (trouble: DiskProblem) => void = () => {};
   const transport = new RuledTransport(own, time, new Random('a seed'));
   const lives = new NodeLifecycle<EchoProtocol>({
     room: TEST_ROOM,
@@ -57,8 +57,8 @@ function tabWithTeacher(trouble?: DiskTrouble) {
     },
     incarnation: () => incarnation,
     protocols: (node) => node.add(echo),
-    begun: (node) => teacherOrders.begun(node),
-    ended: () => {},
+    onStarted: (node) => teacherOrders.onNodeStarted(node),
+    onCrashed: () => {},
     renew: () => void incarnation++,
     trace: (event) => events.push(event),
     changed: () => {},
@@ -67,16 +67,16 @@ function tabWithTeacher(trouble?: DiskTrouble) {
     transport,
     lifecycle: lives,
     lesson: null,
-    roomConnection: { mesh: { obey() {} }, timers: time },
-    studentFaults: { take() {}, addTo: (faults) => faults },
+    roomConnection: { mesh: { applyRules() {} }, timers: time },
+    studentFaults: { applyDocument() {}, addTo: (faults) => faults },
     startRumour: () => null,
     sendNote: () => null,
-    plug: () => {},
+    updatePlug: () => {},
     choose: () => {},
     edit: (deeds) => (deeds.length > 0 ? Promise.resolve(null) : 'Nothing to do.'),
     nameOf: () => 'Heron',
   });
-  const take = (change: Partial<NetworkDocument>) => teacherOrders.take({ ...UNTOUCHED, ...change });
+  const take = (change: Partial<NetworkDocument>) => teacherOrders.applyDocument({ ...UNTOUCHED, ...change });
   const act = (told: object) => teacherOrders.act({ id: SELF, ...told } as NodeOrder);
   const orders = () => events.filter(({ type }) => type === 'order');
   /** What has happened to the node, with orders by their titles. */
@@ -93,7 +93,7 @@ function tabWithTeacher(trouble?: DiskTrouble) {
     act,
     orders,
     told,
-    loseDisk: (trouble: DiskTrouble) => loseDisk(trouble),
+    loseDisk: (trouble: DiskProblem) => loseDisk(trouble),
   };
 }
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { beforeEach, expect, test } from 'vitest';
-import { Telemetry, TELL_EVERY_MS, type LinkLoad } from '#client/session/student/telemetry.ts';
+import { Telemetry, SEND_EVERY_MS, type LinkLoad } from '#client/session/student/telemetry.ts';
 import { TOTAL_EVENTS_PER_SECOND, EventCollector } from '#client/session/teacher/event-collector.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import { describeEvent } from '#src/trace/describe-event.ts';
@@ -33,12 +33,12 @@ beforeEach(() => {
   watching = new EventCollector({
     trueTime: time.now,
     linked: () => [...tabs.keys()],
-    ask: (node, watch) => {
+    subscribe: (node, watch) => {
       const eventsPerSecond = watch.eventsPerSecond / 10;
-      tabs.get(node)!.telemetry.watched(TEACHER, { ...watch, eventsPerSecond });
+      tabs.get(node)!.telemetry.subscribe(TEACHER, { ...watch, eventsPerSecond });
     },
-    seen: (event) => seen.push(event),
-    accounted: () => {},
+    onEvent: (event) => seen.push(event),
+    onSummary: () => {},
   });
 });
 
@@ -64,11 +64,11 @@ class Tab {
       recorder: this.recorder,
       trueTime: () => time.now() + this.aheadMs,
       classSize: () => this.classSize,
-      way: () => this.way,
-      teaches: () => this.isWatchedByTeacher,
-      tell: (_to, batch) => {
+      load: () => this.way,
+      isTeacher: () => this.isWatchedByTeacher,
+      send: (_to, batch) => {
         this.batches += 1;
-        time.after(this.latencyMs, () => watching.told(this.node, batch));
+        time.after(this.latencyMs, () => watching.receiveBatch(this.node, batch));
       },
     });
   }
@@ -93,7 +93,7 @@ function link(...linked: Tab[]): void {
   for (const { node } of linked) watching.linked(node);
 }
 
-const settle = () => time.runFor(2 * TELL_EVERY_MS);
+const settle = () => time.runFor(2 * SEND_EVERY_MS);
 const eventsOf = ({ node }: Tab) => watching.traceIndex.causality.eventsOf(node);
 const ticks = (tab: Tab) => eventsOf(tab).map(tickOf);
 const accountOf = ({ node }: Tab) => watching.traceIndex.accounts().get(node);
@@ -202,11 +202,11 @@ test('TELL-5 what the recorder lost while the way was busy is said', () => {
 test('TELL-6 garbage is counted and changes nothing, nor does an event that comes again', () => {
   const a = new Tab(0);
   link(a);
-  watching.told(a.node, Uint8Array.of(1, 2, 3));
+  watching.receiveBatch(a.node, Uint8Array.of(1, 2, 3));
   expect([watching.unreadable(a.node), watching.traceIndex.size]).toEqual([1, 0]);
   a.sends(TEACHER, 3);
   settle();
-  a.telemetry.watched(TEACHER, { type: 'watch', eventsPerSecond: 100, after: 1 });
+  a.telemetry.subscribe(TEACHER, { type: 'watch', eventsPerSecond: 100, after: 1 });
   settle();
   expect([ticks(a), seen.length]).toEqual([[1, 2, 3], 3]);
 });
@@ -259,7 +259,7 @@ function report(node: NodeId, happenings: number, some: Partial<TraceEvent> = {}
   while (events.length > 0) {
     const head = { sentAt: time.now(), level: 0, lost: 0, leftOut: new Map() };
     const { bytes, taken } = encodeEventBatch(head, events);
-    watching.told(node, bytes);
+    watching.receiveBatch(node, bytes);
     events = events.slice(taken);
   }
 }

@@ -15,12 +15,12 @@ function page(...changes: readonly number[]) {
     return (document = changed.document);
   };
   const slow = (slowMs: number) => apply({ do: 'node', condition: { id, slowMs } });
-  const change = (slowMs: number) => stack.made(document, slow(slowMs));
+  const change = (slowMs: number) => stack.push(document, slow(slowMs));
   /** Undoes everything that it can. @returns how slow the node is after each step */
   const undone = () => {
     const seen: number[] = [];
     for (let next = stack.next(document); next; next = stack.next(document)) {
-      stack.taken(apply(next));
+      stack.pop(apply(next));
       seen.push(document.conditions[0]?.slowMs ?? 0);
     }
     return seen;

@@ -10,7 +10,7 @@ test('a node counts as unlinked after a minute without any link, and those that 
   const all = [1, 2, 3, 4];
   const nodes = new UnlinkedNodes({
     timers: time,
-    look: () => [...unlinked].map(testNodeId),
+    unlinkedNow: () => [...unlinked].map(testNodeId),
     changed: () => told.push([time.now(), nodes.ids.map((id) => all.find((index) => testNodeId(index) === id)!)]),
   });
   nodes.start();

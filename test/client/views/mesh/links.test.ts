@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import {
-  courseOf,
+  positionOf,
   FALL_MS,
   VisibleFlights,
   MAX_FLIGHTS_DRAWN,
@@ -73,29 +73,29 @@ function flight(change: Partial<Flight> = {}): Flight {
 }
 
 test('MESH-7 a message travels for as long as it took, or the shortest time that an eye follows', () => {
-  expect(courseOf(flight(), 10_400)).toEqual({ along: 0.4, fallenPx: 0, lost: false, over: false });
-  expect(courseOf(flight(), 11_000).over).toBe(true);
+  expect(positionOf(flight(), 10_400)).toEqual({ along: 0.4, fallenPx: 0, lost: false, isOver: false });
+  expect(positionOf(flight(), 11_000).isOver).toBe(true);
   const quick = flight({ arrivesAt: 10_004 });
-  expect(courseOf(quick, 10_000 + SHORTEST_FLIGHT_MS / 2).along).toBe(0.5);
+  expect(positionOf(quick, 10_000 + SHORTEST_FLIGHT_MS / 2).along).toBe(0.5);
 });
 
 test('MESH-7 a lost one waits at the middle until it is given up, then falls off', () => {
   const lost = flight({ arrivesAt: null });
-  expect(courseOf(lost, 15_000)).toEqual({ along: 0.5, fallenPx: 0, lost: false, over: false });
-  expect(courseOf(lost, 20_300)).toMatchObject({ lost: true, over: false });
-  expect(courseOf(lost, 20_300).fallenPx).toBeGreaterThan(0);
-  expect(courseOf(lost, 20_000 + FALL_MS).over).toBe(true);
+  expect(positionOf(lost, 15_000)).toEqual({ along: 0.5, fallenPx: 0, lost: false, isOver: false });
+  expect(positionOf(lost, 20_300)).toMatchObject({ lost: true, isOver: false });
+  expect(positionOf(lost, 20_300).fallenPx).toBeGreaterThan(0);
+  expect(positionOf(lost, 20_000 + FALL_MS).isOver).toBe(true);
 });
 
 test('MESH-7 marks stay until they come to their end, and of many the newest are drawn', () => {
   const sight = new VisibleFlights();
-  sight.take([flight({ arrivesAt: 10_004 })], 10_004);
+  sight.add([flight({ arrivesAt: 10_004 })], 10_004);
   const seen = [10_200, 10_000 + SHORTEST_FLIGHT_MS].map((now) => {
-    sight.take([], now);
+    sight.add([], now);
     return sight.all;
   });
   expect(seen).toEqual([1, 0]);
-  for (let i = 0; i < MAX_FLIGHTS_DRAWN + 40; i++) sight.take([flight({ key: `${i}` })], 10_100);
+  for (let i = 0; i < MAX_FLIGHTS_DRAWN + 40; i++) sight.add([flight({ key: `${i}` })], 10_100);
   expect([sight.all, sight.drawn().length]).toEqual([MAX_FLIGHTS_DRAWN + 40, MAX_FLIGHTS_DRAWN]);
   expect(sight.drawn()[0]!.key).toBe('40');
   // A replay that jumps back.

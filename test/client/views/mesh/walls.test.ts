@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { drawnMesh, groupsOf } from '#client/views/mesh/drawn-mesh.ts';
 import type { Point } from '#client/views/mesh/geometry.ts';
-import type { Place } from '#client/views/mesh/ring.ts';
+import type { NodePlace } from '#client/views/mesh/ring.ts';
 import { splitByStroke, splitGroups, wallPath } from '#client/views/mesh/wall.ts';
 import { partition } from '#src/network/link-rule.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
@@ -73,7 +73,7 @@ test('MESH-3 the wall runs along the borders between groups, out to the edges of
     { ...BOX, left: 300, bottom: 200 },
     { ...BOX, left: 300, top: 200 },
   ];
-  const places = areas.map((area, i): [string, Place] => [
+  const places = areas.map((area, i): [string, NodePlace] => [
     `${i}`,
     { x: 0, y: 0, radius: 9, area, ray: null, spacing: 0 },
   ]);

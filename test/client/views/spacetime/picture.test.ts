@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { MAX_DRAWN_MESSAGES, pictureOf, type Past } from '#client/views/spacetime/picture.ts';
+import { MAX_DRAWN_MESSAGES, pictureOf, type DiagramInput } from '#client/views/spacetime/picture.ts';
 import type { Happening } from '#src/trace/event.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { TraceBuilder } from '../../trace-builder.ts';
@@ -31,7 +31,10 @@ const LESSON = new TraceBuilder()
 const nodes = [A, B, C].map((id, i) => ({ id, name: `Node ${i}` }));
 
 /** One pixel a millisecond, and 100 from row to row. */
-function draw({ from = -1, to = 10_000, ...past }: Partial<Past & { from: number; to: number }> = {}, told = LESSON) {
+function draw(
+  { from = -1, to = 10_000, ...past }: Partial<DiagramInput & { from: number; to: number }> = {},
+  told = LESSON,
+) {
   const layout = { from, to, x: (at: number) => at, y: (row: number) => 100 * row };
   const whole = { traceIndex: told.traceIndex(), nodes, now: 500_000, selected: null, ...past };
   const { arrows, strokes, ...rest } = pictureOf(layout, whole);
