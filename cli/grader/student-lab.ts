@@ -98,7 +98,8 @@ function playerOf(
     hasSigned: checkedCall([v.string(), v.string(), v.string()], (id, ...signed) =>
       host.hasSigned(id as NodeId, ...signed),
     ),
-    simulate: checkedCall([callback, assumptionsSchema, v.number()], (then, ...run) => services.simulate(...run, back(then)),
+    simulate: checkedCall([callback, assumptionsSchema, v.number()], (then, ...run) =>
+      services.simulate(...run, back(then)),
     ),
     create: checkedCall([callback, v.string(), v.object({ numbered: v.boolean() })], (then, name, how) =>
       services.tree.create(name, how, back(then)),

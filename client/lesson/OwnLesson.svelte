@@ -55,7 +55,7 @@
     {/if}
     {#if lesson.result !== null}
       {#if lesson.own !== null}<p><b>{lesson.isInTeam ? 'Your team' : 'The whole class'}:</b> {lesson.result}</p>{/if}
-      <BrokenProperties names={lesson.broken} />
+      <BrokenProperties names={lesson.broken ?? []} />
       {#if lesson.chosen !== null}
         <p class={lesson.right.includes(lesson.chosen) ? 'good' : 'dim'}>{aboutAnswer(lesson)}</p>
       {/if}

@@ -1,7 +1,7 @@
 import type { Verdict } from '#src/services/membership/peer.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import type { Report } from '#src/wire/link-messages.ts';
-import { memoized } from './remembered.ts';
+import { memoized } from './memoized.ts';
 import type { ClassBeliefs, ObservedNode } from './snapshots.ts';
 
 const verdictsById = memoized(

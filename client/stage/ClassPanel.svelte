@@ -9,7 +9,7 @@
   import RoomSettings from './RoomSettings.svelte';
   import StoreRaft from './StoreRaft.svelte';
   import { countLinks, nodeWords } from './roster.ts';
-  import type { TeacherPageState } from './teacher-desk.svelte.ts';
+  import type { TeacherPageState } from './teacher-page-state.svelte.ts';
 
   interface Props {
     snapshot: TeacherSnapshot;

@@ -7,7 +7,7 @@
   import OtherAddresses from '../views/OtherAddresses.svelte';
   import QrCode from '../views/QrCode.svelte';
   import { PendingChanges } from './edits.svelte.ts';
-  import type { TeacherPageState } from './teacher-desk.svelte.ts';
+  import type { TeacherPageState } from './teacher-page-state.svelte.ts';
 
   interface Props {
     snapshot: TeacherSnapshot;

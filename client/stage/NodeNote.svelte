@@ -3,7 +3,7 @@
   import { linkKey } from '../views/mesh/drawn.ts';
   import { wordsOfLink } from '../views/mesh/drawn-mesh.ts';
   import { duration, PATH_WORDS } from '../views/words.ts';
-  import type { TeacherPageState } from './teacher-desk.svelte.ts';
+  import type { TeacherPageState } from './teacher-page-state.svelte.ts';
 
   interface Props {
     node: SceneNode;

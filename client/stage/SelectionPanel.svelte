@@ -10,7 +10,7 @@
   import LinkNote from './LinkNote.svelte';
   import NodeNote from './NodeNote.svelte';
   import NodePanel from './NodePanel.svelte';
-  import type { TeacherPageState } from './teacher-desk.svelte.ts';
+  import type { TeacherPageState } from './teacher-page-state.svelte.ts';
   import WayPanel from './WayPanel.svelte';
 
   interface Props {

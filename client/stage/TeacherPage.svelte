@@ -24,7 +24,7 @@
   import SaveLesson from './SaveLesson.svelte';
   import SelectionPanel from './SelectionPanel.svelte';
   import Stage from './Stage.svelte';
-  import { TeacherPageState, VIEWS } from './teacher-desk.svelte.ts';
+  import { TeacherPageState, VIEWS } from './teacher-page-state.svelte.ts';
   import StoreRaft from './StoreRaft.svelte';
   import ToolBar from './ToolBar.svelte';
   import { WATCH_STAGES } from './watch/stages.ts';

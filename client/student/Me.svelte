@@ -7,7 +7,7 @@
   import NodeDisc from '../views/marks/NodeDisc.svelte';
   import { aboutMe } from './about-me.ts';
   import Plug from './Plug.svelte';
-  import type { StudentPageState } from './student-desk.svelte.ts';
+  import type { StudentPageState } from './student-page-state.svelte.ts';
 
   interface Props {
     snapshot: StudentSnapshot;

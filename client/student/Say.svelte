@@ -2,7 +2,7 @@
   import type { StudentSnapshot } from '../session/snapshots.ts';
   import Button from '../ui/Button.svelte';
   import { payloadText, timeOfDay } from '../views/words.ts';
-  import { MAX_SAY_LENGTH, type StudentPageState } from './student-desk.svelte.ts';
+  import { MAX_SAY_LENGTH, type StudentPageState } from './student-page-state.svelte.ts';
 
   interface Props {
     snapshot: StudentSnapshot;

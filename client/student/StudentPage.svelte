@@ -4,7 +4,7 @@
   import Button from '../ui/Button.svelte';
   import Fetched from '../ui/Fetched.svelte';
   import PhaseNotice from '../views/PhaseNotice.svelte';
-  import { StudentPageState } from './student-desk.svelte.ts';
+  import { StudentPageState } from './student-page-state.svelte.ts';
   import StudentRoom from './StudentRoom.svelte';
 
   interface Props {

@@ -18,7 +18,7 @@
   import DeviceNotices from './DeviceNotices.svelte';
   import Me from './Me.svelte';
   import Say from './Say.svelte';
-  import { PARTS, type StudentPageState } from './student-desk.svelte.ts';
+  import { PARTS, type StudentPageState } from './student-page-state.svelte.ts';
 
   interface Props {
     snapshot: StudentSnapshot;

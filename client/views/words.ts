@@ -2,7 +2,7 @@ import { MS_A_DAY_PER_PPM } from '#src/clocks/clock-sync.ts';
 import { shortened } from '#src/trace/describe-event.ts';
 import type { Json, Milliseconds } from '#src/vocabulary.ts';
 import type { Path, Rung } from '#src/wire/link-messages.ts';
-import type { DiskProblem } from '../platform/disk/disk-trouble.ts';
+import type { DiskProblem } from '../platform/disk/disk-problem.ts';
 import type { OtherClockView, PeerView } from '../session/snapshots.ts';
 import { listOf } from '../ui/list.ts';
 

@@ -14,7 +14,9 @@ import { shownAt, type ShownScene } from './link.ts';
 /** Three copies still fit side by side. */
 const WRITERS = ['Dove', 'Swift', 'Vole'];
 
-export type PlayResult = { [engine: string]: { readonly board: { [key: string]: Json }; readonly verdict: MergeVerdict } };
+export type PlayResult = {
+  [engine: string]: { readonly board: { [key: string]: Json }; readonly verdict: MergeVerdict };
+};
 
 /** One person edits the copies of a board, predicts, and merges them. */
 export class Playground {

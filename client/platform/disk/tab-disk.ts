@@ -4,7 +4,7 @@ import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { IdentityHolder } from '../identity.ts';
 import type { Timers } from '../timers.ts';
 import { trueTime } from '../true-time.ts';
-import { DiskFailure, type DiskProblem, diskProblemOf } from './disk-trouble.ts';
+import { DiskFailure, type DiskProblem, diskProblemOf } from './disk-problem.ts';
 
 /** Usually takes milliseconds, but up to a second while a class starts on one old laptop. */
 const OPEN_TIMEOUT_MS: Milliseconds = 5_000;

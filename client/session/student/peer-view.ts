@@ -4,7 +4,7 @@ import type { Member } from '#src/wire/signaling-messages.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import type { Link } from '../../platform/link.ts';
 import type { CutBy } from '../../platform/mesh.ts';
-import { linkProblemOf } from '../../platform/trouble.ts';
+import { linkProblemOf } from '../../platform/link-problem.ts';
 import type { PeerView } from '../snapshots.ts';
 
 /** @param membership what the membership protocol knows about the peer */

@@ -173,8 +173,10 @@ class Subscription {
     this.#position = next;
     this.#lost += dropped;
     const due = events
-      .filter((event, index) => (isMessageEvent(event) ? first + index >= this.#watchedFrom : isTeacher || !isSecret(event)))
-      .map((event) => (teaches ? event : withoutDetail(event)));
+      .filter((event, index) =>
+        isMessageEvent(event) ? first + index >= this.#watchedFrom : isTeacher || !isSecret(event),
+      )
+      .map((event) => (isTeacher ? event : withoutDetail(event)));
     if (isTeacher) due.unshift(...this.#oldNotes.splice(0));
     const level = this.#nextLevel(due);
     const leftOut = new Map<string, LeftOut>();

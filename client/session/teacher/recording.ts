@@ -14,7 +14,7 @@ import {
   summaryLine,
 } from '#src/trace/trace-file.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
-import { diskProblemOf } from '../../platform/disk/disk-trouble.ts';
+import { diskProblemOf } from '../../platform/disk/disk-problem.ts';
 import type { Chunk, RecordingInfo, RecordingStore } from '../../platform/recording-store.ts';
 import type { Timers } from '../../platform/timers.ts';
 import type { RecordingView } from '../snapshots.ts';

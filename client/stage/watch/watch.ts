@@ -2,7 +2,7 @@ import type { Milliseconds } from '#src/vocabulary.ts';
 import type { ClassSnapshot } from '../../session/class-view.svelte.ts';
 import type { TeacherActions, TeacherLessonView, TeacherSnapshot } from '../../session/snapshots.ts';
 import type { StageState } from '../stage-state.svelte.ts';
-import type { TeacherPageState } from '../teacher-desk.svelte.ts';
+import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 
 /** What each of the four demonstrations (gossip, clocks, leader, board) gets, live or in a recording. */
 export type WatchProps = {
