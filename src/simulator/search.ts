@@ -515,8 +515,8 @@ export class Search {
 /** A protocol may beat the lab's own. If the measure has limits, only they say which direction is worse. */
 function isWorse({ limits }: Measure<AnyLabTypes>, settings: object, { value, theory }: Measured): boolean {
   if (limits === undefined) return true;
-  const { isLowerBetter, minMean } = limits(settings);
-  if (isLowerBetter) return value > theory!;
+  const { mayBeLower, minMean } = limits(settings);
+  if (mayBeLower) return value > theory!;
   return minMean !== undefined && value < theory!;
 }
 

@@ -111,7 +111,7 @@ export default {
     },
     broken: {
       label: 'Rounds in which some paid and others didn’t',
-      limits: () => ({ isLowerBetter: true }),
+      limits: () => ({ mayBeLower: true }),
       theory: ({ keepsDisk, givesUp }, size) => (keepsDisk ? 1 - (1 - givesUp) ** (size - 2) : 1),
       covers: (all) => paid(all).length > 0,
       share: (all) => paid(all).length > 0 && paid(all).length < all.length - 1,

@@ -132,7 +132,7 @@ export default {
         if (guard === 'none') return size < ENOUGH ? null : TILLS;
         return guard === 'a sign' ? 0 : 1;
       },
-      limits: ({ guard }) => (guard === 'none' ? {} : { isLowerBetter: true }),
+      limits: ({ guard }) => (guard === 'none' ? {} : { mayBeLower: true }),
       covers: isCounted,
       mean: stuckOf,
     },

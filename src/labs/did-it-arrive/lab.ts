@@ -113,6 +113,7 @@ export default {
     return asked === 1 ? got : `${got}${sold} Your first request ${first}.`;
   },
   properties: () => [
+    // The lab's own shop only keeps this if it recognises repeats. A student's shop has to keep it with any settings.
     always('Nobody buys twice', (all) => buyersOf(all).every((buyer) => soldTo(all, buyer) <= 1)),
     sometimes('A buyer gets a ticket', (all) => buyersOf(all).some(({ reported }) => reported.hasTicket)),
   ],
@@ -125,7 +126,7 @@ export default {
         const answered = (1 - loss) ** 2;
         return ((1 - loss) * (1 - (1 - answered) ** ATTEMPTS)) / answered;
       },
-      limits: () => ({ isLowerBetter: true }),
+      limits: () => ({ mayBeLower: true }),
       mean: (all) => buyersOf(all).map((buyer) => soldTo(all, buyer)),
     },
     got: {

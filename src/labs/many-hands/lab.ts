@@ -113,7 +113,7 @@ export default {
     seconds: {
       label: 'Seconds until all votes were counted',
       theory: secondsFor,
-      limits: () => ({ isLowerBetter: true }),
+      limits: () => ({ mayBeLower: true }),
       covers: isUndisturbed,
       mean: secondsOf,
     },

@@ -150,7 +150,7 @@ export default {
     holders: {
       label: 'Nodes that serve the others in the end',
       theory: ({ about }) => ({ 'one lock': null, 'a leader': 1, baristas: BARISTAS - 1 })[about],
-      limits: ({ about }) => (about === 'a leader' ? { isLowerBetter: true } : {}),
+      limits: ({ about }) => (about === 'a leader' ? { mayBeLower: true } : {}),
       mean: holdersAfterCrash,
     },
   },

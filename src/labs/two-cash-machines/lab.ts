@@ -106,7 +106,7 @@ export default {
     overdrawn: {
       label: 'Overdraft in €',
       theory: ({ limit }) => overdrawn(paidAtMost(limit)),
-      limits: () => ({ isLowerBetter: true }),
+      limits: () => ({ mayBeLower: true }),
       covers: isComplete,
       mean: (all) => overdrawn(paidBy(all)),
     },

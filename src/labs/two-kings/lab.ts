@@ -214,8 +214,9 @@ export default {
   },
   properties: () => [
     always('No two nodes win the same election', (all) => !isWonTwice(all)),
+    // `last` is whom a node followed long after the fault, while a split still lasted.
     eventually(
-      'There is at most one leader',
+      'No split or crash leaves two leaders',
       (all) => !canElect(all) || !haveSeenIt(all) || leadersOf(all).length <= 1,
     ),
   ],
@@ -223,7 +224,7 @@ export default {
     leaders: {
       label: 'Leaders that somebody followed',
       theory: ({ by, breaks }) => (breaks === 'the class' && by !== 'a majority' ? 2 : 1),
-      limits: () => ({ isLowerBetter: true, minMean: 1 }),
+      limits: () => ({ mayBeLower: true, minMean: 1 }),
       covers: canElect,
       mean: (all) => (haveSeenIt(all) ? leadersOf(all).length : undefined),
     },

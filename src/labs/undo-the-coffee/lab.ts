@@ -108,7 +108,7 @@ export default {
     undone: {
       label: 'Steps undone per order',
       theory: ({ refused }) => (refused ? 2 : 0),
-      limits: () => ({ isLowerBetter: true }),
+      limits: () => ({ mayBeLower: true }),
       mean: (team) => team.reduce((sum, { reported }) => sum + (reported.undid ?? 0), 0),
     },
     half: {
