@@ -49,6 +49,15 @@ describe('students’ own code in a class', () => {
     await teacher.callConsole('close', []);
   });
 
+  test('LAB-20 students’ code and the lab’s own protocol accept each other’s signatures', async () => {
+    // Four of the six play, so the group has both kinds of node.
+    for (const student of students.slice(0, 3)) await write(student, 'the-lying-leader', ['/**', '// mine\n/**']);
+    const { result, authors } = await playLab(teacher, students, 'the-lying-leader');
+    expect(authors.length).toBeGreaterThan(0);
+    expect(result).toMatch(/all honest lists are the same.*took 24 messages/);
+    await teacher.callConsole('close', []);
+  });
+
   test('it plays on after a reload', async () => {
     await startLab(teacher, students, 'two-kings');
     const [author] = students as [Student];
