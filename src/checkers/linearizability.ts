@@ -7,12 +7,12 @@ export interface Witness<State, Action> {
   readonly partition: string;
   /** Up to the return before this one, the history is linearizable. */
   readonly breaksAt: Operation<Action>;
-  /** Gets as far into the shortest broken prefix as any order of this partition's operations. */
+  /** An order of this partition's operations that gets as far into the shortest broken prefix as any order can. */
   readonly order: readonly Operation<Action>[];
   readonly state: State;
   /**
-   * It fits nowhere in that order. Usually that's `breaksAt`. But if that failed, it may be another one, which
-   * `breaksAt` could have explained until its failure was known.
+   * The operation that fits nowhere in `order`. Usually that's `breaksAt`. But if `breaksAt` failed, it may be another
+   * operation, whose result `breaksAt` could have explained until the failure was known.
    */
   readonly unexplained: Operation<Action>;
 }
@@ -22,7 +22,7 @@ export type LinearizabilityResult<State, Action> =
   | { readonly verdict: 'not linearizable'; readonly witness: Witness<State, Action> }
   | { readonly verdict: 'undecided'; readonly partition: string };
 
-/** Fits two million configurations: a minute of work. Histories of real clients need a thousandth of it. */
+/** Enough memory for two million configurations, or a minute of searching. Real histories need a thousandth of it. */
 export const MAX_MEMO_BYTES = 512 * 1024 * 1024;
 
 /**

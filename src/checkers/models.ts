@@ -31,7 +31,7 @@ export type CellAction = { readonly key: string } & (
   | { readonly kind: 'delete' }
 );
 
-/** Start as nil. Usually there's only one, without a name. */
+/** Registers that start as nil. Usually a history has only one register, without a name. */
 export const registerModel = cellModel(null, (key) =>
   key === '' ? 'the register' : `register ${JSON.stringify(key)}`,
 );
@@ -87,7 +87,7 @@ function describeAction({ action, outcome }: Operation<CellAction>): string {
   }
 }
 
-/** Appends make texts long, and the end has the latest. */
+/** Appends make texts long, so only the end of a text is shown, which has the latest appends. */
 const SHOWN_CHARACTERS = 60;
 
 function show(value: Cell): string {

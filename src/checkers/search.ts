@@ -51,7 +51,7 @@ export function searchOrder<State, Action>(
 
 interface Choice<State, Action> {
   readonly call: Entry<Action>;
-  /** Overwritten by this choice before anybody reads them. */
+  /** Unread writes that are placed directly before this choice, which overwrites them. */
   readonly hidden: readonly Entry<Action>[];
   readonly before: State;
 }
@@ -86,7 +86,7 @@ class Search<State, Action> {
     // While an operation is missing, its return is in the list and ends this loop.
     for (let entry = from!; entry.isCall; entry = entry.next!) {
       const { operation } = entry;
-      // Nobody reads what these leave, so it doesn't matter which comes last.
+      // Nobody reads the results of these writes, so their order doesn't matter, and only the first is tried.
       if (this.unread.has(operation) && entry !== unread[0]) continue;
       const after = this.model.step(this.state, operation);
       if (after === undefined) continue;
@@ -265,7 +265,7 @@ class Memo<State, Action> {
   }
 }
 
-/** A character of a text has as many, so a set can be written as a text. */
+/** A character of a string has 16 bits too, so a bit set can be written as a string. */
 const WORD_BITS = 16;
 const FULL_WORD = 0xffff;
 
@@ -314,8 +314,8 @@ interface Entry<Action> {
   /** None for a return, or if the outcome is unknown. */
   readonly itsReturn: Entry<Action> | undefined;
   /**
-   * For a call of unknown outcome: the latest earlier one with the same action. That can explain whatever this one can,
-   * so it's enough to try them in this order.
+   * For a call of unknown outcome: the latest earlier call with the same action. The earlier call can explain whatever
+   * this call can, so it's enough to try the earlier call first.
    */
   readonly twin: Entry<Action> | undefined;
   previous: Entry<Action> | undefined;

@@ -97,7 +97,10 @@ export class SyncFilter {
 
 export const PARTS_PER_MILLION = 1e-6;
 
-/** For every clock. Laptop quartzes are sold as good to 20 or 50 ppm, plus heat and age. 100 ppm are 8.6 s a day. */
+/**
+ * The most that any clock is assumed to drift. Laptop quartzes are sold as good to 20 or 50 ppm, plus heat and age. 100
+ * ppm are 8.6 s a day.
+ */
 export const ASSUMED_DRIFT_PPM = 100;
 
 /**

@@ -18,8 +18,8 @@ export const MAX_LOGICAL = 0xffff;
 export const MAX_PHYSICAL: Milliseconds = 2 ** 48 - 1;
 
 /**
- * With NTP, a laptop is right to a second, otherwise to a minute. Following a clock further ahead would affect
- * everybody, because a hybrid clock never goes back.
+ * How far a message's time may be ahead of this node's wall clock. With NTP, a laptop is right to a second, otherwise
+ * to a minute. Following a clock further ahead would affect everybody, because a hybrid clock never goes back.
  */
 export const MAX_AHEAD_MS: Milliseconds = 60_000;
 

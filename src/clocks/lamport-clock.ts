@@ -1,7 +1,13 @@
-/** A class that has a thousand events a second gets here after 35 years. */
+/**
+ * The clock jumps to any received time up to this one. A class with a thousand events a second needs 35 years to reach
+ * it.
+ */
 export const MAX_LEAP = 2 ** 40;
 
-/** Beyond that, how far ahead a message may be. So a hostile node needs days to use up all whole numbers. */
+/**
+ * A received time above `MAX_LEAP` is ignored if it's more than this ahead of the clock. So a hostile node needs days
+ * to use up all whole numbers.
+ */
 const MAX_STEP = 10_000_000;
 
 /**
@@ -15,7 +21,7 @@ export class Lamport {
     return (this.now += 1);
   }
 
-  /** If `sentAt` is a lie, only the order is lost. */
+  /** A `sentAt` that is too high to be true is ignored. The receipt then isn't ordered after the send. */
   receive(sentAt: number): number {
     if (sentAt <= Math.max(MAX_LEAP, this.now + MAX_STEP)) this.now = Math.max(this.now, sentAt);
     return this.tick();

@@ -19,7 +19,7 @@ export class WallClock {
     return trueTime + this.errorAt(trueTime);
   };
 
-  /** No node can know it. */
+  /** How far this clock is from the true time. Protocols can't read this value. */
   get error(): Milliseconds {
     return this.errorAt(this.trueTime());
   }
@@ -28,12 +28,12 @@ export class WallClock {
     return this.gain.ppm;
   }
 
-  /** Drift and jumps stay. */
+  /** Replaces the offset. The error from drift and from jumps stays. */
   setOffset(offset: Milliseconds): void {
     this.offset = offset;
   }
 
-  /** Past drift stays. */
+  /** Changes the rate from now on. The error from earlier drift stays. */
   setDriftPpm(ppm: number): void {
     this.gain.setPpm(this.trueTime(), ppm);
   }
@@ -70,7 +70,10 @@ export class MonotonicClock {
     this.gain.setPpm(this.trueTime(), ppm);
   }
 
-  /** If its rate stays the same. Never too early, so a timer set for then is due when it fires. */
+  /**
+   * The true time at which the clock will show `reading`, if its rate stays the same. The result is never too early, so
+   * a timer set for then is due when it fires.
+   */
   trueTimeOf(reading: Milliseconds): Milliseconds {
     const now = this.trueTime();
     const rate = 1 + this.gain.ppm * PARTS_PER_MILLION;
@@ -86,7 +89,7 @@ export class MonotonicClock {
   }
 }
 
-/** 5,000 times worse than a bad quartz, but still forward. */
+/** This rate is 5,000 times worse than a bad quartz, but the clock still runs forward. */
 export const MAX_RATE_PPM = 500_000;
 
 /**

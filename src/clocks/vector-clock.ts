@@ -45,8 +45,9 @@ export type Order = 'before' | 'after' | 'equal' | 'concurrent';
 export const MAX_VECTOR_ENTRIES = 256;
 
 /**
- * A class, or a node's neighbours in a lecture: then a ping still fits one packet. What other nodes did before can be
- * put together from the clocks on the way (Fowler and Zwaenepoel, 1990), as `trace/causality.ts` does.
+ * Enough entries for an ordinary class, or for a node's neighbours in a lecture, and few enough that a ping still fits
+ * one packet. The missing entries can be worked out from the clocks of the nodes in between (Fowler and Zwaenepoel,
+ * 1990), as `trace/causality.ts` does.
  */
 export const MAX_CLOCK_ENTRIES = 32;
 
@@ -59,7 +60,7 @@ export class VectorClock {
     this.ticks = new Map([[self, firstTick(incarnation)]]);
   }
 
-  /** This map keeps changing. */
+  /** The clock's own map, not a copy: it changes with every event. */
   get now(): Vector {
     return this.ticks;
   }
@@ -82,7 +83,10 @@ export class VectorClock {
     ticks.set(from, tick);
   }
 
-  /** Nobody knows more about a node than the node itself: a higher entry is damage. */
+  /**
+   * Takes the maximum of each entry. The entry for this node is skipped, because only a damaged vector has a higher
+   * one.
+   */
   merge({ ids, ticks }: VectorEntries): void {
     for (let i = 0; i < ids.length; i++) {
       const id = ids[i]!;

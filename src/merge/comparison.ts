@@ -79,7 +79,10 @@ export interface EngineCosts extends Pick<Merged, 'sentBytes' | 'storedBytes'> {
 export interface CompareOptions {
   /** Whether long texts and lists are cut down to the places where something is marked. By default they are. */
   readonly folds?: boolean;
-  /** After a split: whether all sides had this edit. No fold hides the others, even if nothing has happened to them. */
+  /**
+   * After a split: whether all sides had this edit. Edits that weren't shared are never folded away, even if they have
+   * no mark.
+   */
   readonly wasShared?: (edit: Edit) => boolean;
   /** Libraries save their whole document to measure it. */
   readonly costs?: boolean;
@@ -284,7 +287,7 @@ function interleaved(letters: readonly MarkedAtom[]): MarkedAtom[] {
   });
 }
 
-/** Twins were made at the same place, so they end up next to each other. */
+/** Finds pieces that two authors added by making the same edit. Such pieces end up next to each other. */
 function repeated(pieces: readonly MarkedAtom[]): MarkedAtom[] {
   const twins = new Set<Edit>();
   for (let at = 1; at < pieces.length; at++) {
@@ -312,7 +315,7 @@ function folded(
     const isAlone = stretches.length === 1;
     let from = nth > 0 || isAlone ? context : 0;
     let to = stretch.length - (nth < stretches.length - 1 || isAlone ? context : 0);
-    // A fold that hides less than it takes to say so isn't worth it.
+    // Don't fold a stretch that is shorter than the text that would announce the fold.
     if (to - from <= CONTEXT[kind]) return stretch;
     if (kind === 'text') [from, to] = [startOfWord(stretch, from), startOfWord(stretch, to)];
     return [...stretch.slice(0, from), { count: to - from }, ...stretch.slice(to)];
@@ -369,7 +372,9 @@ function joined(
   return [...(before ? [before] : []), ...merged.values()];
 }
 
-/** Asked about every letter of a text, so it doesn't make a key for each. */
+/**
+ * A map keyed by atom. It's looked up for every letter of a text, so it avoids building a string key for each lookup.
+ */
 class AtomMap<Value> {
   private readonly byEdit = new Map<EditId, Value[]>();
 

@@ -7,7 +7,7 @@ import { editIdSchema, MAX_TAKEN, type EditId } from './intent.ts';
 /** All engines' operations together fit into a frame. */
 export const MAX_OPERATION_BYTES = 64 * 1024;
 
-/** When siblings are united, more can disappear than was erased. */
+/** When siblings are united, an edit can remove more atoms than its author erased. */
 const MAX_ATOMS = 2 * MAX_TAKEN;
 
 export const atMost = <Item>(item: v.GenericSchema<unknown, Item>, limit: number) =>

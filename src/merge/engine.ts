@@ -24,7 +24,7 @@ import {
 /** Every node's board has these. */
 export const ENGINES = ['lww', 'lww-hybrid', 'siblings', 'crdt', 'yjs', 'automerge'] as const;
 
-/** The others only run in a page that compares them (`replay.ts`), so they cost a class nothing. */
+/** The additional engines only run in a page that compares them (`replay.ts`), so they cost a class nothing. */
 export const ALL_ENGINES = [...ENGINES, 'lww-paragraph', 'yjs-read-write', 'loro'] as const;
 export type EngineName = (typeof ALL_ENGINES)[number];
 
@@ -58,7 +58,7 @@ export interface Atom {
 
 export const atomSchema = v.object({ intent: editIdSchema, index: integer(0, MAX_TYPED_LENGTH) });
 
-/** Not their order on the board. */
+/** A fixed order of atoms, which isn't their order on the board. */
 export function compareAtoms(a: Atom, b: Atom): number {
   if (a.intent !== b.intent) return a.intent < b.intent ? -1 : 1;
   return a.index - b.index;
@@ -78,8 +78,8 @@ export function missingFrom<Item extends Atom>(has: readonly Atom[], had: readon
 }
 
 /**
- * How a field has changed. An atom that is in both lists has stayed, so all atoms before and all atoms after are always
- * a correct answer, but a slow one.
+ * How a field has changed. An atom that is in both lists counts as unchanged. So an engine may list all atoms from
+ * before the edit as removed, and all from after it as added: that's correct, but slow.
  */
 export interface Difference<Item extends Atom = Atom> {
   /** In the order that they had on the board. */
@@ -96,7 +96,9 @@ export interface EditOutcome extends Difference {
 export interface Content {
   /** All concurrent values, the numbers that a counter adds up, the items, or the parts of a text. */
   readonly contents: readonly unknown[];
-  /** One that appears twice is listed twice. They may only be listed when asked for: ask before the next edit. */
+  /**
+   * An atom that appears twice is listed twice. An engine may compute the list lazily, so read it before the next edit.
+   */
   readonly atoms: readonly Atom[];
   /** Those of `atoms` that are kept, but not shown: the other places of an item that two people have moved. */
   readonly hidden?: readonly Atom[];

@@ -5,7 +5,7 @@ import type { MergeScene } from './scene.ts';
 /** The classic anomalies of merging. `test/merge/examples.test.ts` plays each with the bare libraries, too. */
 
 export interface Example {
-  /** In its link. */
+  /** The example's name in its URL. */
   readonly name: string;
   readonly title: string;
   readonly story: string;

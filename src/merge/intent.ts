@@ -46,8 +46,9 @@ export const MAX_EDITS = 100_000;
 /** Incarnations that have edited: a class of 30 that has reloaded each tab thirty times. */
 export const MAX_REPLICAS = 1_024;
 /**
- * Later incarnations of a node can't write, so one node takes at most a tenth of the replicas. It limits their number,
- * not how many have written: every board must decide alike, whichever of them it has heard of first.
+ * Later incarnations of a node can't write, so one node takes at most a tenth of the replicas. The limit is on the
+ * incarnation's number, and not on how many incarnations have written, because every board must decide alike, whatever
+ * the order in which edits reach it.
  */
 export const MAX_WRITING_INCARNATION = 100;
 

@@ -109,12 +109,12 @@ interface Write {
   sameAction: readonly Write[];
 }
 
-/** What is known about the atoms of one edit. Something can name them before that edit has come. */
+/** What is known about the atoms of one edit. Other edits can name these atoms before the edit itself has arrived. */
 interface AtomsOfEdit {
   readonly id: EditId;
   /** By index: how often that atom is on the board. */
   readonly times: (number | undefined)[];
-  /** One, unless the edit is forged or hasn't come. */
+  /** The writes that made these atoms. There's exactly one, unless the edit is forged or hasn't arrived. */
   creators: Write[] | null;
   removals: Removal[] | null;
 }
@@ -128,8 +128,8 @@ interface Removal {
 }
 
 /**
- * Whether `a` did what `b` wanted. Two increments are never the same: each was meant to count. A value or an item may
- * also be written again later. An edit at a position only means the same as another if both began with the same board.
+ * Two edits are twins if `a` did what `b` wanted. Two increments are never twins: each was meant to count. A value or
+ * an item may also be written again later. Edits at a position are only twins if both began with the same board.
  */
 export function areTwins(a: Edit, b: Edit): boolean {
   if (a.deed.do === 'increment' || knows(b.seen, a) || JSON.stringify(a.deed) !== JSON.stringify(b.deed)) return false;
@@ -157,13 +157,16 @@ export class LedgerKeeper {
   /** The writes whose fates may be out of date. */
   private readonly stale = new Set<Write>();
 
-  // The rest is as of the latest call of `ledger`.
+  // This field and the ones below are as of the latest call of `ledger`.
   private board: readonly Atom[] = [];
   /** For the atom of each move, by its key, the atom with which its item was inserted. */
   private origins = new Map<string, Atom>();
   /** By key: the atoms that are hidden or belong to a moved item, and how often that item is shown in any place. */
   private places = new Map<string, { readonly atom: Atom; readonly item: { shown: number } }>();
-  /** The writes with an atom that is gone although nobody took it. They're lost, unless a twin stands for them. */
+  /**
+   * The writes with an atom that is gone although no edit removed it. They're lost, unless a twin did the same
+   * (`areTwins`).
+   */
   private readonly vanished = new Set<Write>();
   /** By `nth`. */
   private readonly fates: (Fate | null)[] = [];
@@ -181,8 +184,8 @@ export class LedgerKeeper {
   }
 
   /**
-   * Does a part of the work of `ledger`, so that a page can answer in between. Returns true, and does nothing, if what
-   * is left is no more than a part.
+   * Does one slice of the work of `ledger`, so that a page stays responsive between calls. Returns true, and does
+   * nothing, if no more than one slice is left.
    */
   prepare(fields: () => Fields): boolean {
     if (this.backlog.length + this.stale.size <= EDITS_PER_SLICE) return true;
@@ -214,7 +217,7 @@ export class LedgerKeeper {
         removal.atoms.removals = appended(removal.atoms.removals, removal);
         for (const creator of removal.atoms.creators ?? []) this.stale.add(creator);
       }
-      // Only an earlier edit's atom, so that no forged move leads in a circle.
+      // A move only counts if it took an earlier edit's atom, so that forged moves can't form a cycle.
       const isEarlier = (removal: Removal) => removal.atoms !== atoms && knowsId(edit.seen, removal.atoms.id);
       const from = edit.deed.do === 'move' && made > 0 ? write.took.find(isEarlier) : undefined;
       if (from) this.moves.push({ write, from: { intent: from.atoms.id, index: from.first } });
@@ -310,7 +313,8 @@ export class LedgerKeeper {
 
   /** Finds out which atoms are places of the same item. */
   private followItems(fields: Fields): void {
-    // An author has seen more edits at a later one, so this is a causal order.
+    // An edit's author has seen more edits than the author of any of its causes, so sorting by that count gives a
+    // causal order.
     const known = ({ intent: edit }: Write) => [...edit.seen.values()].reduce((sum, count) => sum + count, 0);
     this.moves.sort((a, b) => known(a.write) - known(b.write) || byWall(a.write, b.write));
     const hidden = fields.flatMap(({ hidden = [] }) => hidden);
@@ -356,7 +360,10 @@ export class LedgerKeeper {
     this.setFate(write, 'visible');
   }
 
-  /** A twin that was replaced only stands for another write if the person who replaced it had seen both. */
+  /**
+   * A write isn't lost if its twin did the same. A replaced twin only counts if the person who replaced it had seen
+   * both writes.
+   */
   private classifyByTwin(write: Write): void {
     const { intent: edit, sameAction } = write;
     // Increments have no twins, and there can be thousands of the same.
@@ -439,7 +446,7 @@ function entriesOf(
 ): LedgerEntry[] {
   const isLost = ({ nth }: Write) => fates[nth] === 'lost';
   let cells: ReadonlyMap<string, readonly Write[]> | undefined;
-  /** The edit because of which a write is lost, or what it removed is back. */
+  /** The edit that caused a write to be lost, or that brought back what the write had removed. */
   const causeOf = (write: Write): Edit | null => {
     const { intent: edit, shown } = write;
     cells ??= cellsOf(writes);

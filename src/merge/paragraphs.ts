@@ -71,7 +71,7 @@ export class LastWriteWinsByParagraph extends MergeEngine {
     if (action.do !== 'type' && action.do !== 'erase') return this.whole.apply(edit);
     const change = this.changeBy(edit, action);
     if (change === null) return null;
-    // Half a character may not survive the encoding, so the author reads the same bytes as everybody else.
+    // The encoding may change half a character, so the author applies the decoded bytes, like everybody else.
     const operation = encodeBody(change);
     this.applyRemote(edit, operation);
     return operation;

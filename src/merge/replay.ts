@@ -14,14 +14,14 @@ export interface Merged {
   readonly storedBytes: number;
 }
 
-/** Only reads, so its id decides nothing. */
+/** The replica that only reads. It never writes, so its id never breaks a tie. */
 const READER = { node: 'zzzzzzzzzz', life: 1 } as Replica;
 
 interface ReplayedReplica {
   readonly replica: BoardEngine;
   /** The edits that it has received. */
   readonly records: EditRecord[];
-  /** All others, in causal order. */
+  /** The edits that it hasn't received yet, in causal order. */
   unseen: EditRecord[];
 }
 

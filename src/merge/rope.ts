@@ -1,6 +1,9 @@
 import { atomKey, missingFrom, type Atom, type Difference } from './engine.ts';
 
-/** An edit copies one chunk and the list of chunks. In a text of ten pages, the two are about equally long. */
+/**
+ * An edit copies one chunk, and the list of chunks. With this length, both copies take about equally long in a text of
+ * ten pages.
+ */
 const MAX_CHUNK_LENGTH = 128;
 
 /**
@@ -91,7 +94,7 @@ export class Rope<Item extends Atom> {
   }
 }
 
-/** Of equal length, so that a chunk that overflows leaves room in both halves. */
+/** Cuts items into chunks of equal length, so that a chunk that overflows leaves room in both halves. */
 function inChunks<Item>(items: readonly Item[]): (readonly Item[])[] {
   const count = Math.ceil(items.length / MAX_CHUNK_LENGTH);
   if (count === 1) return [items];

@@ -15,13 +15,16 @@ export interface MergeScene {
   readonly slow?: string;
 }
 
-/** As many as there are colours. */
+/** Pages have a colour for each of five writers. */
 export const MAX_WRITERS = 5;
 
-/** Together. A page replays them through every engine in about a second. */
+/** For all writers together. A page replays this many edits through every engine in about a second. */
 export const MAX_SCENE_EDITS = 500;
 
-/** More than all edits of a scene take, and less than what a hybrid clock refuses to follow. */
+/**
+ * How far the slow writer's clock is behind: longer than all edits of a scene take, but within a hybrid clock's
+ * `MAX_AHEAD_MS`.
+ */
 export const SLOW_MS: Milliseconds = 30_000;
 
 const MAX_WRITER_LENGTH = 24;

@@ -173,7 +173,10 @@ function unite(kind: FieldKind, versions: readonly Rope<Piece>[]): Rope<Piece> {
   return kind === 'text' && length <= MAX_DOUBLED_LENGTH ? Rope.concat(versions) : Rope.union(versions);
 }
 
-/** Most writes read some replica's newest version, and a class of thirty has one or two for each. */
+/**
+ * How many versions are cached. Most writes read some replica's newest version, and this leaves one or two for each
+ * replica in a class of thirty.
+ */
 const MAX_KEPT = 64;
 
 interface Write {

@@ -21,7 +21,7 @@ export function whole(field: string, min: number, max: number) {
   return v.pipe(v.number(text), v.integer(text), v.minValue(min, text), v.maxValue(max, text));
 }
 
-/** Nobody in a class waits longer for a frame. That's a blackhole, and should be called one. */
+/** Nobody in a class waits longer for a frame. A teacher who wants more should use a blackhole. */
 export const MAX_LATENCY_MS: Milliseconds = 60_000;
 
 /** How far frames may stray from the mean latency, as a share of it. */
@@ -34,7 +34,7 @@ const MAX_JITTER = {
   'long-tailed': 3,
 } as const;
 
-/** Below this, one heartbeat a second no longer fits. That's a blackhole. */
+/** Below this rate, not even one heartbeat a second gets through, so the link would be a blackhole. */
 export const MIN_BYTES_PER_SECOND = 100;
 /** Faster than any network in a classroom: the rule would change nothing. */
 export const MAX_BYTES_PER_SECOND = 1_000_000_000;
@@ -43,7 +43,7 @@ export const MAX_QUEUE_BYTES = 4 * MAX_FRAME_BYTES;
 /** A full queue empties within this time, so the class soon sees that a rule is gone. */
 export const MAX_QUEUE_MS: Milliseconds = 60_000;
 
-/** At a few frames a second, a longer burst is a cut. */
+/** At a few frames a second, a longer burst of losses would look like a cut link. */
 export const MAX_LOSS_BURST = 1_000;
 
 /** Unknown fields are rejected. Otherwise a misspelt fault would silently not happen. */
@@ -115,7 +115,10 @@ export function partition(groups: readonly (readonly NodeId[])[], style: 'cut' |
   return ids.flatMap((from) => ids.filter((to) => !areTogether(from, to)).map((to) => ({ from, to, [style]: true })));
 }
 
-/** Two for every direction in a full room: a partition, and a slow link. Their text has a limit, too. */
+/**
+ * Two rules for every direction in a full room: a partition, and a slow link. `MAX_DOCUMENT_CHARACTERS` limits their
+ * size, too.
+ */
 export const MAX_RULES = 2 * MAX_CAPACITY * (MAX_CAPACITY - 1);
 
 /** All link rules of a room. A higher version replaces a lower one as a whole. */
@@ -167,13 +170,16 @@ export function effectiveFields<Fields extends object>(
 ): Fields {
   const all = Object.keys(settings) as (keyof Fields & string)[];
   const isCanonical = all.every((field, i) => !hasNoEffect(field) && (i === 0 || all[i - 1]! < field));
-  // A wall through a lecture takes ten thousand rules, and they come from the server like that.
+  // Avoid copying: splitting a lecture takes ten thousand rules, and the server already sends them in canonical form.
   if (isCanonical) return settings;
   const fields = all.filter((field) => !hasNoEffect(field));
   return Object.fromEntries(fields.sort().map((field) => [field, settings[field]])) as Fields;
 }
 
-/** Long enough to be overtaken by the reply to the same click, too short to look like a failure. */
+/**
+ * The extra delay of a reordered frame: long enough for later frames to overtake it, and too short to look like a
+ * failure.
+ */
 export const DEFAULT_REORDER_MS: Milliseconds = 100;
 
 /** The rule that has the effect of both rules on one direction. */

@@ -235,7 +235,7 @@ export const noCounts = () => ({
 });
 
 /**
- * How soon to retry when the transport beneath is full. On any LAN the stream drains a few hundred kilobytes in that
+ * How soon to retry when the transport beneath is full. On any LAN, the stream drains a few hundred kilobytes in this
  * time.
  */
 const RETRY_MS: Milliseconds = 10;
@@ -380,7 +380,7 @@ class SlowReader {
  */
 export const GRACE_MS: Milliseconds = 3_000;
 
-/** No sender can be that far ahead of this node: these bytes aren't a label. */
+/** No sender's rules are this many versions ahead of this node's. Bytes that claim more aren't a label. */
 const MAX_AHEAD = 1_000_000;
 
 /** Some tolerance, because computers' clocks differ and frames only count as a whole. */

@@ -51,7 +51,8 @@ export class Shaper {
   private streamArrival: Milliseconds = -Infinity;
 
   constructor(rule: Rule, random: RandomSource, now: Milliseconds) {
-    // The numbers in some labels keep old seeds working that once found a bug.
+    // The labels seed the generators. Some end in a number only so that old seeds, which once found a bug, give the
+    // same runs.
     this.losses = random.fork('loss 0');
     this.duplicates = random.fork('duplicate');
     this.journeys = new Journeys(random);
@@ -205,7 +206,7 @@ export interface Bandwidth {
   readonly burstBytes: number;
 }
 
-/** Usual for a router: what the line carries in a second, so nothing waits longer. */
+/** By default, the queue holds as many bytes as the line carries in this time, as in a typical router. */
 const DEFAULT_QUEUE_MS: Milliseconds = 1_000;
 
 function bandwidthOf({ bytesPerSecond, queueBytes, burstBytes = 0 }: Rule): Bandwidth | null {

@@ -65,7 +65,10 @@ export function applyChange(
   return { ok: true, document: { version, ...settings, pulls, heals, editedIn, title, at } };
 }
 
-/** The next version, with other plugs out. It isn't the teacher's change, so they can still undo their last one. */
+/**
+ * The next version of the document, with these pulled plugs. It doesn't count as a change by the teacher, who can
+ * therefore still undo their last one.
+ */
 export function withPulls(before: NetworkDocument, pulls: Pull[], title: string, at: Milliseconds): NetworkDocument {
   return { ...before, version: before.version + 1, pulls, title, at };
 }

@@ -13,7 +13,7 @@ export const MAX_ACTIVE_VIEW = 20;
 /** Slow enough for a class to say aloud what comes next. */
 export const MAX_SLOWNESS = 20;
 
-/** In letters. Every tab gets it. The class's own has 8,000. */
+/** The longest code of a student's Raft, in characters. Every tab downloads it. The built-in Raft has about 8,000. */
 export const MAX_RAFT_CODE = 60_000;
 
 /** How often the board, the rumour or the clocks can be begun again. */
@@ -22,7 +22,7 @@ export const MAX_EDITION = 1_000_000;
 /** Of a rumour, or of a note that's typed on a phone. It has to fit on the projector. */
 export const MAX_SHORT_TEXT_LENGTH = 60;
 
-/** In a lecture, a node has no more neighbours. */
+/** In a lecture, a node has no more than this many neighbours to tell. */
 export const MAX_FANOUT = 8;
 
 export const ROUND_MS = { min: 100, max: 10_000 };
@@ -62,7 +62,7 @@ const choices = {
   ),
   /** How many times slower than usual elections are. */
   electionSlowness: v.optional(whole('electionSlowness', 1, MAX_SLOWNESS), 1),
-  /** A student's; null for the class's own. */
+  /** The student's Raft that the class runs on; null for the built-in one. */
   raft: v.optional(
     v.nullable(
       v.strictObject({
@@ -81,7 +81,7 @@ const choices = {
   /** How many neighbours a node tells a rumour, and how long it waits before it does. */
   fanout: v.optional(whole('fanout', 1, MAX_FANOUT), 2),
   roundMs: v.optional(whole('roundMs', ROUND_MS.min, ROUND_MS.max), 1_500),
-  /** How often the class was made to forget its rumour, and to set its vector clocks back. The second only rises. */
+  /** How often the class was made to forget its rumour, and to reset its vector clocks. `notesEdition` only rises. */
   rumourEdition: v.optional(whole('rumourEdition', 0, MAX_EDITION), 0),
   notesEdition: v.optional(whole('notesEdition', 0, MAX_EDITION), 0),
   /** Null before the first lab. The server checks it (`lesson-schema.ts`). */
@@ -124,12 +124,12 @@ export type MeshChoices = Pick<RoomChoices, 'fullMeshUpTo'> & Partial<Pick<RoomC
 
 export const isFullMesh = (nodes: number, { fullMeshUpTo }: MeshChoices): boolean => nodes <= fullMeshUpTo;
 
-/** Slower than this, a lecture would wait too long for a new leader. */
+/** With a higher pace, a lecture would wait too long for a new leader. */
 export const MAX_PACE = 3;
 
 /**
- * How many times slower than usual a class does what it does all the time: pings, heartbeats, reports. A lecture
- * shares one network, and if that's crowded, hasty timeouts only cause more messages.
+ * How many times slower than usual a class does its periodic work: pings, heartbeats and reports. All nodes of a
+ * lecture share one network, and when that network is crowded, short timeouts only cause more messages.
  */
 export const paceOf = (nodes: number): number => Math.min(MAX_PACE, Math.max(1, nodes / DEFAULT_CHOICES.fullMeshUpTo));
 

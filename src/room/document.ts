@@ -78,7 +78,7 @@ export const networkChangeSchema = v.variant('do', [
     /** The newest version that tabs have, if their teacher continued the lesson while the server was down. */
     since: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
   }),
-  /** Gives up a Raft group that has lost its majority: this node founds another with the data it has. */
+  /** Gives up a Raft configuration that has lost its majority: this node founds another with the data it has. */
   v.object({
     do: v.literal('refound'),
     ...versionedChoiceSchema.entries,
@@ -101,7 +101,10 @@ export function withLessonRules(document: NetworkDocument): NetworkDocument {
   return { ...document, rules: [...document.rules, ...lesson.links] };
 }
 
-/** A wall through a class of 24 has 288 rules, and one through a lecture 11,250: half a megabyte for each phone. */
+/**
+ * Above this many rules, each node only gets its own. Splitting a class of 24 takes 288 rules, but splitting a lecture
+ * takes 11,250, which is half a megabyte for each phone.
+ */
 const MANY_RULES = 500;
 
 /** Whether every node may get the whole document, so that it needn't be filtered for each. */
@@ -109,13 +112,16 @@ export const isForAll = ({ rules, choices: { lesson } }: NetworkDocument): boole
   rules.length <= MANY_RULES &&
   (lesson === null || (Object.keys(lesson.secrets).length === 0 && lesson.endings.length === 0));
 
-/** Without other nodes' secrets and the stories of other teams. If there are many rules, only its own. */
+/**
+ * The document as one node gets it: without other nodes' secrets and other teams' stories. If there are many rules, it
+ * only has those about this node.
+ */
 export function seenBy(id: NodeId, document: NetworkDocument): NetworkDocument {
   if (isForAll(document)) return document;
   const { rules, choices } = document;
   const { lesson } = choices;
   const own = rules.length > MANY_RULES ? rules.filter(({ from, to }) => from === id || to === id) : rules;
-  // Students who watch from above are in no rule, and see them all.
+  // A student's page that watches the whole class is named in no rule, and gets all rules.
   const seen = { ...document, rules: own.length === 0 ? rules : own };
   if (lesson === null) return seen;
   const secret = lesson.secrets[id];

@@ -19,7 +19,7 @@ export const VICTIM_RESTS_MS: Milliseconds = PULL_MS + 60_000;
 export const MAX_PULLS_OF_A_VICTIM = 3;
 export const PULLS_REMEMBERED_MS: Milliseconds = 600_000;
 
-/** As many as the projector can name. */
+/** The projector has room to name this many unplugged nodes. */
 export const MAX_PULLED_AT_ONCE = 4;
 
 /** In a small class, no more than this share is pulled at once, so that a majority is left. */
@@ -28,7 +28,7 @@ const MAX_PULLED_SHARE = 1 / 3;
 export const pullSchema = v.object({
   id: nodeIdSchema,
   by: nodeIdSchema,
-  /** As it was then: a student can't hide by leaving, or by taking another name. */
+  /** The puller's name at the time of the pull, so that a student can't hide by leaving, or by taking another name. */
   byName: v.pipe(v.string(), v.maxLength(MAX_NAME_LENGTH)),
   /** By the server's clock, since 1970. */
   at: v.number(),

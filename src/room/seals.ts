@@ -8,10 +8,10 @@ import type { Signer } from '../runtime/environment.ts';
 import type { NodeId } from '../vocabulary.ts';
 import type { TicketSigner } from './tickets.ts';
 
-/** Shorter than a signature, which is how they're told apart. */
+/** A MAC is shorter than a signature, so a proof's length shows which of the two it is. */
 const MAC_BYTES = 32;
 
-/** A lecture, and some who have left. */
+/** Enough for all nodes of a lecture, and for some that have left. */
 const MAX_SHARED_KEYS = 256;
 
 const KEY_PURPOSE = utf8ToBytes('netsplit seal');

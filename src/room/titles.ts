@@ -167,7 +167,7 @@ const CHOICE_TITLES: {
 
 const TAKES_BACK = 'takes back: ';
 
-/** After two steps back, the title above only describes the first one. */
+/** The title of a second undo in a row. The usual title would only describe the first undo. */
 const ANOTHER = 'takes back one change more';
 
 function titleOfRestore(undone: string): string {

@@ -2,9 +2,7 @@ import * as v from 'valibot';
 import { MAX_INCARNATION } from '../clocks/vector-clock.ts';
 import { nodeIdSchema } from '../wire/signaling-messages.ts';
 
-/**
- * No lesson has more changes. A hostile node may begin with the highest turn all the same, so after it comes 1 again.
- */
+/** No lesson has this many changes. But a hostile node may begin with the highest turn, so turns wrap around to 1. */
 export const MAX_TURN = 1_000_000;
 
 export function nextTurn(turn: number): number {
@@ -20,7 +18,7 @@ export function isLaterTurn(a: number, b: number): boolean {
 /** A choice that the class can make without a server. Each replaces the previous one. */
 export const versionedChoiceSchema = v.strictObject({
   turn: v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_TURN)),
-  /** The node that chose, with its incarnation, so that a node with amnesia founds another group. */
+  /** The node that chose, with its incarnation, so that a node with amnesia founds another configuration. */
   by: v.strictObject({
     id: nodeIdSchema,
     life: v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_INCARNATION)),
@@ -36,7 +34,7 @@ export function isNewer(a: VersionedChoice, b: VersionedChoice | null): boolean 
   return a.by.life > b.by.life;
 }
 
-/** A short name for the group of a choice. The newest has the highest number before the point. */
+/** A short name for the Raft configuration that a choice founds: its turn, a full stop, and its founder. */
 export function groupOf({ turn, by }: VersionedChoice): string {
   return `${turn}.${by.id}.${by.life}`;
 }

@@ -4,7 +4,10 @@ import type { Cancel } from './host.ts';
 /** Longer than any round trip in a classroom, and a class doesn’t notice half a second. */
 export const RETRY_MS: Milliseconds = 500;
 
-/** More requests than anybody sends while an old one can still be repeated. */
+/**
+ * How many replies are remembered for deduplication. Nobody sends this many new requests while an old one is still
+ * retried.
+ */
 export const MAX_REMEMBERED = 1_024;
 
 /**

@@ -111,7 +111,10 @@ export function hostedOf<Message, P extends Protocol<Message>>(
   return { name, version, lane, schema, protocol: protocol as Protocol<unknown>, counters };
 }
 
-/** A link that damages one frame in twenty stays below this, but a broken or hostile program doesn't. */
+/**
+ * A peer is quarantined after this many invalid frames. A link that damages one frame in twenty stays below the limit,
+ * but a broken or hostile program doesn't.
+ */
 export const GARBAGE_LIMIT = 50;
 export const GARBAGE_WINDOW_MS = 10_000;
 

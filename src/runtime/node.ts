@@ -12,7 +12,10 @@ import { TimerQueue } from './timer-queue.ts';
 /** A protocol needs a few timers for each neighbour. This stops one that leaks them. */
 export const MAX_TIMERS = 10_000;
 
-/** A few seconds of a busy link. More is lost, as in a real network stack. */
+/**
+ * How many bytes a paused node buffers: a few seconds of a busy link. Further frames are lost, as in a real network
+ * stack.
+ */
 export const MAX_FROZEN_BYTES = 16 * 1024 * 1024;
 
 /**

@@ -223,7 +223,10 @@ export class Outbox {
   }
 }
 
-/** The node's own key. It can't collide, because no protocol's name is empty. */
+/**
+ * The disk key of the Lamport clock's reservation. Protocols' keys begin with their names, so none of them begins with
+ * a slash.
+ */
 const LAMPORT_KEY = '/lamport';
 
 /** The fewest Lamport times that one write reserves. A busy node uses a thousand a second, out of 2^53. */

@@ -9,7 +9,7 @@ export class Random {
   constructor(seed: string | number) {
     this.seed = String(seed);
     this.state = stateFromSeed(this.seed);
-    // The first numbers still show what the seed looked like.
+    // Discard the first numbers, which are still similar for similar seeds.
     for (let i = 0; i < WARM_UP_ROUNDS; i++) this.uint32();
   }
 

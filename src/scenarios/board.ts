@@ -36,7 +36,7 @@ const SIMULTANEOUS_SHARE = 0.3;
 /** A few syncs along a chain of nodes, with replies that wait for slow disks. */
 const CATCHING_UP_MS: Milliseconds = 20_000;
 
-/** More than a board receives between two checks. */
+/** How many of a board's newest edits each check looks at. A board receives fewer than this between two checks. */
 const NEWEST = 10;
 
 /** In the other engines, an edit is only lost if the oracle says so. */

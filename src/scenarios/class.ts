@@ -15,7 +15,7 @@ import { maxLinksOf, overlayScenario } from './overlay.ts';
 interface ClassNode extends NodeProtocols {
   readonly choices: GossipChoices;
   readonly delivered: Delivery[];
-  readonly seen: Map<NodeId, { readonly life: number; readonly refutation: number }>;
+  readonly lastStandings: Map<NodeId, { readonly life: number; readonly refutation: number }>;
   maxLinks: number;
   /** Nodes that it suspected because a link closed, since the network became calm. */
   readonly suspectedByLink: NodeId[];
@@ -29,7 +29,7 @@ const FULL_MESH_UP_TO = 3;
 /** Values from here on are broadcast after the faults. */
 const FIRST_FINAL = 1_000_000;
 
-/** Going from the most to the fewest makes every node drop some links. */
+/** Switching from the most neighbours to the fewest makes every node drop some links. */
 const FEWEST_NEIGHBOURS = 2;
 const MAX_NEIGHBOURS = 5;
 
@@ -64,7 +64,7 @@ export const classScenario: Scenario<ClassNode, BroadcastAction> = {
     });
     applyChoices(program, choices);
     const maxLinks = maxLinksOf(choices);
-    return { ...program, choices, delivered, seen: new Map(), maxLinks, suspectedByLink };
+    return { ...program, choices, delivered, lastStandings: new Map(), maxLinks, suspectedByLink };
   },
 
   operate(run, index, value) {

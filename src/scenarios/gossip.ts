@@ -26,12 +26,12 @@ const SAFETY_MS: Milliseconds = 30_000;
 const CATCHING_UP_MS: Milliseconds = 10_000;
 
 /**
- * The first broadcast after the faults repairs most trees. But a link may just have been pruned in favour of
- * one to a node that then crashed. Hints about the first broadcast reveal that, so after a second one, this
- * much later, all trees are complete.
+ * The first broadcast after the faults repairs most trees. But a link may just have been pruned in favour of a link to
+ * a node that then crashed. Hints about the first broadcast reveal such gaps, so all trees are complete after a second
+ * broadcast, which follows this much later.
  */
 const SECOND_BROADCAST_AFTER_MS: Milliseconds = 8_000;
-/** By then, the first one has arrived everywhere, even with slow disks. */
+/** After this long, the first broadcast has arrived everywhere, even with slow disks. */
 const WHOLE_AFTER_MS: Milliseconds = 7_000;
 
 /**

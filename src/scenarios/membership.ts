@@ -5,22 +5,28 @@ import type { NodeId } from '../vocabulary.ts';
 import { ALL_FAULTS } from '../simulator/fault.ts';
 import { reachable, type ScenarioRun, type Scenario, survivors, type Violation } from './scenario.ts';
 
-interface Watching {
+interface MembershipNode {
   readonly membership: Membership;
   /** The highest incarnation and refutation at which this node has seen each node, itself included. */
-  readonly seen: Map<NodeId, Standing>;
+  readonly lastStandings: Map<NodeId, Standing>;
 }
 
+/** The two counters that order claims about a node, named as in messages. */
 interface Standing {
+  /** The node's incarnation, which rises with each restart. */
   readonly life: number;
+  /** How many suspicions it has refuted since its restart: SWIM's incarnation number. */
   readonly refutation: number;
 }
 
 /** How often the server wrongly reports a node as gone: its socket closed, but it's still running. */
-const FALSE_WITNESS = 0.2;
+const FALSE_REPORT_SHARE = 0.2;
 
-/** Reports that come later than the slowest verdict would test nothing. */
-const MAX_WITNESS_DELAY_MS = 3_000;
+/**
+ * The server's report that a node has gone is delayed by up to this. A later report would arrive after the nodes had
+ * reached a verdict without it, and would test nothing.
+ */
+const MAX_REPORT_DELAY_MS = 3_000;
 
 /**
  * The slowest case: nobody who saw the node crash is left. Its last sign of life has to become stale (30 s),
@@ -35,20 +41,20 @@ const LOOK_EVERY_MS = 250;
  * be wrong, because no failure detector can tell slow from crashed. But incarnations and refutations never
  * fall, and in the end all nodes agree on the truth.
  */
-export const membershipScenario: Scenario<Watching> = {
+export const membershipScenario: Scenario<MembershipNode> = {
   name: 'membership',
   faults: ALL_FAULTS,
   safetyMs: 30_000,
   livenessMs: 5_000,
 
-  protocols: (node) => ({ membership: node.add(membership), seen: new Map() }),
+  protocols: (node) => ({ membership: node.add(membership), lastStandings: new Map() }),
 
   /** The server tells a node that another one has gone. */
   operate({ cluster, dead, random }, index) {
-    const isWrong = random.next() < FALSE_WITNESS;
-    const [anyone, ofDead] = [random.below(cluster.members.length), random.next()];
-    const delay = random.below(MAX_WITNESS_DELAY_MS);
-    const gone = isWrong ? anyone : [...dead][Math.floor(ofDead * dead.size)];
+    const isWrong = random.next() < FALSE_REPORT_SHARE;
+    const [anyNode, deadNodeDraw] = [random.below(cluster.members.length), random.next()];
+    const delay = random.below(MAX_REPORT_DELAY_MS);
+    const gone = isWrong ? anyNode : [...dead][Math.floor(deadNodeDraw * dead.size)];
     if (gone === undefined || gone === index) return;
     cluster.time.after(delay, () => {
       const { node, protocols } = cluster.members[index]!;
@@ -59,14 +65,14 @@ export const membershipScenario: Scenario<Watching> = {
   healed() {},
 
   safety({ cluster }) {
-    return cluster.members.flatMap(({ id, protocols: { membership, seen } }, index) => {
-      const { self, news, probes } = membership.inspect() as unknown as Inspection;
+    return cluster.members.flatMap(({ id, protocols: { membership, lastStandings } }, index) => {
+      const { self, news: queuedUpdates, probes } = membership.inspect() as unknown as Inspection;
       const members = membership.members();
       const wrong: Violation[] = [];
       for (const view of [{ ...self, id }, ...members]) {
-        const before = seen.get(view.id);
-        seen.set(view.id, view);
-        if (before === undefined || !fell(before, view)) continue;
+        const before = lastStandings.get(view.id);
+        lastStandings.set(view.id, view);
+        if (before === undefined || !hasFallen(before, view)) continue;
         const text = `node ${index} saw ${view.id} fall from ${formatStanding(before)} to ${formatStanding(view)}`;
         wrong.push({ rule: 'lives and refutations only rise', text });
       }
@@ -74,8 +80,8 @@ export const membershipScenario: Scenario<Watching> = {
         const rule = 'nobody holds itself for suspect, dead or gone';
         wrong.push({ rule, text: `node ${index} does` });
       }
-      if (news > MAX_NEWS || members.length > MAX_MEMBERS || probes > members.length * 20) {
-        const text = `node ${index} holds ${news} news, ${probes} probes, ${members.length} members`;
+      if (queuedUpdates > MAX_NEWS || members.length > MAX_MEMBERS || probes > members.length * 20) {
+        const text = `node ${index} holds ${queuedUpdates} news, ${probes} probes, ${members.length} members`;
         wrong.push({ rule: 'queues stay bounded', text });
       }
       return wrong;
@@ -95,11 +101,12 @@ export const membershipScenario: Scenario<Watching> = {
 
 interface Inspection {
   readonly self: Standing & { readonly state: string };
+  /** How many membership updates wait to be piggybacked on messages. */
   readonly news: number;
   readonly probes: number;
 }
 
-function fell(before: Standing, after: Standing): boolean {
+function hasFallen(before: Standing, after: Standing): boolean {
   if (after.life !== before.life) return after.life < before.life;
   return after.refutation < before.refutation;
 }
@@ -112,7 +119,7 @@ function formatStanding({ life, refutation }: Standing): string {
  * Compares each survivor's view of every other node with the truth, and with the views of the nodes it's
  * connected to.
  */
-function whatIsWrong(run: ScenarioRun<Watching>): readonly Violation[] {
+function whatIsWrong(run: ScenarioRun<MembershipNode>): readonly Violation[] {
   const { members } = run.cluster;
   return survivors(run).flatMap(({ index, machine }) => {
     const { membership } = machine.protocols;

@@ -116,7 +116,7 @@ interface Electing {
   }[];
 }
 
-/** Creates the group, unless one exists already. */
+/** Founds the first configuration, unless one exists already. */
 export function createGroupIfNone({ members }: Electing, index: number): void {
   if (members.some(({ protocols }) => protocols.elections.configuration !== null)) return;
   const { node, protocols } = members[index]!;

@@ -56,7 +56,7 @@ export const raftScenario: Scenario<RaftScenarioNode, CellAction> = {
     if (responsive && !protocols.isWaiting) askOn(run, index, value, COMMANDS_IN_A_ROW);
   },
 
-  /** Every client writes one more value, however many tries it takes. The healed group must accept them all. */
+  /** Every client writes one more value, however many tries it takes. The healed cluster must accept them all. */
   healed(run) {
     run.cluster.time.runFor(0);
     createGroupIfNone(run.cluster, 0);
@@ -78,7 +78,7 @@ export const raftScenario: Scenario<RaftScenarioNode, CellAction> = {
   },
 };
 
-/** As with the button ‘Re-elect’, which founds a new group only if nobody leads. */
+/** As with the button ‘Re-elect’, which founds a new configuration only if nobody leads. */
 function elect({ cluster: { members }, random }: RaftRun): void {
   const { node, protocols, responsive } = members[random.below(members.length)]!;
   if (responsive && protocols.elections.leader !== null) node.step(() => protocols.elections.elect());
@@ -92,8 +92,8 @@ function flipVerdict({ cluster: { members }, random }: RaftRun): void {
 }
 
 /**
- * A member's disk holds its promises, so only nodes without a vote may lose theirs. One may still become a member shortly
- * after its tab closes, so that's only decided when it restarts.
+ * Only nodes without a vote may lose their disks, because a member's disk holds its promises. A node may still become a
+ * member shortly after its tab closes, so whether to wipe its disk is only decided when it restarts.
  */
 function wipeLearner({ cluster, random }: RaftRun): void {
   const { members, time } = cluster;

@@ -58,15 +58,15 @@ export const ALL_FAULTS: readonly FaultKind[] = [
 
 const MAX_OF_A_KIND = 3;
 
-/** Half of the kinds stay out of a seed, so that the others are also seen without them. */
+/** Each seed only uses about half of the kinds of faults, so that each kind is also tested without the others. */
 const KIND_SHARE = 0.5;
 
-/** Longer than the detector's patience, so that some faults are noticed and others are not. */
+/** Longer than the failure detector's timeouts, so that some faults are noticed and others are not. */
 const MAX_FAULT_MS: Milliseconds = 15_000;
 
 const MAX_JUMP_MS: Milliseconds = 3_600_000;
 
-/** What goes wrong with drift must go wrong soon. */
+/** Far more than real clocks drift, so that bugs from drift show within a short run. */
 const MAX_DRIFT_PPM = 50_000;
 
 /** Each kind has a generator of its own: what one kind draws does not depend on which others take part. */

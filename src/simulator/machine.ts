@@ -12,7 +12,10 @@ import type { VirtualTime } from './virtual-time.ts';
 
 export const ROOM = parseRoomCode('ACDEFG')!;
 
-/** A reloaded tab runs before it has fetched all of its protocols. So do this many of the restarted nodes. */
+/**
+ * The share of restarted nodes that add some protocols late, like a reloaded tab that runs before it has fetched all of
+ * them.
+ */
 const LATE_SHARE = 0.5;
 
 export interface MachineOptions<Protocols> {
@@ -187,7 +190,7 @@ export class MemoryDisk implements Disk {
     const finished = this.time.now() + this.random.next() * this.maxWriteMs;
     this.busyUntil = Math.max(this.busyUntil, finished);
     this.time.at(this.busyUntil, () => {
-      // A crash has decided its fate already.
+      // After a crash, this write is no longer pending: the crash has kept it or lost it.
       if (this.pending[0] !== write) return;
       this.pending.shift();
       this.apply(batch);

@@ -74,7 +74,10 @@ const FNV_PRIME = 0x01000193;
 /** These protocols send all the time, whatever people do. */
 export const isRoutine = (protocol: string): boolean => ['membership', 'timesync', 'election'].includes(protocol);
 
-/** For how many more levels a protocol's messages are kept. A lab's are what its story is about. */
+/**
+ * For how many more sampling levels a protocol's messages are kept. A lab's messages are kept longest, because its
+ * story shows them.
+ */
 export function headStartOf(protocol: string): number {
   if (isRoutine(protocol)) return 0;
   return protocol === 'gossip' || protocol === 'channels' ? 6 : 8;

@@ -1,6 +1,6 @@
 import type { Milliseconds } from '../vocabulary.ts';
 
-/** Half the largest size: moving this many entries costs less than finding the chunk. */
+/** Half of a chunk's largest size. Moving this many entries in an array costs less than finding the chunk. */
 const CHUNK = 256;
 
 /**

@@ -82,8 +82,9 @@ export class Causality {
 type Timelines = ReadonlyMap<NodeId, Timeline>;
 
 /**
- * Compares one event with all others. On each node, its past ends at one event and its future begins at a later one. So
- * two numbers per node are enough. Later events can show that the future begins earlier: then make a new one.
+ * Compares one event with all others. On each node, the event's past ends at one tick and its future begins at a later
+ * one, so two numbers per node are enough. Events that are added later can show that the future begins earlier, so make
+ * a new cone after adding events.
  */
 export class Cone {
   readonly event: TraceEvent;
@@ -123,8 +124,8 @@ function isBefore(a: TraceEvent, b: TraceEvent, timelines: Timelines): boolean {
 }
 
 /**
- * An event's vector, plus what those nodes knew at the time. A clock forgets when its node restarts, and in a lecture it
- * only has room for neighbours.
+ * An event's vector, plus what the nodes in it knew at the time. The vector alone isn't enough: a clock forgets its
+ * entries when its node restarts, and in a lecture it only has room for neighbours.
  */
 function knownTo(event: TraceEvent, timelines: Timelines): Map<string, Tick> {
   const known = new Map(Object.entries(event.vector));

@@ -19,7 +19,7 @@ export interface LogRun {
 }
 
 export interface LogImage {
-  /** The Raft group that the log belongs to. */
+  /** The Raft configuration that the log belongs to, which recordings call `group`. */
   readonly group: string;
   /** Entries up to here were compacted; 0 if none. */
   readonly baseIndex: number;
@@ -41,7 +41,7 @@ export class ElectionNotes {
   readonly waits = new StateNotes(PROTOCOL, 'waits');
   private readonly kept = [this.roles, this.votes, this.counts, this.members, this.committed, this.waits];
   private readonly logs = new Map<NodeId, ByTime<LogNote>>();
-  /** Live pages need it for every frame. */
+  /** Each node's latest log is cached, because live pages need it for every frame that they draw. */
   private readonly newest = new Map<NodeId, LogImage | null>();
 
   add(event: TraceEvent): void {

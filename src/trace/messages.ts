@@ -7,8 +7,9 @@ export type SendEvent = Extract<TraceEvent, { type: 'send' }>;
 export type ReceiveEvent = Extract<TraceEvent, { type: 'receive' }>;
 
 /**
- * Each incarnation of a sender numbers its messages from 1, and a `receive` event doesn't say which incarnation it was.
- * But it can't be a message that the receiver's clock doesn't know of.
+ * Pairs `receive` events with their `send` events. Each incarnation of a sender numbers its messages from 1, and a
+ * `receive` event doesn't say which incarnation sent the message. But only a send that the receiver's vector clock
+ * knows of can match.
  */
 export class MessageMatcher {
   private readonly sends = new Map<string, SendEvent[]>();
@@ -95,8 +96,8 @@ const SHORTEST_MS: Milliseconds = 16;
 const CLASSES = 14;
 
 /**
- * Messages that take about as long are grouped and sorted by when they were sent, so a search only looks at about as
- * many as it finds.
+ * Finds the messages that were in flight at a given time. Messages of similar latency are grouped, and sorted by when
+ * they were sent, so a search looks at few messages besides the ones that it returns.
  */
 export class Flights {
   private readonly classes: readonly ByTime<Flight>[] = Array.from(

@@ -54,7 +54,8 @@ export class Milestones {
         up: true,
         relayed: event.detail['isRelayed'] === true,
       });
-    // A new incarnation records the faults that still apply. A student's cuts, for one, end with a reload.
+    // A start clears the faults, since some end with a reload, such as a student's cuts. The node records the others
+    // again.
     if (event.type === 'start') {
       getOrCreate(this.activeFaults, event.node, MAX_COUNTED_NODES)?.set(event.at, tickOf(event), NO_FAULTS);
     }

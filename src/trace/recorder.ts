@@ -45,8 +45,8 @@ export class Recorder {
 }
 
 /**
- * A batch that had to wait says little about the clocks, so the fastest within this time counts. Clocks drift by 100
- * ppm at most: 3 ms in two windows.
+ * The clock offset is taken from the fastest batch within this time, because a delayed batch says little about it.
+ * Clocks drift by 100 ppm at most, which is 3 ms in two windows.
  */
 const WINDOW_MS: Milliseconds = 15_000;
 

@@ -177,7 +177,7 @@ export class TraceIndex {
     notes.add(note);
   }
 
-  /** Nodes can name any protocol, so empty lists must go, too. */
+  /** Also deletes a protocol's list once it's empty, because nodes can invent any number of protocol names. */
   private removeNote(note: NoteEvent): void {
     const notes = this.notes.get(note.protocol);
     notes?.remove(note);
@@ -253,7 +253,7 @@ const firstOf = (receipts: readonly ReceiveEvent[]): Milliseconds | null =>
 
 type OrderEvent = Extract<TraceEvent, { type: 'order' }>;
 
-/** Long-tailed latencies are rarely further above the mean. */
+/** A long-tailed latency is rarely more than this many standard deviations above its mean. */
 const SPREADS = 4;
 
 function longestDelayOf(rule: AppliedFaults): Milliseconds {

@@ -24,7 +24,7 @@ export interface EventBatch {
 /** The space in a management message, without its own fields. */
 export const MAX_BATCH_BYTES = 63 * 1024;
 
-/** An observer handles a batch at once, and may not stand still. */
+/** An observer handles a whole batch at once, and a larger one would block its page. */
 export const MAX_BATCH_EVENTS = 250;
 
 /** Leaves room for others in the same batch. */
@@ -89,7 +89,7 @@ export function encodeEventBatch({ leftOut, ...head }: Omit<EventBatch, 'events'
     const isTooLarge = bytes.length > MAX_EVENT_BYTES;
     const size = bytes.length + 3 + (ids.size - known) * (NODE_ID_LENGTH + 1);
     const isFull = size > freeBytes || written.length === MAX_BATCH_EVENTS;
-    // An event that isn't sent mustn't leave ids behind.
+    // Remove the node ids that this event added to the batch's table, since the event isn't sent.
     if (isTooLarge || isFull) for (const id of [...ids.keys()].slice(known)) ids.delete(id);
     if (isTooLarge) {
       tooLarge += 1;

@@ -2,7 +2,10 @@ import * as v from 'valibot';
 import type { Json } from '../vocabulary.ts';
 import { encodedBytes } from './frame.ts';
 
-/** People nest less. It's below the limit for a whole body, because a payload is nested in a message. */
+/**
+ * People's data is nested less deeply than this. The limit is below `MAX_BODY_DEPTH`, because a payload is nested in a
+ * message.
+ */
 export const MAX_JSON_DEPTH = 16;
 
 /**

@@ -117,7 +117,7 @@ export const settingsSchema = v.object({
 });
 export type Settings = v.InferOutput<typeof settingsSchema>;
 
-/** All in one request: one for each would be refused as too fast. */
+/** One request removes many nodes, because separate requests would exceed the server's rate limit. */
 export const removeSchema = v.object({ ids: v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_CAPACITY)) });
 
 export const unplugSchema = v.object({ id: nodeIdSchema });

@@ -139,7 +139,7 @@ export class AutomergeEngine extends MergeEngine {
     this.createFieldObject(edit.deed);
     if (change === null || !this.isNext(edit, change)) return false;
     const received = { intent: edit, operation, change };
-    // A field's first edit can't wait, because the answer decides whether the field is on the board.
+    // A field's first edit is applied at once, because its success decides whether the field is on the board.
     if (this.waiting && kindOf(edit.deed) === 'text' && this.atomsOf(fieldOf(edit.deed)).length > 0) {
       this.waiting.push(received);
       this.recordAuthorship(edit, change.hash, () => change);
@@ -152,7 +152,7 @@ export class AutomergeEngine extends MergeEngine {
   private flush(): void {
     const waiting = this.waiting?.splice(0) ?? [];
     if (waiting.length === 0 || this.addToTexts(waiting)) return;
-    // One of them is forged. Find out which.
+    // One of the waiting changes is forged. Adding them one by one shows which.
     for (const { change } of waiting) this.editByHash.delete(change.hash);
     for (const received of waiting) this.addOne(received);
   }
@@ -223,8 +223,8 @@ export class AutomergeEngine extends MergeEngine {
     try {
       [this.doc] = automerge.applyChanges(this.doc, fresh, patchCallback && { patchCallback });
     } catch {
-      // One is readable, but contradicts its author's other changes, and has corrupted the document.
-      // Rebuild that.
+      // A change was readable but contradicted its author's other changes, and has corrupted the document. Rebuild the
+      // document.
       const actor = automerge.getActorId(this.doc);
       [this.doc] = automerge.applyChanges(automerge.init<Draft>({ actor }), changes);
       return false;

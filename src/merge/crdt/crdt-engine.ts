@@ -21,7 +21,7 @@ const referenceSchema = v.custom<Atom>(
 
 export const placeSchema = v.object({ parent: v.nullable(atomSchema), side: v.picklist(['lefts', 'rights']) });
 
-/** An edit may say 'the third item'. The operation says which one that was for its author. */
+/** An edit may say 'the third item'. The operation names the item that was third on its author's board. */
 const changeSchema = v.strictObject({
   /** Where a text or a list's item is inserted. */
   place: v.optional(v.object({ ...placeSchema.entries, parent: v.nullable(referenceSchema) })),

@@ -35,7 +35,10 @@ interface Block {
   visible: number;
 }
 
-/** An edit goes through the list of blocks and through one block. In a text of ten pages, they're about equally long. */
+/**
+ * An edit scans the list of blocks, and then one block. With this length, both scans take about equally long in a text
+ * of ten pages.
+ */
 const MAX_BLOCK_LENGTH = 128;
 
 /**

@@ -2,7 +2,10 @@ import * as v from 'valibot';
 import type { Command, Entry, Messages } from '../../services/raft/contract.ts';
 import { commandSchema, entrySchema } from '../../services/raft/messages.ts';
 
-/** Everybody's nodes understand each other, so a message of another shape stops its sender with a sentence. */
+/**
+ * Checks the messages of a student's Raft. All students' nodes must understand each other, so a message of the wrong
+ * shape throws an error that explains the mistake.
+ */
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
@@ -34,10 +37,13 @@ export function checkedQuestion<M extends keyof Messages>(type: M, body: Message
 export const checkedAnswer = <M extends keyof Messages>(type: M, body: Messages[M][1]): Messages[M][1] =>
   parseOrThrow(`‘${type}’ can’t be answered like this.`, ANSWERS[type] as v.GenericSchema, body) as never;
 
-/** A log is saved again and again, and most of its entries stay the same. */
+/** Caches the checked copy of each entry, because a log is saved again and again with mostly the same entries. */
 const known = new WeakMap<Entry, Entry>();
 
-/** A log that comes as a copy each time. What hasn't changed since the last time is the same object again. */
+/**
+ * Checks a log that arrives as a fresh copy each time. For entries that haven't changed, it reuses the objects in
+ * `before`.
+ */
 export const checkedLog = (log: readonly Entry[], before: readonly Entry[]): readonly Entry[] =>
   log.map((entry, i) => {
     const last = before[i];

@@ -36,39 +36,39 @@ export class Clients {
    * Many clients at this node ask it for a command each, all at once, and never again. That makes its log long. They
    * write a key that nobody reads, so no rule depends on what becomes of them.
    */
-  flood(seat: SimulatedNode, count: number): void {
-    if (this.areDone || seat.state !== 'up') return;
+  flood(node: SimulatedNode, count: number): void {
+    if (this.areDone || node.state !== 'up') return;
     for (let i = 0; i < count; i++) {
-      const number = (this.commandCounts.get(seat.id) ?? 0) + 1;
-      this.commandCounts.set(seat.id, number);
+      const number = (this.commandCounts.get(node.id) ?? 0) + 1;
+      this.commandCounts.set(node.id, number);
       this.incarnations += 1;
       const command: Command = {
-        client: `${seat.id}.${this.incarnations}`,
+        client: `${node.id}.${this.incarnations}`,
         number,
         does: 'put',
         key: UNREAD_KEY,
         value: `${number}`,
       };
-      seat.ask(seat.id, 'command', command, () => {});
+      node.ask(node.id, 'command', command, () => {});
     }
   }
 
   /** A node has started. */
-  begin(seat: SimulatedNode): void {
+  begin(node: SimulatedNode): void {
     const { group, commandCounts } = this;
-    const random = this.random.fork(`${seat.id} ${(this.incarnations += 1)}`);
-    const client = `${seat.id}.${this.incarnations}`;
+    const random = this.random.fork(`${node.id} ${(this.incarnations += 1)}`);
+    const client = `${node.id}.${this.incarnations}`;
     const pick = <T>(items: readonly T[]) => items[random.below(items.length)]!;
-    const after = (ms: Milliseconds, act: () => void) => group.time.after(ms, seat.inThisIncarnation(act));
+    const after = (ms: Milliseconds, act: () => void) => group.time.after(ms, node.inThisIncarnation(act));
 
     const next = (): void => {
       if (this.areDone) return;
-      const number = (commandCounts.get(seat.id) ?? 0) + 1;
-      commandCounts.set(seat.id, number);
+      const number = (commandCounts.get(node.id) ?? 0) + 1;
+      commandCounts.set(node.id, number);
       const does = pick(['get', 'append', 'append', 'put'] as const);
       const value = does === 'get' ? '' : `${number}${client.at(-3)} `;
       const command: Command = { client, number, does, key: pick(KEYS), value };
-      group.options.record(seat.id, { kind: 'asks', command });
+      group.options.record(node.id, { kind: 'asks', command });
       attempt(command, pick(group.ids));
     };
 
@@ -83,11 +83,11 @@ export class Clients {
         if (!done) return tryAgain(PAUSE_MS, leader ?? pick(group.ids));
         if (!isOpen) return;
         isOpen = false;
-        group.options.record(seat.id, { kind: 'is answered', command, value });
+        group.options.record(node.id, { kind: 'is answered', command, value });
         after(2 * THINK_MS * random.next(), next);
       };
       after(TIMEOUT_MS, () => tryAgain(0, pick(group.ids)));
-      seat.ask(target, 'command', command, onReply);
+      node.ask(target, 'command', command, onReply);
     };
 
     after(THINK_MS * random.next(), next);

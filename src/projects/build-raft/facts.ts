@@ -31,7 +31,9 @@ type RaftAction =
 export type RaftFact = RaftAction & {
   readonly at: Milliseconds;
   readonly id: NodeId;
-  /** The line of its code that did it, such as `raft.ts:57`. Null if nobody asked for it. */
+  /**
+   * The line of the student's code that caused this fact, such as `raft.ts:57`. Null if the run doesn't record lines.
+   */
   readonly line: string | null;
 };
 export type FactOf<Kind extends RaftFact['kind']> = Extract<RaftFact, { kind: Kind }>;

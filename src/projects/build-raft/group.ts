@@ -12,7 +12,7 @@ import type { RecordFact } from './facts.ts';
  * so a run takes a few milliseconds, and `npm run sim` tests the same Raft in a whole class.
  */
 
-/** A message that has left. Its number says how many left before it. */
+/** A message that has left its sender. Messages are numbered from 0, in the order in which they left. */
 export interface SentMessage {
   readonly number: number;
   readonly from: NodeId;
@@ -29,29 +29,34 @@ export interface GroupOptions {
   readonly size: number;
   readonly raft: Raft;
   readonly random: Random;
-  /** The share of messages that get lost, and of those that are late. */
+  /** The share of messages that get lost, and the share that arrive late. */
   readonly loss: number;
   readonly late: number;
-  /** How many sides a node's dice have while faults last: with few, nodes often do the same at the same time. */
+  /**
+   * How many different values `host.random` returns while faults last. With few values, nodes often time out together.
+   */
   readonly diceSides: number;
   readonly changes: readonly MessageAction[];
   readonly record: RecordFact;
-  /** The line of somebody's code that is running. That takes long, so it's only for runs that are explained. */
+  /**
+   * Returns the line of the student's code that is running, such as `raft.ts:57`. Finding the line is slow, so it's
+   * only done when a failed run is replayed to show to the student. In all other runs, this returns null.
+   */
   readonly lineNow: () => string | null;
   /** A node has started, for the first time or again. */
-  readonly onStart: (seat: SimulatedNode) => void;
+  readonly onStart: (node: SimulatedNode) => void;
 }
 
-/** On a good network, and without faults. */
+/** A message's latency without faults is `FASTEST_MS`, plus a random share of `SPREAD_MS`. */
 const FASTEST_MS: Milliseconds = 2;
 const SPREAD_MS: Milliseconds = 20;
 
-/** How late a message can be: by then, somebody else may lead. */
+/** The longest extra delay of a late message. It's long enough for another leader to be elected in the meantime. */
 const LATE_MS: Milliseconds = 2_000;
 
 const MAX_WRITE_MS: Milliseconds = 10;
 
-/** For changes that somebody makes to a run. */
+/** The lengths of the faults that a person can add to single messages of a run (`changes`). */
 const DELAY_MS: Milliseconds = 1_500;
 const REPEAT_AFTER_MS: Milliseconds = 300;
 const RELOAD_MS: Milliseconds = 500;
@@ -61,36 +66,38 @@ const linkOf = (from: NodeId, to: NodeId) => `${from} ${to}`;
 
 export class SimulatedGroup {
   readonly time = new VirtualTime();
-  readonly seats: readonly SimulatedNode[];
+  readonly nodes: readonly SimulatedNode[];
   readonly ids: readonly NodeId[];
   readonly messages: SentMessage[] = [];
   /** When something was cut off or healed: the links that lose everything from then on. */
   readonly cuts: { readonly at: Milliseconds; readonly links: ReadonlySet<string> }[] = [];
-  /** From now on, nothing gets lost or is late. */
+  /** Once this is true, no message gets lost or is late. */
   isCalm = false;
   readonly options: GroupOptions;
+  /** For each blocked link, how many faults block it. */
   private readonly blocked = new Map<string, number>();
-  private readonly chance: { readonly [about in 'luck' | 'speed' | 'lateness']: RandomByLabel };
+  private readonly draws: { readonly [about in 'fault' | 'latency' | 'lateness']: RandomByLabel };
 
   constructor(options: GroupOptions) {
     const { random, size } = options;
     this.options = options;
-    // Each link has its own chance, so a message that is lost on one changes nothing on the others.
-    const chance = (about: string) => new RandomByLabel(random.fork(about));
-    this.chance = { luck: chance('luck'), speed: chance('speed'), lateness: chance('lateness') };
+    // Each link has its own generators, so a message that is lost on one link changes nothing on the others. The labels
+    // seed the generators, so renaming them would change every run.
+    const perLink = (label: string) => new RandomByLabel(random.fork(label));
+    this.draws = { fault: perLink('luck'), latency: perLink('speed'), lateness: perLink('lateness') };
     this.ids = Array.from({ length: size }, (_, i) => makeNodeId(Uint8Array.from({ length: 10 }, () => i + 1)));
-    this.seats = this.ids.map((id) => new SimulatedNode(id, this, random.fork(`node ${id}`)));
+    this.nodes = this.ids.map((id) => new SimulatedNode(id, this, random.fork(`node ${id}`)));
   }
 
   start(): void {
-    for (const seat of this.seats) seat.start();
+    for (const node of this.nodes) node.start();
   }
 
-  seat(id: NodeId): SimulatedNode {
-    return this.seats[this.ids.indexOf(id)]!;
+  node(id: NodeId): SimulatedNode {
+    return this.nodes[this.ids.indexOf(id)]!;
   }
 
-  /** Nothing gets through on these links, for that long. @returns a function that ends it earlier */
+  /** Drops all messages on these links for `forMs`. @returns a function that unblocks them earlier */
   block(links: readonly (readonly [from: NodeId, to: NodeId])[], forMs: Milliseconds): () => void {
     const keys = links.map(([from, to]) => linkOf(from, to));
     for (const key of keys) this.blocked.set(key, (this.blocked.get(key) ?? 0) + 1);
@@ -100,8 +107,8 @@ export class SimulatedGroup {
       if (isOver) return;
       isOver = true;
       for (const key of keys) {
-        const left = (this.blocked.get(key) ?? 0) - 1;
-        if (left > 0) this.blocked.set(key, left);
+        const remainingBlocks = (this.blocked.get(key) ?? 0) - 1;
+        if (remainingBlocks > 0) this.blocked.set(key, remainingBlocks);
         else this.blocked.delete(key);
       }
       this.noteCuts();
@@ -115,9 +122,9 @@ export class SimulatedGroup {
     this.isCalm = true;
     this.blocked.clear();
     this.noteCuts();
-    for (const seat of this.seats) {
-      seat.resume();
-      seat.start();
+    for (const node of this.nodes) {
+      node.resume();
+      node.start();
     }
   }
 
@@ -125,30 +132,30 @@ export class SimulatedGroup {
     this.cuts.push({ at: this.time.now(), links: new Set(this.blocked.keys()) });
   }
 
-  /** Takes a message on its way. */
+  /** Delivers a message after a random delay, or loses it. `deliver` returns false if the receiver is down. */
   carry(from: NodeId, to: NodeId, type: SentMessage['type'], isYes: boolean | null, deliver: () => boolean): void {
     const { loss, late, changes } = this.options;
     const link = linkOf(from, to);
-    const [luck, speed, lateness] = [this.chance.luck, this.chance.speed, this.chance.lateness].map((one) =>
-      one.next(link),
-    ) as [number, number, number];
+    const faultDraw = this.draws.fault.next(link);
+    const latencyDraw = this.draws.latency.next(link);
+    const latenessDraw = this.draws.lateness.next(link);
     const now = this.time.now();
-    const usual = now + FASTEST_MS + SPREAD_MS * speed;
-    const isLost = this.blocked.has(link) || (!this.isCalm && luck < loss);
-    const isLate = !this.isCalm && luck < loss + late;
+    const usualArrival = now + FASTEST_MS + SPREAD_MS * latencyDraw;
+    const isLost = this.blocked.has(link) || (!this.isCalm && faultDraw < loss);
+    const isLate = !this.isCalm && faultDraw < loss + late;
     const number = this.messages.length;
     const message: SentMessage = { number, from, to, type, isYes, sentAt: now, arrivesAt: null };
     this.messages.push(message);
-    let arrivals = isLost ? [] : [isLate ? usual + LATE_MS * lateness ** 2 : usual];
+    let arrivals = isLost ? [] : [isLate ? usualArrival + LATE_MS * latenessDraw ** 2 : usualArrival];
     for (const change of changes) {
       if (change.message !== number) continue;
       if (change.does === 'lose') arrivals = [];
-      if (change.does === 'deliver') arrivals = [usual];
+      if (change.does === 'deliver') arrivals = [usualArrival];
       if (change.does === 'delay') arrivals = arrivals.map((at) => at + DELAY_MS);
       if (change.does === 'repeat') arrivals = arrivals.flatMap((at) => [at, at + REPEAT_AFTER_MS]);
-      if ('node' in change && change.node === 'sender') this.time.after(0, () => this.strike(from, change.does));
+      if ('node' in change && change.node === 'sender') this.time.after(0, () => this.reloadOrPause(from, change.does));
       if ('node' in change && change.node === 'receiver')
-        for (const at of arrivals) this.time.at(at, () => this.strike(to, change.does));
+        for (const at of arrivals) this.time.at(at, () => this.reloadOrPause(to, change.does));
     }
     const isDelivered = changes.some((change) => change.message === number && change.does === 'deliver');
     for (const at of arrivals)
@@ -158,13 +165,13 @@ export class SimulatedGroup {
       });
   }
 
-  private strike(id: NodeId, does: MessageAction['does']): void {
-    if (does === 'reload') this.seat(id).crash(RELOAD_MS);
-    else this.seat(id).pause(PAUSE_MS);
+  private reloadOrPause(id: NodeId, does: MessageAction['does']): void {
+    if (does === 'reload') this.node(id).crash(RELOAD_MS);
+    else this.node(id).pause(PAUSE_MS);
   }
 }
 
-type Answered = (body: never) => void;
+type OnAnswer = (body: never) => void;
 
 /** What a node has written, and when that is durable. */
 interface DiskWrite {
@@ -184,8 +191,8 @@ export class SimulatedNode {
   private writes: DiskWrite[] = [{ at: 0, state: {} }];
   /** The callbacks that wait until the node is no longer paused. */
   private backlog: (() => void)[] = [];
-  private questions = 0;
-  private readonly open = new Map<number, Answered>();
+  private questionCount = 0;
+  private readonly openQuestions = new Map<number, OnAnswer>();
 
   constructor(id: NodeId, group: SimulatedGroup, random: Random) {
     this.id = id;
@@ -204,13 +211,13 @@ export class SimulatedNode {
     group.options.onStart(this);
   }
 
-  /** It forgets everything but its disk. What is still being written may be lost, too. */
+  /** The node forgets everything but its disk. Writes that aren't durable yet may be lost, too. */
   crash(forMs: Milliseconds): void {
     if (this.state === 'down') return;
     const { group, writes } = this;
     this.state = 'down';
     this.backlog = [];
-    this.open.clear();
+    this.openQuestions.clear();
     const durable = writes.filter(({ at }) => at <= group.time.now()).length;
     const { state } = writes[durable - 1 + this.random.below(writes.length - durable + 1)]!;
     this.writes = [{ at: 0, state }];
@@ -240,17 +247,17 @@ export class SimulatedNode {
     onAnswer: (answer: Messages[M][1]) => void,
   ): void {
     const { group, id } = this;
-    const question = (this.questions += 1);
+    const question = (this.questionCount += 1);
     const checked = checkedQuestion(type, body);
-    this.open.set(question, onAnswer as Answered);
-    const [incarnation, other, line] = [this.incarnation, group.seat(to), group.options.lineNow()];
+    this.openQuestions.set(question, onAnswer as OnAnswer);
+    const [incarnation, other, line] = [this.incarnation, group.node(to), group.options.lineNow()];
     if (!other) throw new Error(`You can’t ask ‘${to}’: it isn’t in your group.`);
     const askedAt = group.time.now();
     const receiveReply = (answer: Messages[M][1]) => {
       if (incarnation !== this.incarnation || this.state === 'down') return false;
       this.inThisIncarnation(() => {
-        const onReply = this.open.get(question);
-        this.open.delete(question);
+        const onReply = this.openQuestions.get(question);
+        this.openQuestions.delete(question);
         if (onReply && type === 'append' && !(answer as Messages['append'][1]).yes)
           group.options.record(id, { kind: 'is refused', by: to, prevIndex: (checked as Append).prevIndex, askedAt });
         onReply?.(answer as never);
@@ -285,7 +292,7 @@ export class SimulatedNode {
         group.carry(id, from, `${type}-answer`, isYes, () => reply(checked));
       });
     };
-    this.inThisIncarnation(() => this.handlers[type]?.(from, ownCopy(body) as never, answer))();
+    this.inThisIncarnation(() => this.handlers[type]?.(from, copyOfBody(body) as never, answer))();
     return true;
   }
 
@@ -314,7 +321,7 @@ export class SimulatedNode {
   private host(): Host {
     const { group, id, random } = this;
     const { ids, time, options } = group;
-    const persisted = keptCopy(this.writes.at(-1)!.state);
+    const persisted = copyOfPersisted(this.writes.at(-1)!.state);
     return {
       self: id,
       group: ids,
@@ -339,14 +346,14 @@ export class SimulatedNode {
       },
       persist: (changes) => {
         const { at, state } = this.writes.at(-1)!;
-        const now = { ...state, ...changes, ...(changes.log && { log: changes.log.map(checkedEntry) }) };
+        const newState = { ...state, ...changes, ...(changes.log && { log: changes.log.map(checkedEntry) }) };
         Object.assign(persisted, changes);
         const durableAt = Math.max(at, time.now() + MAX_WRITE_MS * random.next());
         this.writes = [
-          ...this.writes.filter((one, i, all) => (all[i + 1]?.at ?? Infinity) > time.now()),
-          { at: durableAt, state: now },
+          ...this.writes.filter((_, i, all) => (all[i + 1]?.at ?? Infinity) > time.now()),
+          { at: durableAt, state: newState },
         ];
-        if (changes.log) options.record(id, { kind: 'saves', log: now.log! }, options.lineNow());
+        if (changes.log) options.record(id, { kind: 'saves', log: newState.log! }, options.lineNow());
       },
       ask: (to, type, body, onAnswer) => this.ask(to, type, body, onAnswer),
       report: ({ applied: index, command = '' }) => {
@@ -364,11 +371,11 @@ export class SimulatedNode {
 type Vote = Messages['vote'][0];
 type Append = Messages['append'][0];
 
-const copyOf = ({ term, command }: Entry): Entry => ({ term, command: { ...command } });
+const copyOfEntry = ({ term, command }: Entry): Entry => ({ term, command: { ...command } });
 
 /** Each node may change what it has received. */
-const ownCopy = <Body extends object>(body: Body): Body =>
-  'entries' in body ? { ...body, entries: (body as unknown as Append).entries.map(copyOf) } : { ...body };
+const copyOfBody = <Body extends object>(body: Body): Body =>
+  'entries' in body ? { ...body, entries: (body as unknown as Append).entries.map(copyOfEntry) } : { ...body };
 
-const keptCopy = (kept: Partial<Persisted>): Partial<Persisted> =>
-  kept.log ? { ...kept, log: kept.log.map(copyOf) } : { ...kept };
+const copyOfPersisted = (state: Partial<Persisted>): Partial<Persisted> =>
+  state.log ? { ...state, log: state.log.map(copyOfEntry) } : { ...state };

@@ -91,7 +91,7 @@ export function play(step: ProjectStep, raft: Raft, seed: number, options: PlayO
     late: MAX_LATE_SHARE * lateDraw ** 2,
     diceSides: diceDraw < 0.5 ? 6 : 2 ** 32,
     lineNow,
-    onStart: (seat) => clients?.begin(seat),
+    onStart: (node) => clients?.begin(node),
   });
   const clients = step.hasClients ? new Clients(group, random.fork('clients')) : null;
   const checks = Object.entries(step.rules).map(([name, rule]) => [name, rule({ nodes: group.ids, nameOf })] as const);
@@ -112,11 +112,11 @@ export function play(step: ProjectStep, raft: Raft, seed: number, options: PlayO
   }
   group.heal();
   if (checksRecovery) record(first, { kind: 'calm' });
-  const begun = group.messages.length;
+  const sentBeforeCalm = group.messages.length;
   runUntil(STORM_MS + (checksRecovery ? CALM_MS - DRAIN_MS : 0));
   if (clients) clients.areDone = true;
   runUntil(STORM_MS + (checksRecovery ? CALM_MS : SETTLE_MS));
-  sent = group.messages.length - begun;
+  sent = group.messages.length - sentBeforeCalm;
   record(first, { kind: 'end', messages: sent });
   return { broken, facts, group, nameOf, checksRecovery };
 }

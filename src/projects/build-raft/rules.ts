@@ -20,13 +20,15 @@ export type ProjectRule = (context: {
 /** Time for an election, even if the first one is a draw. */
 const ELECTED_MS: Milliseconds = 5_000;
 
-/** A leader that sends nothing for so long isn't one. */
+/** A leader that sends nothing for this long no longer counts as leading. */
 const SILENT_MS: Milliseconds = 2_000;
 
-/** For each node, in a second without faults. */
+/** The most messages that each node may send in a second without faults. */
 const MAX_MESSAGES = 60;
 
-/** A leader should try something else after one refusal. After this many in a row, it never will. */
+/**
+ * After a refused `append`, a leader should try an earlier index. One that gets this many refusals in a row never will.
+ */
 const MAX_REFUSALS = 20;
 
 /** Room for all orders of a run's commands. */
@@ -337,7 +339,7 @@ const allAnswered: ProjectRule = ({ nameOf }) => {
   };
 };
 
-/** A client is only told that it's done if that's true, and then everybody does it. */
+/** A client is only told that its command is done if the command was applied, and in the end every node applies it. */
 const allApplied: ProjectRule = ({ nodes, nameOf }) => {
   const applied = new Map<string, number>();
   const upTo = new Map<NodeId, number>();
@@ -373,7 +375,7 @@ const allApplied: ProjectRule = ({ nodes, nameOf }) => {
   };
 };
 
-/** A text that grows for a whole run: its end is the newest part. */
+/** A value grows for a whole run, so only its end is shown, which is the newest part. */
 const SHOWN_LETTERS = 24;
 const shown = (text: string) => (text.length > SHOWN_LETTERS ? `…${text.slice(-SHOWN_LETTERS)}` : text);
 

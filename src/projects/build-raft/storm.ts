@@ -49,27 +49,27 @@ export function stormOver(
   if (draw < STALE_LEADER_SHARE && group.ids.length >= 5 && !mustEnd) return staleLeader(group);
   if (draw < STALE_LEADER_SHARE + TAKING_TURNS_SHARE) return takingTurns(group, random);
   if (draw > 1 - LONG_TAILS_SHARE && clients !== null && !mustEnd) return longTails(group, clients, random);
-  strikeAtRandom(group, faults, untilMs, random.fork('random'));
+  scheduleRandomFaults(group, faults, untilMs, random.fork('random'));
   return aimedFaults(group, faults, random);
 }
 
 /** Up to six faults of each kind, at any time. */
-function strikeAtRandom(
+function scheduleRandomFaults(
   group: SimulatedGroup,
   faults: readonly StormFault[],
   untilMs: Milliseconds,
   random: Random,
 ): void {
   for (const fault of faults)
-    for (let left = random.below(6); left > 0; left--) {
+    for (let remaining = random.below(6); remaining > 0; remaining--) {
       const id = group.ids[random.below(group.ids.length)]!;
       const forMs = MAX_FAULT_MS * random.next();
       const others = shuffled(group.ids, random.next).slice(0, 1 + random.below(group.ids.length));
       const { out, in: incoming } = linksAround(id, others);
       const direction = random.below(3);
       group.time.at(untilMs * random.next(), () => {
-        if (fault === 'pauses') group.seat(id).pause(forMs);
-        if (fault === 'crashes') group.seat(id).crash(forMs);
+        if (fault === 'pauses') group.node(id).pause(forMs);
+        if (fault === 'crashes') group.node(id).crash(forMs);
         if (fault === 'splits')
           group.block([...(direction === 1 ? [] : out), ...(direction === 2 ? [] : incoming)], forMs);
       });
@@ -78,20 +78,20 @@ function strikeAtRandom(
 
 /** Right after a vote, right after an election, and right before a leader's first entry. */
 function aimedFaults(group: SimulatedGroup, faults: readonly StormFault[], random: Random): Storm {
-  const struck = new Set<number>();
+  const termsWithEntries = new Set<number>();
   let newest = 0;
-  const soon = (ms: Milliseconds, strike: () => void) =>
+  const soon = (ms: Milliseconds, injectFault: () => void) =>
     group.time.after(ms, () => {
-      if (!group.isCalm) strike();
+      if (!group.isCalm) injectFault();
     });
   const observe = (fact: RaftFact) => {
     if (fact.kind === 'votes' && faults.includes('crashes') && random.next() < 0.1)
-      soon(15 + 20 * random.next(), () => group.seat(fact.id).crash(100 * random.next()));
+      soon(15 + 20 * random.next(), () => group.node(fact.id).crash(100 * random.next()));
     if (fact.kind !== 'leads') return;
     const { id, term } = fact;
     const { out, in: incoming } = linksAround(id, group.ids);
-    if (fact.entries.length > 0 && !struck.has(term)) {
-      struck.add(term);
+    if (fact.entries.length > 0 && !termsWithEntries.has(term)) {
+      termsWithEntries.add(term);
       if (random.next() < 0.3)
         soon(60 * random.next(), () => group.block([...out, ...incoming], 1_000 + 1_000 * random.next()));
     }
@@ -115,14 +115,14 @@ const UNTIL_NEXT_MS: Milliseconds = 60_000;
  * before comes back. That's how an entry gets overwritten although a majority has it (figure 8 of the paper).
  */
 function takingTurns(group: SimulatedGroup, random: Random): Storm {
-  const struck = new Set<number>();
+  const termsWithEntries = new Set<number>();
   let newest = 0;
   let heal = () => {};
   const observe = (fact: RaftFact) => {
     const isFirst = fact.kind === 'applies' && fact.index > newest;
     if (fact.kind === 'applies') newest = Math.max(newest, fact.index);
-    const begins = fact.kind === 'leads' && fact.entries.length > 0 && !struck.has(fact.term);
-    if (fact.kind === 'leads' && begins) struck.add(fact.term);
+    const begins = fact.kind === 'leads' && fact.entries.length > 0 && !termsWithEntries.has(fact.term);
+    if (fact.kind === 'leads' && begins) termsWithEntries.add(fact.term);
     if (group.isCalm || !((begins && random.next() < 0.7) || (isFirst && random.next() < 0.5))) return;
     heal();
     const { out, in: incoming } = linksAround(fact.id, group.ids);
@@ -156,7 +156,7 @@ function staleLeader(group: SimulatedGroup): Storm {
     const stillLeads = group.time.now() - ledAt.get(oldLeader!)! < LEADS_FOR_MS;
     if (leader !== id || group.isCalm || !stillLeads) return;
     unmute();
-    group.seat(id).pause(UNTIL_NEXT_MS);
+    group.node(id).pause(UNTIL_NEXT_MS);
     group.isCalm = true;
     group.options.record(oldLeader!, { kind: 'stays so' });
   };
@@ -185,7 +185,7 @@ const REPLICATE_MS: Milliseconds = 700;
 function longTails(group: SimulatedGroup, clients: Clients, random: Random): Storm {
   let newestTerm = 0;
   let healPrevious = () => {};
-  const flood = (id: NodeId) => clients.flood(group.seat(id), 1 + random.below(MAX_FLOOD));
+  const flood = (id: NodeId) => clients.flood(group.node(id), 1 + random.below(MAX_FLOOD));
   const later = (ms: Milliseconds, act: () => void) =>
     group.time.after(ms, () => {
       if (!group.isCalm) act();

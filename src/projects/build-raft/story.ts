@@ -82,7 +82,7 @@ function mostRelevant(
   const best = all
     .toSorted((a, b) => isHeartbeat(a) - isHeartbeat(b) || distance(a) - distance(b))
     .slice(0, MAX_ARROWS);
-  return all.filter((letter) => best.includes(letter));
+  return all.filter((message) => best.includes(message));
 }
 
 /** What's written on a node's line: whom it follows. */

@@ -73,7 +73,10 @@ const MEASURE_EVERY_CHANGES = 16;
 /** Between two digests. Lost edits are found within a few periods. */
 const PERIOD_MS: Milliseconds = 1_000;
 
-/** After a repair or a new link: enough time for the previous reply, and short for people. */
+/**
+ * How soon a node syncs after a repair or a new link. The previous reply has arrived by then, and people don't notice
+ * the wait.
+ */
 const SOON_MS: Milliseconds = 150;
 
 export class Board implements Protocol<BoardMessage> {
@@ -91,7 +94,9 @@ export class Board implements Protocol<BoardMessage> {
   private readonly unsigned = new Map<ReplicaKey, Uint8Array[]>();
   private readonly store: EditStore;
   private readonly rounds: SyncSchedule;
-  /** New neighbours, with a whole part of the room behind them, and others to sync with soon. */
+  /**
+   * The neighbours to sync with soon, such as new ones, which may connect this node to a whole other part of the room.
+   */
   private readonly syncSoonWith = new Set<NodeId>();
   private comparisons = 0;
   private sender: EditSender;
@@ -231,7 +236,10 @@ export class Board implements Protocol<BoardMessage> {
     this.host.record('has', hasDetail(this.edition, this.seen));
   }
 
-  /** For a page that has just begun to watch: the recorder may have forgotten them, or never have known them. */
+  /**
+   * Records this node's own edits again, for a page that has just begun to watch. The recorder may have dropped their
+   * events, or never have had them.
+   */
   noteOwnEditsAgain(): void {
     const own = this.records.filter(({ intent: edit }) => edit.author.node === this.self.node);
     for (const { intent: edit } of own.slice(0, NODE_LIMITS.edits))

@@ -19,7 +19,7 @@ import {
 
 /** An edit as it's sent and stored, and the messages between neighbours. */
 
-/** The most edits in one run. This many of the shortest make a message of the usual size. */
+/** The most edits in one run. Even if they're as short as possible, this many fill a message of the usual size. */
 export const MAX_RUN_EDITS = 2_048;
 
 /** A larger run wouldn't fit into a node's storage. */
@@ -71,7 +71,7 @@ const runSchema = v.object({
 });
 export type SignedRun = v.InferOutput<typeof runSchema>;
 
-/** As many signatures in one message as gossip has. */
+/** Each run has a signature to check, so a message has the same limit as a batch of gossip. */
 const runs = atMost(runSchema, MAX_BATCH_ITEMS);
 
 export const editionSchema = integer(0, MAX_EDITION);

@@ -49,7 +49,7 @@ export class EditLog {
     const { number, news } = wireEdit;
     const count = this.countOf(wireEdit);
     if (number <= count) return 'known';
-    // The previous edit had seen everything else.
+    // Only `news` needs checking: all other dependencies were checked with the author's previous edit.
     if (number > count + 1 || news.some((seen) => seen.count > this.countOf(seen) && !this.isDropped(seen)))
       return 'gap';
     return this.hasRoomFor(wireEdit) && this.records.length < MAX_EDITS ? 'new' : 'full';

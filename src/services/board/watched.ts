@@ -96,8 +96,8 @@ export class WatchedBoard {
   }
 
   /**
-   * In causal order. The same array is returned, and only grows, until an edit arrives that others had stopped waiting
-   * for.
+   * All edits, in causal order. Each call returns the same array, which only grows. The exception is an edit that
+   * arrives after edits that depend on it were placed: then the order is rebuilt in a new array.
    */
   intents(now: Milliseconds): readonly Edit[] {
     return this.order.settle(now);
@@ -108,7 +108,7 @@ export class WatchedBoard {
     const seen = new Map<ReplicaKey, number>();
     for (const node of nodes) {
       mergeSeen(seen, this.holdings.get(node)?.findLast(({ at }) => at <= time)?.seen);
-      // An edit is noted at once, and a holding a moment later.
+      // A node reports its own edit at once, but which edits it has only a moment later.
       mergeSeen(seen, this.written.get(node)?.edits.findLast(({ madeAt }) => madeAt <= time)?.intent.seen);
     }
     return seen;
@@ -138,7 +138,7 @@ export class WatchedBoard {
   lastMerge(time: Milliseconds): BoardMerge | null {
     const catchUps = [...this.holdings].flatMap(([node, holdings]) =>
       holdings.flatMap(({ at, seen }, nth) => {
-        // Nothing was kept from a node that has only just come.
+        // A node that has only just joined lacked edits, but not because the network blocked them.
         const before = holdings[nth - 1]?.seen;
         const authors = before && at <= time ? this.authorsKeptAway(before, seen, at) : [];
         return authors.length > 0 ? [{ node, at, authors, before: before! }] : [];
@@ -186,7 +186,10 @@ interface CatchUp {
   readonly before: Seen;
 }
 
-/** Nodes were on one side if the same authors were kept from them. @param catchUps sorted by time */
+/**
+ * Nodes were on the same side of a split if they lacked the edits of the same authors.
+ * @param catchUps sorted by time
+ */
 function sidesOf(catchUps: readonly CatchUp[]): Side[] {
   const sides = new Map<string, { nodes: NodeId[]; seen: Map<ReplicaKey, number> }>();
   for (const node of new Set(catchUps.map((each) => each.node))) {
@@ -215,7 +218,7 @@ class CausalOrder {
     this.waiting = edits;
   }
 
-  /** False if it's too late, because an edit that had seen this one has gone without it. */
+  /** Returns false if the edit comes too late, because an edit that depends on it has already been placed. */
   add(notedEdit: NotedEdit): boolean {
     // Nobody can have seen an edit before it was made, whatever they claim.
     const wasSeenBy = ({ intent: edit, madeAt }: NotedEdit) =>
@@ -226,7 +229,7 @@ class CausalOrder {
   }
 
   settle(now: Milliseconds): readonly Edit[] {
-    // An author has seen more edits at a later one, so this is a causal order.
+    // An edit's author has seen more edits than the author of any of its causes, so this sorts them causally.
     this.waiting.sort((a, b) => sizeOf(a.intent.seen) - sizeOf(b.intent.seen));
     this.waiting = this.waiting.filter((notedEdit) => {
       const { author, seen } = notedEdit.intent;

@@ -95,7 +95,7 @@ export class ChannelConnection {
   }
 }
 
-/** A document with years of history. Both ends may buffer this much for each neighbour and channel. */
+/** Enough for a document with years of history. Both ends may buffer this much for each neighbour and channel. */
 export const MAX_MESSAGE_BYTES = 8 * 1024 * 1024;
 
 export class Incoming {
@@ -165,7 +165,7 @@ const MAX_TIMEOUT_MS: Milliseconds = 120_000;
 /** The backoff stops growing here, so that a healed link is soon used again. */
 const MAX_BACKOFF_MS: Milliseconds = 4_000;
 
-/** More would exceed the longest backoff on any link. */
+/** With more doublings, the timeout would exceed `MAX_BACKOFF_MS` on any link. */
 const MAX_DOUBLINGS = 5;
 
 /** Transmissions whose round trip can still be measured. */
@@ -239,7 +239,7 @@ export class Outgoing {
     if (count > 0) this.acknowledge(this.unacked.splice(0, count), now);
     const oldest = this.unacked[0];
     if (held === 0 || oldest === undefined) return;
-    // Later parts have arrived, and this one has had enough time.
+    // The oldest part counts as lost if later parts have arrived, and a round trip has passed since it was sent.
     const hadTime = now - oldest.sentAt >= (this.roundTripMs ?? MIN_TIMEOUT_MS);
     this.isOldestLost = this.sentSinceTimeout > 0 && hadTime;
   }

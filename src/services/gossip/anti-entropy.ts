@@ -24,7 +24,7 @@ import { runsOf, signedTextOf, toWire, type Broadcast, type BroadcastStore } fro
  *     | <------ repair ------------------- |  a asks again while there is more
  */
 
-/** While there are new broadcasts: what a link lost is found within a few of these. */
+/** The time between comparisons while there are new broadcasts. A lost broadcast is found within a few periods. */
 export const PERIOD_MS: Milliseconds = 1_000;
 
 /** While nothing is new, the period doubles up to this. */
@@ -36,7 +36,10 @@ const SOON_MS: Milliseconds = 150;
 /** A broadcast that seems to be missing may be on its way over an eager link. */
 const SETTLE_MS: Milliseconds = 100;
 
-/** A broken link may lose this many comparisons in a row. */
+/**
+ * After this many comparisons that change nothing, the node compares less often. A lossy link may drop this many in a
+ * row.
+ */
 const MAX_FUTILE_COMPARISONS = 8;
 
 /** If a neighbour hasn't answered after this long, others are asked for the same broadcasts. */
@@ -111,7 +114,7 @@ export class AntiEntropy {
     if (!this.isRunning) return;
     if (message.type === 'summary') {
       const { hash, count } = store.summary();
-      // After a split, both sides may have as many broadcasts, but others.
+      // The count isn't enough: after a split, both sides may have equally many broadcasts, but different ones.
       if (message.hash === hash && message.count === count) return;
       if (this.isFutile(from, `${hash} ${message.hash}`)) return;
     }
@@ -142,8 +145,8 @@ export class AntiEntropy {
   }
 
   /**
-   * Some differences stay, since nobody remembers more than 256 sources. So if comparing has changed nothing at either
-   * end for a while, it's done half as often each time.
+   * Some differences between two nodes never go away, since no node remembers more than 256 sources. So if comparing
+   * has changed nothing at either end for a while, the node compares half as often each time.
    */
   private isFutile(neighbour: NodeId, states: string): boolean {
     const before = this.differences.get(neighbour);
@@ -193,7 +196,7 @@ export class AntiEntropy {
     this.host.send(from, { type: 'want', runs });
   }
 
-  /** The oldest are dropped first, so one number says which are gone. */
+  /** The oldest broadcasts are evicted first, so one sequence number says which are gone. */
   private noLongerKept({ origin, life, first, last }: SourceRun): Past[] {
     const source = this.store.source({ origin, life });
     if (source === undefined) return [];

@@ -9,10 +9,16 @@ import { type Broadcast, type BroadcastStore, idOf, missing, NO_NUMBERS, sourceK
  * CAUSAL-3 to CAUSAL-8 are in README.md.
  */
 
-/** Longer than it takes to fetch what is missing, or to find out that nobody has it any more. */
+/**
+ * The longest that a broadcast is held back. That's enough to fetch its missing causes, or to find out that nobody has
+ * them.
+ */
 export const MAX_HELD_MS: Milliseconds = 10_000;
 
-/** A burst of a whole class behind one broadcast that got lost. Beyond it the one held longest is delivered. */
+/**
+ * Room for a burst of a whole class that waits for one lost broadcast. When the queue is full, its oldest broadcast is
+ * delivered.
+ */
 export const MAX_HELD = 1_024;
 export const MAX_HELD_BYTES = 8 * 1024 * 1024;
 
@@ -36,7 +42,7 @@ export class HoldBackQueue {
   private readonly store: BroadcastStore;
   private readonly deliver: (broadcast: Broadcast, by: ArrivalPath, waited: HoldBackResult) => void;
   private readonly held = new Set<Held>();
-  /** By source, up to which broadcast nothing waits for those that are missing. */
+  /** By source: the sequence number up to which this node has stopped waiting for missing broadcasts. */
   private readonly waived = new Map<string, number>();
   private isDelivering = false;
   private bytes = 0;
@@ -94,8 +100,8 @@ export class HoldBackQueue {
   }
 
   /** The key of a source whose broadcasts this one is still waiting for. */
-  private blockerOf({ broadcast, by, isForced: isForced }: Held): string | undefined {
-    // A node has delivered its own earlier ones.
+  private blockerOf({ broadcast, by, isForced }: Held): string | undefined {
+    // This node's own broadcast never waits, because the node has delivered all of its causes.
     if (isForced || by === 'origin') return undefined;
     const cause = pastOf(broadcast).find((past) => {
       const delivered = this.store.source(past)?.delivered ?? NO_NUMBERS;
@@ -109,7 +115,10 @@ export class HoldBackQueue {
     return (this.store.source(past)?.delivered.upTo ?? 0) < past.upTo;
   }
 
-  /** Stops waiting for the past of the oldest broadcast, on behalf of all others too. */
+  /**
+   * Stops waiting for the causes of the oldest held broadcast. Other held broadcasts stop waiting for those causes,
+   * too.
+   */
   private forceOldest(): void {
     const oldest: Held = this.held.values().next().value!;
     oldest.isForced = true;

@@ -72,7 +72,7 @@ export class Gossip implements Protocol<GossipMessage> {
       host,
       store,
       isBackedUp: () => this.antiEntropy.isRunning,
-      push: (broadcast, to, named) => this.push(broadcast, to, named),
+      push: (broadcast, to, announcedRecipients) => this.push(broadcast, to, announcedRecipients),
     });
   }
 
@@ -200,11 +200,11 @@ export class Gossip implements Protocol<GossipMessage> {
   }
 
   /** Pushes at once, or in the next batch if the last push has only just left. */
-  private push(broadcast: Broadcast, to: readonly NodeId[], named: readonly NodeId[]): void {
+  private push(broadcast: Broadcast, to: readonly NodeId[], announcedRecipients: readonly NodeId[]): void {
     if (to.length === 0) return;
     const { bytes } = broadcast;
     if (this.queue.reduce((sum, queued) => sum + queued.bytes, bytes) > MAX_BATCH_BYTES) this.flushPushes();
-    this.queue.push({ sent: toWire(broadcast, named), bytes, to });
+    this.queue.push({ sent: toWire(broadcast, announcedRecipients), bytes, to });
     const wait = this.lastPushAt + PUSH_GAP_MS - this.host.monotonic();
     if (wait <= 0) this.flushPushes();
     else this.cancelPushTimer ??= this.host.after(wait, () => this.flushPushes());

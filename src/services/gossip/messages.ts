@@ -10,13 +10,16 @@ export const MAX_PAYLOAD_BYTES = 64 * 1024;
 /** A vector clock with an entry for each node of a lecture. */
 export const MAX_STAMP_BYTES = 4 * 1024;
 
-/** 60 nodes of a large room, each started four times. */
+/** Enough for 60 nodes that have each started four times. */
 export const MAX_SOURCES = 256;
 
 /** The size of a batch, so that no message blocks a link for long. */
 export const MAX_BATCH_BYTES = 64 * 1024;
 
-/** Each signature takes a millisecond to check, and five on an old phone, which shouldn't stand still for long. */
+/**
+ * Each broadcast's signature takes a millisecond to check, and five on an old phone. A larger batch would block the
+ * page.
+ */
 export const MAX_BATCH_ITEMS = 32;
 
 /** Cuts a list into parts that fit into a message each. */
@@ -39,7 +42,7 @@ export function inParts<Item>(
   return parts;
 }
 
-/** More gaps than a healed room has. The rest goes into the next message. */
+/** The most runs in one message. A healed room has fewer gaps than this, and further runs go into the next message. */
 export const MAX_RUNS = 256;
 
 /** Runs of each source in a digest. The others follow once these gaps are closed. */
@@ -82,7 +85,10 @@ const broadcastSchema = v.object({
   proof: bytesUpTo(MAX_PROOF_BYTES),
   /** Links that the sender's copy came over. */
   hops: v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(MAX_HOPS)),
-  /** The neighbours that get it from the sender, so that nobody sends it to them again; empty if as before. */
+  /**
+   * The sender's recipients of this broadcast, so that they don't send it to each other. Empty if the list hasn't
+   * changed.
+   */
   told: atMost(nodeIdSchema, MAX_NAMED_RECIPIENTS),
 });
 const broadcasts = atMost(broadcastSchema, MAX_BATCH_ITEMS);

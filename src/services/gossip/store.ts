@@ -21,19 +21,22 @@ const MAX_INCARNATIONS_PER_ORIGIN = 8;
 /** A quarter of an hour of a lively class, with a few broadcasts a second. */
 export const MAX_KEPT = 4_096;
 
-/** 127 of the largest payloads, or all of the count above at the size of a drawing. */
+/** Enough for 127 of the largest payloads, or for `MAX_KEPT` broadcasts of 2 KiB each. */
 export const MAX_KEPT_BYTES = 8 * 1024 * 1024;
 
-/** Another neighbour may still keep a broadcast that one has dropped: enough time to ask five. */
+/**
+ * How long a node waits after a neighbour has said that it no longer keeps a broadcast. Another neighbour may still
+ * keep the broadcast, and this is enough time to ask five.
+ */
 export const GIVEN_UP_AFTER_MS: Milliseconds = 5_000;
 
 /**
- * One source's gaps come from lossy and broken links, and anti-entropy fills them. A broadcast that would open one more
- * is not taken, and comes again.
+ * The most gaps in one source's sequence numbers. Gaps come from lossy and broken links, and anti-entropy fills them. A
+ * broadcast that would open one more gap is refused, and is fetched again later.
  */
 export const MAX_GAPS = 64;
 
-/** Names of fields, ids, numbers, the signature. */
+/** The estimated size of a broadcast's field names, ids, numbers and signature. */
 const HEADER_BYTES = 244;
 const BYTES_PER_DEPENDENCY = 32;
 
@@ -48,24 +51,29 @@ export interface Broadcast extends Omit<SentBroadcast, 'told'> {
 export interface SourceState extends Source {
   /** Broadcasts that have arrived or were given up. */
   readonly heard: SequenceSet;
-  /** Those of them that aren't held back. */
+  /** The broadcasts in `heard` that aren't held back for causal order. */
   readonly delivered: SequenceSet;
-  /** The oldest first. */
+  /** The broadcasts themselves, by sequence number, the oldest first. */
   readonly kept: Map<number, Broadcast>;
   keptBytes: number;
   /** The source with the lowest number has been silent longest. */
   freshness: number;
-  /** Up to where a neighbour no longer keeps its broadcasts, and when one first said so. */
+  /**
+   * The sequence number up to which a neighbour no longer keeps this source's broadcasts, and when a neighbour first
+   * said so.
+   */
   lost: { upTo: number; readonly since: Milliseconds } | null;
 }
 
-/** Which broadcasts a node has had, and the newest ones themselves to repair others with. */
+/** Remembers which broadcasts a node has received, and keeps the newest ones, to send to neighbours that lack them. */
 export class BroadcastStore {
   readonly self: NodeId;
   private readonly incarnation: Incarnation;
   private readonly neighbours: () => readonly NodeId[];
   private readonly known = new Map<string, SourceState>();
-  /** By origin, the newest incarnation that was forgotten: it and older ones are not taken again. */
+  /**
+   * By origin, the newest incarnation that was forgotten. Broadcasts of that incarnation and of older ones are refused.
+   */
   private readonly forgotten = new Map<NodeId, Incarnation>();
   private freshnessClock = 0;
   private count = 0;
@@ -90,7 +98,7 @@ export class BroadcastStore {
     return this.known.get(sourceKey(source));
   }
 
-  /** Nobody knows better than this node what it has broadcast in this incarnation. */
+  /** Whether the source is this incarnation, or claims to be a later one. No other node can supply its broadcasts. */
   isOwn({ origin, life }: Source): boolean {
     return origin === this.self && life >= this.incarnation;
   }
@@ -144,7 +152,7 @@ export class BroadcastStore {
     const { origin, life } = run;
     const source = this.source(run);
     if (source !== undefined) return missing(source.heard, run).map((gap) => ({ origin, life, ...gap }));
-    // A source that is only heard of drives out none that is known.
+    // An unknown source is only requested if there's room for it. A hint alone mustn't evict a known source.
     return this.known.size < MAX_SOURCES && !this.isForgotten(run) ? [run] : [];
   }
 
@@ -157,7 +165,7 @@ export class BroadcastStore {
     }));
   }
 
-  /** A hash of the digest, and how many broadcasts that is. */
+  /** A hash of the digest, and the number of broadcasts that it covers. */
   summary(): { hash: number; count: number } {
     let hash = 0;
     let count = 0;
@@ -184,8 +192,8 @@ export class BroadcastStore {
   }
 
   /**
-   * A neighbour says that it no longer keeps these. It may lie, so this only counts for what came before a broadcast
-   * that is here: its number proves that they existed.
+   * Notes that a neighbour no longer keeps these broadcasts. The neighbour may lie, so this only counts for sequence
+   * numbers below the newest one that this node has heard: those broadcasts must have existed.
    */
   noteReportedLoss(past: Past, now: Milliseconds): void {
     const source = this.source(past);
@@ -196,7 +204,7 @@ export class BroadcastStore {
     source.lost.upTo = Math.max(source.lost.upTo, upTo);
   }
 
-  /** Gives up what none of the neighbours that were asked since had either. */
+  /** Stops waiting for broadcasts that were reported lost, if no other neighbour has supplied them in time. */
   giveUp(now: Milliseconds): (Source & { readonly count: number })[] {
     return [...this.known.values()].flatMap((source) => {
       const { origin, life, heard, delivered, lost } = source;
@@ -226,7 +234,8 @@ export class BroadcastStore {
       life,
       kept: new Map(),
       keptBytes: 0,
-      // Nothing is delivered that was not heard, so its gaps are bounded by those and what is held.
+      // Only `heard` needs a limit on its gaps. Each gap in `delivered` is a gap in `heard` or a held-back broadcast,
+      // and both of those are limited.
       heard: new SequenceSet(),
       delivered: new SequenceSet(Infinity),
       freshness: ++this.freshnessClock,
@@ -236,7 +245,10 @@ export class BroadcastStore {
     return source;
   }
 
-  /** Never the present incarnation of a node that's here. There are far fewer of those than this remembers. */
+  /**
+   * Forgets the source that has been silent longest, but never the current incarnation of this node or of a neighbour.
+   * There are far fewer of those than `MAX_SOURCES`, so there's always another source to forget.
+   */
   private forgetStalest(): void {
     const present = new Map([this.self, ...this.neighbours()].map((id) => [id, 0]));
     for (const { origin, life } of this.known.values())
@@ -271,10 +283,10 @@ export class BroadcastStore {
   }
 }
 
-/** @param named the others it is sent to, if that has changed */
-export function toWire(broadcast: Broadcast, named: readonly NodeId[] = []): SentBroadcast {
+/** @param announcedRecipients all neighbours that get this push. Empty if they're the same as for the last push */
+export function toWire(broadcast: Broadcast, announcedRecipients: readonly NodeId[] = []): SentBroadcast {
   const { via: _via, isChecked: _isChecked, bytes: _bytes, ...rest } = broadcast;
-  return { ...rest, told: [...named] };
+  return { ...rest, told: [...announcedRecipients] };
 }
 
 /** The text that a broadcast's origin signs, since others may forward it. */
@@ -288,7 +300,7 @@ export function sourceKey({ origin, life }: Source): string {
   return `${origin}.${life}`;
 }
 
-/** The same all over the room, over restarts too. */
+/** A broadcast's id, which is unique in the room, even across restarts. */
 export function idOf(broadcast: BroadcastRef): string {
   return `${sourceKey(broadcast)}.${broadcast.sequence}`;
 }

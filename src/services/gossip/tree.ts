@@ -26,7 +26,10 @@ import { idOf, runsOfAll, type Broadcast, type BroadcastStore } from './store.ts
 /** Hints are batched for this long. An eager copy has usually arrived by then. */
 export const HAVE_AFTER_MS: Milliseconds = 500;
 
-/** More than a burst brings in half a second. Beyond it, anti-entropy finds them. */
+/**
+ * How many broadcasts may wait for a hint: more than a burst brings in half a second. Anti-entropy repairs any further
+ * ones.
+ */
 const MAX_UNHINTED = 4_096;
 
 /** An eager copy may still come after the hint. */
@@ -37,7 +40,10 @@ export const NEXT_GRAFT_AFTER_MS: Milliseconds = 1_000;
 
 const MAX_WANTED = 1_024;
 
-/** How many links replace a lost parent. One of the two may depend on this node itself. */
+/**
+ * How many links are grafted to replace a lost parent. One isn't enough, because that neighbour may get the origin's
+ * broadcasts from this node.
+ */
 const GRAFTS_FOR_A_LOSS = 2;
 
 /** Copies that were on their way still come after a PRUNE. */
@@ -64,8 +70,8 @@ interface Wanted extends BroadcastRef {
 interface TreeContext {
   readonly host: Host<GossipMessage>;
   readonly store: BroadcastStore;
-  /** Sends a broadcast eagerly, with `named` as the list of its recipients. */
-  readonly push: (broadcast: Broadcast, to: readonly NodeId[], named: readonly NodeId[]) => void;
+  /** Sends a broadcast eagerly. `announcedRecipients` goes into the message, to tell the receivers who else gets it. */
+  readonly push: (broadcast: Broadcast, to: readonly NodeId[], announcedRecipients: readonly NodeId[]) => void;
   /** Whether anti-entropy repairs what the trees miss. */
   readonly isBackedUp: () => boolean;
 }
@@ -73,7 +79,7 @@ interface TreeContext {
 export class Plumtree {
   private readonly context: TreeContext;
   private readonly trees = new Map<NodeId, Tree>();
-  /** By link, the origins that it is pruned for once the message at hand is handled. */
+  /** By neighbour: the origins for which it gets a PRUNE once the current message has been handled. */
   private readonly pruning = new Map<NodeId, NodeId[]>();
   private unhinted: Broadcast[] = [];
   private hintTurn = 0;
@@ -89,14 +95,16 @@ export class Plumtree {
   receiveNew(broadcast: Broadcast, how: ArrivalPath, from: NodeId | null, recipients: readonly NodeId[]): void {
     const { host, push } = this.context;
     this.wanted.delete(idOf(broadcast));
-    // This node's neighbours sync with it as it did with others: a push would mostly come twice.
+    // A repaired broadcast isn't pushed on. The neighbours get it by anti-entropy too, so a push would mostly be a
+    // duplicate.
     if (how === 'repair') return;
     const tree = this.treeOf(broadcast.origin);
     if (from !== null) tree.parent = from;
     for (const id of recipients) if (host.neighbours().includes(id)) makeLazy(tree, id);
     const eager = this.eagerPeers(broadcast.origin).filter((id) => id !== from);
-    const isNamed = !tree.areRecipientsAnnounced && eager.length > 1 && eager.length <= MAX_NAMED_RECIPIENTS;
-    push(broadcast, eager, isNamed ? eager : []);
+    const announcesRecipients =
+      !tree.areRecipientsAnnounced && eager.length > 1 && eager.length <= MAX_NAMED_RECIPIENTS;
+    push(broadcast, eager, announcesRecipients ? eager : []);
     tree.areRecipientsAnnounced = true;
     if (tree.lazy.size > 0) this.hintSoon(broadcast);
   }
@@ -212,8 +220,8 @@ export class Plumtree {
   }
 
   /**
-   * With anti-entropy behind it, one neighbour gets the hint, the next one each time: in a full mesh everyone sends
-   * hints. Without it all lazy neighbours must get it.
+   * Sends hints to lazy neighbours. If anti-entropy is on, only one neighbour gets a hint, a different one each time:
+   * in a full mesh, all the other nodes send hints too. If anti-entropy is off, every lazy neighbour must get one.
    */
   private hint(): void {
     const { host, isBackedUp } = this.context;

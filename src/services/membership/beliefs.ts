@@ -14,7 +14,10 @@ export function staleAfterMs(nodes: number): Milliseconds {
 const MIN_STALE_MS: Milliseconds = 8_000;
 export const MAX_STALE_MS: Milliseconds = 30_000;
 
-/** If a node refuted a suspicion through others but is still silent here, only the link is bad. */
+/**
+ * If a node has refuted a suspicion through others but is still silent here, only the link is bad. This node then waits
+ * this long before it suspects it again.
+ */
 export const DOUBT_AGAIN_MS: Milliseconds = 10_000;
 
 const REASONS: { readonly [State in MemberState]: string } = {
@@ -107,7 +110,7 @@ export class Beliefs {
       if (!member.linked || member.state !== 'alive' || isGoodNews(claim)) {
         return this.adopt(member, claim, from);
       }
-      // With a link, this node checks for itself before it believes that.
+      // This node has a link to the accused, so it probes that node before it believes the accusation.
       if (member.unverifiedClaim !== null && !outranks(claim, member.unverifiedClaim.claim)) return;
       member.unverifiedClaim = { claim, from };
       this.verifyAccusation(member);
@@ -160,7 +163,7 @@ export class Beliefs {
     }
   }
 
-  /** This node was paused, so the time doesn't count for anybody. */
+  /** This node was paused, so the pause doesn't count towards any other node's timeout. */
   discountPause(gapMs: Milliseconds): void {
     for (const member of this.roster) {
       if (member.state === 'suspect') member.pausedMs += gapMs;
@@ -256,7 +259,10 @@ export function inSeconds(ms: Milliseconds): string {
   return `${(ms / 1_000).toFixed(1)} s`;
 }
 
-/** A tab that was suspended for 3 s is suspected after one of them. It must have time to run again and refute that. */
+/**
+ * A tab that is suspended for 3 s is suspected after the first second. It must have time to run again and refute the
+ * suspicion.
+ */
 export const MIN_SUSPICION_MS: Milliseconds = 4_000;
 
 /** If only one node suspects it, that node's own link may be bad. */
@@ -281,7 +287,7 @@ export function suspicionMs(confirmations: number, possible: number): Millisecon
 /** Gossip needs log2 N rounds to reach everyone. Three times as many make it sure. */
 const RETRANSMIT_FACTOR = 3;
 
-/** As many as a roster holds. */
+/** There's at most one update for each node that a roster can hold. */
 export const MAX_NEWS = 256;
 
 export function retransmitLimit(nodes: number): number {

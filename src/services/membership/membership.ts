@@ -87,7 +87,7 @@ export class Membership implements Protocol<MembershipMessage> {
       if (this.isForged(claim)) return;
       this.learn(claim, from);
     }
-    // Only one part of a roster mentions this node.
+    // A roster comes in several parts, and only one mentions this node, so the listener doesn't get them.
     if (type !== 'roster') this.onClaims?.(from, claims);
     switch (type) {
       case 'ping':
@@ -117,7 +117,7 @@ export class Membership implements Protocol<MembershipMessage> {
   }
 
   neighbourUp(id: NodeId): void {
-    // If this node had left, nodes that still believe so will say it, and it will refute that.
+    // If this node had left, the nodes that still believe so will tell it, and it will refute their claim.
     this.own.state = 'alive';
     this.beliefs.linkOpened(id);
     this.sender.sendRoster(id, false);
@@ -129,7 +129,7 @@ export class Membership implements Protocol<MembershipMessage> {
     this.beliefs.linkClosed(id, onPurpose ? null : LINK_CLOSED);
   }
 
-  /** The node may have seen more of the pause than this protocol's timers, or less. */
+  /** The node and this protocol's timers may have measured the pause differently, so the longer time counts. */
   resumed(gapMs: Milliseconds): void {
     this.discountPause(Math.max(gapMs, this.takeStallMs() ?? 0));
   }
@@ -246,7 +246,7 @@ export class Membership implements Protocol<MembershipMessage> {
     const before = member.reportedVerdict;
     if (before === verdict) return;
     member.reportedVerdict = verdict;
-    // In a full mesh, everybody hears it from the node that found out.
+    // In a full mesh, every node hears of a change directly from the node that detected it.
     const isNews = before !== null || verdict !== 'alive';
     const allHearIt = by !== this.host.self && member.linked && this.beliefs.isFullyLinked;
     if (isNews && !allHearIt) this.spreadNewsSoon();

@@ -7,6 +7,9 @@ import { nodeIdSchema } from '../../wire/signaling-messages.ts';
 /**
  * Nodes exchange claims: a node is in this state, in this incarnation, after this many refutations. Claims are ordered,
  * so everyone who has heard the same ones believes the same.
+ *
+ * SWIM's incarnation number is two fields here: `life` rises with each restart, and `refutation` with each refuted
+ * suspicion. `news` are SWIM's piggybacked membership updates.
  */
 
 /** The first accuser, and those that can shorten the wait. */

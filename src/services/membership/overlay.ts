@@ -78,7 +78,8 @@ export class Overlay implements Protocol<never> {
     this.isPartial = now - this.lastLargeAt < FULL_AGAIN_MS;
     if (!this.isPartial) return links.choose(null);
     const open = new Set(host.neighbours());
-    // If calls are slow because many are made, calling others as well only makes it worse.
+    // In a large class, connecting is slow because many nodes connect at once. Trying further nodes too early would
+    // make it worse.
     const answerMs = ANSWER_MS * paceOf(contacts.length + 1) ** 2;
     const isResponsive = (id: NodeId) =>
       !this.isDead(id) && (open.has(id) || now - (wanted.get(id)?.since ?? now) < answerMs);
@@ -86,7 +87,7 @@ export class Overlay implements Protocol<never> {
     const mates = [...groups, ...teams].find((team) => team.includes(host.self)) ?? [];
     const voters = this.voters();
     const isHere = (id: NodeId) => contacts.includes(id);
-    // Links take time, so those that are open for another reason will do.
+    // Opening a link takes time, so prefer voters to which a link is open anyway.
     const near = voters.filter((id) => open.has(id));
     const nearest = near.length < STORE_LINKS ? voters.filter(isHere) : near;
     const rings = [

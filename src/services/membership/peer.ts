@@ -12,7 +12,7 @@ export class Peer {
   state: MemberState = 'alive';
   /** Its incarnation. The field is named as in a `Claim`, so that the two can be compared. */
   life: Incarnation = 0;
-  /** How often it has refuted a suspicion in this incarnation. The higher count wins. */
+  /** How often it has refuted a suspicion in this incarnation: SWIM's incarnation number. The higher count wins. */
   refutation = 0;
   /** Its signature of these two numbers, which has been checked. */
   proof = UNSIGNED;
@@ -78,7 +78,7 @@ export class Peer {
   }
 }
 
-/** As many as a vector clock counts. */
+/** A vector has room for the same number of nodes. */
 export const MAX_MEMBERS = 256;
 
 /**
@@ -111,8 +111,9 @@ export class Roster {
   }
 
   /**
-   * Undefined if only a living node, or one that was heard later, could make room: otherwise two nodes would keep
-   * bringing back what the other forgets.
+   * Adds a node that this one only knows from gossip. A full roster makes room only by forgetting a gone node that was
+   * heard less recently, and otherwise this returns undefined. Without that rule, two nodes would keep reminding each
+   * other of the nodes that the other has just forgotten.
    */
   addFromGossip(id: NodeId, reason: string, now: Milliseconds, freshAt: Milliseconds): Peer | undefined {
     const full = this.members.size >= MAX_MEMBERS;

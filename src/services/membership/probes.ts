@@ -166,12 +166,13 @@ export class Probes {
     const { pace } = this.roster;
     let target: NodeId | null = null;
     let highestUrgency = 0;
-    // Each starts after its own id, so nodes that joined together don't all ping in the same order.
+    // Each node starts after its own id, so nodes that joined together don't all ping in the same order.
     for (let distance = 1; distance < ring.length; distance++) {
       const id = ring[(own + distance) % ring.length]!;
       const isClose = distance === 1 || distance === living.length;
       const { lastContactAt, probedAt, rttAt } = this.roster.get(id)!;
-      // A node with a bad link, for which others vouch, mustn't always come first.
+      // A probe resets the silence. Otherwise a node with a bad link, which only answers through helpers, would always
+      // come first.
       const silentMs = (now - Math.max(lastContactAt, probedAt)) / pace;
       const waited = Math.max(
         silentMs / (isClose || !isCalm ? QUIET_MS : FAR_QUIET_MS),
@@ -248,10 +249,13 @@ export class Probes {
   }
 }
 
-/** Half the time that the asker waits. */
+/** A helper sends its nack after half of the time that the asker waits. */
 export const NACK_MS: Milliseconds = 350;
 
-/** A healthy asker has given up by half of this. An unhealthy one waits longer. */
+/**
+ * After this long, a helper forgets an indirect probe. A healthy asker gives up after half of this time, an unhealthy
+ * one later.
+ */
 const DROP_MS: Milliseconds = 1_400;
 
 /** Enough for a large mesh that asks about a dead node all at once. */
@@ -331,12 +335,17 @@ export class Health {
     this.change(-1);
   }
 
-  /** If the helpers got no answer either, this node is fine. Each helper that said nothing speaks against it. */
+  /**
+   * A probe has failed. Nacks show that this node's links work, and each helper that sent no nack worsens its health.
+   */
   unanswered(helpers: number, nacks: number): void {
     this.change(helpers === 0 ? 1 : helpers - nacks);
   }
 
-  /** At every tick. A node that others ping in time pings nobody itself, so it couldn't recover otherwise. */
+  /**
+   * Lets the score recover with time. A node that is pinged often enough sends no pings itself, so acks alone wouldn't
+   * lower its score.
+   */
   tick(): void {
     this.calmTicks += 1;
     if (this.calmTicks >= CALM_TICKS) this.change(-1);

@@ -14,7 +14,10 @@ export const FULL_MESH_EXCHANGE_MS: Milliseconds = 10_000;
 /** How often a suspected or dead neighbour is told so, as long as its link is open. */
 export const REMIND_MS: Milliseconds = 2_000;
 
-/** If every node sends news to this many, it misses 2% of the class. Those get it with the next ping. */
+/**
+ * If every node sends an update to this many others, about 2% of the class miss it. Those nodes get it with the next
+ * ping.
+ */
 const MIN_FANOUT = 4;
 
 /**
@@ -45,7 +48,7 @@ export class Sender {
     for (const id of ids) this.send(id, message, news);
   }
 
-  /** In a lecture, a few will do: each of them passes it on. */
+  /** In a lecture, only a few neighbours get the updates, and each of them passes them on. */
   spreadNews(): void {
     const { host, beliefs } = this;
     const all = host.neighbours();

@@ -19,7 +19,7 @@ import type { Delivery, Gossip } from '../gossip/gossip.ts';
 /** For each node, how many of its notes are known. A node that isn't in it has 0. */
 export type Counts = { readonly [node: string]: number };
 
-/** Only a liar gets there. A Lamport clock stops at it, so that its node can still write. */
+/** Only a lying node reaches this count. A Lamport clock stops here, so that its node can still write valid notes. */
 export const MAX_COUNT = 999_999_999;
 
 /** An observer gets this much of a note. */
@@ -91,7 +91,8 @@ export class Notes implements Protocol<never> {
     const vector = { ...this.clocks.vector, [self]: (this.clocks.vector[self] ?? 0) + 1 };
     const lamport = Math.min(this.clocks.lamport + 1, MAX_COUNT);
     const sent = this.gossip.broadcast(payload, { edition, vector, lamport, to });
-    // The note only leaves at the end of this step, so no reload gives its number to another.
+    // Saving the clocks now is early enough: the note only leaves at the end of this step, so a reload can't reuse its
+    // number.
     this.set({ edition, vector, lamport });
     const text = (typeof payload === 'string' ? payload : JSON.stringify(payload)).slice(0, NOTED_LENGTH);
     this.host.record('wrote', { edition, to, text, vector: countsAsText(vector), lamport });

@@ -50,7 +50,7 @@ export class Bootstrap {
     return true;
   }
 
-  /** Seeks, although no call of this node is waiting. */
+  /** Starts seeking a configuration, even if no call of this node is waiting for one. */
   start(): void {
     if (!this.isSeeking) this.whenKnown(() => {});
   }
@@ -78,7 +78,10 @@ export class Bootstrap {
     if (this.knowOfNone(neighbours, needed) || waitedMs >= MAX_SEEK_MS) this.context.found();
   }
 
-  /** Founders take turns, and never act without a majority of them. Two configurations could both confirm writes. */
+  /**
+   * Founders take turns, and never act without a majority of the founders. Otherwise there could be two configurations,
+   * and both would confirm writes.
+   */
   private foundInLargeClass(founders: readonly NodeId[], waitedMs: Milliseconds): void {
     const { self } = this.context.host;
     if (!founders.includes(self)) return;

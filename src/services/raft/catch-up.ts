@@ -61,7 +61,10 @@ export class CatchUp {
     else this.verifyNewConfiguration();
   }
 
-  /** The members whose moves this node goes by. In a large class, a learner only has links to a few of them. */
+  /**
+   * The members that this node follows into a new configuration. In a large class, a learner only has links to a few
+   * members.
+   */
   get witnesses(): readonly NodeId[] {
     const { configuration, member, host } = this.context;
     const members = configuration?.members.map(nodeOf) ?? [];

@@ -26,7 +26,7 @@ export class ClientRequests {
   private readonly reconfiguration: Reconfiguration;
   /** Writes, by client and number. */
   private readonly proposed = new Set<string>();
-  /** By node and path. Each handles its request again. */
+  /** The open watches, by node and path. Each callback handles its request again. */
   private readonly watching = new Map<string, () => void>();
   private expiryCount = 0;
 

@@ -47,15 +47,19 @@ export interface RaftContext {
   askWho(id: NodeId): void;
   /** Asks all nodes that may know. */
   askAround(): void;
-  /** Starts a new lineage from this node's own copy, without the old configuration's majority. */
-  found(silentMs?: Milliseconds): void;
+  /**
+   * Starts a new lineage from this node's own copy of the store, without the old configuration's majority.
+   *
+   * @param maxSilenceMs nodes that have been silent for longer don't become members
+   */
+  found(maxSilenceMs?: Milliseconds): void;
   /** Moves on to a configuration that others have begun. */
   adopt(next: Configuration): void;
 }
 
 // Timeouts that several parts share. Each is multiplied by `slowness`.
 
-/** A node that has been silent for this long may be gone. That's enough where waiting any longer would be risky. */
+/** A node that has been silent for this long may be gone. This timeout is for when waiting longer is risky. */
 export const SHORT_SILENCE_MS: Milliseconds = 1_000;
 
 /** If nobody has been elected after this long, a majority of the members is probably gone. */

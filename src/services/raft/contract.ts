@@ -1,7 +1,10 @@
 import type { Cancel } from '../../runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 
-/** `raft.ts` fits in here, and so does a student's own. */
+/**
+ * The contract between a Raft and the node that runs it. `raft.ts` implements it, and so does a student's Raft.
+ * Students' code uses these names, so they can't change.
+ */
 
 export interface Command {
   /** A retried command has the same number. */
@@ -46,7 +49,7 @@ export interface Persisted {
 
 export interface Host {
   readonly self: NodeId;
-  /** All members, this one included. */
+  /** All members of the configuration, this node included. */
   readonly group: readonly NodeId[];
   readonly others: readonly NodeId[];
   /** Uniform in [0, 1). */
@@ -68,6 +71,7 @@ export interface Host {
   report(news: { readonly leads?: boolean; readonly applied?: number; readonly command?: string }): void;
 }
 
+/** One node's Raft, as its host sees it: `start`, and a handler for each type of message. */
 export type Player = { start?(): void } & {
   [M in keyof Messages]?: (from: NodeId, body: Messages[M][0], answer: (body: Messages[M][1]) => void) => void;
 };

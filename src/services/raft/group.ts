@@ -106,7 +106,11 @@ export class RaftGroup implements Protocol<ElectionMessage>, RaftContext {
   constructor(host: Host<ElectionMessage>, tree: Tree) {
     this.host = host;
     this.tree = tree;
-    this.notes = new RaftNotes(host, () => ({ group: this.configuration, birth: this.birth, state: this.state() }));
+    this.notes = new RaftNotes(host, () => ({
+      configuration: this.configuration,
+      birth: this.birth,
+      state: this.state(),
+    }));
     const ownStatus = () => ({
       group: idOf(this.configuration),
       birth: this.birth,
@@ -223,8 +227,8 @@ export class RaftGroup implements Protocol<ElectionMessage>, RaftContext {
 
   // The three ways into a configuration
 
-  /** @param silentMs nodes that have been silent for longer don't become members */
-  found(silentMs = SHORT_SILENCE_MS): void {
+  /** @param maxSilenceMs nodes that have been silent for longer don't become members */
+  found(maxSilenceMs = SHORT_SILENCE_MS): void {
     const { host, configuration, tree, member } = this;
     // The lost majority may have committed these.
     for (const command of member?.uncommitted() ?? []) tree.apply(command);
@@ -237,7 +241,7 @@ export class RaftGroup implements Protocol<ElectionMessage>, RaftContext {
       line: groupOf({ turn, by }),
       term: carriedOver(this.state().term + 1),
       entriesBefore: carriedOver((configuration?.entriesBefore ?? 0) + (member?.length ?? 0)),
-      members: this.reconfiguration.chooseMembers(silentMs),
+      members: this.reconfiguration.chooseMembers(maxSilenceMs),
       pace: this.pace(),
       state: tree.snapshot(),
     });
@@ -286,8 +290,8 @@ export class RaftGroup implements Protocol<ElectionMessage>, RaftContext {
     return (this.host.disk.get('left') as LeftConfigurations | undefined) ?? [];
   }
 
-  /** @param isNamed whether this node is to lead it first, in which case it stands for election at once */
-  private enter(configuration: Configuration, isNamed: boolean): void {
+  /** @param isFirstLeader whether this node is to lead it first, in which case it stands for election at once */
+  private enter(configuration: Configuration, isFirstLeader: boolean): void {
     const { host, tree, notes } = this;
     const { turn, line, by, members, entriesBefore, term } = configuration;
     this.member?.end();
@@ -304,14 +308,14 @@ export class RaftGroup implements Protocol<ElectionMessage>, RaftContext {
     const hasLeft = this.leftConfigurations.some(([lineage, epoch]) => lineage === line && !isLaterTurn(turn, epoch));
     if (members.includes(memberOf(host.self, this.birth)) && !hasLeft) {
       notes.add('members', { voters: members.map(nodeOf).join(' '), learners: 0, entriesBefore });
-      this.member = new RaftMember(configuration, this.memberOptions(isNamed), isNamed);
+      this.member = new RaftMember(configuration, this.memberOptions(isFirstLeader), isFirstLeader);
     }
     notes.setElectionTimeout(0);
     notes.roleMayHaveChanged();
     this.member?.start();
   }
 
-  private memberOptions(isNamed: boolean): RaftMemberOptions {
+  private memberOptions(isFirstLeader: boolean): RaftMemberOptions {
     const { host, questions, tree, notes, raft, reconfiguration } = this;
     return {
       host,
@@ -324,7 +328,7 @@ export class RaftGroup implements Protocol<ElectionMessage>, RaftContext {
       onStopSign: (stopSign, term) => this.succeed(stopSign, term),
       onLeadershipChange: (leads) => {
         this.requests.forgetProposals();
-        if (leads) reconfiguration.startLeading(isNamed);
+        if (leads) reconfiguration.startLeading(isFirstLeader);
         else reconfiguration.stopLeading();
       },
       onDiverged: () => {

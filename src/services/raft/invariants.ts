@@ -3,7 +3,7 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { NodeId } from '../../vocabulary.ts';
 
 /** How many configurations are remembered. A lesson has some dozens. */
-export const MAX_GROUPS = 64;
+export const MAX_CONFIGURATIONS = 64;
 
 /** For each configuration: enough for hours of a busy log. */
 const MAX_CLAIMS = 40_000;
@@ -107,11 +107,11 @@ interface ConfigurationRecord {
 }
 
 /**
- * Checks the reports of a group's members: INV-1 to INV-7 in README.md. Events of one node come in order, those of
- * several in any order.
+ * Checks the reports of each configuration's members: INV-1 to INV-7 in README.md. Events of one node come in order,
+ * those of several in any order.
  */
 export class RaftInvariants {
-  private readonly groups = new Map<string, ConfigurationRecord>();
+  private readonly configurations = new Map<string, ConfigurationRecord>();
   private readonly maxClaims: number;
 
   constructor(maxClaims = MAX_CLAIMS) {
@@ -121,15 +121,18 @@ export class RaftInvariants {
   add(event: TraceEvent): readonly RaftViolation[] {
     const note = raftNoteOf(event);
     if (note === null) return [];
-    const group = getOrCreate(this.groups, note.group, MAX_GROUPS, () => ({ claims: new Map(), members: new Map() }));
+    const configuration = getOrCreate(this.configurations, note.group, MAX_CONFIGURATIONS, () => ({
+      claims: new Map(),
+      members: new Map(),
+    }));
     const history = getOrCreate(
-      group.members,
+      configuration.members,
       `${event.node}.${note.birth}`,
       this.maxClaims,
       () => new MemberHistory(),
     );
     const disputed = claimsOf(note).flatMap(({ rule, subject, value, describe }) => {
-      const first = getOrCreate(group.claims, `${rule} ${subject}`, this.maxClaims, () => ({
+      const first = getOrCreate(configuration.claims, `${rule} ${subject}`, this.maxClaims, () => ({
         value,
         event,
         isDisputed: false,

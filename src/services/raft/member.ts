@@ -23,7 +23,10 @@ import type { RaftRole } from './standings.ts';
 /** After this many elections that nobody has won, timeouts don't double any more. */
 const MAX_DOUBLINGS = 3;
 
-/** The shortest election timeout of the paper. A Raft that counts shorter ticks gets a part of the grace for each. */
+/**
+ * The paper's shortest election timeout. A timer of this length gets all of `graceMs`. A shorter one gets a
+ * proportional part, because a student's Raft may count many short ticks for one timeout.
+ */
 const FULL_GRACE_FROM_MS: Milliseconds = 150;
 
 /** For this long after it has heard its leader, a member ignores candidates, however short their timeouts are. */
@@ -38,7 +41,10 @@ const ANSWER_MS: Milliseconds = 5_000;
 /** With this many entries, the leader begins the next configuration, which has a new log. */
 export const LONG_LOG = 1_000;
 
-/** Room for the stop signs of many leaders in a row. A member saves no longer log, so its disk can't be filled. */
+/**
+ * A log may exceed `LONG_LOG` by the stop signs of many leaders in a row. A member refuses to save a longer log, so
+ * nobody can fill its disk.
+ */
 export const MAX_LOG_LENGTH = LONG_LOG + 250;
 
 /** The largest command has two values. The 50 entries that `raft.ts` sends together still fit into a frame. */
@@ -111,12 +117,13 @@ export class RaftMember {
   term = 0;
   applied = 0;
   private readonly options: RaftMemberOptions;
-  private readonly group: string;
+  /** Stored with each log entry, to tell it from the entries of earlier configurations. */
+  private readonly configurationKey: string;
   private readonly members: readonly NodeId[];
   private readonly entriesBefore: number;
   private handlers!: Player;
   private persisted: Persisted = { term: 0, votedFor: null, log: [] };
-  /** Of the log up to each entry. */
+  /** For each entry, a hash of the log up to that entry. */
   private digests: number[] = [];
   private heardLeaderAt: Milliseconds;
   /** The last term that had a leader, as far as this member knows. */
@@ -128,13 +135,13 @@ export class RaftMember {
   private isOver = false;
 
   /** @param isFirst whether it stands for election at once, without waiting for a timeout */
-  constructor(group: Configuration, options: RaftMemberOptions, isFirst: boolean) {
+  constructor(configuration: Configuration, options: RaftMemberOptions, isFirst: boolean) {
     this.options = options;
-    this.group = `${groupOf(group)} ${group.hash}`;
-    this.members = group.members.map(nodeOf);
-    this.entriesBefore = group.entriesBefore;
+    this.configurationKey = `${groupOf(configuration)} ${configuration.hash}`;
+    this.members = configuration.members.map(nodeOf);
+    this.entriesBefore = configuration.entriesBefore;
     this.heardLeaderAt = this.now;
-    this.load(group.term);
+    this.load(configuration.term);
     this.lastTermWithLeader = this.term;
     this.handlers = options.raft(this.makeHost(isFirst));
   }
@@ -196,7 +203,10 @@ export class RaftMember {
     this.handlers[what]?.(from, body as never, reply);
   }
 
-  /** Null only commits everything before it. `onEnd` gets null if nothing happened, or if nobody will ever know. */
+  /**
+   * Proposing null adds an empty entry, which commits all entries before it. `onEnd` gets null if the command had no
+   * effect, or if its outcome is unknown.
+   */
   propose(command: StoreCommand | StopSign | null, onEnd: (reply: Reply | null) => void = () => {}): void {
     const client = `${this.self}.${this.options.host.incarnation}`;
     const number = (this.proposalCount += 1);
@@ -272,9 +282,9 @@ export class RaftMember {
   }
 
   /**
-   * A Raft doesn't say what its timers are for, but its role does: a leader's are for heartbeats, which must be on
-   * time, and anybody else's lead to an election. It may set a timer just before it reports that it leads, so the role
-   * is checked again when the time is up.
+   * A Raft doesn't say what its timers are for, so they're told apart by its role: a leader's timers are for
+   * heartbeats, which must be on time, and any other node's lead to an election. A Raft may set a timer just before it
+   * reports that it leads, so the role is checked again when the time is up.
    */
   private setTimer(waitMs: Milliseconds, extraMs: Milliseconds, callback: () => void): Cancel {
     const { host, notes } = this.options;
@@ -344,15 +354,15 @@ export class RaftMember {
 
   // The disk
 
-  /** @param term the one that the group began with */
+  /** @param term the configuration's first term */
   private load(term: number): void {
     const { disk } = this.options.host;
     const log: Entry[] = [];
     // Further entries are of an earlier configuration. They get overwritten, because deleting a long log is too slow.
     for (;;) {
-      const kept = disk.get(`e${log.length + 1}`) as unknown as StoredEntry | undefined;
-      if (kept?.of !== this.group) break;
-      log.push(kept.entry);
+      const stored = disk.get(`e${log.length + 1}`) as unknown as StoredEntry | undefined;
+      if (stored?.of !== this.configurationKey) break;
+      log.push(stored.entry);
     }
     const vote = (disk.get('vote') as Pick<Persisted, 'term' | 'votedFor'> | undefined) ?? { term, votedFor: null };
     this.noteLog(log, 0);
@@ -372,7 +382,7 @@ export class RaftMember {
     if (first < this.applied) this.options.onDiverged();
     for (let i = log.length; i < persisted.log.length; i++) disk.delete(`e${i + 1}`);
     for (let i = first; i < log.length; i++)
-      disk.put(`e${i + 1}`, { of: this.group, entry: log[i] as unknown as Json });
+      disk.put(`e${i + 1}`, { of: this.configurationKey, entry: log[i] as unknown as Json });
     if (term !== persisted.term || votedFor !== persisted.votedFor) {
       disk.put('vote', { term, votedFor });
       if (votedFor !== null) this.options.notes.add('vote', { term, for: votedFor });
@@ -383,7 +393,7 @@ export class RaftMember {
     if (first < log.length || log.length < persisted.log.length) this.noteLog(log, first);
   }
 
-  /** Each run of one term gets a note. */
+  /** Records one event for each run of consecutive entries with the same term. */
   private noteLog(log: readonly Entry[], first: number): void {
     this.digests.length = first;
     for (const { term, command } of log.slice(first))

@@ -14,11 +14,14 @@ import { snapshotSchema } from '../store/tree.ts';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
-/** The incarnation is the one in which its disk was new: without its disk, a node has forgotten its votes. */
+/**
+ * A member's name: its node, and the incarnation in which its disk was new. A node that loses its disk has forgotten
+ * its votes, so it counts as another member.
+ */
 export const memberOf = (id: NodeId, birth: Incarnation): string => `${id}.${birth}`;
 export const nodeOf = (of: string): NodeId => of.slice(0, NODE_ID_LENGTH) as NodeId;
 
-/** More would make each write slower, and a class that loses half of them has other worries. */
+/** More members would make each write slower. A class is unlikely to lose half of this many at once. */
 export const MAX_MEMBERS = 25;
 export const membersSchema = v.pipe(
   v.array(nodeIncarnationSchema),
@@ -100,7 +103,10 @@ const answerSchema = v.variant('to', [
 export type RaftReply = v.InferOutput<typeof answerSchema>;
 export type AnswerTo<What> = Extract<RaftReply, { to: What }>;
 
-/** Every message says this about its sender: its configuration, the incarnation of its disk, and its own. */
+/**
+ * Every message says this about its sender: its configuration (`group`), the incarnation in which its disk was new
+ * (`birth`), and its current incarnation (`life`).
+ */
 const status = {
   group: v.nullable(configurationIdSchema),
   birth: incarnationSchema,

@@ -21,7 +21,7 @@ export interface ElectionPicture extends Omit<ElectionState, 'algorithm'> {
 }
 
 interface NoteContext {
-  readonly group: ConfigurationId | null;
+  readonly configuration: ConfigurationId | null;
   readonly birth: Incarnation;
   readonly state: ElectionState;
 }
@@ -41,8 +41,8 @@ export class RaftNotes {
 
   /** Records the event once the step is durable, since nobody should see what a crash could undo. */
   add(kind: string, detail: Detail): void {
-    const { group, birth } = this.context();
-    const member = { group: groupOf(group!), birth };
+    const { configuration, birth } = this.context();
+    const member = { group: groupOf(configuration!), birth };
     this.host.disk.whenDurable(() => this.host.record(kind, { ...member, ...detail }));
   }
 
@@ -62,9 +62,9 @@ export class RaftNotes {
   }
 
   roleMayHaveChanged(): void {
-    const { group, state } = this.context();
-    if (group === null) return;
-    const role = JSON.stringify([groupOf(group), state]);
+    const { configuration, state } = this.context();
+    if (configuration === null) return;
+    const role = JSON.stringify([groupOf(configuration), state]);
     if (role === this.lastRole) return;
     this.lastRole = role;
     this.add('role', { ...state });

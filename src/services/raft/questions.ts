@@ -19,7 +19,7 @@ import {
 /** Each incarnation has its own range of numbers, so that it never takes an answer that was meant for an earlier one. */
 const QUESTIONS_PER_INCARNATION = 2 ** 24;
 
-/** A few milliseconds on a LAN, and as long as two writes to a slow disk. */
+/** How long a node waits for an answer: a few milliseconds for a LAN, plus the time of two writes to a slow disk. */
 export const ANSWER_MS: Milliseconds = 400;
 
 /** Each has a timer, and a student's Raft mustn't use up the node's timers. Further questions are lost. */
@@ -129,7 +129,7 @@ export class Questions {
 
   private send(to: NodeId, message: DirectMessage): void {
     const { host } = this;
-    // This node, like any other, hears nothing from itself that a crash could still undo.
+    // Like any other message, a message to this node itself waits until the step's writes are durable.
     if (to === host.self) return void host.disk.whenDurable(() => this.receive(to, message));
     const neighbours = host.neighbours();
     if (neighbours.includes(to) || message.type === 'begin') return void host.send(to, message);

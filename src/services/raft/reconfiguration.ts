@@ -72,12 +72,12 @@ export class Reconfiguration {
       // No majority has answered lately, but the members may only be slow.
       if (!member.isLeader) return this.endRollCallSoon(member);
       const waitedMs = (host.monotonic() - this.leadingSince) / slowness;
-      const silentMs = waitedMs + ROLL_CALL_MS;
-      // Two members couldn't lose either, so it waits a little for a third.
+      const maxSilenceMs = waitedMs + ROLL_CALL_MS;
+      // With two members, losing either one would cost the majority. So the leader waits a little for a third.
       const wanted = Math.min(3, 1 + host.neighbours().length);
-      const isTooFew = waitedMs < SHORT_SILENCE_MS && this.chooseMembers(silentMs).length < wanted;
+      const isTooFew = waitedMs < SHORT_SILENCE_MS && this.chooseMembers(maxSilenceMs).length < wanted;
       if (isTooFew) return this.endRollCallSoon(member);
-      if (this.stopIfNeeded(silentMs)) return;
+      if (this.stopIfNeeded(maxSilenceMs)) return;
       this.state = 'serving';
       // An entry of this term commits those of earlier terms.
       member.propose(null);
@@ -87,20 +87,20 @@ export class Reconfiguration {
   /**
    * Proposes a stop sign if the members, the pace or the leader should change, or if the log is long.
    *
-   * @param silentMs in a roll call, how long a node may have been silent and still count as being here
+   * @param maxSilenceMs in a roll call, how long a node may have been silent and still count as being here
    * @param successor a node that has asked to lead
    * @returns whether the configuration is stopping
    */
-  stopIfNeeded(silentMs?: Milliseconds, successor?: Configuration['by']): boolean {
+  stopIfNeeded(maxSilenceMs?: Milliseconds, successor?: Configuration['by']): boolean {
     const { context } = this;
     const { host } = context;
     const member = context.member!;
     const { members, pace } = context.configuration!;
-    const next = this.chooseMembers(silentMs, successor?.id);
+    const next = this.chooseMembers(maxSilenceMs, successor?.id);
     const isYoung = host.monotonic() - context.enteredAt < GROW_AFTER_MS * context.slowness;
 
     const losesMember = members.some((each) => !next.includes(each));
-    const mayGrow = silentMs !== undefined || members.length < 3 || !isYoung;
+    const mayGrow = maxSilenceMs !== undefined || members.length < 3 || !isYoung;
     const grows = mayGrow && (next.length > members.length || pace !== context.pace());
     const needsNewLineage = !isYoung && context.members.some((id) => this.isInRivalSuccessor(id));
     if (!losesMember && !grows && !needsNewLineage && successor === undefined && member.length < LONG_LOG) return false;
@@ -124,11 +124,17 @@ export class Reconfiguration {
     return theirs.turn === own.turn || isLaterTurn(theirs.turn, own.turn);
   }
 
-  /** Their number is odd, so that a class that's split in two has a majority on one side. */
-  chooseMembers(silentMs?: Milliseconds, successor?: NodeId): string[] {
+  /**
+   * Chooses the next configuration's members. Their number is odd, so that a class that's split in two has a majority
+   * on one side.
+   *
+   * @param maxSilenceMs nodes that have been silent for longer are left out
+   * @param successor the node that is to lead next, which is chosen first
+   */
+  chooseMembers(maxSilenceMs?: Milliseconds, successor?: NodeId): string[] {
     const { questions, configuration } = this.context;
     const members = configuration?.members ?? [];
-    const here = this.nodesThatAreHere(silentMs ?? this.patienceMs());
+    const here = this.nodesThatAreHere(maxSilenceMs ?? this.patienceMs());
     const awake = here.filter((id) => !questions.statusOf(id)!.mayStop);
     const chosen = (awake.length >= 3 ? awake : here).map((id) => memberOf(id, questions.statusOf(id)!.birth));
     // Two members need each other. If the silent third one stays, either of them can go on once it's back.

@@ -100,7 +100,10 @@ export class Takeover {
     context.found();
   }
 
-  /** At the pace of the class. The removed node may have chosen the configuration's own. */
+  /**
+   * The time since `moment`, scaled by the class's pace. The configuration's pace isn't used, because the removed node
+   * may have chosen it.
+   */
   private repairMsSince(moment: Milliseconds): Milliseconds {
     const { context } = this;
     return (context.host.monotonic() - moment) / (context.slowMotion * context.pace());

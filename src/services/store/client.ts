@@ -25,7 +25,7 @@ import { Tree, WRITE_WINDOW, type EntryView } from './tree.ts';
 
 export type OnEnd = (outcome: KvOutcome) => void;
 
-/** Two elections in a row, and time for what had to wait for them. */
+/** Enough for two elections in a row, and for the calls that had to wait for them. */
 export const TIMEOUT_MS: Milliseconds = 5_000;
 
 /** Stops a loop that somebody typed into the console. */
@@ -68,7 +68,7 @@ interface Call {
 export class Kv implements Protocol<never> {
   readonly stateMachine: Tree;
   readonly tree = treeOver(this, false);
-  /** For a program that has nothing better to do than wait for a leader. */
+  /** The same calls without a timeout: they retry until there's a leader. */
   readonly patientTree = treeOver(this, true);
   isDeclaredDead: () => boolean = () => false;
   readonly host: Host<never>;
@@ -163,7 +163,7 @@ export class Kv implements Protocol<never> {
     const answered = ({ reply, leader }: AnswerTo<'command'>) => {
       call.unsettled -= 1;
       if (reply !== null && isReplyTo(operation, reply)) return this.end(call, outcomeOf(reply));
-      // Somebody has lied about this node's writes, so its numbers move past the lie.
+      // A reply of the wrong kind means that somebody forged a write with this number. Skip far ahead, and retry.
       if (reply !== null && number > 0 && number === call.number && this.calls.has(call))
         call.number = this.lastWriteNumber += WRITE_WINDOW;
       this.leaderHint = leader === to ? null : leader;
@@ -182,7 +182,7 @@ export class Kv implements Protocol<never> {
     call.onEnd(outcome);
   }
 
-  /** As slow as elections are. */
+  /** A timer that is slowed down by the same factor as elections. */
   after(delay: Milliseconds, callback: () => void): Cancel {
     return this.host.after(delay * this.group.slowness, callback);
   }
@@ -268,7 +268,7 @@ export interface RaftStore {
   readonly elections: RaftGroup;
   readonly kv: Kv;
   readonly elect: (algorithm: string) => Promise<ElectionState>;
-  /** Runs a call of a person or a page. If the class has no group yet, this node founds one first. */
+  /** Runs a call of a person or a page. If the class has no configuration yet, this node founds one first. */
   readonly call: <End>(act: (onEnd: (end: End) => void) => void) => Promise<End>;
 }
 

@@ -14,7 +14,10 @@ export function isPath(path: unknown): path is string {
   return before === '' && (path === '/' || parts.every((part) => PART.test(part)));
 }
 
-/** A group's first state wraps each value in five more levels and a lock in one, and it must all be JSON that a disk takes. */
+/**
+ * A configuration's first state nests each value five levels deeper, and a lock adds one more. The whole must stay
+ * within the depth that a disk accepts.
+ */
 export const MAX_VALUE_DEPTH = MAX_JSON_DEPTH - 6;
 
 /** In the log a value is text, which can be several times as long: `false` has five letters, and one byte. */

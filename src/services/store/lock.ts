@@ -60,7 +60,10 @@ export class Lock implements Protocol<never> {
   /** Each ends a call that waits for a lock. */
   private readonly waiting = new Map<string, (outcome: AcquireOutcome) => void>();
   private readonly locks = new Map<string, HeldLock>();
-  /** The leader has heard of this node after this time, by its own monotonic clock, so all leases run from then on. */
+  /**
+   * All leases count from this time, by this node's monotonic clock. The leader is known to have heard from this node
+   * since then.
+   */
   private leasesRunFrom: Milliseconds = -Infinity;
 
   constructor(host: Host<never>, kv: Kv, group: RaftGroup) {

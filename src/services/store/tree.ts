@@ -19,7 +19,7 @@ import {
 
 export const MAX_TREE_ENTRIES = 1_000;
 
-/** A group's first state still fits into one message. */
+/** A configuration's first state contains the whole tree, and must fit into one message. */
 export const MAX_TREE_BYTES = 512 * 1024;
 
 /** A class of thirty that has opened each tab eight times. */
@@ -74,7 +74,10 @@ const placeSchema = v.object({
 /** A write is answered with a path, a token or nothing. */
 const answeredSchema = v.object({ number: count, reply: replySchemaOf(v.union([v.null(), pathSchema, count])) });
 
-/** Whatever commands a tree executes, it stays within this. So it can begin with any snapshot that fits. */
+/**
+ * No sequence of commands takes a tree outside of this schema. So a tree can safely start from any snapshot that passes
+ * it.
+ */
 export const snapshotSchema = v.object({
   places: v.pipe(
     v.array(v.tuple([pathSchema, placeSchema])),

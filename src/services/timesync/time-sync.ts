@@ -47,7 +47,9 @@ export const MAX_ASKS_PER_SECOND = 2;
 /** A neighbour counts as known after this many answers, although its filter only fills up later. */
 const KNOWN_AFTER_ANSWERS = WINDOW_SAMPLES / 2;
 
-/** Once a node knows all its neighbours, a large class costs no more than a small one. */
+/**
+ * Once a node knows all its neighbours' clocks, it only asks one of them this often, whatever the size of the class.
+ */
 export const KNOWN_EVERY_MS: Milliseconds = 4_000;
 
 const JITTER = 0.1;
@@ -242,7 +244,7 @@ class ComparedClock {
     return jump;
   }
 
-  /** False once it is sure that a clock drifts more than the error bounds assume: they may not hold. */
+  /** False once a clock is known to drift more than `ASSUMED_DRIFT_PPM`. The error bounds may then be wrong. */
   get asAssumed(): boolean {
     const drift = this.meter.drift();
     return drift === null || Math.abs(drift.ppm) - drift.errorPpm <= 2 * ASSUMED_DRIFT_PPM;

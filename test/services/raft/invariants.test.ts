@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { MAX_GROUPS, RaftInvariants } from '#src/services/raft/invariants.ts';
+import { MAX_CONFIGURATIONS, RaftInvariants } from '#src/services/raft/invariants.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { Life } from '../../support/life.ts';
@@ -127,7 +127,7 @@ test('INV-7 memory has an end: the oldest statements and groups are forgotten', 
   const differs = (index: number) =>
     foundIn(eventsOf([...applied, applies(B, index, 2)]), new RaftInvariants(10)).length;
   expect([differs(1), differs(11)]).toEqual([0, 1]);
-  const groups = Array.from({ length: MAX_GROUPS + 1 }, (_, i) => leads(A, 1, { group: `g${i}` }));
+  const groups = Array.from({ length: MAX_CONFIGURATIONS + 1 }, (_, i) => leads(A, 1, { group: `g${i}` }));
   const rivals = (group: string) => wrong(...groups, leads(B, 1, { group })).length;
   expect([rivals('g0'), rivals('g1')]).toEqual([0, 1]);
 });
