@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { NodeId } from '#src/vocabulary.ts';
-import { BadCode, PLACE, STUDENTS_FOLDER, toScript } from '#client/sandbox/script.ts';
+import { BadCode, FILE_AND_LINE, STUDENTS_FOLDER, toScript } from '#client/sandbox/script.ts';
 import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
 import { QuickJsEngine, MAX_MEMORY_MB, type EngineHost, GuestError } from './quickjs.ts';
 
@@ -116,7 +116,7 @@ export class Sandbox {
   }
 
   /** While tracing, the line of the call that is being carried out, such as `raft.ts:57`. */
-  readonly lineNow = (): string | null => PLACE.exec(this.trace)?.slice(1).join(':') ?? null;
+  readonly lineNow = (): string | null => FILE_AND_LINE.exec(this.trace)?.slice(1).join(':') ?? null;
 
   private load(engine: QuickJsEngine): unknown {
     if (this.loaded.has(engine)) return this.loaded.get(engine);
@@ -218,7 +218,7 @@ export const dependsOnComputer = (error: unknown): boolean =>
 /** Adds the student's line, if the error has none yet and the trace shows one. */
 function withSourceLine(error: Error, trace: string): Error {
   if (dependsOnComputer(error) || (error instanceof BadCode && error.problem.file !== null)) return error;
-  const [, file = null, line] = PLACE.exec(trace) ?? [];
+  const [, file = null, line] = FILE_AND_LINE.exec(trace) ?? [];
   const message = error instanceof WebAssembly.RuntimeError ? 'It crashed the JavaScript engine.' : error.message;
   return new BadCode({ message, file, line: line === undefined ? null : Number(line) });
 }

@@ -34,7 +34,10 @@
   onDestroy(() => replays.stop());
 
   const board = $derived(boards.edition(props.edition ?? boards.editionAt(scene.at) ?? 0));
-  /** A scene comes four times a second. The boards are only drawn again if this text changes. */
+  /**
+   * A new scene arrives four times a second, but the boards are only drawn again when `text`, their fingerprint,
+   * changes.
+   */
   const latest = $derived.by(() => {
     const phase = boardPhaseOf(board, scene);
     const edits = board.intents(scene.at);

@@ -8,7 +8,7 @@
     kind: FieldKind;
     parts: readonly (ComparedPart | Fold)[];
     authorOf: AuthorOf;
-    /** False among siblings, where it's obvious that they share parts. */
+    /** Whether to mark parts that appear twice. False among siblings, where it's obvious that they share parts. */
     marksCopies?: boolean;
   }
   const { kind, parts, authorOf, marksCopies = true }: Props = $props();

@@ -9,7 +9,7 @@
   interface Props {
     comparison: Comparison;
     authorOf: AuthorOf;
-    /** For the last row of a lecture hall. It's meant for two or three engines. */
+    /** Type that can be read from the back of a lecture hall. It only has room for two or three engines. */
     large: boolean;
   }
   const { comparison, authorOf, large }: Props = $props();
@@ -220,7 +220,10 @@
       font-size: clamp(var(--size-small), 1.4cqw, 1.2rem);
     }
 
-    /* The first field is the worst. Its reason will do, and the others are under 'All ways of merging'. */
+    /*
+     * The field with the worst result comes first, and only that result is explained. The other explanations are under
+     * 'All ways of merging'.
+     */
     .several section + section .why {
       display: none;
     }

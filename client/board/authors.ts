@@ -14,7 +14,7 @@ export interface Author {
 /** Null for what was there before anybody wrote. It's drawn plainly. */
 export type AuthorOf = (node: NodeId) => Author | null;
 
-/** In a class, colours repeat. That's why verdicts name people. */
+/** A class has more authors than colours, so verdicts give people's names and don't rely on colour. */
 export function nthAuthor(nth: number, name: string): Author {
   return { name, colour: COLOURS[nth % COLOURS.length]!, line: UNDERLINES[nth % UNDERLINES.length]! };
 }

@@ -25,7 +25,7 @@ export type BoardPhase =
   /** `away`: nodes that are still cut off. */
   | { readonly kind: 'merged'; readonly seen: Seen; readonly sides: readonly Side[]; readonly away: readonly NodeId[] };
 
-/** More don't fit side by side. */
+/** The boards of more sides than this don't fit next to each other. */
 export const MAX_SIDES = 4;
 
 /** The class counts as merged while at most this share is cut off, so that a few pulled plugs don't hide a merge. */
@@ -43,7 +43,10 @@ export function boardPhaseOf(board: WatchedBoard, scene: Scene): BoardPhase {
   return others.length > 0 ? { kind: 'apart', sides: inOrder(sides, scene) } : { kind: 'together', seen: main.seen };
 }
 
-/** By name, so that a side stays where it is when the class heals. If there are many, the largest come first. */
+/**
+ * Sorts the sides by name, so that a side stays where it is when the class heals. If there are too many to show, the
+ * largest come first.
+ */
 function inOrder(sides: readonly Side[], scene: Scene): Side[] {
   const places = new Map(scene.nodes.map(({ id }, place) => [id, place]));
   const byName = (a: NodeId, b: NodeId) => (places.get(a) ?? places.size) - (places.get(b) ?? places.size);

@@ -4,7 +4,7 @@ import type { Edit } from '#src/merge/intent.ts';
 import { Replay, type Merged } from '#src/merge/replay.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 
-/** The time for replaying in one drawing. A long board takes several, and the page stays responsive in between. */
+/** How long one redraw may spend on replaying edits. A long board takes several, so the page stays responsive. */
 const SLICE_MS: Milliseconds = 25;
 
 /** Follows a growing list of edits with a replay for each engine that a page shows. */

@@ -38,7 +38,10 @@ export const ENGINE_ORDER: readonly EngineName[] = [
   'loro',
 ];
 
-/** Two engines only differ from their neighbours in one kind of field. */
+/**
+ * Whether this engine is worth showing for this kind of field. `lww-paragraph` and `yjs-read-write` are variants of
+ * other engines, and only differ from them for texts and for counters respectively.
+ */
 export function isOfInterest(engine: EngineName, kind: FieldKind): boolean {
   return (engine !== 'lww-paragraph' || kind === 'text') && (engine !== 'yjs-read-write' || kind === 'counter');
 }
@@ -116,14 +119,14 @@ function onlyTheLatest(engine: EngineName, kind: FieldKind): string {
   if (engine === 'lww-hybrid') return 'A better clock doesn’t help, because neither had seen the other’s edit.';
   if (engine === 'lww-paragraph' && kind === 'text')
     return 'Both wrote in one paragraph, and only its latest version stays.';
-  const whole = {
+  const unitByKind = {
     text: 'version of the whole text',
     list: 'version of the whole list',
     counter: 'total',
     value: 'value',
     set: 'edit of each item',
   };
-  return `Somebody else wrote later, and only the latest ${whole[kind]} stays.`;
+  return `Somebody else wrote later, and only the latest ${unitByKind[kind]} stays.`;
 }
 
 function tieBreaker(engine: EngineName): string {

@@ -18,7 +18,7 @@ export function verdictOf(findings: Findings, lines: readonly CheckLine[]): Chec
   const { problem, server, paths } = findings;
   const first = (mark: Mark) => lines.find((each) => each.mark === mark);
   const failure = first('✕');
-  // The last warning wins, because what two devices have found says more than what one has.
+  // The last warning wins, because later lines come from testing two devices, which says more than testing one.
   const warning = lines.findLast(({ mark }) => mark === '!');
   if (problem) return line('✕', 'Nothing can be checked here.', problem);
   if (first('…') && server !== 'gone') return line('…', 'Checking…', 'This takes some seconds.');
@@ -54,7 +54,7 @@ function udpLine(findings: Findings): CheckLine {
     ? `UDP port ${port} must pass the Wi-Fi, and the firewall of the computer that runs Netsplit.`
     : 'UDP port 3478 must be free when Netsplit starts.';
   const text = 'UDP does not reach the server.';
-  // If the relay doesn't answer either, its own line says what follows.
+  // If the relay doesn't answer either, the advice is in the relay's own line.
   if (isDirect(findings) || relay === 'silent') return line('–', text, fix);
   if (relay === 'missing') return line('✕', text, fix);
   return line('!', text, `Every lab works like that. For direct links, ${fix}`);

@@ -13,11 +13,11 @@ import type { Signal } from '#src/wire/signaling-messages.ts';
 const DATAGRAM_CHANNEL = 10;
 const MANAGEMENT_CHANNEL = 12;
 
-/** Enough for a fast LAN, and a bye waits for less than a second. */
+/** How much the browser may buffer: enough to fill a fast LAN, but a bye waits behind it for less than a second. */
 const STREAM_HIGH_WATER_BYTES = 256 * 1024;
 const STREAM_LOW_WATER_BYTES = 64 * 1024;
 
-/** Four of the largest frames. */
+/** Room for four frames of the largest size. */
 export const MAX_STREAM_BACKLOG_BYTES = 4 * 1024 * 1024;
 
 /** If this much is waiting, new datagrams are dropped, because old ones are of no use. */
@@ -154,7 +154,7 @@ export class Connection {
     return this.#management.bufferedAmount;
   }
 
-  /** Small, rare, and never affected by faults. */
+  /** Management messages are small and rare, and the teacher's faults never affect them. */
   sendManagement(bytes: Uint8Array): void {
     if (this.#management.readyState === 'open') {
       this.#management.send(bytes as Uint8Array<ArrayBuffer>);

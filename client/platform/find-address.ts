@@ -1,6 +1,6 @@
 import type { Milliseconds } from '#src/vocabulary.ts';
 
-/** An answer takes milliseconds. The rest is enough to resend a lost packet four times. */
+/** A server answers within milliseconds, but this leaves time to resend a lost packet four times. */
 const TIMEOUT_MS: Milliseconds = 5_000;
 
 /** Whether ICE finds a candidate of this kind: `srflx` comes from STUN, `relay` from TURN. */

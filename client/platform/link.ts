@@ -449,7 +449,7 @@ export function isCallerOf(self: NodeId, other: NodeId): boolean {
   return even === self < other;
 }
 
-/** When the last nonce was made. No two are of the same millisecond. */
+/** When the last nonce was made. Each nonce gets a later millisecond than the one before. */
 let lastNonceAt: Milliseconds = 0;
 
 const BYE_FLUSH_MS: Milliseconds = 40;
@@ -465,14 +465,14 @@ const SHORT_HEAD_START_MS: Milliseconds = 250;
 /** Browsers may switch from their first path to a better one, or to a relay. */
 const PATH_CHECK_EVERY_MS: Milliseconds = 10_000;
 
-/** As long as a node ignores a neighbour that sends invalid frames. */
+/** How long to ignore a tab that has sent garbage. A node ignores a neighbour's invalid frames for the same time. */
 const IGNORE_MS: Milliseconds = 30_000;
 
 /** An honest tab backs off, so it makes about six requests in six seconds. More than this many are ignored. */
 const MAX_REQUESTS = 10;
 const REQUEST_WINDOW_MS: Milliseconds = 10_000;
 
-/** The caller doesn't need a knock. If it hasn't called by then, something was lost. */
+/** The caller normally calls without being asked. If no call has come after this long, the other tab knocks. */
 const KNOCK_AFTER_MS: Milliseconds = 1_500;
 
 /**

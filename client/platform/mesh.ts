@@ -16,13 +16,16 @@ import { randomUnit } from './random.ts';
 import type { Timers } from './timers.ts';
 import { WantedLinks } from './wanted-links.ts';
 
-/** As long as the server keeps a seat. If a tab hasn't found another path by then, it won't. */
+/**
+ * How long a member that the server no longer lists is kept after its link has closed, in case it finds another path.
+ * The server waits just as long for a member that has disconnected.
+ */
 const UNLISTED_GRACE_MS: Milliseconds = 60_000;
 
-/** As many as fit into a room. A longer roster is wrong. */
+/** A room can't hold more members, so a longer roster is invalid. */
 const MAX_MEMBERS = MAX_CAPACITY + MAX_OBSERVERS;
 
-/** Enough for a room that was refilled a few times. */
+/** How many names of former nodes are remembered: enough for a room that was refilled a few times. */
 export const MAX_NAMES_KEPT = 256;
 
 /** Who has cut a link: the teacher, this tab's student, or the one at the other end. */
@@ -74,7 +77,7 @@ export class Mesh implements Transport, Links, LinkOwner {
   readonly counters = {
     staleSignals: 0,
     strangerSignals: 0,
-    /** A neighbour has passed them on, but their sender hasn't signed them. */
+    /** Signals that a neighbour has forwarded without a valid signature of their sender. */
     forgedSignals: 0,
     introductionsPassed: 0,
     introductionsUnreachable: 0,
@@ -188,7 +191,7 @@ export class Mesh implements Transport, Links, LinkOwner {
     }
     const isAccepted = this.#linkTo(from).signal(route, nonce, signal);
     if (!isAccepted) this.counters.staleSignals++;
-    // A call closes a link that only looked open.
+    // A new call closes any old link that only looked open, so the peer's wish for a link is recorded afterwards.
     else if (isCall) this.#wanted.setWantedByPeer(from, true);
   }
 
@@ -364,7 +367,7 @@ export class Mesh implements Transport, Links, LinkOwner {
     const { chosen } = this.#wanted;
     if (ids === chosen || (ids !== null && chosen?.size === ids.size && [...ids].every((id) => chosen.has(id)))) return;
     this.#wanted.chosen = ids;
-    // A node must not hear about links during a step.
+    // Deferred, because a node must not be told about links in the middle of one of its steps.
     queueMicrotask(() => {
       for (const member of this.members()) {
         if (this.#isNode(member.id) && !this.#wanted.isWantedHere(member.id))
@@ -526,8 +529,8 @@ export class Mesh implements Transport, Links, LinkOwner {
   }
 
   /**
-   * Keeps of a peer's claims about a member only what a peer may say. Only the server says who teaches, and which names
-   * are taken. While it's down, this tab makes the names unique.
+   * Removes from a peer's description of a member whatever only the server may decide: who teaches, and which names are
+   * taken. While the server is down, this tab makes the names unique.
    */
   #sanitiseMember(claimed: Member): Member {
     const known = this.#members.get(claimed.id);
@@ -601,7 +604,7 @@ export class Mesh implements Transport, Links, LinkOwner {
   }
 }
 
-/** A false candidate only leads to nowhere, so it needs no signature. There are many of them. */
+/** ICE candidates need no signature: there are many of them, and a forged one only leads nowhere. */
 function isSigned({ type }: Signal): boolean {
   return type !== 'candidate';
 }

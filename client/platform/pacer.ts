@@ -14,10 +14,10 @@ export function callsAtOnce(others: number): number {
   return others < SMALL_CLASS ? SMALL_CLASS : CALLS_IN_A_LARGE_CLASS;
 }
 
-/** One call may be to a tab that never answers, and mustn't hold up the others. */
+/** At least two, because one call may be to a tab that never answers, and mustn't hold up the others. */
 const MIN_CALLS_AT_ONCE = 2;
 
-/** A slower call had to queue somewhere, because other tabs need the same machine. */
+/** A call that takes longer than this has had to queue, because other tabs need the same machine. */
 export const SLOW_CALL_MS: Milliseconds = 1_500;
 
 /** Starts a few calls at a time, in order. The limit adapts like TCP's congestion window. */

@@ -9,9 +9,12 @@ export interface PathRaceOptions {
   readonly isCaller: boolean;
   readonly ice: IceSetup;
   readonly timers: Pick<Timers, 'after' | 'now'>;
-  /** How long the direct connection may look for a path after the other side's latest signal, if both are idle. */
+  /**
+   * How long the direct connection may look for a path after the other side's latest signal, before the relay is tried
+   * as well. Busy machines get extra time.
+   */
   readonly headStartMs: Milliseconds;
-  /** False if an earlier attempt has timed out. A filter may let the search pass, and nothing after it. */
+  /** False if an earlier attempt has timed out: a firewall may let ICE's checks through, and then block the data. */
   readonly trustsDirectPath: boolean;
 }
 

@@ -1,12 +1,18 @@
 import { dirname, join, resolve } from 'node:path';
 import { build, type Plugin, type Rolldown } from 'vite';
 
-/** Browsers with `light-dark()`. The build's replacement for older ones would ignore the chosen theme. */
+/**
+ * The oldest browsers that support CSS `light-dark()`. For older ones, the build would replace that function with code
+ * that ignores the chosen theme.
+ */
 export const BROWSERS = ['chrome123', 'edge123', 'firefox121', 'safari17.5'];
 
 const SANDBOXED = '?sandboxed';
 
-/** `import program from './worker.ts?sandboxed'` is a whole program as text: in the sandbox it can't load anything. */
+/**
+ * A Vite plugin: `import program from './worker.ts?sandboxed'` gives that module, bundled with all its imports, as one
+ * string. Code in the sandbox can't load any files, so it has to arrive in one piece.
+ */
 export function sandboxed(): Plugin {
   return {
     name: 'sandboxed',

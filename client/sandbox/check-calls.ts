@@ -13,14 +13,14 @@ export function checkMessage(
 ): void {
   const schema = Object.hasOwn(messages, type) ? messages[type] : undefined;
   if (!schema) throw new Error(`There’s no message ‘${type}’, only ${Object.keys(messages).join(', ')}.`);
-  const stranger = to.find((id) => !group.includes(id));
-  if (to.length > 0 && (stranger !== undefined || to.includes(undefined as never)))
-    throw new Error(`You can’t send to ‘${stranger}’: it isn’t in your group.`);
+  const outsider = to.find((id) => !group.includes(id));
+  if (to.length > 0 && (outsider !== undefined || to.includes(undefined as never)))
+    throw new Error(`You can’t send to ‘${outsider}’: it isn’t in your group.`);
   const problem = problemWith(v.object(schema[0]), body);
   if (problem) throw new Error(`‘${type}’ can’t be sent like this. ${problem}`);
 }
 
-/** The class goes on without a node that reports anything else. This throws before that. */
+/** Throws if a report doesn't match the lab's schema. A class would silently go on without the node that sent it. */
 export function checkReport(lab: AnyLab, report: unknown): void {
   const problem = problemWith(reportSchemaOf(lab), report);
   if (problem) throw new Error(`This can’t be reported. ${problem}`);

@@ -4,8 +4,9 @@ import type { Player, Raft } from '#src/services/raft/contract.ts';
 import { countTurn, EndlessLoop, restartTurns, insertTurnCounters } from './guard.ts';
 import { linkLab } from './link.ts';
 import { type CodeProblem, type ProtocolCode, RAFT_FILE } from './protocol-code.ts';
-import { BadCode, PLACE, STUDENTS_FOLDER, toScript } from './script.ts';
+import { BadCode, FILE_AND_LINE, STUDENTS_FOLDER, toScript } from './script.ts';
 
+/** Compiles and links a lab's files, with a guard against endless loops. Only call this in a sandbox or a test. */
 export function compileLab(name: string, code: ProtocolCode): AnyLab {
   const lab = linkLab(name, (file) => {
     const text = code[file];
@@ -14,14 +15,14 @@ export function compileLab(name: string, code: ProtocolCode): AnyLab {
       functionOf(file, text, ['exports', 'require', 'countTurn'])(exports, require, countTurn);
   });
   const create: AnyLab['protocol']['create'] = (host) => {
-    // A class begins, or a node restarts.
+    // A simulated class begins or a node restarts, so the guard against endless loops counts from 0 again.
     restartTurns();
     return lab.protocol.create(host);
   };
   return { ...lab, protocol: { ...lab.protocol, create } };
 }
 
-/** Each life of each node has its own variables. */
+/** Compiles a student's Raft. The module is run again for each incarnation of each node, so they share no variables. */
 export function compileRaft(text: string): Raft {
   const load = functionOf(RAFT_FILE, text, ['exports', 'countTurn']);
   return (host) => {
@@ -34,24 +35,25 @@ export function compileRaft(text: string): Raft {
   };
 }
 
-function functionOf(file: string, text: string, names: readonly string[]): (...given: unknown[]) => void {
-  const code = toScript(file, text, (plain) => insertTurnCounters(plain, 'countTurn'));
+function functionOf(file: string, text: string, parameters: readonly string[]): (...args: unknown[]) => void {
+  const code = toScript(file, text, (source) => insertTurnCounters(source, 'countTurn'));
   // reason: running what a student has written is what the sandbox is for.
-  return (0, eval)(`(function (${names.join()}) {${code}\n})\n//# sourceURL=${STUDENTS_FOLDER}${file}`) as never;
+  return (0, eval)(`(function (${parameters.join()}) {${code}\n})\n//# sourceURL=${STUDENTS_FOLDER}${file}`) as never;
 }
 
-/** The line of the protocol that is running now. The lab's own files don't count. */
+/** The protocol's line that is running now, such as 'commit.ts:12'. Skips the files that only describe the lab. */
 export function lineNow(): string | null {
-  const places = (new Error().stack ?? '').split('\n').flatMap((line) => PLACE.exec(line) ?? []);
-  for (let i = 0; i < places.length; i += 3)
-    if (!['lab.ts', 'story.ts'].includes(places[i + 1]!)) return `${places[i + 1]}:${places[i + 2]}`;
+  const matches = (new Error().stack ?? '').split('\n').flatMap((line) => FILE_AND_LINE.exec(line) ?? []);
+  for (let i = 0; i < matches.length; i += 3)
+    if (!['lab.ts', 'story.ts'].includes(matches[i + 1]!)) return `${matches[i + 1]}:${matches[i + 2]}`;
   return null;
 }
 
+/** Turns anything that a student's code has thrown into a message with a file and a line. */
 export function problemOf(error: unknown): CodeProblem {
   if (error instanceof BadCode) return error.problem;
   const { message = String(error), stack = '' } = error as Error;
-  const [, file = null, line] = PLACE.exec(stack) ?? [];
+  const [, file = null, line] = FILE_AND_LINE.exec(stack) ?? [];
   const isEndless = error instanceof EndlessLoop;
   return { message, file, line: isEndless ? error.line : line === undefined ? null : Number(line) };
 }

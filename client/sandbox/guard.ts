@@ -1,10 +1,13 @@
 import { parser } from '@lezer/javascript';
 
-/** In virtual time, a protocol can loop for ever. To stop it, each loop and each function counts its turns. */
+/**
+ * Guards against endless loops in students' code. Each iteration of a loop and each call of a function counts as one
+ * turn, and too many turns throw an `EndlessLoop`.
+ */
 
 const typescript = parser.configure({ dialect: 'ts' });
 
-/** This parser can’t read `a! += 1`, so it gets `a  += 1`. */
+/** This parser can’t read `a! += 1`, so the `!` is replaced with a space, which keeps all positions. */
 const parse = (code: string) => typescript.parse(code.replace(/([\w$)\]])!(?=\s)/g, '$1 '));
 
 const LOOPS = ['WhileStatement', 'ForStatement', 'DoStatement'];
@@ -16,7 +19,7 @@ const MAX_TURNS = 3_000_000;
 
 let turns = 0;
 
-/** Call this before each class, or each step in a real one. */
+/** Resets the count. Call this before each simulated class, or before each step of a node in a real class. */
 export function restartTurns(): void {
   turns = 0;
 }
@@ -46,13 +49,13 @@ export function unreadable(code: string): number | null {
   return at === null ? null : lineAt(code, at);
 }
 
-/** Into every loop and function. No line moves. */
-export function insertTurnCounters(code: string, call: string): string {
+/** Inserts a call of the function named `counterName` into every loop and function. Line numbers stay the same. */
+export function insertTurnCounters(code: string, counterName: string): string {
   const inserted: (readonly [at: number, text: string])[] = [];
   parse(code).iterate({
     enter: ({ name, node }) => {
       // A function, because `lineAt` is too slow to call for every node.
-      const count = () => `${call}(${lineAt(code, node.from)});`;
+      const count = () => `${counterName}(${lineAt(code, node.from)});`;
       if (LOOPS.includes(name)) {
         const body = name === 'DoStatement' ? node.firstChild?.nextSibling : node.lastChild;
         if (body) inserted.push([body.from, `{${count()}`], [body.to, '}']);
@@ -62,28 +65,28 @@ export function insertTurnCounters(code: string, call: string): string {
     },
   });
   // Nested loops without braces start at the same place. The sort is stable, so the outer one stays first.
-  const parts = inserted.sort(([a], [b]) => a - b);
-  let [result, last] = ['', 0];
-  for (const [at, text] of parts) {
-    result += code.slice(last, at) + text;
-    last = at;
+  const insertions = inserted.sort(([a], [b]) => a - b);
+  let [result, copiedUpTo] = ['', 0];
+  for (const [at, text] of insertions) {
+    result += code.slice(copiedUpTo, at) + text;
+    copiedUpTo = at;
   }
-  return result + code.slice(last);
+  return result + code.slice(copiedUpTo);
 }
 
 const lineAt = (code: string, at: number): number => code.slice(0, at).split('\n').length;
 
-/** By the name of the function, method or constant, with braces. */
+/** Where each function's body is, including its braces, by the name of the function, method or constant. */
 export function bodiesOf(code: string): ReadonlyMap<string, { readonly from: number; readonly to: number }> {
   const bodies = new Map<string, { from: number; to: number }>();
   parse(code).iterate({
     enter: ({ name, node }) => {
       if (!FUNCTIONS.includes(name)) return;
       const body = node.getChild('Block');
-      const holder = name === 'ArrowFunction' ? node.parent : node;
-      const named = holder?.getChild('VariableDefinition') ?? holder?.getChild('PropertyDefinition');
-      const id = named && code.slice(named.from, named.to);
-      // A method may have the name of the function that it calls.
+      const declaration = name === 'ArrowFunction' ? node.parent : node;
+      const nameNode = declaration?.getChild('VariableDefinition') ?? declaration?.getChild('PropertyDefinition');
+      const id = nameNode && code.slice(nameNode.from, nameNode.to);
+      // The first definition wins, because a later method may have the same name as the function that it calls.
       if (body && id && !bodies.has(id)) bodies.set(id, { from: body.from, to: body.to });
     },
   });

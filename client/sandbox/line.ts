@@ -4,53 +4,61 @@ import type { CodeProblem } from './protocol-code.ts';
 import type { Sandbox } from './sandbox.ts';
 
 /** Code that is still busy with one step after this time is stopped. */
-const SILENT_MS = 3_000;
+const STEP_TIMEOUT_MS = 3_000;
 
 /** An old phone may need this long to load the sandbox. */
-const LOADING_MS = 20_000;
+const LOAD_TIMEOUT_MS = 20_000;
 
-/** The busiest lab makes a tenth of them. */
-const MAX_CALLS_A_SECOND = 2_000;
+/** The busiest built-in protocol makes a tenth as many calls to its host. */
+const MAX_CALLS_PER_SECOND = 2_000;
 
 /** The code shares the node's timers with all other protocols, and mustn't use them up. */
 const MAX_PENDING = 2_000;
 
-/** `callback` is the one to run, or what to cancel. */
-export type Deeds = { readonly [call: string]: (callback: number, ...args: never[]) => unknown };
+/**
+ * Carry out the calls that sandboxed code makes, by the call's name. `callback` is the id of the callback to run when
+ * the call is done or, for `cancel`, of the call to cancel.
+ */
+export type CallHandlers = { readonly [call: string]: (callback: number, ...args: never[]) => unknown };
 
 export interface LineOptions {
   readonly sandbox: Sandbox;
+  /** Makes the first message to the sandbox, which has the code to run. */
   readonly order: () => object | Promise<object>;
-  readonly does: (line: Line) => Deeds;
+  readonly handlersFor: (line: Line) => CallHandlers;
   readonly clocks: () => ToPlayer['clocks'];
   /** Runs something as a step of the node. */
-  readonly within: (act: () => void) => void;
+  readonly within: (step: () => void) => void;
   readonly onFailed: (problem: CodeProblem) => void;
 }
 
-/** Between a node and somebody's code in the sandbox. */
+/**
+ * The node's end of the message channel to a student's code in the sandbox; `inside-line.ts` is the other end. Code
+ * that throws, hangs or floods the node is stopped, and the node goes on.
+ */
 export interface Line {
-  /** What the code has started, and may cancel. */
+  /** Cancels the code's pending timers and calls, by the id of their callback. */
   readonly cancels: Map<number, Cancel>;
-  readonly back: (callback: number) => (...args: readonly unknown[]) => void;
-  /** A message for the code. `answer` gets its reply. */
-  readonly tell: (event: string, args: readonly unknown[], answer?: (body: never) => void) => void;
+  /** Returns a function that runs the code's callback with this id, inside the sandbox. */
+  readonly callbackFor: (callback: number) => (...args: readonly unknown[]) => void;
+  /** Hands the code an event: 'start', or a message. `answer` gets the code's reply. */
+  readonly deliver: (event: string, args: readonly unknown[], answer?: (body: never) => void) => void;
   readonly end: () => void;
 }
 
-export function openLine({ sandbox, order, does, clocks, within, onFailed }: LineOptions): Line {
+export function openLine({ sandbox, order, handlersFor, clocks, within, onFailed }: LineOptions): Line {
   const cancels: Line['cancels'] = new Map();
-  const answers = new Map<number, (body: never) => void>();
-  let questions = 0;
-  let calls = { since: 0, count: 0 };
+  const replyHandlers = new Map<number, (body: never) => void>();
+  let lastRequestId = 0;
+  let callsThisSecond = { since: 0, count: 0 };
   /** Steps that the code hasn't finished. The first one is loading. */
-  let steps = 1;
-  let silence = 0;
+  let unfinishedSteps = 1;
+  let watchdog = 0;
   let isOver = false;
 
   const end = () => {
     isOver = true;
-    clearTimeout(silence);
+    clearTimeout(watchdog);
     for (const cancel of cancels.values()) cancel();
   };
   const fail = (problem: CodeProblem) => {
@@ -59,23 +67,23 @@ export function openLine({ sandbox, order, does, clocks, within, onFailed }: Lin
     sandbox.stop();
     within(() => onFailed(problem));
   };
-  const expectAnswer = (withinMs = SILENT_MS) => {
-    clearTimeout(silence);
-    if (steps > 0)
-      silence = window.setTimeout(
+  const resetWatchdog = (withinMs = STEP_TIMEOUT_MS) => {
+    clearTimeout(watchdog);
+    if (unfinishedSteps > 0)
+      watchdog = window.setTimeout(
         () => fail(problem('It didn’t come back. Is there something that never ends?')),
         withinMs,
       );
   };
-  const started = Promise.all([sandbox.start(), order()]).then(([port, first]) => {
-    port.postMessage(first);
+  const started = Promise.all([sandbox.start(), order()]).then(([port, firstOrder]) => {
+    port.postMessage(firstOrder);
     port.onmessage = ({ data }: MessageEvent<FromPlayer>) => {
       const now = performance.now();
-      if (now - calls.since > 1_000) calls = { since: now, count: 0 };
-      calls.count += 1;
-      if (calls.count > MAX_CALLS_A_SECOND)
+      if (now - callsThisSecond.since > 1_000) callsThisSecond = { since: now, count: 0 };
+      callsThisSecond.count += 1;
+      if (callsThisSecond.count > MAX_CALLS_PER_SECOND)
         return fail(problem('It sends too much: more than 2,000 calls in a second.'));
-      if (!isOver) within(() => obey(data));
+      if (!isOver) within(() => handleCall(data));
     };
     return port;
   });
@@ -85,50 +93,50 @@ export function openLine({ sandbox, order, does, clocks, within, onFailed }: Lin
     void started.then((port) => {
       if (isOver) return;
       port.postMessage({ clocks: now, event, callback, args } satisfies ToPlayer);
-      steps += 1;
-      if (steps === 1) expectAnswer();
+      unfinishedSteps += 1;
+      if (unfinishedSteps === 1) resetWatchdog();
     });
   };
   const line: Line = {
     cancels,
     end,
-    back:
+    callbackFor:
       (callback) =>
       (...args) => {
         cancels.delete(callback);
         dispatch(null, callback, args);
       },
-    tell: (event, args, answer) => {
-      if (answer) answers.set(++questions, answer);
-      dispatch(event, answer ? questions : 0, args);
+    deliver: (event, args, answer) => {
+      if (answer) replyHandlers.set(++lastRequestId, answer);
+      dispatch(event, answer ? lastRequestId : 0, args);
     },
   };
-  const deeds: Deeds = {
-    ...does(line),
+  const handlers: CallHandlers = {
+    ...handlersFor(line),
     cancel: (callback) => {
       cancels.get(callback)?.();
       cancels.delete(callback);
     },
     done: (callback, answer?: never) => {
       if (callback !== 0) {
-        answers.get(callback)?.(answer!);
-        return answers.delete(callback);
+        replyHandlers.get(callback)?.(answer!);
+        return replyHandlers.delete(callback);
       }
-      steps -= 1;
-      expectAnswer();
+      unfinishedSteps -= 1;
+      resetWatchdog();
     },
     failed: (_callback, problem: CodeProblem) => fail(problem),
   };
-  const obey = ({ call, callback, args }: FromPlayer) => {
+  const handleCall = ({ call, callback, args }: FromPlayer) => {
     try {
-      if (!Object.hasOwn(deeds, call)) throw new Error('It sent something that I can’t read.');
-      deeds[call]!(callback, ...(args as never[]));
+      if (!Object.hasOwn(handlers, call)) throw new Error('It sent something that I can’t read.');
+      handlers[call]!(callback, ...(args as never[]));
       if (cancels.size > MAX_PENDING) throw new Error('It has more than 2,000 timers and calls under way at once.');
     } catch (error) {
       fail(problem((error as Error).message));
     }
   };
-  expectAnswer(LOADING_MS);
+  resetWatchdog(LOAD_TIMEOUT_MS);
   return line;
 }
 

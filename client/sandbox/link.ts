@@ -35,8 +35,8 @@ export function linkLab(name: string, moduleOf: (file: string) => Module | undef
   const load = (path: string): object => {
     if (path === 'valibot') return valibot;
     const address = resolved(folder + path);
-    const known = loaded.get(address);
-    if (known) return known;
+    const cached = loaded.get(address);
+    if (cached) return cached;
     const module = address.startsWith(folder) ? moduleOf(address.slice(folder.length)) : undefined;
     const exports = module ? {} : sharedModule(address);
     if (!exports) throw new Error(`There’s no ‘${path}’ to import.`);
@@ -45,7 +45,7 @@ export function linkLab(name: string, moduleOf: (file: string) => Module | undef
     return exports;
   };
   const { default: lab } = load('./lab.ts') as { default: AnyLab };
-  return { ...lab, protocol: strict(lab) };
+  return { ...lab, protocol: withChecks(lab) };
 }
 
 /** Code that students have saved, or have handed in, may still import from these former places. */
@@ -57,7 +57,7 @@ const MOVED = [
 ] as const;
 
 function sharedModule(address: string): object | undefined {
-  const parts = MOVED.flatMap(([was, is]) => SHARED[`../../${address.replace(was, is)}`] ?? []);
+  const parts = MOVED.flatMap(([oldPath, newPath]) => SHARED[`../../${address.replace(oldPath, newPath)}`] ?? []);
   return SHARED[`../../${address}`] ?? (parts.length > 0 ? (Object.assign({}, ...parts) as object) : undefined);
 }
 
@@ -71,8 +71,8 @@ function resolved(path: string): string {
   return parts.join('/');
 }
 
-/** Throws for messages and reports that the class wouldn’t accept. */
-function strict(lab: AnyLab): LabProtocol<AnyLabTypes> {
+/** The lab's protocol with a host that throws for any message or report that the class wouldn’t accept. */
+function withChecks(lab: AnyLab): LabProtocol<AnyLabTypes> {
   const { protocol } = lab;
   return {
     ...protocol,
@@ -93,9 +93,9 @@ function strict(lab: AnyLab): LabProtocol<AnyLabTypes> {
           check(to, type, body);
           return host.callUntil(isEnough, to, type, body, onEnd);
         },
-        report: (some) => {
-          checkReport(lab, some);
-          host.report(some);
+        report: (fields) => {
+          checkReport(lab, fields);
+          host.report(fields);
         },
       });
     },

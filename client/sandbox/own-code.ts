@@ -1,12 +1,12 @@
 import type { ProtocolCode } from './protocol-code.ts';
 
-/** Stored in the student's browser, for each lab. */
+/** A student's version of one lab's protocol, as it's stored in their browser. */
 export interface OwnCode {
   /** Only the files that differ from the built-in ones. */
   readonly changed: ProtocolCode;
   /** Whether the student began with a bug to find. */
   readonly hadBug: boolean;
-  /** Whether it plays in the class. */
+  /** Whether the student's node runs this code in class, instead of the built-in protocol. */
   readonly isUsed: boolean;
 }
 

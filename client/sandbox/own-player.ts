@@ -5,12 +5,12 @@ import type { Signer } from '#src/runtime/environment.ts';
 import { SECRET_KEY_BYTES } from '#src/runtime/key-pair.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import { checkMessage, checkReport } from './check-calls.ts';
-import { type Deeds, type Line, type LineOptions, openLine } from './line.ts';
+import { type CallHandlers, type Line, type LineOptions, openLine } from './line.ts';
 import type { Call, PlayOrder } from './player-messages.ts';
 import type { ProtocolCode } from './protocol-code.ts';
 import { Sandbox } from './sandbox.ts';
 
-/** In a sandbox, because a student's code may be wrong or hostile. */
+/** A student's own protocol runs in a sandbox, because the code may be wrong or hostile. */
 
 interface OwnPlayerOptions extends Pick<LineOptions, 'within' | 'onFailed'> {
   readonly lab: AnyLab;
@@ -23,13 +23,13 @@ interface OwnPlayerOptions extends Pick<LineOptions, 'within' | 'onFailed'> {
   readonly issuerKey: string;
 }
 
-/** A new round stops the code of the previous one. */
+/** Runs a student's own protocol on this node, one round at a time: a new round stops the code of the previous one. */
 export class OwnPlayers {
   readonly #sandbox = new Sandbox();
-  #last: Line | null = null;
+  #currentLine: Line | null = null;
 
   play({ lab, changed, host, round, signer, room, issuerKey, ...rest }: OwnPlayerOptions): Player<AnyLabTypes> {
-    this.#last?.end();
+    this.#currentLine?.end();
     const delegation = delegate(signer, round, crypto.getRandomValues(new Uint8Array(SECRET_KEY_BYTES)));
     const keys = { delegation, room, issuerKey };
     const order = async (): Promise<PlayOrder> => {
@@ -40,18 +40,18 @@ export class OwnPlayers {
       return { does: 'play', lab: lab.name, code, self, group, settings, secret, persisted: { ...persisted }, keys };
     };
     const clocks = () => [host.monotonic(), host.wallClock()] as const;
-    const does = (line: Line) => deedsOf(lab, host, line);
-    const line = openLine({ sandbox: this.#sandbox, order, does, clocks, ...rest });
-    this.#last = line;
-    const receiving = Object.keys(lab.protocol.messages).map((type) => [
+    const handlersFor = (line: Line) => callHandlersOf(lab, host, line);
+    const line = openLine({ sandbox: this.#sandbox, order, handlersFor, clocks, ...rest });
+    this.#currentLine = line;
+    const receivers = Object.keys(lab.protocol.messages).map((type) => [
       type,
-      (from: NodeId, body: object, answer: (body: object) => void) => line.tell(type, [from, body], answer),
+      (from: NodeId, body: object, answer: (body: object) => void) => line.deliver(type, [from, body], answer),
     ]);
-    return { ...Object.fromEntries(receiving), start: () => line.tell('start', []) };
+    return { ...Object.fromEntries(receivers), start: () => line.deliver('start', []) };
   }
 }
 
-function deedsOf(lab: AnyLab, host: LabHost<AnyLabTypes>, { cancels, back }: Line): Deeds {
+function callHandlersOf(lab: AnyLab, host: LabHost<AnyLabTypes>, { cancels, callbackFor }: Line): CallHandlers {
   // If the lab doesn't use a service, a call of it throws, and the student's code is stopped.
   const services = host as unknown as AllServices;
   return {
@@ -59,29 +59,29 @@ function deedsOf(lab: AnyLab, host: LabHost<AnyLabTypes>, { cancels, back }: Lin
       checkMessage(lab.protocol, host.group, [to], type, body);
       host.send(to, type, body);
     },
-    persist: (_callback, some) => host.persist(some),
-    report: (_callback, some) => {
-      checkReport(lab, some);
-      host.report(some);
+    persist: (_callback, fields) => host.persist(fields),
+    report: (_callback, fields) => {
+      checkReport(lab, fields);
+      host.report(fields);
     },
-    after: (callback, delay) => cancels.set(callback, host.after(delay, back(callback))),
+    after: (callback, delay) => cancels.set(callback, host.after(delay, callbackFor(callback))),
     callWithRetry: (callback, to: readonly NodeId[], type: string, body: object) => {
       checkMessage(lab.protocol, host.group, to, type, body);
       cancels.set(
         callback,
-        host.callWithRetry(to, type, body, (all) => back(callback)([...all])),
+        host.callWithRetry(to, type, body, (answers) => callbackFor(callback)([...answers])),
       );
     },
     choose: (callback, question: string, from: readonly never[], withinMs: number | null) => {
       if (!(question in (lab.choices ?? {}))) throw new Error(`This lab has no question ‘${question}’.`);
-      // The default is in the code, which decides when it gets null.
+      // The default choice is a function in the sandbox. At the timeout, the sandbox gets null and calls that function.
       const until = withinMs === null ? undefined : { withinMs, otherwise: () => null };
-      cancels.set(callback, host.choose(question, from, back(callback), until));
+      cancels.set(callback, host.choose(question, from, callbackFor(callback), until));
     },
-    simulate: (callback, assumed, run) => services.simulate(assumed, run, back(callback)),
-    create: (callback, name, how) => services.tree.create(name, how, back(callback)),
+    simulate: (callback, assumed, run) => services.simulate(assumed, run, callbackFor(callback)),
+    create: (callback, name, options) => services.tree.create(name, options, callbackFor(callback)),
     remove: (_callback, name) => services.tree.remove(name),
-    look: (callback, name) => services.tree.look(name, back(callback)),
-    watch: (callback, name, version) => services.tree.watch(name, version, back(callback)),
-  } satisfies { readonly [what in Exclude<Call, 'ask' | 'cancel' | 'done' | 'failed'>]: Deeds[string] };
+    look: (callback, name) => services.tree.look(name, callbackFor(callback)),
+    watch: (callback, name, version) => services.tree.watch(name, version, callbackFor(callback)),
+  } satisfies { readonly [what in Exclude<Call, 'ask' | 'cancel' | 'done' | 'failed'>]: CallHandlers[string] };
 }

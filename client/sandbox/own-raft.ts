@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { checkedAnswer, checkedLog, checkedQuestion } from '#src/projects/build-raft/checked-messages.ts';
 import type { Host, Messages, Persisted, Player, Raft } from '#src/services/raft/contract.ts';
 import type { NodeId } from '#src/vocabulary.ts';
-import { type Deeds, type Line, type LineOptions, openLine } from './line.ts';
+import { type CallHandlers, type Line, type LineOptions, openLine } from './line.ts';
 import type { RaftPlayOrder } from './player-messages.ts';
 import { Sandbox } from './sandbox.ts';
 
@@ -12,52 +12,54 @@ interface OwnRaftOptions extends Pick<LineOptions, 'within' | 'onFailed'> {
   readonly code: string;
 }
 
-/** @returns a Raft for every group that this node enters, and a function that ends it */
+/** @returns a Raft to start in each configuration that this node enters, and a function that removes its sandbox */
 export function ownRaft({ code, ...rest }: OwnRaftOptions): { readonly raft: Raft; readonly end: () => void } {
   const sandbox = new Sandbox();
-  let last: Line | null = null;
+  let currentLine: Line | null = null;
   const raft: Raft = (host) => {
-    last?.end();
+    currentLine?.end();
     const { self, group, others, persisted } = host;
     const order: RaftPlayOrder = { does: 'play raft', code, self, group, others, persisted: { ...persisted } };
     const clocks = () => [host.monotonic(), 0] as const;
-    const does = (line: Line) => deedsOf(host, line);
-    const line = openLine({ sandbox, order: () => order, does, clocks, ...rest });
-    last = line;
-    const hear =
+    const handlersFor = (line: Line) => callHandlersOf(host, line);
+    const line = openLine({ sandbox, order: () => order, handlersFor, clocks, ...rest });
+    currentLine = line;
+    const receiverOf =
       <M extends keyof Messages>(type: M): NonNullable<Player[M]> =>
-      (from: NodeId, body: object, answer: (said: never) => void) =>
-        line.tell(type, [from, body], (said) => answer(checkedAnswer(type, said) as never));
+      (from: NodeId, body: object, answer: (reply: never) => void) =>
+        line.deliver(type, [from, body], (reply) => answer(checkedAnswer(type, reply) as never));
     return {
-      start: () => line.tell('start', []),
-      vote: hear('vote'),
-      append: hear('append'),
-      command: hear('command'),
+      start: () => line.deliver('start', []),
+      vote: receiverOf('vote'),
+      append: receiverOf('append'),
+      command: receiverOf('command'),
     };
   };
   const end = () => {
-    last?.end();
+    currentLine?.end();
     sandbox.remove();
   };
   return { raft, end };
 }
 
-const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const persistedSchema = v.partial(v.object({ term: count, votedFor: v.nullable(v.string()), log: v.array(v.any()) }));
+const countSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const persistedSchema = v.partial(
+  v.object({ term: countSchema, votedFor: v.nullable(v.string()), log: v.array(v.any()) }),
+);
 
-function deedsOf(host: Host, { cancels, back }: Line): Deeds {
+function callHandlersOf(host: Host, { cancels, callbackFor }: Line): CallHandlers {
   let log = host.persisted.log ?? [];
   return {
-    after: (callback, delay) => cancels.set(callback, host.after(delay, back(callback))),
-    persist: (_callback, some: Partial<Persisted>) => {
-      if (!v.is(persistedSchema, some)) throw new Error('host.persist takes term, votedFor and log.');
-      if (some.log) log = checkedLog(some.log, log);
-      host.persist(some.log ? { ...some, log } : some);
+    after: (callback, delay) => cancels.set(callback, host.after(delay, callbackFor(callback))),
+    persist: (_callback, fields: Partial<Persisted>) => {
+      if (!v.is(persistedSchema, fields)) throw new Error('host.persist takes term, votedFor and log.');
+      if (fields.log) log = checkedLog(fields.log, log);
+      host.persist(fields.log ? { ...fields, log } : fields);
     },
-    report: (_callback, news) => host.report(news),
+    report: (_callback, report) => host.report(report),
     ask: (callback, to: NodeId, type: 'vote' | 'append', body: never) => {
       if (!host.others.includes(to)) throw new Error(`You can’t ask ‘${to}’: it isn’t in your group.`);
-      host.ask(to, type, checkedQuestion(type, body) as never, back(callback));
+      host.ask(to, type, checkedQuestion(type, body) as never, callbackFor(callback));
     },
   };
 }

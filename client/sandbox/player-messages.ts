@@ -30,7 +30,7 @@ export interface RaftPlayOrder extends Pick<RaftHost, 'self' | 'group' | 'others
   readonly code: string;
 }
 
-/** Each message has the node's clock readings, and the code answers it with 'done'. */
+/** From the node to the sandbox. It carries the node's clock readings, and the sandbox acknowledges it with 'done'. */
 export interface ToPlayer {
   readonly clocks: readonly [monotonic: Milliseconds, wall: Milliseconds];
   /** 'start', or a message's type; null if a callback is called. */
@@ -39,7 +39,7 @@ export interface ToPlayer {
   readonly args: readonly unknown[];
 }
 
-/** See own-player.ts and own-raft.ts. */
+/** What sandboxed code can ask of its node. The handlers are in line.ts, own-player.ts and own-raft.ts. */
 export type Call =
   | 'ask'
   | 'send'
@@ -57,6 +57,7 @@ export type Call =
   | 'done'
   | 'failed';
 
+/** From the sandbox to the node. `callback` is the id of the callback that the call concerns, or 0 for none. */
 export interface FromPlayer {
   readonly call: Call;
   readonly callback: number;

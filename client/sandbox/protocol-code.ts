@@ -5,7 +5,10 @@ import type { Counterexample, MeasureVerdict, PropertyVerdict } from '#src/simul
 import type { MessageAction } from '#src/labs/action.ts';
 import type { SimulatedRound } from '#src/simulator/what-if.ts';
 
-/** Students' code could send anything instead of a report, so the page checks each one. */
+/**
+ * The orders that a page gives the sandbox, and the reports that come back. Students' code could send anything instead
+ * of a report, so the page checks each one against a schema.
+ */
 
 /** Text by file name. */
 export type ProtocolCode = { readonly [file: string]: string };
@@ -32,10 +35,14 @@ export interface TryOrder {
   readonly builtIn: ProtocolCode;
   readonly runs: number;
   readonly firstRun: number;
-  /** Then the classes with faults at chosen messages: every `step`th from the `first`. Null for none. */
+  /**
+   * After the random classes, this worker plays its share of the classes with faults at chosen messages: every `step`th
+   * one, beginning with number `first`. Null to play none of them.
+   */
   readonly aimed: { readonly first: number; readonly step: number } | null;
 }
 
+/** Plays one round again, with `changes` applied to its messages. */
 export interface WhatIfOrder {
   readonly does: 'what if';
   readonly lab: string;
@@ -43,6 +50,7 @@ export interface WhatIfOrder {
   /** Null for the smallest class that the lab can have. */
   readonly round: SimulatedRound | null;
   readonly changes: readonly MessageAction[];
+  /** The changes of the round to compare it with. Null for no comparison. */
   readonly before: readonly MessageAction[] | null;
 }
 
@@ -51,8 +59,9 @@ export const RAFT_FILE = 'raft.ts';
 export interface TryRaftOrder {
   readonly does: 'try raft';
   readonly code: string;
-  /** Of each step. */
+  /** How many runs to play for each step of the project. */
   readonly runs: number;
+  /** The run that failed last time, to be played again. Null if none did. */
   readonly again: { readonly step: number; readonly seed: number } | null;
 }
 
@@ -72,7 +81,7 @@ const findingSchema = v.object({
   lines: v.array(v.nullable(v.string())),
 });
 
-/** `runs`: how many of this step have been played. */
+/** `runs` is how many runs of this step have been played so far. */
 export const raftReportSchema = v.union([
   v.object({ step: v.number(), runs: v.number(), finding: v.nullable(findingSchema) }),
   v.strictObject({ step: v.number(), runs: v.number() }),
@@ -121,7 +130,7 @@ const propertyVerdictSchema = v.object({
   runs: v.number(),
 });
 
-/** The page only reads its changes. The rest goes back to the sandbox. */
+/** A played round. The page only reads `changes`, and hands the other fields back to the sandbox unchecked. */
 const playedSchema = v.looseObject({
   changes: v.array(v.looseObject({ message: v.number(), does: v.string() })),
 });

@@ -8,7 +8,7 @@ import { compileLab } from './compile.ts';
 import { InsideLine } from './inside-line.ts';
 import type { PlayOrder } from './player-messages.ts';
 
-/** Runs inside the sandbox, and reaches its node only through the port. */
+/** The host that a student's protocol gets inside the sandbox. It forwards calls to the real node through the port. */
 
 type Answers = readonly (readonly [NodeId, object])[];
 
@@ -22,17 +22,17 @@ export function play(order: PlayOrder, port: MessagePort): void {
   /** Asks each node separately, so that `isEnough` can run here, inside the sandbox. */
   const callUntil: LabHost<AnyLabTypes>['callUntil'] = (isEnough, to, type, body, onEnd) => {
     const answers = new Map<NodeId, never>();
-    let isOpen = true;
-    const review = () => {
-      if (!isOpen || !isEnough(answers)) return;
+    let isWaiting = true;
+    const endIfEnough = () => {
+      if (!isWaiting || !isEnough(answers)) return;
       cancel();
       onEnd(answers);
     };
     const cancels = to.map((id) =>
       callWith(
-        (given: Answers) => {
-          for (const [from, answer] of given) answers.set(from, answer as never);
-          review();
+        (received: Answers) => {
+          for (const [from, answer] of received) answers.set(from, answer as never);
+          endIfEnough();
         },
         'callWithRetry',
         [id],
@@ -41,10 +41,10 @@ export function play(order: PlayOrder, port: MessagePort): void {
       ),
     );
     const cancel = () => {
-      isOpen = false;
-      for (const each of cancels) each();
+      isWaiting = false;
+      for (const cancelOne of cancels) cancelOne();
     };
-    cancels.push(host.after(0, review));
+    cancels.push(host.after(0, endIfEnough));
     return cancel;
   };
 
@@ -65,16 +65,16 @@ export function play(order: PlayOrder, port: MessagePort): void {
     monotonic,
     wallClock,
     after: (delay, callback) => callWith(callback, 'after', delay),
-    persist: (some) => {
-      Object.assign(persisted, some);
-      call('persist', 0, some);
+    persist: (fields) => {
+      Object.assign(persisted, fields);
+      call('persist', 0, fields);
     },
-    report: (some) => call('report', 0, some),
+    report: (fields) => call('report', 0, fields),
     send: (to, type, body) => call('send', 0, to, type, body),
     callWithRetry: (to, type, body, onEnd) =>
-      callWith((given: Answers) => onEnd(new Map(given) as never), 'callWithRetry', to, type, body),
+      callWith((received: Answers) => onEnd(new Map(received) as never), 'callWithRetry', to, type, body),
     choose: (question, from, onChoice, until) => {
-      // The node's student hasn't chosen, so it answers null.
+      // If the student hasn't chosen in time, the node sends null, and the protocol's default applies.
       const choose = (choice: never) => onChoice(choice ?? until!.otherwise());
       return callWith(choose, 'choose', question, from, until?.withinMs ?? null);
     },

@@ -14,12 +14,12 @@ export function playRaft({ code, self, group, others, persisted }: RaftPlayOrder
       monotonic,
       random: () => Math.random(),
       after: (delay, callback) => callWith(callback, 'after', delay),
-      persist: (some) => {
-        Object.assign(persisted, some);
-        call('persist', 0, some);
+      persist: (fields) => {
+        Object.assign(persisted, fields);
+        call('persist', 0, fields);
       },
       ask: (to, type, body, onAnswer) => void callWith(onAnswer, 'ask', to, type, body),
-      report: (news) => call('report', 0, news),
+      report: (report) => call('report', 0, report),
     }),
   );
 }

@@ -5,9 +5,10 @@ import type { CodeProblem } from './protocol-code.ts';
 /** Marks students' files in stack traces, to tell them from ours. */
 export const STUDENTS_FOLDER = 'your-code/';
 
-/** Finds 'your-code/commit.ts:12' in the stack trace of any engine. */
-export const PLACE = new RegExp(`${STUDENTS_FOLDER}([\\w./-]{1,100}):(\\d+)`);
+/** Finds 'your-code/commit.ts:12' in the stack trace of any JavaScript engine, and captures the file and the line. */
+export const FILE_AND_LINE = new RegExp(`${STUDENTS_FOLDER}([\\w./-]{1,100}):(\\d+)`);
 
+/** Thrown if a student's file can't be compiled. */
 export class BadCode extends Error {
   readonly problem: CodeProblem;
 
@@ -20,7 +21,7 @@ export class BadCode extends Error {
 /**
  * Turns a TypeScript module into a script that uses `exports` and `require`. Line numbers stay the same.
  *
- * @param instrument changes the text first
+ * @param instrument changes the source before it's compiled, for example to guard against endless loops
  */
 export function toScript(file: string, text: string, instrument = (text: string) => text): string {
   try {

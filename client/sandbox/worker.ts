@@ -33,24 +33,24 @@ Reflect.deleteProperty(globalThis, 'Worker');
 function search({ lab, code, builtIn, runs, firstRun, aimed }: TryOrder, report: (report: TryReport) => void): void {
   try {
     const searching = new Search(compileLab(lab, code), compileLab(lab, builtIn));
-    let [all, done, reportedAt] = [runs, 0, performance.now()];
+    let [totalRuns, done, reportedAt] = [runs, 0, performance.now()];
     const playAll = (numbers: readonly number[], play: (number: number) => void) => {
       for (const number of numbers) {
         play(number);
         done += 1;
-        if (done < all && performance.now() - reportedAt < REPORT_EVERY_MS) continue;
+        if (done < totalRuns && performance.now() - reportedAt < REPORT_EVERY_MS) continue;
         reportedAt = performance.now();
-        report({ runs: all, done, measures: searching.measures, properties: searching.properties });
+        report({ runs: totalRuns, done, measures: searching.measures, properties: searching.properties });
       }
     };
-    const random = Array.from({ length: runs }, (_, i) => firstRun + i);
-    playAll(random, (number) => searching.playRandom(number));
-    // Choosing messages takes a while, so the page has to hear of the others first.
-    const isOurs = (number: number) => aimed !== null && number % aimed.step === aimed.first;
-    const chosen = aimed ? [...searching.aimed.runs.keys()].filter(isOurs) : [];
-    all += chosen.length;
-    playAll(chosen, (number) => searching.playAimed(number));
-    const tried = chosen.length > 0 ? triedText(searching.aimed) : null;
+    const randomRuns = Array.from({ length: runs }, (_, i) => firstRun + i);
+    playAll(randomRuns, (number) => searching.playRandom(number));
+    // Planning the faults at chosen messages takes a while, so the random classes are played and reported first.
+    const isForThisWorker = (number: number) => aimed !== null && number % aimed.step === aimed.first;
+    const aimedRuns = aimed ? [...searching.aimed.runs.keys()].filter(isForThisWorker) : [];
+    totalRuns += aimedRuns.length;
+    playAll(aimedRuns, (number) => searching.playAimed(number));
+    const tried = aimedRuns.length > 0 ? triedText(searching.aimed) : null;
     report({ shortest: searching.shortest(lineNow), tried });
   } catch (error) {
     report({ problem: problemOf(error) });
@@ -59,13 +59,13 @@ function search({ lab, code, builtIn, runs, firstRun, aimed }: TryOrder, report:
 
 function tryRaft({ code, runs, again }: TryRaftOrder, report: (report: RaftReport) => void): void {
   try {
-    const played = new Map<number, number>();
+    const runsByStep = new Map<number, number>();
     let reportedAt = performance.now();
     const onRun = (step: number) => {
-      played.set(step, (played.get(step) ?? 0) + 1);
+      runsByStep.set(step, (runsByStep.get(step) ?? 0) + 1);
       if (performance.now() - reportedAt < REPORT_EVERY_MS) return;
       reportedAt = performance.now();
-      report({ step, runs: played.get(step)! });
+      report({ step, runs: runsByStep.get(step)! });
     };
     const steps = STEPS.map((_, i) => i + 1);
     for (const tried of trySteps({ raft: compileRaft(code), steps, runs, again, lineNow, onRun })) report(tried);
@@ -84,23 +84,23 @@ function playRaftAgain({ code, step, seed, changes }: WhatIfRaftOrder): WhatIf |
 }
 
 /** A class that's small enough to follow each message. */
-const FEW = 3;
+const SMALL_CLASS_SIZE = 3;
 
-/** Enough for one group, or for each role and somebody else. */
+/** Enough nodes for one group or, in a lab without groups, for each reserved role and two more. */
 const fewestNodes = ({ groups, reservedRoles = 0 }: AnyLab, settings: object) =>
   groups?.(settings as never)[0] ?? reservedRoles + 2;
 
 function smallestRound(lab: AnyLab): SimulatedRound {
   const settings = startingSettings(lab);
-  return { settings, nodes: Math.max(FEW, fewestNodes(lab, settings)), seed: 1, changes: [] };
+  return { settings, nodes: Math.max(SMALL_CLASS_SIZE, fewestNodes(lab, settings)), seed: 1, changes: [] };
 }
 
-/** Null if the protocol fails. ‘Try it’ says why. */
+/** Null if the protocol throws. The student sees the error by pressing ‘Try it’. */
 function playAgain({ lab, code, round, changes, before }: WhatIfOrder) {
   try {
-    const played = compileLab(lab, code);
-    const whole = round ?? smallestRound(played);
-    return whatIf(played, { ...whole, changes }, before ? { ...whole, changes: before } : undefined);
+    const compiled = compileLab(lab, code);
+    const baseRound = round ?? smallestRound(compiled);
+    return whatIf(compiled, { ...baseRound, changes }, before ? { ...baseRound, changes: before } : undefined);
   } catch {
     return null;
   }

@@ -14,7 +14,7 @@ import { SignalingClient, type SignalingListener } from '../platform/signaling-c
 import { TabTimers } from '../platform/timers.ts';
 import type { JoinPhase, ServerView } from './snapshots.ts';
 
-/** Long enough to help a busy server, and too short to notice. */
+/** The delay before joining again: long enough to relieve a busy server, and too short for anybody to notice. */
 const RETRY_MS: Milliseconds = 1_000;
 
 /** After these errors, this tab must not retry, not even on request. */
@@ -26,8 +26,8 @@ const FINAL_REFUSALS: ReadonlySet<RefusalCode> = new Set(['removed', 'superseded
 const SILENT_REFUSALS: ReadonlySet<RefusalCode> = new Set(['too-fast', 'closing']);
 const TRANSIENT_REFUSALS: ReadonlySet<RefusalCode> = new Set([...SILENT_REFUSALS, 'not-saved']);
 
-/** The place of one simulated student, in a page that runs several nodes. */
-export interface ClassmateSeat {
+/** What a simulated student needs, because it shares its page with other nodes. */
+export interface ClassmateOptions {
   /** The key under which the page stores its identity. */
   readonly storageName: string;
   /** Called when another tab has taken that identity. */
@@ -45,7 +45,7 @@ export interface RoomConnectionOptions extends Pick<
   'room' | 'changed' | 'reported' | 'telemetry' | 'willChoose'
 > {
   readonly kind: 'node' | 'observer';
-  readonly seat?: ClassmateSeat | undefined;
+  readonly classmate?: ClassmateOptions | undefined;
   /** The teacher's key. An observer without it can only watch. */
   readonly key?: string;
   readonly name: (identityHolder: IdentityHolder) => string;
@@ -87,11 +87,11 @@ export class RoomConnection implements SignalingListener {
   readonly whenAdmitted = new Promise<void>((resolve) => (this.#onAdmitted = resolve));
 
   constructor(options: RoomConnectionOptions) {
-    const { room, kind, seat, changed, reported, telemetry, willChoose } = options;
+    const { room, kind, classmate, changed, reported, telemetry, willChoose } = options;
     this.#options = options;
     this.code = room;
     this.signaling = new SignalingClient(this, room);
-    this.identityHolder = new IdentityHolder(seat?.storageName ?? kind);
+    this.identityHolder = new IdentityHolder(classmate?.storageName ?? kind);
     const { id, incarnation } = this.identityHolder.identity;
     this.mesh = new Mesh({
       self: { id, incarnation, name: '', role: kind, plugged: true, present: true },
@@ -247,8 +247,8 @@ export class RoomConnection implements SignalingListener {
   /** Joins as a new node. A page with a single node reloads for that, so that nothing of the old one stays. */
   startAnew(): void {
     this.identityHolder.forget();
-    const { seat } = this.#options;
-    if (seat) seat.rejoinAsNewNode();
+    const { classmate } = this.#options;
+    if (classmate) classmate.rejoinAsNewNode();
     else location.reload();
   }
 
@@ -298,7 +298,7 @@ export class RoomConnection implements SignalingListener {
   };
 }
 
-/** Enough for the few nodes that left before somebody joined. */
+/** How much of its id names an unknown node: enough to tell apart the few that left before this tab joined. */
 const ID_SUFFIX_LENGTH = 4;
 
 export function nameOf(identityHolder: IdentityHolder): string {
@@ -308,7 +308,10 @@ export function nameOf(identityHolder: IdentityHolder): string {
   return identityHolder.identity.givenName!;
 }
 
-/** Another animal is easier to call across a room than a number. Null if nobody else has this tab's name. */
+/**
+ * A new name if somebody else has this tab's name, and otherwise null. It's another animal, because that is easier to
+ * call across a room than a name with a number.
+ */
 export function anotherName(identityHolder: IdentityHolder, self: Member, others: readonly Member[]): string | null {
   if (identityHolder.identity.chosenName !== undefined || !others.some(({ name }) => name === self.name)) return null;
   const another = animalName(new Set(others.map(({ name }) => name)));

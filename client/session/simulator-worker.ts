@@ -14,37 +14,37 @@ import { recordingOf } from '#src/simulator/recording.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 
-export type Task = { readonly id: number } & (Run | Class | Again | Puzzle);
+export type Task = { readonly id: number } & (RunRequest | OutcomesRequest | WhatIfRequest | PuzzleRequest);
 
 /** A run of `pick-your-model`. */
-export interface Run {
+export interface RunRequest {
   readonly assumed: Assumptions;
   readonly run: number;
-  /** How it ends, why it went wrong, or a recording that begins at that time. */
+  /** What to return: how the run ends, the story of what went wrong, or a recording that begins at `recordedAt`. */
   readonly wants: 'ending' | 'story' | { readonly recordedAt: Milliseconds };
 }
 
 /** A simulated class that plays a lab again and again. */
-export interface Class {
+export interface OutcomesRequest {
   readonly lab: string;
   readonly settings: object;
   readonly nodes: number;
 }
 
 /** A round that a class has played, with other messages lost than in reality. */
-export interface Again {
+export interface WhatIfRequest {
   readonly lab: string;
   readonly recorded: RecordedRound;
   readonly changes: readonly MessageAction[];
-  /** Those of the round to compare it with. */
+  /** The changes of the round to compare this one with. */
   readonly before: readonly MessageAction[] | null;
 }
 
-export interface Puzzle extends Pick<Again, 'changes' | 'before'> {
+export interface PuzzleRequest extends Pick<WhatIfRequest, 'changes' | 'before'> {
   readonly puzzleOf: string;
 }
 
-async function playPuzzle({ puzzleOf, changes, before }: Puzzle): Promise<PlayedPuzzle | null> {
+async function playPuzzle({ puzzleOf, changes, before }: PuzzleRequest): Promise<PlayedPuzzle | null> {
   const [lab, puzzle, simulator] = await Promise.all([
     labNamed(puzzleOf),
     PUZZLES.get(puzzleOf)?.(),
@@ -53,30 +53,30 @@ async function playPuzzle({ puzzleOf, changes, before }: Puzzle): Promise<Played
   return lab && puzzle ? simulator.playPuzzle(puzzle.default, lab, changes, before) : null;
 }
 
-async function playAgain({ lab: name, recorded, changes, before }: Again): Promise<WhatIf | null> {
+async function playAgain({ lab: name, recorded, changes, before }: WhatIfRequest): Promise<WhatIf | null> {
   const [lab, { repeat }] = await Promise.all([labNamed(name), import('#src/simulator/what-if.ts')]);
   return lab && repeat(lab, recorded, changes, before ?? []);
 }
 
 const MAX_ROUNDS = 100;
-/** How long a class needs to read its result. */
+/** The simulation stops after this long, which is about the time that a class spends reading its own result. */
 const MAX_PLAYING_MS: Milliseconds = 8_000;
 
-async function outcomesOf({ lab: name, settings, nodes }: Class): Promise<Outcomes | null> {
+async function outcomesOf({ lab: name, settings, nodes }: OutcomesRequest): Promise<Outcomes | null> {
   const [lab, { usualOutcomes }] = await Promise.all([labNamed(name), import('#src/simulator/lab-proof.ts')]);
   const end = performance.now() + MAX_PLAYING_MS;
   return lab && usualOutcomes(lab, settings, nodes, MAX_ROUNDS, () => performance.now() > end);
 }
 
-/** How much is recorded after something has gone wrong. */
-const AFTERWARDS_MS: Milliseconds = 500;
+/** How long the recording goes on after safety was violated. */
+const RECORD_AFTER_VIOLATION_MS: Milliseconds = 500;
 
-function resultOf({ assumed, run, wants }: Run): Ending | StoryView | string | null {
+function resultOf({ assumed, run, wants }: RunRequest): Ending | StoryView | string | null {
   if (wants === 'ending') return runOf(assumed, run);
   if (wants === 'story') return storyOfRun(assumed, run);
   const runs = (event: (event: TraceEvent) => void, lesson: (lesson: Lesson) => void) => {
     const { unsafeAt } = runOf(assumed, run, { event, lesson });
-    return unsafeAt === null ? Infinity : unsafeAt + AFTERWARDS_MS;
+    return unsafeAt === null ? Infinity : unsafeAt + RECORD_AFTER_VIOLATION_MS;
   };
   return recordingOf(runs, [], wants.recordedAt);
 }

@@ -6,20 +6,20 @@ import { trueTime } from '../platform/true-time.ts';
 import type { RecordedRound } from '#src/simulator/recorded-round.ts';
 import type { MessageAction } from '#src/labs/action.ts';
 import type { WhatIf } from '#src/simulator/what-if.ts';
-import type { Again, Class, Puzzle, Run, Task } from './simulator-worker.ts';
+import type { WhatIfRequest, OutcomesRequest, PuzzleRequest, RunRequest, Task } from './simulator-worker.ts';
 
 /** The page's simulator, in a worker. Simulated students share it. */
 
 const FETCH_AGAIN_MS: Milliseconds = 2_000;
 
-interface Open {
+interface PendingTask {
   readonly task: Task;
   readonly onEnd: (result: never) => void;
 }
 
-const open = new Map<number, Open>();
+const pendingTasks = new Map<number, PendingTask>();
 let worker: Worker | null = null;
-let tasks = 0;
+let lastTaskId = 0;
 
 export function simulate(assumed: Assumptions, run: number, onEnd: (ending: Ending) => void): void {
   ask({ assumed, run, wants: 'ending' }, onEnd);
@@ -35,7 +35,8 @@ export async function recordingOfRun(assumed: Assumptions, run: number): Promise
 export const storyOfRun = (assumed: Assumptions, run: number): Promise<StoryView> =>
   new Promise((resolve) => ask({ assumed, run, wants: 'story' }, resolve));
 
-export const usualOutcomes = (asked: Class): Promise<Outcomes | null> => new Promise((resolve) => ask(asked, resolve));
+export const usualOutcomes = (request: OutcomesRequest): Promise<Outcomes | null> =>
+  new Promise((resolve) => ask(request, resolve));
 
 /** `isSolved` says whether a puzzle's goal is reached. */
 export type PlayedAgain = WhatIf & { readonly isSolved?: boolean };
@@ -57,24 +58,24 @@ export const playPuzzle =
   (changes, before) =>
     new Promise((resolve) => ask({ puzzleOf, changes, before }, resolve));
 
-function ask(asked: Run | Class | Again | Puzzle, onEnd: Open['onEnd']): void {
-  const task = { id: ++tasks, ...asked };
-  open.set(task.id, { task, onEnd });
+function ask(request: RunRequest | OutcomesRequest | WhatIfRequest | PuzzleRequest, onEnd: PendingTask['onEnd']): void {
+  const task = { id: ++lastTaskId, ...request };
+  pendingTasks.set(task.id, { task, onEnd });
   if (worker === null) start();
   else worker.postMessage(task);
 }
 
 function start(): void {
-  const begun = new Worker(new URL('./simulator-worker.ts', import.meta.url), { type: 'module' });
-  worker = begun;
-  begun.onmessage = ({ data: { id, result } }: MessageEvent<{ id: number; result: unknown }>) => {
-    const asked = open.get(id);
-    open.delete(id);
-    asked?.onEnd(result as never);
+  const newWorker = new Worker(new URL('./simulator-worker.ts', import.meta.url), { type: 'module' });
+  worker = newWorker;
+  newWorker.onmessage = ({ data: { id, result } }: MessageEvent<{ id: number; result: unknown }>) => {
+    const pending = pendingTasks.get(id);
+    pendingTasks.delete(id);
+    pending?.onEnd(result as never);
   };
-  begun.onerror = () => {
-    begun.terminate();
+  newWorker.onerror = () => {
+    newWorker.terminate();
     setTimeout(start, FETCH_AGAIN_MS);
   };
-  for (const { task } of open.values()) begun.postMessage(task);
+  for (const { task } of pendingTasks.values()) newWorker.postMessage(task);
 }

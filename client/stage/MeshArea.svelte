@@ -20,12 +20,12 @@
     tools: NetworkTools | null;
     /** How many pixels at the top are covered by something else. */
     top?: number;
-    /** The team that the space-time diagram shows. */
-    framed?: readonly { readonly id: string }[];
+    /** The nodes to draw a box around: the team that the space-time diagram shows. */
+    outlinedNodes?: readonly { readonly id: string }[];
     /** Gets null if no messages are ever shown. */
     legend?: Snippet<[count: MotionCount | null]> | undefined;
   }
-  const { label, mesh, motion, pageState, tools, top = 0, framed = [], legend }: Props = $props();
+  const { label, mesh, motion, pageState, tools, top = 0, outlinedNodes = [], legend }: Props = $props();
 
   const { selection } = $derived(pageState);
   const selectedNodes = $derived(new Set<string>(selection.nodes));
@@ -66,7 +66,7 @@
   insets={{ top: top + pullsPx, bottom }}
   {selectedNodes}
   {selectedLinks}
-  {framed}
+  {outlinedNodes}
   {onnode}
   {onnodekey}
   onnothing={() => selection.clear()}

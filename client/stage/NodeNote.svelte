@@ -54,7 +54,7 @@
 <style>
   ul {
     margin-top: var(--gap-1);
-    /* Half a row shows that there is more. */
+    /* This height cuts a row in half, which shows that the list scrolls. */
     max-height: 11.4rem;
     overflow: hidden auto;
     margin-bottom: var(--gap-2);

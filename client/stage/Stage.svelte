@@ -41,7 +41,10 @@
   const { tools = null, toolbar, view = null, cover = null, playback } = $derived(props);
   const { scene, traceIndex, version, queues } = $derived(classSnapshot);
 
-  /** Lives as long as the stage, so no question makes it read all elections again. `traceIndex` never changes. */
+  /**
+   * The watch is created here and not in a view, because views are removed whenever a lab's question covers the stage,
+   * and a new watch would have to read all election events again. `traceIndex` never changes.
+   */
   const watch = new ElectionWatch(untrack(() => traceIndex));
   setElectionWatch(watch);
   watch.start();
@@ -60,12 +63,13 @@
     return new Set(flights.flatMap(({ protocol, from, to }) => (protocol === playedLab ? linkKey(from, to) : [])));
   });
   const mesh = $derived(drawnMesh(scene, lesson, activeLinks));
-  /** A lecture appears piece by piece: the page, the picture, its nodes, and last the space-time diagram. */
+  /** A large class is drawn over several frames: first the page, then the picture, its nodes, and last the diagram. */
   const framesToFill = $derived(Math.floor(mesh.nodes.length / NEW_NODES_PER_FRAME));
   const motion = $derived(props.motion && flightsIn(traceIndex, props.motion, playedLab));
   const { selection } = $derived(pageState);
   const nodesOfEvents = $derived([pageState.event, pageState.secondEvent].flatMap((event) => event?.node ?? []));
   const shownInDiagram = $derived(nodesForDiagram(mesh, lesson, selection.nodes, nodesOfEvents));
+  /** The height in pixels of the toolbar and the election problems, which cover the top of the picture. */
   let top = $state(0);
 </script>
 
@@ -77,7 +81,7 @@
   {#if cover}
     <div class="cover">{@render cover()}</div>
   {:else}
-    <div class="picture" class:framed={view !== null}>
+    <div class="picture" class:with-view={view !== null}>
       <div class="over" bind:offsetHeight={top}>
         {@render toolbar?.()}
         <ElectionProblems {watch} {version} {scene} onshow={(events) => pageState.showInTime(events)} />
@@ -86,8 +90,8 @@
         <div class="view scroll">{@render view()}</div>
       {:else}
         <Later frames={Math.min(1, framesToFill)}>
-          {@const framed = shownInDiagram !== null && playedLab !== null ? shownInDiagram.nodes : []}
-          <MeshArea {label} {mesh} {motion} {pageState} {tools} {top} {framed} {legend} />
+          {@const outlinedNodes = shownInDiagram !== null && playedLab !== null ? shownInDiagram.nodes : []}
+          <MeshArea {label} {mesh} {motion} {pageState} {tools} {top} {outlinedNodes} {legend} />
         </Later>
       {/if}
     </div>
@@ -139,7 +143,7 @@
     overflow: hidden;
   }
 
-  .framed {
+  .with-view {
     display: grid;
     grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
   }
@@ -166,7 +170,7 @@
     padding: var(--gap-3) var(--side) var(--gap-2);
   }
 
-  :not(.framed) > .over {
+  :not(.with-view) > .over {
     position: absolute;
     inset-inline: 0;
     pointer-events: none;
@@ -180,7 +184,7 @@
     pointer-events: auto;
   }
 
-  /* Walls run from edge to edge, so text needs a background. */
+  /* Walls run from edge to edge, so text needs a background. `.plain` is a `Button` without a border. */
   .over :global(:is(.plain, .problems)) {
     background: var(--surface);
   }

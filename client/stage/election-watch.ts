@@ -6,12 +6,12 @@ import type { NoteEvent, TraceIndex } from '#src/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { RaftInvariants, raftNoteOf, type RaftViolation } from '#src/services/raft/invariants.ts';
 
-/** Once a Raft is broken, every entry violates a rule. The first findings say why. */
+/** Once a Raft is broken, every further entry violates a rule, so only the first findings are worth keeping. */
 export const MAX_FINDINGS = 100;
 
 /**
- * With their vector clocks, these take a few megabytes for each configuration. A lesson's store has some hundred
- * entries.
+ * How many of the nodes' statements are kept for each configuration. With their vector clocks, they take a few
+ * megabytes. The store of a usual lesson only has a few hundred log entries.
  */
 export const MAX_WATCHED_STATEMENTS = 5_000;
 
@@ -30,7 +30,7 @@ export class ElectionWatch {
   private readonly traceIndex: TraceIndex;
   private readonly invariants = new RaftInvariants(MAX_WATCHED_STATEMENTS);
   private readonly findings: ElectionFinding[] = [];
-  /** The trace forgets old events, but somebody may lead for hours. */
+  /** Each node's role over time. It's kept here because the trace evicts old events, and a node may lead for hours. */
   private readonly standings = new Map<NodeId, ValueOverTime<TraceEvent>>();
   private unfollow: () => void = () => {};
   /** Where a student's Raft has stopped, and why. */

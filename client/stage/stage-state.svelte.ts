@@ -54,7 +54,7 @@ export class Cover {
 
 export type Selected =
   | { readonly kind: 'nothing' }
-  /** Where only one can be used, it's the first. */
+  /** Views that can only show one node use the first. */
   | { readonly kind: 'nodes'; readonly ids: readonly NodeId[] }
   /** A link, and the direction that's being edited. */
   | { readonly kind: 'link'; readonly direction: LinkDirection }
@@ -101,9 +101,9 @@ export class Selection {
 
   keepOnly(present: ReadonlySet<string>): void {
     const { current } = this;
-    const gone = (id: string): boolean => !present.has(id);
-    if (current.kind === 'nodes' && current.ids.some(gone)) this.#setNodes(current.ids.filter((id) => !gone(id)));
-    else if (this.directions.some(({ from, to }) => gone(from) || gone(to))) this.clear();
+    const hasLeft = (id: string): boolean => !present.has(id);
+    if (current.kind === 'nodes' && current.ids.some(hasLeft)) this.#setNodes(current.ids.filter((id) => !hasLeft(id)));
+    else if (this.directions.some(({ from, to }) => hasLeft(from) || hasLeft(to))) this.clear();
   }
 
   #setNodes(ids: readonly NodeId[]): void {

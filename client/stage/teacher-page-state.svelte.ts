@@ -33,7 +33,7 @@ export class TeacherPageState extends StageState {
   readonly announcer = new Announcer();
   readonly #actions: () => TeacherActions;
   readonly #snapshot: () => TeacherSnapshot;
-  /** A wall that was begun from the board leads back to it. */
+  /** If the teacher picked a tool while the board was shown, the page returns to the board once the wall is drawn. */
   #viewAfterWall: 'board' | null = null;
   /** What this page has asked the room to watch, oldest first, until the room's document says so. */
   #requestedWatches: (Watch | null)[] = [];
@@ -122,7 +122,7 @@ export class TeacherPageState extends StageState {
 
   pickTool(tool: Tool): void {
     this.cover.show(false);
-    // The other demonstrations show the class, so tools work in them.
+    // Tools need the picture of the class. All demonstrations but the board have it, so only other views are closed.
     if (this.view !== null && (this.watched === null || this.watched === 'board')) {
       this.#viewAfterWall = this.view === 'board' ? 'board' : null;
       this.view = null;

@@ -11,7 +11,7 @@
   const { snapshot, pageState }: Props = $props();
   const crashed = $derived(snapshot.self.state === 'crashed');
   const newestFirst = $derived(snapshot.deliveries.toReversed());
-  /** As many as fit a screen. When messages come fast, each of these is laid out and painted many times. */
+  /** Only as many messages as fit a screen: when they come fast, each one is laid out and painted many times. */
   const INITIALLY_SHOWN = 12;
   let showsAll = $state(false);
   const shown = $derived(showsAll ? newestFirst : newestFirst.slice(0, INITIALLY_SHOWN));

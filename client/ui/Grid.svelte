@@ -51,12 +51,12 @@
   const isSquare = $derived(cellKind === 'nodes');
 
   /** Up to this many nodes, cells are wide, except on a phone. */
-  const MAX_ROOMY = 8;
+  const MAX_ROOMY_COLUMNS = 8;
   /** Above this many, rows are as low as names allow. */
-  const MAX_MIDDLE = 16;
+  const DENSE_ABOVE_COLUMNS = 16;
   const narrow = $derived((innerWidth.current ?? Infinity) < 600);
-  const isRoomy = $derived(!isSquare || (columns.length <= MAX_ROOMY && !narrow));
-  const isDense = $derived(isSquare && columns.length > MAX_MIDDLE && !onchoose);
+  const isRoomy = $derived(!isSquare || (columns.length <= MAX_ROOMY_COLUMNS && !narrow));
+  const isDense = $derived(isSquare && columns.length > DENSE_ABOVE_COLUMNS && !onchoose);
 
   /** The cell that Tab focuses. Names count as row 0 and column 0. */
   let focused = $state({ row: 1, column: 0 });

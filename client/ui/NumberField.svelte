@@ -40,7 +40,7 @@
   }
 </script>
 
-<div class="field" class:empty={shown === undefined} class:plain={field.stops.length === 0}>
+<div class="field" class:empty={shown === undefined} class:without-slider={field.stops.length === 0}>
   {#if children}
     {@render children()}
   {:else}
@@ -84,7 +84,7 @@
     font-size: var(--size-small);
   }
 
-  .plain {
+  .without-slider {
     grid-template-columns: minmax(0, 1fr) 6.2rem;
     font-size: inherit;
   }

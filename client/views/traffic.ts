@@ -16,7 +16,10 @@ export interface TrafficSecond {
   readonly queuedBytes: number | null;
 }
 
-/** Only the last seconds are counted again: a large class has 100,000 events a minute. */
+/**
+ * The traffic in each second of the last minute. Only the newest seconds are counted again, and the others are taken
+ * from `before`, because a large class has 100,000 events a minute.
+ */
 export function minuteBefore(
   end: number,
   traceIndex: TraceIndex,
@@ -62,13 +65,13 @@ export function slowestDirection(end: number, traceIndex: TraceIndex): Direction
   return [...directions.values()].sort((a, b) => b.meanMs - a.meanMs)[0] ?? null;
 }
 
-/** 1, 2, 5, 10, 20, 50 …, so that the top of an axis rarely changes. */
+/** Rounds up to 1, 2, 5, 10, 20, 50 …, so that the top of an axis rarely changes. */
 export function roundedUp(value: number): number {
   const power = 10 ** Math.floor(Math.log10(Math.max(1, value)));
   return [1, 2, 5, 10].find((step) => step * power >= value)! * power;
 }
 
-/** One unit wide and high, and broken where a value is missing. */
+/** An SVG path of the values in a unit square, with a gap where a value is missing. */
 export function pathOf(values: readonly (number | null)[], top: number): string {
   return values
     .map((value, i) => {

@@ -99,8 +99,8 @@ export function explainVerdict({ verdict, reason, suspectedBy, plugged }: PeerVi
 /** Numbers and their units stay on one line. */
 export function asSentence(reason: string): string {
   if (reason === '') return '';
-  const whole = reason.replace(/(\d) (?=m?s\b)/g, '$1\u00a0');
-  return `${whole.charAt(0).toUpperCase()}${whole.slice(1)}.`;
+  const nonBreaking = reason.replace(/(\d) (?=m?s\b)/g, '$1\u00a0');
+  return `${nonBreaking.charAt(0).toUpperCase()}${nonBreaking.slice(1)}.`;
 }
 
 /** '10:42:07', for a running clock. */

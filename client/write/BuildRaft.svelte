@@ -12,15 +12,15 @@
   import { RaftBench } from './raft-bench.svelte.ts';
 
   const bench = new RaftBench();
-  /** What somebody tries to understand by changing its messages. */
-  let asking = $state.raw<RaftBench['broken']>(null);
+  /** The failed run that the student explores with ‘What if?’. Null until they ask. */
+  let whatIfFailure = $state.raw<RaftBench['broken']>(null);
   let editor: Editor;
-  let chooser: HTMLInputElement;
+  let fileInput: HTMLInputElement;
   const { steps, broken, problem, isTrying } = $derived(bench);
   const passed = $derived(steps.filter((step) => step.passed).length);
-  const current = $derived(broken ? broken.step : Math.min(passed + 1, STEPS.length));
+  const currentStep = $derived(broken ? broken.step : Math.min(passed + 1, STEPS.length));
 
-  const edit = (host: HTMLElement) => {
+  const mountEditor = (host: HTMLElement) => {
     editor = new Editor(
       host,
       (text) => bench.write(text),
@@ -31,7 +31,7 @@
     return () => editor.destroy();
   };
 
-  /** For programs, as on the other pages where students write. */
+  /** `netsplit.write.source` in the console, as on the other pages where students write. */
   const source = (code?: string): string => {
     if (code !== undefined) open(code);
     return bench.code;
@@ -56,11 +56,12 @@
     if (bench.problem?.line) editor.show(bench.problem.line, bench.problem.message);
   }
 
-  const show = (place: string | null | undefined) => editor.show(Number(place?.split(':')[1] ?? 0) || null, null);
+  const showLine = (fileAndLine: string | null | undefined) =>
+    editor.show(Number(fileAndLine?.split(':')[1] ?? 0) || null, null);
 
-  async function take(): Promise<void> {
-    const [file] = chooser.files ?? [];
-    chooser.value = '';
+  async function openChosenFile(): Promise<void> {
+    const [file] = fileInput.files ?? [];
+    fileInput.value = '';
     if (file) open(await file.text());
   }
 
@@ -76,13 +77,13 @@
   <span class="small dim">{RAFT_FILE}</span>
   <span class="small">
     <Button look="plain" onclick={() => saveFile(new Blob([bench.code]), RAFT_FILE)}>Save it to hand in</Button>
-    <Button look="plain" onclick={() => chooser.click()}>Open…</Button>
+    <Button look="plain" onclick={() => fileInput.click()}>Open…</Button>
     <input
-      bind:this={chooser}
+      bind:this={fileInput}
       type="file"
       accept=".ts,.js,.txt"
       hidden
-      onchange={take}
+      onchange={openChosenFile}
       aria-label="A file with your Raft"
     />
   </span>
@@ -96,15 +97,15 @@
   </p>
 {/snippet}
 
-<Halves about="Build Raft" {files} {edit} {actions}>
+<Halves subtitle="Build Raft" {files} {mountEditor} {actions}>
   <ol class="steps" class:old={!bench.isCurrent && !bench.isNew}>
     {#each STEPS as { title, task }, i (title)}
-      <li aria-current={current === i + 1 ? 'step' : undefined} class={stateOf(i)}>
+      <li aria-current={currentStep === i + 1 ? 'step' : undefined} class={stateOf(i)}>
         <span class="number" aria-hidden="true">{SIGNS[stateOf(i)] || i + 1}</span>
         <div>
           <b>{title}</b>
           {#if steps[i]!.passed}<span class="small dim">{steps[i]!.runs} runs</span>{/if}
-          {#if current === i + 1 && passed < STEPS.length}<p>{task}</p>{/if}
+          {#if currentStep === i + 1 && passed < STEPS.length}<p>{task}</p>{/if}
         </div>
       </li>
     {/each}
@@ -117,12 +118,12 @@
   {:else if broken}
     {@const { rule, says, story, lines } = broken.finding}
     <h2 class="alarm">{says}</h2>
-    {#if asking === broken}
+    {#if whatIfFailure === broken}
       <WhatIf play={bench.playAgain} headline={says} />
     {:else if story && story.arrows.length > 0}
-      <div class="story"><StoryPicture {story} onchoose={(moment) => show(lines[moment])} /></div>
+      <div class="story"><StoryPicture {story} onchoose={(moment) => showLine(lines[moment])} /></div>
       <p class="small dim">This broke the rule ‘{rule}’. Select a moment to see the line that ran.</p>
-      <p><Button onclick={() => (asking = broken)}>What if a message had been lost?</Button></p>
+      <p><Button onclick={() => (whatIfFailure = broken)}>What if a message had been lost?</Button></p>
     {/if}
   {:else if bench.isNew}
     <p>
@@ -134,7 +135,7 @@
       <a href="https://raft.github.io/raft.pdf" target="_blank" rel="noreferrer">the paper</a>.
     </p>
   {/if}
-  {#if !bench.isKept}
+  {#if !bench.isSaved}
     <p class="alarm">Your browser doesn’t keep what you write. Save it before you leave.</p>
   {/if}
   <p class="small">

@@ -3,22 +3,23 @@
   import type { Attachment } from 'svelte/attachments';
   import PageHeader from '../views/PageHeader.svelte';
 
+  /** The layout of a page for writing code: the editor in one half, and the test results in the other. */
   interface Props {
-    about: string;
+    subtitle: string;
     files: Snippet;
-    edit: Attachment<HTMLElement>;
+    mountEditor: Attachment<HTMLElement>;
     actions: Snippet;
     children: Snippet;
   }
-  const { about, files, edit, actions, children }: Props = $props();
+  const { subtitle, files, mountEditor, actions, children }: Props = $props();
 </script>
 
 <div class="page">
-  <PageHeader code="" subtitle={about} />
+  <PageHeader code="" {subtitle} />
   <main>
     <section class="writing" aria-label="The code">
       <div class="bar">{@render files()}</div>
-      <div class="editor" {@attach edit}></div>
+      <div class="editor" {@attach mountEditor}></div>
     </section>
     <section class="found" aria-label="What happened">
       <div class="bar">{@render actions()}</div>

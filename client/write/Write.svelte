@@ -21,18 +21,18 @@
   const lab = untrack(() => LABS.find(({ name }) => name === props.lab));
   const bench = lab && new Workbench(lab.name);
 
-  const WAYS: readonly (readonly [Starter, name: string, about: string])[] = [
+  const STARTERS: readonly (readonly [Starter, name: string, description: string])[] = [
     ['built-in', 'The lab’s own protocol', 'Change it. Can you break it, or make it better?'],
     ['bug', 'One with a bug', 'Somebody made a mistake. Find it.'],
     ['empty', 'An empty one', 'The messages are there. The rest is up to you.'],
   ];
 
-  const KINDS = { always: 'Always', eventually: 'In the end', sometimes: 'Sometimes' };
+  const PROPERTY_KIND_LABELS = { always: 'Always', eventually: 'In the end', sometimes: 'Sometimes' };
 
   let editor: Editor;
   let file = $state('');
-  let begun = $state<Starter | null>(null);
-  /** What the small class plays. */
+  let chosenStarter = $state<Starter | null>(null);
+  /** Whether the small class beside the editor plays the student's code or the lab's puzzle. */
   let played = $state<'code' | 'puzzle'>('code');
   const trial = $derived(bench?.trial ?? null);
   const isChanged = $derived(bench !== undefined && Object.keys(bench.changed).length > 0);
@@ -40,14 +40,14 @@
     trial ? [...new Set([...trial.properties, ...trial.measures].map(({ variant }) => variant))] : [],
   );
 
-  const edit = (host: HTMLElement) => {
+  const mountEditor = (host: HTMLElement) => {
     editor = new Editor(
       host,
       (text) => bench!.write(file, text),
       () => void tryIt(),
     );
     void bench!.load().then(() => {
-      open(bench!.files.find((name) => protocolIn(bench!.code[name]!) > 0)!);
+      open(bench!.files.find((name) => protocolStartIn(bench!.code[name]!) > 0)!);
       const write = writeConsole(bench!, () => open(file));
       Object.assign(window, { netsplit: { write } });
     });
@@ -55,17 +55,17 @@
   };
 
   /** Where the protocol itself begins, after its types and messages. 0 if it's in another file. */
-  const protocolIn = (text: string) => Math.max(0, text.search(/^.*LabProtocol</m));
+  const protocolStartIn = (text: string) => Math.max(0, text.search(/^.*LabProtocol</m));
 
   function open(name: string): void {
     file = name;
     const text = bench!.code[name]!;
-    editor.open(text, name, protocolIn(text));
+    editor.open(text, name, protocolStartIn(text));
   }
 
-  /** @param place such as 'commit.ts:12' */
-  function show(place: string | null | undefined, message: string | null = null): void {
-    const [name, line] = place?.split(':') ?? [];
+  /** @param fileAndLine such as 'commit.ts:12' */
+  function show(fileAndLine: string | null | undefined, message: string | null = null): void {
+    const [name, line] = fileAndLine?.split(':') ?? [];
     if (name !== undefined && name !== file && name in bench!.code) open(name);
     editor.show(line === undefined ? null : Number(line), message);
   }
@@ -91,13 +91,13 @@
     if (problem?.file) show(`${problem.file}:${problem.line}`, problem.message);
   }
 
-  async function begin(how: Starter): Promise<void> {
-    await bench!.begin(how);
-    begun = how;
+  async function begin(starter: Starter): Promise<void> {
+    await bench!.begin(starter);
+    chosenStarter = starter;
     open(file);
   }
 
-  /** For `npm run grade`. */
+  /** Downloads the changed files, in the format that `npm run grade` reads. */
   function save(): void {
     const saved = { lab: bench!.lab, code: bench!.changed };
     saveFile(new Blob([JSON.stringify(saved, null, 2)]), `${bench!.lab}.json`);
@@ -151,7 +151,7 @@
       <p class="dim" role="status">{trial.done} of {trial.runs} classes…</p>
     {/if}
   {/snippet}
-  <Halves about="Write it yourself: {lab.title}" {files} {edit} {actions}>
+  <Halves subtitle="Write it yourself: {lab.title}" {files} {mountEditor} {actions}>
     {#if !isChanged}
       <p class="small dim">This is the lab’s own protocol. Your node plays it anyway.</p>
     {/if}
@@ -160,16 +160,16 @@
     {/if}
     {#if trial === null}
       <h2>What will you write?</h2>
-      <ul class="ways">
-        {#each WAYS as [how, name, about] (how)}
+      <ul class="starters">
+        {#each STARTERS as [starter, name, description] (starter)}
           <li>
-            <button type="button" aria-pressed={begun === how} onclick={() => void begin(how)}>
-              <b>{name}</b>{about}
+            <button type="button" aria-pressed={chosenStarter === starter} onclick={() => void begin(starter)}>
+              <b>{name}</b>{description}
             </button>
           </li>
         {/each}
       </ul>
-      {#if begun === 'bug'}
+      {#if chosenStarter === 'bug'}
         <p role="status">The bug is in the code now. Press ‘Try it’ to see what it does to a class.</p>
       {/if}
       <p class="dim">
@@ -192,7 +192,7 @@
       {#if played === 'puzzle'}<Puzzle lab={lab.name} />
       {:else}{@render whatIf()}{/if}
     {/if}
-    {#if !bench.isKept}
+    {#if !bench.isSaved}
       <p class="alarm">Your browser doesn’t keep what you write. Copy it before you leave.</p>
     {/if}
     {#if trial?.problem}
@@ -248,7 +248,7 @@
             {#if variants.length > 1}<tr><th colspan="4" class="round">{variant}</th></tr>{/if}
             {#each trial.properties.filter((each) => each.variant === variant) as verdict (verdict.name)}
               <tr class:alarm={isBroken(verdict)}>
-                <td colspan="3"><span class="dim">{KINDS[verdict.kind]}:</span> {verdict.name}</td>
+                <td colspan="3"><span class="dim">{PROPERTY_KIND_LABELS[verdict.kind]}:</span> {verdict.name}</td>
                 <td>{outcomeOf(verdict)}</td>
               </tr>
             {/each}
@@ -268,12 +268,12 @@
 {/if}
 
 <style>
-  .ways {
+  .starters {
     display: grid;
     gap: var(--gap-2);
   }
 
-  .ways button {
+  .starters button {
     display: grid;
     width: 100%;
     padding: var(--gap-3) var(--gap-4);
@@ -283,7 +283,7 @@
     text-align: start;
   }
 
-  .ways button:is(:hover, [aria-pressed='true']) {
+  .starters button:is(:hover, [aria-pressed='true']) {
     background: var(--sunk);
   }
 

@@ -16,7 +16,7 @@ const colours = HighlightStyle.define([
   { tag: [tags.function(tags.variableName), tags.function(tags.propertyName)], color: 'var(--hue-blue)' },
 ]);
 
-const looks = EditorView.theme({
+const theme = EditorView.theme({
   '&': { height: '100%', color: 'var(--ink)', background: 'var(--raised)', fontSize: '0.9375rem' },
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': { fontFamily: 'var(--font-mono)', lineHeight: '1.55' },
@@ -33,12 +33,13 @@ const looks = EditorView.theme({
   '.cm-tooltip': { background: 'var(--raised)', color: 'var(--ink)', border: '1px solid var(--mark)' },
 });
 
-const light = StateEffect.define<number | null>();
-const lit = StateField.define({
+/** Highlights the line with this number, or none. */
+const highlightLine = StateEffect.define<number | null>();
+const highlightedLine = StateField.define({
   create: () => Decoration.none,
   update: (marks, { effects, changes, state }) => {
     for (const effect of effects)
-      if (effect.is(light))
+      if (effect.is(highlightLine))
         return effect.value === null
           ? Decoration.none
           : Decoration.set(Decoration.line({ class: 'cm-lit' }).range(state.doc.line(effect.value).from));
@@ -73,7 +74,7 @@ export class Editor {
     const at = line !== null && line <= state.doc.lines ? state.doc.line(line) : null;
     const problems = at && message !== null ? [{ from: at.from, to: at.to, severity: 'error' as const, message }] : [];
     this.#view.dispatch(setDiagnostics(state, problems));
-    const effects: StateEffect<unknown>[] = [light.of(at && message === null ? at.number : null)];
+    const effects: StateEffect<unknown>[] = [highlightLine.of(at && message === null ? at.number : null)];
     if (at) effects.push(EditorView.scrollIntoView(at.from, { y: 'center' }));
     this.#view.dispatch({ effects });
   }
@@ -96,12 +97,12 @@ export class Editor {
         drawSelection(),
         highlightActiveLine(),
         lintGutter(),
-        lit,
+        highlightedLine,
         indentOnInput(),
         bracketMatching(),
         javascript({ typescript: true }),
         syntaxHighlighting(colours),
-        looks,
+        theme,
         EditorView.lineWrapping,
         EditorView.updateListener.of(({ docChanged, state }) => {
           if (docChanged) this.#onChange(state.doc.toString());

@@ -16,29 +16,31 @@ import type { PlayAgain } from '../session/simulator.ts';
 
 export const PROJECT = 'build-raft';
 
-/** Of each step. */
-const RUNS = 200;
+/** How often ‘Try it’ plays each step of the project, each time with another seed. */
+const RUNS_PER_STEP = 200;
 
 interface StepState {
   readonly runs: number;
   readonly passed: boolean;
 }
 
-const NOTHING_YET: readonly StepState[] = STEPS.map(() => ({ runs: 0, passed: false }));
+const UNTRIED_STEPS: readonly StepState[] = STEPS.map(() => ({ runs: 0, passed: false }));
 
+/** The state of the page ‘Build Raft’: the student's code, and how it has fared in each step of the project. */
 export class RaftBench {
   code = $state(ownCode(PROJECT)?.changed[RAFT_FILE] ?? beginning);
-  steps = $state.raw(NOTHING_YET);
+  steps = $state.raw(UNTRIED_STEPS);
+  /** The step that failed, with the run that shows it. */
   broken = $state.raw<{ readonly step: number; readonly finding: Finding } | null>(null);
   problem = $state.raw<CodeProblem | null>(null);
   isTrying = $state(false);
   /** Whether `steps` and `broken` are about the code as it is now. */
   isCurrent = $state(false);
-  /** False if the browser doesn't keep what is written. */
-  isKept = $state(true);
+  /** False if the browser couldn't store the code. */
+  isSaved = $state(true);
   private readonly sandbox = new Sandbox();
-  private asking: Sandbox | null = null;
-  private attempts = 0;
+  private whatIfSandbox: Sandbox | null = null;
+  private lastAttempt = 0;
 
   get isNew(): boolean {
     return this.code === beginning;
@@ -48,30 +50,34 @@ export class RaftBench {
     if (code === this.code) return;
     this.code = code;
     this.isCurrent = false;
-    this.isKept = saveOwnCode(PROJECT, { changed: { [RAFT_FILE]: code }, hadBug: false, isUsed: false });
+    this.isSaved = saveOwnCode(PROJECT, { changed: { [RAFT_FILE]: code }, hadBug: false, isUsed: false });
   }
 
   async try(): Promise<void> {
-    const attempt = (this.attempts += 1);
+    const attempt = (this.lastAttempt += 1);
     const { code, broken } = this;
     const again = broken && { step: broken.step, seed: broken.finding.seed };
-    [this.steps, this.broken, this.problem, this.isTrying, this.isCurrent] = [NOTHING_YET, null, null, true, true];
-    const order = { does: 'try raft', code, runs: RUNS, again } satisfies TryRaftOrder;
-    const isCurrent = () => attempt === this.attempts;
-    await this.sandbox.run<RaftReport>(order, raftReportSchema, (report) => !isCurrent() || this.take(report));
-    if (isCurrent()) this.isTrying = false;
+    [this.steps, this.broken, this.problem, this.isTrying, this.isCurrent] = [UNTRIED_STEPS, null, null, true, true];
+    const order = { does: 'try raft', code, runs: RUNS_PER_STEP, again } satisfies TryRaftOrder;
+    const isLatestAttempt = () => attempt === this.lastAttempt;
+    await this.sandbox.run<RaftReport>(
+      order,
+      raftReportSchema,
+      (report) => !isLatestAttempt() || this.applyReport(report),
+    );
+    if (isLatestAttempt()) this.isTrying = false;
   }
 
-  /** @returns whether it was the last one */
-  private take(report: RaftReport): boolean {
+  /** @returns whether this was the last report */
+  private applyReport(report: RaftReport): boolean {
     if ('isOver' in report) return true;
     if ('problem' in report) {
       this.problem = report.problem;
       return true;
     }
     const { step } = report;
-    const change = (some: Partial<StepState>) =>
-      (this.steps = this.steps.map((one, i) => (i === step - 1 ? { ...one, ...some } : one)));
+    const change = (fields: Partial<StepState>) =>
+      (this.steps = this.steps.map((state, i) => (i === step - 1 ? { ...state, ...fields } : state)));
     if (!('finding' in report)) change({ runs: report.runs });
     else if (report.finding === null) change({ runs: report.runs, passed: true });
     else this.broken = { step, finding: report.finding };
@@ -83,11 +89,11 @@ export class RaftBench {
     if (broken === null) return null;
     const { step, finding } = broken;
     const order = { does: 'what if raft', code, step, seed: finding.seed, changes } satisfies WhatIfRaftOrder;
-    return (this.asking ??= new Sandbox()).ask(order, whatIfSchema);
+    return (this.whatIfSandbox ??= new Sandbox()).ask(order, whatIfSchema);
   };
 
   remove(): void {
     this.sandbox.remove();
-    this.asking?.remove();
+    this.whatIfSandbox?.remove();
   }
 }

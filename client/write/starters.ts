@@ -2,16 +2,17 @@ import type { Starters } from '#src/labs/writing.ts';
 import { bodiesOf } from '../sandbox/guard.ts';
 import type { ProtocolCode } from '../sandbox/protocol-code.ts';
 
-const BEGINNINGS = import.meta.glob<Starters>('../../src/labs/*/starters.ts', {
+const STARTERS = import.meta.glob<Starters>('../../src/labs/*/starters.ts', {
   import: 'default',
 });
 
 export type Starter = 'built-in' | 'bug' | 'empty';
 
-export async function startWith(lab: string, builtIn: ProtocolCode, how: Starter): Promise<ProtocolCode> {
-  if (how === 'built-in') return builtIn;
-  const { bug, empty } = await BEGINNINGS[`../../src/labs/${lab}/starters.ts`]!();
-  if (how === 'bug') {
+/** The code that a student starts from: the built-in protocol as it is, with a planted bug, or with empty functions. */
+export async function startWith(lab: string, builtIn: ProtocolCode, starter: Starter): Promise<ProtocolCode> {
+  if (starter === 'built-in') return builtIn;
+  const { bug, empty } = await STARTERS[`../../src/labs/${lab}/starters.ts`]!();
+  if (starter === 'bug') {
     const parts = textOf(builtIn, bug.file).split(bug.was);
     if (parts.length !== 2) throw new Error(`${lab}: ${bug.file} has ${parts.length - 1} places for its bug`);
     return { ...builtIn, [bug.file]: parts.join(bug.is) };

@@ -15,9 +15,13 @@ import {
 } from '../sandbox/protocol-code.ts';
 import { Sandbox } from '../sandbox/sandbox.ts';
 
-/** Classes with random faults: enough to find what happens in one out of a hundred, without a long wait. */
+/**
+ * How many simulated classes with random faults ‘Try it’ plays: enough to find a bug that shows in one class out of a
+ * hundred, without a long wait.
+ */
 export const RUNS = 200;
 
+/** The progress and results of one press of ‘Try it’. `done` of its `runs` simulated classes have been played. */
 export interface Trial {
   readonly runs: number;
   readonly done: number;
@@ -25,15 +29,16 @@ export interface Trial {
   readonly problem: CodeProblem | null;
   readonly measures: readonly MeasureVerdict[];
   readonly properties: readonly PropertyVerdict[];
+  /** The shortest class in which the code fails. Null if none was found. */
   readonly shortest: Counterexample | null;
-  /** How many faults at single messages were tried. Null if none. */
+  /** A sentence that says how many faults at chosen messages were tried. Null if none were. */
   readonly tried: string | null;
 }
 
 export const isBroken = ({ kind, witnesses }: PropertyVerdict) =>
   kind === 'sometimes' ? witnesses === 0 : witnesses > 0;
 
-const NOTHING_YET: Trial = {
+const EMPTY_TRIAL: Trial = {
   runs: 0,
   done: 0,
   isOver: false,
@@ -44,24 +49,25 @@ const NOTHING_YET: Trial = {
   tried: null,
 };
 
+/** The state of the page ‘Write it yourself’: a student's version of one lab's protocol, and its test results. */
 export class Workbench {
   readonly lab: string;
   /** Text by file name. Empty until loaded. */
   code = $state.raw<ProtocolCode>({});
   trial = $state.raw<Trial | null>(null);
-  /** The student's code from before a restart with other code, until the next change. */
+  /** The student's own code that a starter has replaced. It can be restored until the next edit. */
   replaced = $state.raw<ProtocolCode | null>(null);
   hadBug = $state(false);
   isUsed = $state(false);
-  isKept = $state(true);
+  isSaved = $state(true);
   private builtIn: ReadonlyMap<string, string> = new Map();
   /** Two classes run in parallel, because every device has at least two cores. */
   private readonly sandboxes = [new Sandbox(), new Sandbox()];
   private lastTrial = 0;
   /** The round that ‘What if?’ begins with: what the last trial found. Null for the smallest class. */
   readonly round = $derived<SimulatedRound | null>(this.trial?.shortest?.played ?? null);
-  /** For single rounds, also while a trial runs. */
-  private asking: Sandbox | null = null;
+  /** ‘What if?’ has a sandbox of its own, so that it also works while a trial runs. */
+  private whatIfSandbox: Sandbox | null = null;
 
   constructor(lab: string) {
     this.lab = lab;
@@ -75,15 +81,15 @@ export class Workbench {
     this.isUsed = own?.isUsed ?? false;
   }
 
-  /** The student's page reads it from the browser's storage. */
+  /** Sets whether the student's node runs this code in class. The node's page reads that from the browser's storage. */
   use(isUsed: boolean): void {
     this.isUsed = isUsed;
-    this.keep();
+    this.save();
   }
 
-  private keep(): void {
+  private save(): void {
     const { changed, hadBug, isUsed } = this;
-    this.isKept = saveOwnCode(this.lab, { changed, hadBug, isUsed });
+    this.isSaved = saveOwnCode(this.lab, { changed, hadBug, isUsed });
   }
 
   get files(): readonly string[] {
@@ -98,45 +104,48 @@ export class Workbench {
     if (this.code[file] === text) return;
     this.code = { ...this.code, [file]: text };
     this.replaced = null;
-    this.keep();
+    this.save();
   }
 
-  async begin(how: Starter): Promise<void> {
+  async begin(starter: Starter): Promise<void> {
     const before = this.changed;
-    this.hadBug = how === 'bug';
-    this.take(await startWith(this.lab, Object.fromEntries(this.builtIn), how));
+    this.hadBug = starter === 'bug';
+    this.replaceCode(await startWith(this.lab, Object.fromEntries(this.builtIn), starter));
     this.replaced = Object.keys(before).length > 0 ? before : null;
   }
 
   restore(): void {
     this.hadBug = false;
-    this.take({ ...Object.fromEntries(this.builtIn), ...this.replaced });
+    this.replaceCode({ ...Object.fromEntries(this.builtIn), ...this.replaced });
   }
 
-  private take(code: ProtocolCode): void {
+  private replaceCode(code: ProtocolCode): void {
     this.code = code;
     this.trial = null;
     this.replaced = null;
     this.isUsed &&= Object.keys(this.changed).length > 0;
-    this.keep();
+    this.save();
   }
 
-  /** `runs` plays so many classes with random faults, and none with faults at chosen messages. */
+  /**
+   * Tests the code. If `runs` is given, plays that many classes with random faults, and none with faults at chosen
+   * messages.
+   */
   async try(runs?: number, firstRun = 0): Promise<Trial> {
-    const all = runs ?? RUNS;
+    const totalRuns = runs ?? RUNS;
     for (const sandbox of this.sandboxes) sandbox.stop();
-    const number = (this.lastTrial += 1);
-    const parts = this.sandboxes.map(() => NOTHING_YET);
+    const trialNumber = (this.lastTrial += 1);
+    const parts = this.sandboxes.map(() => EMPTY_TRIAL);
     const { lab, code } = this;
     const builtIn = Object.fromEntries(this.builtIn);
-    const half = Math.ceil(all / parts.length);
+    const runsPerSandbox = Math.ceil(totalRuns / parts.length);
     const play = async (sandbox: Sandbox, i: number) => {
-      const show = (some: Partial<Trial>) => {
-        parts[i] = { ...parts[i]!, ...some };
-        if (number === this.lastTrial) this.trial = sumOf(parts);
+      const show = (fields: Partial<Trial>) => {
+        parts[i] = { ...parts[i]!, ...fields };
+        if (trialNumber === this.lastTrial) this.trial = sumOf(parts);
       };
-      const first = i * half;
-      const count = Math.max(0, Math.min(half, all - first));
+      const first = i * runsPerSandbox;
+      const count = Math.max(0, Math.min(runsPerSandbox, totalRuns - first));
       show({ runs: count, isOver: count === 0 });
       if (count === 0) return;
       const aimed = runs === undefined ? { first: i, step: parts.length } : null;
@@ -156,11 +165,11 @@ export class Workbench {
   async playAgain(changes: readonly MessageAction[], before: readonly MessageAction[] | null): Promise<WhatIf | null> {
     const { lab, code, round } = this;
     const order = { does: 'what if', lab, code, round, changes, before } satisfies WhatIfOrder;
-    return (this.asking ??= new Sandbox()).ask(order, whatIfSchema);
+    return (this.whatIfSandbox ??= new Sandbox()).ask(order, whatIfSchema);
   }
 
   remove(): void {
-    this.asking?.remove();
+    this.whatIfSandbox?.remove();
     for (const sandbox of this.sandboxes) sandbox.remove();
   }
 }
@@ -193,8 +202,8 @@ function sumOf(parts: readonly Trial[]): Trial {
     parts.flatMap((part) => part.properties),
     (a, b) => ({ ...a, witnesses: a.witnesses + b.witnesses }),
   );
-  const found = parts.flatMap(({ shortest }) => shortest ?? []);
-  const [shortest = null] = found.sort(
+  const counterexamples = parts.flatMap(({ shortest }) => shortest ?? []);
+  const [shortest = null] = counterexamples.sort(
     (a, b) =>
       Number(a.isUsual) - Number(b.isUsual) ||
       a.nodes - b.nodes ||
@@ -209,7 +218,7 @@ function sumOf(parts: readonly Trial[]): Trial {
     measures,
     properties,
     shortest,
-    // All parts have the same list.
+    // Every sandbox reports the same sentence.
     tried: parts.find(({ tried }) => tried !== null)?.tried ?? null,
   };
 }

@@ -15,13 +15,14 @@ export function writeConsole(workbench: Workbench, onChange: () => void) {
       }
       return workbench.code[file]!;
     },
-    begin: async (how: Starter): Promise<void> => {
-      await workbench.begin(how);
+    begin: async (starter: Starter): Promise<void> => {
+      await workbench.begin(starter);
       onChange();
     },
     try: async ({ runs, seed }: { readonly runs?: number; readonly seed?: number } = {}) => {
       const { done, problem, measures, properties, shortest } = await workbench.try(runs, seed);
-      const isSound = (variant: string) => properties.every((each) => each.variant !== variant || !isBroken(each));
+      const holdsAllProperties = (variant: string) =>
+        properties.every((each) => each.variant !== variant || !isBroken(each));
       return {
         runs: done,
         problem: problem && { line: problem.line, message: problem.message },
@@ -31,16 +32,16 @@ export function writeConsole(workbench: Workbench, onChange: () => void) {
           name,
           value,
           theory,
-          holds: !isBeyondLimits && isSound(variant),
+          holds: !isBeyondLimits && holdsAllProperties(variant),
         })),
         shortest: shortest && { nodes: shortest.nodes, messages: shortest.messages },
       };
     },
     whatIf: async (changes?: readonly MessageAction[]) => {
       if (changes) assertChanges(changes);
-      const told = await workbench.playAgain(changes ?? workbench.round?.changes ?? [], null);
-      if (told === null) throw new Error('The code stopped. `try()` says why.');
-      return { result: told.result, messages: told.messages };
+      const replayed = await workbench.playAgain(changes ?? workbench.round?.changes ?? [], null);
+      if (replayed === null) throw new Error('The code stopped. `try()` says why.');
+      return { result: replayed.result, messages: replayed.messages };
     },
     use: (isUsed = true): boolean => {
       workbench.use(isUsed);

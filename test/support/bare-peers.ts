@@ -33,7 +33,7 @@ class BarePeer {
       kind: 'node',
       name: nameOf,
       changed: () => this.reporter.changed(),
-      seat: { storageName: `bare.${seat}`, rejoinAsNewNode: () => {} },
+      classmate: { storageName: `bare.${seat}`, rejoinAsNewNode: () => {} },
       network: () => this.reporter.changed(),
       // It chooses no neighbours, so only observers want a link.
       willChoose: () => true,

@@ -8,7 +8,7 @@
     value: Scalar;
     /** The edited field's name, for screen readers: 'captain'. */
     label: string;
-    /** Saving it unchanged also counts, because that chooses one of several values. */
+    /** True if the field has several concurrent values. Saving this one unchanged is then a write, which chooses it. */
     choosing?: boolean;
     /** Returns why it was refused, or null. */
     onsave: (value: Scalar) => string | null;

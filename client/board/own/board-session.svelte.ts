@@ -17,7 +17,7 @@ export class BoardSession implements BoardActions {
   #studentNode: StudentNode;
   #publisher = new Publisher(() => this.#draw(), { share: NODE_SHARE });
   #unsubscribe: Cancel = () => {};
-  /** The board it listens to. */
+  /** The board whose changes this session listens to. */
   #board: Board | null = null;
   #stopFollowing: Cancel = () => {};
   #replays = new Replays(() => {

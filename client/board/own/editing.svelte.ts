@@ -83,7 +83,9 @@ export class ValueEditor {
     this.#save = save;
   }
 
-  /** If it's `choosing` one of several values, saving it unchanged also counts. */
+  /**
+   * Starts editing. If the student is `choosing` one of several concurrent values, saving it unchanged is a write, too.
+   */
   open(value: Scalar, choosing: boolean): void {
     this.#opened = { value, choosing };
     this.draft = String(value);
@@ -212,11 +214,11 @@ export class TextEditor {
     const appends = change.remove === 0 && change.index === this.#base.length;
     const actions = actionsOf(key, change).map((action) => (appends ? { ...action, position: END } : action));
     this.refused = edit(actions);
-    // Refused text is still in the input.
+    // If the edit was refused, its text is still only in the input, so the base stays as it was.
     if (this.refused === null) this.#base = this.#draft = read();
   }
 
-  /** Takes in what others have typed, and returns what is typed here. */
+  /** Merges what others have typed into the input, and returns the local change that hasn't been sent yet. */
   #rebase(): TextChange {
     const now = this.#source.read();
     const change = rebased(simpleDiffString(this.#base, this.#draft), simpleDiffString(this.#base, now));

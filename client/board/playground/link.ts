@@ -10,7 +10,7 @@ export interface ShownScene {
   readonly example: Example | null;
 }
 
-/** For `#new-text` and so on: what a board of one's own begins with. */
+/** The first edits of an empty playground, for addresses such as `#new-text`. */
 export const STARTERS: { readonly [Of in FieldKind]: readonly BoardAction[] } = {
   text: [{ do: 'type', key: 'note', position: 0, text: 'The exam is on Monday.' }],
   list: ['wake up', 'eat', 'study'].map((item, position) => ({ do: 'insert', key: 'plan', position, item })),

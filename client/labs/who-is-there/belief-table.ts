@@ -124,9 +124,11 @@ export function beliefSummary(table: BeliefTable): string {
   if (reported.length === 0) return 'No node has said yet which others it believes to be there.';
   const cases = groupByVerdicts(reported);
   if (cases.length === 0) {
-    const gone = reported.filter(({ isAlive }) => isAlive === false).map(({ name }) => name);
+    const deadNames = reported.filter(({ isAlive }) => isAlive === false).map(({ name }) => name);
     const exception =
-      gone.length === 0 ? '' : `, though ${shortNameList(gone)} no longer ${gone.length === 1 ? 'lives' : 'live'}`;
+      deadNames.length === 0
+        ? ''
+        : `, though ${shortNameList(deadNames)} no longer ${deadNames.length === 1 ? 'lives' : 'live'}`;
     return `Everybody thinks that everybody is alive${exception}.`;
   }
   const nameOf = new Map(table.rows.map(({ id, name }) => [id, name] as const));
@@ -171,30 +173,31 @@ function sentenceOf({ names, column }: SameVerdicts, nameOf: (id: NodeId) => str
   const { votes } = column.majority!;
   const [alive, suspect, dead] = counts(column);
   const all = alive + suspect + dead;
-  const them = shortNameList(names);
-  const it = names.length === 1 ? 'it' : 'them';
+  const subjects = shortNameList(names);
+  const pronoun = names.length === 1 ? 'it' : 'them';
   const are = names.length === 1 ? 'is' : 'are';
   /** A single voter is named, but only in a sentence about a single node: in other columns it may be another. */
-  const who = (ids: readonly NodeId[]): string =>
+  const votersText = (ids: readonly NodeId[]): string =>
     ids.length === 1 && names.length === 1 ? nameOf(ids[0]!) : numberWord(ids.length);
   const main =
     dead > 0
-      ? `${capital(shareText(dead, all, who(votes.dead)))} ${dead === 1 ? 'thinks' : 'think'} ${them} ${are} dead`
-      : `${capital(shareText(suspect, all, who(votes.suspect)))} ${suspect === 1 ? 'suspects' : 'suspect'} ${them}`;
+      ? `${capital(shareText(dead, all, votersText(votes.dead)))} ${dead === 1 ? 'thinks' : 'think'} ${subjects} ${are} dead`
+      : `${capital(shareText(suspect, all, votersText(votes.suspect)))} ${suspect === 1 ? 'suspects' : 'suspect'} ${subjects}`;
   const others = [
-    dead > 0 && suspect > 0 ? `${who(votes.suspect)} ${suspect === 1 ? 'suspects' : 'suspect'} ${it}` : '',
+    dead > 0 && suspect > 0 ? `${votersText(votes.suspect)} ${suspect === 1 ? 'suspects' : 'suspect'} ${pronoun}` : '',
     alive > 0
-      ? `${who(votes.alive)} ${alive === 1 ? 'thinks' : 'think'} ${it === 'it' ? 'it’s' : 'they’re'} alive`
+      ? `${votersText(votes.alive)} ${alive === 1 ? 'thinks' : 'think'} ${pronoun === 'it' ? 'it’s' : 'they’re'} alive`
       : '',
   ].filter((words) => words !== '');
-  const truth = column.mistaken && column.isAlive === true ? `, though ${it === 'it' ? 'it lives' : 'they live'}` : '';
+  const truth =
+    column.mistaken && column.isAlive === true ? `, though ${pronoun === 'it' ? 'it lives' : 'they live'}` : '';
   return `${[main + truth, ...others].join('; ')}.`;
 }
 
 /** 'all seven', 'seven of eight', 'Heron alone' */
-function shareText(count: number, all: number, who: string): string {
-  if (count === all) return all === 1 ? who : all === 2 ? 'both' : `all ${numberWord(all)}`;
-  if (who !== numberWord(count)) return `${who} alone`;
+function shareText(count: number, all: number, votersText: string): string {
+  if (count === all) return all === 1 ? votersText : all === 2 ? 'both' : `all ${numberWord(all)}`;
+  if (votersText !== numberWord(count)) return `${votersText} alone`;
   return `${numberWord(count)} of ${numberWord(all)}`;
 }
 

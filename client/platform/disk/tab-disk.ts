@@ -6,7 +6,7 @@ import type { Timers } from '../timers.ts';
 import { trueTime } from '../true-time.ts';
 import { DiskFailure, type DiskProblem, diskProblemOf } from './disk-problem.ts';
 
-/** Usually takes milliseconds, but up to a second while a class starts on one old laptop. */
+/** Opening the database usually takes milliseconds, but up to a second while a class starts on one old laptop. */
 const OPEN_TIMEOUT_MS: Milliseconds = 5_000;
 
 interface Entry {
@@ -194,7 +194,9 @@ export async function openNodeDisk(
   return disk;
 }
 
-/** A browser that restores its last windows also restores their nodes. Few windows have more than this. */
+/**
+ * Disks of closed tabs are kept, because a browser may restore its last windows. Few windows have more tabs than this.
+ */
 export const MAX_KEPT_DISKS = 16;
 
 export async function deleteOldDisks(timers: Timers): Promise<void> {

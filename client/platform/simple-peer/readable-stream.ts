@@ -2,7 +2,7 @@ import { EventEmitter } from 'eventemitter3';
 
 /** A stream that passes each message on at once. Connections write to their channels themselves. */
 export class Duplex extends EventEmitter {
-  /** Nothing is left to end when simple-peer closes. */
+  /** Claims that the stream has already ended, so that simple-peer doesn't try to end it when it closes. */
   readonly _readableState = { ended: true };
   readonly _writableState = { finished: true };
 

@@ -10,7 +10,7 @@ import type { PeerView, JoinPhase, ServerView } from '../snapshots.ts';
 
 const POLL_EVERY_MS: Milliseconds = 300;
 
-/** Whenever a text changes, the browser has to paint. */
+/** The progress text changes at most this often, because each change makes the browser paint. */
 const PROGRESS_EVERY_MS: Milliseconds = 1_000;
 
 /**
@@ -19,17 +19,19 @@ const PROGRESS_EVERY_MS: Milliseconds = 1_000;
  */
 const MIN_QUIET_MS: Milliseconds = 500;
 
-/** On a slow machine, the next tab may need half as long again as this one did before it appears. */
-const NEXT_TAB_SHARE = 3 / 2;
+/** On a slow machine, the next tab may take 1.5 times as long to appear as this one took to join. */
+const NEXT_TAB_FACTOR = 3 / 2;
 const MAX_NEXT_TAB_MS: Milliseconds = 1_000;
 
-/** If joining took very long, a dozen tabs on this machine are probably joining too. They need more time. */
-const CROWD_SHARE = 1 / 2;
+/**
+ * If joining took very long, a dozen tabs on this machine are probably joining too, so wait half that time for them.
+ */
+const CROWDED_MACHINE_FACTOR = 1 / 2;
 
 /** If no link has made progress for this long, the page is drawn, because it shows which link is stuck and why. */
 const STUCK_MS: Milliseconds = 2_500;
 
-/** The limit for a class that never stops changing. */
+/** The page is drawn after this long at the latest, even if the class never stops changing. */
 const MAX_WAIT_MS: Milliseconds = 10_000;
 
 interface ArrivingNode {
@@ -95,8 +97,8 @@ export function arrive(studentNode: ArrivingNode, { progress, touched, linked }:
 }
 
 function quietMs(joiningTookMs: Milliseconds): Milliseconds {
-  const nextTabMs = Math.min(MAX_NEXT_TAB_MS, joiningTookMs * NEXT_TAB_SHARE);
-  return Math.max(MIN_QUIET_MS, nextTabMs, joiningTookMs * CROWD_SHARE);
+  const nextTabMs = Math.min(MAX_NEXT_TAB_MS, joiningTookMs * NEXT_TAB_FACTOR);
+  return Math.max(MIN_QUIET_MS, nextTabMs, joiningTookMs * CROWDED_MACHINE_FACTOR);
 }
 
 /** If nothing but broadcasts has arrived for this long, everybody has joined. */

@@ -8,7 +8,7 @@ const POLL_EVERY_MS: Milliseconds = 100;
 /** The simulated students: real nodes that share one page, each with its own identity, disk, clocks and links. */
 export class Classmates {
   readonly #room: RoomCode;
-  /** By seat. If a seat is taken again, its node continues with the next incarnation. */
+  /** Each index has a stored identity, so a node that is started again at an index is the next incarnation. */
   readonly #nodes: StudentNode[] = [];
 
   constructor(room: RoomCode) {
@@ -36,29 +36,29 @@ export class Classmates {
     // A node that was removed from the room can never return, but a new one can join.
     for (const { roomConnection } of this.#nodes) if (roomConnection.phase.at === 'out') roomConnection.startAnew();
     while (this.#nodes.length < count) this.#startAt(this.#nodes.length);
-    await Promise.all(this.#nodes.map((_, seat) => this.#whenJoined(seat)));
+    await Promise.all(this.#nodes.map((_, index) => this.#whenJoined(index)));
     return this.#nodes.map(consoleOf);
   }
 
-  #startAt(seat: number): void {
+  #startAt(index: number): void {
     const node = new StudentNode(this.#room, {
-      storageName: `classmate.${seat}`,
+      storageName: `classmate.${index}`,
       rejoinAsNewNode: () => {
         node.stop();
-        this.#startAt(seat);
+        this.#startAt(index);
       },
     });
-    this.#nodes[seat] = node;
+    this.#nodes[index] = node;
     node.start();
   }
 
-  async #whenJoined(seat: number): Promise<void> {
+  async #whenJoined(index: number): Promise<void> {
     for (;;) {
-      const node = this.#nodes[seat];
+      const node = this.#nodes[index];
       if (!node) throw new Error('This classmate has left again.');
       const { phase } = node.roomConnection;
       if (phase.at === 'refused' || phase.at === 'out') {
-        for (const classmate of this.#nodes.splice(seat)) classmate.stop();
+        for (const classmate of this.#nodes.splice(index)) classmate.stop();
         throw new Error(`${phase.code}: ${phase.message}`);
       }
       const isLinking = node.peers().some(({ link }) => link === 'connecting');

@@ -5,10 +5,10 @@ import type { TimeSync } from '#src/services/timesync/time-sync.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { coalesced, type Timers } from '../../platform/timers.ts';
 
-/** If two clocks differ, nobody can say which one is wrong. */
+/** A median needs three clocks: if only two differ, nobody can say which one is wrong. */
 const MIN_CLOCKS = 3;
 
-/** By then, the time sync has measured a new neighbour's clock, or noticed that it has jumped. */
+/** Within this time, the time sync has measured a new neighbour's clock, or noticed that a clock has jumped. */
 export const UPDATE_AFTER_MS: Milliseconds = 1_000;
 
 /** How far each known clock is ahead of this node's. Includes this node, with 0. */

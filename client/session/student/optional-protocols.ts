@@ -171,7 +171,7 @@ export class OptionalProtocols {
   }
 }
 
-/** Rare enough for a whole class to retry, and often enough once the server is back. */
+/** How often to retry a download: rarely enough not to flood the server, and soon enough once it's back. */
 export const FETCH_AGAIN_MS: Milliseconds = 10_000;
 
 /** Loaded on first use. Later incarnations start with it. */

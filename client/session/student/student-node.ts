@@ -24,7 +24,7 @@ import { NodeLifecycle } from './node-lifecycle.ts';
 import { OptionalProtocols } from './optional-protocols.ts';
 import { viewPeer } from './peer-view.ts';
 import { Reporter, reportOf } from './reporter.ts';
-import { anotherName, nameOf, nameOfUnknownNode, RoomConnection, type ClassmateSeat } from '../room-connection.ts';
+import { anotherName, nameOf, nameOfUnknownNode, RoomConnection, type ClassmateOptions } from '../room-connection.ts';
 import type { PeerView } from '../snapshots.ts';
 import { StudentFaults } from './student-faults.ts';
 import type { TabLesson } from './tab-lesson.ts';
@@ -37,10 +37,10 @@ export const MAX_DELIVERIES = 1_000;
 /** Stops a loop that somebody typed into the console. */
 const MAX_BROADCASTS_PER_SECOND = 200;
 
-/** A first connection that takes longer has failed, even if it succeeds later. */
-const JOINING_MS: Milliseconds = 10_000;
+/** A node that still has no link after this long is shown as isolated instead of joining. */
+const MAX_JOINING_MS: Milliseconds = 10_000;
 
-/** By then, the tab has joined, and can look for disks of closed tabs. */
+/** Deleting the disks of closed tabs waits this long, so that it doesn't slow down joining. */
 const DELETE_OLD_DISKS_AFTER_MS: Milliseconds = 15_000;
 
 const NOT_A_NODE_YET = 'This tab is not a node yet. Wait until it has joined.';
@@ -85,12 +85,12 @@ export class StudentNode {
   #hasBeenLinked = false;
   #relayed = new Set<NodeId>();
 
-  constructor(room: RoomCode, seat?: ClassmateSeat) {
+  constructor(room: RoomCode, classmate?: ClassmateOptions) {
     this.#room = room;
     this.roomConnection = new RoomConnection({
       room,
       kind: 'node',
-      seat,
+      classmate,
       name: nameOf,
       ready: () => this.#startLifecycle(),
       admitted: () => this.#admitted(),
@@ -104,7 +104,7 @@ export class StudentNode {
       telemetry: { subscribed: (observer, watch) => void this.#subscribeObserver(observer, watch) },
       willChoose: (contacts) => !isFullMesh(contacts + 1, this.choices),
     });
-    this.isSimulated = seat !== undefined;
+    this.isSimulated = classmate !== undefined;
     const { timers, mesh, identityHolder } = this.roomConnection;
     this.#reporter = new Reporter(
       timers,
@@ -288,7 +288,7 @@ export class StudentNode {
     if (expected.length === 0 || mesh.neighbours().length > 0) return 'joined';
     if (expected.every(({ id }) => mesh.isCutByAnybody(id))) return 'isolated';
     const waited = this.roomConnection.timers.now() - this.#enteredAt;
-    return this.#hasBeenLinked || waited > JOINING_MS ? 'isolated' : 'joining';
+    return this.#hasBeenLinked || waited > MAX_JOINING_MS ? 'isolated' : 'joining';
   }
 
   /** Whether this node keeps only a few neighbours, as in a large class. */

@@ -30,7 +30,7 @@ const CLOCKS_EVERY_MS: Milliseconds = 1_000;
  */
 const IDLE_AFTER_MS: Milliseconds = 15_000;
 
-/** By then, a node has measured the round trips of its new links. */
+/** Within this time, a node has measured the round trips of its new links. */
 const MEASURED_AFTER_MS: Milliseconds = 15_000;
 
 const MINUTE_MS: Milliseconds = 60_000;

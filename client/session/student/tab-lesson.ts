@@ -38,7 +38,7 @@ export class TabLesson {
   #simulator: typeof import('../simulator.ts') | null = null;
   /** The incarnation that has the protocols in `#played`. */
   #incarnation: Node | null = null;
-  /** By lab. */
+  /** The protocols that have been added to this incarnation, by the lab's name. */
   readonly #played = new Map<string, LabNode>();
   #ownPlayers: OwnPlayers | null = null;
   #ownCode: LessonView['ownCode'] = null;
@@ -59,16 +59,16 @@ export class TabLesson {
 
   take(lesson: Lesson | null): void {
     const isNewRound = lesson?.number !== this.#lesson?.number;
-    const goesOn = isNewRound || lesson?.phase !== this.#lesson?.phase;
+    const hasAdvanced = isNewRound || lesson?.phase !== this.#lesson?.phase;
     this.#lesson = lesson;
     if (isNewRound) this.#roundState = null;
-    // Nothing crashes after its round.
-    if (goesOn) this.#traps.clear();
+    // Crashes that were planned for one phase of a round mustn't happen in a later one.
+    if (hasAdvanced) this.#traps.clear();
     if (isNewRound && lesson?.phase === 'ask') this.#chosen = null;
     const name = lesson?.lab ?? null;
     if (name !== null && this.#lab?.name !== name) void this.#fetch(name);
     this.#play();
-    if (goesOn) this.#tab.changed('now');
+    if (hasAdvanced) this.#tab.changed('now');
   }
 
   /** A student's page only knows what its own node reports about the round. */
@@ -114,7 +114,7 @@ export class TabLesson {
     const { self } = this.#tab.roomConnection.mesh;
     const own = this.#roundState?.of(self) as PlayerView<AnyLabTypes> | null | undefined;
     const { nameOf } = this.#tab;
-    // The server has only sent that of its own team.
+    // The server only sends a student the ending of their own team.
     const [ending = lesson] = lesson.endings;
     const recorded = lesson.recorded as RecordedRound | null;
     return {
@@ -175,7 +175,7 @@ export class TabLesson {
     this.#tab.changed('now');
   }
 
-  /** Null for the lab's protocol. */
+  /** The student's changed files for this lab. Null if the node runs the built-in protocol. */
   #codeFor(lab: string): ProtocolCode | null {
     const shared = this.#lesson?.code;
     if (shared) return shared.changed;
@@ -219,7 +219,7 @@ export class TabLesson {
     };
   }
 
-  /** Has a leader elected if there's none. */
+  /** Loads the store, and makes a first call to its tree, which starts an election if there's no leader. */
   async #fetchTree(): Promise<void> {
     const consensus = await this.#tab.consensus().catch(() => null);
     await consensus?.call<KvOutcome>((onEnd) => consensus.kv.tree.look('/', onEnd));
@@ -235,7 +235,7 @@ export class TabLesson {
     if (this.#simulator !== null) this.#play();
   }
 
-  /** Those that the lab uses, and that are loaded. */
+  /** The services that the lab uses, as far as they're loaded. */
   #servicesFor({ uses = {} }: AnyLab, node: Node): NodeServices {
     const tree = uses.tree && this.#tab.loadedConsensus?.kv.patientTree;
     const board = uses.board && this.#tab.board;

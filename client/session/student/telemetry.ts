@@ -30,7 +30,7 @@ export const SEND_EVERY_MS: Milliseconds = 200;
 /** If a burst lasts longer, messages are sampled. */
 const BURST_SECONDS = 1;
 
-/** Far more than a node notes in one round. */
+/** How many notes are kept after the recorder has evicted them: far more than a node writes in one round. */
 const MAX_OLD_NOTES = 1_000;
 
 /** `busy`: too much is still queued. `gone`: the link is closed. */
@@ -126,7 +126,7 @@ function withNote(notes: readonly NoteEvent[], note: NoteEvent): readonly NoteEv
 
 const LAB_NAMES = new Set(LABS.map(({ name }) => name));
 
-/** A class of 60 reports one in eight heartbeats, and a lecture of 150 one in 64. */
+/** The larger the class, the fewer heartbeats are reported: one in eight with 60 nodes, and one in 64 with 150. */
 const minSamplingLevel = (nodes: number) => Math.max(0, Math.ceil(2 * Math.log2(nodes / DEFAULT_CHOICES.fullMeshUpTo)));
 
 class Subscription {
@@ -135,7 +135,7 @@ class Subscription {
   #position: number;
   /** Messages before this position aren't reported: nobody was watching when they were sent. */
   #watchedFrom: number;
-  /** Older than anything in the recorder, so the first batch begins with them. */
+  /** Notes that are older than anything in the recorder. The first batch begins with them. */
   readonly #oldNotes: TraceEvent[];
   readonly #allowance: Allowance;
   #level = 0;
@@ -213,10 +213,10 @@ class Subscription {
       else rare += 1;
     }
     let level = MAX_SAMPLING_LEVEL;
-    let kept = atLevel[level]!;
-    while (level > 0 && rare + kept + atLevel[level - 1]! <= allowed) {
+    let sampledCount = atLevel[level]!;
+    while (level > 0 && rare + sampledCount + atLevel[level - 1]! <= allowed) {
       level -= 1;
-      kept += atLevel[level]!;
+      sampledCount += atLevel[level]!;
     }
     this.#level = Math.max(level, this.#level - 1, minSamplingLevel(this.#options.classSize()));
     return this.#level;

@@ -95,7 +95,7 @@ function consoleOf(observer: Observer, leading: Promise<LessonLead>) {
         if (view === null) return null;
         const { name, phase, answered, answers, steps, canEnd, result, measures } = view;
         const { outcome, concept, story, authors, sharedBy, isCounted, endings, groups } = view;
-        const whole = { names: groups.flat().map((player) => player.name), outcome };
+        const wholeClass = { names: groups.flat().map((player) => player.name), outcome };
         return {
           name,
           phase,
@@ -106,7 +106,7 @@ function consoleOf(observer: Observer, leading: Promise<LessonLead>) {
           steps: steps.map(({ says, isDone }) => ({ says, done: isDone })),
           right: phase === 'result' ? answers.flatMap((answer) => (answer.isRight ? answer.text : [])) : [],
           outcome,
-          teams: (endings.length > 0 ? endings : [whole]).map((team) => ({
+          teams: (endings.length > 0 ? endings : [wholeClass]).map((team) => ({
             members: team.names,
             outcome: team.outcome,
           })),

@@ -15,16 +15,18 @@ import { Allowance } from '../allowance.ts';
 /** Enough for 24 nodes that send 500 messages a second, plus pings. */
 export const TOTAL_EVENTS_PER_SECOND = 4_000;
 
-/** All tabs of a day's lessons. Beyond that, the oldest is forgotten. */
+/** Enough for all tabs of a day's lessons. Beyond this many nodes, the oldest is forgotten. */
 const MAX_REPORTING_NODES = MAX_VECTOR_ENTRIES;
 
 /**
- * A node may send all that this page has missed, which is a full recorder, and for a while, more rare events than its
- * share.
+ * How far a node may exceed its rate. An honest node does so when it sends its whole recorder to a page that has missed
+ * it, and when it has many of the rare events that are never sampled.
  */
-const BURST = 2 * MAX_RECORDED_EVENTS;
+const MAX_BURST_EVENTS = 2 * MAX_RECORDED_EVENTS;
 
-/** No class takes longer. An event that claims to be older, or of the future, would ruin the scale of a replay. */
+/**
+ * No lesson takes longer than this. An event that claims to be older, or from the future, would ruin a replay's scale.
+ */
 const MAX_AGE_MS: Milliseconds = 12 * 3_600_000;
 
 /** The longest honest text lists the nodes of a full class. A page that had to draw 30,000 letters would freeze. */
@@ -33,7 +35,7 @@ const MAX_TEXT_LENGTH = 1_000;
 /** Labs check these notes themselves, and need them whole. */
 const UNTRUNCATED_NOTE_KINDS = ['told', 'own code'];
 
-/** An event without what would overload a page, or make a recording unreadable. */
+/** Trims an event, so that it can't overload a page or make a recording unreadable. */
 function withinBounds(event: TraceEvent, nodes: number, isKnown: (id: string) => boolean): TraceEvent {
   const { vector, ...rest } = event;
   const maxLength = event.type === 'note' && UNTRUNCATED_NOTE_KINDS.includes(event.kind) ? Infinity : MAX_TEXT_LENGTH;
@@ -110,7 +112,7 @@ export class EventCollector {
     let known: ReadonlySet<string> | undefined;
     const isKnown = (id: string) =>
       (known ??= new Set<string>([...this.#reporters.keys(), ...this.#options.linked()])).has(id);
-    const accepted = events.slice(0, Math.max(0, allowance.refill(this.#eventsPerSecond, BURST, now)));
+    const accepted = events.slice(0, Math.max(0, allowance.refill(this.#eventsPerSecond, MAX_BURST_EVENTS, now)));
     allowance.spend(accepted.length);
     for (const event of accepted) this.#add({ ...withinBounds(event, nodes, isKnown), at: correctedTime(event.at) });
     for (const event of events) reporter.newest = Math.max(reporter.newest, tickOf(event));
@@ -165,7 +167,7 @@ export class EventCollector {
     let reporter = this.#reporters.get(node);
     if (!reporter) {
       if (this.#reporters.size >= MAX_REPORTING_NODES) this.#reporters.delete(this.#reporters.keys().next().value!);
-      const allowance = new Allowance(BURST, this.#options.trueTime());
+      const allowance = new Allowance(MAX_BURST_EVENTS, this.#options.trueTime());
       reporter = { clock: new ObservedClock(), allowance, newest: 0, unreadable: 0 };
       this.#reporters.set(node, reporter);
     }

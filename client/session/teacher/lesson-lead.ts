@@ -34,19 +34,22 @@ import { fetchLab } from '../tolerant-lab.ts';
 
 const LOOK_EVERY_MS: Milliseconds = 200;
 
-/** Reports that haven't arrived by then may never arrive. */
+/** How long to wait for the nodes' last reports of a round before the result is shown without them. */
 const LAST_REPORTS_TIMEOUT_MS: Milliseconds = 5_000;
 
-/** How often to retry a node that isn't ready: for ten seconds. */
+/** How often to send an order to a node that isn't ready. The tries add up to ten seconds. */
 const MAX_TRIES = 50;
 
 /** A dozen simulated students are linked after a few seconds, but take much longer on a busy machine. */
-const ARRIVED_WITHIN_MS: Milliseconds = 30_000;
+const CLASSMATES_TIMEOUT_MS: Milliseconds = 30_000;
 
-/** In a large class: then a round begins, even if somebody can't be linked to its team. */
-const LINKED_WITHIN_MS: Milliseconds = 20_000;
+/** How long a large class waits for its teams' links. After that, the round begins even if some are missing. */
+const TEAM_LINKS_TIMEOUT_MS: Milliseconds = 20_000;
 
-/** If a step's orders take this long, its page has probably been reloaded, and another one sends them. */
+/**
+ * If a step's orders haven't been sent after this long, the teacher's page that began the step has probably been
+ * reloaded, so another page sends them.
+ */
 const TAKE_OVER_MS: Milliseconds = 3_000;
 
 /** Enough for a group of three and one of four, and for a majority even if a few nodes fail. */
@@ -60,7 +63,7 @@ export class LessonLead {
   #lab: AnyLab | null = null;
   #notes: { readonly round: string; readonly notes: RoundState } | null = null;
   #isActing = false;
-  /** Before a lab needed more simulated students. Closing the lab restores this. */
+  /** The number of simulated students before a lab added more. Closing the lab restores it. */
   #classmatesBefore: number | null = null;
   /** Which reports must arrive before the result is shown. Null while the round is running. */
   #ending: {
@@ -69,14 +72,14 @@ export class LessonLead {
     readonly since: Milliseconds;
   } | null = null;
   /** Settled once it's known whether the simulator can repeat the last round. */
-  #offer: Promise<void> = Promise.resolve();
+  #whatIfOffer: Promise<void> = Promise.resolve();
   readonly #absences = new Absences();
   /** When this page first saw that the current turn's orders hadn't been sent. */
   #overdue: { readonly turn: number; readonly since: Milliseconds } | null = null;
   #rules: AppliedRules[] = [];
   readonly #played: PlayedRounds;
   /** The last turn that has been recorded. */
-  #remembered = -1;
+  #lastRecordedTurn = -1;
   #timer: (() => void) | null = null;
 
   constructor(observer: Observer, changed: () => void) {
@@ -97,14 +100,14 @@ export class LessonLead {
     this.#timer?.();
   }
 
-  async open(name: string, some: Lesson['settings'] = {}): Promise<void> {
+  async open(name: string, overrides: Lesson['settings'] = {}): Promise<void> {
     const lab = await fetchLab(name);
     if (lab === null) throw new Error(`unknown-lab: There is no lab ‘${name}’.`);
-    for (const [setting, value] of Object.entries(some))
+    for (const [setting, value] of Object.entries(overrides))
       if (!lab.settings[setting]?.of.includes(value))
         throw new Error(`bad-setting: ${name} has no setting ${setting}: ${JSON.stringify(value)}.`);
     this.#lab = lab;
-    const settings = { ...startingSettings(lab), ...some };
+    const settings = { ...startingSettings(lab), ...overrides };
     const here = this.#present();
     const all = Math.max(here.length, MIN_NODES, sumOf(lab.groups?.(settings) ?? []));
     await this.#shared.update(this.#questionFor(lab, settings, here, all));
@@ -169,7 +172,7 @@ export class LessonLead {
     return teams.length === 0 && here > size && !isSameQuestion(lab, settings, here, size);
   }
 
-  /** So the class doesn't have to wait for somebody who has put the phone away. */
+  /** Lets nodes choose for their students, so that the class needn't wait for somebody who has put the phone away. */
   async chooseForThem(): Promise<void> {
     const lesson = this.#lesson;
     const lab = await this.#labOf(lesson);
@@ -199,7 +202,7 @@ export class LessonLead {
     if (before !== null) await this.#observer.classmates(before);
   }
 
-  /** As far as this page has seen them. */
+  /** The rounds that this class has played, as far as this page has seen them. */
   get rounds(): readonly PlayedRound[] {
     return this.#played.all;
   }
@@ -238,12 +241,12 @@ export class LessonLead {
     this.#ending = null;
     this.#rules = [];
     const isStillDue = isAt(lesson);
-    const able = await this.#gather(lab, lesson);
+    const readyNodes = await this.#gather(lab, lesson);
     if (!isStillDue(this.#lesson)) return;
-    const sizes = sizesFor(lab, lesson, able.length);
-    if (sizes.length === 0) return this.#askAgain(lab, lesson, able);
-    const groups = groupsOf(sizes, this.#playersOf(able, sumOf(sizes)), lesson.teams);
-    if (this.#isLarge(able.length)) await this.#linkTeams(groups, isStillDue);
+    const sizes = sizesFor(lab, lesson, readyNodes.length);
+    if (sizes.length === 0) return this.#askAgain(lab, lesson, readyNodes);
+    const groups = groupsOf(sizes, this.#playersOf(readyNodes, sumOf(sizes)), lesson.teams);
+    if (this.#isLarge(readyNodes.length)) await this.#linkTeams(groups, isStillDue);
     // Each round begins on an empty board. Without the server, it adds to the old one.
     const boardEdition = this.#observer.network.choices.boardEdition + 1;
     if (lab.uses?.board && this.#observer.roomConnection.signaling.connected)
@@ -258,14 +261,14 @@ export class LessonLead {
     await this.#shared.update({ ...NOT_PLAYED, ...round, phase: 'play', links }, isStillDue);
   }
 
-  /** Not everybody is linked to everybody. */
+  /** Whether a class of this size has a partial mesh, in which not every pair of nodes is linked. */
   #isLarge(nodes: number): boolean {
     return nodes > this.#observer.network.choices.fullMeshUpTo;
   }
 
   async #linkTeams(teams: Lesson['teams'], isStillDue: (now: Lesson) => boolean): Promise<void> {
     await this.#shared.update({ teams }, isStillDue);
-    await this.#waitUntil(() => this.#observer.areLinked(teams), LINKED_WITHIN_MS);
+    await this.#waitUntil(() => this.#observer.areLinked(teams), TEAM_LINKS_TIMEOUT_MS);
   }
 
   /** Waits for the nodes that are on their way, and returns those that can play. */
@@ -274,23 +277,26 @@ export class LessonLead {
     const joined = () =>
       observer.nodes().flatMap(({ id, present, state }) => (present && state === 'joined' ? id : []));
     const haveArrived = () => !observer.areClassmatesArriving;
-    await this.#waitUntil(haveArrived, ARRIVED_WITHIN_MS);
+    await this.#waitUntil(haveArrived, CLASSMATES_TIMEOUT_MS);
     // Simulated students take the places of those who have left, so that the question stays true.
     if (isAt(lesson)(this.#lesson) && sizesFor(lab, lesson, joined().length).length === 0) {
       // If the room rejects them, too few are ready, and the teacher is told that.
       this.#addClassmates(lesson.size - joined().length).catch(() => {});
-      await this.#waitUntil(haveArrived, ARRIVED_WITHIN_MS);
+      await this.#waitUntil(haveArrived, CLASSMATES_TIMEOUT_MS);
     }
     return joined();
   }
 
-  /** Too few are ready for the question that was asked, so the class gets the one for its real size, and reads why. */
-  async #askAgain(lab: AnyLab, lesson: Lesson, able: readonly NodeId[]): Promise<void> {
-    if (lab.groups || able.length < smallestGroup(lab)) throw new Error('too-few: Too few nodes are here to play.');
-    const asked = this.#questionFor(lab, lesson.settings, able, able.length);
-    const why = `Only ${able.length} of ${lesson.size} nodes are ready, so the question has changed.`;
-    const question = { ...asked.question, before: `${why} ${asked.question.before}` };
-    await this.#shared.update({ ...asked, question }, isAt(lesson));
+  /**
+   * If too few nodes are ready for the question that was asked, asks the one for the class's real size, and says why.
+   */
+  async #askAgain(lab: AnyLab, lesson: Lesson, readyNodes: readonly NodeId[]): Promise<void> {
+    if (lab.groups || readyNodes.length < smallestGroup(lab))
+      throw new Error('too-few: Too few nodes are here to play.');
+    const revised = this.#questionFor(lab, lesson.settings, readyNodes, readyNodes.length);
+    const why = `Only ${readyNodes.length} of ${lesson.size} nodes are ready, so the question has changed.`;
+    const question = { ...revised.question, before: `${why} ${revised.question.before}` };
+    await this.#shared.update({ ...revised, question }, isAt(lesson));
   }
 
   /** Gives up after a while, or as soon as the lesson has moved on. */
@@ -302,10 +308,10 @@ export class LessonLead {
   }
 
   /** If not everybody fits into the groups, simulated students watch rather than real ones. */
-  #playersOf(able: readonly NodeId[], count: number): readonly NodeId[] {
+  #playersOf(readyNodes: readonly NodeId[], count: number): readonly NodeId[] {
     const classmates = this.#classmates();
     const isSimulated = (id: NodeId) => +classmates.includes(id);
-    const inOrder = shuffled(able, randomUnit).toSorted((a, b) => isSimulated(a) - isSimulated(b));
+    const inOrder = shuffled(readyNodes, randomUnit).toSorted((a, b) => isSimulated(a) - isSimulated(b));
     return shuffled(inOrder.slice(0, count), randomUnit);
   }
 
@@ -327,21 +333,23 @@ export class LessonLead {
     const isShown = await this.#shared.update({ phase: 'result', links: [], ...shown }, isAt(lesson));
     // The simulator only knows the lab's own protocol.
     if (!isShown || typical.length === 0 || groups.flat().some(({ ownCode }) => ownCode !== null)) return;
-    this.#offer = this.#offerWhatIf(lab, { ...lesson, groups: typical.map(([{ group }]) => group) }).catch(reportError);
+    this.#whatIfOffer = this.#offerWhatIf(lab, { ...lesson, groups: typical.map(([{ group }]) => group) }).catch(
+      reportError,
+    );
   }
 
   async recorded(): Promise<RecordedRound | null> {
-    await this.#offer;
+    await this.#whatIfOffer;
     return this.#lesson.recorded as RecordedRound | null;
   }
 
-  /** The class can change this round if the simulator comes to the same end by itself. */
+  /** Offers ‘What if?’ for this round, but only if the simulator, repeating it unchanged, reaches the same outcome. */
   async #offerWhatIf(lab: AnyLab, round: Lesson): Promise<void> {
     const recorded = recordedRound(lab, round, this.#observer.collector.traceIndex, trueTime(), this.#names());
     if (recorded === null || JSON.stringify(recorded).length > MAX_RECORDED) return;
     const { playAgain } = await import('../simulator.ts');
-    const again = await playAgain(lab.name, recorded)([], null);
-    if (!again?.story) return;
+    const repeated = await playAgain(lab.name, recorded)([], null);
+    if (!repeated?.story) return;
     await this.#shared.supplement(
       { recorded: recorded as unknown as Json },
       ({ number, phase }) => number === round.number && phase === 'result',
@@ -390,7 +398,7 @@ export class LessonLead {
     });
   }
 
-  /** These times are approximate. The story takes the exact ones from messages. */
+  /** Notes when the lab's link rules change. The times are approximate: the story takes exact ones from messages. */
   #watchRules({ phase, links }: Lesson): void {
     if (phase !== 'play') this.#rules = [];
     else if (this.#rules.at(-1)?.links !== links) {
@@ -402,8 +410,8 @@ export class LessonLead {
   /** Every teacher's page stores the round: for the recording, and for the summary of the lesson. */
   #recordTurn(lesson: Lesson): void {
     const lab = this.#lab;
-    if (lesson.turn === this.#remembered || (lesson.lab !== null && lab?.name !== lesson.lab)) return;
-    this.#remembered = lesson.turn;
+    if (lesson.turn === this.#lastRecordedTurn || (lesson.lab !== null && lab?.name !== lesson.lab)) return;
+    this.#lastRecordedTurn = lesson.turn;
     const note: LessonNote = { lesson, classmates: this.#classmates() };
     this.#observer.recording?.lesson(note);
     if (lab === null || lesson.phase !== 'result' || this.#played.has(lesson.number)) return;
@@ -421,8 +429,8 @@ export class LessonLead {
     const { progress, orders, isOver } = nextMove(lab, lesson.settings, lesson, notes);
     if (isOver) await this.#endSoon(lab, lesson);
     else if (progress !== lesson) {
-      const some = { ...progress, ...(progress.step > lesson.step && { hasActed: orders.length === 0 }) };
-      if (await this.#shared.supplement(some, ({ turn }) => turn === lesson.turn)) await this.#act(orders);
+      const changes = { ...progress, ...(progress.step > lesson.step && { hasActed: orders.length === 0 }) };
+      if (await this.#shared.supplement(changes, ({ turn }) => turn === lesson.turn)) await this.#act(orders);
     } else if (!lesson.hasActed && !this.#isActing && this.#isOverdue(lesson, timers.now()))
       await this.#act(ordersOf(scriptOf(lab, lesson.settings)[lesson.step]!, notes.groups()));
   }

@@ -176,14 +176,14 @@ export class Observer {
         b,
         fromA: atA?.link ?? null,
         fromB: atB?.link ?? null,
-        // The called end may not know that a relay is used.
+        // The end that answered the call may not know that a relay is used.
         path: atB?.path === 'relay' ? 'relay' : (atA?.path ?? atB?.path ?? null),
         rttMs: atA?.rttMs ?? atB?.rttMs ?? null,
       };
     });
   }
 
-  /** All pairs, or in a large class those that have a link or a rule: a lecture would have 12,000. */
+  /** All pairs of nodes or, in a large class, only those with a link or a rule: 150 nodes make over 11,000 pairs. */
   #pairs(ids: readonly NodeId[]): readonly (readonly [NodeId, NodeId])[] {
     const { rules, choices } = this.network;
     if (isFullMesh(ids.length, choices)) return ids.flatMap((a, i) => ids.slice(i + 1).map((b) => [a, b] as const));

@@ -19,7 +19,7 @@ import type { Chunk, RecordingInfo, RecordingStore } from '../../platform/record
 import type { Timers } from '../../platform/timers.ts';
 import type { RecordingView } from '../snapshots.ts';
 
-/** If the page is closed, it loses no more than this. */
+/** A page that is closed loses at most this much of its recording. */
 export const SAVE_EVERY_MS: Milliseconds = 2_000;
 
 /** For all recordings on this device. Disks have that much space, and browsers grant it without asking. */
@@ -28,7 +28,7 @@ export const MAX_STORED_BYTES = 1024 * 1024 * 1024;
 /** How much can wait while the device is slow or not ready: ten seconds of the busiest class. */
 const MAX_WAITING_CHARACTERS = 32 * 1024 * 1024;
 
-/** Opening takes milliseconds; a slow machine with a large class may take a few seconds. */
+/** How many events can wait for the store to open. That takes milliseconds, or a few seconds on a slow machine. */
 const MAX_EARLY_EVENTS = 20_000;
 
 /** If a page is reopened later than this, it starts a new recording. */

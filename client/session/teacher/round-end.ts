@@ -53,13 +53,13 @@ export async function endRound(round: EndedRound): Promise<RoundEnd> {
 
   // Pairs and the like belong together, but each large group is a class of its own.
   const teams: readonly Groups<AnyLabTypes>[] = lab.groups ? [counted] : counted.map((group) => [group]);
-  const told: Ending[] = [];
+  const teamEndings: Ending[] = [];
   for (const team of teams) {
     const { outcome, result, broken } = resultOf(lab, lesson, team, isEarly);
-    told.push({ team: teamOf(team[0]), outcome, result, broken, story: await storyOrNothing(round, team) });
+    teamEndings.push({ team: teamOf(team[0]), outcome, result, broken, story: await storyOrNothing(round, team) });
   }
   const others = lab.groups ? [] : groups.filter((group) => !counted.includes(group));
-  const endings = [...typicalFirst(told), ...others.map((group) => ({ team: teamOf(group), ...unfinished }))];
+  const endings = [...typicalFirst(teamEndings), ...others.map((group) => ({ team: teamOf(group), ...unfinished }))];
   const { team: typical, ...ending } = endings[0]!;
   return {
     shown: { ...resultOf(lab, lesson, counted, isEarly), ...ending, endings: endings.length > 1 ? endings : [] },

@@ -4,7 +4,7 @@ import type { Timers } from '../../platform/timers.ts';
 /** A node that joins a large class on a slow laptop needs up to half a minute for its first link. */
 const UNLINKED_MS: Milliseconds = 60_000;
 
-/** Nodes often come or go together. Then the server hears about all of them at once. */
+/** Nodes often come or go together, so polling lets the server hear about all of them in one message. */
 const POLL_EVERY_MS: Milliseconds = 5_000;
 
 export interface UnlinkedNodesOptions {
@@ -14,8 +14,8 @@ export interface UnlinkedNodesOptions {
 }
 
 /**
- * Finds nodes that have long had no link. Either they're no tabs at all, and only hold a seat, or the network keeps
- * them apart from everybody.
+ * Finds nodes that have had no link for a long time. Either they aren't real tabs and only fill up the room, or the
+ * network keeps them apart from everybody.
  */
 export class UnlinkedNodes {
   /** The node that has been unlinked the longest comes first. */

@@ -19,7 +19,7 @@
   const lab = $derived(lesson?.name === 'what-came-first' && lesson.groups.length > 0 ? lesson : null);
   const edition = $derived(teacher?.snapshot.network.choices.notesEdition ?? null);
 
-  /** A scene comes four times a second. The history is only made again if there are other events. */
+  /** A new scene arrives four times a second, but the history is only rebuilt when the events have changed. */
   const events = $derived.by(() => {
     const now = scene.at;
     return traceIndex.notesOf(lab?.name ?? 'notes').filter(({ at }) => at <= now);
@@ -38,7 +38,7 @@
     return historyOf(eventsInLab(all, labRound, new Set(team.split(',') as NodeId[])), null);
   });
 
-  /** The keys of the notes that somebody has selected, and of the last one in the diagram. Without them, it's live. */
+  /** The keys of the selected notes, and of the last note in the diagram. Without a selection, the diagram is live. */
   let chosenKeys = $state.raw<readonly string[]>([]);
   let lastKey = $state<string | null>(null);
   const end = $derived(history.findIndex(({ key }) => key === lastKey) + 1 || history.length);
@@ -58,10 +58,10 @@
   }
 
   const mesh = $derived.by(() => {
-    const whole = drawnMesh(scene, lab);
+    const baseMesh = drawnMesh(scene, lab);
     const isInDiagram = (id: NodeId) => diagram.rows.some((row) => row.id === id);
     const colorOf = (id: NodeId) => (isInDiagram(id) ? authorOf(id).colour : 'var(--mark)');
-    return { ...whole, nodes: whole.nodes.map((node) => ({ ...node, role: null, color: colorOf(node.id) })) };
+    return { ...baseMesh, nodes: baseMesh.nodes.map((node) => ({ ...node, role: null, color: colorOf(node.id) })) };
   });
 
   const sentence = $derived.by(() => {

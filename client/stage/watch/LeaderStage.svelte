@@ -23,7 +23,7 @@
 
   const lab = $derived(LABS.some(({ name, watch }) => name === lesson?.name && watch === 'leader') ? lesson : null);
   const electorates = $derived.by(() => {
-    // A leader that has left the room is still part of the story.
+    // The sentence may have to name a leader that has since left the room.
     if (lab === null)
       return [classElectorate(traceIndex, [...new Set([...scene.nodes.map(({ id }) => id), ...traceIndex.nodes()])])];
     const round = { name: lab.name, round: lab.round, needsMajority: lab.settings['by'] === 'a majority' };

@@ -36,7 +36,7 @@ export function noteDiagram(history: readonly WrittenNote[], end: number, order:
     for (const id of involved) ids.add(id);
   }
   const notes = history.slice(start, end);
-  // A note for everybody needs somebody to arrive at.
+  // A note for everybody has no receiver, so some of its readers get rows for its arrows to end at.
   for (const { readers } of notes) for (const id of readers.keys()) if (ids.size < 3) ids.add(id);
 
   const earlier = history.slice(0, start);
@@ -146,7 +146,10 @@ export function eventsInLab(notes: readonly NoteEvent[], round: number, players:
   });
 }
 
-/** As the notes service records a vector, whose history checks it. In old recordings, the lab did the same. */
+/**
+ * Writes a vector in the notes service's format, to be checked by the history of notes. In old recordings, the lab's
+ * vectors already have that format.
+ */
 function vectorTextOf(reported: unknown): string | null {
   if (typeof reported !== 'object' || reported === null) return typeof reported === 'string' ? reported : null;
   return Object.entries(reported)

@@ -50,14 +50,14 @@ export function withRumour(mesh: DrawnMesh, spread: Spread | null, color: string
     ...mesh,
     nodes: mesh.nodes.map((node) => {
       const knower = knowers.get(node.id);
-      const plain = { ...node, role: null, badge: null };
-      if (!knower) return { ...plain, color: 'var(--mark)', words: `${node.words}, hasn’t heard the rumour` };
+      const undecorated = { ...node, role: null, badge: null };
+      if (!knower) return { ...undecorated, color: 'var(--mark)', words: `${node.words}, hasn’t heard the rumour` };
       const { from, hops, hasAsked } = knower;
-      const how = from === null ? 'started the rumour' : `${hasAsked ? 'asked' : 'was told by'} ${nameOf(from)}`;
-      const words = `${node.words}, ${how}${hops > 1 ? `, after ${hops} hops` : ''}`;
+      const sourceText = from === null ? 'started the rumour' : `${hasAsked ? 'asked' : 'was told by'} ${nameOf(from)}`;
+      const words = `${node.words}, ${sourceText}${hops > 1 ? `, after ${hops} hops` : ''}`;
       // A plug or a cross in the disc leaves no room for a number.
       const isPlain = node.look === 'joined';
-      return { ...plain, color, isFilled: isPlain, badge: isPlain ? `${hops}` : null, words };
+      return { ...undecorated, color, isFilled: isPlain, badge: isPlain ? `${hops}` : null, words };
     }),
     arrows: [...knowers.values()].flatMap(({ id, from, hasAsked }) =>
       from === null ? [] : [{ from, to: id, color, isDashed: hasAsked }],

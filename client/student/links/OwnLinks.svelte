@@ -115,7 +115,7 @@
     min-height: 2lh;
   }
 
-  /* Nor when a cut adds a row to the legend. */
+  /* The picture mustn't move either when a cut adds a row to the legend. */
   @media (max-width: 599px) {
     .below > :global(ul) {
       align-content: end;

@@ -17,7 +17,9 @@
   const written = $derived(clocks.vector.find(({ id }) => id === self.id)?.count ?? 0);
   const suggestion = $derived(NOTES[(clocks.lamport ?? 0) % NOTES.length]!);
   let draft = $state('');
-  /** Until the student chooses: whoever wrote last, or else the next in the alphabet. */
+  /**
+   * The note's receiver. Until the student chooses one, it's the last writer, or else the next name in the alphabet.
+   */
   let chosen = $state<NodeId | 'everybody' | null>(null);
   const defaultRecipient = $derived(
     deliveries.findLast(({ from, to }) => to === self.id && from !== self.id)?.from ??

@@ -7,7 +7,7 @@
   interface Props {
     links: readonly DrawnLink[];
     places: Places;
-    /** Others are highlighted, or these are. */
+    /** `strong` if these links are highlighted, and `faint` if other links are. */
     look?: 'faint' | 'strong' | undefined;
   }
   const { links, places, look }: Props = $props();

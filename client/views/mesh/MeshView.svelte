@@ -19,8 +19,8 @@
     /** In pixels. No node is placed there. */
     insets: { readonly top: number; readonly bottom: number };
     selectedNodes: ReadonlySet<string>;
-    /** The team that the space-time diagram shows. */
-    framed: readonly { readonly id: string }[];
+    /** The nodes to draw a box around: the team that the space-time diagram shows. */
+    outlinedNodes: readonly { readonly id: string }[];
     /** Keys of links. */
     selectedLinks: ReadonlySet<string>;
     sides: ReadonlyMap<string, 'one' | 'other'> | null;
@@ -29,7 +29,7 @@
   }
   const props: Props = $props();
   const { label, mesh, motion, insets, selectedNodes, selectedLinks } = $derived(props);
-  const { sides, framed, drawing, stroke, oncount } = $derived(props);
+  const { sides, outlinedNodes, drawing, stroke, oncount } = $derived(props);
 
   const stage = new MeshStage();
   const input = new MeshInput(stage, () => props);
@@ -50,13 +50,13 @@
     highlighted.has(key) || highlighted.has(a) || highlighted.has(b);
   /** With more links, the stubs at a wall only blur the picture, and the wall says the same. */
   const MAX_WITH_STUBS = 500;
-  const plain = $derived(
+  const unhighlightedLinks = $derived(
     mesh.links.filter((link) => !isHighlighted(link) && (!link.walled || mesh.links.length <= MAX_WITH_STUBS)),
   );
 
   const FRAME_PX = 4;
   const frame = $derived.by(() => {
-    const places = framed.flatMap(({ id }) => stage.places.get(id) ?? []);
+    const places = outlinedNodes.flatMap(({ id }) => stage.places.get(id) ?? []);
     if (places.length === 0) return null;
     const [xs, ys] = [places.map(({ x }) => x), places.map(({ y }) => y)];
     const margin = places[0]!.radius + FRAME_PX;
@@ -91,9 +91,9 @@
       ondblclick={(event) => input.doubleClick(event)}
       class:over={hoveredLink !== null}
     >
-      {#if mesh.isPartitioned}<Wall {stage} />{:else if frame}<rect class="framed" {...frame} />{/if}
+      {#if mesh.isPartitioned}<Wall {stage} />{:else if frame}<rect class="team-outline" {...frame} />{/if}
       <MeshLinks
-        links={plain}
+        links={unhighlightedLinks}
         places={stage.places}
         look={highlighted.size > 0 || mesh.arrows?.length ? 'faint' : undefined}
       />
@@ -134,7 +134,7 @@
     cursor: pointer;
   }
 
-  .framed {
+  .team-outline {
     fill: var(--accent);
     opacity: 0.2;
   }

@@ -245,7 +245,7 @@ type DirectionRule = Pick<LinkRule, 'from' | 'to' | 'cut' | 'blackhole'>;
  * can reach two groups is in both. If nothing is split, there's one group.
  */
 export function groupsOf(ids: readonly string[], rules: readonly DirectionRule[]): readonly (readonly string[])[] {
-  // A wall through a lecture takes ten thousand rules, so nodes are numbers here.
+  // A wall through a large class takes ten thousand rules, so for speed, nodes are indices here instead of ids.
   const numbers = new Map(ids.map((id, i) => [id, i]));
   const closed = new Uint8Array(ids.length ** 2);
   for (const { cut, blackhole, from, to } of rules) {
@@ -287,7 +287,7 @@ function componentsOf(nodes: readonly number[], isSeparated: IsSeparated): numbe
 function groupsWithin(component: readonly number[], isSeparated: IsSeparated): (readonly number[])[] {
   const areLinked = (members: readonly number[]) =>
     members.every((a, i) => members.slice(i + 1).every((b) => !isSeparated(a, b)));
-  // In a lecture, everything below takes too long for each redraw.
+  // A shortcut for the usual case, because in a large class the search below is too slow to run on each redraw.
   if (areLinked(component)) return [component];
   const groups = new Map<string, readonly number[]>();
   for (const node of component) {

@@ -15,7 +15,7 @@ import { MAX_WITH_RAYS, type Places } from './ring.ts';
 
 /** Puts each name on a side of its disc where it's inside the picture and covers nothing. */
 export function placeNames(nodes: readonly LabelledNode[], places: Places, box: Box): ReadonlyMap<string, PlacedName> {
-  const taken = [...places.values()].map((place) => squareAround(place, place.radius + 2));
+  const occupiedBoxes = [...places.values()].map((place) => squareAround(place, place.radius + 2));
   const names = new Map<string, PlacedName>();
   for (const node of nodes) {
     const place = places.get(node.id);
@@ -30,13 +30,13 @@ export function placeNames(nodes: readonly LabelledNode[], places: Places, box: 
     const [best] = options
       .map((name) => {
         const frame = frameOf(name, place);
-        const covered = taken.filter((other) => overlap(other, frame)).length;
+        const covered = occupiedBoxes.filter((other) => overlap(other, frame)).length;
         const outside = contains(box, frame) ? 0 : 99;
         const beyondWall = contains(place.area ?? box, frame) ? 0 : 1;
         return { name, frame, faults: covered + outside + beyondWall };
       })
       .sort((a, b) => a.faults - b.faults);
-    taken.push(best!.frame);
+    occupiedBoxes.push(best!.frame);
     names.set(node.id, best!.name);
   }
   return names;

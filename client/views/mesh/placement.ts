@@ -24,7 +24,7 @@ export function placeNodes(
     .map((group) => group.filter((id) => !bridges.includes(id)))
     .filter(({ length }) => length > 0);
   const wall = isPartitioned ? WALL_PX + (bridges.length > 0 ? BRIDGE_PX : 0) : 0;
-  const parts = isPartitioned ? divide(withoutBridges, box, previous) : tile(withoutBridges, box, NARROWEST_PX);
+  const parts = isPartitioned ? divide(withoutBridges, box, previous) : tile(withoutBridges, box, MIN_TILE_WIDTH_PX);
   const places = new Map(placeGroups(parts, wall, previous));
   // Without names, tiles may be as narrow as they like.
   if (!isPartitioned && [...places.values()][0]?.isNameless)
@@ -67,7 +67,7 @@ export function withDragged(places: Places, dragged: ReadonlyMap<string, Point>,
 /** Each group counts as this many more nodes, so that a lone node's side of the wall isn't a slit. */
 const SPARE_NODES = 2;
 /** The smallest aspect ratio of a side of the wall, in either orientation. */
-const FLATTEST_SIDE = 0.7;
+const MIN_SIDE_ASPECT_RATIO = 0.7;
 
 /**
  * Divides the box among the groups, by their size. Groups stay on the side where their nodes already are, so a wall
@@ -87,7 +87,7 @@ function divide(groups: readonly (readonly string[])[], box: Box, previous: Read
   };
   const [width, height] = [widthOf(box), heightOf(box)];
   const lean = (spread('x') * height + 1) / (spread('y') * width + 1);
-  const isSideways = width * Math.max(FLATTEST_SIDE, Math.min(1 / FLATTEST_SIDE, lean)) >= height;
+  const isSideways = width * Math.max(MIN_SIDE_ASPECT_RATIO, Math.min(1 / MIN_SIDE_ASPECT_RATIO, lean)) >= height;
   const axis = isSideways ? 'x' : 'y';
   const order = groups.toSorted((a, b) => middles.get(a)![axis] - middles.get(b)![axis]);
   const [firsts, others] = [order.slice(0, order.length / 2), order.slice(order.length / 2)];
@@ -101,17 +101,17 @@ function divide(groups: readonly (readonly string[])[], box: Box, previous: Read
 }
 
 /** Width by height. Names below the discs take up width. */
-const TILE_SHAPE = 1.5;
+const TILE_ASPECT_RATIO = 1.5;
 /** Enough for two discs with their names. */
-const NARROWEST_PX = 180;
+const MIN_TILE_WIDTH_PX = 180;
 
 /** Lays out groups without a wall between them in a grid. */
 function tile(groups: readonly (readonly string[])[], box: Box, narrowest: number): GroupArea[] {
-  const shape = widthOf(box) / heightOf(box) / TILE_SHAPE;
+  const shape = widthOf(box) / heightOf(box) / TILE_ASPECT_RATIO;
   const maxColumns = Math.min(groups.length, Math.floor(widthOf(box) / narrowest));
   const fitting = Math.max(1, Math.min(maxColumns, Math.round(Math.sqrt(groups.length * shape))));
   const rows = Math.ceil(groups.length / fitting);
-  // A lecture has no pixels to spare for an empty last row.
+  // In a large class, the tiles are spread evenly over the rows, because a nearly empty last row would waste space.
   const columns = groups.flat().length > MAX_WITH_RAYS.nodes ? Math.ceil(groups.length / rows) : fitting;
   const [width, height] = [widthOf(box) / columns, heightOf(box) / rows];
   return groups.map((members, i) => {

@@ -20,7 +20,7 @@ export interface GroupArea {
   readonly area: Box;
 }
 
-/** Visible from the back row on a projector, and the smallest disc that can still show a state. */
+/** The largest disc is visible from the back row on a projector. The smallest can still show a node's state. */
 const MAX_RADIUS = 24;
 const MIN_RADIUS = 9;
 const CENTRE_RADIUS = 30;
@@ -35,22 +35,23 @@ const MARGIN = { beside: 62, above: 42, below: 64 };
 const NAME_PX = 32;
 /** From a disc to the lower edge of its name. */
 const NAME_ENDS_PX = 25;
-/** Names that point outwards need up to this much all around, and discs this share of the distance. */
+/** Names that point outwards need up to this much space around the oval. */
 const RAY_PX = 120;
-const CROWDING = 0.34;
+/** In a crowded group, a disc's radius is this share of the distance to its neighbours. */
+const CROWDED_RADIUS_SHARE = 0.34;
 /** The largest radius of a disc, as a share of the spacing. With more, discs would cover each other. */
-const TOUCHING = 0.42;
+const MAX_RADIUS_SHARE = 0.42;
 /** An oval flatter or taller than this no longer looks like a ring. Two nodes always fit side by side. */
-const FLATTEST = 2;
-/** A lecture needs every pixel around the edge. */
-const FLATTEST_CROWD = 4;
+const MAX_ASPECT_RATIO = 2;
+/** A large class gets a flatter oval, because it needs the whole edge of the picture for its nodes. */
+const MAX_CROWDED_ASPECT_RATIO = 4;
 const PAIR_PX = 130;
 /** Names that point outwards are this high. */
 const RAY_SPACING_PX = 10.5;
 /** With more nodes, and in more groups, names that point outwards would reach into other groups. */
 export const MAX_WITH_RAYS = { nodes: 24, groups: 4 };
-/** Two rows of discs with their names. */
-const LOWEST_TEAM_PX = 170;
+/** A team's tile needs this height for two rows of discs with their names. */
+const MIN_TEAM_HEIGHT_PX = 170;
 /** A team in two columns: the room for a name on each side, for the discs between them, and for one row. */
 const COLUMNS_PX = { name: 72, shortestName: 50, between: 30, row: 14, around: 18 };
 
@@ -63,24 +64,24 @@ export function placeGroups(
   wall = 0,
   previous: ReadonlyMap<string, Point> = new Map(),
 ): Places {
-  const areMany =
+  const areManyGroups =
     groups.length > MAX_WITH_RAYS.groups && sum(groups.map(({ members }) => members.length)) > MAX_WITH_RAYS.nodes;
-  const named = groups.map(
-    ({ members: { length }, area }) => ringIn(area, length, wall, areMany) ?? columnsIn(area, length, wall),
+  const ringsWithNames = groups.map(
+    ({ members: { length }, area }) => ringIn(area, length, wall, areManyGroups) ?? columnsIn(area, length, wall),
   );
-  const isNamed = !named.includes(null);
+  const haveRoomForNames = !ringsWithNames.includes(null);
   const rings = groups.map(({ members, area }, i) => ({
     members,
     area,
-    ...(isNamed ? named[i]! : ringWithoutNames(area, members.length, wall)),
+    ...(haveRoomForNames ? ringsWithNames[i]! : ringWithoutNames(area, members.length, wall)),
   }));
   const nearest = Math.min(...rings.map(({ spacing }) => spacing));
-  const minRadius = Math.min(MIN_RADIUS, nearest * (areMany ? CROWDING : TOUCHING));
+  const minRadius = Math.min(MIN_RADIUS, nearest * (areManyGroups ? CROWDED_RADIUS_SHARE : MAX_RADIUS_SHARE));
   const radius = Math.max(minRadius, Math.min(MAX_RADIUS, ...rings.map((ring) => ring.radius)));
   return new Map(
     rings.flatMap(({ members, area, ring, names, spacing }) => {
       const isSideways = names === 'sideways';
-      const common = { radius, area: wall > 0 || isSideways ? area : null, spacing, isNameless: !isNamed };
+      const common = { radius, area: wall > 0 || isSideways ? area : null, spacing, isNameless: !haveRoomForNames };
       const points = isSideways ? inColumns(ring, members) : around(ring, members, previous);
       return points.map(([id, point]): [string, NodePlace] => [
         id,
@@ -125,19 +126,25 @@ interface Ring {
 /** A group's oval. Null if there's no room for names. */
 function ringIn(area: Box, count: number, wall: number, isOneOfMany: boolean): Ring | null {
   const beside = Math.min(MARGIN.beside, widthOf(area) * 0.22) + wall;
-  const upright = ovalIn(area, beside, MARGIN.above + wall / 2, MARGIN.below, isOneOfMany ? FLATTEST_CROWD : FLATTEST);
+  const upright = ovalIn(
+    area,
+    beside,
+    MARGIN.above + wall / 2,
+    MARGIN.below,
+    isOneOfMany ? MAX_CROWDED_ASPECT_RATIO : MAX_ASPECT_RATIO,
+  );
   const spacing = spacingOf(upright, count);
-  const isRoomy = !isOneOfMany || heightOf(area) >= (count > 2 ? LOWEST_TEAM_PX : LOWEST_TEAM_PX / 2);
+  const isRoomy = !isOneOfMany || heightOf(area) >= (count > 2 ? MIN_TEAM_HEIGHT_PX : MIN_TEAM_HEIGHT_PX / 2);
   const aboveName = area.bottom - upright.y - upright.ry - NAME_ENDS_PX;
   const radius = Math.min((spacing - NAME_PX) / 2, aboveName);
   if (isRoomy && spacing >= (widthOf(area) < NARROW_PX ? NARROW_SPACING_PX : UPRIGHT_SPACING_PX))
     return { ring: upright, names: 'upright', spacing, radius };
   const room = (side: number): number => Math.min(RAY_PX, 36 + side * 0.15) + wall / 2;
   const above = room(heightOf(area));
-  const ring = ovalIn(area, room(widthOf(area)), above, above, FLATTEST_CROWD);
+  const ring = ovalIn(area, room(widthOf(area)), above, above, MAX_CROWDED_ASPECT_RATIO);
   const crowded = spacingOf(ring, count);
   if (isOneOfMany || crowded < RAY_SPACING_PX) return null;
-  return { ring, names: 'rays', spacing: crowded, radius: crowded * CROWDING };
+  return { ring, names: 'rays', spacing: crowded, radius: crowded * CROWDED_RADIUS_SHARE };
 }
 
 /** An oval whose nodes are in two columns, with their names to the left and right. Null if there's no room for that. */
@@ -148,7 +155,7 @@ function columnsIn(area: Box, count: number, wall: number): Ring | null {
   const spacing = Math.min((height - around) / rows, UPRIGHT_SPACING_PX);
   if (spacing < row || width < 2 * shortestName + between) return null;
   const ry = (rows * spacing) / 2;
-  const rx = Math.max(between / 2, Math.min(width / 2 - name - spacing / 4, FLATTEST * ry));
+  const rx = Math.max(between / 2, Math.min(width / 2 - name - spacing / 4, MAX_ASPECT_RATIO * ry));
   return { ring: { ...centreOf(area), rx, ry }, names: 'sideways', spacing, radius: Math.min(spacing, rx) / 4 };
 }
 
@@ -156,7 +163,7 @@ function ringWithoutNames(area: Box, count: number, wall: number): Ring {
   const margin = Math.min(MAX_RADIUS + MIN_RADIUS, Math.min(widthOf(area), heightOf(area)) / 4) + wall / 2;
   const ring = ovalIn(area, 1.5 * margin, margin, margin);
   const spacing = spacingOf(ring, count);
-  return { ring, names: null, spacing, radius: Math.min(spacing * CROWDING, margin / 3) };
+  return { ring, names: null, spacing, radius: Math.min(spacing * CROWDED_RADIUS_SHARE, margin / 3) };
 }
 
 function ovalIn(
@@ -164,7 +171,7 @@ function ovalIn(
   beside: number,
   above: number,
   below: number,
-  flattest = FLATTEST,
+  flattest = MAX_ASPECT_RATIO,
 ): Oval {
   const rx = Math.max(1, (right - left) / 2 - beside);
   const ry = Math.max(1, (bottom - top - above - below) / 2);

@@ -65,21 +65,21 @@ export function splitByStroke(
 /** A polygon around one side: the stroke, extended out of the picture, and a way back far outside. */
 function oneSideOf(stroke: readonly Point[], box: Box): Point[] {
   const middle = centreOf(box);
-  const far = 4 * Math.hypot(box.right - box.left, box.bottom - box.top);
-  const start = beyond(stroke.toReversed(), far);
-  const end = beyond(stroke, far);
+  const extensionPx = 4 * Math.hypot(box.right - box.left, box.bottom - box.top);
+  const start = pointBeyondEnd(stroke.toReversed(), extensionPx);
+  const end = pointBeyondEnd(stroke, extensionPx);
   const from = Math.atan2(end.y - middle.y, end.x - middle.x);
   let turn = Math.atan2(start.y - middle.y, start.x - middle.x) - from;
   if (turn < 0) turn += 2 * Math.PI;
   const steps = 16;
   const back = Array.from({ length: steps + 1 }, (_, i) => {
     const angle = from + (turn * i) / steps;
-    return { x: middle.x + 2 * far * Math.cos(angle), y: middle.y + 2 * far * Math.sin(angle) };
+    return { x: middle.x + 2 * extensionPx * Math.cos(angle), y: middle.y + 2 * extensionPx * Math.sin(angle) };
   });
   return [start, ...stroke, end, ...back];
 }
 
-function beyond(stroke: readonly Point[], far: number): Point {
+function pointBeyondEnd(stroke: readonly Point[], extensionPx: number): Point {
   const end = stroke.at(-1)!;
   let from = stroke[0]!;
   for (let i = stroke.length - 2; i >= 0; i--) {
@@ -89,8 +89,8 @@ function beyond(stroke: readonly Point[], far: number): Point {
   }
   const length = distance(from, end) || 1;
   return {
-    x: end.x + ((end.x - from.x) * far) / length,
-    y: end.y + ((end.y - from.y) * far) / length,
+    x: end.x + ((end.x - from.x) * extensionPx) / length,
+    y: end.y + ((end.y - from.y) * extensionPx) / length,
   };
 }
 

@@ -26,15 +26,15 @@ const LEAD_PX = 10;
 /** About seven seconds fit a laptop, and messages over slow links are visibly slanted. */
 const FIRST_MS_PER_PX = 6;
 
-/** A message over a LAN is then as wide as the screen, and nothing is faster. */
+/** At this zoom, a message over a LAN is as wide as the screen, and no message is faster. */
 const MIN_MS_PER_PX = 0.01;
 
-/** A lesson of 90 minutes then fits the screen. */
+/** At this zoom, a lesson of 90 minutes fits the screen. */
 const MAX_MS_PER_PX = 5_000;
 
 const ZOOM = 1.5;
 
-/** About as exact as a finger. */
+/** How close to an event a tap must be: about the precision of a finger. */
 const REACH_PX = 14;
 
 const NOTHING: DiagramPicture = { strokes: [], arrows: [], messages: 0, orders: [] };
@@ -144,8 +144,8 @@ export class SpaceTimeView implements DiagramLayout {
   }
 
   /**
-   * With no event selected, from the edge of the picture. Events of the same moment come row by row, so that none is
-   * skipped.
+   * Selects the next or previous event. With no event selected, it starts from the edge of the picture. Events of the
+   * same moment come row by row, so that none is skipped.
    */
   step(direction: 1 | -1, nodes = this.#props().nodes.map(({ id }) => id)): void {
     const events = nodes.flatMap((node) => this.#eventsOf(node)).sort((a, b) => a.at - b.at);

@@ -30,7 +30,8 @@ export function electionMesh(
       electorate.nodes.flatMap((id) => {
         const belief = beliefAt(electorate, traceIndex, id, scene.at);
         const vote = latest(electorate.votesOf(id), scene.at)?.value;
-        const votedFor = vote?.term === belief?.term && vote?.group === belief?.group ? vote?.candidate : undefined;
+        const votedFor =
+          vote?.term === belief?.term && vote?.configuration === belief?.configuration ? vote?.candidate : undefined;
         return belief === null ? [] : [[id, { ...belief, votedFor }] as const];
       }),
     ),

@@ -170,7 +170,10 @@ class ElectionNarrator {
     return `${leaders.length === 2 ? 'Two' : 'Three'} leaders: ${listOf(parts)}.`;
   }
 
-  /** Learners never time out, so one that is cut off would count for ever. */
+  /**
+   * Counts a leader's followers on its own side of any wall. A learner never times out, so one behind a wall would
+   * otherwise count as a follower for ever.
+   */
   #followersOf(leader: NodeId): number {
     const beyondWall = new Set(
       this.#scene.links.flatMap(({ a, b, aToB, bToA }) =>
@@ -186,17 +189,17 @@ class ElectionNarrator {
   #tallyOf(id: NodeId): VoteTally {
     const electorate = this.#electorate;
     const now = this.#scene.at;
-    const { role, term, group } = this.#beliefs.get(id)!;
+    const { role, term, configuration } = this.#beliefs.get(id)!;
     const voters = electorate.votersOf(id, now);
     const votes = voters.flatMap((voter) => {
       const vote = electorate
         .votesOf(voter)
-        .findLast(({ at, value }) => at <= now && value.term === term && value.group === group);
+        .findLast(({ at, value }) => at <= now && value.term === term && value.configuration === configuration);
       return vote?.value.candidate === id ? [{ voter, at: vote.at }] : [];
     });
     const needed = majorityOf(voters.length);
     const isElected = role === 'leader';
-    // A candidate is shown with less than a majority: with one more vote, it would be the leader.
+    // A candidate's count is capped just below a majority, because with one more vote it would be the leader.
     const counted = Math.min(electorate.countOf(id, term, now) ?? votes.length, needed - 1);
     return {
       id,

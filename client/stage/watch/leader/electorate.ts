@@ -12,13 +12,13 @@ export interface ElectionBelief {
   /** 0 in an election without terms. */
   readonly term: number;
   /** The id of Raft's configuration. A lab has only one. */
-  readonly group: string;
+  readonly configuration: string;
 }
 
 export interface Vote {
   readonly candidate: string;
   readonly term: number;
-  readonly group: string;
+  readonly configuration: string;
 }
 
 /** The nodes that elect one leader, as the trace knows them: the whole class, or one team of a lab. */
@@ -66,7 +66,7 @@ export function classElectorate(traceIndex: TraceIndex, nodes: readonly NodeId[]
   };
 }
 
-/** More than any configuration has. A hostile tab can name as many as it likes. */
+/** A real configuration has fewer voters, but a hostile tab can name as many as it likes. */
 const MAX_VOTERS = 64;
 
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
@@ -81,12 +81,12 @@ function readAll<Value>(changes: readonly TimedValue<NoteDetail>[], read: (note:
 function beliefIn({ role: claimedRole, leader, term, group }: NoteDetail): ElectionBelief | null {
   const role = ROLES.find((each) => each === claimedRole);
   if (role === undefined || !isCount(term) || typeof group !== 'string') return null;
-  return { role, leader: typeof leader === 'string' ? leader : null, term, group };
+  return { role, leader: typeof leader === 'string' ? leader : null, term, configuration: group };
 }
 
 function voteIn({ for: candidate, term, group }: NoteDetail): Vote | null {
   return typeof candidate === 'string' && isCount(term) && typeof group === 'string'
-    ? { candidate, term, group }
+    ? { candidate, term, configuration: group }
     : null;
 }
 
@@ -100,7 +100,7 @@ export interface LabRound {
 /** Longer than the lab's nodes take to notice that their leader is gone. */
 const LOOK_BACK_MS: Milliseconds = 20_000;
 
-/** By then, the receiver of a message would have reported it. */
+/** A message that has arrived is reported by its receiver within this time. */
 const REPORTED_WITHIN_MS: Milliseconds = 700;
 
 /** Each team of the lab elects its own leader. `src/labs/two-kings/member.ts` says what its nodes report. */
@@ -161,13 +161,13 @@ class LabPlayerHistory {
     const leader = typeof named === 'string' ? named : null;
     const term = isCount(count) ? count : 0;
     const isNewVote = typeof detail['votedFor'] === 'string' && !isAfterRestart;
-    if (isNewVote) this.votes.set(at, order, { candidate: String(votedFor), term, group: '' });
+    if (isNewVote) this.votes.set(at, order, { candidate: String(votedFor), term, configuration: '' });
     const before = this.beliefs.changes.at(-1)?.value;
     // A leader that has stepped down still has its own vote, but doesn't ask for more.
     const isCandidate =
       votedFor === this.#id && leader === null && !isAfterRestart && (isNewVote || before?.role === 'candidate');
     const role = leader === this.#id ? 'leader' : isCandidate ? 'candidate' : 'follower';
     if (role !== before?.role || leader !== before.leader || term !== before.term)
-      this.beliefs.set(at, order, { role, leader, term, group: '' });
+      this.beliefs.set(at, order, { role, leader, term, configuration: '' });
   }
 }

@@ -8,7 +8,7 @@ import { latest, type ElectionBelief, type Electorate } from './electorate.ts';
 export interface Leadership {
   readonly leader: NodeId;
   readonly term: number;
-  readonly group: string;
+  readonly configuration: string;
   readonly from: Milliseconds;
   /** Infinity if it never said otherwise, like a node that has crashed. */
   readonly to: Milliseconds;
@@ -62,9 +62,9 @@ export class Leaderships {
     this.#now = now;
     this.#all = electorate.nodes
       .flatMap((leader) =>
-        electorate.beliefsOf(leader).flatMap(({ at: from, value: { role, term, group } }, i, beliefs) => {
+        electorate.beliefsOf(leader).flatMap(({ at: from, value: { role, term, configuration } }, i, beliefs) => {
           const to = beliefs[i + 1]?.at ?? Infinity;
-          return role === 'leader' && from <= now ? [{ leader, term, group, from, to }] : [];
+          return role === 'leader' && from <= now ? [{ leader, term, configuration, from, to }] : [];
         }),
       )
       .sort((a, b) => b.from - a.from)
@@ -101,10 +101,11 @@ export class Leaderships {
       if (at > (last?.at ?? -Infinity)) last = { of: each, at };
     }
     if (last === null) return null;
-    const { leader: lost, group } = last.of;
+    const { leader: lost, configuration } = last.of;
     const cause = this.#causeOf(last.of, last.at, time);
     // Whenever a node comes or goes, the leader begins the next configuration and is confirmed there. That's no outage.
-    const isReconfiguration = (next?.leader ?? lost) === lost && (next ?? this.beliefOf(lost))?.group !== group;
+    const isReconfiguration =
+      (next?.leader ?? lost) === lost && (next ?? this.beliefOf(lost))?.configuration !== configuration;
     if (cause === 'stepped down' && isReconfiguration && this.#reachesMajority(lost, time)) return null;
     return { lost, cause, from: last.at, end: next && { at: next.from, leader: next.leader } };
   }

@@ -147,7 +147,7 @@ function wordsOf(notes: ConfigurationNotes, id: NodeId, reported: NoteDetail, vo
   return `hears no leader, term ${term}`;
 }
 
-/** @param term the one on its disk: while the disk writes a new one, the count of votes is ahead */
+/** @param term the term on the node's disk. While a new term is being written, `count` is already about that one */
 function candidateWords(count: NoteDetail | undefined, term: number, voters: number): string {
   const votes = `${numberIn(count, 'granted')} of ${majorityOf(voters)} votes`;
   return count?.['pre'] === true
@@ -176,26 +176,26 @@ class ConfigurationNotes {
   private readonly traceIndex: TraceIndex;
   private readonly elections: ElectionNotes;
   private readonly time: Milliseconds;
-  private readonly group: string;
+  private readonly configuration: string;
 
   constructor(nodes: readonly NamedNode[], traceIndex: TraceIndex, time: Milliseconds) {
     this.nodes = nodes;
     this.traceIndex = traceIndex;
     this.elections = traceIndex.elections;
     this.time = time;
-    this.group = this.newestGroup();
+    this.configuration = this.newestConfiguration();
   }
 
   /** The node's latest note of this kind, if it's about this configuration. */
   last(kind: NoteKind, id: NodeId): NoteDetail | undefined {
     const note = this.elections.last(this.elections[kind], id, this.time);
-    return note?.['group'] === this.group ? note : undefined;
+    return note?.['group'] === this.configuration ? note : undefined;
   }
 
   /** Null if the node has reported no log in this configuration. */
   logOf(id: NodeId): LogImage | null {
     const log = this.elections.logAt(id, this.time);
-    return log?.group === this.group ? log : null;
+    return log?.group === this.configuration ? log : null;
   }
 
   /** The voters according to the node with the highest term, and among these, the latest report. */
@@ -203,7 +203,7 @@ class ConfigurationNotes {
     const reported = this.nodes.flatMap(({ id }) => {
       const [members] = this.elections.members.datedAt(id, this.time);
       const { group, voters } = members?.value ?? {};
-      if (members === undefined || group !== this.group || typeof voters !== 'string') return [];
+      if (members === undefined || group !== this.configuration || typeof voters !== 'string') return [];
       return [{ term: numberIn(this.last('roles', id), 'term'), at: members.at, voters }];
     });
     const [newest] = reported.sort((a, b) => b.term - a.term || b.at - a.at);
@@ -226,10 +226,10 @@ class ConfigurationNotes {
 
   /** Whether the incarnation that founded this configuration is still running. */
   get isFounderUp(): boolean {
-    const turn = turnOf(this.group);
+    const turn = turnOf(this.configuration);
     return this.nodes.some(({ id }) => {
       const incarnation = this.traceIndex.incarnationAt(id, this.time);
-      return this.stateOf(id) === 'up' && groupOf({ turn, by: { id, life: incarnation } }) === this.group;
+      return this.stateOf(id) === 'up' && groupOf({ turn, by: { id, life: incarnation } }) === this.configuration;
     });
   }
 
@@ -238,7 +238,7 @@ class ConfigurationNotes {
   }
 
   /** The configuration with the highest epoch. If two were founded at once, the one with the higher id wins. */
-  private newestGroup(): string {
+  private newestConfiguration(): string {
     const { elections, time } = this;
     const groups = this.nodes.flatMap(({ id }) => {
       const role = elections.last(elections.roles, id, time)?.['group'];
