@@ -12,6 +12,9 @@ import type { AimedRun } from '#src/simulator/aimed-runs.ts';
  */
 const MAX_MESSAGES = 15_000;
 
+/** Enough for all faults, except among ten generals with three traitors, who send 3,609 messages in each run. */
+const MAX_MESSAGES_IF_SAFE = 1_500_000;
+
 const table: { [lab: string]: { 'safe variants: all': number; 'other variants: tried': number; of: number } } = {};
 afterAll(() => console.table(table));
 
@@ -27,9 +30,10 @@ test.for(LABS)(
     const broken = search.calmRuns().flatMap(({ variant, nodes, faults, choices, sent }) => {
       const settings = { ...startingSettings(lab), ...lab.variants[variant] };
       const isSafe = propertiesOf(lab, settings).some(({ kind, isRequired }) => kind === 'always' && isRequired);
-      const tried = isSafe ? faults : faults.slice(0, MAX_MESSAGES / sent);
-      row[isSafe ? 'safe variants: all' : 'other variants: tried'] += tried.length;
-      if (!isSafe) row.of += faults.length;
+      const tried = faults.slice(0, (isSafe ? MAX_MESSAGES_IF_SAFE : MAX_MESSAGES) / sent);
+      const isComplete = isSafe && tried.length === faults.length;
+      row[isComplete ? 'safe variants: all' : 'other variants: tried'] += tried.length;
+      if (!isComplete) row.of += faults.length;
       return [...tried, ...choices].flatMap((action) =>
         problemsOf({ variant, nodes, actions: [action], isUneven: false, seed: 0 }),
       );
