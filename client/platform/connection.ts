@@ -48,6 +48,7 @@ export type AttemptSignal = Exclude<Signal, { type: 'knock' | 'never-mind' | 'cu
 export interface ConnectionListener {
   /** Send this to the other side, in order. */
   signal(signal: AttemptSignal): void;
+  /** ICE has begun to check pairs of addresses. */
   trying(): void;
   open(): void;
   message(lane: ConnectionLane, bytes: Uint8Array): void;

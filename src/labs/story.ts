@@ -136,7 +136,7 @@ const MIN_LENGTH_MS: Milliseconds = 20;
 
 /** @param group what is known about its nodes, for the parts that a lab reveals */
 export function drawStory(
-  round: Pick<TracedRound, 'lab' | 'rules' | 'nameOf'> & { readonly trace: Pick<TraceIndex, 'livesDuring'> },
+  round: Pick<TracedRound, 'lab' | 'rules' | 'nameOf'> & { readonly trace: Pick<TraceIndex, 'runStatesDuring'> },
   group: readonly PlayerView<AnyLabTypes>[],
   past: Past<AnyLabTypes>,
   story: Story<AnyLabTypes>,
@@ -152,16 +152,16 @@ export function drawStory(
       .filter((one) => one.from < one.to);
   const rows = who.map((id, row) => {
     // Phones sleep all the time. Only a pause during one of its moments has to do with the story.
-    const isTold = ({ is, from: since, to: until }: Interval<'paused' | 'down'>) =>
+    const belongsToStory = ({ is, from: since, to: until }: Interval<'paused' | 'down'>) =>
       is === 'down' ||
       story.moments.some(([by, time]) => by === id && time >= since - AT_ONCE_MS && time <= until + AT_ONCE_MS);
     const rests = trace
-      .livesDuring(id, -Infinity, to)
+      .runStatesDuring(id, -Infinity, to)
       .flatMap(({ state, ...interval }) => {
         if (state !== 'paused' && state !== 'crashed') return [];
         return { is: state === 'paused' ? state : ('down' as const), ...interval };
       })
-      .filter(isTold);
+      .filter(belongsToStory);
     const shows = story.shows ?? ((_id, reported) => lab.badge?.(reported) ?? null);
     const states = statesOf(shows, past, who, id, to).flatMap((state) => {
       const down = rests.find(({ is, from: since }) => is === 'down' && since >= state.from && since < state.to);
@@ -187,7 +187,7 @@ export function drawStory(
   const arrows = story.messages.flatMap((message) => {
     if (!isDrawn(message)) return [];
     const { sentAt, arrivesAt } = message;
-    // If a node lost several messages at the same time, one arrow is enough, unless each can be changed.
+    // If a node lost several messages at the same time, one arrow is enough, except in a simulated round, where a student may select each.
     const isFirst = ({ from: other, sentAt: then, arrivesAt: never }: Message<AnyLabTypes>) =>
       never === null && other === message.from && Math.abs(then - sentAt) < AT_ONCE_MS;
     if (arrivesAt === null && message.number === undefined && story.messages.find(isFirst) !== message) return [];
@@ -242,11 +242,11 @@ function spanOf({ messages, moments, span }: Story<AnyLabTypes>) {
   const length = Math.max(MIN_LENGTH_MS, ends - begins);
   const cause = messages.findLast(({ to, arrivesAt }) => to === first && arrivesAt !== null && arrivesAt <= begins);
   const effect = messages.find(({ from, sentAt }) => from === last && sentAt >= ends);
-  const near = (ms: Milliseconds | undefined, least: number) =>
-    least * length + (ms !== undefined && ms < length ? ms : 0);
+  const marginFor = (messageMs: Milliseconds | undefined, share: number) =>
+    share * length + (messageMs !== undefined && messageMs < length ? messageMs : 0);
   return {
-    from: begins - near(cause && begins - cause.sentAt, BEFORE),
-    to: ends + near(effect && (effect.arrivesAt ?? effect.sentAt) - ends, AFTER),
+    from: begins - marginFor(cause && begins - cause.sentAt, BEFORE),
+    to: ends + marginFor(effect && (effect.arrivesAt ?? effect.sentAt) - ends, AFTER),
   };
 }
 

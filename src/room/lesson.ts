@@ -11,6 +11,7 @@ export type Phase = (typeof PHASES)[number];
 
 export interface LessonQuestion {
   readonly title: string;
+  /** The setup that leads up to the question. */
   readonly before: string;
   readonly ask: string;
   readonly answers: readonly string[];

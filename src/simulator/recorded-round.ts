@@ -140,7 +140,7 @@ function failuresOf(
   endedAt: Milliseconds,
   begun: readonly NoteEvent[],
 ): RecordedNode['failures'] {
-  return trace.livesDuring(id, beganAt, endedAt).flatMap(({ state, from, to }): RecordedNode['failures'] => {
+  return trace.runStatesDuring(id, beganAt, endedAt).flatMap(({ state, from, to }): RecordedNode['failures'] => {
     const atMs = from - beganAt;
     if (state === 'paused') return [{ atMs, act: { do: 'pause', ms: to - from } }];
     if (state !== 'crashed') return [];

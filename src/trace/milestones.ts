@@ -68,7 +68,7 @@ export class Milestones {
     return this.statuses.get(node)?.at(time) ?? NEVER_SEEN;
   }
 
-  livesDuring(node: NodeId, from: Milliseconds, to: Milliseconds): RunStateInterval[] {
+  runStatesDuring(node: NodeId, from: Milliseconds, to: Milliseconds): RunStateInterval[] {
     const changes = this.statuses.get(node)?.changes ?? [];
     const times = [...new Set([from, ...changes.map(({ at }) => at).filter((at) => at > from && at < to)])];
     return times.map((time, i) => ({ state: this.statusAt(node, time).state, from: time, to: times[i + 1] ?? to }));
@@ -91,7 +91,7 @@ export class Milestones {
   }
 
   /** Empty if it's open, null if this end never reported the link. */
-  closedFor(node: NodeId, peer: NodeId, time: Milliseconds): string | null {
+  closeReason(node: NodeId, peer: NodeId, time: Milliseconds): string | null {
     return this.ends.get(`${node}>${peer}`)?.at(time)?.reason ?? null;
   }
 

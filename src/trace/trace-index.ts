@@ -134,8 +134,8 @@ export class TraceIndex {
     return this.milestones.statusAt(node, time).state;
   }
 
-  livesDuring(node: NodeId, from: Milliseconds, to: Milliseconds): RunStateInterval[] {
-    return this.milestones.livesDuring(node, from, to);
+  runStatesDuring(node: NodeId, from: Milliseconds, to: Milliseconds): RunStateInterval[] {
+    return this.milestones.runStatesDuring(node, from, to);
   }
 
   incarnationAt(node: NodeId, time: Milliseconds): number {
@@ -155,8 +155,8 @@ export class TraceIndex {
   }
 
   /** Empty if it hasn't closed, null if this end never had it. */
-  linkClosedFor(node: NodeId, peer: NodeId, time: Milliseconds): string | null {
-    return this.milestones.closedFor(node, peer, time);
+  linkCloseReason(node: NodeId, peer: NodeId, time: Milliseconds): string | null {
+    return this.milestones.closeReason(node, peer, time);
   }
 
   /** On their way at any time from `from` to `to`, if their fate is known. */

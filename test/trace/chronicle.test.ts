@@ -85,7 +85,7 @@ describe('states and links', () => {
     const states = [10, 20, 150, 499, 500].map((at) => traceIndex.stateAt(A, at));
     expect(states).toEqual(['never-seen', 'up', 'paused', 'paused', 'up']);
     expect(traceIndex.stateAt(B, 50)).toBe('never-seen');
-    const lives = traceIndex.livesDuring(A, 10, 600).map(({ state, from, to }) => [state, from, to]);
+    const lives = traceIndex.runStatesDuring(A, 10, 600).map(({ state, from, to }) => [state, from, to]);
     expect(lives).toEqual([
       ['never-seen', 10, 20],
       ['up', 20, 100],

@@ -66,7 +66,7 @@ export function withRumour(mesh: DrawnMesh, spread: Spread | null, color: string
 }
 
 /**
- * A rumour's spread, from the reports of a round of the lab 'Rumours'. Its numbers are rounds, not hops. In a lecture,
+ * A rumour's spread, from the reports of a round of the lab 'Rumours'. Its `hops` are the gossip rounds in which nodes heard it. In a lecture,
  * it adds up the teams.
  */
 export function spreadInLab(notes: readonly NoteEvent[], round: number, until: Milliseconds): Spread | null {
@@ -79,6 +79,7 @@ export function spreadInLab(notes: readonly NoteEvent[], round: number, until: M
     const { rumour, heardIn, from, calls: callsSoFar } = detail;
     if (typeof rumour === 'string' && Number.isInteger(heardIn) && !knowers.has(id)) {
       const source = parseNodeId(String(from)) ?? null;
+      // A node may report any number, and a badge has room for two digits.
       knowers.set(id, { id, at, from: source, hops: Number(heardIn) % 100, hasAsked: false, isTelling: true });
       texts.add(rumour);
     }

@@ -98,6 +98,7 @@ export class MeshInput {
     if (id !== null) this.#stage.release(id);
   }
 
+  /** A node was activated without a pointer, by a screen reader for example. */
   press(id: string): void {
     const { onnodekey, onnode } = this.#actions();
     if (!onnodekey(' ', id)) onnode(id, false);

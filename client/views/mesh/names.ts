@@ -33,16 +33,16 @@ export function placeNames(nodes: readonly LabelledNode[], places: Places, box: 
         const covered = occupiedBoxes.filter((other) => overlap(other, frame)).length;
         const outside = contains(box, frame) ? 0 : 99;
         const beyondWall = contains(place.area ?? box, frame) ? 0 : 1;
-        return { name, frame, faults: covered + outside + beyondWall };
+        return { name, frame, penalty: covered + outside + beyondWall };
       })
-      .sort((a, b) => a.faults - b.faults);
+      .sort((a, b) => a.penalty - b.penalty);
     occupiedBoxes.push(best!.frame);
     names.set(node.id, best!.name);
   }
   return names;
 }
 
-/** The line below a name goes halfway to the next disc in its row, whose own line takes the other half. */
+/** The caption below a name may reach halfway to the next disc in its row, whose own caption takes the other half. */
 function withinRow(name: PlacedName, disc: Point, places: Places): PlacedName {
   if (name.caption === null) return name;
   const row = [...places.values()].filter((other) => other !== disc && Math.abs(other.y - disc.y) < LINE_PX);

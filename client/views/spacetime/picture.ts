@@ -55,7 +55,7 @@ export function pictureOf(
   const rowOf = new Map(nodes.map(({ id }, row) => [id, row]));
   const end = Math.min(to, Math.max(now, traceIndex.span?.to ?? now));
   const lifelines = nodes.flatMap(({ id, color }, row) =>
-    traceIndex.livesDuring(id, from, end).flatMap((period): Stroke[] => {
+    traceIndex.runStatesDuring(id, from, end).flatMap((period): Stroke[] => {
       if (period.state !== 'up' && period.state !== 'paused') return [];
       const line = `M${layout.x(period.from)} ${layout.y(row)}H${layout.x(period.to)}`;
       return [{ line, weight: 'quiet', color: color ?? 'var(--node)', isDotted: period.state === 'paused' }];

@@ -46,7 +46,7 @@ export function storyOf({ broken, facts, group, nameOf }: ProjectRun): StoryView
     moments: moments.map(([{ id, at }, says]) => [id, at, says]),
     shows: (_id, reported) => (reported as { is: string }).is,
   };
-  const trace = { livesDuring: (id: NodeId) => outagesOf(facts, id) };
+  const trace = { runStatesDuring: (id: NodeId) => outagesOf(facts, id) };
   const drawn = drawStory({ lab: {} as AnyLab, trace, rules: [], nameOf }, [], past, story);
   return { ...drawn, splits: splitsOf(group, span), others: 0 };
 }

@@ -167,7 +167,7 @@ export class Leaderships {
     const traceIndex = this.#traceIndex;
     const passes = (from: NodeId, to: NodeId) => {
       const rule = traceIndex.faultsAt(from, time).links.find((link) => link.to === to)?.rule;
-      return rule?.['cut'] !== true && rule?.['blackhole'] !== true && !traceIndex.linkClosedFor(from, to, time);
+      return rule?.['cut'] !== true && rule?.['blackhole'] !== true && !traceIndex.linkCloseReason(from, to, time);
     };
     const state = traceIndex.stateAt(b, time);
     return (state === 'up' || state === 'never-seen') && passes(a, b) && passes(b, a);
@@ -183,7 +183,7 @@ export class Leaderships {
       return 'left';
     const others = this.#electorate.votersOf(leader, time).filter((id) => id !== leader);
     // Both ends of a link give this reason, whichever of them was unplugged.
-    const isUnplugged = (node: NodeId, peer: NodeId) => traceIndex.linkClosedFor(node, peer, time) === 'unplugged';
+    const isUnplugged = (node: NodeId, peer: NodeId) => traceIndex.linkCloseReason(node, peer, time) === 'unplugged';
     const hasLinks = (node: NodeId) => this.#electorate.nodes.some((peer) => traceIndex.linkOpenAt(node, peer, time));
     if (others.some((id) => isUnplugged(leader, id) && hasLinks(id)) && !hasLinks(leader)) return 'unplugged';
     if (traceIndex.faultsAt(leader, time).node['unplugged'] === true) return 'unplugged';
