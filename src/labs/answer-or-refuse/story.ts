@@ -6,7 +6,7 @@ export const heardBy = ({ heard = [] }: Report<LabTypes>['reported']) => heard;
 type Heard = ReturnType<typeof heardBy>[number];
 
 /** A customer who was told an old price by one clerk, and turned away by the other. */
-export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }): Story<LabTypes> | string => {
   const [one, other, baker, ...customers] = all;
   const cut = reports.findLast(({ id, reported }) => reported.policy && (id === one.id || id === other.id));
   const newest = baker!.reported.cake ?? PRICE;
