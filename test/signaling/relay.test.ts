@@ -281,18 +281,25 @@ test('SIG-35 no packet makes the relay throw', () => {
 
 const excuse = whyWithout('turnutils_uclient');
 
-test.skipIf(excuse !== null)(`SIG-48 coturn’s client works against it${excuse ? ` (${excuse})` : ''}`, async () => {
-  const server = await serve();
-  const { relay, stunPort } = await join(server, (await openRoom(server)).code);
-  /** Two clients send each other three packets. */
-  const converse = (port: number, ...more: string[]) =>
-    new Promise<string>((resolve) => {
-      const words = ['-y', '-c', '-n', '3', '-p', `${port}`, '-u', relay!.username, '-w', relay!.credential, ...more];
-      execFile('turnutils_uclient', [...words, '127.0.0.1'], (_, said, problem) => resolve(said + problem));
-    });
-  const said = await Promise.all([converse(stunPort!), converse(server.port, '-t'), converse(server.port, '-t', '-s')]);
-  for (const each of said) expect(each).toContain('tot_recv_msgs=6');
-});
+test.skipIf(excuse !== null)(
+  `SIG-48 coturn’s client works against it${excuse ? ` (skipped: ${excuse})` : ''}`,
+  async () => {
+    const server = await serve();
+    const { relay, stunPort } = await join(server, (await openRoom(server)).code);
+    /** Two clients send each other three packets. */
+    const converse = (port: number, ...more: string[]) =>
+      new Promise<string>((resolve) => {
+        const words = ['-y', '-c', '-n', '3', '-p', `${port}`, '-u', relay!.username, '-w', relay!.credential, ...more];
+        execFile('turnutils_uclient', [...words, '127.0.0.1'], (_, said, problem) => resolve(said + problem));
+      });
+    const said = await Promise.all([
+      converse(stunPort!),
+      converse(server.port, '-t'),
+      converse(server.port, '-t', '-s'),
+    ]);
+    for (const each of said) expect(each).toContain('tot_recv_msgs=6');
+  },
+);
 
 test('SIG-46 a site’s own coturn replaces it, and takes credentials that the server makes of their secret', async () => {
   const iceServers = parseIceServers('[{"urls":"turn:a.example","secret":"north"}]');
