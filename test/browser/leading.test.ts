@@ -78,14 +78,19 @@ describe('LEAD-1 a page that is out of step with the server catches up by itself
 });
 
 test('LEAD-2 a round doesn’t begin if the lab was closed while the page waited for a node', async () => {
-  await teacher.classmates(CLASS - 1);
-  // This tab never gets the lab, so the page waits for its key.
-  await student.page.route('**/assets/**', () => {});
-  await open('traitors', { signed: true });
+  await teacher.classmates(3);
+  await teacher.watches(4);
+  // The lab needs more simulated students, and the page waits for them.
+  const letThemJoin = line.holdNewSockets();
+  const opened = open('rumours');
+  await pageShows('ask');
   await next();
   const played = next();
-  await close();
-  await played;
+  await teacher.page.evaluate('netsplit.teacher.lesson()');
+  const closed = close();
+  await student.until('no lab', (net) => net.lab.state() === null);
+  letThemJoin();
+  await Promise.all([opened, played, closed]);
   expect(await sharedLesson()).toMatchObject({ lab: null, phase: 'ask', groups: [] });
 });
 
