@@ -23,6 +23,8 @@
     edition: number | null;
     /** What to say while the board is empty. */
     hint?: string;
+    /** Below a lab's headline, the comparison stands alone. */
+    isResult?: boolean;
   }
   const props: Props = $props();
   const { scene } = $derived(props.classSnapshot);
@@ -111,16 +113,18 @@
 </script>
 
 <section class="board" aria-label="The class’s board">
-  <h2 class:small-print={phase.kind === 'merged'} aria-live="polite">{headline}</h2>
-  {#if phase.kind === 'together' && isEmpty}
-    <p class="hint dim">{props.hint}</p>
-  {:else if sides === null}
-    <p class="hint dim">Reading the edits…</p>
-  {:else if phase.kind !== 'together' || !showsComparison}
-    <Sides {sides} {authorOf} large={phase.kind !== 'merged'} />
-  {/if}
-  {#if phase.kind !== 'together' && phase.sides.length > MAX_SIDES}
-    <p class="dim">{phase.sides.length - MAX_SIDES} more sides don’t fit here.</p>
+  {#if !(props.isResult && showsComparison)}
+    <h2 class:small-print={phase.kind === 'merged'} aria-live="polite">{headline}</h2>
+    {#if phase.kind === 'together' && isEmpty}
+      <p class="hint dim">{props.hint}</p>
+    {:else if sides === null}
+      <p class="hint dim">Reading the edits…</p>
+    {:else if phase.kind !== 'together' || !showsComparison}
+      <Sides {sides} {authorOf} large={phase.kind !== 'merged'} />
+    {/if}
+    {#if phase.kind !== 'together' && phase.sides.length > MAX_SIDES}
+      <p class="dim">{phase.sides.length - MAX_SIDES} more sides don’t fit here.</p>
+    {/if}
   {/if}
   {#if comparer && showsComparison}<Comparison {comparer} {engines} {authorOf} />{/if}
   {#if phase.kind === 'merged' && phase.away.length > 0}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { PlayedRound } from '../session/snapshots.ts';
+  import Bars from './Bars.svelte';
   import DotsView from './Dots.svelte';
   import { figure } from './figures.ts';
   import Result from './Result.svelte';
@@ -34,6 +35,7 @@
       {/each}
     </ul>
     <Result lesson={round} isLive={false}>
+      {#if round.plot}<div class="dots"><Bars plot={round.plot} /></div>{/if}
       {#if round.dots}<div class="dots"><DotsView dots={round.dots} /></div>{/if}
     </Result>
     {@render boards?.(round)}

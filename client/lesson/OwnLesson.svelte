@@ -1,6 +1,7 @@
 <script lang="ts">
   import { aboutAnswer, withYou } from './own-result.ts';
   import BrokenProperties from './BrokenProperties.svelte';
+  import Diagram from './diagrams/Diagram.svelte';
   import StoryPicture from './StoryPicture.svelte';
   import type { LessonView, ServerView, StudentActions } from '../session/snapshots.ts';
   import WriteLink from './WriteLink.svelte';
@@ -61,6 +62,12 @@
       {/if}
       {#if typeof lesson.story === 'string'}
         <p>{lesson.story}</p>
+      {:else if lesson.story?.diagram}
+        <Diagram diagram={lesson.story.diagram} moments={lesson.story.moments} />
+        <details>
+          <summary>Timeline</summary>
+          <StoryPicture story={withYou(lesson.story, lesson.self)} />
+        </details>
       {:else if lesson.story}
         <StoryPicture story={withYou(lesson.story, lesson.self)} />
       {/if}

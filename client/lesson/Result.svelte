@@ -5,9 +5,11 @@
   import type { RoundResult } from '../session/snapshots.ts';
   import { usualOutcomes } from '../session/simulator.ts';
   import Button from '../ui/Button.svelte';
-  import Bars from './Bars.svelte';
+
   import BrokenProperties from './BrokenProperties.svelte';
   import { shortNameList } from '../views/words.ts';
+  import Diagram from './diagrams/Diagram.svelte';
+  import Moments from './Moments.svelte';
   import RoundAgain from './RoundAgain.svelte';
   import StoryPicture from './StoryPicture.svelte';
 
@@ -18,9 +20,11 @@
     isLive?: boolean;
     /** For playing the round again with changes. Null if the simulator can't repeat it. */
     recorded?: RecordedRound | null;
+    /** A picture of the lab's own, which takes the place of the story's. */
+    picture?: Snippet | undefined;
     children?: Snippet;
   }
-  const { lesson, isLive = true, recorded = null, children }: Props = $props();
+  const { lesson, isLive = true, recorded = null, picture, children }: Props = $props();
   const { concept } = $derived(lesson);
 
   /** Lessons that were saved earlier have no teams. */
@@ -42,6 +46,10 @@
   const LONG = 120;
 
   let plays = $state(0);
+  const timeline = $derived(typeof story === 'string' ? null : story);
+  /** If the lab has a better picture, its timeline is only shown on request. */
+  const hasPicture = $derived(picture !== undefined || timeline?.diagram !== undefined);
+  let wantsTimeline = $state(false);
   /** Whether the class changes this round, instead of looking at its story. */
   let asksWhatIf = $state(false);
   const canAsk = $derived(recorded !== null && told === endings[0]);
@@ -52,27 +60,26 @@
     return () => clearTimeout(timer);
   });
 
-  /** The usual outcome. Set if this round, by chance, contradicts the correct answer. */
-  let usually = $state<string | null>(null);
-  const unusualRound = $derived(
-    isLive &&
-      lesson.outcome !== null &&
+  /** Whether this round has shown another answer than the one that theory expects. */
+  const isUnusual = $derived(
+    Boolean(lesson.outcome) &&
       lesson.isCounted !== false &&
-      !lesson.answers.some(({ text, isRight }) => isRight && text === lesson.outcome)
-      ? lesson.round
-      : null,
+      !lesson.answers.some(({ text, isRight }) => isRight && text === lesson.outcome),
   );
+  const expected = $derived(lesson.answers.find(({ isRight }) => isRight)?.text);
+  /** How often simulated classes show the expected answer. It's only looked up after an unusual round. */
+  let usually = $state<string | null>(null);
+  const unusualRound = $derived(isLive && isUnusual ? lesson.round : null);
   $effect(() => {
     usually = null;
     if (unusualRound !== null) void untrack(lookUpUsual);
   });
 
   async function lookUpUsual(): Promise<void> {
-    const { name, settings, size, answers, round } = lesson;
+    const { name, settings, size, round } = lesson;
     const found = await usualOutcomes({ lab: name, settings, nodes: size });
-    const right = answers.find(({ isRight }) => isRight)?.text;
-    if (found === null || right === undefined || round !== unusualRound) return;
-    usually = `That was chance. Of ${found.rounds} simulated classes, ${found.outcomes[right] ?? 0} ended with ‘${right}’.`;
+    if (found === null || expected === undefined || round !== unusualRound) return;
+    usually = `Of ${found.rounds} simulated classes, ${found.outcomes[expected] ?? 0} ended as expected.`;
   }
 </script>
 
@@ -104,6 +111,7 @@
                     type="button"
                     aria-pressed={team === told.team}
                     title="The story of {names.join(', ')}"
+                    aria-label="The story of {shortNameList(names)}"
                     disabled={!isLive}
                     onclick={() => (asked = team)}
                   ></button>
@@ -114,14 +122,23 @@
           {/each}
         </ul>
       {/if}
-      {#if usually}<p class="dim" transition:fade>{usually}</p>{/if}
+      {#if isUnusual && expected !== undefined}
+        <p class="alike">
+          This round points to ‘{lesson.outcome}’, but theory expects ‘{expected}’.
+          {#if usually}<span transition:fade>{usually}</span>{/if}
+        </p>
+      {/if}
     </div>
     {#if isLive}
       <div class="wrap">
         {#if canAsk}
           <Button aria-pressed={asksWhatIf} onclick={() => (asksWhatIf = !asksWhatIf)}>What if …?</Button>
         {/if}
-        {#if story !== null && typeof story !== 'string'}
+        {#if timeline && hasPicture}
+          <Button look="plain" aria-pressed={wantsTimeline} onclick={() => (wantsTimeline = !wantsTimeline)}
+            >Timeline</Button
+          >
+        {:else if timeline}
           <Button look="plain" title="Draw it once more" onclick={() => (plays += 1)}>▶ Replay</Button>
         {/if}
       </div>
@@ -129,27 +146,31 @@
   </header>
   {#if canAsk && recorded && asksWhatIf}
     <RoundAgain lab={lesson.name} {recorded} headline={result} />
+  {:else if timeline && (wantsTimeline || !hasPicture)}
+    {#if isDrawn}{#key `${plays} ${asked}`}<StoryPicture story={timeline} />{/key}{/if}
+  {:else if picture}
+    <div class="own-picture">
+      {#if timeline}<Moments moments={timeline.moments} />{/if}
+      {@render picture()}
+    </div>
+  {:else if timeline?.diagram}
+    <Diagram diagram={timeline.diagram} moments={timeline.moments} />
   {:else if typeof story === 'string'}
     <p class="none">{story}</p>
-  {:else if story !== null && isDrawn}
-    {#key `${plays} ${asked}`}<StoryPicture {story} />{/key}
   {/if}
   <footer hidden={canAsk && asksWhatIf}>
-    <section>
-      {#if concept}
-        <p class="called">
-          This is called <b>{concept.name}</b>{concept.more ? `; ${concept.more}` : ''}.
-        </p>
-      {/if}
-      <p>{lesson.why}</p>
-      {#if concept}
-        <p class="small dim">
-          Read on: <a href={concept.href} target="_blank" rel="noopener">{concept.read} ({siteOf(concept.href)})</a
-          >{concept.source ? `. See also ${concept.source}.` : ''}
-        </p>
-      {/if}
-    </section>
-    {#if lesson.plot}<section><Bars plot={lesson.plot} /></section>{/if}
+    {#if concept}
+      <p class="called">
+        This is called <b>{concept.name}</b>{concept.more ? `; ${concept.more}` : ''}.
+      </p>
+    {/if}
+    <p>{lesson.why}</p>
+    {#if concept}
+      <p class="small dim">
+        Read on: <a href={concept.href} target="_blank" rel="noopener">{concept.read} ({siteOf(concept.href)})</a
+        >{concept.source ? `. See also ${concept.source}.` : ''}
+      </p>
+    {/if}
   </footer>
   {@render children?.()}
 </article>
@@ -157,7 +178,7 @@
 <style>
   article {
     display: grid;
-    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+    grid-template: auto 1fr auto / minmax(0, 1fr);
     gap: var(--gap-4);
     min-height: 100%;
     padding: var(--gap-5) var(--gap-6);
@@ -168,6 +189,12 @@
     align-items: start;
     justify-content: space-between;
     gap: var(--gap-4);
+  }
+
+  header > .wrap {
+    flex: none;
+    display: flex;
+    gap: var(--gap-1);
   }
 
   h2 {
@@ -207,8 +234,8 @@
   }
 
   .teams button {
-    width: 20px;
-    height: 20px;
+    width: 24px;
+    height: 24px;
     border: 2px solid var(--accent);
     border-radius: 4px;
     background: var(--surface);
@@ -218,6 +245,13 @@
     background: var(--accent);
   }
 
+  .own-picture {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+    gap: var(--gap-3);
+  }
+
   .none {
     align-self: center;
     font-size: 1.35rem;
@@ -225,16 +259,9 @@
 
   footer:not([hidden]) {
     display: grid;
-    grid-template-columns: minmax(0, 1.2fr) minmax(0, 1fr);
-    gap: var(--gap-6);
-    padding-top: var(--gap-4);
+    gap: var(--gap-1);
+    padding-top: var(--gap-3);
     border-top: 1px solid var(--line);
-  }
-
-  section {
-    display: grid;
-    align-content: start;
-    gap: var(--gap-2);
   }
 
   .called {
@@ -253,8 +280,8 @@
       padding-inline: var(--gap-4);
     }
 
-    footer:not([hidden]) {
-      grid-template-columns: minmax(0, 1fr);
+    header {
+      flex-direction: column;
     }
   }
 </style>

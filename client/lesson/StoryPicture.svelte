@@ -52,14 +52,14 @@
         style:width={isNarrow ? null : percent(wide)}
       >
         {#if onchoose}
-          <button type="button" onclick={() => onchoose(number - 1)}><b>{number}</b>{says}</button>
-        {:else}<b>{number}</b>{says}{/if}
+          <button type="button" onclick={() => onchoose(number - 1)}><b class="numbered">{number}</b>{says}</button>
+        {:else}<b class="numbered">{number}</b>{says}{/if}
       </li>
     {/each}
   </ol>
 {/snippet}
 
-<figure style:--rows={story.rows.length} style:--row="{isNarrow ? 74 : 49}px">
+<figure style:--rows={story.rows.length} style:--row="{isNarrow ? 80 : 52}px">
   {#if !isNarrow}{@render texts()}{/if}
   <div class="picture" bind:clientWidth={width} bind:clientHeight={height}>
     <svg {viewBox} aria-hidden="true">
@@ -79,10 +79,14 @@
         <path class="split" d="M{layout.x(from)} {y}H{layout.x(to)}" />
         <text class="cut" text-anchor="end" x={Math.max(36, layout.x(from) - 14)} y={y + 5}>split</text>
       {/each}
-      {#each layout.arrows as { line, tip, weight, color, number }, i (i)}
+      {#if story.cut && layout.cutName}
+        <polyline class="snapshot" points={layout.cutPoints.map(({ x, y }) => `${x},${y}`).join(' ')} />
+        <text class="snapshot-name" {...layout.cutName}>{story.cut.says}</text>
+      {/if}
+      {#each layout.arrows as { line, tip, weight, color, number, role }, i (i)}
         <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (reason: buttons next to the picture do the same) -->
         <g
-          class={['arrow', weight, { chosen: chosen !== null && number === chosen, select: onmessage }]}
+          class={['arrow', weight, role, { chosen: chosen !== null && number === chosen, select: onmessage }]}
           style:color
           onclick={() => number !== undefined && onmessage?.(number)}
         >
@@ -155,7 +159,7 @@
 
 <style>
   figure {
-    --tells: 6s;
+    --tells: 1.5s;
 
     display: grid;
     grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
@@ -183,19 +187,6 @@
     gap: var(--gap-2);
     align-content: start;
     margin-top: var(--gap-3);
-  }
-
-  li b {
-    display: inline-grid;
-    place-items: center;
-    width: 1.4rem;
-    height: 1.4rem;
-    margin-inline-end: var(--gap-2);
-    border-radius: 50%;
-    background: var(--ink);
-    color: var(--surface);
-    font-size: 0.95rem;
-    line-height: 1;
   }
 
   li button {
@@ -273,6 +264,24 @@
     stroke-width: 3;
   }
 
+  .wrong {
+    stroke-dasharray: 9 4;
+  }
+
+  .snapshot {
+    fill: none;
+    stroke: var(--hue-pink);
+    stroke-width: 10;
+    stroke-linejoin: round;
+    opacity: 0.4;
+  }
+
+  .snapshot-name {
+    fill: var(--hue-pink);
+    font-size: 16px;
+    font-weight: 700;
+  }
+
   .quiet {
     opacity: 0.4;
   }
@@ -311,7 +320,6 @@
   }
 
   .time,
-  .says,
   .number {
     text-anchor: middle;
   }

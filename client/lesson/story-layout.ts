@@ -1,6 +1,7 @@
 import type { StoryView } from '#src/room/story.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
-import { type Arrow, arrowsOf, type DiagramLayout, type DiagramPoint } from '../views/spacetime/arrows.ts';
+import { arrowsOf, type DiagramLayout } from '../views/spacetime/arrows.ts';
+import { arrowLabelsOf } from './arrow-labels.ts';
 
 /** A narrow page has the names above the rows, and the captions below the picture. */
 const NARROW = 600;
@@ -23,6 +24,8 @@ const LETTER = 5.4;
 const LETTERS = 0.55;
 /** The width of a letter below a row. */
 const SMALL_LETTER = 7.6;
+/** The width of a letter in the name of a cut. */
+const LABEL_LETTER = 9;
 
 /** A narrower box looks like a line, so words below it would seem to belong to its neighbour. */
 const THIN = 8;
@@ -31,6 +34,8 @@ const THIN = 8;
 export const MARK = 13;
 /** A message belongs to a moment if it was sent or arrived this close to it. */
 const NEAR_MS: Milliseconds = 5;
+
+const FEW_ARROWS = 6;
 
 /**
  * Where everything of a story is drawn, in pixels.
@@ -85,23 +90,34 @@ export function layoutOf(story: StoryView, width: number, height: number, chosen
     },
   };
 
-  /** Those that caused a marked moment, or were caused by one, are bold. */
+  /** Bold arrows have decided the story, or belong to a moment. If there are only a few, all of them do. */
   const messages = story.arrows.map((arrow) => {
-    const isChosen = chosen !== null && arrow.number === chosen;
-    const isKey = isChosen || isMoment(arrow.from, arrow.sentAt) || isMoment(arrow.to, arrow.arrivesAt);
-    return { ...arrow, weight: isKey ? ('bold' as const) : ('quiet' as const), color: 'var(--ink)' };
+    const isKey =
+      arrow.role !== undefined ||
+      story.arrows.length <= FEW_ARROWS ||
+      (chosen !== null && arrow.number === chosen) ||
+      isMoment(arrow.from, arrow.sentAt) ||
+      isMoment(arrow.to, arrow.arrivesAt);
+    const color = arrow.role === 'wrong' ? 'var(--alarm)' : 'var(--ink)';
+    return { ...arrow, weight: isKey ? ('bold' as const) : ('quiet' as const), color };
   });
   const arrows = arrowsOf(messages, layout, MARK);
+  const messageNames = arrowLabelsOf(
+    arrows.filter(({ weight }) => weight === 'bold'),
+    { left, right: width, rows: rows.map((_row, row) => y(row)), half, splits: splitRows.map(splitY) },
+  );
 
-  /** What the bold arrows are called, where they are long enough. Words don't cover each other. */
-  const messageNames: (Arrow & DiagramPoint & { readonly says: string })[] = [];
-  for (const arrow of arrows) {
-    const { begin, end, weight, says } = arrow;
-    const at = { x: (begin.x + end.x) / 2, y: (begin.y + end.y) / 2 };
-    const isFree = messageNames.every((one) => Math.abs(one.y - at.y) > 20 || Math.abs(one.x - at.x) > 9 * says.length);
-    const isLong = step > 100 && Math.abs(end.x - begin.x) > 50;
-    if (weight === 'bold' && isLong && isFree) messageNames.push({ ...arrow, ...at });
-  }
+  /** From above the first row that it passes, to below the last. */
+  const cutPoints = (story.cut?.at ?? []).flatMap((at, row) =>
+    at === null ? [] : [-1, 1].map((side) => ({ x: x(at), y: y(row) + side * (half + 8) })),
+  );
+
+  /** On a narrow page, the space above the first row is taken by its name. */
+  const cutEnd = cutPoints.at(isNarrow ? -1 : 0);
+  const cutName = cutEnd && {
+    x: Math.min(cutEnd.x + 8, width - LABEL_LETTER * (story.cut?.says.length ?? 0)),
+    y: cutEnd.y + (isNarrow ? 20 : 0),
+  };
 
   const widthOf = (text: string) => LETTERS * half * text.length;
 
@@ -154,5 +170,19 @@ export function layoutOf(story: StoryView, width: number, height: number, chosen
     return { number: i + 1, says, gap, width: widths[i]!, at: { x: marks[i]!, y: y(row) } };
   });
 
-  return { ...layout, isNarrow, left, half, splitY, arrows, messageNames, textX, within, labels, captions };
+  return {
+    ...layout,
+    isNarrow,
+    left,
+    half,
+    splitY,
+    arrows,
+    messageNames,
+    cutPoints,
+    cutName,
+    textX,
+    within,
+    labels,
+    captions,
+  };
 }

@@ -6,9 +6,8 @@ import { checkMessage, checkReport } from './check-calls.ts';
 /** Files outside its own folder that a lab may import. */
 const SHARED = import.meta.glob<object>(
   [
-    '../../src/labs/lab.ts',
-    '../../src/labs/property.ts',
-    '../../src/labs/story.ts',
+    '../../src/labs/{holdings,lab,label,property,story}.ts',
+    '../../src/room/diagram.ts',
     '../../src/vocabulary.ts',
     '../../src/clocks/{clock-sync,lamport-clock,vector-clock}.ts',
     '../../src/network/distribution.ts',

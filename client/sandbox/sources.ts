@@ -5,7 +5,7 @@ const SOURCES = import.meta.glob<string>(['../../src/labs/*/*.ts', '!../../src/l
 });
 
 /** Files that describe a lab. All others are its protocol. */
-export const DESCRIPTION_FILES = ['lab.ts', 'story.ts'];
+export const DESCRIPTION_FILES = ['lab.ts', 'story.ts', 'diagram.ts'];
 
 /** By name, with the protocol first. `lab` is the name of its folder. */
 export async function sourcesOf(lab: string): Promise<ReadonlyMap<string, string>> {

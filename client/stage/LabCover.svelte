@@ -17,6 +17,10 @@
   const maxCount = $derived(Math.max(1, ...lesson.answers.map(({ count }) => count)));
 </script>
 
+{#snippet boards()}
+  <Fetched what="the boards" from={loadBoard} props={{ classSnapshot, edition: null, isResult: true }} />
+{/snippet}
+
 {#if lesson.phase === 'ask' || lesson.phase === 'answers'}
   <section aria-labelledby="question">
     <p class="dim">{lesson.before}</p>
@@ -35,22 +39,17 @@
     </ol>
   </section>
 {:else}
-  {#if lesson.shares}
-    <div class="boards"><Fetched what="the boards" from={loadBoard} props={{ classSnapshot, edition: null }} /></div>
-  {/if}
-  <Result {lesson} recorded={lesson.recorded}>
+  <Result {lesson} recorded={lesson.recorded} picture={lesson.shares ? boards : undefined}>
     {#if lesson.table}
-      <TableView table={lesson.table} onopen={open && ((settings) => void open(settings))} />
+      <details>
+        <summary>All algorithms, under all assumptions</summary>
+        <TableView table={lesson.table} onopen={open && ((settings) => void open(settings))} />
+      </details>
     {/if}
   </Result>
 {/if}
 
 <style>
-  .boards {
-    padding: var(--gap-4) clamp(20px, 2.5 * var(--vw), 40px);
-    border-bottom: 1px solid var(--line);
-  }
-
   section {
     padding: clamp(20px, 5 * var(--vh), 64px) clamp(20px, 5 * var(--vw), 72px);
     max-width: 66rem;

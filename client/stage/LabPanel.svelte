@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { LABS } from '#src/labs/contents.ts';
+  import Bars from '../lesson/Bars.svelte';
   import Code from '../lesson/Code.svelte';
   import DotsView from '../lesson/Dots.svelte';
   import { figure, rightOf } from '../lesson/figures.ts';
@@ -139,6 +140,7 @@
       {#each lesson.answers as { text, count, isRight } (text)}
         <li class="beside" class:isRight>
           <span class="sign">{isRight ? '✓' : ''}</span><span>{text}</span>
+          {#if !isRight && text === lesson.outcome}<span class="dim small">this round</span>{/if}
           {#if lesson.answered > 0}<span class="dim votes">{count}</span>{/if}
         </li>
       {/each}
@@ -148,27 +150,31 @@
     {/if}
   {/if}
 </section>
-{#if lesson.dots}<section><DotsView dots={lesson.dots} /></section>{/if}
-{#if lesson.measures.length > 0}
+{#if lesson.measures.length > 0 || lesson.dots}
   <section>
-    <table class="ruled">
-      <thead>
-        <tr>
-          <th scope="col"><span class="unseen">What was measured</span></th>
-          <th scope="col">This class</th>
-          <th scope="col">Theory</th>
-        </tr>
-      </thead>
-      <tbody>
-        {#each lesson.measures as measure (measure.name)}
+    <details>
+      <summary>More numbers</summary>
+      {#if lesson.plot}<div class="chart"><Bars plot={lesson.plot} /></div>{/if}
+      {#if lesson.dots}<div class="chart"><DotsView dots={lesson.dots} /></div>{/if}
+      <table class="ruled" hidden={lesson.measures.length === 0}>
+        <thead>
           <tr>
-            <th scope="row">{measure.label}</th>
-            <td><b>{figure(measure.value, measure)}</b></td>
-            <td>{figure(measure.theory, measure)}</td>
+            <th scope="col"><span class="unseen">What was measured</span></th>
+            <th scope="col">This class</th>
+            <th scope="col">Theory</th>
           </tr>
-        {/each}
-      </tbody>
-    </table>
+        </thead>
+        <tbody>
+          {#each lesson.measures as measure (measure.name)}
+            <tr>
+              <th scope="row">{measure.label}</th>
+              <td><b>{figure(measure.value, measure)}</b></td>
+              <td>{figure(measure.theory, measure)}</td>
+            </tr>
+          {/each}
+        </tbody>
+      </table>
+    </details>
   </section>
 {/if}
 {#if lesson.phase === 'play' || lesson.phase === 'result'}
@@ -251,6 +257,10 @@
 
   .isRight {
     font-weight: 700;
+  }
+
+  .chart {
+    margin-block: var(--gap-3);
   }
 
   table {

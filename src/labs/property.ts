@@ -1,20 +1,4 @@
-import type { AnyLab, AnyLabTypes, Group, LabTypes } from './lab.ts';
-
-/**
- * What must hold in a lab, by name. Results, puzzles, ‘Try it’ and the grader all use the same list, and name the
- * property that broke. A property is checked on what a group has reported when its round is over.
- */
-export interface Property<T extends LabTypes> {
-  readonly kind: 'always' | 'eventually' | 'sometimes';
-  /** A sentence without its full stop, such as 'Nobody buys twice'. */
-  readonly name: string;
-  readonly holds: (group: Group<T>) => boolean;
-  /**
-   * False if the lab breaks it on purpose with these settings, and no protocol is expected to do better. Results and
-   * puzzles still name it, but it isn't held against a student's code.
-   */
-  readonly isRequired: boolean;
-}
+import type { AnyLab, AnyLabTypes, Group, LabTypes, Property } from './lab.ts';
 
 const propertyOf =
   (kind: Property<LabTypes>['kind']) =>

@@ -1,7 +1,7 @@
 import type { Board } from '../services/board/board.ts';
 import type { TreeClient } from '../services/store/client.ts';
 import type { NodeId } from '../vocabulary.ts';
-import { RoundTree } from './round-tree.ts';
+import { type LabTree, RoundTree } from './round-tree.ts';
 
 /**
  * Services of the node that a lab can use besides its own messages. A lab names them in `uses`, and its protocol finds
@@ -29,23 +29,6 @@ export interface WithBoard {
 
 export interface WithSimulator<Model, Ending> {
   simulate(model: Model, run: number, onEnd: (ending: Ending) => void): void;
-}
-
-/**
- * A list of names that all nodes share, as in ZooKeeper: see `src/services/store/README.md`. A name is
- * removed when the node that created it restarts, or has been silent for 3 seconds.
- */
-export interface LabTree {
-  /** Calls back with the name, or null if it's taken. `numbered` adds a number, higher than any before. */
-  create(name: string, how: { readonly numbered: boolean }, onEnd: (name: string | null) => void): void;
-  remove(name: string): void;
-  /**
-   * Calls back with all names, sorted, and the version of this one. It's 0 if the name doesn't exist. With an
-   * empty name, you get the version of the whole list.
-   */
-  look(name: string, onEnd: (names: readonly string[], version: number) => void): void;
-  /** Calls back once, as soon as the version is a different one. So you can't miss a change after `look`. */
-  watch(name: string, version: number, onChange: () => void): void;
 }
 
 /** For code that passes on the calls of any lab's protocol. */

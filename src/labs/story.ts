@@ -6,6 +6,8 @@ import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import type { AnyLab, AnyLabTypes, Group, Message, Past, Report, PlayerView, Story } from './lab.ts';
 import { CAUSE, causeOf } from './cause.ts';
 import { REPORT_NOTE, reportIn } from './report.ts';
+import { BODY, labelOf, recordedBody } from './label.ts';
+import type { Diagram } from '../room/diagram.ts';
 
 /**
  * Explains why a round ended as it did, with a picture: a row for each node that matters, the
@@ -55,8 +57,19 @@ export function storyOf(round: TracedRound, groups: readonly Group<AnyLabTypes>[
     return 'Some reports got lost, so nobody knows why it ended like this.';
   // The picture may show nodes that have left since.
   const others = groups.flat().filter(({ id }) => !rowsOf(story).includes(id)).length;
-  return { ...drawStory(round, group, past, story), others };
+  const otherSize = lab.groups && reported.find((each) => each.group.length !== group.length)?.story;
+  const diagram = sideBySide(story.diagram, typeof otherSize === 'object' ? otherSize.diagram : undefined);
+  return { ...drawStory(round, group, past, { ...story, diagram }), others };
 }
+
+/** A lab with groups of two sizes is about their difference, so its diagram shows one group of each. */
+function sideBySide(first: Diagram | undefined, second: Diagram | undefined): Diagram | undefined {
+  if (first?.kind !== 'holdings' || second?.kind !== 'holdings') return first;
+  return { kind: 'holdings', panels: [...first.panels, ...second.panels] };
+}
+
+/** The message that led to the last report can seem to have left this much later. */
+const CLOCK_ERROR_MS: Milliseconds = 50;
 
 /** Null if nothing is known about this group in this round. */
 function pastOf(
@@ -69,7 +82,7 @@ function pastOf(
   if (first === undefined) return null;
   const flights = trace
     // In a class, the next round may follow.
-    .flightsDuring(first.at, simulated ? Infinity : events.at(-1)!.at)
+    .flightsDuring(first.at, simulated ? Infinity : events.at(-1)!.at + CLOCK_ERROR_MS)
     .filter(({ protocol, from, to }) => protocol === lab.name && group.includes(from) && group.includes(to));
   const lateBy = delaysOf(flights);
   const timed = flights
@@ -87,7 +100,17 @@ function pastOf(
   // A message can only name an earlier one as its cause, so even lies make no cycle.
   const messages = timed.map(({ flight: { from, to, kind: type, send }, number, sentAt, arrivesAt }) => {
     const cause = messageBehind(from, send.detail?.[CAUSE], sentAt);
-    const message = { from, to, type, sentAt, arrivesAt, cause, ...(number !== undefined && { number }) };
+    const body = recordedBody(lab, type, send.detail?.[BODY]);
+    const message = {
+      from,
+      to,
+      type,
+      sentAt,
+      arrivesAt,
+      cause,
+      ...(number !== undefined && { number }),
+      ...(body && { body }),
+    };
     const key = `${to} ${causeOf(from, send.message)}`;
     sentSoFar.set(key, [...(sentSoFar.get(key) ?? []), message]);
     return message;
@@ -191,18 +214,27 @@ export function drawStory(
     const isFirst = ({ from: other, sentAt: then, arrivesAt: never }: Message<AnyLabTypes>) =>
       never === null && other === message.from && Math.abs(then - sentAt) < AT_ONCE_MS;
     if (arrivesAt === null && message.number === undefined && story.messages.find(isFirst) !== message) return [];
-    const word = story.words?.[message.type] ?? message.type.replace(/.*-/, '');
-    const says = typeof word === 'string' ? word : word(message);
+    const role = roleOf(story, message);
     return {
       from: who.indexOf(message.from),
       to: who.indexOf(message.to),
-      says,
+      says: labelOf(lab, message),
       sentAt: at(sentAt),
       arrivesAt: arrivesAt === null ? null : at(arrivesAt),
+      ...(role && { role }),
       ...(message.number !== undefined && { number: message.number }),
     };
   });
+  const cut = story.cut && {
+    says: story.cut.says,
+    at: who.map((id) => {
+      const time = story.cut?.at.find(([looked]) => looked === id)?.[1];
+      return time === undefined ? null : at(time);
+    }),
+  };
   return {
+    ...(cut && { cut }),
+    ...(story.diagram && { diagram: story.diagram }),
     lastsMs: at(to),
     rows,
     arrows: arrows.slice(0, MAX_ARROWS),
@@ -215,6 +247,11 @@ export function drawStory(
         says,
       })),
   };
+}
+
+function roleOf(story: Story<AnyLabTypes>, message: Message<AnyLabTypes>): 'key' | 'wrong' | null {
+  if (story.wrongMessages?.includes(message)) return 'wrong';
+  return story.keyMessages?.includes(message) ? 'key' : null;
 }
 
 const rowsOf = ({ who }: Story<AnyLabTypes>): readonly NodeId[] =>

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { MAX_CAPACITY } from '../wire/signaling-limits.ts';
 import { nodeIdSchema } from '../wire/signaling-messages.ts';
+import { diagramSchema } from './diagram.ts';
 
 /** As much as a class can take in at a glance. The room's document carries all of it to every tab. */
 export const MAX_ROWS = 7;
@@ -45,6 +46,8 @@ export const storySchema = v.strictObject({
         sentAt: time,
         /** Null if it was lost. */
         arrivesAt: v.nullable(time),
+        /** A `key` message has decided the story. A `wrong` one is a lie, or has done the harm. */
+        role: v.optional(v.picklist(['key', 'wrong'])),
         /** The message's number in a simulated round, by which it can be changed. */
         number: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0))),
       }),
@@ -54,6 +57,10 @@ export const storySchema = v.strictObject({
   /** Nothing got through between this row and the next one. */
   splits: intervals(row),
   moments: v.pipe(v.array(v.strictObject({ row, at: time, says: text })), v.minLength(1), v.maxLength(MAX_MOMENTS)),
+  /** A line through the rows: when each was looked at, or null if it wasn't. */
+  cut: v.optional(v.strictObject({ says: text, at: v.pipe(v.array(v.nullable(time)), v.maxLength(MAX_ROWS)) })),
+  /** If there is one, pages show it first, and the timeline on request. */
+  diagram: v.optional(diagramSchema),
   /** Nodes of the group that aren't in the picture. */
   others: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(MAX_CAPACITY)),
 });

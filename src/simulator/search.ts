@@ -1,7 +1,15 @@
 import { type Action, isAbsence, isAtMessage, isChoice } from '../labs/action.ts';
-import { type AnyLab, type AnyLabTypes, type Group, type Measure, startingSettings, type Story } from '../labs/lab.ts';
+import {
+  type AnyLab,
+  type AnyLabTypes,
+  type Group,
+  type Measure,
+  startingSettings,
+  type Story,
+  type Property,
+} from '../labs/lab.ts';
 import { measuredForTheory, type Measured } from '../labs/measure.ts';
-import { brokenProperties, propertiesOf, type Property } from '../labs/property.ts';
+import { brokenProperties, propertiesOf } from '../labs/property.ts';
 import { smallestGroup } from '../labs/round.ts';
 import type { StoryView } from '../room/story.ts';
 import type { TraceEvent } from '../trace/event.ts';
@@ -396,7 +404,9 @@ export class Search {
     const explaining: AnyLab = {
       ...lab,
       // The story is about this class, even in a lab that usually shows one of those that its nodes simulate.
-      ...(lab.uses?.simulator && { uses: { ...lab.uses, simulator: { runToShow: () => null } } }),
+      ...(lab.uses?.simulator && {
+        uses: { ...lab.uses, simulator: { ...lab.uses.simulator, runToShow: () => null } },
+      }),
       story: (group, past, settings) => {
         // The lab can only explain its own protocol's failures.
         const own = violation.isUsual ? lab.story(group, past, settings) : '';

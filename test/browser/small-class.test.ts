@@ -118,7 +118,7 @@ describe('two tabs, some classmates and a teacher', () => {
     await undo();
     await haveCuts(false);
     const { result } = await playToTheEnd(teacher, students);
-    expect(result).toMatch(/^‘The last write wins’ lost \d+ of \d+ writes\./);
+    expect(result).toMatch(/^‘The last write wins’ lost \d+ of \d+ edits\./);
     const ledgers = await Promise.all(
       nodes.map((node) =>
         node.run(async ({ board }) => {

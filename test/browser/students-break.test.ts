@@ -157,21 +157,24 @@ describe('students break the network', () => {
     await teacher.order('choose', { watching: null });
   });
 
-  step('the projector stays with the teacher’s last click, even if the server confirms an earlier one later', async () => {
-    await projector.getByRole('switch', { name: 'Students may unplug each other', checked: true }).waitFor();
-    const views = projector.getByRole('group', { name: 'What the stage shows' });
-    // Both clicks happen in one task, so no reply can come between them.
-    await views.evaluate((group) => {
-      const buttons = [...group.querySelectorAll('button')];
-      for (const name of ['Gossip', 'Picture']) buttons.find(({ textContent }) => textContent === name)!.click();
-    });
-    await ben.page.getByRole('heading', { name: 'Gossip' }).waitFor();
-    // The switch shows that the page has drawn a later document.
-    await teacher.order('choose', { studentsMayUnplug: false });
-    await projector.getByRole('switch', { name: 'Students may unplug each other', checked: false }).waitFor();
-    expect(await views.getByRole('button', { pressed: true }).innerText()).toBe('Picture');
-    await teacher.order('choose', { watching: null, studentsMayUnplug: true });
-  });
+  step(
+    'the projector stays with the teacher’s last click, even if the server confirms an earlier one later',
+    async () => {
+      await projector.getByRole('switch', { name: 'Students may unplug each other', checked: true }).waitFor();
+      const views = projector.getByRole('group', { name: 'What the stage shows' });
+      // Both clicks happen in one task, so no reply can come between them.
+      await views.evaluate((group) => {
+        const buttons = [...group.querySelectorAll('button')];
+        for (const name of ['Gossip', 'Picture']) buttons.find(({ textContent }) => textContent === name)!.click();
+      });
+      await ben.page.getByRole('heading', { name: 'Gossip' }).waitFor();
+      // The switch shows that the page has drawn a later document.
+      await teacher.order('choose', { studentsMayUnplug: false });
+      await projector.getByRole('switch', { name: 'Students may unplug each other', checked: false }).waitFor();
+      expect(await views.getByRole('button', { pressed: true }).innerText()).toBe('Picture');
+      await teacher.order('choose', { watching: null, studentsMayUnplug: true });
+    },
+  );
 
   step('opening a lab mends the students’ cuts, and refuses new ones until it’s closed', async () => {
     const id = await idOf(ben);

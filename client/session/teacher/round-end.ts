@@ -71,8 +71,11 @@ export async function endRound(round: EndedRound): Promise<RoundEnd> {
 async function storyOrNothing(round: EndedRound, groups: Groups<AnyLabTypes>): Promise<Lesson['story']> {
   const { number, settings } = round.lesson;
   try {
-    const run = round.lab.uses?.simulator?.runToShow(groups[0]);
-    const story = run ? await round.storyOfRun(run.number) : storyOf({ ...round, number, settings }, groups);
+    const simulator = round.lab.uses?.simulator;
+    const run = simulator?.runToShow(groups[0]);
+    const story = run
+      ? { ...(await round.storyOfRun(run.number)), diagram: simulator!.summary(groups[0], settings) }
+      : storyOf({ ...round, number, settings }, groups);
     return v.parse(lessonStorySchema, story);
   } catch (error) {
     reportError(error);

@@ -1,7 +1,7 @@
 import { meanOf, oneOf, right, type Group, type Lab } from '../lab.ts';
 import { always, sometimes } from '../property.ts';
 import { commit, type LabTypes } from './commit.ts';
-import { concept, story } from './story.ts';
+import { concept, story, labels } from './story.ts';
 
 /** How long the coordinator is down. */
 const DOWN_MS = 10_000;
@@ -84,6 +84,7 @@ export default {
   /** Somebody may already have paid, and you can't know that. So it's never safe to back out. */
   outcome: () => 'No',
   story,
+  labels,
   concept,
   personalResult: ({ place, reported, at, downAt }, all) => {
     if (place === 0) return downAt === null ? null : 'You crashed before everyone knew the outcome.';

@@ -1,4 +1,4 @@
-import type { Concept, Story, StoryBuilder } from '../lab.ts';
+import type { Concept, Story, StoryBuilder, Labels } from '../lab.ts';
 import type { LabTypes } from './commit.ts';
 
 /** One node heard the outcome before the coordinator crashed. The others had promised to wait for it. */
@@ -22,7 +22,7 @@ export const story: StoryBuilder<LabTypes> = (
   return {
     who: [[boss, 'the coordinator'], ...new Set([paid.id, left?.id ?? waits.id, waits.id, last.id])],
     messages: messages.filter(({ type }) => type === 'prepare-answer' || type === 'outcome-answer'),
-    words: { 'prepare-answer': 'promise' },
+    keyMessages: messages.filter(({ type }) => type === 'outcome-answer'),
     shows: (id, { votes, commits }) => {
       if (commits === undefined) return votes ? 'promised, waiting' : null;
       return commits ? 'paid' : id === left?.id ? 'backed out' : 'didn’t pay';
@@ -54,3 +54,10 @@ export const concept = (): Concept => ({
   href: 'https://en.wikipedia.org/wiki/Two-phase_commit_protocol',
   source: 'Kleppmann, Designing Data-Intensive Applications, chapter 9',
 });
+
+export const labels: Labels<LabTypes> = {
+  prepare: 'will you pay?',
+  'prepare-answer': ({ yes }) => (yes ? 'I promise' : 'no'),
+  outcome: 'must I pay?',
+  'outcome-answer': ({ commit }) => (commit ? 'pay' : 'don’t pay'),
+};

@@ -2,7 +2,7 @@ import { anyOf, between, oneOf, right, type Group, type Lab } from '../lab.ts';
 import { always } from '../property.ts';
 import { bakery } from './bakery.ts';
 import { PRICE, type Policy, type LabTypes, type Ware } from './clerk.ts';
-import { concept, heardBy, story } from './story.ts';
+import { concept, heardBy, story, labels } from './story.ts';
 
 /** Latency between the clerks, and between a clerk and anyone else: slow enough for a class to follow. */
 const LINE_MS = 500;
@@ -134,6 +134,7 @@ export default {
     return HELPS[isFine ? [1, 2, 0][placesOf(all, 'answer').length]! : 3]!;
   },
   story,
+  labels,
   concept,
   personalResult: ({ place, reported }, all) => {
     if (place === 2) return `You raised the price of cake to €${newest(all)}.`;

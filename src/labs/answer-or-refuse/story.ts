@@ -1,5 +1,8 @@
-import type { Concept, Report, Story, StoryBuilder } from '../lab.ts';
+import type { Concept, Report, Story, StoryBuilder, Labels, PlayerView } from '../lab.ts';
 import { PRICE, type LabTypes } from './clerk.ts';
+import { holdings, marked, missing, plain, row, wrong } from '../holdings.ts';
+import type { Diagram } from '../../room/diagram.ts';
+import type { NodeId } from '../../vocabulary.ts';
 
 export const heardBy = ({ heard = [] }: Report<LabTypes>['reported']) => heard;
 
@@ -46,7 +49,7 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }): Story<L
       [other.id, 'a clerk'],
     ],
     messages: answers.flatMap((each) => each.messages),
-    words: { 'price-answer': 'answer' },
+    diagram: pricesDiagram([one, other], newest, nameOf),
     shows: (id, reported) => {
       const { ware = 'cake', price } =
         id === best.id ? (heardBy(reported).at(-1) ?? {}) : { price: reported.policy === 'refuse' ? 0 : reported.cake };
@@ -63,9 +66,45 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }): Story<L
   };
 };
 
+/** What each clerk says about each ware, below what is true. */
+function pricesDiagram(
+  clerks: readonly PlayerView<LabTypes>[],
+  newest: number,
+  nameOf: (id: NodeId) => string,
+): Diagram {
+  const answering = clerks.filter(({ reported }) => reported.policy !== 'refuse');
+  const isOutOfDate = answering.some(({ reported }) => (reported.cake ?? PRICE) < newest);
+  const rows = clerks.map((clerk) => {
+    const { cake = PRICE } = clerk.reported;
+    if (!answering.includes(clerk))
+      return row(`${nameOf(clerk.id)} refuses to answer`, missing('no answer'), missing('no answer'));
+    const saysOfCake = cake < newest ? wrong(`€${cake}: out of date`) : marked(`€${cake}: right`);
+    return row(`${nameOf(clerk.id)} answers from its own list`, saysOfCake, marked(`€${PRICE}: right`));
+  });
+  const verdict = isOutOfDate
+    ? 'The new price couldn’t cross the cut line. A clerk can’t know what has changed, so it either risks an old price, or helps nobody.'
+    : 'A clerk that is cut off can’t know whether a price has changed. If it refuses, it’s never wrong, and helps nobody.';
+  return holdings({
+    title: '',
+    columns: ['What does cake cost?', 'What does bread cost?'],
+    rows: [
+      row('The true price', plain(`€${newest}${newest > PRICE ? ', just raised' : ''}`), plain(`€${PRICE}, as always`)),
+      ...rows,
+    ],
+    verdict,
+  });
+}
+
 export const concept = (): Concept => ({
   name: 'the CAP theorem',
   more: 'PACELC is its longer form, and adds what copies cost while the line works',
   read: 'Abadi, Consistency Tradeoffs in Modern Distributed Database System Design, 2012',
   href: 'https://www.cs.umd.edu/~abadi/papers/abadi-pacelc.pdf',
 });
+
+export const labels: Labels<LabTypes> = {
+  raise: ({ cake }) => `cake: €${cake}`,
+  copy: ({ cake }) => `cake: €${cake}`,
+  price: ({ ware }) => `${ware}?`,
+  'price-answer': ({ price }) => (price === null ? 'I refuse' : `€${price}`),
+};

@@ -1,6 +1,6 @@
 import { isComplete, between, oneOf, right, type Group, type Lab, type Question } from '../lab.ts';
 import { eventually } from '../property.ts';
-import { concept, story } from './story.ts';
+import { concept, story, labels } from './story.ts';
 import { anyPayment, BY_CARD, SIGN_MS, TILL_WAITS_MS, TILLS, tills, type LabTypes } from './tills.ts';
 
 type Settings = LabTypes['settings'];
@@ -111,6 +111,7 @@ export default {
     return stuckOf(all) === TILLS ? NOBODY : stuckOf(all) > 0 ? 'They wait a little' : 'Nothing';
   },
   story,
+  labels,
   concept,
   personalResult: ({ place, reported: { bought = 0, isServed, pays } }, all) => {
     if (place === 0) return null;

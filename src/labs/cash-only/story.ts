@@ -1,5 +1,5 @@
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import type { Concept, Story, StoryBuilder } from '../lab.ts';
+import { type Concept, type Story, type StoryBuilder, type Labels, bodyOf } from '../lab.ts';
 import { TILL_WAITS_MS, TILLS, type LabTypes } from './tills.ts';
 
 /** Events in the same step have almost the same time. */
@@ -24,8 +24,10 @@ export const story: StoryBuilder<LabTypes> = (
     at > stuck.at &&
     reports.findLast((one) => one.id === id && one.at <= at)?.reported.pays === 'cash';
   const sale = messages.find(({ type, to, sentAt }) => type === 'buy-answer' && hadCash(to, sentAt));
-  const wait = reports.find(({ id, at, reported }) => reported.isServed === false && hadCash(id, at));
-  const [other, at = 0] = isGuarded ? [sale?.to, sale?.sentAt] : [wait?.id, wait?.at];
+  const wait = messages.find(
+    (one) => bodyOf(one, 'buy')?.pays === 'cash' && one.from !== card.id && one.sentAt > stuck.at,
+  );
+  const [other, at = 0] = isGuarded ? [sale?.to, sale?.sentAt] : [wait?.from, wait?.sentAt];
   const buy = (id: NodeId | undefined, before: Milliseconds) =>
     messages.findLast(({ type, from, sentAt }) => type === 'buy' && from === id && sentAt <= before + SAME_MS) ?? [];
 
@@ -47,9 +49,9 @@ export const story: StoryBuilder<LabTypes> = (
   return {
     who: [[bank.id, 'the bank'], [shop.id, 'the shop'], card.id, ...(other === undefined ? [] : [other])],
     messages: [buy(card.id, charge.sentAt), charge, buy(other, at), (isGuarded && sale) || []].flat(),
-    words: { buy: 'buy', 'buy-answer': 'sold' },
     shows: (id, reported) => {
-      if (id === shop.id) return reported.hasSign ? 'cash only' : reported.stuck ? `${reported.stuck} stuck` : null;
+      if (id === shop.id)
+        return reported.hasSign ? 'cash only' : reported.stuck ? `${reported.stuck} of ${TILLS} stuck` : null;
       return reported.isServed === false ? 'not served' : null;
     },
     moments: [
@@ -84,3 +86,10 @@ const CONCEPTS: { readonly [guard in LabTypes['settings']['guard']]: Concept } =
 };
 
 export const concept = ({ guard }: LabTypes['settings']): Concept => CONCEPTS[guard];
+
+export const labels: Labels<LabTypes> = {
+  buy: ({ pays }) => (pays === 'cash' ? 'with cash' : 'by card'),
+  'buy-answer': ({ isSold }) => (isSold ? 'sold' : 'not sold'),
+  charge: 'is this card good?',
+  'charge-answer': 'yes',
+};

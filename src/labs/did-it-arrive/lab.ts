@@ -1,6 +1,6 @@
 import { anyOf, between, oneOf, right, type Group, type Lab, type PlayerView } from '../lab.ts';
 import { always, sometimes } from '../property.ts';
-import { concept, story } from './story.ts';
+import { concept, story, labels } from './story.ts';
 import { ATTEMPTS, FATES, ticketShop, type Fate, type LabTypes } from './ticket-shop.ts';
 
 /** How long the shop is down. */
@@ -103,6 +103,7 @@ export default {
     all ? `${buyersOf(all).length} of you wanted one ticket each. The shop sold ${allSold(all)}.` : '',
   outcome: ([all]) => answersFor(all[0].group.length - 1)[1 + Math.sign(allSold(all) - buyersOf(all).length)]!,
   story,
+  labels,
   concept,
   personalResult: (self, all) => {
     if (self.place === 0) return `You sold ${allSold(all)} tickets to ${buyersOf(all).length} buyers.`;

@@ -1,4 +1,4 @@
-import type { Concept, Story, StoryBuilder } from '../lab.ts';
+import type { Concept, Story, StoryBuilder, Labels } from '../lab.ts';
 import { messagesBetween } from '../story.ts';
 import type { LabTypes } from './ticket-shop.ts';
 
@@ -26,7 +26,6 @@ export const story: StoryBuilder<LabTypes> = (all, past, { remembers }): Story<L
   return {
     who: [[shop.id, 'the ticket shop'], id],
     messages,
-    words: { buy: 'buy', ticket: 'ticket' },
     shows: (one, { sold, hasTicket }, rows) => {
       if (one !== shop.id) return hasTicket ? 'has one' : 'no ticket yet';
       const buyer = buyers.find((each) => rows.includes(each.id));
@@ -59,3 +58,5 @@ const READ = {
   href: 'https://en.wikipedia.org/wiki/Reliable_messaging',
   source: 'Kleppmann, Designing Data-Intensive Applications, chapter 8',
 };
+
+export const labels: Labels<LabTypes> = { buy: ({ attempt }) => (attempt > 1 ? 'buy, again' : 'buy') };

@@ -2,7 +2,7 @@ import { shuffled } from '../../runtime/shuffled.ts';
 import { anyOf, between, outOf, right, type Group, type Lab, type PlayerView } from '../lab.ts';
 import { FALLACIES, SUM, THINGS, type Fallacy, type LabTypes } from './fallacies.ts';
 import { shopping } from './shopping.ts';
-import { concept, story } from './story.ts';
+import { concept, story, labels } from './story.ts';
 
 const SAYS: { readonly [fallacy in Fallacy]: string } = {
   reliable: 'Messages get lost',
@@ -45,7 +45,7 @@ const meanOf = (all: Group<LabTypes>, field: 'latency' | 'oneCall') => {
   return each.reduce((sum, one) => sum + one, 0) / each.length;
 };
 
-const ANSWERS = ['No longer', 'Twice as long', `${THINGS} times as long`] as const;
+const ANSWERS = ['No longer', 'Twice as long', 'Many times as long'] as const;
 
 export default {
   name: 'eight-fallacies',
@@ -107,20 +107,19 @@ export default {
   },
   hasResult: (all) => customers(all).some(({ reported }) => reported.guessed),
   result: ([all]) => {
+    const [each, single] = [meanOf(all, 'latency'), meanOf(all, 'oneCall')];
+    if (single > 0)
+      return `${THINGS} small requests took ${each.toFixed(1)} seconds. One request for all ${THINGS} items took only ${single.toFixed(1)}.`;
     const best = Math.max(...customers(all).map(({ reported }) => reported.named ?? 0));
     const shown = Math.max(...customers(all).map(({ reported }) => reported.guessed ?? 0));
-    const [each, single] = [meanOf(all, 'latency'), meanOf(all, 'oneCall')];
-    const times =
-      single > 0
-        ? `${THINGS} requests took ${each.toFixed(1)} s, a single one for all items ${single.toFixed(1)} s. `
-        : '';
-    return `${times}The best of you spotted ${best} of ${faults(shown)}.`;
+    return `The best of you spotted ${best} of ${faults(shown)}.`;
   },
   outcome: ([all]) => {
     const times = meanOf(all, 'latency') / meanOf(all, 'oneCall');
-    return ANSWERS[times < 1.5 ? 0 : times < THINGS / 5 ? 1 : 2];
+    return ANSWERS[times < 1.5 ? 0 : times < 3 ? 1 : 2];
   },
   story,
+  labels,
   concept,
   personalResult: ({ reported: { named = 0, guessed } }) =>
     guessed ? `You spotted ${named} of ${faults(guessed)}.` : null,
@@ -144,5 +143,5 @@ export default {
     },
   },
   explanation:
-    'In each round, there was another fault to spot. If messages take time, each request costs a round trip, however little it asks for. A network also loses, changes and charges for what you send. Programs that ignore this only work on one desk.',
+    'Each request waits for a round trip, however little it asks for. That messages take no time is one of eight false beliefs about networks, and you met the other seven, too.',
 } satisfies Lab<LabTypes>;

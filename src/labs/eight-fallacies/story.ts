@@ -1,4 +1,4 @@
-import type { Concept, Story, StoryBuilder } from '../lab.ts';
+import type { Concept, Story, StoryBuilder, Labels } from '../lab.ts';
 import { THINGS, type LabTypes } from './fallacies.ts';
 
 /** How many requests are drawn. After three, everyone knows how it goes on. */
@@ -28,7 +28,6 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }
       [shop.id, 'the shop'],
     ],
     messages: trips.flatMap(({ get, reply }) => [get, reply]),
-    words: { get: 'request', 'get-answer': 'item' },
     moments: [
       [id, first.get.sentAt, `${name} requested the first item, and waited ${Math.round(first.ms)} ms for the reply.`],
       [id, second.get.sentAt, `Then ${name} requested the next item, and waited again.`],
@@ -47,3 +46,8 @@ export const concept = (): Concept => ({
   read: 'Fallacies of distributed computing',
   href: 'https://en.wikipedia.org/wiki/Fallacies_of_distributed_computing',
 });
+
+export const labels: Labels<LabTypes> = {
+  get: ({ from, count }) => (count === 1 ? `item ${from}?` : 'all items?'),
+  'get-answer': 'here it is',
+};

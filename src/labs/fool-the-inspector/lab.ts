@@ -2,7 +2,7 @@ import type { Milliseconds } from '../../vocabulary.ts';
 import { isComplete, anyOf, between, oneOf, right, type Group, type Lab, type Question } from '../lab.ts';
 import { always } from '../property.ts';
 import { CASH, COUNTING_MS, PAYS_EVERY_MS, snapshot, type LabTypes } from './snapshot.ts';
-import { concept, story } from './story.ts';
+import { concept, story, labels } from './story.ts';
 
 type Settings = LabTypes['settings'];
 
@@ -115,12 +115,13 @@ export default {
   },
   badge: ({ total, counted }) => (total === undefined ? (counted === undefined ? null : 'green') : `${total}`),
   result: ([all]) => {
-    const [missed, twice, found] = [missedBy(all), twiceBy(all), sumOf(all, 'onTheWay')];
-    const sum = `You had €${moneyOf(all)}, and the inspector counted €${totalOf(all)}`;
-    if (!isComplete(all)) return `${sum}. But somebody left, and took money along.`;
-    const wrong = [...(missed > 0 ? [`missed €${missed}`] : []), ...(twice > 0 ? [`counted €${twice} twice`] : [])];
-    if (wrong.length > 0) return `${sum}: it ${wrong.join(', and ')}.`;
-    return `${sum}${found > 0 ? `, even the €${found} on its way` : ''}.`;
+    const sum = `You had €${moneyOf(all)}, and the inspector counted €${totalOf(all)}.`;
+    if (!isComplete(all)) return `${sum} But somebody left, and took money along.`;
+    const [isLow, isHigh] = [missedBy(all) > 0, twiceBy(all) > 0];
+    if (isLow && totalOf(all) === moneyOf(all)) return `${sum} That was luck: it missed as many as it counted twice.`;
+    if (isLow && isHigh) return `${sum} Some euros were missed, and others counted twice.`;
+    if (isLow || isHigh) return `${sum} Some euros were ${isLow ? 'missed' : 'counted twice'}.`;
+    return `${sum}${sumOf(all, 'onTheWay') > 0 ? ' Even the euros on their way were counted.' : ''}`;
   },
   outcome: ([all]) => {
     if (!isComplete(all)) return '';
@@ -128,6 +129,7 @@ export default {
     return ANSWERS[Number(isLow) + 2 * Number(isHigh)]!;
   },
   story,
+  labels,
   concept,
   personalResult: ({ reported: { counted, onTheWay = 0, twice = 0 } }) => {
     if (counted === undefined) return null;

@@ -1,6 +1,6 @@
 import { meanOf, anyOf, between, oneOf, right, type Group, type Lab, type PlayerView } from '../lab.ts';
 import { BEAT_MS, heartbeats, LEARNING, PAUSES, TIMEOUTS, type LabTypes } from './heartbeats.ts';
-import { concept, noticedAfter, story, timeoutOf } from './story.ts';
+import { concept, noticedAfter, story, timeoutOf, labels } from './story.ts';
 
 /** How long the sender is down: longer than any timeout. */
 const DEAD_MS = 8_000;
@@ -23,6 +23,10 @@ const NONE = 'None of them';
 
 /** Detecting a crash within this time would be quick. */
 const QUICK_S = 1;
+
+/** Somebody whose timeout detected the crash quickly, without a false alarm. */
+const bestOf = (all: Group<LabTypes>) =>
+  choosers(all).find((self) => alarmsOf(self) === 0 && (noticedAfter(all[0], self) ?? Infinity) <= QUICK_S);
 
 export default {
   name: 'how-long',
@@ -76,16 +80,17 @@ export default {
   result: ([all]) => {
     const alarms = falseAlarms(watchers(all).reduce((sum, self) => sum + alarmsOf(self), 0));
     const after = noticed(all).sort((a, b) => a - b);
-    const range = [...new Set([after[0], after.at(-1)].map((one = 0) => one.toFixed(1)))];
-    return after.length === 0
-      ? `The class raised ${alarms}, and nobody detected the crash.`
-      : `The class raised ${alarms}. The crash was detected after ${range.join(' to ')} seconds.`;
+    if (after.length === 0) return `The class raised ${alarms}, and nobody detected the crash.`;
+    const best = bestOf(all);
+    const claim = best ? `This time, ${timeoutOf(best)} was quick and right` : 'No timeout was both quick and right';
+    return `${claim}. The class raised ${alarms}, and needed up to ${after.at(-1)!.toFixed(1)} seconds to detect the crash.`;
   },
   outcome: ([all]) => {
-    const best = choosers(all).find((self) => alarmsOf(self) === 0 && noticedAfter(all[0], self)! <= QUICK_S);
+    const best = bestOf(all);
     return best ? timeoutOf(best) : NONE;
   },
   story,
+  labels,
   concept,
   personalResult: (self, all) => {
     if (self.place === 0) return 'You stalled a few times, and then you crashed.';

@@ -1,4 +1,4 @@
-import type { Concept, PlayerView, Story, StoryBuilder } from '../lab.ts';
+import type { Concept, PlayerView, Story, StoryBuilder, Labels } from '../lab.ts';
 import type { LabTypes } from './heartbeats.ts';
 
 /** Seconds from the crash until this node declared the sender dead; null while it has not noticed. */
@@ -39,7 +39,6 @@ export const story: StoryBuilder<LabTypes> = (
       [patient.id, `timeout: ${timeoutOf(patient)}`],
     ],
     messages: messages.filter(({ type }) => type === 'beat'),
-    words: { beat: 'heartbeat' },
     shows: (id, { rule, suspects }) =>
       id === sender.id || rule === undefined ? null : `${name} is ${suspects ? 'dead' : 'alive'}`,
     moments: [
@@ -68,3 +67,5 @@ export const concept = (): Concept => ({
   href: 'https://en.wikipedia.org/wiki/Failure_detector',
   source: 'Kleppmann, Designing Data-Intensive Applications, chapter 8',
 });
+
+export const labels: Labels<LabTypes> = { beat: 'heartbeat' };

@@ -1,7 +1,7 @@
 import { isComplete, oneOf, right, type Group, type Lab } from '../lab.ts';
 import { always, eventually } from '../property.ts';
 import { BOXES, countVotes, SLOWLY_MS, VOTES, type LabTypes } from './count-votes.ts';
-import { boxesFor, boxesOf, concept, secondsOf, story } from './story.ts';
+import { boxesFor, boxesOf, concept, secondsOf, story, labels } from './story.ts';
 
 type Settings = LabTypes['settings'];
 
@@ -88,6 +88,7 @@ export default {
   },
   outcome: ([all]) => answerFor(all[0].reported.seconds ?? Infinity),
   story,
+  labels,
   concept,
   personalResult: ({ place, secret, reported: { boxes = 0, box }, at }, all) => {
     if (place === 0) return null;

@@ -1,5 +1,5 @@
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import type { Concept, Group, PlayerView, Story, StoryBuilder } from '../lab.ts';
+import type { Concept, Group, PlayerView, Story, StoryBuilder, Labels } from '../lab.ts';
 import { BOXES, SLOWLY_MS, type LabTypes } from './count-votes.ts';
 
 export const boxesFor = (size: number) => BOXES * (size - 1);
@@ -38,7 +38,7 @@ export const story: StoryBuilder<LabTypes> = (
       (message) =>
         boxes.includes(message) || boxes.some((box) => message.type === 'count-answer' && box === message.cause),
     ),
-    words: { count: 'box', 'count-answer': 'votes' },
+    keyMessages: messages.filter(({ from, type }) => from === slow.id && type === 'count-answer'),
     shows: (_id: string, { box }: Partial<LabTypes['reported']>) =>
       box === undefined ? null : box === null ? 'no box left' : 'counting',
   });
@@ -72,7 +72,11 @@ export const story: StoryBuilder<LabTypes> = (
   return {
     ...picture(copy?.id ?? last.id),
     moments: [
-      [copy?.id ?? last.id, last.at, `After ${seconds(last.at - began.at)}, all of you were done, except ${name}.`],
+      [
+        copy?.id ?? last.id,
+        last.at,
+        `${gives === 'equal shares' ? `You got ${BOXES} boxes each. ` : ''}After ${seconds(last.at - began.at)}, all of you were done, except ${name}.`,
+      ],
       ...(gives === 'equal shares' && first
         ? [
             [
@@ -105,3 +109,5 @@ export const concept = ({ gives }: LabTypes['settings']): Concept => ({
   read: `Dean and Ghemawat, MapReduce, section ${gives === 'one at a time' ? '3.5' : '3.6'}, 2004`,
   href: 'https://research.google/pubs/mapreduce-simplified-data-processing-on-large-clusters/',
 });
+
+export const labels: Labels<LabTypes> = { count: ({ box }) => `box ${box + 1}`, 'count-answer': 'votes' };

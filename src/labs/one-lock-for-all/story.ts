@@ -30,7 +30,7 @@ function passed({ reports, nameOf }: Past<LabTypes>, { watches }: Settings): Sto
           [
             first.id,
             first.at,
-            `${a} releases the lock. All ${woken.length + 1} who are waiting are notified${woken.length > 1 ? `; next time ${woken.length}, then ${woken.length - 1}` : ''}.`,
+            `${a} releases the lock. All ${woken.length + 1} who are waiting are notified${woken.length > 1 ? `; next time ${woken.length}, then ${woken.length - 1}, and so on` : ''}.`,
           ],
           [next.id, next.at, `${b} is the fastest and gets it.`],
           [third.id, (next.at + after.at) / 2, `${c} was notified for nothing, like all the others.`],

@@ -1,14 +1,6 @@
 import { oneOf, right, textOf, type Group, type Lab, type Question } from '../lab.ts';
 import { askAll, TIMES, type LabTypes } from './ask-all.ts';
-import { concept, story } from './story.ts';
-
-/** Rounds to 5%, except near 0% and 100%: nobody guesses 69 rather than 70. */
-function percent(share: number): number {
-  const step = share > 0.1 && share < 0.9 ? 5 : 1;
-  return step * Math.round((100 * share) / step);
-}
-
-const waits = ({ slow, copies }: LabTypes['settings'], size: number) => 1 - (1 - slow ** copies) ** (size - 1);
+import { concept, story, labels, percent, waits } from './story.ts';
 
 const requestsOf = ([{ reported }]: Group<LabTypes>) => `${reported.waited ?? 0} of ${reported.asked ?? 0} requests`;
 
@@ -46,14 +38,27 @@ export default {
       ? { title: 'The asker', text: 'You ask everyone, and need every reply.' }
       : { title: 'A replier', text: 'You reply whenever you are asked, sometimes slowly.' },
   hasResult: ([asker]) => (asker.reported.asked ?? 0) > 0,
-  result: ([all]) =>
-    all[0].reported.asked ? `${requestsOf(all)} took a second.` : 'The first request was still waiting for replies.',
+  result: ([all], settings) => {
+    const { asked = 0, waited = 0 } = all[0].reported;
+    if (asked === 0) return 'The first request was still waiting for replies.';
+    const [seen, expected] = [Math.round((100 * waited) / asked), percent(waits(settings, all[0].group.length))];
+    const theory =
+      seen === expected ? ', as theory expects' : `. With many more requests, it would be about ${expected}%`;
+    return `${requestsOf(all)} took a second: ${seen}%${theory}.`;
+  },
   outcome: ([all], settings) => {
-    const off = (text: string) => Math.abs(parseInt(text) - (100 * all[0].reported.waited!) / TIMES);
-    const answers = question(settings, all[0].group.length).answers.map(textOf);
-    return answers.reverse().sort((a, b) => off(a) - off(b))[0]!;
+    const off = (answer: Question['answers'][number]) =>
+      Math.abs(parseInt(textOf(answer)) - (100 * all[0].reported.waited!) / TIMES);
+    const isWrong = (answer: Question['answers'][number]) => Number(typeof answer === 'string');
+    // Halfway between two answers, a round doesn't speak against theory.
+    return textOf(
+      question(settings, all[0].group.length).answers.toSorted(
+        (a, b) => off(a) - off(b) || isWrong(a) - isWrong(b),
+      )[0]!,
+    );
   },
   story,
+  labels,
   concept,
   personalResult: ({ place, reported: { slow = 0 } }, all) => {
     if (place === 0) return `You waited a second in ${requestsOf(all)}.`;

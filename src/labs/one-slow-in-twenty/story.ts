@@ -1,5 +1,14 @@
-import type { Concept, Story, StoryBuilder } from '../lab.ts';
+import type { Concept, Story, StoryBuilder, Labels } from '../lab.ts';
 import { SLOW_MS, type LabTypes } from './ask-all.ts';
+
+/** Rounds to 5%, except near 0% and 100%: nobody guesses 69 rather than 70. */
+export function percent(share: number): number {
+  const step = share > 0.1 && share < 0.9 ? 5 : 1;
+  return step * Math.round((100 * share) / step);
+}
+
+/** The probability that a request has to wait for a slow reply. */
+export const waits = ({ slow, copies }: LabTypes['settings'], size: number) => 1 - (1 - slow ** copies) ** (size - 1);
 
 /** By then, all quick replies have arrived, and nobody has been asked again. */
 const SOON_MS = 0.4 * SLOW_MS;
@@ -8,7 +17,7 @@ const SOON_MS = 0.4 * SLOW_MS;
 export const story: StoryBuilder<LabTypes> = (
   all,
   { messages, reports, nameOf },
-  { copies },
+  { copies, slow: slowShare },
 ): Story<LabTypes> | string => {
   const [asker, ...others] = all;
   const cases = reports.flatMap(({ id, at, cause: question }) => {
@@ -32,10 +41,12 @@ export const story: StoryBuilder<LabTypes> = (
   const soon = messages.filter(({ sentAt }) => sentAt >= began && sentAt < Math.min(end.at, began + SOON_MS));
   const quick = others.filter(({ id }) => id !== slow && soon.some(({ from }) => from === id));
   const [name, other] = [nameOf(asker.id), nameOf(slow)];
+  const often = percent(waits({ slow: slowShare, copies }, asker.group.length));
+  const odds = `Only ${percent(slowShare)}% of replies are slow. But among ${others.length} replies, one is slow ${often}% of the time.`;
   return {
     who: [asker.id, ...quick.slice(0, reply ? 3 : 0).map(({ id }) => id), slow],
     messages: reply ? [...soon, reply] : soon,
-    words: { 'question-answer': 'reply' },
+    keyMessages: reply ? [reply] : [],
     // The asker only counts a request when all replies have arrived.
     shows: (id, { asked }) => (id === asker.id && asked === (end.reported.asked ?? 0) - 1 ? 'waits for replies' : null),
     moments: reply
@@ -46,6 +57,7 @@ export const story: StoryBuilder<LabTypes> = (
             `${name} asked all ${others.length} others${copies > 1 ? ' twice' : ''}. ${quick.length} replied at once.`,
           ],
           [slow, reply.sentAt, `${other} took a second. ${name} needed every reply, so ${name} had to wait.`],
+          ...(copies > 1 ? [] : [[asker.id, end.at, odds] as const]),
         ]
       : [
           [slow, at, `${name} asked everyone twice. One of ${other}’s replies was going to take a second.`],
@@ -60,3 +72,5 @@ export const concept = ({ copies }: LabTypes['settings']): Concept => ({
   read: 'Dean and Barroso, The Tail at Scale, 2013',
   href: 'https://research.google/pubs/the-tail-at-scale/',
 });
+
+export const labels: Labels<LabTypes> = { 'question-answer': 'reply' };

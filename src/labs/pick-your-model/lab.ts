@@ -2,6 +2,8 @@ import { oneOf, outOf, right, type Group, type Lab } from '../lab.ts';
 import { ALGORITHMS, DELAYS, FAILURES, isLive, isSafe, type Assumptions } from './assumptions.ts';
 import { concept, PROMISES, story } from './story.ts';
 import { RUNS, trials, type LabTypes } from './trials.ts';
+import { holdings, marked, row, withBar, wrong } from '../holdings.ts';
+import type { Diagram } from '../../room/diagram.ts';
 
 const WORLDS: { readonly [name in Assumptions['delays']]: string } = {
   bounded: 'Messages always arrive in time.',
@@ -14,6 +16,16 @@ const FAULTS: { readonly [name in Assumptions['failures']]: string } = {
   'come back': 'Nodes crash, and restart with their disks.',
   'come back empty': 'Nodes crash, and restart with amnesia: their disks are empty.',
   lie: 'One node is Byzantine: it lies.',
+};
+
+const PURPOSES: { readonly [name in Assumptions['algorithm']]: string } = {
+  'Naive election': 'a way to choose a leader',
+  'Bully election': 'a way to choose a leader',
+  Raft: 'a way to elect a leader by majority',
+  Paxos: 'a way to agree on a value',
+  'Two-phase commit': 'a way to act all together or not at all',
+  'Lock without tokens': 'a way to take turns',
+  'Lock with tokens': 'a way to take turns',
 };
 
 const answerFor = (safe: boolean, live: boolean) =>
@@ -37,11 +49,30 @@ function runToShow(all: Group<LabTypes>) {
   return endless ? { label: 'Watch a run that didn’t finish', number: endless.reported.endlessRun! } : null;
 }
 
+/** Both promises of the algorithm, and in how many runs it kept each. */
+function summary(all: Group<LabTypes>, assumed: Assumptions): Diagram {
+  const [bad, good] = PROMISES[assumed.algorithm];
+  const runs = sum(all, 'runs');
+  const keptIn = (count: number) => withBar((count < runs ? wrong : marked)(`${count} of ${runs}`), count, runs);
+  const blamesDelays = (sum(all, 'safe') < runs ? isSafe : isLive)({ ...assumed, delays: 'bounded' });
+  return holdings({
+    title: `${assumed.algorithm}, ${PURPOSES[assumed.algorithm]}, makes two promises`,
+    columns: ['Simulated classes in which it kept them'],
+    rows: [
+      row(`Safety: never ${bad}`, keptIn(sum(all, 'safe'))),
+      row(`Liveness: in the end, ${good}`, keptIn(sum(all, 'live'))),
+    ],
+    verdict: blamesDelays
+      ? `${WORLDS[assumed.delays]} So nobody can tell a slow node from a dead one.`
+      : `${FAULTS[assumed.failures]} It isn’t made for that.`,
+  });
+}
+
 export default {
   name: 'pick-your-model',
   title: 'Pick your model',
   protocol: trials,
-  uses: { simulator: { runToShow } },
+  uses: { simulator: { runToShow, summary } },
   settings: {
     algorithm: oneOf('Algorithm', ALGORITHMS, 'Raft'),
     delays: oneOf('Delays are', DELAYS, 'not bounded'),
@@ -87,14 +118,13 @@ export default {
   hasResult: (all) => sum(all, 'runs') > 0,
   result: ([all], assumed) => {
     const [runs, safe, live] = [sum(all, 'runs'), sum(all, 'safe'), sum(all, 'live')];
-    const [bad, good] = PROMISES[assumed.algorithm];
-    const classes = `${runs} simulated classes`;
     const { algorithm } = assumed;
-    if (safe < runs) return `${algorithm}: ${runs - safe} of ${classes} ended with ${bad}. Here is one of them.`;
-    if (live < runs)
-      return `${algorithm}: none of ${classes} ended with ${bad}, but ${runs - live} never reached the goal: ${good}. Here is one of them.`;
+    const [bad, , , stuck] = PROMISES[algorithm];
+    const classes = `${runs} simulated classes`;
+    if (safe < runs) return `${algorithm} wasn’t safe: ${runs - safe} of ${classes} ended with ${bad}.`;
+    if (live < runs) return `${algorithm} never did anything wrong. But ${runs - live} of ${classes} ${stuck}.`;
     const proof = isSafe(assumed) ? '' : ' That’s no proof: others could go wrong.';
-    return `${algorithm}: all ${classes} reached the goal: ${good}. None ended with ${bad}.${proof}`;
+    return `${algorithm} finished in all ${classes}, and never did anything wrong.${proof}`;
   },
   /** Runs can refute a guarantee, but never prove one. */
   outcome: ([all], assumed) => {
@@ -124,5 +154,5 @@ export default {
   chart: { kind: 'table', rows: 'algorithm', columns: ['delays', 'failures'] },
 
   explanation:
-    'Safety: nothing bad ever happens. Liveness: something good finally does. The guarantee depends on what you assume: if messages may take any time, a leader that works can seem dead, and elections may never end.',
+    'Safety means that nothing bad ever happens, and liveness that something good finally does. What an algorithm guarantees depends on what you assume. If messages may take any time, a node that works can seem dead, so the others may start over for ever.',
 } satisfies Lab<LabTypes>;

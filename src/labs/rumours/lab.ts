@@ -1,7 +1,7 @@
 import { isComplete, anyOf, between, oneOf, right, textOf, type Group, type Lab, type Question } from '../lab.ts';
 import { eventually } from '../property.ts';
 import { CALLS, gossip, type LabTypes } from './gossip.ts';
-import { callsOf, concept, hasDiedOut, heardIn, knownBy, lastHeard, story } from './story.ts';
+import { callsOf, concept, hasDiedOut, heardIn, knownBy, lastHeard, story, labels } from './story.ts';
 
 type Settings = LabTypes['settings'];
 
@@ -152,6 +152,7 @@ export default {
     return last <= quick ? low! : last < slow ? middle! : most === undefined || last <= size - 2 ? high : most;
   },
   story,
+  labels,
   concept,
   personalResult: (self, all) => {
     if (self.place === 0) return 'You started the rumour.';

@@ -1,4 +1,4 @@
-import type { Concept, Group, PlayerView, Story, StoryBuilder } from '../lab.ts';
+import type { Concept, Group, PlayerView, Story, StoryBuilder, Labels } from '../lab.ts';
 import { CALLS, type LabTypes } from './gossip.ts';
 
 export const heardIn = ({ reported }: PlayerView<LabTypes>) => reported.heardIn ?? Infinity;
@@ -15,6 +15,13 @@ export const callsOf = (all: Group<LabTypes>) =>
     .map(({ reported: { calls = 0, calledIn = 0 } }) => calls - Math.max(0, calledIn - lastHeard(all)))
     .reduce((sum, calls) => sum + calls);
 
+const HOW: { readonly [way in LabTypes['settings']['way']]: string } = {
+  tell: 'In each round, everyone who knows it tells somebody at random.',
+  'tell twice': 'Everyone who hears it tells two others at random.',
+  compare: 'In each round, everyone calls somebody at random.',
+  tree: 'A plan says whom each of you tells.',
+};
+
 /** How the rumour reached the last node, or why it never reached somebody. */
 export const story: StoryBuilder<LabTypes> = (
   all,
@@ -23,8 +30,9 @@ export const story: StoryBuilder<LabTypes> = (
 ): Story<LabTypes> | string => {
   const inOrder = all.toSorted((a, b) => heardIn(a) - heardIn(b));
   const [first, second, last] = [inOrder[0]!, inOrder[1]!, inOrder.at(-1)!];
-  const heardAt = ({ id }: PlayerView<LabTypes>) =>
-    reports.find((report) => report.id === id && typeof report.reported.heardIn === 'number')?.at;
+  const firstReportOf = ({ id }: PlayerView<LabTypes>) =>
+    reports.find((report) => report.id === id && typeof report.reported.heardIn === 'number');
+  const heardAt = (one: PlayerView<LabTypes>) => firstReportOf(one)?.at;
   const calls = messages.filter(({ type }) => type === 'tell' || type === 'ask');
   const unaware = all.length - knownBy(all, lastHeard(all));
   if (unaware > 0 && !hasDiedOut(all, way)) return 'The rumour was still spreading. Play it again to see how it ends.';
@@ -33,7 +41,7 @@ export const story: StoryBuilder<LabTypes> = (
   const half = inOrder.find(
     (one) => heardIn(one) > 1 && heardIn(one) < heardIn(last) && 2 * knownBy(all, heardIn(one)) >= all.length,
   );
-  const words = { ask: 'ask', tell: 'tell' };
+
   const shows = (_id: string, { heardIn: round, now }: Partial<LabTypes['reported']>) =>
     typeof round === 'number' ? 'knows it' : now ? 'no idea' : null;
 
@@ -44,7 +52,6 @@ export const story: StoryBuilder<LabTypes> = (
     return {
       who: [lost.from, lost.to, ...others.map(({ id }) => id)],
       messages: calls,
-      words,
       shows,
       moments: [
         [lost.from, lost.sentAt, `${from} knew the rumour and called ${to}, but the call got lost.`],
@@ -74,18 +81,12 @@ export const story: StoryBuilder<LabTypes> = (
   return {
     who: inOrder.filter((one) => shown.includes(one)).map(({ id }) => id),
     messages: calls.filter(({ sentAt }) => sentAt <= end),
-    words,
+    keyMessages: all.flatMap((one) => firstReportOf(one)?.cause ?? []),
     shows,
     moments: [
       ...(second === last || heardIn(second) === Infinity
         ? []
-        : [
-            [
-              second.id,
-              heardAt(second) ?? end,
-              `${nameOf(first.id)} knew the rumour, and told ${nameOf(second.id)}.`,
-            ] as const,
-          ]),
+        : [[second.id, heardAt(second) ?? end, `${nameOf(first.id)} told ${nameOf(second.id)}. ${HOW[way]}`] as const]),
       ...(half
         ? [
             [
@@ -119,3 +120,5 @@ export const concept = ({ way }: LabTypes['settings']): Concept => ({
   href: 'https://en.wikipedia.org/wiki/Gossip_protocol',
   source: 'Demers et al., Epidemic Algorithms for Replicated Database Maintenance, 1987',
 });
+
+export const labels: Labels<LabTypes> = { ask: 'any news?', tell: 'the rumour' };

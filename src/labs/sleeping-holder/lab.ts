@@ -1,7 +1,7 @@
 import { isComplete, oneOf, right, type Group, type Lab } from '../lab.ts';
 import { always } from '../property.ts';
 import { fencing, type LabTypes } from './fencing.ts';
-import { concept, SESSION_S, story } from './story.ts';
+import { concept, SESSION_S, story, labels } from './story.ts';
 
 const text = (seconds: number) => (seconds === 1 ? 'a second' : `${seconds} seconds`);
 
@@ -73,6 +73,7 @@ export default {
   outcome: ([[{ reported }]]) =>
     (reported.uncheckedLate ?? 0) > (reported.checkedLate ?? 0) ? ANSWERS.depends : ANSWERS.saved,
   story,
+  labels,
   concept,
   personalResult: ({ place, reported, at }, all) => {
     if (place === 0)

@@ -1,5 +1,8 @@
-import type { Concept, Message, Story, StoryBuilder } from '../lab.ts';
+import type { Concept, Message, Story, StoryBuilder, Labels, PlayerView, Report } from '../lab.ts';
 import type { LabTypes } from './fencing.ts';
+import { holdings, marked, plain, row, wrong } from '../holdings.ts';
+import type { Diagram } from '../../room/diagram.ts';
+import type { NodeId } from '../../vocabulary.ts';
 
 /** How many seconds a node can be silent without losing its lock. */
 export const SESSION_S = 3;
@@ -32,6 +35,8 @@ export const story: StoryBuilder<LabTypes> = (
       [storage.id, 'the storage'],
     ],
     messages: writes.filter(({ from, sentAt }) => from === id || (from === next?.id && sentAt < write.sentAt)),
+    wrongMessages: next ? [write] : [],
+    diagram: next && filesDiagram(storage, sleeper, next, nameOf),
     shows: (one, { holds, checked, uncheckedLate = 0, checkedLate = 0 }) => {
       if (one !== storage.id) return holds ? 'has the lock' : null;
       return uncheckedLate > checkedLate ? 'one file overwritten' : checked ? 'both files written' : null;
@@ -60,6 +65,32 @@ export const story: StoryBuilder<LabTypes> = (
   };
 };
 
+/** Both files, after the newer write and after the late one. Undefined unless the sleeper's write was late. */
+function filesDiagram(
+  { reported: { uncheckedLate, checkedLate } }: PlayerView<LabTypes>,
+  sleeper: PlayerView<LabTypes>,
+  next: Report<LabTypes>,
+  nameOf: (id: NodeId) => string,
+): Diagram | undefined {
+  if (!uncheckedLate) return undefined;
+  const [old, newer] = [sleeper.reported.token, next.reported.token];
+  const [name, other] = [nameOf(sleeper.id), nameOf(next.id)];
+  const overwritten = wrong(`accepted: ${other}’s work is lost`);
+  return holdings({
+    title: '',
+    columns: ['A file that accepts any write', 'A file that checks lock numbers'],
+    rows: [
+      row(`${other} writes, with lock number ${newer}`, plain('saved'), plain(`saved, and remembers ${newer}`)),
+      row(
+        `${name} wakes up and writes, with lock number ${old}`,
+        overwritten,
+        checkedLate ? overwritten : marked(`rejected: ${old} is lower than ${newer}`),
+      ),
+    ],
+    verdict: `${name} couldn’t know that its lock was gone. Only the file can notice that a number is too old.`,
+  });
+}
+
 const READ = {
   read: 'Kleppmann, How to do distributed locking, 2016',
   href: 'https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html',
@@ -73,3 +104,5 @@ export const concept = ({ sleepS }: LabTypes['settings']): Concept =>
         more: 'a lock that expires if its holder is silent for too long',
         ...READ,
       };
+
+export const labels: Labels<LabTypes> = { write: ({ token }) => `write, lock number ${token}`, 'write-answer': 'done' };

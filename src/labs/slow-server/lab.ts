@@ -1,7 +1,7 @@
 import { isComplete, sumOf, oneOf, outOf, right, textOf, type Group, type Lab, type Question } from '../lab.ts';
 import { HABITS, TIMEOUT_MS, PLACES, RUSH, SECONDS, WORK_MS, WORKERS, type LabTypes } from './calls.ts';
 import { LAST_SECONDS, queues } from './queues.ts';
-import { concept, story, timesOf } from './story.ts';
+import { concept, story, timesOf, labels, LOADS, secondsAt } from './story.ts';
 
 type Settings = LabTypes['settings'];
 
@@ -23,7 +23,7 @@ const finding = (load: number, most: number) => Array.from({ length: most + 1 },
 const secondsFor = ({ load, refuses }: Settings) => {
   const usual = finding(load, PLACES - 1);
   const works = sumOf(usual.map((share, before) => share * (before + 1))) / sumOf(usual);
-  return WORK_S * (refuses ? works : 1 / (1 - load));
+  return refuses ? WORK_S * works : secondsAt(load);
 };
 const refusedAt = (load: number) => load ** PLACES / sumOf(finding(load, PLACES));
 
@@ -76,7 +76,7 @@ export default {
   title: 'The slow server',
   protocol: queues,
   settings: {
-    load: oneOf('How busy the server is', [0.5, 0.8, 0.95], 0.95),
+    load: oneOf('How busy the server is', LOADS, 0.95),
     callers: oneOf(
       'Callers without a reply',
       ['wait', 'ask again at once', 'ask again later', 'seldom ask again'],
@@ -134,6 +134,7 @@ export default {
       .sort((a, b) => off(a) - off(b))[0]!;
   },
   story,
+  labels,
   concept,
   personalResult: ({ place, reported: { calls = 0, answers = 0, served = 0, refused = 0 } }) =>
     place === 0

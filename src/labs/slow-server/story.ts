@@ -1,5 +1,7 @@
-import type { Concept, Group, Past, PlayerView, Story, StoryBuilder } from '../lab.ts';
-import { RUSH, type LabTypes, WORKERS } from './calls.ts';
+import type { Concept, Group, Past, PlayerView, Story, StoryBuilder, Labels } from '../lab.ts';
+import { RUSH, type LabTypes, WORKERS, WORK_MS } from './calls.ts';
+import { holdings, marked, plain, row, withBar } from '../holdings.ts';
+import type { Diagram, HoldingsItem } from '../../room/diagram.ts';
 
 type Settings = LabTypes['settings'];
 
@@ -13,7 +15,7 @@ export const story: StoryBuilder<LabTypes> = (all, past, settings): Story<LabTyp
   (settings.callers === 'wait' ? aReply : aSpike)(all, past, settings);
 
 /** A reply that took about as long as most; with a limit, also a call that was refused. */
-function aReply([server]: Group<LabTypes>, past: Past<LabTypes>, { refuses }: Settings) {
+function aReply([server]: Group<LabTypes>, past: Past<LabTypes>, { load, refuses }: Settings) {
   const { messages, reports, nameOf } = past;
   const times = timesOf(server);
   const meanMs = (1_000 * times.reduce((sum, one) => sum + one, 0)) / times.length;
@@ -36,7 +38,7 @@ function aReply([server]: Group<LabTypes>, past: Past<LabTypes>, { refuses }: Se
   const shown: Story<LabTypes> = {
     who: [usual.id, [server.id, 'the server'], ...(refusal ? [refusal.to] : [])],
     messages: [call, reply, ...(refusal && refused ? [refused, refusal] : [])],
-    words: { answer: 'reply', refusal: 'refused' },
+    diagram: refuses ? undefined : loadsDiagram(load, meanMs / 1_000),
     shows: (_id, reported) => (reported.waiting === undefined ? null : `${reported.waiting} calls`),
     moments: [
       [
@@ -59,6 +61,31 @@ function aReply([server]: Group<LabTypes>, past: Past<LabTypes>, { refuses }: Se
       `${nameOf(refusal.to)} met a full queue, so the server refused the call.`,
     ] as const);
   return no ? { ...shown, moments: [...shown.moments, no] } : shown;
+}
+
+export const LOADS = [0.5, 0.8, 0.95] as const;
+
+/** How long a reply takes in theory, if no call is refused: an M/M/1 queue. */
+export const secondsAt = (load: number) => WORK_MS / 1_000 / (1 - load);
+
+/** This round, below what theory says for each load. */
+function loadsDiagram(load: number, seconds: number): Diagram {
+  const longest = Math.max(seconds, ...LOADS.map(secondsAt));
+  const rowOf = (name: string, busy: number, took: HoldingsItem, amount: number) =>
+    row(name, plain(`${Math.round(100 * (1 - busy))}%`), withBar(took, amount, longest));
+  const inWords = (amount: number) => `${Number(amount.toFixed(1))} s`;
+  return holdings({
+    title: '',
+    columns: ['Spare time to catch up', 'A reply takes, on average'],
+    rows: [
+      ...LOADS.map((busy) =>
+        rowOf(`${100 * busy}% busy, in the long run`, busy, plain(inWords(secondsAt(busy))), secondsAt(busy)),
+      ),
+      rowOf(`${100 * load}% busy, in this round`, load, marked(inWords(seconds)), seconds),
+    ],
+    verdict:
+      'By chance, calls come in bunches and form a queue. The less spare time the server has, the longer that queue stays.',
+  });
 }
 
 /** A load spike, a caller without a reply, and what became of the queue. */
@@ -110,3 +137,5 @@ export const concept = ({ callers, refuses }: Settings): Concept => {
         href: 'https://sigops.org/s/conferences/hotos/2021/papers/hotos21-s11-bronson.pdf',
       };
 };
+
+export const labels: Labels<LabTypes> = { answer: 'reply', refusal: 'refused' };

@@ -27,6 +27,8 @@ const messages = messagesOf({
 const reports = {
   /** Its places on the clock, or its number if a remainder decides. */
   at: v.array(v.number()),
+  /** The numbers of the coats that it had at first. */
+  tickets: v.array(v.number()),
   /** How many coats it has had since the beginning, and how many it has now. */
   had: v.number(),
   coats: v.number(),
@@ -82,7 +84,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     places = all;
     for (const ticket of tickets) if (keeperOf(ticket) === self) coats.add(ticket);
     const at = places.flatMap((one) => (one.id === self ? one.at : []));
-    host.report({ at, had: coats.size, coats: coats.size });
+    host.report({ at, tickets: [...coats], had: coats.size, coats: coats.size });
     stopAsking = host.after(LOOK_MS, () => {
       const goHome = () => (self === first ? letGo(self) : host.send(first, 'leave', {}));
       stopAsking = host.choose('home', ['now'], goHome, {

@@ -1,7 +1,7 @@
 import { isComplete, sumOf, anyOf, oneOf, right, textOf, type Group, type Lab, type Question } from '../lab.ts';
 import { always } from '../property.ts';
 import { cloakroom, COATS_EACH, PLACES_EACH, TICKETS, type LabTypes } from './hashing.ts';
-import { coats as inWords, concept, story } from './story.ts';
+import { coats as inWords, concept, story, labels } from './story.ts';
 
 type Settings = LabTypes['settings'];
 
@@ -135,6 +135,7 @@ export default {
     return moved - coats / 2 < coats - COATS_EACH - moved ? b! : c!;
   },
   story,
+  labels,
   concept,
   personalResult: ({ reported: { had = 0, coats = 0, moved = 0, isHome } }) => {
     if (isHome) return `You went home, and left ${inWords(had)} to the others.`;
@@ -193,5 +194,5 @@ export default {
     },
   },
   explanation:
-    'Nearly every remainder changes: 100 leaves 4 when divided by 24, but 8 when divided by 23. On a clock, only the coats of the person who leaves go to somebody else.',
+    'If a remainder decides who keeps a coat, one person less changes nearly all of them. On a clock, only the coats of the person who leaves go to somebody else.',
 } satisfies Lab<LabTypes>;

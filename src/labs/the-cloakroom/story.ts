@@ -1,6 +1,7 @@
 import type { NodeId } from '../../vocabulary.ts';
-import type { Concept, PlayerView, Story, StoryBuilder } from '../lab.ts';
+import type { Concept, PlayerView, Story, StoryBuilder, Labels } from '../lab.ts';
 import type { LabTypes } from './hashing.ts';
+import { remaindersDiagram, ringDiagram } from './diagram.ts';
 
 export const coats = (count = 0) => (count === 0 ? 'no coats' : `${count} ${count === 1 ? 'coat' : 'coats'}`);
 
@@ -22,7 +23,7 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { rule 
   const tell = (who: readonly NodeId[], ...then: Story<LabTypes>['moments']): Story<LabTypes> => ({
     who: [leaver.id, ...who],
     messages: moves,
-    words: { take: 'a coat' },
+    diagram: (rule === 'remainder' ? remaindersDiagram : ringDiagram)(all, leaver, nameOf),
     shows: (_id, { had, coats: has, moved }) => {
       if (had === undefined) return null;
       // Coats come and go so quickly that only those that stayed can be read.
@@ -39,11 +40,7 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { rule 
     const total = all.reduce((sum, { reported }) => sum + (reported.moved ?? 0), 0);
     return tell(
       [giver.id, ...takersFrom(giver).slice(0, 3)],
-      [
-        giver.id,
-        gaveAt,
-        `${nameOf(giver.id)} stayed, but gave away ${moved} of ${coats(had)}. Divided by ${all.length - 1} instead of ${all.length}, their numbers have other remainders.`,
-      ],
+      [giver.id, gaveAt, `${nameOf(giver.id)} stayed, but gave away ${moved} of ${coats(had)}.`],
       [giver.id, end, `It was the same for all of you: ${total} coats changed hands.`],
     );
   }
@@ -80,3 +77,5 @@ export const concept = ({ rule }: LabTypes['settings']): Concept =>
     clock: { name: 'consistent hashing', ...READ },
     'clock, 20 places each': { name: 'consistent hashing with virtual nodes', ...READ },
   })[rule];
+
+export const labels: Labels<LabTypes> = { take: ({ ticket }) => `coat ${ticket}` };

@@ -2,7 +2,7 @@ import type { NodeId } from '../../vocabulary.ts';
 import { anyOf, between, oneOf, right, type Group, type Lab } from '../lab.ts';
 import { always, sometimes } from '../property.ts';
 import { paxos, PROPOSERS, type LabTypes } from './paxos.ts';
-import { concept, story } from './story.ts';
+import { concept, story, labels } from './story.ts';
 
 /** Slow enough for a class to follow, and for two ballots to get in each other's way. */
 const SLOW = { latencyMs: 400, jitterMs: 400 };
@@ -92,11 +92,16 @@ export default {
   badge: ({ colour }) => colour ?? null,
   hasResult: (all) => chosen(all).size > 0,
   result: ([all]) => {
-    const colours = [...chosen(all)].join(' and ') || 'no colour';
-    return `You agreed on ${colours}. ${ballots(burned(all))} failed.`;
+    const colours = [...chosen(all)];
+    if (colours.length === 0)
+      return burned(all) > 1
+        ? `Two of you proposed a colour, and outbid each other ${burned(all)} times. None was chosen.`
+        : 'No colour was chosen in time.';
+    return `Two of you proposed a colour, and ${colours.length === 1 ? 'only one was' : 'both were'} chosen: ${colours.join(' and ')}.`;
   },
   outcome: ([all], { retry }) => (retry === 'at once' ? (chosen(all).size > 1 ? 'Yes' : 'No') : `${chosen(all).size}`),
   story,
+  labels,
   concept,
   personalResult: ({ place, reported, downAt }) => {
     if (place < PROPOSERS)

@@ -24,6 +24,8 @@ const messages = messagesOf({
 /** An acceptor tells which colour it has accepted, a proposer which one was chosen. */
 const reports = {
   has: v.string(),
+  /** The colour that a proposer's student wanted. */
+  wants: v.string(),
   colour: v.string(),
   burned: v.number(),
   gaveUp: v.literal(true),
@@ -105,7 +107,11 @@ function proposer(host: Host): Player<LabTypes> {
         host.report({ gaveUp: true });
       });
       if (persisted.colour !== undefined) propose(persisted.colour, persisted.ballot!);
-      else host.choose('colour', COLOURS, (colour) => propose(colour, 0));
+      else
+        host.choose('colour', COLOURS, (colour) => {
+          host.report({ wants: colour });
+          propose(colour, 0);
+        });
     },
   };
 }

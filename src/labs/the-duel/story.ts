@@ -1,9 +1,12 @@
 import type { NodeId } from '../../vocabulary.ts';
-import type { Concept, Past, Story, StoryBuilder } from '../lab.ts';
-import type { LabTypes } from './paxos.ts';
+import { type Concept, type Past, type Story, type StoryBuilder, type Labels, bodyOf } from '../lab.ts';
+import { type LabTypes, PROPOSERS } from './paxos.ts';
+import { majoritiesDiagram } from './diagram.ts';
+import { shortened } from '../label.ts';
 
 /** A failed ballot, the colour that was accepted, and the acceptor that told the other proposer about it. */
-export const story: StoryBuilder<LabTypes> = ([one, two], past): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (all, past, settings): Story<LabTypes> | string => {
+  const [one, two] = all;
   const { messages, nameOf } = past;
   const rival = (id: NodeId) => (id === one.id ? two.id : one.id);
   const who = (id: NodeId, acceptors: readonly NodeId[]) =>
@@ -14,7 +17,11 @@ export const story: StoryBuilder<LabTypes> = ([one, two], past): Story<LabTypes>
     ] as const;
   const failures = failuresOf(past);
   const fails = ({ id, at }: (typeof failures)[number]) =>
-    [id, at, `${nameOf(id)}’s ballot failed, because ${nameOf(rival(id))}’s had a higher number.`] as const;
+    [
+      id,
+      at,
+      `${nameOf(id)} was refused: the others had promised to wait for ${nameOf(rival(id))}, whose number was higher.`,
+    ] as const;
 
   // The proposer that asked first to accept the colour had the lower ballot.
   const [first] = [one, two]
@@ -31,12 +38,15 @@ export const story: StoryBuilder<LabTypes> = ([one, two], past): Story<LabTypes>
     const c = failures.find(({ at }) => b && at > b.at);
     if (!a || !b || !c) return 'Too few replies arrived to choose a colour. Play it again, or in a larger class.';
     const refusals = [a, b, c].flatMap(({ cause }) => cause ?? []);
-    const again = `${nameOf(a.id)} tried again with an even higher number, so ${nameOf(b.id)}’s ballot failed.`;
+    const again = `${nameOf(a.id)} tried again with an even higher number, so ${nameOf(b.id)} was refused.`;
     return {
       who: who(one.id, [...new Set(refusals.map(({ from }) => from))]),
-      messages: refusals,
-      words: { 'prepare-answer': 'refused', 'accept-answer': 'refused' },
-      moments: [fails(a), [b.id, b.at, again], [c.id, c.at, 'So it went on until time was up.']],
+      messages: refusals.flatMap((refusal) => [refusal.cause ?? [], refusal].flat()),
+      moments: [
+        fails(a),
+        [b.id, b.at, again],
+        [c.id, c.at, 'So it went on until time was up. Two colours can never win, but nor does one have to.'],
+      ],
     };
   }
   const { id, accepts, since, colour } = first;
@@ -63,16 +73,24 @@ export const story: StoryBuilder<LabTypes> = ([one, two], past): Story<LabTypes>
   const acceptor = (link?.accept ?? accepts[0]!).to;
   const failure =
     failures.findLast(({ at }) => at < since) ?? failures.find(({ at }) => link && at < link.reply.arrivesAt!);
-  const learnt = `${nameOf(acceptor)} told ${nameOf(other)} about ${colour}. So ${nameOf(other)} had to propose ${colour}, too.`;
+  const wanted = all.find((each) => each.id === other)?.reported.wants;
+  const wish =
+    wanted === colour ? `happens to want ${colour}, too` : `wants ${shortened(wanted ?? 'a colour of its own')}`;
+  const learnt = `${nameOf(other)} ${wish}. But first it must ask a majority, and adopt any colour that it hears of. So it proposes ${colour}.`;
+  const diagram = majoritiesDiagram(one.group.slice(PROPOSERS + settings.saboteurs), accepts, other, past);
   return {
     who: who(id, [acceptor]),
-    messages: link ? [link.accept, link.reply] : accepts.slice(0, 1),
-    words: { accept: `accept ${colour}`, 'prepare-answer': `I have ${colour}` },
+    messages: link ? [link.accept, link.reply.cause ?? [], link.reply].flat() : accepts.slice(0, 1),
+    diagram,
     shows: (_id, reported) =>
       reported.colour ? `agreed on ${reported.colour}` : reported.has ? `accepted ${reported.has}` : null,
     moments: [
-      ...(failure ? [fails(failure)] : []),
-      [id, link?.accept.sentAt ?? since, `${nameOf(id)} asked everyone to accept ${colour}, and a majority did.`],
+      ...(failure && !diagram ? [fails(failure)] : []),
+      [
+        id,
+        link?.accept.sentAt ?? since,
+        `${nameOf(id)} asks everyone to accept ${colour}. A majority does, so ${colour} is chosen.`,
+      ],
       ...(link ? [[other, link.reply.arrivesAt!, learnt] as const] : []),
     ],
   };
@@ -91,3 +109,14 @@ export const concept = ({ retry }: LabTypes['settings']): Concept => ({
   read: 'Lamport, Paxos Made Simple, 2001',
   href: 'https://lamport.azurewebsites.net/pubs/paxos-simple.pdf',
 });
+
+export const labels: Labels<LabTypes> = {
+  prepare: ({ ballot }) => `prepare ${ballot}`,
+  accept: ({ ballot, colour }) => `accept ${ballot}: ${colour}`,
+  'prepare-answer': ({ promised, accepted }, { cause }) => {
+    if (promised > (bodyOf(cause, 'prepare')?.ballot ?? promised)) return `no, I promised ${promised}`;
+    return accepted ? `yes, but I have ${accepted.colour}` : 'yes';
+  },
+  'accept-answer': ({ promised }, { cause }) =>
+    promised > (bodyOf(cause, 'accept')?.ballot ?? promised) ? `no, I promised ${promised}` : 'accepted',
+};

@@ -2,7 +2,7 @@ import { anyOf, oneOf, right, type Group, type Lab, type PlayerView } from '../l
 import { always } from '../property.ts';
 import type { Lie, LabTypes } from './messages.ts';
 import { pbft } from './pbft.ts';
-import { concept, story } from './story.ts';
+import { concept, story, labels } from './story.ts';
 
 const SIZE = 4;
 
@@ -83,14 +83,13 @@ export default {
   badge: ({ view }) => (view ? 'green' : null),
   result: (groups, { leader }) => {
     const differ = groups.filter(isSplit).length;
-    const cost = `An order took ${Math.max(...groups.map(messagesBy))} messages`;
-    const lists =
-      differ === 0 ? 'all honest lists are the same' : `lists differ in ${differ} of ${groups.length} groups`;
-    if (leader === 'is honest') return `${cost}, and ${lists}.`;
-    return `The leader lied, ${differ === 0 ? `but ${lists}` : `and ${lists}`}. ${cost}.`;
+    const cost = `Each order took ${Math.max(...groups.map(messagesBy))} messages`;
+    if (differ > 0) return `${cost}, but lists differ in ${differ} of ${groups.length} groups.`;
+    return `${cost}. In return, all honest lists are the same${leader === 'lies' ? ', although the leader lied' : ''}.`;
   },
   outcome: (groups) => `${messagesBy(groups[0])}`,
   story,
+  labels,
   concept,
   personalResult: (self, all) => {
     const { place, id, reported } = self;

@@ -1,5 +1,7 @@
-import type { Concept, Message, Story, StoryBuilder } from '../lab.ts';
+import type { Concept, Story, StoryBuilder, Labels } from '../lab.ts';
 import type { Lie, LabTypes } from './messages.ts';
+import { dishOf, liePanel, costPanel, phasesOf } from './diagram.ts';
+import { holdings } from '../holdings.ts';
 
 const LIES: { readonly [lie in Lie]: string } = {
   nothing: 'keeps new orders to itself',
@@ -23,6 +25,8 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }
   };
 
   const sent = all.reduce((sum, { reported }) => sum + (reported.sent ?? 0), 0);
+  const phases = phasesOf(messages);
+  const [proposed, prepared, committed] = phases;
   const lied = reports.find(({ reported }) => reported.lie);
   if (lied?.reported.lie) {
     const next = messages.find(({ type, from }) => type === 'lead' && from !== leader)?.from;
@@ -33,7 +37,8 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }
       messages: messages.filter(
         ({ type, from, sentAt }) => type === 'lead' || (type === 'propose' && from === leader && sentAt > lied.at),
       ),
-      words: { propose: 'order', lead: 'I lead' },
+      wrongMessages: messages.filter(({ from, sentAt }) => from === leader && sentAt > lied.at),
+      diagram: holdings(costPanel(phases), liePanel(all, messages, lied, nameOf)),
       shows,
       moments: [
         [last.id, last.at, `After ${sent} messages, the first order is on all lists.`],
@@ -47,20 +52,12 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }
     };
   }
 
-  /** The first message of each phase from one node to another is the one for the first order. */
-  const [proposed, prepared, committed] = (['propose', 'prepare', 'commit'] as const).map((phase) =>
-    messages.filter(
-      (each, i) =>
-        each.type === phase &&
-        !messages.slice(0, i).some(({ type, from, to }) => type === phase && from === each.from && to === each.to),
-    ),
-  ) as [Message<LabTypes>[], Message<LabTypes>[], Message<LabTypes>[]];
   const [echo] = prepared;
   if (!echo) return 'The messages of the first order weren’t recorded. Play it again.';
   return {
     who: [[leader, 'the leader'], ...others.map(({ id }) => id)],
-    messages: [...proposed, ...prepared, ...committed],
-    words: { propose: 'order', prepare: 'I heard it', commit: '' },
+    messages: phases.flat(),
+    diagram: holdings(costPanel(phases)),
     shows,
     moments: [
       [leader, proposal.sentAt, `${name} tells the others about an order: ${proposed.length} messages.`],
@@ -75,3 +72,12 @@ export const concept = (): Concept => ({
   read: 'Castro and Liskov, Practical Byzantine Fault Tolerance, 1999',
   href: 'https://pmg.csail.mit.edu/papers/osdi99.pdf',
 });
+
+export const labels: Labels<LabTypes> = {
+  request: ({ order }) => `I want ${dishOf(order)}`,
+  propose: ({ order }) => `next: ${dishOf(order)}`,
+  prepare: ({ order }) => `I heard ${dishOf(order)}`,
+  commit: ({ order }) => `confirmed: ${dishOf(order)}`,
+  change: 'new leader!',
+  lead: 'I lead',
+};

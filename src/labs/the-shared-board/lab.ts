@@ -100,7 +100,7 @@ export default {
   },
   properties: () =>
     COMPARED.map((name) =>
-      eventually(`${ENGINE_WORDS[name].subject} lost no edit`, (all) => !haveMerged(all) || !all[0].reported[name], {
+      eventually(`${ENGINE_WORDS[name].name}: no edit is lost`, (all) => !haveMerged(all) || !all[0].reported[name], {
         isRequired: name !== 'lww',
       }),
     ),

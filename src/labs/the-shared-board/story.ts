@@ -32,12 +32,16 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }, { apart 
           ? `${reported.made ?? reported.written} written`
           : null,
     moments: [
-      [first.id, first.at, `${nameOf(first.id)} has written on the board.`],
-      [second.id, second.at, `So has ${nameOf(second.id)}. Neither can see what the other wrote.`],
+      [
+        first.id,
+        first.at,
+        `${apart === 'everybody' ? 'You’re all cut off' : 'The class is split in two'}. ${nameOf(first.id)} writes on the board.`,
+      ],
+      [second.id, second.at, `So does ${nameOf(second.id)}, who can’t see what ${nameOf(first.id)} wrote.`],
       [
         merged.id,
         merged.at,
-        `The boards merge. ‘The last write wins’ keeps one captain, one list and one score, and drops ${ownLost} of ${nameOf(loser.id)}’s edits.`,
+        `The boards merge. ‘The last write wins’ only keeps the newest list and the newest score. CRDTs keep every edit.`,
       ],
     ],
   };

@@ -10,13 +10,13 @@ import { ENGINE_WORDS } from '../../merge/words.ts';
  */
 export function lossWords(lost: readonly (readonly [EngineName, number])[], writes: number): string {
   if (writes === 0) return 'Nothing on the board yet.';
-  const all = `${writes} ${writes === 1 ? 'write' : 'writes'}`;
+  const all = `${writes} ${writes === 1 ? 'edit' : 'edits'}`;
   const losers = lost.filter(([, count]) => count > 0);
-  if (losers.length === 0) return `${all}, and no engine has lost any.`;
+  if (losers.length === 0) return `You made ${all}, and no way of merging lost any.`;
   const reported = losers.map(([name, count], nth) => {
     return `${ENGINE_WORDS[name].subject} lost ${count}${nth === 0 ? ` of ${all}` : ''}.`;
   });
-  if (losers.every(([name]) => name === 'lww')) reported.push('Siblings and CRDTs lost none.');
+  if (losers.every(([name]) => name === 'lww')) reported.push('The other ways of merging lost none.');
   return reported.join(' ');
 }
 

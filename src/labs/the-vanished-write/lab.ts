@@ -1,7 +1,7 @@
 import { isComplete, anyOf, oneOf, right, type Group, type Lab, type PlayerView, type Step } from '../lab.ts';
 import { always } from '../property.ts';
 import { AHEAD_MS, notebook, sideOf, type LabTypes } from './notebook.ts';
-import { concept, story } from './story.ts';
+import { concept, story, labels } from './story.ts';
 
 /** Everyone writes three lines: the captain, who has paid, and how much. */
 const WRITES = 3;
@@ -90,18 +90,20 @@ export default {
   badge: ({ captain: names = [] }) => (names.length > 1 ? `${names.length}?` : (names[0] ?? null)),
   result: ([all], { merge }) => {
     const paid = all.filter(({ reported }) => reported.money !== undefined).length;
-    const money = `you paid €${paid}, and the notebook says €${all[0].reported.money ?? 0}.`;
     const [lost, written] = [lostOf(all), WRITES * paid];
-    if (lost === 0) return `None of your ${written} writes was lost: ${money}`;
-    const which = `${lost} of ${written} writes are lost`;
-    if (merge === 'a CRDT') return `${which}, all of them captains. Y${money.slice(1)}`;
-    return `${isAheadKept(all) ? 'The fast clock won. ' : ''}${which}: ${money}`;
+    if (lost === 0) return `None of your ${written} writes was lost.`;
+    if (merge === 'a CRDT')
+      return `${lost} of ${written} writes are lost, all of them captains. You paid €${paid}, and the notebook says €${all[0].reported.money ?? 0}.`;
+    const captain = all[0].reported.captain?.join(' or ') ?? 'nobody';
+    const writer = isAheadKept(all) ? 'the fast clock' : 'one writer';
+    return `The captain is ${captain}, named by ${writer}. What the other ${paid - 1} of you wrote has vanished.`;
   },
   outcome: ([all], { merge }) => {
     if (merge === 'a CRDT') return `${lostOf(all)}`;
     return CAPTAINS[lostOf(all) === 0 ? 3 : isAheadKept(all) ? 2 : 0]!;
   },
   story,
+  labels,
   concept,
   personalResult: ({ secret, reported: { lost, hasPaid } }, all) => {
     if (lost === undefined) return null;

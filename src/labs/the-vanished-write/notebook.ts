@@ -24,6 +24,8 @@ const messages = messagesOf({
 
 const reports = {
   hasBegun: v.boolean(),
+  /** The timestamp of its latest write. */
+  stampedAt: v.number(),
   /** Its copy: all who are named as captain, whether this node has paid, and how many euros there are. */
   captain: v.array(v.string()),
   hasPaid: v.boolean(),
@@ -94,6 +96,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     const stamp = { by: self, at: host.wallClock() + (secret.isAhead ? AHEAD_MS : 0), seen };
     const writes = Object.entries(lines).map(([line, text]) => ({ line, text, ...stamp }));
     own.push(...writes);
+    host.report({ stampedAt: stamp.at });
     take({ writes, seen });
   };
 

@@ -1,5 +1,8 @@
-import type { Concept, Report, PlayerView, Story, StoryBuilder } from '../lab.ts';
+import type { Concept, Report, PlayerView, Story, StoryBuilder, Labels } from '../lab.ts';
 import { AHEAD_MS, sideOf, type LabTypes } from './notebook.ts';
+import type { Diagram } from '../../room/diagram.ts';
+import type { NodeId } from '../../vocabulary.ts';
+import { shortened } from '../label.ts';
 
 const side = ({ place, group }: PlayerView<LabTypes>) => sideOf(place, group.length);
 const namesIn = (captains: readonly string[] = []) => captains.length;
@@ -14,7 +17,10 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }, { merge 
     .flatMap(({ id }) => reports.find((each) => each.id === id && each.reported.captain) ?? [])
     .sort((a, b) => a.at - b.at);
   const mine = writes.find(({ id }) => id === one?.id);
-  const yours = writes.findLast(({ id }) => others.includes(id));
+  const lastOpposite = writes.findLast(({ id }) => others.includes(id));
+  // Nobody had seen another's write, so a later one on the same side shows the point as well.
+  const isTooEarly = merge === 'the last write wins' && mine && lastOpposite && lastOpposite.at < mine.at;
+  const yours = isTooEarly && writes.at(-1) !== mine ? writes.at(-1) : lastOpposite;
   const [my, your] = [mine, yours].map((write) => reports.filter(({ id }) => id === write?.id));
   const first = {
     'the last write wins': mine,
@@ -23,7 +29,7 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }, { merge 
   }[merge];
   const second = merge === 'a CRDT' ? your!.find(({ reported }) => reported.money === others.length) : yours;
   const merged = {
-    'the last write wins': your!.find((report) => mine !== undefined && captainIn(report) === captainIn(mine)),
+    'the last write wins': your!.find(({ reported }) => (reported.knows?.[one?.place ?? 0] ?? 0) > 0),
     'keep both': my![my!.findLastIndex(({ reported }) => namesIn(reported.captain) > 1) + 1],
     'a CRDT': your!.find(({ reported }) => reported.money === all.length),
   }[merge];
@@ -32,8 +38,8 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }, { merge 
   const [me, you] = [nameOf(first.id), nameOf(second.id)];
   const says = {
     'the last write wins': [
-      `${me} names ${captainIn(first)}. ${me}’s clock is ${AHEAD_MS / 1_000} seconds fast.`,
-      `${first.at < second.at ? `${seconds(second.at - first.at)} later, ${you} names` : `${you} names`} ${captainIn(second)} on the other side.`,
+      `${me} names ${captainIn(first)} as captain. ${me}’s clock is ${AHEAD_MS / 1_000} seconds fast.`,
+      `${first.at < second.at ? `${seconds(second.at - first.at)} later, ${you} names` : `${you} names`} ${captainIn(second)}. Neither has heard from the other.`,
       `The copies merge. ${me}’s write looks ${seconds(AHEAD_MS + first.at - second.at)} newer, so ${you}’s vanishes.`,
     ],
     'keep both': [
@@ -50,7 +56,7 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }, { merge 
   return {
     who: [first.id, second.id],
     messages: merged.cause?.type === 'lacks' ? [merged.cause] : [],
-    words: { lacks: 'merge' },
+    diagram: merge === 'the last write wins' ? stampsDiagram(first, second, nameOf) : undefined,
     shows: (_id, { captain, money }) => {
       if (merge === 'a CRDT') return money ? `€${money}` : null;
       return namesIn(captain) > 1 ? `${namesIn(captain)} names` : (captain?.[0] ?? null);
@@ -80,3 +86,35 @@ export const concept = ({ merge }: LabTypes['settings']): Concept =>
       source: 'Shapiro et al., Conflict-free Replicated Data Types, 2011',
     },
   })[merge];
+
+export const labels: Labels<LabTypes> = { lacks: 'my copy', compare: 'any news?' };
+
+/** The write that was kept and one that vanished, by their true times and by their timestamps. */
+function stampsDiagram(
+  kept: Report<LabTypes>,
+  lost: Report<LabTypes>,
+  nameOf: (id: NodeId) => string,
+): Diagram | undefined {
+  const [keptStamp, lostStamp] = [kept.reported.stampedAt, lost.reported.stampedAt];
+  if (keptStamp === undefined || lostStamp === undefined || keptStamp <= lostStamp) return undefined;
+  const eventOf = (write: Report<LabTypes>) => `${nameOf(write.id)} writes ‘${shortened(captainIn(write) ?? '')}’`;
+  return {
+    kind: 'clocks',
+    belief: 'What the timestamps say',
+    // The upper axis is set by the clock that is right.
+    readings: [
+      {
+        event: eventOf(kept),
+        at: lostStamp + kept.at - lost.at,
+        reads: keptStamp,
+        note: `${AHEAD_MS / 1_000} s fast, so it’s kept`,
+        isWrong: true,
+      },
+      { event: eventOf(lost), at: lostStamp, reads: lostStamp, note: 'looks older, so it vanishes', isWrong: false },
+    ],
+    verdict:
+      kept.at < lost.at
+        ? `${nameOf(lost.id)} really wrote last. But only the highest timestamp is kept, and ${nameOf(kept.id)}’s clock was fast.`
+        : `Only the highest timestamp is kept. With its fast clock, ${nameOf(kept.id)} would have won even if it had written first.`,
+  };
+}

@@ -3,7 +3,7 @@ import { orders } from './orders.ts';
 import type { LabTypes } from './terms.ts';
 import { shuffled } from '../../runtime/shuffled.ts';
 import { always } from '../property.ts';
-import { concept, heardText, story } from './story.ts';
+import { concept, heardText, story, labels } from './story.ts';
 
 /** A group that stands three traitors, and not four: it takes 3f + 1 members to stand f of them. */
 const TEN = 10;
@@ -131,6 +131,7 @@ export default {
     return agree[1] ? 'Groups of four' : 'Neither';
   },
   story,
+  labels,
   concept,
   personalResult: ({ secret, reported }, group) => {
     const split = isSplit(group);

@@ -1,5 +1,6 @@
-import type { Concept, PlayerView, Story, StoryBuilder } from '../lab.ts';
+import type { Concept, PlayerView, Story, StoryBuilder, Labels } from '../lab.ts';
 import type { LabTypes } from './terms.ts';
+import { heardDiagram } from './diagram.ts';
 
 const did = ({ reported }: PlayerView<LabTypes>) => (reported.attacks ? 'attacked' : 'stayed');
 
@@ -43,7 +44,6 @@ export const story: StoryBuilder<LabTypes> = (
     return {
       who: [[commander.id, 'a traitor'], a.id, b.id],
       messages: orders,
-      words: { order: 'order' },
       shows,
       moments: [
         [commander.id, first.sentAt, `${chief}, a traitor, tells half of them to attack and the others to stay.`],
@@ -63,11 +63,13 @@ export const story: StoryBuilder<LabTypes> = (
     };
   }
 
+  const diagram = heardDiagram(group, traitor, messages, nameOf, signed);
   if (traitor === commander) {
     const order = messages.find(({ from }) => from === commander.id);
     if (!order) return 'The traitor was the commander and gave no orders, so nobody else attacked.';
     const [last] = loyal.toSorted((a, b) => b.at.attacks! - a.at.attacks!);
     const isSplit = loyal.some((one) => one.reported.attacks !== last!.reported.attacks);
+    const isTwoFaced = new Set(saidTo(last!)).size > 1;
     const ends = isSplit
       ? loyal.map(
           (one) =>
@@ -81,12 +83,14 @@ export const story: StoryBuilder<LabTypes> = (
     return {
       who: [[commander.id, 'the traitor'], ...loyal.map(({ id }) => id)],
       messages,
+      wrongMessages: isTwoFaced ? messages.filter(({ from }) => from === commander.id) : [],
+      diagram,
       shows,
       moments: [
         [
           commander.id,
           order.sentAt,
-          `${chief}, the traitor, ${new Set(saidTo(last!)).size > 1 ? 'gave different orders' : 'could have lied, but gave everyone the same order'}.`,
+          `${chief}, the traitor, ${isTwoFaced ? 'gave different orders' : 'could have lied, but gave everyone the same order'}.`,
         ],
         ...ends,
       ],
@@ -113,11 +117,9 @@ export const story: StoryBuilder<LabTypes> = (
       victim.id,
       [traitor.id, 'the traitor'],
     ],
-    // Arrows are named after the order that they carried, so a lie needs a type of its own.
-    messages: messages.flatMap((one) =>
-      one === lied ? { ...one, type: 'order-answer' as const } : one === order || one.to === victim.id ? one : [],
-    ),
-    words: { order: truth!, 'order-answer': lie! },
+    messages: messages.filter((one) => one === order || one.to === victim.id),
+    wrongMessages: lied ? [lied] : [],
+    diagram,
     shows,
     moments: [
       ...(group.length > 3 ? [] : [[commander.id, order.sentAt, `${chief} ordered: ${truth}.`] as const]),
@@ -141,3 +143,5 @@ export const concept = ({ signed, ties, traitors }: LabTypes['settings']): Conce
   read: 'Lamport, Shostak and Pease, The Byzantine Generals Problem, 1982',
   href: 'https://lamport.azurewebsites.net/pubs/byz.pdf',
 });
+
+export const labels: Labels<LabTypes> = { order: ({ attack }) => wordOf(attack) };

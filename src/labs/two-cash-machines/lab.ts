@@ -1,7 +1,7 @@
 import { isComplete, anyOf, between, oneOf, right, type Group, type Lab } from '../lab.ts';
 import { always } from '../property.ts';
 import { account, ACCOUNT, VISITS, WANTED, type LabTypes } from './account.ts';
-import { concept, story } from './story.ts';
+import { concept, story, labels } from './story.ts';
 
 const LIMITS = [0, 50, 80] as const;
 
@@ -87,6 +87,7 @@ export default {
   },
   outcome: ([all], { limit }) => (paidAtMost(limit) > ACCOUNT ? `€${overdrawn(paidBy(all))}` : `${refusedBy(all)}`),
   story,
+  labels,
   concept,
   personalResult: ({ place, reported }, all) => {
     const { paid = 0, got = 0, refused = 0 } = reported;

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../vocabulary.ts';
-import type { Concept, Report, Story, StoryBuilder } from '../lab.ts';
+import type { Concept, Report, Story, StoryBuilder, Labels } from '../lab.ts';
 import { ACCOUNT, WANTED, type LabTypes } from './account.ts';
 
 /** Two machines that spent the same money, or a customer that both turned down although some was left. */
@@ -52,7 +52,6 @@ export const story: StoryBuilder<LabTypes> = (
       [other.to, 'a cash machine'],
     ],
     messages: arrived.filter(({ type, sentAt }) => type.startsWith('withdraw') && sentAt >= one.sentAt),
-    words: { withdraw: `€${WANTED}?`, 'withdraw-answer': 'no' },
     shows,
     moments: [
       [
@@ -73,3 +72,10 @@ export const concept = ({ limit }: LabTypes['settings']): Concept => ({
   href: 'https://en.wikipedia.org/wiki/CAP_theorem',
   source: 'Kleppmann, Designing Data-Intensive Applications, chapter 9',
 });
+
+export const labels: Labels<LabTypes> = {
+  withdraw: `€${WANTED}?`,
+  'withdraw-answer': ({ pays }) => (pays ? `€${WANTED}` : 'no'),
+  compare: 'what did you pay?',
+  'compare-answer': ({ paid }) => `I paid €${paid}`,
+};

@@ -1,7 +1,7 @@
 import { between, oneOf, right, type Group, type Lab } from '../lab.ts';
 import { always } from '../property.ts';
 import { generals, RIDE_MS, type LabTypes } from './generals.ts';
-import { concept, story } from './story.ts';
+import { concept, story, labels } from './story.ts';
 
 const attacking = (pair: Group<LabTypes>) => pair.filter(({ reported }) => reported.attacks).length;
 
@@ -63,12 +63,13 @@ export default {
     };
   },
   badge: ({ attacks }) => (attacks ? 'sword' : null),
-  result: (pairs, { messages }) =>
-    `With ${messages} ${messages === 1 ? 'message' : 'messages'}, ${pairs.filter((pair) => attacking(pair) === 2).length} of ${pairs.length} pairs attacked together, and ${alone(pairs)} attacked alone.`,
+  result: (pairs, { messages, loss }) =>
+    `With ${messages} ${messages === 1 ? 'message' : 'messages'}, ${pairs.filter((pair) => attacking(pair) === 2).length} of ${pairs.length} pairs attacked together, and ${alone(pairs)} attacked alone${loss > 0 && alone(pairs) === 'nobody' ? ', by luck' : ''}.`,
   /** If every pair attacked together, the round shows nothing that speaks against the plan. */
   outcome: (pairs, { messages, loss }) =>
     pairs.some((pair) => attacking(pair) < 2) ? NONE : loss === 0 ? '1' : `${messages}`,
   story,
+  labels,
   concept,
   personalResult: ({ reported }, pair) => {
     if (attacking(pair) === 2) return 'You and your partner both attacked, and won.';

@@ -1,8 +1,12 @@
-import type { Concept, Story, StoryBuilder } from '../lab.ts';
-import type { LabTypes } from './generals.ts';
+import type { Concept, Story, StoryBuilder, Labels } from '../lab.ts';
+import { type LabTypes, RIDE_MS } from './generals.ts';
 
 /** The messenger that was caught or late, if there was one, and what the pair did at dawn. */
-export const story: StoryBuilder<LabTypes> = (pair, { messages, nameOf }, settings): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (
+  pair,
+  { messages, reports, nameOf },
+  settings,
+): Story<LabTypes> | string => {
   const { messages: last, isLate, loss } = settings;
   const [first] = messages;
   const [a, b] = pair.map(({ at }) => at.attacks);
@@ -17,7 +21,17 @@ export const story: StoryBuilder<LabTypes> = (pair, { messages, nameOf }, settin
   const isLost = caught >= 0 || isLate;
 
   const moments: Story<LabTypes>['moments'][number][] = [];
-  if (first && number > 1 && (attackers.length === 1 || !isLost))
+  // Without a tap, a general decides at dawn, by the plan. By then, all messengers have had time to arrive.
+  const plannedAt = (first?.sentAt ?? reports[0]?.at ?? 0) + last * RIDE_MS;
+  const hasty = pair.filter(({ at }) => at.attacks! < plannedAt);
+  if (hasty[0]) {
+    const choice = hasty[0].reported.attacks ? 'attack' : 'stay at home';
+    moments.push([
+      hasty[0].id,
+      hasty[0].at.attacks!,
+      `The plan: attack after message ${last}. But ${nameOf(hasty[0].id)} chose to ${choice} at once.`,
+    ]);
+  } else if (first && number > 1 && (attackers.length === 1 || !isLost))
     moments.push([pair[0].id, first.sentAt, `The plan: exchange ${last} messages, then attack.`]);
   const sentAt = messages[number - 1]?.sentAt ?? sender.at.sent;
   if (isLost && sentAt !== undefined) {
@@ -30,9 +44,12 @@ export const story: StoryBuilder<LabTypes> = (pair, { messages, nameOf }, settin
       ? ' No messenger could be caught.'
       : ` But ${name} couldn’t know that message ${number} had arrived.`;
   const says = {
-    0: isLost ? `They had planned to attack after message ${last}. So both stayed at home.` : 'Both stayed at home.',
+    0:
+      isLost && hasty.length === 0
+        ? `They had planned to attack after message ${last}. So both stayed at home. Had only that last one been caught, its sender would have attacked alone.`
+        : 'Both stayed at home.',
     1:
-      attackers[0] === sender && isLost
+      attackers[0] === sender && isLost && (number === last || !hasty.includes(sender))
         ? `${name} couldn’t know that, and attacked alone.`
         : `${nameOf(attackers[0]?.id ?? sender.id)} attacked alone.`,
     2: `Both attacked, and won.${unknown}`,
@@ -43,8 +60,10 @@ export const story: StoryBuilder<LabTypes> = (pair, { messages, nameOf }, settin
     who: [pair[0].id, pair[1].id],
     messages,
     moments,
-    words: { plan: (message) => `message ${messages.indexOf(message) + 1}` },
-    shows: (_id, { attacks, came, sent }) => {
+    keyMessages: messages,
+    shows: (id, { attacks, came, sent }) => {
+      if (attacks !== undefined && hasty.some((one) => one.id === id))
+        return attacks ? 'chose to attack' : 'chose to stay home';
       if (attacks !== undefined) return attacks ? 'attacks' : 'stays home';
       return came === last ? `got message ${last}` : sent === last ? `sent message ${last}` : `no message ${last} yet`;
     },
@@ -58,3 +77,5 @@ export const concept = ({ loss, isLate }: LabTypes['settings']): Concept => ({
   href: 'https://en.wikipedia.org/wiki/Two_Generals%27_Problem',
   source: 'Gray, Notes on Data Base Operating Systems, 1978',
 });
+
+export const labels: Labels<LabTypes> = { plan: ({ number }) => `message ${number}` };

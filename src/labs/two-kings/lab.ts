@@ -3,7 +3,7 @@ import { isComplete, between, oneOf, right, type Group, type Lab, type PlayerVie
 import { always, eventually } from '../property.ts';
 import { elections } from './elections.ts';
 import type { LabTypes } from './member.ts';
-import { concept, story } from './story.ts';
+import { concept, story, labels } from './story.ts';
 
 /** How long the leader is down: long enough for another one to take over. */
 const DOWN_MS = 5_000;
@@ -197,6 +197,7 @@ export default {
     return leaders.length > 1 ? 'Both' : isOld ? 'The old leader' : 'A new one';
   },
   story,
+  labels,
   concept,
   personalResult: ({ id, reported, at }, all) => {
     const old = fallen(all);

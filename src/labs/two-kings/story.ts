@@ -1,4 +1,4 @@
-import type { Concept, Story, StoryBuilder } from '../lab.ts';
+import type { Concept, Story, StoryBuilder, Labels } from '../lab.ts';
 import type { LabTypes } from './member.ts';
 
 /** How long there have been two leaders when the picture says so. */
@@ -121,4 +121,11 @@ export const concept = ({ by, breaks, asks }: LabTypes['settings']): Concept => 
         read,
         href: 'https://raft.github.io/raft.pdf',
       };
+};
+
+export const labels: Labels<LabTypes> = {
+  leads: 'I lead',
+  heartbeat: ({ term }) => `I lead, term ${term}`,
+  vote: ({ term }) => `vote for me, term ${term}`,
+  'vote-answer': ({ yes }) => (yes ? 'yes' : 'no'),
 };

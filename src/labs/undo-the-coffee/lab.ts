@@ -1,7 +1,7 @@
 import { oneOf, right, type Choice, type Group, type Lab } from '../lab.ts';
 import { always } from '../property.ts';
 import { saga, type LabTypes } from './saga.ts';
-import { concept, story } from './story.ts';
+import { concept, story, labels } from './story.ts';
 
 /** How long the barista is down. */
 const DOWN_MS = 5_000;
@@ -76,16 +76,17 @@ export default {
     const half = teams.filter(isHalf).length;
     if (half > 0) return `${half} of ${teams.length} orders ended half done.`;
     const completed = teams.filter((team) => count(team, 'done') > 0).length;
-    const orders = ['', 'The order was', 'Both orders were'][teams.length] ?? `All ${teams.length} orders were`;
+    const orders = teams.length === 1 ? 'The order was' : 'Each order was';
     const ends =
       completed === 0 || completed === teams.length
         ? `${orders} ${completed > 0 ? 'completed' : 'undone'}`
         : `${completed} of ${teams.length} orders ${completed === 1 ? 'was' : 'were'} completed, and the others undone`;
-    return `${ends}. Until then, customers could see half an order.`;
+    return `For a while, customers could see half an order. Then ${ends[0]!.toLowerCase()}${ends.slice(1)}.`;
   },
   /** Everyone can see half an order as soon as one step is done and the next one isn’t. */
   outcome: () => 'Half an order',
   story,
+  labels,
   concept,
   personalResult: ({ reported: { state } }, team) => {
     if (isHalf(team)) return 'Your order ended half done.';

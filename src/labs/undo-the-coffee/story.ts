@@ -1,8 +1,13 @@
-import type { Concept, Story, StoryBuilder } from '../lab.ts';
+import type { Concept, Story, StoryBuilder, Labels } from '../lab.ts';
 import type { LabTypes } from './saga.ts';
 
 const PARTS = ['the front desk', 'the barista', 'the till', 'the courier'];
-const MAKE = ['order', 'coffee', 'payment', 'delivery'];
+const STEPS = [
+  { done: 'order taken', refused: 'no order: refused', undone: 'no order: cancelled' },
+  { done: 'coffee made', refused: 'no coffee: no beans', undone: 'no coffee: poured away' },
+  { done: 'card charged', refused: 'no payment: card refused', undone: 'no payment: refunded' },
+  { done: 'delivered', refused: 'not delivered', undone: 'not delivered' },
+];
 
 /** Shows what a customer could see halfway, and how the order ended. */
 export const story: StoryBuilder<LabTypes> = (
@@ -37,9 +42,10 @@ export const story: StoryBuilder<LabTypes> = (
   return {
     who: team.map(({ id }, i) => [id, PARTS[i]!]),
     messages: messages.filter((each) => /^(un)?do$/.test(each.type) && isFirst(each)),
+    cut: { says: 'a customer looks', at: team.map(({ id }) => [id, (made.at + second.at) / 2]) },
     shows: (id, { state }) => {
-      const makes = MAKE[team.findIndex((one) => one.id === id)]!;
-      return state === undefined ? null : state === 'done' ? makes : `no ${makes}`;
+      const step = STEPS[team.findIndex((one) => one.id === id)];
+      return Object.entries(step ?? {}).find(([name]) => name === state)?.[1] ?? null;
     },
     moments: [
       [
@@ -73,3 +79,5 @@ export const concept = ({ conductor }: LabTypes['settings']): Concept => ({
   read: 'Garcia-Molina and Salem, Sagas, 1987',
   href: 'https://www.cs.cornell.edu/andru/cs711/2002fa/reading/sagas.pdf',
 });
+
+export const labels: Labels<LabTypes> = { do: 'your turn', undo: 'undo it' };

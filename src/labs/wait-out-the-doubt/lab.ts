@@ -2,7 +2,7 @@ import type { Milliseconds } from '../../vocabulary.ts';
 import { anyOf, oneOf, right, type Group, type Lab, type Measure } from '../lab.ts';
 import { always } from '../property.ts';
 import { commitWait, WAITS, type LabTypes } from './commit-wait.ts';
-import { concept, story } from './story.ts';
+import { concept, story, labels } from './story.ts';
 
 /** How long it takes to pass the chalk to the next writer. */
 const HAND_OVER_MS = 45;
@@ -69,15 +69,21 @@ export default {
   }),
   badge: ({ holds, isLater }) => (holds ? 'lock' : isLater === undefined ? null : isLater ? 'green' : 'red'),
   result: ([all], settings) => {
-    const wrong = followers(all).filter(({ reported }) => !reported.isLater).length;
-    const waitedMs = all.reduce((sum, { reported }) => sum + (reported.wait ?? 0), 0) * settings.errorMs;
-    return wrong > 0
-      ? `${wrong} of ${followers(all).length} writes got an earlier time than the one before. Your clocks were up to ${seconds(apartMs(all, settings))} apart.`
-      : `Every write got a later time than the one before. You waited ${(waitedMs / 1_000).toFixed(1)} s in total.`;
+    const enough = seconds(2 * settings.errorMs);
+    const patient = followers(all).filter(({ reported }) => reported.waited === 2);
+    const hasty = followers(all).filter((writer) => !patient.includes(writer));
+    const wrongOf = (some: typeof hasty) => some.filter(({ reported }) => !reported.isLater).length;
+    if (wrongOf(patient) > 0)
+      return `Even after a wait of ${enough}, ${wrongOf(patient)} of ${patient.length} writes got an earlier time than the one before.`;
+    if (hasty.length === 0) return `You waited ${enough} each, and every write got a later time than the one before.`;
+    if (wrongOf(hasty) === 0)
+      return `Every write got a later time than the one before. After waits of less than ${enough}, that was luck.`;
+    return `After a wait of less than ${enough}, ${wrongOf(hasty)} of ${hasty.length} writes got an earlier time than the one before.`;
   },
   /** A wait is enough if it’s as long as two clocks are apart. */
   outcome: ([all], settings) => seconds(settings.errorMs * (apartMs(all, settings) > settings.errorMs ? 2 : 1)),
   story,
+  labels,
   concept,
   personalResult: ({ place, reported }, all) => {
     const next = all.find((other) => other.place > place)?.reported.isLater;

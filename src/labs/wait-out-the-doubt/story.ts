@@ -1,6 +1,8 @@
 import type { Milliseconds } from '../../vocabulary.ts';
-import type { Concept, Story, StoryBuilder } from '../lab.ts';
+import { type Concept, type Story, type StoryBuilder, type Labels, bodyOf } from '../lab.ts';
 import type { LabTypes } from './commit-wait.ts';
+import { minutesAndSeconds } from '../label.ts';
+import type { Diagram } from '../../room/diagram.ts';
 
 /** Two writers in turn whose clocks disagreed most, and whether the wait between them was enough. */
 export const story: StoryBuilder<LabTypes> = (
@@ -31,17 +33,39 @@ export const story: StoryBuilder<LabTypes> = (
   const waited = before.reported.wait ? `waited ${seconds(before.reported.wait * errorMs)}` : 'didn’t wait';
   const end =
     laterMs > 0
-      ? `. Thanks to the wait, ${other}’s write still got a later time.`
-      : `, so ${other}’s write got a time ${seconds(laterMs)} earlier than ${name}’s.`;
+      ? `Thanks to the wait, ${other}’s write got a later time.`
+      : `${other} wrote later, but got a time ${seconds(laterMs)} earlier than ${name}’s.`;
+  const stamp = bodyOf(chalk, 'chalk')?.at;
+  const readingOf = (writer: typeof next, firstStamp: Milliseconds) => {
+    const at = firstStamp - before.fastBy + writer.at - before.at;
+    const event = `${nameOf(writer.id)} writes ${writer === before ? 'first' : 'second'}`;
+    return {
+      event,
+      at,
+      reads: at + writer.fastBy,
+      note: `clock ${clockOf(writer)}`,
+      uncertaintyMs: errorMs,
+      isWrong: writer === before && laterMs <= 0,
+    };
+  };
+  const diagram: Diagram | undefined =
+    stamp === undefined
+      ? undefined
+      : {
+          kind: 'clocks',
+          belief: 'What their clocks say',
+          readings: [readingOf(before, stamp), readingOf(next, stamp)],
+          verdict: `Each clock may be ${seconds(errorMs)} fast or slow (the bars), so two may be ${seconds(2 * errorMs)} apart. Only a wait of ${seconds(2 * errorMs)} is always enough.`,
+        };
   return {
     who: [before, next].map((one) => [one.id, `clock ${clockOf(one)}`] as const),
     messages: [chalk],
-    words: { chalk: 'your turn' },
+    diagram,
     shows: (id, { holds }) => (holds && id === before.id && before.reported.wait ? 'waiting' : null),
     moments: [
       [before.id, before.at, `${name} wrote. ${name}’s clock was ${clockOf(before)}.`],
       [before.id, chalk.sentAt, `${name} ${waited}. Then it was ${other}’s turn.`],
-      [next.id, next.at, `${other}’s clock was ${clockOf(next)}${end}`],
+      [next.id, next.at, end],
     ],
   };
 };
@@ -54,3 +78,5 @@ export const concept = (): Concept => ({
   read: 'Corbett et al., Spanner: Google’s Globally-Distributed Database, 2012',
   href: 'https://www.usenix.org/conference/osdi12/technical-sessions/presentation/corbett',
 });
+
+export const labels: Labels<LabTypes> = { chalk: ({ at }) => `I wrote at ${minutesAndSeconds(at)}` };

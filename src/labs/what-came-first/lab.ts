@@ -1,7 +1,7 @@
 import { isComplete, anyOf, oneOf, outOf, right, type Group, type Lab } from '../lab.ts';
 import { always } from '../property.ts';
 import { ORDERS, stamps, type LabTypes } from './stamps.ts';
-import { concept, story } from './story.ts';
+import { concept, story, labels } from './story.ts';
 import type { Order } from './vector.ts';
 
 const AHEAD_MS = 1_000;
@@ -93,11 +93,13 @@ export default {
   },
   badge: ({ guess, order }) => (guess === undefined ? null : guess === order ? 'green' : 'red'),
   hasResult: (all) => all.some(({ reported }) => reported.answers),
-  result: ([all]) => {
+  result: ([all], { clocks }) => {
     const answers = reversed(all, 'byWall');
-    return answers.length === 0
-      ? 'Somebody left, so nobody can say what the clocks did.'
-      : `By timestamp, ${answers.filter(Boolean).length} of ${answers.length} answers came before their questions.`;
+    if (answers.length === 0) return 'Somebody left, so nobody can say what the clocks did.';
+    const misled = all.filter(({ reported }) => reported.byWall);
+    const isFastOne = clocks === 'one ahead' && misled.length > 0 && misled.every(({ secret }) => secret.one > 0);
+    const which = isFastOne ? ': those to the node with the fast clock' : '';
+    return `By timestamp, ${answers.filter(Boolean).length} of ${answers.length} answers came before their questions${which}.`;
   },
   outcome: ([all], { clocks }) => {
     if (clocks === 'one ahead') {
@@ -111,6 +113,7 @@ export default {
     return Object.entries(SHARES).sort((a, b) => farOff(a) - farOff(b))[0]![0];
   },
   story,
+  labels,
   concept,
   personalResult: ({ reported: { guess, order } }) =>
     order === undefined

@@ -1,6 +1,16 @@
 import type { Milliseconds } from '../../vocabulary.ts';
-import { type Concept, isComplete, type PlayerView, type Story, type StoryBuilder } from '../lab.ts';
+import {
+  type Concept,
+  isComplete,
+  type PlayerView,
+  type Story,
+  type StoryBuilder,
+  type Labels,
+  bodyOf,
+} from '../lab.ts';
 import type { LabTypes } from './stamps.ts';
+import { minutesAndSeconds } from '../label.ts';
+import type { Diagram } from '../../room/diagram.ts';
 
 /** Devices whose clocks are set automatically agree at least this well. */
 const USUAL_SKEW_MS: Milliseconds = 100;
@@ -35,10 +45,38 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { clock
   };
   const [name, other] = [nameOf(asker.id), nameOf(answerer.id)];
   const earlier = seconds(earlierMs) === '0 s' ? 'a little' : seconds(earlierMs);
+  const [askedAt, answeredAt] = [bodyOf(asked, 'ask')?.at.wall, bodyOf(answered, 'ask-answer')?.at.wall];
+  // The upper axis is set by the answerer's clock, less the error that the lab has added to it.
+  const trueAnswerAt = (answeredAt ?? 0) - (isExplained ? fastBy(answerer) : 0);
+  const diagram: Diagram | undefined =
+    askedAt === undefined || answeredAt === undefined
+      ? undefined
+      : {
+          kind: 'clocks',
+          belief: 'What the timestamps say',
+          readings: [
+            {
+              event: `${name} asks`,
+              at: trueAnswerAt - (answered.sentAt - asked.sentAt),
+              reads: askedAt,
+              note: `${name}’s clock is ${clockOf(asker)}`,
+              isWrong: true,
+            },
+            {
+              event: `${other} answers`,
+              at: trueAnswerAt,
+              reads: answeredAt,
+              note: `${other}’s clock is ${clockOf(answerer)}`,
+              isWrong: false,
+            },
+          ],
+          verdict:
+            'Each stamped the time from its own clock. Sorted by timestamp, the answer comes before its question.',
+        };
   return {
+    diagram,
     who: [asker, answerer].map((node) => [node.id, `clock ${clockOf(node)}`] as const),
     messages: [asked, answered],
-    words: { ask: 'question', 'ask-answer': 'answer' },
     moments: [
       [asker.id, asked.sentAt, `${name} asked ${other} a question. ${name}’s clock was ${clockOf(asker)}.`],
       [answerer.id, answered.sentAt, `${other} answered at once. ${other}’s clock was ${clockOf(answerer)}.`],
@@ -55,3 +93,8 @@ export const concept = (): Concept => ({
   read: 'Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, 1978',
   href: 'https://lamport.azurewebsites.net/pubs/time-clocks.pdf',
 });
+
+export const labels: Labels<LabTypes> = {
+  ask: ({ at }) => `question, at ${minutesAndSeconds(at.wall)}`,
+  'ask-answer': ({ at }) => `answer, at ${minutesAndSeconds(at.wall)}`,
+};

@@ -1,7 +1,7 @@
 import { meanOf, sumOf, anyOf, oneOf, right, type Group, type Lab, type Measure, type PlayerView } from '../lab.ts';
 import { always } from '../property.ts';
 import { quorum, RELOADS, REPAIR_ASKS, REPLICAS, type LabTypes } from './quorum.ts';
-import { authorsOf, concept, story } from './story.ts';
+import { authorsOf, concept, story, labels } from './story.ts';
 
 type Settings = LabTypes['settings'];
 
@@ -147,6 +147,7 @@ export default {
     return `${Math.round(meanOf(holdersOf(all)))}`;
   },
   story,
+  labels,
   concept,
   personalResult: (self) =>
     reloadsOf(self) === 0

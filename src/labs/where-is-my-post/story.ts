@@ -1,6 +1,8 @@
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import type { Concept, Group, Message, Past, PlayerView, Story, StoryBuilder } from '../lab.ts';
+import type { Concept, Group, Message, Past, PlayerView, Story, StoryBuilder, Labels } from '../lab.ts';
 import { replicasOf, type LabTypes } from './quorum.ts';
+import { holdings, marked, missing, plain, row, wrong } from '../holdings.ts';
+import type { Diagram } from '../../room/diagram.ts';
 
 /** Nodes whose posts are kept by others that are all still here. */
 export const authorsOf = (all: Group<LabTypes>) =>
@@ -110,12 +112,7 @@ export const story: StoryBuilder<LabTypes> = (all, past, { has, reloads: way }):
   return {
     who: [id, ...new Set(asked)].slice(0, 5),
     messages: [...writes, ...shown.flatMap((reload) => reload.messages)],
-    words: {
-      write: 'my post',
-      read: 'have it?',
-      'read-answer': (answer) =>
-        shown.some(({ had, messages }) => messages.includes(answer) && had.includes(answer.from)) ? 'yes' : 'no',
-    },
+    diagram: way === 'ask any' ? replicasDiagram(replicasOf(all[0].group, id), writes, shown, nameOf) : undefined,
     shows: (one, { found, keeps }) => {
       if (one !== id) return keeps?.includes(id) ? 'has the post' : 'no post';
       return found?.length ? (found.at(-1) === 0 ? 'no post' : 'sees the post') : null;
@@ -145,6 +142,40 @@ function reloadsOf({ id, reported }: PlayerView<LabTypes>, { messages, reports }
   });
 }
 
+/** Which of its replicas have a post, and whom each reload asked. */
+function replicasDiagram(
+  replicas: readonly NodeId[],
+  writes: readonly Message<LabTypes>[],
+  reloads: readonly Reload[],
+  nameOf: Past<LabTypes>['nameOf'],
+): Diagram {
+  const hasPost = (id: NodeId) => writes.some(({ to }) => to === id);
+  const lacking = replicas.filter((id) => !hasPost(id)).length;
+  const answerOf = (id: NodeId, { had, lacked }: Reload) => {
+    if (had.includes(id)) return marked('asked: yes');
+    return lacked.includes(id) ? wrong('asked: no') : null;
+  };
+  return holdings({
+    title: '',
+    columns: ['Has the post?', ...reloads.map((_reload, nth) => (nth === 0 ? 'One reload' : 'The next reload'))],
+    rows: replicas.map((id) =>
+      row(
+        nameOf(id),
+        hasPost(id) ? plain('has it') : missing('not yet'),
+        ...reloads.map((reload) => answerOf(id, reload)),
+      ),
+    ),
+    totals: [
+      `${replicas.length - lacking} of ${replicas.length}`,
+      ...reloads.map(({ had }) => (had.length > 0 ? 'The post is there' : 'The post is gone')),
+    ],
+    verdict:
+      lacking === 0
+        ? 'All have the post, so asking one is enough.'
+        : `You may happen to ask only the ${lacking} without the post. Ask ${lacking + 1}, and one of them must have it.`,
+  });
+}
+
 const DYNAMO = {
   read: 'DeCandia et al., Dynamo, section 4.5, 2007',
   href: 'https://www.allthingsdistributed.com/files/amazon-dynamo-sosp2007.pdf',
@@ -164,3 +195,9 @@ export const concept = ({ reloads }: LabTypes['settings']): Concept =>
     },
     repair: { name: 'read repair', ...DYNAMO },
   })[reloads];
+
+export const labels: Labels<LabTypes> = {
+  write: 'my post',
+  read: 'have it?',
+  'read-answer': ({ has }) => (has ? 'yes' : 'no'),
+};

@@ -1,6 +1,6 @@
 import { isComplete, oneOf, right, type Group, type Lab, type PlayerView } from '../lab.ts';
 import { beliefs, type LabTypes } from './beliefs.ts';
-import { concept, story } from './story.ts';
+import { concept, story, labels } from './story.ts';
 
 type Settings = LabTypes['settings'];
 
@@ -63,6 +63,7 @@ export default {
     return leads === false ? 'Those who can still hear it' : 'Nobody';
   },
   story,
+  labels,
   concept,
   links: (all, settings) =>
     followersOf(all).flatMap((follower) => {

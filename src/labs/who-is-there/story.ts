@@ -1,4 +1,4 @@
-import type { Concept, Story, StoryBuilder } from '../lab.ts';
+import type { Concept, Story, StoryBuilder, Labels } from '../lab.ts';
 import type { LabTypes } from './beliefs.ts';
 
 /** A follower that can't hear the leader, and how the leader learnt what the majority had decided. */
@@ -26,7 +26,6 @@ export const story: StoryBuilder<LabTypes> = (
   return {
     who: [...new Set([deaf.id, leader.id, news?.from ?? leader.id])],
     messages: [...lost, ...(news ? [news] : [])],
-    words: { beat: 'I’m here' },
     shows: (id, { leads, isDead }) => {
       if (id === leader.id) return leads ? 'leads' : 'steps down';
       return isDead === undefined ? null : `says: ${name} is ${isDead ? 'dead' : 'alive'}`;
@@ -52,4 +51,9 @@ export const concept = ({ deaf, cut }: LabTypes['settings']): Concept => {
     read,
     href,
   };
+};
+
+export const labels: Labels<LabTypes> = {
+  beat: ({ against }) => (against > 0 ? `${against} say you’re dead` : 'I’m here'),
+  vote: ({ isDead }) => (isDead ? 'it’s dead' : 'it’s alive'),
 };

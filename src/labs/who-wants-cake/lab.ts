@@ -1,7 +1,7 @@
 import { isComplete, anyOf, oneOf, right, type Group, type Lab, type PlayerView } from '../lab.ts';
 import { always } from '../property.ts';
 import { CAKE, chat, CLEANING, ME, type LabTypes } from './chat.ts';
-import { concept, story } from './story.ts';
+import { concept, story, labels } from './story.ts';
 
 /** Everyone taps within two seconds, so nobody hears of the others in time. */
 const SLOW_MS = 2_500;
@@ -83,7 +83,7 @@ export default {
   result: ([all], { order }) => {
     const called = all.filter(({ reported }) => reported.called).length;
     if (wrong(all) > 0)
-      return `${called} of you wanted the cake. On ${wrong(all)} phones, they have offered to clean up.`;
+      return `${called} of you said ‘${ME}’ to the cake. But on ${wrong(all)} ${wrong(all) === 1 ? 'phone' : 'phones'}, it looks like an offer to clean up.`;
     if (owners(all) > 1) return `${owners(all)} of you were first on some phone, and think that the cake is theirs.`;
     return order === 'one list'
       ? 'All phones show the same list, so everyone knows whose cake it is.'
@@ -95,6 +95,7 @@ export default {
     return owners(all) === all.filter(({ reported }) => reported.called).length ? ALL : '2';
   },
   story,
+  labels,
   concept,
   personalResult: ({ id, place, reported }, all) => {
     if (reported.wrong) return 'On your phone, they had offered to clean up, and you sent somebody to do it.';

@@ -1,5 +1,8 @@
-import type { Concept, Story, StoryBuilder } from '../lab.ts';
-import { ME, type LabTypes } from './chat.ts';
+import type { Concept, Story, StoryBuilder, Labels } from '../lab.ts';
+import { ME, type LabTypes, CAKE, CLEANING } from './chat.ts';
+import { holdings, marked, plain, row, wrong } from '../holdings.ts';
+import type { Diagram, HoldingsItem } from '../../room/diagram.ts';
+import type { Milliseconds } from '../../vocabulary.ts';
 
 /** Somebody who wanted cake, and a phone on which that meant something else. */
 export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { order }): Story<LabTypes> | string => {
@@ -23,7 +26,6 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { order
     return {
       who: [winner.id, [asker.id, 'sorts the list'], loser.id],
       messages: [call, ...between(loser.id, asker.id).slice(0, 1), news],
-      words: { pass: ME, message: `${a} was first` },
       shows,
       moments: [
         [winner.id, call.sentAt, `${a} and ${b} want the cake. Both tell ${sorter}.`],
@@ -47,12 +49,13 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { order
     return 'Every question was quicker than its answers this time. Play it again.';
   const [name, other] = [nameOf(caller.id), nameOf(reader.id)];
   const rival = callers.find(({ id, reported }) => id !== caller.id && reported.first === id);
-  const words: Story<LabTypes>['words'] = { message: ({ from }) => (from === asker.id ? 'cake?' : ME) };
+
   if (order === 'as it comes')
     return {
       who: [[asker.id, 'asks about cake'], caller.id, reader.id],
       messages: [call, question, ...between(asker.id, caller.id).slice(0, 1)],
-      words,
+      wrongMessages: [question],
+      diagram: chatsDiagram(nameOf(asker.id), name, other, question.arrivesAt! - call.arrivesAt!),
       shows,
       moments: [
         [caller.id, call.sentAt, `${name} wants the cake, and says so.`],
@@ -63,7 +66,6 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { order
   return {
     who: [[asker.id, 'asks about cake'], ...(rival ? [rival.id] : []), caller.id, reader.id],
     messages: [call, question],
-    words,
     shows,
     moments: [
       ...(rival
@@ -89,6 +91,25 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { order
   };
 };
 
+/** The same three messages on two phones. Those of others who called are left out. */
+function chatsDiagram(asker: string, caller: string, reader: string, lateMs: Milliseconds): Diagram {
+  const [cleaning, cake, call] = [`${asker}: ‘${CLEANING}’`, `${asker}: ‘${CAKE}’`, `${caller}: ‘${ME}’`];
+  const chatOf = (owner: string, lines: readonly HoldingsItem[], verdict: string) => ({
+    title: `${owner}’s phone`,
+    columns: ['In the order of arrival'],
+    rows: lines.map((line, nth) => row(`${nth + 1}.`, line)),
+    verdict,
+  });
+  return holdings(
+    chatOf(caller, [plain(cleaning), plain(cake), marked(call)], `Here, ${caller} wants the cake.`),
+    chatOf(
+      reader,
+      [plain(cleaning), marked(call), wrong(cake)],
+      `Here, ${caller} offers to clean up: the question was slow, and came ${Math.round(lateMs / 1_000)} seconds after its answer.`,
+    ),
+  );
+}
+
 const READ = {
   read: 'Kleppmann, Distributed Systems lecture notes, chapter 4',
   href: 'https://www.cl.cam.ac.uk/teaching/2122/ConcDisSys/dist-sys-notes.pdf',
@@ -103,4 +124,9 @@ export const concept = ({ order }: LabTypes['settings']): Concept => {
         more: 'causal order means that no answer is shown before its question',
         ...READ,
       };
+};
+
+export const labels: Labels<LabTypes> = {
+  message: ({ says }) => (says === CAKE ? 'cake?' : says),
+  pass: ({ says }) => says,
 };

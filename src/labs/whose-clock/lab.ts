@@ -1,7 +1,7 @@
 import { MS_A_DAY_PER_PPM } from '../../clocks/clock-sync.ts';
 import { meanOf, type Group, type Lab, oneOf, type Question, right, type PlayerView, textOf } from '../lab.ts';
 import { clocks, SET_BACK_MS, SLOWER_MS, type LabTypes, WATCH_SECONDS } from './clocks.ts';
-import { concept, errorOf, ms, seconds, story, sureOf } from './story.ts';
+import { concept, errorOf, ms, seconds, story, sureOf, labels } from './story.ts';
 
 type Asked = LabTypes['settings']['measures'];
 
@@ -124,8 +124,8 @@ export default {
       const most = Math.max(...sure.map(({ reported }) => Math.abs(reported.ppm!)));
       return `${sure.length} of you could tell whose clock runs faster. The largest difference was ${aDay(most)}.`;
     }
-    const set = askersOf(all).filter(({ reported }) => reported.sets).length;
-    return `You misjudged your clocks by ${ms(meanOf(errorsOf(all)))}. ${set === 0 ? 'None' : set} of you adjusted them${set === 0 ? '' : ' and made them wrong'}.`;
+
+    return `Replies took ${SLOWER_MS} ms longer than questions, so you misjudged your clocks by ${ms(meanOf(errorsOf(all)))}.`;
   },
   outcome: ([all], { measures }) => {
     const texts = QUESTIONS[measures].answers.map(textOf);
@@ -139,6 +139,7 @@ export default {
     return texts.sort((a, b) => off(a) - off(b))[0]!;
   },
   story,
+  labels,
   concept,
   personalResult: (self) => {
     const { place, reported } = self;

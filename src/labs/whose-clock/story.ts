@@ -1,6 +1,17 @@
-import type { Concept, Group, PlayerView, Story, StoryBuilder } from '../lab.ts';
+import {
+  type Concept,
+  type Group,
+  type PlayerView,
+  type Story,
+  type StoryBuilder,
+  type Labels,
+  bodyOf,
+} from '../lab.ts';
 import { messagesBetween } from '../story.ts';
 import { SET_BACK_MS, type LabTypes } from './clocks.ts';
+import { minutesAndSeconds } from '../label.ts';
+import type { Diagram } from '../../room/diagram.ts';
+import type { Milliseconds } from '../../vocabulary.ts';
 
 /** How far the slow reply has misled this node. Undefined until it has measured twice. */
 export const errorOf = ({ reported: { before, after } }: PlayerView<LabTypes>) =>
@@ -40,8 +51,8 @@ export const story: StoryBuilder<LabTypes> = (all, past, { measures }): Story<La
   return {
     who: [asker.id, [clock.id, 'the other clock']],
     messages: [question, reply],
-    words: { time: 'question', 'time-answer': 'reply' },
     shows: () => null,
+    diagram: isStep ? undefined : roundTripDiagram(name, bodyOf(reply, 'time-answer')?.answered, there, back),
     moments: isStep
       ? [
           [
@@ -64,11 +75,43 @@ export const story: StoryBuilder<LabTypes> = (all, past, { measures }): Story<La
           [
             asker.id,
             reply.arrivesAt!,
-            `${name} only saw the total, ${ms(there + back)}, and assumed half each way. So ${name} was off by ${ms(errorOf(asker)!)}.`,
+            `${name} only saw the total, ${ms(there + back)}, and assumed half each way. So ${name} was off by ${ms(Math.abs(back - there) / 2)}.`,
           ],
         ],
   };
 };
+
+/**
+ * A round trip as it was, and as its asker assumes it. The axes show the other clock's time.
+ *
+ * @param readAt what the other clock showed
+ */
+function roundTripDiagram(
+  name: string,
+  readAt: Milliseconds | undefined,
+  thereMs: Milliseconds,
+  backMs: Milliseconds,
+): Diagram | undefined {
+  if (readAt === undefined) return undefined;
+  const [askedAt, heardAt, halfMs] = [readAt - thereMs, readAt + backMs, (thereMs + backMs) / 2];
+  return {
+    kind: 'clocks',
+    belief: `What ${name} assumes`,
+    readings: [
+      { event: `${name} asks`, at: askedAt, reads: askedAt, note: '', isWrong: false },
+      {
+        event: 'The other clock is read',
+        at: readAt,
+        reads: askedAt + halfMs,
+        note: `halfway: ${ms(Math.abs(backMs - thereMs) / 2)} wrong`,
+        uncertaintyMs: halfMs,
+        isWrong: true,
+      },
+      { event: 'The reply arrives', at: heardAt, reads: heardAt, note: '', isWrong: false },
+    ],
+    verdict: `The other clock was read at some point of the round trip (the bar). ${name} can’t know when, and guesses the middle.`,
+  };
+}
 
 const CONCEPTS: { readonly [measures in LabTypes['settings']['measures']]: Concept } = {
   'how wrong it is': {
@@ -89,3 +132,8 @@ export const concept = ({ measures }: LabTypes['settings']): Concept => ({
   ...CONCEPTS[measures],
   source: 'Kleppmann, Designing Data-Intensive Applications, chapter 8',
 });
+
+export const labels: Labels<LabTypes> = {
+  time: 'what time is it?',
+  'time-answer': ({ answered }) => `it’s ${minutesAndSeconds(answered)}`,
+};

@@ -1,4 +1,4 @@
-import type { AnyLab, AnyLabTypes, Message, Past, Story } from '../../labs/lab.ts';
+import type { AnyLab, AnyLabTypes, Message, Past, Story, Labels } from '../../labs/lab.ts';
 import { drawStory } from '../../labs/story.ts';
 import { MAX_ARROWS, type StoryView } from '../../room/story.ts';
 import type { WhatIf } from '../../simulator/what-if.ts';
@@ -14,8 +14,8 @@ const AROUND_MS: Milliseconds = 60;
 /** How much is drawn before the first moment and after the last one, as a share of the time between them. */
 const MARGIN = 0.12;
 
-const yesOrNo = (message: object) => ((message as SentMessage).isYes ? 'yes' : 'no');
-const WORDS: NonNullable<Story<AnyLabTypes>['words']> = {
+const yesOrNo = ({ isYes }: Pick<SentMessage, 'isYes'>) => (isYes ? 'yes' : 'no');
+const labels: Labels<AnyLabTypes> = {
   vote: 'vote?',
   append: 'append',
   command: 'command',
@@ -36,18 +36,21 @@ export function storyOf({ broken, facts, group, nameOf }: ProjectRun): StoryView
   const during = group.messages.filter(
     ({ sentAt, arrivesAt }) => (arrivesAt ?? sentAt) > span.from && sentAt < span.to,
   );
-  const messages = mostRelevant(during, moments) as readonly Message<AnyLabTypes>[];
+  const messages = mostRelevant(during, moments).map((sent): Message<AnyLabTypes> => ({
+    ...sent,
+    body: { isYes: sent.isYes },
+  }));
   const past: Past<AnyLabTypes> = { messages, reports: reportsOf(facts, nameOf), nameOf };
   const story: Story<AnyLabTypes> = {
     who,
     messages,
     span,
-    words: WORDS,
+
     moments: moments.map(([{ id, at }, says]) => [id, at, says]),
     shows: (_id, reported) => (reported as { is: string }).is,
   };
   const trace = { runStatesDuring: (id: NodeId) => outagesOf(facts, id) };
-  const drawn = drawStory({ lab: {} as AnyLab, trace, rules: [], nameOf }, [], past, story);
+  const drawn = drawStory({ lab: { labels } as AnyLab, trace, rules: [], nameOf }, [], past, story);
   return { ...drawn, splits: splitsOf(group, span), others: 0 };
 }
 

@@ -37,7 +37,7 @@ type Reads = (
 
 const following: Reads = (_kind, { leader, term }, self, nameOf) => {
   if (leader === undefined) return null;
-  if (leader === null) return { is: 'no leader', says: 'hears no leader any more', about: null };
+  if (leader === null) return { is: 'no leader', says: 'hears no leader in time, and wants a new one', about: null };
   const name = nameOf(leader as NodeId);
   const about = `${leader} ${term}`;
   return leader === self
@@ -163,6 +163,7 @@ class RunTale {
           return part === undefined ? id : [id, part];
         }),
       messages,
+      wrongMessages: late ? messages.slice(0, 1) : [],
       moments,
       shows: (_id, { is }) => (is as string | null) ?? null,
     };
@@ -201,7 +202,19 @@ class RunTale {
       held.findLast((one) => one.node === node && one.at < at)?.is?.startsWith('leads');
     const after = waits.filter(({ at }) => at > (moment?.[1] ?? 0));
     const waiting = after.find((one) => !hasLed(one)) ?? after[0] ?? waits.at(-1);
-    const why = late && liar === null ? 'Messages keep being late. ' : '';
+    const overdue = late && liar === null ? this.overdue(waits.filter((one) => !hasLed(one))) : null;
+    const why = late && liar === null ? 'Messages keep being late, so nodes keep starting over. ' : '';
+    if (overdue) {
+      const { flight, misled } = overdue;
+      return {
+        moments: [
+          this.lateMoment(flight, end),
+          momentOf(misled, nameOf),
+          [misled.node, end, `${why}In the end, ${never}.`],
+        ],
+        late: flight,
+      };
+    }
     return {
       moments: [
         ...(moment ? [moment] : []),
@@ -210,6 +223,27 @@ class RunTale {
       ],
       late,
     };
+  }
+
+  /** A node that gave up on its leader while that leader's message was still on its way to it. */
+  private overdue(waits: readonly Held[]): { readonly flight: Flight; readonly misled: Held } | null {
+    const { held, end } = this.past;
+    const leadsAt = (id: NodeId, time: Milliseconds) =>
+      held.findLast(({ node, at }) => node === id && at <= time)?.is?.startsWith('leads');
+    for (const misled of waits) {
+      const flight = this.flights.find(
+        ({ from, to, sentAt, arrivesAt }) =>
+          to === misled.node && sentAt < misled.at - LATE_MS && (arrivesAt ?? end) > misled.at && leadsAt(from, sentAt),
+      );
+      if (flight) return { flight, misled };
+    }
+    return null;
+  }
+
+  private lateMoment({ from, to, sentAt, arrivesAt }: Flight, until: Milliseconds): Moment {
+    const { nameOf } = this.past;
+    const takes = `${arrivesAt === null ? 'more than ' : ''}${seconds((arrivesAt ?? until) - sentAt)}`;
+    return [from, sentAt, `${nameOf(from)}’s message to ${nameOf(to)} takes ${takes}.`];
   }
 
   /** Nodes that never came back. */
@@ -246,16 +280,7 @@ class RunTale {
       const [late] = this.flights
         .filter((one) => one.sentAt < until && msOf(one) > LATE_MS)
         .sort((a, b) => Number(b.to === misled) - Number(a.to === misled) || msOf(b) - msOf(a));
-      if (!late) return { moment: null, late: null };
-      const more = late.arrivesAt === null ? 'more than ' : '';
-      return {
-        moment: [
-          late.from,
-          late.sentAt,
-          `${nameOf(late.from)}’s message to ${nameOf(late.to)} takes ${more}${seconds(msOf(late))}.`,
-        ],
-        late,
-      };
+      return late ? { moment: this.lateMoment(late, until), late } : { moment: null, late: null };
     }
     const crashes = trace.between(since, until).filter(({ type }) => type === 'crash');
     const deaths = this.deaths().toSorted((a, b) => ids.indexOf(a.node) - ids.indexOf(b.node));

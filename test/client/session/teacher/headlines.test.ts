@@ -30,19 +30,26 @@ const HEADLINES: { readonly [lab: string]: readonly (readonly [sentence: RegExp,
   ],
   'did-it-arrive': [[/^(\d+) of you .* sold (\d+)/, ([buyers, sold]) => ({ sold: sold! / buyers! })]],
   'eight-fallacies': [
-    [/requests took ([\d.]+) s, .* ([\d.]+) s/, ([latency, oneCall]) => ({ latency: latency!, oneCall: oneCall! })],
+    [
+      /requests took ([\d.]+) seconds.* only (\d+\.\d)/,
+      ([latency, oneCall]) => ({ latency: latency!, oneCall: oneCall! }),
+    ],
   ],
   'fool-the-inspector': [
-    [/missed €(\d+)/, ([missed]) => ({ missed: missed! })],
-    [/counted €(\d+) twice/, ([twice]) => ({ twice: twice! })],
+    [/had €(\d+).* counted €(\d+)\. Some euros were missed\./, ([had, sum]) => ({ missed: had! - sum!, twice: 0 })],
+    [
+      /had €(\d+).* counted €(\d+)\. Some euros were counted twice/,
+      ([had, sum]) => ({ missed: 0, twice: sum! - had! }),
+    ],
+    [/Even the euros on their way/, () => ({ missed: 0, twice: 0 })],
   ],
   'many-hands': [[/^It took (\d+) seconds/, ([seconds]) => ({ seconds: seconds! })]],
   'one-lock-for-all': [[/^It took (\d+) notification/, ([flashes]) => ({ flashes: flashes! })]],
   'one-slow-in-twenty': [[/^(\d+) of (\d+) requests/, ([waited, all]) => ({ waited: waited! / all! })]],
   'pick-your-model': [
     [/: (\d+) of (\d+) .* ended with/, ([bad, runs]) => ({ safe: 1 - bad! / runs! })],
-    [/: none of (\d+) .* but (\d+) never/, ([runs, never]) => ({ safe: 1, live: 1 - never! / runs! })],
-    [/: all \d+ .* reached the goal/, () => ({ safe: 1, live: 1 })],
+    [/But (\d+) of (\d+) .* never/, ([never, runs]) => ({ safe: 1, live: 1 - never! / runs! })],
+    [/finished in all \d+/, () => ({ safe: 1, live: 1 })],
   ],
   rumours: [
     [/^(\d+) of you never/, ([leftOut]) => ({ leftOut: leftOut! })],
@@ -66,8 +73,8 @@ const HEADLINES: { readonly [lab: string]: readonly (readonly [sentence: RegExp,
     [/(?:more than|somebody had) (\d+) coats/, ([most]) => ({ most: most! })],
   ],
   'the-duel': [
-    [/(\d+) ballots? failed/, ([burned]) => ({ burned: burned! })],
-    [/No ballots failed/, () => ({ burned: 0 })],
+    [/outbid each other (\d+) times/, ([burned]) => ({ burned: burned!, none: 1 })],
+    [/only one was chosen/, () => ({ two: 0, none: 0 })],
   ],
   'the-lying-leader': [
     [/all honest lists are the same/, () => ({ split: 0 })],
@@ -75,12 +82,12 @@ const HEADLINES: { readonly [lab: string]: readonly (readonly [sentence: RegExp,
   ],
   'the-shared-board': [
     [/‘The last write wins’ lost (\d+)/, ([lww]) => ({ lww: lww! })],
-    [/Siblings and CRDTs lost none/, () => ({ siblings: 0, crdt: 0, yjs: 0 })],
+    [/The other ways of merging lost none/, () => ({ siblings: 0, crdt: 0, yjs: 0 })],
   ],
   'the-vanished-write': [
     [/(\d+) of \d+ writes are lost/, ([lost]) => ({ lost: lost! })],
     [/^None of your/, () => ({ lost: 0 })],
-    [/^The fast clock won/, () => ({ ahead: 1 })],
+    [/named by the fast clock.* other (\d+)/, ([others]) => ({ ahead: 1, lost: 3 * others! })],
   ],
   traitors: [
     [/in (\d+) of (\d+) groups? of three/, ([split, groups]) => ({ threes: split! / groups! })],
@@ -114,7 +121,7 @@ const HEADLINES: { readonly [lab: string]: readonly (readonly [sentence: RegExp,
   ],
   'who-wants-cake': [
     [/^(\d+) of you were first/, ([owners]) => ({ owners: owners! })],
-    [/On (\d+) phones/, ([wrong]) => ({ wrong: wrong! })],
+    [/on (\d+) phones?/, ([wrong]) => ({ wrong: wrong! })],
   ],
   'whose-clock': [[/misjudged your clocks by (\d+) ms/, ([error]) => ({ error: error! })]],
 };

@@ -1,0 +1,144 @@
+<script lang="ts">
+  import type { ClocksDiagram } from '#src/room/diagram.ts';
+  import { clockLayoutOf } from './clock-layout.ts';
+
+  /** When things really happened, above what clocks say. Lines that cross are events in the wrong order. */
+  const { diagram }: { diagram: ClocksDiagram } = $props();
+  const { byTruth, byClock } = $derived(clockLayoutOf(diagram));
+
+  const TRUTH_Y = 26;
+  const BELIEF_Y = 146;
+  const HEIGHT = 190;
+  /** The bars of uncertainty lie below each other, by this much. */
+  const RANGE_STEP = 9;
+
+  const percent = (share: number) => `${(100 * share).toFixed(2)}%`;
+  const colorOf = (isWrong: boolean) => (isWrong ? 'var(--alarm)' : 'var(--accent)');
+</script>
+
+<div class="axes">
+  <p class="axis">What really happened <span aria-hidden="true">→</span></p>
+  <ol class="truth">
+    {#each byTruth as { event, isWrong }, nth (nth)}<li style:color={colorOf(isWrong)}><b>{event}</b></li>{/each}
+  </ol>
+  <svg height={HEIGHT} aria-hidden="true">
+    <line class="time" x1="0" x2="100%" y1={TRUTH_Y} y2={TRUTH_Y} />
+    <line class="time" x1="0" x2="100%" y1={BELIEF_Y} y2={BELIEF_Y} />
+    {#each byTruth as { truth, belief, range, isWrong }, nth (nth)}
+      {@const rangeY = BELIEF_Y + RANGE_STEP * (nth + 1.5)}
+      <g style:color={colorOf(isWrong)}>
+        <line class="pointer" x1={percent(truth.textX)} y1="0" x2={percent(truth.x)} y2={TRUTH_Y} />
+        <line class="pointer" x1={percent(belief.textX)} y1={HEIGHT} x2={percent(belief.x)} y2={BELIEF_Y} />
+        {#if range}<line class="range" x1={percent(range.from)} x2={percent(range.to)} y1={rangeY} y2={rangeY} />{/if}
+        <line class="reading" x1={percent(truth.x)} y1={TRUTH_Y} x2={percent(belief.x)} y2={BELIEF_Y} />
+        <circle cx={percent(truth.x)} cy={TRUTH_Y} r="8" />
+        <circle cx={percent(belief.x)} cy={BELIEF_Y} r="8" />
+      </g>
+    {/each}
+  </svg>
+  <p class="axis second">{diagram.belief} <span aria-hidden="true">→</span></p>
+  <ol class="belief">
+    {#each byClock as { event, timeOfDay, note, isWrong }, nth (nth)}
+      <li>
+        <b style:color={colorOf(isWrong)}>{event}</b>
+        <span>{timeOfDay}</span>
+        <span class="dim">{note}</span>
+      </li>
+    {/each}
+  </ol>
+</div>
+
+<style>
+  .axes {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    font-size: clamp(0.95rem, 2.2cqw, 1.45rem);
+    line-height: 1.2;
+  }
+
+  .axis {
+    color: var(--ink-2);
+  }
+
+  ol {
+    display: grid;
+    grid-auto-flow: column;
+    grid-auto-columns: minmax(0, 1fr);
+    text-align: center;
+  }
+
+  .truth {
+    align-items: end;
+  }
+
+  li {
+    display: grid;
+    align-content: start;
+    padding: 2px var(--gap-1);
+  }
+
+  .second {
+    order: 1;
+  }
+
+  svg {
+    width: 100%;
+    stroke: currentcolor;
+  }
+
+  g {
+    stroke: currentcolor;
+  }
+
+  circle {
+    fill: currentcolor;
+  }
+
+  .time {
+    stroke: var(--mark);
+    stroke-width: 2;
+  }
+
+  .reading {
+    stroke-width: 3;
+  }
+
+  .pointer {
+    stroke-dasharray: 2 4;
+  }
+
+  .range {
+    stroke-width: 6;
+    opacity: 0.45;
+  }
+
+  /* The names of the axes stand at their left ends. */
+  @container (min-width: 760px) {
+    .axes {
+      grid-template: '. truth' 'first lines' 1fr 'second lines' 1fr '. belief' / 9.5rem minmax(0, 1fr);
+    }
+
+    .axis {
+      grid-area: first;
+      color: var(--ink);
+      font-weight: 700;
+    }
+
+    .second {
+      grid-area: second;
+      align-self: center;
+    }
+
+    .truth {
+      grid-area: truth;
+    }
+
+    svg {
+      grid-area: lines;
+    }
+
+    .belief {
+      grid-area: belief;
+    }
+  }
+</style>

@@ -1,0 +1,70 @@
+import { type Diagram, MAX_HOLDERS } from '../../room/diagram.ts';
+import type { NodeId } from '../../vocabulary.ts';
+import { holdings, marked, missing, plain, row } from '../holdings.ts';
+import { shortened } from '../label.ts';
+import { bodyOf, type Message, type Past } from '../lab.ts';
+import type { LabTypes } from './paxos.ts';
+
+/**
+ * The majority that accepted a colour, beside the one that the rival asked before it proposed. Undefined if the rival
+ * never got that far.
+ *
+ * @param accepts the messages in which the first proposer asked to accept the colour that was chosen
+ */
+export function majoritiesDiagram(
+  acceptors: readonly NodeId[],
+  accepts: readonly Message<LabTypes>[],
+  rival: NodeId,
+  { messages, nameOf }: Past<LabTypes>,
+): Diagram | undefined {
+  const chosen = bodyOf(accepts[0], 'accept');
+  const adoption = messages.find(
+    (message) => message.from === rival && (bodyOf(message, 'accept')?.ballot ?? -1) > (chosen?.ballot ?? Infinity),
+  );
+  const ballot = bodyOf(adoption, 'accept')?.ballot;
+  if (!chosen || !adoption) return undefined;
+
+  const haveAccepted = new Set(
+    messages.flatMap((reply) => (bodyOf(reply, 'accept-answer')?.accepted?.ballot === chosen.ballot ? reply.from : [])),
+  );
+  /** What each acceptor had told the rival by the time that it proposed: a colour, or null. */
+  const promises = new Map(
+    messages.flatMap((reply) => {
+      const state = bodyOf(reply, 'prepare-answer');
+      const isInTime = reply.to === rival && reply.arrivesAt !== null && reply.arrivesAt <= adoption.sentAt;
+      return state && isInTime && state.promised === ballot
+        ? [[reply.from, state.accepted?.colour ?? null] as const]
+        : [];
+    }),
+  );
+  const inBoth = acceptors.filter((id) => haveAccepted.has(id) && promises.has(id));
+  if (inBoth[0] === undefined) return undefined;
+
+  // Both majorities stand together, with the acceptors that they share in the middle.
+  const rankOf = (id: NodeId) => (haveAccepted.has(id) ? Number(promises.has(id)) : promises.has(id) ? 2 : 3);
+  const inOrder = acceptors.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const first = Math.max(0, Math.min(inOrder.indexOf(inBoth[0]) - 2, inOrder.length - MAX_HOLDERS));
+  const colour = shortened(chosen.colour);
+  const rows = inOrder.slice(first, first + MAX_HOLDERS).map((id) => {
+    const look = inBoth.includes(id) ? marked : plain;
+    const told = promises.get(id);
+    return row(
+      nameOf(id),
+      haveAccepted.has(id) ? look(`accepts ${colour}`) : missing('–'),
+      told === undefined ? missing('–') : look(told === null ? 'nothing yet' : `I have ${shortened(told)}`),
+    );
+  });
+  const totalOf = (count: number) =>
+    `${count} of ${acceptors.length}${2 * count > acceptors.length ? ': a majority' : ''}`;
+  const [name, other] = [nameOf(accepts[0]!.from), nameOf(rival)];
+  return holdings({
+    title: '',
+    columns: [
+      `${name} asks first (ballot ${chosen.ballot}): ‘Accept ${colour}!’`,
+      `${other} asks later (ballot ${ballot}): ‘What have you accepted?’`,
+    ],
+    rows,
+    totals: [totalOf(haveAccepted.size), totalOf(promises.size)],
+    verdict: `Two majorities always have somebody in common, such as ${nameOf(inBoth[0])}. So ${other} couldn’t miss ${colour}.`,
+  });
+}
