@@ -68,7 +68,7 @@ function sideBySide(first: Diagram | undefined, second: Diagram | undefined): Di
   return { kind: 'holdings', panels: [...first.panels, ...second.panels] };
 }
 
-/** The message that led to the last report can seem to have left this much later. */
+/** A message can seem to have left this much later than the report that it led to. */
 const CLOCK_ERROR_MS: Milliseconds = 50;
 
 /** Null if nothing is known about this group in this round. */
@@ -96,7 +96,7 @@ function pastOf(
   /** By receiver and cause. A sender's numbers begin again when it restarts, so several may share a key. */
   const sentSoFar = new Map<string, Message<AnyLabTypes>[]>();
   const messageBehind = (id: NodeId, cause: unknown, at: Milliseconds) =>
-    sentSoFar.get(`${id} ${cause}`)?.findLast(({ sentAt }) => sentAt <= at) ?? null;
+    sentSoFar.get(`${id} ${cause}`)?.findLast(({ sentAt }) => sentAt <= at + CLOCK_ERROR_MS) ?? null;
   // A message can only name an earlier one as its cause, so even lies make no cycle.
   const messages = timed.map(({ flight: { from, to, kind: type, send }, number, sentAt, arrivesAt }) => {
     const cause = messageBehind(from, send.detail?.[CAUSE], sentAt);

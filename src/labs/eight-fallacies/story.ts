@@ -15,7 +15,7 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }
     .slice(0, SHOWN)
     .flatMap((get) => {
       const reply = messages.find(({ type, cause }) => type === 'get-answer' && cause === get);
-      return reply?.arrivesAt ? [{ get, reply, ms: reply.arrivesAt - get.sentAt }] : [];
+      return reply?.arrivesAt ? [{ get, reply }] : [];
     });
   const [first, second, third] = trips;
   if (!measured || !first || !second || !third)
@@ -29,7 +29,11 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }
     ],
     messages: trips.flatMap(({ get, reply }) => [get, reply]),
     moments: [
-      [id, first.get.sentAt, `${name} requested the first item, and waited ${Math.round(first.ms)} ms for the reply.`],
+      [
+        id,
+        first.get.sentAt,
+        `${name} requested the first item, and waited for the reply: ${Math.round((1_000 * measured.reported.latency!) / THINGS)} ms on average.`,
+      ],
       [id, second.get.sentAt, `Then ${name} requested the next item, and waited again.`],
       [
         id,

@@ -14,7 +14,7 @@ export const PROMISES: {
 } = {
   'Naive election': ['two leaders at once', 'all follow one leader', ...NO_LEADER],
   'Bully election': ['two leaders at once', 'all follow one leader', ...NO_LEADER],
-  Raft: ['two leaders in one term, or two different logs', 'all follow one leader', ...NO_LEADER],
+  Raft: ['two winners of one election, or two different logs', 'all follow one leader', ...NO_LEADER],
   Paxos: [
     'two chosen values',
     'every proposer knows the chosen value',

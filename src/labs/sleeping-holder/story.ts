@@ -18,7 +18,7 @@ export const story: StoryBuilder<LabTypes> = (
   const late = reports.find(({ id, reported }) => id === storage.id && (reported.uncheckedLate ?? 0) > 0);
   const isAfterWaking = ({ from, sentAt }: Message<LabTypes>) =>
     workers.some(({ id, upAt }) => id === from && upAt !== null && sentAt >= upAt);
-  const write = late ? late.cause : writes.find(isAfterWaking);
+  const write = late?.cause ?? writes.find(isAfterWaking);
   const sleeper = workers.find(({ id }) => id === write?.from);
   if (!write || !sleeper) return 'Somebody left, or reloaded their page. Play it again.';
   const { id, downAt, upAt, reported } = sleeper;

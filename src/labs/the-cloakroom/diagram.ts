@@ -6,7 +6,7 @@ import { type LabTypes, TICKETS } from './hashing.ts';
 
 type Player = PlayerView<LabTypes>;
 
-const SAMPLE_COATS = 5;
+const SAMPLE_COATS = 4;
 
 const ticketsOf = (all: Group<LabTypes>) =>
   all
@@ -15,7 +15,7 @@ const ticketsOf = (all: Group<LabTypes>) =>
 
 const isOnClock = (at: number) => at >= 0 && at <= TICKETS;
 
-/** The coats with the lowest numbers, which are the easiest to check by hand. */
+/** Of the coats that moved, those with the lowest numbers, which are the easiest to check by hand. */
 export function remaindersDiagram(
   all: Group<LabTypes>,
   leaver: Player,
@@ -23,13 +23,16 @@ export function remaindersDiagram(
 ): Diagram | undefined {
   const before = leaver.group;
   const after = before.filter((id) => id !== leaver.id);
-  const tickets = ticketsOf(all)
-    .sort((a, b) => a - b)
+  const inOrder = ticketsOf(all).sort((a, b) => a - b);
+  const moves = (ticket: number) => before[ticket % before.length] !== after[ticket % after.length];
+  // Those after the leaver get new numbers, so a coat can also move with the same remainder. That needs more words.
+  const tickets = inOrder
+    .filter((ticket) => moves(ticket) && ticket % before.length !== ticket % after.length)
     .slice(0, SAMPLE_COATS);
   if (tickets.length === 0) return undefined;
   const rows = tickets.map((ticket) => {
     const [was, is] = [before[ticket % before.length]!, after[ticket % after.length]!];
-    const fate = was === is ? plain('stays') : was === leaver.id ? marked('had to move') : wrong('moves for nothing');
+    const fate = was === leaver.id ? marked('had to move') : wrong('needless');
     return row(
       `Coat ${ticket}`,
       plain(`${ticket % before.length}: ${nameOf(was)}`),
@@ -38,7 +41,7 @@ export function remaindersDiagram(
     );
   });
   return holdings({
-    title: '',
+    title: 'Some of the coats that moved',
     columns: [
       `Before: the remainder of ÷ ${before.length}, and who has it`,
       `After: the remainder of ÷ ${after.length}, and who has it`,

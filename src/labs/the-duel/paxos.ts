@@ -45,7 +45,11 @@ type States = Answers<LabTypes, 'prepare'>;
 /** The first two nodes are proposers, then come the saboteurs, and all others are acceptors. */
 export const PROPOSERS = 2;
 
-const COLOURS = ['red', 'blue', 'green'];
+/** Each proposer chooses from colours of its own, so the two always disagree. */
+const COLOURS = [
+  ['red', 'green'],
+  ['blue', 'pink'],
+];
 
 /** Paxos may go on for ever, but a lesson can't. */
 const END_MS: Milliseconds = 20_000;
@@ -108,7 +112,7 @@ function proposer(host: Host): Player<LabTypes> {
       });
       if (persisted.colour !== undefined) propose(persisted.colour, persisted.ballot!);
       else
-        host.choose('colour', COLOURS, (colour) => {
+        host.choose('colour', COLOURS[group.indexOf(self)]!, (colour) => {
           host.report({ wants: colour });
           propose(colour, 0);
         });

@@ -29,6 +29,10 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }
   const [proposed, prepared, committed] = phases;
   const lied = reports.find(({ reported }) => reported.lie);
   if (lied?.reported.lie) {
+    // Until its student has chosen a lie, the leader says nothing. The others may have replaced it by then.
+    const hasProposed = messages.some(
+      ({ type, from, sentAt }) => type === 'propose' && from === leader && sentAt >= lied.at,
+    );
     const next = messages.find(({ type, from }) => type === 'lead' && from !== leader)?.from;
     const end = reports.findLast(({ id, reported }) => id === (next ?? others[0]!.id) && reported.list?.length);
     if (!end) return 'The round ended before the others could react to the lie. Play it again.';
@@ -42,7 +46,11 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }
       shows,
       moments: [
         [last.id, last.at, `After ${sent} messages, the first order is on all lists.`],
-        [leader, lied.at, `${name}, the leader, starts to cheat: it ${LIES[lied.reported.lie]}.`],
+        [
+          leader,
+          lied.at,
+          `${name}, the leader, starts to cheat: it ${LIES[hasProposed ? lied.reported.lie : 'nothing']}.`,
+        ],
         [
           end.id,
           end.at,

@@ -101,7 +101,17 @@ export const story: StoryBuilder<LabTypes> = (
   const victim =
     loyal.find((one) => did(one) !== did(commander)) ?? loyal.find((one) => saidTo(one).some((said) => said !== truth));
   const order = sent(commander, traitor);
-  if (!victim || !order) return 'The traitor passed on the true order this time. Play it again.';
+  if (!order) return 'The commander’s order wasn’t recorded. Play it again.';
+  if (!victim)
+    return {
+      who: group.map(({ id }) => (id === traitor.id ? [id, 'the traitor'] : id)),
+      messages,
+      diagram,
+      shows,
+      moments: [
+        [traitor.id, order.arrivesAt ?? order.sentAt, `${liar}, the traitor, passed on the true order this time.`],
+      ],
+    };
   const name = nameOf(victim.id);
   const lied = sent(traitor, victim);
   const isAlone = did(victim) !== did(commander);

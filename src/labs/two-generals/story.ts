@@ -50,8 +50,8 @@ export const story: StoryBuilder<LabTypes> = (
         : 'Both stayed at home.',
     1:
       attackers[0] === sender && isLost && (number === last || !hasty.includes(sender))
-        ? `${name} couldn’t know that, and attacked alone.`
-        : `${nameOf(attackers[0]?.id ?? sender.id)} attacked alone.`,
+        ? `${name} couldn’t know that, and attacked alone. With any number of messages, one is the last.`
+        : `${nameOf(attackers[0]?.id ?? sender.id)} attacked alone. Waiting wouldn’t be safe either: the last message can always get lost.`,
     2: `Both attacked, and won.${unknown}`,
   }[attackers.length]!;
   moments.push([(attackers[0] ?? partner).id, dawn, says]);

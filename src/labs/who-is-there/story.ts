@@ -22,7 +22,7 @@ export const story: StoryBuilder<LabTypes> = (
   const ends =
     cut === 'both ways'
       ? `${teller} could still reach ${name} and passed on the decision, so ${name} stepped down.`
-      : `${name} noticed nothing. But the majority had decided, so ${name} had to step down.`;
+      : `${name} noticed nothing, until ${teller} passed on what the majority had decided. Then ${name} had to step down.`;
   return {
     who: [...new Set([deaf.id, leader.id, news?.from ?? leader.id])],
     messages: [...lost, ...(news ? [news] : [])],
@@ -54,6 +54,6 @@ export const concept = ({ deaf, cut }: LabTypes['settings']): Concept => {
 };
 
 export const labels: Labels<LabTypes> = {
-  beat: ({ against }) => (against > 0 ? `${against} say you’re dead` : 'I’m here'),
+  beat: ({ against }) => (against > 0 ? 'news of the vote' : 'I’m here'),
   vote: ({ isDead }) => (isDead ? 'it’s dead' : 'it’s alive'),
 };

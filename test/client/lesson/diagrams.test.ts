@@ -41,7 +41,7 @@ describe('LAB-21 an arrow says what it carries', () => {
   test('Paxos shows its ballots', async () => {
     const [round] = await roundsOf('the-duel', { retry: 'after a while' });
     expect(round!.story.arrows.map(({ says }) => says)).toContainEqual(
-      expect.stringMatching(/^accept \d+: (red|blue|green)$/),
+      expect.stringMatching(/^accept \d+: (red|green|blue|pink)$/),
     );
   });
 
