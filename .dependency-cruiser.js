@@ -41,7 +41,7 @@ export default {
   options: {
     // Type imports count, too.
     tsPreCompilationDeps: true,
-    exclude: { path: '^(cli|client|demo)/dist[./]|^client/write/raft-folder/' },
+    exclude: { path: '^(cli|client|demo)/dist[./]|^client/write/(raft|crdt)-folder/' },
     doNotFollow: { path: 'node_modules' },
     enhancedResolveOptions: {
       exportsFields: ['exports'],

@@ -38,7 +38,7 @@ const SPREAD_LITERAL = {
 
 export default defineConfig(
   // The last one is what students begin with.
-  globalIgnores(['**/dist/', '**/dist.*/', 'data/', 'client/write/raft-folder/']),
+  globalIgnores(['**/dist/', '**/dist.*/', 'data/', 'client/write/*-folder/']),
   {
     files: ['**/*.{ts,js,svelte}'],
     extends: [ts.configs.base, svelte.configs['flat/recommended']],

@@ -5,11 +5,11 @@ export default {
   entry: [
     // Built by their names: what the grader starts, and what students download.
     'cli/grader/{grading,try}.ts',
-    'client/write/raft-folder/*',
+    'client/write/{raft,crdt}-folder/*',
     // Loaded by the names of their labs, and as text for the sandbox.
     'src/labs/*/starters.ts',
     'client/sandbox/worker.ts',
-    'cli/grader/guest/{raft,lab}.ts',
+    'cli/grader/guest/{raft,crdt,lab}.ts',
     // The build gives them to simple-peer.
     'client/platform/simple-peer/*.ts',
     // Written into each page of the demo.

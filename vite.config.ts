@@ -70,7 +70,7 @@ export default defineConfig({
     sandboxed(),
     sharedHead(),
     namesWhatFollows(),
-    raftFolder(),
+    projectFolders(),
     precompress(),
     stamp(PAGES),
   ],
@@ -153,21 +153,27 @@ function websocketOnly(): Plugin {
   };
 }
 
-/** What students download to build Raft in their own editor. */
-function raftFolder(): Plugin {
-  const folder = join(CLIENT, 'write/raft-folder');
-  const pack = async () => {
-    const names = readdirSync(folder).sort();
-    const texts = names.map((name) => [`build-raft/${name}`, readFileSync(join(folder, name), 'utf8')]);
-    return zipOf({ ...Object.fromEntries(texts), 'build-raft/try.mjs': await bundleTry() });
+/** What students download to build a project in their own editor. The same `try.mjs` serves both projects. */
+function projectFolders(): Plugin {
+  const folders = Object.entries({ 'build-raft': 'write/raft-folder', 'build-crdt': 'write/crdt-folder' });
+  const pack = (project: string, folder: string, program: string) => {
+    const names = readdirSync(join(CLIENT, folder)).sort();
+    const texts = names.map((name) => [`${project}/${name}`, readFileSync(join(CLIENT, folder, name), 'utf8')]);
+    return zipOf({ ...Object.fromEntries(texts), [`${project}/try.mjs`]: program });
   };
   return {
-    name: 'raft-folder',
+    name: 'project-folders',
     async generateBundle() {
-      this.emitFile({ type: 'asset', fileName: 'build-raft.zip', source: await pack() });
+      const program = await bundleTry();
+      for (const [project, folder] of folders)
+        this.emitFile({ type: 'asset', fileName: `${project}.zip`, source: pack(project, folder, program) });
     },
-    configureServer: ({ middlewares }) =>
-      void middlewares.use('/build-raft.zip', (_request, response) => void pack().then((zip) => response.end(zip))),
+    configureServer({ middlewares }) {
+      for (const [project, folder] of folders)
+        middlewares.use(`/${project}.zip`, (_request, response) => {
+          void bundleTry().then((program) => response.end(pack(project, folder, program)));
+        });
+    },
   };
 }
 

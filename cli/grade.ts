@@ -4,26 +4,28 @@ import { availableParallelism } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { parseArgs, styleText } from 'node:util';
 import { csvText } from '#client/platform/save-file.ts';
-import { RAFT, type Submission, submissionsIn, uniqueNames } from './grader/handed-in.ts';
+import { submissionsIn, uniqueNames } from './grader/handed-in.ts';
 import { similarity, shinglesOf } from './grader/similarity.ts';
 import { pageOf } from './grader/picture.ts';
 import { plainText } from './grader/plain-text.ts';
 import { ProgressBar } from './grader/progress.ts';
 import type { StepResult } from './grader/result.ts';
 import { startGrading } from './grader/submission.ts';
-import { MAX_SECONDS, type Task, taskOf } from './grader/tasks.ts';
+import { type Assignment, assignmentsOf, MAX_SECONDS, type Task } from './grader/tasks.ts';
 import { commandLine, UsageError } from './usage.ts';
+import { RAFT } from './grader/project-of.ts';
+import { CRDT_PROJECT } from '#src/projects/build-crdt/contract.ts';
 
 const USAGE = `${commandLine('grade')} FOLDER
 
 Grades everything in the folder: a file or a folder for each student.
-The files are Rafts (.ts or .js), or were saved on the page /write/LAB of one lab (.json).
+The files are Rafts and CRDTs (.ts or .js), or were saved on the page /write/LAB of one lab (.json).
 
   --out FILE     the table, instead of grades.csv. The pages lie beside it
   --secret TEXT  the same text plays the same runs again, and gives the same marks
   --runs N       runs for each step of Raft, instead of 100
   --seconds N    of processor time, after which one of them is left without a mark,
-                 instead of ${MAX_SECONDS.raft} for a Raft and ${MAX_SECONDS.exercise} for an exercise
+                 instead of ${MAX_SECONDS.project} for a Raft or a CRDT, and ${MAX_SECONDS.exercise} for an exercise
   --jobs N       how many at the same time`;
 
 /** Below this, it's what all solutions have in common. */
@@ -34,6 +36,7 @@ const MAX_PAGE_NAME = 56;
 
 interface Graded {
   readonly name: string;
+  readonly task: Task;
   /** All of the code, to compare it with others'. */
   readonly text: string;
   readonly results: readonly StepResult[];
@@ -87,12 +90,13 @@ export async function grade(args: string[]): Promise<number> {
   if (isAmongSubmissions) [out, pages].forEach(removeLink);
   mkdirSync(pages, { recursive: true });
 
-  const task = await taskOf(submissions, runs, secret);
-  const graded = await gradeAll(task, submissions, seconds ?? task.maxSeconds, jobs);
-  writeFileSync(out, `\ufeff${tableOf(task, graded)}`);
-  writePages(pages, task, graded);
+  const assignments = await assignmentsOf(submissions, runs, secret);
+  const graded = await gradeAll(assignments, seconds, jobs);
+  writeFileSync(out, `\ufeff${tableOf(graded)}`);
+  writePages(pages, graded);
   console.log(`\n${out} has a line for each, and ${pages}/ a page.`);
-  if (task.name === RAFT) console.log(`To play the same runs again: --secret ${secret}`);
+  if (graded.some(({ task }) => [RAFT, CRDT_PROJECT].includes(task.name)))
+    console.log(`To play the same runs again: --secret ${secret}`);
   return 0;
 }
 
@@ -102,16 +106,16 @@ function removeLink(path: string): void {
 }
 
 /** @returns them sorted by name */
-async function gradeAll(task: Task, all: readonly Submission[], seconds: number, jobs: number): Promise<Graded[]> {
+async function gradeAll(all: readonly Assignment[], seconds: number | null, jobs: number): Promise<Graded[]> {
   const bar = new ProgressBar(all.length);
   const graded: Graded[] = [];
   // All jobs take from this one iterator.
   const waiting = all.entries();
   const work = async () => {
-    for (const [index, submission] of waiting) {
-      const one = await gradeOne(task, submission, seconds, (share) => bar.set(index, share));
+    for (const [index, assignment] of waiting) {
+      const one = await gradeOne(assignment, seconds ?? assignment.task.maxSeconds, (share) => bar.set(index, share));
       graded[index] = one;
-      bar.print(`${summaryOf(task, one)}  ${one.name}`);
+      bar.print(`${summaryOf(one)}  ${one.name}`);
       bar.set(index, 1);
     }
   };
@@ -121,16 +125,15 @@ async function gradeAll(task: Task, all: readonly Submission[], seconds: number,
 }
 
 async function gradeOne(
-  task: Task,
-  { name, works, problem }: Submission,
+  { name, task, code, problem }: Assignment,
   maxSeconds: number,
   onProgress: (share: number) => void,
 ): Promise<Graded> {
-  const work = works.find((one) => one.task === task.name);
-  if (work === undefined) {
+  if (code === null) {
     const { message: message = task.missingMessage, isStudentsFault: isStudentsFault = true } = problem ?? {};
     return {
       name,
+      task,
       text: '',
       results: [],
       problem: isStudentsFault ? message : `No mark. ${message}`,
@@ -138,37 +141,45 @@ async function gradeOne(
       seconds: 0,
     };
   }
-  const text = Object.values(work.code).join('\n');
+  const text = Object.values(code).join('\n');
   const results: StepResult[] = [];
   const onResult = (result: StepResult) => void results.push(result);
-  const { unfinished, seconds } = await startGrading(GRADING_PROGRAM, task.orderOf(work.code), maxSeconds, {
+  const { unfinished, seconds } = await startGrading(GRADING_PROGRAM, task.orderOf(code), maxSeconds, {
     onResult,
     onProgress,
   }).end;
-  if (unfinished === null) return { name, text, results, problem: null, hasMark: true, seconds };
+  if (unfinished === null) return { name, task, text, results, problem: null, hasMark: true, seconds };
   // How many steps were done by then depends on the computer, so none of them counts.
-  return { name, text, results: [], problem: `No mark. ${unfinished}`, hasMark: false, seconds };
+  return { name, task, text, results: [], problem: `No mark. ${unfinished}`, hasMark: false, seconds };
 }
 
-function summaryOf({ titles }: Task, { results, hasMark }: Graded): string {
+function summaryOf({ task: { titles }, results, hasMark }: Graded): string {
   if (!hasMark) return styleText('yellow', 'no mark');
   const passed = results.filter(hasPassed).length;
   return styleText(passed === titles.length ? 'green' : 'red', `${passed} of ${titles.length}`);
 }
 
-function tableOf({ titles, starterCode, modelSolution }: Task, graded: readonly Graded[]): string {
-  const common = shinglesOf(starterCode);
+/** Each task has its own columns of marks, which stay empty in the lines of another task. */
+function tableOf(graded: readonly Graded[]): string {
+  const tasks = [...new Set(graded.map(({ task }) => task))].sort((a, b) => a.label.localeCompare(b.label, 'en'));
+  const columns = tasks.flatMap((task) =>
+    task.titles.map((title, i) => ({ task, step: i + 1, title: tasks.length > 1 ? `${task.label} ${title}` : title })),
+  );
   const runs = new Map(graded.map(({ name, text }) => [name, shinglesOf(text)]));
-  const rows = graded.map(({ name, results, problem, hasMark, seconds }) => {
-    const marks = titles.map((_, i) => results.find(({ step }) => step === i + 1)?.mark ?? 0);
+  const rows = graded.map(({ name, task, results, problem, hasMark, seconds }) => {
+    const { starterCode, modelSolution } = task;
+    const common = shinglesOf(starterCode);
+    const marks = columns.map((column) =>
+      column.task === task ? percent(results.find(({ step }) => step === column.step)?.mark ?? 0) : '',
+    );
     const first = results.find((result) => !hasPassed(result));
     const [alike] = graded
-      .filter((other) => other.name !== name)
+      .filter((other) => other.name !== name && other.task === task)
       .map((other) => ({ name: other.name, share: similarity(runs.get(name)!, runs.get(other.name)!, common) }))
       .sort((a, b) => b.share - a.share);
     return [
       name,
-      ...[results.filter(hasPassed).length, ...marks.map(percent)].map((mark) => (hasMark ? mark : '')),
+      ...[results.filter(hasPassed).length, ...marks].map((mark) => (hasMark ? mark : '')),
       first?.finding?.rule ?? '',
       plainText(problem ?? (first && problemOf(first)) ?? ''),
       modelSolution === null ? '' : percent(similarity(runs.get(name)!, shinglesOf(modelSolution), common)),
@@ -177,16 +188,16 @@ function tableOf({ titles, starterCode, modelSolution }: Task, graded: readonly 
     ];
   });
   const about = ['broken rule', 'why', 'like our own', 'like another', 'processor seconds'];
-  return csvText([['name', 'steps passed', ...titles, ...about], ...rows]);
+  return csvText([['name', 'steps passed', ...columns.map(({ title }) => title), ...about], ...rows]);
 }
 
-function writePages(folder: string, task: Task, graded: readonly Graded[]): void {
+function writePages(folder: string, graded: readonly Graded[]): void {
   const unique = uniqueNames();
   for (const one of graded) {
     const path = join(folder, `${unique(fileNameOf(one.name))}.html`);
     try {
       removeLink(path);
-      writeFileSync(path, pageFor(task, one));
+      writeFileSync(path, pageFor(one));
     } catch (error) {
       console.log(`There’s no page for ${one.name}: ${plainText((error as Error).message)}`);
     }
@@ -199,11 +210,12 @@ function fileNameOf(name: string): string {
   return [...safe.replace(/^(con|prn|aux|nul|com\d|lpt\d)\b/i, '_$&')].slice(0, MAX_PAGE_NAME).join('');
 }
 
-function pageFor({ titles }: Task, { name, results, problem }: Graded): string {
+function pageFor({ name, task: { titles }, results, problem }: Graded): string {
   const sections = results.map((result) => ({
     title: `${hasPassed(result) ? '✓' : '✗'} ${titles[result.step - 1]}`,
     text: problemOf(result) ?? `All ${result.runs} runs went well.`,
     story: result.finding?.story ?? null,
+    crdtStory: result.crdtStory,
   }));
   const last = problem === null ? [] : [{ title: '✗ It couldn’t be judged', text: problem, story: null }];
   return pageOf(name, [...sections, ...last]);

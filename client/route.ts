@@ -31,8 +31,8 @@ export interface Addresses {
   readonly student: (code: string) => string;
   readonly teacher: (code: string, key: string) => string;
   readonly write: (lab: string) => string;
-  /** What students download to build Raft in their own editor. */
-  readonly folder: string;
+  /** What students download to build a project in their own editor. */
+  readonly folder: (project: string) => string;
   readonly routeOf: (address: Pick<Location, 'pathname' | 'hash'>) => PageRoute;
   /** The lab whose protocol is written on this page. */
   readonly labOf: (address: Pick<Location, 'pathname' | 'hash'>) => string;
@@ -69,7 +69,7 @@ export const site: Site = {
   student: (code) => `/r/${code}`,
   teacher: (code, key) => `/r/${code}/teach#${key}`,
   write: (lab) => `/write/${lab}`,
-  folder: '/build-raft.zip',
+  folder: (project) => `/${project}.zip`,
   routeOf,
   labOf: ({ pathname }) => pathname.split('/')[2] ?? '',
   connect: null,

@@ -47,7 +47,7 @@ const addresses: Addresses = {
   student: (code) => `./student.html#${code}`,
   teacher: (code, key) => `./teacher.html#${code}.${key}.${loadClassmateCount(code as RoomCode) ?? 0}`,
   write: (lab) => `./write.html#${lab}`,
-  folder: './build-raft.zip',
+  folder: (project) => `./${project}.zip`,
   routeOf,
   labOf: ({ hash }) => hash.slice(1),
 };

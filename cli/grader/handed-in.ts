@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import { LABS } from '#src/labs/contents.ts';
 import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
 import { plainText } from './plain-text.ts';
+import { projectOf } from './project-of.ts';
 
 /** Reads the folder with everybody's work. Students choose the names, kinds and sizes of everything in it. */
 
@@ -16,12 +17,9 @@ const MAX_CANDIDATES = 20;
 /** These files come with any project, and are nobody's work. */
 const TOOL_FILES = ['package.json', 'package-lock.json', 'tsconfig.json'];
 
-/** The task of `Work` that isn't a lab's exercise. */
-export const RAFT = 'build-raft';
-
 export interface Work {
-  /** `RAFT`, or the name of a lab. */
-  readonly task: string;
+  /** A project, or the name of a lab. Null for code that could be meant for either project. */
+  readonly task: string | null;
   readonly code: ProtocolCode;
 }
 
@@ -58,7 +56,7 @@ const entriesOf = (folder: Buffer): FolderEntry[] =>
     .sort(Buffer.compare)
     .map((name) => ({ name: name.toString(), path: Buffer.concat([folder, Buffer.from(sep), name]) }));
 
-const isRaft = ({ name }: FolderEntry) => /\.[jt]s$/.test(name) && !name.endsWith('.d.ts');
+const isCode = ({ name }: FolderEntry) => /\.[jt]s$/.test(name) && !name.endsWith('.d.ts');
 const isExercise = ({ name }: FolderEntry) => name.endsWith('.json') && !TOOL_FILES.includes(name);
 
 /**
@@ -101,7 +99,7 @@ function submissionAt(entry: FolderEntry): Submission | null {
     }
   };
   const stats = attempt(() => lstatSync(entry.path));
-  if (stats?.isFile() && !isRaft(entry) && !isExercise(entry)) return null;
+  if (stats?.isFile() && !isCode(entry) && !isExercise(entry)) return null;
   const isFolder = stats?.isDirectory() === true;
   const files = isFolder ? attempt(() => candidatesIn(entry)) : [entry];
   for (const file of files ?? []) attempt(() => works.push(workIn(file)));
@@ -112,13 +110,14 @@ function submissionAt(entry: FolderEntry): Submission | null {
 function candidatesIn(folder: FolderEntry): readonly FolderEntry[] {
   const files = entriesOf(folder.path);
   const named = (name: string) => files.find((file) => file.name === name);
-  const raft = named('raft.ts') ?? named('raft.js') ?? files.find(isRaft);
-  return [...(raft ? [raft] : []), ...files.filter(isExercise).slice(0, MAX_CANDIDATES)];
+  const usual = ['raft', 'crdt'].flatMap((name) => named(`${name}.ts`) ?? named(`${name}.js`) ?? []);
+  const projects = usual.length > 0 ? usual : files.filter(isCode).slice(0, 1);
+  return [...projects, ...files.filter(isExercise).slice(0, MAX_CANDIDATES)];
 }
 
 function workIn(file: FolderEntry): Work {
   const text = textOf(file);
-  if (isRaft(file)) return { task: RAFT, code: { [file.name]: text } };
+  if (isCode(file)) return { task: projectOf(file.name, text), code: { [file.name]: text } };
   try {
     const { lab, code } = v.parse(savedSchema, JSON.parse(text));
     return { task: lab, code };

@@ -1,6 +1,13 @@
 import type { Finding } from '#src/projects/build-raft/search.ts';
 import { BadCode } from '#client/sandbox/script.ts';
 import { dependsOnComputer } from './sandbox.ts';
+import type { CrdtType } from '#src/projects/build-crdt/contract.ts';
+import type { CrdtFinding } from '#src/projects/build-crdt/finding.ts';
+
+export interface CrdtStoryProps {
+  readonly type: CrdtType;
+  readonly finding: CrdtFinding;
+}
 
 export interface StepResult {
   readonly step: number;
@@ -10,6 +17,8 @@ export interface StepResult {
   /** Why the code stopped. Later steps aren't played then. */
   readonly problem: string | null;
   readonly finding: Finding | null;
+  /** A CRDT's finding has a story of its own kind. */
+  readonly crdtStory?: CrdtStoryProps;
   /** What the code printed in the run that broke a rule. */
   readonly printed: readonly string[];
 }

@@ -11,11 +11,16 @@ const KEYWORDS = new Set(
   ),
 );
 
+/** Without comments. */
+export function tokensOf(text: string): string[] {
+  return (text.match(TOKEN) ?? []).filter((token) => !/^\/[/*]/.test(token));
+}
+
 /** All identifiers count as the same token, so renaming hides nothing. */
 export function shinglesOf(text: string): ReadonlySet<string> {
-  const tokens = (text.match(TOKEN) ?? [])
-    .filter((token) => !/^\/[/*]/.test(token))
-    .map((token) => (/^[A-Za-z_$]/.test(token) && !KEYWORDS.has(token) ? 'n' : /^['"`]/.test(token) ? 's' : token));
+  const tokens = tokensOf(text).map((token) =>
+    /^[A-Za-z_$]/.test(token) && !KEYWORDS.has(token) ? 'n' : /^['"`]/.test(token) ? 's' : token,
+  );
   return new Set(tokens.slice(SHINGLE_TOKENS - 1).map((_, i) => tokens.slice(i, i + SHINGLE_TOKENS).join(' ')));
 }
 

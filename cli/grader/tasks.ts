@@ -5,14 +5,21 @@ import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import type { ExerciseOrder } from './exercise.ts';
 import beginning from '#client/write/raft-folder/raft.ts?raw';
-import { RAFT, type Submission } from './handed-in.ts';
+import crdtStarter from '#client/write/crdt-folder/crdt.ts?raw';
+import type { CrdtOrder } from './grade-crdt.ts';
+import { RAFT } from './project-of.ts';
+import { type Submission, uniqueNames } from './handed-in.ts';
 import type { RaftOrder } from './grade-raft.ts';
+import { CRDT_PROJECT } from '#src/projects/build-crdt/contract.ts';
+import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
 
 export interface Task {
-  /** `RAFT`, or the name of a lab. */
+  /** A project, or the name of a lab. */
   readonly name: string;
+  /** What a table with several tasks calls it. */
+  readonly label: string;
   readonly titles: readonly string[];
-  readonly orderOf: (code: ProtocolCode) => RaftOrder | ExerciseOrder;
+  readonly orderOf: (code: ProtocolCode) => RaftOrder | CrdtOrder | ExerciseOrder;
   /** Of processor time for one submission, unless the teacher says otherwise. */
   readonly maxSeconds: number;
   /** What the table says about a student who has handed in nothing for this task. */
@@ -23,34 +30,83 @@ export interface Task {
   readonly modelSolution: string | null;
 }
 
-/** Several times what a solution takes: a Raft about 20 seconds, and the busiest labs a few minutes. */
-export const MAX_SECONDS = { raft: 180, exercise: 900 };
+/** Several times what a solution takes: a Raft or all CRDTs about 20 seconds, and the busiest labs a few minutes. */
+export const MAX_SECONDS = { project: 180, exercise: 900 };
 
 /** As many simulated classes as the page plays. */
 const EXERCISE_RUNS = 200;
 
-/** The task that most students have handed in work for. So one stray file changes nothing for the others. */
-export async function taskOf(submissions: readonly Submission[], runs: number, secret: string): Promise<Task> {
-  const countOf = (name: string) => submissions.filter(({ works }) => works.some(({ task }) => task === name)).length;
+const NO_CODE = 'There is no file that ends with .ts or .js.';
+
+/** One line of the table. */
+export interface Assignment extends Pick<Submission, 'name' | 'problem'> {
+  readonly task: Task;
+  /** Null if the student has handed in nothing for this task. */
+  readonly code: ProtocolCode | null;
+}
+
+/**
+ * If most students have handed in one lab's exercise, that's everybody's task, so one stray file changes nothing for the
+ * others. Otherwise each file is graded as the project that it's for, and what is unclear as the more common one.
+ */
+export async function assignmentsOf(
+  submissions: readonly Submission[],
+  runs: number,
+  secret: string,
+): Promise<Assignment[]> {
+  const countOf = (...names: (string | null)[]) =>
+    submissions.filter(({ works }) => works.some(({ task }) => names.includes(task))).length;
   const [lab] = LABS.toSorted((a, b) => countOf(b.name) - countOf(a.name));
-  return lab && countOf(lab.name) > countOf(RAFT) ? exerciseTask(lab) : raftTask(runs, secret);
+  const isExercise = lab !== undefined && countOf(lab.name) > countOf(RAFT, CRDT_PROJECT, null);
+  const tasks = isExercise ? [await exerciseTask(lab)] : [raftTask(runs, secret), crdtTask(secret)];
+  const usual = tasks.toSorted((a, b) => countOf(b.name) - countOf(a.name))[0]!;
+  const unclear = isExercise ? null : usual.name;
+  const unique = uniqueNames();
+  // A student's second line mustn't take a classmate's name.
+  for (const { name } of submissions) unique(name);
+  return submissions.flatMap(({ name, works, problem }): Assignment[] => {
+    const own = tasks.flatMap((task) => {
+      const work = works.find((one) => (one.task ?? unclear) === task.name);
+      return work ? { task, code: work.code } : [];
+    });
+    if (own.length === 0) return [{ name, problem, task: usual, code: null }];
+    return own.map(({ task, code }, nth) => ({
+      name: nth === 0 ? name : unique(`${name} (${task.label})`),
+      problem,
+      task,
+      code,
+    }));
+  });
 }
 
 const raftTask = (runs: number, secret: string): Task => ({
   name: RAFT,
+  label: 'Raft',
   titles: STEPS.map(({ title }, i) => `${i + 1}: ${title}`),
   orderOf(files) {
     const [file, code] = Object.entries(files)[0]!;
     return { file, code, steps: STEPS.map((_, i) => i + 1), runs, secret, again: null, isGraded: true };
   },
-  maxSeconds: MAX_SECONDS.raft,
-  missingMessage: 'There is no file that ends with .ts or .js.',
+  maxSeconds: MAX_SECONDS.project,
+  missingMessage: NO_CODE,
   starterCode: beginning,
   modelSolution: model,
 });
 
+const crdtTask = (secret: string): Task => ({
+  name: CRDT_PROJECT,
+  label: 'CRDT',
+  titles: CRDT_STEPS.map(({ title }, i) => `${i + 1}: ${title}`),
+  orderOf: (files) => ({ crdt: Object.values(files)[0]!, steps: CRDT_STEPS.map((_, i) => i + 1), secret }),
+  maxSeconds: MAX_SECONDS.project,
+  missingMessage: NO_CODE,
+  starterCode: crdtStarter,
+  modelSolution: null,
+});
+
 const exerciseTask = async ({ name, title }: (typeof LABS)[number]): Promise<Task> => ({
   name,
+  label: title,
   titles: [title],
   orderOf: (code) => ({ exercise: name, code, runs: EXERCISE_RUNS }),
   maxSeconds: MAX_SECONDS.exercise,

@@ -1,22 +1,28 @@
 import { spawn } from 'node:child_process';
-import { readFileSync, rmSync, watch, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, watch, writeFileSync, existsSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs, styleText } from 'node:util';
 import { STEPS } from '#src/projects/build-raft/steps.ts';
-import type { Finding } from '#src/projects/build-raft/search.ts';
+import type { CrdtFinding } from '#src/projects/build-crdt/finding.ts';
 import { gradeRaft, type RaftOrder } from './grade-raft.ts';
-import { pageOf } from './picture.ts';
+import { pageOf, type ReportSection } from './picture.ts';
 import { plainText } from './plain-text.ts';
 import type { StepResult } from './result.ts';
 import { isGradingProcess, type Grading, serveGrading, startGrading } from './submission.ts';
+import { CRDT_FILE, CRDT_PROJECT } from '#src/projects/build-crdt/contract.ts';
+import { NODE_NAMES } from '#src/projects/build-crdt/meanings.ts';
+import { CRDT_STEPS, LAWS } from '#src/projects/build-crdt/steps.ts';
+import { type CrdtOrder, gradeCrdt } from './grade-crdt.ts';
+import { projectOf } from './project-of.ts';
 
-const USAGE = `node try.mjs [raft.ts]   looks for runs that break your Raft
+const USAGE = `node try.mjs [FILE]   looks for what breaks your raft.ts or your crdt.ts
 
   --watch    again whenever you save it
   --open     shows the picture of what went wrong in your browser
-  --step N   only up to this step. Otherwise, until one fails
-  --runs N   runs for each step, instead of 200`;
+  --step N   only up to this step. Otherwise a Raft is tried until a step fails
+  --runs N   runs for each step of a Raft, instead of 200
+  --hints N  prints the hints for this step of a CRDT`;
 
 const MAX_SECONDS = 600;
 
@@ -30,15 +36,19 @@ function main(): void {
       watch: { type: 'boolean' },
       open: { type: 'boolean' },
       help: { type: 'boolean' },
-      step: { type: 'string', default: `${STEPS.length}` },
+      step: { type: 'string' },
+      hints: { type: 'string' },
       runs: { type: 'string', default: '200' },
     },
   });
-  const [upTo, runs] = [values.step, values.runs].map(Number) as [number, number];
-  if (values.help || !(upTo >= 1 && upTo <= STEPS.length && Number.isInteger(runs) && runs >= 1))
+  const file = resolve(positionals[0] ?? (existsSync(CRDT_FILE) && !existsSync('raft.ts') ? CRDT_FILE : 'raft.ts'));
+  const isCrdt = existsSync(file) && projectOf(basename(file), readFileSync(file, 'utf8')) === CRDT_PROJECT;
+  const titles = (isCrdt ? CRDT_STEPS : STEPS).map(({ title }, i) => `Step ${i + 1}: ${title}`);
+  const [upTo, runs] = [values.step ?? titles.length, values.runs].map(Number) as [number, number];
+  if (values.help || !(upTo >= 1 && upTo <= titles.length && Number.isInteger(runs) && runs >= 1))
     return console.log(USAGE);
-  const file = resolve(positionals[0] ?? 'raft.ts');
-  const steps = STEPS.map((_, i) => i + 1).slice(0, upTo);
+  if (values.hints !== undefined) return console.log(CRDT_STEPS[Number(values.hints) - 1]?.hints.join('\n\n') ?? USAGE);
+  const steps = titles.map((_, i) => i + 1).slice(0, upTo);
   let lastFailure: RaftOrder['again'] = null;
   let grading: Grading | null = null;
 
@@ -47,22 +57,20 @@ function main(): void {
     let isGood = true;
     const again = lastFailure;
     lastFailure = null;
-    const order = {
-      file: basename(file),
-      code: readFileSync(file, 'utf8'),
-      steps,
-      runs,
-      secret: '',
-      again,
-      isGraded: false,
-    };
+    const code = readFileSync(file, 'utf8');
+    const order: RaftOrder | CrdtOrder = isCrdt
+      ? { crdt: code, steps, secret: '' }
+      : { file: basename(file), code, steps, runs, secret: '', again, isGraded: false };
     const onResult = (result: StepResult, seconds: number) => {
-      show(result, seconds);
-      const { step, finding } = result;
+      const { step, finding, crdtStory } = result;
+      // A CRDT's steps go on after one has failed. Only the first failure is told in full.
+      const isFirstFailure = isGood;
+      show(titles[step - 1]!, result, seconds, isFirstFailure);
       isGood &&= finding === null && result.problem === null;
-      if (finding === null) return;
+      if (finding === null || !isFirstFailure) return;
       lastFailure = { step, seed: finding.seed };
-      if (finding.story) savePicture(file, step, finding, values.open === true);
+      const section = { title: titles[step - 1]!, text: '', story: finding.story, crdtStory };
+      if (finding.story || crdtStory) savePicture(file, finding.says, section, values.open === true);
     };
     const current = startGrading(program, order, MAX_SECONDS, { onResult });
     grading = current;
@@ -89,12 +97,14 @@ function main(): void {
   });
 }
 
-function show({ step, runs, problem, finding, printed }: StepResult, seconds: number): void {
-  const title = `Step ${step}: ${STEPS[step - 1]!.title}`;
+function show(title: string, result: StepResult, seconds: number, isInFull: boolean): void {
+  const { runs, problem, finding, crdtStory, printed } = result;
   const took = dim(`${runs} ${runs === 1 ? 'run' : 'runs'}, ${seconds.toFixed(1)} s`);
   const says = problem ?? finding?.says;
   if (says === undefined) return console.log(`${styleText('green', '✓')} ${title}  ${took}`);
+  if (!isInFull) return console.log(`${styleText('red', '✗')} ${title}  ${dim(plainText(says))}`);
   console.log(`${styleText('red', '✗')} ${title}  ${took}\n\n  ${styleText('bold', plainText(says))}\n`);
+  if (crdtStory) return showCrdtStory(crdtStory.finding);
   if (finding === null) return;
   for (const [i, { at, says: moment }] of finding.story?.moments.entries() ?? [])
     console.log(`  ${at.toFixed(0).padStart(6)} ms  ${plainText(moment)}  ${dim(finding.lines[i] ?? '')}`);
@@ -103,11 +113,21 @@ function show({ step, runs, problem, finding, printed }: StepResult, seconds: nu
     console.log(dim(`\n  Your code printed:\n${printed.map((line) => `  │ ${plainText(line)}`).join('\n')}`));
 }
 
+function showCrdtStory({ events, law, evidence }: CrdtFinding): void {
+  for (const [i, { says, nodes }] of events.entries()) {
+    console.log(`  ${i + 1}. ${plainText(says)}`);
+    for (const { node, shows, state } of nodes)
+      console.log(dim(`     ${plainText(`${NODE_NAMES[node]} shows ${shows}, and its state is ${state}`)}`));
+  }
+  if (law) console.log(`\n  This broke the law ‘${law}’. ${LAWS[law]}`);
+  if (evidence) console.log(`  ${plainText(evidence)}`);
+}
+
 const pageOfFile = (file: string) => `${file.replace(/\.\w+$/, '')}.html`;
 
-function savePicture(file: string, step: number, { says, story }: Finding, opensBrowser: boolean): void {
+function savePicture(file: string, says: string, section: ReportSection, opensBrowser: boolean): void {
   const page = pageOfFile(file);
-  writeFileSync(page, pageOf(says, [{ title: `Step ${step}: ${STEPS[step - 1]!.title}`, text: '', story }]));
+  writeFileSync(page, pageOf(says, [section]));
   console.log(dim(`  The picture: ${page}`));
   if (!opensBrowser) return;
   const opener = { darwin: ['open'], win32: ['cmd', '/c', 'start', ''] }[process.platform as string] ?? ['xdg-open'];
@@ -116,5 +136,8 @@ function savePicture(file: string, step: number, { says, story }: Finding, opens
     .unref();
 }
 
-if (isGradingProcess()) await serveGrading(program, gradeRaft);
+if (isGradingProcess())
+  await serveGrading<RaftOrder | CrdtOrder>(program, (order, listener) =>
+    'crdt' in order ? gradeCrdt(order, listener) : gradeRaft(order, listener),
+  );
 else main();

@@ -15,6 +15,7 @@
   import { PageEngines } from './engines.svelte.ts';
   import { Replays } from './replays.ts';
   import Sides from './Sides.svelte';
+  import type { MoreRows } from './result-row.ts';
 
   /** The whole class's board, live or in a recording: what each side has, and what became of it when they met. */
   interface Props {
@@ -98,16 +99,22 @@
     };
   });
   /** Edits also collide without a split: if two type at once, or if a clock is wrong. */
-  const showsComparison = $derived(
+  const hasCollisions = $derived(
     phase.kind === 'merged' ||
       comparer?.(new Map([['lww', LIGHT_ENGINES.lww]]), {})?.fields.some(({ results }) => worstOf(results) !== 'kept'),
   );
+
+  const offers = $derived(boards.offers.of(scene.nodes.map(({ id }) => id)));
+  const loadOffers = () => import('./OfferedCrdts.svelte');
+  let crdtRows = $state.raw<((folds: boolean) => MoreRows) | null>(null);
+  const comparedEdits = $derived(phase.kind === 'apart' ? [] : edits.filter((edit) => knows(phase.seen, edit)));
+  const showsComparison = $derived(hasCollisions || (crdtRows !== null && comparedEdits.length > 0));
 
   const LIST = new Intl.ListFormat('en-GB');
   const headline = $derived.by(() => {
     if (phase.kind === 'merged') return 'What each side had when they met';
     if (phase.kind === 'apart') return 'The class is split. Each side has a board of its own.';
-    if (showsComparison) return 'Everybody has the same edits, and some of them collided.';
+    if (hasCollisions) return 'Everybody has the same edits, and some of them collided.';
     return isEmpty ? 'The board is empty.' : 'Everybody has the same board.';
   });
 </script>
@@ -126,7 +133,25 @@
       <p class="dim">{phase.sides.length - MAX_SIDES} more sides don’t fit here.</p>
     {/if}
   {/if}
-  {#if comparer && showsComparison}<Comparison {comparer} {engines} {authorOf} />{/if}
+  {#if offers.size > 0}
+    <!-- It stays while the class is split, so that the teacher's choice outlasts the split. -->
+    <div class="offers beside wrap" hidden={!comparer || isEmpty}>
+      {#await loadOffers() then { default: OfferedCrdts }}
+        <OfferedCrdts
+          {offers}
+          edits={comparedEdits}
+          wasShared={split.wasShared}
+          {authorOf}
+          onrows={(rows) => (crdtRows = rows)}
+        />
+      {:catch}
+        <p class="small alarm">
+          I could not fetch what shows students’ CRDTs. Reload this page when the server is back.
+        </p>
+      {/await}
+    </div>
+  {/if}
+  {#if comparer && showsComparison}<Comparison {comparer} {engines} {authorOf} moreRows={crdtRows} />{/if}
   {#if phase.kind === 'merged' && phase.away.length > 0}
     <p class="dim">Still cut off: {LIST.format(phase.away.map((id) => authorOf(id)!.name))}.</p>
   {/if}
@@ -156,6 +181,10 @@
     color: var(--ink-2);
     font-size: clamp(var(--size-text), 1.4 * var(--vw), 1.3rem);
     font-weight: 400;
+  }
+
+  .offers[hidden] {
+    display: none;
   }
 
   .hint {

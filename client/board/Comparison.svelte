@@ -10,6 +10,7 @@
   import type { PageEngines } from './engines.svelte.ts';
   import Results from './Results.svelte';
   import { ENGINE_ORDER } from './verdicts.ts';
+  import type { MoreRows } from './result-row.ts';
 
   /** What the ways of merging have made of the same edits: last write wins beside a CRDT, all of them, or their costs. */
   interface Props {
@@ -19,8 +20,10 @@
     authorOf: AuthorOf;
     /** Shown from the start, beside the usual two. */
     extraEngine?: EngineName | undefined;
+    /** Rows of a student's CRDT. */
+    moreRows?: ((folds: boolean) => MoreRows) | null;
   }
-  const { comparer, engines, authorOf, extraEngine }: Props = $props();
+  const { comparer, engines, authorOf, extraEngine, moreRows }: Props = $props();
 
   const VIEWS = [
     { value: 'few', name: 'Side by side' },
@@ -60,7 +63,7 @@
   {:else if comparison.costs}
     <Costs costs={comparison.costs} />
   {:else}
-    <Results {comparison} {authorOf} large={view === 'few'} />
+    <Results {comparison} {authorOf} large={view === 'few'} moreRows={moreRows?.(folds)} />
   {/if}
   {#each wanted.filter((name) => !ready.has(name)) as engine (engine)}
     {@const missing = engines.whyMissing(engine)}

@@ -4,6 +4,7 @@
   import type { AuthorOf } from './authors.ts';
   import Parts from './Parts.svelte';
   import { isOfInterest, verdictWords } from './verdicts.ts';
+  import type { MoreRows, ResultRow } from './result-row.ts';
 
   /** A table for each field, with a row for each way of merging. */
   interface Props {
@@ -11,16 +12,24 @@
     authorOf: AuthorOf;
     /** Type that can be read from the back of a lecture hall. It only has room for two or three engines. */
     large: boolean;
+    moreRows?: MoreRows | undefined;
   }
-  const { comparison, authorOf, large }: Props = $props();
+  const { comparison, authorOf, large, moreRows }: Props = $props();
   const { engines, fields } = $derived(comparison);
 
   /** Up to this many letters fill one line in the largest type. */
   const LINE_LETTERS = 44;
 
-  function rowsOf({ kind, results }: ComparedField) {
-    const rows = results.map((result, nth) => ({ engine: engines[nth]!, result }));
-    return rows.filter(({ engine }) => isOfInterest(engine, kind));
+  function rowsOf(field: ComparedField): readonly ResultRow[] {
+    const { kind, results } = field;
+    const rows = results.flatMap((result, nth) => {
+      const engine = engines[nth]!;
+      if (!isOfInterest(engine, kind)) return [];
+      const { versions, total, verdict } = result;
+      const { name } = ENGINE_WORDS[engine];
+      return { ...verdictWords(engine, kind, result, authorOf), name, versions, total, isKept: verdict === 'kept' };
+    });
+    return [...rows, ...(moreRows?.(field) ?? [])];
   }
 
   /** Longer results get smaller type, so that they cover about the same area. */
@@ -36,27 +45,31 @@
   class="results"
   class:large
   class:several={large && fields.length > 1}
-  class:three={large && fields.length === 1 && engines.length > 2}
+  class:three={large && fields.length === 1 && engines.length + (moreRows ? 1 : 0) > 2}
 >
   {#each fields as field (`${field.kind} ${field.key}`)}
     {@const { kind, key } = field}
     <section aria-label={key} style:--scale={scaleOf(field)}>
       {#if fields.length > 1}<h3>{key}</h3>{/if}
-      {#each rowsOf(field) as { engine, result } (engine)}
-        {@const { word, whose, explanation, isHarm } = verdictWords(engine, kind, result, authorOf)}
-        <article aria-label={ENGINE_WORDS[engine].name}>
-          <p class="name">{ENGINE_WORDS[engine].name}</p>
+      {#each rowsOf(field) as result (result.name)}
+        {@const { name, word, whose, explanation, isHarm, isKept, problem } = result}
+        <article aria-label={name}>
+          <p class="name">{name}</p>
           <div class="result">
+            {#if problem}<p class="problem">{problem}</p>{/if}
             {#each result.versions as parts, nth (nth)}
               <p>
-                {#if result.total !== null}<b class="total">{result.total}</b><span class="summands dim">=</span>{/if}
-                <span class:summands={result.total !== null}>
-                  <Parts {kind} {parts} {authorOf} marksCopies={result.versions.length === 1} />
-                </span>
+                {#if result.total !== null}<b class="total">{result.total}</b>{/if}
+                {#if result.total === null || parts.length > 0}
+                  <span class:summands={result.total !== null}>
+                    {#if result.total !== null}<span class="dim">=</span>{/if}
+                    <Parts {kind} {parts} {authorOf} marksCopies={result.versions.length === 1} />
+                  </span>
+                {/if}
               </p>
             {/each}
           </div>
-          <p class="verdict" class:alarm={isHarm} class:good={result.verdict === 'kept'}>
+          <p class="verdict" class:alarm={isHarm} class:good={isKept}>
             <b>{word}{whose && ':'}</b>
             {whose}
           </p>
@@ -105,7 +118,11 @@
   }
 
   .total {
-    margin-inline-end: 0.3em;
+    margin-inline-end: 0.05em;
+  }
+
+  .problem {
+    font-size: max(var(--size-text), 0.55em);
   }
 
   .summands {

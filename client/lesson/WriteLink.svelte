@@ -12,5 +12,7 @@
   <p><a href={site.write(lab)} target="_blank">Write this protocol yourself</a></p>
   {#if lab === 'two-kings'}
     <p><a href={site.write('build-raft')} target="_blank">Build all of Raft: a project for a whole course</a></p>
+  {:else if lab === 'the-shared-board'}
+    <p><a href={site.write('build-crdt')} target="_blank">Build a CRDT: a project for an afternoon</a></p>
   {/if}
 {/if}

@@ -5,6 +5,8 @@ import { countTurn, EndlessLoop, restartTurns, insertTurnCounters } from './guar
 import { linkLab } from './link.ts';
 import { type CodeProblem, type ProtocolCode, RAFT_FILE } from './protocol-code.ts';
 import { BadCode, FILE_AND_LINE, STUDENTS_FOLDER, toScript } from './script.ts';
+import { CRDT_GLOBALS, type Exports } from '#src/projects/build-crdt/calls.ts';
+import { CRDT_FILE } from '#src/projects/build-crdt/contract.ts';
 
 /** Compiles and links a lab's files, with a guard against endless loops. Only call this in a sandbox or a test. */
 export function compileLab(name: string, code: ProtocolCode): AnyLab {
@@ -35,10 +37,24 @@ export function compileRaft(text: string): Raft {
   };
 }
 
+/** Compiles a student's CRDTs. Each call of the result runs the file afresh, and returns its exports. */
+export function compileCrdt(text: string): () => Exports {
+  const load = functionOf(CRDT_FILE, text, ['exports', 'countTurn', ...Object.keys(CRDT_GLOBALS)]);
+  return () => {
+    restartTurns();
+    const exports = {};
+    load(exports, countTurn, ...Object.values(CRDT_GLOBALS));
+    return exports;
+  };
+}
+
 function functionOf(file: string, text: string, parameters: readonly string[]): (...args: unknown[]) => void {
   const code = toScript(file, text, (source) => insertTurnCounters(source, 'countTurn'));
+  // The inner function lets the code declare names that are also parameters.
   // reason: running what a student has written is what the sandbox is for.
-  return (0, eval)(`(function (${parameters.join()}) {${code}\n})\n//# sourceURL=${STUDENTS_FOLDER}${file}`) as never;
+  return (0, eval)(
+    `(function (${parameters.join()}) {(() => {${code}\n})()})\n//# sourceURL=${STUDENTS_FOLDER}${file}`,
+  ) as never;
 }
 
 /** The protocol's line that is running now, such as 'commit.ts:12'. Skips the files that only describe the lab. */
@@ -52,7 +68,7 @@ export function lineNow(): string | null {
 /** Turns anything that a student's code has thrown into a message with a file and a line. */
 export function problemOf(error: unknown): CodeProblem {
   if (error instanceof BadCode) return error.problem;
-  const { message = String(error), stack = '' } = error as Error;
+  const { message = String(error), stack = '' } = Object(error) as Error;
   const [, file = null, line] = FILE_AND_LINE.exec(stack) ?? [];
   const isEndless = error instanceof EndlessLoop;
   return { message, file, line: isEndless ? error.line : line === undefined ? null : Number(line) };

@@ -13,7 +13,7 @@ import type { SimulatedRound } from '#src/simulator/what-if.ts';
 /** Text by file name. */
 export type ProtocolCode = { readonly [file: string]: string };
 
-const problemSchema = v.object({
+export const problemSchema = v.object({
   message: v.string(),
   file: v.nullable(v.string()),
   /** Counted from 1. Null if unknown. */

@@ -19,6 +19,8 @@ import type {
   WhatIfOrder,
   WhatIfRaftOrder,
 } from './protocol-code.ts';
+import { replayCrdt, tryCrdt } from './sandboxed-crdt.ts';
+import type { ReplayCrdtOrder, TryCrdtOrder } from './crdt-orders.ts';
 
 /** Runs students' code. Its port is its only connection to anything else. */
 
@@ -112,7 +114,15 @@ self.addEventListener(
     port!.onmessage = ({
       data: order,
     }: MessageEvent<
-      LoadOrder | TryOrder | PlayOrder | RaftPlayOrder | WhatIfOrder | TryRaftOrder | WhatIfRaftOrder
+      | LoadOrder
+      | TryOrder
+      | PlayOrder
+      | RaftPlayOrder
+      | WhatIfOrder
+      | TryRaftOrder
+      | WhatIfRaftOrder
+      | TryCrdtOrder
+      | ReplayCrdtOrder
     >) => {
       if (order.does === 'load') port!.postMessage('loaded');
       else if (order.does === 'play') play(order, port!);
@@ -120,6 +130,8 @@ self.addEventListener(
       else if (order.does === 'what if') port!.postMessage(playAgain(order));
       else if (order.does === 'try raft') tryRaft(order, (report) => port!.postMessage(report));
       else if (order.does === 'what if raft') port!.postMessage(playRaftAgain(order));
+      else if (order.does === 'try crdt') tryCrdt(order, (report) => port!.postMessage(report));
+      else if (order.does === 'replay crdt') replayCrdt(order, (report) => port!.postMessage(report));
       else search(order, (report) => port!.postMessage(report));
     };
   },

@@ -3,19 +3,20 @@
   import { STEPS } from '#src/projects/build-raft/steps.ts';
   import StoryPicture from '../lesson/StoryPicture.svelte';
   import WhatIf from '../lesson/WhatIf.svelte';
-  import { saveFile } from '../platform/save-file.ts';
+
   import { site } from '../route.ts';
   import { RAFT_FILE } from '../sandbox/protocol-code.ts';
   import Button from '../ui/Button.svelte';
   import { Editor } from './editor.ts';
   import Halves from './Halves.svelte';
-  import { RaftBench } from './raft-bench.svelte.ts';
+  import ProjectFile from './ProjectFile.svelte';
+  import { PROJECT, RaftBench } from './raft-bench.svelte.ts';
 
   const bench = new RaftBench();
   /** The failed run that the student explores with ‘What if?’. Null until they ask. */
   let whatIfFailure = $state.raw<RaftBench['broken']>(null);
   let editor: Editor;
-  let fileInput: HTMLInputElement;
+
   const { steps, broken, problem, isTrying } = $derived(bench);
   const passed = $derived(steps.filter((step) => step.passed).length);
   const currentStep = $derived(broken ? broken.step : Math.min(passed + 1, STEPS.length));
@@ -59,12 +60,6 @@
   const showLine = (fileAndLine: string | null | undefined) =>
     editor.show(Number(fileAndLine?.split(':')[1] ?? 0) || null, null);
 
-  async function openChosenFile(): Promise<void> {
-    const [file] = fileInput.files ?? [];
-    fileInput.value = '';
-    if (file) open(await file.text());
-  }
-
   const stateOf = (i: number) => (steps[i]!.passed ? 'passed' : broken?.step === i + 1 ? 'broken' : 'open');
   const SIGNS = { passed: '✓', broken: '✗', open: '' };
 
@@ -74,19 +69,7 @@
 <svelte:head><title>Build Raft · Netsplit</title></svelte:head>
 
 {#snippet files()}
-  <span class="small dim">{RAFT_FILE}</span>
-  <span class="small">
-    <Button look="plain" onclick={() => saveFile(new Blob([bench.code]), RAFT_FILE)}>Save it to hand in</Button>
-    <Button look="plain" onclick={() => fileInput.click()}>Open…</Button>
-    <input
-      bind:this={fileInput}
-      type="file"
-      accept=".ts,.js,.txt"
-      hidden
-      onchange={openChosenFile}
-      aria-label="A file with your Raft"
-    />
-  </span>
+  <ProjectFile name={RAFT_FILE} code={bench.code} label="A file with your Raft" onopen={open} />
 {/snippet}
 
 {#snippet actions()}
@@ -139,9 +122,10 @@
     <p class="alarm">Your browser doesn’t keep what you write. Save it before you leave.</p>
   {/if}
   <p class="small">
-    Do you prefer your own editor? <a href={site.folder} download>Download the folder</a>. It has instructions, types,
-    and a program that tries your file whenever you save it. It needs Node.js.
+    Do you prefer your own editor? <a href={site.folder(PROJECT)} download>Download the folder</a>. It has instructions,
+    types, and a program that tries your file whenever you save it. It needs Node.js.
   </p>
+  <p class="small">For one afternoon, there’s <a href={site.write('build-crdt')}>Build a CRDT</a>.</p>
 </Halves>
 
 <style>

@@ -100,7 +100,7 @@ export const CONTEXT = { text: 30, list: 2, set: 2 };
 /** Among fields with equal verdicts, those that show the most come first. */
 const KIND_ORDER: readonly FieldKind[] = ['text', 'list', 'set', 'counter', 'value'];
 
-interface MarkedAtom extends Omit<ComparedPart, 'isShared'> {
+export interface MarkedAtom extends Omit<ComparedPart, 'isShared'> {
   readonly atom: Atom;
   readonly intent: Edit;
 }
@@ -149,6 +149,16 @@ export function compare(
     (a, b) => rank(a) - rank(b) || KIND_ORDER.indexOf(a.kind) - KIND_ORDER.indexOf(b.kind) || (a.key < b.key ? -1 : 1),
   );
   return { engines: all.map(({ engine }) => engine.name), fields, costs: costs ? all.map(costsOf) : null };
+}
+
+/** The parts of a field that no engine of ours has merged, and whose pieces somebody else has marked. */
+export function partsOf(
+  kind: FieldKind,
+  pieces: readonly MarkedAtom[],
+  { folds = true, wasShared }: CompareOptions,
+): (ComparedPart | Fold)[] {
+  const stays = ({ mark, intent: edit }: MarkedAtom) => mark !== 'kept' || wasShared?.(edit) === false;
+  return joined(kind, folds ? folded(kind, pieces, stays) : pieces, wasShared);
 }
 
 function costsOf({ engine, sentBytes, storedBytes }: Merged): EngineCosts {
@@ -276,7 +286,7 @@ function verdictOf(
 }
 
 /** Letters of one author that stand in the middle of another's, although neither had seen the other's. */
-function interleaved(letters: readonly MarkedAtom[]): MarkedAtom[] {
+export function interleaved(letters: readonly MarkedAtom[]): MarkedAtom[] {
   const runs = runsOf(letters, (a, b) => a.author === b.author);
   return runs.flatMap((run, nth) => {
     const [before, after] = [runs[nth - 1]?.at(-1), runs[nth + 1]?.[0]];

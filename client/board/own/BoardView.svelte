@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { tick } from 'svelte';
+  import { tick, type Snippet } from 'svelte';
   import { fieldId } from '#src/merge/intent.ts';
   import Button from '../../ui/Button.svelte';
   import { inSight } from '../../ui/in-sight.ts';
@@ -14,8 +14,10 @@
   interface Props {
     view: OpenBoard;
     actions: BoardActions;
+    /** Goes below the fields. */
+    children?: Snippet;
   }
-  const { view, actions }: Props = $props();
+  const { view, actions, children }: Props = $props();
   const { fields, comparer } = $derived(view);
   const engines = new PageEngines();
   const ambiguousKeys = $derived(
@@ -52,6 +54,7 @@
       <summary>Add another field</summary>
       <EditBar {fields} onedit={(action) => actions.edit([action], view.edition)} />
     </details>
+    {@render children?.()}
   </div>
   <div class="stack merged" bind:this={merged}>
     {#if view.missingEngine !== null}<p class="small dim">{view.missingEngine}</p>{/if}

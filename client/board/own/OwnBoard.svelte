@@ -4,6 +4,7 @@
   import Button from '../../ui/Button.svelte';
   import { BoardSession } from './board-session.svelte.ts';
   import BoardView from './BoardView.svelte';
+  import OfferCrdt from './OfferCrdt.svelte';
 
   /** The board on a student's page. Its node keeps the board while this isn't shown. */
   const props: { studentNode: StudentNode } = $props();
@@ -17,7 +18,7 @@
 </script>
 
 {#if board.at === 'open'}
-  <BoardView view={board} actions={session} />
+  <BoardView view={board} actions={session}><OfferCrdt studentNode={props.studentNode} /></BoardView>
 {:else}
   <div class="stack">
     {#if board.at === 'fetching'}

@@ -17,6 +17,7 @@ import { loadAutomerge } from '../../platform/load-automerge.ts';
 import { coalesced, type Timers } from '../../platform/timers.ts';
 import { trueTime } from '../../platform/true-time.ts';
 import { trackAuthorClocks, offsetsOf } from './clock-notes.ts';
+import { offeredCrdt } from './crdt-offer.ts';
 
 interface BoardHost {
   readonly node: Node;
@@ -66,7 +67,17 @@ function partsOf(engines: readonly EngineFactory[], missingEngine: string | null
 /** Returns a function to call when a teacher's page begins to watch. */
 function startBackgroundTasks(board: Board, { node, timeSync, self, timers }: BoardHost): () => void {
   trackAuthorClocks(board, () => offsetsOf(self, timeSync), timers);
-  return reportKnownEdits(board, node, timers);
+  const repeatEdits = reportKnownEdits(board, node, timers);
+  const repeatOffer = () => {
+    const code = offeredCrdt(self);
+    if (code !== null) node.dispatch(() => board.noteOffer(code));
+  };
+  // After a reload, the teacher's page may have begun to watch before the board was loaded.
+  timers.after(REPORT_EDITS_EVERY_MS, repeatOffer);
+  return () => {
+    repeatEdits();
+    repeatOffer();
+  };
 }
 
 /** Stops at the first edit that's rejected. Resolves once the others are acknowledged: to null, or to the reason. */

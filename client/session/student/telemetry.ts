@@ -76,7 +76,7 @@ export class Telemetry {
   constructor(options: TelemetryOptions) {
     this.#options = options;
     options.recorder.onDrop = (event) => {
-      if (isSecret(event)) this.#oldNotes = withNote(this.#oldNotes, event);
+      if (isLabNote(event)) this.#oldNotes = withNote(this.#oldNotes, event);
     };
   }
 
@@ -109,8 +109,10 @@ export class Telemetry {
   }
 }
 
-/** What a lab notes is for the teacher alone: answers, choices, roles and students' code. */
-const isSecret = (event: TraceEvent): event is NoteEvent => event.type === 'note' && LAB_NAMES.has(event.protocol);
+const isLabNote = (event: TraceEvent): event is NoteEvent => event.type === 'note' && LAB_NAMES.has(event.protocol);
+
+/** What a lab notes is for the teacher alone: answers, choices and roles. So is students' code, also on the board. */
+const isSecret = (event: TraceEvent) => isLabNote(event) || (event.type === 'note' && event.kind === 'own code');
 
 /** The detail of a lab's message is for the teacher alone, too: it may show who lies. */
 function withoutDetail(event: TraceEvent): TraceEvent {

@@ -38,7 +38,7 @@ import { headOf, isFork, isSameHash, RunLog, signedTextOf, type Fork } from './r
 import { EditSender } from './spreading.ts';
 import type { ClockOff, EditRecord, Ledger } from '../../merge/ledger.ts';
 import { EditLog, EditStore, FULL_BOARD_BYTES, MAX_BOARD_BYTES } from './log.ts';
-import { editDetail, hasDetail, NODE_LIMITS } from './notes.ts';
+import { editDetail, hasDetail, NODE_LIMITS, OFFER_NOTE } from './notes.ts';
 
 /**
  * The board gives each edit to every engine, and sends it to the other nodes. Edits are on the disk
@@ -244,6 +244,11 @@ export class Board implements Protocol<BoardMessage> {
     const own = this.records.filter(({ intent: edit }) => edit.author.node === this.self.node);
     for (const { intent: edit } of own.slice(0, NODE_LIMITS.edits))
       this.host.record('edit', editDetail(this.edition, edit, Math.max(0, this.host.wallClock() - edit.wall)));
+  }
+
+  /** Offers a student's CRDT to the teacher's page. Null takes the offer back. */
+  noteOffer(code: string | null): void {
+    this.host.record(OFFER_NOTE, { code });
   }
 
   onChange(listener: () => void): Cancel {

@@ -18,12 +18,18 @@ import type { Milliseconds } from '../../vocabulary.ts';
 import { editionSchema } from './edit.ts';
 
 /**
- * The events with which a node reports its board to observers: each of its own edits (`edit`), and which edits it has
- * (`has`). A node only reports about itself, so no signature is needed.
+ * The events with which a node reports its board to observers: each of its own edits (`edit`), which edits it has
+ * (`has`), and the CRDT that its student offers (`own code`). A node only reports about itself, so no signature is needed.
  */
 
 /** What one node can make an observer replay, on one board. Far more than anybody writes in a lesson. */
 export const NODE_LIMITS = { edits: 3_000, letters: 30_000, fields: 16 };
+
+/** The kind of note with a student's code. Only the teacher's page gets such notes, and it gets them whole. */
+export const OFFER_NOTE = 'own code';
+
+/** With its vector clock, an offer has to fit into one event of 32 KB. All four types take about 5 KB. */
+export const MAX_OFFER_BYTES = 24_000;
 
 export type BoardNote = { readonly edition: number } & (
   { readonly intent: Edit; readonly madeAt: Milliseconds } | { readonly seen: Seen }

@@ -2,6 +2,7 @@ import { fieldOf, idOf, keyOf, knows, type Edit, type EditId, type ReplicaKey, t
 import type { NoteEvent } from '../../trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { NODE_LIMITS, readBoardNote, type BoardNote } from './notes.ts';
+import { CrdtOffers } from './offers.ts';
 
 /**
  * The class's board as an observer knows it from the nodes' notes, live or from a recording. Notes can come in any
@@ -47,11 +48,13 @@ export interface BoardMerge {
 }
 
 export class WatchedBoards {
+  readonly offers = new CrdtOffers();
   private readonly editions = new Map<number, WatchedBoard>();
   /** When each node first spoke of each edition. */
   private readonly firstNotes = new Map<NodeId, Map<number, Milliseconds>>();
 
   add(event: NoteEvent): void {
+    this.offers.add(event);
     const note = readBoardNote(event);
     if (note === null) return;
     const firsts = this.firstNotes.get(event.node) ?? new Map<number, Milliseconds>();

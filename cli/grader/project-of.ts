@@ -1,0 +1,23 @@
+import { CRDT_PROJECT, CRDT_TYPES } from '#src/projects/build-crdt/contract.ts';
+import { tokensOf } from './similarity.ts';
+
+export const RAFT = 'build-raft';
+
+export type Project = typeof RAFT | typeof CRDT_PROJECT;
+
+const TYPE = `(${CRDT_TYPES.join('|')})`;
+
+/** Both are for tokens with a space between them. A list of exports has a limit, so a huge file is still quick. */
+const EXPORTS_CRDT = new RegExp(`\\bexport ((const|let|var) |\\{[^}]{0,200} )${TYPE} `);
+const EXPORTS_DEFAULT = /\bexport (default|\{[^}]{0,200} default) /;
+
+/** Which project a file is for, by what it exports, or else by its name. Null if neither tells. No code is run. */
+export function projectOf(fileName: string, text: string): Project | null {
+  const tokens = tokensOf(text).filter((token) => !/^['"`]/.test(token));
+  const code = tokens.join(' ');
+  const [isCrdt, isRaft] = [EXPORTS_CRDT.test(code), EXPORTS_DEFAULT.test(code)];
+  // A Raft may export a helper called `set`, and a CRDT may export its types once more as the default.
+  if (isCrdt && isRaft) return tokens.includes('vote') ? RAFT : CRDT_PROJECT;
+  if (isCrdt || /^crdt\.[jt]s$/.test(fileName)) return CRDT_PROJECT;
+  return isRaft || /^raft\.[jt]s$/.test(fileName) ? RAFT : null;
+}

@@ -1,0 +1,26 @@
+import type { NodeId } from '#src/vocabulary.ts';
+
+/**
+ * The CRDT that a student has offered to the teacher. It's kept for this tab and this node alone, so it survives a
+ * reload, and is never offered to another class.
+ */
+
+const keyOf = (self: NodeId) => `netsplit.offered-crdt.${self}`;
+
+export function offeredCrdt(self: NodeId): string | null {
+  try {
+    return sessionStorage.getItem(keyOf(self));
+  } catch {
+    return null;
+  }
+}
+
+/** @param code null if the offer was taken back */
+export function saveOfferedCrdt(self: NodeId, code: string | null): void {
+  try {
+    if (code === null) sessionStorage.removeItem(keyOf(self));
+    else sessionStorage.setItem(keyOf(self), code);
+  } catch {
+    // Then only a teacher's page that is open now knows of the offer.
+  }
+}
