@@ -30,7 +30,7 @@ export interface Task {
   readonly modelSolution: string | null;
 }
 
-/** Several times what a solution takes: a Raft or all CRDTs about 20 seconds, and the busiest labs a few minutes. */
+/** Several times what a solution takes: a Raft about 20 seconds, all CRDTs about 10, and the busiest labs a few minutes. */
 export const MAX_SECONDS = { project: 180, exercise: 900 };
 
 /** As many simulated classes as the page plays. */

@@ -9,7 +9,7 @@ import {
   type ReplayReport,
   replayReportSchema,
 } from '../sandbox/crdt-orders.ts';
-import { Sandbox } from '../sandbox/sandbox.ts';
+import { Sandbox, NO_ANSWER } from '../sandbox/sandbox.ts';
 import type { AuthorOf } from './authors.ts';
 import { crdtRow, emptyRow, type ResultRow } from './result-row.ts';
 
@@ -19,8 +19,13 @@ const MAX_FIELDS = 16;
 /** Every replay begins at the first edit. While the class writes, this pause leaves time for the rest of the page. */
 const PAUSE_MS: Milliseconds = 1_000;
 
+/** They come once a second, and no class waits for more than half a minute. */
+const MAX_BUSY_REPORTS = 30;
+
 /** The code chooses what its errors say. */
 const MAX_MESSAGE_LENGTH = 160;
+
+const TOO_SLOW = 'It didn’t come back. It never ends, ran out of memory, or is too slow for this many edits.';
 
 type ReplayedField = ReplayCrdtOrder['fields'][number] & { readonly id: string };
 
@@ -28,10 +33,11 @@ type ReplayedField = ReplayCrdtOrder['fields'][number] & { readonly id: string }
 export class ShownCrdt {
   /** By `fieldId`. */
   #reports = $state.raw<ReadonlyMap<string, ReplayedField & { readonly report: FieldReport }>>(new Map());
+  /** The fields as the comparison shows them now. Their reports may be about fewer edits. */
+  #fields = $state.raw<readonly ReplayedField[]>([]);
   readonly #code: string;
   #sandbox: Sandbox | null = null;
-  /** The edits that are waiting for their replay. */
-  #next: readonly Edit[] | null = null;
+
   #isBusy = false;
   /** Code that has hung once isn't run again, and neither is any after `stop`. */
   #isOver = $state(false);
@@ -42,7 +48,7 @@ export class ShownCrdt {
 
   /** @param edits of the whole board, in causal order */
   show(edits: readonly Edit[]): void {
-    this.#next = edits;
+    this.#fields = fieldsOf(edits);
     if (!this.#isBusy) void this.#replayWhileEditsCome();
   }
 
@@ -55,35 +61,40 @@ export class ShownCrdt {
   rowOf(name: string, field: ComparedField, authorOf: AuthorOf, options: CompareOptions): ResultRow {
     const note = (word: string, explanation: string) => emptyRow(name, { word, explanation, isHarm: false });
     if (field.kind === 'list') return note('No list', 'Lists aren’t part of ‘Build a CRDT’.');
-    const replayed = this.#reports.get(fieldId(field));
-    if (!replayed) {
-      if (this.#isOver) return note('Not played', 'The code was stopped before this field was there.');
-      return this.#reports.size < MAX_FIELDS
-        ? note('Merging…', '')
-        : note('Not played', `It only gets ${MAX_FIELDS} fields.`);
-    }
+    const wanted = this.#fields.find(({ id }) => id === fieldId(field));
+    if (!wanted) return note('Not played', `Only ${MAX_FIELDS} fields go through this code.`);
+    const replayed = this.#reports.get(wanted.id);
+    if (!replayed) return this.#isOver ? note('Not played', 'The code was stopped before.') : note('Merging…', '');
     const { type, edits, report } = replayed;
     if ('stopped' in report) {
-      const { message, line } = report.stopped;
+      const { line } = report.stopped;
+      const message = report.stopped.message === NO_ANSWER ? TOO_SLOW : report.stopped.message;
       const problem = `${line === null ? '' : `Line ${line}: `}${message}`.slice(0, MAX_MESSAGE_LENGTH);
 
       return { ...emptyRow(name, { word: 'Stopped', explanation: '', isHarm: true }), problem };
     }
     if (report.outcome === null) return note(`No ${type}`, `This code has no ${type} yet.`);
     const row = crdtRow(name, field.kind, resultOf(type, edits, report.outcome, options), authorOf);
+    if (!this.#isCurrent(wanted)) {
+      const word = this.#isOver ? 'Out of date' : 'Merging…';
+      return { ...row, word, whose: '', explanation: 'This lacks the latest edits.', isHarm: false, isKept: false };
+    }
     if (report.outcome.converges) return row;
     const explanation =
       'This is one node’s result. A node that merges the same states in another order shows something else.';
     return { ...row, word: 'Nodes disagree', whose: '', explanation, isHarm: true, isKept: false };
   }
 
+  #isCurrent({ id, edits }: ReplayedField): boolean {
+    const replayed = this.#reports.get(id)?.edits;
+    return edits.length === replayed?.length && edits.every((edit, nth) => edit === replayed[nth]);
+  }
+
   async #replayWhileEditsCome(): Promise<void> {
     this.#isBusy = true;
-    while (this.#next !== null && !this.#isOver) {
-      const fields = fieldsOf(this.#next);
-      this.#next = null;
-      const changed = fields.filter(({ id, edits }) => !areSame(edits, this.#reports.get(id)?.edits));
-      if (changed.length === 0) continue;
+    while (!this.#isOver) {
+      const changed = this.#fields.filter((field) => !this.#isCurrent(field));
+      if (changed.length === 0) break;
       await this.#replay(changed);
       await new Promise((resume) => setTimeout(resume, PAUSE_MS));
     }
@@ -94,7 +105,10 @@ export class ShownCrdt {
     const waiting = [...fields];
     const order = { does: 'replay crdt', code: this.#code, fields } satisfies ReplayCrdtOrder;
     const sandbox = (this.#sandbox ??= new Sandbox());
-    await sandbox.run<ReplayReport>(order, replayReportSchema, (sent) => {
+    let busyReports = 0;
+    await sandbox.run<ReplayReport>(order, replayReportSchema, (received) => {
+      if ('isBusy' in received && ++busyReports <= MAX_BUSY_REPORTS) return false;
+      const sent = 'isBusy' in received ? { problem: { message: NO_ANSWER, file: null, line: null } } : received;
       const isFatal = 'problem' in sent;
       const report = isFatal ? { stopped: sent.problem } : sent;
       const answered = waiting
@@ -119,8 +133,4 @@ function fieldsOf(edits: readonly Edit[]): ReplayedField[] {
     fields.get(id)?.edits.push(edit);
   }
   return [...fields.values()].sort((a, b) => CRDT_TYPES.indexOf(a.type) - CRDT_TYPES.indexOf(b.type));
-}
-
-function areSame(edits: readonly Edit[], others: readonly Edit[] | undefined): boolean {
-  return edits.length === others?.length && edits.every((edit, nth) => edit === others[nth]);
 }

@@ -68,7 +68,8 @@ export type FieldReport =
   /** Null if the file doesn't export this field's type. */
   { readonly outcome: ReplayOutcome | null } | { readonly stopped: CodeProblem };
 
-export type ReplayReport = FieldReport | { readonly problem: CodeProblem };
+/** A long replay says once a second that it's still busy. */
+export type ReplayReport = FieldReport | { readonly isBusy: true } | { readonly problem: CodeProblem };
 
 /** This report goes to the teacher's page, so the length is checked before anything reads the items. */
 const boundedArray = (isItem: (item: unknown) => boolean) =>
@@ -77,8 +78,11 @@ const boundedArray = (isItem: (item: unknown) => boolean) =>
 const lettersSchema = boundedArray(Number.isInteger);
 const textSchema = v.pipe(v.string(), v.maxLength(2 * MAX_LETTERS));
 
+/** No item on the board is longer. */
+const itemSchema = v.pipe(v.string(), v.maxLength(1_000));
+
 const outcomeSchema = v.object({
-  value: v.union([v.pipe(v.number(), v.finite()), textSchema, boundedArray((item) => v.is(textSchema, item))]),
+  value: v.union([v.pipe(v.number(), v.finite()), textSchema, boundedArray((item) => v.is(itemSchema, item))]),
   trace: v.nullable(v.object({ shown: lettersSchema, erased: lettersSchema })),
   converges: v.boolean(),
 });
@@ -86,5 +90,6 @@ const outcomeSchema = v.object({
 export const replayReportSchema = v.union([
   v.strictObject({ outcome: v.nullable(outcomeSchema) }),
   v.strictObject({ stopped: problemSchema }),
+  v.strictObject({ isBusy: v.literal(true) }),
   v.strictObject({ problem: problemSchema }),
 ]);

@@ -9,6 +9,9 @@ const REPORT_TIMEOUT_MS = 8_000;
 /** A busy old phone may need this long before the code can begin. */
 const LOAD_TIMEOUT_MS = 30_000;
 
+/** The problem of code that was stopped because it reported nothing. */
+export const NO_ANSWER = 'It didn’t come back. Is there something that never ends?';
+
 /** Runs students' code in a worker, inside a frame without an origin. It can't connect to anything. */
 export class Sandbox {
   readonly #frame = document.createElement('iframe');
@@ -54,10 +57,7 @@ export class Sandbox {
       let watchdog = 0;
       const resetWatchdog = () => {
         clearTimeout(watchdog);
-        watchdog = window.setTimeout(
-          () => fail('It didn’t come back. Is there something that never ends?'),
-          REPORT_TIMEOUT_MS,
-        );
+        watchdog = window.setTimeout(() => fail(NO_ANSWER), REPORT_TIMEOUT_MS);
       };
       const end = (message?: string) => {
         clearTimeout(watchdog);

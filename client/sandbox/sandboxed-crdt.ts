@@ -10,6 +10,8 @@ import { restartTurns } from './guard.ts';
 
 /** What the sandbox's worker does with a student's CRDTs. */
 
+const BUSY_EVERY_MS = 1_000;
+
 export function checkOptionsOf(code: string): CheckOptions {
   const runFile = compileCrdt(code);
   const load = (): CodeCopy => {
@@ -40,11 +42,21 @@ export function tryCrdt({ code }: TryCrdtOrder, report: (report: CrdtReport) => 
 
 /** Reports once for each field, in their order, unless the file itself can't be run. */
 export function replayCrdt({ code, fields }: ReplayCrdtOrder, report: (report: ReplayReport) => void): void {
+  let reportedAt = performance.now();
+  const beforeCall = () => {
+    // The guard against endless loops counts for each call, because a class makes any number of them.
+    restartTurns();
+    if (performance.now() - reportedAt < BUSY_EVERY_MS) return;
+    reportedAt = performance.now();
+    report({ isBusy: true });
+  };
   try {
     const exports = compileCrdt(code)();
     for (const { type, edits } of fields) {
       try {
-        report({ outcome: exports[type] === undefined ? null : replayField(guarded(exports, type), type, edits) });
+        report({
+          outcome: exports[type] === undefined ? null : replayField(watched(exports, type, beforeCall), type, edits),
+        });
       } catch (error) {
         report({ stopped: problemOf(error) });
       }
@@ -54,13 +66,12 @@ export function replayCrdt({ code, fields }: ReplayCrdtOrder, report: (report: R
   }
 }
 
-/** The guard against endless loops counts for each call, because a class makes any number of them. */
-function guarded(exports: Exports, type: CrdtType): Crdt<unknown, CrdtAction> {
+function watched(exports: Exports, type: CrdtType, beforeCall: () => void): Crdt<unknown, CrdtAction> {
   const crdt = crdtIn(exports, type);
   const callOf =
     (method: Method) =>
     (...args: unknown[]): unknown => {
-      restartTurns();
+      beforeCall();
       return Reflect.apply(crdt[method], crdt, args);
     };
   return { start: callOf('start'), edit: callOf('edit'), merge: callOf('merge'), value: callOf('value') };

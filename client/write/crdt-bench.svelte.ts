@@ -3,7 +3,7 @@ import type { CheckedStep } from '#src/projects/build-crdt/search.ts';
 import { type CrdtReport, crdtReportSchema, type TryCrdtOrder } from '../sandbox/crdt-orders.ts';
 import { ownCode, saveOwnCode } from '../sandbox/own-code.ts';
 import type { CodeProblem } from '../sandbox/protocol-code.ts';
-import { Sandbox } from '../sandbox/sandbox.ts';
+import { Sandbox, NO_ANSWER } from '../sandbox/sandbox.ts';
 import starter from './crdt-folder/crdt.ts?raw';
 
 /** The state of the page ‘Build a CRDT’: the student's code, and how it has fared in each step. */
@@ -18,7 +18,7 @@ export class CrdtBench {
   isSaved = $state(true);
   /** The code that `checked` and `problem` are about. Null before the first attempt. */
   triedCode = $state<string | null>(null);
-  private readonly sandbox = new Sandbox();
+  private sandbox = new Sandbox();
   private lastAttempt = 0;
 
   get passed(): number {
@@ -34,6 +34,11 @@ export class CrdtBench {
   async try(): Promise<void> {
     const attempt = (this.lastAttempt += 1);
     const { code } = this;
+    // Code that runs out of memory takes its frame with it.
+    if (this.problem?.message === NO_ANSWER) {
+      this.sandbox.remove();
+      this.sandbox = new Sandbox();
+    }
     [this.checked, this.problem, this.isTrying, this.triedCode] = [new Map(), null, true, code];
     const order = { does: 'try crdt', code } satisfies TryCrdtOrder;
     const isLatestAttempt = () => attempt === this.lastAttempt;

@@ -1,25 +1,15 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { inflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { MODEL, withBug } from '../projects/bugs.ts';
 import { launchBrowser } from '../support/browser.ts';
 import { startTestServer } from '../support/server.ts';
 import { tempFolder } from '../support/temp-folder.ts';
+import { filesIn } from '../support/unzip.ts';
 
 /** From a saved file to the first problem, with a new process. */
 const FOUND_MS = 3_000;
-
-/** Of a ZIP archive. */
-function* filesIn(zip: Buffer): Generator<readonly [name: string, text: string]> {
-  for (let at = 0; zip.readUInt32LE(at) === 0x04034b50;) {
-    const [packed, name] = [zip.readUInt32LE(at + 18), zip.readUInt16LE(at + 26)];
-    const begins = at + 30 + name;
-    yield [zip.toString('utf8', at + 30, begins), String(inflateRawSync(zip.subarray(begins, begins + packed)))];
-    at = begins + packed;
-  }
-}
 
 test('students build Raft in the page, or with the folder that it offers', async ({ onTestFinished }) => {
   const server = await startTestServer();

@@ -112,7 +112,7 @@ export class Telemetry {
 const isLabNote = (event: TraceEvent): event is NoteEvent => event.type === 'note' && LAB_NAMES.has(event.protocol);
 
 /** What a lab notes is for the teacher alone: answers, choices and roles. So is students' code, also on the board. */
-const isSecret = (event: TraceEvent) => isLabNote(event) || (event.type === 'note' && event.kind === 'own code');
+const isSecret = (event: TraceEvent) => (event.type === 'note' && event.kind === 'own code') || isLabNote(event);
 
 /** The detail of a lab's message is for the teacher alone, too: it may show who lies. */
 function withoutDetail(event: TraceEvent): TraceEvent {

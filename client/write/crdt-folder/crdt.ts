@@ -1,7 +1,7 @@
 import type { Counter, Register, StringSet, Text } from 'netsplit';
 
-// Each of these works on one node, and goes wrong on two. Mend them one by one.
-// The types are only for your help: plain JavaScript works, too.
+// These work on one node, and go wrong on two. Mend them.
+// You may ignore the types: plain JavaScript works, too.
 
 // Step 1. Here the state is one number, but it can be any JSON.
 export const counter: Counter = {

@@ -58,7 +58,9 @@ function play(crdt: AnyCrdt, type: CrdtType, edits: readonly Edit[], spell: (let
     // Like the names in the checker's stories, this has nothing in it that code might use as a separator.
     const me = `${edit.author.node}${edit.author.life}`;
     for (const action of actionsOf(deed, shown, spell)) state = crdt.edit(state, action, me);
-    states.set(edit, jsonOf('edit', state));
+    // The check is slow, so only each author's last state gets it, and the first of all.
+    const isChecked = edit === edits[0] || heads.includes(edit);
+    states.set(edit, isChecked ? jsonOf('edit', state) : JSON.stringify(state));
     for (const parent of parents.get(edit)!)
       if (lastUse.get(parent) === edit && !heads.includes(parent)) states.delete(parent);
   }

@@ -12,7 +12,7 @@ export interface CrdtStep {
   /** Each gives away more than the one before. */
   readonly hints: readonly string[];
   readonly meanings: readonly Meaning[];
-  /** Every story with up to this many events is played. One more would take several seconds in the grader. */
+  /** Every story with up to this many events is played. Each further event means several times as many stories. */
   readonly depth: number;
   /** The number of a step that has to pass first. */
   readonly needs?: number;

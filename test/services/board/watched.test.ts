@@ -3,7 +3,7 @@ import { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
 import { OUR_ENGINES } from '#src/merge/engines.ts';
 import { idOf, type BoardAction } from '#src/merge/intent.ts';
 import { replay } from '#src/merge/replay.ts';
-import { NODE_LIMITS } from '#src/services/board/notes.ts';
+import { NODE_LIMITS, MAX_OFFER_BYTES, OFFER_NOTE } from '#src/services/board/notes.ts';
 import { KEPT_AWAY_MS } from '#src/services/board/watched.ts';
 import type { NoteEvent } from '#src/trace/trace-index.ts';
 import { erase, plus, type } from '../../merge/deeds.ts';
@@ -132,4 +132,13 @@ describe('WATCHED-4 a node that lies', () => {
     mesh.pass(400);
     expect([now, mesh.time.now()].map((time) => mesh.watched().editionAt(time))).toEqual([0, 1]);
   });
+});
+
+test('WATCHED-6 a node’s latest offer counts in whatever order the notes come, unless it’s too long', () => {
+  const mesh = new NotingClass(3);
+  const offers = [['old', 'new'], ['taken back', null], ['x'.repeat(MAX_OFFER_BYTES + 1)]];
+  for (const [rank, codes] of offers.entries()) for (const code of codes) mesh.machine(rank).protocols.noteOffer(code);
+  const nodes = mesh.boardNotes.filter(({ kind }) => kind === OFFER_NOTE).map(({ node }) => node);
+  expect(nodes).toHaveLength(5);
+  expect([...mesh.watched(mesh.boardNotes.toReversed()).offers.of(nodes)]).toEqual([[nodes[0], 'new']]);
 });

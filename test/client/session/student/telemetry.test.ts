@@ -13,6 +13,7 @@ import type { NodeId } from '#src/vocabulary.ts';
 import { encodeEventBatch } from '#src/wire/event-batch.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { TraceBuilder } from '../../trace-builder.ts';
+import { MAX_OFFER_BYTES, OFFER_NOTE } from '#src/services/board/notes.ts';
 
 const TEACHER = testNodeId(99);
 
@@ -235,6 +236,18 @@ test('TELL-9 a student who looks on gets no answers, choices and reports of a la
   };
   expect(tellAll(new Tab(0))).toEqual(['answered', 'told', 'own code', 'role']);
   expect(tellAll(Object.assign(new Tab(1), { isWatchedByTeacher: false }))).toEqual(['role']);
+});
+
+test('TELL-9 only the teacher’s page gets a CRDT that a student offers, and it gets all of it', () => {
+  const code = 'x'.repeat(MAX_OFFER_BYTES);
+  const offer = (tab: Tab) => {
+    link(tab);
+    tab.did({ type: 'note', protocol: 'board', kind: OFFER_NOTE, detail: { code } });
+    settle();
+    return eventsOf(tab);
+  };
+  expect(offer(new Tab(0))).toMatchObject([{ detail: { code } }]);
+  expect(offer(Object.assign(new Tab(1), { isWatchedByTeacher: false }))).toEqual([]);
 });
 
 test('TELL-2 a teacher’s page that comes late gets the last round, though the recorder has dropped it', () => {
