@@ -22,14 +22,15 @@ function replayed(code: string, type: CrdtType, all: readonly Edit[]) {
 }
 
 /** Five nodes edit all four fields, and now and then one gets all that another has. */
-function randomClass(seed: number): Edit[] {
+function randomClass(seed: number, hasNoDelay = false): Edit[] {
   const random = new Random(seed);
   const seen = Array.from({ length: 5 }, () => new Map<ReplicaKey, number>());
   const key = 'field';
   return Array.from({ length: 120 }, (_, nth) => {
     const node = random.below(seen.length);
-    const [own, other] = [seen[node]!, seen[random.below(seen.length)]!];
-    if (random.next() < 0.4) for (const [id, count] of other) own.set(id, Math.max(count, own.get(id) ?? 0));
+    const own = seen[node]!;
+    const senders = hasNoDelay ? seen : seen.filter(() => random.next() < 0.1);
+    for (const other of senders) for (const [id, count] of other) own.set(id, Math.max(count, own.get(id) ?? 0));
     const author = { node: writerId(node), life: 1 };
     const number = (own.get(keyOf(author)) ?? 0) + 1;
     const item = ['milk', 'brown eggs'][random.below(2)]!;
@@ -68,6 +69,14 @@ describe('CRDT-PROJECT-4 a class’s edits, played through a student’s code', 
         verdict: expect.stringMatching(/kept|interleaved/),
       });
     }
+  });
+
+  test('if every edit arrives before the next, the text is exactly ours', () => {
+    const edits = randomClass(3, true);
+    const ours = replay(() => new CrdtEngine(), edits)
+      .read()
+      .engine.value();
+    expect(replayed(FOUR_STEPS, 'text', edits)).toMatchObject({ value: ours.text.get('field'), verdict: 'kept' });
   });
 
   const type = (position: number, text: string): BoardAction => ({ do: 'type', key: 'note', position, text });
