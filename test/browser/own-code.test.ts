@@ -54,7 +54,7 @@ describe('students’ own code in a class', () => {
     for (const student of students.slice(0, 3)) await write(student, 'the-lying-leader', ['/**', '// mine\n/**']);
     const { result, authors } = await playLab(teacher, students, 'the-lying-leader');
     expect(authors.length).toBeGreaterThan(0);
-    expect(result).toMatch(/all honest lists are the same.*took 24 messages/);
+    expect(result).toMatch(/took 24 messages.*all honest lists are the same/);
     await teacher.callConsole('close', []);
   });
 

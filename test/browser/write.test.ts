@@ -91,7 +91,7 @@ describe.each(['Chromium', 'Firefox'] as const)('students’ code in %s', (name)
     const builtIn = (await tab.evaluate('netsplit.write.source()')) as string;
     await tab.evaluate("netsplit.write.begin('bug')");
     await attempt({});
-    expect(await shown()).toMatch('Buyers who got a ticket: 0%');
+    expect(await shown()).toMatch('‘A buyer gets a ticket’ never came true.');
     await attempt({ 'ticket-shop.ts': builtIn });
     expect(await shown()).toMatch('You found the bug.');
   });

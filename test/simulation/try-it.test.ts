@@ -47,10 +47,12 @@ async function searchOn({ lab, begin, changes }: Written) {
   const builtIn = Object.fromEntries(await sourcesOf(lab));
   const written = compileLab(lab, changed(begin ? await startWith(lab, builtIn, begin) : builtIn, changes));
   const search = new Search(written, compileLab(lab, builtIn));
+  let played = 0;
   return {
     written,
+    /** Goes on until it has played this many classes in all. */
     gamble(classes: number) {
-      for (let run = 0; run < classes; run++) search.playRandom(run);
+      while (played < classes) search.playRandom(played++);
       return search.shortest(() => null);
     },
     aim() {
@@ -87,6 +89,8 @@ test.for(EXERCISES)(
   { timeout: 600_000 },
   async ({ lab, begin, solution }) => {
     const { gamble, aim } = await searchOn({ lab, begin, changes: solution });
+    // The page plays 200, and a mean of so few is further from theory.
+    expect(gamble(200)).toBeNull();
     expect(gamble(2_000)).toBeNull();
     expect(aim()?.isUsual ?? true).toBe(true);
   },

@@ -111,7 +111,10 @@ export class LessonLead {
     const here = this.#present();
     const all = Math.max(here.length, MIN_NODES, sumOf(lab.groups?.(settings) ?? []));
     await this.#shared.update(this.#questionFor(lab, settings, here, all));
-    await this.#addClassmates(all - here.length);
+    await this.#addClassmates(all - here.length).catch((error: unknown) => {
+      // Closing the lab sends simulated students away, even those who are still joining.
+      if (this.#lesson.lab !== null) throw error;
+    });
   }
 
   /** @param all how many nodes will play, once simulated students have joined those who are here */

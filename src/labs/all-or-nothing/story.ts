@@ -34,7 +34,7 @@ export const story: StoryBuilder<LabTypes> = (
         : [
             waits.id,
             (downAt + upAt) / 2,
-            `${nameOf(waits.id)} has promised, too, but hears nothing. Only ${name} can say whether to pay.`,
+            `${nameOf(waits.id)} hears nothing. It can’t pay, as somebody may have said no, or back out, as somebody may have paid.`,
           ],
       [
         last.id,

@@ -37,7 +37,7 @@ export function heardDiagram(
       : 'They were lucky. If a traitor passes on a false order, it’s one word against another, and they can’t tell who is lying.';
   };
   return holdings({
-    title: `${isThree ? 'Three' : 'Four'}, and ${nameOf(traitor.id)} is the traitor`,
+    title: `${isThree ? 'Three' : 'Four'}, and ${nameOf(traitor.id)}${traitor === commander ? ', who gives the order,' : ''} is the traitor`,
     columns: ['Heard', 'So it'],
     rows,
     verdict: verdictOf(),

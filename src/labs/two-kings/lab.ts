@@ -1,6 +1,6 @@
 import type { NodeId } from '../../vocabulary.ts';
 import { isComplete, between, oneOf, right, type Group, type Lab, type PlayerView } from '../lab.ts';
-import { always, eventually } from '../property.ts';
+import { always, eventually, sometimes } from '../property.ts';
 import { elections } from './elections.ts';
 import type { LabTypes } from './member.ts';
 import { concept, story, labels } from './story.ts';
@@ -220,12 +220,14 @@ export default {
       'No split or crash leaves two leaders',
       (all) => !canElect(all) || !haveSeenIt(all) || leadersOf(all).length <= 1,
     ),
+    // Not in every round: even in Raft, split votes can go on for a while.
+    sometimes('Somebody leads after the split or the crash', (all) => haveSeenIt(all) && leadersOf(all).length > 0),
   ],
   measures: {
     leaders: {
       label: 'Leaders that somebody followed',
       theory: ({ by, breaks }) => (breaks === 'the class' && by !== 'a majority' ? 2 : 1),
-      limits: () => ({ mayBeLower: true, minMean: 1 }),
+      limits: () => ({ mayBeLower: true }),
       covers: canElect,
       mean: (all) => (haveSeenIt(all) ? leadersOf(all).length : undefined),
     },

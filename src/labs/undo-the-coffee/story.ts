@@ -51,7 +51,7 @@ export const story: StoryBuilder<LabTypes> = (
       [
         made.id,
         made.at,
-        `${maker} has made the coffee, and nobody has paid. A customer who asks now sees half an order.`,
+        `Each step counts at once. ${maker} has made the coffee and nobody has paid, so a customer sees half an order.`,
       ],
       [
         second.id,
