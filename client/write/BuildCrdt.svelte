@@ -94,8 +94,9 @@
 <Halves subtitle="Build a CRDT" {files} {mountEditor} {actions}>
   {#if triedCode === null}
     <p>
-      A CRDT is data that every node may edit without asking the others, and that still ends up the same everywhere. The
-      code here works on one node. Press ‘Try it’ to see what goes wrong with more, and then mend it.
+      A CRDT is data that every node, such as a phone, may edit without asking the others, and that still ends up the
+      same everywhere. The code here works on one node. Press ‘Try it’ to see what goes wrong with more, and then mend
+      it.
     </p>
   {/if}
   <div class="steps" role="group" aria-label="Steps">
@@ -120,8 +121,8 @@
   {:else if result}
     <h2 class="good">Step {current} is passed.</h2>
     <p>
-      Your {step.type} held in {result.stories.toLocaleString('en')} stories: all with up to {step.depth} events on three
-      nodes, and some long ones.
+      Your {step.type} held in {result.stories.toLocaleString('en')} stories: every possible one of up to {step.depth} events
+      on three nodes, and some longer ones.
     </p>
     {#if current < CRDT_STEPS.length}
       <p><Button onclick={() => turnTo(current + 1)}>Go on to step {current + 1}</Button></p>
@@ -130,18 +131,17 @@
     <p class="dim">This step is checked once step {step.needs} is passed.</p>
   {/if}
 
-  {#if result?.finding !== null}
-    <section class="stack" aria-label="Hints">
-      {#each hints as hint, nth (hint)}<p><b>Hint {nth + 1}.</b> <WithCode text={hint} /></p>{/each}
-      {#if hints.length < step.hints.length}
-        <p>
-          <Button onclick={() => (hintsShown[current] = hints.length + 1)}>
-            Show hint {hints.length + 1} of {step.hints.length}
-          </Button>
-        </p>
-      {/if}
-    </section>
-  {/if}
+  <!-- They stay when a step is passed: they may describe a smaller state than the student's. -->
+  <section class="stack" aria-label="Hints">
+    {#each hints as hint, nth (hint)}<p><b>Hint {nth + 1}.</b> <WithCode text={hint} /></p>{/each}
+    {#if hints.length < step.hints.length}
+      <p>
+        <Button onclick={() => (hintsShown[current] = hints.length + 1)}>
+          Show hint {hints.length + 1} of {step.hints.length}
+        </Button>
+      </p>
+    {/if}
+  </section>
 
   <section class="stack ruled" aria-labelledby="contract">
     <h3 id="contract">The four functions of your {step.type}</h3>
@@ -165,7 +165,7 @@
     </dl>
     <p>
       <WithCode
-        text="A state is plain JSON, so it has no `Set` or `Map` in it. Keep nothing outside it, and don’t change your arguments: `structuredClone(state)` makes a copy that you may change."
+        text="A state is plain JSON, so it has no `Set` or `Map` in it. Keep nothing outside it, use no random numbers and no clock, and don’t change your arguments: `structuredClone(state)` makes a copy that you may change."
       />
     </p>
   </section>
@@ -173,8 +173,8 @@
   <section class="stack ruled small" aria-label="More">
     {#if bench.isSaved}
       <p>
-        This browser keeps your code. When your class writes on its board, you can offer your code there, below the
-        fields. Your teacher can then show what it makes of everybody’s edits.
+        This browser keeps your code. Later, in class, the page with the shared board lets you offer it. Your teacher
+        can then show what it makes of everybody’s edits.
       </p>
     {:else}
       <p class="alarm">Your browser doesn’t keep what you write. Save it before you leave.</p>

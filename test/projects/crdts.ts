@@ -397,7 +397,7 @@ export const UNFIT: { readonly [name: string]: readonly [code: string, says: Reg
     /returned two different results/,
   ],
   'reads the clock': [counterWith('edit: () => new Date()'), /no clock here/],
-  'rolls dice': [counterWith('edit: () => Math.random()'), /no chance here/],
+  'rolls dice': [counterWith('edit: () => Math.random()'), /Math.random\(\) isn’t allowed/],
   'returns nothing': [counterWith('merge(a, b) { right.merge(a, b); }'), /^Your merge returned nothing/],
   'returns a Map': [counterWith('start: () => ({ up: new Map(), down: {} })'), /^Your start returned a Map under ‘up’/],
   'returns NaN': [

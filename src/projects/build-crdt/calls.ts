@@ -102,7 +102,9 @@ function refuseClock(): never {
 }
 
 function refuseChance(): never {
-  throw new Mistake('There’s no chance here. For a unique id, join ‘me’ and a number that you count in the state.');
+  throw new Mistake(
+    'Math.random() isn’t allowed here. For a unique id, join ‘me’ and a number that grows with each of your edits.',
+  );
 }
 
 const mathEntries = Object.getOwnPropertyNames(Math).map((name) => [name, Reflect.get(Math, name)] as const);

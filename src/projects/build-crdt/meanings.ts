@@ -41,7 +41,7 @@ export const counter: Meaning<CounterAction, number> = {
   describe: ({ by }) => (by > 0 ? `adds ${by}` : `subtracts ${-by}`),
   objection(shown, edits) {
     const sum = edits.reduce((sum, { action }) => sum + action.by, 0);
-    return shown === sum ? null : `its edits add up to ${sum}`;
+    return shown === sum ? null : `the edits that have reached it add up to ${sum}`;
   },
 };
 

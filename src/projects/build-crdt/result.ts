@@ -94,9 +94,9 @@ export function resultOf(
 const NOBODY = '' as NodeId;
 
 const EXPLANATIONS = {
-  lost: 'Nobody who had seen this removed or replaced it, and yet it’s gone.',
-  doubled: 'This was written once, and is there twice.',
-  resurrected: 'This was removed or replaced, and is back.',
+  lost: 'What is struck out should be there, and is missing.',
+  doubled: 'This is there twice, and should be there once.',
+  resurrected: 'This should be gone: a node that had seen it took it away.',
   interleaved: 'Words that were typed at the same time have their letters mixed.',
   chosen: 'Neither write had seen the other, so either may win.',
   kept: 'Every edit has had its effect.',

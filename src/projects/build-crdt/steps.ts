@@ -100,10 +100,12 @@ export const CRDT_STEPS: readonly CrdtStep[] = [
 
 /** What a finding can have broken, by name, with what that means. */
 export const LAWS = {
-  'merging is commutative': 'The order doesn’t matter: `merge(a, b)` shows the same as `merge(b, a)`.',
+  'merging is commutative': 'The order must not matter: `merge(a, b)` has to show the same as `merge(b, a)`.',
   'merging is associative':
-    'The route doesn’t matter: `merge(merge(a, b), c)` shows the same as `merge(a, merge(b, c))`.',
-  'merging is idempotent': 'Getting the same state twice changes nothing: `merge(a, a)` is `a`.',
-  'edits mean what they said': 'It isn’t enough that nodes agree. They must show what their edits asked for.',
+    'The route must not matter: `merge(merge(a, b), c)` has to show the same as `merge(a, merge(b, c))`.',
+  'merging is idempotent':
+    'A state that comes twice must change nothing the second time, whatever has happened in between.',
+  'edits mean what they said':
+    'Each node must show what the task above asks for, given the edits that have reached it.',
 } as const;
 export type Law = keyof typeof LAWS;
