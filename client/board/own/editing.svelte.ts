@@ -1,4 +1,5 @@
 import { simpleDiffString, type SimpleDiff } from 'lib0/diff';
+import { diff } from 'lib0/diff/patience';
 import { type BoardAction, type FieldKind, MAX_POSITION, type Scalar } from '#src/merge/intent.ts';
 import { actionsOf } from '../text-edits.ts';
 
@@ -122,6 +123,20 @@ export function applyChange(text: string, { index, remove, insert }: TextChange)
 }
 
 /**
+ * The changes that make one text of the other, the last one first, so that none moves the others. Several people type in
+ * different places at once, and a single change would include everything between them.
+ */
+export function changesBetween(before: string, after: string): TextChange[] {
+  const wordsOf = (text: string) => text.match(/\S+|\s/g) ?? [];
+  const words = wordsOf(before);
+  const changes = diff(words, wordsOf(after)).map(({ index, remove, insert }) => {
+    const change = simpleDiffString(remove.join(''), insert.join(''));
+    return { ...change, index: words.slice(0, index).join('').length + change.index };
+  });
+  return changes.reverse();
+}
+
+/**
  * Rebases an edit on somebody else's: what both erased is only erased once, and what the other
  * typed next to it stays.
  */
@@ -221,17 +236,17 @@ export class TextEditor {
   /** Merges what others have typed into the input, and returns the local change that hasn't been sent yet. */
   #rebase(): TextChange {
     const now = this.#source.read();
-    const change = rebased(simpleDiffString(this.#base, this.#draft), simpleDiffString(this.#base, now));
+    const change = changesBetween(this.#base, now).reduce(rebased, simpleDiffString(this.#base, this.#draft));
     this.#base = now;
     this.#draft = applyChange(now, change);
     return change;
   }
 
   #show(area: Area): void {
-    const change = simpleDiffString(area.value, this.#draft);
-    const [start, end] = [area.selectionStart, area.selectionEnd];
     if (area.value === this.#draft) return;
+    const changes = changesBetween(area.value, this.#draft);
+    const [start, end] = [area.selectionStart, area.selectionEnd];
     area.value = this.#draft;
-    area.setSelectionRange(positionAfter(start, change), positionAfter(end, change));
+    area.setSelectionRange(changes.reduce(positionAfter, start), changes.reduce(positionAfter, end));
   }
 }

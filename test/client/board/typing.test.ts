@@ -6,6 +6,7 @@ import {
   applyChange,
   type Area,
   BAR_KINDS,
+  changesBetween,
   rebased,
   TextEditor,
   ValueEditor,
@@ -40,6 +41,13 @@ test('VIEW-4 what an edit did makes one text of the other, in parts that a board
   };
   const long: [string, string] = [`x${'a'.repeat(9_500)}`, `x${'🦦'.repeat(1_200)}`];
   fc.assert(fc.property(text, text, check), { examples: [long] });
+});
+
+test('VIEW-4 the changes between two texts make one of the other', () => {
+  const text = fc.string({ unit: fc.constantFrom('a', 'b', 'c', ' ', ' ', '\n', ',', '🦦', '🦧'), maxLength: 40 });
+  fc.assert(
+    fc.property(text, text, (before, after) => changesBetween(before, after).reduce(applyChange, before) === after),
+  );
 });
 
 /** My edit of a text, merged with what somebody else has made of it since. */
@@ -107,6 +115,25 @@ describe('a text that is typed into', () => {
     board.text = 'So today we won!';
     editor.changedElsewhere(area);
     expect(area.value).toBe('today we won!´');
+  });
+
+  test('VIEW-4 keeps the caret and unsent letters in their place if others type before and after them at once', () => {
+    const board = { text: 'At dawn, a fox\nIn town, my\nAt sea, a whale' };
+    const area: Area = {
+      value: 'At dawn, a fox\nIn town, my ca\nAt sea, a whale',
+      selectionStart: 29,
+      selectionEnd: 29,
+      setSelectionRange: (selectionStart, selectionEnd) => void Object.assign(area, { selectionStart, selectionEnd }),
+    };
+    const editor = new TextEditor({ key: 'story', read: () => board.text, edit: () => null });
+    editor.open();
+    editor.typed(area, false);
+
+    board.text = 'At dawn, a fox sang\nIn town, my\nAt sea, a whale hid';
+    editor.changedElsewhere(area);
+
+    expect(area.value).toBe('At dawn, a fox sang\nIn town, my ca\nAt sea, a whale hid');
+    expect(area.value.slice(0, area.selectionStart)).toBe('At dawn, a fox sang\nIn town, my ca');
   });
 
   test('VIEW-3 loses nothing to a refusal, says why, and tries again with what is typed next', () => {
