@@ -13,8 +13,11 @@
   }
   const { kind, parts, authorOf, marksCopies = true }: Props = $props();
 
-  /** A lost part is tagged with its author's name instead. */
-  const TAGS = { doubled: 'twice', resurrected: 'removed, but back' };
+  /** A lost part is tagged with its author's name instead. 'Twice' would be wrong for an item that is there more often. */
+  function tagOf({ mark, text }: ComparedPart): string {
+    const copies = parts.filter((other) => 'text' in other && other.mark === 'doubled' && other.text === text);
+    return mark !== 'doubled' ? 'removed, but back' : copies.length > 2 ? 'copy' : 'twice';
+  }
 
   /** What a counter had before the split. */
   const isStart = ({ isShared }: ComparedPart) => kind === 'counter' && isShared;
@@ -47,7 +50,7 @@
           style:--underline={author?.line}
           title={author?.name}>{textOf(part)}</svelte:element
         >{#if mark !== 'kept'}<small class="tag" style:color={mark === 'lost' ? author?.colour : null}
-            >{mark === 'lost' ? author?.name : TAGS[mark]}</small
+            >{mark === 'lost' ? author?.name : tagOf(part)}</small
           >{/if}{spaceAfter(part)}</span
       >{/if}{:else}<span class="dim">empty</span>{/each}</span
 >

@@ -57,7 +57,9 @@ export function verdictWords(
   result: FieldResult,
   authorOf: AuthorOf,
 ): VerdictWords {
-  const [word, isHarm] = WORDS[result.verdict];
+  const [usual, isHarm] = WORDS[result.verdict];
+  const { length: authors } = result.authors;
+  const word = result.verdict === 'repeated' && authors > 2 ? `Done ${authors} times` : usual;
   return { word, isHarm, whose: affectedText(kind, result, authorOf), explanation: explain(engine, kind, result) };
 }
 
@@ -97,6 +99,8 @@ function explain(engine: EngineName, kind: FieldKind, { verdict, byClock }: Fiel
       if (engine === 'loro') return 'The later Lamport time or the higher id decides, and that was the move’s.';
       return 'A move inserts a copy, and the removal only hit the original.';
     case 'interleaved':
+      if (kind === 'list')
+        return 'It ties a new item only to what is above it. At the top that’s nothing, so all take turns.';
       return 'Each letter is only tied to what is before it. That’s the same for all of them, so they take turns.';
     case 'chosen':
       return `${kind === 'value' ? 'It holds one value' : 'An item has one place'}, and ${tieBreaker(engine)} decides.`;

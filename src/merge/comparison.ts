@@ -18,7 +18,7 @@ export const VERDICTS = [
   'unmerged',
   'doubled',
   'resurrected',
-  // Words that were typed at the same time have their letters mixed.
+  // Words that were typed at the same time have their letters mixed, or the same happened to items of a list.
   'interleaved',
   // Of two values, or of two places for one item, only one can count.
   'chosen',
@@ -262,7 +262,7 @@ function verdictOf(
     unmerged: isSingle ? [] : withMark('kept'),
     doubled: isSingle ? withMark('doubled') : [],
     resurrected: withMark('resurrected'),
-    interleaved: kind === 'text' && isSingle ? interleaved(shown) : [],
+    interleaved: (kind === 'text' || kind === 'list') && isSingle ? interleaved(shown) : [],
     chosen: [...withMark('lost').filter(isOverruled), ...hidden],
     repeated: (kind === 'text' || kind === 'list') && isSingle ? repeated(shown) : [],
     'all values': kind === 'value' && new Set(shown.map(({ text }) => text)).size > 1 ? shown : [],
@@ -285,16 +285,25 @@ function verdictOf(
   };
 }
 
-/** Letters of one author that stand in the middle of another's, although neither had seen the other's. */
-export function interleaved(letters: readonly MarkedAtom[]): MarkedAtom[] {
-  const runs = runsOf(letters, (a, b) => a.author === b.author);
-  return runs.flatMap((run, nth) => {
-    const [before, after] = [runs[nth - 1]?.at(-1), runs[nth + 1]?.[0]];
-    if (!before || before.author !== after?.author) return [];
+/** Letters or items that stand in the middle of another author's, although neither had seen the other's. */
+export function interleaved(pieces: readonly MarkedAtom[]): MarkedAtom[] {
+  const runs = runsOf(pieces, (a, b) => a.author === b.author);
+  /** For each author, the latest of their runs so far. */
+  const latest = new Map<NodeId, number>();
+  const mixed = new Set<MarkedAtom>();
+  for (const [nth, run] of runs.entries()) {
+    const after = run[0]!;
+    const previous = latest.get(after.author);
+    latest.set(after.author, nth);
+    if (previous === undefined) continue;
+    const before = runs[previous]!.at(-1)!;
     const isConcurrent = ({ intent: edit, text }: MarkedAtom) =>
       text !== '\n' && areConcurrent(edit, before.intent) && areConcurrent(edit, after.intent);
-    return run.every(isConcurrent) ? [before, ...run, after] : [];
-  });
+    const between = runs.slice(previous + 1, nth);
+    if (!between.every((other) => other.every(isConcurrent))) continue;
+    for (const piece of [before, ...between.flat(), after]) mixed.add(piece);
+  }
+  return [...mixed];
 }
 
 /** Finds pieces that two authors added by making the same edit. Such pieces end up next to each other. */

@@ -47,14 +47,16 @@ export class Replay {
 
   /** Edits must come in causal order. */
   add(edit: Edit): void {
-    this.wall = edit.wall;
-    const author = this.authors.get(keyOf(edit.author)) ?? this.newFollower(edit.author);
-    this.authors.set(keyOf(edit.author), author);
-    catchUp(author, edit.seen);
+    const author = this.authorOf(edit);
     const record = { intent: edit, effects: [author.replica.apply(edit)] };
     this.records.push(record);
     for (const other of [...this.authors.values(), ...this.readers.values()])
       if (other !== author) other.unseen.push(record);
+  }
+
+  /** The board of this edit's author: just before `add` is given the edit, or just after. */
+  boardOf(edit: Edit): MergeEngine {
+    return this.authorOf(edit).replica.engine;
   }
 
   /**
@@ -74,6 +76,14 @@ export class Replay {
 
   dispose(): void {
     for (const { replica } of [...this.authors.values(), ...this.readers.values()]) replica.engine.dispose();
+  }
+
+  private authorOf(edit: Edit): ReplayedReplica {
+    this.wall = edit.wall;
+    const author = this.authors.get(keyOf(edit.author)) ?? this.newFollower(edit.author);
+    this.authors.set(keyOf(edit.author), author);
+    catchUp(author, edit.seen);
+    return author;
   }
 
   private newFollower(self: Replica): ReplayedReplica {

@@ -2,7 +2,11 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import * as v from 'valibot';
 import { UsageError } from '#cli/usage.ts';
+import { AlignedReplay, lostLetters } from '#src/merge/aligned-replay.ts';
 import { ALL_ENGINES } from '#src/merge/engine.ts';
+import type { Edit } from '#src/merge/intent.ts';
+import { Replay } from '#src/merge/replay.ts';
+import { EVERY_ENGINE } from '../support/every-engine.ts';
 import { cpuMs } from './child.ts';
 import { compare, type Bar, type Row } from './section.ts';
 import { inAutomerge, inEngine, inLoro, inYjs, onBoard, type MakeWriter } from './writers.ts';
@@ -99,6 +103,30 @@ export function run(trace: Trace, { only = [...OURS.keys()], first = Infinity }:
       times.ours.push(measure(name, OURS.get(name)!));
     } while (times.ours.length < MAX_RUNS && cpuMs() - startedMs < ENOUGH_MS);
     return compare(`${name}: bare ${libraries.join(' + ')}, ${transactions.length} transactions`, 's', times, bar);
+  });
+}
+
+/** The share of all typed letters that these engines lose, in per cent. The lab ‘One story’ quotes it. */
+export function losses(trace: Trace, { only = ['lww', 'lww-paragraph', 'crdt'], first = Infinity }: TraceOptions) {
+  const edits: Edit[] = [];
+  const collecting: MakeWriter = (index, wallClock) => {
+    const writer = inEngine('crdt')(index, wallClock);
+    return {
+      ...writer,
+      write(patches) {
+        const sent = writer.write(patches);
+        edits.push(...sent.map(({ intent }) => intent));
+        return sent;
+      },
+    };
+  };
+  replayed(collecting, trace.txns.slice(0, first));
+  const typed = edits.reduce((sum, { deed }) => sum + (deed.do === 'type' ? deed.text.length : 0), 0);
+  return TEXT_ENGINES.filter((name) => only.includes(name)).map((engine) => {
+    const replay = new (TEXT_CRDTS.includes(engine) ? Replay : AlignedReplay)(EVERY_ENGINE[engine]);
+    for (const edit of edits) replay.add(edit);
+    const lost = lostLetters(replay.read());
+    return { engine, typed, lost, percent: Number(((100 * lost) / typed).toFixed(2)) };
   });
 }
 

@@ -13,11 +13,13 @@ const SECTIONS = readdirSync(FOLDER).flatMap((file) => (file.endsWith(SUFFIX) ? 
 
 const USAGE = `npm run bench -- [SECTION…] [--json FILE]
 npm run bench -- traces FILE [--only NAME,…] [--first COUNT] [--json FILE]
+npm run bench -- losses FILE [--only NAME,…] [--first COUNT]
 
 Sections: ${SECTIONS.join(', ')}
 
 ‘traces’ replays an editing trace (.json or .json.gz) from github.com/josephg/editing-traces, which takes minutes.
---only chooses among the engines and ‘board’, and --first stops after so many transactions.`;
+--only chooses among the engines and ‘board’, and --first stops after so many transactions.
+‘losses’ counts the letters of such a trace that last write wins loses, for the whole text and by paragraph.`;
 
 await runCommand(async () => {
   const { positionals, values } = parseArgs({
@@ -31,6 +33,11 @@ await runCommand(async () => {
   });
   if (values.help) {
     console.log(USAGE);
+    return 0;
+  }
+  if (positionals[0] === 'losses') {
+    const { losses } = await import('../bench/traces.ts');
+    console.table(losses(...(await traceOf(positionals.slice(1), values))));
     return 0;
   }
   const isTrace = positionals[0] === 'traces';
@@ -53,14 +60,19 @@ async function runSection(name: string): Promise<Row[]> {
   return section.run(console.log);
 }
 
-async function runTrace([file, ...others]: readonly string[], options: { only?: string; first?: string }) {
+async function runTrace(...given: Parameters<typeof traceOf>) {
+  const { run } = await import('../bench/traces.ts');
+  return run(...(await traceOf(...given)));
+}
+
+async function traceOf([file, ...others]: readonly string[], options: { only?: string; first?: string }) {
   if (file === undefined || others.length > 0) throw new UsageError(`Name one trace.\n\n${USAGE}`);
-  const { OURS, readTrace, run } = await import('../bench/traces.ts');
+  const { OURS, readTrace } = await import('../bench/traces.ts');
   const only = options.only?.split(',');
   if (only?.some((name) => !OURS.has(name))) throw new UsageError(`--only takes ${[...OURS.keys()].join(', ')}.`);
   const first = options.first === undefined ? undefined : wholeNumber('first', options.first, 1, MAX_EDITS);
   // npm runs scripts in the project's root, and says where it was called.
-  return run(readTrace(resolve(process.env['INIT_CWD'] ?? '.', file)), { only, first });
+  return [readTrace(resolve(process.env['INIT_CWD'] ?? '.', file)), { only, first }] as const;
 }
 
 function table(rows: readonly Row[]): string {
