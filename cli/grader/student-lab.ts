@@ -20,6 +20,7 @@ const messagesSchema = v.array(v.tuple([v.string(), names, v.nullable(names)]));
 
 const callback = v.number();
 const fields = v.record(v.string(), v.unknown());
+const namingSchema = v.object({ numbered: v.boolean(), lasting: v.optional(v.boolean()) });
 const assumptionsSchema = v.object({
   algorithm: v.picklist(ALGORITHMS),
   delays: v.picklist(DELAYS),
@@ -101,7 +102,7 @@ function playerOf(
     simulate: checkedCall([callback, assumptionsSchema, v.number()], (then, ...run) =>
       services.simulate(...run, back(then)),
     ),
-    create: checkedCall([callback, v.string(), v.object({ numbered: v.boolean() })], (then, name, how) =>
+    create: checkedCall([callback, v.string(), namingSchema], (then, name, how) =>
       services.tree.create(name, how, back(then)),
     ),
     remove: checkedCall([v.string()], (name) => services.tree.remove(name)),

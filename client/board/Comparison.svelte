@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import type { BoardFocus } from '#src/labs/lab.ts';
   import type { Comparer } from '#src/merge/comparison.ts';
   import type { EngineName } from '#src/merge/engine.ts';
   import { ENGINE_WORDS } from '#src/merge/words.ts';
@@ -22,8 +23,10 @@
     extraEngine?: EngineName | undefined;
     /** Rows of a student's CRDT. */
     moreRows?: ((folds: boolean) => MoreRows) | null;
+    /** A lab's own rows, instead of the usual two. */
+    focus?: BoardFocus | null;
   }
-  const { comparer, engines, authorOf, extraEngine, moreRows }: Props = $props();
+  const { comparer, engines, authorOf, extraEngine, moreRows, focus = null }: Props = $props();
 
   const VIEWS = [
     { value: 'few', name: 'Side by side' },
@@ -33,7 +36,11 @@
   let view = $state<(typeof VIEWS)[number]['value']>('few');
   let folds = $state(true);
 
-  const wanted = $derived(ENGINE_ORDER.filter((name) => view !== 'few' || ['lww', 'crdt', extraEngine].includes(name)));
+  const rows = $derived(view === 'few' ? focus?.rows : undefined);
+  const wanted = $derived(
+    rows?.map(({ engine }) => engine) ??
+      ENGINE_ORDER.filter((name) => view !== 'few' || ['lww', 'crdt', extraEngine].includes(name)),
+  );
   const ready = $derived(
     new Map(wanted.flatMap((name) => (engines.get(name) ? [[name, engines.get(name)!] as const] : []))),
   );
@@ -63,7 +70,13 @@
   {:else if comparison.costs}
     <Costs costs={comparison.costs} />
   {:else}
-    <Results {comparison} {authorOf} large={view === 'few'} moreRows={moreRows?.(folds)} />
+    <Results
+      {comparison}
+      {authorOf}
+      large={view === 'few' && !focus?.isBelowDiagram}
+      labRows={rows}
+      moreRows={moreRows?.(folds)}
+    />
   {/if}
   {#each wanted.filter((name) => !ready.has(name)) as engine (engine)}
     {@const missing = engines.whyMissing(engine)}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { FocusRow } from '#src/labs/lab.ts';
   import type { ComparedField, Comparison } from '#src/merge/comparison.ts';
   import { ENGINE_WORDS } from '#src/merge/words.ts';
   import type { AuthorOf } from './authors.ts';
@@ -13,8 +14,10 @@
     /** Type that can be read from the back of a lecture hall. It only has room for two or three engines. */
     large: boolean;
     moreRows?: MoreRows | undefined;
+    /** A lab's own words for some engines. */
+    labRows?: readonly FocusRow[] | undefined;
   }
-  const { comparison, authorOf, large, moreRows }: Props = $props();
+  const { comparison, authorOf, large, moreRows, labRows }: Props = $props();
   const { engines, fields } = $derived(comparison);
 
   /** Up to this many letters fill one line in the largest type. */
@@ -26,8 +29,13 @@
       const engine = engines[nth]!;
       if (!isOfInterest(engine, kind)) return [];
       const { versions, total, verdict } = result;
-      const { name } = ENGINE_WORDS[engine];
-      return { ...verdictWords(engine, kind, result, authorOf), name, versions, total, isKept: verdict === 'kept' };
+      const words = verdictWords(engine, kind, result, authorOf);
+      const labRow = labRows?.find((each) => each.engine === engine);
+      const name = labRow?.name ?? ENGINE_WORDS[engine].name;
+      const explanation = labRow?.explains?.[verdict] ?? words.explanation;
+      // A row without an explanation is a narrow one, and has no room for names either.
+      const whose = explanation === '' && labRow ? '' : words.whose;
+      return { ...words, whose, explanation, name, versions, total, isKept: verdict === 'kept' };
     });
     return [...rows, ...(moreRows?.(field) ?? [])];
   }
@@ -44,6 +52,7 @@
 <div
   class="results"
   class:large
+  class:lab={labRows !== undefined}
   class:several={large && fields.length > 1}
   class:three={large && fields.length === 1 && engines.length + (moreRows ? 1 : 0) > 2}
 >
@@ -52,17 +61,17 @@
     <section aria-label={key} style:--scale={scaleOf(field)}>
       {#if fields.length > 1}<h3>{key}</h3>{/if}
       {#each rowsOf(field) as result (result.name)}
-        {@const { name, word, whose, explanation, isHarm, isKept, problem } = result}
-        <article aria-label={name}>
+        {@const { name, word, whose, explanation: why, isHarm, isKept, problem } = result}
+        <article aria-label={name} class:unexplained={why === ''}>
           <p class="name">{name}</p>
           <div class="result">
             {#if problem}<p class="problem">{problem}</p>{/if}
             {#each result.versions as parts, nth (nth)}
               <p>
-                {#if result.total !== null}<b class="total">{result.total}</b>{/if}
+                {#if result.total !== null}<b class="total">{String(result.total).replace('-', '−')}</b>{/if}
                 {#if result.total === null || parts.length > 0}
+                  {#if result.total !== null}<span class="summands dim">=</span>{/if}
                   <span class:summands={result.total !== null}>
-                    {#if result.total !== null}<span class="dim">=</span>{/if}
                     <Parts {kind} {parts} {authorOf} marksCopies={result.versions.length === 1} />
                   </span>
                 {/if}
@@ -73,7 +82,7 @@
             <b>{word}{whose && ':'}</b>
             {whose}
           </p>
-          <p class="why dim">{explanation}</p>
+          {#if why}<p class="why dim">{why}</p>{/if}
         </article>
       {/each}
     </section>
@@ -117,8 +126,10 @@
     border-top: 1px dashed var(--line);
   }
 
-  .total {
-    margin-inline-end: 0.05em;
+  p:has(> .total) {
+    display: flex;
+    align-items: baseline;
+    gap: 0.3em;
   }
 
   .problem {
@@ -148,6 +159,19 @@
       grid-template: 'name result verdict why' / 10.5rem minmax(0, 4fr) 9rem minmax(0, 3fr);
       align-items: center;
       padding-block: 6px;
+    }
+
+    .results.lab:not(.large) article {
+      grid-template-columns: 12rem minmax(0, 4fr) 11rem minmax(0, 3fr);
+      font-size: var(--size-large);
+    }
+
+    .lab:not(.large) .why {
+      font-size: var(--size-text);
+    }
+
+    .results.lab:not(.large) article.unexplained {
+      grid-template: 'name result verdict' / 12rem minmax(0, 1fr) 5rem;
     }
 
     .results:not(.large) .verdict {

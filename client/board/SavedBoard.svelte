@@ -1,30 +1,53 @@
+<script lang="ts" module>
+  import type { PlayedRound } from '../session/snapshots.ts';
+  import { PageEngines } from './engines.svelte.ts';
+
+  const engines = new PageEngines();
+  const USUAL_ENGINES = ['lww', 'siblings', 'crdt', 'yjs'] as const;
+
+  const enginesOf = ({ focus }: PlayedRound) => focus?.rows.map(({ engine }) => engine) ?? USUAL_ENGINES;
+
+  /** Loads the engines that these rounds compare. One that can't be loaded is left out of the saved lesson. */
+  export async function prepare(rounds: readonly PlayedRound[]): Promise<void> {
+    await Promise.allSettled([...new Set(rounds.flatMap(enginesOf))].map((name) => engines.load(name)));
+  }
+</script>
+
 <script lang="ts">
-  import { compare } from '#src/merge/comparison.ts';
   import type { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
   import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
-  import { knows } from '#src/merge/intent.ts';
   import { replay } from '#src/merge/replay.ts';
-  import type { Milliseconds } from '#src/vocabulary.ts';
   import type { ClassSnapshot } from '../session/class-view.svelte.ts';
   import { classAuthors } from './authors.ts';
   import { boardsOf } from './class-board.ts';
   import Results from './Results.svelte';
+  import { compareRound, editsOfTeam, roundReplay, withPlainOpening } from './round-board.ts';
 
   /** The comparison at the end of a round, for the saved lesson. It's drawn once, and has nothing to click. */
-  const { classSnapshot, at }: { classSnapshot: ClassSnapshot; at: Milliseconds } = $props();
+  const { classSnapshot, round }: { classSnapshot: ClassSnapshot; round: PlayedRound } = $props();
 
   const comparison = $derived.by(() => {
-    const boards = boardsOf(classSnapshot.traceIndex);
-    const edition = boards.editionAt(at);
-    if (edition === null) return null;
-    const board = boards.edition(edition);
-    const known = board.seenBy(classSnapshot.traceIndex.nodes(), at);
-    const edits = board.intents(classSnapshot.scene.at).filter((edit) => knows(known, edit));
-    const { lww, siblings, crdt, yjs } = LIGHT_ENGINES;
-    const merged = [lww, siblings, crdt, yjs].map((make) => replay(make, edits).read());
-    return compare(merged, merged.find(({ engine }) => engine.name === 'crdt')!.engine as CrdtEngine, { folds: false });
+    const { traceIndex, scene } = classSnapshot;
+    // Rounds that were stored earlier have neither players nor a focus.
+    const team = round.players?.[round.endings?.[0]?.team ?? 0] ?? traceIndex.nodes();
+    const edits = editsOfTeam(boardsOf(traceIndex), team, round.at, scene.at);
+    if (edits.length === 0) return null;
+    const replays = enginesOf(round).flatMap((name) => {
+      const make = engines.get(name);
+      return make ? roundReplay(make, name) : [];
+    });
+    for (const each of replays) for (const edit of edits) each.add(edit);
+    const order = replay(LIGHT_ENGINES.crdt, edits).read().engine as CrdtEngine;
+    const merged = replays.map((each) => each.read());
+    const compared = compareRound({ edits, opener: team[0]!, focus: round.focus ?? null }, merged, order, {
+      folds: false,
+    });
+    for (const each of replays) each.dispose();
+    return compared;
   });
   const authorOf = $derived(classAuthors(new Map(classSnapshot.scene.nodes.map(({ id, name }) => [id, name]))));
 </script>
 
-{#if comparison}<Results {comparison} {authorOf} large={false} />{/if}
+{#if comparison}
+  <Results {comparison} authorOf={withPlainOpening(authorOf)} large={false} labRows={round.focus?.rows} />
+{/if}

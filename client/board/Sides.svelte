@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { splitKey } from '#src/labs/board-round.ts';
   import type { Comparison } from '#src/merge/comparison.ts';
   import type { NodeId } from '#src/vocabulary.ts';
   import type { AuthorOf } from './authors.ts';
@@ -45,7 +46,7 @@
         {#each board.fields as { kind, key, results } (`${kind} ${key}`)}
           {@const { total, versions } = results[0]!}
           <p>
-            {#if board.fields.length > 1 || kind !== 'text'}<span class="key dim">{key}</span>{/if}
+            {#if board.fields.length > 1 || kind !== 'text'}<span class="key dim">{splitKey(key).name}</span>{/if}
             {#if total !== null}<b>{total}</b> <span class="dim">=</span>{/if}
             <Parts {kind} parts={versions[0]!} {authorOf} marksCopies={false} />
           </p>

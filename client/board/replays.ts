@@ -11,12 +11,14 @@ const SLICE_MS: Milliseconds = 25;
 export class Replays {
   readonly #replays = new Map<EngineName, Replay>();
   readonly #onProgress: () => void;
+  readonly #newReplay: (make: EngineFactory, name: EngineName) => Replay;
   #source: object | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** @param onProgress is called soon after a method has run out of time, and should call that method again */
-  constructor(onProgress: () => void) {
+  constructor(onProgress: () => void, newReplay = (make: EngineFactory, _name: EngineName) => new Replay(make)) {
     this.#onProgress = onProgress;
+    this.#newReplay = newReplay;
   }
 
   /**
@@ -32,7 +34,7 @@ export class Replays {
     this.#source = edits;
     const until = performance.now() + SLICE_MS;
     for (const [name, make] of engines) {
-      const replay = this.#replays.get(name) ?? new Replay(make);
+      const replay = this.#replays.get(name) ?? this.#newReplay(make, name);
       this.#replays.set(name, replay);
       while (replay.length < edits.length && performance.now() < until) replay.add(editOf(edits[replay.length]!));
       if (replay.length === edits.length) continue;

@@ -20,8 +20,8 @@
     isLive?: boolean;
     /** For playing the round again with changes. Null if the simulator can't repeat it. */
     recorded?: RecordedRound | null;
-    /** A picture of the lab's own, which takes the place of the story's. */
-    picture?: Snippet | undefined;
+    /** A picture of the lab's own for the team whose story is told. It takes the place of the timeline. */
+    picture?: Snippet<[team: number]> | undefined;
     children?: Snippet;
   }
   const { lesson, isLive = true, recorded = null, picture, children }: Props = $props();
@@ -150,8 +150,12 @@
     {#if isDrawn}{#key `${plays} ${asked}`}<StoryPicture story={timeline} />{/key}{/if}
   {:else if picture}
     <div class="own-picture">
-      {#if timeline}<Moments moments={timeline.moments} />{/if}
-      {@render picture()}
+      {#if timeline?.diagram}
+        <Diagram diagram={timeline.diagram} moments={timeline.moments} />
+      {:else if timeline}
+        <Moments moments={timeline.moments} />
+      {/if}
+      {@render picture(told?.team ?? 0)}
     </div>
   {:else if timeline?.diagram}
     <Diagram diagram={timeline.diagram} moments={timeline.moments} />
@@ -250,6 +254,11 @@
     grid-template-columns: minmax(0, 1fr);
     align-content: start;
     gap: var(--gap-3);
+  }
+
+  /* A diagram leaves room for the picture below it. */
+  .own-picture :global(figure :is(th, td)) {
+    padding-block: 0.2em;
   }
 
   .none {

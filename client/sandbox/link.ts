@@ -6,15 +6,16 @@ import { checkMessage, checkReport } from './check-calls.ts';
 /** Files outside its own folder that a lab may import. */
 const SHARED = import.meta.glob<object>(
   [
-    '../../src/labs/{holdings,lab,label,property,story}.ts',
+    '../../src/labs/{board-lab,board-round,holdings,lab,label,property,story}.ts',
     '../../src/room/diagram.ts',
     '../../src/vocabulary.ts',
     '../../src/clocks/{clock-sync,lamport-clock,vector-clock}.ts',
     '../../src/network/distribution.ts',
     '../../src/runtime/shuffled.ts',
-    '../../src/wire/signaling-messages.ts',
+    '../../src/wire/{frame,signaling-messages}.ts',
     '../../src/labs/pick-your-model/assumptions.ts',
     '../../src/merge/{effect,engine,engines,intent,ledger,lww,sentence,siblings,whole,words}.ts',
+    '../../src/merge/{aligned-replay,paragraphs,replay,crdt/crdt-engine}.ts',
     '../../src/services/board/*.ts',
   ],
   { eager: true },

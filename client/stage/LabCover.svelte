@@ -13,12 +13,21 @@
   }
   const { lesson, classSnapshot, open }: Props = $props();
   const loadBoard = () => import('../board/ClassBoard.svelte');
+  const loadTeamBoard = () => import('../board/TeamBoard.svelte');
 
   const maxCount = $derived(Math.max(1, ...lesson.answers.map(({ count }) => count)));
 </script>
 
-{#snippet boards()}
-  <Fetched what="the boards" from={loadBoard} props={{ classSnapshot, edition: null, isResult: true }} />
+{#snippet boards(team: number)}
+  {#if lesson.focus || lesson.players.length > 1}
+    <Fetched
+      what="the boards"
+      from={loadTeamBoard}
+      props={{ classSnapshot, team: lesson.players[team] ?? [], focus: lesson.focus }}
+    />
+  {:else}
+    <Fetched what="the boards" from={loadBoard} props={{ classSnapshot, edition: null, isResult: true }} />
+  {/if}
 {/snippet}
 
 {#if lesson.phase === 'ask' || lesson.phase === 'answers'}

@@ -22,13 +22,15 @@
   /** `bookOf` is bundled with the page, so a lesson can still be saved when the server has stopped. */
   async function save(): Promise<void> {
     const { code, room, rounds } = snapshot;
-    SavedBoard = (await loading)?.default ?? null;
+    const boardView = await loading;
+    await boardView?.prepare(rounds);
+    SavedBoard = boardView?.default ?? null;
     saveFile(await bookOf(room?.name || `Room ${code}`, rounds, boards), fileName(code, new Date(), 'html'));
   }
 </script>
 
-{#snippet boards({ shares, at }: PlayedRound)}
-  {#if shares && SavedBoard}<SavedBoard {classSnapshot} {at} />{/if}
+{#snippet boards(round: PlayedRound)}
+  {#if round.shares && SavedBoard}<SavedBoard {classSnapshot} {round} />{/if}
 {/snippet}
 
 <Button {look} onclick={() => void save()}>Save the lesson</Button>

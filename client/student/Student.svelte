@@ -38,7 +38,7 @@
     />
   {/if}
   {#if needsBoard && !isAsking}
-    <Fetched what="the board" from={loadBoard} props={{ studentNode: props.studentNode }} />
+    <Fetched what="the board" from={loadBoard} props={{ studentNode: props.studentNode, lesson }} />
   {/if}
 {/snippet}
 

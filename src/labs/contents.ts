@@ -199,6 +199,36 @@ export const CHAPTERS: readonly Chapter[] = [
         load: () => import('./the-shared-board/lab.ts'),
       },
       {
+        name: 'count-the-goals',
+        title: 'Count the goals',
+        teaser: 'Will 30 taps make 30?',
+        load: () => import('./count-the-goals/lab.ts'),
+      },
+      {
+        name: 'one-story',
+        title: 'One story',
+        teaser: 'How much vanishes even without a split?',
+        load: () => import('./one-story/lab.ts'),
+      },
+      {
+        name: 'mend-the-typo',
+        title: 'Mend the typo',
+        teaser: 'If every edit is kept, is the text right?',
+        load: () => import('./mend-the-typo/lab.ts'),
+      },
+      {
+        name: 'the-playlist',
+        title: 'The playlist',
+        teaser: 'How often will the song play?',
+        load: () => import('./the-playlist/lab.ts'),
+      },
+      {
+        name: 'the-last-seat',
+        title: 'The last seat',
+        teaser: 'All boards agree. Is all well?',
+        load: () => import('./the-last-seat/lab.ts'),
+      },
+      {
         name: 'where-is-my-post',
         title: 'Where is my post?',
         teaser: 'How can it vanish, and come back?',

@@ -5,7 +5,7 @@ import { repeat } from '#src/simulator/what-if.ts';
 import { recordRound } from '../support/record-round.ts';
 
 const ROUNDS = 10;
-/** For the shared board, whose engines also draw random numbers. All other labs repeat all ten. */
+/** For labs on the shared board, whose engines also draw random numbers. All other labs repeat all ten. */
 const MIN_REPEATED = 8;
 
 test.each(LABS)('WHATIF-6 most rounds of $name can be repeated', async ({ load }) => {

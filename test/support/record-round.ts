@@ -20,7 +20,7 @@ export function recordRound(
   const { groups } = playRound(lab, settings, seed, {
     nodes,
     notesLost: 0,
-    isBrief: !lab.uses?.simulator,
+    isBrief: !lab.uses?.simulator && !lab.briefly,
     loss: 0.05,
     ...conditions,
     watch: (event) => {

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { splitKey } from '#src/labs/board-round.ts';
   import type { BoardAction } from '#src/merge/intent.ts';
   import Button from '../../ui/Button.svelte';
   import InPlace from './InPlace.svelte';
@@ -28,7 +29,7 @@
 </script>
 
 <div class="field">
-  <h3 class="small dim clip" title={key}>{key}{ambiguous ? ` · ${kind}` : ''}</h3>
+  <h3 class="small dim clip" title={key}>{splitKey(key).name}{ambiguous ? ` · ${kind}` : ''}</h3>
   {#if kind === 'value'}
     <div class="stack">
       {#each shown as each, n (n)}

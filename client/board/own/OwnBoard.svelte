@@ -1,13 +1,15 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
+  import type { LessonView } from '../../session/snapshots.ts';
   import type { StudentNode } from '../../session/student/student-node.ts';
   import Button from '../../ui/Button.svelte';
   import { BoardSession } from './board-session.svelte.ts';
   import BoardView from './BoardView.svelte';
+  import LabBoard from './LabBoard.svelte';
   import OfferCrdt from './OfferCrdt.svelte';
 
   /** The board on a student's page. Its node keeps the board while this isn't shown. */
-  const props: { studentNode: StudentNode } = $props();
+  const props: { studentNode: StudentNode; lesson: LessonView | null } = $props();
   const session = untrack(() => new BoardSession(props.studentNode));
   const { state: board } = $derived(session);
 
@@ -17,7 +19,9 @@
   });
 </script>
 
-{#if board.at === 'open'}
+{#if board.at === 'open' && props.lesson?.focus}
+  <LabBoard view={board} actions={session} lesson={props.lesson} />
+{:else if board.at === 'open'}
   <BoardView view={board} actions={session}><OfferCrdt studentNode={props.studentNode} /></BoardView>
 {:else}
   <div class="stack">

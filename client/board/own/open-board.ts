@@ -37,6 +37,7 @@ export function openBoardOf(board: Board, { self, names, replays, missingEngine 
     engines: board.engineNames,
     comparer: board.seen.size > 1 ? comparer : null,
     authorOf,
+    edits: () => board.records.map(({ intent }) => intent),
     ledgerOf({ engine: name, fate }) {
       const { engine, keeper } = board.engine(name)!;
       if (!replays.areLedgersReady([{ engine, keeper }])) return null;

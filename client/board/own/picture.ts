@@ -1,6 +1,14 @@
 import type { Comparer } from '#src/merge/comparison.ts';
 import type { BoardValue, EngineName } from '#src/merge/engine.ts';
-import { idOf, KINDS, type BoardAction, type EditId, type FieldKind, type Scalar } from '#src/merge/intent.ts';
+import {
+  idOf,
+  KINDS,
+  type BoardAction,
+  type Edit,
+  type EditId,
+  type FieldKind,
+  type Scalar,
+} from '#src/merge/intent.ts';
 import type { Fate, Ledger } from '#src/merge/ledger.ts';
 import { sentence } from '#src/merge/sentence.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
@@ -58,6 +66,8 @@ export interface OpenBoard {
   /** Null until two people have written. */
   readonly comparer: Comparer | null;
   readonly authorOf: AuthorOf;
+  /** In causal order. */
+  readonly edits: () => readonly Edit[];
   /** Null while it's being worked out. */
   readonly ledgerOf: (focus: LedgerFocus) => LedgerPicture | null;
   /** Why this tab's board lacks an engine, in a sentence. Null if it has all. */

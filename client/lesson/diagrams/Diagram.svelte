@@ -18,7 +18,7 @@
         {#each diagram.panels as panel, nth (nth)}
           <div class="panel">
             <Holdings {panel} />
-            <p class="verdict">{panel.verdict}</p>
+            {#if panel.verdict}<p class="verdict">{panel.verdict}</p>{/if}
           </div>
         {/each}
       </div>

@@ -122,6 +122,8 @@ export class TabLesson {
       self,
       name: lesson.lab,
       shares: lab?.uses?.board === true,
+      focus: lab?.focus?.(settings) ?? null,
+      opener: own?.group[0] ?? null,
       round,
       phase,
       result: ending.result,

@@ -58,6 +58,8 @@ export function leadView({ lab, lesson, notes, nodes, rounds }: LessonNow): Teac
     name: lab.name,
     title: lab.title,
     shares: lab.uses?.board === true,
+    focus: lab.focus?.(lesson.settings) ?? null,
+    players: lesson.groups,
     variant: variantOf(lab, lesson.settings),
     phase: lesson.phase,
     round: lesson.number,

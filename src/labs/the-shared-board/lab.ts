@@ -1,4 +1,5 @@
 import { ENGINE_WORDS } from '../../merge/words.ts';
+import { ALL_APART, hasBegun, linksWith, TWO_SIDES } from '../board-lab.ts';
 import { isComplete, anyOf, oneOf, right, type Group, type Lab } from '../lab.ts';
 import { eventually } from '../property.ts';
 import { sharing, type LabTypes } from './sharing.ts';
@@ -8,7 +9,6 @@ import { lossWords } from './words.ts';
 /** One for a word, one for a list, and one for a counter. */
 const EDITS_EACH = 3;
 
-const hasBegun = (all: Group<LabTypes>) => all[0].reported.hasBegun === true;
 const haveWritten = (all: Group<LabTypes>) => all.every(({ reported }) => reported.written === EDITS_EACH);
 const haveMerged = (all: Group<LabTypes>) =>
   all.every(
@@ -16,8 +16,6 @@ const haveMerged = (all: Group<LabTypes>) =>
       JSON.stringify(reported.shows) === JSON.stringify(all[0].reported.shows) &&
       reported.edits === all[0].reported.edits,
   );
-
-const sideOf = (place: number, size: number) => (2 * place < size ? 0 : 1);
 
 /** Last write wins with hybrid clocks is left out: it only differs if a clock is wrong. */
 const COMPARED = ['lww', 'siblings', 'crdt', 'yjs', 'automerge'] as const;
@@ -45,16 +43,8 @@ export default {
     question: 'Which way of merging loses some of your edits?',
     answers: [right(LOSES), 'Keeping both versions', 'Merging every edit', 'None of them'],
   }),
-  links: (all, { apart }) => {
-    if (!hasBegun(all) || haveWritten(all)) return [];
-    const { length } = all[0].group;
-    const isApart = (a: number, b: number) => apart === 'everybody' || sideOf(a, length) !== sideOf(b, length);
-    return all.flatMap((from) =>
-      all.flatMap((to) =>
-        from !== to && isApart(from.place, to.place) ? { from: from.id, to: to.id, blackhole: true } : [],
-      ),
-    );
-  },
+  links: (all, { apart }) =>
+    hasBegun(all) && !haveWritten(all) ? linksWith(all, apart === 'everybody' ? ALL_APART : TWO_SIDES) : [],
   choices: {
     captain: { label: (name) => `${name} is captain`, classmate: anyOf },
     snack: { label: (item) => `We need ${item}`, classmate: anyOf },

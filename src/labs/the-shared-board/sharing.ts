@@ -1,14 +1,9 @@
 import * as v from 'valibot';
-import type { Milliseconds } from '../../vocabulary.ts';
-import { messagesOf, type LabHost, type LabProtocol, type Messages, type Player, type Reported } from '../lab.ts';
-import { type BoardAction, idOf, type EditId, knowsId, MAX_POSITION } from '../../merge/intent.ts';
+import { boardMessages as messages, playOnBoard, WRITE_WITHIN_MS } from '../board-round.ts';
+import type { LabHost, LabProtocol, Messages, Player, Reported } from '../lab.ts';
+import { type BoardAction, type EditId, knowsId, MAX_POSITION } from '../../merge/intent.ts';
 import { stateMark } from '../../services/board/tally.ts';
 import type { WithBoard } from '../services.ts';
-
-const messages = messagesOf({
-  begin: [{ opening: v.string() }, {}],
-  write: [{}, {}],
-});
 
 /** Null if this board doesn't have the engine. */
 const lost = v.nullable(v.number());
@@ -43,15 +38,6 @@ const CAPTAINS = ['Ada', 'Ben', 'Leo', 'Mia', 'Noor', 'Tom'];
 const SNACKS = ['apples', 'bread', 'cake', 'dates', 'grapes', 'nuts'];
 const offered = (all: readonly string[], place: number) => [0, 1].map((i) => all[(2 * place + i) % all.length]!);
 
-/** By then, the class is split. */
-const SPLIT_MS: Milliseconds = 2_000;
-
-/** Long enough to find the buttons. After that, the round goes on without this student's edits. */
-const WRITE_WITHIN_MS: Milliseconds = 15_000;
-
-/** The ledger goes through all edits, so it's only made once a second. */
-const COUNT_EVERY_MS: Milliseconds = 1_000;
-
 /** Everyone edits one board, which spreads edits by itself. This protocol says when to write, and counts. */
 export const sharing: LabProtocol<LabTypes> = {
   lane: 'stream',
@@ -63,31 +49,8 @@ export const sharing: LabProtocol<LabTypes> = {
 };
 
 function create(host: LabHost<LabTypes>): Player<LabTypes> {
-  const { board, self, group, others, persisted } = host;
+  const { board, self, group, persisted } = host;
   const [captains, snacks] = [CAPTAINS, SNACKS].map((all) => offered(all, group.indexOf(self)));
-
-  /** The first node's edit opens the round. Later edits only count if their authors had seen that one. */
-  const open = (opening: string): void => {
-    host.persist({ opening });
-    count();
-  };
-
-  /** Asks everyone to open the board, and then to write. After a restart, it asks again: some may have missed it. */
-  const begin = (): void => {
-    host.callWithRetry(others, 'begin', { opening: persisted.opening! }, () =>
-      host.callWithRetry(others, 'write', {}, () => {
-        host.report({ hasBegun: true });
-        writeSoon();
-      }),
-    );
-  };
-
-  let isWriting = false;
-  const writeSoon = (): void => {
-    if (isWriting) return;
-    isWriting = true;
-    host.after(SPLIT_MS, write);
-  };
 
   /** Asks for each of the three edits once, even if the page is reloaded in between. */
   const write = (): void => {
@@ -127,30 +90,13 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     const { lww, siblings, crdt, yjs, automerge } = lost;
     host.report({ edits, ownLost, shows });
     host.report({ lww, siblings, crdt, yjs, automerge });
-    host.after(COUNT_EVERY_MS, count);
   };
 
-  return {
-    start() {
-      if (persisted.opening !== undefined) {
-        count();
-        // It doesn't wait for the others: they may be cut off until it has written.
-        writeSoon();
-      } else if (self === group[0]) open(board.edit({ do: 'set', key: 'captain', value: 'nobody yet' }).intent);
-      if (self === group[0]) begin();
-    },
-    begin(_from, { opening }, answer) {
-      const look = (): void => {
-        const isHere = board.records.some(({ intent }) => idOf(intent) === opening);
-        if (!isHere) return void host.after(COUNT_EVERY_MS / 4, look);
-        if (persisted.opening === undefined) open(opening);
-        answer({});
-      };
-      look();
-    },
-    write(_from, _body, answer) {
-      answer({});
-      writeSoon();
-    },
-  };
+  return playOnBoard(host, {
+    // Later edits only count if their authors had seen this one.
+    open: () => board.edit({ do: 'set', key: 'captain', value: 'nobody yet' }).intent,
+    begun: () => host.report({ hasBegun: true }),
+    write,
+    count,
+  });
 }

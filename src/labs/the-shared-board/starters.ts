@@ -22,7 +22,6 @@ export default {
     const shows = board.engineNames.map((name) => stateMark(board.engine(name)!.engine.value()));
     host.report({ edits, ownLost, shows });
     host.report(lost);
-    host.after(COUNT_EVERY_MS, count);
   `,
     },
   },

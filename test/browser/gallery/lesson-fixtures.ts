@@ -99,6 +99,8 @@ const asked: LessonView = {
   self: general.id,
   name: twoGenerals.name,
   shares: false,
+  focus: null,
+  opener: null,
   round: 1,
   phase: 'ask',
   chosen: null,

@@ -28,6 +28,10 @@ const HEADLINES: { readonly [lab: string]: readonly (readonly [sentence: RegExp,
     [/^One till got stuck/, () => ({ stuck: 1 })],
     [/no till got stuck/i, () => ({ stuck: 0 })],
   ],
+  'count-the-goals': [
+    [/made (\d+) in one shared number.* made (\d+)/, ([one, each]) => ({ overwritten: one!, counter: each! })],
+    [/made (\d+) on every phone/, ([each]) => ({ counter: each! })],
+  ],
   'did-it-arrive': [[/^(\d+) of you .* sold (\d+)/, ([buyers, sold]) => ({ sold: sold! / buyers! })]],
   'eight-fallacies': [
     [
@@ -44,8 +48,18 @@ const HEADLINES: { readonly [lab: string]: readonly (readonly [sentence: RegExp,
     [/Even the euros on their way/, () => ({ missed: 0, twice: 0 })],
   ],
   'many-hands': [[/^It took (\d+) seconds/, ([seconds]) => ({ seconds: seconds! })]],
+  'mend-the-typo': [
+    [/Last write wins wrote ‘Hello’/, () => ({ right: 1 })],
+    [/tore (\d+) of .* tore none/, ([torn]) => ({ torn: torn!, tornInFugue: 0 })],
+  ],
   'one-lock-for-all': [[/^It took (\d+) notification/, ([flashes]) => ({ flashes: flashes! })]],
   'one-slow-in-twenty': [[/^(\d+) of (\d+) requests/, ([waited, all]) => ({ waited: waited! / all! })]],
+  'one-story': [
+    [
+      /text, ([\d.]+)% .* paragraph ([\d.]+)%.* letter ([\d.]+)%/,
+      ([text, paragraph, letter]) => ({ text: text!, paragraph: paragraph!, letter: letter! }),
+    ],
+  ],
   'pick-your-model': [
     [/: (\d+) of (\d+) .* ended with/, ([bad, runs]) => ({ safe: 1 - bad! / runs! })],
     [/But (\d+) of (\d+) .* never/, ([never, runs]) => ({ safe: 1, live: 1 - never! / runs! })],
@@ -76,9 +90,17 @@ const HEADLINES: { readonly [lab: string]: readonly (readonly [sentence: RegExp,
     [/outbid each other (\d+) times/, ([burned]) => ({ burned: burned!, none: 1 })],
     [/only one was chosen/, () => ({ two: 0, none: 0 })],
   ],
+  'the-last-seat': [
+    [/seat twice\. Raft sold it once/, () => ({ board: 2, raft: 1 })],
+    [/seat (\d+) times\. Raft sold it once/, ([sold]) => ({ board: sold!, raft: 1 })],
+  ],
   'the-lying-leader': [
     [/all honest lists are the same/, () => ({ split: 0 })],
     [/differ in (\d+) of (\d+) groups/, ([split, groups]) => ({ split: split! / groups! })],
+  ],
+  'the-playlist': [
+    [/Waterloo (\d+) times.* plays once/, ([plays]) => ({ yjs: plays!, movable: 1 })],
+    [/inside the other/, () => ({ unreachable: 2 })],
   ],
   'the-shared-board': [
     [/‘The last write wins’ lost (\d+)/, ([lww]) => ({ lww: lww! })],

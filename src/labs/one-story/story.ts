@@ -1,0 +1,74 @@
+import { collisionStory } from '../board-lab.ts';
+import { holdings, marked, plain, row, wrong } from '../holdings.ts';
+import type { Concept, Group, Report, Story, StoryBuilder } from '../lab.ts';
+import { UNITS, type Unit } from './losses.ts';
+import type { LabTypes } from './typing.ts';
+
+export const UNIT_NAMES = { text: 'The whole text', paragraph: 'Each paragraph', letter: 'Each letter (CRDT)' };
+
+/**
+ * The share of letters that the same engines lose of two people's real writing: the trace ‘clownschool’ of Joseph Gentle's
+ * editing-traces (CC BY 4.0), with 22,737 letters. `npm run bench -- losses FILE` measures it.
+ */
+const REAL_WRITING = { text: 0.432, paragraph: 0.0067, letter: 0 };
+
+export function shareLost([{ reported }]: Group<LabTypes>, unit: Unit): number {
+  const { typed = 0, losses } = reported;
+  return typed > 0 ? (losses?.[unit].letters ?? 0) / typed : 0;
+}
+
+/** A small loss isn't rounded to none. */
+export function percentText(share: number): string {
+  const percent = 100 * share;
+  return `${percent > 0 && percent < 1 ? Number(percent.toPrecision(1)) : Math.round(percent)}%`;
+}
+
+/** An author who lost words, if possible in the first paragraph, which the comparison shows. And somebody who wrote at the same time. */
+export const story: StoryBuilder<LabTypes> = (all, past, { delayS }): Story<LabTypes> | string => {
+  const [pair] = all.flatMap((loser) => {
+    const { firstLoss } = loser.reported;
+    const rival = all.find(({ id }) => id === firstLoss?.rival.node && id !== loser.id);
+    return firstLoss && rival ? { loser, rival, firstLoss } : [];
+  });
+  if (!pair) return 'No two of you who are still here typed at the same time. Play it again.';
+  const [loser, rival] = [past.nameOf(pair.loser.id), past.nameOf(pair.rival.id)];
+  const { firstLoss } = pair;
+  const hasTyped = ({ id, reported }: Report<LabTypes>, moment: typeof firstLoss.own) =>
+    id === moment.node && (reported.ownTyped ?? 0) >= moment.typed;
+  const typedAt = past.reports.find((report) => hasTyped(report, firstLoss.own))?.at ?? Infinity;
+  const rows = UNITS.map((unit) => {
+    const share = shareLost(all, unit);
+    return row(
+      UNIT_NAMES[unit],
+      (share > 0 ? wrong : marked)(percentText(share)),
+      plain(percentText(REAL_WRITING[unit])),
+      plain(`${all[0].reported.losses?.[unit].bytes ?? 0}`),
+    );
+  });
+  return collisionStory(past, {
+    writers: [pair.loser, pair.rival],
+    // Nodes only count once a second, so the rival's report may be the earlier one. Then its next one is taken.
+    hasWritten: (report) =>
+      hasTyped(report, firstLoss.own) || (hasTyped(report, firstLoss.rival) && report.at >= typedAt),
+    shows: (_id, { ownTyped, ownLost }) => (ownLost ? `${ownLost} lost` : ownTyped ? `${ownTyped} typed` : null),
+    says: () => [
+      `${loser} typed ‘${firstLoss.words}’, which took ${delayS === 1 ? 'a second' : `${delayS} seconds`} to arrive.`,
+      `${rival} didn’t have it yet, and saved a whole text without it.`,
+      `Only one version could stay, and it wasn’t ${loser}’s.`,
+    ],
+    diagram: holdings({
+      title: '',
+      columns: [`Lost of your ${all[0].reported.typed ?? 0} letters`, 'Lost in real writing*', 'Bytes in a write'],
+      rows,
+      verdict: '',
+    }),
+  });
+};
+
+export const concept = (): Concept => ({
+  name: 'the granularity of conflicts',
+  more: 'it says how much one write replaces',
+  read: 'Optimistic replication',
+  href: 'https://en.wikipedia.org/wiki/Optimistic_replication',
+  source: 'Joseph Gentle’s editing-traces (* two authors, ‘clownschool’)',
+});

@@ -1,0 +1,66 @@
+import { collisionStory, timesText } from '../board-lab.ts';
+import { holdings, marked, missing, plain, row, wrong } from '../holdings.ts';
+import type { Concept, Group, Story, StoryBuilder } from '../lab.ts';
+import { STAY_APART_MS, type LabTypes } from './booking.ts';
+
+/** The last third of a group, so that the others are a majority. */
+export const isCutOff = (place: number, size: number): boolean => place >= size - Math.max(1, Math.floor(size / 3));
+
+/** The nodes that have the seat according to Raft's answers. There should be one. */
+export const ownersOf = (all: Group<LabTypes>): string[] => [
+  ...new Set(all.flatMap(({ reported }) => reported.owner ?? [])),
+];
+
+export const secondsText = (ms: number): string => (ms / 1_000).toFixed(ms < 100 ? 2 : 1);
+
+/** The diagram has room for this many passengers. */
+const MAX_ROWS = 3;
+
+/** Two who got the seat from their boards, if possible on different sides. */
+export const story: StoryBuilder<LabTypes> = (all, past, { apart }): Story<LabTypes> | string => {
+  const buyers = all.filter(({ reported }) => reported.gotFromBoard);
+  const [one, other] = [buyers[0], buyers.at(-1)];
+  if (!one || !other || one === other)
+    return 'It takes two who book without having heard of each other. Play it again.';
+  const { sold = 0, seatsLeft = 0 } = all[0].reported;
+  const raftBuyers = all.filter(({ id, reported }) => reported.owner === id);
+  const shown = [...new Set([one, other, ...raftBuyers, ...buyers])].slice(0, MAX_ROWS);
+  // Teams are only split among themselves, so there the smaller side may still reach the class's Raft.
+  const rows = shown.map(({ id, place, group, reported: { gotFromBoard, owner, waitedMs = 0 } }) =>
+    row(
+      `${past.nameOf(id)}${(apart === 'everybody' || isCutOff(place, group.length)) && waitedMs >= STAY_APART_MS ? ', cut off' : ''}`,
+      gotFromBoard ? wrong('It’s yours') : plain('Sold out'),
+      owner === undefined
+        ? missing('no answer')
+        : [owner === id ? marked('It’s yours') : plain('Sold out'), missing(`after ${secondsText(waitedMs)} s`)],
+    ),
+  );
+  const unshown = sold - shown.filter((each) => buyers.includes(each)).length;
+  return collisionStory(past, {
+    writers: [one, other],
+    hasWritten: ({ reported }) => reported.gotFromBoard === true,
+    shows: (_id, reported) => (reported.seatsLeft === undefined ? null : `${reported.seatsLeft} left`),
+    says: (first, second) => [
+      `${first}’s board had 1 seat left, so ${first} booked it.`,
+      `${second}’s board hadn’t heard of that, so ${second} booked it, too.`,
+      `The boards merged. They all agree that ${String(seatsLeft).replace('-', '−')} seats are left.`,
+    ],
+    diagram: holdings({
+      title: '',
+      columns: ['Their own board said at once', 'Raft asked a majority, and said'],
+      rows,
+      totals: [
+        `Sold ${timesText(sold)}${unshown > 0 ? ` (${unshown} not shown)` : ''}`,
+        `Sold ${timesText(ownersOf(all).length)}`,
+      ],
+      verdict: '',
+    }),
+  });
+};
+
+export const concept = (): Concept => ({
+  name: 'a broken invariant',
+  more: 'a rule such as ‘at most one’ needs coordination',
+  read: 'Bailis et al., Coordination Avoidance in Database Systems, 2014',
+  href: 'https://arxiv.org/abs/1402.2237',
+});
