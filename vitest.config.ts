@@ -68,12 +68,13 @@ const QUICK = [
     resolve: { conditions: ['browser'] },
   },
   project('mesh', MESH),
-  project('scenarios', SCENARIOS, { testTimeout: 600_000 }),
+
   project('classrooms', CLASSROOMS, { ...TABS, sequence: { groupOrder: 1 } }),
 ];
 
 const SLOW = [
   project('run', RUN),
+  project('scenarios', SCENARIOS, { testTimeout: 600_000 }),
   project('simulation', SIMULATIONS, { exclude: [SCENARIOS], testTimeout: 120_000 }),
   project('mutants', MUTANTS, { testTimeout: 180_000 }),
   project('browser', BROWSER, {

@@ -34,8 +34,10 @@
       const name = labRow?.name ?? ENGINE_WORDS[engine].name;
       const explanation = labRow?.explains?.[verdict] ?? words.explanation;
       // A row without an explanation is a narrow one, and has no room for names either.
-      const whose = explanation === '' && labRow ? '' : words.whose;
-      return { ...words, whose, explanation, name, versions, total, isKept: verdict === 'kept' };
+      const ownWord = labRow?.calls?.[verdict];
+      const whose = ownWord || (explanation === '' && labRow) ? '' : words.whose;
+      const isKept = verdict === 'kept' && !ownWord;
+      return { ...words, word: ownWord ?? words.word, whose, explanation, name, versions, total, isKept };
     });
     return [...rows, ...(moreRows?.(field) ?? [])];
   }

@@ -41,7 +41,10 @@ export default {
             {
               engine: 'lww',
               name: 'One number',
-              explains: { lost: 'The struck-out taps were overwritten by somebody who hadn’t got them yet.' },
+              calls: { lost: 'Taps were lost' },
+              explains: {
+                lost: 'Each colour is one person’s taps. Those that are struck out were overwritten by somebody who hadn’t got them yet.',
+              },
             },
             ENTRIES,
           ],

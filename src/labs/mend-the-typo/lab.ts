@@ -25,12 +25,16 @@ export default {
       ? [
           {
             engine: 'crdt',
-            name: 'A CRDT',
+            name: 'A CRDT, which merges every edit',
             explains: {
               repeated: 'Each colour is somebody’s l. It keeps them all, and can’t know that you meant the same.',
             },
           },
-          { engine: 'lww', explains: { kept: 'Only the latest version stays, and everybody’s version was the same.' } },
+          {
+            engine: 'lww',
+            calls: { kept: 'Keeps one version' },
+            explains: { kept: 'Only the latest version stays, and everybody’s version was the same.' },
+          },
         ]
       : [
           { engine: 'automerge' },
@@ -75,7 +79,7 @@ export default {
     const { edits = 0, kept = TYPO, latest = TYPO, pairs = 0, torn = 0, tornInFugue = 0 } = reported;
     if (edits === 0) return 'Nobody changed anything.';
     if (isTypo(settings))
-      return `The CRDT kept ${edits === 1 ? 'your edit' : `all ${edits} edits`}, and wrote ‘${kept}’. Last write wins wrote ‘${latest}’.`;
+      return `The CRDT kept ${edits === 1 ? 'your edit' : `all ${edits} edits`}, and wrote ‘${kept}’. ‘Last write wins’ wrote ‘${latest}’.`;
     if (pairs === 0) return 'Nobody added both words.';
     return `Automerge kept every word, but tore ${torn} of ${countText(pairs, 'pair')} apart. Fugue tore ${tornInFugue || 'none'} apart.`;
   },

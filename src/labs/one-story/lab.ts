@@ -57,7 +57,7 @@ export default {
     const { typed = 0 } = all[0].reported;
     if (typed === 0) return 'Nobody typed anything.';
     const lost = (unit: keyof typeof UNIT_NAMES) => percentText(shareLost(all, unit));
-    return `With one value for the text, ${lost('text')} of your letters vanished. By paragraph ${lost('paragraph')}, by letter ${lost('letter')}.`;
+    return `Saving the whole text lost ${lost('text')} of your letters. Saving paragraphs lost ${lost('paragraph')}, and saving letters ${lost('letter')}.`;
   },
   outcome: ([all]) => {
     const share = shareLost(all, 'text');

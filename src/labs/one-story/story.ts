@@ -58,7 +58,7 @@ export const story: StoryBuilder<LabTypes> = (all, past, { delayS }): Story<LabT
     ],
     diagram: holdings({
       title: '',
-      columns: [`Lost of your ${all[0].reported.typed ?? 0} letters`, 'Lost in real writing*', 'Bytes in a write'],
+      columns: [`Lost of your ${all[0].reported.typed ?? 0} letters`, 'Two real authors*', 'Bytes in a write'],
       rows,
       verdict: '',
     }),

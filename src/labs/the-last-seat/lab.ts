@@ -23,11 +23,12 @@ export default {
       {
         engine: 'crdt',
         name: 'Seats left, CRDT',
-        explains: { kept: 'It keeps every booking.' },
+        calls: { kept: 'Keeps them all' },
+        explains: { kept: 'It can’t take a ‘yes’ back.' },
       },
       {
         engine: 'lww',
-        explains: { lost: 'It forgets a ‘yes’ that it gave.' },
+        explains: { lost: 'It hides a booking that it has confirmed.' },
       },
     ],
     openingEdits: 1,
@@ -59,7 +60,7 @@ export default {
   result: ([all]) => {
     const sold = soldOf(all);
     if (sold === 0) return 'Nobody booked the seat.';
-    return `All ${all.length} boards agree, ${sold > 1 ? 'but' : 'and'} they sold the last seat ${timesText(sold)}. Raft sold it ${timesText(ownersOf(all).length)}.`;
+    return `All ${all.length} boards agree, ${sold > 1 ? 'but' : 'and'} they sold the last seat ${timesText(sold)}. Asking a majority first sold it ${timesText(ownersOf(all).length)}.`;
   },
   outcome: ([all]) => (soldOf(all) === 0 ? ANSWERS.nobody : soldOf(all) === 1 ? ANSWERS.one : ANSWERS.several),
   story,

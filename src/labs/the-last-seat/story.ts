@@ -41,13 +41,13 @@ export const story: StoryBuilder<LabTypes> = (all, past, { apart }): Story<LabTy
     hasWritten: ({ reported }) => reported.gotFromBoard === true,
     shows: (_id, reported) => (reported.seatsLeft === undefined ? null : `${reported.seatsLeft} left`),
     says: (first, second) => [
-      `${first}’s board had 1 seat left, so ${first} booked it.`,
+      `${first}’s copy of the board had 1 seat left, so ${first} booked it.`,
       `${second}’s board hadn’t heard of that, so ${second} booked it, too.`,
       `The boards merged. They all agree that ${String(seatsLeft).replace('-', '−')} seats are left.`,
     ],
     diagram: holdings({
       title: '',
-      columns: ['Their own board said at once', 'Raft asked a majority, and said'],
+      columns: ['Their own copy said at once', 'Raft waits until a majority can answer, and said'],
       rows,
       totals: [
         `Sold ${timesText(sold)}${unshown > 0 ? ` (${unshown} not shown)` : ''}`,

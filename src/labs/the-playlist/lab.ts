@@ -28,12 +28,17 @@ export default {
           rows: [
             {
               engine: 'yjs',
-              explains: { doubled: 'It can’t move an item, so each of you deleted the song and inserted a copy.' },
+              calls: { doubled: 'Made copies' },
+              explains: {
+                doubled:
+                  'This library for merging can’t move an item, so each of you deleted the song and inserted a copy.',
+              },
             },
             {
               engine: 'loro',
               explains: {
-                chosen: 'It can move an item, which then has one place. Moves to other places are struck out.',
+                chosen:
+                  'This library can move an item, which then has one place. Moves to other places are struck out.',
               },
             },
           ],
@@ -82,7 +87,7 @@ export default {
     const { edits = 0, inYjs = 0, inMovable = 0 } = all[0].reported;
     if (edits === 0) return 'Nobody moved anything.';
     if (isSong(settings))
-      return `Yjs plays ${SONG} ${timesText(inYjs)}. With real moves, as in Loro, it plays ${timesText(inMovable)}.`;
+      return `Merged by Yjs, ${SONG} plays ${timesText(inYjs)}. With real moves, as in Loro, it plays ${timesText(inMovable)}.`;
     if (isCycle(all)) return `Yjs kept both moves. Each folder is now inside the other, and ${ROOT} is empty.`;
     const folder = movedFolder(all);
     return folder

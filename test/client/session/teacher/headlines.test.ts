@@ -49,14 +49,14 @@ const HEADLINES: { readonly [lab: string]: readonly (readonly [sentence: RegExp,
   ],
   'many-hands': [[/^It took (\d+) seconds/, ([seconds]) => ({ seconds: seconds! })]],
   'mend-the-typo': [
-    [/Last write wins wrote ‘Hello’/, () => ({ right: 1 })],
+    [/‘Last write wins’ wrote ‘Hello’/, () => ({ right: 1 })],
     [/tore (\d+) of .* tore none/, ([torn]) => ({ torn: torn!, tornInFugue: 0 })],
   ],
   'one-lock-for-all': [[/^It took (\d+) notification/, ([flashes]) => ({ flashes: flashes! })]],
   'one-slow-in-twenty': [[/^(\d+) of (\d+) requests/, ([waited, all]) => ({ waited: waited! / all! })]],
   'one-story': [
     [
-      /text, ([\d.]+)% .* paragraph ([\d.]+)%.* letter ([\d.]+)%/,
+      /text lost ([\d.]+)% .* paragraphs lost ([\d.]+)%.* letters ([\d.]+)%/,
       ([text, paragraph, letter]) => ({ text: text!, paragraph: paragraph!, letter: letter! }),
     ],
   ],
@@ -91,8 +91,8 @@ const HEADLINES: { readonly [lab: string]: readonly (readonly [sentence: RegExp,
     [/only one was chosen/, () => ({ two: 0, none: 0 })],
   ],
   'the-last-seat': [
-    [/seat twice\. Raft sold it once/, () => ({ board: 2, raft: 1 })],
-    [/seat (\d+) times\. Raft sold it once/, ([sold]) => ({ board: sold!, raft: 1 })],
+    [/seat twice\. Asking a majority first sold it once/, () => ({ board: 2, raft: 1 })],
+    [/seat (\d+) times\. Asking a majority first sold it once/, ([sold]) => ({ board: sold!, raft: 1 })],
   ],
   'the-lying-leader': [
     [/all honest lists are the same/, () => ({ split: 0 })],
