@@ -24,6 +24,8 @@ export interface Journey {
   readonly sentAt: Milliseconds;
   /** Null if it was lost. */
   readonly arrivesAt: Milliseconds | null;
+  /** If it came twice: how long after the first time. */
+  readonly againAfterMs?: Milliseconds;
 }
 
 interface RecordedChoice extends Decision {
@@ -88,11 +90,14 @@ export function recordedRound(
     .flightsDuring(beganAt, endedAt)
     .filter(({ protocol, sentAt }) => protocols.includes(protocol) && sentAt >= beganAt)
     .sort((a, b) => a.sentAt - b.sentAt || a.message - b.message);
-  for (const { from, to, protocol, sentAt, arrivesAt } of flights)
+  for (const { from, to, protocol, sentAt, arrivesAt, receipts } of flights) {
+    const [first, second] = receipts;
     (journeys[`${from} ${to} ${protocol}`] ??= []).push({
       sentAt: rounded(sentAt - beganAt),
       arrivesAt: arrivesAt && rounded(arrivesAt - beganAt),
+      ...(first && second && { againAfterMs: rounded(Math.abs(second.at - first.at)) }),
     });
+  }
   const nodeOf = (id: NodeId): RecordedNode => {
     const own = notes.filter(({ node }) => node === id);
     const begun = own.filter(({ kind }) => kind === 'ready');

@@ -67,6 +67,10 @@ const BLUR_MS: Milliseconds = 2;
 const isSoonAfter = (first: Milliseconds, then: Milliseconds, withinMs: Milliseconds) =>
   first - BLUR_MS < then && then < first + withinMs;
 
+/** A message that came twice in the recorded round does so again. */
+const withCopy = (arrivals: readonly Milliseconds[], { againAfterMs }: Journey): readonly Milliseconds[] =>
+  againAfterMs === undefined ? arrivals : arrivals.flatMap((at) => [at, at + againAfterMs]);
+
 export class Steering {
   private readonly lab: AnyLab;
   private readonly faults: readonly MessageAction[];
@@ -100,7 +104,7 @@ export class Steering {
     const protocol = this.protocolOf(departure.frame);
     const { from, to, lane, sentAt, arrivals, unlostAt, isBlackholed } = departure;
     const journey = this.journeyOf(departure, protocol);
-    const usual = journey ? this.repeated(journey, sentAt) : arrivals;
+    const usual = journey ? withCopy(this.repeated(journey, sentAt), journey) : arrivals;
     if (protocol !== this.lab.name) return journey ? usual : null;
     const number = this.sent.length;
     const isUnlucky = lane === 'datagram' && this.luck.next(`${from} ${to}`) < this.loss;
