@@ -116,7 +116,7 @@ export function layoutOf(story: StoryView, width: number, height: number, chosen
   const cutEnd = cutPoints.at(isNarrow ? -1 : 0);
   const cutName = cutEnd && {
     x: Math.min(cutEnd.x + 8, width - LABEL_LETTER * (story.cut?.says.length ?? 0)),
-    y: cutEnd.y + (isNarrow ? 20 : 0),
+    y: cutEnd.y + (isNarrow ? 10 : 0),
   };
 
   const widthOf = (text: string) => LETTERS * half * text.length;
