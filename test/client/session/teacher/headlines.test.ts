@@ -99,7 +99,7 @@ const HEADLINES: { readonly [lab: string]: readonly (readonly [sentence: RegExp,
     [/differ in (\d+) of (\d+) groups/, ([split, groups]) => ({ split: split! / groups! })],
   ],
   'the-playlist': [
-    [/Waterloo (\d+) times.* plays once/, ([plays]) => ({ yjs: plays!, movable: 1 })],
+    [/Waterloo plays (\d+) times.* plays once/, ([plays]) => ({ yjs: plays!, movable: 1 })],
     [/inside the other/, () => ({ unreachable: 2 })],
   ],
   'the-shared-board': [
