@@ -15,8 +15,9 @@
 
   /** A lost part is tagged with its author's name instead. 'Twice' would be wrong for an item that is there more often. */
   function tagOf({ mark, text }: ComparedPart): string {
+    if (mark !== 'doubled') return 'removed, but back';
     const copies = parts.filter((other) => 'text' in other && other.mark === 'doubled' && other.text === text);
-    return mark !== 'doubled' ? 'removed, but back' : copies.length > 2 ? 'copy' : 'twice';
+    return copies.length > 2 ? 'copy' : 'twice';
   }
 
   /** What a counter had before the split. */

@@ -33,8 +33,8 @@
       const labRow = labRows?.find((each) => each.engine === engine);
       const name = labRow?.name ?? ENGINE_WORDS[engine].name;
       const explanation = labRow?.explains?.[verdict] ?? words.explanation;
-      // A row without an explanation is a narrow one, and has no room for names either.
       const ownWord = labRow?.calls?.[verdict];
+      // The lab's own word stands alone. A row without an explanation is narrow, and has no room for names either.
       const whose = ownWord || (explanation === '' && labRow) ? '' : words.whose;
       const isKept = verdict === 'kept' && !ownWord;
       return { ...words, word: ownWord ?? words.word, whose, explanation, name, versions, total, isKept };
