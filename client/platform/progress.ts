@@ -1,0 +1,32 @@
+/** What somebody has done in this browser. It outlives the tab, and never leaves the device. */
+
+const PREFIX = 'netsplit.done.';
+
+/** A step of a project is named like `build-raft.2`. */
+export type Achievement = `${'lab' | 'puzzle' | 'example' | 'watch' | 'project'}:${string}`;
+
+/** For a browser that stores nothing: then progress lasts as long as the page. */
+const doneInThisPage = new Set<Achievement>();
+
+/** Each has a key of its own, so two tabs never overwrite each other's progress. */
+export function markDone(achievement: Achievement): void {
+  try {
+    localStorage.setItem(PREFIX + achievement, 'yes');
+  } catch {
+    doneInThisPage.add(achievement);
+  }
+}
+
+export function isDone(achievement: Achievement): boolean {
+  try {
+    return doneInThisPage.has(achievement) || localStorage.getItem(PREFIX + achievement) !== null;
+  } catch {
+    return false;
+  }
+}
+
+/** For the next person on a shared computer. Their code stays. */
+export function forgetProgress(): void {
+  doneInThisPage.clear();
+  for (const key of Object.keys(localStorage)) if (key.startsWith(PREFIX)) localStorage.removeItem(key);
+}
