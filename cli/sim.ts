@@ -21,8 +21,8 @@ causes it, and the command that replays it. For a lab, it compares measures with
 theory. A value that chance would give less than once in a million times is a failure.
 Exit code 0 if all is well, 1 if something failed, 2 for wrong options.
 
-  --puzzles             looks for the fewest moves that solve each puzzle, or only that
-                        of the lab NAME, and compares them with its solution
+  --puzzles             looks for the fewest moves that solve each puzzle, or only the
+                        puzzle NAME, and compares them with its solution
   --list                lists all scenarios and labs
   --faults 0,3          only these of the seed's faults
   --history FILE        saves what the clients of the first seed did,
@@ -148,13 +148,15 @@ async function prove(
   return failed === 0 ? 0 : 1;
 }
 
-/** @param only the lab whose puzzle it is. If left out, all */
+/** @param only the name of a puzzle. If left out, all */
 async function solvePuzzles(only: string | undefined): Promise<number> {
   const names = [...PUZZLES.keys()];
-  if (only !== undefined && !PUZZLES.has(only)) throw new UsageError(`Only these have puzzles: ${names.join(', ')}`);
+  if (only !== undefined && !PUZZLES.has(only))
+    throw new UsageError(`There are only these puzzles: ${names.join(', ')}`);
   let failed = 0;
   for (const name of only === undefined ? names : [only]) {
-    const [{ default: puzzle }, lab] = [await PUZZLES.get(name)!(), (await labNamed(name))!];
+    const listed = PUZZLES.get(name)!;
+    const [{ default: puzzle }, lab] = [await listed.load(), (await labNamed(listed.lab))!];
     const found = fewestMoves(puzzle, lab, MAX_MOVES);
     const isRight = found?.length === puzzle.solution.length && tryPuzzle(puzzle, lab, puzzle.solution).isSolved;
     if (!isRight) failed += 1;

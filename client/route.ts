@@ -27,6 +27,8 @@ export interface Addresses {
   readonly replay: string;
   readonly check: string;
   readonly playground: string;
+  /** With `#NAME` after it, that puzzle is open. */
+  readonly puzzles: string;
   readonly sandbox: string;
   readonly student: (code: string) => string;
   readonly teacher: (code: string, key: string) => string;
@@ -65,6 +67,7 @@ export const site: Site = {
   replay: '/replay',
   check: '/check',
   playground: '/merge',
+  puzzles: '/puzzles',
   sandbox: '/sandbox.html',
   student: (code) => `/r/${code}`,
   teacher: (code, key) => `/r/${code}/teach#${key}`,

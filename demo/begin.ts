@@ -43,6 +43,7 @@ const addresses: Addresses = {
   replay: './replay.html',
   check: './index.html',
   playground: './merge.html',
+  puzzles: './puzzles.html',
   sandbox: './sandbox.html',
   student: (code) => `./student.html#${code}`,
   teacher: (code, key) => `./teacher.html#${code}.${key}.${loadClassmateCount(code as RoomCode) ?? 0}`,

@@ -17,7 +17,7 @@
   <p><Button onclick={() => (asksWhatIf = true)}>What if …?</Button></p>
 {/if}
 {#if breaksIt}
-  <Puzzle lab={lesson.name} />
+  <Puzzle name={lesson.name} />
 {:else if PUZZLES.has(lesson.name)}
   <p><Button onclick={() => (breaksIt = true)}>Can you break it yourself?</Button></p>
 {/if}

@@ -19,8 +19,9 @@
     headline?: string | null;
     /** A goal to reach with few changes. */
     puzzle?: AnyPuzzle | null;
+    onsolved?: () => void;
   }
-  const { play, changes = [], headline = null, puzzle = null }: Props = $props();
+  const { play, changes = [], headline = null, puzzle = null, onsolved }: Props = $props();
 
   const experiment = untrack(() => new Experiment(play));
   void untrack(() => experiment.begin(changes));
@@ -34,6 +35,9 @@
   });
   /** The round that reaches the goal. */
   const solved = $derived([other, round].find((one) => one?.told.isSolved === true));
+  $effect(() => {
+    if (solved) untrack(() => onsolved?.());
+  });
   /** What can happen to a message, or to the nodes at its ends. Null is what happens by itself. */
   function decisionsOn({
     number: message,

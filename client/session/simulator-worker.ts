@@ -41,16 +41,18 @@ export interface WhatIfRequest {
 }
 
 export interface PuzzleRequest extends Pick<WhatIfRequest, 'changes' | 'before'> {
-  readonly puzzleOf: string;
+  readonly puzzle: string;
 }
 
-async function playPuzzle({ puzzleOf, changes, before }: PuzzleRequest): Promise<PlayedPuzzle | null> {
+async function playPuzzle({ puzzle: name, changes, before }: PuzzleRequest): Promise<PlayedPuzzle | null> {
+  const listed = PUZZLES.get(name);
+  if (listed === undefined) return null;
   const [lab, puzzle, simulator] = await Promise.all([
-    labNamed(puzzleOf),
-    PUZZLES.get(puzzleOf)?.(),
+    labNamed(listed.lab),
+    listed.load(),
     import('#src/simulator/puzzle.ts'),
   ]);
-  return lab && puzzle ? simulator.playPuzzle(puzzle.default, lab, changes, before) : null;
+  return lab && simulator.playPuzzle(puzzle.default, lab, changes, before);
 }
 
 async function playAgain({ lab: name, recorded, changes, before }: WhatIfRequest): Promise<WhatIf | null> {
@@ -84,7 +86,7 @@ function resultOf({ assumed, run, wants }: RunRequest): Ending | StoryView | str
 self.addEventListener('message', ({ data }: MessageEvent<Task>) => {
   const { id } = data;
   const send = (result: unknown) => self.postMessage({ id, result });
-  if ('puzzleOf' in data) void playPuzzle(data).then(send, () => send(null));
+  if ('puzzle' in data) void playPuzzle(data).then(send, () => send(null));
   else if ('recorded' in data) void playAgain(data).then(send, () => send(null));
   else if ('lab' in data) void outcomesOf(data).then(send, () => send(null));
   else send(resultOf(data));

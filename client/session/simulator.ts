@@ -54,9 +54,9 @@ export const playAgain =
     new Promise((resolve) => ask({ lab, recorded, changes, before }, resolve));
 
 export const playPuzzle =
-  (puzzleOf: string): PlayAgain =>
+  (puzzle: string): PlayAgain =>
   (changes, before) =>
-    new Promise((resolve) => ask({ puzzleOf, changes, before }, resolve));
+    new Promise((resolve) => ask({ puzzle, changes, before }, resolve));
 
 function ask(request: RunRequest | OutcomesRequest | WhatIfRequest | PuzzleRequest, onEnd: PendingTask['onEnd']): void {
   const task = { id: ++lastTaskId, ...request };

@@ -189,7 +189,7 @@
           onchoose={(what) => (played = what)}
         />
       {/if}
-      {#if played === 'puzzle'}<Puzzle lab={lab.name} />
+      {#if played === 'puzzle'}<Puzzle name={lab.name} />
       {:else}{@render whatIf()}{/if}
     {/if}
     {#if !bench.isSaved}

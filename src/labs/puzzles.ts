@@ -1,28 +1,127 @@
 import type { AnyPuzzle } from './puzzle.ts';
 
-type Load = () => Promise<{ readonly default: AnyPuzzle }>;
+/** What a list shows of a puzzle. The rest is loaded when somebody plays it, so nobody else waits for it. */
+export interface ListedPuzzle {
+  readonly lab: string;
+  /** A few words that give nothing away. */
+  readonly title: string;
+  /** The length of its solution. */
+  readonly moves: number;
+  readonly load: () => Promise<{ readonly default: AnyPuzzle }>;
+}
 
-/** The puzzles by the names of their labs. Each is loaded when somebody plays it, so nobody else waits for it. */
-export const PUZZLES: ReadonlyMap<string, Load> = new Map<string, Load>([
-  ['did-it-arrive', () => import('./did-it-arrive/puzzle.ts')],
-  ['two-generals', () => import('./two-generals/puzzle.ts')],
-  ['how-long', () => import('./how-long/puzzle.ts')],
-  ['cash-only', () => import('./cash-only/puzzle.ts')],
-  ['one-slow-in-twenty', () => import('./one-slow-in-twenty/puzzle.ts')],
-  ['many-hands', () => import('./many-hands/puzzle.ts')],
-  ['rumours', () => import('./rumours/puzzle.ts')],
-  ['what-came-first', () => import('./what-came-first/puzzle.ts')],
-  ['who-wants-cake', () => import('./who-wants-cake/puzzle.ts')],
-  ['fool-the-inspector', () => import('./fool-the-inspector/puzzle.ts')],
-  ['wait-out-the-doubt', () => import('./wait-out-the-doubt/puzzle.ts')],
-  ['sleeping-holder', () => import('./sleeping-holder/puzzle.ts')],
-  ['who-is-there', () => import('./who-is-there/puzzle.ts')],
-  ['two-kings', () => import('./two-kings/puzzle.ts')],
-  ['the-duel', () => import('./the-duel/puzzle.ts')],
-  ['all-or-nothing', () => import('./all-or-nothing/puzzle.ts')],
-  ['undo-the-coffee', () => import('./undo-the-coffee/puzzle.ts')],
-  ['the-vanished-write', () => import('./the-vanished-write/puzzle.ts')],
-  ['the-shared-board', () => import('./the-shared-board/puzzle.ts')],
-  ['the-cloakroom', () => import('./the-cloakroom/puzzle.ts')],
-  ['two-cash-machines', () => import('./two-cash-machines/puzzle.ts')],
-]);
+/** By name, the easiest first. A lab's first puzzle has the lab's name. */
+export const PUZZLES: ReadonlyMap<string, ListedPuzzle> = new Map(
+  Object.entries<ListedPuzzle>({
+    'did-it-arrive': {
+      lab: 'did-it-arrive',
+      title: 'One ticket too many',
+      moves: 1,
+      load: () => import('./did-it-arrive/puzzle.ts'),
+    },
+    'two-generals': {
+      lab: 'two-generals',
+      title: 'Alone on the hill',
+      moves: 1,
+      load: () => import('./two-generals/puzzle.ts'),
+    },
+    'two-kings': { lab: 'two-kings', title: 'A second crown', moves: 1, load: () => import('./two-kings/puzzle.ts') },
+    'the-duel': { lab: 'the-duel', title: 'Green or blue', moves: 1, load: () => import('./the-duel/puzzle.ts') },
+    'one-slow-in-twenty': {
+      lab: 'one-slow-in-twenty',
+      title: 'Asking twice',
+      moves: 1,
+      load: () => import('./one-slow-in-twenty/puzzle.ts'),
+    },
+    rumours: { lab: 'rumours', title: 'The last to know', moves: 1, load: () => import('./rumours/puzzle.ts') },
+    'all-or-nothing': {
+      lab: 'all-or-nothing',
+      title: 'Everybody said yes',
+      moves: 1,
+      load: () => import('./all-or-nothing/puzzle.ts'),
+    },
+    'undo-the-coffee': {
+      lab: 'undo-the-coffee',
+      title: 'Where is my coffee?',
+      moves: 1,
+      load: () => import('./undo-the-coffee/puzzle.ts'),
+    },
+    'who-wants-cake': {
+      lab: 'who-wants-cake',
+      title: 'Whose cake is it?',
+      moves: 1,
+      load: () => import('./who-wants-cake/puzzle.ts'),
+    },
+    'sleeping-holder': {
+      lab: 'sleeping-holder',
+      title: 'The sleeper writes',
+      moves: 1,
+      load: () => import('./sleeping-holder/puzzle.ts'),
+    },
+    'the-cloakroom': {
+      lab: 'the-cloakroom',
+      title: 'Leaving without a fuss',
+      moves: 1,
+      load: () => import('./the-cloakroom/puzzle.ts'),
+    },
+    'two-cash-machines': {
+      lab: 'two-cash-machines',
+      title: 'Richer than we are',
+      moves: 2,
+      load: () => import('./two-cash-machines/puzzle.ts'),
+    },
+    'cash-only': {
+      lab: 'cash-only',
+      title: 'The bank seems fine',
+      moves: 2,
+      load: () => import('./cash-only/puzzle.ts'),
+    },
+    'what-came-first': {
+      lab: 'what-came-first',
+      title: 'The fast clock',
+      moves: 2,
+      load: () => import('./what-came-first/puzzle.ts'),
+    },
+    'wait-out-the-doubt': {
+      lab: 'wait-out-the-doubt',
+      title: 'Times in order',
+      moves: 2,
+      load: () => import('./wait-out-the-doubt/puzzle.ts'),
+    },
+    'many-hands': {
+      lab: 'many-hands',
+      title: 'More work for the slowest',
+      moves: 2,
+      load: () => import('./many-hands/puzzle.ts'),
+    },
+    'how-long': { lab: 'how-long', title: 'No false alarms', moves: 2, load: () => import('./how-long/puzzle.ts') },
+    'the-vanished-write': {
+      lab: 'the-vanished-write',
+      title: 'The right clock wins',
+      moves: 2,
+      load: () => import('./the-vanished-write/puzzle.ts'),
+    },
+    'who-is-there': {
+      lab: 'who-is-there',
+      title: 'A healthy leader resigns',
+      moves: 2,
+      load: () => import('./who-is-there/puzzle.ts'),
+    },
+    'the-shared-board': {
+      lab: 'the-shared-board',
+      title: 'Nothing is lost',
+      moves: 3,
+      load: () => import('./the-shared-board/puzzle.ts'),
+    },
+    'fool-the-inspector': {
+      lab: 'fool-the-inspector',
+      title: 'Fifteen missing euros',
+      moves: 3,
+      load: () => import('./fool-the-inspector/puzzle.ts'),
+    },
+  }),
+);
+
+/** The names of a lab's puzzles, the easiest first. */
+export const puzzlesOf = (lab: string): readonly string[] =>
+  [...PUZZLES].filter(([, puzzle]) => puzzle.lab === lab).map(([name]) => name);

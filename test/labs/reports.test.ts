@@ -118,7 +118,7 @@ test.each(LABS)(
   'LAB-19 $name names each property once, and its puzzle breaks one that exists',
   async ({ name, load }) => {
     const { default: lab } = await load();
-    const puzzle = (await PUZZLES.get(name)?.())?.default;
+    const puzzle = (await PUZZLES.get(name)?.load())?.default;
     const names = propertiesOf(lab, { ...startingSettings(lab), ...puzzle?.settings }).map((property) => property.name);
     expect(names).toEqual([...new Set([...names, ...(puzzle && 'breaks' in puzzle ? [puzzle.breaks] : [])])]);
   },

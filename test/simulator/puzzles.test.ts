@@ -5,9 +5,10 @@ import { playPuzzle } from '#src/simulator/puzzle.ts';
 import { fewestMoves } from '#src/simulator/fewest-moves.ts';
 import { tries } from '../support/tries.ts';
 
-test.each([...PUZZLES])('PUZZLE-1 %s: the solution solves it, and nothing shorter does', async (name, load) => {
-  const [{ default: puzzle }, lab] = [await load(), (await labNamed(name))!];
+test.each([...PUZZLES])('PUZZLE-1 %s: the solution solves it, and nothing shorter does', async (_name, listed) => {
+  const [{ default: puzzle }, lab] = [await listed.load(), (await labNamed(listed.lab))!];
   const { solution } = puzzle;
+  expect(listed.moves).toBe(solution.length);
   // Two moves would take minutes to rule out: `npm run sim -- --puzzles` does that.
   expect(fewestMoves(puzzle, lab, Math.min(tries(0, 1), solution.length - 1))).toBe(null);
   // Every message that has to be changed is in the picture that a student sees at that moment.
@@ -17,4 +18,10 @@ test.each([...PUZZLES])('PUZZLE-1 %s: the solution solves it, and nothing shorte
     expect(story!.arrows.map(({ number }) => number)).toContain(message);
   }
   expect(playPuzzle(puzzle, lab, solution).isSolved).toBe(true);
+});
+
+test('PUZZLE-2 puzzles are listed by their number of moves, under names that fit into a link', () => {
+  const moves = [...PUZZLES.values()].map((puzzle) => puzzle.moves);
+  expect(moves).toEqual([...moves].sort((a, b) => a - b));
+  for (const name of PUZZLES.keys()) expect(name).toMatch(/^[a-z-]{1,40}$/);
 });
