@@ -40,12 +40,25 @@ const OWN_PLAYER = 'client/sandbox/own-player.ts';
 /** Names every file of every lab, for pages that show code. */
 const SOURCES = 'client/sandbox/sources.ts';
 
+/** Only for those who plan, lead or learn alone. Every phone loads `sight` for its first lab, so these stay out of it. */
+const FOR_FEW =
+  /\/(node_modules\/yaml|src\/(plans\/(?!own-question)|projects|checkers)|client\/(plan|learn)\/|demo\/[\w-]+\.ts$)/;
+
 const HASHED_SCRIPT = 'assets/[name]-[hash:8].js';
 
 /** Pages show the progress of large downloads, and the server only gives their compressed size. */
 const sizeOf = (file: string) => statSync(createRequire(import.meta.url).resolve(file)).size;
 
-const DOCUMENTS = ['index.html', 'student.html', 'teacher.html', 'replay.html', 'write.html', 'merge.html'];
+const DOCUMENTS = [
+  'index.html',
+  'student.html',
+  'teacher.html',
+  'replay.html',
+  'write.html',
+  'merge.html',
+  'plan.html',
+  'learn.html',
+];
 
 /** simple-peer brings Node's streams and buffers along, which every phone would load. It gets small files of ours. */
 export const SIMPLE_PEER_ALIASES = {
@@ -118,6 +131,7 @@ export function shareOf(id: string, modules: Pick<Rolldown.PluginContext, 'getMo
   if (isNeededBy(BOARD, id, modules)) return 'board';
   if (isNeededBy(OWN_PLAYER, id, modules)) return 'sandbox';
   if (id.replaceAll('\\', '/').endsWith(SOURCES)) return 'sources';
+  if (FOR_FEW.test(id.replaceAll('\\', '/'))) return null;
   return [BOARD_VIEW, CLASS_BOARD, HELP, OWN_LINKS].some((root) => isNeededBy(root, id, modules)) ? null : 'sight';
 }
 

@@ -27,6 +27,8 @@ export interface Addresses {
   readonly replay: string;
   readonly check: string;
   readonly playground: string;
+  readonly plan: string;
+  readonly learn: string;
   /** With `#NAME` after it, that puzzle is open. */
   readonly puzzles: string;
   readonly sandbox: string;
@@ -54,10 +56,16 @@ export interface TabLink {
 export type LobbyOutcome<Value> =
   { readonly ok: true; readonly value: Value } | { readonly ok: false; readonly problem: string };
 
+export interface RoomOptions {
+  /** False for a room that ends with the page that makes it. */
+  readonly isKept: boolean;
+}
+
 /** What works differently without a server. Null if a server does it. */
 interface Site extends Addresses {
   readonly connect: (() => TabLink) | null;
-  readonly createRoom: (() => Promise<LobbyOutcome<{ readonly code: RoomCode; readonly key: string }>>) | null;
+  readonly createRoom:
+    ((options: RoomOptions) => Promise<LobbyOutcome<{ readonly code: RoomCode; readonly key: string }>>) | null;
 }
 
 /** The site's addresses. The demo replaces them before anything else runs (`demo/begin.ts`). */
@@ -67,6 +75,8 @@ export const site: Site = {
   replay: '/replay',
   check: '/check',
   playground: '/merge',
+  plan: '/plan',
+  learn: '/learn',
   puzzles: '/puzzles',
   sandbox: '/sandbox.html',
   student: (code) => `/r/${code}`,

@@ -1,8 +1,7 @@
 import { type Addresses, type PageRoute, site } from '#client/route.ts';
 import { saveClassmateCount, loadClassmateCount } from '#client/session/teacher/classmate-count.ts';
 import { parseRoomCode, type RoomCode } from '#src/vocabulary.ts';
-import { REFUSALS } from '#src/wire/refusals.ts';
-import { PageLink } from './tabs.ts';
+import './rooms-in-page.ts';
 
 /**
  * Runs first on every page of the demo. The demo has no server, just files on any web host, so the room's code
@@ -43,6 +42,8 @@ const addresses: Addresses = {
   replay: './replay.html',
   check: './index.html',
   playground: './merge.html',
+  plan: './plan.html',
+  learn: './learn.html',
   puzzles: './puzzles.html',
   sandbox: './sandbox.html',
   student: (code) => `./student.html#${code}`,
@@ -53,26 +54,7 @@ const addresses: Addresses = {
   labOf: ({ hash }) => hash.slice(1),
 };
 
-const server = () => import('./page-server.ts').then((module) => module.server);
-const FULL = { ok: false, problem: REFUSALS['too-many-rooms'] } as const;
-const FAILED = {
-  ok: false,
-  problem: 'That didn’t work. Reload this page, and try again.',
-} as const;
-
-Object.assign(site, addresses, {
-  connect: () => new PageLink(server().then(({ tabs }) => tabs)),
-  async createRoom() {
-    try {
-      const { rooms, clock } = await server();
-      const room = await rooms.create(clock());
-      return room === 'full' ? FULL : { ok: true, value: { code: room.code, key: room.key } };
-    } catch (error) {
-      reportError(error);
-      return FAILED;
-    }
-  },
-} satisfies Partial<typeof site>);
+Object.assign(site, addresses);
 
 // If only the fragment of the address changes, the browser doesn't load the page again.
 addEventListener('hashchange', () => location.reload());
@@ -82,7 +64,7 @@ const [, , , count] = NAMED.exec(location.hash) ?? [];
 if (route.page === 'teacher' && count !== undefined && loadClassmateCount(route.code) === null)
   saveClassmateCount(route.code, Number(count));
 
-if (route.page === 'teacher')
+if (route.page === 'teacher' || location.pathname.endsWith('learn.html'))
   // Service workers need https or localhost, and some frames forbid them.
   try {
     void navigator.serviceWorker?.register('./offline.js').catch(() => {});

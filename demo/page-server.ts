@@ -21,13 +21,17 @@ const LIMITS: Limits = { ...DEFAULT_LIMITS, rooms: 50, forgetRoomAfterMs: 30 * 2
 /** Includes the path, because another copy of the demo on the same site has its own rooms. */
 const NAME = `netsplit ${new URL('.', location.href).pathname}`;
 
-/** Runs the signaling server in this page. Every page of the browser does so, and they share their rooms. */
-async function start() {
+/**
+ * Runs the signaling server in this page. Every page of the browser does so, and they share their rooms.
+ *
+ * @param isKept false for a room that ends with this page
+ */
+export async function startServer(isKept: boolean) {
   const clock = () => performance.timeOrigin + performance.now();
   const channel = new Channel(NAME);
   const tabs = new PageTabs(channel);
   const options = { name: NAME, channel, limits: LIMITS, clock };
-  const kept = await openBrowserStore(options).catch(() => null);
+  const kept = isKept ? await openBrowserStore(options).catch(() => null) : null;
   const store = kept ?? makeMemoryStore(channel.page);
   const rooms = new Rooms({
     store,
@@ -72,5 +76,3 @@ async function start() {
     await store.write(new Room(newRoom(route.code, route.key, false, clock()), LIMITS), 0);
   return { tabs, rooms, clock };
 }
-
-export const server = start();

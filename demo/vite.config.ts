@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { defineConfig, type Plugin } from 'vite';
+import { LABS } from '../src/labs/contents.ts';
 import site, { isNeededBy, shareOf } from '../vite.config.ts';
 
 /** Builds all pages as a folder of plain files, for any web host and any path. */
@@ -55,6 +56,31 @@ function worksOffline(): Plugin {
   };
 }
 
+/**
+ * The guide and the README give the server's addresses, such as `/write/build-raft`. A file server only knows files, so each
+ * of these becomes a folder whose page leads on. The fragment of a link survives that.
+ */
+function answersLikeTheServer(): Plugin {
+  const written = ['build-raft', 'build-crdt', ...LABS.map(({ name }) => name)];
+  const targets = [
+    ...['merge', 'replay', 'plan', 'learn', 'puzzles'].map((page) => [page, `../${page}.html`] as const),
+    ...written.map((name) => [`write/${name}`, `../../write.html#${name}`] as const),
+  ];
+  const page = (target: string) => `<!doctype html>
+<meta charset="utf-8" />
+<title>Netsplit</title>
+<script>location.replace(${JSON.stringify(target)}${target.includes('#') ? '' : ' + location.hash'})</script>
+<a href="${target}">Go on to Netsplit</a>
+`;
+  return {
+    name: 'answers-like-the-server',
+    generateBundle() {
+      for (const [folder, target] of targets)
+        this.emitFile({ type: 'asset', fileName: `${folder}/index.html`, source: page(target) });
+    },
+  };
+}
+
 function saysWhatToDo(): Plugin {
   return {
     name: 'says-what-to-do',
@@ -74,7 +100,14 @@ const others = (site.plugins ?? []).filter(
 export default defineConfig({
   ...site,
   base: './',
-  plugins: [beginsWithoutServer(), packsLargeFiles(), ...others, worksOffline(), saysWhatToDo()],
+  plugins: [
+    beginsWithoutServer(),
+    packsLargeFiles(),
+    ...others,
+    answersLikeTheServer(),
+    worksOffline(),
+    saysWhatToDo(),
+  ],
   build: {
     ...site.build,
     manifest: false,

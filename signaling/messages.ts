@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { lessonSchema } from '#src/room/lesson-schema.ts';
 import { nodeOrderSchema } from '#src/network/node-condition.ts';
 import { networkChangeSchema } from '#src/room/document.ts';
-import { refusalOf } from '#src/room/titles.ts';
+import { refusalOf } from '#src/room/bad-change.ts';
 import type { RefusalCode } from '#src/wire/refusals.ts';
 import {
   enterSchema,

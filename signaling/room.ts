@@ -1,7 +1,8 @@
 import { applyChange, type ChangeResult, withPulls } from '#src/room/change.ts';
 import { type NetworkChange, type NetworkDocument, UNTOUCHED } from '#src/room/document.ts';
 import { freeName, problemWithName } from '#src/room/names.ts';
-import { objectionToPull, type Pull, PULL_MS, PULLS_REMEMBERED_MS } from '#src/room/pulls.ts';
+import { objectionToPull, PULLS_REMEMBERED_MS } from '#src/room/pull-rules.ts';
+import { type Pull, PULL_MS } from '#src/room/pulls.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { type RefusalCode, REFUSALS } from '#src/wire/refusals.ts';
 import { MAX_CAPACITY, MAX_ONLOOKERS, MAX_TEACHERS } from '#src/wire/signaling-limits.ts';

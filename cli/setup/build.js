@@ -21,8 +21,8 @@ export const PAGES = {
   name: 'the pages',
   config: 'vite.config.ts',
   folder: 'client',
-  // Students download a part of the grader.
-  ingredients: ['client', 'src', 'cli/grader', 'vite.config.ts', 'package-lock.json'],
+  // Students download a part of the grader, and a learner's page runs the server's rooms as the demo does.
+  ingredients: ['client', 'src', 'cli/grader', 'demo', 'signaling', 'vite.config.ts', 'package-lock.json'],
 };
 
 /** @type {Build} */

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { OWN_QUESTION } from '#src/room/lesson.ts';
   import type { PlayedRound } from '../session/snapshots.ts';
   import Bars from './Bars.svelte';
   import DotsView from './Dots.svelte';
@@ -26,7 +27,7 @@
   <section class="stack">
     <h2>{round.title}{round.variant ? ` · ${round.variant}` : ''}</h2>
     <p class="dim small">
-      {TIME.format(round.at)} · {round.about.map((each) => each.join(': ')).join(' · ')}
+      {[TIME.format(round.at), ...round.about.map((each) => each.join(': '))].join(' · ')}
     </p>
     <p>{round.before} <b>{round.ask}</b></p>
     <ul>
@@ -34,10 +35,13 @@
         <li>{isRight ? '✓' : '·'} {text}{round.answered > 0 ? `: ${count}` : ''}</li>
       {/each}
     </ul>
-    <Result lesson={round} isLive={false}>
-      {#if round.plot}<div class="dots"><Bars plot={round.plot} /></div>{/if}
-      {#if round.dots}<div class="dots"><DotsView dots={round.dots} /></div>{/if}
-    </Result>
+    {#if round.name === OWN_QUESTION}<p><b>{round.result}</b> {round.story ?? ''}</p>
+    {:else}
+      <Result lesson={round} isLive={false}>
+        {#if round.plot}<div class="dots"><Bars plot={round.plot} /></div>{/if}
+        {#if round.dots}<div class="dots"><DotsView dots={round.dots} /></div>{/if}
+      </Result>
+    {/if}
     {@render boards?.(round)}
     {#if round.measures.length > 0}
       <table class="ruled small">

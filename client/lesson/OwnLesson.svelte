@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { isAlone } from './alone.ts';
   import { aboutAnswer, withYou } from './own-result.ts';
   import BrokenProperties from './BrokenProperties.svelte';
   import Diagram from './diagrams/Diagram.svelte';
@@ -14,11 +15,13 @@
   }
   const { lesson, actions, server }: Props = $props();
 
+  const alone = isAlone();
+
   const asks = $derived(lesson.phase === 'ask' || lesson.phase === 'answers');
 </script>
 
 <section class="lesson" aria-labelledby="lesson">
-  <p class="dim">{lesson.title}</p>
+  <p class="dim">{lesson.hasProtocol || asks ? lesson.title : lesson.ask}</p>
   {#if asks}
     <p>{lesson.before}</p>
     <h2 id="lesson">{lesson.ask}</h2>
@@ -34,7 +37,7 @@
         </button>
       {/each}
     </div>
-    <p class="dim" role="status">
+    <p class="dim" role="status" hidden={alone}>
       {lesson.phase === 'ask'
         ? lesson.chosen === null
           ? 'Choose one. Nobody else sees it.'
@@ -76,10 +79,12 @@
           This is called <b>{lesson.concept.name}</b>{lesson.concept.more ? `; ${lesson.concept.more}` : ''}.
         </p>
       {/if}
-      <p>{lesson.why}</p>
-      <!-- Without the server, it can't be fetched. -->
-      {#await import('./AfterRound.svelte').catch(() => null) then more}{#if more}<more.default {lesson} />{/if}{/await}
-      <WriteLink lab={lesson.name} {server} />
+      {#if lesson.hasProtocol}<p>{lesson.why}</p>
+        <!-- Without the server, it can't be fetched. -->
+        {#await import('./AfterRound.svelte').catch(() => null) then more}{#if more}<more.default
+              {lesson}
+            />{/if}{/await}
+        <WriteLink lab={lesson.name} {server} />{/if}
     {:else}
       <div class="answers choices">
         {#each lesson.choices as { question, value, label } (label)}

@@ -21,6 +21,26 @@
 
 <svelte:head><title>Netsplit</title></svelte:head>
 
+{#snippet learn()}
+  <h2 id="learn">Learn on your own</h2>
+  <p class="dim small">Be one node among simulated students: predict, play, read why, and break it yourself.</p>
+  <div class="row"><a class="button" href={site.learn}>Start learning</a></div>
+  <p class="small links">
+    <a href={site.puzzles}>Puzzles</a>
+    <a href={site.playground}>Merge playground</a>
+    <a href={site.write('build-crdt')}>Build a CRDT</a>
+    <a href={site.write('build-raft')}>Build Raft</a>
+  </p>
+{/snippet}
+
+{#snippet forTeachers()}
+  <p class="small links">
+    <a href={site.plan}>Prepare a lesson</a>
+    <a href={site.replay}>Open a recording</a>
+    {#if site.isShared}<a href={site.check}>Check this network</a>{/if}
+  </p>
+{/snippet}
+
 <div class="page">
   <header><Wordmark /><ThemeMenu /></header>
   <main>
@@ -57,8 +77,9 @@
           </div>
           <p class="alarm" id="join-problem" role="alert">{form.joinProblem ?? ''}</p>
         </form>
+        <section aria-labelledby="learn">{@render learn()}</section>
         <section aria-labelledby="make">
-          <h2 id="make">Teach</h2>
+          <h2 id="make">Teach a class</h2>
           <p class="dim small">
             A new room comes with a code for the class and a page for you. If you need that page in another tab or
             browser, copy the Teach link under ‘Class’.
@@ -72,26 +93,24 @@
             </Button>
           </div>
           <p class="alarm" role="alert">{form.makeProblem ?? ''}</p>
-          <p class="small"><a href={site.replay}>Open a recording</a> of an earlier lesson.</p>
-          <p class="small"><a href={site.check}>Check this network</a> the day before a lesson.</p>
-          <p class="small"><a href={site.playground}>Merge edits on your own</a>, with last write wins and CRDTs.</p>
+          {@render forTeachers()}
         </section>
       {:else}
-        <h2>Try a class</h2>
-        <p class="dim small">
-          Six simulated students come and live in this page. They are real nodes, and you teach them.
-        </p>
-        <div class="row">
-          <Button look="main" disabled={form.busy !== null} onclick={() => void form.createRoom(SOLO_CLASSMATES)}>
-            {form.busy === 'making' ? 'They are coming…' : 'Start'}
-          </Button>
-        </div>
-        <p class="alarm" role="alert">{form.makeProblem ?? ''}</p>
-        <section class="small">
-          <JoinHere />
-          <p><a href={site.replay}>Open a recording</a> of an earlier lesson.</p>
-          <p><a href={site.playground}>Merge edits on your own</a>, with last write wins and CRDTs.</p>
+        <section class="first" aria-labelledby="make">
+          <h2 id="make">Teach a class</h2>
+          <p class="dim small">
+            Six simulated students come and live in this page. They are real nodes, and you teach them.
+          </p>
+          <div class="row">
+            <Button look="main" disabled={form.busy !== null} onclick={() => void form.createRoom(SOLO_CLASSMATES)}>
+              {form.busy === 'making' ? 'They are coming…' : 'Start'}
+            </Button>
+          </div>
+          <p class="alarm" role="alert">{form.makeProblem ?? ''}</p>
+          {@render forTeachers()}
         </section>
+        <section aria-labelledby="learn">{@render learn()}</section>
+        <section class="small"><JoinHere /></section>
       {/if}
     </div>
   </main>
@@ -145,9 +164,9 @@
     color: var(--ink);
   }
 
-  section {
-    margin-top: var(--gap-5);
-    padding-top: var(--gap-6);
+  section:not(.first) {
+    margin-top: var(--gap-2);
+    padding-top: var(--gap-5);
     border-top: 1px solid var(--line);
   }
 
@@ -174,12 +193,29 @@
     opacity: 0.6;
   }
 
-  section a {
-    display: inline-block;
-    padding-block: 14px;
+  .links {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--gap-4);
   }
 
-  [role='alert'] {
+  .links a {
+    padding-block: 13px;
+  }
+
+  .button {
+    display: grid;
+    place-items: center;
+    min-height: var(--touch);
+    padding-inline: 20px;
+    border-radius: var(--radius);
+    background: var(--ink);
+    color: var(--surface);
+    font-weight: 600;
+    text-decoration: none;
+  }
+
+  form [role='alert'] {
     min-height: 1.4em;
   }
 

@@ -3,7 +3,7 @@ import type { Path } from '#src/wire/link-messages.ts';
 import type { IceAdvice } from '#src/wire/signaling-messages.ts';
 import { findsAddress } from '../platform/find-address.ts';
 import { iceSetupFor, isTurn, serverAddress } from '../platform/ice.ts';
-import { lobby } from './lobby.ts';
+import { lobby } from '../session/lobby.ts';
 import { RoomConnection } from '../session/room-connection.ts';
 import type { ServerView } from '../session/snapshots.ts';
 

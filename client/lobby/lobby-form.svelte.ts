@@ -1,7 +1,7 @@
-import { ROOM_ENDED_TEXT, ROOM_FULL_TEXT, ROOM_LOCKED_TEXT } from '#src/wire/refusals.ts';
+import { ROOM_ENDED_TEXT, ROOM_FULL_TEXT, ROOM_LOCKED_TEXT } from '#src/wire/refusal-texts.ts';
 import { parseRoomCode } from '#src/vocabulary.ts';
 import { site } from '../route.ts';
-import type { LobbyActions } from './lobby.ts';
+import type { LobbyActions } from '../session/lobby.ts';
 
 export class LobbyForm {
   typed = $state('');

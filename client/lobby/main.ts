@@ -1,5 +1,5 @@
 import { showPage } from '../ui/show-page.ts';
-import { lobby } from './lobby.ts';
+import { lobby } from '../session/lobby.ts';
 import { LobbyForm } from './lobby-form.svelte.ts';
 import LobbyPage from './LobbyPage.svelte';
 

@@ -3,7 +3,7 @@
 const PREFIX = 'netsplit.done.';
 
 /** A step of a project is named like `build-raft.2`. */
-export type Achievement = `${'lab' | 'puzzle' | 'example' | 'watch' | 'project'}:${string}`;
+export type Achievement = `${'lab' | 'puzzle' | 'example' | 'watch' | 'question' | 'project'}:${string}`;
 
 /** For a browser that stores nothing: then progress lasts as long as the page. */
 const doneInThisPage = new Set<Achievement>();

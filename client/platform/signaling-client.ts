@@ -7,7 +7,7 @@ import { challengeOf } from '#src/room/tickets.ts';
 import type { KeyPair } from '#src/runtime/key-pair.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { toBase64 } from '#src/wire/base64.ts';
-import { TOO_LARGE_TEXT } from '#src/wire/refusals.ts';
+import { TOO_LARGE_TEXT } from '#src/wire/refusal-texts.ts';
 import type {
   Answer,
   Enter,

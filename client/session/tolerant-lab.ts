@@ -1,8 +1,10 @@
 import { labNamed } from '#src/labs/contents.ts';
 import { propertiesOf } from '#src/labs/property.ts';
 import type { AnyLab } from '#src/labs/lab.ts';
+import { ownQuestion } from '#src/plans/own-question.ts';
 
 export async function fetchLab(name: string): Promise<AnyLab | null> {
+  if (name === ownQuestion.name) return ownQuestion;
   const lab = await labNamed(name).catch(() => {
     throw new Error('The server doesn’t answer, and this page hasn’t loaded that lab yet. Try it when it’s back.');
   });

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { OWN_QUESTION } from '#src/room/lesson.ts';
   import Result from '../lesson/Result.svelte';
   import TableView from '../lesson/Table.svelte';
   import type { ClassSnapshot } from '../session/class-view.svelte.ts';
@@ -15,6 +16,8 @@
   const loadBoard = () => import('../board/ClassBoard.svelte');
   const loadTeamBoard = () => import('../board/TeamBoard.svelte');
 
+  /** A question of the teacher's own has no round, so its solution stands beside the votes. */
+  const isSolved = $derived(lesson.name === OWN_QUESTION && lesson.phase === 'result');
   const maxCount = $derived(Math.max(1, ...lesson.answers.map(({ count }) => count)));
 </script>
 
@@ -30,22 +33,23 @@
   {/if}
 {/snippet}
 
-{#if lesson.phase === 'ask' || lesson.phase === 'answers'}
+{#if lesson.phase === 'ask' || lesson.phase === 'answers' || isSolved}
   <section aria-labelledby="question">
     <p class="dim">{lesson.before}</p>
     <h2 id="question">{lesson.ask}</h2>
     <ol>
-      {#each lesson.answers as { text, count }, i (text)}
-        <li>
-          <span class="letter dim" aria-hidden="true">{'ABCDEFGH'[i]}</span>
+      {#each lesson.answers as { text, count, isRight }, i (text)}
+        <li class:right={isSolved && isRight} class:wrong={isSolved && !isRight && lesson.outcome !== null}>
+          <span class="letter dim" aria-hidden="true">{isSolved && isRight ? '✓' : 'ABCDEFGH'[i]}</span>
           <span>{text}</span>
-          {#if lesson.phase === 'answers'}
+          {#if lesson.phase !== 'ask'}
             <span class="bar"><span style:width="{(100 * count) / maxCount}%"></span></span>
             <b>{count}</b>
           {/if}
         </li>
       {/each}
     </ol>
+    {#if isSolved}<p class="solution" role="status"><b>{lesson.result}</b> {lesson.story ?? ''}</p>{/if}
   </section>
 {:else}
   <Result {lesson} recorded={lesson.recorded} picture={lesson.shares ? boards : undefined}>
@@ -92,6 +96,28 @@
     height: 22px;
     border-radius: 3px;
     background: var(--accent);
+  }
+
+  .right,
+  .right .letter {
+    color: var(--good);
+    font-weight: 700;
+  }
+
+  .right .bar span {
+    background: var(--good);
+  }
+
+  .wrong {
+    color: var(--ink-2);
+  }
+
+  .wrong .bar span {
+    background: var(--mark);
+  }
+
+  .solution {
+    margin-top: var(--gap-5);
   }
 
   @media (max-width: 599px) {

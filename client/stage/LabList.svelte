@@ -13,8 +13,9 @@
     actions: TeacherActions;
     offline: boolean;
     onwatch: (name: Watch) => void;
+    onplan: () => void;
   }
-  const { snapshot, classSnapshot, actions, offline, onwatch }: Props = $props();
+  const { snapshot, classSnapshot, actions, offline, onwatch, onplan }: Props = $props();
 
   const FREE_PLAY = [
     ['board', 'Open the board'],
@@ -42,10 +43,11 @@
     Every lab asks first, then breaks something, then shows whether you were right. If too few of you are here,
     simulated students join.
   </p>
-  <p>
+  <p class="beside wrap">
     <Button look="main" {disabled} onclick={() => void open(nextLab.name)}
       >{played.size > 0 ? 'Go on' : 'Start'} with ‘{nextLab.title}’</Button
     >
+    <Button onclick={onplan}>{snapshot.plan ? 'Show the plan' : 'Plan a lesson'}</Button>
   </p>
   {#if offline}<p class="dim">Labs are loaded from the server, so you can’t open one until it’s back.</p>{/if}
   {#if problem}<p class="alarm" role="alert">{problem}</p>{/if}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { LABS } from '#src/labs/contents.ts';
+  import { OWN_QUESTION } from '#src/room/lesson.ts';
   import Bars from '../lesson/Bars.svelte';
   import Code from '../lesson/Code.svelte';
   import DotsView from '../lesson/Dots.svelte';
@@ -16,9 +17,11 @@
     actions: LessonActions | null;
     /** The server is away, so no other lab can be loaded. */
     offline?: boolean;
+    /** Then the plan's own button moves the lesson on. */
+    isInPlan?: boolean;
     children?: Snippet;
   }
-  const { lesson, actions, offline = false, children }: Props = $props();
+  const { lesson, actions, offline = false, isInPlan = false, children }: Props = $props();
 
   const NEXT_LABELS = { ask: 'Show the answers', answers: 'Play', play: 'End it now' } as const;
   const BACK_LABELS = {
@@ -38,6 +41,8 @@
     isBusy = false;
   }
 
+  const isQuestion = $derived(lesson.name === OWN_QUESTION);
+  const nextLabel = $derived(isQuestion && lesson.phase === 'answers' ? 'Show the solution' : null);
   const authors = $derived(lesson.authors.map(({ name }) => name));
   const maxCount = $derived(Math.max(1, ...lesson.answers.map(({ count }) => count)));
   const favourite = $derived(lesson.answers.find(({ count }) => count === maxCount));
@@ -59,7 +64,7 @@
       {lesson.of === 0
         ? 'Only simulated students are here. Let real ones join, or just go on.'
         : lesson.phase === 'answers'
-          ? 'Let neighbours argue. Then ask again, or play.'
+          ? `Let neighbours argue. Then ask again, or ${isQuestion ? 'show the solution' : 'play'}.`
           : lesson.missing.length === 0
             ? 'All have answered.'
             : `Still thinking: ${missingNames}`}
@@ -73,6 +78,10 @@
       </p>
     {:else if isBusy && lesson.phase === 'answers'}
       <p class="dim" role="status">Waiting until everybody is ready…</p>
+    {/if}
+  {:else if isQuestion}
+    {#if lesson.answered > 0 && lesson.outcome !== null}
+      <p class="count">{rightOf(lesson.answers)} <span class="dim">of {lesson.answered} got it right</span></p>
     {/if}
   {:else if !lesson.canEnd}
     <p class="result" role="status">This round can’t finish</p>
@@ -177,7 +186,7 @@
     </details>
   </section>
 {/if}
-{#if lesson.phase === 'play' || lesson.phase === 'result'}
+{#if !isQuestion && (lesson.phase === 'play' || lesson.phase === 'result')}
   <section><Code lab={lesson.name} selected={null} /></section>
 {/if}
 {#if actions && lesson.phase === 'result' && lesson.again.length > 0}
@@ -192,27 +201,28 @@
 {/if}
 {#if actions}
   <section class="go main">
-    {#if lesson.phase !== 'result'}
+    {#if lesson.phase !== 'result' && (!isInPlan || lesson.phase === 'play')}
       <Button
         look={lesson.phase === 'play' && lesson.canEnd ? 'normal' : 'main'}
         disabled={isBusy}
-        onclick={() => void run(actions.next())}>{lesson.canEnd ? NEXT_LABELS[lesson.phase] : 'Start over'}</Button
+        onclick={() => void run(actions.next())}
+        >{lesson.canEnd ? (nextLabel ?? NEXT_LABELS[lesson.phase]) : 'Start over'}</Button
       >
-    {:else if nextLab}
+    {:else if nextLab && !isInPlan}
       <Button look="main" disabled={isBusy || offline} onclick={() => void run(actions.open(nextLab.name))}
         >Next: {nextLab.title}</Button
       >
     {/if}
     {#if lesson.phase !== 'ask'}
       <Button look="plain" disabled={isBusy} onclick={() => void run(actions.back())}
-        >{BACK_LABELS[lesson.phase]}</Button
+        >{isQuestion && lesson.phase === 'result' ? 'Hide the solution' : BACK_LABELS[lesson.phase]}</Button
       >
     {/if}
     {@render children?.()}
     <Button
-      look={lesson.phase === 'result' && !nextLab ? 'main' : 'plain'}
+      look={lesson.phase === 'result' && !nextLab && !isInPlan ? 'main' : 'plain'}
       disabled={isBusy}
-      onclick={() => void run(actions.close())}>Close the lab</Button
+      onclick={() => void run(actions.close())}>Close the {isQuestion ? 'question' : 'lab'}</Button
     >
     {#if offline}<p class="dim small">Once you close this lab, you need the server to open one.</p>{/if}
     {#if problem?.text && problem.at === position}<p class="alarm" role="alert">{problem.text}</p>{/if}

@@ -35,10 +35,12 @@
     cover?: Snippet | null;
     /** Between the picture and the diagram. */
     playback?: Snippet;
+    /** False leaves out the space-time diagram. */
+    hasDiagram?: boolean;
   }
   const props: Props = $props();
   const { label, classSnapshot, lesson, pageState } = $derived(props);
-  const { tools = null, toolbar, view = null, cover = null, playback } = $derived(props);
+  const { tools = null, toolbar, view = null, cover = null, playback, hasDiagram = true } = $derived(props);
   const { scene, traceIndex, version, queues } = $derived(classSnapshot);
 
   /**
@@ -77,7 +79,7 @@
   <MeshLegend {mesh} {count} />
 {/snippet}
 
-<section class="stage" class:covered={cover !== null} aria-label="The class">
+<section class="stage" class:covered={cover !== null || !hasDiagram} aria-label="The class">
   {#if cover}
     <div class="cover">{@render cover()}</div>
   {:else}
@@ -97,7 +99,7 @@
     </div>
   {/if}
   {@render playback?.()}
-  {#if !cover}
+  {#if !cover && hasDiagram}
     <div class="time">
       <Later frames={2 * framesToFill}>
         <SpaceTime

@@ -2,6 +2,7 @@
   import { site } from '../route.ts';
   import { onDestroy, untrack } from 'svelte';
   import { LABS } from '#src/labs/contents.ts';
+  import { OWN_QUESTION } from '#src/room/lesson.ts';
   import type { Milliseconds } from '#src/vocabulary.ts';
   import type { ClassSnapshot } from '../session/class-view.svelte.ts';
   import type { TeacherActions, TeacherSnapshot } from '../session/snapshots.ts';
@@ -19,6 +20,7 @@
   import LabPanel from './LabPanel.svelte';
   import { loadView } from './lab-view.ts';
   import LinkMatrix from './LinkMatrix.svelte';
+  import PlanBar from './PlanBar.svelte';
   import QrDialog from './QrDialog.svelte';
   import LabCover from './LabCover.svelte';
   import SaveLesson from './SaveLesson.svelte';
@@ -42,7 +44,11 @@
     () => props.actions,
     () => props.snapshot,
   );
-  const { lesson } = $derived(snapshot);
+  const { lesson, plan } = $derived(snapshot);
+  /** Any other view takes its place on the projector, and leaves it on the phones. */
+  const exercise = $derived(lesson || pageState.view ? null : snapshot.network.choices.exercise);
+  const loadExercise = () => import('../lesson/Exercise.svelte');
+  const loadPlanPanel = () => import('./PlanPanel.svelte');
   const offline = $derived(snapshot.server !== 'connected');
   const wrongKey = $derived(snapshot.phase.at === 'refused' && snapshot.phase.code === 'wrong-key');
   const linksMissing = $derived(classSnapshot.scene.links.some(({ fromA }) => fromA !== 'open' && fromA !== 'cut'));
@@ -54,11 +60,16 @@
     lesson ? (LABS.find(({ name }) => name === lesson.name)?.watch ?? null) : snapshot.network.choices.watching,
   );
   const labName = $derived(lesson?.name);
+  const planStep = $derived(plan?.at);
   $effect(() => {
     // A lab brings its picture back, even if the phones showed the same one before.
     const isInLab = labName !== undefined;
     const name = followed;
     untrack(() => pageState.follow(name, isInLab));
+  });
+  // A new step of the plan shows itself, whatever the teacher was looking at.
+  $effect(() => {
+    if (planStep !== undefined && planStep >= 0) untrack(() => pageState.showStep(followed));
   });
   // Loads the views ahead while the server is there, because all of them must also work without it.
   $effect(() => {
@@ -81,6 +92,8 @@
     })),
   ];
   const KEYS = [
+    { key: '→ or Page Down', does: 'in a plan: next; ← or Page Up goes back' },
+    { key: 'N', does: 'in a plan: your notes' },
     { key: 'Q', does: 'show the QR code to the class' },
     { key: 'C', does: 'the class and its settings, next to the picture' },
     ...VIEWS.map(({ key, title }) => ({
@@ -125,6 +138,10 @@
   {/if}
 {/snippet}
 
+{#snippet exercising()}
+  {#if exercise}<Fetched what="this step" from={loadExercise} props={{ exercise }} />{/if}
+{/snippet}
+
 {#snippet watch()}
   {#if watched}
     <Fetched
@@ -163,7 +180,9 @@
   <div class="room">
     <PageHeader
       code={snapshot.code}
-      subtitle={lesson ? `${lesson.title} · ${PHASES[lesson.phase]}` : (snapshot.room?.name ?? '')}
+      subtitle={lesson && lesson.name !== OWN_QUESTION
+        ? `${lesson.title} · ${PHASES[lesson.phase]}`
+        : (snapshot.room?.name ?? '')}
       onhelp={() => (pageState.helpOpen = true)}
     >
       {#if site.isShared}
@@ -196,9 +215,9 @@
         tools={pageState.networkTools}
         {toolbar}
         view={pageState.view === null ? null : view}
-        cover={cover.isShown ? question : snapshot.nodes.length === 0 ? arrival : watched ? watch : null}
+        cover={cover.isShown ? question : exercise ? exercising : !hasNodes ? arrival : watched ? watch : null}
       />
-      {#if !watched || lesson || pageState.panel === 'class' || pageState.selection.current.kind !== 'nothing'}
+      {#if (!watched && !exercise) || lesson || pageState.panel !== 'lab' || pageState.selection.current.kind !== 'nothing'}
         <aside>
           {#if pageState.selection.current.kind !== 'nothing'}
             <SelectionPanel {classSnapshot} {pageState} {lesson} {offline} />
@@ -207,6 +226,7 @@
               label="Beside the stage"
               options={[
                 { value: 'lab', name: lesson ? 'Lab' : 'Labs' },
+                { value: 'plan', name: plan ? 'Plan' : 'Plans' },
                 { value: 'class', name: `Class (${snapshot.nodes.length})`, title: 'Class (C)' },
               ]}
               chosen={pageState.panel}
@@ -214,8 +234,10 @@
             />
             {#if pageState.panel === 'class'}
               <ClassPanel {snapshot} {actions} {pageState} {offline} now={classSnapshot.scene.at} />
+            {:else if pageState.panel === 'plan'}
+              <Fetched what="the plans" from={loadPlanPanel} props={{ view: plan, actions: actions.plan }} />
             {:else if lesson}
-              <LabPanel {lesson} actions={actions.lesson} {offline}>
+              <LabPanel {lesson} actions={actions.lesson} {offline} isInPlan={Boolean(plan?.next) && plan!.at >= 0}>
                 {#if cover.content}
                   <Button look="plain" onclick={() => cover.show(!cover.isShown)}
                     >Show the {cover.isShown ? 'class' : cover.content}</Button
@@ -227,12 +249,24 @@
                 {#if lesson.phase === 'result'}<SaveLesson {snapshot} {classSnapshot} look="plain" />{/if}
               </LabPanel>
             {:else}
-              <LabList {snapshot} {classSnapshot} {actions} {offline} onwatch={(name) => void pageState.watch(name)} />
+              <LabList
+                {snapshot}
+                {classSnapshot}
+                {actions}
+                {offline}
+                onwatch={(name) => void pageState.watch(name)}
+                onplan={() => (pageState.panel = 'plan')}
+              />
             {/if}
           {/if}
         </aside>
       {/if}
     </main>
+    {#if plan}<PlanBar
+        view={plan}
+        actions={actions.plan}
+        onsteps={() => (pageState.panel = pageState.panel === 'plan' ? 'lab' : 'plan')}
+      />{/if}
   </div>
   <p class="unseen" aria-live="polite">{pageState.announcer.sentence}</p>
   {#if pageState.qrOpen}

@@ -1,5 +1,6 @@
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { Rule } from '#src/network/link-rule.ts';
+import { halves } from '../session/teacher/halves.ts';
 import {
   bothDirections,
   applyRule,
@@ -141,7 +142,3 @@ export function canApply(preset: Preset, { ids, nodes, direction }: PresetTarget
 }
 
 /** If the number is odd, the first half has one more. */
-function halves(ids: readonly NodeId[]): NodeId[][] {
-  const middle = Math.ceil(ids.length / 2);
-  return [ids.slice(0, middle), ids.slice(middle)];
-}

@@ -24,7 +24,7 @@ export class TeacherPageState extends StageState {
   view = $state<string | null>(null);
   /** `view`, if it's one of the four demonstrations in `WATCHES`. Otherwise null. */
   readonly watched = $derived(WATCHES.find((name) => name === this.view) ?? null);
-  panel = $state<'lab' | 'class'>('lab');
+  panel = $state<'lab' | 'plan' | 'class'>('lab');
   readonly cover = new Cover(() => this.#snapshot().lesson);
   qrOpen = $state(false);
   helpOpen = $state(false);
@@ -84,10 +84,11 @@ export class TeacherPageState extends StageState {
   /** Puts a demonstration on the projector and on the phones. Null takes it away from both. */
   async watch(watching: Watch | null): Promise<void> {
     this.show(watching);
-    const expected = [this.#snapshot().network.choices.watching, ...this.#requestedWatches].at(-1);
-    if (expected === watching) return;
+    const { choices } = this.#snapshot().network;
+    const expected = [choices.watching, ...this.#requestedWatches].at(-1);
+    if (expected === watching && !choices.exercise) return;
     this.#requestedWatches.push(watching);
-    const problem = await this.#actions().change({ do: 'choose', choices: { watching } });
+    const problem = await this.#actions().change({ do: 'choose', choices: { watching, exercise: null } });
     this.networkTools.problem = problem;
     if (problem !== null) this.#requestedWatches = [];
   }
@@ -100,6 +101,14 @@ export class TeacherPageState extends StageState {
     const request = isInLab ? -1 : this.#requestedWatches.indexOf(watching);
     this.#requestedWatches = request < 0 ? [] : this.#requestedWatches.slice(request + 1);
     if (request < 0 && (watching !== null || this.watched !== null)) this.view = watching;
+  }
+
+  /** Clears the stage for a new step of a plan. */
+  showStep(watching: Watch | null): void {
+    this.view = watching;
+    this.panel = 'lab';
+    this.qrOpen = false;
+    this.selection.clear();
   }
 
   #onSplit(): void {

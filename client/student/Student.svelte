@@ -1,16 +1,23 @@
 <script lang="ts">
-  import { onMount, untrack } from 'svelte';
+  import { onMount, type Snippet, untrack } from 'svelte';
   import type { StudentNode } from '../session/student/student-node.ts';
   import { StudentSession } from '../session/student/student.svelte.ts';
   import Fetched from '../ui/Fetched.svelte';
   import StudentPage from './StudentPage.svelte';
 
-  const props: { studentNode: StudentNode } = $props();
+  interface Props {
+    studentNode: StudentNode;
+    /** For somebody who learns alone: in place of the room's header, and below what the class does together. */
+    header?: Snippet;
+    below?: Snippet;
+  }
+  const props: Props = $props();
   // The prop never changes: a tab stays the same node.
   const session = untrack(() => new StudentSession(props.studentNode));
 
   const lesson = $derived(session.snapshot.lesson);
-  const watching = $derived(session.snapshot.watching);
+  const exercise = $derived(session.snapshot.exercise);
+  const watching = $derived(exercise ? null : session.snapshot.watching);
   const isAsking = $derived(lesson?.phase === 'ask' || lesson?.phase === 'answers');
   const needsBoard = $derived(lesson ? lesson.shares : watching === 'board');
   const loadBoard = () => import('../board/own/OwnBoard.svelte');
@@ -30,6 +37,8 @@
       from={() => import('../lesson/OwnLesson.svelte')}
       props={{ lesson, actions: session, server: session.snapshot.server }}
     />
+  {:else if exercise}
+    <Fetched what="the exercise" from={() => import('../lesson/Exercise.svelte')} props={{ exercise }} />
   {:else if watching}
     <Fetched
       what="this view"
@@ -40,6 +49,7 @@
   {#if needsBoard && !isAsking}
     <Fetched what="the board" from={loadBoard} props={{ studentNode: props.studentNode, lesson }} />
   {/if}
+  {@render props.below?.()}
 {/snippet}
 
-<StudentPage snapshot={session.snapshot} actions={session} {lab} />
+<StudentPage snapshot={session.snapshot} actions={session} {lab} header={props.header} />

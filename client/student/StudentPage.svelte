@@ -11,6 +11,7 @@
     snapshot: StudentSnapshot;
     actions: StudentActions;
     lab: Snippet;
+    header?: Snippet | undefined;
   }
   const props: Props = $props();
   const { snapshot, actions } = $derived(props);
@@ -36,7 +37,7 @@
 {/snippet}
 
 {#if snapshot.phase.at === 'inside'}
-  <StudentRoom {snapshot} {actions} {pageState} lab={props.lab} />
+  <StudentRoom {snapshot} {actions} {pageState} lab={props.lab} header={props.header} />
   {#if pageState.helpOpen}
     <Fetched
       what="the help"

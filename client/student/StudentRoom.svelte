@@ -1,6 +1,7 @@
 <script lang="ts">
   import { type Snippet, untrack } from 'svelte';
   import { WATCH_TITLES } from '#src/room/choices.ts';
+
   import WriteLink from '../lesson/WriteLink.svelte';
   import type { StudentActions, StudentSnapshot } from '../session/snapshots.ts';
   import Clocks from '../views/Clocks.svelte';
@@ -26,8 +27,10 @@
     pageState: StudentPageState;
     /** Replaces all other parts. */
     lab: Snippet;
+    /** Replaces the room's header and notices. */
+    header?: Snippet | undefined;
   }
-  const { snapshot, actions, pageState, lab }: Props = $props();
+  const { snapshot, actions, pageState, lab, header }: Props = $props();
 
   const code = $derived(snapshot.room?.code ?? '');
   /** Derived, so that the browser only gets it when it changes, not with each drawing. */
@@ -48,15 +51,22 @@
    * The title of what the class does together, if anything: a lab or a demonstration. It takes the place of all other
    * parts.
    */
-  const activityTitle = $derived(snapshot.lesson ? 'Lab' : snapshot.watching && WATCH_TITLES[snapshot.watching]);
+  const activityTitle = $derived.by(() => {
+    const { lesson, exercise, watching } = snapshot;
+    if (lesson) return 'Lab';
+    return exercise ? 'Exercise' : watching && WATCH_TITLES[watching];
+  });
   /** Changes whenever the lesson advances or the teacher starts a demonstration. The page then switches to it. */
-  const activityKey = $derived(snapshot.lesson ? `${snapshot.lesson.round} ${snapshot.lesson.phase}` : activityTitle);
+  const activityKey = $derived(
+    snapshot.lesson ? `${snapshot.lesson.round} ${snapshot.lesson.phase}` : (snapshot.exercise?.name ?? activityTitle),
+  );
   /** The latest lab, which students can still write when the teacher has closed it. */
   let latestLab = $state.raw<{ readonly name: string; readonly title: string } | null>(null);
   $effect(() => {
     if (activityKey !== null) pageState.part = 'lab';
     else if (untrack(() => latestLab !== null || pageState.part === 'lab')) pageState.part = 'me';
-    latestLab = untrack(() => snapshot.lesson) ?? untrack(() => latestLab);
+    const lesson = untrack(() => snapshot.lesson);
+    if (lesson?.hasProtocol) latestLab = lesson;
   });
   const reachesNobody = $derived(
     snapshot.self.state === 'isolated' && snapshot.peers.some(({ link }) => link !== 'cut'),
@@ -74,20 +84,22 @@
 {/snippet}
 
 <div class="page">
-  <PageHeader {code} subtitle={snapshot.room?.name ?? ''} onhelp={() => (pageState.helpOpen = true)}>
-    <div class="wide">
-      {#if activityTitle !== null}
-        <Button onclick={() => pageState.toggleLab()}>
-          {pageState.part === 'lab' ? 'Back to my node' : activityTitle}
-        </Button>
-      {/if}
+  {#if header}{@render header()}{:else}
+    <PageHeader {code} subtitle={snapshot.room?.name ?? ''} onhelp={() => (pageState.helpOpen = true)}>
+      <div class="wide">
+        {#if activityTitle !== null}
+          <Button onclick={() => pageState.toggleLab()}>
+            {pageState.part === 'lab' ? 'Back to my node' : activityTitle}
+          </Button>
+        {/if}
+      </div>
+    </PageHeader>
+    <div class="notices">
+      <RoomNotices {snapshot} links={snapshot.peers} {linksMissing} />
+      <DeviceNotices {reachesNobody} />
+      {#if snapshot.diskProblem !== null}<Notice>{DISK_WORDS[snapshot.diskProblem]}</Notice>{/if}
     </div>
-  </PageHeader>
-  <div class="notices">
-    <RoomNotices {snapshot} links={snapshot.peers} {linksMissing} />
-    <DeviceNotices {reachesNobody} />
-    {#if snapshot.diskProblem !== null}<Notice>{DISK_WORDS[snapshot.diskProblem]}</Notice>{/if}
-  </div>
+  {/if}
   <main data-part={pageState.part}>
     {#if pageState.part === 'lab'}<div class="lab part">{@render lab()}</div>{/if}
     <div class="me part">
@@ -168,12 +180,13 @@
 
 <style>
   .page {
-    height: 100dvh;
+    height: var(--page-height, 100dvh);
     display: grid;
     grid-template: auto auto minmax(0, 1fr) auto / minmax(0, 1fr);
   }
 
   main {
+    grid-row: 3;
     min-height: 0;
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
@@ -228,6 +241,7 @@
   }
 
   nav {
+    grid-row: 4;
     display: grid;
     grid-auto-flow: column;
     grid-auto-columns: 1fr;

@@ -39,8 +39,8 @@ export class StudentPageState {
   }
 
   toggleLab(): void {
-    const { lesson, watching } = this.#snapshot();
-    if (lesson === null && watching === null) return;
+    const { lesson, exercise, watching } = this.#snapshot();
+    if (!(lesson ?? exercise ?? watching)) return;
     this.part = this.part === 'lab' ? 'me' : 'lab';
   }
 

@@ -8,10 +8,11 @@
     name?: string;
     question: string;
     confirm: string;
+    look?: 'normal' | 'plain';
     disabled?: boolean;
     onconfirm: () => void;
   }
-  const { label, name = label, question, confirm, disabled = false, onconfirm }: Props = $props();
+  const { label, name = label, question, confirm, look = 'normal', disabled = false, onconfirm }: Props = $props();
 
   let asking = $state(false);
   let group = $state<HTMLElement>();
@@ -43,7 +44,7 @@
       ><Button look="plain" onclick={() => void setAsking(false)} onkeydown={onKeydown}>Keep</Button></span
     >
   {:else}
-    <Button {disabled} aria-label={name} onclick={() => void setAsking(true)}>{label}</Button>
+    <Button {look} {disabled} aria-label={name} onclick={() => void setAsking(true)}>{label}</Button>
   {/if}
 </div>
 

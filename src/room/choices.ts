@@ -74,7 +74,20 @@ const choices = {
   ),
   /** What phones show while no lab is open. */
   watching: v.optional(v.nullable(v.picklist(WATCHES, `watching must be null, or one of ${WATCHES.join(', ')}`)), null),
-  /** Within the limits of `pulls.ts`. */
+  /**
+   * A puzzle or an example of the playground, which everybody works on by themselves. It hides what is watched, and a
+   * lab hides both.
+   */
+  exercise: v.optional(
+    v.nullable(
+      v.strictObject({
+        kind: v.picklist(['puzzle', 'example', 'merged example']),
+        name: v.pipe(v.string(), v.maxLength(MAX_SHORT_TEXT_LENGTH)),
+      }),
+    ),
+    null,
+  ),
+  /** Within the limits of `pull-rules.ts`. */
   studentsMayUnplug: v.optional(v.boolean('studentsMayUnplug must be true or false'), false),
   /** How often the board was wiped. It only rises, because no node can get a wiped board back. */
   boardEdition: v.optional(whole('boardEdition', 0, MAX_EDITION), 0),
@@ -95,6 +108,8 @@ export const roomChoicesSchema = v.object({
 });
 export type RoomChoices = v.InferOutput<typeof roomChoicesSchema>;
 
+export type Exercise = NonNullable<RoomChoices['exercise']>;
+
 /** Unlike above, unknown choices are rejected. */
 export const someChoicesSchema = v.partial(v.strictObject(choices));
 export type SomeChoices = v.InferOutput<typeof someChoicesSchema>;
@@ -111,6 +126,7 @@ export const DEFAULT_CHOICES: RoomChoices = {
   electionSlowness: 1,
   raft: null,
   watching: null,
+  exercise: null,
   studentsMayUnplug: false,
   boardEdition: 0,
   fanout: 2,

@@ -110,11 +110,11 @@ const MANY_RULES = 500;
 /** Whether every node may get the whole document, so that it needn't be filtered for each. */
 export const isForAll = ({ rules, choices: { lesson } }: NetworkDocument): boolean =>
   rules.length <= MANY_RULES &&
-  (lesson === null || (Object.keys(lesson.secrets).length === 0 && lesson.endings.length === 0));
+  (lesson === null || (Object.keys(lesson.secrets).length === 0 && lesson.endings.length === 0 && !lesson.solution));
 
 /**
- * The document as one node gets it: without other nodes' secrets and other teams' stories. If there are many rules, it
- * only has those about this node.
+ * The document as one node gets it: without other nodes' secrets, other teams' stories and a question's solution. If
+ * there are many rules, it only has those about this node.
  */
 export function seenBy(id: NodeId, document: NetworkDocument): NetworkDocument {
   if (isForAll(document)) return document;
@@ -127,5 +127,5 @@ export function seenBy(id: NodeId, document: NetworkDocument): NetworkDocument {
   const secret = lesson.secrets[id];
   const secrets = secret === undefined ? {} : { [id]: secret };
   const endings = lesson.endings.filter(({ team }) => lesson.groups[team]?.includes(id));
-  return { ...seen, choices: { ...choices, lesson: { ...lesson, secrets, endings } } };
+  return { ...seen, choices: { ...choices, lesson: { ...lesson, secrets, endings, solution: null } } };
 }

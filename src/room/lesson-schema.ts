@@ -53,6 +53,11 @@ export const lessonSchema: v.GenericSchema<unknown, Lesson> = v.strictObject({
       answers: v.pipe(v.array(text), v.maxLength(MAX_SETTINGS)),
     }),
   ),
+  // Older recordings lack it.
+  solution: v.optional(
+    v.nullable(v.strictObject({ right: v.pipe(v.array(text), v.maxLength(MAX_SETTINGS)), why: text })),
+    null,
+  ),
   size: count('size', MAX_CAPACITY),
   groups,
   // Older recordings lack these five, the outcome, the measures, the story, the endings, and the recorded round.

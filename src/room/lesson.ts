@@ -17,6 +17,17 @@ export interface LessonQuestion {
   readonly answers: readonly string[];
 }
 
+/** The name of the lab that only asks a question of the teacher's own. */
+export const OWN_QUESTION = 'own-question';
+
+/** What the teacher has prepared for the end of such a question. */
+export interface Solution {
+  /** The answers that are right. Empty for a poll. */
+  readonly right: readonly string[];
+  /** May be empty. */
+  readonly why: string;
+}
+
 export interface Measurement {
   readonly name: string;
   readonly label: string;
@@ -54,6 +65,8 @@ export interface Lesson {
   readonly settings: { readonly [name: string]: Json };
   /** So that a page can show the question before it has loaded the lab. */
   readonly question: LessonQuestion | null;
+  /** Of a question of the teacher's own. The server sends it to no student. */
+  readonly solution: Solution | null;
   /** The number of players when it was asked, because the question may depend on it. */
   readonly size: number;
   /** In a large class: the groups of the next round, so that their links are open by then. */
@@ -115,6 +128,7 @@ export const NO_LESSON: Lesson = {
   phase: 'ask',
   settings: {},
   question: null,
+  solution: null,
   size: 0,
   teams: [],
   code: null,

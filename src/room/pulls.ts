@@ -1,29 +1,16 @@
 import * as v from 'valibot';
-import type { Milliseconds, NodeId } from '../vocabulary.ts';
+import type { Milliseconds } from '../vocabulary.ts';
 import { MAX_NAME_LENGTH } from '../wire/signaling-limits.ts';
-import { nodeIdSchema, type Refusal } from '../wire/signaling-messages.ts';
+import { nodeIdSchema } from '../wire/signaling-messages.ts';
 import type { RoomChoices } from './choices.ts';
 
-/** When a student may pull a classmate's plug. Only the server decides that. README.md has PULL-1 to PULL-7. */
+/** A plug that a student has pulled, as every tab knows it. `pull-rules.ts` says when they may. */
 
 /** Long enough for the class to notice, and to elect another leader. */
 export const PULL_MS: Milliseconds = 20_000;
 
-/** From one pull of a student to their next. It's longer than a pull, so nobody holds two plugs. */
-export const PULLER_WAITS_MS: Milliseconds = 30_000;
-
-/** From one pull of a node's plug to the next, so it has a minute to catch up and take part. */
-export const VICTIM_RESTS_MS: Milliseconds = PULL_MS + 60_000;
-
-/** However many tabs gang up on a node, it's unplugged for no more than a tenth of the time. */
-export const MAX_PULLS_OF_A_VICTIM = 3;
-export const PULLS_REMEMBERED_MS: Milliseconds = 600_000;
-
 /** The projector has room to name this many unplugged nodes. */
 export const MAX_PULLED_AT_ONCE = 4;
-
-/** In a small class, no more than this share is pulled at once, so that a majority is left. */
-const MAX_PULLED_SHARE = 1 / 3;
 
 export const pullSchema = v.object({
   id: nodeIdSchema,
@@ -41,56 +28,3 @@ export const isLabOpen = ({ lesson }: RoomChoices): boolean => Boolean(lesson?.l
 export const mayPull = (choices: RoomChoices): boolean => choices.studentsMayUnplug && !isLabOpen(choices);
 
 export const LAB_IS_OPEN_TEXT = 'While a lab is open, the network belongs to the lab. Try again afterwards.';
-
-export interface PullRequest {
-  readonly puller: { readonly id: NodeId; readonly joinedAt: Milliseconds };
-  readonly victim: { readonly id: NodeId; readonly name: string; readonly plugged: boolean };
-  readonly choices: RoomChoices;
-  readonly classSize: number;
-  /** The plugs that are out now. */
-  readonly current: readonly Pull[];
-  /** All pulls of the last PULLS_REMEMBERED_MS, the oldest first. */
-  readonly recent: readonly Pull[];
-}
-
-/** Null if the plug may be pulled. */
-export function objectionToPull(request: PullRequest, now: Milliseconds): Refusal | null {
-  const { puller, victim, choices, classSize, current, recent } = request;
-  const notAllowed = (message: string): Refusal => ({ code: 'not-allowed', message });
-  const tooSoon = (reason: string, until: Milliseconds): Refusal => ({
-    code: 'too-soon',
-    message: `${reason} Try again in ${waitInWords(until - now)}.`,
-  });
-
-  if (!choices.studentsMayUnplug) return notAllowed('Your teacher hasn’t allowed students to unplug each other.');
-  if (isLabOpen(choices)) return notAllowed(LAB_IS_OPEN_TEXT);
-  if (victim.id === puller.id) return notAllowed('That’s your own plug. Choose a classmate.');
-  if (!victim.plugged || current.some(({ id }) => id === victim.id))
-    return notAllowed(`${victim.name} is unplugged already.`);
-
-  const suffered = recent.filter(({ id }) => id === victim.id);
-  if (suffered.length >= MAX_PULLS_OF_A_VICTIM)
-    return tooSoon(
-      `${victim.name} has been unplugged ${suffered.length} times.`,
-      suffered[0]!.at + PULLS_REMEMBERED_MS,
-    );
-  const restsUntil = (suffered.at(-1)?.at ?? -Infinity) + VICTIM_RESTS_MS;
-  if (now < restsUntil) return tooSoon(`${victim.name} was unplugged a moment ago.`, restsUntil);
-
-  const fresh = recent.filter(({ at }) => now < at + PULLER_WAITS_MS);
-  const own = fresh.findLast(({ by }) => by === puller.id);
-  if (own) return tooSoon('You’ve just pulled a plug.', own.at + PULLER_WAITS_MS);
-  // A new tab may belong to the student who has just pulled a plug, so it waits as long as they do.
-  const beforeJoining = fresh.findLast(({ at }) => at < puller.joinedAt);
-  if (beforeJoining) return tooSoon('You’ve only just joined.', beforeJoining.at + PULLER_WAITS_MS);
-
-  const maxPulled = Math.max(1, Math.min(MAX_PULLED_AT_ONCE, Math.floor(classSize * MAX_PULLED_SHARE)));
-  if (current.length >= maxPulled) return tooSoon('Enough plugs are out for now.', current[0]!.at + PULL_MS);
-  return null;
-}
-
-function waitInWords(ms: Milliseconds): string {
-  const seconds = Math.ceil(ms / 1_000);
-  if (seconds <= 1) return 'a second';
-  return seconds < 120 ? `${seconds} seconds` : `${Math.ceil(seconds / 60)} minutes`;
-}

@@ -1,17 +1,12 @@
-import type * as v from 'valibot';
-import type { AppliedFaults, ActiveFaults } from '../trace/event.ts';
-import type { Milliseconds, NodeId } from '../vocabulary.ts';
-import { nodeIdSchema, type Refusal } from '../wire/signaling-messages.ts';
-import { canonicalRules, type LinkRule, effectiveRule, effectiveFields } from '../network/link-rule.ts';
-import { MAX_TITLE_LENGTH, type NetworkChange, type NetworkDocument } from './document.ts';
-import type { NodeOrder, NodeCondition } from '../network/node-condition.ts';
+import { type LinkRule, effectiveRule, effectiveFields } from '../network/link-rule.ts';
+import type { NodeCondition } from '../network/node-condition.ts';
 import { withChoices, WATCH_TITLES, type RoomChoices, type SomeChoices } from './choices.ts';
+import { MAX_TITLE_LENGTH, type NetworkChange, type NetworkDocument } from './document.ts';
+import { aheadOrBack, type NameOf, short, span } from './node-titles.ts';
 
 /**
  * Describes the teacher's changes, for pages, traces and recordings. The teacher is the subject.
  */
-
-type NameOf = (id: NodeId) => string;
 
 /** If there are more, they're counted, not listed. */
 const MAX_LISTED_GROUPS = 8;
@@ -34,28 +29,6 @@ export function titleOfChange(change: NetworkChange, before: NetworkDocument, na
     case 'restore':
       // After a student's pull or a step of a lab, the title is no longer that of the change that is undone.
       return before.editedIn === before.version ? titleOfRestore(before.title) : 'takes back an earlier change';
-  }
-}
-
-export function titleOfAct(act: NodeOrder, nameOf: NameOf): string {
-  const name = nameOf(act.id);
-  switch (act.do) {
-    case 'jump':
-      return `moves the clock of ${name} ${aheadOrBack(act.byMs)}`;
-    case 'pause':
-      return `freezes ${name} for ${span(act.ms)}`;
-    case 'crash':
-      return `crashes ${name}${act.onceSent === undefined ? '' : ' in a moment'}`;
-    case 'decide':
-      return `lets ${name} decide`;
-    case 'edit':
-      return `lets ${name} edit the board`;
-    case 'rumour':
-      return `lets ${name} start a rumour`;
-    case 'note':
-      return `lets ${name} write a note`;
-    case 'restart':
-      return `restarts ${name}${act.keepDisk ? '' : ' without its disk'}`;
   }
 }
 
@@ -145,6 +118,7 @@ const CHOICE_TITLES: {
 } = {
   lesson: ({ lesson }) => (lesson?.lab ? LESSON_AT[lesson.phase] : 'closes the lab'),
   watching: ({ watching }) => (watching ? `puts ‘${WATCH_TITLES[watching]}’ on the phones` : 'clears the phones'),
+  exercise: ({ exercise }) => (exercise ? `shows the ${exercise.kind}` : 'clears the phones'),
   studentsMayUnplug: ({ studentsMayUnplug }) =>
     studentsMayUnplug ? 'lets students unplug each other' : 'stops students unplugging each other',
   boardEdition: () => 'begins a new board',
@@ -175,23 +149,7 @@ function titleOfRestore(undone: string): string {
   return clip(TAKES_BACK + undone);
 }
 
-function aheadOrBack(ms: Milliseconds): string {
-  return `${span(Math.abs(ms))} ${ms < 0 ? 'back' : 'ahead'}`;
-}
-
-const MINUTE = 60_000;
-const HOUR = 60 * MINUTE;
-
-function span(ms: Milliseconds): string {
-  if (ms >= 2 * HOUR) return `${short(ms / HOUR)} h`;
-  if (ms >= 2 * MINUTE) return `${short(ms / MINUTE)} min`;
-  return ms >= 1_000 ? `${short(ms / 1_000)} s` : `${short(ms)} ms`;
-}
-
 const percent = (share: number) => `${short(share * 100)}%`;
-
-/** Three digits are enough for people. */
-const short = (figure: number) => String(Number(figure.toPrecision(3)));
 
 /** Never cuts a character in half, because students' names can have any. */
 function clip(title: string): string {
@@ -202,60 +160,4 @@ function clip(title: string): string {
     kept += character;
   }
   return `${kept}…`;
-}
-
-/** Names for the items of these lists in errors. People count from one. */
-const LISTED: { readonly [list: string]: string } = {
-  rules: 'rule',
-  groups: 'group',
-  conditions: 'condition',
-};
-
-/**
- * The refusal for a change or an act that doesn't fit its schema. Text that isn't an id counts as
- * an unknown node.
- */
-export function refusalOf(issue: v.BaseIssue<unknown>): Refusal {
-  const isId = issue.message === nodeIdSchema.message && typeof issue.input === 'string';
-  const code = isId ? 'unknown-node' : 'bad-rule';
-  return { code, message: `${whatIsWrong(issue)}. Nothing was changed.` };
-}
-
-/** The problem, with the name of the field. */
-export function whatIsWrong(issue: v.BaseIssue<unknown>): string {
-  const path = (issue.path ?? []).map(({ key }) => key);
-  const [list, place, ...within] = path;
-  const listed = LISTED[String(list)];
-  return listed === undefined || typeof place !== 'number'
-    ? describeIssue(issue, lastName(path))
-    : `${listed} ${place + 1}: ${describeIssue(issue, lastName(within))}`;
-}
-
-function lastName(keys: readonly unknown[]): string | undefined {
-  return keys.findLast((key) => typeof key === 'string');
-}
-
-/** Our own schemas name their fields. The library's messages begin with this word. */
-const LIBRARY = /^Invalid /;
-
-function describeIssue(issue: v.BaseIssue<unknown>, field: string | undefined): string {
-  const { message } = issue;
-  if (issue.type === 'strict_object' && issue.expected === 'never') return `there is no field '${field}'`;
-  if (field !== undefined && issue.received === 'undefined') return `${field} is missing`;
-  const what = LIBRARY.test(message) ? 'not as it should be' : message;
-  return field !== undefined && what.startsWith('not ') ? `${field} is ${what}` : what;
-}
-
-/** All faults of one node: the rules of its outgoing links, and its conditions. */
-export function faultsOf(
-  self: NodeId,
-  { rules, conditions }: Pick<NetworkDocument, 'rules' | 'conditions'>,
-): ActiveFaults {
-  const own = canonicalRules(rules.filter(({ from }) => from === self));
-  const { id: _, ...condition } = conditions.find(({ id }) => id === self) ?? { id: self };
-  // Fields with an effect are never undefined, but the types don't know that.
-  return {
-    links: own.map(({ from: _from, to, ...rule }) => ({ to, rule: rule as AppliedFaults })),
-    node: effectiveFields(condition) as AppliedFaults,
-  };
 }

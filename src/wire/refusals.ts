@@ -1,12 +1,11 @@
-// Pages show these texts without asking the server. All other texts come in the server's replies, so no tab has to load
-// them.
-export const ROOM_FULL_TEXT = 'This room is full. Ask your teacher to raise its size.';
-export const ROOM_LOCKED_TEXT = 'This room is locked. Ask your teacher to unlock it, then try again.';
-export const ROOM_ENDED_TEXT = 'This room has ended. Ask your teacher for a new code.';
-export const NAME_TAKEN_TEXT = 'Somebody in this room has that name. Choose another.';
-export const BAD_NAME_TEXT =
-  'A name needs a letter or a digit, and only the teacher may be called Teacher. Choose another.';
-export const TOO_LARGE_TEXT = 'This message is too large for the server.';
+import {
+  BAD_NAME_TEXT,
+  NAME_TAKEN_TEXT,
+  ROOM_ENDED_TEXT,
+  ROOM_FULL_TEXT,
+  ROOM_LOCKED_TEXT,
+  TOO_LARGE_TEXT,
+} from './refusal-texts.ts';
 
 /** Every reason for the server to refuse something. Metrics and tests use the names. */
 export const REFUSALS = {

@@ -1,12 +1,14 @@
-import { readFile } from 'node:fs/promises';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { launch, type AnyBrowser, type Tab } from '../support/both-browsers.ts';
-import { launchBrowser } from '../support/browser.ts';
+import { launchBrowser, launchPersistent } from '../support/browser.ts';
+import { guideOf, learnLab } from '../support/taught-plan.ts';
 import { until } from '../support/until.ts';
 
 /** A class without a server, on a host that only serves files. */
@@ -30,12 +32,13 @@ beforeAll(async () => {
   await build({ configFile: join(DIST, '../vite.config.ts'), logLevel: 'error' });
   host = createServer((request, response) => {
     const { pathname } = new URL(request.url!, 'http://host');
-    const name = pathname.endsWith('/') ? 'index.html' : pathname.slice(PATH.length);
+    const name = pathname.slice(PATH.length) + (pathname.endsWith('/') ? 'index.html' : '');
     if (pathname === '/frame') {
       const [, sandbox = ''] = request.url!.split('?');
       response.setHeader('Content-Type', 'text/html');
       return void response.end(`<iframe ${sandbox} src="${address}" width="1000" height="700">`);
     }
+    if (!pathname.startsWith(PATH)) return void response.writeHead(404).end();
     readFile(join(DIST, name)).then(
       (bytes) => {
         response.setHeader('Content-Type', TYPES[extname(name)] ?? 'application/octet-stream');
@@ -43,7 +46,9 @@ beforeAll(async () => {
         response.setHeader('Access-Control-Allow-Origin', '*');
         response.end(bytes);
       },
-      () => response.writeHead(404).end(),
+      // Like every file server, it adds the slash after a folder's name.
+      ({ code }: NodeJS.ErrnoException) =>
+        (code === 'EISDIR' ? response.writeHead(301, { Location: `${pathname}/` }) : response.writeHead(404)).end(),
     );
   });
   await new Promise<void>((resolve) => void host.listen(0, '127.0.0.1', resolve));
@@ -170,6 +175,84 @@ describe('in a frame of another site', () => {
     await whole(frame, CLASS);
     expect(errors).toEqual([]);
   });
+});
+
+test('every link works, and so do the addresses that the guide gives for a server', { timeout: 300_000 }, async () => {
+  const browser = await launchBrowser();
+  onTestFinished(() => browser.close());
+  const context = await browser.newContext({ serviceWorkers: 'block' });
+  const problems: string[] = [];
+  context.on('response', (response) => response.status() >= 400 && problems.push(response.url()));
+  context.on('weberror', (error) => problems.push(error.error().message));
+
+  const typed = [
+    'write/build-raft',
+    'write/build-crdt',
+    'write/two-kings',
+    'merge',
+    'replay',
+    'plan',
+    'learn',
+    'puzzles',
+  ];
+  const toOpen = new Set([address, ...typed.map((path) => address + path)]);
+  const headings = new Map<string, string>();
+  const openedKinds = new Set<string>();
+  for (const url of toOpen) {
+    expect(url.startsWith(address), url).toBe(true);
+    const { pathname, hash } = new URL(url);
+    if (pathname.endsWith('.zip')) {
+      expect((await context.request.get(url)).status(), url).toBe(200);
+      continue;
+    }
+    // Steps, puzzles and examples differ only in their fragment, and other tests open each of them.
+    const kind = pathname + (pathname.endsWith('write.html') ? hash : /^#\d/.test(hash) ? '#step' : hash.slice(0, 1));
+    if (openedKinds.has(kind)) continue;
+    openedKinds.add(kind);
+    const page = await context.newPage();
+    await page.goto(url);
+    await page.locator('#app h1').first().waitFor({ state: 'attached' });
+    headings.set(url, await page.locator('#app').innerText());
+    const links = await page
+      .locator('a[href]')
+      .evaluateAll((all) => all.map((link) => (link as HTMLAnchorElement).href));
+    for (const link of links) if (new URL(link).origin === new URL(address).origin) toOpen.add(link);
+    await page.close();
+  }
+  expect(problems).toEqual([]);
+  expect(headings.get(`${address}write/build-raft`)).toContain('Elect a leader');
+  expect([...toOpen]).toEqual(expect.arrayContaining([`${address}learn.html#1.course`, `${address}build-raft.zip`]));
+  expect([...headings].filter(([, text]) => /no such|not found|no page/i.test(text))).toEqual([]);
+});
+
+test('a learner on a phone predicts and plays a lab, and the map knows it after the browser was closed', async () => {
+  const profile = await mkdtemp(join(tmpdir(), 'netsplit-learner-'));
+  const onPhone = async () => {
+    const browser = await launchPersistent(profile);
+    onTestFinished(() => browser.close());
+    const page = await browser.newPage();
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto(address);
+    await page.getByRole('link', { name: 'Start learning' }).click();
+    return page;
+  };
+  onTestFinished(() => rm(profile, { recursive: true, force: true }));
+
+  const first = await onPhone();
+  await first.getByText(/You have done 0 of/).waitFor();
+  await first.getByRole('link', { name: 'Start with ‘Did it arrive?’' }).click();
+  await learnLab(first);
+  await first.getByText(/^You said ‘Fewer than 6’/).waitFor();
+  await guideOf(first).getByRole('button', { name: 'Next: break it yourself' }).click();
+  await first.getByText('Make the shop sell two tickets to one buyer.').waitFor();
+  await first.context().close();
+
+  const second = await onPhone();
+  await second.getByRole('link', { name: /^Done: Did it arrive\?/ }).waitFor();
+  await second.getByRole('link', { name: 'Go on with ‘Two generals’' }).waitFor();
+  await second.getByRole('button', { name: 'Forget my progress' }).click();
+  await second.getByRole('button', { name: 'Forget it' }).click();
+  await second.getByText(/You have done 0 of/).waitFor();
 });
 
 test('after ‘Back’, it starts again', async () => {

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { SOLO_CLASSMATES } from '#client/session/teacher/classmate-count.ts';
 import { LABS } from '#src/labs/contents.ts';
+import { LESSONS } from '#src/plans/bundled.ts';
 import { Classroom, type Student } from '../support/classroom.ts';
 import { playLab, playToTheEnd, stepEnds } from '../support/played-lab.ts';
 import { Teacher } from '../support/teacher.ts';
@@ -103,10 +104,9 @@ describe('every lab, from the question to the result', () => {
     await teacher.page.getByRole('button', { name: /^Labs?$/ }).click();
   });
 
-  test('the hour of the guide ends with one page that has all of it', async () => {
-    const guide = await readFile(new URL('../../client/TEACHING.md', import.meta.url), 'utf8');
-    const plan = guide.slice(guide.indexOf('**Four labs'), guide.indexOf('At the end, **Save'));
-    const hour = LABS.filter(({ title }) => plan.includes(`_${title}_`));
+  test('the labs of the first lesson end with one page that has all of them', async () => {
+    const { steps } = LESSONS[0]!.plan;
+    const hour = LABS.filter(({ name }) => steps.some((step) => 'lab' in step && step.lab === name));
     expect(hour.length).toBe(4);
     await teacher.callConsole('close', []);
     await teacher.classmates(6);

@@ -1,14 +1,8 @@
 import { expect, test } from 'vitest';
 import type { NetworkDocument } from '#src/room/document.ts';
 import { NO_LESSON } from '#src/room/lesson.ts';
-import {
-  MAX_PULLED_AT_ONCE,
-  MAX_PULLS_OF_A_VICTIM,
-  PULL_MS,
-  PULLER_WAITS_MS,
-  PULLS_REMEMBERED_MS,
-  VICTIM_RESTS_MS,
-} from '#src/room/pulls.ts';
+import { MAX_PULLS_OF_A_VICTIM, PULLER_WAITS_MS, PULLS_REMEMBERED_MS, VICTIM_RESTS_MS } from '#src/room/pull-rules.ts';
+import { MAX_PULLED_AT_ONCE, PULL_MS } from '#src/room/pulls.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import { makeFolder, openRoom, serve, settled, tab, type Tab, verdict } from './support.ts';
 

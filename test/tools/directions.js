@@ -20,7 +20,7 @@ const CORE_LAYERS = [
   ['room'],
   ['services'],
   ['labs'],
-  ['simulator', 'checkers'],
+  ['simulator', 'checkers', 'plans'],
   ['projects', 'scenarios'],
 ];
 
@@ -33,9 +33,11 @@ const CLIENT_LAYERS = [
   ['session'],
   ['views', 'board'],
   ['lesson'],
+  ['plan'],
   ['stage'],
   ['labs'],
   ['student', 'lobby', 'write', 'merge'],
+  ['learn'],
 ];
 
 const PAGES = ['student', 'lobby', 'write', 'merge'];
@@ -45,6 +47,7 @@ const CORE_PACKAGES = [
   'valibot',
   '@msgpack/msgpack',
   'yjs',
+  'yaml',
   'loro-crdt',
   '@automerge/automerge',
   '@noble/curves',

@@ -13,7 +13,7 @@ import type { Fate, Ledger } from '#src/merge/ledger.ts';
 import { sentence } from '#src/merge/sentence.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { AuthorOf } from '../authors.ts';
-import { USUAL_KEYS } from '../usual-fields.ts';
+import { USUAL_KEYS } from '../../session/usual-fields.ts';
 
 /** A node's board at one moment, for the views. */
 

@@ -12,7 +12,7 @@
   /** The copies of a board, a prediction, and their merge: on the playground's page, or on the teacher's. */
   interface Props {
     playground: Playground;
-    onnext: (example: string) => void;
+    onnext: ((example: string) => void) | undefined;
     /** More buttons. */
     children?: Snippet;
   }
@@ -101,7 +101,7 @@
   <div class="beside wrap">
     {#if !playground.isMerged}
       <Button look="main" disabled={!hasEdits} onclick={() => (playground.isMerged = true)}>Merge</Button>
-    {:else if next}
+    {:else if next && onnext}
       <Button look="main" onclick={() => onnext(next.name)}>Next: {next.title}</Button>
     {/if}
     <Button look="plain" disabled={!hasEdits} onclick={() => playground.clearEdits()}>Clear the edits</Button>

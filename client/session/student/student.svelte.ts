@@ -5,7 +5,7 @@ import type { Cancel } from '#src/runtime/host.ts';
 import { cleanName, problemWithName } from '#src/room/names.ts';
 import { mayPull } from '#src/room/pulls.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
-import { BAD_NAME_TEXT, NAME_TAKEN_TEXT } from '#src/wire/refusals.ts';
+import { BAD_NAME_TEXT, NAME_TAKEN_TEXT } from '#src/wire/refusal-texts.ts';
 import { randomUnit } from '../../platform/random.ts';
 import { byName } from '../by-name.ts';
 import { otherClocks } from './other-clocks.ts';
@@ -209,6 +209,7 @@ export class StudentSession implements StudentActions {
       relayPlace: relayPlaceOf(ice),
       lesson: studentNode.lesson?.view() ?? null,
       watching: studentNode.choices.watching,
+      exercise: studentNode.choices.exercise,
       rumour: studentNode.rumour,
       diskProblem: disk.state === 'none' ? disk.trouble : null,
     };

@@ -4,7 +4,7 @@ import { assignmentOf, RoundState } from '#src/labs/round.ts';
 import type { Board } from '#src/services/board/board.ts';
 import type { ConsensusProtocols } from '#src/services/consensus.ts';
 import type { KvOutcome } from '#src/services/store/commands.ts';
-import type { Lesson } from '#src/room/lesson.ts';
+import { type Lesson, OWN_QUESTION } from '#src/room/lesson.ts';
 import type { Node } from '#src/runtime/node.ts';
 import type { NodeServices } from '#src/labs/services.ts';
 import type { RecordedRound } from '#src/simulator/recorded-round.ts';
@@ -121,6 +121,7 @@ export class TabLesson {
       ...lesson.question,
       self,
       name: lesson.lab,
+      hasProtocol: lesson.lab !== OWN_QUESTION,
       shares: lab?.uses?.board === true,
       focus: lab?.focus?.(settings) ?? null,
       opener: own?.group[0] ?? null,
@@ -149,7 +150,7 @@ export class TabLesson {
       broken: ending.broken,
       story: ending.story,
       recorded: recorded?.groups.flat().includes(self) ? recorded : null,
-      concept: phase === 'result' ? (lab?.concept(settings) ?? null) : null,
+      concept: phase === 'result' ? (lab?.concept?.(settings) ?? null) : null,
       why: phase === 'result' ? (lab?.explanation ?? null) : null,
       ownCode: this.#ownCode,
     };

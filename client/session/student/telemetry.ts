@@ -14,6 +14,7 @@ import {
 } from '#src/trace/batch-summary.ts';
 import type { LeftOut } from '#src/trace/metrics.ts';
 import { LABS } from '#src/labs/contents.ts';
+import { OWN_QUESTION } from '#src/room/lesson.ts';
 import { DEFAULT_CHOICES, paceOf } from '#src/room/choices.ts';
 import type { Cancel } from '#src/runtime/host.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
@@ -126,7 +127,7 @@ function withNote(notes: readonly NoteEvent[], note: NoteEvent): readonly NoteEv
   return [...notes.filter(({ detail }) => detail['round'] === note.detail['round']), note].slice(-MAX_OLD_NOTES);
 }
 
-const LAB_NAMES = new Set(LABS.map(({ name }) => name));
+const LAB_NAMES = new Set([...LABS.map(({ name }) => name), OWN_QUESTION]);
 
 /** The larger the class, the fewer heartbeats are reported: one in eight with 60 nodes, and one in 64 with 150. */
 const minSamplingLevel = (nodes: number) => Math.max(0, Math.ceil(2 * Math.log2(nodes / DEFAULT_CHOICES.fullMeshUpTo)));

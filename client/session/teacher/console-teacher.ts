@@ -9,7 +9,7 @@ import {
   nodeConditionSchema,
 } from '#src/network/node-condition.ts';
 import type { SomeChoices } from '#src/room/choices.ts';
-import { refusalOf } from '#src/room/titles.ts';
+import { refusalOf } from '#src/room/bad-change.ts';
 import { assertChanges } from '#src/simulator/changes.ts';
 import type { MessageAction } from '#src/labs/action.ts';
 import type { Json, NodeId } from '#src/vocabulary.ts';
@@ -17,8 +17,8 @@ import type { Refusal } from '#src/wire/signaling-messages.ts';
 import { playAgain } from '../simulator.ts';
 import { majorityVerdicts } from '../beliefs.ts';
 import { help } from '../student/console.ts';
-import type { LessonLead } from './lesson-lead.ts';
 import type { Observer } from './observer.ts';
+import type { Leads } from './plan-lead.ts';
 import type { ClassBeliefs } from '../snapshots.ts';
 
 const TRACE_LIMIT = 1_000;
@@ -26,7 +26,7 @@ const TRACE_LIMIT = 1_000;
 type Partition = Extract<NetworkChange, { do: 'partition' }>;
 
 /** `window.netsplit` on the teacher's page: see CONSOLE.md. Errors begin with the code of the server's reason. */
-function consoleOf(observer: Observer, leading: Promise<LessonLead>) {
+function consoleOf(observer: Observer, leading: Promise<Leads>) {
   const { roomConnection } = observer;
 
   async function versionOrThrow(refusal: Promise<Refusal | null>): Promise<{ version: number }> {
@@ -80,18 +80,24 @@ function consoleOf(observer: Observer, leading: Promise<LessonLead>) {
           labs.filter((lab) => 'load' in lab).map(({ name, title }) => ({ name, chapter, title })),
         ),
       open: async (name: string, settings?: { readonly [setting: string]: Json }) =>
-        (await leading).open(name, settings),
-      next: async () => (await leading).next(),
-      close: async () => (await leading).close(),
+        (await leading).lesson.open(name, settings),
+      plan: async (input?: unknown) => {
+        const { plan } = await leading;
+        if (input !== undefined) await plan.use(input);
+        const view = plan.view();
+        return view && { ...view.plan, at: view.at, next: view.next?.label ?? null };
+      },
+      next: async () => (await leading).plan.next(),
+      close: async () => (await leading).lesson.close(),
       whatIf: async (changes: readonly MessageAction[] = []) => {
         assertChanges(changes);
-        const lead = await leading;
+        const lead = (await leading).lesson;
         const recorded = await lead.recorded();
         const replayed = recorded && (await playAgain(lead.view()!.name, recorded)(changes, null));
         return replayed && { result: replayed.result, messages: replayed.messages };
       },
       lesson: async () => {
-        const view = (await leading).view();
+        const view = (await leading).lesson.view();
         if (view === null) return null;
         const { name, phase, answered, answers, steps, canEnd, result, measures } = view;
         const { outcome, concept, story, authors, sharedBy, isCounted, endings, groups } = view;
@@ -99,6 +105,7 @@ function consoleOf(observer: Observer, leading: Promise<LessonLead>) {
         return {
           name,
           phase,
+          question: view.ask,
           answered,
           canEnd,
           result,
@@ -143,7 +150,7 @@ function beliefsAsJson(beliefs: ClassBeliefs) {
 
 export type TeacherConsole = ReturnType<typeof consoleOf>;
 
-export function openTeacherConsole(observer: Observer, leading: Promise<LessonLead>): void {
+export function openTeacherConsole(observer: Observer, leading: Promise<Leads>): void {
   // `window.netsplit` has the type of the student's console, so it can't be assigned directly.
   Object.assign(window, { netsplit: consoleOf(observer, leading) });
 }

@@ -108,7 +108,7 @@ export function leadView({ lab, lesson, notes, nodes, rounds }: LessonNow): Teac
     endings: lesson.endings.map((ending) => ({ ...ending, names: lesson.groups[ending.team]!.map(nameOf) })),
     outcome: lesson.outcome,
     broken: lesson.broken,
-    concept: isOver ? lab.concept(lesson.settings) : null,
+    concept: isOver ? (lab.concept?.(lesson.settings) ?? null) : null,
     why: lab.explanation,
     again: Object.entries(lab.variants).map(([says, settings]) => ({ says, settings })),
     measures,
@@ -317,7 +317,7 @@ function barsOf(
 }
 
 /** @param of all possible values. Fractions among them mean that the setting is a share */
-function valueText(value: Json, of: readonly Json[]): string {
+export function valueText(value: Json, of: readonly Json[]): string {
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
   const areShares = of.some((each) => typeof each === 'number' && !Number.isInteger(each));
   return areShares ? `${Math.round(100 * (value as number))}%` : String(value);

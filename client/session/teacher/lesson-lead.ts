@@ -11,8 +11,10 @@ import {
   teamSize,
 } from '#src/labs/round.ts';
 import type { Assumptions } from '#src/labs/pick-your-model/assumptions.ts';
+import { ownQuestion, verdictOf } from '#src/plans/own-question.ts';
+import type { QuestionStep } from '#src/plans/plan.ts';
 import { MAX_RECORDED } from '#src/room/lesson-schema.ts';
-import { type Lesson, NO_LESSON, NOT_PLAYED, type SharedCode } from '#src/room/lesson.ts';
+import { type Lesson, NO_LESSON, NOT_PLAYED, type SharedCode, type Solution } from '#src/room/lesson.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
 import { shuffled } from '#src/runtime/shuffled.ts';
 import { inRing } from '#src/services/membership/overlay.ts';
@@ -85,7 +87,7 @@ export class LessonLead {
   constructor(observer: Observer, changed: () => void) {
     this.#observer = observer;
     this.#changed = changed;
-    this.#played = new PlayedRounds(observer.room, trueTime());
+    this.#played = new PlayedRounds(observer.keepsRecords ? observer.room : null, trueTime());
     this.#shared = new SharedLesson(observer, () => {
       this.#recordTurn(this.#lesson);
       changed();
@@ -100,9 +102,23 @@ export class LessonLead {
     this.#timer?.();
   }
 
+  /** Resolves once the question is asked, and the simulated students that the lab needs are here. */
   async open(name: string, overrides: Lesson['settings'] = {}): Promise<void> {
+    await this.#addClassmates(await this.#askAbout(name, overrides)).catch((error: unknown) => {
+      // Closing the lab sends simulated students away, even those who are still joining.
+      if (this.#lesson.lab !== null) throw error;
+    });
+  }
+
+  /** Like `open`, but resolves as soon as the question is asked. If simulated students can't join, playing says so. */
+  async begin(name: string, overrides: Lesson['settings'] = {}): Promise<void> {
+    this.#addClassmates(await this.#askAbout(name, overrides)).catch(() => {});
+  }
+
+  /** @returns how many more nodes the lab needs */
+  async #askAbout(name: string, overrides: Lesson['settings']): Promise<number> {
     const lab = await fetchLab(name);
-    if (lab === null) throw new Error(`unknown-lab: There is no lab ‘${name}’.`);
+    if (lab === null || lab === ownQuestion) throw new Error(`unknown-lab: There is no lab ‘${name}’.`);
     for (const [setting, value] of Object.entries(overrides))
       if (!lab.settings[setting]?.of.includes(value))
         throw new Error(`bad-setting: ${name} has no setting ${setting}: ${JSON.stringify(value)}.`);
@@ -111,9 +127,31 @@ export class LessonLead {
     const here = this.#present();
     const all = Math.max(here.length, MIN_NODES, sumOf(lab.groups?.(settings) ?? []));
     await this.#shared.update(this.#questionFor(lab, settings, here, all));
-    await this.#addClassmates(all - here.length).catch((error: unknown) => {
-      // Closing the lab sends simulated students away, even those who are still joining.
-      if (this.#lesson.lab !== null) throw error;
+    return all - here.length;
+  }
+
+  /** Asks a question of the teacher's own. It needs no players, so no simulated students join. */
+  async ask({ question: ask, answers, right = [], why = '' }: QuestionStep): Promise<void> {
+    const { turn, number } = this.#lesson;
+    this.#lab = ownQuestion;
+    await this.#shared.update({
+      ...NO_LESSON,
+      turn,
+      number: number + 1,
+      lab: ownQuestion.name,
+      settings: { question: ask, answers },
+      question: { title: ownQuestion.title, before: '', ask, answers },
+      solution: { right, why },
+    });
+  }
+
+  async #showSolution({ settings, answers }: Lesson, solution: Solution): Promise<void> {
+    await this.#shared.update({
+      phase: 'result',
+      settings: { ...settings, ...solution },
+      result: verdictOf(solution, answers ?? {}),
+      outcome: solution.right[0] ?? null,
+      story: solution.why || null,
     });
   }
 
@@ -155,6 +193,7 @@ export class LessonLead {
         answers: countsOf(this.#roundStateOf(lab, lesson), lesson),
       });
     else if (lesson.phase === 'result') await this.close();
+    else if (lesson.solution) await this.#showSolution(lesson, lesson.solution);
     else if (lesson.phase === 'answers' || !hasGroups(this.#roundStateOf(lab, lesson).groups()))
       await this.#play(lab, lesson);
     else await this.#end(lab);
@@ -197,12 +236,16 @@ export class LessonLead {
     await this.#play(lab, this.#lesson);
   }
 
-  async close(): Promise<void> {
-    const { turn, number } = this.#lesson;
-    await this.#shared.update({ ...NO_LESSON, turn, number });
-    const before = this.#classmatesBefore;
-    this.#classmatesBefore = null;
-    if (before !== null) await this.#observer.classmates(before);
+  /** @param minNodes simulated students stay or join until the class has this many nodes. The next `close` sends them away */
+  async close(minNodes = 0): Promise<void> {
+    const { turn, number, lab } = this.#lesson;
+    if (lab !== null) await this.#shared.update({ ...NO_LESSON, turn, number });
+    const { classmateCount } = this.#observer;
+    const before = this.#classmatesBefore ?? classmateCount;
+    const people = this.#observer.nodes().filter(({ present, isClassmate }) => present && !isClassmate);
+    const wanted = Math.max(before, minNodes - people.length);
+    this.#classmatesBefore = wanted > before ? before : null;
+    if (wanted !== classmateCount) await this.#observer.classmates(wanted);
   }
 
   /** The rounds that this class has played, as far as this page has seen them. */
@@ -516,11 +559,12 @@ const KEPT_MS: Milliseconds = 30 * 24 * 3_600_000;
 class PlayedRounds {
   /** Oldest first. */
   all: readonly PlayedRound[];
-  readonly #key: string;
+  readonly #key: string | null;
 
-  constructor(room: RoomCode, now: Milliseconds) {
-    this.#key = KEY + room;
-    this.all = read(this.#key);
+  /** Without a room, nothing is stored. */
+  constructor(room: RoomCode | null, now: Milliseconds) {
+    this.#key = room && KEY + room;
+    this.all = this.#key === null ? [] : read(this.#key);
     for (const key of Object.keys(localStorage))
       if (key.startsWith(KEY) && now - (read(key).at(-1)?.at ?? 0) > KEPT_MS) localStorage.removeItem(key);
   }
@@ -532,7 +576,7 @@ class PlayedRounds {
   add(played: PlayedRound): void {
     this.all = [...this.all, played].slice(-MAX_ROUNDS);
     try {
-      localStorage.setItem(this.#key, JSON.stringify(this.all));
+      if (this.#key !== null) localStorage.setItem(this.#key, JSON.stringify(this.all));
     } catch {
       // The storage is full, so this round is lost when the page closes.
     }

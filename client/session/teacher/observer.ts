@@ -43,6 +43,8 @@ export interface ObserverOptions {
   readonly room: RoomCode;
   readonly key?: string;
   readonly name: string;
+  /** False for a class that only lasts as long as this page. Then nothing about it is stored. */
+  readonly keepsRecords?: boolean;
   readonly changed: () => void;
 }
 
@@ -60,7 +62,8 @@ export class Observer {
     onSummary: (node, summary) => this.recording?.account(node, summary),
   });
   readonly unlinked: UnlinkedNodes;
-  /** Null if the page only watches. */
+  readonly keepsRecords: boolean;
+  /** Null if the page only watches, or keeps no records. */
   readonly recording: Recording | null;
   #reports = new Map<NodeId, Report>();
   /** What each node has reported about its link to each other one. */
@@ -79,8 +82,9 @@ export class Observer {
   /** The document that this page had when the server last refused its lesson. Null if no resync is due. */
   #documentAtRefusal: NetworkDocument | null = null;
 
-  constructor({ room, key, name, changed }: ObserverOptions) {
+  constructor({ room, key, name, keepsRecords = key !== undefined, changed }: ObserverOptions) {
     this.room = room;
+    this.keepsRecords = keepsRecords;
     this.roomConnection = new RoomConnection({
       room,
       ...(key === undefined ? {} : { key }),
@@ -120,8 +124,7 @@ export class Observer {
       memberDisconnected: (id) => this.#reports.delete(id),
     });
     const { timers } = this.roomConnection;
-    this.recording =
-      key === undefined ? null : new Recording({ timers, trueTime, openStore: openRecordingStore, changed });
+    this.recording = keepsRecords ? new Recording({ timers, trueTime, openStore: openRecordingStore, changed }) : null;
     this.unlinked = new UnlinkedNodes({
       timers,
       unlinkedNow: () => this.#unlinkedNodes(),

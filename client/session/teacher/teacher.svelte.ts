@@ -6,31 +6,41 @@ import type { NetworkChange } from '#src/room/document.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { Refusal, Settings } from '#src/wire/signaling-messages.ts';
-import type { LessonLead } from './lesson-lead.ts';
+import type { Leads } from './plan-lead.ts';
 import { openTeacherConsole } from './console-teacher.ts';
 import { Observer } from './observer.ts';
 import { Publisher } from '../publisher.ts';
 import { relayPlaceOf } from '../relay-place.ts';
 import { type ClassSnapshot, classSnapshotOf } from '../class-view.svelte.ts';
-import type { LessonActions, TeacherActions, TeacherSnapshot } from '../snapshots.ts';
+import type { LessonActions, PlanActions, RecordingView, TeacherActions, TeacherSnapshot } from '../snapshots.ts';
 
 const messageOf = (error: unknown) => (error instanceof Error ? error.message : String(error));
+
+const NO_RECORDING: RecordingView = { events: 0, bytes: 0, since: null, dropped: 0, problem: null };
 
 export class TeacherSession implements TeacherActions {
   snapshot: TeacherSnapshot;
   classSnapshot: ClassSnapshot;
 
   readonly lesson: LessonActions = {
-    open: (name, settings) => this.#withLead((lead) => lead.open(name, settings)),
-    next: () => this.#withLead((lead) => lead.next()),
-    back: () => this.#withLead((lead) => lead.back()),
-    chooseForThem: () => this.#withLead((lead) => lead.chooseForThem()),
-    playCodeOf: (id) => this.#withLead((lead) => lead.playCodeOf(id)),
-    close: () => this.#withLead((lead) => lead.close()),
+    open: (name, settings) => this.#withLeads(({ lesson }) => lesson.open(name, settings)),
+    next: () => this.#withLeads(({ lesson }) => lesson.next()),
+    back: () => this.#withLeads(({ lesson }) => lesson.back()),
+    chooseForThem: () => this.#withLeads(({ lesson }) => lesson.chooseForThem()),
+    playCodeOf: (id) => this.#withLeads(({ lesson }) => lesson.playCodeOf(id)),
+    close: () => this.#withLeads(({ lesson }) => lesson.close()),
   };
 
-  /** Loaded separately, because it brings all labs with it. */
-  #lead: LessonLead | null = null;
+  readonly plan: PlanActions = {
+    use: (plan) => this.#withLeads((leads) => leads.plan.use(plan)),
+    revise: (plan) => this.#withLeads((leads) => leads.plan.revise(plan)),
+    next: () => this.#withLeads(({ plan }) => plan.next()),
+    back: () => this.#withLeads(({ plan }) => plan.back()),
+    goTo: (index) => this.#withLeads(({ plan }) => plan.goTo(index)),
+  };
+
+  /** Loaded separately, because they bring all labs with them. */
+  #leads: Leads | null = null;
   #code: RoomCode;
   #key: string;
   #observer: Observer;
@@ -39,13 +49,14 @@ export class TeacherSession implements TeacherActions {
     this.classSnapshot = classSnapshotOf(this.#observer, this.snapshot);
   });
 
-  constructor(code: RoomCode, key: string) {
+  constructor(code: RoomCode, key: string, { keepsRecords = true } = {}) {
     this.#code = code;
     this.#key = key;
     this.#observer = new Observer({
       room: code,
       key,
       name: 'Teacher',
+      keepsRecords,
       changed: () => this.#publisher.soon(),
     });
     const first = this.#takeSnapshot();
@@ -56,7 +67,7 @@ export class TeacherSession implements TeacherActions {
   start(): void {
     this.#observer.roomConnection.start();
     this.#publisher.start();
-    const leading = this.#loadLead();
+    const leading = this.#loadLeads();
     // If somebody calls it from the console, they see the error. The page retries when a lab is opened.
     leading.catch(() => {});
     openTeacherConsole(this.#observer, leading);
@@ -64,7 +75,8 @@ export class TeacherSession implements TeacherActions {
 
   stop(): void {
     this.#publisher.stop();
-    this.#lead?.stop();
+    this.#leads?.lesson.stop();
+    this.#leads?.plan.stop();
     void this.#observer.recording?.stop();
     this.#observer.roomConnection.stop();
   }
@@ -81,16 +93,16 @@ export class TeacherSession implements TeacherActions {
   readonly exportRecording = () => this.#observer.exportRecording();
   readonly retry = () => void this.#observer.roomConnection.enter();
 
-  async #loadLead(): Promise<LessonLead> {
-    const { LessonLead } = await import('./lesson-lead.ts');
-    this.#lead ??= new LessonLead(this.#observer, () => this.#publisher.soon());
+  async #loadLeads(): Promise<Leads> {
+    const { startLeads } = await import('./plan-lead.ts');
+    this.#leads ??= startLeads(this.#observer, () => this.#publisher.soon());
     this.#publisher.soon();
-    return this.#lead;
+    return this.#leads;
   }
 
-  #withLead(act: (lead: LessonLead) => Promise<void>): Promise<string | null> {
+  #withLeads(act: (leads: Leads) => Promise<void>): Promise<string | null> {
     return this.#redrawAfter(
-      this.#loadLead()
+      this.#loadLeads()
         .then(act)
         .then(() => null, messageOf),
     );
@@ -121,8 +133,9 @@ export class TeacherSession implements TeacherActions {
       code: this.#code,
       joinUrls: roomConnection.admission?.joinUrls ?? [new URL(site.student(this.#code), location.href).href],
       classmates: this.#observer.classmateCount,
-      lesson: this.#lead?.view() ?? null,
-      rounds: this.#lead?.rounds ?? [],
+      lesson: this.#leads?.lesson.view() ?? null,
+      plan: this.#leads?.plan.view() ?? null,
+      rounds: this.#leads?.lesson.rounds ?? [],
       ...observed,
       network: this.#observer.network,
       unlinked: this.#observer.unlinked.ids,
@@ -130,7 +143,7 @@ export class TeacherSession implements TeacherActions {
       canUndo: this.#observer.canUndo,
       withoutStun: ice !== undefined && ice.stunPort === null && ice.servers.length === 0,
       relayPlace: relayPlaceOf(ice),
-      recording: this.#observer.recording!.view(),
+      recording: this.#observer.recording?.view() ?? NO_RECORDING,
     };
   }
 }

@@ -2,7 +2,7 @@
   import { EXAMPLE_GROUPS } from '#src/merge/examples.ts';
   import type { SomeChoices } from '#src/room/choices.ts';
   import ClassBoard from '../../board/ClassBoard.svelte';
-  import { simulatedEdits } from '../../board/simulated-edits.ts';
+  import { simulatedEdits } from '../../session/teacher/simulated-edits.ts';
   import ProjectedExample from '../../board/playground/ProjectedExample.svelte';
   import type { ClassSnapshot } from '../../session/class-view.svelte.ts';
   import Button from '../../ui/Button.svelte';
@@ -98,7 +98,7 @@
   {#if example === ''}
     <ClassBoard {classSnapshot} edition={boardEdition} {hint} />
   {:else}
-    <ProjectedExample bind:name={example} />
+    <ProjectedExample name={example} onnext={(next) => (example = next)} />
   {/if}
 </div>
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { isAlone } from '../../lesson/alone.ts';
   import Button from '../../ui/Button.svelte';
   import OwnLinks from '../links/OwnLinks.svelte';
   import type { OwnWatchProps } from './own-watch.ts';
@@ -18,8 +19,10 @@
   };
   const { title, Part } = $derived(PARTS[watching ?? 'board']);
 
+  /** Then the picture of the class follows below, and must be in sight. */
+  const alone = isAlone();
   /** Derived, so that a new snapshot doesn't undo the student's folding. */
-  const startsOpen = $derived(watching !== 'board');
+  const startsOpen = $derived(alone ? watching === 'leader' : watching !== 'board');
 
   const reached = $derived(peers.filter(({ link, verdict }) => link === 'open' && verdict !== 'dead').length);
   const status = $derived.by(() => {

@@ -1,5 +1,5 @@
 import { LobbyForm } from '#client/lobby/lobby-form.svelte.ts';
-import type { LobbyActions } from '#client/lobby/lobby.ts';
+import type { LobbyActions } from '#client/session/lobby.ts';
 import { REFUSALS } from '#src/wire/refusals.ts';
 
 const unknown = { ok: false, problem: REFUSALS['unknown-room'] } as const;

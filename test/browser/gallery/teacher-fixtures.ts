@@ -46,6 +46,7 @@ export function snapshot(count: number, change: Partial<TeacherSnapshot> = {}): 
     joinUrls: [`http://192.168.1.20:4000/r/${CODE}`, `http://10.0.7.31:4000/r/${CODE}`],
     classmates: 0,
     lesson: null,
+    plan: null,
     rounds: [],
     nodes: nodes.toSorted((a, b) => a.name.localeCompare(b.name)),
     links: mesh(nodes),
@@ -138,6 +139,7 @@ export const teacherActions: TeacherActions = {
     chooseForThem: agreed,
     playCodeOf: agreed,
   },
+  plan: { use: agreed, revise: agreed, next: agreed, back: agreed, goTo: agreed },
   change: (change) => {
     if (change.do === 'links') return Promise.resolve(REFUSED);
     const { do: what, ...given } = change;

@@ -1,12 +1,12 @@
-import { type LobbyOutcome, site } from '../route.ts';
+import { type LobbyOutcome, type RoomOptions, site } from '../route.ts';
 import * as v from 'valibot';
 import { roomCodeSchema } from '#src/wire/signaling-messages.ts';
-import { saveClassmateCount } from '../session/teacher/classmate-count.ts';
+import { saveClassmateCount } from './teacher/classmate-count.ts';
 import type { RoomCode } from '#src/vocabulary.ts';
 
 export interface LobbyActions {
   setClassmateCount(room: RoomCode, classmates: number): void;
-  createRoom(): Promise<LobbyOutcome<NewRoom>>;
+  createRoom(options?: RoomOptions): Promise<LobbyOutcome<NewRoom>>;
   findRoom(code: RoomCode): Promise<LobbyOutcome<FoundRoom>>;
 }
 
@@ -35,7 +35,8 @@ const NOT_UNDERSTOOD = 'The server answered something else than expected. Reload
 
 export const lobby: LobbyActions = {
   setClassmateCount: saveClassmateCount,
-  createRoom: () => site.createRoom?.() ?? fetchJson('/rooms', { method: 'POST' }, newRoomSchema),
+  createRoom: (options = { isKept: true }) =>
+    site.createRoom?.(options) ?? fetchJson('/rooms', { method: 'POST' }, newRoomSchema),
   findRoom: (code) => fetchJson(`/rooms/${code}`, {}, foundRoomSchema),
 };
 

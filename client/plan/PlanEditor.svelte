@@ -1,0 +1,238 @@
+<script lang="ts">
+  import { type Snippet, tick } from 'svelte';
+  import { MAX_LENGTHS } from '#src/plans/check.ts';
+  import { KIND_TITLES, kindOf, minutesOf, type Plan, type StepKind, withoutNotes } from '#src/plans/plan.ts';
+  import { fileOf } from '#src/plans/plan-file.ts';
+  import { saveFile } from '../platform/save-file.ts';
+  import { site } from '../route.ts';
+  import Button from '../ui/Button.svelte';
+  import CopyButton from '../ui/CopyButton.svelte';
+  import type { Draft } from './draft.svelte.ts';
+  import { fragmentOf } from './link.ts';
+  import StepEditor from './StepEditor.svelte';
+
+  /** Puts a lesson together, on a page of its own or in front of a class. */
+  interface Props {
+    draft: Draft;
+    teachLabel: string;
+    onteach: (plan: Plan) => unknown;
+    /** More buttons. */
+    children?: Snippet;
+  }
+  const { draft, teachLabel, onteach, children }: Props = $props();
+  const { rows, problem, removed } = $derived(draft);
+
+  const ADDITIONS: readonly (readonly [StepKind, string, string])[] = [
+    ['lab', 'Add a lab', 'The class predicts, plays a protocol, and sees why.'],
+    ['question', 'Add a question', 'A question of your own, answered on the phones.'],
+    ['watch', 'Add free play', 'The shared board, gossip, vector clocks or the election.'],
+    ['example', 'Add an example', 'A classic anomaly of merging, to predict together.'],
+    ['puzzle', 'Add a puzzle', 'Each student breaks a small class in a few moves.'],
+  ];
+
+  let list: HTMLElement;
+
+  async function add(kind: StepKind): Promise<void> {
+    draft.add(kind);
+    await tick();
+    focusOn(rows.length - 1);
+  }
+
+  function focusOn(index: number): void {
+    const row = list.querySelectorAll('.step')[index];
+    row?.scrollIntoView({ block: 'center' });
+    row?.querySelector<HTMLElement>('select, textarea')?.focus({ preventScroll: true });
+  }
+
+  /** Null if the plan isn't complete. Then the step that isn't comes into view. */
+  async function checked(): Promise<Plan | null> {
+    const plan = await draft.checked();
+    const step = draft.problem?.step ?? null;
+    if (step !== null) focusOn(step);
+    return plan;
+  }
+
+  async function teach(): Promise<void> {
+    const plan = await checked();
+    if (plan) await onteach(plan);
+  }
+
+  async function download(): Promise<void> {
+    const plan = await checked();
+    if (!plan) return;
+    const name =
+      plan.title
+        .toLowerCase()
+        .match(/[\p{L}\p{N}]+/gu)
+        ?.join('-') ?? 'plan';
+    saveFile(new Blob([fileOf(plan)], { type: 'application/yaml' }), `${name}.yaml`);
+  }
+
+  /** The plan that the links carry. They're only offered once it's checked, and until it changes. */
+  let shared = $state.raw<{ readonly of: Plan; readonly plan: Plan } | null>(null);
+  async function offerLinks(): Promise<void> {
+    const plan = await checked();
+    shared = plan && { of: draft.plan, plan };
+  }
+  const linkTo = (page: string, plan: Plan) => new URL(`${page}#${fragmentOf(plan)}`, location.href).href;
+  const NOT_COPIED = 'Your browser didn’t copy it. Save a file instead.';
+</script>
+
+<div class="editor">
+  <label class="title">
+    <span class="small dim">Title</span>
+    <input
+      maxlength={MAX_LENGTHS.title}
+      value={draft.title}
+      oninput={({ currentTarget }) => draft.rename(currentTarget.value)}
+    />
+  </label>
+
+  <ol bind:this={list}>
+    {#each rows as { key, step }, index (key)}
+      {#if removed?.index === index}{@render undo()}{/if}
+      <li class="step" aria-label="Step {index + 1}">
+        <div class="beside head">
+          <h3><span class="numbered">{index + 1}</span>{KIND_TITLES[kindOf(step)]}</h3>
+          <Button look="plain" aria-label="Move up" title="Move up" onclick={() => draft.move(index, -1)}>↑</Button>
+          <Button look="plain" aria-label="Move down" title="Move down" onclick={() => draft.move(index, 1)}>↓</Button>
+          <Button look="plain" onclick={() => draft.remove(index)}>Remove</Button>
+        </div>
+        <StepEditor {step} onchange={(changed) => draft.change(key, changed)} />
+        {#if problem?.step === index}<p class="alarm">{problem.message}</p>{/if}
+      </li>
+    {/each}
+    {#if removed?.index === rows.length}{@render undo()}{/if}
+  </ol>
+
+  <section aria-label="Add a step" class="additions">
+    {#each ADDITIONS as [kind, label, what] (kind)}
+      <div>
+        <Button disabled={draft.isFull} onclick={() => void add(kind)}>{label}</Button>
+        <p class="small dim">{what}</p>
+      </div>
+    {/each}
+  </section>
+
+  <footer class="stack">
+    {#if problem}<p class="alarm" role="alert">{problem.sentence}</p>{/if}
+    {#if shared?.of === draft.plan}
+      {@const { plan } = shared}
+      <CopyButton
+        text={() => linkTo(site.plan, plan)}
+        copied="Copied. It opens the whole plan, with your notes."
+        refused={NOT_COPIED}>Copy a link for teachers</CopyButton
+      >
+      <CopyButton
+        text={() => linkTo(site.learn, withoutNotes(plan))}
+        copied="Copied. Students take it on their own, without your notes."
+        refused={NOT_COPIED}>Copy a link for students</CopyButton
+      >
+    {/if}
+    <div class="beside wrap">
+      <Button look="main" onclick={() => void teach()}>{teachLabel}</Button>
+      <Button onclick={() => void download()}>Save as a file</Button>
+      <Button onclick={() => void offerLinks()}>Get a link</Button>
+      {@render children?.()}
+      <p
+        class="small sum"
+        class:dim={draft.storage !== 'failed'}
+        class:alarm={draft.storage === 'failed'}
+        role="status"
+      >
+        {rows.length > 0 ? `Roughly ${minutesOf(draft.plan)} minutes.` : ''}
+        {draft.storage === 'saved' ? 'Saved in this browser.' : ''}
+        {draft.storage === 'failed' ? 'This browser can’t store it: save a file.' : ''}
+      </p>
+    </div>
+  </footer>
+</div>
+
+{#snippet undo()}
+  <li class="beside gone">
+    <span class="dim">You removed a step.</span>
+    <Button onclick={() => draft.putBack()}>Put it back</Button>
+  </li>
+{/snippet}
+
+<style>
+  .editor {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--gap-4);
+    width: 100%;
+    max-width: 56rem;
+    margin-inline: auto;
+  }
+
+  /* All fields of the editor look alike, whichever step they belong to. */
+  .editor :global(:is(input:not([type]), textarea, select)) {
+    width: 100%;
+    min-height: max(38px, var(--finger));
+    padding: 6px var(--gap-2);
+    border: 1px solid var(--mark);
+    border-radius: var(--radius);
+    background: var(--raised);
+    color: inherit;
+    font: inherit;
+  }
+
+  .editor :global(textarea) {
+    display: block;
+    field-sizing: content;
+    resize: vertical;
+  }
+
+  .editor .title input {
+    font-size: 1.5rem;
+    font-weight: 700;
+  }
+
+  li {
+    padding-block: var(--gap-2) var(--gap-4);
+    border-top: 1px solid var(--line);
+  }
+
+  .gone {
+    padding-block: var(--gap-2);
+  }
+
+  .head {
+    gap: 0;
+  }
+
+  h3 {
+    flex: 1;
+    font-size: var(--size-text);
+  }
+
+  .additions {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(9.5rem, 1fr));
+    gap: var(--gap-3);
+    padding-top: var(--gap-4);
+    border-top: 1px solid var(--line);
+  }
+
+  .additions p {
+    margin-top: var(--gap-1);
+  }
+
+  footer {
+    padding-block: var(--gap-3);
+    border-top: 1.5px solid var(--ink);
+    background: var(--surface);
+  }
+
+  .sum {
+    margin-inline-start: auto;
+  }
+
+  /* On a phone, the keyboard needs the room. */
+  @media (min-width: 600px) {
+    footer {
+      position: sticky;
+      bottom: 0;
+    }
+  }
+</style>

@@ -1,0 +1,30 @@
+import { BUNDLED_PLANS } from '#src/plans/bundled.ts';
+import { checkedPlan, PlanProblem } from '#src/plans/check.ts';
+import type { Plan } from '#src/plans/plan.ts';
+import type { OpenedPlan } from '#src/plans/plan-file.ts';
+
+/** A link names a plan that comes along, or carries a whole one. It's all in the fragment, so no server sees it. */
+
+const WHOLE_PLAN = 'plan=';
+
+/** Without the `#`. */
+export function fragmentOf(plan: Plan): string {
+  return (
+    BUNDLED_PLANS.find((bundled) => bundled.plan === plan)?.name ??
+    WHOLE_PLAN + encodeURIComponent(JSON.stringify(plan))
+  );
+}
+
+export async function planInLink(fragment: string): Promise<OpenedPlan> {
+  const bundled = BUNDLED_PLANS.find(({ name }) => name === fragment);
+  if (bundled) return { plan: bundled.plan };
+  if (!fragment.startsWith(WHOLE_PLAN))
+    return { problem: 'This link can’t be opened: there’s no plan with that name.' };
+  try {
+    return { plan: await checkedPlan(JSON.parse(decodeURIComponent(fragment.slice(WHOLE_PLAN.length)))) };
+  } catch (error) {
+    const why =
+      error instanceof PlanProblem ? error.sentence : 'A part of it seems to be missing. Ask for the whole link.';
+    return { problem: `This link can’t be opened. ${why}` };
+  }
+}

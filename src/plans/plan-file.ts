@@ -1,0 +1,71 @@
+import { Document, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument, visit } from 'yaml';
+import { checkedPlan, type PlanPath, PlanProblem } from './check.ts';
+import type { Plan } from './plan.ts';
+
+/** A plan as a YAML file, which people can read, edit and keep under version control. */
+
+/** A hundred steps with the longest notes take less. */
+export const MAX_FILE_LENGTH = 1_000_000;
+
+export type OpenedPlan = { readonly plan: Plan } | { readonly problem: string };
+
+export function fileOf(plan: Plan): string {
+  const document = new Document(plan, { aliasDuplicateObjects: false });
+  document.commentBefore = ' A lesson plan for Netsplit. Open it under ‘Plans’ on the teacher’s page.';
+  const steps = document.get('steps');
+  if (isSeq(steps)) for (const step of steps.items.slice(1)) if (isNode(step)) step.spaceBefore = true;
+  return document.toString({ lineWidth: 100 });
+}
+
+/** A problem names its line, and quotes it. */
+export async function planInFile(text: string): Promise<OpenedPlan> {
+  if (text.length > MAX_FILE_LENGTH) return { problem: 'This file is too large to be a plan.' };
+  const lineCounter = new LineCounter();
+  const problemAt = (offset: number, message: string) => {
+    const { line } = lineCounter.linePos(offset);
+    return { problem: `Line ${line}${quoted(text.split('\n')[line - 1] ?? '')}: ${message}` };
+  };
+  const document = parseDocument(text, { lineCounter, prettyErrors: false });
+  const [error] = document.errors;
+  if (error) return problemAt(error.pos[0], `${error.message}. ${YAML_ADVICE}`);
+
+  let aliasAt: number | undefined;
+  visit(document, { Alias: (_key, alias) => void (aliasAt ??= alias.range?.[0] ?? 0) });
+  if (aliasAt !== undefined) return problemAt(aliasAt, 'Put a text that begins with ‘*’ in quotation marks.');
+
+  visit(document, {
+    Pair: (_key, { key }) => (isScalar(key) && key.value === 'settings' ? visit.SKIP : undefined),
+    // Only settings are numbers or booleans. An answer such as `1.50` or `true` is a text, just as it's written.
+    Scalar(_key, scalar) {
+      if (scalar.value !== null && typeof scalar.value !== 'string') scalar.value = scalar.source;
+    },
+  });
+
+  try {
+    return { plan: await checkedPlan(document.toJS()) };
+  } catch (problem) {
+    if (problem instanceof PlanProblem) return problemAt(offsetOf(document, problem.path), problem.message);
+    return { problem: `This file couldn’t be opened: ${problem instanceof Error ? problem.message : String(problem)}` };
+  }
+}
+
+const YAML_ADVICE = 'Check the indentation, and put a text that has a colon in quotation marks.';
+
+const MAX_QUOTED_LENGTH = 50;
+
+function quoted(line: string): string {
+  const text = line.trim();
+  if (text === '') return '';
+  return ` (${text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text})`;
+}
+
+/** Where the value at this path begins, with its key. If it's missing, where the nearest one around it does. */
+function offsetOf(document: Document, path: PlanPath): number {
+  if (path.length === 0) return document.contents?.range?.[0] ?? 0;
+  const around = path.slice(0, -1);
+  const parent = document.getIn(around, true);
+  const node = isMap(parent)
+    ? parent.items.find(({ key }) => isScalar(key) && key.value === path.at(-1))?.key
+    : document.getIn(path, true);
+  return (isNode(node) ? node.range?.[0] : undefined) ?? offsetOf(document, around);
+}

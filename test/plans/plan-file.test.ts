@@ -1,0 +1,97 @@
+import { describe, expect, test } from 'vitest';
+import { BUNDLED_PLANS } from '#src/plans/bundled.ts';
+import { checkedPlan, MAX_LENGTHS, MAX_STEPS } from '#src/plans/check.ts';
+import { type Plan, withoutNotes } from '#src/plans/plan.ts';
+import { fileOf, MAX_FILE_LENGTH, planInFile } from '#src/plans/plan-file.ts';
+
+const fileWith = (...lines: readonly string[]) => ['title: Week 3', 'steps:', '  - watch: board', ...lines].join('\n');
+
+describe('PLAN-1 a saved plan opens as it was', () => {
+  test.each(BUNDLED_PLANS)('$name', async ({ plan }) => {
+    expect(await planInFile(fileOf(plan))).toEqual({ plan });
+  });
+
+  test('with texts that YAML would read as something else', async () => {
+    const answers = ['1.50', 'true', 'null', '*all', 'a: b', '# none', '- one', '“quoted”'];
+    const plan: Plan = {
+      title: '2027',
+      steps: [{ question: 'Which?', answers, right: ['1.50'], notes: 'One\n\nTwo' }],
+    };
+    expect(await planInFile(fileOf(plan))).toEqual({ plan });
+  });
+
+  test('numbers that somebody writes as answers are texts, and those in settings are numbers', async () => {
+    const file = fileWith(
+      '  - question: How many?',
+      '    answers: [2, 1.50, 0]',
+      '    right: 0',
+      '  - lab: did-it-arrive',
+      '    settings: { loss: 0.5, remembers: true }',
+    );
+    expect(await planInFile(file)).toMatchObject({
+      plan: {
+        steps: [{}, { answers: ['2', '1.50', '0'], right: ['0'] }, { settings: { loss: 0.5, remembers: true } }],
+      },
+    });
+  });
+
+  test('the largest plan fits into a file', async () => {
+    const text = (length: number, letter = 'x') => `${letter} `.repeat(length / 2).trim();
+    const answers = [...'abcdefgh'].map((letter) => text(MAX_LENGTHS.answer, letter));
+    const [question, why, notes] = [text(MAX_LENGTHS.question), text(MAX_LENGTHS.why), text(MAX_LENGTHS.notes)];
+    const step = { question, answers, right: answers, why, notes };
+    const plan = { title: 'Long', steps: Array.from({ length: MAX_STEPS }, () => step) };
+    expect(await planInFile(fileOf(plan))).toEqual({ plan });
+  });
+});
+
+describe('PLAN-2 a wrong file says which line, and what to do', () => {
+  test.each([
+    [['  - lab: two kings'], /^Line 4 \(- lab: two kings\): There’s no lab ‘two kings’\. Did you mean ‘two-kings’\?$/],
+    [
+      ['  - lab: did-it-arrive', '    settings:', '      loss: 0.4'],
+      /^Line 6 .*‘loss’ can be ‘0’, ‘0.1’, ‘0.3’ or ‘0.5’/,
+    ],
+    [['  - lab: did-it-arrive', '    settings:', '      los: 0.3'], /^Line 6 .*no setting ‘los’\. Choose ‘loss’/],
+    [['  - lab: did-it-arrive', '    settings:', '      constructor: 1'], /^Line 6 .*no setting ‘constructor’/],
+    [['  - lab: eight-fallacies', '    settings: { loss: 0 }'], /^Line 5 .*Leave it out/],
+    [['  - lab: rumours', '    note: Hurry'], /^Line 5 .*‘note’ doesn’t belong here/],
+    [['  - notes: Hurry'], /^Line 4 .*A step begins with ‘lab’/],
+    [['  - watch: raft'], /^Line 4 .*Choose ‘gossip’, ‘clocks’, ‘leader’ or ‘board’/],
+    [['  - puzzle:'], /^Line 4 .*The puzzle needs a name/],
+    [['', '  - question: Why?'], /^Line 5 .*a list of 2 to 8 answers/],
+    [['  - question: Why?', '    answers:', '      - Yes', '      - Yes'], /^Line 7 .*‘Yes’ is there twice/],
+    [['  - question: Why?', '    answers: [A, B]', '    right: C'], /^Line 6 .*one of the answers: ‘A’ or ‘B’/],
+    [['  - question: Why?', '    answers:', '      - A', '      - CAP: no'], /^Line 7 .*Put it in quotation marks/],
+    [['  - question: CAP: why?', '    answers: [A, B]'], /^Line 4 .*a text that has a colon/],
+    [['  - lab: rumours', '   notes: Hurry'], /^Line 5 .*Check the indentation/],
+    [['  - &step { watch: board }', '  - *step'], /^Line 5 .*in quotation marks/],
+    [['  - lab: rumours', '    settings: { loss: *none }'], /^Line 5 .*in quotation marks/],
+  ])('%j', async (lines, problem) => {
+    expect(await planInFile(fileWith(...lines))).toEqual({ problem: expect.stringMatching(problem) });
+  });
+
+  test.each([
+    ['', /^Line 1: A plan has a ‘title’/],
+    ['<!doctype html>', /^Line 1 .*A plan has a ‘title’/],
+    ['steps: []', /^Line 1 .*The title is missing/],
+    ['title: Empty\nsteps: []', /^Line 2 .*at least one step/],
+    ['['.repeat(20_000), /^Line 1/],
+    ['x'.repeat(MAX_FILE_LENGTH + 1), /too large/],
+  ])('a file that is no plan, number %#', async (file, problem) => {
+    expect(await planInFile(file)).toEqual({ problem: expect.stringMatching(problem) });
+  });
+});
+
+test('in the console, the right answer is a text, a list of texts, or an index', async () => {
+  for (const right of ['No', ['No'], 1]) {
+    const { steps } = await checkedPlan({ title: 'T', steps: [{ question: 'Q', answers: ['Yes', 'No'], right }] });
+    expect(steps).toEqual([{ question: 'Q', answers: ['Yes', 'No'], right: ['No'] }]);
+  }
+});
+
+test('a plan for students has no notes', () => {
+  expect(withoutNotes({ title: 'T', steps: [{ watch: 'board', notes: 'Secret' }] }).steps).toEqual([
+    { watch: 'board' },
+  ]);
+});

@@ -1,0 +1,60 @@
+import type { Page } from 'playwright-core';
+import type { Teacher } from './teacher.ts';
+import { until } from './until.ts';
+
+/** Teaches a plan as a teacher with a clicker does. */
+
+/** The longest lab takes a little more than a minute. */
+const ROUND_MS = 150_000;
+
+interface PlanState {
+  readonly at: number;
+  readonly next: string | null;
+}
+
+export const planOf = (teacher: Teacher) => teacher.callConsole('plan', []) as Promise<PlanState | null>;
+
+/** The plan's own button, once it can be pressed. While a round runs, it says something else. */
+export const nextButton = (page: Page, label = '') =>
+  page.getByRole('region', { name: 'The plan' }).getByRole('button', { name: `Next: ${label}` });
+
+/**
+ * Waits until the button offers this, and presses the clicker until the plan has moved. The page ignores a press that comes
+ * right after a round's end.
+ */
+export async function click(teacher: Teacher, label: string): Promise<void> {
+  const { page } = teacher;
+  await nextButton(page, label).waitFor({ timeout: ROUND_MS });
+  const stateNow = async () => JSON.stringify(await planOf(teacher));
+  const before = await stateNow();
+  const hasMoved = async () => {
+    if ((await stateNow()) !== before) return true;
+    await page.keyboard.press('PageDown');
+    return false;
+  };
+  await until(hasMoved, { what: `the move after ‘${label}’`, everyMs: 500 });
+}
+
+/** On a student's or a learner's page, taps the first choice whenever there is one. @returns stops it */
+export function playAlong(page: Page): () => void {
+  const tap = () =>
+    page
+      .locator('.choices button')
+      .first()
+      .click({ timeout: 500 })
+      .catch(() => {});
+  const timer = setInterval(() => void tap(), 1_000);
+  return () => clearInterval(timer);
+}
+
+/** The learner's guide, at the lower edge of the page. */
+export const guideOf = (page: Page) => page.getByRole('region', { name: 'Your guide' });
+
+/** A learner predicts and plays along, until the guide offers the next step. */
+export async function learnLab(page: Page): Promise<void> {
+  await guideOf(page).getByText('What do you expect?').waitFor();
+  await page.locator('.answers button').first().click();
+  const stop = playAlong(page);
+  const onward = guideOf(page).getByRole('button', { name: /^(Next|Back to the map)/ });
+  await onward.waitFor({ timeout: ROUND_MS }).finally(stop);
+}
