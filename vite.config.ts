@@ -45,7 +45,15 @@ const HASHED_SCRIPT = 'assets/[name]-[hash:8].js';
 /** Pages show the progress of large downloads, and the server only gives their compressed size. */
 const sizeOf = (file: string) => statSync(createRequire(import.meta.url).resolve(file)).size;
 
-const DOCUMENTS = ['index.html', 'student.html', 'teacher.html', 'replay.html', 'write.html', 'merge.html'];
+const DOCUMENTS = [
+  'index.html',
+  'student.html',
+  'teacher.html',
+  'replay.html',
+  'write.html',
+  'merge.html',
+  'puzzles.html',
+];
 
 /** simple-peer brings Node's streams and buffers along, which every phone would load. It gets small files of ours. */
 export const SIMPLE_PEER_ALIASES = {

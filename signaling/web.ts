@@ -151,6 +151,7 @@ const DOCUMENTS: readonly (readonly [RegExp, string])[] = [
   [/^\/check(\/[\w-]{1,32})?\/?$/, '/index.html'],
   [/^\/replay\/?$/, '/replay.html'],
   [/^\/merge\/?$/, '/merge.html'],
+  [/^\/puzzles\/?$/, '/puzzles.html'],
   [/^\/write\/[a-z-]{1,40}\/?$/, '/write.html'],
   [/^\/r\/[\w-]{1,32}\/?$/, '/student.html'],
   [/^\/r\/[\w-]{1,32}\/teach\/?$/, '/teacher.html'],

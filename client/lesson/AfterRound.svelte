@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { PUZZLES } from '#src/labs/puzzles.ts';
+  import { puzzlesOf } from '#src/labs/puzzles.ts';
   import type { LessonView } from '../session/snapshots.ts';
   import Button from '../ui/Button.svelte';
-  import Puzzle from './Puzzle.svelte';
+  import LabPuzzles from './LabPuzzles.svelte';
   import RoundAgain from './RoundAgain.svelte';
 
   /** For students who have read their result: change this round, or break a small one. */
@@ -17,7 +17,7 @@
   <p><Button onclick={() => (asksWhatIf = true)}>What if …?</Button></p>
 {/if}
 {#if breaksIt}
-  <Puzzle name={lesson.name} />
-{:else if PUZZLES.has(lesson.name)}
+  <LabPuzzles lab={lesson.name} />
+{:else if puzzlesOf(lesson.name).length > 0}
   <p><Button onclick={() => (breaksIt = true)}>Can you break it yourself?</Button></p>
 {/if}

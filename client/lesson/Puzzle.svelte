@@ -1,11 +1,13 @@
 <script lang="ts">
   import { PUZZLES } from '#src/labs/puzzles.ts';
   import { markDone } from '../platform/progress.ts';
-  import { playPuzzle } from '../session/simulator.ts';
-  import WhatIf from './WhatIf.svelte';
+  import PuzzleRound from './PuzzleRound.svelte';
 
   /** You are the network: break a small class in as few moves as possible. */
   const { name, onsolved }: { name: string; onsolved?: () => void } = $props();
+
+  // A parent may pass the same name with every snapshot, and that mustn't load the puzzle again.
+  const listed = $derived(PUZZLES.get(name));
 
   function solved(): void {
     markDone(`puzzle:${name}`);
@@ -13,8 +15,16 @@
   }
 </script>
 
-{#key name}
-  {#await PUZZLES.get(name)!.load() then { default: puzzle }}
-    <WhatIf play={playPuzzle(name)} {puzzle} onsolved={solved} />
-  {/await}
+{#key listed}
+  {#if listed}
+    {#await listed.load()}
+      <p class="dim" aria-busy="true">Fetching the puzzle…</p>
+    {:then { default: puzzle }}
+      <PuzzleRound {name} {puzzle} onsolved={solved} />
+    {:catch}
+      <p class="alarm">This puzzle couldn’t be fetched. Reload this page when the server is back.</p>
+    {/await}
+  {:else}
+    <p class="alarm">There is no puzzle with this name. Reload this page: the puzzle may be newer than it.</p>
+  {/if}
 {/key}

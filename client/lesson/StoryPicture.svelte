@@ -6,6 +6,10 @@
   /** Why it happened: a row for each node, time from left to right, and captions for the key moments. */
   interface Props {
     story: StoryView;
+    /** How far along the time axis a time is, from 0 to 1. If left out, time passes evenly. */
+    scale?: (at: number) => number;
+    /** False if the page says elsewhere what the numbered moments are. */
+    hasCaptions?: boolean;
     /** Called with the index of a moment when somebody selects it. */
     onchoose?: (moment: number) => void;
     /** The number of the message that is marked. */
@@ -13,14 +17,14 @@
     /** Called with a message's number when somebody selects its arrow. */
     onmessage?: (message: number) => void;
   }
-  const { story, onchoose, chosen = null, onmessage }: Props = $props();
+  const { story, scale, hasCaptions = true, onchoose, chosen = null, onmessage }: Props = $props();
 
   let width = $state(1_000);
   let height = $state(400);
-  const layout = $derived(layoutOf(story, width, height, chosen));
+  const layout = $derived(layoutOf(story, width, height, chosen, scale));
   const viewBox = $derived(`0 0 ${width} ${height}`);
   const { half, captions, isNarrow } = $derived(layout);
-  const first = $derived(captions[0]!.at.x);
+  const first = $derived(captions[0]?.at.x ?? 0);
 
   /** In every picture, orange is what went wrong, and grey what a node hasn't got. Other colours tell values apart. */
   const WRONG = /\b(dead|lost|overwritten|red|stuck)$|−/;
@@ -60,7 +64,7 @@
 {/snippet}
 
 <figure style:--rows={story.rows.length} style:--row="{isNarrow ? 80 : 52}px">
-  {#if !isNarrow}{@render texts()}{/if}
+  {#if hasCaptions && !isNarrow}{@render texts()}{/if}
   <div class="picture" bind:clientWidth={width} bind:clientHeight={height}>
     <svg {viewBox} aria-hidden="true">
       {#each ticksOf(layout, 0) as { x, label } (label)}
@@ -151,7 +155,7 @@
       {/each}
     </svg>
   </div>
-  {#if isNarrow}{@render texts()}{/if}
+  {#if hasCaptions && isNarrow}{@render texts()}{/if}
   {#if story.others > 0}
     <figcaption class="dim small">{story.others} more of you played; they aren’t shown.</figcaption>
   {/if}

@@ -41,8 +41,15 @@ const FEW_ARROWS = 6;
  * Where everything of a story is drawn, in pixels.
  *
  * @param chosen the number of the message that is selected
+ * @param scale how far along the time axis a time is, from 0 to 1
  */
-export function layoutOf(story: StoryView, width: number, height: number, chosen: number | null = null) {
+export function layoutOf(
+  story: StoryView,
+  width: number,
+  height: number,
+  chosen: number | null = null,
+  scale = (at: Milliseconds) => at / story.lastsMs,
+) {
   const { rows, moments, splits, lastsMs } = story;
   const isNarrow = width < NARROW;
   const left = isNarrow ? 0 : NAMES;
@@ -55,7 +62,7 @@ export function layoutOf(story: StoryView, width: number, height: number, chosen
   /** Half of a row's height. */
   const half = step > 90 && !isNarrow ? 19 : step > 50 ? 15 : 12;
 
-  const x = (at: Milliseconds) => left + ((width - left - RIGHT) * at) / lastsMs;
+  const x = (at: Milliseconds) => left + (width - left - RIGHT) * scale(at);
   const y = (row: number) => top + step * stepsTo(row);
   /** The height of a split that's drawn below this row. */
   const splitY = (row: number) => (y(row) + y(row + 1)) / 2;

@@ -1,11 +1,11 @@
 import type { StoryView } from '#src/room/story.ts';
 import type { MessageAction } from '#src/labs/action.ts';
 import type { WhatIf } from '#src/simulator/what-if.ts';
-import type { PlayAgain, PlayedAgain } from '../session/simulator.ts';
+import type { PlayAgain } from '../session/simulator.ts';
 
 interface Round {
   readonly changes: readonly MessageAction[];
-  readonly told: PlayedAgain & { readonly story: StoryView };
+  readonly told: WhatIf & { readonly story: StoryView };
 }
 
 /** Something else that could have happened. */
@@ -32,8 +32,6 @@ export class Experiment {
   /** The number of the selected message. */
   chosen = $state<number | null>(null);
   isBusy = $state(false);
-  /** Whether somebody decides about one message after the other. */
-  isStepping = $state(false);
   private readonly playAgain: PlayAgain;
 
   constructor(playAgain: PlayAgain) {
@@ -102,22 +100,6 @@ export class Experiment {
     const changes = fault === null ? others : [...others, fault];
     const other = await this.play(changes, round.changes);
     if (this.round === round && this.chosen === chosen) this.other = other;
-  }
-
-  /** Begins with the first message. */
-  async beginStepping(): Promise<void> {
-    await this.begin();
-    [this.isStepping, this.chosen] = [true, this.drawn[0] ?? null];
-  }
-
-  /** Decides what happens to the selected message, and goes on to the next one. Null leaves it as it is. */
-  async decide(fault: MessageAction | null): Promise<void> {
-    const { chosen, round } = this;
-    if (chosen === null || round === null) return;
-    const others = round.changes.filter(({ message }) => message !== chosen);
-    if (fault !== null || others.length < round.changes.length) await this.begin(fault ? [...others, fault] : others);
-    const next = this.drawn.find((number) => number > chosen) ?? null;
-    [this.chosen, this.isStepping] = [next, next !== null];
   }
 
   /** Goes on from the other ending. */

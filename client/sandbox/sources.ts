@@ -1,5 +1,5 @@
 /** The text of each lab's files, exactly as in this build. Loaded on demand. */
-const SOURCES = import.meta.glob<string>(['../../src/labs/*/*.ts', '!../../src/labs/*/{starters,puzzle}.ts'], {
+const SOURCES = import.meta.glob<string>(['../../src/labs/*/*.ts', '!../../src/labs/*/{starters,puzzle,puzzle-*}.ts'], {
   query: '?raw',
   import: 'default',
 });

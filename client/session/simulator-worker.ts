@@ -40,11 +40,11 @@ export interface WhatIfRequest {
   readonly before: readonly MessageAction[] | null;
 }
 
-export interface PuzzleRequest extends Pick<WhatIfRequest, 'changes' | 'before'> {
+export interface PuzzleRequest extends Pick<WhatIfRequest, 'changes'> {
   readonly puzzle: string;
 }
 
-async function playPuzzle({ puzzle: name, changes, before }: PuzzleRequest): Promise<PlayedPuzzle | null> {
+async function playPuzzle({ puzzle: name, changes }: PuzzleRequest): Promise<PlayedPuzzle | null> {
   const listed = PUZZLES.get(name);
   if (listed === undefined) return null;
   const [lab, puzzle, simulator] = await Promise.all([
@@ -52,7 +52,7 @@ async function playPuzzle({ puzzle: name, changes, before }: PuzzleRequest): Pro
     listed.load(),
     import('#src/simulator/puzzle.ts'),
   ]);
-  return lab && simulator.playPuzzle(puzzle.default, lab, changes, before);
+  return lab && simulator.playPuzzle(puzzle.default, lab, changes);
 }
 
 async function playAgain({ lab: name, recorded, changes, before }: WhatIfRequest): Promise<WhatIf | null> {

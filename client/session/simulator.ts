@@ -3,6 +3,7 @@ import type { StoryView } from '#src/room/story.ts';
 import type { Outcomes } from '#src/simulator/lab-proof.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import { trueTime } from '../platform/true-time.ts';
+import type { PlayedPuzzle } from '#src/simulator/puzzle.ts';
 import type { RecordedRound } from '#src/simulator/recorded-round.ts';
 import type { MessageAction } from '#src/labs/action.ts';
 import type { WhatIf } from '#src/simulator/what-if.ts';
@@ -38,14 +39,11 @@ export const storyOfRun = (assumed: Assumptions, run: number): Promise<StoryView
 export const usualOutcomes = (request: OutcomesRequest): Promise<Outcomes | null> =>
   new Promise((resolve) => ask(request, resolve));
 
-/** `isSolved` says whether a puzzle's goal is reached. */
-export type PlayedAgain = WhatIf & { readonly isSolved?: boolean };
-
 /** With `before`, the story says what is different from the round with those changes. */
 export type PlayAgain = (
   changes: readonly MessageAction[],
   before: readonly MessageAction[] | null,
-) => Promise<PlayedAgain | null>;
+) => Promise<WhatIf | null>;
 
 /** Null if the simulator can't repeat the round. */
 export const playAgain =
@@ -53,10 +51,8 @@ export const playAgain =
   (changes, before) =>
     new Promise((resolve) => ask({ lab, recorded, changes, before }, resolve));
 
-export const playPuzzle =
-  (puzzle: string): PlayAgain =>
-  (changes, before) =>
-    new Promise((resolve) => ask({ puzzle, changes, before }, resolve));
+export const playPuzzle = (puzzle: string, changes: readonly MessageAction[]): Promise<PlayedPuzzle | null> =>
+  new Promise((resolve) => ask({ puzzle, changes }, resolve));
 
 function ask(request: RunRequest | OutcomesRequest | WhatIfRequest | PuzzleRequest, onEnd: PendingTask['onEnd']): void {
   const task = { id: ++lastTaskId, ...request };

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import { LABS } from '#src/labs/contents.ts';
-  import { PUZZLES } from '#src/labs/puzzles.ts';
+  import { puzzlesOf } from '#src/labs/puzzles.ts';
   import type { MeasureVerdict, PropertyVerdict } from '#src/simulator/search.ts';
   import StoryPicture from '../lesson/StoryPicture.svelte';
-  import Puzzle from '../lesson/Puzzle.svelte';
+  import LabPuzzles from '../lesson/LabPuzzles.svelte';
   import WhatIf from '../lesson/WhatIf.svelte';
   import { figure } from '../lesson/figures.ts';
   import { saveFile } from '../platform/save-file.ts';
@@ -178,7 +178,7 @@
       </p>
     {/if}
     {#if trial === null && file !== ''}
-      {#if PUZZLES.has(lab.name)}
+      {#if puzzlesOf(lab.name).length > 0}
         <Choice
           label="A small class"
           options={[
@@ -189,7 +189,7 @@
           onchoose={(what) => (played = what)}
         />
       {/if}
-      {#if played === 'puzzle'}<Puzzle name={lab.name} />
+      {#if played === 'puzzle'}<LabPuzzles lab={lab.name} />
       {:else}{@render whatIf()}{/if}
     {/if}
     {#if !bench.isSaved}

@@ -1,4 +1,4 @@
-import type { Json } from '../vocabulary.ts';
+import type { Json, Milliseconds } from '../vocabulary.ts';
 
 /**
  * What the network, a device or a person does in a simulated round. Puzzles, ‘What if?’ and the search all describe a
@@ -11,6 +11,11 @@ export const ON_THE_WAY = ['lose', 'deliver', 'delay', 'repeat'] as const;
 
 /** These happen to a message's sender when it has left, or to its receiver when it has arrived. */
 export const AT_A_NODE = ['reload', 'pause'] as const;
+
+/** Longer than labs wait for a reply before they try again. */
+export const DELAY_MS: Milliseconds = 1_500;
+/** The others notice it. */
+export const PAUSE_MS: Milliseconds = 3_000;
 
 /** Messages are numbered in the order in which they leave. Players of puzzles only have these actions. */
 export type MessageAction = { readonly message: number } & (

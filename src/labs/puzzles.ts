@@ -10,7 +10,7 @@ export interface ListedPuzzle {
   readonly load: () => Promise<{ readonly default: AnyPuzzle }>;
 }
 
-/** By name, the easiest first. A lab's first puzzle has the lab's name. */
+/** By name, the easiest first. A puzzle in a file `puzzle.ts` has the name of its lab. */
 export const PUZZLES: ReadonlyMap<string, ListedPuzzle> = new Map(
   Object.entries<ListedPuzzle>({
     'did-it-arrive': {
@@ -64,6 +64,12 @@ export const PUZZLES: ReadonlyMap<string, ListedPuzzle> = new Map(
       moves: 1,
       load: () => import('./the-cloakroom/puzzle.ts'),
     },
+    'helpful-network': {
+      lab: 'two-generals',
+      title: 'A helpful network',
+      moves: 2,
+      load: () => import('./two-generals/puzzle-helpful-network.ts'),
+    },
     'two-cash-machines': {
       lab: 'two-cash-machines',
       title: 'Richer than we are',
@@ -76,6 +82,24 @@ export const PUZZLES: ReadonlyMap<string, ListedPuzzle> = new Map(
       moves: 2,
       load: () => import('./cash-only/puzzle.ts'),
     },
+    'empty-handed': {
+      lab: 'did-it-arrive',
+      title: 'Paid, but empty-handed',
+      moves: 2,
+      load: () => import('./did-it-arrive/puzzle-empty-handed.ts'),
+    },
+    'good-statistics': {
+      lab: 'one-slow-in-twenty',
+      title: 'Excellent statistics',
+      moves: 2,
+      load: () => import('./one-slow-in-twenty/puzzle-good-statistics.ts'),
+    },
+    'late-but-in-time': {
+      lab: 'rumours',
+      title: 'Late, but in time',
+      moves: 2,
+      load: () => import('./rumours/puzzle-late-but-in-time.ts'),
+    },
     'what-came-first': {
       lab: 'what-came-first',
       title: 'The fast clock',
@@ -87,6 +111,12 @@ export const PUZZLES: ReadonlyMap<string, ListedPuzzle> = new Map(
       title: 'Times in order',
       moves: 2,
       load: () => import('./wait-out-the-doubt/puzzle.ts'),
+    },
+    'rival-first': {
+      lab: 'the-duel',
+      title: 'The rival knows first',
+      moves: 2,
+      load: () => import('./the-duel/puzzle-rival-first.ts'),
     },
     'many-hands': {
       lab: 'many-hands',
@@ -106,6 +136,30 @@ export const PUZZLES: ReadonlyMap<string, ListedPuzzle> = new Map(
       title: 'A healthy leader resigns',
       moves: 2,
       load: () => import('./who-is-there/puzzle.ts'),
+    },
+    'six-tickets': {
+      lab: 'did-it-arrive',
+      title: 'Six from five',
+      moves: 3,
+      load: () => import('./did-it-arrive/puzzle-six-tickets.ts'),
+    },
+    'wrong-general': {
+      lab: 'two-generals',
+      title: 'The wrong general',
+      moves: 3,
+      load: () => import('./two-generals/puzzle-wrong-general.ts'),
+    },
+    'second-thoughts': {
+      lab: 'two-generals',
+      title: 'Second thoughts',
+      moves: 3,
+      load: () => import('./two-generals/puzzle-second-thoughts.ts'),
+    },
+    'back-again': {
+      lab: 'sleeping-holder',
+      title: 'Gone and back again',
+      moves: 3,
+      load: () => import('./sleeping-holder/puzzle-back-again.ts'),
     },
     'the-shared-board': {
       lab: 'the-shared-board',

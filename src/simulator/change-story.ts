@@ -71,17 +71,22 @@ export function changeStory(
   const between = messages.filter(({ from, to }) => who.includes(from) && who.includes(to));
   const begin = change ? Math.max(0, between.indexOf(change.message) - MAX_ARROWS / 2) : 0;
   const shown = between.length > MAX_ARROWS ? between.slice(begin, begin + MAX_ARROWS) : between;
-  const times = [
-    ...shown.flatMap(({ sentAt, arrivesAt }) => [sentAt, arrivesAt ?? sentAt]),
-    ...moments.map(([, at]) => at),
-  ];
   return {
     who: group.flatMap(({ id }) => (who.includes(id) ? id : [])),
     messages: shown,
     moments,
     shows,
-    span: { from: Math.min(...times) - MARGIN_MS, to: Math.max(...times) + MARGIN_MS },
+    span: spanAround(
+      shown,
+      moments.map(([, at]) => at),
+    ),
   };
+}
+
+/** A little more than these messages, and these other times. */
+export function spanAround(messages: readonly Message<AnyLabTypes>[], others: readonly Milliseconds[]) {
+  const times = [...messages.flatMap(({ sentAt, arrivesAt }) => [sentAt, arrivesAt ?? sentAt]), ...others];
+  return { from: Math.min(...times) - MARGIN_MS, to: Math.max(...times) + MARGIN_MS };
 }
 
 const WHAT_HAPPENED = {
@@ -93,7 +98,7 @@ const WHAT_HAPPENED = {
   pause: 'was paused',
 };
 
-function momentOf(
+export function momentOf(
   { message, fault, isUndone }: Change,
   nameOf: (id: NodeId) => string,
 ): Story<AnyLabTypes>['moments'][number] {

@@ -1,8 +1,7 @@
 import type { AnyLab } from '../labs/lab.ts';
 import type { MessageAction } from '../labs/action.ts';
 import type { AnyPuzzle } from '../labs/puzzle.ts';
-import { tryPuzzle } from './puzzle.ts';
-import type { SentMessage } from './steering.ts';
+import { movesOf, tryPuzzle } from './puzzle.ts';
 
 type Tried = ReturnType<typeof tryPuzzle>;
 
@@ -21,7 +20,7 @@ export function fewestMoves(puzzle: AnyPuzzle, lab: AnyLab, most: number): reado
       const happened = inOrder(tried);
       if (moves === most || seen.has(happened)) continue;
       seen.add(happened);
-      next.push(...movesAfter(changes, tried, lab).map((move) => [...changes, move]));
+      next.push(...movesAfter(changes, tried, puzzle, lab).map((move) => [...changes, move]));
     }
     open = next;
   }
@@ -39,15 +38,5 @@ function inOrder({ messages, groups }: Tried): string {
 }
 
 /** A change gives later messages other numbers, so the earliest message is changed first. */
-const movesAfter = (changes: readonly MessageAction[], { messages }: Tried, lab: AnyLab): readonly MessageAction[] =>
-  messages.slice((changes.at(-1)?.message ?? -1) + 1).flatMap((message) => movesOf(message, lab));
-
-function movesOf({ number: message, lost }: SentMessage, lab: AnyLab): readonly MessageAction[] {
-  const atNode = (node: 'sender' | 'receiver'): MessageAction[] => [
-    { message, does: 'reload', node },
-    { message, does: 'pause', node },
-  ];
-  if (lost !== null) return [{ message, does: 'deliver' }, ...atNode('sender')];
-  const onTheWay = lab.protocol.lane === 'stream' ? (['delay'] as const) : (['lose', 'delay', 'repeat'] as const);
-  return [...onTheWay.map((does) => ({ message, does })), ...atNode('sender'), ...atNode('receiver')];
-}
+const movesAfter = (changes: readonly MessageAction[], { messages }: Tried, puzzle: AnyPuzzle, lab: AnyLab) =>
+  messages.slice((changes.at(-1)?.message ?? -1) + 1).flatMap((message) => movesOf(message, puzzle, lab));

@@ -1,4 +1,4 @@
-import { type Action, isAtMessage, type MessageAction } from '../labs/action.ts';
+import { type Action, DELAY_MS, isAtMessage, type MessageAction, PAUSE_MS } from '../labs/action.ts';
 import type { AnyLab } from '../labs/lab.ts';
 import type { Departure } from '../network/memory.ts';
 import type { NodeOrder } from '../network/node-condition.ts';
@@ -36,13 +36,9 @@ interface Sent extends Omit<SentMessage, 'arrivesAt' | 'lost'> {
   readonly dueAt: Milliseconds | null;
 }
 
-/** Longer than labs wait for a reply before they try again. */
-const DELAY_MS: Milliseconds = 1_500;
 const REPEAT_AFTER_MS: Milliseconds = 300;
 
 const RELOAD_MS: Milliseconds = 500;
-/** The others notice it. */
-const PAUSE_MS: Milliseconds = 3_000;
 
 export interface SteeringOptions {
   readonly actions?: readonly Action[];

@@ -132,6 +132,20 @@ describe.each(['Chromium', 'Firefox'] as const)('a class without a server in %s'
     await page.close();
   });
 
+  test('a puzzle opens from its link, and leads on to the next one', async () => {
+    const page = await browser.newPage();
+    await page.goto(`${address}puzzles.html#two-generals`);
+    const says = (text: string) =>
+      until(() => page.evaluate(`document.body.innerText.includes('${text}')`).catch(() => false), { what: text });
+    await says('Both generals attacked.');
+    await page.evaluate(
+      `[...document.querySelectorAll('button')].find((one) => one.innerText === 'Next puzzle').click()`,
+    );
+    await says('Only one node was ever king.');
+    expect(await page.evaluate(`document.querySelector('nav a').href`)).toBe(`${address}index.html`);
+    await page.close();
+  });
+
   test('a reload brings everybody back, and without the first tab the others go on', async () => {
     await teacher.reload();
     await whole(teacher, CLASS + 1);

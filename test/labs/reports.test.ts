@@ -6,7 +6,7 @@ import shop from '#src/labs/did-it-arrive/lab.ts';
 import { type AnyLab, type AnyLabTypes, type Groups, type Past, startingSettings } from '#src/labs/lab.ts';
 import { UNPACKERS } from '#src/labs/packed-reports.ts';
 import { brokenProperties, propertiesOf } from '#src/labs/property.ts';
-import { PUZZLES } from '#src/labs/puzzles.ts';
+import { PUZZLES, puzzlesOf } from '#src/labs/puzzles.ts';
 import { noteOfReport, reportIn } from '#src/labs/report.ts';
 import { playRound } from '#src/simulator/lab-round.ts';
 import { changed } from '../write/exercises.ts';
@@ -115,11 +115,15 @@ test.each([
 });
 
 test.each(LABS)(
-  'LAB-19 $name names each property once, and its puzzle breaks one that exists',
+  'LAB-19 $name names each property once, and its puzzles break one that exists',
   async ({ name, load }) => {
     const { default: lab } = await load();
-    const puzzle = (await PUZZLES.get(name)?.load())?.default;
-    const names = propertiesOf(lab, { ...startingSettings(lab), ...puzzle?.settings }).map((property) => property.name);
-    expect(names).toEqual([...new Set([...names, ...(puzzle && 'breaks' in puzzle ? [puzzle.breaks] : [])])]);
+    const puzzles = await Promise.all(puzzlesOf(name).map(async (each) => (await PUZZLES.get(each)!.load()).default));
+    for (const puzzle of [undefined, ...puzzles]) {
+      const names = propertiesOf(lab, { ...startingSettings(lab), ...puzzle?.settings }).map(
+        (property) => property.name,
+      );
+      expect(names).toEqual([...new Set([...names, ...(puzzle && 'breaks' in puzzle ? [puzzle.breaks] : [])])]);
+    }
   },
 );

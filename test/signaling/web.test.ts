@@ -18,7 +18,7 @@ async function makeDist(): Promise<string> {
   await writeFile(join(folder, 'secret.txt'), 'secret');
   const dist = join(folder, 'dist');
   await mkdir(join(dist, 'assets'), { recursive: true });
-  for (const page of ['index', 'student', 'teacher', 'replay'])
+  for (const page of ['index', 'student', 'teacher', 'replay', 'puzzles'])
     await writeFile(join(dist, `${page}.html`), `<!doctype html><title>${page}</title>`);
   await writeFile(join(dist, 'assets', 'a-abc123.js'), SCRIPT);
   await writeFile(join(dist, 'assets', 'a-abc123.js.br'), brotliCompressSync(SCRIPT));
@@ -60,6 +60,7 @@ describe('SIG-50 pages', () => {
     ['/check', 'index'],
     ['/check/ACDEFG', 'index'],
     ['/replay', 'replay'],
+    ['/puzzles', 'puzzles'],
     ['/r/ACDEFG', 'student'],
     ['/r/acdefg/teach', 'teacher'],
   ])('%s is a document of its own, never cached', async (path, title) => {

@@ -74,7 +74,7 @@ test('--list names scenarios and labs; a bad question is answered with these nam
   expect((await sim('--nonsense')).status).toBe(2);
 });
 
-test('--puzzles finds the fewest moves, and says which labs have a puzzle', async () => {
+test('--puzzles finds the fewest moves, and says which puzzles there are', async () => {
   const found = await sim('--puzzles', '--scenario', 'two-generals');
   expect([found.status, ...found.lines.slice(1)]).toEqual([
     0,

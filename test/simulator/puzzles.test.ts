@@ -11,13 +11,13 @@ test.each([...PUZZLES])('PUZZLE-1 %s: the solution solves it, and nothing shorte
   expect(listed.moves).toBe(solution.length);
   // Two moves would take minutes to rule out: `npm run sim -- --puzzles` does that.
   expect(fewestMoves(puzzle, lab, Math.min(tries(0, 1), solution.length - 1))).toBe(null);
-  // Every message that has to be changed is in the picture that a student sees at that moment.
-  for (const [made, { message }] of solution.entries()) {
-    const { isSolved, story } = playPuzzle(puzzle, lab, solution.slice(0, made), null);
+  // Every move is among those that a student is offered at that moment.
+  for (const [made, move] of solution.entries()) {
+    const { isSolved, messages } = playPuzzle(puzzle, lab, solution.slice(0, made))!;
     expect(isSolved).toBe(false);
-    expect(story!.arrows.map(({ number }) => number)).toContain(message);
+    expect(messages.flatMap(({ moves }) => moves)).toContainEqual(move);
   }
-  expect(playPuzzle(puzzle, lab, solution).isSolved).toBe(true);
+  expect(playPuzzle(puzzle, lab, solution)!.isSolved).toBe(true);
 });
 
 test('PUZZLE-2 puzzles are listed by their number of moves, under names that fit into a link', () => {

@@ -35,10 +35,10 @@ const CLIENT_LAYERS = [
   ['lesson'],
   ['stage'],
   ['labs'],
-  ['student', 'lobby', 'write', 'merge'],
+  ['student', 'lobby', 'write', 'merge', 'puzzles'],
 ];
 
-const PAGES = ['student', 'lobby', 'write', 'merge'];
+const PAGES = ['student', 'lobby', 'write', 'merge', 'puzzles'];
 
 /** npm packages that the core may use. They're pure, so they run anywhere. */
 const CORE_PACKAGES = [

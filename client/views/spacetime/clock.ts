@@ -19,10 +19,17 @@ export function ticksOf(layout: DiagramLayout, start: Milliseconds) {
   const step = STEPS.find((each) => each * pxPerMs >= TICK_PX) ?? hours();
   const first = Math.ceil(Math.max(0, from - start) / step);
   const isShort = step < 100 && to - start <= 1_000;
-  return Array.from({ length: Math.max(0, Math.floor((to - start) / step) - first + 1) }, (_, i) => {
+  const ticks = Array.from({ length: Math.max(0, Math.floor((to - start) / step) - first + 1) }, (_, i) => {
     const sinceMs = (first + i) * step;
     const label = isShort ? `${Number(sinceMs.toFixed(1))} ms` : clockLabel(sinceMs, step).replace('.0 s', ' s');
     return { x: layout.x(start + sinceMs), label };
+  });
+  // On an axis that draws quiet times shorter, some ticks are too close to the one before.
+  let last = -Infinity;
+  return ticks.filter(({ x }) => {
+    if (x - last < TICK_PX / 2) return false;
+    last = x;
+    return true;
   });
 }
 

@@ -3,6 +3,9 @@ import { CASH, type LabTypes } from './snapshot.ts';
 
 export default {
   goal: 'Hide fifteen euros from the inspector.',
+  setup:
+    'Two nodes have €50 each, and keep paying each other single euros. At some point, the inspector counts its own money, asks the other node for its sum, and adds the two up. The link keeps messages in order.',
+  hint: 'Euros are missed if they have left the other node before it’s counted, and reach the inspector after it has counted itself. Make that stretch of time long.',
   explanation:
     'Euros on their way are in nobody’s pocket. One late message also holds up all that follow it on the same link.',
   settings: { count: 'all at once' },

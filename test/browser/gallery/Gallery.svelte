@@ -1,6 +1,7 @@
 <script lang="ts">
   import CheckPage from '#client/lobby/CheckPage.svelte';
   import LobbyPage from '#client/lobby/LobbyPage.svelte';
+  import PuzzlesPage from '#client/puzzles/PuzzlesPage.svelte';
   import StudentPage from '#client/student/StudentPage.svelte';
   import TeacherPage from '#client/stage/TeacherPage.svelte';
   import { CHECKS } from './check-fixtures.ts';
@@ -23,7 +24,7 @@
 
   /** One page in one state, named by the address, such as #student/alone. Without a name, it lists them all. */
   const [page = '', state = ''] = decodeURIComponent(location.hash.slice(1)).split('/');
-  const FOR_CLASS = ['teacher', 'lesson', 'replay', 'traffic', 'logs', 'spacetime'];
+  const FOR_CLASS = ['teacher', 'lesson', 'replay', 'traffic', 'logs', 'spacetime', 'puzzles'];
   document.documentElement.dataset['for'] = FOR_CLASS.includes(page) ? 'class' : 'one';
 
   const PAGES = {
@@ -38,6 +39,7 @@
     lesson: LESSONS,
     'own-lesson': OWN_LESSONS,
     spacetime: SPACE_TIMES,
+    puzzles: new Set(['all', 'all-or-nothing', 'empty-handed']),
   };
   const all = Object.entries(PAGES).flatMap(([name, states]) => [...states.keys()].map((each) => `${name}/${each}`));
   const joined = STUDENTS.get('joined')!;
@@ -70,6 +72,8 @@
   />
 {:else if page === 'lobby'}
   <LobbyPage form={LOBBIES.get(state)!()} />
+{:else if page === 'puzzles'}
+  <PuzzlesPage address={{ hash: `#${state}` }} />
 {:else if page === 'check'}
   <CheckPage findings={CHECKS.get(state)!} />
 {:else if page === 'spacetime'}

@@ -170,12 +170,38 @@ const BOARD: readonly Scene[] = [
   }),
 ];
 
+/** Selects a message of a puzzle by its place in the list, and waits for the round that this move leads to. */
+export async function makeMove(page: Page, place: number, move: string): Promise<void> {
+  await page.getByRole('list', { name: 'Messages' }).getByRole('listitem').nth(place).getByRole('button').click();
+  await press(move)(page);
+  await page.locator('[aria-busy="true"]').waitFor({ state: 'detached' });
+}
+
+const PUZZLES: readonly Scene[] = [
+  ...acted('puzzles', ['all-or-nothing'], 'selected', (page) =>
+    page
+      .getByRole('button', { name: /I promise/ })
+      .first()
+      .click(),
+  ),
+  ...acted('puzzles', ['all-or-nothing'], 'stepping', async (page) => {
+    await press('Decide about one message after the other')(page);
+    await press('Leave it as it is')(page);
+  }),
+  ...acted('puzzles', ['empty-handed'], 'hint', async (page) => {
+    for (const place of [0, 1, 2]) await makeMove(page, place, 'Lose it');
+  }),
+  ...acted('puzzles', ['empty-handed'], 'solved', async (page) => {
+    for (const place of [0, 1]) await makeMove(page, place, 'Pause Ben for 3 s');
+  }),
+];
+
 /** Every state of the gallery, and the scenes that need an action. */
 export async function listScenes(page: Page, url: string): Promise<readonly Scene[]> {
   await page.goto(url);
   const states = await page.locator('[data-states]').getAttribute('data-states');
   const plain = JSON.parse(states ?? '[]') as string[];
-  return [...plain.map((state) => ({ name: state, state })), ...ACTED, ...NETWORK, ...BOARD];
+  return [...plain.map((state) => ({ name: state, state })), ...ACTED, ...NETWORK, ...BOARD, ...PUZZLES];
 }
 
 /** Shows a scene in a page that has the gallery open, and waits until nothing moves. */
@@ -183,6 +209,7 @@ export async function openScene(page: Page, scene: Scene): Promise<void> {
   await page.evaluate((state) => globalThis.showInGallery(state), scene.state);
   await page.locator('main').first().waitFor({ timeout: 20_000 });
   await page.getByText('Fetching my links').waitFor({ state: 'detached' });
+  await page.locator('[aria-busy="true"]').waitFor({ state: 'detached' });
   await scene.act?.(page);
   await page.waitForFunction(() => !document.querySelector('[data-watched="false"]'));
   await page.evaluate(async () => {

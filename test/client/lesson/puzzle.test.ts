@@ -1,0 +1,88 @@
+import { expect, test } from 'vitest';
+import { Attempt } from '#client/lesson/attempt.svelte.ts';
+import { sentenceOf } from '#client/lesson/move-texts.ts';
+import { linesOf, scaleOf } from '#client/lesson/puzzle-layout.ts';
+import { storySoFar } from '#client/lesson/story-so-far.ts';
+import { labNamed } from '#src/labs/contents.ts';
+import { PUZZLES } from '#src/labs/puzzles.ts';
+import { playPuzzle } from '#src/simulator/puzzle.ts';
+
+async function attemptAt(name: string): Promise<Attempt> {
+  const listed = PUZZLES.get(name)!;
+  const [{ default: puzzle }, lab] = [await listed.load(), (await labNamed(listed.lab))!];
+  const attempt = new Attempt((moves) => Promise.resolve(playPuzzle(puzzle, lab, moves)), listed.moves);
+  await attempt.begin();
+  return attempt;
+}
+
+const movesOf = ({ round }: Attempt) =>
+  round!.moves.map((move) =>
+    sentenceOf(
+      move,
+      round!.messages.find(({ number }) => number === move.message)!,
+    ),
+  );
+
+test('PUZZLE-3 a move stays with its message when an earlier move gives that another number', async () => {
+  const attempt = await attemptAt('late-but-in-time');
+  await attempt.make({ message: 12, does: 'delay' });
+  await attempt.make({ message: 6, does: 'delay' });
+  expect(movesOf(attempt)).toEqual(['‘begin’ from Cleo to Ada is late.', '‘the rumour’ from Cleo to Ada is late.']);
+  expect(attempt.round).toMatchObject({ isSolved: true, moves: [{ message: 6 }, { message: 18 }] });
+
+  await attempt.undo(attempt.round!.moves[0]!);
+  expect(attempt).toMatchObject({ dropped: 0, round: { isSolved: false, moves: [{ message: 12 }] } });
+});
+
+test('PUZZLE-3 a move is taken back if its message is no longer sent', async () => {
+  const attempt = await attemptAt('two-generals');
+  await attempt.make({ message: 2, does: 'delay' });
+  await attempt.make({ message: 0, does: 'lose' });
+  expect(movesOf(attempt)).toEqual(['‘message 1’ from Ada to Ben is lost.']);
+  expect(attempt.dropped).toBe(1);
+});
+
+test('PUZZLE-4 the hint comes after two failures, and a move on the way to a solution is none', async () => {
+  const attempt = await attemptAt('empty-handed');
+  await attempt.make({ message: 0, does: 'lose' });
+  await attempt.make({ message: 1, does: 'lose' });
+  // That has been counted already.
+  await attempt.begin();
+  await attempt.make({ message: 0, does: 'delay' });
+  expect(attempt.deservesHint).toBe(false);
+  await attempt.undo(attempt.round!.moves[0]!);
+  expect(attempt.deservesHint).toBe(true);
+});
+
+test('whoever is the network decides about one message after the other, and can go back', async () => {
+  const attempt = await attemptAt('two-generals');
+  await attempt.beginStepping();
+  expect(attempt.chosen).toBe(0);
+  attempt.step(1);
+  await attempt.make({ message: 1, does: 'delay' });
+  expect(attempt).toMatchObject({ chosen: 2, isStepping: true, round: { moves: [{ message: 1 }] } });
+
+  const soFar = storySoFar(attempt.round!.story, 2);
+  expect(soFar.arrows.map(({ number }) => number)).toEqual([0, 1, 2]);
+  expect(soFar.rows[0]!.states).toMatchObject([{ to: soFar.arrows[2]!.sentAt }]);
+  expect([soFar.moments.length, storySoFar(soFar, 0).moments.length]).toEqual([1, 0]);
+
+  // Back, and the other way.
+  attempt.step(-1);
+  await attempt.undo(attempt.round!.moves[0]!);
+  expect(attempt).toMatchObject({ chosen: 1, round: { moves: [] } });
+  for (let i = 0; i < 3; i++) attempt.step(1);
+  expect(attempt).toMatchObject({ chosen: null, isStepping: false });
+});
+
+test('PUZZLE-5 in two-phase commit, the votes have room, and the retries of ten seconds take one line', async () => {
+  const { story, messages } = (await attemptAt('all-or-nothing')).round!;
+  const decidedAt = messages.find(({ says }) => says === 'pay')!.sentAt;
+  expect(decidedAt / story.lastsMs).toBeLessThan(0.2);
+  expect(scaleOf(story, messages)(decidedAt)).toBeGreaterThan(0.4);
+
+  const lines = linesOf(messages, () => false);
+  expect(lines.flat()).toEqual(messages);
+  expect(Math.max(...lines.map(({ length }) => length))).toBeGreaterThan(15);
+  expect(linesOf(messages, (number) => number === 25)).toContainEqual([messages[25]]);
+});
