@@ -1,3 +1,4 @@
+import { sumOf } from '#src/labs/lab.ts';
 import type { StoryView } from '#src/room/story.ts';
 import type { PuzzleMessage } from '#src/simulator/puzzle.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
@@ -7,11 +8,11 @@ import type { Milliseconds } from '#src/vocabulary.ts';
 /** It isn't worth hiding fewer messages than this behind a button. */
 const MIN_FOLDED = 4;
 
-/** Waits up to about this length are drawn to scale. */
-const SHORT_MS: Milliseconds = 10;
 /** If there are more than a few messages, the time before a repeat is drawn this much narrower. */
-const REPEAT_SHARE = 0.25;
+const REPEAT_SHARE = 0.15;
 const FEW_MESSAGES = 12;
+/** What comes last gets this share of the width on top, so that there is room to write how the nodes have ended. */
+const END_SHARE = 0.1;
 
 /** The numbers of messages that say what an earlier one has said, between the same nodes and with the same fate. */
 function repeatsIn(messages: readonly PuzzleMessage[]): ReadonlySet<number> {
@@ -41,20 +42,22 @@ export function linesOf(
 
 /**
  * How far along the picture a time is, from 0 to 1. On an even axis, ten seconds of waiting would squeeze all
- * messages before them into a heap. So the width of a wait only grows with the logarithm of its length.
+ * messages before them into a heap. So the width of a wait only grows with the square root of its length.
  */
 export function scaleOf(
-  { arrows, lastsMs }: StoryView,
+  { rows, arrows, lastsMs }: StoryView,
   messages: readonly PuzzleMessage[],
 ): (at: Milliseconds) => number {
   const repeats = messages.length > FEW_MESSAGES ? repeatsIn(messages) : new Set();
   const timesOf = (some: typeof arrows) => some.flatMap(({ sentAt, arrivesAt }) => [sentAt, arrivesAt ?? sentAt]);
-  const news = new Set([lastsMs, ...timesOf(arrows.filter(({ number }) => !repeats.has(number!)))]);
-  const times = [...new Set([0, lastsMs, ...timesOf(arrows)])].sort((a, b) => a - b);
+  const endings = rows.flatMap(({ states }) => states.at(-1)?.from ?? []);
+  const news = new Set([...endings, ...timesOf(arrows.filter(({ number }) => !repeats.has(number!)))]);
+  const times = [...new Set([0, lastsMs, ...endings, ...timesOf(arrows)])].sort((a, b) => a - b);
   const waits = times.slice(1).map((to, i) => {
     const from = times[i]!;
-    return { from, to, width: Math.log1p((to - from) / SHORT_MS) * (news.has(to) ? 1 : REPEAT_SHARE) };
+    return { from, to, width: Math.sqrt(to - from) * (news.has(to) ? 1 : REPEAT_SHARE) };
   });
+  waits.at(-1)!.width += END_SHARE * sumOf(waits.map(({ width }) => width));
   const widthUntil = (at: Milliseconds) =>
     waits.reduce((sum, { from, to, width }) => sum + width * Math.min(1, Math.max(0, (at - from) / (to - from))), 0);
   const whole = widthUntil(lastsMs);

@@ -13,6 +13,7 @@ export default {
   seed: 3,
   isSolved: ([[, watcher]]) => watcher.reported.alarms === undefined,
   result: ([[, watcher]]) => `False alarms: ${watcher.reported.alarms ?? 0}.`,
+  shows: (_id, { alarms }) => (alarms ? `false alarms: ${alarms}` : null),
   solution: [
     { message: 12, does: 'delay' },
     { message: 27, does: 'delay' },

@@ -79,7 +79,7 @@ test('PUZZLE-5 in two-phase commit, the votes have room, and the retries of ten 
   const { story, messages } = (await attemptAt('all-or-nothing')).round!;
   const decidedAt = messages.find(({ says }) => says === 'pay')!.sentAt;
   expect(decidedAt / story.lastsMs).toBeLessThan(0.2);
-  expect(scaleOf(story, messages)(decidedAt)).toBeGreaterThan(0.4);
+  expect(scaleOf(story, messages)(decidedAt)).toBeGreaterThan(1 / 3);
 
   const lines = linesOf(messages, () => false);
   expect(lines.flat()).toEqual(messages);
