@@ -23,7 +23,7 @@ export type Puzzle<T extends LabTypes> = Goal<T> & {
   /** How a round ended, if the lab's own sentence says nothing about the goal. */
   readonly result?: (groups: Groups<T>, nameOf: (id: NodeId) => string) => string;
   /** What is written on a node's line, if not the same as in the lab's story. */
-  readonly shows?: Story<T>['shows'];
+  readonly shows?: NonNullable<Story<T>['shows']>;
   /** Nobody needs fewer moves than this. */
   readonly solution: readonly MessageAction[];
 };
