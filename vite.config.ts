@@ -58,6 +58,7 @@ const DOCUMENTS = [
   'merge.html',
   'plan.html',
   'learn.html',
+  'puzzles.html',
 ];
 
 /** simple-peer brings Node's streams and buffers along, which every phone would load. It gets small files of ours. */

@@ -153,6 +153,7 @@ const DOCUMENTS: readonly (readonly [RegExp, string])[] = [
   [/^\/merge\/?$/, '/merge.html'],
   [/^\/plan\/?$/, '/plan.html'],
   [/^\/learn\/?$/, '/learn.html'],
+  [/^\/puzzles\/?$/, '/puzzles.html'],
   [/^\/write\/[a-z-]{1,40}\/?$/, '/write.html'],
   [/^\/r\/[\w-]{1,32}\/?$/, '/student.html'],
   [/^\/r\/[\w-]{1,32}\/teach\/?$/, '/teacher.html'],

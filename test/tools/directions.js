@@ -36,11 +36,11 @@ const CLIENT_LAYERS = [
   ['plan'],
   ['stage'],
   ['labs'],
-  ['student', 'lobby', 'write', 'merge'],
+  ['student', 'lobby', 'write', 'merge', 'puzzles'],
   ['learn'],
 ];
 
-const PAGES = ['student', 'lobby', 'write', 'merge'];
+const PAGES = ['student', 'lobby', 'write', 'merge', 'puzzles'];
 
 /** npm packages that the core may use. They're pure, so they run anywhere. */
 const CORE_PACKAGES = [
