@@ -1,5 +1,6 @@
 <script lang="ts">
   import { PUZZLES } from '#src/labs/puzzles.ts';
+  import { WITHOUT_MESSAGES } from '#src/labs/without-messages.ts';
   import type { LessonView } from '../session/snapshots.ts';
   import Button from '../ui/Button.svelte';
   import Puzzle from './Puzzle.svelte';
@@ -11,9 +12,18 @@
   let breaksIt = $state(false);
 </script>
 
-{#if lesson.recorded && asksWhatIf}
-  <RoundAgain lab={lesson.name} recorded={lesson.recorded} headline={lesson.result} />
-{:else if lesson.recorded}
+{#if WITHOUT_MESSAGES.has(lesson.name)}
+  <p class="dim">{WITHOUT_MESSAGES.get(lesson.name)}</p>
+{:else if asksWhatIf}
+  {@const { settings, names, outcome, recorded } = lesson}
+  <!-- Marks would give the puzzle below away. -->
+  <RoundAgain
+    lab={lesson.name}
+    played={{ settings, names, outcome, recorded }}
+    headline={lesson.result}
+    hasMarks={!breaksIt}
+  />
+{:else}
   <p><Button onclick={() => (asksWhatIf = true)}>What if …?</Button></p>
 {/if}
 {#if breaksIt}

@@ -1,7 +1,8 @@
 <script lang="ts">
   import { onMount, type Snippet, untrack } from 'svelte';
   import { fade } from 'svelte/transition';
-  import type { RecordedRound } from '#src/simulator/recorded-round.ts';
+  import { WITHOUT_MESSAGES } from '#src/labs/without-messages.ts';
+  import type { ClassRound } from '#src/simulator/round-to-change.ts';
   import type { RoundResult } from '../session/snapshots.ts';
   import { usualOutcomes } from '../session/simulator.ts';
   import Button from '../ui/Button.svelte';
@@ -18,13 +19,13 @@
     lesson: RoundResult;
     /** False in a file, where nothing can be pressed or looked up. */
     isLive?: boolean;
-    /** For playing the round again with changes. Null if the simulator can't repeat it. */
-    recorded?: RecordedRound | null;
+    /** A team's round, for playing it again with changes. */
+    roundOf?: (team: number | undefined) => ClassRound;
     /** A picture of the lab's own for the team whose story is told. It takes the place of the timeline. */
     picture?: Snippet<[team: number]> | undefined;
     children?: Snippet;
   }
-  const { lesson, isLive = true, recorded = null, picture, children }: Props = $props();
+  const { lesson, isLive = true, roundOf, picture, children }: Props = $props();
   const { concept } = $derived(lesson);
 
   /** Lessons that were saved earlier have no teams. */
@@ -52,7 +53,8 @@
   let wantsTimeline = $state(false);
   /** Whether the class changes this round, instead of looking at its story. */
   let asksWhatIf = $state(false);
-  const canAsk = $derived(recorded !== null && told === endings[0]);
+  const whyNot = $derived(WITHOUT_MESSAGES.get(lesson.name));
+  const canAsk = $derived(roundOf !== undefined && whyNot === undefined);
   /** The headline comes first, so that a page with a large class stays responsive. */
   let isDrawn = $state(untrack(() => !isLive));
   onMount(() => {
@@ -144,8 +146,10 @@
       </div>
     {/if}
   </header>
-  {#if canAsk && recorded && asksWhatIf}
-    <RoundAgain lab={lesson.name} {recorded} headline={result} />
+  {#if canAsk && roundOf && asksWhatIf}
+    {#key `${lesson.round} ${told?.team}`}
+      <RoundAgain lab={lesson.name} played={roundOf(told?.team)} headline={result} />
+    {/key}
   {:else if timeline && (wantsTimeline || !hasPicture)}
     {#if isDrawn}{#key `${plays} ${asked}`}<StoryPicture story={timeline} />{/key}{/if}
   {:else if picture}
@@ -175,6 +179,7 @@
         >{concept.source ? `. See also ${concept.source}.` : ''}
       </p>
     {/if}
+    {#if isLive && whyNot}<p class="small dim">{whyNot}</p>{/if}
   </footer>
   {@render children?.()}
 </article>

@@ -1,6 +1,8 @@
 <script lang="ts">
   import type { StoryView } from '#src/room/story.ts';
   import { ticksOf } from '../views/spacetime/clock.ts';
+  import Diamond from './Diamond.svelte';
+  import type { Mark } from './marks.svelte.ts';
   import { layoutOf, MARK } from './story-layout.ts';
 
   /** Why it happened: a row for each node, time from left to right, and captions for the key moments. */
@@ -8,12 +10,14 @@
     story: StoryView;
     /** Called with the index of a moment when somebody selects it. */
     onchoose?: (moment: number) => void;
-    /** The number of the message that is marked. */
+    /** The number of the message that is selected. */
     chosen?: number | null;
+    /** The messages that change the ending, by their numbers. */
+    marks?: ReadonlyMap<number, Mark> | undefined;
     /** Called with a message's number when somebody selects its arrow. */
     onmessage?: (message: number) => void;
   }
-  const { story, onchoose, chosen = null, onmessage }: Props = $props();
+  const { story, onchoose, chosen = null, marks, onmessage }: Props = $props();
 
   let width = $state(1_000);
   let height = $state(400);
@@ -21,6 +25,9 @@
   const viewBox = $derived(`0 0 ${width} ${height}`);
   const { half, captions, isNarrow } = $derived(layout);
   const first = $derived(captions[0]!.at.x);
+
+  /** Where an arrow has its mark, as a share of its length. Its middle is taken by its label. */
+  const MARKED_AT = 0.25;
 
   /** In every picture, orange is what went wrong, and grey what a node hasn't got. Other colours tell values apart. */
   const WRONG = /\b(dead|lost|overwritten|red|stuck)$|−/;
@@ -94,6 +101,11 @@
           <path d={line} />
           <path class="tip" d={tip} />
         </g>
+      {/each}
+      {#each layout.arrows as { number, begin, end }, i (i)}
+        {@const mark = number === undefined ? undefined : marks?.get(number)}
+        {@const at = { x: begin.x + MARKED_AT * (end.x - begin.x), y: begin.y + MARKED_AT * (end.y - begin.y) }}
+        {#if mark}<Diamond {mark} {at} />{/if}
       {/each}
       {#each layout.messageNames as { x, y, says, color }, i (i)}
         <text class="says" style:color {x} y={y + 5}>{says}</text>

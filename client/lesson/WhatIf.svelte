@@ -5,14 +5,19 @@
   import type { WhatIf } from '#src/simulator/what-if.ts';
   import Button from '../ui/Button.svelte';
   import { alignStories } from './align-stories.ts';
+  import Diamond from './Diamond.svelte';
+  import { Marks } from './marks.svelte.ts';
+  import MarksLegend from './MarksLegend.svelte';
   import StoryPicture from './StoryPicture.svelte';
-  import type { PlayAgain } from '../session/simulator.ts';
+  import type { PlayAgain, ResultWith } from '../session/simulator.ts';
   import { storySoFar } from './story-so-far.ts';
-  import { Experiment } from './what-if.svelte.ts';
+  import { Experiment, type Way } from './what-if.svelte.ts';
 
   /** What if that message had been lost? Both endings, one above the other. */
   interface Props {
     play: PlayAgain;
+    /** Plays the round in the background. With it, the messages that change the ending are marked. */
+    tryChanges?: ((signal: AbortSignal) => ResultWith) | null;
     /** The faults that the round begins with. */
     changes?: readonly MessageAction[] | undefined;
     /** The result that the page already shows. */
@@ -20,11 +25,18 @@
     /** A goal to reach with few changes. */
     puzzle?: AnyPuzzle | null;
   }
-  const { play, changes = [], headline = null, puzzle = null }: Props = $props();
+  const { play, tryChanges = null, changes = [], headline = null, puzzle = null }: Props = $props();
 
   const experiment = untrack(() => new Experiment(play));
   void untrack(() => experiment.begin(changes));
   const { round, other, chosen, message, ways, nodeWays, isBusy } = $derived(experiment);
+  const hasMarks = $derived(tryChanges !== null);
+  const marks = $derived(round && hasMarks ? untrack(() => new Marks(experiment)) : null);
+  $effect(() => {
+    const search = marks;
+    untrack(() => void search?.search(tryChanges!));
+    return () => search?.stop();
+  });
   const isStepping = $derived(experiment.isStepping && message !== null);
   const stories = $derived.by(() => {
     if (round === null) return null;
@@ -66,6 +78,17 @@
   const moves = (count: number) => (count === 1 ? 'one move' : `${count} moves`);
 </script>
 
+{#snippet wayButton(way: Way, mark: 'message' | 'node')}
+  {@const changesEnding = marks?.changesEnding(chosen!, way)}
+  <Button
+    disabled={isBusy}
+    title={changesEnding ? 'This changes the ending' : null}
+    onclick={() => void experiment.change(way)}
+    >{#if changesEnding}<Diamond {mark} />{/if}
+    {way.says}</Button
+  >
+{/snippet}
+
 {#if round && stories}
   <section class="stack" aria-label={puzzle ? 'Puzzle' : 'What if?'}>
     {#if puzzle}
@@ -79,8 +102,14 @@
     {:else if headline === null}<h2>What if …?</h2>{/if}
     {#if headline !== round.told.result && !isStepping}<p class="end">{endOf(round.told.result)}</p>{/if}
     <div class="picture">
-      <StoryPicture story={stories[0]} {chosen} onmessage={(number) => experiment.choose(number)} />
+      <StoryPicture
+        story={stories[0]}
+        {chosen}
+        marks={marks?.byMessage}
+        onmessage={(number) => experiment.choose(number)}
+      />
     </div>
+    {#if marks}<MarksLegend {marks} {chosen} onchoose={(number) => experiment.choose(number)} />{/if}
     {#if isStepping}
       <div class="ways" role="group" aria-label="What happens to it?">
         {#each decisionsOn(message!) as { says, fault } (says)}
@@ -99,11 +128,13 @@
         <Button look="plain" aria-label="The next message" onclick={() => experiment.step(1)}>→</Button>
         {#if message}
           <p role="status">What if ‘{message.type}’ from {message.from} to {message.to}</p>
-          {#each ways as way (way.says)}
-            <Button disabled={isBusy} onclick={() => void experiment.change(way)}>{way.says}</Button>
-          {/each}
+          {#each ways as way (way.says)}{@render wayButton(way, 'message')}{/each}
         {:else}
-          <p class="dim">Select an arrow. What if that message had been lost, or had arrived?</p>
+          <p class="dim">
+            Select an arrow. What if that message {round.told.isStream
+              ? 'had come later'
+              : 'had been lost, or had arrived'}?
+          </p>
         {/if}
         {#if round.changes.length > 0}
           <Button look="plain" disabled={isBusy} onclick={() => void experiment.begin()}>Start again</Button>
@@ -120,9 +151,7 @@
     {#if message && !isStepping}
       <div class="ways">
         <p>or if, right after that,</p>
-        {#each nodeWays as way (way.says)}
-          <Button disabled={isBusy} onclick={() => void experiment.change(way)}>{way.says}</Button>
-        {/each}
+        {#each nodeWays as way (way.says)}{@render wayButton(way, 'node')}{/each}
       </div>
     {/if}
     {#if puzzle && solved && !isStepping}

@@ -52,8 +52,10 @@ export class Experiment {
 
   /** What else could have happened to the selected message. */
   get ways(): readonly Way[] {
-    if (this.message === null) return [];
-    const { number: message, lost } = this.message;
+    return this.message ? this.waysOf(this.message) : [];
+  }
+
+  waysOf({ number: message, lost }: WhatIf['messages'][number]): readonly Way[] {
     const changed = this.round!.changes.find((fault) => fault.message === message);
     const undone = changed ? [{ says: UNDONE[changed.does], fault: null }] : [];
     const others: readonly Way[] = lost
@@ -63,13 +65,16 @@ export class Experiment {
           { says: 'had come later', fault: { message, does: 'delay' } },
           { says: 'had come twice', fault: { message, does: 'repeat' } },
         ];
-    return [...undone, ...others.filter(({ says }) => says !== undone[0]?.says)];
+    const isPossible = ({ fault }: Way) => lost || !this.round!.told.isStream || fault?.does === 'delay';
+    return [...undone, ...others.filter(isPossible).filter(({ says }) => says !== undone[0]?.says)];
   }
 
   /** What could have happened to its sender and its receiver right after it. */
   get nodeWays(): readonly Way[] {
-    if (this.message === null) return [];
-    const { number: message, from, to, lost } = this.message;
+    return this.message ? this.nodeWaysOf(this.message) : [];
+  }
+
+  nodeWaysOf({ number: message, from, to, lost }: WhatIf['messages'][number]): readonly Way[] {
     const ends = [['sender', from] as const, ...(lost ? [] : [['receiver', to] as const])];
     return ends.flatMap(([node, name]) => [
       { says: `${name} had reloaded`, fault: { message, does: 'reload', node } as const },
@@ -95,12 +100,16 @@ export class Experiment {
     if (next !== undefined) this.choose(next);
   }
 
-  async change({ fault }: Way): Promise<void> {
+  /** The round's changes, if that message had gone this way. */
+  changesWith(number: number, { fault }: Way): readonly MessageAction[] {
+    const others = this.round!.changes.filter(({ message }) => message !== number);
+    return fault === null ? others : [...others, fault];
+  }
+
+  async change(way: Way): Promise<void> {
     const { round, chosen } = this;
     if (round === null || chosen === null) return;
-    const others = round.changes.filter(({ message }) => message !== chosen);
-    const changes = fault === null ? others : [...others, fault];
-    const other = await this.play(changes, round.changes);
+    const other = await this.play(this.changesWith(chosen, way), round.changes);
     if (this.round === round && this.chosen === chosen) this.other = other;
   }
 

@@ -105,6 +105,7 @@ export const whatIfSchema = v.object({
   result: v.nullable(v.string()),
   outcome: v.nullable(v.string()),
   story: v.nullable(storySchema),
+  isStream: v.exactOptional(v.boolean()),
   messages: v.array(messageSchema),
 });
 

@@ -7,17 +7,20 @@ import type { Outcomes } from '#src/simulator/lab-proof.ts';
 import { runOf } from '#src/simulator/models/run.ts';
 import type { PlayedPuzzle } from '#src/simulator/puzzle.ts';
 import type { RecordedRound } from '#src/simulator/recorded-round.ts';
+import type { ClassRound, RoundToChange } from '#src/simulator/round-to-change.ts';
 import type { MessageAction } from '#src/labs/action.ts';
-import type { WhatIf } from '#src/simulator/what-if.ts';
+import type { SimulatedRound, WhatIf } from '#src/simulator/what-if.ts';
 import { storyOfRun } from '#src/simulator/models/story.ts';
 import { recordingOf } from '#src/simulator/recording.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 
-export type Task = { readonly id: number } & (RunRequest | OutcomesRequest | WhatIfRequest | PuzzleRequest);
+export type Request =
+  RunRequest | OutcomesRequest | RoundRequest | RepeatRequest | WhatIfRequest | ResultRequest | PuzzleRequest;
+export type Task = { readonly id: number } & Request;
 
 /** A run of `pick-your-model`. */
-export interface RunRequest {
+interface RunRequest {
   readonly assumed: Assumptions;
   readonly run: number;
   /** What to return: how the run ends, the story of what went wrong, or a recording that begins at `recordedAt`. */
@@ -31,16 +34,34 @@ export interface OutcomesRequest {
   readonly nodes: number;
 }
 
-/** A round that a class has played, with other messages lost than in reality. */
-export interface WhatIfRequest {
+/** Whether the simulator can repeat a class's round. */
+interface RepeatRequest {
   readonly lab: string;
   readonly recorded: RecordedRound;
+}
+
+/** Finds the round that ‘What if?’ begins with. */
+interface RoundRequest {
+  readonly lab: string;
+  readonly played: ClassRound;
+}
+
+/** Only the result of a round. */
+interface ResultRequest {
+  readonly lab: string;
+  readonly resultOf: SimulatedRound;
+}
+
+/** A round with other messages lost than before. */
+interface WhatIfRequest {
+  readonly lab: string;
+  readonly round: SimulatedRound;
   readonly changes: readonly MessageAction[];
   /** The changes of the round to compare this one with. */
   readonly before: readonly MessageAction[] | null;
 }
 
-export interface PuzzleRequest extends Pick<WhatIfRequest, 'changes' | 'before'> {
+interface PuzzleRequest extends Pick<WhatIfRequest, 'changes' | 'before'> {
   readonly puzzleOf: string;
 }
 
@@ -53,9 +74,25 @@ async function playPuzzle({ puzzleOf, changes, before }: PuzzleRequest): Promise
   return lab && puzzle ? simulator.playPuzzle(puzzle.default, lab, changes, before) : null;
 }
 
-async function playAgain({ lab: name, recorded, changes, before }: WhatIfRequest): Promise<WhatIf | null> {
-  const [lab, { repeat }] = await Promise.all([labNamed(name), import('#src/simulator/what-if.ts')]);
-  return lab && repeat(lab, recorded, changes, before ?? []);
+async function canRepeat({ lab: name, recorded }: RepeatRequest): Promise<boolean> {
+  const [lab, { repetitionOf }] = await Promise.all([labNamed(name), import('#src/simulator/what-if.ts')]);
+  return lab !== null && repetitionOf(lab, recorded) !== null;
+}
+
+async function findRound({ lab: name, played }: RoundRequest): Promise<RoundToChange | null> {
+  const [lab, { roundToChange }] = await Promise.all([labNamed(name), import('#src/simulator/round-to-change.ts')]);
+  return lab && roundToChange(lab, played);
+}
+
+async function playAgain({ lab: name, round, changes, before }: WhatIfRequest): Promise<WhatIf | null> {
+  const [lab, { whatIf }] = await Promise.all([labNamed(name), import('#src/simulator/what-if.ts')]);
+  const compared = before === null && changes.length === 0 ? undefined : { ...round, changes: before ?? [] };
+  return lab && whatIf(lab, { ...round, changes }, compared);
+}
+
+async function playForResult({ lab: name, resultOf: round }: ResultRequest): Promise<Pick<WhatIf, 'result'> | null> {
+  const [lab, simulator] = await Promise.all([labNamed(name), import('#src/simulator/what-if.ts')]);
+  return lab && { result: simulator.resultOf(lab, round) };
 }
 
 const MAX_ROUNDS = 100;
@@ -85,7 +122,10 @@ self.addEventListener('message', ({ data }: MessageEvent<Task>) => {
   const { id } = data;
   const send = (result: unknown) => self.postMessage({ id, result });
   if ('puzzleOf' in data) void playPuzzle(data).then(send, () => send(null));
-  else if ('recorded' in data) void playAgain(data).then(send, () => send(null));
+  else if ('recorded' in data) void canRepeat(data).then(send, () => send(false));
+  else if ('played' in data) void findRound(data).then(send, () => send(null));
+  else if ('round' in data) void playAgain(data).then(send, () => send(null));
+  else if ('resultOf' in data) void playForResult(data).then(send, () => send(null));
   else if ('lab' in data) void outcomesOf(data).then(send, () => send(null));
   else send(resultOf(data));
 });

@@ -5,8 +5,9 @@ import type { Milliseconds } from '#src/vocabulary.ts';
 import { trueTime } from '../platform/true-time.ts';
 import type { RecordedRound } from '#src/simulator/recorded-round.ts';
 import type { MessageAction } from '#src/labs/action.ts';
-import type { WhatIf } from '#src/simulator/what-if.ts';
-import type { WhatIfRequest, OutcomesRequest, PuzzleRequest, RunRequest, Task } from './simulator-worker.ts';
+import type { ClassRound, RoundToChange } from '#src/simulator/round-to-change.ts';
+import type { SimulatedRound, WhatIf } from '#src/simulator/what-if.ts';
+import type { OutcomesRequest, Request, Task } from './simulator-worker.ts';
 
 /** The page's simulator, in a worker. Simulated students share it. */
 
@@ -17,9 +18,44 @@ interface PendingTask {
   readonly onEnd: (result: never) => void;
 }
 
-const pendingTasks = new Map<number, PendingTask>();
-let worker: Worker | null = null;
-let lastTaskId = 0;
+/** One worker, which does one task after the other. It starts with the first of them. */
+class SimulatorWorker {
+  readonly #pendingTasks = new Map<number, PendingTask>();
+  #worker: Worker | null = null;
+  #lastTaskId = 0;
+
+  ask(request: Request, onEnd: PendingTask['onEnd']): void {
+    const task = { id: ++this.#lastTaskId, ...request };
+    this.#pendingTasks.set(task.id, { task, onEnd });
+    if (this.#worker === null) this.#start();
+    else this.#worker.postMessage(task);
+  }
+
+  /** Tasks that haven't ended yet never do. */
+  stop(): void {
+    this.#worker?.terminate();
+    this.#worker = null;
+    this.#pendingTasks.clear();
+  }
+
+  #start(): void {
+    const worker = new Worker(new URL('./simulator-worker.ts', import.meta.url), { type: 'module' });
+    this.#worker = worker;
+    worker.onmessage = ({ data: { id, result } }: MessageEvent<{ id: number; result: unknown }>) => {
+      const pending = this.#pendingTasks.get(id);
+      this.#pendingTasks.delete(id);
+      pending?.onEnd(result as never);
+    };
+    worker.onerror = () => {
+      worker.terminate();
+      setTimeout(() => this.#worker === worker && this.#start(), FETCH_AGAIN_MS);
+    };
+    for (const { task } of this.#pendingTasks.values()) worker.postMessage(task);
+  }
+}
+
+const shared = new SimulatorWorker();
+const ask = shared.ask.bind(shared);
 
 export function simulate(assumed: Assumptions, run: number, onEnd: (ending: Ending) => void): void {
   ask({ assumed, run, wants: 'ending' }, onEnd);
@@ -47,35 +83,28 @@ export type PlayAgain = (
   before: readonly MessageAction[] | null,
 ) => Promise<PlayedAgain | null>;
 
-/** Null if the simulator can't repeat the round. */
+export const canRepeat = (lab: string, recorded: RecordedRound): Promise<boolean> =>
+  new Promise((resolve) => ask({ lab, recorded }, resolve));
+
+export const roundToChange = (lab: string, played: ClassRound): Promise<RoundToChange | null> =>
+  new Promise((resolve) => ask({ lab, played }, resolve));
+
 export const playAgain =
-  (lab: string, recorded: RecordedRound): PlayAgain =>
+  (lab: string, round: SimulatedRound): PlayAgain =>
   (changes, before) =>
-    new Promise((resolve) => ask({ lab, recorded, changes, before }, resolve));
+    new Promise((resolve) => ask({ lab, round, changes, before }, resolve));
+
+/** Null if the simulator has failed. */
+export type ResultWith = (changes: readonly MessageAction[]) => Promise<Pick<WhatIf, 'result'> | null>;
+
+/** Plays in a worker of its own, so that no click has to wait for it. The signal ends that worker. */
+export function playInBackground(lab: string, round: SimulatedRound, signal: AbortSignal): ResultWith {
+  const worker = new SimulatorWorker();
+  signal.addEventListener('abort', () => worker.stop());
+  return (changes) => new Promise((resolve) => worker.ask({ lab, resultOf: { ...round, changes } }, resolve));
+}
 
 export const playPuzzle =
   (puzzleOf: string): PlayAgain =>
   (changes, before) =>
     new Promise((resolve) => ask({ puzzleOf, changes, before }, resolve));
-
-function ask(request: RunRequest | OutcomesRequest | WhatIfRequest | PuzzleRequest, onEnd: PendingTask['onEnd']): void {
-  const task = { id: ++lastTaskId, ...request };
-  pendingTasks.set(task.id, { task, onEnd });
-  if (worker === null) start();
-  else worker.postMessage(task);
-}
-
-function start(): void {
-  const newWorker = new Worker(new URL('./simulator-worker.ts', import.meta.url), { type: 'module' });
-  worker = newWorker;
-  newWorker.onmessage = ({ data: { id, result } }: MessageEvent<{ id: number; result: unknown }>) => {
-    const pending = pendingTasks.get(id);
-    pendingTasks.delete(id);
-    pending?.onEnd(result as never);
-  };
-  newWorker.onerror = () => {
-    newWorker.terminate();
-    setTimeout(start, FETCH_AGAIN_MS);
-  };
-  for (const { task } of pendingTasks.values()) newWorker.postMessage(task);
-}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import Result from '../lesson/Result.svelte';
   import TableView from '../lesson/Table.svelte';
+  import { classRoundOf } from '../session/class-round.ts';
   import type { ClassSnapshot } from '../session/class-view.svelte.ts';
   import type { TeacherLessonView } from '../session/snapshots.ts';
   import Fetched from '../ui/Fetched.svelte';
@@ -48,7 +49,7 @@
     </ol>
   </section>
 {:else}
-  <Result {lesson} recorded={lesson.recorded} picture={lesson.shares ? boards : undefined}>
+  <Result {lesson} roundOf={(team) => classRoundOf(lesson, team)} picture={lesson.shares ? boards : undefined}>
     {#if lesson.table}
       <details>
         <summary>All algorithms, under all assumptions</summary>

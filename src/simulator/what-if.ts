@@ -2,12 +2,12 @@ import type { AnyLab, AnyLabTypes, Groups, Message, Past } from '../labs/lab.ts'
 import { drawnIn } from '../labs/story.ts';
 import type { StoryView } from '../room/story.ts';
 import { changeStory, type Reading, readingsOf } from './change-story.ts';
-import { type Conditions, playRound } from './lab-round.ts';
+import { type Conditions, type PlayedRound, playRound } from './lab-round.ts';
 import type { RecordedRound } from './recorded-round.ts';
 import type { MessageAction } from '../labs/action.ts';
 
 export interface SimulatedRound extends Partial<
-  Pick<Conditions, 'loss' | 'actions' | 'hasPlayedBefore' | 'isUneven' | 'playsOn'>
+  Pick<Conditions, 'loss' | 'actions' | 'hasPlayedBefore' | 'isUneven' | 'playsOn' | 'isBrief' | 'names'>
 > {
   readonly settings: object;
   readonly nodes: number;
@@ -24,6 +24,8 @@ export interface WhatIf {
   /** The answer that the round shows. Null if it never ended. */
   readonly outcome: string | null;
   readonly story: StoryView | null;
+  /** Whether its messages take the stream, which loses and repeats nothing. */
+  readonly isStream?: boolean;
   /** In the order in which they left. */
   readonly messages: readonly {
     readonly number: number;
@@ -42,30 +44,50 @@ export function whatIf(lab: AnyLab, round: SimulatedRound, before?: SimulatedRou
   return play(lab, round, before?.changes ?? round.changes.filter(isNoFault), known ?? null).told;
 }
 
-/**
- * @param before the changes of the round to compare it with
- * @returns null if the simulator can't repeat this round: even without changes, its result is another one
- */
-export function repeat(
+/** Only the lab's sentence about the round, which is quicker than `whatIf`. Null if the round never ended. */
+export function resultOf(lab: AnyLab, round: SimulatedRound): string | null {
+  const ended = groupsAtEnd(playRound(lab, round.settings, round.seed, conditionsOf(lab, round)));
+  return ended && lab.result(ended, round.settings);
+}
+
+/** A class's round in the simulator. Null if it can't be repeated: even without changes, its result is another one. */
+export function repetitionOf(
   lab: AnyLab,
   recorded: RecordedRound,
-  changes: readonly MessageAction[],
-  before: readonly MessageAction[] = [],
-): WhatIf | null {
-  const { settings, groups } = recorded;
-  const roundWith = (some: readonly MessageAction[]): SimulatedRound => ({
-    settings,
-    nodes: groups.flat().length,
-    seed: 0,
-    changes: some,
-    recorded,
-  });
-  const unchanged = play(lab, roundWith([]), [], null);
-  if (unchanged.told.result !== recorded.result) return null;
-  if (changes.length + before.length === 0) return unchanged.told;
-  const { readings } = before.length === 0 ? unchanged : play(lab, roundWith(before), before, []);
-  return play(lab, roundWith(changes), before, readings).told;
+): { readonly round: SimulatedRound; readonly told: WhatIf } | null {
+  for (const attempt of [recorded, withPunctualTimers(recorded)]) {
+    const { settings, groups } = attempt;
+    const round = { settings, nodes: groups.flat().length, seed: 0, changes: [], recorded: attempt };
+    const told = whatIf(lab, round);
+    if (told.result === recorded.result) return { round, told };
+  }
+  return null;
 }
+
+/**
+ * A recording only shows that a node woke if it had been quiet before. In a lab with many messages, a timer that was on
+ * time can therefore be mistaken for a later one.
+ */
+function withPunctualTimers(recorded: RecordedRound): RecordedRound {
+  const nodes = Object.entries(recorded.nodes).map(([id, node]) => [id, { ...node, wokeMs: [] }]);
+  return { ...recorded, nodes: Object.fromEntries(nodes) };
+}
+
+function conditionsOf(
+  lab: AnyLab,
+  { changes, settings: _settings, seed: _seed, ...given }: SimulatedRound,
+): Conditions {
+  return {
+    // Brief rounds repeat a few runs of the simulator, and the class has seen others.
+    isBrief: !(given.recorded && lab.uses?.simulator),
+    ...given,
+    notesLost: 0,
+    actions: [...(given.actions ?? []), ...changes],
+  };
+}
+
+const groupsAtEnd = ({ stuckAt, groups }: PlayedRound) =>
+  stuckAt === null && groups.length > 0 ? (groups as Groups<AnyLabTypes>) : null;
 
 /**
  * @param others the changes of the round that it's compared with
@@ -73,10 +95,11 @@ export function repeat(
  */
 function play(
   lab: AnyLab,
-  { settings, seed, changes, recorded, ...given }: SimulatedRound,
+  round: SimulatedRound,
   others: readonly MessageAction[],
   known: readonly Reading[] | null,
 ): { readonly told: WhatIf; readonly readings: readonly Reading[] } {
+  const { settings, seed, changes } = round;
   const isIn = (all: readonly MessageAction[], one: MessageAction) =>
     all.some((each) => JSON.stringify(each) === JSON.stringify(one));
   const isUndone = (one: MessageAction) => !isIn(changes, one);
@@ -101,21 +124,14 @@ function play(
       return changeStory(group, past, readings, change, known, shows);
     },
   };
-  const conditions = {
-    ...given,
-    notesLost: 0,
-    tellsStory: true,
-    actions: [...(given.actions ?? []), ...changes],
-    // Brief rounds repeat a few runs of the simulator, and the class has seen others.
-    isBrief: !(recorded && lab.uses?.simulator),
-    ...(recorded && { recorded }),
-  };
-  const { stuckAt, groups, story, messages, nameOf } = playRound(telling, settings, seed, conditions);
-  const ended = stuckAt === null && groups.length > 0 ? (groups as Groups<AnyLabTypes>) : null;
+  const played = playRound(telling, settings, seed, { ...conditionsOf(lab, round), tellsStory: true });
+  const { story, messages, nameOf } = played;
+  const ended = groupsAtEnd(played);
   const told = {
     result: ended && lab.result(ended, settings),
     outcome: ended && lab.outcome(ended, settings),
     story: typeof story === 'string' ? null : story,
+    isStream: lab.protocol.lane === 'stream',
     messages: messages.map(({ number, from, to, type, lost }) => ({
       number,
       type,

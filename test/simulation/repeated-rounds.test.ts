@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { LABS } from '#src/labs/contents.ts';
 import { startingSettings } from '#src/labs/lab.ts';
-import { repeat } from '#src/simulator/what-if.ts';
+import { WITHOUT_MESSAGES } from '#src/labs/without-messages.ts';
+import { roundToChange } from '#src/simulator/round-to-change.ts';
+import { repetitionOf, whatIf } from '#src/simulator/what-if.ts';
 import { recordRound } from '../support/record-round.ts';
 
 const ROUNDS = 10;
@@ -13,7 +15,23 @@ test.each(LABS)('WHATIF-6 most rounds of $name can be repeated', async ({ load }
   const rounds = Object.values({ 'As it is': {}, ...lab.variants });
   const repeated = Array.from({ length: ROUNDS }, (_, seed) => {
     const settings = { ...startingSettings(lab), ...rounds[seed % rounds.length] };
-    return repeat(lab, recordRound(lab, settings, seed)!, []);
+    return repetitionOf(lab, recordRound(lab, settings, seed)!);
   });
   expect(repeated.filter((one) => one !== null).length).toBeGreaterThanOrEqual(MIN_REPEATED);
+});
+
+const WITH_MESSAGES = LABS.filter(({ name }) => !WITHOUT_MESSAGES.has(name));
+
+test.each(WITH_MESSAGES)('WHATIF-9 every variant of $name has a simulated round to change', async ({ load }) => {
+  const { default: lab } = await load();
+  for (const variant of [{}, ...Object.values(lab.variants)]) {
+    const settings = { ...startingSettings(lab), ...variant };
+    const names = Array.from({ length: 7 }, (_, place) => `Student ${place}`);
+    const found = roundToChange(lab, { settings, names, outcome: null, recorded: null });
+    expect(found, JSON.stringify(variant)).toMatchObject({ isSimulated: true, round: { settings } });
+    const { result, story } = whatIf(lab, found!.round);
+    expect(result).not.toBeNull();
+    expect(story!.arrows.filter(({ number }) => number !== undefined)).not.toEqual([]);
+    expect(names).toEqual(expect.arrayContaining(story!.rows.map(({ name }) => name)));
+  }
 });

@@ -4,28 +4,34 @@ import didItArrive from '#src/labs/did-it-arrive/lab.ts';
 import inspector from '#src/labs/fool-the-inspector/lab.ts';
 import howLong from '#src/labs/how-long/lab.ts';
 import { type AnyLab, startingSettings } from '#src/labs/lab.ts';
-import { repeat } from '#src/simulator/what-if.ts';
+import { repetitionOf, whatIf } from '#src/simulator/what-if.ts';
 import { recordRound } from '../support/record-round.ts';
 
 test('WHATIF-6 a recorded round ends in the same way again, and one message changes it', () => {
   const recorded = recordRound(didItArrive, { ...startingSettings(didItArrive), loss: 0.5 }, 1)!;
-  const again = repeat(didItArrive, JSON.parse(JSON.stringify(recorded)), [])!;
+  const { round, told: again } = repetitionOf(didItArrive, JSON.parse(JSON.stringify(recorded)))!;
   expect(again.result).toBe(recorded.result);
   expect(again.messages[0]!.from).toMatch('Student ');
   const endings = again.messages.map(
-    ({ number, lost }) => repeat(didItArrive, recorded, [{ message: number, does: lost ? 'deliver' : 'lose' }])!.result,
+    ({ number, lost }) =>
+      whatIf(didItArrive, { ...round, changes: [{ message: number, does: lost ? 'deliver' : 'lose' }] }).result,
   );
   expect(new Set(endings).size).toBeGreaterThan(1);
 });
 
 test.for<AnyLab>([howLong, inspector])('WHATIF-6 $name can be repeated although its timers were late', (lab) => {
   const recorded = recordRound(lab, startingSettings(lab), 1, {}, (event) => ({ ...event, at: 1.005 * event.at }))!;
-  expect(repeat(lab, recorded, [])?.result).toBe(recorded.result);
+  expect(repetitionOf(lab, recorded)?.told.result).toBe(recorded.result);
+});
+
+test('WHATIF-6 a round with many messages can be repeated although its recording hides when timers fired', () => {
+  const recorded = recordRound(inspector, startingSettings(inspector), 0)!;
+  expect(repetitionOf(inspector, recorded)?.told.result).toBe(recorded.result);
 });
 
 test('WHATIF-6 a round that would end in another way can’t be repeated', () => {
   const recorded = recordRound(didItArrive, startingSettings(didItArrive), 1)!;
-  expect(repeat(didItArrive, { ...recorded, result: 'The shop sold 40.' }, [])).toBeNull();
+  expect(repetitionOf(didItArrive, { ...recorded, result: 'The shop sold 40.' })).toBeNull();
 });
 
 test.each([

@@ -1,4 +1,5 @@
 import { LABS } from '#src/labs/contents.ts';
+import { WITHOUT_MESSAGES } from '#src/labs/without-messages.ts';
 import { shuffled } from '#src/runtime/shuffled.ts';
 import type { MessageAction } from '#src/labs/action.ts';
 import type { WhatIf } from '#src/simulator/what-if.ts';
@@ -16,10 +17,7 @@ const MAX_TRIED = 60;
 /** Long rounds take long to repeat. */
 const TRIED_MS = 10_000;
 
-/** Its messages are those of the class’s store, which no round contains. */
-const WITHOUT_MESSAGES = 'one-lock-for-all';
-
-type Told = Pick<WhatIf, 'result' | 'messages'> | null;
+type Told = (Pick<WhatIf, 'result' | 'messages'> & { readonly isSimulated: boolean }) | null;
 
 /** A class plays each lab, and the simulator repeats the round. Then one message after the other is lost, or arrives. */
 export const whatIf: Soak = async ({ trials, first, tell }) => {
@@ -30,24 +28,36 @@ export const whatIf: Soak = async ({ trials, first, tell }) => {
     await teacher.classmates(CLASSMATES);
     await teacher.watches(TABS + CLASSMATES);
     const ask = (changes: readonly MessageAction[]) => teacher.callConsole('whatIf', [changes]) as Promise<Told>;
-    const found = { rounds: 0, repeated: 0, changed: 0 };
+    const found = { rounds: 0, offered: 0, repeated: 0, changed: 0 };
     for (let trial = 0; trial < trials; trial++)
       for (const { name } of LABS.slice(first)) {
         const { result } = await playLab(teacher, students, name);
         const again = await ask([]);
-        if (again?.messages.length === 0 || name === WITHOUT_MESSAGES) tell(`${name}: no messages`);
+        if (WITHOUT_MESSAGES.has(name)) tell(`${name}: no messages`);
         else {
           found.rounds += 1;
-          if (again?.result === result) found.repeated += 1;
+          const buttons = [teacher.page, ...students.map(({ page }) => page)].map((page) =>
+            page
+              .getByRole('button', { name: 'What if …?' })
+              .waitFor()
+              .then(
+                () => true,
+                () => false,
+              ),
+          );
+          if (again !== null && (await Promise.all(buttons)).every(Boolean)) found.offered += 1;
+          const isRepeated = again?.isSimulated === false && again.result === result;
+          if (isRepeated) found.repeated += 1;
           const other = again && (await otherEnding(again, ask));
           if (other) found.changed += 1;
-          tell(`${name}: ${again === null ? 'NOT REPEATED' : (other ?? 'NO OTHER ENDING')}`);
+          tell(`${name}: ${isRepeated ? '' : 'NOT REPEATED, '}${other ?? 'NO OTHER ENDING'}`);
         }
         await teacher.callConsole('close', []);
       }
     const without = (count: number) => 100 * (1 - count / found.rounds);
     return [
       told('rounds', found.rounds),
+      { figure: 'rounds without ‘What if?’ on some page', value: without(found.offered), unit: '%', atMost: 0 },
       { figure: 'rounds that can’t be repeated', value: without(found.repeated), unit: '%', atMost: 10 },
       told('rounds that no message changes', without(found.changed), '%'),
     ];

@@ -116,7 +116,11 @@ export class TabLesson {
     const { nameOf } = this.#tab;
     // The server only sends a student the ending of their own team.
     const [ending = lesson] = lesson.endings;
+    const team = lesson.endings[0] && lesson.groups[lesson.endings[0].team];
     const recorded = lesson.recorded as RecordedRound | null;
+    const isRecorded = !team || recorded?.groups.flat().includes(self);
+    // A student who watches teams reads the typical one's result, and isn't told which team that is.
+    const players = team ?? (lab?.groups ? lesson.groups.flat() : (lesson.groups[0] ?? []));
     return {
       ...lesson.question,
       self,
@@ -148,7 +152,9 @@ export class TabLesson {
       outcome: ending.outcome,
       broken: ending.broken,
       story: ending.story,
-      recorded: recorded?.groups.flat().includes(self) ? recorded : null,
+      settings,
+      names: phase === 'result' ? players.map(nameOf) : [],
+      recorded: isRecorded ? recorded : null,
       concept: phase === 'result' ? (lab?.concept(settings) ?? null) : null,
       why: phase === 'result' ? (lab?.explanation ?? null) : null,
       ownCode: this.#ownCode,

@@ -14,7 +14,8 @@ import { assertChanges } from '#src/simulator/changes.ts';
 import type { MessageAction } from '#src/labs/action.ts';
 import type { Json, NodeId } from '#src/vocabulary.ts';
 import type { Refusal } from '#src/wire/signaling-messages.ts';
-import { playAgain } from '../simulator.ts';
+import { classRoundOf } from '../class-round.ts';
+import { playAgain, roundToChange } from '../simulator.ts';
 import { majorityVerdicts } from '../beliefs.ts';
 import { help } from '../student/console.ts';
 import type { LessonLead } from './lesson-lead.ts';
@@ -87,8 +88,11 @@ function consoleOf(observer: Observer, leading: Promise<LessonLead>) {
         assertChanges(changes);
         const lead = await leading;
         const recorded = await lead.recorded();
-        const replayed = recorded && (await playAgain(lead.view()!.name, recorded)(changes, null));
-        return replayed && { result: replayed.result, messages: replayed.messages };
+        const view = lead.view();
+        if (view?.phase !== 'result') return null;
+        const found = await roundToChange(view.name, classRoundOf({ ...view, recorded }));
+        const replayed = found && (await playAgain(view.name, found.round)(changes, null));
+        return replayed && { result: replayed.result, messages: replayed.messages, isSimulated: found.isSimulated };
       },
       lesson: async () => {
         const view = (await leading).view();

@@ -346,13 +346,12 @@ export class LessonLead {
     return this.#lesson.recorded as RecordedRound | null;
   }
 
-  /** Offers ‘What if?’ for this round, but only if the simulator, repeating it unchanged, reaches the same outcome. */
+  /** Lets ‘What if?’ use this very round, but only if the simulator, repeating it unchanged, reaches the same outcome. */
   async #offerWhatIf(lab: AnyLab, round: Lesson): Promise<void> {
     const recorded = recordedRound(lab, round, this.#observer.collector.traceIndex, trueTime(), this.#names());
     if (recorded === null || JSON.stringify(recorded).length > MAX_RECORDED) return;
-    const { playAgain } = await import('../simulator.ts');
-    const repeated = await playAgain(lab.name, recorded)([], null);
-    if (!repeated?.story) return;
+    const { canRepeat } = await import('../simulator.ts');
+    if (!(await canRepeat(lab.name, recorded))) return;
     await this.#shared.supplement(
       { recorded: recorded as unknown as Json },
       ({ number, phase }) => number === round.number && phase === 'result',

@@ -114,6 +114,8 @@ const asked: LessonView = {
   right: [],
   outcome: null,
   story: null,
+  settings: generals.settings,
+  names: nodes.map(({ name }) => name),
   recorded: null,
   concept: null,
   ownCode: null,

@@ -1,0 +1,33 @@
+<script lang="ts">
+  import type { Mark } from './marks.svelte.ts';
+
+  /** The mark of whatever changes the ending: in a line of text, or at a point of a picture. */
+  const { mark = 'message', at }: { mark?: Mark; at?: { readonly x: number; readonly y: number } } = $props();
+
+  const SHAPE = 'm0 -8l8 8l-8 8l-8 -8z';
+</script>
+
+{#if at}
+  <g><path class={['diamond', mark]} d="M{at.x} {at.y}{SHAPE}" /></g>
+{:else}
+  <svg viewBox="-10 -10 20 20" aria-hidden="true"><path class={['diamond', mark]} d="M0 0{SHAPE}" /></svg>
+{/if}
+
+<style>
+  svg {
+    display: inline-block;
+    width: 1em;
+    height: 1em;
+    vertical-align: -0.125em;
+  }
+
+  path {
+    fill: var(--accent);
+    stroke: var(--accent);
+    stroke-width: 2;
+  }
+
+  .node {
+    fill: var(--surface);
+  }
+</style>
