@@ -17,12 +17,14 @@
 {:else if asksWhatIf}
   {@const { settings, names, outcome, recorded } = lesson}
   <!-- Marks would give the puzzle below away. -->
-  <RoundAgain
-    lab={lesson.name}
-    played={{ settings, names, outcome, recorded }}
-    headline={lesson.result}
-    hasMarks={!breaksIt}
-  />
+  {#key lesson.round}
+    <RoundAgain
+      lab={lesson.name}
+      played={{ settings, names, outcome, recorded }}
+      headline={lesson.result}
+      hasMarks={!breaksIt}
+    />
+  {/key}
 {:else}
   <p><Button onclick={() => (asksWhatIf = true)}>What if …?</Button></p>
 {/if}

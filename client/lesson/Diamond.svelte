@@ -8,7 +8,7 @@
 </script>
 
 {#if at}
-  <g><path class={['diamond', mark]} d="M{at.x} {at.y}{SHAPE}" /></g>
+  <path class={['diamond', mark]} d="M{at.x} {at.y}{SHAPE}" />
 {:else}
   <svg viewBox="-10 -10 20 20" aria-hidden="true"><path class={['diamond', mark]} d="M0 0{SHAPE}" /></svg>
 {/if}

@@ -17,16 +17,6 @@
 </script>
 
 <div class="legend" role="group" aria-label="Messages that change the ending">
-  {#if marks.strongest}
-    <div class="jumps">
-      <Button look="plain" aria-label="The marked message before" onclick={() => jump(-1)}
-        >← <Diamond mark={marks.strongest} /></Button
-      >
-      <Button look="plain" aria-label="The next marked message" onclick={() => jump(1)}
-        ><Diamond mark={marks.strongest} /> →</Button
-      >
-    </div>
-  {/if}
   <p>
     {#if kinds.includes('message')}<span><Diamond /> A change to this message changes the ending.</span>{/if}
     {#if kinds.includes('node')}
@@ -42,6 +32,16 @@
       {/if}
     </span>
   </p>
+  {#if marks.strongest}
+    <div class="jumps">
+      <Button look="plain" aria-label="The marked message before" onclick={() => jump(-1)}
+        >← <Diamond mark={marks.strongest} /></Button
+      >
+      <Button look="plain" aria-label="The next marked message" onclick={() => jump(1)}
+        ><Diamond mark={marks.strongest} /> →</Button
+      >
+    </div>
+  {/if}
   {#if marks.isSearching}
     <div class="jumps">
       <progress value={marks.tried} max={marks.total} aria-label="Changes tried so far"></progress>
@@ -65,7 +65,6 @@
 
   p {
     display: flex;
-    flex: 1 1 16rem;
     flex-wrap: wrap;
     gap: 0 var(--gap-4);
   }

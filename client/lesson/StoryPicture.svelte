@@ -26,8 +26,19 @@
   const { half, captions, isNarrow } = $derived(layout);
   const first = $derived(captions[0]!.at.x);
 
-  /** Where an arrow has its mark, as a share of its length. Its middle is taken by its label. */
-  const MARKED_AT = 0.25;
+  /** How far along its arrow a mark is, in pixels: before the label, and before the next row. */
+  const MARKED_AFTER = 18;
+  /** Arrows that begin together have their marks at one place, so the stronger ones are drawn last. */
+  const diamonds = $derived(
+    layout.arrows
+      .flatMap(({ number, begin, end }) => {
+        const mark = number === undefined ? undefined : marks?.get(number);
+        const share = Math.min(0.4, MARKED_AFTER / Math.hypot(end.x - begin.x, end.y - begin.y));
+        const at = { x: begin.x + share * (end.x - begin.x), y: begin.y + share * (end.y - begin.y) };
+        return mark ? { mark, at } : [];
+      })
+      .sort((a, b) => Number(a.mark === 'message') - Number(b.mark === 'message')),
+  );
 
   /** In every picture, orange is what went wrong, and grey what a node hasn't got. Other colours tell values apart. */
   const WRONG = /\b(dead|lost|overwritten|red|stuck)$|−/;
@@ -102,11 +113,6 @@
           <path class="tip" d={tip} />
         </g>
       {/each}
-      {#each layout.arrows as { number, begin, end }, i (i)}
-        {@const mark = number === undefined ? undefined : marks?.get(number)}
-        {@const at = { x: begin.x + MARKED_AT * (end.x - begin.x), y: begin.y + MARKED_AT * (end.y - begin.y) }}
-        {#if mark}<Diamond {mark} {at} />{/if}
-      {/each}
       {#each layout.messageNames as { x, y, says, color }, i (i)}
         <text class="says" style:color {x} y={y + 5}>{says}</text>
       {/each}
@@ -144,6 +150,7 @@
           {/if}
         {/each}
       {/each}
+      {#each diamonds as { mark, at }, i (i)}<Diamond {mark} {at} />{/each}
       {#each captions as { number, at } (number)}
         <g class="late" style:--when={when(at.x)}>
           <circle class="moment" cx={at.x} cy={at.y} r={MARK} />

@@ -55,7 +55,7 @@ test('WHATIF-8 a class that is too large or too small, or has unknown settings, 
     roundToChange(twoGenerals, { ...PLAYED, settings: { messages: 1e9 }, names: Array(size).fill('Otter') })!.round;
   expect([roundOf(0).nodes, roundOf(160).nodes]).toEqual([2, 24]);
   expect(roundOf(2).settings).toEqual(startingSettings(twoGenerals));
-  const [{ from, to }] = whatIf(twoGenerals, roundOf(2)).messages as [{ from: string; to: string }];
+  const { from, to } = whatIf(twoGenerals, roundOf(2)).messages[0]!;
   expect(from).not.toBe(to);
 });
 

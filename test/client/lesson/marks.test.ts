@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { Marks } from '#client/lesson/marks.svelte.ts';
+import { type Mark, Marks } from '#client/lesson/marks.svelte.ts';
 import { Experiment } from '#client/lesson/what-if.svelte.ts';
 import type { ResultWith } from '#client/session/simulator.ts';
 import { AT_A_NODE, type MessageAction, ON_THE_WAY } from '#src/labs/action.ts';
@@ -29,14 +29,14 @@ test.each([
   await marks.search(() => resultWith);
 
   const matters = (change: MessageAction) => play([change]).result !== experiment.round!.told.result;
-  const expected = experiment.drawn.flatMap((message) => {
-    if (ON_THE_WAY.some((does) => matters({ message, does }))) return [[message, 'message'] as const];
+  const expected = experiment.drawn.flatMap((message): [number, Mark][] => {
+    if (ON_THE_WAY.some((does) => matters({ message, does }))) return [[message, 'message']];
     const atEnds = AT_A_NODE.flatMap((does) =>
       (['sender', 'receiver'] as const).map((node) => ({ message, does, node })),
     );
-    return atEnds.some(matters) ? [[message, 'node'] as const] : [];
+    return atEnds.some(matters) ? [[message, 'node']] : [];
   });
-  expect(marks.byMessage).toEqual(new Map<number, string>(expected));
+  expect(marks.byMessage).toEqual(new Map(expected));
   expect([...new Set(marks.byMessage.values())].sort()).toEqual(kinds);
   expect([marks.isSearching, marks.tried]).toEqual([false, marks.total]);
 });
