@@ -4,17 +4,17 @@
   import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
   import { site } from '../route.ts';
   import Button from '../ui/Button.svelte';
+  import { crdtHelp } from './contracts.ts';
   import { CrdtBench } from './crdt-bench.svelte.ts';
   import CrdtStory from './CrdtStory.svelte';
-  import { Editor } from './editor.ts';
   import Halves from './Halves.svelte';
+  import { ProjectEditor } from './project-editor.ts';
   import ProjectFile from './ProjectFile.svelte';
   import WithCode from './WithCode.svelte';
 
   const bench = new CrdtBench();
-  let editor: Editor;
   /** The number of the step that the page shows. ‘Try it’ checks all of them. */
-  let current = $state(1);
+  let current = $state(bench.everPassed.next);
   /** By the step's number. */
   const hintsShown = $state<Record<number, number>>({});
   const { checked, problem, isTrying, passed, triedCode } = $derived(bench);
@@ -23,37 +23,12 @@
   const hints = $derived(step.hints.slice(0, hintsShown[current] ?? 0));
   const isOld = $derived(triedCode !== null && triedCode !== bench.code);
 
-  const mountEditor = (host: HTMLElement) => {
-    editor = new Editor(
-      host,
-      (text) => bench.write(text),
-      () => void attempt(),
-    );
-    editor.open(bench.code, CRDT_FILE, 0);
-    Object.assign(window, { netsplit: { write: { source, try: tryIt } } });
-    return () => editor.destroy();
-  };
+  const help = crdtHelp();
+  const editor = new ProjectEditor({ file: CRDT_FILE, help, bench, ontried: markLine, verdict });
 
-  /** `netsplit.write.source` in the console, as on the other pages where students write. */
-  const source = (code?: string): string => {
-    if (code !== undefined) open(code);
-    return bench.code;
-  };
-  const tryIt = async () => {
-    await attempt();
+  function verdict() {
     const findings = [...checked].flatMap(([step, { finding }]) => (finding ? { ...finding, step } : []));
     return { passed, broken: findings[0] ?? null, problem };
-  };
-
-  function open(code: string): void {
-    bench.write(code);
-    editor.open(code, CRDT_FILE, 0);
-  }
-
-  async function attempt(): Promise<void> {
-    editor.show(null, null);
-    await bench.try();
-    markLine();
   }
 
   function markLine(): void {
@@ -65,7 +40,7 @@
   function turnTo(number: number): void {
     current = number;
     const from = bench.code.search(new RegExp(`^export const ${step.type}\\b`, 'm'));
-    if (from >= 0) editor.open(bench.code, CRDT_FILE, from);
+    if (from >= 0) editor.scrollTo(from);
     markLine();
   }
 
@@ -79,11 +54,11 @@
 <svelte:head><title>Build a CRDT · Netsplit</title></svelte:head>
 
 {#snippet files()}
-  <ProjectFile name={CRDT_FILE} code={bench.code} label="A file with your CRDTs" onopen={open} />
+  <ProjectFile name={CRDT_FILE} code={bench.code} label="A file with your CRDTs" onopen={editor.open} />
 {/snippet}
 
 {#snippet actions()}
-  <Button look="main" title="Ctrl+Enter" onclick={attempt} disabled={isTrying}>Try it</Button>
+  <Button look="main" title="Ctrl+Enter" onclick={editor.attempt} disabled={isTrying}>Try it</Button>
   <p role="status" class={passed === CRDT_STEPS.length && !isOld ? 'good' : 'dim'}>
     {#if isTrying}Playing stories…
     {:else if isOld}You have changed the code since.
@@ -91,8 +66,8 @@
   </p>
 {/snippet}
 
-<Halves subtitle="Build a CRDT" {files} {mountEditor} {actions}>
-  {#if triedCode === null}
+<Halves subtitle="Build a CRDT" {files} mountEditor={editor.mount} {help} {actions}>
+  {#if triedCode === null && !bench.everPassed.has(1)}
     <p>
       A CRDT is data that every node, such as a phone, may edit without asking the others, and that still ends up the
       same everywhere. The code here works on one node. Press ‘Try it’ to see what goes wrong with more, and then mend
@@ -105,6 +80,7 @@
       <button type="button" aria-pressed={current === index + 1} onclick={() => turnTo(index + 1)}>
         <b class={{ good: state === 'passed', alarm: state === 'broken' }}>{SIGNS[state] || index + 1}</b>
         {title}
+        {#if state === 'open' && bench.everPassed.has(index + 1)}<span class="small">(passed before)</span>{/if}
       </button>
     {/each}
   </div>

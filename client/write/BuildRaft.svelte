@@ -7,55 +7,30 @@
   import { site } from '../route.ts';
   import { RAFT_FILE } from '../sandbox/protocol-code.ts';
   import Button from '../ui/Button.svelte';
-  import { Editor } from './editor.ts';
+  import { raftHelp } from './contracts.ts';
   import Halves from './Halves.svelte';
+  import { ProjectEditor } from './project-editor.ts';
   import ProjectFile from './ProjectFile.svelte';
   import { PROJECT, RaftBench } from './raft-bench.svelte.ts';
 
   const bench = new RaftBench();
   /** The failed run that the student explores with ‘What if?’. Null until they ask. */
   let whatIfFailure = $state.raw<RaftBench['broken']>(null);
-  let editor: Editor;
 
   const { steps, broken, problem, isTrying } = $derived(bench);
   const passed = $derived(steps.filter((step) => step.passed).length);
-  const currentStep = $derived(broken ? broken.step : Math.min(passed + 1, STEPS.length));
+  const currentStep = $derived(
+    !bench.wasTried ? bench.everPassed.next : broken ? broken.step : Math.min(passed + 1, STEPS.length),
+  );
 
-  const mountEditor = (host: HTMLElement) => {
-    editor = new Editor(
-      host,
-      (text) => bench.write(text),
-      () => void attempt(),
-    );
-    editor.open(bench.code, RAFT_FILE, 0);
-    Object.assign(window, { netsplit: { write: { source, try: tryIt } } });
-    return () => editor.destroy();
-  };
-
-  /** `netsplit.write.source` in the console, as on the other pages where students write. */
-  const source = (code?: string): string => {
-    if (code !== undefined) open(code);
-    return bench.code;
-  };
-  const tryIt = async () => {
-    await attempt();
-    return {
-      passed,
-      broken: bench.broken && { ...bench.broken.finding, step: bench.broken.step },
-      problem: bench.problem,
-    };
-  };
-
-  function open(code: string): void {
-    bench.write(code);
-    editor.open(code, RAFT_FILE, 0);
-  }
-
-  async function attempt(): Promise<void> {
-    editor.show(null, null);
-    await bench.try();
-    if (bench.problem?.line) editor.show(bench.problem.line, bench.problem.message);
-  }
+  const help = raftHelp();
+  const editor: ProjectEditor = new ProjectEditor({
+    file: RAFT_FILE,
+    help,
+    bench,
+    ontried: () => problem?.line && editor.show(problem.line, problem.message),
+    verdict: () => ({ passed, broken: broken && { ...broken.finding, step: broken.step }, problem }),
+  });
 
   const showLine = (fileAndLine: string | null | undefined) =>
     editor.show(Number(fileAndLine?.split(':')[1] ?? 0) || null, null);
@@ -69,25 +44,26 @@
 <svelte:head><title>Build Raft · Netsplit</title></svelte:head>
 
 {#snippet files()}
-  <ProjectFile name={RAFT_FILE} code={bench.code} label="A file with your Raft" onopen={open} />
+  <ProjectFile name={RAFT_FILE} code={bench.code} label="A file with your Raft" onopen={editor.open} />
 {/snippet}
 
 {#snippet actions()}
-  <Button look="main" title="Ctrl+Enter" onclick={attempt} disabled={isTrying}>Try it</Button>
+  <Button look="main" title="Ctrl+Enter" onclick={editor.attempt} disabled={isTrying}>Try it</Button>
   <p role="status" class={{ dim: isTrying, good: !isTrying && passed === STEPS.length }}>
     {#if isTrying}{steps.reduce((sum, { runs }) => sum + runs, 0)} runs…
     {:else if passed === STEPS.length}All four steps hold. Your class could run on this.{/if}
   </p>
 {/snippet}
 
-<Halves subtitle="Build Raft" {files} {mountEditor} {actions}>
-  <ol class="steps" class:old={!bench.isCurrent && !bench.isNew}>
+<Halves subtitle="Build Raft" {files} mountEditor={editor.mount} {help} {actions}>
+  <ol class="steps" class:old={bench.wasTried && !bench.isCurrent}>
     {#each STEPS as { title, task }, i (title)}
       <li aria-current={currentStep === i + 1 ? 'step' : undefined} class={stateOf(i)}>
         <span class="number" aria-hidden="true">{SIGNS[stateOf(i)] || i + 1}</span>
         <div>
           <b>{title}</b>
-          {#if steps[i]!.passed}<span class="small dim">{steps[i]!.runs} runs</span>{/if}
+          {#if steps[i]!.passed}<span class="small dim">{steps[i]!.runs} runs</span>
+          {:else if bench.everPassed.has(i + 1)}<span class="small dim">passed before</span>{/if}
           {#if currentStep === i + 1 && passed < STEPS.length}<p>{task}</p>{/if}
         </div>
       </li>

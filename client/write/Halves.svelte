@@ -2,16 +2,19 @@
   import type { Snippet } from 'svelte';
   import type { Attachment } from 'svelte/attachments';
   import PageHeader from '../views/PageHeader.svelte';
+  import type { EditorHelp } from './contracts.ts';
+  import Reference from './Reference.svelte';
 
-  /** The layout of a page for writing code: the editor in one half, and the test results in the other. */
+  /** The layout of a page for writing code: the editor in one half, and the contract and the test results in the other. */
   interface Props {
     subtitle: string;
     files: Snippet;
     mountEditor: Attachment<HTMLElement>;
+    help: EditorHelp;
     actions: Snippet;
     children: Snippet;
   }
-  const { subtitle, files, mountEditor, actions, children }: Props = $props();
+  const { subtitle, files, mountEditor, help, actions, children }: Props = $props();
 </script>
 
 <div class="page">
@@ -21,6 +24,7 @@
       <div class="bar">{@render files()}</div>
       <div class="editor" {@attach mountEditor}></div>
     </section>
+    <div class="contract"><Reference {help} /></div>
     <section class="found" aria-label="What happened">
       <div class="bar">{@render actions()}</div>
       {@render children()}
@@ -37,12 +41,17 @@
 
   main {
     display: grid;
-    grid-template-columns: minmax(0, 1.15fr) minmax(0, 1fr);
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1.15fr) minmax(0, 1fr);
     min-height: 0;
+  }
+
+  .contract {
+    border-bottom: 1px solid var(--line);
   }
 
   .writing {
     display: grid;
+    grid-row: span 2;
     grid-template-rows: auto minmax(0, 1fr);
     min-height: 0;
     border-right: 1px solid var(--line);
@@ -100,10 +109,11 @@
     }
 
     main {
-      grid-template: 62vh auto / minmax(0, 1fr);
+      grid-template: 62vh auto auto / minmax(0, 1fr);
     }
 
     .writing {
+      grid-row: auto;
       border-right: 0;
       border-bottom: 1px solid var(--line);
     }

@@ -12,6 +12,7 @@
   import Choice from '../ui/Choice.svelte';
   import PageNotFound from '../views/PageNotFound.svelte';
   import type { Starter } from './starters.ts';
+  import { labHelp } from './contracts.ts';
   import { Editor } from './editor.ts';
   import Halves from './Halves.svelte';
   import { isBroken, RUNS, Workbench } from './workbench.svelte.ts';
@@ -20,6 +21,8 @@
   const props: { lab: string } = $props();
   const lab = untrack(() => LABS.find(({ name }) => name === props.lab));
   const bench = lab && new Workbench(lab.name);
+
+  const help = labHelp(() => bench!.files.map((name) => bench!.code[name]!));
 
   const STARTERS: readonly (readonly [Starter, name: string, description: string])[] = [
     ['built-in', 'The lab’s own protocol', 'Change it. Can you break it, or make it better?'],
@@ -43,6 +46,7 @@
   const mountEditor = (host: HTMLElement) => {
     editor = new Editor(
       host,
+      help,
       (text) => bench!.write(file, text),
       () => void tryIt(),
     );
@@ -151,7 +155,7 @@
       <p class="dim" role="status">{trial.done} of {trial.runs} classes…</p>
     {/if}
   {/snippet}
-  <Halves subtitle="Write it yourself: {lab.title}" {files} {mountEditor} {actions}>
+  <Halves subtitle="Write it yourself: {lab.title}" {files} {mountEditor} {help} {actions}>
     {#if !isChanged}
       <p class="small dim">This is the lab’s own protocol. Your node plays it anyway.</p>
     {/if}

@@ -1,10 +1,12 @@
 import { CRDT_FILE, CRDT_PROJECT } from '#src/projects/build-crdt/contract.ts';
 import type { CheckedStep } from '#src/projects/build-crdt/search.ts';
+import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
 import { type CrdtReport, crdtReportSchema, type TryCrdtOrder } from '../sandbox/crdt-orders.ts';
 import { ownCode, saveOwnCode } from '../sandbox/own-code.ts';
 import type { CodeProblem } from '../sandbox/protocol-code.ts';
 import { Sandbox, NO_ANSWER } from '../sandbox/sandbox.ts';
 import starter from './crdt-folder/crdt.ts?raw';
+import { PassedSteps } from './passed-steps.svelte.ts';
 
 /** The state of the page ‘Build a CRDT’: the student's code, and how it has fared in each step. */
 export class CrdtBench {
@@ -18,6 +20,7 @@ export class CrdtBench {
   isSaved = $state(true);
   /** The code that `checked` and `problem` are about. Null before the first attempt. */
   triedCode = $state<string | null>(null);
+  readonly everPassed = new PassedSteps(CRDT_PROJECT, CRDT_STEPS.length);
   private sandbox = new Sandbox();
   private lastAttempt = 0;
 
@@ -54,6 +57,7 @@ export class CrdtBench {
   private applyReport(report: CrdtReport): boolean {
     if ('problem' in report) this.problem = report.problem;
     if ('step' in report) this.checked = new Map([...this.checked, [report.step, report]]);
+    if ('step' in report && report.finding === null) this.everPassed.add(report.step);
     return !('step' in report);
   }
 

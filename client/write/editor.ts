@@ -1,10 +1,13 @@
+import { acceptCompletion, autocompletion } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
-import { javascript } from '@codemirror/lang-javascript';
+import { javascript, javascriptLanguage } from '@codemirror/lang-javascript';
 import { bracketMatching, HighlightStyle, indentOnInput, syntaxHighlighting } from '@codemirror/language';
 import { lintGutter, setDiagnostics } from '@codemirror/lint';
 import { EditorState, StateEffect, StateField } from '@codemirror/state';
 import { Decoration, drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
+import { hostCompletion } from './completion.ts';
+import type { EditorHelp } from './contracts.ts';
 
 /** CodeMirror in a shadow root, where the page's Content-Security-Policy allows its styles. */
 
@@ -31,6 +34,20 @@ const theme = EditorView.theme({
     boxShadow: 'inset 3px 0 var(--accent)',
   },
   '.cm-tooltip': { background: 'var(--raised)', color: 'var(--ink)', border: '1px solid var(--mark)' },
+  '.cm-tooltip.cm-tooltip-autocomplete > ul': { fontFamily: 'var(--font-mono)', maxWidth: 'min(24rem, 80vw)' },
+  '.cm-tooltip.cm-tooltip-autocomplete > ul > li': { padding: 'max(2px, var(--finger) / 5) 8px' },
+  '.cm-tooltip-autocomplete ul li[aria-selected]': { background: 'var(--ink)', color: 'var(--surface)' },
+  '.cm-completionLabel': { fontWeight: '700' },
+  '.cm-completionDetail': { marginLeft: '0', fontStyle: 'normal' },
+  '.cm-tooltip.cm-completionInfo': { padding: '8px 12px', whiteSpace: 'normal' },
+  '.cm-completionInfo code': { fontFamily: 'var(--font-mono)', fontSize: '0.9em' },
+  '.cm-completionInfo p': { margin: '0 0 6px' },
+  // Without room beside the list, it would cover the list. CodeMirror places it with inline styles.
+  '.cm-tooltip.cm-completionInfo:is(.cm-completionInfo-left-narrow, .cm-completionInfo-right-narrow)': {
+    inset: '100% -1px auto !important',
+    width: 'auto',
+    maxWidth: 'none !important',
+  },
 });
 
 /** Highlights the line with this number, or none. */
@@ -50,11 +67,13 @@ const highlightedLine = StateField.define({
 
 export class Editor {
   readonly #view: EditorView;
+  readonly #help: EditorHelp;
   readonly #onChange: (text: string) => void;
   readonly #onTry: () => void;
 
-  constructor(host: HTMLElement, onChange: (text: string) => void, onTry: () => void) {
+  constructor(host: HTMLElement, help: EditorHelp, onChange: (text: string) => void, onTry: () => void) {
     const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
+    this.#help = help;
     this.#onChange = onChange;
     this.#onTry = onTry;
     this.#view = new EditorView({ root, parent: root, state: this.#stateOf('') });
@@ -91,7 +110,14 @@ export class Editor {
     return EditorState.create({
       doc,
       extensions: [
-        keymap.of([{ key: 'Mod-Enter', run }, ...defaultKeymap, ...historyKeymap, indentWithTab]),
+        // Tab takes a completion if one is offered, and otherwise indents. After Escape, it leaves the editor.
+        keymap.of([
+          { key: 'Mod-Enter', run },
+          { key: 'Tab', run: acceptCompletion },
+          ...defaultKeymap,
+          ...historyKeymap,
+          indentWithTab,
+        ]),
         lineNumbers(),
         history(),
         drawSelection(),
@@ -101,6 +127,8 @@ export class Editor {
         indentOnInput(),
         bracketMatching(),
         javascript({ typescript: true }),
+        javascriptLanguage.data.of({ autocomplete: hostCompletion(this.#help.hostMembers) }),
+        autocompletion({ icons: false }),
         syntaxHighlighting(colours),
         theme,
         EditorView.lineWrapping,

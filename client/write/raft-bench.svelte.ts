@@ -13,6 +13,7 @@ import {
 } from '../sandbox/protocol-code.ts';
 import { Sandbox } from '../sandbox/sandbox.ts';
 import type { PlayAgain } from '../session/simulator.ts';
+import { PassedSteps } from './passed-steps.svelte.ts';
 
 export const PROJECT = 'build-raft';
 
@@ -38,9 +39,15 @@ export class RaftBench {
   isCurrent = $state(false);
   /** False if the browser couldn't store the code. */
   isSaved = $state(true);
+  readonly everPassed = new PassedSteps(PROJECT, STEPS.length);
   private readonly sandbox = new Sandbox();
   private whatIfSandbox: Sandbox | null = null;
-  private lastAttempt = 0;
+  private lastAttempt = $state(0);
+
+  /** Whether ‘Try it’ has been pressed since the page was loaded. */
+  get wasTried(): boolean {
+    return this.lastAttempt > 0;
+  }
 
   get isNew(): boolean {
     return this.code === beginning;
@@ -79,8 +86,11 @@ export class RaftBench {
     const change = (fields: Partial<StepState>) =>
       (this.steps = this.steps.map((state, i) => (i === step - 1 ? { ...state, ...fields } : state)));
     if (!('finding' in report)) change({ runs: report.runs });
-    else if (report.finding === null) change({ runs: report.runs, passed: true });
-    else this.broken = { step, finding: report.finding };
+    else if (report.finding !== null) this.broken = { step, finding: report.finding };
+    else {
+      change({ runs: report.runs, passed: true });
+      this.everPassed.add(step);
+    }
     return false;
   }
 

@@ -66,6 +66,18 @@ describe('a student builds a CRDT, and the class’s edits go through it', () =>
     await editor.getByText('2 of 5 steps passed.').waitFor();
   });
 
+  step('WRITE-11 after a reload, the page says which steps have passed, and goes on with the next', async () => {
+    await editor.reload();
+    const steps = editor.getByRole('group', { name: 'Steps' });
+    await steps.getByRole('button', { name: '3 Register', pressed: true }).waitFor();
+    expect(await steps.getByRole('button', { name: 'passed before' }).allInnerTexts()).toEqual([
+      expect.stringContaining('Counter'),
+      expect.stringContaining('Set'),
+    ]);
+    const kept = await editor.evaluate(() => Object.keys(localStorage).filter((key) => key.includes('project:')));
+    expect(kept.sort()).toEqual(['netsplit.done.project:build-crdt.1', 'netsplit.done.project:build-crdt.2']);
+  });
+
   step('the folder tells the same story in a terminal', async () => {
     const loading = editor.waitForEvent('download');
     await editor.getByRole('link', { name: 'Download the folder' }).click();

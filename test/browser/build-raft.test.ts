@@ -24,6 +24,30 @@ test('students build Raft in the page, or with the folder that it offers', async
   const attempt = () => page.getByRole('button', { name: 'Try it' }).click();
   const write = (code: string) => page.evaluate(`netsplit.write.source(${JSON.stringify(code)})`);
 
+  // WRITE-10 The editor completes the host's members, and explains them. So does the contract beside it.
+  const starter = await page.evaluate<string>('netsplit.write.source()');
+  const code = page.getByRole('textbox', { name: 'raft.ts' });
+  const option = (name: RegExp) => page.getByRole('option', { name });
+  await code.press('ControlOrMeta+End');
+  await code.pressSequentially('host.');
+  await option(/^persist\(some/).waitFor();
+  // A list that has only just opened ignores keys, so that nobody accepts it by accident.
+  const selected = page.getByRole('option', { selected: true });
+  await expect.poll(() => code.press('ArrowDown').then(() => selected.innerText())).not.toMatch(/^after/);
+  await code.pressSequentially('mono');
+  await page.getByText('Milliseconds. It never goes back.').waitFor();
+  await code.press('Tab');
+  expect(await page.evaluate('netsplit.write.source()')).toBe(`${starter}host.monotonic`);
+  await code.pressSequentially('; raf');
+  await option(/^raft$/).waitFor();
+  await code.press('Escape');
+  await page.getByRole('listbox').waitFor({ state: 'detached' });
+  await code.press('Escape');
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  await page.getByRole('region', { name: 'The contract' }).getByText('Asks one node once.').waitFor();
+  await write(starter);
+
   await attempt();
   await page.getByText(/^Nobody led, although nothing/).waitFor();
   await write(withBug('a vote isn’t saved'));
@@ -52,6 +76,10 @@ test('students build Raft in the page, or with the folder that it offers', async
   await page.reload();
   await page.getByRole('button', { name: 'Try it' }).waitFor();
   expect(await page.evaluate('netsplit.write.source()')).toBe(withBug('a vote isn’t saved'));
+  // WRITE-11
+  const remembered = (await steps.allInnerTexts()).slice(0, 4).map((text) => text.includes('passed before'));
+  expect(remembered).toEqual([true, true, false, false]);
+  expect(await page.locator('[aria-current=step]').innerText()).toMatch('Survive');
   const saving = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save it to hand in' }).click();
   expect(readFileSync(await (await saving).path(), 'utf8')).toBe(withBug('a vote isn’t saved'));

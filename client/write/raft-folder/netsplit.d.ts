@@ -38,14 +38,17 @@ declare module 'netsplit' {
   }
 
   export interface Host {
+    /** This node. */
     readonly self: NodeId;
     /** All nodes, this one included. */
     readonly group: readonly NodeId[];
+    /** All nodes except this one. */
     readonly others: readonly NodeId[];
     /** At least 0, and less than 1. */
     random(): number;
     /** Milliseconds. It never goes back. */
     monotonic(): number;
+    /** Calls back once, after this long. It returns a function that cancels the timer. */
     after(delayMs: number, callback: () => void): Cancel;
     /** What this node has saved, even before a crash. At first, it's {}. */
     readonly persisted: Partial<Persisted>;
@@ -76,6 +79,7 @@ declare module 'netsplit' {
     report(news: { leads?: boolean; applied?: number; command?: string }): void;
   }
 
+  /** What your function returns. `start` runs first, also after a restart. The others run when a question arrives. */
   export type Player = { start?(): void } & {
     [M in keyof Messages]?: (from: NodeId, question: Messages[M][0], answer: (answer: Messages[M][1]) => void) => void;
   };

@@ -1,0 +1,89 @@
+import { CompletionContext, type CompletionResult } from '@codemirror/autocomplete';
+import { javascript } from '@codemirror/lang-javascript';
+import { EditorState } from '@codemirror/state';
+import { expect, test } from 'vitest';
+import { DESCRIPTION_FILES, sourcesOf } from '#client/sandbox/sources.ts';
+import { hostCompletion } from '#client/write/completion.ts';
+import { crdtHelp, type EditorHelp, labHelp, raftHelp } from '#client/write/contracts.ts';
+import { LABS } from '#src/labs/contents.ts';
+
+const raft = raftHelp();
+
+/** What the editor offers at the end of this code. */
+function completionsOf({ hostMembers }: EditorHelp, doc: string): CompletionResult | null {
+  const state = EditorState.create({ doc, extensions: javascript({ typescript: true }) });
+  return hostCompletion(hostMembers)(new CompletionContext(state, doc.length, false)) as CompletionResult | null;
+}
+
+const offered = (help: EditorHelp, doc: string) => completionsOf(help, doc)?.options.map(({ label }) => label) ?? [];
+
+async function opened(lab: string) {
+  const texts = [...(await sourcesOf(lab))].flatMap(([file, text]) => (DESCRIPTION_FILES.includes(file) ? [] : text));
+  return { texts, help: labHelp(() => texts) };
+}
+
+test.each(['host.', 'this.host.', 'this.#host.', 'f(host?.', '[...host.', 'host\n  .', '`${host.'])(
+  'WRITE-10 after %j, Build Raft offers the members of its host',
+  (code) => {
+    expect(offered(raft, code).join(' ')).toBe(
+      'self group others random monotonic after persisted persist ask callUntil report',
+    );
+  },
+);
+
+test.each(['ghost.', 'other.host.', '// host.', "'host.", 'host', 'host.random.', 'host.nothing.'])(
+  'WRITE-10 after %j, it offers nothing',
+  (code) => expect(offered(raft, code)).toEqual([]),
+);
+
+test('WRITE-10 a completion replaces what has been typed, and has the signature and the comment of the contract', () => {
+  expect(completionsOf(raft, 'host.persisted.vo')).toMatchObject({
+    from: 'host.persisted.'.length,
+    options: [{ label: 'term' }, { label: 'votedFor', detail: ': NodeId | null' }, { label: 'log' }],
+  });
+  expect(raft.hostMembers([]).find(({ name }) => name === 'ask')).toMatchObject({
+    signature:
+      "ask<M extends 'vote' | 'append'>(to: NodeId, type: M, question: Messages[M][0], " +
+      'onAnswer: (answer: Messages[M][1]) => void): void',
+    doc: 'Asks one node once. Its answer may come late, or never.',
+    isMethod: true,
+  });
+});
+
+test('WRITE-10 a lab’s host only has the services that the lab uses, and no private members of them', async () => {
+  const [plain, both] = [await opened('did-it-arrive'), await opened('the-last-seat')];
+  const usual = offered(plain.help, 'host.');
+  expect(offered(both.help, 'host.').filter((name) => !usual.includes(name))).toEqual(['board', 'tree']);
+  expect(offered(both.help, 'host.tree.')).toEqual(['create', 'remove', 'look', 'watch']);
+  expect(offered(both.help, 'host.board.')).toContain('edit');
+  expect(offered(both.help, 'host.board.')).not.toContain('signOwn');
+});
+
+test.each(LABS)('WRITE-10 in $name, it offers the settings, and all that the protocol uses', async ({ name, load }) => {
+  const { texts, help } = await opened(name);
+  const { default: lab } = await load();
+  expect(offered(help, 'host.settings.').sort()).toEqual(Object.keys(lab.settings).sort());
+  const used = [...texts.join('\n').matchAll(/(?<![/\w])host\.(\w+)/g)].map(([, member]) => member);
+  expect(offered(help, 'host.')).toEqual(expect.arrayContaining(used));
+});
+
+test('WRITE-10 it follows a student’s changes to the lab’s types, even if they are circular or unfinished', () => {
+  const saved = (text: string) =>
+    offered(
+      labHelp(() => [text]),
+      'host.persisted.',
+    );
+  expect(saved('type LabTypes = { persisted: Mine }; interface Mine { votes: number }')).toEqual(['votes']);
+  expect(saved('type LabTypes = { persisted: Mine }; type Mine = Mine & Mine')).toEqual([]);
+  expect(saved('type LabTypes = { persisted: Partial<')).toEqual([]);
+});
+
+test('WRITE-10 each editor has its contract to read, the most important part first', async () => {
+  const { help: lab } = await opened('sleeping-holder');
+  const namesIn = (help: EditorHelp) => help.reference().map(({ name }) => name);
+  expect(namesIn(raft).slice(0, 3)).toEqual(['Host', 'Player', 'Messages']);
+  expect(namesIn(lab)).toEqual(expect.arrayContaining(['LabHost', 'tree', 'Player', 'LabProtocol']));
+  const [crdt] = crdtHelp().reference();
+  expect(crdt!.doc).toMatch(/^Four pure functions on plain JSON\. Every node .* or come twice\.$/);
+  expect(crdt!.members.map(({ name }) => name)).toEqual(['start', 'edit', 'merge', 'value']);
+});
