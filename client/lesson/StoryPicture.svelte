@@ -1,6 +1,8 @@
 <script lang="ts">
   import type { StoryView } from '#src/room/story.ts';
   import { ticksOf } from '../views/spacetime/clock.ts';
+  import Diamond from './Diamond.svelte';
+  import type { Mark } from './marks.svelte.ts';
   import { layoutOf, MARK } from './story-layout.ts';
 
   /** Why it happened: a row for each node, time from left to right, and captions for the key moments. */
@@ -12,12 +14,14 @@
     hasCaptions?: boolean;
     /** Called with the index of a moment when somebody selects it. */
     onchoose?: (moment: number) => void;
-    /** The number of the message that is marked. */
+    /** The number of the message that is selected. */
     chosen?: number | null;
+    /** The messages that change the ending, by their numbers. */
+    marks?: ReadonlyMap<number, Mark> | undefined;
     /** Called with a message's number when somebody selects its arrow. */
     onmessage?: (message: number) => void;
   }
-  const { story, scale, hasCaptions = true, onchoose, chosen = null, onmessage }: Props = $props();
+  const { story, scale, hasCaptions = true, onchoose, chosen = null, marks, onmessage }: Props = $props();
 
   let width = $state(1_000);
   let height = $state(400);
@@ -25,6 +29,20 @@
   const viewBox = $derived(`0 0 ${width} ${height}`);
   const { half, captions, isNarrow } = $derived(layout);
   const first = $derived(captions[0]?.at.x ?? 0);
+
+  /** How far along its arrow a mark is, in pixels: before the label, and before the next row. */
+  const MARKED_AFTER = 18;
+  /** Arrows that begin together have their marks at one place, so the stronger ones are drawn last. */
+  const diamonds = $derived(
+    layout.arrows
+      .flatMap(({ number, begin, end }) => {
+        const mark = number === undefined ? undefined : marks?.get(number);
+        const share = Math.min(0.4, MARKED_AFTER / Math.hypot(end.x - begin.x, end.y - begin.y));
+        const at = { x: begin.x + share * (end.x - begin.x), y: begin.y + share * (end.y - begin.y) };
+        return mark ? { mark, at } : [];
+      })
+      .sort((a, b) => Number(a.mark === 'message') - Number(b.mark === 'message')),
+  );
 
   /** In every picture, orange is what went wrong, and grey what a node hasn't got. Other colours tell values apart. */
   const WRONG = /\b(dead|lost|overwritten|red|stuck)$|−/;
@@ -136,6 +154,7 @@
           {/if}
         {/each}
       {/each}
+      {#each diamonds as { mark, at }, i (i)}<Diamond {mark} {at} />{/each}
       {#each captions as { number, at } (number)}
         <g class="late" style:--when={when(at.x)}>
           <circle class="moment" cx={at.x} cy={at.y} r={MARK} />

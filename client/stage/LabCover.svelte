@@ -2,6 +2,7 @@
   import { OWN_QUESTION } from '#src/room/lesson.ts';
   import Result from '../lesson/Result.svelte';
   import TableView from '../lesson/Table.svelte';
+  import { classRoundOf } from '../session/class-round.ts';
   import type { ClassSnapshot } from '../session/class-view.svelte.ts';
   import type { TeacherLessonView } from '../session/snapshots.ts';
   import Fetched from '../ui/Fetched.svelte';
@@ -52,7 +53,7 @@
     {#if isSolved}<p class="solution" role="status"><b>{lesson.result}</b> {lesson.story ?? ''}</p>{/if}
   </section>
 {:else}
-  <Result {lesson} recorded={lesson.recorded} picture={lesson.shares ? boards : undefined}>
+  <Result {lesson} roundOf={(team) => classRoundOf(lesson, team)} picture={lesson.shares ? boards : undefined}>
     {#if lesson.table}
       <details>
         <summary>All algorithms, under all assumptions</summary>
