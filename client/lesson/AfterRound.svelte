@@ -3,6 +3,7 @@
   import { WITHOUT_MESSAGES } from '#src/labs/without-messages.ts';
   import type { LessonView } from '../session/snapshots.ts';
   import Button from '../ui/Button.svelte';
+  import { isAlone } from './alone.ts';
   import LabPuzzles from './LabPuzzles.svelte';
   import RoundAgain from './RoundAgain.svelte';
 
@@ -10,6 +11,8 @@
   const { lesson }: { lesson: LessonView } = $props();
   let asksWhatIf = $state(false);
   let breaksIt = $state(false);
+  /** A learner's guide leads to the puzzle. */
+  const alone = isAlone();
 </script>
 
 {#if WITHOUT_MESSAGES.has(lesson.name)}
@@ -30,6 +33,6 @@
 {/if}
 {#if breaksIt}
   <LabPuzzles lab={lesson.name} />
-{:else if puzzlesOf(lesson.name).length > 0}
+{:else if puzzlesOf(lesson.name).length > 0 && !alone}
   <p><Button onclick={() => (breaksIt = true)}>Can you break it yourself?</Button></p>
 {/if}

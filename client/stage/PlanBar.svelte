@@ -12,7 +12,7 @@
     onsteps: () => void;
   }
   const { view, actions, onsteps }: Props = $props();
-  const { plan, at, next, isBusy } = $derived(view);
+  const { plan, at, next } = $derived(view);
   const step = $derived(plan.steps[at]);
 
   /** Closed at first, because this page is usually on the projector. */
@@ -31,12 +31,20 @@
 
   /** A click that was meant for a running round mustn't skip the result that has appeared just before it. */
   const RESULT_STAYS_MS = 800;
-  let roundEndedAt = -Infinity;
+  let wasInRound = $state(false);
   const isInRound = $derived(isRunning || next?.kind === 'stop waiting');
-  $effect(() => (isInRound ? () => void (roundEndedAt = performance.now()) : undefined));
+  $effect(() => {
+    if (isInRound) {
+      wasInRound = true;
+      return;
+    }
+    const timer = setTimeout(() => (wasInRound = false), RESULT_STAYS_MS);
+    return () => clearTimeout(timer);
+  });
+  const isBusy = $derived(view.isBusy || (wasInRound && !isInRound));
 
   async function goOn(): Promise<void> {
-    if (isBusy || next === null || performance.now() - roundEndedAt < RESULT_STAYS_MS) return;
+    if (isBusy || next === null) return;
     isConfirming = isRunning && !isConfirming;
     if (!isConfirming) problem = await actions.next();
   }

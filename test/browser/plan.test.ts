@@ -6,6 +6,7 @@ import { lessonOf } from '../support/played-lab.ts';
 import { story } from '../support/story.ts';
 import { click, guideOf, nextButton, planOf, playAlong } from '../support/taught-plan.ts';
 import { Teacher } from '../support/teacher.ts';
+import { until } from '../support/until.ts';
 
 const QUESTION = 'Is the network reliable?';
 const WHY = 'Messages get lost, and nobody is told.';
@@ -174,6 +175,7 @@ steps:
     await click(teacher, 'Two generals');
     await click(teacher, 'Show the answers');
     await click(teacher, 'Play');
+    await until(async () => (await lessonOf(teacher))?.phase === 'play', { what: 'the round' });
     await teacher.page.reload();
     await teacher.page.getByText('3 of 4').waitFor();
     // The simulated students were reloaded with the page, so the round may have lost those that it needs.
@@ -196,6 +198,7 @@ steps:
     });
     await click(teacher, 'Finish');
     await student.page.getByRole('heading', { name: 'My clocks' }).waitFor();
+    await teacher.page.getByText('is over.').waitFor();
     expect(await planOf(teacher)).toMatchObject({ at: 4, next: null });
   });
 

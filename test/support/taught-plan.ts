@@ -1,6 +1,5 @@
 import type { Page } from 'playwright-core';
 import type { Teacher } from './teacher.ts';
-import { until } from './until.ts';
 
 /** Teaches a plan as a teacher with a clicker does. */
 
@@ -18,21 +17,10 @@ export const planOf = (teacher: Teacher) => teacher.callConsole('plan', []) as P
 export const nextButton = (page: Page, label = '') =>
   page.getByRole('region', { name: 'The plan' }).getByRole('button', { name: `Next: ${label}` });
 
-/**
- * Waits until the button offers this, and presses the clicker until the plan has moved. The page ignores a press that comes
- * right after a round's end.
- */
-export async function click(teacher: Teacher, label: string): Promise<void> {
-  const { page } = teacher;
+/** Waits until the button offers this, and presses the clicker once. */
+export async function click({ page }: Teacher, label: string): Promise<void> {
   await nextButton(page, label).waitFor({ timeout: ROUND_MS });
-  const stateNow = async () => JSON.stringify(await planOf(teacher));
-  const before = await stateNow();
-  const hasMoved = async () => {
-    if ((await stateNow()) !== before) return true;
-    await page.keyboard.press('PageDown');
-    return false;
-  };
-  await until(hasMoved, { what: `the move after ‘${label}’`, everyMs: 500 });
+  await page.keyboard.press('PageDown');
 }
 
 /** On a student's or a learner's page, taps the first choice whenever there is one. @returns stops it */
