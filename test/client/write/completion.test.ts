@@ -5,7 +5,6 @@ import { expect, test } from 'vitest';
 import { DESCRIPTION_FILES, sourcesOf } from '#client/sandbox/sources.ts';
 import { hostCompletion } from '#client/write/completion.ts';
 import { crdtHelp, type EditorHelp, labHelp, raftHelp } from '#client/write/contracts.ts';
-import { LABS } from '#src/labs/contents.ts';
 
 const raft = raftHelp();
 
@@ -19,7 +18,7 @@ const offered = (help: EditorHelp, doc: string) => completionsOf(help, doc)?.opt
 
 async function opened(lab: string) {
   const texts = [...(await sourcesOf(lab))].flatMap(([file, text]) => (DESCRIPTION_FILES.includes(file) ? [] : text));
-  return { texts, help: labHelp(() => texts) };
+  return labHelp(() => texts);
 }
 
 test.each(['host.', 'this.host.', 'this.#host.', 'f(host?.', '[...host.', 'host\n  .', '`${host.'])(
@@ -52,19 +51,11 @@ test('WRITE-10 a completion replaces what has been typed, and has the signature 
 
 test('WRITE-10 a lab’s host only has the services that the lab uses, and no private members of them', async () => {
   const [plain, both] = [await opened('did-it-arrive'), await opened('the-last-seat')];
-  const usual = offered(plain.help, 'host.');
-  expect(offered(both.help, 'host.').filter((name) => !usual.includes(name))).toEqual(['board', 'tree']);
-  expect(offered(both.help, 'host.tree.')).toEqual(['create', 'remove', 'look', 'watch']);
-  expect(offered(both.help, 'host.board.')).toContain('edit');
-  expect(offered(both.help, 'host.board.')).not.toContain('signOwn');
-});
-
-test.each(LABS)('WRITE-10 in $name, it offers the settings, and all that the protocol uses', async ({ name, load }) => {
-  const { texts, help } = await opened(name);
-  const { default: lab } = await load();
-  expect(offered(help, 'host.settings.').sort()).toEqual(Object.keys(lab.settings).sort());
-  const used = [...texts.join('\n').matchAll(/(?<![/\w])host\.(\w+)/g)].map(([, member]) => member);
-  expect(offered(help, 'host.')).toEqual(expect.arrayContaining(used));
+  const usual = offered(plain, 'host.');
+  expect(offered(both, 'host.').filter((name) => !usual.includes(name))).toEqual(['board', 'tree']);
+  expect(offered(both, 'host.tree.')).toEqual(['create', 'remove', 'look', 'watch']);
+  expect(offered(both, 'host.board.')).toContain('edit');
+  expect(offered(both, 'host.board.')).not.toContain('signOwn');
 });
 
 test('WRITE-10 it follows a student’s changes to the lab’s types, even if they are circular or unfinished', () => {
@@ -79,7 +70,7 @@ test('WRITE-10 it follows a student’s changes to the lab’s types, even if th
 });
 
 test('WRITE-10 each editor has its contract to read, the most important part first', async () => {
-  const { help: lab } = await opened('sleeping-holder');
+  const lab = await opened('sleeping-holder');
   const namesIn = (help: EditorHelp) => help.reference().map(({ name }) => name);
   expect(namesIn(raft).slice(0, 3)).toEqual(['Host', 'Player', 'Messages']);
   expect(namesIn(lab)).toEqual(expect.arrayContaining(['LabHost', 'tree', 'Player', 'LabProtocol']));

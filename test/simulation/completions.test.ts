@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest';
+import { DESCRIPTION_FILES, sourcesOf } from '#client/sandbox/sources.ts';
+import { labHelp } from '#client/write/contracts.ts';
+import { LABS } from '#src/labs/contents.ts';
+
+test.each(LABS)('WRITE-10 the editor of $name offers its settings, and all that it uses', async ({ name, load }) => {
+  const texts = [...(await sourcesOf(name))].flatMap(([file, text]) => (DESCRIPTION_FILES.includes(file) ? [] : text));
+  const { hostMembers } = labHelp(() => texts);
+  const offered = (...path: string[]) => hostMembers(path).map((member) => member.name);
+  const { default: lab } = await load();
+  expect(offered('settings').sort()).toEqual(Object.keys(lab.settings).sort());
+  const used = [...texts.join('\n').matchAll(/(?<![/\w])host\.(\w+)/g)].map(([, member]) => member);
+  expect(offered()).toEqual(expect.arrayContaining(used));
+});
