@@ -52,7 +52,7 @@
       case 'heal':
         return { says: 'The class is split. Write some more: the other side does, too.', button: 'Heal the split' };
       case 'merge':
-        return { says: 'Predict the result, and merge the copies.', button: 'Merge' };
+        return { says: 'Predict the result, and press ‘Merge’.', button: onward };
       case 'step':
         if ('puzzle' in step && !learner.isStepDone) return { says: 'You are the network. Can you reach the goal?' };
         return { says: 'watch' in step ? FREE_PLAY[step.watch] : '', button: onward };

@@ -61,8 +61,7 @@ export class Learner {
     });
 
     $effect(() => {
-      const { lesson, network } = this.teacher.snapshot;
-      const isOver = lesson?.phase === 'result' || network.choices.exercise?.kind === 'merged example';
+      const isOver = this.teacher.snapshot.lesson?.phase === 'result';
       if (isOver && nextKind === 'step' && !this.isStepDone) markDone(achievementOf(this.step));
     });
 
@@ -75,9 +74,10 @@ export class Learner {
   }
 
   async next(): Promise<void> {
-    if (this.move?.kind !== 'step') return this.#try(this.teacher.plan.next());
-    // Free play has no end of its own.
-    if ('watch' in this.step) markDone(achievementOf(this.step));
+    const isExample = 'example' in this.step;
+    if (this.move?.kind !== 'step' && !isExample) return this.#try(this.teacher.plan.next());
+    // These two have no end of their own, so the learner says when they're done.
+    if ('watch' in this.step || isExample) markDone(achievementOf(this.step));
     await this.skip();
   }
 

@@ -79,12 +79,15 @@
           This is called <b>{lesson.concept.name}</b>{lesson.concept.more ? `; ${lesson.concept.more}` : ''}.
         </p>
       {/if}
-      {#if lesson.hasProtocol}<p>{lesson.why}</p>
-        <!-- Without the server, it can't be fetched. -->
-        {#await import('./AfterRound.svelte').catch(() => null) then more}{#if more}<more.default
-              {lesson}
-            />{/if}{/await}
-        <WriteLink lab={lesson.name} {server} />{/if}
+      {#if lesson.hasProtocol}
+        <p>{lesson.why}</p>
+        {#await import('./AfterRound.svelte') then { default: AfterRound }}
+          <AfterRound {lesson} />
+        {:catch}
+          <p class="dim">‘What if?’ and the puzzles couldn’t be loaded, because the server is away.</p>
+        {/await}
+        <WriteLink lab={lesson.name} {server} />
+      {/if}
     {:else}
       <div class="answers choices">
         {#each lesson.choices as { question, value, label } (label)}

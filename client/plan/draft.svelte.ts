@@ -3,7 +3,7 @@ import { PUZZLES } from '#src/labs/puzzles.ts';
 import { EXAMPLES } from '#src/merge/examples.ts';
 import { checkedPlan, MAX_STEPS, PlanProblem } from '#src/plans/check.ts';
 import type { Plan, PlanStep, StepKind } from '#src/plans/plan.ts';
-import { idFor, savePlan } from './saved-plans.ts';
+import { idFor, savedPlans, savePlan } from './saved-plans.ts';
 
 interface Row {
   /** Stays with its step when the order changes. */
@@ -24,7 +24,7 @@ export class Draft {
   storage = $state<'unchanged' | 'saved' | 'failed'>('unchanged');
   readonly plan: Plan = $derived({ title: this.title, steps: this.rows.map(({ step }) => step) });
   readonly isFull = $derived(this.rows.length >= MAX_STEPS);
-  /** A plan that comes along has no id yet, so its first change makes a copy. */
+  /** A plan that comes along isn't saved under it until its first change, and that makes a copy. */
   readonly id: string;
   #nextKey = 0;
 
@@ -39,11 +39,8 @@ export class Draft {
     this.#save();
   }
 
-  /** @returns the key of its row */
-  add(kind: StepKind): number {
-    const row = this.#rowOf(this.#suggestion(kind));
-    this.#arrange([...this.rows, row]);
-    return row.key;
+  add(kind: StepKind): void {
+    this.#arrange([...this.rows, this.#rowOf(this.#suggestion(kind))]);
   }
 
   change(key: number, step: PlanStep): void {
@@ -69,7 +66,10 @@ export class Draft {
   /** Null if the plan isn't complete. Then `problem` says why. */
   async checked(): Promise<Plan | null> {
     try {
-      return await checkedPlan(this.plan);
+      const plan = await checkedPlan(this.plan);
+      // Files and rooms get this tidy form. If it's the saved one, too, `idFor` recognises it when it comes back.
+      if (savedPlans().some(({ id }) => id === this.id)) savePlan(this.id, plan);
+      return plan;
     } catch (error) {
       this.problem = error instanceof PlanProblem ? error : new PlanProblem([], LABS_MISSING);
       return null;

@@ -32,10 +32,8 @@ describe('a lesson is prepared in one room, and taught in another', () => {
     return readFile(await saved.path(), 'utf8');
   }
 
-  const openFile = (text: string) =>
-    teacher.page
-      .locator('input[type=file]')
-      .setInputFiles({ name: 'week-3.yaml', mimeType: '', buffer: Buffer.from(text) });
+  const openFile = (page: Page, text: string) =>
+    page.locator('input[type=file]').setInputFiles({ name: 'week-3.yaml', mimeType: '', buffer: Buffer.from(text) });
 
   async function copiedLink(label: string): Promise<string> {
     await evening.context().grantPermissions(['clipboard-read']);
@@ -108,10 +106,13 @@ steps:
     await learner.context().close();
   });
 
-  step('the browser still has it after a reload', async () => {
+  step('the browser still has it after a reload, and its file makes no second copy', async () => {
     await evening.reload();
     await button(evening, 'Plan a lesson').click();
     await evening.getByRole('listitem', { name: 'Week 3' }).waitFor();
+    await openFile(evening, file);
+    await evening.getByText('is now among your plans').waitFor();
+    expect(await evening.getByRole('listitem', { name: 'Week 3' }).count()).toBe(1);
     await evening.context().close();
   });
 
@@ -122,10 +123,10 @@ steps:
       tab.on('websocket', (socket) => socket.on('framereceived', ({ payload }) => (sentToStudent += String(payload))));
     })) as [Student];
     await button(page, 'Plan a lesson').click();
-    await openFile(file);
+    await openFile(page, file);
     const mine = page.getByRole('listitem', { name: 'Week 3' });
     await mine.waitFor();
-    await openFile(file.replace('two-generals', 'two-generels'));
+    await openFile(page, file.replace('two-generals', 'two-generels'));
     expect(await page.getByText('wasn’t opened').innerText()).toMatch(/Line 18 .*Did you mean ‘two-generals’\?/);
     await mine.getByRole('button', { name: 'Teach' }).click();
     await nextButton(page).waitFor();

@@ -97,6 +97,7 @@ const role = twoGenerals.role(general as never, generals.settings as never, name
 const asked: LessonView = {
   ...question,
   self: general.id,
+  hasProtocol: true,
   name: twoGenerals.name,
   shares: false,
   focus: null,
