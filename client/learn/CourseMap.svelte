@@ -79,7 +79,8 @@
     <p class="dim" role="status">
       <progress value={doneIn(plan)} max={plan.steps.length} aria-hidden="true"></progress>
       You have done {open === null ? 'all' : `${doneIn(plan)} of`}
-      {plan.steps.length} steps. This browser remembers them.
+      {plan.steps.length} steps{isCourse ? ': the labs, and the first puzzle of each' : ''}. This browser remembers
+      them.
     </p>
     {#if isCourse}
       <p class="beside wrap more">

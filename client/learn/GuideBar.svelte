@@ -40,7 +40,7 @@
       case 'end early':
         return {
           says: isMyTurn
-            ? 'It’s your turn: make your choice above.'
+            ? 'Your turn: read your role above.'
             : roundStep
               ? `Now: ${roundStep.says}`
               : 'The round is ending…',

@@ -49,7 +49,9 @@
 {#snippet header()}
   <header class="beside">
     <a href={addressOf({ plan, step: null })}>← Map</a>
-    <h1 class="clip dim">Step {learner.at + 1} of {plan.steps.length}{self ? ` · You are ${self.name}` : ''}</h1>
+    <h1 class="clip dim">
+      Step {learner.at + 1} of {plan.steps.length}{self && lesson ? ` · You are ${self.name}` : ''}
+    </h1>
     <ThemeMenu />
   </header>
 {/snippet}

@@ -93,9 +93,10 @@ export class Learner {
 
   async #begin(): Promise<void> {
     const { teacher } = this;
-    // They link while the learner reads the question.
-    void teacher.classmates(SOLO_CLASSMATES);
+    const classmates = teacher.classmates(SOLO_CLASSMATES);
     void teacher.change({ do: 'choose', choices: { studentsMayUnplug: true } });
+    // A lab would add more of them if it didn't see these yet. Other steps needn't wait.
+    if ('lab' in this.step || 'watch' in this.step) await classmates;
     await this.#try(teacher.plan.use(this.plan));
     if (this.problem === null) await this.#try(teacher.plan.goTo(this.#firstStep));
   }

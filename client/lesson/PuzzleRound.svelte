@@ -64,9 +64,7 @@
             {#if isStepping}
               <Button look="plain" onclick={() => (attempt.isStepping = false)}>Show the whole round</Button>
             {:else}
-              <Button look="plain" onclick={() => void attempt.beginStepping()}>
-                Decide about one message after the other
-              </Button>
+              <Button onclick={() => void attempt.beginStepping()}>Decide about one message after the other</Button>
             {/if}
           </p>
         </div>
@@ -111,9 +109,9 @@
             </p>
             <p class="why">{puzzle.explanation}</p>
           {:else if attempt.deservesHint}
-            <details open>
+            <details>
               <summary>Hint</summary>
-              {puzzle.hint}
+              <span>{puzzle.hint}</span>
             </details>
           {/if}
         </div>

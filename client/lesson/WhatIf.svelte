@@ -58,6 +58,11 @@
   <section class="stack" aria-label="What if?">
     {#if headline === null}<h2>What if …?</h2>{/if}
     {#if headline !== round.told.result}<p class="end">{endOf(round.told.result)}</p>{/if}
+    <p class="dim">
+      Select an arrow in this picture. What if that message {round.told.isStream
+        ? 'had come later'
+        : 'had been lost, or had arrived'}?
+    </p>
     <div class="picture">
       <StoryPicture
         story={stories[0]}
@@ -74,18 +79,15 @@
         <p role="status">What if ‘{message.type}’ from {message.from} to {message.to}</p>
         {#each ways as way (way.says)}{@render wayButton(way, 'message')}{/each}
       {:else}
-        <p class="dim">
-          Select an arrow. What if that message {round.told.isStream
-            ? 'had come later'
-            : 'had been lost, or had arrived'}?
-        </p>
+        <p class="dim">Or step through the messages.</p>
       {/if}
       {#if round.changes.length > 0}
         <Button look="plain" disabled={isBusy} onclick={() => void experiment.begin()}>Start again</Button>
       {/if}
     </div>
     {#if message}
-      <div class="ways">
+      <!-- On a phone, these may lie below what the page shows. -->
+      <div class="ways" {@attach (buttons) => void (chosen, buttons.scrollIntoView({ block: 'nearest' }))}>
         <p>or if, right after that,</p>
         {#each nodeWays as way (way.says)}{@render wayButton(way, 'node')}{/each}
       </div>
@@ -100,7 +102,10 @@
         {/if}
       </div>
       {#if stories[1]}<div class="picture"><StoryPicture story={stories[1]} {chosen} /></div>{/if}
-      <p><Button disabled={isBusy} onclick={() => void experiment.goOn()}>Go on from here</Button></p>
+      <p>
+        <Button disabled={isBusy} onclick={() => void experiment.goOn()}>Go on from here</Button>
+        <span class="dim">Keep this change, and add another.</span>
+      </p>
     {/if}
   </section>
 {/if}

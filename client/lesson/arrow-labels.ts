@@ -48,6 +48,17 @@ export function arrowLabelsOf(arrows: readonly LabelledArrow[], frame: Frame): r
   const crossings = ({ x, y, width }: ArrowLabel) =>
     arrows.filter((arrow) => isAlongside(arrow, y) && xAt(arrow, y) > x && xAt(arrow, y) < x + width).length;
 
+  /** People read from the left, so a label that begins right at an arrow seems to be that one's. */
+  const seemsAnothers = ({ x, y, says }: ArrowLabel, own: LabelledArrow) =>
+    x < xAt(own, y) &&
+    arrows.some(
+      (other) =>
+        other.role !== undefined &&
+        other.says !== says &&
+        isAlongside(other, y) &&
+        Math.abs(xAt(other, y) - x) < 2 * GAP,
+    );
+
   for (const arrow of arrows.toSorted((a, b) => Number(b.role !== undefined) - Number(a.role !== undefined))) {
     // One label is enough for arrows that say the same side by side.
     const isSaid = labelled.some(
@@ -55,7 +66,7 @@ export function arrowLabelsOf(arrows: readonly LabelledArrow[], frame: Frame): r
     );
     if (isSaid || arrow.says === '') continue;
     const [best] = candidatesFor(arrow, frame)
-      .filter(isFree)
+      .filter((label) => isFree(label) && !seemsAnothers(label, arrow))
       .sort((a, b) => crossings(a) - crossings(b));
     if (best === undefined) continue;
     labels.push(best);

@@ -35,7 +35,7 @@
 
 {#snippet forTeachers()}
   <p class="small links">
-    <a href={site.plan}>Prepare a lesson</a>
+    <a href={site.plan}><b>Prepare a lesson</b></a>
     <a href={site.replay}>Open a recording</a>
     {#if site.isShared}<a href={site.check}>Check this network</a>{/if}
   </p>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { CHAPTERS, labNamed } from '#src/labs/contents.ts';
+  import { labNamed, LABS } from '#src/labs/contents.ts';
   import { type AnyLab, type Setting, startingSettings } from '#src/labs/lab.ts';
   import { TOPIC_OF } from '#src/plans/bundled.ts';
   import type { LabStep } from '#src/plans/plan.ts';
@@ -24,9 +24,11 @@
 </script>
 
 <select aria-label="Lab" value={name} onchange={({ currentTarget }) => onchange({ lab: currentTarget.value })}>
-  {#each CHAPTERS as { title, labs } (title)}
-    <optgroup label={title}>
-      {#each labs as lab (lab.name)}<option value={lab.name}>{lab.title} · {TOPIC_OF.get(lab.name)}</option>{/each}
+  {#each new Set(TOPIC_OF.values()) as topic (topic)}
+    <optgroup label={topic}>
+      {#each LABS.filter((lab) => TOPIC_OF.get(lab.name) === topic) as lab (lab.name)}<option value={lab.name}
+          >{lab.title} · {topic}</option
+        >{/each}
     </optgroup>
   {/each}
 </select>
@@ -47,7 +49,7 @@
         {/each}
       </select>
     {/if}
-    <p class="dim">{setup} <b>{question}</b></p>
+    <p class="dim">A class of {SAMPLE_CLASS} would be asked: {setup} <b>{question}</b></p>
     {#if all.length > 0}
       <details>
         <summary class="small">All settings</summary>

@@ -76,7 +76,10 @@
 {/snippet}
 
 <div class="stack">
-  <p class="dim">A plan puts labs, free play and your own questions in order. In class, you only press ‘Next’.</p>
+  <p class="dim">
+    A plan puts labs, free play and your own questions in order. In class, you only press ‘Next’. If you rehearse it
+    alone, simulated students join.
+  </p>
   <p class="beside wrap">
     <Button look="main" onclick={() => onedit(new Draft(EMPTY_PLAN, newId()))}>Make a plan</Button>
     <Button onclick={() => picker.click()}>Open a file…</Button>

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { type Snippet, tick } from 'svelte';
+  import { tick } from 'svelte';
   import { MAX_LENGTHS } from '#src/plans/check.ts';
-  import { KIND_TITLES, kindOf, minutesOf, type Plan, type StepKind, withoutNotes } from '#src/plans/plan.ts';
+  import { KIND_TITLES, kindOf, minutesOf, type Plan, type StepKind, titleOf, withoutNotes } from '#src/plans/plan.ts';
   import { fileOf } from '#src/plans/plan-file.ts';
   import { saveFile } from '../platform/save-file.ts';
   import { site } from '../route.ts';
@@ -16,10 +16,8 @@
     draft: Draft;
     teachLabel: string;
     onteach: (plan: Plan) => unknown;
-    /** More buttons. */
-    children?: Snippet;
   }
-  const { draft, teachLabel, onteach, children }: Props = $props();
+  const { draft, teachLabel, onteach }: Props = $props();
   const { rows, problem, removed } = $derived(draft);
 
   const ADDITIONS: readonly (readonly [StepKind, string, string])[] = [
@@ -38,10 +36,16 @@
     focusOn(rows.length - 1);
   }
 
-  function focusOn(index: number): void {
+  async function move(from: number, to: number): Promise<void> {
+    draft.move(from, to);
+    await tick();
+    focusOn(to, '.position select');
+  }
+
+  function focusOn(index: number, field = '.stack :is(select, textarea)'): void {
     const row = list.querySelectorAll('.step')[index];
     row?.scrollIntoView({ block: 'center' });
-    row?.querySelector<HTMLElement>('select, textarea')?.focus({ preventScroll: true });
+    row?.querySelector<HTMLElement>(field)?.focus({ preventScroll: true });
   }
 
   /** Null if the plan isn't complete. Then the step that isn't comes into view. */
@@ -57,6 +61,8 @@
     if (plan) await onteach(plan);
   }
 
+  /** The last file, until the plan changes. */
+  let savedAs = $state.raw<{ readonly of: Plan; readonly name: string } | null>(null);
   async function download(): Promise<void> {
     const plan = await checked();
     if (!plan) return;
@@ -66,6 +72,7 @@
         .match(/[\p{L}\p{N}]+/gu)
         ?.join('-') ?? 'plan';
     saveFile(new Blob([fileOf(plan)], { type: 'application/yaml' }), `${name}.yaml`);
+    savedAs = { of: draft.plan, name: `${name}.yaml` };
   }
 
   /** The plan that the links carry. They're only offered once it's checked, and until it changes. */
@@ -88,14 +95,28 @@
     />
   </label>
 
+  {#if rows.length > 1}
+    <nav class="beside wrap small outline" aria-label="Outline">
+      {#each rows as { key, step }, index (key)}
+        <button type="button" class="clip" onclick={() => focusOn(index)}
+          ><b>{index + 1}</b> {titleOf(step) || 'Question'}</button
+        >
+      {/each}
+    </nav>
+  {/if}
+
   <ol bind:this={list}>
     {#each rows as { key, step }, index (key)}
       {#if removed?.index === index}{@render undo()}{/if}
       <li class="step" aria-label="Step {index + 1}">
         <div class="beside head">
           <h3><span class="numbered">{index + 1}</span>{KIND_TITLES[kindOf(step)]}</h3>
-          <Button look="plain" aria-label="Move up" title="Move up" onclick={() => draft.move(index, -1)}>↑</Button>
-          <Button look="plain" aria-label="Move down" title="Move down" onclick={() => draft.move(index, 1)}>↓</Button>
+          <label class="beside dim position"
+            >Position
+            <select value={index} onchange={({ currentTarget }) => void move(index, currentTarget.selectedIndex)}>
+              {#each rows as _row, position (position)}<option value={position}>{position + 1}</option>{/each}
+            </select></label
+          >
           <Button look="plain" onclick={() => draft.remove(index)}>Remove</Button>
         </div>
         <StepEditor {step} onchange={(changed) => draft.change(key, changed)} />
@@ -105,17 +126,20 @@
     {#if removed?.index === rows.length}{@render undo()}{/if}
   </ol>
 
-  <section aria-label="Add a step" class="additions">
-    {#each ADDITIONS as [kind, label, what] (kind)}
-      <div>
-        <Button disabled={draft.isFull} onclick={() => void add(kind)}>{label}</Button>
-        <p class="small dim">{what}</p>
-      </div>
-    {/each}
-  </section>
-
   <footer class="stack">
+    <div role="group" aria-label="Add a step" class="additions" class:explained={rows.length === 0}>
+      {#each ADDITIONS as [kind, label, what] (kind)}
+        <div>
+          <Button title={what} disabled={draft.isFull} onclick={() => void add(kind)}>{label}</Button>
+          {#if rows.length === 0}<p class="small dim">{what}</p>{/if}
+        </div>
+      {/each}
+    </div>
     {#if problem}<p class="alarm" role="alert">{problem.sentence}</p>{/if}
+    {#if savedAs?.of === draft.plan}<p role="status">
+        {savedAs.name} has the whole plan, with your notes. On another computer, press ‘Open a file…’ under ‘Plans’ or ‘Prepare
+        a lesson’.
+      </p>{/if}
     {#if shared?.of === draft.plan}
       {@const { plan } = shared}
       <CopyButton
@@ -133,7 +157,7 @@
       <Button look="main" onclick={() => void teach()}>{teachLabel}</Button>
       <Button onclick={() => void download()}>Save as a file</Button>
       <Button onclick={() => void offerLinks()}>Get a link</Button>
-      {@render children?.()}
+
       <p
         class="small sum"
         class:dim={draft.storage !== 'failed'}
@@ -197,21 +221,38 @@
     padding-block: var(--gap-2);
   }
 
-  .head {
-    gap: 0;
-  }
-
   h3 {
     flex: 1;
     font-size: var(--size-text);
   }
 
+  .outline {
+    gap: 0 var(--gap-4);
+  }
+
+  .outline button {
+    max-width: 16rem;
+    min-height: max(28px, var(--finger));
+    color: var(--accent);
+  }
+
+  .editor .position select {
+    width: auto;
+    min-height: max(30px, var(--finger));
+    padding-block: 0;
+  }
+
   .additions {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--gap-2);
+  }
+
+  .explained {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(9.5rem, 1fr));
     gap: var(--gap-3);
-    padding-top: var(--gap-4);
-    border-top: 1px solid var(--line);
+    margin-bottom: var(--gap-4);
   }
 
   .additions p {

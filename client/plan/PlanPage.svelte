@@ -60,7 +60,7 @@
       {problem}
     </p>{/if}
   {#if draft}
-    {#key draft}<PlanEditor {draft} teachLabel="Teach it in a new room" onteach={teach} />{/key}
+    {#key draft}<PlanEditor {draft} teachLabel="Teach or rehearse it" onteach={teach} />{/key}
   {:else}
     <PlanChooser onteach={teach} onedit={edit} />
   {/if}

@@ -59,16 +59,16 @@
   >
   <p class="small dim">Empty answers are left out. If none is right, it’s a poll.</p>
 </div>
-<textarea
-  rows="1"
-  aria-label="Explanation"
-  placeholder="Why? Everybody reads this with the solution."
-  maxlength={MAX_LENGTHS.why}
-  value={step.why ?? ''}
-  oninput={({ currentTarget }) => onchange({ ...step, why: currentTarget.value })}></textarea>
+<label
+  ><span class="small dim">Explanation, which everybody reads with the solution</span><textarea
+    rows="1"
+    maxlength={MAX_LENGTHS.why}
+    value={step.why ?? ''}
+    oninput={({ currentTarget }) => onchange({ ...step, why: currentTarget.value })}></textarea></label
+>
 
 <style>
-  label {
+  label.beside {
     flex: none;
     min-height: var(--finger);
     cursor: pointer;

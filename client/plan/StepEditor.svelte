@@ -5,6 +5,7 @@
   import { MAX_LENGTHS } from '#src/plans/check.ts';
   import type { PlanStep } from '#src/plans/plan.ts';
   import { type Watch, WATCH_TITLES, WATCHES } from '#src/room/choices.ts';
+  import { site } from '../route.ts';
   import LabEditor from './LabEditor.svelte';
   import QuestionEditor from './QuestionEditor.svelte';
 
@@ -48,7 +49,10 @@
         </optgroup>
       {/each}
     </select>
-    <p class="dim">{EXAMPLES.find(({ name }) => name === step.example)?.story}</p>
+    <p class="dim">
+      {EXAMPLES.find(({ name }) => name === step.example)?.story}
+      <a href="{site.playground}#{step.example}" target="_blank">Try it yourself</a>
+    </p>
   {:else}
     <select
       aria-label="Puzzle"
@@ -62,14 +66,17 @@
     {#await PUZZLES.get(step.puzzle)
       ?.load()
       .catch(() => undefined) then loaded}
-      <p class="dim">{loaded?.default.goal}</p>
+      <p class="dim">
+        Students lose, delay or repeat messages on their own phones. {loaded?.default.setup}
+        <b>{loaded?.default.goal}</b> <a href="{site.puzzles}#{step.puzzle}" target="_blank">Try it yourself</a>
+      </p>
     {/await}
   {/if}
-  <textarea
-    rows="1"
-    aria-label="Your notes"
-    placeholder="Your notes. Students never get them."
-    maxlength={MAX_LENGTHS.notes}
-    value={step.notes ?? ''}
-    oninput={({ currentTarget }) => onchange({ ...step, notes: currentTarget.value })}></textarea>
+  <label
+    ><span class="small dim">Your notes, which only you see</span><textarea
+      rows="1"
+      maxlength={MAX_LENGTHS.notes}
+      value={step.notes ?? ''}
+      oninput={({ currentTarget }) => onchange({ ...step, notes: currentTarget.value })}></textarea></label
+  >
 </div>

@@ -48,9 +48,8 @@ export class Draft {
     this.#save();
   }
 
-  move(index: number, by: 1 | -1): void {
-    if (this.rows[index + by] === undefined) return;
-    this.#arrange(this.rows.toSpliced(index, 1).toSpliced(index + by, 0, this.rows[index]!));
+  move(from: number, to: number): void {
+    this.#arrange(this.rows.toSpliced(from, 1).toSpliced(to, 0, this.rows[from]!));
   }
 
   remove(index: number): void {

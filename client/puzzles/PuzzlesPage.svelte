@@ -33,6 +33,7 @@
 <main class="stack" tabindex="-1">
   <nav class="beside">
     <a href={site.home}>Home</a>
+    <a href={site.learn}>Map of the course</a>
     {#if open}<a href="#all">All puzzles</a>{/if}
   </nav>
   {#if open}

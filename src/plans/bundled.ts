@@ -167,7 +167,7 @@ export const TOPICS = named({
     ],
   },
   'failure-detectors': {
-    title: 'Failure detectors and membership',
+    title: 'Timeouts, failure detectors and membership',
     steps: [
       { lab: 'how-long', notes: 'Nobody can be both quick and right.' },
       { lab: 'how-long', settings: { link: 'congested' }, notes: 'Ask who would change their timeout now.' },
@@ -200,7 +200,7 @@ export const TOPICS = named({
     ],
   },
   'logical-clocks': {
-    title: 'Logical clocks and the order of messages',
+    title: 'Vector clocks and the order of messages',
     steps: [
       { lab: 'what-came-first', notes: 'Wall clocks can put an answer before its question.' },
       { watch: 'clocks', notes: 'Ask for the vector of somebody’s next note before they send it.' },
@@ -218,7 +218,7 @@ export const TOPICS = named({
     ],
   },
   raft: {
-    title: 'Leader election and Raft',
+    title: 'Split brain, leader election and Raft',
     steps: [
       { lab: 'two-kings', notes: 'A split class gets two leaders.' },
       { lab: 'two-kings', settings: { by: 'a majority' }, notes: 'Only one side can have a majority.' },
@@ -232,7 +232,7 @@ export const TOPICS = named({
     ],
   },
   consensus: {
-    title: 'Consensus, and what is impossible',
+    title: 'Consensus, Paxos, and what is impossible',
     steps: [
       { lab: 'two-generals', notes: 'The sender of the last message can’t know whether it arrived.' },
       { puzzle: 'two-generals' },
@@ -250,7 +250,7 @@ export const TOPICS = named({
     ],
   },
   commits: {
-    title: 'Commits and sagas',
+    title: 'Two-phase commit and sagas',
     steps: [
       { lab: 'all-or-nothing', notes: 'After voting yes, a node may not decide alone.' },
       { puzzle: 'all-or-nothing' },
@@ -301,7 +301,7 @@ export const TOPICS = named({
     ],
   },
   locks: {
-    title: 'Locks and leases',
+    title: 'Locks, leases and fencing tokens',
     steps: [
       { lab: 'one-lock-for-all', notes: 'That’s the thundering herd.' },
       { lab: 'one-lock-for-all', settings: { watches: 'the one before' }, notes: 'That’s ZooKeeper’s recipe.' },

@@ -92,6 +92,6 @@ test('a learner on a phone takes the whole course', { timeout: 45 * MINUTE_MS },
     await press('puzzle' in step ? 'Skip' : /^(Next|Back to the map)/);
   }
   const done = COURSE.steps.filter((step) => !('puzzle' in step)).length;
-  await page.getByText(`You have done ${done} of ${COURSE.steps.length} steps.`).waitFor();
+  await page.getByText(`You have done ${done} of ${COURSE.steps.length} steps`).waitFor();
   expect(errors).toEqual([]);
 });

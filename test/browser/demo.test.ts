@@ -256,6 +256,7 @@ test('a learner on a phone predicts and plays a lab, and the map knows it after 
   await first.getByText(/You have done 0 of/).waitFor();
   await first.getByRole('link', { name: 'Start with ‘Did it arrive?’' }).click();
   await learnLab(first);
+  expect(await first.evaluate('netsplit.peers().length')).toBe(CLASS);
   await first.getByText(/^You said ‘Fewer than 6’/).waitFor();
   await guideOf(first).getByRole('button', { name: 'Next: break it yourself' }).click();
   await first.getByText('Make the shop sell two tickets to one buyer.').waitFor();

@@ -52,7 +52,7 @@ describe('a lesson is prepared in one room, and taught in another', () => {
     const row = (number: number) => evening.getByRole('listitem', { name: `Step ${number}` });
     await row(1).getByLabel('Variant').selectOption('The shop recognises repeats');
     await row(3).getByLabel('Lab', { exact: true }).selectOption('two-generals');
-    await row(2).getByRole('button', { name: 'Move up' }).click();
+    await row(2).getByLabel('Position').selectOption({ label: '1' });
     await row(4).getByRole('button', { name: 'Remove' }).click();
     await button(evening, 'Put it back').click();
 
@@ -92,7 +92,7 @@ steps:
     await button(evening, 'Get a link').click();
     const colleague = await classroom.teach(await copiedLink('Copy a link for teachers'));
     expect(await download(colleague, 'Save as a file')).toBe(file);
-    await button(colleague, 'Teach it in a new room').click();
+    await button(colleague, 'Teach or rehearse it').click();
     await nextButton(colleague, 'A question').waitFor();
     await colleague.context().close();
 

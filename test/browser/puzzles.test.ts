@@ -36,6 +36,10 @@ test('PUZZLE-4 on a phone, two failures bring a hint, two moves solve a puzzle, 
   await tap(/Ada → Ben buy/);
   await tap('Deliver it twice');
   await tap('Undo move 1');
+  // It's offered, not forced on anybody.
+  await hint.waitFor({ state: 'attached' });
+  expect(await hint.isVisible()).toBe(false);
+  await page.getByText('Hint', { exact: true }).click();
   await hint.waitFor();
   await page.getByText('Without a move:').waitFor();
 

@@ -107,11 +107,12 @@ export default {
   concept,
   personalResult: (self, all) => {
     if (self.place === 0) return `You sold ${allSold(all)} tickets to ${buyersOf(all).length} buyers.`;
-    const { asked = 1, hasTicket } = self.reported;
+    const { asked = 1, hasTicket, guess } = self.reported;
     const got = `You tried ${times(asked)} and got ${hasTicket ? 'a' : 'no'} ticket.`;
     const sold = ` The shop sold you ${soldTo(all, self)}.`;
     const first = fateOf(all, self) === 'request lost' ? 'never arrived' : 'arrived, but no reply came';
-    return asked === 1 ? got : `${got}${sold} Your first request ${first}.`;
+    const known = guess === 'nobody can know' ? 'You were right: nobody could know.' : 'You couldn’t have known that.';
+    return asked === 1 ? got : `${got}${sold} Your first request ${first}. ${known}`;
   },
   properties: () => [
     // The lab's own shop only keeps this if it recognises repeats. A student's shop has to keep it with any settings.

@@ -35,7 +35,7 @@ export default {
   settings: { link: oneOf('Link', ['calm', 'congested'], 'calm') },
   variants: { 'Over a congested link': { link: 'congested' } },
   question: ({ link }) => ({
-    setup: `A node sends ${1_000 / BEAT_MS} heartbeats a second. ${link === 'calm' ? '' : `Each takes up to ${(2 * LATE_MS) / 1_000} seconds to arrive. `}Sometimes the node stalls for up to ${Math.max(...PAUSES) / 1_000} seconds; finally it crashes.`,
+    setup: `A node sends ${1_000 / BEAT_MS} heartbeats (‘I’m alive’) a second. ${link === 'calm' ? '' : `Each takes up to ${(2 * LATE_MS) / 1_000} seconds to arrive. `}Sometimes the node stalls for up to ${Math.max(...PAUSES) / 1_000} seconds; finally it crashes.`,
     question: 'Which timeout detects the crash within a second, without false alarms?',
     answers: [...TIMEOUTS.map((ms) => `${ms / 1_000} s`), right(NONE)],
   }),

@@ -59,7 +59,7 @@ export default {
           : 'No message has reached you yet';
     return {
       title: place === 0 ? 'General A' : 'General B',
-      text: `Your partner is ${partner}. The plan: attack if you have sent or received message ${messages}. ${newest}.`,
+      text: `Your partner is ${partner}. The plan: attack if you have sent or received message ${messages}. ${newest}. Unless you press a button, you follow the plan.`,
     };
   },
   badge: ({ attacks }) => (attacks ? 'sword' : null),
