@@ -11,7 +11,7 @@
   const loadExample = () => import('../board/playground/ProjectedExample.svelte');
 </script>
 
-<div>
+<div class:puzzle={kind === 'puzzle'}>
   {#if kind === 'puzzle' && PUZZLES.has(name)}
     <Fetched what="the puzzle" from={loadPuzzle} props={{ name }} />
   {:else if kind !== 'puzzle' && EXAMPLES.some((example) => example.name === name)}
@@ -26,6 +26,13 @@
     max-width: 80rem;
     margin-inline: auto;
     padding: var(--gap-4) var(--gap-5);
+  }
+
+  /* A puzzle is laid out for one reader, so the projector enlarges it. */
+  @media (min-width: 1200px) {
+    :global([data-for='class']) .puzzle {
+      zoom: 1.25;
+    }
   }
 
   /* A student's page pads all its sections. */

@@ -61,7 +61,11 @@
       {#if lesson.own !== null}<p><b>{lesson.isInTeam ? 'Your team' : 'The whole class'}:</b> {lesson.result}</p>{/if}
       <BrokenProperties names={lesson.broken ?? []} />
       {#if lesson.chosen !== null}
-        <p class={lesson.right.includes(lesson.chosen) ? 'good' : 'dim'}>{aboutAnswer(lesson)}</p>
+        {@const isRight = lesson.right.includes(lesson.chosen)}
+        <!-- After a question of the teacher's own, the headline has named the answer. -->
+        <p class={isRight ? 'good' : 'dim'}>
+          {aboutAnswer(isRight || lesson.hasProtocol ? lesson : { ...lesson, right: [] })}
+        </p>
       {/if}
       {#if typeof lesson.story === 'string'}
         <p>{lesson.story}</p>

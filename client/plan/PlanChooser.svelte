@@ -87,23 +87,24 @@
   </p>
   {#if opened}<p class:alarm={opened.isProblem} role={opened.isProblem ? 'alert' : 'status'}>{opened.text}</p>{/if}
   {#if saved.length > 0}
-    <h3>Your plans</h3>
+    <h2>Your plans</h2>
     <ul>
       {#each saved as { id, plan } (id)}{@render row(plan, id)}{/each}
     </ul>
   {/if}
-  <h3>Whole lessons</h3>
+  <h2>Whole lessons</h2>
   <ul>
     {#each LESSONS as { name, plan } (name)}{@render row(plan)}{/each}
   </ul>
-  <h3>One for each topic</h3>
+  <h2>One for each topic</h2>
   <ul>
     {#each TOPICS as { name, plan } (name)}{@render row(plan)}{/each}
   </ul>
 </div>
 
 <style>
-  h3 {
+  h2 {
+    color: var(--ink);
     padding-block: var(--gap-4) var(--gap-1);
     border-bottom: 1.5px solid var(--ink);
     font-size: var(--size-text);

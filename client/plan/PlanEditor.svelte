@@ -110,7 +110,7 @@
       {#if removed?.index === index}{@render undo()}{/if}
       <li class="step" aria-label="Step {index + 1}">
         <div class="beside head">
-          <h3><span class="numbered">{index + 1}</span>{KIND_TITLES[kindOf(step)]}</h3>
+          <h2><span class="numbered">{index + 1}</span>{KIND_TITLES[kindOf(step)]}</h2>
           <label class="beside dim position"
             >Position
             <select value={index} onchange={({ currentTarget }) => void move(index, currentTarget.selectedIndex)}>
@@ -217,11 +217,16 @@
     border-top: 1px solid var(--line);
   }
 
+  .head {
+    margin-bottom: var(--gap-1);
+  }
+
   .gone {
     padding-block: var(--gap-2);
   }
 
-  h3 {
+  h2 {
+    color: var(--ink);
     flex: 1;
     font-size: var(--size-text);
   }
