@@ -40,7 +40,7 @@
       case 'end early':
         return {
           says: isMyTurn
-            ? 'Your turn: read your role above.'
+            ? 'Your turn. If you take long, your node may choose for you.'
             : roundStep
               ? `Now: ${roundStep.says}`
               : 'The round is ending…',

@@ -79,9 +79,10 @@
         hasDiagram={false}
       />
     </div>
-  {:else if lesson?.phase === 'result' && lesson.again.length > 0}
-    <section class="variants">
-      <details>
+  {:else if lesson?.phase === 'result' && 'lab' in learner.step}
+    <section class="variants stack">
+      <p><Button onclick={() => void learner.playAgain()}>Play it again</Button></p>
+      <details hidden={lesson.again.length === 0}>
         <summary>Try a variant of this lab</summary>
         <div class="beside wrap">
           {#each lesson.again as { says, settings } (says)}
@@ -94,7 +95,7 @@
 {/snippet}
 
 <div class="page" bind:this={page}>
-  <div class="student"><Student studentNode={learner.node} {header} {below} /></div>
+  <div class="student" class:waiting={!learner.hasBegun}><Student studentNode={learner.node} {header} {below} /></div>
   <GuideBar {learner} />
 </div>
 
@@ -108,6 +109,11 @@
 
   /* The guide says what to do, so the student's own bar of tabs would only distract. */
   .student :global(main + nav) {
+    display: none;
+  }
+
+  /* Until the first step, the page would show the node's clocks and links. */
+  .waiting :global(main) {
     display: none;
   }
 

@@ -24,8 +24,9 @@ export class Learner {
   /** The index of the current step. */
   readonly at: number = $derived.by(() => Math.max(this.#view?.at ?? -1, this.#firstStep));
   readonly step: PlanStep = $derived.by(() => this.plan.steps[this.at]!);
+  readonly hasBegun: boolean = $derived.by(() => (this.#view?.at ?? -1) >= 0);
   /** What the plan would do next. Null while the class is arriving, or a move is being made. */
-  readonly move = $derived.by(() => (this.#view && this.#view.at >= 0 && !this.#view.isBusy ? this.#view.next : null));
+  readonly move = $derived.by(() => (this.hasBegun && !this.#view!.isBusy ? this.#view!.next : null));
   /** Progress isn't reactive, so it's read again with each snapshot. */
   readonly isStepDone = $derived.by(() => (void this.teacher.snapshot, isStepDone(this.step)));
   readonly #firstStep: number;
@@ -45,10 +46,10 @@ export class Learner {
     openConsole(this.node);
 
     const isInRoom = $derived(this.teacher.snapshot.nodes.length > 0);
-    let hasBegun = false;
+    let wasInRoom = false;
     $effect(() => {
-      if (isInRoom && !hasBegun) void this.#begin();
-      hasBegun ||= isInRoom;
+      if (isInRoom && !wasInRoom) void this.#begin();
+      wasInRoom ||= isInRoom;
     });
 
     const nextKind = $derived(this.problem === null ? this.move?.kind : undefined);
@@ -85,6 +86,11 @@ export class Learner {
   async skip(): Promise<void> {
     if (this.at + 1 < this.plan.steps.length) await this.#try(this.teacher.plan.goTo(this.at + 1));
     else location.hash = addressOf({ plan: this.plan, step: null });
+  }
+
+  /** The plan then finds the round unplayed, and plays it. */
+  async playAgain(): Promise<void> {
+    await this.#try(this.teacher.lesson.back());
   }
 
   async playVariant(lab: string, settings: Parameters<TeacherSession['lesson']['open']>[1]): Promise<void> {

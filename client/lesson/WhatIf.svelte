@@ -39,6 +39,10 @@
   });
 
   const endOf = (result: string | null) => result ?? 'The round can’t finish.';
+  /** On a phone, the choices for each newly selected message may lie below what the page shows. */
+  function keepInSight(choices: HTMLElement): void {
+    if (chosen !== null) choices.scrollIntoView({ block: 'nearest' });
+  }
   /** The other ending may lie below what the page shows. */
   const show = (end: HTMLElement) => end.scrollIntoView({ block: 'center' });
 </script>
@@ -55,7 +59,7 @@
 {/snippet}
 
 {#if round && stories}
-  <section class="stack" aria-label="What if?">
+  <section class="stack" aria-label="What if?" {@attach (section) => section.scrollIntoView({ block: 'nearest' })}>
     {#if headline === null}<h2>What if …?</h2>{/if}
     {#if headline !== round.told.result}<p class="end">{endOf(round.told.result)}</p>{/if}
     <p class="dim">
@@ -86,8 +90,7 @@
       {/if}
     </div>
     {#if message}
-      <!-- On a phone, these may lie below what the page shows. -->
-      <div class="ways" {@attach (buttons) => void (chosen, buttons.scrollIntoView({ block: 'nearest' }))}>
+      <div class="ways" {@attach keepInSight}>
         <p>or if, right after that,</p>
         {#each nodeWays as way (way.says)}{@render wayButton(way, 'node')}{/each}
       </div>

@@ -6,6 +6,9 @@ const LINE_HEIGHT = 18;
 /** Between an arrow and its label. */
 const GAP = 10;
 
+/** In a picture this narrow, all arrows are close together. */
+const NARROW_WIDTH = 420;
+
 interface Frame {
   readonly left: number;
   readonly right: number;
@@ -48,12 +51,13 @@ export function arrowLabelsOf(arrows: readonly LabelledArrow[], frame: Frame): r
   const crossings = ({ x, y, width }: ArrowLabel) =>
     arrows.filter((arrow) => isAlongside(arrow, y) && xAt(arrow, y) > x && xAt(arrow, y) < x + width).length;
 
+  const isNarrow = frame.right - frame.left < NARROW_WIDTH;
   /** People read from the left, so a label that begins right at an arrow seems to be that one's. */
   const seemsAnothers = ({ x, y, says }: ArrowLabel, own: LabelledArrow) =>
     x < xAt(own, y) &&
     arrows.some(
       (other) =>
-        other.role !== undefined &&
+        (isNarrow || other.role !== undefined) &&
         other.says !== says &&
         isAlongside(other, y) &&
         Math.abs(xAt(other, y) - x) < 2 * GAP,

@@ -42,7 +42,7 @@
     focusOn(to, '.position select');
   }
 
-  function focusOn(index: number, field = '.stack :is(select, textarea)'): void {
+  function focusOn(index: number, field = ':scope > .stack :is(select, textarea)'): void {
     const row = list.querySelectorAll('.step')[index];
     row?.scrollIntoView({ block: 'center' });
     row?.querySelector<HTMLElement>(field)?.focus({ preventScroll: true });

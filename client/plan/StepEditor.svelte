@@ -73,7 +73,9 @@
     {/await}
   {/if}
   <label
-    ><span class="small dim">Your notes, which only you see</span><textarea
+    ><span class="small dim"
+      >Your notes. Students never get them, and on the projector they stay closed until you open them</span
+    ><textarea
       rows="1"
       maxlength={MAX_LENGTHS.notes}
       value={step.notes ?? ''}

@@ -36,6 +36,7 @@
 
 {#if lesson.phase === 'ask' || lesson.phase === 'answers' || isSolved}
   <section aria-labelledby="question">
+    {#if lesson.variant}<p><b>Variant: {lesson.variant}</b></p>{/if}
     <p class="dim">{lesson.before}</p>
     <h2 id="question">{lesson.ask}</h2>
     <ol>

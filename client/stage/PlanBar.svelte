@@ -10,8 +10,10 @@
     actions: PlanActions;
     /** Shows all steps beside the stage, or hides them again. */
     onsteps: () => void;
+    /** Of another teacher's page for this room. Null if that would bring simulated students of its own. */
+    teachUrl: (() => string) | null;
   }
-  const { view, actions, onsteps }: Props = $props();
+  const { view, actions, onsteps, teachUrl }: Props = $props();
   const { plan, at, next } = $derived(view);
   const step = $derived(plan.steps[at]);
 
@@ -82,13 +84,23 @@
       {#if step}
         <span class="dim">{at + 1} of {plan.steps.length}</span> <b>{titleOf(step)}</b>
       {:else}
-        <b>{plan.title}</b> <span class="dim">{at < 0 ? 'Press Next, → or your clicker to begin.' : 'is over.'}</span>
+        <b>{plan.title}</b>
+        <span class="dim"
+          >{at < 0 ? 'Press Next, → or your clicker. If you are alone, simulated students join.' : 'is over.'}</span
+        >
       {/if}
     </p>
     <Button look="plain" onclick={onsteps}>All steps</Button>
     {#if step?.notes || showsNotes}
-      <Button look="plain" title="Your notes (N)" aria-expanded={showsNotes} onclick={() => (showsNotes = !showsNotes)}
-        >{showsNotes ? 'Hide notes' : 'Notes'}</Button
+      {#if teachUrl && !showsNotes}<Button
+          look="plain"
+          title="Move it to your own screen, and press N there"
+          onclick={() => open(teachUrl(), '_blank', 'popup,noopener')}>Second window</Button
+        >{/if}
+      <Button
+        title="Everybody who sees this screen can read them (N)"
+        aria-expanded={showsNotes}
+        onclick={() => (showsNotes = !showsNotes)}>{showsNotes ? 'Hide notes' : 'Show notes here'}</Button
       >
     {/if}
     {#if at >= 0}<Button look="plain" title="Back (← or Page Up)" onclick={() => void goBack()}>Back</Button>{/if}

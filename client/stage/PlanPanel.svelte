@@ -3,6 +3,7 @@
   import { Draft } from '../plan/draft.svelte.ts';
   import PlanChooser from '../plan/PlanChooser.svelte';
   import PlanEditor from '../plan/PlanEditor.svelte';
+  import { site } from '../route.ts';
   import type { PlanActions, PlanView } from '../session/snapshots.ts';
   import Button from '../ui/Button.svelte';
   import Dialog from '../ui/Dialog.svelte';
@@ -39,13 +40,16 @@
             <span class="dim">{index + 1}</span>
             <!-- The class may be looking, so a question isn't given away before its turn. -->
             <span class="clip">{'question' in step && index > view.at ? 'A question of your own' : titleOf(step)}</span>
-            <span class="small dim">{'settings' in step ? 'Variant' : KIND_TITLES[kindOf(step)]}</span>
+            <span class="small dim"
+              >{'settings' in step ? 'Variant' : KIND_TITLES[kindOf(step)]}{step.notes ? ' · notes' : ''}</span
+            >
           </button>
         </li>
       {/each}
     </ol>
     <p class="small dim">
-      Your notes stay closed until you press N. To read them on your own screen, open the Teach link in a second window.
+      Your notes stay closed until you press N. {#if site.isShared}To read them on your own screen, press ‘Second
+        window’ at a step that has some.{/if}
     </p>
     <p class="beside wrap">
       <Button onclick={() => (draft = new Draft(view.plan))}>Edit</Button>

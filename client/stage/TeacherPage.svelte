@@ -69,12 +69,16 @@
   });
   // A new step of the plan shows itself, whatever the teacher was looking at.
   $effect(() => {
-    if (planStep !== undefined && planStep >= 0) untrack(() => pageState.showStep(followed));
+    if (planStep === -1) pageState.panel = 'plan';
+    else if (planStep !== undefined) untrack(() => pageState.showStep(followed));
   });
   // Loads the views ahead while the server is there, because all of them must also work without it.
   $effect(() => {
     if (hasNodes) for (const load of Object.values(WATCH_STAGES)) load().catch(() => {});
   });
+
+  /** At this page's own address, because the browser keeps a plan for one origin. The Teach link may name another. */
+  const teachUrlHere = () => site.teacher(snapshot.code, new URL(actions.teachUrl()).hash.slice(1));
 
   const PHASES = {
     ask: 'what do you expect?',
@@ -265,6 +269,7 @@
     {#if plan}<PlanBar
         view={plan}
         actions={actions.plan}
+        teachUrl={site.isShared ? teachUrlHere : null}
         onsteps={() => (pageState.panel = pageState.panel === 'plan' ? 'lab' : 'plan')}
       />{/if}
   </div>

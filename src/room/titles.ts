@@ -1,4 +1,4 @@
-import { type LinkRule, effectiveRule, effectiveFields } from '../network/link-rule.ts';
+import { type LinkRule, effectiveRule } from '../network/link-rule.ts';
 import type { NodeCondition } from '../network/node-condition.ts';
 import { withChoices, WATCH_TITLES, type RoomChoices, type SomeChoices } from './choices.ts';
 import { MAX_TITLE_LENGTH, type NetworkChange, type NetworkDocument } from './document.ts';

@@ -8,7 +8,7 @@ import { build } from 'vite';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { launch, type AnyBrowser, type Tab } from '../support/both-browsers.ts';
 import { launchBrowser, launchPersistent } from '../support/browser.ts';
-import { guideOf, learnLab } from '../support/taught-plan.ts';
+import { guideOf, learnLab, playAlong } from '../support/taught-plan.ts';
 import { until } from '../support/until.ts';
 
 /** A class without a server, on a host that only serves files. */
@@ -258,7 +258,13 @@ test('a learner on a phone predicts and plays a lab, and the map knows it after 
   await learnLab(first);
   expect(await first.evaluate('netsplit.peers().length')).toBe(CLASS);
   await first.getByText(/^You said ‘Fewer than 6’/).waitFor();
-  await guideOf(first).getByRole('button', { name: 'Next: break it yourself' }).click();
+  await first.getByRole('button', { name: 'Play it again' }).click();
+  await first.getByText('You are', { exact: true }).waitFor();
+  const stop = playAlong(first);
+  await guideOf(first)
+    .getByRole('button', { name: 'Next: break it yourself' })
+    .click({ timeout: 60_000 })
+    .finally(stop);
   await first.getByText('Make the shop sell two tickets to one buyer.').waitFor();
   await first.context().close();
 

@@ -158,8 +158,7 @@ steps:
     const { page } = teacher;
     await page.getByText(WHY).waitFor();
     expect(await page.getByText(NOTES).count()).toBe(0);
-    const second = await page.context().newPage();
-    await second.goto(classroom.server.teachUrl);
+    const [second] = await Promise.all([page.context().waitForEvent('page'), button(page, 'Second window').click()]);
     await nextButton(second).waitFor();
     await second.keyboard.press('n');
     await second.getByText(NOTES).waitFor();

@@ -129,9 +129,7 @@ export class PlanLead {
     const lesson = this.#openLesson;
     const withinStep = at < 0 ? null : lesson ? this.#moveInLab(lesson) : this.#moveOutsideLabs(taught);
     if (withinStep !== null || at >= plan.steps.length) return withinStep;
-    const step = plan.steps[at + 1];
-    const label = step === undefined ? 'Finish' : 'question' in step ? 'A question' : titleOf(step);
-    return { kind: 'step', label, make: () => this.#enter(taught, at + 1) };
+    return { kind: 'step', label: announcementOf(plan.steps[at + 1]), make: () => this.#enter(taught, at + 1) };
   }
 
   #moveInLab({ phase, solution }: Lesson): Move | null {
@@ -219,6 +217,13 @@ export function startLeads(observer: Observer, changed: () => void): Leads {
   const plan = new PlanLead(observer, lesson, changed);
   plan.start();
   return { lesson, plan };
+}
+
+/** The class may read it, so it gives no question away. */
+function announcementOf(step: PlanStep | undefined): string {
+  if (step === undefined) return 'Finish';
+  if ('question' in step) return 'A question';
+  return 'settings' in step ? `${titleOf(step)} (a variant)` : titleOf(step);
 }
 
 function exerciseOf(step: PlanStep | undefined): Exercise | null {
