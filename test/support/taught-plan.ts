@@ -25,12 +25,8 @@ export async function click({ page }: Teacher, label: string): Promise<void> {
 
 /** On a student's or a learner's page, taps the first choice whenever there is one. @returns stops it */
 export function playAlong(page: Page): () => void {
-  const tap = () =>
-    page
-      .locator('.choices button')
-      .first()
-      .click({ timeout: 500 })
-      .catch(() => {});
+  // In the page, because a tap from outside first waits for frames, and on a busy machine the choice may be gone by then.
+  const tap = () => page.evaluate(`document.querySelector('.choices button')?.click()`).catch(() => {});
   const timer = setInterval(() => void tap(), 1_000);
   return () => clearInterval(timer);
 }
