@@ -452,7 +452,7 @@ export function isCallerOf(self: NodeId, other: NodeId): boolean {
 /** When the last nonce was made. Each nonce gets a later millisecond than the one before. */
 let lastNonceAt: Milliseconds = 0;
 
-const BYE_FLUSH_MS: Milliseconds = 40;
+export const BYE_FLUSH_MS: Milliseconds = 40;
 
 /** How long a direct connection looks for a path before the relay is tried, too. On a LAN, it needs a tenth of a second. */
 const HEAD_START_MS: Milliseconds = 1_000;

@@ -9,6 +9,7 @@ import { animalName } from '../platform/animals.ts';
 import { webRtcSupported } from '../platform/connection.ts';
 import { iceSetupFor, relayMemory, serverAddress } from '../platform/ice.ts';
 import { IdentityHolder } from '../platform/identity.ts';
+import { BYE_FLUSH_MS } from '../platform/link.ts';
 import { Mesh, type MeshOptions } from '../platform/mesh.ts';
 import { SignalingClient, type SignalingListener } from '../platform/signaling-client.ts';
 import { TabTimers } from '../platform/timers.ts';
@@ -130,7 +131,8 @@ export class RoomConnection implements SignalingListener {
     this.mesh.stop();
     this.signaling.leave();
     this.identityHolder.release();
-    this.timers.stop();
+    // Links close once their bye is on its way. Without the timers, their connections would stay open for good.
+    this.timers.after(2 * BYE_FLUSH_MS, () => this.timers.stop());
   }
 
   /** Tells peers at once, and the server when it's there. */

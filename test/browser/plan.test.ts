@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { Classroom, type Student } from '../support/classroom.ts';
 import { lessonOf } from '../support/played-lab.ts';
 import { story } from '../support/story.ts';
@@ -209,4 +209,17 @@ steps:
     expect(lesson + sentToStudent).not.toContain(NOTES);
     expect(student.errors).toEqual([]);
   });
+});
+
+// A long plan sends them away and calls them back many times, and a page can only have 500 connections.
+test('simulated students close all their connections when they leave', async () => {
+  const classroom = await Classroom.open();
+  onTestFinished(() => classroom.close());
+  const teacher = new Teacher((await classroom.enter(classroom.server.teachUrl)).page);
+  const unclosed = () => teacher.page.evaluate(() => window.testConnections!.unclosed());
+  await teacher.watches(0);
+  await teacher.classmates(3);
+  expect(await unclosed()).toBeGreaterThan(0);
+  await teacher.classmates(0);
+  await until(async () => (await unclosed()) === 0, { what: 'no connection left', deadlineMs: 15_000 }, unclosed);
 });

@@ -169,7 +169,7 @@ export async function waitForShownState(page: Page, student: Student, state: str
 declare global {
   interface Window {
     /** The page's real peer connections, for tests that count them or break one. */
-    testConnections?: { made(): number; closeOne(): boolean };
+    testConnections?: { made(): number; unclosed(): number; closeOne(): boolean };
   }
 }
 
@@ -185,6 +185,7 @@ function keepConnections(): void {
   };
   window.testConnections = {
     made: () => made.length,
+    unclosed: () => made.filter(({ signalingState }) => signalingState !== 'closed').length,
     closeOne() {
       const open = made.find(({ connectionState }) => connectionState === 'connected');
       open?.close();
