@@ -3,6 +3,9 @@ import { labNamed, LABS } from '#src/labs/contents.ts';
 import { BUNDLED_PLANS, COURSE, LESSONS, TOPIC_OF } from '#src/plans/bundled.ts';
 import { verdictOf } from '#src/plans/own-question.ts';
 import { minutesOf } from '#src/plans/plan.ts';
+import { seenBy, UNTOUCHED } from '#src/room/document.ts';
+import { NO_LESSON, OWN_QUESTION } from '#src/room/lesson.ts';
+import { testNodeId } from '../support/node-ids.ts';
 
 /** `browser/bundled-plans.test.ts` plays each of them to its end in real tabs. */
 
@@ -21,6 +24,12 @@ test('PLAN-3 they only use a lab’s named variants, whose marked answers the la
 test('the first two lessons fit into 45 minutes, and the chapter into two lectures', () => {
   const [first, merging, chapter] = LESSONS.map(({ plan }) => minutesOf(plan));
   expect(Math.max(first!, merging!, chapter! / 2)).toBeLessThanOrEqual(45);
+});
+
+test('PLAN-4 no node gets the solution of a question', () => {
+  const lesson = { ...NO_LESSON, lab: OWN_QUESTION, solution: { right: ['No'], why: 'Messages get lost.' } };
+  const document = { ...UNTOUCHED, choices: { ...UNTOUCHED.choices, lesson } };
+  expect(seenBy(testNodeId(1), document).choices.lesson).toEqual({ ...lesson, solution: null });
 });
 
 test.each([

@@ -244,8 +244,10 @@ export class LessonLead {
     const before = this.#classmatesBefore ?? classmateCount;
     const people = this.#observer.nodes().filter(({ present, isClassmate }) => present && !isClassmate);
     const wanted = Math.max(before, minNodes - people.length);
+    // Those that a lab has only just called may not be counted yet.
+    const haveBeenCalled = this.#classmatesBefore !== null;
     this.#classmatesBefore = wanted > before ? before : null;
-    if (wanted !== classmateCount) await this.#observer.classmates(wanted);
+    if (haveBeenCalled || wanted !== classmateCount) await this.#observer.classmates(wanted);
   }
 
   /** The rounds that this class has played, as far as this page has seen them. */
