@@ -52,7 +52,7 @@ describe('the Leader view, by clicks alone', () => {
         .getByText(`I voted for ${i === first ? 'myself' : names[first]} in term`)
         .waitFor();
     }
-    expect(await projector.getByRole('timer').count()).toBe(0);
+    expect(await projector.getByRole('timer').allInnerTexts()).toEqual([]);
   });
 
   step('the logs and the store are a click away', async () => {
