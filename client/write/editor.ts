@@ -4,7 +4,15 @@ import { javascript, javascriptLanguage } from '@codemirror/lang-javascript';
 import { bracketMatching, HighlightStyle, indentOnInput, syntaxHighlighting } from '@codemirror/language';
 import { lintGutter, setDiagnostics } from '@codemirror/lint';
 import { EditorState, StateEffect, StateField } from '@codemirror/state';
-import { Decoration, drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
+import {
+  Decoration,
+  drawSelection,
+  EditorView,
+  highlightActiveLine,
+  keymap,
+  lineNumbers,
+  tooltips,
+} from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { hostCompletion } from './completion.ts';
 import type { EditorHelp } from './contracts.ts';
@@ -48,6 +56,9 @@ const theme = EditorView.theme({
     width: 'auto',
     maxWidth: 'none !important',
   },
+  // Below a list that is above the cursor, it would cover what is being typed.
+  '.cm-tooltip-above .cm-tooltip.cm-completionInfo:is(.cm-completionInfo-left-narrow, .cm-completionInfo-right-narrow)':
+    { inset: 'auto -1px 100% !important' },
 });
 
 /** Highlights the line with this number, or none. */
@@ -129,6 +140,8 @@ export class Editor {
         javascript({ typescript: true }),
         javascriptLanguage.data.of({ autocomplete: hostCompletion(this.#help.hostMembers) }),
         autocompletion({ icons: false }),
+        // Large windows zoom the page, and CodeMirror only allows for that in this mode. It cuts off what sticks out.
+        tooltips({ position: 'absolute', tooltipSpace: ({ scrollDOM }) => scrollDOM.getBoundingClientRect() }),
         syntaxHighlighting(colours),
         theme,
         EditorView.lineWrapping,
