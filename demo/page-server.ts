@@ -1,11 +1,12 @@
 import { randomBytes } from '#client/platform/random.ts';
 import { site } from '#client/route.ts';
 import type { ServerContext } from '#signaling/server-context.ts';
-import { DEFAULT_LIMITS, type Limits, TokenBucket } from '#signaling/limits.ts';
+import { DEFAULT_LIMITS, type Limits } from '#signaling/limits.ts';
 import { receive } from '#signaling/messages.ts';
 import { lose } from '#signaling/join.ts';
 import { Room } from '#signaling/room.ts';
 import { Rooms } from '#signaling/rooms.ts';
+import { SharedRate, Shares } from '#signaling/shares.ts';
 import { sweep, welcome } from '#signaling/sockets.ts';
 import { newRoom } from '#signaling/stored-room.ts';
 import { Tally } from '#signaling/tally.ts';
@@ -33,11 +34,17 @@ export async function startServer(isKept: boolean) {
   const options = { name: NAME, channel, limits: LIMITS, clock };
   const kept = isKept ? await openBrowserStore(options).catch(() => null) : null;
   const store = kept ?? makeMemoryStore(channel.page);
+  const tally = new Tally();
   const rooms = new Rooms({
+    // The last changes of a page that closes can't wait.
+    takeTurn: async () => {},
     store,
     limits: LIMITS,
+    tally,
+    clock,
     randomBytes,
     report: reportError,
+    caught: (error) => reportError(error),
     tell: (before, after) => notifyTabs(context, before, after),
   });
   const context: ServerContext = {
@@ -46,16 +53,18 @@ export async function startServer(isKept: boolean) {
     store,
     limits: LIMITS,
     clock,
-    tally: new Tally(),
+    tally,
+    caught: (error) => reportError(error),
     waiting: new Map(),
     ed25519: portableEd25519,
     ice: () => ({ stunPort: null, relay: null, servers: [] }),
-    entering: new TokenBucket(LIMITS.enterRate, clock()),
+    work: new SharedRate(LIMITS.workRate, clock()),
+    seated: new Shares(),
     joinUrls: (_origin, code) => [new URL(site.student(code), location.href).href],
     closing: false,
   };
   tabs.handlers = {
-    connected: (socket) => welcome(context, socket),
+    connected: (socket) => welcome(context, socket, 'this page'),
     received: (socket, event, args) => receive(context, socket, event, args),
     lost: (socket) => lose(context, socket),
   };

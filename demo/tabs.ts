@@ -182,13 +182,13 @@ export class PageTabs implements Tabs {
     return this.#sockets.get(id);
   }
 
-  all(): Iterable<PageSocket> {
-    return this.#sockets.values();
-  }
-
   tell<Event extends keyof ServerToTab>(room: string, message: Message<Event>, except: readonly string[] = []): void {
     for (const socket of this.#sockets.values())
       if (socket.rooms.has(room) && !except.includes(socket.id)) socket.pass(message);
+  }
+
+  tellEach<Event extends keyof ServerToTab>(sockets: readonly TabSocket[], message: Message<Event>): void {
+    for (const socket of sockets) socket.emit(...message);
   }
 
   sendToOtherServer<Event extends keyof ServerToTab>(id: string, message: Message<Event>): void {
@@ -208,7 +208,6 @@ export class PageTabs implements Tabs {
   }
 
   // Both ends are in the same page, so no message is too large, and none has to wait.
-  limitMessages(): void {}
-  backlog = () => 0;
+  moved(): void {}
   originOf = () => undefined;
 }

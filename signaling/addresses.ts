@@ -1,5 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
+import { isIP } from 'node:net';
 import type { NetworkInterfaceInfo } from 'node:os';
+import { ipv6Bytes } from './stun-message.ts';
 
 /** Bridges, tunnels and the like. No student's tab is on them. */
 const OWN_NETWORK = /^(docker|br-|veth|virbr|vmnet|vboxnet|vethernet|utun|tun|tap|wg|zt|tailscale)/i;
@@ -64,4 +66,18 @@ export function isAllowedHost(host: string | undefined, allowed: readonly string
 export function visitorAddress(headers: IncomingHttpHeaders, remote: string | undefined, behindProxy: boolean): string {
   const forwarded = behindProxy ? String(headers['x-forwarded-for'] ?? '') : '';
   return forwarded.split(',').at(-1)?.trim() || (remote ?? '');
+}
+
+/** Some proxies add the visitor's port, which is another one for each connection. */
+const WITH_PORT = /^\[(.+)\](?::\d+)?$|^([\d.]+):\d+$/;
+
+/**
+ * Limits count for each subscriber: an IPv4 address, or an IPv6 network of 64 bits, because one household has all of
+ * that. Everything that is no address counts as one subscriber.
+ */
+export function subscriberOf(visitor: string): string {
+  const [, ipv6, ipv4] = WITH_PORT.exec(visitor) ?? [];
+  const address = (ipv6 ?? ipv4 ?? visitor).replace(/^::ffff:(?=[\d.]+$)/i, '');
+  if (isIP(address) === 4) return address;
+  return (isIP(address) === 6 && ipv6Bytes(address)?.toString('hex', 0, 8)) || 'unknown';
 }

@@ -8,6 +8,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import * as v from 'valibot';
 import { type Milliseconds, ROOM_CODE_PATTERN, type RoomCode } from '#src/vocabulary.ts';
 import type { Limits } from './limits.ts';
+import { hasExpired, roomToDelete, type RoomUse, type RoomUses, useOf } from './room-use.ts';
 import { type Store, StoreError } from './store.ts';
 import { afterRestart, type RoomRecord, roomRecordSchema } from './stored-room.ts';
 
@@ -18,16 +19,6 @@ export interface DiskOptions {
   readonly report: (problem: string) => void;
 }
 
-interface Use {
-  /** It has ended, or nobody has ever joined it. But the printed room waits for its class. */
-  readonly isSpare: boolean;
-  readonly lastUsedAt: Milliseconds;
-}
-
-function useOf({ ended, house, known, removed, lastUsedAt }: RoomRecord): Use {
-  return { isSpare: ended || (!house && known.length + removed.length === 0), lastUsedAt };
-}
-
 /** Each room has a file of its own: `rooms/CODE.json`. Only the server's memory knows who is connected. */
 export async function openDiskStore({ directory, limits, clock, report }: DiskOptions): Promise<Store> {
   const { folder, names, release } = await openLocked(directory);
@@ -35,9 +26,8 @@ export async function openDiskStore({ directory, limits, clock, report }: DiskOp
   const server = randomUUID();
   const now = clock();
   /** Every code with a file. Null if that can't be read, so that no new room gets the code. */
-  const rooms = new Map<RoomCode, Use | null>();
+  const rooms = new Map<RoomCode, RoomUse | null>();
   let house: RoomCode | undefined;
-  const isUnused = ({ lastUsedAt }: Pick<Use, 'lastUsedAt'>) => clock() - lastUsedAt > limits.forgetRoomAfterMs;
 
   for (const name of names) {
     // A crash has interrupted this write, so nobody was told about it.
@@ -45,7 +35,7 @@ export async function openDiskStore({ directory, limits, clock, report }: DiskOp
     const code = parse(name).name as RoomCode;
     if (name !== `${code}.json` || !ROOM_CODE_PATTERN.test(code)) continue;
     const record = await readRecord(fileOf(code), code).catch(({ message }: Error) => void report(message));
-    if (record && isUnused(record)) await rm(fileOf(code));
+    if (record && hasExpired(record, limits, now)) await rm(fileOf(code));
     else rooms.set(code, record ? useOf(record) : null);
     if (record?.house && !record.ended) house = code;
   }
@@ -67,15 +57,17 @@ export async function openDiskStore({ directory, limits, clock, report }: DiskOp
     await inTurn(code, () => rm(fileOf(code), { force: true }));
   }
 
-  /** The oldest room that is spare or has expired. */
-  function leastNeeded(): RoomCode | undefined {
-    let [found, since]: [RoomCode | undefined, Milliseconds] = [undefined, Infinity];
-    for (const [code, use] of rooms) {
-      if (use === null || writing.has(code) || use.lastUsedAt >= since) continue;
-      if (use.isSpare || isUnused(use)) [found, since] = [code, use.lastUsedAt];
-    }
-    return found;
+  function usesOf(isWanted: (code: RoomCode) => boolean): RoomUses {
+    return new Map([...rooms].flatMap(([code, use]) => (use && isWanted(code) ? [[code, use] as const] : [])));
   }
+
+  /** A room that is being written may be in use again. */
+  const deletable = () =>
+    roomToDelete(
+      usesOf((code) => !writing.has(code)),
+      limits,
+      clock(),
+    );
 
   return {
     server,
@@ -89,9 +81,9 @@ export async function openDiskStore({ directory, limits, clock, report }: DiskOp
       const { record } = room.stored();
       const isNew = !rooms.has(code);
       if (version === 0 && !isNew) return 'outdated';
-      const former = isNew && rooms.size >= limits.rooms ? leastNeeded() : null;
+      const former = isNew && rooms.size >= limits.rooms ? deletable() : null;
       if (former === undefined) return 'full';
-      // Somebody may join a room that has just made way. Then it's back.
+      // Somebody may join an expired room that has just been deleted. Then it's back.
       if (isNew) rooms.set(code, useOf(record));
       const writes = inTurn(code, async () => {
         await replaceFile(fileOf(code), JSON.stringify(record));
@@ -105,6 +97,7 @@ export async function openDiskStore({ directory, limits, clock, report }: DiskOp
       }
       return 'written';
     },
+    uses: async () => usesOf(() => true),
     house: async () => house,
     setHouse: async (code) => void (house = code),
     isAlive: async (other) => other === server,

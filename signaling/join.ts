@@ -7,8 +7,7 @@ import { challengeOf, issueTicket } from '#src/room/tickets.ts';
 import { idOfKey, isSignedWith, KeyPair, SECRET_KEY_BYTES } from '#src/runtime/key-pair.ts';
 import { fromBase64, toBase64 } from '#src/wire/base64.ts';
 import type { Answer, Enter, Present } from '#src/wire/signaling-messages.ts';
-import { type AnyReply, type ServerContext, refuse } from './server-context.ts';
-import { MAX_MESSAGE_BYTES, MAX_TEACHER_MESSAGE_BYTES } from './limits.ts';
+import { type AnyReply, contain, holderOf, mayWork, type ServerContext, refuse, setPlace } from './server-context.ts';
 import type { Claim, Room } from './room.ts';
 import type { TabSocket } from './tabs.ts';
 
@@ -16,20 +15,27 @@ import type { TabSocket } from './tabs.ts';
 export async function enter(context: ServerContext, socket: TabSocket, request: Enter, reply: AnyReply): Promise<void> {
   const now = context.clock();
   if (context.closing) return refuse(context, socket, 'closing', reply);
-  if (!context.entering.take(1, now)) return refuse(context, socket, 'too-fast', reply);
   const replica = await context.rooms.find(request.room, now).catch(() => null);
   if (!replica) return refuse(context, socket, replica === null ? 'not-saved' : 'unknown-room', reply);
+
+  const key = keyOf(request, replica.room);
+  const teacher = key === 'right';
+  const holder = holderOf(socket, request.room, teacher);
+  if (!mayWork(context, socket, holder, replica.room)) return refuse(context, socket, 'too-fast', reply);
+  const { seated, limits } = context;
+  const hasSpace = seated.total < limits.connections || socket.data.place || seated.givingWayTo(holder).size > 0;
+  if (!hasSpace) return refuse(context, socket, 'server-full', reply);
 
   const { id } = request;
   const publicKey = provenKeyOf(context, socket, request);
   if (publicKey === null) return refuse(context, socket, 'bad-signature', reply);
-  const issuer = issuerOf(context, replica.room);
+  const issuer = (replica.issuer ??= issuerOf(context, replica.room));
   const ticket = issueTicket(issuer, publicKey);
-  const claim = claimOf(request, ticket, replica.room);
+  const claim: Claim = { ...request, ticket, key };
   // A duplicated tab has the same key as the original. So has one that reconnects, but its old socket is silent.
   const { publicKey: seatKey, session } = replica.room.seat(id) ?? {};
   const isCopy = session && session.socket !== socket.id && seatKey === claim.publicKey;
-  const there = isCopy ? await context.tabs.ask(session.socket, ['there'], context.limits.answerWithinMs) : [];
+  const there = isCopy ? await context.tabs.ask(session.socket, ['there'], limits.answerWithinMs) : [];
   if (there.length > 0) return refuse(context, socket, 'id-taken', reply);
   if (!socket.connected) return;
 
@@ -42,17 +48,14 @@ export async function enter(context: ServerContext, socket: TabSocket, request: 
   replica.change(admit, {
     refused: () => refuse(context, socket, 'not-saved', reply),
     done(refusal, room) {
-      if (refusal === 'again') return void enter(context, socket, request, reply);
+      if (refusal === 'again') return contain(context, socket, () => enter(context, socket, request, reply));
       if (refusal) return refuse(context, socket, refusal, reply);
       // It was removed at the same moment. It will try again, and learn why.
       const seat = room.seat(id);
       if (seat?.session?.socket !== socket.id) return void socket.disconnect(true);
       const place = socket.data.place;
       if (place && (place.replica !== replica || place.id !== id)) leave(context, socket);
-      const teacher = request.key !== undefined;
-      socket.data.place = { replica, id, teacher };
-      context.waiting.delete(socket);
-      context.tabs.limitMessages(socket, seat.post === 'observer' ? MAX_TEACHER_MESSAGE_BYTES : MAX_MESSAGE_BYTES);
+      setPlace(context, socket, { replica, id, post: seat.post, teacher, holder });
       reply({
         ok: true,
         room: room.info(),
@@ -83,12 +86,9 @@ function issuerOf({ ed25519 }: ServerContext, { key, code }: Room): KeyPair {
   return new KeyPair(hkdf(sha512, utf8ToBytes(key), utf8ToBytes(code), purpose, SECRET_KEY_BYTES), ed25519);
 }
 
-function claimOf({ key, ...request }: Enter, ticket: string, room: Room): Claim {
-  return {
-    ...request,
-    ticket,
-    key: key === undefined ? 'none' : sameInConstantTime(key, room.key) ? 'right' : 'wrong',
-  };
+function keyOf({ key }: Enter, room: Room): Claim['key'] {
+  if (key === undefined) return 'none';
+  return sameInConstantTime(key, room.key) ? 'right' : 'wrong';
 }
 
 /** The time it takes doesn't reveal where they differ. */
@@ -112,9 +112,8 @@ export function leave(context: ServerContext, socket: TabSocket): void {
   const place = socket.data.place;
   if (!place) return;
   const { replica, id } = place;
-  socket.data.place = undefined;
+  setPlace(context, socket, undefined);
   void socket.leave(replica.room.code);
-  context.waiting.set(socket, context.clock());
   replica.change((room) => {
     if (room.seat(id)?.session?.socket === socket.id) room.leave(id);
   });
@@ -122,9 +121,8 @@ export function leave(context: ServerContext, socket: TabSocket): void {
 
 /** The socket closed without a `leave`, so the seat is kept for a while. */
 export function lose(context: ServerContext, socket: TabSocket): void {
-  context.waiting.delete(socket);
   const place = socket.data.place;
+  setPlace(context, socket, undefined);
   if (!place || context.closing) return;
-  socket.data.place = undefined;
   place.replica.change((room) => room.lose(place.id, socket.id, context.clock()));
 }

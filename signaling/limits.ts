@@ -11,17 +11,38 @@ const DAY = 24 * HOUR;
 const MB = 1_000_000;
 
 export const DEFAULT_LIMITS = {
-  /**
-   * More classes than a large school has at once. An idle room takes about 10 kB. When the server is full, rooms that
-   * have ended, or that nobody ever joined, make way for new ones.
-   */
+  /** On one disk: more classes than a large school has at once. `room-use.ts` says which room gives way. */
   rooms: 500,
 
-  /** Tabs in rooms: about 130 classes of 30. A socket takes about 20 kB. */
+  /** In a Redis: enough for ten servers. */
+  sharedRooms: 5_000,
+
+  /**
+   * The memory that all rooms' documents take, by `weightOf`. A class with a lab's result takes less than a megabyte,
+   * a split lecture two, and the worst that a teacher's page can send about twenty.
+   */
+  documentBytes: 96 * MB,
+
+  /** Tabs in rooms: about 130 classes of 30. A socket takes about 30 kB. */
   connections: 4_000,
 
   /** More TCP connections, for pages that load and tabs that join. */
   spareConnections: 500,
+
+  /**
+   * For a whole request, and for a pause in a response. When two dozen tabs start on one old laptop, a connection can
+   * be idle for ten seconds before it's needed.
+   */
+  requestWithinMs: 30 * SECOND,
+
+  /** What one connection may send. The burst is several of a teacher's largest changes. Beyond it, it has to wait. */
+  byteRate: { burst: 8 * MB, perSecond: MB },
+
+  /** What may wait for one tab: several of the largest documents. A tab that reads at all is never this far behind. */
+  backlogBytes: 8 * MB,
+
+  /** What may wait in all connections together, in both directions. A lab's result for a full lecture takes a third. */
+  bufferedBytes: 128 * MB,
 
   /** Enough for a laptop to change its access point, or a phone its network. */
   awayGraceMs: 60 * SECOND,
@@ -40,16 +61,16 @@ export const DEFAULT_LIMITS = {
    */
   socketRate: { burst: 1_200, perSecond: 100 },
 
-  /** For all sockets together: a whole school that returns after a power cut, with as much in reserve. */
-  enterRate: { burst: 2_000, perSecond: 500 },
+  /**
+   * The changes of all rooms together, in the units of WORK: about one processor core. The burst is 2,000 tabs that
+   * return at once after a power cut. The others are asked to try again, and do.
+   */
+  workRate: { burst: 120_000, perSecond: 40_000 },
 
   /** A teacher creates a room per lesson. Ten at once is somebody trying out the button. */
   roomsPerAddress: { burst: 10, perSecond: 1 / 10 },
 
-  /** Four times the burst of a full mesh of 60. A tab that reads at all is never this far behind. */
-  backlogPackets: 2_048,
-
-  /** Members who stay known, so that a locked room still lets them in: four full rooms. */
+  /** Members whose ids stay with their keys after they have left: four full rooms. */
   acquaintances: 4 * (MAX_CAPACITY + MAX_OBSERVERS),
 
   /** Removed ids that stay out. Somebody who is removed more often has found the reload key. */
@@ -106,6 +127,26 @@ export const COSTS = {
   bad: 10,
 } as const;
 
+/** What a change of a room costs the server. A unit is about 25 microseconds. */
+export const WORK = {
+  change: 20,
+  /** For each message to a tab. */
+  message: 0.5,
+  /** For each byte of a document's weight, because it's checked, compared and stored. */
+  documentByte: 1 / 1_000,
+  /** For each byte of a document's weight and each tab that gets it. */
+  sentByte: 1 / 40_000,
+} as const;
+
+/** Pings, heartbeats and replies. A tab sends a heartbeat every 25 seconds, and one reply to each order of a teacher. */
+export const CONTROL_RATE: Rate = { burst: 200, perSecond: 20 };
+
+/** What it takes to keep a piece of a message or a packet in a queue, however small that is. */
+export const PIECE_OVERHEAD_BYTES = 256;
+
+/** For the other end to read the last messages and agree to close. */
+export const CLOSE_WITHIN_MS = 5 * SECOND;
+
 /** A change costs as much again for each 1,000 rules in it and in the document. */
 export const RULES_UNIT = 1_000;
 
@@ -121,6 +162,9 @@ export const MAX_MESSAGE_BYTES = 4 * MAX_SDP_LENGTH;
 /** For a teacher's page. Undoing a change sends the whole document before it. Larger changes are refused by name. */
 export const MAX_TEACHER_MESSAGE_BYTES = MAX_CHANGE_CHARACTERS + MAX_MESSAGE_BYTES;
 
+/** A connection that keeps causing errors mustn't fill the log. */
+export const ERROR_REPORT_RATE: Rate = { burst: 10, perSecond: 1 / 60 };
+
 const REMEMBERED_ADDRESSES = 1_024;
 
 /** A class behind one router sends a few hundred requests when everybody reloads. */
@@ -132,14 +176,13 @@ export const STUN_RATE: Rate = { burst: 8_000, perSecond: 4_000 };
 /** Every IPv6 path carries this much unfragmented. */
 export const MAX_STUN_BYTES = 1_280;
 
-/**
- * Our own requests have less than 1 kB of headers. When two dozen tabs start on one old laptop, a connection can be
- * idle for ten seconds before it's needed.
- */
+/** Our own requests have less than 1 kB of headers, and no body. */
 export const MAX_HEADER_BYTES = 8 * 1024;
-export const HEADERS_WITHIN_MS = 30 * SECOND;
-export const REQUEST_WITHIN_MS = 30 * SECOND;
+export const MAX_REQUEST_BYTES = 2 * MAX_HEADER_BYTES;
 export const KEEP_ALIVE_MS = 5 * SECOND;
+
+/** Connections that the system holds until the server accepts them. With the usual 511, a crowd waits for a retry. */
+export const LISTEN_BACKLOG = 4_096;
 
 export interface Rate {
   readonly burst: number;
@@ -179,7 +222,7 @@ export class TokenBucket {
   }
 }
 
-/** A bucket for each address. If there are too many, the one that has been silent longest is forgotten. */
+/** A bucket for each subscriber. If there are too many, the one that has been silent longest is forgotten. */
 export class AddressBuckets {
   readonly #rate: Rate;
   readonly #buckets = new Map<string, TokenBucket>();
@@ -188,10 +231,10 @@ export class AddressBuckets {
     this.#rate = rate;
   }
 
-  take(address: string, now: Milliseconds): boolean {
-    const bucket = this.#buckets.get(address) ?? new TokenBucket(this.#rate, now);
-    this.#buckets.delete(address);
-    this.#buckets.set(address, bucket);
+  take(subscriber: string, now: Milliseconds): boolean {
+    const bucket = this.#buckets.get(subscriber) ?? new TokenBucket(this.#rate, now);
+    this.#buckets.delete(subscriber);
+    this.#buckets.set(subscriber, bucket);
     if (this.#buckets.size > REMEMBERED_ADDRESSES) this.#buckets.delete(this.#buckets.keys().next().value!);
     return bucket.take(1, now);
   }

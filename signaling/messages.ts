@@ -14,12 +14,14 @@ import {
   type Signal,
   unplugSchema,
 } from '#src/wire/signaling-messages.ts';
-import { type AnyReply, type ServerContext, refuse } from './server-context.ts';
-import { COSTS, RULES_UNIT, SIGNAL_UNIT } from './limits.ts';
+import { type AnyReply, contain, mayWork, type ServerContext, refuse } from './server-context.ts';
+import { COSTS, RULES_UNIT, SIGNAL_UNIT, WORK } from './limits.ts';
 import { enter, leave, present } from './join.ts';
+import type { Room } from './room.ts';
 import type { TabSocket } from './tabs.ts';
 import { act, end, network, remove, settings } from './teaching.ts';
 import { unplug } from './unplug.ts';
+import { weightOf } from './weight.ts';
 
 /**
  * Checks and handles the arguments of one event, or returns what is wrong with them. A reply must be the last argument.
@@ -32,15 +34,15 @@ interface Wrong {
 }
 const NO_MESSAGE: Wrong = { code: 'bad-message' };
 
-/** Tabs trust the lesson, so it's checked here. */
+/** Tabs trust the lesson, so it's checked here. It goes on as its schema has made it, with all defaults. */
 const checkedChangeSchema = v.pipe(
   networkChangeSchema,
-  v.rawCheck(({ dataset, addIssue }) => {
-    if (!dataset.typed || !('choices' in dataset.value)) return;
-    const { lesson } = dataset.value.choices;
-    if (lesson === undefined || lesson === null) return;
-    const result = v.safeParse(lessonSchema, lesson, { abortEarly: true });
-    if (!result.success) addIssue({ message: result.issues[0].message });
+  v.rawTransform(({ dataset: { value: change }, addIssue, NEVER }) => {
+    if (change.do !== 'choose' || change.choices.lesson === undefined || change.choices.lesson === null) return change;
+    const result = v.safeParse(lessonSchema, change.choices.lesson, { abortEarly: true });
+    if (result.success) return { ...change, choices: { ...change.choices, lesson: result.output } };
+    addIssue({ message: result.issues[0].message });
+    return NEVER;
   }),
 );
 
@@ -58,7 +60,7 @@ const readers = new Map<unknown, Reader>([
     (context, socket, args) => {
       const [reply] = args;
       if (!isReply(reply)) return NO_MESSAGE;
-      void end(context, socket, undefined, reply);
+      end(context, socket, undefined, reply);
       return undefined;
     },
   ],
@@ -82,7 +84,7 @@ function withPayload<Payload>(
     if (!isReply(reply)) return NO_MESSAGE;
     const result = v.safeParse(schema, payload, { abortEarly: true });
     if (!result.success) return wrong(result.issues[0]);
-    void act(context, socket, result.output, reply);
+    contain(context, socket, () => act(context, socket, result.output, reply));
     return undefined;
   };
 }
@@ -99,6 +101,10 @@ export function receive(context: ServerContext, socket: TabSocket, event: unknow
   // The rest of a batch whose first message got the socket disconnected.
   if (!socket.connected) return;
   context.tally.messages++;
+  contain(context, socket, () => handle(context, socket, event, args));
+}
+
+function handle(context: ServerContext, socket: TabSocket, event: unknown, args: readonly unknown[]): void {
   if (event === 'signal' && args.length === 1) {
     const read = readRelay(args[0]);
     const isBad = typeof read === 'string';
@@ -111,6 +117,13 @@ export function receive(context: ServerContext, socket: TabSocket, event: unknow
   const reply = isReply(last) ? last : undefined;
   const reader = readers.get(event);
   if (!pay(context, socket, reader ? COSTS.told * sizeOf(socket, event, args) : COSTS.bad, reply)) return;
+  const { place } = socket.data;
+  // Entering pays by itself, once it has found its room. Leaving is never refused.
+  if (reader && place && event !== 'enter' && event !== 'leave') {
+    const { room } = place.replica;
+    if (!mayWork(context, socket, place.holder, room, moreWorkOf(event, args[0], room)))
+      return refuse(context, socket, 'too-fast', reply);
+  }
   const wrong = reader ? reader(context, socket, args) : NO_MESSAGE;
   if (wrong) refuse(context, socket, wrong.code, reply, wrong.message);
 }
@@ -121,6 +134,17 @@ function sizeOf(socket: TabSocket, event: unknown, [change]: readonly unknown[])
   const there = socket.data.place?.replica.room.network.rules.length ?? 0;
   const { rules } = (change ?? {}) as { readonly rules?: unknown };
   return 1 + Math.floor((there + (Array.isArray(rules) ? rules.length : 0)) / RULES_UNIT);
+}
+
+/** A new document goes to every tab, and so does each removed id. */
+function moreWorkOf(event: unknown, payload: unknown, { seatCount, weight }: Room): number {
+  if (event === 'remove') {
+    const { ids } = (payload ?? {}) as { readonly ids?: unknown };
+    return Array.isArray(ids) ? ids.length * seatCount * WORK.message : 0;
+  }
+  if (event !== 'network' && event !== 'unplug') return 0;
+  const added = weightOf(payload);
+  return added * WORK.documentByte + (weight + added) * seatCount * WORK.sentByte;
 }
 
 /** A tab that sends too fast is refused. If it continues, it's disconnected. */

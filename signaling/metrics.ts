@@ -73,6 +73,8 @@ export function makeMetrics(tally: Tally, census: () => Census, relay: Relay | n
   counter('netsplit_acts_total', 'Acts passed on to nodes', () => tally.actsPassedOn);
   counter('netsplit_abusers_cut_total', 'Sockets cut for flooding', () => tally.abusersCut);
   counter('netsplit_slow_readers_cut_total', 'Sockets cut because they did not read', () => tally.slowReadersCut);
+  counter('netsplit_errors_total', 'Errors that ended one connection or one change', () => tally.errors);
+  counterBy('pool', 'netsplit_gave_way_total', 'What the largest holder of a full pool has lost', () => tally.gaveWay);
   counterBy('code', 'netsplit_refusals_total', 'Refusals by code', () =>
     Object.fromEntries((Object.keys(REFUSALS) as RefusalCode[]).map((code) => [code, tally.refusals.get(code) ?? 0])),
   );
@@ -109,9 +111,12 @@ export function makeMetrics(tally: Tally, census: () => Census, relay: Relay | n
     registers,
   });
 
+  /** Collecting takes milliseconds, so requests that arrive together get the same text. */
+  let collecting: Promise<string> | null = null;
+
   return {
     contentType: registry.contentType,
     countRequest: (route: RouteName, status: number) => requests.inc({ route, status }),
-    text: () => registry.metrics(),
+    text: () => (collecting ??= registry.metrics().finally(() => (collecting = null))),
   };
 }

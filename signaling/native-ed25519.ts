@@ -1,11 +1,18 @@
-import { createPrivateKey, createPublicKey, sign, verify } from 'node:crypto';
+import { createPrivateKey, createPublicKey, type KeyObject, sign, verify } from 'node:crypto';
 import type { Ed25519 } from '#src/runtime/key-pair.ts';
 
 /** Node only imports a bare secret key inside this PKCS #8 structure (RFC 8410). */
 const PKCS8_PREFIX = Buffer.from('302e020100300506032b657004220420', 'hex');
 
-function privateKeyOf(secretKey: Uint8Array) {
-  return createPrivateKey({ key: Buffer.concat([PKCS8_PREFIX, secretKey]), format: 'der', type: 'pkcs8' });
+/** Importing a key takes longer than signing with it. */
+const imported = new WeakMap<Uint8Array, KeyObject>();
+
+function privateKeyOf(secretKey: Uint8Array): KeyObject {
+  const key =
+    imported.get(secretKey) ??
+    createPrivateKey({ key: Buffer.concat([PKCS8_PREFIX, secretKey]), format: 'der', type: 'pkcs8' });
+  imported.set(secretKey, key);
+  return key;
 }
 
 /** Several times faster than the tabs' library, which matters when a whole school enters at once. */

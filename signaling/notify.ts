@@ -1,8 +1,10 @@
-import { isForAll, seenBy } from '#src/room/document.ts';
+import { isForAll, type NetworkDocument, seenBy } from '#src/room/document.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import type { RefusalCode } from '#src/wire/refusals.ts';
 import { type ServerContext, disconnectTab, seatedAt, connectedTabs } from './server-context.ts';
 import type { Room } from './room.ts';
 import type { Seat } from './stored-room.ts';
+import type { TabSocket } from './tabs.ts';
 
 /** Whichever server has changed the room, this one tells its own tabs. */
 export function notifyTabs(context: ServerContext, before: Room, after: Room): void {
@@ -25,17 +27,30 @@ export function notifyTabs(context: ServerContext, before: Room, after: Room): v
 }
 
 /** The same code made both, so their fields have the same order. */
-const isSame = (one: object, other: object | null | undefined) => JSON.stringify(one) === JSON.stringify(other);
+const isSame = (one: object, other: object | null | undefined) =>
+  one === other || JSON.stringify(one) === JSON.stringify(other);
 
 /** Also tells the page that made the change, because a busy page may have stopped waiting for its reply. */
 function tellNetwork(context: ServerContext, room: Room): void {
   const { code, network } = room;
   // Nobody gets another node's secret. But most documents have none, and can be sent to all at once.
   if (isForAll(network)) return context.tabs.tell(code, ['network', network]);
+  const audiences = new Map<string, { readonly document: NetworkDocument; readonly sockets: TabSocket[] }>();
   for (const socket of connectedTabs(context, room)) {
     const { id, teacher } = socket.data.place!;
-    socket.emit('network', teacher ? network : seenBy(id, network));
+    const document = teacher ? network : seenBy(id, network);
+    const name = teacher ? 'teachers' : audienceOf(id, document, network);
+    if (!audiences.has(name)) audiences.set(name, { document, sockets: [] });
+    audiences.get(name)!.sockets.push(socket);
   }
+  for (const { document, sockets } of audiences.values()) context.tabs.tellEach(sockets, ['network', document]);
+}
+
+/** The same for all nodes that see the same document: those of one team that have no secret and no rules of their own. */
+function audienceOf(id: NodeId, seen: NetworkDocument, whole: NetworkDocument): string {
+  const { lesson } = seen.choices;
+  if (seen.rules !== whole.rules || lesson?.secrets[id] !== undefined) return id;
+  return `teams ${lesson?.endings.map(({ team }) => team).join()}`;
 }
 
 /** Removed tabs get a reason. A tab that lost its seat while this server was cut off joins again by itself. */
@@ -49,6 +64,6 @@ function dismissUnlessSeated(context: ServerContext, was: Seat, room: Room): voi
   else if (room.isRemoved(id)) why = 'removed';
   else if (seat?.session) why = 'superseded';
   else if (post === 'onlooker' && !room.info().godView) why = 'god-view-off';
-  disconnectTab(socket, why);
+  disconnectTab(context, socket, why);
   if (why === 'superseded') context.tally.refuse(why);
 }

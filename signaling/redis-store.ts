@@ -4,6 +4,7 @@ import { createAdapter } from '@socket.io/redis-streams-adapter';
 import * as v from 'valibot';
 import { type Milliseconds, parseRoomCode, type RoomCode } from '#src/vocabulary.ts';
 import type { DiskOptions } from './disk-store.ts';
+import { roomToDelete, type RoomUses, roomUseSchema, useOf } from './room-use.ts';
 import { type Store, StoreError } from './store.ts';
 import { storedRoomSchema } from './stored-room.ts';
 
@@ -20,6 +21,8 @@ const MESSAGE_WAITS_MS: Milliseconds = 60_000;
 
 const WRITTEN = 'netsplit:written';
 const HOUSE = 'netsplit:house';
+/** A hash with the use of each room. */
+const USES = 'netsplit:uses';
 const roomKey = (code: RoomCode): string => `netsplit:room:${code}`;
 const serverKey = (server: string): string => `netsplit:server:${server}`;
 
@@ -31,6 +34,7 @@ const WRITE = `
 local version = tonumber(redis.call('HGET', KEYS[1], 'version') or '0')
 if version > tonumber(ARGV[1]) then return 0 end
 redis.call('HSET', KEYS[1], 'version', ARGV[1] + 1, 'room', ARGV[2])
+redis.call('HSET', KEYS[2], ARGV[5], ARGV[6])
 redis.call('PEXPIRE', KEYS[1], ARGV[3])
 redis.call('PUBLISH', '${WRITTEN}', ARGV[4])
 return 1`;
@@ -106,8 +110,23 @@ export async function openRedisStore({ url, limits, report }: RedisOptions): Pro
     void beat().catch(() => undefined);
   }, BEAT_MS);
 
+  async function uses(): Promise<RoomUses> {
+    const all = Object.entries(await client.hGetAll(USES));
+    return new Map(all.map(([code, use]) => [code as RoomCode, v.parse(roomUseSchema, JSON.parse(use))]));
+  }
+
+  /** Rooms that are made at the same moment can exceed the limit by their number. */
+  async function makeSpace(): Promise<boolean> {
+    if ((await client.hLen(USES)) < limits.sharedRooms) return true;
+    const former = roomToDelete(await uses(), limits, Date.now());
+    if (former === undefined) return false;
+    await client.del(roomKey(former));
+    return (await client.hDel(USES, former)) === 1;
+  }
+
   return {
     server,
+    uses,
     adapter: createAdapter(messenger, { streamName: 'netsplit:messages', blockTimeInMs: BEAT_MS }),
     async read(code) {
       const { version, room } = await client.hGetAll(roomKey(code));
@@ -115,13 +134,17 @@ export async function openRedisStore({ url, limits, report }: RedisOptions): Pro
       return { version: Number(version), room: v.parse(storedRoomSchema, JSON.parse(room)) };
     },
     async write(room, version) {
+      if (version === 0 && !(await makeSpace())) return 'full';
+      const stored = room.stored();
       const written = await client.eval(WRITE, {
-        keys: [roomKey(room.code)],
+        keys: [roomKey(room.code), USES],
         arguments: [
           String(version),
-          JSON.stringify(room.stored()),
+          JSON.stringify(stored),
           String(limits.forgetRoomAfterMs),
           `${server} ${room.code}`,
+          room.code,
+          JSON.stringify(useOf(stored.record)),
         ],
       });
       return written === 1 ? 'written' : 'outdated';

@@ -1,5 +1,6 @@
 import { applyChange, type ChangeResult, withPulls } from '#src/room/change.ts';
 import { type NetworkChange, type NetworkDocument, UNTOUCHED } from '#src/room/document.ts';
+import { NO_LESSON } from '#src/room/lesson.ts';
 import { freeName, problemWithName } from '#src/room/names.ts';
 import { objectionToPull, PULLS_REMEMBERED_MS } from '#src/room/pull-rules.ts';
 import { type Pull, PULL_MS } from '#src/room/pulls.ts';
@@ -9,6 +10,7 @@ import { MAX_CAPACITY, MAX_ONLOOKERS, MAX_TEACHERS } from '#src/wire/signaling-l
 import type { Enter, Member, Present, Refusal, RoomInfo, Settings } from '#src/wire/signaling-messages.ts';
 import type { Limits } from './limits.ts';
 import type { Post, RoomRecord, Seat, Session, StoredRoom } from './stored-room.ts';
+import { weightOf } from './weight.ts';
 
 /** The tab's signature and the teacher's key have already been checked. */
 export interface Claim extends Pick<Enter, 'id' | 'publicKey' | 'incarnation' | 'name' | 'role' | 'plugged'> {
@@ -23,6 +25,9 @@ function postOf({ role, key }: Pick<Claim, 'role' | 'key'>): Post {
   if (role === 'node') return 'node';
   return key === 'right' ? 'observer' : 'onlooker';
 }
+
+/** A document is never changed, and many copies of a room share it. */
+const weights = new WeakMap<NetworkDocument, number>();
 
 /** One class. Changes are made to a copy, which counts once it's written. README.md has the rules. */
 export class Room {
@@ -62,6 +67,21 @@ export class Room {
 
   get network(): NetworkDocument {
     return this.#record.network;
+  }
+
+  get owner(): string {
+    return this.#record.owner ?? this.code;
+  }
+
+  /** Of its document. */
+  get weight(): number {
+    const weight = weights.get(this.network) ?? weightOf(this.network);
+    weights.set(this.network, weight);
+    return weight;
+  }
+
+  get seatCount(): number {
+    return this.#seats.size;
   }
 
   /** There's no seat for another node, not even that of one without links. */
@@ -146,7 +166,8 @@ export class Room {
     const person = known.find(({ id }) => id === claim.id);
     if (person && person.publicKey !== claim.publicKey) return 'id-taken';
     if (this.#seats.get(claim.id)?.post === post) return null;
-    if (locked && !person && claim.key !== 'right') return 'room-locked';
+    const { mayReturnAs = post } = person ?? { mayReturnAs: null };
+    if (locked && mayReturnAs !== post && claim.key !== 'right') return 'room-locked';
     // Otherwise, two tabs without links would take each other's seat forever.
     const needsSpace = person?.hasYielded && this.count('node') >= capacity;
     if (post === 'node') return this.full || needsSpace ? 'room-full' : null;
@@ -176,8 +197,8 @@ export class Room {
   }
 
   #remember(person: RoomRecord['known'][number], now: Milliseconds): void {
-    const joinedAt = this.#record.known.find(({ id }) => id === person.id)?.joinedAt ?? now;
-    const known = [...this.#record.known.filter(({ id }) => id !== person.id), { ...person, joinedAt }];
+    const { joinedAt = now, mayReturnAs } = this.#record.known.find(({ id }) => id === person.id) ?? {};
+    const known = [...this.#record.known.filter(({ id }) => id !== person.id), { ...person, joinedAt, mayReturnAs }];
     const oldest = known.findIndex(({ seatedAs }) => seatedAs === null);
     if (known.length > this.#limits.acquaintances && oldest >= 0) known.splice(oldest, 1);
     this.#keep({ known, lastUsedAt: now });
@@ -222,8 +243,24 @@ export class Room {
     const { name = was.name, locked = was.locked } = settings;
     const { capacity = was.capacity, godView = was.godView } = settings;
     this.#keep({ name, locked, capacity, godView });
+    if (settings.locked) this.closeLock(settings.listed);
     if (this.#record.godView) return;
     for (const { id, post } of [...this.#seats.values()]) if (post === 'onlooker') this.leave(id);
+  }
+
+  /**
+   * From now on, a locked room only admits those whom the teacher can see at this moment. So nobody can keep spare ids
+   * for later.
+   *
+   * @param listed the nodes on the teacher's page. A sleeping phone is there even after it has lost its seat.
+   */
+  closeLock(listed: readonly NodeId[] = []): void {
+    if (!this.#record.locked) return;
+    const known = this.#record.known.map((person) => {
+      const mayReturnAs = person.seatedAs ?? (listed.includes(person.id) ? 'node' : null);
+      return { ...person, mayReturnAs };
+    });
+    this.#keep({ known });
   }
 
   /**
@@ -251,6 +288,16 @@ export class Room {
     const changed = applyChange(this.network, change, this.nodes(), now);
     if (changed.ok && changed.document !== this.network) this.#keep({ network: changed.document });
     return changed;
+  }
+
+  /** Frees the memory of its document. The class and its other settings stay. */
+  dropLessonAndRules(now: Milliseconds): void {
+    const { network } = this;
+    const version = network.version + 1;
+    const { turn, number } = network.choices.lesson ?? NO_LESSON;
+    const choices = { ...network.choices, lesson: { ...NO_LESSON, turn: turn + 1, number } };
+    const title = 'loses the lab and the link rules, because the server is short of memory';
+    this.#keep({ network: { ...network, version, editedIn: version, rules: [], choices, title, at: now } });
   }
 
   /** @returns why it was refused, or null */

@@ -2,12 +2,13 @@ import type { Ed25519 } from '#src/runtime/key-pair.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { type RefusalCode, REFUSALS } from '#src/wire/refusals.ts';
 import type { IceAdvice, Refusal } from '#src/wire/signaling-messages.ts';
-import type { Limits, TokenBucket } from './limits.ts';
+import { type Limits, WORK } from './limits.ts';
 import type { Room } from './room.ts';
 import type { Rooms } from './rooms.ts';
+import type { Holder, SharedRate, Shares } from './shares.ts';
 import type { Store } from './store.ts';
 import type { Seat } from './stored-room.ts';
-import type { Tabs, TabSocket } from './tabs.ts';
+import type { Place, Tabs, TabSocket } from './tabs.ts';
 import type { Tally } from './tally.ts';
 
 export interface ServerContext {
@@ -20,8 +21,12 @@ export interface ServerContext {
   readonly clock: () => Milliseconds;
   /** Each tab's credentials are personal and expire. */
   ice(socket: TabSocket, room: RoomCode, id: NodeId): IceAdvice;
-  /** For all sockets together. */
-  readonly entering: TokenBucket;
+  /** Gets an error that has ended only one connection or one change. */
+  readonly caught: (error: unknown) => void;
+  /** What all changes of all rooms may cost together. */
+  readonly work: SharedRate;
+  /** The sockets that have a place in a room. */
+  readonly seated: Shares<TabSocket>;
   /** Since when each socket hasn't joined a room. The longest waiting is first. */
   readonly waiting: Map<TabSocket, Milliseconds>;
   joinUrls(origin: string | undefined, code: string): readonly string[];
@@ -56,9 +61,49 @@ export function refuse(
   else socket.emit('refused', said);
 }
 
+/** If the handler throws, now or later, that ends only this tab's connection. */
+export function contain(context: ServerContext, socket: TabSocket, handler: () => void | Promise<void>): void {
+  const fail = (error: unknown): void => {
+    context.caught(error);
+    context.tabs.cut(socket);
+  };
+  try {
+    handler()?.catch(fail);
+  } catch (error) {
+    fail(error);
+  }
+}
+
+/** A room's teachers are a small group of their own, so they aren't the ones who give way. */
+export function holderOf(socket: TabSocket, room: RoomCode, teacher: boolean): Holder {
+  return [socket.data.subscriber, teacher ? `${room} teachers` : room];
+}
+
+/** Whether the server has time for a change of this room. If it's short of time, only those within their share get any. */
+export function mayWork(context: ServerContext, socket: TabSocket, holder: Holder, room: Room, more = 0): boolean {
+  const { limits, work, clock } = context;
+  const cost = WORK.change + room.seatCount * WORK.message + room.weight * WORK.documentByte + more;
+  return work.take([...holder, socket.id], Math.min(cost, limits.workRate.burst), clock());
+}
+
+/** A connected socket is either seated or waiting. If too many are seated, the largest holder's newest gives way. */
+export function setPlace(context: ServerContext, socket: TabSocket, place: Place | undefined): void {
+  const { seated, waiting, tabs, tally, limits } = context;
+  socket.data.place = place;
+  seated.delete(socket);
+  waiting.delete(socket);
+  if (!socket.connected) return;
+  if (place) seated.set(socket, place.holder);
+  else waiting.set(socket, context.clock());
+  tabs.moved(socket);
+  if (seated.total <= limits.connections) return;
+  tally.gaveWay.seats++;
+  tabs.cut([...seated.largest()].at(-1)!);
+}
+
 /** If the tab gets a reason, it won't return by itself. */
-export function disconnectTab(socket: TabSocket, why: RefusalCode | undefined): void {
-  socket.data.place = undefined;
+export function disconnectTab(context: ServerContext, socket: TabSocket, why: RefusalCode | undefined): void {
+  setPlace(context, socket, undefined);
   if (why) socket.emit('out', refusal(why));
   socket.disconnect(true);
 }

@@ -10,23 +10,25 @@ import { type ServerContext, refusal, connectedTabs } from './server-context.ts'
 import { type DiskOptions, openDiskStore } from './disk-store.ts';
 import {
   DEFAULT_LIMITS,
-  HEADERS_WITHIN_MS,
+  ERROR_REPORT_RATE,
   KEEP_ALIVE_MS,
   type Limits,
+  LISTEN_BACKLOG,
   MAX_HEADER_BYTES,
-  REQUEST_WITHIN_MS,
   TokenBucket,
 } from './limits.ts';
 import { type Census, makeMetrics } from './metrics.ts';
 import { type SiteIceServer, siteServersFor } from './relay/credentials.ts';
 import { Relay } from './relay/relay.ts';
-import { sharePort } from './relay/tcp.ts';
+import { serveTurn } from './relay/tcp.ts';
 import { Rooms } from './rooms.ts';
+import { SharedRate, Shares } from './shares.ts';
 import { addressOf, makeSocketServer, serveTabs, tabsOf } from './socket-io.ts';
 import { sweep } from './sockets.ts';
 import type { Store } from './store.ts';
 import { DEFAULT_STUN_PORT, startStun } from './stun-server.ts';
 import { Tally } from './tally.ts';
+import { Turns } from './turns.ts';
 import { nativeEd25519 } from './native-ed25519.ts';
 import { notifyTabs } from './notify.ts';
 import { builtPages, makeWebHandler, type PageHandler } from './web.ts';
@@ -66,33 +68,52 @@ export async function startServer(options: ServerOptions) {
   const clock = options.clock ?? (options.redis === undefined ? steady : Date.now);
   const report = options.report ?? (() => undefined);
   const startedAt = clock();
+  const behindProxy = options.behindProxy ?? false;
   const tally = new Tally();
+  const errorReports = new TokenBucket(ERROR_REPORT_RATE, startedAt);
+  const caught = (error: unknown): void => {
+    tally.errors++;
+    if (!errorReports.take(1, clock())) return;
+    report(`Netsplit goes on after an error. Please report it:\n${error instanceof Error ? error.stack : error}`);
+  };
 
   const store = await openStore(options, { limits, report, clock });
+  const turns = new Turns(caught);
   const rooms = new Rooms({
+    takeTurn: (owner) => turns.take(`rooms of ${owner}`),
     store,
     limits,
+    tally,
+    clock,
     randomBytes,
     report,
+    caught,
     tell: (before, after) => notifyTabs(context, before, after),
   });
 
   const http = createServer({
     maxHeaderSize: MAX_HEADER_BYTES,
-    headersTimeout: HEADERS_WITHIN_MS,
-    requestTimeout: REQUEST_WITHIN_MS,
+    headersTimeout: limits.requestWithinMs,
+    requestTimeout: limits.requestWithinMs,
+    connectionsCheckingInterval: limits.sweepEveryMs,
     keepAliveTimeout: KEEP_ALIVE_MS,
-  });
-  const connections = new Connections(http, limits.connections + limits.spareConnections);
+  }).setTimeout(limits.requestWithinMs);
   const relay = hasOwnRelay(options)
     ? new Relay({ limits, clock, hasSeat: (room, id) => rooms.hasSeat(room, id) })
     : null;
-  if (relay) sharePort(http, { relay, connections, limits });
+  const connections: Connections = new Connections(http, {
+    limits,
+    tally,
+    turns,
+    behindProxy,
+    serveTurn: relay && ((connection) => serveTurn(connection, { relay, connections, limits })),
+  });
   const stun = await startStun({
     relay,
     host: options.host,
     port: options.stunPort ?? DEFAULT_STUN_PORT,
     clock,
+    caught,
     count: (outcome) => {
       if (outcome === 'answered') tally.stunAnswered++;
       else tally.stunIgnored++;
@@ -126,14 +147,14 @@ export async function startServer(options: ServerOptions) {
       stunPort,
       joinUrls: (origin, code) => context.joinUrls(origin, code),
       isClosing: () => isClosing,
-      behindProxy: options.behindProxy ?? false,
+      connections,
+      caught,
     }),
   );
-  const isFull = () => io.sockets.sockets.size - context.waiting.size >= limits.connections;
-  const io = makeSocketServer(http, { limits, allowedHosts, isFull });
+  const io = makeSocketServer(http, { limits, allowedHosts, connections, turns, tally });
   if (store.adapter) io.adapter(store.adapter);
   const context: ServerContext = {
-    tabs: tabsOf(io),
+    tabs: tabsOf(io, connections),
     ed25519: nativeEd25519,
     rooms,
     store,
@@ -141,7 +162,7 @@ export async function startServer(options: ServerOptions) {
     limits,
     clock,
     ice(socket, room, id) {
-      const address = addressOf(socket, options.behindProxy ?? false);
+      const address = addressOf(socket, behindProxy);
       return {
         stunPort,
         relay: relay && {
@@ -152,7 +173,9 @@ export async function startServer(options: ServerOptions) {
         servers: siteServersFor(options.iceServers ?? [], id),
       };
     },
-    entering: new TokenBucket(limits.enterRate, startedAt),
+    caught,
+    work: new SharedRate(limits.workRate, startedAt),
+    seated: new Shares(),
     waiting: new Map(),
     joinUrls: (origin, code) => publicOrigins(origin, urls).map((url) => `${url}/r/${code}`),
     get closing() {
@@ -166,10 +189,17 @@ export async function startServer(options: ServerOptions) {
     await store.close();
     throw error;
   });
+  // Accepting a connection can fail, for example if the system has no files left.
+  http.on('error', caught);
   urls = ownUrls(host, port);
   const sweepAll = (): void => {
-    sweep(context);
-    relay?.sweep();
+    try {
+      connections.sweep();
+      sweep(context);
+      relay?.sweep();
+    } catch (error) {
+      caught(error);
+    }
   };
   const sweeping = setInterval(sweepAll, limits.sweepEveryMs);
 
@@ -183,7 +213,7 @@ export async function startServer(options: ServerOptions) {
     async house() {
       const room = await rooms.house(clock());
       // Behind a proxy, nobody can open the server's own addresses.
-      const domain = options.behindProxy ? options.allowedHosts?.[0] : undefined;
+      const domain = behindProxy ? options.allowedHosts?.[0] : undefined;
       const joinUrls = context.joinUrls(domain && `https://${domain}`, room.code);
       return { joinUrls, teachUrl: `${joinUrls[0]}/teach#${room.key}` };
     },
@@ -284,7 +314,7 @@ async function listen(http: Server, ports: readonly number[], host: string): Pro
 
 async function tryPort(http: Server, port: number, host: string): Promise<{ port: number; host: string } | string> {
   try {
-    http.listen(port, host);
+    http.listen({ port, host, backlog: LISTEN_BACKLOG });
     await once(http, 'listening');
     return { port: (http.address() as AddressInfo).port, host };
   } catch (error) {

@@ -1,15 +1,14 @@
-import { type ServerContext, seatedAt } from './server-context.ts';
+import { type ServerContext, seatedAt, setPlace } from './server-context.ts';
 import type { Replica } from './rooms.ts';
 import type { Seat } from './stored-room.ts';
 import { type TabSocket, Visitor } from './tabs.ts';
 
-export function welcome(context: ServerContext, socket: TabSocket): void {
-  const now = context.clock();
-  socket.data = new Visitor(context.limits.socketRate, now);
-  context.waiting.set(socket, now);
+export function welcome(context: ServerContext, socket: TabSocket, subscriber: string): void {
+  socket.data = new Visitor(subscriber, context.limits.socketRate, context.clock());
+  setPlace(context, socket, undefined);
 }
 
-/** Disconnects sockets that don't join or read, frees the seats of absent tabs, and puts pulled plugs back. */
+/** Disconnects sockets that don't join, frees the seats of absent tabs, and puts pulled plugs back. */
 export function sweep(context: ServerContext): void {
   const now = context.clock();
   for (const [socket, since] of context.waiting) {
@@ -17,16 +16,10 @@ export function sweep(context: ServerContext): void {
     context.waiting.delete(socket);
     socket.disconnect(true);
   }
-  for (const socket of context.tabs.all()) {
-    // Only signals can pile up. Everything else is small, or too rare before a missed heartbeat ends the socket.
-    if (context.tabs.backlog(socket) <= context.limits.backlogPackets) continue;
-    context.tally.slowReadersCut++;
-    context.tabs.cut(socket);
-  }
   for (const replica of context.rooms.all()) {
     if (replica.room.expired(now).length > 0) replica.change((room) => room.expire(now));
     if (replica.room.duePulls(now).length > 0) replica.change((room) => room.endPulls(now));
-    for (const seat of replica.room.seats()) void loseIfDead(context, replica, seat);
+    for (const seat of replica.room.seats()) loseIfDead(context, replica, seat).catch(context.caught);
   }
   context.rooms.forgetIdle(now);
 }

@@ -1,5 +1,6 @@
 import type { ServerOptions } from 'socket.io';
 import type { RoomCode } from '#src/vocabulary.ts';
+import type { RoomUses } from './room-use.ts';
 import type { Room } from './room.ts';
 import type { StoredRoom } from './stored-room.ts';
 
@@ -13,11 +14,13 @@ export interface Store {
   read(code: RoomCode): Promise<{ room: StoredRoom; version: number } | undefined>;
   /**
    * Durable once it resolves to `written`. Otherwise nothing is stored: `outdated` if another server has written since
-   * `version`, `full` if there's no space for another room.
+   * `version`, `full` if there's no space for another room, and none has ended or expired.
    *
    * @param version of the room that this was made from; 0 for a new one
    */
   write(room: Room, version: number): Promise<'written' | 'outdated' | 'full'>;
+  /** Only a store that can be full has this. */
+  uses?(): Promise<RoomUses>;
   /** The room printed at the start. */
   house(): Promise<RoomCode | undefined>;
   setHouse(code: RoomCode): Promise<void>;

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { networkDocumentSchema, UNTOUCHED } from '#src/room/document.ts';
+import { lessonSchema } from '#src/room/lesson-schema.ts';
 import { pullSchema } from '#src/room/pulls.ts';
 import type { Milliseconds, RoomCode } from '#src/vocabulary.ts';
 import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
@@ -11,6 +12,15 @@ export type Post = v.InferOutput<typeof postSchema>;
 
 export const DEFAULT_ROOM_NAME = 'Our class';
 
+/** Older servers stored a lesson without its defaults. If it's no lesson at all, the room opens without it. */
+const storedDocumentSchema = v.pipe(
+  networkDocumentSchema,
+  v.transform((document) => {
+    const lesson = v.parse(v.fallback(v.nullable(lessonSchema), null), document.choices.lesson);
+    return { ...document, choices: { ...document.choices, lesson } };
+  }),
+);
+
 /** The part of a room that survives a restart. Tabs send students' names when they return. */
 export const roomRecordSchema = v.object({
   code: roomCodeSchema,
@@ -19,11 +29,13 @@ export const roomRecordSchema = v.object({
   locked: v.boolean(),
   /** Old records lack the next two. */
   godView: v.optional(v.boolean(), false),
-  network: v.optional(networkDocumentSchema, UNTOUCHED),
+  network: v.optional(storedDocumentSchema, UNTOUCHED),
   capacity: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_CAPACITY)),
   ended: v.boolean(),
   /** Created by the server itself, and printed at its start. */
   house: v.boolean(),
+  /** Stands for the subscriber who has made it (`ownerOf`). Old records lack it. */
+  owner: v.optional(v.string()),
   removed: v.array(nodeIdSchema),
   /** Everybody who was let in, the oldest first, and the kind of seat they have now. */
   known: v.array(
@@ -36,6 +48,8 @@ export const roomRecordSchema = v.object({
       hasYielded: v.optional(v.boolean()),
       /** When it was first let in. Old records lack it. */
       joinedAt: v.optional(v.number()),
+      /** What it was in the class when the lock last closed, or null if it wasn't there. Until then, it's missing. */
+      mayReturnAs: v.optional(v.nullable(postSchema)),
     }),
   ),
   /** The plugs that students have pulled lately, the oldest first. Their limits outlast a reload and a restart. */
@@ -70,11 +84,12 @@ export const storedRoomSchema = v.object({
 });
 export type StoredRoom = v.InferOutput<typeof storedRoomSchema>;
 
-export function newRoom(code: RoomCode, key: string, house: boolean, now: Milliseconds): StoredRoom {
+export function newRoom(code: RoomCode, key: string, house: boolean, now: Milliseconds, owner?: string): StoredRoom {
   const record = {
     code,
     key,
     house,
+    owner,
     name: DEFAULT_ROOM_NAME,
     locked: false,
     godView: false,

@@ -1,6 +1,7 @@
-import { createSocket, type Socket } from 'node:dgram';
+import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 import { isIP } from 'node:net';
+import { subscriberOf } from './addresses.ts';
 import { AddressBuckets, MAX_STUN_BYTES, STUN_RATE, STUN_RATE_PER_ADDRESS, TokenBucket } from './limits.ts';
 import type { Client, Relay } from './relay/relay.ts';
 import {
@@ -30,6 +31,8 @@ export interface StunOptions {
   readonly port: number;
   readonly clock: () => number;
   count(outcome: 'answered' | 'ignored'): void;
+  /** Gets what a packet has made the server throw. */
+  readonly caught: (error: unknown) => void;
   /** Gets the packets of TURN, which use the same port. */
   readonly relay?: Relay | null;
 }
@@ -74,27 +77,36 @@ async function bind(type: 'udp4' | 'udp6', address: string, port: number): Promi
   }
 }
 
-function serve(sockets: readonly Socket[], { clock, count, relay }: StunOptions): StunServer {
+function serve(sockets: readonly Socket[], { clock, count, caught, relay }: StunOptions): StunServer {
   const bucket = new TokenBucket(STUN_RATE, clock());
   const senders = new AddressBuckets(STUN_RATE_PER_ADDRESS);
+
+  function receive(socket: Socket, packet: Buffer, { address, port }: RemoteInfo): void {
+    // Only a forged packet comes from port 0, and Node throws if it's to send there.
+    if (port === 0) return count('ignored');
+    const client: Client = {
+      name: `udp ${address} ${port}`,
+      // If sending fails, the tab retries.
+      send: (reply) => socket.send(reply, port, address, () => undefined),
+    };
+    // The relay's own quotas limit those that it knows.
+    const isKnown = relay?.hasAllocation(client) === true;
+    if (isKnown && relay.receive(client, packet)) return;
+    const now = clock();
+    if (packet.length > MAX_STUN_BYTES || !senders.take(subscriberOf(address), now) || !bucket.take(1, now))
+      return count('ignored');
+    const answer = answerStun(packet, address, port);
+    if (answer) client.send(answer);
+    count(answer || (!isKnown && relay?.receive(client, packet)) ? 'answered' : 'ignored');
+  }
+
   for (const socket of sockets) {
-    socket.on('message', (packet, { address, port }) => {
-      // Only a forged packet comes from port 0, and Node throws if it's to send there.
-      if (port === 0) return count('ignored');
-      const client: Client = {
-        name: `udp ${address} ${port}`,
-        // If sending fails, the tab retries.
-        send: (reply) => socket.send(reply, port, address, () => undefined),
-      };
-      // The relay's own quotas limit those that it knows.
-      const isKnown = relay?.hasAllocation(client) === true;
-      if (isKnown && relay.receive(client, packet)) return;
-      const now = clock();
-      if (packet.length > MAX_STUN_BYTES || !senders.take(address, now) || !bucket.take(1, now))
-        return count('ignored');
-      const answer = answerStun(packet, address, port);
-      if (answer) client.send(answer);
-      count(answer || (!isKnown && relay?.receive(client, packet)) ? 'answered' : 'ignored');
+    socket.on('message', (packet, sender) => {
+      try {
+        receive(socket, packet, sender);
+      } catch (error) {
+        caught(error);
+      }
     });
     // Network errors about earlier replies can be ignored.
     socket.on('error', () => count('ignored'));

@@ -3,14 +3,17 @@ import type { NodeOrder } from '#src/network/node-condition.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { type Rate, TokenBucket } from './limits.ts';
 import type { Replica } from './rooms.ts';
+import type { Holder } from './shares.ts';
+import type { Post } from './stored-room.ts';
 
 /** Messages are carried by socket.io (`socket-io.ts`), or by the browser itself in the demo (`demo/`). */
 export interface Tabs {
   /** Only finds tabs connected to this server. */
   find(id: string): TabSocket | undefined;
-  all(): Iterable<TabSocket>;
   /** Sends a message to a room's tabs on this server. */
   tell<Event extends keyof ServerToTab>(room: RoomCode, message: Message<Event>, except?: readonly string[]): void;
+  /** Sends a message to these tabs of this server, and encodes it only once. */
+  tellEach<Event extends keyof ServerToTab>(sockets: readonly TabSocket[], message: Message<Event>): void;
   /** Sends a message to a tab on another server. */
   sendToOtherServer<Event extends keyof ServerToTab>(id: string, message: Message<Event>): void;
   /**
@@ -19,9 +22,8 @@ export interface Tabs {
   ask(id: string, question: Question, withinMs: Milliseconds): Promise<readonly unknown[]>;
   /** Without sending what still waits. */
   cut(socket: TabSocket): void;
-  limitMessages(socket: TabSocket, bytes: number): void;
-  /** Messages that wait because the tab doesn't read them. */
-  backlog(socket: TabSocket): number;
+  /** Its place has changed, and with it the limits of its connection. */
+  moved(socket: TabSocket): void;
   originOf(socket: TabSocket): string | undefined;
 }
 
@@ -39,18 +41,23 @@ export interface TabSocket {
   disconnect(close: true): unknown;
 }
 
-interface Place {
+export interface Place {
   readonly replica: Replica;
   readonly id: NodeId;
+  readonly post: Post;
   readonly teacher: boolean;
+  readonly holder: Holder;
 }
 
 /** Kept small, because there are thousands. */
 export class Visitor {
+  readonly subscriber: string;
   readonly tokens: TokenBucket;
+  /** Only `setPlace` changes it. */
   place: Place | undefined;
 
-  constructor(rate: Rate, now: Milliseconds) {
+  constructor(subscriber: string, rate: Rate, now: Milliseconds) {
+    this.subscriber = subscriber;
     this.tokens = new TokenBucket(rate, now);
   }
 }

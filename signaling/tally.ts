@@ -8,6 +8,10 @@ export class Tally {
   actsPassedOn = 0;
   abusersCut = 0;
   slowReadersCut = 0;
+  /** Errors in the server's own code, or in a library, that it has survived. */
+  errors = 0;
+  /** How often a pool was full, and its largest holder lost something. */
+  readonly gaveWay = { connections: 0, seats: 0, buffers: 0, rooms: 0, documents: 0 };
   stunAnswered = 0;
   stunIgnored = 0;
 

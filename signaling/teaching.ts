@@ -2,8 +2,7 @@ import * as v from 'valibot';
 import { actAnswerSchema } from '#src/room/control-plane.ts';
 import type { NetworkChange } from '#src/room/document.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
-import type { NodeId } from '#src/vocabulary.ts';
-import type { Settings } from '#src/wire/signaling-messages.ts';
+import type { Removal, Settings } from '#src/wire/signaling-messages.ts';
 import { type AnyReply, type ServerContext, refuse } from './server-context.ts';
 import type { Room } from './room.ts';
 import type { Replica } from './rooms.ts';
@@ -23,12 +22,17 @@ export function settings(context: ServerContext, socket: TabSocket, change: Sett
   );
 }
 
-export function remove(context: ServerContext, socket: TabSocket, { ids }: { ids: NodeId[] }, reply: AnyReply): void {
+export function remove(context: ServerContext, socket: TabSocket, { ids, listed }: Removal, reply: AnyReply): void {
   changeRoom(
     context,
     socket,
     reply,
-    (room) => ids.filter((id) => room.remove(id)),
+    (room) => {
+      const removed = ids.filter((id) => room.remove(id));
+      // A student may have had more ids in the class when it was locked, and have left with those since.
+      if (removed.length > 0) room.closeLock(listed);
+      return removed;
+    },
     (removed) => {
       if (removed.length > 0) reply({ ok: true });
       else refuse(context, socket, 'unknown-node', reply);

@@ -5,7 +5,8 @@ import { join, sep } from 'node:path';
 import { lookup } from 'mrmime';
 import { type Milliseconds, parseRoomCode, type RoomCode } from '#src/vocabulary.ts';
 import { type RefusalCode, REFUSALS } from '#src/wire/refusals.ts';
-import { isAllowedHost, sameOrigin, visitorAddress } from './addresses.ts';
+import { isAllowedHost, sameOrigin } from './addresses.ts';
+import type { Connections } from './connections.ts';
 import { AddressBuckets, type Limits } from './limits.ts';
 import type { Census, Metrics, RouteName } from './metrics.ts';
 import type { Tally } from './tally.ts';
@@ -25,10 +26,11 @@ export interface WebOptions {
   readonly stunPort: number | null;
   joinUrls(origin: string | undefined, code: string): readonly string[];
   isClosing(): boolean;
-  readonly behindProxy: boolean;
+  readonly connections: Connections;
+  readonly caught: (error: unknown) => void;
 }
 
-type Handler = (request: IncomingMessage, response: ServerResponse, path: string) => void;
+type Handler = (request: IncomingMessage, response: ServerResponse, path: string) => void | Promise<void>;
 
 const NOT_BUILT = 'The pages of Netsplit have not been built. Start the server with "npm start", which builds them.\n';
 const NOT_FOUND = 'There is nothing here. The lobby is at /\n';
@@ -59,20 +61,12 @@ export function makeWebHandler(options: WebOptions): RequestListener {
       });
     },
 
-    metrics: (_request, response) => {
-      void options.metrics.text().then((text) => {
-        send(response, 200, options.metrics.contentType, text);
-      });
-    },
+    metrics: async (_request, response) =>
+      send(response, 200, options.metrics.contentType, await options.metrics.text()),
 
-    'create-room': (request, response) => {
-      request.resume();
-      void createRoom(request, response);
-    },
+    'create-room': createRoom,
 
-    room: (_request, response, path) => {
-      void describeRoom(response, parseRoomCode(path.slice('/rooms/'.length)));
-    },
+    room: (_request, response, path) => describeRoom(response, parseRoomCode(path.slice('/rooms/'.length))),
 
     page: servePage,
     asset: servePage,
@@ -80,14 +74,23 @@ export function makeWebHandler(options: WebOptions): RequestListener {
   };
 
   return (request, response) => {
+    if (!options.connections.admit(request, response)) return;
+    answer(request, response).catch((error: unknown) => {
+      options.caught(error);
+      response.destroy();
+    });
+  };
+
+  async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const [path = ''] = (request.url ?? '').split('?', 1);
     const route = findRoute(request.method ?? '', path);
     setSecurityHeaders(request, response);
     response.once('finish', () => options.metrics.countRequest(route, response.statusCode));
     const { host = '' } = request.headers;
-    if (FOR_ANY_NAME.has(route) || isAllowedHost(host, options.allowedHosts)) handlers[route](request, response, path);
+    if (FOR_ANY_NAME.has(route) || isAllowedHost(host, options.allowedHosts))
+      await handlers[route](request, response, path);
     else send(response, 403, 'text/plain; charset=utf-8', refusedName(host.replace(/:\d+$/, '')));
-  };
+  }
 
   function servePage(request: IncomingMessage, response: ServerResponse, path: string): void {
     request.url = documentOf(path) ?? request.url ?? '/';
@@ -99,9 +102,9 @@ export function makeWebHandler(options: WebOptions): RequestListener {
     if (!sameOrigin(origin, host))
       return send(response, 403, 'text/plain; charset=utf-8', 'Open this from its own page.\n');
     if (options.isClosing()) return sendRefusal(response, 503, 'closing');
-    const visitor = visitorAddress(request.headers, request.socket.remoteAddress, options.behindProxy);
-    if (!creators.take(visitor, options.clock())) return sendRefusal(response, 429, 'too-fast');
-    const room = await options.rooms.create(options.clock()).catch(() => null);
+    const [subscriber] = options.connections.of(request).holder;
+    if (!creators.take(subscriber, options.clock())) return sendRefusal(response, 429, 'too-fast');
+    const room = await options.rooms.create(options.clock(), subscriber).catch(() => null);
     if (room === null) return sendRefusal(response, 503, 'not-saved');
     if (room === 'full') return sendRefusal(response, 503, 'too-many-rooms');
     const [joinUrl] = options.joinUrls(origin, room.code);

@@ -134,8 +134,8 @@ export class SignalingClient implements SignalSender {
     return this.#request((reply) => this.#withTimeout().emit('settings', settings, reply));
   }
 
-  remove(ids: readonly NodeId[]): Promise<Answer<object>> {
-    return this.#request((reply) => this.#withTimeout().emit('remove', { ids: [...ids] }, reply));
+  remove(ids: readonly NodeId[], listed: NodeId[] = []): Promise<Answer<object>> {
+    return this.#request((reply) => this.#withTimeout().emit('remove', { ids: [...ids], listed }, reply));
   }
 
   end(): Promise<Answer<object>> {

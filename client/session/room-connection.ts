@@ -25,7 +25,7 @@ const FINAL_REFUSALS: ReadonlySet<RefusalCode> = new Set(['removed', 'superseded
  * After these errors, the tab soon retries without a word. A full disk (`not-saved`) may take longer, so it's shown.
  */
 const SILENT_REFUSALS: ReadonlySet<RefusalCode> = new Set(['too-fast', 'closing']);
-const TRANSIENT_REFUSALS: ReadonlySet<RefusalCode> = new Set([...SILENT_REFUSALS, 'not-saved']);
+const TRANSIENT_REFUSALS: ReadonlySet<RefusalCode> = new Set([...SILENT_REFUSALS, 'not-saved', 'server-full']);
 
 /** What a simulated student needs, because it shares its page with other nodes. */
 export interface ClassmateOptions {

@@ -6,6 +6,7 @@ const TITLES: { readonly [Code in RefusalCode]?: string } = {
   'room-locked': 'The room is locked',
   'room-ended': 'The room has ended',
   'too-many-rooms': 'No more rooms',
+  'server-full': 'The server is full',
   'too-many-observers': 'Too many watch already',
   'wrong-key': 'Not the teacher’s key',
   'god-view-off': 'Not to be seen from above',

@@ -1,7 +1,7 @@
 import { createHash, createHmac, randomBytes } from 'node:crypto';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { IceServer } from '#src/wire/signaling-messages.ts';
-import { ipv6Bytes } from '../stun-message.ts';
+import { subscriberOf } from '../addresses.ts';
 
 /**
  * Credentials as coturn's `use-auth-secret` has them: the username begins with the time at which it expires, and the
@@ -73,10 +73,4 @@ export class Credentials {
   nonceFor(client: string): Buffer {
     return Buffer.from(sign(this.#secret, `nonce ${client}`).slice(0, 16));
   }
-}
-
-/** With IPv6, one household has a whole network of 64 bits. */
-function subscriberOf(address: string): string {
-  const isIpv6 = address.includes(':') && !address.includes('.');
-  return (isIpv6 && ipv6Bytes(address)?.toString('hex', 0, 8)) || address.replace(/^::ffff:/, '');
 }

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
-import { type Limits, MAX_CHANNELS, MAX_RELAYED_BYTES, RELAY_COSTS } from '../limits.ts';
+import { type Limits, MAX_CHANNELS, MAX_RELAYED_BYTES, RELAY_COSTS, TokenBucket } from '../limits.ts';
 import {
   ATTRIBUTE,
   type Attribute,
@@ -23,7 +23,7 @@ import {
   unknownAttributesError,
 } from '../stun-message.ts';
 import { Credentials, REALM, type User } from './credentials.ts';
-import { type Quota, Quotas, type Scope } from './quotas.ts';
+import { Quotas, type QuotaShare, type Scope } from './quotas.ts';
 import { isRelayed, nameOf, RoomNetwork } from './room-network.ts';
 
 /**
@@ -53,7 +53,7 @@ interface Allocation {
   readonly endpoint: Endpoint;
   /** The endpoint as a key. */
   readonly name: string;
-  readonly quotas: readonly Quota[];
+  readonly quotas: readonly QuotaShare<Allocation>[];
   /** Of the request that made it. Over UDP, that request may come again. */
   readonly transaction: Buffer;
   /** IP addresses. */
@@ -115,7 +115,7 @@ export class Relay {
   readonly counts = new RelayCounts();
   readonly #options: RelayOptions;
   readonly #credentials = new Credentials();
-  readonly #quotas: Quotas;
+  readonly #quotas: Quotas<Allocation>;
   readonly #networks = new Map<RoomCode, RoomNetwork<Allocation>>();
   /** By the client's name. */
   readonly #allocations = new Map<string, Allocation>();
@@ -162,7 +162,7 @@ export class Relay {
     if (allocation === undefined) return;
     this.#allocations.delete(client.name);
     allocation.network.remove(allocation.name);
-    for (const quota of allocation.quotas) quota.allocations--;
+    for (const { quota } of allocation.quotas) quota.allocations.delete(allocation);
   }
 
   /** Ends the allocations that have expired, and those of tabs that have left or were removed. */
@@ -190,10 +190,11 @@ export class Relay {
   /** A browser slows down when packets are lost. A tab that goes on regardless is disconnected. */
   #charge({ client, quotas }: Allocation, cost: number): boolean {
     const now = this.#options.clock();
-    for (const { scope, bucket } of quotas) {
+    for (const { quota, holder } of quotas) {
+      const { scope, rate } = quota;
       // Anybody can forge a packet of UDP, so only a connection runs into debt. Shared quotas never do.
-      const mayOwe = scope === 'tab' && client.close !== undefined;
-      const outcome = mayOwe ? bucket.charge(cost, now) : bucket.take(cost, now) ? 'granted' : 'refused';
+      const mayOwe = rate instanceof TokenBucket && client.close !== undefined;
+      const outcome = mayOwe ? rate.charge(cost, now) : quota.take(holder, cost, now) ? 'granted' : 'refused';
       if (outcome === 'granted') continue;
       this.counts.dropped[scope]++;
       if (outcome === 'abused') this.#disconnect(client);
@@ -270,10 +271,13 @@ export class Relay {
     const now = this.#options.clock();
     const names = { tab: `${user.room} ${user.id}`, room: user.room, address: user.visitor, server: '' };
     const quotas = this.#quotas.of(names, now);
-    const usedUp = quotas.find(({ isFull, bucket }) => isFull || !bucket.take(RELAY_COSTS.allocation, now));
+    const usedUp = quotas.find(
+      (share) => !share.quota.take(share.holder, RELAY_COSTS.allocation, now) || !this.#makeSpace(share),
+    );
     if (usedUp) {
-      this.counts.refused[usedUp.scope]++;
-      return usedUp.scope === 'server' ? 508 : 486;
+      const { scope } = usedUp.quota;
+      this.counts.refused[scope]++;
+      return scope === 'server' ? 508 : 486;
     }
     const network = this.#networks.get(user.room) ?? new RoomNetwork<Allocation>();
     this.#networks.set(user.room, network);
@@ -296,8 +300,16 @@ export class Relay {
     };
     this.#allocations.set(client.name, allocation);
     network.add(allocation.name, allocation);
-    for (const quota of quotas) quota.allocations++;
+    for (const { quota, holder } of quotas) quota.allocations.set(allocation, holder);
     return allocated(allocation);
+  }
+
+  /** If the quota is full, a larger holder loses its newest allocation. False if there is none. */
+  #makeSpace({ quota, holder }: QuotaShare<Allocation>): boolean {
+    if (!quota.isFull) return true;
+    const newest = [...quota.allocations.givingWayTo(holder)].at(-1);
+    if (newest) this.#disconnect(newest.client);
+    return newest !== undefined;
   }
 
   #update(allocation: Allocation, request: StunMessage): Outcome {

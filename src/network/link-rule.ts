@@ -111,8 +111,11 @@ export type LinkRule = v.InferOutput<typeof linkRuleSchema>;
  */
 export function partition(groups: readonly (readonly NodeId[])[], style: 'cut' | 'blackhole'): readonly LinkRule[] {
   const ids = [...new Set(groups.flat())];
-  const areTogether = (a: NodeId, b: NodeId) => groups.some((group) => group.includes(a) && group.includes(b));
-  return ids.flatMap((from) => ids.filter((to) => !areTogether(from, to)).map((to) => ({ from, to, [style]: true })));
+  return ids.flatMap((from) => {
+    const together = new Set<NodeId>();
+    for (const group of groups) if (group.includes(from)) for (const id of group) together.add(id);
+    return ids.filter((to) => !together.has(to)).map((to) => ({ from, to, [style]: true }));
+  });
 }
 
 /**

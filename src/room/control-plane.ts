@@ -8,6 +8,7 @@ import type {
   Present,
   Refusal,
   Relay,
+  Removal,
   RoomInfo,
   Settings,
   Signal,
@@ -55,7 +56,7 @@ export interface TabToServer {
   leave(): void;
   /** Only for teachers, like everything below. */
   settings(settings: Settings, reply: Reply<{ room: RoomInfo }>): void;
-  remove(remove: { ids: NodeId[] }, reply: Reply<object>): void;
+  remove(removal: Removal, reply: Reply<object>): void;
   end(reply: Reply<object>): void;
   /** Replies with the current document: a newer one, or the same if nothing changed. */
   network(change: NetworkChange, reply: Reply<{ document: NetworkDocument }>): void;

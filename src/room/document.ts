@@ -18,6 +18,9 @@ export const MAX_DOCUMENT_CHARACTERS = 1024 * 1024;
 
 export const MAX_CHANGE_CHARACTERS = MAX_DOCUMENT_CHARACTERS + 1_024;
 
+/** Far below the highest safe integer, so that a room can count on from any version that a page names. */
+const MAX_VERSION_SINCE = 2 ** 48;
+
 /** The teacher's settings for a room. A higher version replaces a lower one as a whole. */
 export const networkDocumentSchema = v.object({
   ...rulesDocumentSchema.entries,
@@ -76,7 +79,7 @@ export const networkChangeSchema = v.variant('do', [
     do: v.literal('choose'),
     choices: someChoicesSchema,
     /** The newest version that tabs have, if their teacher continued the lesson while the server was down. */
-    since: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
+    since: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(MAX_VERSION_SINCE))),
   }),
   /** Gives up a Raft configuration that has lost its majority: this node founds another with the data it has. */
   v.object({

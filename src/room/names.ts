@@ -39,12 +39,20 @@ export function freeName(wanted: string, others: readonly string[]): string {
   const problem = problemWithName(wanted, others);
   if (problem === null) return wanted;
   if (problem === 'bad-name') return freeName(FALLBACK, others);
+  // A name that is shortened for its number can become the teacher's.
+  return withNumber(wanted, others) ?? withNumber(FALLBACK, others)!;
+}
+
+/** Each of the others takes one number at most, so this only fails if no node may have such a name. */
+function withNumber(wanted: string, others: readonly string[]): string | undefined {
+  const taken = new Set(others.map(comparable));
   const stem = [...wanted.replace(/ \d+$/, '')];
-  for (let number = 2; ; number++) {
+  for (let number = 2; number <= others.length + 2; number++) {
     while (`${stem.join('')} ${number}`.length > MAX_NAME_LENGTH) stem.pop();
     const name = `${stem.join('')} ${number}`;
-    if (problemWithName(name, others) === null) return name;
+    if (!taken.has(comparable(name)) && problemWithName(name, []) === null) return name;
   }
+  return undefined;
 }
 
 /** The same for names that look the same, whatever their case, their spaces, and the way their accents are written. */

@@ -14,6 +14,7 @@ export const REFUSALS = {
   'room-locked': ROOM_LOCKED_TEXT,
   'room-ended': ROOM_ENDED_TEXT,
   'too-many-rooms': 'This server is full. End a room that is no longer used, then try again.',
+  'server-full': 'This server has no space for another tab. This page keeps trying.',
   'too-many-observers': 'Too many pages already watch this room. Close one of them.',
   'wrong-key': 'This is not the teacher’s key of this room. Open the Teach link that the server printed.',
   'god-view-off':

@@ -5,6 +5,7 @@ import {
   MAX_CAPACITY,
   MAX_NAME_LENGTH,
   MAX_NONCE_LENGTH,
+  MAX_OBSERVERS,
   MAX_SDP_LENGTH,
   MAX_CANDIDATE_LENGTH,
 } from './signaling-limits.ts';
@@ -16,7 +17,7 @@ import type { RefusalCode } from './refusals.ts';
  */
 
 /** Raise it with every change of these messages. */
-export const SIGNALING_VERSION = 31;
+export const SIGNALING_VERSION = 32;
 
 export const nodeIdSchema = v.custom<NodeId>(isNodeId, 'not a node id');
 export const roomCodeSchema = v.custom<RoomCode>(
@@ -109,16 +110,24 @@ export const presentSchema = v.object({
 });
 export type Present = v.InferOutput<typeof presentSchema>;
 
+/** The nodes that the teacher's page shows. A locked room lets them return, even if they have lost their seats. */
+const listedSchema = v.optional(v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_CAPACITY + MAX_OBSERVERS)));
+
 export const settingsSchema = v.object({
   name: v.optional(nameSchema),
   locked: v.optional(v.boolean()),
   capacity: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_CAPACITY))),
   godView: v.optional(v.boolean()),
+  listed: listedSchema,
 });
 export type Settings = v.InferOutput<typeof settingsSchema>;
 
 /** One request removes many nodes, because separate requests would exceed the server's rate limit. */
-export const removeSchema = v.object({ ids: v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_CAPACITY)) });
+export const removeSchema = v.object({
+  ids: v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_CAPACITY)),
+  listed: listedSchema,
+});
+export type Removal = v.InferOutput<typeof removeSchema>;
 
 export const unplugSchema = v.object({ id: nodeIdSchema });
 

@@ -154,7 +154,7 @@ async function ours(redis?: string) {
     data,
     redis,
     pages: 'no-such-folder',
-    limits: { socketRate: unlimited, enterRate: unlimited, roomsPerAddress: unlimited },
+    limits: { socketRate: unlimited, workRate: unlimited, byteRate: unlimited, roomsPerAddress: unlimited },
   });
   return { port: () => port, cpuMs, megabytes };
 }

@@ -36,8 +36,8 @@ function netsplit(cwd: string, ...args: string[]) {
 test('CLI-4 it brings no sources that it could build, and no tools for tests', () => {
   expect(readdirSync(join(installed, 'cli'))).toEqual(['dist']);
   expect(existsSync(join(installed, 'src'))).toBe(false);
-  // A library of the server needs the types of Node.
-  const tools = Object.keys(manifest.devDependencies).filter((name) => name !== '@types/node');
+  const broughtByEngineIo = ['@types/node', '@types/ws'];
+  const tools = Object.keys(manifest.devDependencies).filter((name) => !broughtByEngineIo.includes(name));
   expect(tools.filter((name) => existsSync(join(home, 'node_modules', name)))).toEqual([]);
 });
 

@@ -54,6 +54,11 @@ test('a taken name gets the next free number, and still fits', () => {
   expect(freeName(long, [long])).toBe(`${'𝒳'.repeat(MAX_NAME_LENGTH / 2 - 1)} 2`);
 });
 
+test('a taken name that would be the teacher’s once it’s shortened for its number is replaced', () => {
+  const name = 'teacher'.padEnd(MAX_NAME_LENGTH - 2, '\u0301') + 'xx';
+  expect([freeName(name, []), freeName(name, [name, 'Student 2'])]).toEqual([name, 'Student 3']);
+});
+
 test('what joins emoji is no part of a name', () => {
   expect(cleanName(' Ada 👩\u200d💻\u202e ')).toBe('Ada 👩💻');
 });

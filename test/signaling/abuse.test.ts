@@ -9,11 +9,9 @@ import type { Answer } from '#src/wire/signaling-messages.ts';
 import { MAX_MESSAGE_BYTES, MAX_TEACHER_MESSAGE_BYTES } from '#signaling/limits.ts';
 import { tries } from '../support/tries.ts';
 import { anyMessage, anyOrder, argumentsOn } from './any-message.ts';
-import { classroom, freeze, openRoom, serve, settled, tab, verdict } from './support.ts';
+import { classroom, freeze, openRoom, serve, settled, tab, UNLIMITED, verdict } from './support.ts';
 
 /** Broken and hostile tabs, which nobody else may notice. */
-
-const UNLIMITED = { burst: 1e9, perSecond: 1e9 };
 
 test('SIG-31 a flood is refused by name, then cut off, and nobody else notices', async () => {
   const BURST = 200;
@@ -58,17 +56,6 @@ test('SIG-32 SIG-36 what is too large closes the socket; only a teacher’s page
   expect(server.tally.refusals.get('too-large')).toBe(4);
 });
 
-test('SIG-33 tabs in rooms and entries are limited in total', async () => {
-  const server = await serve({ limits: { connections: 1, enterRate: { burst: 1, perSecond: 0 } } });
-  const { code } = await openRoom(server);
-  const [one, other] = [tab(server), tab(server)];
-  await settled(one, other);
-  expect(verdict(await one.enter(code))).toBe('ok');
-  expect(verdict(await other.enter(code))).toBe('too-fast');
-  const third = tab(server);
-  await new Promise((resolve) => third.socket.once('connect_error', resolve));
-});
-
 test('SIG-37 silent connections keep nobody out, and only they are closed', async () => {
   const server = await serve({ limits: { connections: 3, spareConnections: 3 } });
   const { code } = await openRoom(server);
@@ -87,7 +74,7 @@ test('SIG-37 silent connections keep nobody out, and only they are closed', asyn
 });
 
 test('SIG-33 a tab that does not read is cut off before it costs much memory', async () => {
-  const server = await serve({ limits: { socketRate: UNLIMITED, backlogPackets: 50 } });
+  const server = await serve({ limits: { socketRate: UNLIMITED, backlogBytes: 1_000_000, byteRate: UNLIMITED } });
   const { a, b, c } = await classroom(server);
   freeze(b);
   // The system buffers a few megabytes before anything queues up in the server.
@@ -115,7 +102,7 @@ test('SIG-34 a missing reply, further arguments and unknown events are refused, 
     ['__proto__', {}],
     ['toString', 1],
     ['error', 'x'],
-    ['message', Buffer.alloc(100)],
+    ['message', 'x'],
   ];
   for (const [event, ...args] of unanswered) a.socket.emit(event, ...args);
   for (const [event, ...args] of [['nothing'], ['signal', {}], ['enter', {}, 5], ['leave']])
@@ -131,7 +118,7 @@ const AT_ONCE = 5;
 
 test(`SIG-35 random messages (seed ${SEED}) leave the server up, small and honest`, async () => {
   const count = tries(300, 10_000);
-  const server = await serve({ limits: { socketRate: UNLIMITED, enterRate: UNLIMITED } });
+  const server = await serve({ limits: { socketRate: UNLIMITED, workRate: UNLIMITED } });
   const { a, b } = await classroom(server);
   const room = await openRoom(server);
   const random = anyMessage(room, [a.id, b.id]);

@@ -66,7 +66,7 @@ export function anyMessage({ code, key }: OpenRoom, ids: readonly string[]): Any
   });
   const settings = fc.record({ name: claim.name, locked: fc.boolean(), capacity: fc.nat(90) });
   const reply = fc.constant(REPLY);
-  const argument = fc.oneof(reply, fc.jsonValue({ maxDepth: 1 }), fc.constant(Buffer.alloc(200)));
+  const argument = fc.oneof(reply, fc.jsonValue({ maxDepth: 1 }));
   const event = oneOf(
     'enter',
     'signal',

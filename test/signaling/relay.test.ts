@@ -229,9 +229,26 @@ describe.each(SCOPES)('SIG-49 the quota of one %s', (scope) => {
     const dropped = () => metric(server, `netsplit_relay_dropped_total{cause="${scope}"}`);
     await until(async () => sender.received.length + (await dropped()) === 20, { what: 'the fate of all packets' });
     expect(sender.received).toHaveLength(14);
-    expect(await neighbour.allocate()).not.toBe('ok');
-    clock.now += 1_000;
-    expect(await neighbour.allocate()).toBe('ok');
+    // Another tab has a share of its own.
+    expect(await neighbour.allocate()).toBe(scope === 'tab' ? 486 : 'ok');
+    clock.now += 2_000;
+    sender.send(CHANNEL, 'x'.repeat(1_000));
+    await until(() => sender.received.length === 15, { what: 'a later packet' });
+  });
+
+  if (scope === 'tab') return;
+
+  test('takes an allocation from its largest holder for a smaller one, until they are even', async () => {
+    const { server, code } = await serveRoom(limited({ allocations: 4 }));
+    const { first, inside } = await logins(server, code);
+    const held = Array.from({ length: 4 }, () => clientOf(server, first));
+    for (const client of held) expect(await client.allocate()).toBe('ok');
+    const outcomes = [];
+    for (const login of [inside, inside, inside, first]) outcomes.push(await clientOf(server, login).allocate());
+    const full = scope === 'server' ? 508 : 486;
+    expect(outcomes).toEqual(['ok', 'ok', full, full]);
+    await Promise.all(held.slice(2).map(({ closed }) => closed));
+    expect(await metric(server, 'netsplit_relay_allocations')).toBe(4);
   });
 });
 

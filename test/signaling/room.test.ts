@@ -139,14 +139,37 @@ describe('who comes in', () => {
     expect(enter(6)).toBe('room-full');
   });
 
-  test('SIG-6 a lock keeps strangers out, not those who were let in before, nor the teacher', () => {
-    const { room, enter, leave } = makeRoom();
+  test('SIG-6 a lock keeps strangers out, but neither the class, which may reload, nor the teacher', () => {
+    const { room, enter, leave, restart } = makeRoom();
     enter(1);
-    leave(1);
     room.set({ locked: true });
-    expect([enter(1), enter(2), enter(3, teacher)]).toEqual(['ok', 'room-locked', 'ok']);
+    leave(1);
+    expect([restart().enter(1), enter(1), enter(2), enter(3, teacher)]).toEqual(['ok', 'ok', 'room-locked', 'ok']);
     leave(1);
     expect(enter(1, stranger)).toBe('id-taken');
+  });
+
+  test('SIG-6 ids that have left or expired before the lock stay out, unless the teacher’s page still shows them', () => {
+    const { room, enter, leave, lose, restart } = makeRoom();
+    for (const index of [1, 2, 3]) enter(index);
+    leave(1);
+    lose(2);
+    lose(3);
+    room.expire(GRACE);
+    room.set({ locked: true, listed: [testNodeId(3), testNodeId(4)] });
+    for (const each of [restart().enter, enter])
+      expect([1, 2, 3, 4].map((index) => each(index))).toEqual(['room-locked', 'room-locked', 'ok', 'room-locked']);
+    room.set({ locked: false });
+    expect(enter(1)).toBe('ok');
+  });
+
+  test('SIG-6 a page that only watched the class doesn’t return to a locked room as a node', () => {
+    const { room, enter, leave } = makeRoom();
+    room.set({ godView: true });
+    enter(1, onlooker);
+    room.set({ locked: true });
+    leave(1);
+    expect([enter(1), enter(1, onlooker), enter(1)]).toEqual(['room-locked', 'ok', 'room-locked']);
   });
 
   test('SIG-8 a removed id stays out, SIG-9 an ended room ended, over a restart too', () => {

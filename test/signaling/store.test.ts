@@ -184,21 +184,23 @@ describe('SIG-60 a disk', () => {
   });
 });
 
-test('SIG-38 on a full disk, a room that nobody has joined makes way, and is back if somebody joins it after all', async () => {
-  const store = await (await aDisk())({ rooms: 3 });
-  const printed = new Room(newRoom(makeRoom().code, 'a'.repeat(32), true, 0), DEFAULT_LIMITS);
-  const [unused, joined, third, fourth] = [makeRoom(), makeRoom(), makeRoom(), makeRoom()];
-  admit(joined, 1);
-  for (const room of [printed, unused, joined, third]) expect(await store.write(room, 0)).toBe('written');
-  const there = async () => {
-    const found = await Promise.all([printed, unused, joined, third].map(({ code }) => store.read(code)));
-    return found.map((each) => each !== undefined);
-  };
-  expect(await there()).toEqual([true, false, true, true]);
-  admit(unused, 2);
-  expect(await store.write(unused, 1)).toBe('written');
-  expect(await there()).toEqual([true, true, true, false]);
-  expect(await store.write(fourth, 0)).toBe('full');
+describe.for([
+  ['disk', aDisk, null],
+  ['Redis', async () => onRedis, noRedis],
+] as const)('SIG-38 a full %s', ([, makeOpen, excuse]) => {
+  const title = `deletes a room that has ended, and no other${excuse === null ? '' : ` (skipped: ${excuse})`}`;
+  test.skipIf(excuse !== null)(title, async () => {
+    if (noRedis === null) redis.ask('FLUSHALL');
+    const store = await (await makeOpen())({ rooms: 2, sharedRooms: 2, forgetRoomAfterMs: 2 * Date.now() });
+    const [kept, ended, third] = [makeRoom(), makeRoom(), makeRoom()];
+    for (const room of [kept, ended]) expect(await store.write(room, 0)).toBe('written');
+    expect(await store.write(third, 0)).toBe('full');
+    ended.end();
+    await store.write(ended, 1);
+    expect(await store.write(third, 0)).toBe('written');
+    expect(await store.read(ended.code)).toBeUndefined();
+    expect(new Set((await store.uses!()).keys())).toEqual(new Set([kept.code, third.code]));
+  });
 });
 
 test('a browser always has space for another room: the oldest makes way', async () => {

@@ -78,7 +78,13 @@ const hasIpv6 = Object.values(networkInterfaces()).some((all) => all!.some(({ ad
 async function start(port = 0) {
   const outcomes: string[] = [];
   const clock = () => performance.now();
-  const server = await startStun({ host: '::', port, clock, count: (each) => outcomes.push(each) });
+  const server = await startStun({
+    host: '::',
+    port,
+    clock,
+    count: (each) => outcomes.push(each),
+    caught: (error) => expect.fail(String(error)),
+  });
   onTestFinished(() => server!.close());
   return { port: server!.port, outcomes };
 }

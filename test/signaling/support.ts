@@ -5,11 +5,13 @@ import { io, type Socket } from 'socket.io-client';
 import { afterAll, onTestFinished } from 'vitest';
 import type { Admission, ServerToTab } from '#src/room/control-plane.ts';
 import type { NetworkDocument } from '#src/room/document.ts';
+import { NO_LESSON } from '#src/room/lesson.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { RefusalCode } from '#src/wire/refusals.ts';
 import type { Answer } from '#src/wire/signaling-messages.ts';
 import { startServer, type ServerOptions, type SignalingServer } from '#signaling/server.ts';
 import { type Identity, newIdentity, proofOf } from '../support/entering.ts';
+import { RawTab } from '../support/raw-tab.ts';
 
 /** Real servers and real sockets on loopback. Everything is closed at the end. */
 
@@ -50,8 +52,10 @@ export interface OpenRoom {
   readonly key: string;
 }
 
-export async function openRoom({ port }: Listening): Promise<OpenRoom> {
-  const response = await fetch(`http://127.0.0.1:${port}/rooms`, { method: 'POST' });
+/** @param from the teacher's address, as a proxy reports it */
+export async function openRoom({ port }: Listening, from?: string): Promise<OpenRoom> {
+  const headers = from === undefined ? {} : { 'x-forwarded-for': from };
+  const response = await fetch(`http://127.0.0.1:${port}/rooms`, { method: 'POST', headers });
   return (await response.json()) as OpenRoom;
 }
 
@@ -157,6 +161,36 @@ export async function classroom(server: Listening) {
 /** The code of the refusal, or `ok`. */
 export function verdict(answer: Answer<unknown>): RefusalCode | 'ok' {
   return answer.ok ? 'ok' : answer.refusal.code;
+}
+
+/** One that can break the rules below socket.io, too. @param from its address, as a proxy reports it */
+export function rawTab({ port }: Listening, from?: string): RawTab {
+  const opened = new RawTab(port, from);
+  onTestFinished(() => void opened.tcp.destroy());
+  return opened;
+}
+
+/** A raw tab that has got as far as an honest one before it enters a room. */
+export async function stranger(server: Listening, from?: string): Promise<RawTab> {
+  const opened = rawTab(server, from);
+  await opened.upgrade();
+  await opened.connect();
+  return opened;
+}
+
+/** A raw tab with a seat. */
+export async function intruder(server: Listening, code: RoomCode, claim: object = {}, from?: string): Promise<RawTab> {
+  const opened = await stranger(server, from);
+  const answer = await opened.ask('enter', opened.claim(code, claim));
+  if (!answer?.ok) throw new Error(`it wasn’t let in: ${answer?.refusal.code}`);
+  return opened;
+}
+
+export const UNLIMITED = { burst: 1e9, perSecond: 1e9 };
+
+/** The change that makes this the lesson's next turn. */
+export function lessonChange(turn: number, more: object) {
+  return { do: 'choose', choices: { lesson: { ...NO_LESSON, turn, ...more } } };
 }
 
 /** As if its process were stopped: the connection stays open, but the tab neither sends nor reads. */

@@ -203,14 +203,14 @@ describe('SIG-52 rooms over HTTP', () => {
   });
 });
 
-test('SIG-38 somebody who joins a room that has made way is refused while there is no space', async () => {
+test('SIG-38 somebody who joins a room that has made way hears that it has ended', async () => {
   const own = await serve({ limits: { rooms: 1 } });
   const first = await openRoom(own);
   // The server now has the room in its memory.
   await fetch(`http://127.0.0.1:${own.port}/rooms/${first.code}`);
   const second = await openRoom(own);
   expect(verdict(await tab(own).enter(second.code))).toBe('ok');
-  expect(verdict(await tab(own).enter(first.code))).toBe('not-saved');
+  expect(verdict(await tab(own).enter(first.code))).toBe('room-ended');
 });
 
 test('SIG-53 the server says how it is, and no path becomes a label', async () => {

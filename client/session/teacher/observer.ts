@@ -214,14 +214,19 @@ export class Observer {
   }
 
   async changeRoom(settings: Settings): Promise<string | null> {
-    const answer = await this.roomConnection.signaling.settings(settings);
+    const answer = await this.roomConnection.signaling.settings({ ...settings, listed: this.#listed() });
     if (answer.ok) this.roomConnection.room(answer.room);
     return answer.ok ? null : answer.refusal.message;
   }
 
   async remove(ids: readonly NodeId[]): Promise<string | null> {
-    const answer = await this.roomConnection.signaling.remove(ids);
+    const answer = await this.roomConnection.signaling.remove(ids, this.#listed());
     return answer.ok ? null : answer.refusal.message;
+  }
+
+  /** The nodes that the teacher can see. A locked room lets no others return. */
+  #listed(): NodeId[] {
+    return this.roomConnection.mesh.members().flatMap(({ id, role }) => (role === 'node' ? id : []));
   }
 
   async end(): Promise<string | null> {

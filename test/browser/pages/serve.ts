@@ -18,7 +18,13 @@ export function served(name: PageName): (elsewhere?: BrowserContext) => Promise<
     const pages = await servePage(join(import.meta.dirname, 'vite.config.ts'));
     started.push(pages);
     // Without a default route, Chromium only gathers candidates if it has a STUN server to ask.
-    const stun = (await startStun({ host: '127.0.0.1', port: 0, clock: () => performance.now(), count: () => {} }))!;
+    const stun = (await startStun({
+      host: '127.0.0.1',
+      port: 0,
+      clock: () => performance.now(),
+      count: () => {},
+      caught: console.error,
+    }))!;
     started.push(stun);
     url = `${pages.url}?page=${name}&stun=${stun.port}`;
     browser = await launchBrowser();

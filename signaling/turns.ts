@@ -1,0 +1,93 @@
+import { setImmediate as nextLoop } from 'node:timers/promises';
+import type { Milliseconds } from '#src/vocabulary.ts';
+
+/** Then the event loop accepts connections, reads, writes and runs its timers. */
+const WORK_FOR_MS: Milliseconds = 10;
+
+/** Node accepts one connection in each round of its event loop. While more arrive, work waits, but only this long. */
+const ACCEPT_FOR_MS: Milliseconds = 20;
+
+/** What each queue may use in one round: a few small tasks. */
+const QUANTUM_MS: Milliseconds = 1;
+
+interface Queue {
+  readonly tasks: Set<() => void>;
+  /** Below zero after a long task, which the queue then pays for by missing rounds. */
+  creditMs: Milliseconds;
+}
+
+/**
+ * Shares the server's one thread. Work that others cause is cut into tasks, which wait in named queues. All queues that
+ * have work get the same time, however many tasks they have, and however long these are (deficit round robin).
+ */
+export class Turns {
+  readonly #caught: (error: unknown) => void;
+  /** The first is next. */
+  readonly #queues = new Map<string, Queue>();
+  #isWorking = false;
+  #hasAccepted = false;
+
+  constructor(caught: (error: unknown) => void) {
+    this.#caught = caught;
+  }
+
+  /** A task that already waits in this queue keeps its place. */
+  add(name: string, task: () => void): void {
+    const queue = this.#queues.get(name) ?? { tasks: new Set(), creditMs: 0 };
+    queue.tasks.add(task);
+    this.#queues.set(name, queue);
+    if (!this.#isWorking) void this.#work();
+  }
+
+  /** What follows the `await` is the task. */
+  take(name: string): Promise<void> {
+    return new Promise((resolve) => this.add(name, resolve));
+  }
+
+  /** A connection has arrived, and more may be waiting. */
+  accepted(): void {
+    this.#hasAccepted = true;
+  }
+
+  async #work(): Promise<void> {
+    this.#isWorking = true;
+    let until = 0;
+    // A queue that is added again goes to the end, where this loop finds it.
+    for (const [name, queue] of this.#queues) {
+      queue.creditMs += QUANTUM_MS;
+      for (const task of queue.tasks) {
+        if (queue.creditMs <= 0) break;
+        if (performance.now() > until) {
+          await this.#letEventLoopRun();
+          until = performance.now() + WORK_FOR_MS;
+        }
+        queue.tasks.delete(task);
+        queue.creditMs -= await this.#run(task);
+      }
+      this.#queues.delete(name);
+      if (queue.tasks.size > 0 || queue.creditMs < 0) this.#queues.set(name, queue);
+    }
+    this.#isWorking = false;
+  }
+
+  /** @returns how long it took */
+  async #run(task: () => void): Promise<Milliseconds> {
+    const startedAt = performance.now();
+    try {
+      task();
+    } catch (error) {
+      this.#caught(error);
+    }
+    // socket.io calls our handlers at the next tick, and their time counts, too.
+    await new Promise((resolve) => process.nextTick(resolve));
+    return performance.now() - startedAt;
+  }
+
+  async #letEventLoopRun(): Promise<void> {
+    const until = performance.now() + ACCEPT_FOR_MS;
+    do {
+      this.#hasAccepted = false;
+      await nextLoop();
+    } while (this.#hasAccepted && performance.now() < until);
+  }
+}
