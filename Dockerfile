@@ -18,7 +18,8 @@ COPY --from=build /app/client/dist client/dist
 RUN mkdir /data && chown 1000:1000 /data
 USER 1000:1000
 VOLUME /data
-ENV NODE_ENV=production NETSPLIT_DATA=/data PORT=4000
+# Whatever runs the container starts it again, so the server needs no supervisor of its own.
+ENV NODE_ENV=production NETSPLIT_DATA=/data PORT=4000 NO_RESTART=1
 
 # The pages with their WebSockets, and STUN.
 EXPOSE 4000 3478/udp

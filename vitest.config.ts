@@ -31,6 +31,8 @@ const TABS = {
 
 /** It starts whole runs. */
 const RUN = 'test/test-run.test.ts';
+/** It starts a dozen servers. */
+const SUPERVISOR = 'test/cli/supervise.test.ts';
 const SIMULATIONS = 'test/simulation/*.test.ts';
 const SCENARIOS = 'test/simulation/scenarios.test.ts';
 const CLASSROOMS = 'test/classrooms/*.test.ts';
@@ -38,6 +40,7 @@ const BROWSER = ['test/browser/**/*.test.ts', 'test/attacks/*.test.ts'];
 const CLIENT = 'test/client/**/*.test.ts';
 /** They replace a module with `vi.mock`, which only works if no other test has loaded that module. */
 const MESH = 'test/client/platform/{mesh,path-race}.test.ts';
+const FUZZ = 'test/fuzz/*.test.ts';
 const MUTANTS = 'test/mutants/*.test.ts';
 
 /** Puts a bug into the text of a module that is imported with one: see `mutants/mutant.ts`. */
@@ -59,7 +62,7 @@ const QUICK = [
   // its place for each file anew.
   project('unit', 'test/**/*.test.ts', {
     isolate: WITH_MUTANT,
-    exclude: [RUN, SIMULATIONS, CLASSROOMS, ...BROWSER, CLIENT, MUTANTS],
+    exclude: [RUN, SUPERVISOR, SIMULATIONS, CLASSROOMS, ...BROWSER, CLIENT, MUTANTS, FUZZ],
   }),
   {
     // Compiled as for a browser, so that runes react.
@@ -74,6 +77,7 @@ const QUICK = [
 
 const SLOW = [
   project('run', RUN),
+  project('supervisor', SUPERVISOR, { testTimeout: 180_000 }),
   project('scenarios', SCENARIOS, { testTimeout: 600_000 }),
   project('simulation', SIMULATIONS, { exclude: [SCENARIOS], testTimeout: 120_000 }),
   project('mutants', MUTANTS, { testTimeout: 180_000 }),
@@ -83,6 +87,8 @@ const SLOW = [
     fileParallelism: false,
     sequence: { groupOrder: 2 },
   }),
+  // It times the server's answers, so it has the machine for itself, too.
+  project('fuzz', FUZZ, { testTimeout: 900_000, sequence: { groupOrder: 3 } }),
 ];
 
 const { filter, options } = parseCLI(['vitest', ...process.argv.slice(2)], { allowUnknownOptions: true });

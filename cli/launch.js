@@ -3,7 +3,7 @@ import { installMissing, setUp } from './setup/install.js';
 
 /**
  * `netsplit` in a clone, behind `npm start`, `npm run grade`, `sim` and `check`. It installs and builds what's missing,
- * and then runs the same program as the package has. That runs in this process, so it gets the signals and options.
+ * and then runs the same program as the package has. That begins in this process, so it gets the signals and options.
  */
 
 const [name, ...options] = process.argv.slice(2);

@@ -1,4 +1,6 @@
 #!/usr/bin/env node
+import { fileURLToPath } from 'node:url';
+import { supervise } from './supervise.ts';
 import { commandLine, runCommand, UsageError } from './usage.ts';
 
 /** The `netsplit` command. It only loads the code of the command that was asked for. */
@@ -7,11 +9,17 @@ import { commandLine, runCommand, UsageError } from './usage.ts';
 type Command = (args: string[]) => number | Promise<number>;
 
 const COMMANDS = new Map<string, () => Promise<Command>>([
-  ['start', async () => (await import('./start.ts')).start],
+  ['start', loadStart],
   ['grade', async () => (await import('./grade.ts')).grade],
   ['sim', async () => (await import('./sim.ts')).sim],
   ['check', async () => (await import('./check.ts')).check],
 ]);
+
+/** With NO_RESTART, something else starts the server again: a container, or our own supervisor. */
+async function loadStart(): Promise<Command> {
+  if (process.env.NO_RESTART === '1') return (await import('./start.ts')).start;
+  return (args) => supervise(fileURLToPath(import.meta.url), args);
+}
 
 /** @returns the exit code */
 async function netsplit(args: string[]): Promise<number> {

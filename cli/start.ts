@@ -2,18 +2,20 @@ import { fileURLToPath } from 'node:url';
 import { renderUnicodeCompact } from 'uqr';
 import manifest from '../package.json' with { type: 'json' };
 import { parseCommand, parseIceServers, USAGE } from './start-options.ts';
+import { reportToSupervisor } from './supervise.ts';
 import { ListenError, type SignalingServer, startServer } from '#signaling/server.ts';
 import { StoreError } from '#signaling/store.ts';
 import { DEFAULT_STUN_PORT } from '#signaling/stun-server.ts';
 import type { PageHandler } from '#signaling/web.ts';
 
-/** `netsplit`: starts the server, which keeps the process alive until a signal ends it. */
+/** Starts the server in this process, which it keeps alive until a signal or the supervisor ends it. */
 export async function start(args: readonly string[]): Promise<number> {
   // By its subpath, because this code runs from `cli/` in tests, and from `cli/dist/` otherwise.
   const pages = fileURLToPath(new URL('.', import.meta.resolve('#client/dist/index.html')));
   const server = await startFromOptions(args, pages);
-  stopOnSignal(() => server.close());
+  const stop = stopOnSignal(() => server.close());
   await announce(server);
+  reportToSupervisor(server.port, stop);
   return 0;
 }
 
@@ -81,17 +83,18 @@ export async function announce(server: SignalingServer): Promise<void> {
   console.log(renderUnicodeCompact(joinUrl!, { border: 2 }));
 }
 
-/** Shuts down cleanly at Ctrl+C, and immediately at a second one. */
-export function stopOnSignal(close: () => Promise<void>): void {
-  let isStopping = false;
-  const stop = async (): Promise<void> => {
-    if (isStopping) process.exit(1);
-    isStopping = true;
-    await close();
-    process.exit(0);
-  };
-  process.on('SIGINT', () => void stop());
-  process.on('SIGTERM', () => void stop());
+/**
+ * Shuts down cleanly at Ctrl+C, and immediately at a second one.
+ *
+ * @returns a function that shuts down cleanly, too
+ */
+export function stopOnSignal(close: () => Promise<void>): () => void {
+  let stopped: Promise<void> | undefined;
+  let signals = 0;
+  const stop = (): void => void (stopped ??= close().then(() => process.exit(0)));
+  const onSignal = (): void => (++signals > 1 ? process.exit(1) : stop());
+  process.on('SIGINT', onSignal).on('SIGTERM', onSignal);
   // When Redis is down, its libraries leave rejected promises behind. That mustn't end any class.
   process.on('unhandledRejection', (error) => console.error(error));
+  return stop;
 }

@@ -62,7 +62,8 @@ export class TestServer {
     const [program, ...words] = this.#command();
     const child = spawn(program!, words, {
       cwd: REPOSITORY,
-      env: { ...process.env, ...this.#options.env },
+      // Without a supervisor, so that killing this process is killing the server.
+      env: { ...process.env, NO_RESTART: '1', ...this.#options.env },
       stdio: ['ignore', 'pipe', 'pipe'],
     });
     this.#child = child;
