@@ -9,6 +9,7 @@ import { lock } from '../soak/lock.ts';
 import { quiet } from '../soak/quiet.ts';
 import { relay } from '../soak/relay.ts';
 import { reload } from '../soak/reload.ts';
+import { server, servers } from '../soak/server.ts';
 import { keeps, type Finding, type Soak, type SoakOption, type SoakOptions } from '../soak/soak.ts';
 import { sleep } from '../soak/sleep.ts';
 import { suspend } from '../soak/suspend.ts';
@@ -20,7 +21,7 @@ import { runCommand, UsageError, wholeNumber } from '#cli/usage.ts';
 
 const USAGE = `npm run soak -- NAME [--trials N]
 
-Tests in real tabs that take too long for npm test. Exit code 0 if all promises hold,
+Tests that take too long for npm test. Exit code 0 if all promises hold,
 1 if not, 2 for wrong options.
 
   kill      a tab is killed: how soon do all others declare it dead?
@@ -42,6 +43,9 @@ Tests in real tabs that take too long for npm test. Exit code 0 if all promises 
   attacks   a hostile tab sends noise and almost valid messages (--minutes N) to a
             class that plays labs, and to the server
   relay     the same at both ports of the relay (--minutes N): do pages and links notice?
+  server    a fuzzer sends the server random TCP events, frames and packets (--minutes N,
+            --first SEED), as a stranger, a student and a teacher, beside an honest class
+  servers   the same with two servers and a Redis
 
 kill, suspend and quiet also run in a class in two halves, and after they have
 healed: --split cut|blackhole`;
@@ -63,6 +67,8 @@ const SOAKS: { readonly [name: string]: readonly [Soak, ...SoakOption[]] } = {
   'what-if': [whatIf, 'trials', 'first'],
   attacks: [attacks, 'minutes', 'first'],
   relay: [relay, 'minutes', 'first'],
+  server: [server, 'minutes', 'first'],
+  servers: [servers, 'minutes', 'first'],
   watch: [watch],
 };
 
