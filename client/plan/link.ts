@@ -7,6 +7,9 @@ import type { OpenedPlan } from '#src/plans/plan-file.ts';
 
 const WHOLE_PLAN = 'plan=';
 
+/** The largest plan takes about half of this. Unlike YAML, JSON is parsed in linear time, so it needs no other limit. */
+export const MAX_JSON_LENGTH = 1_000_000;
+
 /** Without the `#`. */
 export function fragmentOf(plan: Plan): string {
   return (
@@ -21,7 +24,9 @@ export async function planInLink(fragment: string): Promise<OpenedPlan> {
   if (!fragment.startsWith(WHOLE_PLAN))
     return { problem: 'This link can’t be opened: there’s no plan with that name.' };
   try {
-    return { plan: await checkedPlan(JSON.parse(decodeURIComponent(fragment.slice(WHOLE_PLAN.length)))) };
+    const json = decodeURIComponent(fragment.slice(WHOLE_PLAN.length));
+    if (json.length > MAX_JSON_LENGTH) return { problem: 'This link is too long to be a plan. Ask for a new one.' };
+    return { plan: await checkedPlan(JSON.parse(json)) };
   } catch (error) {
     const why =
       error instanceof PlanProblem ? error.sentence : 'A part of it seems to be missing. Ask for the whole link.';

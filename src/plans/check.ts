@@ -3,6 +3,7 @@ import type { Setting } from '../labs/lab.ts';
 import { PUZZLES } from '../labs/puzzles.ts';
 import { EXAMPLES } from '../merge/examples.ts';
 import { type Watch, WATCHES } from '../room/choices.ts';
+import { shortened } from '../trace/describe-event.ts';
 import type { Json } from '../vocabulary.ts';
 import { type LabStep, type Plan, type PlanStep, type QuestionStep, STEP_KINDS, type StepKind } from './plan.ts';
 
@@ -19,6 +20,9 @@ export const MAX_ANSWERS = 8;
 
 /** In characters. All but the notes have to fit on the projector. */
 export const MAX_LENGTHS = { title: 100, question: 300, answer: 150, why: 500, notes: 2_000 };
+
+/** A problem repeats this much of a wrong name. */
+const MAX_REPEATED_LENGTH = 50;
 
 /** The keys and indices that lead from a plan to one of its values, such as `['steps', 2, 'lab']`. */
 export type PlanPath = readonly (string | number)[];
@@ -134,7 +138,10 @@ function hasFields(value: unknown): value is Fields {
 function onlyFields(fields: Fields, allowed: readonly string[], path: PlanPath): void {
   const stray = Object.keys(fields).find((name) => !allowed.includes(name));
   if (stray !== undefined)
-    throw new PlanProblem([...path, stray], `‘${stray}’ doesn’t belong here. Only ${listed(allowed, 'and')} do.`);
+    throw new PlanProblem(
+      [...path, stray],
+      `‘${shortened(stray, MAX_REPEATED_LENGTH)}’ doesn’t belong here. Only ${listed(allowed, 'and')} do.`,
+    );
 }
 
 /** @param what begins a sentence */
@@ -158,7 +165,7 @@ const MAX_LISTED = 6;
 
 function oneOf(value: unknown, names: readonly string[], path: PlanPath, what: string): string {
   if (typeof value === 'string' && names.includes(value)) return value;
-  const given = typeof value === 'string' ? value : '';
+  const given = typeof value === 'string' ? shortened(value, MAX_REPEATED_LENGTH) : '';
   const wrong = given === '' ? `The ${what} needs a name.` : `There’s no ${what} ‘${given}’.`;
   if (names.length === 0) throw new PlanProblem(path, `${wrong} Leave it out.`);
   if (names.length <= MAX_LISTED) throw new PlanProblem(path, `${wrong} Choose ${listed(names, 'or')}.`);

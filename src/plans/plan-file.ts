@@ -1,6 +1,7 @@
-import { Document, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument, visit } from 'yaml';
+import { Document, isMap, isNode, isScalar, isSeq, parseDocument, visit } from 'yaml';
 import { checkedPlan, type PlanPath, PlanProblem } from './check.ts';
 import type { Plan } from './plan.ts';
+import { type Flaw, flawInStructure, flawOf } from './yaml-limits.ts';
 
 /** A plan as a YAML file, which people can read, edit and keep under version control. */
 
@@ -20,18 +21,20 @@ export function fileOf(plan: Plan): string {
 /** A problem names its line, and quotes it. */
 export async function planInFile(text: string): Promise<OpenedPlan> {
   if (text.length > MAX_FILE_LENGTH) return { problem: 'This file is too large to be a plan.' };
-  const lineCounter = new LineCounter();
-  const problemAt = (offset: number, message: string) => {
-    const { line } = lineCounter.linePos(offset);
+  const problemOf = ({ offset, message }: Flaw) => {
+    const line = text.slice(0, offset).split('\n').length;
     return { problem: `Line ${line}${quoted(text.split('\n')[line - 1] ?? '')}: ${message}` };
   };
-  const document = parseDocument(text, { lineCounter, prettyErrors: false });
+  const flaw = flawInStructure(text);
+  if (flaw) return problemOf(flaw);
+  const document = parseDocument(text, { prettyErrors: false });
   const [error] = document.errors;
-  if (error) return problemAt(error.pos[0], `${error.message}. ${YAML_ADVICE}`);
+  if (error) return problemOf(flawOf(error));
 
   let aliasAt: number | undefined;
   visit(document, { Alias: (_key, alias) => void (aliasAt ??= alias.range?.[0] ?? 0) });
-  if (aliasAt !== undefined) return problemAt(aliasAt, 'Put a text that begins with ‘*’ in quotation marks.');
+  if (aliasAt !== undefined)
+    return problemOf({ offset: aliasAt, message: 'Put a text that begins with ‘*’ in quotation marks.' });
 
   visit(document, {
     Pair: (_key, { key }) => (isScalar(key) && key.value === 'settings' ? visit.SKIP : undefined),
@@ -44,12 +47,11 @@ export async function planInFile(text: string): Promise<OpenedPlan> {
   try {
     return { plan: await checkedPlan(document.toJS()) };
   } catch (problem) {
-    if (problem instanceof PlanProblem) return problemAt(offsetOf(document, problem.path), problem.message);
+    if (problem instanceof PlanProblem)
+      return problemOf({ offset: offsetOf(document, problem.path), message: problem.message });
     return { problem: `This file couldn’t be opened: ${problem instanceof Error ? problem.message : String(problem)}` };
   }
 }
-
-const YAML_ADVICE = 'Check the indentation, and put a text that has a colon in quotation marks.';
 
 const MAX_QUOTED_LENGTH = 50;
 

@@ -1,4 +1,6 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { Composer } from 'yaml';
+import { fragmentOf, MAX_JSON_LENGTH, planInLink } from '#client/plan/link.ts';
 import { BUNDLED_PLANS } from '#src/plans/bundled.ts';
 import { checkedPlan, MAX_LENGTHS, MAX_STEPS } from '#src/plans/check.ts';
 import { type Plan, withoutNotes } from '#src/plans/plan.ts';
@@ -35,13 +37,15 @@ describe('PLAN-1 a saved plan opens as it was', () => {
     });
   });
 
-  test('the largest plan fits into a file', async () => {
+  test('the largest plan fits into a file, also with a comment above every field, and into a link', async () => {
     const text = (length: number, letter = 'x') => `${letter} `.repeat(length / 2).trim();
     const answers = [...'abcdefgh'].map((letter) => text(MAX_LENGTHS.answer, letter));
     const [question, why, notes] = [text(MAX_LENGTHS.question), text(MAX_LENGTHS.why), text(MAX_LENGTHS.notes)];
     const step = { question, answers, right: answers, why, notes };
     const plan = { title: 'Long', steps: Array.from({ length: MAX_STEPS }, () => step) };
     expect(await planInFile(fileOf(plan))).toEqual({ plan });
+    expect(await planInFile(fileOf(plan).replace(/^ *(- )?\w+:/gm, '# A remark\n$&'))).toEqual({ plan });
+    expect(await planInLink(fragmentOf(plan))).toEqual({ plan });
   });
 });
 
@@ -80,6 +84,40 @@ describe('PLAN-2 a wrong file says which line, and what to do', () => {
     ['x'.repeat(MAX_FILE_LENGTH + 1), /too large/],
   ])('a file that is no plan, number %#', async (file, problem) => {
     expect(await planInFile(file)).toEqual({ problem: expect.stringMatching(problem) });
+  });
+});
+
+describe('PLAN-6 a hostile plan costs little work', () => {
+  const numbered = (count: number, each: (nth: number) => string) => Array.from({ length: count }, (_, i) => each(i));
+
+  test.each([
+    ['thousands of keys', numbered(5_000, (i) => `key${i}: 1`).join('\n'), /^Line 201 .*too long.*100 steps/],
+    ['keys without values', `{${numbered(5_000, (i) => `key${i}`).join()}}`, /^Line 1 .*too long/],
+    ['many maps', numbered(150, () => `- {${numbered(150, (i) => `key${i}`).join()}}`).join('\n'), /Shorten it/],
+    ['nested lists', fileWith(`  - ${'['.repeat(500)}${']'.repeat(500)}`), /^Line 4 .*nested more deeply/],
+    ['nested keys', '? '.repeat(500), /^Line 1 .*nested more deeply/],
+    ['a mistake in every character', ']'.repeat(50_000), /^Line 1 .*Shorten it/],
+    ['a text full of mistakes', fileWith(`    notes: "${'\\q'.repeat(50_000)}"`), /^Line 4 .*Invalid escape/],
+  ])('no document is built from %s', async (_, file, problem) => {
+    const building = vi.spyOn(Composer.prototype, 'compose');
+    onTestFinished(() => building.mockRestore());
+    const opened = await planInFile(file);
+    expect(building.mock.calls.length).toBe(0);
+    expect(opened).toEqual({ problem: expect.stringMatching(problem) });
+  });
+
+  test('a link that is too long isn’t parsed', async () => {
+    const fragment = `plan={"title":"T","steps":[{"watch":"board"}]${' '.repeat(MAX_JSON_LENGTH)}}`;
+    expect(await planInLink(fragment)).toEqual({ problem: expect.stringMatching(/too long/) });
+  });
+
+  const LONG = 'x'.repeat(100_000);
+  test.each([
+    ['a field', `? ${LONG}\n: 1`],
+    ['a lab', fileWith(`  - lab: ${LONG}`)],
+    ['a tag', `title: !${LONG}! T`],
+  ])('a problem doesn’t repeat the endless name of %s', async (_, file) => {
+    expect(await planInFile(file)).toEqual({ problem: expect.stringMatching(/^Line .{1,500}$/) });
   });
 });
 
