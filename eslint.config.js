@@ -36,6 +36,12 @@ const SPREAD_LITERAL = {
   message: 'Write these properties out.',
 };
 
+/** Svelte builds a `then` branch in a promise's callback, so no boundary around the block sees it throw. */
+const UNGUARDED_THEN = {
+  selector: 'SvelteAwaitThenBlock:not(:has(> SvelteElement[name.name="Boundary"]))',
+  message: 'Put a <Boundary> inside this branch, or load the component with <Fetched>.',
+};
+
 export default defineConfig(
   // The last one is what students begin with.
   globalIgnores(['**/dist/', '**/dist.*/', 'data/', 'client/write/*-folder/']),
@@ -100,6 +106,11 @@ export default defineConfig(
   {
     files: ['**/*.svelte'],
     rules: { 'svelte/no-at-html-tags': 'error' },
+  },
+  {
+    files: ['client/**/*.svelte'],
+    ignores: ['client/board/ClassBoard.svelte'],
+    rules: { 'no-restricted-syntax': ['error', SPREAD_LITERAL, UNGUARDED_THEN] },
   },
   {
     // A seed must give the same run everywhere, so the core knows neither the time nor the machine.

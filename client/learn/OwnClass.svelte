@@ -8,6 +8,7 @@
   import { StageState } from '../stage/stage-state.svelte.ts';
   import { WATCH_STAGES } from '../stage/watch/stages.ts';
   import Student from '../student/Student.svelte';
+  import Boundary from '../ui/Boundary.svelte';
   import Button from '../ui/Button.svelte';
   import Fetched from '../ui/Fetched.svelte';
   import ThemeMenu from '../ui/ThemeMenu.svelte';
@@ -69,15 +70,17 @@
 {#snippet below()}
   {#if lesson?.phase === 'play' || (watched && !lesson)}
     <div class="above">
-      <Stage
-        label="Your class from above"
-        {classSnapshot}
-        {motion}
-        {lesson}
-        {pageState}
-        cover={watched && watch}
-        hasDiagram={false}
-      />
+      <Boundary what="the class">
+        <Stage
+          label="Your class from above"
+          {classSnapshot}
+          {motion}
+          {lesson}
+          {pageState}
+          cover={watched && watch}
+          hasDiagram={false}
+        />
+      </Boundary>
     </div>
   {:else if lesson?.phase === 'result' && 'lab' in learner.step}
     <section class="variants stack">
@@ -96,7 +99,9 @@
 
 <div class="page" bind:this={page}>
   <div class="student" class:waiting={!learner.hasBegun}><Student studentNode={learner.node} {header} {below} /></div>
-  <GuideBar {learner} />
+  <Boundary what="the guide">
+    <GuideBar {learner} />
+  </Boundary>
 </div>
 
 <style>

@@ -2,6 +2,7 @@
   import { shortened } from '#src/trace/describe-event.ts';
   import { site } from '../route.ts';
   import type { Fact } from '../session/snapshots.ts';
+  import Boundary from '../ui/Boundary.svelte';
   import { scrollable } from '../ui/scrollable.ts';
   import { codeOf, linesOf } from './code.ts';
 
@@ -38,22 +39,24 @@
     {#await codeOf(lab)}
       <p class="dim">Fetching it…</p>
     {:then lines}
-      {@const lit = fact ? linesOf(lines, Object.keys(fact)) : new Set<number>()}
-      <p class="small">
-        {#if selected === null}
-          Choose a node to see which line reported it, or <a href={site.write(lab)} target="_blank">change it</a>.
-        {:else if fact === null}
-          {selected.name} has reported nothing.
-        {:else}
-          <b>{selected.name}</b> reported <code>{reported}</code> here:
-        {/if}
-      </p>
-      <pre {@attach scrollable}>{#each lines as { text, reports }, i (i)}<code
-            class="line"
-            class:reports={reports !== null}
-            class:lit={lit.has(i)}
-            {@attach show(lit.has(i))}>{text}</code
-          >{/each}</pre>
+      <Boundary what="the code">
+        {@const lit = fact ? linesOf(lines, Object.keys(fact)) : new Set<number>()}
+        <p class="small">
+          {#if selected === null}
+            Choose a node to see which line reported it, or <a href={site.write(lab)} target="_blank">change it</a>.
+          {:else if fact === null}
+            {selected.name} has reported nothing.
+          {:else}
+            <b>{selected.name}</b> reported <code>{reported}</code> here:
+          {/if}
+        </p>
+        <pre {@attach scrollable}>{#each lines as { text, reports }, i (i)}<code
+              class="line"
+              class:reports={reports !== null}
+              class:lit={lit.has(i)}
+              {@attach show(lit.has(i))}>{text}</code
+            >{/each}</pre>
+      </Boundary>
     {:catch}
       <p class="alarm">It could not be fetched. Is the server away?</p>
     {/await}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Boundary from '../ui/Boundary.svelte';
   import { isAlone } from './alone.ts';
   import { aboutAnswer, withYou } from './own-result.ts';
   import BrokenProperties from './BrokenProperties.svelte';
@@ -67,17 +68,19 @@
           {aboutAnswer(isRight || lesson.hasProtocol ? lesson : { ...lesson, right: [] })}
         </p>
       {/if}
-      {#if typeof lesson.story === 'string'}
-        <p>{lesson.story}</p>
-      {:else if lesson.story?.diagram}
-        <Diagram diagram={lesson.story.diagram} moments={lesson.story.moments} />
-        <details>
-          <summary>Timeline</summary>
+      <Boundary what="the story">
+        {#if typeof lesson.story === 'string'}
+          <p>{lesson.story}</p>
+        {:else if lesson.story?.diagram}
+          <Diagram diagram={lesson.story.diagram} moments={lesson.story.moments} />
+          <details>
+            <summary>Timeline</summary>
+            <StoryPicture story={withYou(lesson.story, lesson.self)} />
+          </details>
+        {:else if lesson.story}
           <StoryPicture story={withYou(lesson.story, lesson.self)} />
-        </details>
-      {:else if lesson.story}
-        <StoryPicture story={withYou(lesson.story, lesson.self)} />
-      {/if}
+        {/if}
+      </Boundary>
       {#if lesson.concept}
         <p>
           This is called <b>{lesson.concept.name}</b>{lesson.concept.more ? `; ${lesson.concept.more}` : ''}.
@@ -86,7 +89,9 @@
       {#if lesson.hasProtocol}
         <p>{lesson.why}</p>
         {#await import('./AfterRound.svelte') then { default: AfterRound }}
-          <AfterRound {lesson} />
+          <Boundary what="‘What if?’">
+            <AfterRound {lesson} />
+          </Boundary>
         {:catch}
           <p class="dim">‘What if?’ and the puzzles couldn’t be loaded, because the server is away.</p>
         {/await}

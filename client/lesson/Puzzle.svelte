@@ -1,6 +1,7 @@
 <script lang="ts">
   import { PUZZLES } from '#src/labs/puzzles.ts';
   import { markDone } from '../platform/progress.ts';
+  import Boundary from '../ui/Boundary.svelte';
   import PuzzleRound from './PuzzleRound.svelte';
 
   /** You are the network: break a small class in as few moves as possible. */
@@ -20,7 +21,9 @@
     {#await listed.load()}
       <p class="dim" aria-busy="true">Fetching the puzzle…</p>
     {:then { default: puzzle }}
-      <PuzzleRound {name} {puzzle} onsolved={solved} />
+      <Boundary what="this puzzle">
+        <PuzzleRound {name} {puzzle} onsolved={solved} />
+      </Boundary>
     {:catch}
       <p class="alarm">This puzzle couldn’t be fetched. Reload this page when the server is back.</p>
     {/await}

@@ -5,6 +5,7 @@
   import type { ClassRound } from '#src/simulator/round-to-change.ts';
   import type { RoundResult } from '../session/snapshots.ts';
   import { usualOutcomes } from '../session/simulator.ts';
+  import Boundary from '../ui/Boundary.svelte';
   import Button from '../ui/Button.svelte';
 
   import BrokenProperties from './BrokenProperties.svelte';
@@ -146,26 +147,28 @@
       </div>
     {/if}
   </header>
-  {#if canAsk && roundOf && asksWhatIf}
-    {#key `${lesson.round} ${told?.team}`}
-      <RoundAgain lab={lesson.name} played={roundOf(told?.team)} headline={result} />
-    {/key}
-  {:else if timeline && (wantsTimeline || !hasPicture)}
-    {#if isDrawn}{#key `${plays} ${asked}`}<StoryPicture story={timeline} />{/key}{/if}
-  {:else if picture}
-    <div class="own-picture">
-      {#if timeline?.diagram}
-        <Diagram diagram={timeline.diagram} moments={timeline.moments} />
-      {:else if timeline}
-        <Moments moments={timeline.moments} />
-      {/if}
-      {@render picture(told?.team ?? 0)}
-    </div>
-  {:else if timeline?.diagram}
-    <Diagram diagram={timeline.diagram} moments={timeline.moments} />
-  {:else if typeof story === 'string'}
-    <p class="none">{story}</p>
-  {/if}
+  <Boundary what="the story">
+    {#if canAsk && roundOf && asksWhatIf}
+      {#key `${lesson.round} ${told?.team}`}
+        <RoundAgain lab={lesson.name} played={roundOf(told?.team)} headline={result} />
+      {/key}
+    {:else if timeline && (wantsTimeline || !hasPicture)}
+      {#if isDrawn}{#key `${plays} ${asked}`}<StoryPicture story={timeline} />{/key}{/if}
+    {:else if picture}
+      <div class="own-picture">
+        {#if timeline?.diagram}
+          <Diagram diagram={timeline.diagram} moments={timeline.moments} />
+        {:else if timeline}
+          <Moments moments={timeline.moments} />
+        {/if}
+        {@render picture(told?.team ?? 0)}
+      </div>
+    {:else if timeline?.diagram}
+      <Diagram diagram={timeline.diagram} moments={timeline.moments} />
+    {:else if typeof story === 'string'}
+      <p class="none">{story}</p>
+    {/if}
+  </Boundary>
   <footer hidden={canAsk && asksWhatIf}>
     {#if concept}
       <p class="called">

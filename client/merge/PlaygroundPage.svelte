@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Boundary from '../ui/Boundary.svelte';
   import CopyButton from '../ui/CopyButton.svelte';
   import PageHeader from '../views/PageHeader.svelte';
   import Copies from '../board/playground/Copies.svelte';
@@ -34,15 +35,21 @@
 <div class="page">
   <PageHeader code="" subtitle="Merge playground" />
   <main bind:this={main}>
-    <Copies {playground} onnext={(name) => (location.hash = name)}>
-      <CopyButton
-        text={() => new URL(fragmentOf(playground.shown), location.href).href}
-        copied="Copied. The link carries these edits."
-        refused="Your browser didn’t copy it. Copy this page’s address instead.">Copy a link</CopyButton
-      >
-    </Copies>
+    <Boundary what="the copies">
+      <Copies {playground} onnext={(name) => (location.hash = name)}>
+        <CopyButton
+          text={() => new URL(fragmentOf(playground.shown), location.href).href}
+          copied="Copied. The link carries these edits."
+          refused="Your browser didn’t copy it. Copy this page’s address instead.">Copy a link</CopyButton
+        >
+      </Copies>
+    </Boundary>
   </main>
-  <aside><Examples current={playground.example} /></aside>
+  <aside>
+    <Boundary what="the examples">
+      <Examples current={playground.example} />
+    </Boundary>
+  </aside>
 </div>
 
 <style>

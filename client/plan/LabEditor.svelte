@@ -5,6 +5,7 @@
   import type { LabStep } from '#src/plans/plan.ts';
   import type { Json } from '#src/vocabulary.ts';
   import { valueText, variantOf } from '../session/teacher/lead-view.ts';
+  import Boundary from '../ui/Boundary.svelte';
 
   /** Chooses a lab and its settings, and shows the question that the class will get. */
   const { step, onchange }: { step: LabStep; onchange: (step: LabStep) => void } = $props();
@@ -33,43 +34,45 @@
   {/each}
 </select>
 {#await loading then lab}
-  {#if lab}
-    {@const settings = { ...startingSettings(lab), ...step.settings }}
-    {@const { setup, question } = lab.question(settings, SAMPLE_CLASS)}
-    {@const variant = variantOf(lab, settings) ?? USUAL}
-    {@const all = Object.entries(lab.settings) as [string, Setting<Json>][]}
-    {#if all.length > 0}
-      <select
-        aria-label="Variant"
-        value={variant}
-        onchange={({ currentTarget }) => choose(lab, lab.variants[currentTarget.value] ?? {})}
-      >
-        {#each new Set([USUAL, ...Object.keys(lab.variants), variant]) as says (says)}
-          <option value={says}>{says}</option>
-        {/each}
-      </select>
-    {/if}
-    <p class="dim">A class of {SAMPLE_CLASS} would be asked: {setup} <b>{question}</b></p>
-    {#if all.length > 0}
-      <details>
-        <summary class="small">All settings</summary>
-        <div class="settings">
-          {#each all as [setting, { label, of }] (setting)}
-            <label>
-              <span class="small dim">{label}</span>
-              <select
-                value={of.indexOf(settings[setting]!)}
-                onchange={({ currentTarget }) =>
-                  choose(lab, { ...settings, [setting]: of[currentTarget.selectedIndex] })}
-              >
-                {#each of as value, index (index)}<option value={index}>{valueText(value, of)}</option>{/each}
-              </select>
-            </label>
+  <Boundary what="this lab’s settings">
+    {#if lab}
+      {@const settings = { ...startingSettings(lab), ...step.settings }}
+      {@const { setup, question } = lab.question(settings, SAMPLE_CLASS)}
+      {@const variant = variantOf(lab, settings) ?? USUAL}
+      {@const all = Object.entries(lab.settings) as [string, Setting<Json>][]}
+      {#if all.length > 0}
+        <select
+          aria-label="Variant"
+          value={variant}
+          onchange={({ currentTarget }) => choose(lab, lab.variants[currentTarget.value] ?? {})}
+        >
+          {#each new Set([USUAL, ...Object.keys(lab.variants), variant]) as says (says)}
+            <option value={says}>{says}</option>
           {/each}
-        </div>
-      </details>
+        </select>
+      {/if}
+      <p class="dim">A class of {SAMPLE_CLASS} would be asked: {setup} <b>{question}</b></p>
+      {#if all.length > 0}
+        <details>
+          <summary class="small">All settings</summary>
+          <div class="settings">
+            {#each all as [setting, { label, of }] (setting)}
+              <label>
+                <span class="small dim">{label}</span>
+                <select
+                  value={of.indexOf(settings[setting]!)}
+                  onchange={({ currentTarget }) =>
+                    choose(lab, { ...settings, [setting]: of[currentTarget.selectedIndex] })}
+                >
+                  {#each of as value, index (index)}<option value={index}>{valueText(value, of)}</option>{/each}
+                </select>
+              </label>
+            {/each}
+          </div>
+        </details>
+      {/if}
     {/if}
-  {/if}
+  </Boundary>
 {:catch}
   <p class="alarm">This lab’s settings couldn’t be loaded. Try again when the server is back.</p>
 {/await}

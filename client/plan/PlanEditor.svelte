@@ -5,6 +5,7 @@
   import { fileOf } from '#src/plans/plan-file.ts';
   import { saveFile } from '../platform/save-file.ts';
   import { site } from '../route.ts';
+  import Boundary from '../ui/Boundary.svelte';
   import Button from '../ui/Button.svelte';
   import CopyButton from '../ui/CopyButton.svelte';
   import type { Draft } from './draft.svelte.ts';
@@ -119,7 +120,9 @@
           >
           <Button look="plain" onclick={() => draft.remove(index)}>Remove</Button>
         </div>
-        <StepEditor {step} onchange={(changed) => draft.change(key, changed)} />
+        <Boundary what="this step">
+          <StepEditor {step} onchange={(changed) => draft.change(key, changed)} />
+        </Boundary>
         {#if problem?.step === index}<p class="alarm">{problem.message}</p>{/if}
       </li>
     {/each}

@@ -4,6 +4,7 @@
   import { site } from '../route.ts';
   import { lobby } from '../session/lobby.ts';
   import { notBegun, saveTaughtPlan } from '../session/teacher/taught-plans.ts';
+  import Boundary from '../ui/Boundary.svelte';
   import Button from '../ui/Button.svelte';
   import PageHeader from '../views/PageHeader.svelte';
   import { Draft } from './draft.svelte.ts';
@@ -60,9 +61,13 @@
       {problem}
     </p>{/if}
   {#if draft}
-    {#key draft}<PlanEditor {draft} teachLabel="Teach or rehearse it" onteach={teach} />{/key}
+    {#key draft}<Boundary what="this plan">
+        <PlanEditor {draft} teachLabel="Teach or rehearse it" onteach={teach} />
+      </Boundary>{/key}
   {:else}
-    <PlanChooser onteach={teach} onedit={edit} />
+    <Boundary what="your plans">
+      <PlanChooser onteach={teach} onedit={edit} />
+    </Boundary>
   {/if}
 </main>
 

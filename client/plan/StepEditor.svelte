@@ -6,6 +6,7 @@
   import type { PlanStep } from '#src/plans/plan.ts';
   import { type Watch, WATCH_TITLES, WATCHES } from '#src/room/choices.ts';
   import { site } from '../route.ts';
+  import Boundary from '../ui/Boundary.svelte';
   import LabEditor from './LabEditor.svelte';
   import QuestionEditor from './QuestionEditor.svelte';
 
@@ -66,10 +67,12 @@
     {#await PUZZLES.get(step.puzzle)
       ?.load()
       .catch(() => undefined) then loaded}
-      <p class="dim">
-        Students lose, delay or repeat messages on their own phones. {loaded?.default.setup}
-        <b>{loaded?.default.goal}</b> <a href="{site.puzzles}#{step.puzzle}" target="_blank">Try it yourself</a>
-      </p>
+      <Boundary what="this puzzle">
+        <p class="dim">
+          Students lose, delay or repeat messages on their own phones. {loaded?.default.setup}
+          <b>{loaded?.default.goal}</b> <a href="{site.puzzles}#{step.puzzle}" target="_blank">Try it yourself</a>
+        </p>
+      </Boundary>
     {/await}
   {/if}
   <label

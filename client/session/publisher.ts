@@ -1,5 +1,6 @@
 import type { Milliseconds } from '#src/vocabulary.ts';
 import { randomUnit } from '../platform/random.ts';
+import { setStalled, stalledSources } from '../ui/stalled.svelte.ts';
 
 /** How often to redraw durations that grow without any event, such as a node's silence. */
 export const TICK_MS: Milliseconds = 250;
@@ -56,6 +57,7 @@ export class Publisher {
     this.#staleTimer = null;
     this.#delayTimer = null;
     this.#frame = null;
+    setStalled(this, false);
   }
 
   soon(minWaitMs: Milliseconds = 0): void {
@@ -88,10 +90,21 @@ export class Publisher {
         const gapMs = fairGapMs * (1 - JITTER * randomUnit());
         this.#drawAgainAt = startedAt + Math.max(MIN_GAP_MS, gapMs);
       };
-      this.#draw();
+      this.#tryToDraw();
       this.#painted.port2.postMessage(null);
       if (this.#staleTimer !== null) clearTimeout(this.#staleTimer);
       this.#staleTimer = setTimeout(() => this.soon(), this.#staleIn());
     });
+  }
+
+  /** A drawing that throws is repeated like any other, so the page recovers by itself when the cause has gone. */
+  #tryToDraw(): void {
+    try {
+      this.#draw();
+      setStalled(this, false);
+    } catch (error) {
+      if (!stalledSources().includes(this)) reportError(error);
+      setStalled(this, true);
+    }
   }
 }

@@ -3,6 +3,7 @@
   import type { Milliseconds } from '#src/vocabulary.ts';
   import type { ClassSnapshot } from '../session/class-view.svelte.ts';
   import type { TeacherLessonView } from '../session/snapshots.ts';
+  import Boundary from '../ui/Boundary.svelte';
   import Later from '../ui/Later.svelte';
   import { linkKey } from '../views/mesh/drawn.ts';
   import { drawnMesh, NEW_NODES_PER_FRAME, nodesForDiagram } from '../views/mesh/drawn-mesh.ts';
@@ -86,14 +87,18 @@
     <div class="picture" class:with-view={view !== null}>
       <div class="over" bind:offsetHeight={top}>
         {@render toolbar?.()}
-        <ElectionProblems {watch} {version} {scene} onshow={(events) => pageState.showInTime(events)} />
+        <Boundary what="the election’s problems">
+          <ElectionProblems {watch} {version} {scene} onshow={(events) => pageState.showInTime(events)} />
+        </Boundary>
       </div>
       {#if view}
         <div class="view scroll">{@render view()}</div>
       {:else}
         <Later frames={Math.min(1, framesToFill)}>
           {@const outlinedNodes = shownInDiagram !== null && playedLab !== null ? shownInDiagram.nodes : []}
-          <MeshArea {label} {mesh} {motion} {pageState} {tools} {top} {outlinedNodes} {legend} />
+          <Boundary what="the mesh">
+            <MeshArea {label} {mesh} {motion} {pageState} {tools} {top} {outlinedNodes} {legend} />
+          </Boundary>
         </Later>
       {/if}
     </div>
@@ -102,19 +107,21 @@
   {#if !cover && hasDiagram}
     <div class="time">
       <Later frames={2 * framesToFill}>
-        <SpaceTime
-          {traceIndex}
-          {version}
-          nodes={mesh.nodes}
-          subset={shownInDiagram}
-          now={scene.at}
-          {queues}
-          selected={pageState.event}
-          second={pageState.secondEvent}
-          selectedNode={selection.nodes[0] ?? null}
-          onselect={(event) => pageState.select(event)}
-          onselectnode={(id) => selection.selectNode(id)}
-        />
+        <Boundary what="the space-time diagram">
+          <SpaceTime
+            {traceIndex}
+            {version}
+            nodes={mesh.nodes}
+            subset={shownInDiagram}
+            now={scene.at}
+            {queues}
+            selected={pageState.event}
+            second={pageState.secondEvent}
+            selectedNode={selection.nodes[0] ?? null}
+            onselect={(event) => pageState.select(event)}
+            onselectnode={(id) => selection.selectNode(id)}
+          />
+        </Boundary>
       </Later>
     </div>
   {/if}

@@ -3,6 +3,7 @@
   import type { RoomCode } from '#src/vocabulary.ts';
   import { liveAnimationTime } from '../session/class-view.svelte.ts';
   import { TeacherSession } from '../session/teacher/teacher.svelte.ts';
+  import Boundary from '../ui/Boundary.svelte';
   import TeacherPage from './TeacherPage.svelte';
 
   interface Props {
@@ -19,9 +20,12 @@
   });
 </script>
 
-<TeacherPage
-  snapshot={session.snapshot}
-  actions={session}
-  classSnapshot={session.classSnapshot}
-  motion={liveAnimationTime}
-/>
+<!-- The session is outside, so the lesson and its recording go on while the page is replaced. -->
+<Boundary what="this page">
+  <TeacherPage
+    snapshot={session.snapshot}
+    actions={session}
+    classSnapshot={session.classSnapshot}
+    motion={liveAnimationTime}
+  />
+</Boundary>

@@ -6,6 +6,7 @@
   import type { Milliseconds } from '#src/vocabulary.ts';
   import type { ClassSnapshot } from '../session/class-view.svelte.ts';
   import type { TeacherActions, TeacherSnapshot } from '../session/snapshots.ts';
+  import Boundary from '../ui/Boundary.svelte';
   import Button from '../ui/Button.svelte';
   import Choice from '../ui/Choice.svelte';
   import Fetched from '../ui/Fetched.svelte';
@@ -134,11 +135,15 @@
   <a href={site.student(snapshot.code)}>Join this room as a node</a>
 {/snippet}
 
-{#snippet arrival()}<EmptyRoom {snapshot} {actions} {pageState} />{/snippet}
+{#snippet arrival()}<Boundary what="how to join">
+    <EmptyRoom {snapshot} {actions} {pageState} />
+  </Boundary>{/snippet}
 
 {#snippet question()}
   {#if lesson}
-    <LabCover {lesson} {classSnapshot} open={(settings) => actions.lesson.open(lesson.name, settings)} />
+    <Boundary what="the lab">
+      <LabCover {lesson} {classSnapshot} open={(settings) => actions.lesson.open(lesson.name, settings)} />
+    </Boundary>
   {/if}
 {/snippet}
 
@@ -168,7 +173,9 @@
 
 {#snippet view()}
   {#if pageState.view === 'links'}
-    <LinkMatrix networkTools={pageState.networkTools} scene={classSnapshot.scene} />
+    <Boundary what="the links">
+      <LinkMatrix networkTools={pageState.networkTools} scene={classSnapshot.scene} />
+    </Boundary>
   {:else if pageState.view !== null && pageState.watched === null}
     {#key pageState.view}
       <Fetched
@@ -207,24 +214,30 @@
       {/snippet}
     </PageHeader>
     <div class="notices">
-      <RoomNotices {snapshot} links={snapshot.links} {linksMissing} isTeacher />
+      <Boundary what="the notices">
+        <RoomNotices {snapshot} links={snapshot.links} {linksMissing} isTeacher />
+      </Boundary>
     </div>
     <main class="staged">
-      <Stage
-        label="The mesh as the nodes report it"
-        {classSnapshot}
-        {motion}
-        {lesson}
-        {pageState}
-        tools={pageState.networkTools}
-        {toolbar}
-        view={pageState.view === null ? null : view}
-        cover={cover.isShown ? question : exercise ? exercising : !hasNodes ? arrival : watched ? watch : null}
-      />
+      <Boundary what="the class">
+        <Stage
+          label="The mesh as the nodes report it"
+          {classSnapshot}
+          {motion}
+          {lesson}
+          {pageState}
+          tools={pageState.networkTools}
+          {toolbar}
+          view={pageState.view === null ? null : view}
+          cover={cover.isShown ? question : exercise ? exercising : !hasNodes ? arrival : watched ? watch : null}
+        />
+      </Boundary>
       {#if (!watched && !exercise) || lesson || pageState.panel !== 'lab' || pageState.selection.current.kind !== 'nothing'}
         <aside>
           {#if pageState.selection.current.kind !== 'nothing'}
-            <SelectionPanel {classSnapshot} {pageState} {lesson} {offline} />
+            <Boundary what="the selection">
+              <SelectionPanel {classSnapshot} {pageState} {lesson} {offline} />
+            </Boundary>
           {:else}
             <Choice
               label="Beside the stage"
@@ -237,52 +250,62 @@
               onchoose={(panel) => (pageState.panel = panel)}
             />
             {#if pageState.panel === 'class'}
-              <ClassPanel {snapshot} {actions} {pageState} {offline} now={classSnapshot.scene.at} />
+              <Boundary what="the list of students">
+                <ClassPanel {snapshot} {actions} {pageState} {offline} now={classSnapshot.scene.at} />
+              </Boundary>
             {:else if pageState.panel === 'plan'}
               <Fetched what="the plans" from={loadPlanPanel} props={{ view: plan, actions: actions.plan }} />
             {:else if lesson}
-              <LabPanel {lesson} actions={actions.lesson} {offline} isInPlan={Boolean(plan?.next) && plan!.at >= 0}>
-                {#if cover.content}
-                  <Button look="plain" onclick={() => cover.show(!cover.isShown)}
-                    >Show the {cover.isShown ? 'class' : cover.content}</Button
-                  >
-                {/if}
-                {#if lesson.shares && lesson.phase === 'play' && watched !== 'board'}
-                  <Button onclick={() => pageState.show('board')}>Show the boards</Button>
-                {/if}
-                {#if lesson.phase === 'result'}<SaveLesson {snapshot} {classSnapshot} look="plain" />{/if}
-              </LabPanel>
+              <Boundary what="the lab’s controls">
+                <LabPanel {lesson} actions={actions.lesson} {offline} isInPlan={Boolean(plan?.next) && plan!.at >= 0}>
+                  {#if cover.content}
+                    <Button look="plain" onclick={() => cover.show(!cover.isShown)}
+                      >Show the {cover.isShown ? 'class' : cover.content}</Button
+                    >
+                  {/if}
+                  {#if lesson.shares && lesson.phase === 'play' && watched !== 'board'}
+                    <Button onclick={() => pageState.show('board')}>Show the boards</Button>
+                  {/if}
+                  {#if lesson.phase === 'result'}<SaveLesson {snapshot} {classSnapshot} look="plain" />{/if}
+                </LabPanel>
+              </Boundary>
             {:else}
-              <LabList
-                {snapshot}
-                {classSnapshot}
-                {actions}
-                {offline}
-                onwatch={(name) => void pageState.watch(name)}
-                onplan={() => (pageState.panel = 'plan')}
-              />
+              <Boundary what="the labs">
+                <LabList
+                  {snapshot}
+                  {classSnapshot}
+                  {actions}
+                  {offline}
+                  onwatch={(name) => void pageState.watch(name)}
+                  onplan={() => (pageState.panel = 'plan')}
+                />
+              </Boundary>
             {/if}
           {/if}
         </aside>
       {/if}
     </main>
-    {#if plan}<PlanBar
-        view={plan}
-        actions={actions.plan}
-        teachUrl={site.isShared ? teachUrlHere : null}
-        onsteps={() => (pageState.panel = pageState.panel === 'plan' ? 'lab' : 'plan')}
-      />{/if}
+    {#if plan}<Boundary what="the plan">
+        <PlanBar
+          view={plan}
+          actions={actions.plan}
+          teachUrl={site.isShared ? teachUrlHere : null}
+          onsteps={() => (pageState.panel = pageState.panel === 'plan' ? 'lab' : 'plan')}
+        />
+      </Boundary>{/if}
   </div>
   <p class="unseen" aria-live="polite">{pageState.announcer.sentence}</p>
   {#if pageState.qrOpen}
-    <QrDialog
-      joinUrl={pageState.joinUrl}
-      joinUrls={snapshot.joinUrls}
-      code={snapshot.code}
-      joined={snapshot.nodes.length}
-      onchoose={(url) => (pageState.joinUrl = url)}
-      onclose={() => (pageState.qrOpen = false)}
-    />
+    <Boundary what="the QR code">
+      <QrDialog
+        joinUrl={pageState.joinUrl}
+        joinUrls={snapshot.joinUrls}
+        code={snapshot.code}
+        joined={snapshot.nodes.length}
+        onchoose={(url) => (pageState.joinUrl = url)}
+        onclose={() => (pageState.qrOpen = false)}
+      />
+    </Boundary>
   {/if}
   {#if pageState.helpOpen}
     <Help

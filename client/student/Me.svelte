@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte';
   import { MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
   import type { StudentActions, StudentSnapshot } from '../session/snapshots.ts';
+  import Fetched from '../ui/Fetched.svelte';
   import Button from '../ui/Button.svelte';
   import EditableText from '../ui/EditableText.svelte';
   import NodeDisc from '../views/marks/NodeDisc.svelte';
@@ -61,7 +62,7 @@
     />
   {/if}
   {#if hasTeacherChanges}
-    {#await import('./TeacherChanges.svelte') then { default: TeacherChanges }}<TeacherChanges {snapshot} />{/await}
+    <Fetched what="your teacher’s changes" from={() => import('./TeacherChanges.svelte')} props={{ snapshot }} />
   {/if}
 </section>
 

@@ -2,6 +2,7 @@
   import { onMount, type Snippet, untrack } from 'svelte';
   import type { StudentNode } from '../session/student/student-node.ts';
   import { StudentSession } from '../session/student/student.svelte.ts';
+  import Boundary from '../ui/Boundary.svelte';
   import Fetched from '../ui/Fetched.svelte';
   import StudentPage from './StudentPage.svelte';
 
@@ -52,4 +53,7 @@
   {@render props.below?.()}
 {/snippet}
 
-<StudentPage snapshot={session.snapshot} actions={session} {lab} header={props.header} />
+<!-- The session is outside, so it goes on while the page is replaced. -->
+<Boundary what="this page">
+  <StudentPage snapshot={session.snapshot} actions={session} {lab} header={props.header} />
+</Boundary>

@@ -8,6 +8,7 @@
   import NodeDisc from '../views/marks/NodeDisc.svelte';
   import OtherClocks from '../views/OtherClocks.svelte';
   import PageHeader from '../views/PageHeader.svelte';
+  import Boundary from '../ui/Boundary.svelte';
   import Button from '../ui/Button.svelte';
   import Fetched from '../ui/Fetched.svelte';
   import Switch from '../ui/Switch.svelte';
@@ -95,16 +96,24 @@
       </div>
     </PageHeader>
     <div class="notices">
-      <RoomNotices {snapshot} links={snapshot.peers} {linksMissing} />
-      <DeviceNotices {reachesNobody} />
-      {#if snapshot.diskProblem !== null}<Notice>{DISK_WORDS[snapshot.diskProblem]}</Notice>{/if}
+      <Boundary what="the notices">
+        <RoomNotices {snapshot} links={snapshot.peers} {linksMissing} />
+        <DeviceNotices {reachesNobody} />
+        {#if snapshot.diskProblem !== null}<Notice>{DISK_WORDS[snapshot.diskProblem]}</Notice>{/if}
+      </Boundary>
     </div>
   {/if}
   <main data-part={pageState.part}>
-    {#if pageState.part === 'lab'}<div class="lab part">{@render lab()}</div>{/if}
+    {#if pageState.part === 'lab'}<div class="lab part">
+        <Boundary what="what the class does">{@render lab()}</Boundary>
+      </div>{/if}
     <div class="me part">
-      <Me {snapshot} {actions} {pageState} {role} />
-      {#if electionViews}<electionViews.Leader {snapshot} />{/if}
+      <Boundary what="your node">
+        <Me {snapshot} {actions} {pageState} {role} />
+      </Boundary>
+      <Boundary what="the election">
+        {#if electionViews}<electionViews.Leader {snapshot} />{/if}
+      </Boundary>
       {#if latestLab && snapshot.lesson === null}
         <section aria-labelledby="latest">
           <h2 id="latest">{latestLab.title}</h2>
@@ -113,8 +122,10 @@
       {/if}
       <section aria-labelledby="clocks">
         <h2 id="clocks">My clocks</h2>
-        <Clocks clocks={snapshot.clocks} />
-        {#if snapshot.otherClocks.length > 0}<OtherClocks clocks={snapshot.otherClocks} />{/if}
+        <Boundary what="the clocks">
+          <Clocks clocks={snapshot.clocks} />
+          {#if snapshot.otherClocks.length > 0}<OtherClocks clocks={snapshot.otherClocks} />{/if}
+        </Boundary>
       </section>
       <section aria-labelledby="peers" class="peers">
         <h2 id="peers">Who I believe is there</h2>
@@ -124,7 +135,9 @@
           <p class="dim wide">Nobody yet.</p>
           <div class="narrow"><Alone {code} /></div>
         {:else}
-          <PeerList peers={snapshot.peers} partial={snapshot.partial} />
+          <Boundary what="your classmates">
+            <PeerList peers={snapshot.peers} partial={snapshot.partial} />
+          </Boundary>
         {/if}
       </section>
     </div>
@@ -165,7 +178,7 @@
         <Fetched what="my links" from={() => import('./links/OwnLinks.svelte')} props={{ snapshot, actions }} />
       {/if}
     </section>
-    <div class="say part"><Say {snapshot} {pageState} /></div>
+    <div class="say part"><Boundary what="the messages"><Say {snapshot} {pageState} /></Boundary></div>
   </main>
   <nav aria-label="Parts of this page">
     {#each parts as { part, label } (part)}

@@ -1,6 +1,7 @@
-<!-- @component Loads a component on demand, and says so while it's loading or if that fails. -->
+<!-- @component Loads a component on demand, and says so while it's loading or if that fails. It's a boundary, too. -->
 <script lang="ts" generics="Props extends Record<string, unknown>">
   import type { Component } from 'svelte';
+  import Boundary from './Boundary.svelte';
 
   interface Own {
     /** Within a sentence, such as 'the merge lab'. */
@@ -14,7 +15,7 @@
 {#await from()}
   <p class="small dim">Fetching {what}…</p>
 {:then { default: Part }}
-  <Part {...props} />
+  <Boundary {what}><Part {...props} /></Boundary>
 {:catch}
   <p class="small alarm">
     I could not fetch {what}. Reload this page when the server is back.

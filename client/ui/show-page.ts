@@ -1,6 +1,7 @@
 import '@fontsource-variable/atkinson-hyperlegible-mono';
 import '@fontsource-variable/atkinson-hyperlegible-next';
 import { mount, type Component } from 'svelte';
+import Page from './Page.svelte';
 import './tokens.css';
 import './base.css';
 
@@ -8,5 +9,5 @@ export function showPage<Props extends Record<string, unknown>>(page: Component<
   const target = document.getElementById('app');
   if (target === null) throw new Error('the document has no #app');
   target.replaceChildren();
-  mount(page, { target, props });
+  mount(Page<Props>, { target, props: { Content: page, props } });
 }

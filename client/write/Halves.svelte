@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte';
   import type { Attachment } from 'svelte/attachments';
   import PageHeader from '../views/PageHeader.svelte';
+  import Boundary from '../ui/Boundary.svelte';
   import type { EditorHelp } from './contracts.ts';
   import Reference from './Reference.svelte';
 
@@ -24,10 +25,16 @@
       <div class="bar">{@render files()}</div>
       <div class="editor" {@attach mountEditor}></div>
     </section>
-    <div class="contract"><Reference {help} /></div>
+    <div class="contract">
+      <Boundary what="the contract">
+        <Reference {help} />
+      </Boundary>
+    </div>
     <section class="found" aria-label="What happened">
       <div class="bar">{@render actions()}</div>
-      {@render children()}
+      <Boundary what="what happened">
+        {@render children()}
+      </Boundary>
     </section>
   </main>
 </div>

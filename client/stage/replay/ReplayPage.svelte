@@ -2,6 +2,7 @@
   import type { Playback } from '../../session/replay/playback.ts';
   import type { ReplayState } from '../../session/replay/replay.svelte.ts';
   import PageHeader from '../../views/PageHeader.svelte';
+  import Boundary from '../../ui/Boundary.svelte';
   import OpenFile from './OpenFile.svelte';
   import ReplayRoom from './ReplayRoom.svelte';
 
@@ -46,7 +47,9 @@
   {#if problem !== null}<p class="problem alarm" role="alert">{problem}</p>{/if}
   {#if replay.at === 'open'}
     {#key replay.opened}
-      <ReplayRoom opened={replay.opened} moment={replay.moment} {oncontrol} />
+      <Boundary what="this recording">
+        <ReplayRoom opened={replay.opened} moment={replay.moment} {oncontrol} />
+      </Boundary>
     {/key}
   {:else if replay.at === 'reading'}
     <main class="empty">

@@ -4,6 +4,7 @@
   import type { TraceEvent } from '#src/trace/event.ts';
   import type { Playback } from '../../session/replay/playback.ts';
   import type { ReplayFrame, OpenRecording } from '../../session/replay/replay.svelte.ts';
+  import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
   import Choice from '../../ui/Choice.svelte';
   import Fetched from '../../ui/Fetched.svelte';
@@ -91,7 +92,9 @@
     />
   {/if}
 {/snippet}
-{#snippet question()}{#if lesson}<LabCover {lesson} {classSnapshot} open={null} />{/if}{/snippet}
+{#snippet question()}{#if lesson}<Boundary what="the lab">
+      <LabCover {lesson} {classSnapshot} open={null} />
+    </Boundary>{/if}{/snippet}
 
 <main class="staged">
   <Stage
@@ -106,7 +109,9 @@
   {#if opened.lesson}
     <aside aria-label="The lab">
       {#if lesson}
-        <LabPanel {lesson} actions={null} />
+        <Boundary what="the lab’s details">
+          <LabPanel {lesson} actions={null} />
+        </Boundary>
         {#if cover.content}
           <section>
             <Button onclick={() => cover.show(!cover.isShown)}

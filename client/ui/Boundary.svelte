@@ -1,0 +1,18 @@
+<!-- @component If a part of a page throws, a notice takes its place, and the rest of the page goes on. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import Failure from './Failure.svelte';
+
+  interface Props {
+    /** Within a sentence, such as 'the lesson'. */
+    what: string;
+    children: Snippet;
+  }
+  const { what, children }: Props = $props();
+</script>
+
+<!-- `reportError` shows the error in the console, and to tests, as if nothing had caught it. -->
+<svelte:boundary onerror={(error) => reportError(error)}>
+  {@render children()}
+  {#snippet failed(_error, reset)}<Failure onretry={reset}>Netsplit couldn’t show {what}.</Failure>{/snippet}
+</svelte:boundary>

@@ -1,0 +1,21 @@
+<!-- @component Says what has gone wrong on this page, and offers to try again. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import Button from './Button.svelte';
+
+  const { onretry, children }: { onretry: () => void; children: Snippet } = $props();
+</script>
+
+<div class="beside wrap" role="alert">
+  <p class="alarm">{@render children()}</p>
+  <Button onclick={onretry}>Try again</Button>
+</div>
+
+<style>
+  div {
+    /* It may stand in a grid whose rows were made for something larger. */
+    align-self: start;
+    gap: var(--gap-2) var(--gap-4);
+    padding: var(--gap-4) var(--gap-5);
+  }
+</style>
