@@ -7,6 +7,12 @@ export type SendEvent = Extract<TraceEvent, { type: 'send' }>;
 export type ReceiveEvent = Extract<TraceEvent, { type: 'receive' }>;
 
 /**
+ * How many sends or receipts with one number are matched on one link: the newest. Honest ones come from restarts and
+ * from duplicates. Each is compared with all others, so a liar's thousands would stop the page.
+ */
+export const MAX_ALIKE = 32;
+
+/**
  * Pairs `receive` events with their `send` events. Each incarnation of a sender numbers its messages from 1, and a
  * `receive` event doesn't say which incarnation sent the message. But only a send that the receiver's vector clock
  * knows of can match.
@@ -60,7 +66,7 @@ function keyOfReceive({ from, node, message }: ReceiveEvent): string {
 function put<T>(map: Map<string, T[]>, key: string, item: T): void {
   const there = map.get(key);
   if (there === undefined) map.set(key, [item]);
-  else there.push(item);
+  else if (there.push(item) > MAX_ALIKE) there.shift();
 }
 
 function take<T>(map: Map<string, T[]>, key: string, item: T): void {

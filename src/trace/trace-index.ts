@@ -3,7 +3,7 @@ import { ByTime } from './by-time.ts';
 import { Causality, MAX_INDEXED_EVENTS } from './causality.ts';
 import { ElectionNotes } from './election-notes.ts';
 import type { ActiveFaults, AppliedFaults, TraceEvent } from './event.ts';
-import { type Flight, Flights, type ReceiveEvent, type SendEvent } from './messages.ts';
+import { type Flight, Flights, MAX_ALIKE, type ReceiveEvent, type SendEvent } from './messages.ts';
 import { Traffic } from './metrics.ts';
 import { type RunStateInterval, type RunState, Milestones } from './milestones.ts';
 import { type EventAccount, headStartOf, levelOf, type BatchSummary, EventAccounts } from './batch-summary.ts';
@@ -46,6 +46,8 @@ export class TraceIndex {
   private readonly flightOf = new Map<SendEvent, Flight>();
   private readonly milestones = new Milestones();
   private readonly ordersByKey = new Map<string, TraceOrder>();
+  /** By the node that reported the order first. */
+  private readonly orderKeys = new Map<NodeId, Set<string>>();
   private readonly eventAccounts = new EventAccounts();
   private labDelays: ReadonlyMap<string, Milliseconds> = new Map();
   private readonly followers = new Set<(event: TraceEvent) => void>();
@@ -207,7 +209,7 @@ export class TraceIndex {
     const send = this.causality.sendOf(receive);
     if (send === undefined) return;
     const flight = this.flightOf.get(send)!;
-    const receipts = [...flight.receipts, receive];
+    const receipts = [...flight.receipts, receive].slice(0, MAX_ALIKE);
     this.flights.remove(flight);
     this.addFlight(send, { ...flight, receipts, arrivesAt: firstOf(receipts) });
   }
@@ -232,10 +234,19 @@ export class TraceIndex {
     const key = version === null ? `${node}.${incarnation}.${sequence}` : `version ${version}`;
     const known = this.ordersByKey.get(key);
     if (known !== undefined && known.at <= at) return;
-    if (known === undefined && this.ordersByKey.size >= MAX_ORDERS) {
-      this.ordersByKey.delete(this.ordersByKey.keys().next().value!);
-    }
+    if (known !== undefined) this.orderKeys.get(known.node)!.delete(key);
     this.ordersByKey.set(key, { at, title, version, node });
+    this.orderKeys.set(node, (this.orderKeys.get(node) ?? new Set<string>()).add(key));
+    if (this.ordersByKey.size > MAX_ORDERS) this.forgetAnOrder();
+  }
+
+  /** The node with the most orders loses its oldest, so a student who cuts links all the time displaces nobody else's. */
+  private forgetAnOrder(): void {
+    const [node, keys] = [...this.orderKeys].reduce((most, each) => (each[1].size > most[1].size ? each : most));
+    const [oldest] = keys;
+    keys.delete(oldest!);
+    this.ordersByKey.delete(oldest!);
+    if (keys.size === 0) this.orderKeys.delete(node);
   }
 
   private forget(event: TraceEvent): void {

@@ -85,7 +85,7 @@ const TEXTS = [
 ];
 
 /** Changes one place in a value. */
-function mutate(value: unknown, ids: readonly string[], random: Random): unknown {
+export function mutate(value: unknown, ids: readonly string[], random: Random): unknown {
   const pick = <Item>(all: readonly Item[]) => all[random.below(all.length)]!;
   const isLeaf = typeof value !== 'object' || value === null || value instanceof Uint8Array;
   if (isLeaf || random.next() < 0.05) {

@@ -240,7 +240,8 @@ class Page {
       const turns = [playing, lesson].map((each, i) => ({ at: this.#now + i, is: { lesson: each, classmates: [] } }));
       const names = new Map(nodes.map(({ id, name }) => [id, name]));
       const replay = await ReplayedLesson.of(turns as never, trace, names);
-      check('the replay', [replay!.at(this.#now), replay!.at(Infinity)]);
+      if (!replay.isComplete) complain('the replay leaves the round out');
+      check('the replay', [replay.at(this.#now), replay.at(Infinity)]);
     }
     return lesson;
   }

@@ -1,11 +1,29 @@
+import { shortened } from '#src/trace/describe-event.ts';
 import { TraceIndex } from '#src/trace/trace-index.ts';
 import { type LessonAt, MAX_FILE_EVENTS, type TraceFileHead } from '#src/trace/trace-file.ts';
 import { type Portion, TraceFileReader } from '#src/trace/trace-reader.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
 import { nextTask } from '../../platform/timers.ts';
+import { boundedEvent } from '../bounded-event.ts';
 
 /** A hundred events or more, which take a few milliseconds. */
 const SLICE_BYTES = 64 * 1024;
+
+/** Twice as much as a browser stores of all its recordings. */
+export const MAX_FILE_BYTES = 2 * 1024 * 1024 * 1024;
+
+/** A day has a dozen full lectures at most. To find an event's future, each node is compared with all others. */
+export const MAX_NODES = 2_000;
+
+/** A round of a lab has about ten. */
+export const MAX_LESSON_CHANGES = 10_000;
+
+/** The year 2286. Much later, numbers are too coarse for a diagram's scale, and then they're no dates at all. */
+const MAX_TIME_MS: Milliseconds = 1e13;
+
+const isTime = (at: Milliseconds) => Math.abs(at) <= MAX_TIME_MS;
+const IMPOSSIBLE_TIME = 'It has a time that no clock shows, so it was damaged or made by hand.';
 
 export type Imported =
   | {
@@ -19,28 +37,42 @@ export type Imported =
 
 /** Reads in slices, so the page stays responsive. `progress` is called with a share from 0 to 1. */
 export async function importTrace(file: Blob, progress: (share: number) => void = () => {}): Promise<Imported> {
+  if (file.size > MAX_FILE_BYTES) return { ok: false, problem: 'It’s larger than any recording that Netsplit makes.' };
   const reader = new TraceFileReader();
   // Enough for the largest file, so no event is evicted.
   const traceIndex = new TraceIndex(MAX_FILE_EVENTS);
   const lessons: LessonAt[] = [];
+  const nodes = new Set<NodeId>();
+
+  /** Returns null, or a sentence that says why no lesson can have left such a recording. */
+  function add(portion: Extract<Portion, { ok: true }>): string | null {
+    const { events, told } = portion;
+    if (![...events, ...portion.lessons].every(({ at }) => isTime(at))) return IMPOSSIBLE_TIME;
+    for (const { node } of events) nodes.add(node);
+    if (nodes.size > MAX_NODES) return `It has more than ${MAX_NODES} nodes, so it was damaged or made by hand.`;
+    if (lessons.push(...portion.lessons) > MAX_LESSON_CHANGES)
+      return `Its lesson changes more than ${MAX_LESSON_CHANGES} times, so it was damaged or made by hand.`;
+    for (const event of events) traceIndex.add(boundedEvent(event));
+    for (const summary of told) traceIndex.account(summary.node, summary.told);
+    return null;
+  }
+
   const decoder = new TextDecoder();
   for (let at = 0; at < file.size; at += SLICE_BYTES) {
     const bytes = await file.slice(at, at + SLICE_BYTES).arrayBuffer();
     const portion = reader.push(decoder.decode(bytes, { stream: true }));
     if (!portion.ok) return portion;
-    addPortion(traceIndex, portion);
-    lessons.push(...portion.lessons);
+    const problem = add(portion);
+    if (problem !== null) return { ok: false, problem };
     progress(Math.min(1, (at + SLICE_BYTES) / file.size));
     await nextTask();
   }
   const end = reader.end();
   if (!end.ok) return end;
-  addPortion(traceIndex, end);
-  const names = new Map(Object.entries(end.head.names) as [NodeId, string][]);
+  const problem = isTime(end.head.exportedAt) ? add(end) : IMPOSSIBLE_TIME;
+  if (problem !== null) return { ok: false, problem };
+  const names = new Map(
+    Object.entries(end.head.names).map(([id, name]) => [id as NodeId, shortened(name, MAX_NAME_LENGTH)]),
+  );
   return { ok: true, head: end.head, traceIndex, names, lessons };
-}
-
-function addPortion(traceIndex: TraceIndex, { events, told }: Extract<Portion, { ok: true }>): void {
-  for (const event of events) traceIndex.add(event);
-  for (const summary of told) traceIndex.account(summary.node, summary.told);
 }

@@ -12,6 +12,9 @@ import type { TeacherLessonView } from '../snapshots.ts';
 /** Shorter recordings play slowly at first, or nobody would see them. */
 const SHORT_MS: Milliseconds = 5_000;
 
+const LABS_LEFT_OUT =
+  'Some labs in this recording are left out, because they’re damaged or this page can’t load them. You can still watch the nodes and their messages.';
+
 export interface ReplayFrame {
   readonly at: Milliseconds;
   readonly playing: boolean;
@@ -96,18 +99,24 @@ export class ReplaySession {
 
   async #read(name: string, fileOf: () => Promise<Blob | null>): Promise<void> {
     const before = this.state;
+    const fail = (reason: string) => {
+      this.problem = `${name} could not be opened. ${reason}`;
+      this.state = before.at === 'open' ? before : { at: 'empty' };
+    };
     this.problem = null;
     this.state = { at: 'reading', name, share: 0 };
-    const file = await fileOf();
-    const imported = file && (await importTrace(file, (share) => (this.state = { at: 'reading', name, share })));
-    if (imported?.ok && imported.traceIndex.span !== null) {
+    try {
+      const file = await fileOf();
+      const imported = file && (await importTrace(file, (share) => (this.state = { at: 'reading', name, share })));
+      if (!imported?.ok || imported.traceIndex.span === null) return fail(failureText(imported));
       const { head, traceIndex, names, lessons } = imported;
       const lesson = await ReplayedLesson.of(lessons, traceIndex, names);
-      const opened = new OpenRecording(name, head, traceIndex, names, lesson);
+      const opened = new OpenRecording(name, head, traceIndex, names, lesson.labs.length > 0 ? lesson : null);
       this.state = { at: 'open', opened, moment: opened.moment() };
-    } else {
-      this.problem = `${name} could not be opened. ${failureText(imported)}`;
-      this.state = before.at === 'open' ? before : { at: 'empty' };
+      if (!lesson.isComplete) this.problem = LABS_LEFT_OUT;
+    } catch (error) {
+      reportError(error);
+      fail('This page couldn’t read it. Try again, or export it once more.');
     }
   }
 

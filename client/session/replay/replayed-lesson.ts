@@ -1,12 +1,14 @@
 import * as v from 'valibot';
-import type { AnyLab } from '#src/labs/lab.ts';
+import type { AnyLab, Setting } from '#src/labs/lab.ts';
 import { RoundState } from '#src/labs/round.ts';
-import type { Lesson } from '#src/room/lesson.ts';
+import { type Lesson, NO_LESSON } from '#src/room/lesson.ts';
 import { lessonSchema } from '#src/room/lesson-schema.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { LessonAt } from '#src/trace/trace-file.ts';
-import { parseNodeId, type Milliseconds, type NodeId } from '#src/vocabulary.ts';
+import { type Json, parseNodeId, type Milliseconds, type NodeId } from '#src/vocabulary.ts';
+import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
+import { nextTask } from '../../platform/timers.ts';
 import { leadView, playedRound } from '../teacher/lead-view.ts';
 import type { TeacherLessonView, PlayedRound } from '../snapshots.ts';
 import { fetchLab } from '../tolerant-lab.ts';
@@ -27,51 +29,63 @@ const noteSchema = v.pipe(
   })),
 );
 
+/** A plot compares a round with those before it, and each takes a pass over all events. A day's lessons have fewer. */
+const MAX_COMPARED_RESULTS = 200;
+
 interface LessonVersion extends LessonNote {
   readonly at: Milliseconds;
-  /** Null between labs, and if this page doesn't know the lab. */
+  /** Null between labs, and if this page can't show the lab. */
   readonly lab: AnyLab | null;
 }
 
 /** The lesson at any moment of a recording. Unreadable versions of it are left out, so that the rest can be shown. */
 export class ReplayedLesson {
+  /** False if some version was left out. */
+  readonly isComplete: boolean;
   readonly #versions: readonly LessonVersion[];
   readonly #events: readonly TraceEvent[];
   readonly #nodes: readonly { readonly id: NodeId; readonly name: string }[];
-  readonly #rounds: readonly PlayedRound[];
+  readonly #rounds: PlayedRound[] = [];
   #cache: { readonly version: LessonVersion; readonly notes: RoundState; next: number } | null = null;
 
-  private constructor(versions: readonly LessonVersion[], traceIndex: TraceIndex, names: ReadonlyMap<NodeId, string>) {
+  private constructor(
+    versions: readonly LessonVersion[],
+    isComplete: boolean,
+    traceIndex: TraceIndex,
+    names: ReadonlyMap<NodeId, string>,
+  ) {
     this.#versions = versions;
+    this.isComplete = isComplete;
     const labs = new Set(versions.map(({ lesson }) => lesson.lab));
     const isRelevant = (event: TraceEvent) =>
       event.type === 'note' ? labs.has(event.protocol) : ['crash', 'pause', 'start', 'resume'].includes(event.type);
     this.#events = traceIndex.between(-Infinity, Infinity).filter(isRelevant);
     this.#nodes = traceIndex.nodes().map((id) => ({ id, name: names.get(id) ?? id }));
-    const rounds: PlayedRound[] = [];
-    this.#rounds = rounds;
-    for (const version of versions) {
-      const view = version.lesson.phase === 'result' ? this.#view(version, version.at) : null;
-      if (view) rounds.push(playedRound(view, version.lab!, version.at));
-    }
   }
 
-  /** Null if no lab was open during the recording. */
   static async of(
     lessons: readonly LessonAt[],
     traceIndex: TraceIndex,
     names: ReadonlyMap<NodeId, string>,
-  ): Promise<ReplayedLesson | null> {
+  ): Promise<ReplayedLesson> {
     const versions: LessonVersion[] = [];
+    let isComplete = true;
     for (const { at, is } of lessons) {
-      const parsed = v.safeParse(noteSchema, is);
-      if (!parsed.success) continue;
-      const { lab } = parsed.output.lesson;
-      const known = lab === null ? null : await fetchLab(lab).catch(() => null);
-      versions.push({ ...parsed.output, at, lab: known });
+      const note = v.safeParse(noteSchema, is);
+      const lesson = note.success ? note.output.lesson : NO_LESSON;
+      const lab = lesson.lab === null ? null : await fetchLab(lesson.lab).catch(() => null);
+      const isReadable = note.success && (lesson.lab === null || (lab !== null && canShow(lab, lesson)));
+      versions.push(isReadable ? { ...note.output, at, lab } : { lesson: NO_LESSON, classmates: [], at, lab: null });
+      isComplete &&= isReadable;
+      await nextTask();
     }
-    const hasLab = versions.some(({ lab }) => lab !== null);
-    return hasLab ? new ReplayedLesson(versions, traceIndex, names) : null;
+    const replayed = new ReplayedLesson(versions, isComplete, traceIndex, names);
+    const results = versions.filter(({ lab, lesson }) => lab !== null && lesson.phase === 'result');
+    for (const version of results.slice(-MAX_COMPARED_RESULTS)) {
+      replayed.#rounds.push(playedRound(replayed.#view(version, version.at)!, version.lab!, version.at));
+      await nextTask();
+    }
+    return replayed;
   }
 
   get labs(): readonly { readonly title: string; readonly from: Milliseconds; readonly to: Milliseconds }[] {
@@ -112,4 +126,26 @@ export class ReplayedLesson {
     this.#cache = now;
     return now.notes;
   }
+}
+
+/** Labs trust their settings and their groups, because the teacher's page makes them. A file can claim anything. */
+function canShow(lab: AnyLab, lesson: Lesson): boolean {
+  const players = lesson.groups.flat();
+  if (players.length > MAX_CAPACITY || new Set(players).size < players.length) return false;
+  const settings = Object.entries(lab.settings) as [string, Setting<Json>][];
+  if (!settings.every(([name, setting]) => isPlausible(lesson.settings[name], setting))) return false;
+  try {
+    leadView({ lab, lesson, notes: new RoundState(lab, lesson), nodes: [], rounds: [] });
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** An older recording may lack a setting, or have a value that is no longer on offer. Labs loop up to some numbers. */
+function isPlausible(value: Json | undefined, { of }: Setting<Json>): boolean {
+  if (value === undefined) return true;
+  if (typeof value !== 'number') return of.some((offered) => typeof offered === typeof value);
+  const numbers = of.filter((offered) => typeof offered === 'number');
+  return Math.min(...numbers) <= value && value <= Math.max(...numbers);
 }

@@ -11,6 +11,7 @@ import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { decodeEventBatch } from '#src/wire/event-batch.ts';
 import type { WatchRequest } from '#src/wire/link-messages.ts';
 import { Allowance } from '../allowance.ts';
+import { boundedEvent } from '../bounded-event.ts';
 
 /** Enough for 24 nodes that send 500 messages a second, plus pings. */
 export const TOTAL_EVENTS_PER_SECOND = 4_000;
@@ -29,31 +30,10 @@ const MAX_BURST_EVENTS = 2 * MAX_RECORDED_EVENTS;
  */
 const MAX_AGE_MS: Milliseconds = 12 * 3_600_000;
 
-/** The longest honest text lists the nodes of a full class. A page that had to draw 30,000 letters would freeze. */
-const MAX_TEXT_LENGTH = 1_000;
-
-/** Labs check these notes themselves, and need them whole. */
-const UNTRUNCATED_NOTE_KINDS = ['told', 'own code'];
-
-/** Trims an event, so that it can't overload a page or make a recording unreadable. */
-function withinBounds(event: TraceEvent, nodes: number, isKnown: (id: string) => boolean): TraceEvent {
-  const { vector, ...rest } = event;
-  const maxLength = event.type === 'note' && UNTRUNCATED_NOTE_KINDS.includes(event.kind) ? Infinity : MAX_TEXT_LENGTH;
+/** A hostile node may invent ids for its vector clock. */
+function withKnownIds({ vector }: TraceEvent, nodes: number, isKnown: (id: string) => boolean): TraceEvent['vector'] {
   const isTooLong = Object.keys(vector).length > nodes;
-  return {
-    // A hostile node may invent ids for its vector clock.
-    vector: isTooLong ? Object.fromEntries(Object.entries(vector).filter(([id]) => isKnown(id))) : vector,
-    ...(truncate(rest, maxLength) as typeof rest),
-  };
-}
-
-function truncate(value: unknown, maxLength: number): unknown {
-  if (typeof value === 'string') return value.slice(0, maxLength);
-  // JSON has no infinite numbers.
-  if (typeof value === 'number') return Number.isFinite(value) ? value : 0;
-  if (Array.isArray(value)) return value.map((item) => truncate(item, maxLength));
-  if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, truncate(item, maxLength)]));
+  return isTooLong ? Object.fromEntries(Object.entries(vector).filter(([id]) => isKnown(id))) : vector;
 }
 
 interface ReportingNode {
@@ -114,7 +94,8 @@ export class EventCollector {
       (known ??= new Set<string>([...this.#reporters.keys(), ...this.#options.linked()])).has(id);
     const accepted = events.slice(0, Math.max(0, allowance.refill(this.#eventsPerSecond, MAX_BURST_EVENTS, now)));
     allowance.spend(accepted.length);
-    for (const event of accepted) this.#add({ ...withinBounds(event, nodes, isKnown), at: correctedTime(event.at) });
+    for (const event of accepted)
+      this.#add({ ...boundedEvent(event), vector: withKnownIds(event, nodes, isKnown), at: correctedTime(event.at) });
     for (const event of events) reporter.newest = Math.max(reporter.newest, tickOf(event));
     const dropped = events.length - accepted.length;
     const summary = {

@@ -32,7 +32,7 @@
   <Button title="One event back (,)" onclick={() => oncontrol((playback) => playback.step(-1))}>Back</Button>
   <Button title="One event on (.)" onclick={() => oncontrol((playback) => playback.step(1))}>On</Button>
   <div class="track">
-    {#each labs as lab (lab.from)}
+    {#each labs as lab, nth (nth)}
       <button
         type="button"
         class="tiny clip"

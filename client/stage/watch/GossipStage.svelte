@@ -1,6 +1,7 @@
 <script lang="ts">
   import { MAX_FANOUT, ROUND_MS, type RoomChoices } from '#src/room/choices.ts';
   import { spreadOf } from '#src/services/epidemic/spread.ts';
+  import { shortened } from '#src/trace/describe-event.ts';
   import { classAuthors } from '../../board/authors.ts';
   import Button from '../../ui/Button.svelte';
   import type { NumberFieldSpec } from '../../ui/field.ts';
@@ -147,7 +148,9 @@
     {@const { tellings, seconds, to } = curves}
     {@const messages = tellings.reduce((sum, { count }) => sum + count, 0)}
     <div class="curves">
-      <p class="rumour"><span class="dim">{starter?.name}’s rumour:</span> <b style:color>‘{spread.text}’</b></p>
+      <p class="rumour">
+        <span class="dim">{starter?.name}’s rumour:</span> <b style:color>‘{shortened(spread.text)}’</b>
+      </p>
       <SpreadCurve
         label="of {nodes.length} know it"
         steps={knowers.map(({ at }) => ({ at, count: 1 }))}

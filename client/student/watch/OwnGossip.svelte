@@ -1,5 +1,6 @@
 <script lang="ts">
   import { MAX_SHORT_TEXT_LENGTH } from '#src/room/choices.ts';
+  import { shortened } from '#src/trace/describe-event.ts';
   import Button from '../../ui/Button.svelte';
   import { listOf } from '../../ui/list.ts';
   import { RUMOURS } from '../../views/things-to-say.ts';
@@ -35,7 +36,7 @@
 <section class="stack" aria-label="The rumour">
   <div class="heard" role="status">
     {#if heard}
-      <p class="rumour">‘{heard.rumour.text}’</p>
+      <p class="rumour">‘{shortened(heard.rumour.text)}’</p>
       <p>{routeText}</p>
     {:else}
       <p class="rumour dim">You haven’t heard a rumour.</p>

@@ -60,8 +60,8 @@ export function spreadOf(all: readonly NoteEvent[], { at, edition, incarnations 
   );
   // Of two that were started at the same time, the class ends up with the one that counts as newer.
   const rivals = starts.filter(({ number }) => number === starts.at(-1)!.number);
-  const start = rivals.findLast((one) => !rivals.some((other) => isNewer(other, one)));
-  if (start === undefined) return null;
+  if (rivals.length === 0) return null;
+  const start = rivals.reduce((newest, one) => (isNewer(newest, one) ? newest : one));
 
   const knowers = new Map<NodeId, Knower>();
   const tellings: Spread['tellings'][number][] = [];

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { shortened } from '../../trace/describe-event.ts';
 import { tickOf } from '../../trace/timeline.ts';
 import type { NoteEvent } from '../../trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
@@ -25,6 +26,9 @@ export interface WrittenNote {
   readonly readers: ReadonlyMap<NodeId, { readonly at: Milliseconds; readonly tick: number }>;
 }
 
+/** More than anybody types in a lesson. A page reads them all again whenever a note arrives. */
+export const MAX_NOTES_PER_WRITER = 200;
+
 /** Events come from other tabs, which may report anything. */
 const count = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(MAX_COUNT));
 const wroteSchema = v.object({
@@ -41,16 +45,17 @@ export type ClockEvent = Pick<NoteEvent, 'node' | 'incarnation' | 'sequence' | '
 /**
  * @param events sorted by time
  * @param edition null for that of the latest event, as in a recording
- * @returns the notes in the order in which they were written
+ * @returns each writer's latest notes, in the order in which they were written
  */
 export function historyOf(events: readonly ClockEvent[], edition: number | null): WrittenNote[] {
   const wanted = edition ?? events.at(-1)?.detail['edition'];
   const current = events.filter(({ detail }) => detail['edition'] === wanted);
   const notes = new Map<string, WrittenNote & { readers: Map<NodeId, { at: Milliseconds; tick: number }> }>();
-  for (const event of current) {
-    const { node: by, kind, detail, wall, at } = event;
-    if (kind !== 'wrote' || !v.is(wroteSchema, detail)) continue;
-    const { to, text, lamport } = detail;
+  for (const event of latestWritings(current)) {
+    const { node: by, detail, wall, at } = event;
+    if (!v.is(wroteSchema, detail)) continue;
+    const { to, lamport } = detail;
+    const text = shortened(detail.text);
     const vector = countsOf(detail.vector);
     const key = `${by} ${vector[by]}`;
     if (!vector[by] || notes.has(key)) continue;
@@ -64,6 +69,16 @@ export function historyOf(events: readonly ClockEvent[], edition: number | null)
     if (readers && !readers.has(node)) readers.set(node, { at, tick: tickOf(event) });
   }
   return [...notes.values()];
+}
+
+function latestWritings(events: readonly ClockEvent[]): ClockEvent[] {
+  const counts = new Map<NodeId, number>();
+  const latestFirst = events.toReversed().filter(({ node, kind }) => {
+    if (kind !== 'wrote') return false;
+    counts.set(node, (counts.get(node) ?? 0) + 1);
+    return counts.get(node)! <= MAX_NOTES_PER_WRITER;
+  });
+  return latestFirst.reverse();
 }
 
 function countsOf(text: string): Counts {

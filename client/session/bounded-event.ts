@@ -1,0 +1,34 @@
+import { shortened } from '#src/trace/describe-event.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import { MAX_EVENT_BYTES } from '#src/wire/event-batch.ts';
+import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
+
+/** A page that had to draw 30,000 letters would freeze. */
+const MAX_TEXT_LENGTH = 1_000;
+
+/** Those who read these notes check them, and need them whole: a lab's report, a student's code, and a vector clock. */
+const LONG_NOTE_KINDS = ['told', 'own code', 'wrote'];
+
+/** Of a list or an object. The longest honest one has the teacher's rule and a student's cut for each link of a node. */
+const MAX_ENTRIES = 2 * MAX_CAPACITY;
+
+/** Trims an event from a node or a file, so that it can't overload a page or make a recording unreadable. */
+export function boundedEvent(event: TraceEvent): TraceEvent {
+  const { vector, ...rest } = event;
+  // An order's texts are only there to be shown.
+  const bounded = { vector, ...(trimmed(rest, event.type === 'order' ? shortened : cut) as typeof rest) };
+  if (bounded.type !== 'note' || event.type !== 'note' || !LONG_NOTE_KINDS.includes(event.kind)) return bounded;
+  return { ...bounded, detail: trimmed(event.detail, (text) => text.slice(0, MAX_EVENT_BYTES)) as typeof event.detail };
+}
+
+const cut = (text: string) => text.slice(0, MAX_TEXT_LENGTH);
+
+function trimmed(value: unknown, trim: (text: string) => string): unknown {
+  if (typeof value === 'string') return trim(value);
+  // JSON has no infinite numbers.
+  if (typeof value === 'number') return Number.isFinite(value) ? value : 0;
+  if (Array.isArray(value)) return value.slice(0, MAX_ENTRIES).map((item) => trimmed(item, trim));
+  if (typeof value !== 'object' || value === null) return value;
+  const entries = Object.entries(value).slice(0, MAX_ENTRIES);
+  return Object.fromEntries(entries.map(([key, item]) => [cut(key), trimmed(item, trim)]));
+}
