@@ -4,7 +4,7 @@ import { MAX_EVENT_BYTES } from '#src/wire/event-batch.ts';
 import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
 
 /** A page that had to draw 30,000 letters would freeze. */
-const MAX_TEXT_LENGTH = 1_000;
+const MAX_DETAIL_LENGTH = 1_000;
 
 /** Those who read these notes check them, and need them whole: a lab's report, a student's code, and a vector clock. */
 const LONG_NOTE_KINDS = ['told', 'own code', 'wrote'];
@@ -14,14 +14,15 @@ const MAX_ENTRIES = 2 * MAX_CAPACITY;
 
 /** Trims an event from a node or a file, so that it can't overload a page or make a recording unreadable. */
 export function boundedEvent(event: TraceEvent): TraceEvent {
-  const { vector, ...rest } = event;
-  // An order's texts are only there to be shown.
-  const bounded = { vector, ...(trimmed(rest, event.type === 'order' ? shortened : cut) as typeof rest) };
-  if (bounded.type !== 'note' || event.type !== 'note' || !LONG_NOTE_KINDS.includes(event.kind)) return bounded;
-  return { ...bounded, detail: trimmed(event.detail, (text) => text.slice(0, MAX_EVENT_BYTES)) as typeof event.detail };
+  const isLong = event.type === 'note' && LONG_NOTE_KINDS.includes(event.kind);
+  const cut = (text: string) => text.slice(0, isLong ? MAX_EVENT_BYTES : MAX_DETAIL_LENGTH);
+  // A detail is data, such as an edit of the board, so its marks must stay. Other texts are only there to be shown.
+  const fields = Object.entries(event).map(([field, value]: [string, unknown]) => [
+    field,
+    field === 'vector' ? value : trimmed(value, field === 'detail' ? cut : shortened),
+  ]);
+  return Object.fromEntries(fields) as TraceEvent;
 }
-
-const cut = (text: string) => text.slice(0, MAX_TEXT_LENGTH);
 
 function trimmed(value: unknown, trim: (text: string) => string): unknown {
   if (typeof value === 'string') return trim(value);
@@ -30,5 +31,5 @@ function trimmed(value: unknown, trim: (text: string) => string): unknown {
   if (Array.isArray(value)) return value.slice(0, MAX_ENTRIES).map((item) => trimmed(item, trim));
   if (typeof value !== 'object' || value === null) return value;
   const entries = Object.entries(value).slice(0, MAX_ENTRIES);
-  return Object.fromEntries(entries.map(([key, item]) => [cut(key), trimmed(item, trim)]));
+  return Object.fromEntries(entries.map(([key, item]) => [trim(key), trimmed(item, trim)]));
 }

@@ -105,10 +105,12 @@ test('REC-8 a recording’s names, texts and lists are cut to what a page can dr
   const under = { node: { unpluggedBy: tower }, links: Array(10_000).fill({ to: B, rule: {} }) };
   const { events } = new TraceBuilder()
     .did(A, 100, { type: 'order', title: 'x'.repeat(500_000), version: 1, under })
+    .note(A, 100, tower, 'edit', { text: tower })
     .note(A, 100, 'x'.repeat(100_000), 'told', { text: 'x'.repeat(500_000) });
   const { opened } = await open(fileOf({ head: { names: { [A]: tower } }, events }));
   const { nodes, order } = opened!.moment().scene;
   const low = tower.slice(0, 6);
   expect([nodes[0]!.name, nodes[0]!.condition['unpluggedBy'], order!.title.length]).toEqual([`${low}…`, low, 300]);
+  expect(opened!.traceIndex.notesOf(low)).toMatchObject([{ detail: { text: tower } }]);
   expect(JSON.stringify(opened!.traceIndex.between(0, 100)).length).toBeLessThan(50_000);
 });
