@@ -1,4 +1,4 @@
-import { showPage } from '../ui/show-page.ts';
+import { showPage } from '../views/show-page.ts';
 import { placeAt } from './address.ts';
 import CourseMap from './CourseMap.svelte';
 import Walk from './Walk.svelte';

@@ -1,4 +1,4 @@
-import { showPage } from '../ui/show-page.ts';
+import { showPage } from '../views/show-page.ts';
 import { lobby } from '../session/lobby.ts';
 import { LobbyForm } from './lobby-form.svelte.ts';
 import LobbyPage from './LobbyPage.svelte';

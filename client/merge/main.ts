@@ -1,4 +1,4 @@
-import { showPage } from '../ui/show-page.ts';
+import { showPage } from '../views/show-page.ts';
 import { Playground } from '../board/playground/playground.svelte.ts';
 import PlaygroundPage from './PlaygroundPage.svelte';
 

@@ -1,4 +1,4 @@
-import { showPage } from '../ui/show-page.ts';
+import { showPage } from '../views/show-page.ts';
 import PlanPage from './PlanPage.svelte';
 
 showPage(PlanPage, {});

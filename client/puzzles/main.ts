@@ -1,5 +1,5 @@
 import { SvelteURL } from 'svelte/reactivity';
-import { showPage } from '../ui/show-page.ts';
+import { showPage } from '../views/show-page.ts';
 import PuzzlesPage from './PuzzlesPage.svelte';
 
 const address = new SvelteURL(location.href);

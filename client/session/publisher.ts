@@ -1,6 +1,6 @@
 import type { Milliseconds } from '#src/vocabulary.ts';
 import { randomUnit } from '../platform/random.ts';
-import { setStalled, stalledSources } from '../ui/stalled.svelte.ts';
+import { setStalled, stalledSources } from './stalled.svelte.ts';
 
 /** How often to redraw durations that grow without any event, such as a node's silence. */
 export const TICK_MS: Milliseconds = 250;

@@ -1,5 +1,5 @@
 import { site } from '../route.ts';
-import { showPage } from '../ui/show-page.ts';
+import { showPage } from '../views/show-page.ts';
 import PageNotFound from '../views/PageNotFound.svelte';
 import Keyless from './Keyless.svelte';
 import Teacher from './Teacher.svelte';

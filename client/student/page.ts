@@ -1,6 +1,6 @@
 import type { StudentNode } from '../session/student/student-node.ts';
 import { warmUpSigning } from '../session/student/warm-up.ts';
-import { showPage } from '../ui/show-page.ts';
+import { showPage } from '../views/show-page.ts';
 import PageNotFound from '../views/PageNotFound.svelte';
 import Student from './Student.svelte';
 

@@ -1,6 +1,6 @@
 import { CRDT_PROJECT } from '#src/projects/build-crdt/contract.ts';
 import { site } from '../route.ts';
-import { showPage } from '../ui/show-page.ts';
+import { showPage } from '../views/show-page.ts';
 import BuildCrdt from './BuildCrdt.svelte';
 import BuildRaft from './BuildRaft.svelte';
 import { PROJECT } from './raft-bench.svelte.ts';

@@ -91,10 +91,18 @@ describe('REC-7 a lab that can’t be shown is left out, and the page says so', 
     expect(opened!.moment()).toMatchObject({ lesson: null, scene: { nodes: [{ id: A }, { id: B }] } });
   });
 
-  test('whatever is changed in a lesson, the recording opens and plays', async () => {
+  test('whatever is changed in a lesson’s settings and teams, the recording opens and plays', async () => {
+    const inTeams = {
+      settings: SETTINGS,
+      groups: [[A, B]],
+      endings: [{ team: 0, outcome: null, result: null, story: null }],
+    };
+    const ownQuestion = { lab: 'question', settings: { question: 'Why?', answers: ['Yes', 'No'] } };
     for (let seed = 1; seed <= tries(100, 20_000); seed++) {
-      const lesson = mutate(LESSON, [A, B], new Random(seed));
-      const { opened } = await open(fileOf({ lessons: [lesson] }));
+      const random = new Random(seed);
+      const changes = [inTeams, ownQuestion].map((part) => mutate(part, [A, B], random) as object);
+      const lessons = changes.map((change) => ({ ...LESSON, ...change }));
+      const { opened } = await open(fileOf({ lessons }));
       expect(opened?.moment().scene.nodes, `seed ${seed}`).toHaveLength(2);
     }
   });

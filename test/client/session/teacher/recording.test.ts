@@ -155,8 +155,9 @@ describe('a recording', () => {
 const HEAD = { room: TEST_ROOM, exportedAt: 1, names: {} };
 
 test('REC-5 a file is read in slices, letters that are cut in two included, and says how far it is', async () => {
-  const detail = { text: '…'.repeat(100_000) };
-  const { events } = new TraceBuilder().note(A, 1, 'p', 'k', detail).did(A, 2, { type: 'stop' });
+  const trace = new TraceBuilder();
+  for (let i = 0; i < 100; i++) trace.note(A, 1, 'p', 'k', { text: '…'.repeat(1_000) });
+  const { events } = trace.did(A, 2, { type: 'stop' });
   const shares: number[] = [];
   const file = new Blob([...writeTraceFile(HEAD, events)]);
   const opened = await importTrace(file, (share) => shares.push(share));

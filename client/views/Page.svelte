@@ -1,9 +1,9 @@
 <!-- @component Surrounds every page, so that none goes blank or stands still without saying so. -->
 <script lang="ts" generics="Props extends Record<string, unknown>">
   import type { Component } from 'svelte';
-  import Boundary from './Boundary.svelte';
-  import Failure from './Failure.svelte';
-  import { stalledSources } from './stalled.svelte.ts';
+  import Boundary from '../ui/Boundary.svelte';
+  import Failure from '../ui/Failure.svelte';
+  import { stalledSources } from '../session/stalled.svelte.ts';
 
   const { Content, props }: { Content: Component<Props>; props: Props } = $props();
 </script>

@@ -2,8 +2,8 @@ import '@fontsource-variable/atkinson-hyperlegible-mono';
 import '@fontsource-variable/atkinson-hyperlegible-next';
 import { mount, type Component } from 'svelte';
 import Page from './Page.svelte';
-import './tokens.css';
-import './base.css';
+import '../ui/tokens.css';
+import '../ui/base.css';
 
 export function showPage<Props extends Record<string, unknown>>(page: Component<Props>, props: Props): void {
   const target = document.getElementById('app');
