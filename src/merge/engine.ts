@@ -18,7 +18,7 @@ import {
 /**
  * The contract of a merge engine: one replica of the board, with one rule for concurrent edits. The
  * log gives it each edit once, after everything its author had seen. All engines pass one suite
- * (`test/compliance/merge-engine.ts`). README.md has MERGE-1 to MERGE-8.
+ * (`test/compliance/merge-engine.ts`). README.md has MERGE-1 to MERGE-10.
  */
 
 /** Every node's board has these. */
@@ -289,15 +289,6 @@ export function fitted(action: BoardAction, engine: MergeEngine): BoardAction | 
     default:
       return action;
   }
-}
-
-/** Replaces half characters, which no encoding preserves. */
-export function wellFormed(action: BoardAction): BoardAction {
-  const entries = Object.entries(action).map(([name, value]: [string, unknown]) => [
-    name,
-    typeof value === 'string' ? value.replace(/\p{Surrogate}/gu, '\ufffd') : value,
-  ]);
-  return Object.fromEntries(entries) as BoardAction;
 }
 
 /** Reads what `encodeBody` has written, or returns null if it doesn't fit the schema. */

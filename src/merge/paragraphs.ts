@@ -11,11 +11,12 @@ import {
   type EngineWorld,
   type EngineOperation,
 } from './engine.ts';
+import { escaped, unescaped } from './escaping.ts';
 import { fieldOf, idOf, kindOf, type BoardAction, type Edit, type FieldKind } from './intent.ts';
 import { compareStamps, LastWriteWins } from './lww.ts';
 import { carryOut, type Piece } from './whole.ts';
 
-/** Letters that were typed together, and still stand together. */
+/** Letters that were typed together, and still stand together. Their text is escaped. */
 const runSchema = v.object({ ...atomSchema.entries, text: v.string() });
 type Run = v.InferOutput<typeof runSchema>;
 
@@ -71,10 +72,8 @@ export class LastWriteWinsByParagraph extends MergeEngine {
     if (action.do !== 'type' && action.do !== 'erase') return this.whole.apply(edit);
     const change = this.changeBy(edit, action);
     if (change === null) return null;
-    // The encoding may change half a character, so the author applies the decoded bytes, like everybody else.
-    const operation = encodeBody(change);
-    this.applyRemote(edit, operation);
-    return operation;
+    this.perform(edit, change);
+    return encodeBody(change);
   }
 
   protected override applyRemote(edit: Edit, operation: EngineOperation): boolean {
@@ -164,11 +163,13 @@ function runsOf(letters: readonly Piece[]): Run[] {
     if (run?.intent === intent && run.index + run.text.length === index) run.text += String(content);
     else runs.push({ intent, index, text: String(content) });
   }
-  return runs;
+  return runs.map((run) => ({ ...run, text: escaped(run.text) }));
 }
 
 function lettersOf(runs: readonly Run[]): Piece[] {
   return runs.flatMap(({ intent: edit, index, text }) =>
-    text.split('').map((content, nth) => ({ intent: edit, index: index + nth, content })),
+    unescaped(text)
+      .split('')
+      .map((content, nth) => ({ intent: edit, index: index + nth, content })),
   );
 }

@@ -4,11 +4,13 @@ import type { BoardValue, MergeEngine, EngineOperation } from '#src/merge/engine
 import { fieldOf, idOf, kindOf, MAX_INCREMENT, MAX_POSITION, type BoardAction, type Edit } from '#src/merge/intent.ts';
 import { effectOf } from '#src/merge/ledger.ts';
 import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
+import { anyWords, KNOWN_WORDS, writingOf } from '../support/any-text.ts';
+import { erase, seen, type } from '../merge/deeds.ts';
 import { MergeClass, newcomer, type AppliedEdit, type MakeEngine, type Member } from '../support/merge-class.ts';
 import { anyDeed, anySession, anyWriting, play, REPLICAS, shown, type Session } from '../support/merge-session.ts';
 import { tries } from '../support/tries.ts';
 
-/** What every merge engine must pass: MERGE-1 to MERGE-8 in `src/merge/README.md`. */
+/** What every merge engine must pass: MERGE-1 to MERGE-10 in `src/merge/README.md`. */
 interface MergeEngineCase {
   readonly title: string;
   run(make: MakeEngine): void;
@@ -229,6 +231,44 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
           fc.property(sessions, (session) => void play(make, session, applyAndCompare)),
           RUNS,
         );
+    },
+  },
+  {
+    title: 'MERGE-9 any string comes out as it went in, as a name and as content, at every replica',
+    run(make) {
+      fc.assert(
+        fc.property(anyWords, (words) => {
+          const { actions, board } = writingOf(words);
+          const mesh = new MergeClass({ make, replicas: 2 });
+          for (const [nth, action] of actions.entries()) mesh.editAndSync(nth % 2, action);
+          const late = newcomer(make);
+          late.syncFrom(mesh.at(0));
+          for (const { engine } of [...mesh.members, late]) expect(engine.value()).toEqual(board);
+          expect(late.engine.fields().flatMap(({ atoms }) => atoms.filter(({ intent }) => !intent))).toEqual([]);
+        }),
+        { numRuns: KNOWN_WORDS.length + tries(10, 500), examples: KNOWN_WORDS.map((words) => [words]) },
+      );
+    },
+  },
+  {
+    title: 'MERGE-10 a text is cut and joined like a string, also in the middle of a character',
+    run(make) {
+      const text = fc.string({ unit: fc.constantFrom(...'a😀🦜\u0301\ufffd', '\ud83d', '\ude00'), minLength: 1 });
+      const splice = fc.record({ position: fc.nat(8), count: fc.integer({ min: 1, max: 3 }), text });
+      fc.assert(
+        fc.property(fc.array(splice, { minLength: 1 }), (splices) => {
+          const mesh = new MergeClass({ make, replicas: 2 });
+          let expected = '😀😁😂';
+          mesh.editAndSync(0, type(0, expected));
+          for (const { position, count, text } of splices) {
+            mesh.editAndSync(0, erase(position, count));
+            mesh.editAndSync(1, type(position, text));
+            expected = expected.slice(0, position) + text + expected.slice(position + count);
+            expect(seen(mesh, 'text')).toEqual([expected, expected]);
+          }
+        }),
+        { numRuns: tries(5, 200), examples: [[[{ position: 1, count: 2, text: 'x' }]]] },
+      );
     },
   },
 ];

@@ -49,11 +49,6 @@ test.each([
   expect(played(EXAMPLES.find((example) => example.name === name)!.scene, 'loro')[1]).toBe(verdict);
 });
 
-test('LORO-5 erasing half of a character erases all of it', () => {
-  const before: BoardAction[] = [{ do: 'type', key: 'k', position: 0, text: 'a😀b' }];
-  expect(played({ before, apart: { Dove: [{ do: 'erase', key: 'k', position: 2, count: 1 }] } }, 'loro')[0]).toBe('ab');
-});
-
 test.each([
   ['automerge', 'interleaved'],
   ['crdt', 'kept'],

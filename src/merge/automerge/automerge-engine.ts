@@ -11,6 +11,7 @@ import {
   type EditOutcome,
   type Difference,
 } from '../engine.ts';
+import { escaped, escaperOf, forLibrary, StandIns, unescaped, unescapedValue } from '../escaping.ts';
 import {
   fieldOf,
   idOf,
@@ -44,6 +45,9 @@ interface Received {
 
 const ROOT = '_root';
 
+/** Automerge finds a text by a path with slashes. Stored boards have slashes in the names of their other fields. */
+const escapedTextName = escaperOf(/\//);
+
 /**
  * Automerge, used as in any application: an operation is its change. For concurrent values, it
  * shows one and keeps both. README.md has AUTOMERGE-1 to AUTOMERGE-7.
@@ -62,8 +66,9 @@ export class AutomergeEngine extends MergeEngine {
    * whenever it receives changes, however few, so it gets all of a message at once.
    */
   private waiting: Received[] | null = null;
-  /** The atoms of texts, lists and counters, by field. */
+  /** The atoms of texts, lists and counters, by the field's name in the document. */
   private readonly atoms = new Map<string, Atom[]>();
+  private readonly standIns = new StandIns();
   /** What the latest edit did to the atoms of its text or list. */
   private latest: Difference = { removed: [], added: [] };
 
@@ -93,22 +98,26 @@ export class AutomergeEngine extends MergeEngine {
 
   override read(field: string, kind: FieldKind): Content {
     this.flush();
-    const present = this.doc[field];
+    const name = escapedName(field, kind);
+    const present = this.doc[name];
     if (present === undefined) return NOTHING;
-    if (kind === 'value') return this.written(ROOT, field);
+    if (kind === 'value') return this.written(ROOT, name);
     if (kind === 'set') {
       const items = Object.keys(present as object).sort();
       return {
-        contents: items.map((item) => item.slice(1)),
-        atoms: items.flatMap((item) => this.written(objectOf(field), item).atoms),
+        contents: items.map((item) => unescaped(item.slice(1))),
+        atoms: items.flatMap((item) => this.written(objectOf(name), item).atoms),
       };
     }
-    return { contents: kind === 'list' ? (present as unknown[]) : [present], atoms: [...this.atomsOf(field)] };
+    const atoms = [...this.atomsOf(name)];
+    if (kind === 'text') return { contents: [this.standIns.restored(present as string, () => atoms)], atoms };
+    const contents = kind === 'list' ? (present as unknown[]).map((item) => unescaped(String(item))) : [present];
+    return { contents, atoms };
   }
 
   override textLength(field: string): number {
     this.flush();
-    return (this.doc[field] as string | undefined)?.length ?? 0;
+    return (this.doc[escapedTextName(field)] as string | undefined)?.length ?? 0;
   }
 
   override applyWithDifference(edit: Edit): EditOutcome {
@@ -125,7 +134,7 @@ export class AutomergeEngine extends MergeEngine {
     this.createFieldObject(action);
     // Automerge only stores whole seconds, and nothing depends on them.
     const options = { time: Math.floor(edit.wall / 1_000), patchCallback: this.trackAtoms(edit) };
-    this.doc = automerge.change(this.doc, options, (draft) => void perform(automerge, draft, action));
+    this.doc = automerge.change(this.doc, options, (draft) => void perform(automerge, draft, forLibrary(action)));
     const change = automerge.getLastLocalChange(this.doc)!;
     this.changes.push(change);
     // A local change depends on all earlier ones, so it's the only head.
@@ -140,7 +149,7 @@ export class AutomergeEngine extends MergeEngine {
     if (change === null || !this.isNext(edit, change)) return false;
     const received = { intent: edit, operation, change };
     // A field's first edit is applied at once, because its success decides whether the field is on the board.
-    if (this.waiting && kindOf(edit.deed) === 'text' && this.atomsOf(fieldOf(edit.deed)).length > 0) {
+    if (this.waiting && kindOf(edit.deed) === 'text' && this.atomsOf(propertyOf(edit.deed)).length > 0) {
       this.waiting.push(received);
       this.recordAuthorship(edit, change.hash, () => change);
       return true;
@@ -199,7 +208,7 @@ export class AutomergeEngine extends MergeEngine {
   private written(object: string, key: string): Content {
     const values = this.automerge.getBackend(this.doc).getAll(object, key);
     return {
-      contents: values.map(([, value]) => value),
+      contents: values.map(([, value]) => unescapedValue(value)),
       atoms: values.map((value) => ({ intent: this.writers.get(value.at(-1) as string)!, index: 0 })),
     };
   }
@@ -210,7 +219,7 @@ export class AutomergeEngine extends MergeEngine {
    * Automerge would only show one.
    */
   private createFieldObject(action: BoardAction): void {
-    const field = fieldOf(action);
+    const field = propertyOf(action);
     if (this.doc[field] !== undefined || action.do === 'set') return;
     const creation = creationChangeOf(this.automerge, field, kindOf(action));
     this.add([creation]);
@@ -238,7 +247,7 @@ export class AutomergeEngine extends MergeEngine {
    * field.
    */
   private isNext({ author, deed: action, seen }: Edit, { actor, hash, deps, ops }: DecodedChange): boolean {
-    const field = fieldOf(action);
+    const field = propertyOf(action);
     const isInField = ({ obj, key }: DecodedChange['ops'][number]) =>
       action.do === 'set' || action.do === 'increment' ? obj === ROOT && key === field : obj === objectOf(field);
     const isSeen = (dep: string) => {
@@ -257,7 +266,7 @@ export class AutomergeEngine extends MergeEngine {
   /** Does to a field's atoms what Automerge does to its text or list. */
   private trackAtoms(edit: Edit): Automerge.PatchCallback<Draft> {
     const id = idOf(edit);
-    const atoms = this.atomsOf(fieldOf(edit.deed));
+    const atoms = this.atomsOf(propertyOf(edit.deed));
     const [removed, added]: [Atom[], Atom[]] = [[], []];
     this.latest = { removed, added };
     return (patches) => {
@@ -283,17 +292,27 @@ export class AutomergeEngine extends MergeEngine {
     const { deed: action } = edit;
     const id = idOf(edit);
     this.editByHash.set(hash, id);
+    this.standIns.remember(edit);
     if (action.do === 'set' || action.do === 'add') {
       const { ops, startOp, actor } = decode();
       for (const nth of ops.keys()) this.writers.set(`${startOp + nth}@${actor}`, id);
     }
     // A counter only stores the sum of its increments, not who made them.
     if (action.do === 'increment') {
-      const atoms = this.atomsOf(fieldOf(action));
+      const atoms = this.atomsOf(propertyOf(action));
       atoms.push({ intent: id, index: 0 });
       atoms.sort((a, b) => (a.intent < b.intent ? -1 : 1));
     }
   }
+}
+
+function escapedName(field: string, kind: FieldKind): string {
+  return kind === 'text' ? escapedTextName(field) : escaped(field);
+}
+
+/** The name that an action's field has in the document. */
+function propertyOf(action: BoardAction): string {
+  return escapedName(fieldOf(action), kindOf(action));
 }
 
 /** What an operation inserts into a text. Empty if it does anything else. */
@@ -301,7 +320,7 @@ function letterOf(op: DecodedChange['ops'][number]): string {
   return op.action === 'set' && 'insert' in op && op.insert && typeof op.value === 'string' ? op.value : '';
 }
 
-/** The atoms of each letter that an edit typed, by the id of its operation. An emoji has several. */
+/** The atoms of each letter that an edit typed, by the id of its operation. On a board that an earlier version stored, an emoji has several. */
 function lettersOf({ intent: edit, change }: Received): [string, Atom[]][] {
   const id = idOf(edit);
   let index = 0;
@@ -320,7 +339,7 @@ function insertInto<Item>(list: Item[], at: number, count: number, item: Item): 
 
 /** Only for an edit that changes something, at positions that exist. */
 function perform(automerge: AutomergeLibrary, draft: Draft, action: BoardAction): unknown {
-  const field = fieldOf(action);
+  const field = propertyOf(action);
   // Reading a text from a draft would rebuild all of it.
   const list = (kindOf(action) === 'list' ? draft[field] : []) as unknown[];
   switch (action.do) {

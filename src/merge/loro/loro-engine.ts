@@ -4,12 +4,12 @@ import {
   compareAtoms,
   fitted,
   MergeEngine,
-  wellFormed,
   type Atom,
   type Content,
   type EngineWorld,
   type EngineOperation,
 } from '../engine.ts';
+import { escaperOf, forLibrary, StandIns, unescaped, unescapedValue } from '../escaping.ts';
 import {
   fieldOf,
   idOf,
@@ -29,7 +29,13 @@ export type LoroLibrary = Pick<typeof Loro, 'LoroDoc'>;
 const VALUE = 'value';
 
 /**
- * Loro, used as in any application: an operation is its update. README.md has LORO-1 to LORO-5.
+ * Loro refuses names with a slash or a zero byte. It also takes a value that begins with '🦜:' for a container's id, so
+ * no string may begin with an emoji.
+ */
+const escaped = escaperOf(/[/\0]/, /^\p{Extended_Pictographic}/u);
+
+/**
+ * Loro, used as in any application: an operation is its update. README.md has LORO-1 to LORO-4.
  *
  * It trusts its updates, because nothing would keep a forged one away from other fields. So it never gets any from
  * another tab: a page replays the class's edits through it (`../replay.ts`).
@@ -43,6 +49,7 @@ export class LoroEngine extends MergeEngine {
   private readonly places = new Map<string, EditId>();
   /** By field: the letters of a text, and the increments of a counter. */
   private readonly atoms = new Map<string, Atom[]>();
+  private readonly standIns = new StandIns();
 
   constructor({ self }: Pick<EngineWorld, 'self'>, loro: LoroLibrary) {
     super();
@@ -60,25 +67,27 @@ export class LoroEngine extends MergeEngine {
 
   override read(field: string, kind: FieldKind): Content {
     const { doc } = this;
-    const name = containerOf(field);
+    const name = escaped(field);
     switch (kind) {
       case 'value':
       case 'set': {
         const map = doc.getMap(name);
         const keys = map.keys().sort();
-        const writerOf = (key: string) => this.writers.get(writerKey(map.getLastEditor(key)!, field, key))!;
+        const writerOf = (key: string) => this.writers.get(writerKey(map.getLastEditor(key)!, field, unescaped(key)))!;
         return {
-          contents: keys.map((key) => map.get(key)),
+          contents: keys.map((key) => unescapedValue(map.get(key))),
           atoms: keys.map((key) => ({ intent: writerOf(key), index: 0 })),
         };
       }
       case 'counter':
         return { contents: [doc.getCounter(name).value], atoms: this.atomsOf(field).toSorted(compareAtoms) };
-      case 'text':
-        return { contents: [doc.getText(name).toString()], atoms: [...this.atomsOf(field)] };
+      case 'text': {
+        const atoms = [...this.atomsOf(field)];
+        return { contents: [this.standIns.restored(doc.getText(name).toString(), () => atoms)], atoms };
+      }
       case 'list': {
         const list = doc.getMovableList(name);
-        const contents = list.toArray();
+        const contents = list.toArray().map(unescapedValue);
         const ids = contents.map((_, position) => list.getCursor(position)!.pos()!);
         return {
           contents,
@@ -93,12 +102,11 @@ export class LoroEngine extends MergeEngine {
   }
 
   protected override applyLocal(edit: Edit): EngineOperation | null {
-    const wellFormedAction = wellFormed(edit.deed);
-    const action = fitted(wellFormedAction, this);
+    const action = fitted(edit.deed, this);
     if (action === null) return null;
     const from = this.doc.oplogVersion();
     this.withAuthorship(edit, () => {
-      this.perform(action);
+      this.perform(forLibrary(action, escaped));
       this.doc.commit();
     });
     return this.doc.export({ mode: 'update', from });
@@ -116,7 +124,7 @@ export class LoroEngine extends MergeEngine {
 
   private perform(action: BoardAction): unknown {
     const { doc } = this;
-    const name = containerOf(fieldOf(action));
+    const name = escaped(fieldOf(action));
     switch (action.do) {
       case 'set':
         return overwrite(doc.getMap(name), VALUE, action.value);
@@ -126,16 +134,10 @@ export class LoroEngine extends MergeEngine {
         return overwrite(doc.getMap(name), action.item, action.item);
       case 'remove':
         return doc.getMap(name).delete(action.item);
-      case 'type': {
-        const text = doc.getText(name);
-        return text.insert(action.position - Number(splitsCharacter(text, action.position)), action.text);
-      }
-      case 'erase': {
-        const text = doc.getText(name);
-        const end = action.position + action.count;
-        const from = action.position - Number(splitsCharacter(text, action.position));
-        return text.delete(from, end + Number(splitsCharacter(text, end)) - from);
-      }
+      case 'type':
+        return doc.getText(name).insert(action.position, action.text);
+      case 'erase':
+        return doc.getText(name).delete(action.position, action.count);
       case 'insert':
         return doc.getMovableList(name).insert(action.position, action.item);
       case 'drop':
@@ -147,18 +149,19 @@ export class LoroEngine extends MergeEngine {
 
   /** Runs `change`, and remembers that what it adds to the document is this edit's. */
   private withAuthorship(edit: Edit, change: () => void): void {
-    const action = wellFormed(edit.deed);
+    const { deed: action } = edit;
     const [id, peer, field] = [idOf(edit), peerOf(edit.author), fieldOf(action)];
     const nextOperation = this.doc.oplogVersion().get(peer) ?? 0;
     const onText = ({ events }: Loro.LoroEventBatch) => {
       for (const { diff } of events) if (diff.type === 'text') applyDelta(this.atomsOf(field), diff.diff, id);
     };
-    const unsubscribe = kindOf(action) === 'text' ? this.doc.getText(containerOf(field)).subscribe(onText) : null;
+    const unsubscribe = kindOf(action) === 'text' ? this.doc.getText(escaped(field)).subscribe(onText) : null;
     try {
       change();
     } finally {
       unsubscribe?.();
     }
+    this.standIns.remember(edit);
     if (action.do === 'set') this.writers.set(writerKey(peer, field, VALUE), id);
     if (action.do === 'add') this.writers.set(writerKey(peer, field, action.item), id);
     if (action.do === 'insert' || action.do === 'move') this.places.set(`${nextOperation}@${peer}`, id);
@@ -187,19 +190,8 @@ function overwrite(map: Loro.LoroMap, key: string, value: Loro.Value): void {
   map.set(key, value);
 }
 
-/** Loro throws for a position between the two UTF-16 units of one character. */
-function splitsCharacter(text: Loro.LoroText, position: number): boolean {
-  const characters = text.convertPos(position, 'utf16', 'unicode');
-  return characters === undefined || text.convertPos(characters, 'unicode', 'utf16') !== position;
-}
-
 function writerKey(peer: Loro.PeerID, field: string, key: string): string {
   return JSON.stringify([peer, field, key]);
-}
-
-/** Loro refuses names with a slash or a zero byte. */
-function containerOf(field: string): string {
-  return field.replace(/[%/\0]/g, encodeURIComponent);
 }
 
 /** Normally it's random. Here it depends on the replica, so that the same edits always give the same board. */

@@ -4,13 +4,13 @@ import {
   fitted,
   MergeEngine,
   NOTHING,
-  wellFormed,
   type Atom,
   type Content,
   type EngineWorld,
   type EngineOperation,
   type EditOutcome,
 } from '../engine.ts';
+import { escaped, forLibrary, StandIns, unescaped, unescapedValue } from '../escaping.ts';
 import {
   fieldOf,
   idOf,
@@ -46,6 +46,7 @@ export class YjsEngine extends MergeEngine {
   private readonly client: number;
   /** By client: the atoms of its items. Yjs numbers these from 0. */
   private readonly atoms = new Map<number, Atom[]>();
+  private readonly standIns = new StandIns();
 
   constructor({ self }: Pick<EngineWorld, 'self'>, counting: Counting = 'an entry for each client') {
     super();
@@ -69,47 +70,53 @@ export class YjsEngine extends MergeEngine {
 
   override read(field: string, kind: FieldKind): Content {
     const { doc, values } = this;
+    const name = escaped(field);
     switch (kind) {
       case 'value': {
-        const newest = values._map.get(field);
-        return newest ? { contents: [values.get(field)], atoms: this.atomsOf(newest) } : NOTHING;
+        const newest = values._map.get(name);
+        return newest ? { contents: [unescapedValue(values.get(name))], atoms: this.atomsOf(newest) } : NOTHING;
       }
       case 'counter': {
-        const entries = [...doc.getMap(field)._map].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, item]) => item);
+        const entries = [...doc.getMap(name)._map].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, item]) => item);
         // Boards of earlier versions counted by reading and writing, and that number still counts.
-        const sums = [values._map.get(field), ...entries].filter((item): item is Y.Item => item?.deleted === false);
+        const sums = [values._map.get(name), ...entries].filter((item): item is Y.Item => item?.deleted === false);
         return {
           contents: sums.map(({ content }): unknown => content.getContent().at(-1)),
           atoms: sums.flatMap((sum) => this.increments(sum)),
         };
       }
       case 'set': {
-        const items = [...doc.getMap(field)._map].filter(([, { deleted }]) => !deleted).sort();
-        return { contents: items.map(([name]) => name), atoms: items.flatMap(([, item]) => this.atomsOf(item)) };
+        const items = [...doc.getMap(name)._map].filter(([, { deleted }]) => !deleted).sort();
+        return {
+          contents: items.map(([key]) => unescaped(key)),
+          atoms: items.flatMap(([, item]) => this.atomsOf(item)),
+        };
       }
       case 'text': {
-        const text = doc.getText(field);
+        const text = doc.getText(name);
         const atoms = () => this.atomsIn(text);
         return {
-          contents: [text.toString()],
+          contents: [this.standIns.restored(text.toString(), atoms)],
           get atoms() {
             return atoms();
           },
         };
       }
-      case 'list':
-        return { contents: doc.getArray(field).toArray(), atoms: this.atomsIn(doc.getArray(field)) };
+      case 'list': {
+        const list = doc.getArray(name);
+        return { contents: list.toArray().map(unescapedValue), atoms: this.atomsIn(list) };
+      }
     }
   }
 
   override textLength(field: string): number {
-    return this.doc.getText(field).length;
+    return this.doc.getText(escaped(field)).length;
   }
 
   override applyWithDifference(edit: Edit): EditOutcome {
     if (kindOf(edit.deed) !== 'text') return super.applyWithDifference(edit);
     const { doc, client } = this;
-    const text = doc.getText(fieldOf(edit.deed));
+    const text = doc.getText(escaped(fieldOf(edit.deed)));
     const firstClock = Y.getState(doc.store, client);
     let removed: readonly Atom[] = [];
     // Afterwards, Yjs merges the deleted items with their deleted neighbours.
@@ -123,11 +130,11 @@ export class YjsEngine extends MergeEngine {
   }
 
   protected override applyLocal(edit: Edit): EngineOperation | null {
-    const wellFormedAction = wellFormed(edit.deed);
-    const action = fitted(wellFormedAction, this);
+    const action = fitted(edit.deed, this);
     if (action === null) return null;
     this.doc.clientID = this.client;
-    const update = this.withAuthorship(this.client, edit, () => updateBy(this.doc, () => this.perform(action)));
+    const perform = () => this.perform(forLibrary(action));
+    const update = this.withAuthorship(this.client, edit, () => updateBy(this.doc, perform));
     this.doc.clientID = NO_CLIENT;
     return update;
   }
@@ -150,7 +157,7 @@ export class YjsEngine extends MergeEngine {
 
   private perform(action: BoardAction): unknown {
     const { doc, values } = this;
-    const field = fieldOf(action);
+    const field = escaped(fieldOf(action));
     switch (action.do) {
       case 'set':
         return values.set(field, action.value);
@@ -186,6 +193,7 @@ export class YjsEngine extends MergeEngine {
     const count = Y.getState(this.doc.store, client);
     for (let index = 0; atoms.length < count; index++) atoms.push({ intent: id, index });
     this.atoms.set(client, atoms);
+    this.standIns.remember(edit);
     return result;
   }
 

@@ -7,6 +7,7 @@ import { encodeBody, encodedBytes } from '../../wire/frame.ts';
 import {
   boardSchema,
   editsOf,
+  encodeEdit,
   MAX_RUN_EDITS,
   toWireEdit,
   type BoardMessage,
@@ -42,7 +43,7 @@ import { editDetail, hasDetail, NODE_LIMITS, OFFER_NOTE } from './notes.ts';
 
 /**
  * The board gives each edit to every engine, and sends it to the other nodes. Edits are on the disk
- * before anybody else hears of them. README.md has BOARD-1 to BOARD-18.
+ * before anybody else hears of them. README.md has BOARD-1 to BOARD-19.
  *
  *     a                                        b
  *     | -- tell: signed runs of edits -----> |  new to b: stored, and passed on
@@ -167,7 +168,7 @@ export class Board implements Protocol<BoardMessage> {
     if (tooLarge) throw new Error(`an operation of ${tooLarge.bytes?.length} bytes`);
     const wireEdit = toWireEdit(edit, this.log.seenBy(this.self), effects);
     this.addToLog(wireEdit);
-    const bytes = encodeBody(wireEdit);
+    const bytes = encodeEdit(wireEdit);
     this.addUnsigned(wireEdit, bytes);
     this.store.append([bytes]);
     this.edits += 1;
@@ -542,7 +543,7 @@ export class Board implements Protocol<BoardMessage> {
 export function boardOf(factories: readonly EngineFactory[], name = 'board'): ProtocolDefinition<BoardMessage, Board> {
   return {
     name,
-    version: 6,
+    version: 7,
     schema: boardSchema,
     lane: 'stream',
     create: (host) => new Board(host, factories),

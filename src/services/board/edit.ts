@@ -1,9 +1,11 @@
 import * as v from 'valibot';
 import { MAX_EDITION } from '../../room/choices.ts';
 import { MAX_BATCH_ITEMS } from '../gossip/messages.ts';
+import { encodeBody } from '../../wire/frame.ts';
 import { bytesUpTo, MAX_PROOF_BYTES } from '../../wire/schema.ts';
 import { atMost, effectSchema, type Effect } from '../../merge/effect.ts';
 import { ENGINES, readerOf } from '../../merge/engine.ts';
+import { escaped, mapStrings, unescaped } from '../../merge/escaping.ts';
 import {
   actionSchema,
   integer,
@@ -47,7 +49,18 @@ export const editSchema = v.object({
 });
 export type WireEdit = v.InferOutput<typeof editSchema>;
 
-export const readEdit = readerOf(editSchema);
+/** The action's strings are escaped, so that every node reads exactly what the author's own engines got. */
+export function encodeEdit(wireEdit: WireEdit): Uint8Array {
+  return encodeBody({ ...wireEdit, deed: mapStrings(wireEdit.deed, escaped) });
+}
+
+export const readEdit = readerOf(
+  v.pipe(
+    v.looseObject({ deed: v.looseObject({}) }),
+    v.transform((sent): unknown => ({ ...sent, deed: mapStrings(sent.deed, unescaped) })),
+    editSchema,
+  ),
+);
 
 const hash = bytesUpTo(HASH_BYTES);
 
