@@ -6,8 +6,11 @@ import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
 /** A page that had to draw 30,000 letters would freeze. */
 const MAX_DETAIL_LENGTH = 1_000;
 
-/** Those who read these notes check them, and need them whole: a lab's report, a student's code, and a vector clock. */
-const LONG_NOTE_KINDS = ['told', 'own code', 'wrote'];
+/**
+ * Those who read these notes check them, and need them whole: a lab's report, a student's code, a vector clock, an edit
+ * of the board, and what a node has of the board.
+ */
+const LONG_NOTE_KINDS = ['told', 'own code', 'wrote', 'edit', 'has'];
 
 /** Of a list or an object. The longest honest one has the teacher's rule and a student's cut for each link of a node. */
 const MAX_ENTRIES = 2 * MAX_CAPACITY;

@@ -13,7 +13,8 @@ import type { NodeId } from '#src/vocabulary.ts';
 import { encodeEventBatch } from '#src/wire/event-batch.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { TraceBuilder } from '../../trace-builder.ts';
-import { MAX_OFFER_BYTES, OFFER_NOTE } from '#src/services/board/notes.ts';
+import { keyOf, MAX_TYPED_LENGTH } from '#src/merge/intent.ts';
+import { editDetail, hasDetail, MAX_OFFER_BYTES, OFFER_NOTE, readBoardNote } from '#src/services/board/notes.ts';
 
 const TEACHER = testNodeId(99);
 
@@ -248,6 +249,20 @@ test('TELL-9 only the teacher’s page gets a CRDT that a student offers, and it
   };
   expect(offer(new Tab(0))).toMatchObject([{ detail: { code } }]);
   expect(offer(Object.assign(new Tab(1), { isWatchedByTeacher: false }))).toEqual([]);
+});
+
+test('WATCHED-1 the longest edit of a board arrives whole, and so does what a node has of a hundred authors', () => {
+  const tab = new Tab(0);
+  const author = { node: tab.node, life: 1 };
+  const seen = new Map(Array.from({ length: 100 }, (_, nth) => [keyOf({ node: testNodeId(nth), life: 1 }), 1]));
+  const deed = { do: 'type', key: 'note', position: 0, text: '\ud83d'.repeat(MAX_TYPED_LENGTH) } as const;
+  const edit = { author, number: 1, seen, wall: 0, deed };
+  link(tab);
+  tab.did({ type: 'note', protocol: 'board', kind: 'edit', detail: editDetail(0, edit, 0) });
+  tab.did({ type: 'note', protocol: 'board', kind: 'has', detail: hasDetail(0, seen) });
+  settle();
+  const notes = eventsOf(tab).flatMap((event) => (event.type === 'note' ? [readBoardNote(event)] : []));
+  expect(notes).toMatchObject([{ intent: edit }, { seen }]);
 });
 
 test('TELL-2 a teacher’s page that comes late gets the last round, though the recorder has dropped it', () => {
