@@ -1,7 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { compare, worstOf, type Comparer } from '#src/merge/comparison.ts';
-  import type { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
   import type { EngineName } from '#src/merge/engine.ts';
   import type { EngineFactory } from '#src/merge/engines.ts';
   import { knows, type Edit } from '#src/merge/intent.ts';
@@ -28,7 +27,7 @@
     isResult?: boolean;
   }
   const props: Props = $props();
-  const { scene } = $derived(props.classSnapshot);
+  const { scene, formerNameOf } = $derived(props.classSnapshot);
 
   const boards = boardsOf(untrack(() => props.classSnapshot.traceIndex));
   const engines = new PageEngines();
@@ -57,7 +56,7 @@
   });
 
   const names = $derived(JSON.stringify(scene.nodes.map(({ id, name }) => [id, name])));
-  const authorOf = $derived(classAuthors(new Map(JSON.parse(names) as [NodeId, string][])));
+  const authorOf = $derived(classAuthors(new Map(JSON.parse(names) as [NodeId, string][]), formerNameOf));
   const missingEdits = $derived(
     board.untold(
       scene.nodes.map(({ id }) => id),
@@ -82,10 +81,10 @@
     if (!crdt) return null;
     return all.slice(0, MAX_SIDES).map(({ nodes, seen }, nth) => {
       const merged = crdt.read(seen, `side ${nth}`);
-      return { nodes, board: compare([merged], merged.engine as CrdtEngine, split) };
+      return { nodes, board: compare([merged], merged.engine, split) };
     });
   });
-  const isEmpty = $derived(sides?.every(({ board }) => board.fields.length === 0) === true);
+  const isEmpty = $derived(sides?.every(({ board }) => board.fields.length + board.failures.length === 0) === true);
 
   const comparer: Comparer | null = $derived.by(() => {
     if (phase.kind === 'apart') return null;
@@ -93,7 +92,7 @@
     return (wanted, options) => {
       const all = replayed(wanted);
       if (all === null) return null;
-      const order = all.get('crdt')!.read(seen).engine as CrdtEngine;
+      const order = all.get('crdt')!.read(seen).engine;
       const merged = Array.from(wanted.keys(), (name) => all.get(name)!.read(seen));
       return replays.areLedgersReady(merged) ? compare(merged, order, { ...options, ...split }) : null;
     };

@@ -3,7 +3,7 @@
   import type { BoardFocus } from '#src/labs/lab.ts';
   import type { Comparer } from '#src/merge/comparison.ts';
   import type { EngineName } from '#src/merge/engine.ts';
-  import { ENGINE_WORDS } from '#src/merge/words.ts';
+  import { ENGINE_WORDS, failureSentence } from '#src/merge/words.ts';
   import Button from '../ui/Button.svelte';
   import Choice from '../ui/Choice.svelte';
   import type { AuthorOf } from './authors.ts';
@@ -65,6 +65,9 @@
       >
     {/if}
   </div>
+  {#each comparison?.failures ?? [] as { engine, reason } (engine)}
+    <p class="alarm" role="alert">{failureSentence(engine, reason)}</p>
+  {/each}
   {#if comparison === null}
     <p class="dim" role="status">Merging…</p>
   {:else if comparison.costs}

@@ -2,6 +2,7 @@
   import type { Fold, ComparedPart } from '#src/merge/comparison.ts';
   import type { FieldKind } from '#src/merge/intent.ts';
   import type { AuthorOf } from './authors.ts';
+  import { drawnParts } from './drawn-text.ts';
 
   /** One version of a field, with every part in its author's colour. */
   interface Props {
@@ -12,11 +13,12 @@
     marksCopies?: boolean;
   }
   const { kind, parts, authorOf, marksCopies = true }: Props = $props();
+  const drawn = $derived(drawnParts(kind, parts));
 
   /** A lost part is tagged with its author's name instead. 'Twice' would be wrong for an item that is there more often. */
   function tagOf({ mark, text }: ComparedPart): string {
     if (mark !== 'doubled') return 'removed, but back';
-    const copies = parts.filter((other) => 'text' in other && other.mark === 'doubled' && other.text === text);
+    const copies = drawn.filter((other) => 'text' in other && other.mark === 'doubled' && other.text === text);
     return copies.length > 2 ? 'copy' : 'twice';
   }
 
@@ -38,7 +40,7 @@
 
 <!-- No white space between the parts: in a text, it would show. -->
 <span class="parts" class:items={kind !== 'text'}
-  >{#each parts as part, nth (nth)}{#if 'count' in part}<span class="fold"
+  >{#each drawn as part, nth (nth)}{#if 'count' in part}<span class="fold"
         >… {part.count.toLocaleString('en')} more {kind === 'text' ? 'letters' : 'items'} …</span
       >{:else}{@const author = isStart(part) ? null : authorOf(part.author)}{@const mark =
         marksCopies || part.mark === 'lost' ? part.mark : 'kept'}<span

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import type { Comparer } from '#src/merge/comparison.ts';
-  import type { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
   import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
   import type { AuthorOf } from './authors.ts';
   import Comparison from './Comparison.svelte';
@@ -21,7 +20,7 @@
     void replayedSlices;
     const all = replays.catchUp(new Map([['crdt', LIGHT_ENGINES.crdt], ...wanted]), edits, (edit) => edit);
     if (all === null) return null;
-    const order = all.get('crdt')!.read().engine as CrdtEngine;
+    const order = all.get('crdt')!.read().engine;
     const merged = Array.from(wanted.keys(), (name) => all.get(name)!.read());
     return replays.areLedgersReady(merged) ? compareRound({ edits, opener, focus }, merged, order, options) : null;
   };

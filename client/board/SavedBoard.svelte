@@ -14,7 +14,6 @@
 </script>
 
 <script lang="ts">
-  import type { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
   import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
   import { replay } from '#src/merge/replay.ts';
   import type { ClassSnapshot } from '../session/class-view.svelte.ts';
@@ -37,7 +36,7 @@
       return make ? roundReplay(make, name) : [];
     });
     for (const each of replays) for (const edit of edits) each.add(edit);
-    const order = replay(LIGHT_ENGINES.crdt, edits).read().engine as CrdtEngine;
+    const order = replay(LIGHT_ENGINES.crdt, edits).read().engine;
     const merged = replays.map((each) => each.read());
     const compared = compareRound({ edits, opener: team[0]!, focus: round.focus ?? null }, merged, order, {
       folds: false,
@@ -45,7 +44,8 @@
     for (const each of replays) each.dispose();
     return compared;
   });
-  const authorOf = $derived(classAuthors(new Map(classSnapshot.scene.nodes.map(({ id, name }) => [id, name]))));
+  const names = $derived(new Map(classSnapshot.scene.nodes.map(({ id, name }) => [id, name])));
+  const authorOf = $derived(classAuthors(names, classSnapshot.formerNameOf));
 </script>
 
 {#if comparison}

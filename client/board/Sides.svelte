@@ -1,8 +1,10 @@
 <script lang="ts">
   import { splitKey } from '#src/labs/board-round.ts';
   import type { Comparison } from '#src/merge/comparison.ts';
+  import { failureSentence } from '#src/merge/words.ts';
   import type { NodeId } from '#src/vocabulary.ts';
   import type { AuthorOf } from './authors.ts';
+  import { legible } from './drawn-text.ts';
   import Parts from './Parts.svelte';
 
   /** The boards of a class's sides, with a wall between them. */
@@ -46,12 +48,18 @@
         {#each board.fields as { kind, key, results } (`${kind} ${key}`)}
           {@const { total, versions } = results[0]!}
           <p>
-            {#if board.fields.length > 1 || kind !== 'text'}<span class="key dim">{splitKey(key).name}</span>{/if}
+            {#if board.fields.length > 1 || kind !== 'text'}<span class="key dim">{legible(splitKey(key).name)}</span
+              >{/if}
             {#if total !== null}<b>{total}</b> <span class="dim">=</span>{/if}
             <Parts {kind} parts={versions[0]!} {authorOf} marksCopies={false} />
           </p>
         {:else}
-          <p class="dim">Nothing yet.</p>
+          {@const [failure] = board.failures}
+          {#if failure}
+            <p class="alarm" role="alert">{failureSentence(failure.engine, failure.reason)}</p>
+          {:else}
+            <p class="dim">Nothing yet.</p>
+          {/if}
         {/each}
       </div>
     </section>
@@ -93,6 +101,11 @@
     flex-wrap: wrap;
     gap: 0 1em;
     font-size: max(var(--size-text), min(1.9cqw, 1.6rem) * var(--scale));
+  }
+
+  /* A pile of accents stays in its own field. */
+  .fields > p {
+    overflow-y: clip;
   }
 
   .key {

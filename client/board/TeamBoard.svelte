@@ -15,11 +15,11 @@
     focus: BoardFocus | null;
   }
   const props: Props = $props();
-  const { scene } = $derived(props.classSnapshot);
+  const { scene, formerNameOf } = $derived(props.classSnapshot);
   const boards = boardsOf(untrack(() => props.classSnapshot.traceIndex));
 
   const names = $derived(JSON.stringify(scene.nodes.map(({ id, name }) => [id, name])));
-  const authorOf = $derived(classAuthors(new Map(JSON.parse(names) as [NodeId, string][])));
+  const authorOf = $derived(classAuthors(new Map(JSON.parse(names) as [NodeId, string][]), formerNameOf));
 
   /** A new scene arrives four times a second, but the round is only replayed again when its fingerprint changes. */
   const latest = $derived(editsOfTeam(boards, props.team, scene.at));

@@ -19,9 +19,18 @@ export function nthAuthor(nth: number, name: string): Author {
   return { name, colour: COLOURS[nth % COLOURS.length]!, line: UNDERLINES[nth % UNDERLINES.length]! };
 }
 
-/** Every page that knows the same nodes gives them the same colours. Those who have left are grey. */
-export function classAuthors(names: ReadonlyMap<NodeId, string>): AuthorOf {
+/**
+ * Every page that knows the same nodes gives them the same colours. Those who have left are grey.
+ *
+ * @param names of the nodes in the room
+ * @param formerNameOf names a node that has left
+ */
+export function classAuthors(
+  names: ReadonlyMap<NodeId, string>,
+  formerNameOf?: (node: NodeId) => string | undefined,
+): AuthorOf {
   const byName = [...names].sort(([, a], [, b]) => (a < b ? -1 : 1));
   const authors = new Map(byName.map(([id, name], nth) => [id, nthAuthor(nth, name)]));
-  return (node) => authors.get(node) ?? { name: 'somebody', colour: 'var(--ink-2)', line: 'solid' };
+  return (node) =>
+    authors.get(node) ?? { name: formerNameOf?.(node) ?? 'somebody', colour: 'var(--ink-2)', line: 'solid' };
 }

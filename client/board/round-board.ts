@@ -2,8 +2,7 @@ import { splitKey } from '#src/labs/board-round.ts';
 import type { BoardFocus } from '#src/labs/lab.ts';
 import { AlignedReplay } from '#src/merge/aligned-replay.ts';
 import { compare, type ComparedPart, type Comparison, type CompareOptions, type Fold } from '#src/merge/comparison.ts';
-import type { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
-import type { EngineName } from '#src/merge/engine.ts';
+import type { EngineName, MergeEngine } from '#src/merge/engine.ts';
 import type { EngineFactory } from '#src/merge/engines.ts';
 import { idOf, knows, type Edit } from '#src/merge/intent.ts';
 import { Replay, type Merged } from '#src/merge/replay.ts';
@@ -46,7 +45,7 @@ export const withPlainOpening =
 export function compareRound(
   { edits, opener, focus }: RoundBoard,
   merged: readonly Merged[],
-  order: CrdtEngine,
+  order: MergeEngine,
   options: CompareOptions,
 ): Comparison {
   if (focus === null) return compare(merged, order, options);

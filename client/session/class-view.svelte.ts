@@ -1,5 +1,5 @@
 import type { TraceIndex } from '#src/trace/trace-index.ts';
-import type { Milliseconds, RoomCode } from '#src/vocabulary.ts';
+import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { trueTime } from '../platform/true-time.ts';
 import { Observer } from './teacher/observer.ts';
 import { Publisher } from './publisher.ts';
@@ -18,6 +18,8 @@ export interface ClassSnapshot {
   readonly version: number;
   /** Null in a recording, because events don't include queues. */
   readonly queues: readonly LinkQueue[] | null;
+  /** Names a node that has left. A recording needs none, because its scenes have all nodes. */
+  readonly formerNameOf?: (id: NodeId) => string | undefined;
 }
 
 export function classSnapshotOf(observer: Observer, observed: Observed): ClassSnapshot {
@@ -27,6 +29,7 @@ export function classSnapshotOf(observer: Observer, observed: Observed): ClassSn
     traceIndex,
     version: traceIndex.changes,
     queues: observer.queues(),
+    formerNameOf: observer.formerNameOf,
   };
 }
 

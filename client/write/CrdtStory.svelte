@@ -56,7 +56,7 @@
   {/if}
   {#if rows.length > 0}
     <Results
-      comparison={{ engines: [], fields: [{ kind, key: type, results: [] }], costs: null }}
+      comparison={{ failures: [], engines: [], fields: [{ kind, key: type, results: [] }], costs: null }}
       {authorOf}
       large={false}
       moreRows={() => rows}

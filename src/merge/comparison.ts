@@ -1,6 +1,5 @@
 import type { NodeId } from '../vocabulary.ts';
-import type { CrdtEngine } from './crdt/crdt-engine.ts';
-import { atomKey, compareAtoms, type Atom, type Content, type EngineName } from './engine.ts';
+import { atomKey, compareAtoms, type Atom, type Content, type EngineName, type MergeEngine } from './engine.ts';
 import type { EngineFactory } from './engines.ts';
 import { areConcurrent, fieldId, fieldOf, type Edit, type EditId, type FieldKind, type Replica } from './intent.ts';
 import { areTwins, type Mark, type Marks } from './ledger.ts';
@@ -63,7 +62,15 @@ export interface ComparedField {
   readonly results: readonly FieldResult[];
 }
 
+export interface EngineFailure {
+  readonly engine: EngineName;
+  readonly reason: string;
+}
+
 export interface Comparison {
+  /** The engines that have thrown. They have no results and no costs. */
+  readonly failures: readonly EngineFailure[];
+  /** All others. */
   readonly engines: readonly EngineName[];
   /** Those with the worst verdicts first. */
   readonly fields: readonly ComparedField[];
@@ -86,6 +93,8 @@ export interface CompareOptions {
   readonly wasShared?: (edit: Edit) => boolean;
   /** Libraries save their whole document to measure it. */
   readonly costs?: boolean;
+  /** The ids of the fields to compare. By default, all. */
+  readonly only?: ReadonlySet<string>;
 }
 
 /** Compares these engines on some edits. Null while one of them is still replaying the edits. */
@@ -110,11 +119,12 @@ export interface MarkedAtom extends Omit<ComparedPart, 'isShared'> {
  */
 export function compare(
   all: readonly Merged[],
-  order: Pick<CrdtEngine, 'everyPlace'>,
-  { folds = true, wasShared, costs = false }: CompareOptions = {},
+  order: Pick<MergeEngine, 'everyPlace'>,
+  { folds = true, wasShared, costs = false, only }: CompareOptions = {},
 ): Comparison {
-  const ledgers = all.map(({ engine, keeper }) => {
-    const fields = engine.fields();
+  const read = all.map((merged) => ({ merged, fields: merged.engine.fields(), cost: costs ? [costsOf(merged)] : [] }));
+  const working = read.filter(({ merged }) => merged.failure === null);
+  const ledgers = working.map(({ merged: { keeper }, fields }) => {
     const contents = new Map(fields.map((field) => [fieldId(field), field]));
     keeper.ledger(fields);
     return { fields, contents, marks: keeper.marks() };
@@ -122,8 +132,9 @@ export function compare(
   const names = new Map(
     ledgers.flatMap(({ fields }) => fields.map(({ kind, key }) => [fieldId({ kind, key }), { kind, key }] as const)),
   );
+  const wanted = [...names].filter(([field]) => only?.has(field) ?? true);
 
-  const fields = Array.from(names, ([field, { kind, key }]): ComparedField => {
+  const fields = wanted.map(([field, { kind, key }]): ComparedField => {
     const places = () => order.everyPlace(field);
     const results = ledgers.map(({ contents, marks }) => {
       const content = contents.get(field) ?? { contents: [], atoms: [] };
@@ -148,7 +159,16 @@ export function compare(
   fields.sort(
     (a, b) => rank(a) - rank(b) || KIND_ORDER.indexOf(a.kind) - KIND_ORDER.indexOf(b.kind) || (a.key < b.key ? -1 : 1),
   );
-  return { engines: all.map(({ engine }) => engine.name), fields, costs: costs ? all.map(costsOf) : null };
+  return {
+    failures: all.flatMap(failureOf),
+    engines: working.map(({ merged }) => merged.engine.name),
+    fields,
+    costs: costs ? working.flatMap(({ cost }) => cost) : null,
+  };
+}
+
+function failureOf({ engine, failure }: Merged): EngineFailure[] {
+  return failure === null ? [] : [{ engine: engine.name, reason: failure }];
 }
 
 /** The parts of a field that no engine of ours has merged, and whose pieces somebody else has marked. */

@@ -160,7 +160,7 @@ export abstract class MergeEngine {
   }
 
   value(): BoardValue {
-    const board = { value: new Map(), counter: new Map(), set: new Map(), text: new Map(), list: new Map() };
+    const board = emptyBoard();
     for (const [field, { kind, key }] of this.sorted) board[kind].set(key, shown(kind, this.read(field, kind)));
     return board;
   }
@@ -168,6 +168,11 @@ export abstract class MergeEngine {
   /** In UTF-16 units. The engines that run at every keystroke know it without reading the text. */
   textLength(field: string): number {
     return this.read(field, 'text').contents.join('').length;
+  }
+
+  /** All letters or items that a text or list has ever had, in order. Only our CRDTs know them. */
+  everyPlace(_field: string): readonly Atom[] {
+    return [];
   }
 
   /** The size of everything visible: texts, items and values. */
@@ -236,6 +241,10 @@ const MAX_HEADER_BYTES = 5;
 const MAX_UNIT_BYTES = 3;
 
 export const NOTHING: Content = { contents: [], atoms: [] };
+
+export function emptyBoard() {
+  return { value: new Map(), counter: new Map(), set: new Map(), text: new Map(), list: new Map() };
+}
 
 function shown(kind: FieldKind, { contents }: Content) {
   switch (kind) {

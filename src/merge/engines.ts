@@ -3,6 +3,7 @@ import { encodedBytes } from '../wire/frame.ts';
 import { CrdtEngine } from './crdt/crdt-engine.ts';
 import type { Effect } from './effect.ts';
 import type { EngineName, EngineWorld, MergeEngine } from './engine.ts';
+import { GuardedEngine } from './guarded-engine.ts';
 import type { Edit } from './intent.ts';
 import { effectOf, LedgerKeeper } from './ledger.ts';
 import { LastWriteWins } from './lww.ts';
@@ -20,7 +21,7 @@ export const OUR_ENGINES: readonly EngineFactory[] = [
 
 /** An engine with its costs and its ledger. */
 export class BoardEngine {
-  readonly engine: MergeEngine;
+  readonly engine: GuardedEngine;
   /** Its owner adds the records, because an edit without an operation never reaches the engine. */
   readonly keeper: LedgerKeeper;
   private readonly now: () => Milliseconds;
@@ -32,7 +33,7 @@ export class BoardEngine {
 
   /** @param now a clock that never jumps */
   constructor(engine: MergeEngine, now: () => Milliseconds) {
-    this.engine = engine;
+    this.engine = new GuardedEngine(engine);
     this.keeper = new LedgerKeeper(engine.name);
     this.now = now;
   }

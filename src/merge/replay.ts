@@ -12,6 +12,8 @@ export interface Merged {
   /** Of all operations, each counted once. */
   readonly sentBytes: number;
   readonly storedBytes: number;
+  /** Why the engine was stopped, or null. Reading it can stop it, so ask for this last. */
+  readonly failure: string | null;
 }
 
 /** The replica that only reads. It never writes, so its id never breaks a tie. */
@@ -71,6 +73,9 @@ export class Replay {
       this.readers.set(name, (reader = this.newFollower(READER)));
     }
     for (const record of catchUp(reader, seen)) reader.replica.keeper.add(record);
+    // If one author's replica has stopped, the reader lacks that author's edits.
+    for (const { replica } of this.authors.values())
+      if (replica.engine.failure !== null) reader.replica.engine.stop(replica.engine.failure);
     return mergedOf(reader.replica, reader.records);
   }
 
@@ -126,6 +131,9 @@ export function mergedOf(replica: BoardEngine, records: readonly EditRecord[]): 
     },
     get storedBytes() {
       return replica.costs.stateBytes;
+    },
+    get failure() {
+      return replica.engine.failure;
     },
   };
 }

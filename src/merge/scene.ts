@@ -105,7 +105,7 @@ export function playScene<Result>(
   read: (merged: readonly Merged[], compared: (options?: CompareOptions) => Comparison) => Result,
 ): Result {
   const edits = editsOfScene(scene);
-  const order = replay(() => new CrdtEngine(), edits).read().engine as CrdtEngine;
+  const order = replay(() => new CrdtEngine(), edits).read().engine;
   const replays = engines.map((make) => replay(make, edits));
   try {
     const merged = replays.map((each) => each.read());

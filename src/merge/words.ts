@@ -12,6 +12,11 @@ interface EngineWords {
   readonly why: string;
 }
 
+/** Tells a student or teacher that an engine has thrown. */
+export function failureSentence(engine: EngineName, reason: string): string {
+  return `${ENGINE_WORDS[engine].subject} stopped with an error, so that row is missing. The other ways of merging go on. The error was: ${reason}`;
+}
+
 export const ENGINE_WORDS: { readonly [Name in EngineName]: EngineWords } = {
   lww: {
     name: 'Last write wins',

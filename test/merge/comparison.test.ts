@@ -24,7 +24,7 @@ describe.each(ALL_ENGINES)('%s, for random edits', (name) => {
         const merged = replay(EVERY_ENGINE[name], edits).read();
         if (name !== 'lww-hybrid') expect(shown(merged.engine)).toEqual(shown(mesh.at(0).engine));
 
-        const order = replay(() => new CrdtEngine(), edits).read().engine as CrdtEngine;
+        const order = replay(() => new CrdtEngine(), edits).read().engine;
         const board = merged.engine.value();
         const { entries } = ledgerOf(name, merged.records, merged.engine.fields());
         for (const { kind, key, results } of compare([merged], order, { folds: false }).fields) {

@@ -1,6 +1,6 @@
 import * as automerge from '@automerge/automerge';
 import { describe, expect, test } from 'vitest';
-import { AutomergeEngine } from '#src/merge/automerge/automerge-engine.ts';
+import { AutomergeEngine, MAX_FIELDS_PER_REPLICA } from '#src/merge/automerge/automerge-engine.ts';
 import { clientOf, YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
 import { MergeClass, newcomer, type MakeEngine, type Member } from '../support/merge-class.ts';
 import { testNodeId } from '../support/node-ids.ts';
@@ -147,6 +147,29 @@ describe('Automerge', () => {
     engine.inTransaction(() => edits.forEach(({ intent: edit, operation }) => engine.receive(edit, operation!)));
     expect(engine.value().text.get('k')).toBe('a😀xbc');
     expect(atoms(engine, 'text')).toEqual(['0.1#0', '1.1#0', '1.1#1', '1.1#2', '0.1#1', '0.2#0']);
+  });
+
+  test('AUTOMERGE-8 it takes no more fields from an author who has too many, but still takes others’ edits', () => {
+    const mesh = two(onAutomerge);
+    const keys = Array.from({ length: MAX_FIELDS_PER_REPLICA + 1 }, (_, nth) => `f${nth}`);
+    for (const key of [...keys, 'f0']) mesh.editAndSync(0, { ...plus(1), key });
+    mesh.editAndSync(1, plus(1));
+    const [own, other] = mesh.members.map(({ engine }) => engine.value().counter);
+    expect([own!.has(keys.at(-1)!), own!.get('f0'), own!.get('k')]).toEqual([false, 2, 1]);
+    expect(other).toEqual(own);
+  });
+
+  test('AUTOMERGE-8 it refuses a field too many from a replica that ignores the limit', () => {
+    const { engine } = newcomer(onAutomerge);
+    // Each field comes from another document of the same author, so only the receiver can count them.
+    const taken = Array.from({ length: MAX_FIELDS_PER_REPLICA + 1 }, (_, nth) => {
+      const { intent: edit, operation } = two(onAutomerge)
+        .at(0)
+        .edit({ ...plus(1), key: `f${nth}` });
+      engine.receive(edit, operation!);
+      return engine.read(`counter f${nth}`, 'counter').contents.length;
+    });
+    expect(taken.slice(-2)).toEqual([1, 0]);
   });
 
   test('AUTOMERGE-6 what changes another field than its intent names is refused and changes nothing', () => {

@@ -12,7 +12,6 @@ import seat from '#src/labs/the-last-seat/lab.ts';
 import { isCutOff } from '#src/labs/the-last-seat/story.ts';
 import playlist from '#src/labs/the-playlist/lab.ts';
 import type { ComparedPart } from '#src/merge/comparison.ts';
-import type { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
 import { knows, type Edit } from '#src/merge/intent.ts';
 import { replay } from '#src/merge/replay.ts';
 import type { MergeScene } from '#src/merge/scene.ts';
@@ -47,7 +46,7 @@ function play(lab: AnyLab, variant: object, seed: number, conditions: Partial<Co
       for (const edit of known) played.add(edit);
       return played.read();
     });
-    const order = replay(EVERY_ENGINE.crdt, known).read().engine as CrdtEngine;
+    const order = replay(EVERY_ENGINE.crdt, known).read().engine;
     const { fields } = compareRound({ edits: known, opener, focus }, merged, order, { folds: false });
     const { tag } = splitKey(known.findLast(({ author }) => author.node === opener)!.deed.key);
     const own = known.filter(({ deed }) => deed.key.endsWith(tag));

@@ -8,7 +8,7 @@
   import EditBar from './EditBar.svelte';
   import Field from './Field.svelte';
   import LedgerList from './LedgerList.svelte';
-  import type { BoardActions, OpenBoard } from './picture.ts';
+  import { MAX_FIELDS_PER_AUTHOR, MAX_FIELDS_SHOWN, type BoardActions, type OpenBoard } from './picture.ts';
 
   /** A node's own board: the fields to write in, and what the ways of merging have made of all edits that it has. */
   interface Props {
@@ -50,6 +50,14 @@
         <Field {field} edition={view.edition} {actions} ambiguous={ambiguousKeys.has(field.key)} />
       {/each}
     {/key}
+    {#if view.hiddenFields > 0}
+      <p class="small dim">
+        {view.hiddenFields === 1
+          ? 'One more field isn’t'
+          : `${view.hiddenFields.toLocaleString('en')} more fields aren’t`} shown. There’s room for {MAX_FIELDS_PER_AUTHOR}
+        new fields from each of you, and {MAX_FIELDS_SHOWN} in all.
+      </p>
+    {/if}
     <details>
       <summary>Add another field</summary>
       <EditBar {fields} onedit={(action) => actions.edit([action], view.edition)} />
@@ -57,7 +65,7 @@
     {@render children?.()}
   </div>
   <div class="stack merged" bind:this={merged}>
-    {#if view.missingEngine !== null}<p class="small dim">{view.missingEngine}</p>{/if}
+    {#each view.missingEngines as sentence (sentence)}<p class="small dim" role="status">{sentence}</p>{/each}
     <h2>How the edits that I have were merged</h2>
     <div class="stack" {@attach inSight((isSeen) => (isMergeInSight = isSeen))}>
       {#if shown?.comparer}

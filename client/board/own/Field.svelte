@@ -3,6 +3,7 @@
   import { splitKey } from '#src/labs/board-round.ts';
   import type { BoardAction } from '#src/merge/intent.ts';
   import Button from '../../ui/Button.svelte';
+  import { legible } from '../drawn-text.ts';
   import InPlace from './InPlace.svelte';
   import Items from './Items.svelte';
   import type { BoardActions, FieldPicture } from './picture.ts';
@@ -19,7 +20,7 @@
   const { field, edition, actions, ambiguous }: Props = $props();
   /** An input saves its draft when it loses the focus, even if that's because a new board has replaced it. */
   const ownEdition = untrack(() => edition);
-  const { kind, key, shown } = $derived(field);
+  const { kind, key, shown, hidden } = $derived(field);
   const siblings = $derived(kind === 'value' && shown.length > 1);
   let refused = $state<string | null>(null);
 
@@ -29,13 +30,14 @@
 </script>
 
 <div class="field">
-  <h3 class="small dim clip" title={key}>{splitKey(key).name}{ambiguous ? ` · ${kind}` : ''}</h3>
+  <h3 class="small dim clip" title={key}>{legible(splitKey(key).name)}{ambiguous ? ` · ${kind}` : ''}</h3>
   {#if kind === 'value'}
     <div class="stack">
       {#each shown as each, n (n)}
         <InPlace value={each} label={key} choosing={siblings} onsave={(value) => edit({ do: 'set', key, value })} />
       {/each}
     </div>
+    {#if hidden > 0}<p class="tiny dim">and {hidden} more</p>{/if}
     {#if siblings}<p class="small dim">These were written at the same time. Press one to choose it.</p>{/if}
   {:else if kind === 'counter'}
     <div class="beside">
@@ -54,6 +56,11 @@
       read={() => actions.textNow(key)}
       edit={(edits) => actions.edit(edits, ownEdition)}
     />
+    {#if hidden > 0}
+      <p class="tiny dim rest">
+        Only the beginning is shown. This text has {hidden.toLocaleString('en')} more letters.
+      </p>
+    {/if}
   {:else}
     <Items {field} onedit={(action) => (refused = edit(action))} />
   {/if}
@@ -89,6 +96,10 @@
 
   .field :global(.in-place[aria-invalid='true']) {
     border-color: var(--alarm);
+  }
+
+  .rest {
+    margin-top: var(--gap-1);
   }
 
   .figure {

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import type { Scalar } from '#src/merge/intent.ts';
+  import { drawnItem } from '../drawn-text.ts';
   import { ValueEditor } from './editing.svelte.ts';
 
   /** Text that becomes an input when it's pressed. A refused edit stays in it. */
@@ -14,7 +15,7 @@
     onsave: (value: Scalar) => string | null;
   }
   const { value, label, choosing = false, onsave }: Props = $props();
-  const text = $derived(String(value));
+  const text = $derived(drawnItem(String(value)));
 
   const editor = new ValueEditor((changed) => onsave(changed));
   let opener = $state<HTMLButtonElement>();

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { MAX_POSITION, type BoardAction } from '#src/merge/intent.ts';
   import Button from '../../ui/Button.svelte';
+  import { drawnItem } from '../drawn-text.ts';
   import type { FieldPicture } from './picture.ts';
 
   /** The items of a set or list. You can add and remove them, and move those of a list. */
@@ -32,7 +33,7 @@
 <ul class:list={isList}>
   {#each items as item, n (isList ? n : item)}
     <li>
-      <span>{item}</span>
+      <span>{drawnItem(item)}</span>
       <span class="do">
         {#if isList && n > 0}
           <button
@@ -52,7 +53,7 @@
     </li>
   {/each}
 </ul>
-{#if field.hiddenItems > 0}<p class="tiny dim">and {field.hiddenItems} more</p>{/if}
+{#if field.hidden > 0}<p class="tiny dim">and {field.hidden} more</p>{/if}
 <form class="beside" onsubmit={add}>
   <input class="in-place" aria-label="Add to {key}" placeholder="Another item…" autocomplete="off" bind:value={draft} />
   <Button type="submit">Add</Button>
@@ -73,6 +74,11 @@
     display: flex;
     min-width: 0;
     align-items: baseline;
+  }
+
+  /* A pile of accents stays in its own item. */
+  li > span:first-child {
+    overflow-y: clip;
   }
 
   .list li {

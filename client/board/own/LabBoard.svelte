@@ -16,7 +16,7 @@
   const { opener, phase } = $derived(lesson);
 
   const key = $derived(phase === 'play' ? lesson.role?.typesIn : undefined);
-  const text = $derived(view.fields.find((field) => field.kind === 'text' && field.key === key)?.shown[0]);
+  const field = $derived(view.fields.find((each) => each.kind === 'text' && each.key === key));
 
   /** The lesson's view is new several times a second, but its focus stays the same in a round. */
   const round = $derived(lesson.round);
@@ -27,10 +27,10 @@
   const edits = $derived(phase === 'result' ? view.edits() : []);
 </script>
 
-{#if key !== undefined && text !== undefined}
+{#if field}
   <div class="board">
     {#key key}
-      <Field field={{ kind: 'text', key, shown: [text], hiddenItems: 0 }} {edition} {actions} ambiguous={false} />
+      <Field {field} {edition} {actions} ambiguous={false} />
     {/key}
   </div>
 {:else if opener !== null && edits.length > 0}

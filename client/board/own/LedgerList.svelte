@@ -3,6 +3,7 @@
   import { ENGINE_WORDS } from '#src/merge/words.ts';
   import { FATES, type Fate } from '#src/merge/ledger.ts';
   import Choice from '../../ui/Choice.svelte';
+  import { legible } from '../drawn-text.ts';
   import type { LedgerFocus, LedgerPicture, OpenBoard } from './picture.ts';
 
   /** Says in sentences what happened to the edits in one engine. */
@@ -42,8 +43,8 @@
   <ol>
     {#each lines as line (line.intent)}
       <li>
-        <span class="tiny dim key">{line.key}{line.mine ? ' · mine' : ''}</span>
-        {line.sentence}
+        <span class="tiny dim key">{legible(line.key)}{line.mine ? ' · mine' : ''}</span>
+        {legible(line.sentence)}
       </li>
     {/each}
   </ol>
@@ -72,6 +73,7 @@
   li {
     padding-block: var(--gap-1);
     border-bottom: 1px solid var(--line);
+    overflow-y: clip;
   }
 
   .key {

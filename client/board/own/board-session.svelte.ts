@@ -94,7 +94,13 @@ export class BoardSession implements BoardActions {
     const { self } = roomConnection.mesh;
     const nodes = roomConnection.mesh.members().flatMap(({ id, role }) => (role === 'node' ? id : []));
     const names = new Map([self, ...nodes].map((id) => [id, nameOf(id)]));
-    this.state = openBoardOf(board, { self, names, replays: this.#replays, missingEngine: missingBoardEngine });
+    this.state = openBoardOf(board, {
+      self,
+      names,
+      formerNameOf: (id) => roomConnection.mesh.nameOf(id),
+      replays: this.#replays,
+      missingEngine: missingBoardEngine,
+    });
   }
 
   #stateWithoutBoard(): BoardState {

@@ -1,6 +1,7 @@
 import { simpleDiffString, type SimpleDiff } from 'lib0/diff';
 import { diff } from 'lib0/diff/patience';
 import { type BoardAction, type FieldKind, MAX_POSITION, type Scalar } from '#src/merge/intent.ts';
+import { drawnText } from '../drawn-text.ts';
 import { actionsOf } from '../text-edits.ts';
 
 interface BarKind {
@@ -129,9 +130,11 @@ export function applyChange(text: string, { index, remove, insert }: TextChange)
 export function changesBetween(before: string, after: string): TextChange[] {
   const wordsOf = (text: string) => text.match(/\S+|\s/g) ?? [];
   const words = wordsOf(before);
+  const starts = [0];
+  for (const word of words) starts.push(starts.at(-1)! + word.length);
   const changes = diff(words, wordsOf(after)).map(({ index, remove, insert }) => {
     const change = simpleDiffString(remove.join(''), insert.join(''));
-    return { ...change, index: words.slice(0, index).join('').length + change.index };
+    return { ...change, index: starts[index]! + change.index };
   });
   return changes.reverse();
 }
@@ -189,7 +192,7 @@ export class TextEditor {
   }
 
   open(): string {
-    return (this.#base = this.#draft = this.#source.read());
+    return (this.#base = this.#draft = this.#read());
   }
 
   typed(area: Area, isComposing: boolean): void {
@@ -226,16 +229,21 @@ export class TextEditor {
     const { key, read, edit } = this.#source;
     const change = this.#rebase();
     // Another engine's text may be longer or shorter, but the end is the end in all of them.
-    const appends = change.remove === 0 && change.index === this.#base.length;
+    const appends = change.remove === 0 && change.index === read().length;
     const actions = actionsOf(key, change).map((action) => (appends ? { ...action, position: END } : action));
     this.refused = edit(actions);
     // If the edit was refused, its text is still only in the input, so the base stays as it was.
-    if (this.refused === null) this.#base = this.#draft = read();
+    if (this.refused === null) this.#base = this.#draft = this.#read();
+  }
+
+  /** The input only holds what is drawn of the text. Its positions are the same as the board's. */
+  #read(): string {
+    return drawnText(this.#source.read());
   }
 
   /** Merges what others have typed into the input, and returns the local change that hasn't been sent yet. */
   #rebase(): TextChange {
-    const now = this.#source.read();
+    const now = this.#read();
     const change = changesBetween(this.#base, now).reduce(rebased, simpleDiffString(this.#base, this.#draft));
     this.#base = now;
     this.#draft = applyChange(now, change);

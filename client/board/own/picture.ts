@@ -1,6 +1,8 @@
 import type { Comparer } from '#src/merge/comparison.ts';
 import type { BoardValue, EngineName } from '#src/merge/engine.ts';
 import {
+  fieldId,
+  fieldOf,
   idOf,
   KINDS,
   type BoardAction,
@@ -9,10 +11,12 @@ import {
   type FieldKind,
   type Scalar,
 } from '#src/merge/intent.ts';
-import type { Fate, Ledger } from '#src/merge/ledger.ts';
+import type { EditRecord, Fate, Ledger } from '#src/merge/ledger.ts';
 import { sentence } from '#src/merge/sentence.ts';
+import { NODE_LIMITS } from '#src/services/board/notes.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { AuthorOf } from '../authors.ts';
+import { drawnText } from '../drawn-text.ts';
 import { USUAL_KEYS } from '../../session/usual-fields.ts';
 
 /** A node's board at one moment, for the views. */
@@ -21,12 +25,17 @@ import { USUAL_KEYS } from '../../session/usual-fields.ts';
 export const MAX_ITEMS_SHOWN = 100;
 export const MAX_LEDGER_LINES = 100;
 
+/** Beside the usual fields. One author gets as many as on the projector, which leaves most of the room to the others. */
+export const MAX_FIELDS_SHOWN = 64;
+export const MAX_FIELDS_PER_AUTHOR = NODE_LIMITS.fields;
+
 export interface FieldPicture {
   readonly kind: FieldKind;
   readonly key: string;
-  /** Only the first items of a long list. */
+  /** Only the beginning of a long list or text. */
   readonly shown: readonly Scalar[];
-  readonly hiddenItems: number;
+  /** How many items or letters are left out. */
+  readonly hidden: number;
 }
 
 export interface LedgerFocus {
@@ -62,6 +71,8 @@ export interface OpenBoard {
   readonly edition: number;
   /** The fields as our CRDTs have them. People edit these, and all engines get the edits. */
   readonly fields: readonly FieldPicture[];
+  /** How many fields are left out. */
+  readonly hiddenFields: number;
   readonly engines: readonly EngineName[];
   /** Null until two people have written. */
   readonly comparer: Comparer | null;
@@ -70,8 +81,8 @@ export interface OpenBoard {
   readonly edits: () => readonly Edit[];
   /** Null while it's being worked out. */
   readonly ledgerOf: (focus: LedgerFocus) => LedgerPicture | null;
-  /** Why this tab's board lacks an engine, in a sentence. Null if it has all. */
-  readonly missingEngine: string | null;
+  /** For each engine that this tab's board lacks, a sentence that says why. */
+  readonly missingEngines: readonly string[];
 }
 
 export interface BoardActions {
@@ -84,28 +95,49 @@ export interface BoardActions {
   textNow(key: string): string;
 }
 
-const EMPTY = { text: '', list: [], counter: 0, value: '' };
+const EMPTY = { text: '', list: [], set: [], counter: 0, value: '' };
 
-/** The usual fields first, also if they're empty, and then all others by kind and by name. */
-export function fieldsOf(board: BoardValue): FieldPicture[] {
-  const usual = (Object.keys(USUAL_KEYS) as (keyof typeof USUAL_KEYS)[]).map((kind) => {
-    const key = USUAL_KEYS[kind];
-    return fieldPictureOf(kind, key, board[kind].has(key) ? board[kind].get(key)! : EMPTY[kind]);
-  });
-  const all = KINDS.flatMap((kind) => Array.from(board[kind], ([key, content]) => fieldPictureOf(kind, key, content)));
-  return [...usual, ...all.filter((field) => !usual.some(({ kind, key }) => kind === field.kind && key === field.key))];
+const USUAL_FIELDS = (Object.keys(USUAL_KEYS) as (keyof typeof USUAL_KEYS)[]).map((kind) => ({
+  kind,
+  key: USUAL_KEYS[kind],
+}));
+const USUAL_IDS: ReadonlySet<string> = new Set(USUAL_FIELDS.map(fieldId));
+
+/** The ids of the fields that a page draws. The first to arrive get the room, so no flood pushes a field out. */
+export function shownFieldIds(records: readonly EditRecord[]): ReadonlySet<string> {
+  const shown = new Set(USUAL_IDS);
+  const added = new Map<NodeId, number>();
+  for (const { intent: edit } of records) {
+    if (shown.size === USUAL_IDS.size + MAX_FIELDS_SHOWN) break;
+    const count = added.get(edit.author.node) ?? 0;
+    if (count === MAX_FIELDS_PER_AUTHOR || shown.has(fieldOf(edit.deed))) continue;
+    added.set(edit.author.node, count + 1);
+    shown.add(fieldOf(edit.deed));
+  }
+  return shown;
+}
+
+/** The usual fields first, also if they're empty, and then the others by kind and by name. */
+export function fieldsOf(board: BoardValue, shownIds: ReadonlySet<string>): Pick<OpenBoard, 'fields' | 'hiddenFields'> {
+  const others = KINDS.flatMap((kind) => Array.from(board[kind].keys(), (key) => ({ kind, key }))).filter(
+    (field) => !USUAL_IDS.has(fieldId(field)),
+  );
+  const shown = others.filter((field) => shownIds.has(fieldId(field)));
+  const fields = [...USUAL_FIELDS, ...shown].map(({ kind, key }) =>
+    fieldPictureOf(kind, key, board[kind].has(key) ? board[kind].get(key)! : EMPTY[kind]),
+  );
+  return { fields, hiddenFields: others.length - shown.length };
 }
 
 function fieldPictureOf(kind: FieldKind, key: string, content: Scalar | readonly Scalar[]): FieldPicture {
+  if (kind === 'text') {
+    const text = drawnText(String(content));
+    return { kind, key, shown: [text], hidden: String(content).length - text.length };
+  }
   const all: readonly Scalar[] = [content].flat();
   // Two people who wrote the same value have nothing to choose from.
   const shown = kind === 'value' ? [...new Set(all)] : all;
-  return {
-    kind,
-    key,
-    shown: shown.slice(0, MAX_ITEMS_SHOWN),
-    hiddenItems: Math.max(0, shown.length - MAX_ITEMS_SHOWN),
-  };
+  return { kind, key, shown: shown.slice(0, MAX_ITEMS_SHOWN), hidden: Math.max(0, shown.length - MAX_ITEMS_SHOWN) };
 }
 
 export function ledgerPicture(

@@ -4,6 +4,7 @@
   import { fieldId, type BoardAction } from '#src/merge/intent.ts';
   import { ENGINE_WORDS } from '#src/merge/words.ts';
   import Comparison from '../Comparison.svelte';
+  import { legible } from '../drawn-text.ts';
   import Button from '../../ui/Button.svelte';
   import { contentsOf } from './copy.ts';
   import FieldEditor from './FieldEditor.svelte';
@@ -25,7 +26,7 @@
 
 {#snippet editors(writer: string | null, edits: readonly BoardAction[])}
   {#each fields as field (fieldId(field))}
-    {#if fields.length > 1}<p class="small dim">{field.key}</p>{/if}
+    {#if fields.length > 1}<p class="small dim">{legible(field.key)}</p>{/if}
     <FieldEditor
       {field}
       contents={contentsOf(field, edits)}
@@ -49,7 +50,9 @@
     <p class="before">
       <span class="dim">Before the split</span>
       {#each fields as field (fieldId(field))}
-        <span class="was">{contentsOf(field, scene.before).join(field.kind === 'text' ? '' : ', ') || 'empty'}</span>
+        <span class="was"
+          >{legible(contentsOf(field, scene.before).join(field.kind === 'text' ? '' : ', ')) || 'empty'}</span
+        >
       {/each}
     </p>
   {:else}
@@ -78,13 +81,13 @@
     />
     <p class="lesson" role="status">
       {#if prediction !== null}
-        <b>{prediction === answer ? 'You were right.' : `You expected ‘${prediction}’.`}</b>
+        <b>{prediction === answer ? 'You were right.' : `You expected ‘${legible(prediction)}’.`}</b>
       {/if}
       {#if example}The term for it is <b>{example.term}</b>. <span class="dim">Read {example.source}.</span>{/if}
     </p>
   {:else if hasEdits && answer === null && 'failed' in missing}
     <p role="alert">{engine} couldn’t be loaded: {missing.failed}. You can merge without it.</p>
-  {:else if hasEdits && answer === null}
+  {:else if hasEdits && !playground.engines.get(playground.predictedEngine)}
     <p class="dim" role="status">Loading {engine}…</p>
   {:else if hasEdits && options.length > 1}
     <fieldset class="stack">
@@ -92,7 +95,7 @@
       {#each options as option (option)}
         <label class="beside">
           <input type="radio" name="prediction" value={option} bind:group={playground.prediction} />
-          <span>{option || 'nothing'}</span>
+          <span>{legible(option) || 'nothing'}</span>
         </label>
       {/each}
     </fieldset>

@@ -2,6 +2,7 @@
   import { tick } from 'svelte';
   import { MAX_POSITION, type BoardAction } from '#src/merge/intent.ts';
   import Button from '../../ui/Button.svelte';
+  import { drawnItem, legible } from '../drawn-text.ts';
   import { editsFromTyping, type FieldName } from './copy.ts';
 
   /** One field of one copy. It only shows `contents`: what somebody does is reported, and may be refused. */
@@ -14,7 +15,7 @@
   }
   const { field, contents, label, onedit }: Props = $props();
   const { kind, key } = $derived(field);
-  const text = $derived(contents.join(''));
+  const text = $derived(legible(contents.join('')));
   let item = $state('');
 
   async function report(input: HTMLInputElement | HTMLTextAreaElement, edits: readonly BoardAction[]): Promise<void> {
@@ -65,7 +66,7 @@
             onclick={() => onedit([{ do: 'move', key, from: position, to: position - 1 }])}>←</button
           >
         {/if}
-        {each}
+        {drawnItem(each)}
         <button
           type="button"
           aria-label="Remove {each}"

@@ -4,6 +4,7 @@ import type { Example } from '#src/merge/examples.ts';
 import { EditRefused, type BoardAction } from '#src/merge/intent.ts';
 import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
 import { plainState } from '#src/merge/plain-state.ts';
+import type { Merged } from '#src/merge/replay.ts';
 import { checkedScene, playScene, writerId, type MergeScene } from '#src/merge/scene.ts';
 import type { Json } from '#src/vocabulary.ts';
 import { nthAuthor, type Author, type AuthorOf } from '../authors.ts';
@@ -15,7 +16,8 @@ import { shownAt, type ShownScene } from './link.ts';
 const WRITERS = ['Dove', 'Swift', 'Vole'];
 
 export type PlayResult = {
-  [engine: string]: { readonly board: { [key: string]: Json }; readonly verdict: MergeVerdict };
+  [engine: string]:
+    { readonly board: { [key: string]: Json }; readonly verdict: MergeVerdict } | { readonly error: string };
 };
 
 /** One person edits the copies of a board, predicts, and merges them. */
@@ -48,10 +50,10 @@ export class Playground {
     return (engines, options) => playScene(scene, [...engines.values()], (_, compared) => compared(options));
   });
 
-  /** What the engine in question shows in the first field. Null until it's loaded. */
+  /** What the engine in question shows in the first field. Null until it's loaded, and if it throws. */
   readonly answer: string | null = $derived.by(() => {
     const engine = this.engines.get(this.predictedEngine);
-    return engine ? this.#outcomes([engine])[0]! : null;
+    return engine ? (this.#outcomes([engine])[0] ?? null) : null;
   });
 
   /**
@@ -99,13 +101,13 @@ export class Playground {
     this.#show({ scene, example: null });
     this.isMerged = true;
     return playScene(scene, engines, (merged, compared) => {
-      const { fields } = compared();
-      return Object.fromEntries(
-        merged.map(({ engine }, nth) => [
-          engine.name,
-          { board: plainState(engine.value()), verdict: worstOf(fields.map(({ results }) => results[nth]!)) },
-        ]),
-      );
+      const { fields, engines: working } = compared();
+      const resultOf = ({ engine, failure }: Merged): PlayResult[string] => {
+        if (failure !== null) return { error: failure };
+        const verdict = worstOf(fields.map(({ results }) => results[working.indexOf(engine.name)]!));
+        return { board: plainState(engine.value()), verdict };
+      };
+      return Object.fromEntries(merged.map((each) => [each.engine.name, resultOf(each)]));
     });
   }
 
@@ -135,7 +137,9 @@ export class Playground {
   #outcomes(engines: Parameters<typeof playScene>[1]): string[] {
     const [field] = this.fields;
     return playScene(this.scene, engines, (merged) =>
-      merged.map(({ engine }) => [(field && engine.value()[field.kind].get(field.key)) ?? []].flat().join(', ')),
+      merged
+        .filter(({ failure }) => failure === null)
+        .map(({ engine }) => [(field && engine.value()[field.kind].get(field.key)) ?? []].flat().join(', ')),
     );
   }
 }

@@ -9,6 +9,7 @@ import { type BoardAction, EditRefused, idOf, type EditId, type Scalar } from '#
 import type { Fate } from '#src/merge/ledger.ts';
 import { plainState } from '#src/merge/plain-state.ts';
 import { sentence } from '#src/merge/sentence.ts';
+import { failureSentence } from '#src/merge/words.ts';
 import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
 import type { TimeSync } from '#src/services/timesync/time-sync.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
@@ -23,6 +24,7 @@ interface BoardHost {
   readonly node: Node;
   readonly timeSync: TimeSync;
   readonly self: NodeId;
+  readonly ownName: Board['ownName'];
   readonly timers: Timers;
 }
 
@@ -65,7 +67,8 @@ function partsOf(engines: readonly EngineFactory[], missingEngine: string | null
 }
 
 /** Returns a function to call when a teacher's page begins to watch. */
-function startBackgroundTasks(board: Board, { node, timeSync, self, timers }: BoardHost): () => void {
+function startBackgroundTasks(board: Board, { node, timeSync, self, ownName, timers }: BoardHost): () => void {
+  board.ownName = ownName;
   trackAuthorClocks(board, () => offsetsOf(self, timeSync), timers);
   const repeatEdits = reportKnownEdits(board, node, timers);
   const repeatOffer = () => {
@@ -201,7 +204,7 @@ export class BoardConsole {
   readonly move = (key: string, from: number, to: number) => this.#edit({ do: 'move', key, from, to });
 
   engines(): readonly EngineName[] {
-    return this.#board.engineNames;
+    return this.#board.workingEngineNames;
   }
 
   state(engine: EngineName): { [key: string]: Json } {
@@ -222,7 +225,7 @@ export class BoardConsole {
 
   *#ledgerInSteps(): Generator<void, LedgerViews> {
     const views: LedgerViews = {};
-    for (const name of this.#board.engineNames) {
+    for (const name of this.#board.workingEngineNames) {
       // Looked up each time, because the board may be wiped between two steps.
       const fields = () => this.#engine(name).engine.fields();
       while (!this.#engine(name).keeper.prepare(fields)) yield;
@@ -242,7 +245,7 @@ export class BoardConsole {
   }
 
   costs(): { [engine: string]: BoardEngine['costs'] } {
-    return Object.fromEntries(this.#board.engineNames.map((name) => [name, this.#engine(name).costs]));
+    return Object.fromEntries(this.#board.workingEngineNames.map((name) => [name, this.#engine(name).costs]));
   }
 
   #edit(action: BoardAction): EditReceipt {
@@ -251,9 +254,11 @@ export class BoardConsole {
 
   #engine(name: EngineName) {
     const engine = this.#board.engine(name);
+    const failure = engine?.engine.failure ?? null;
+    if (failure !== null) throw new Error(failureSentence(name, failure));
     if (engine) return engine;
     if (name === 'automerge' && this.#missingEngine !== null) throw new Error(this.#missingEngine);
-    const names = this.#board.engineNames.join(', ');
+    const names = this.#board.workingEngineNames.join(', ');
     throw new Error(`There is no engine '${name}'. There are: ${names}.`);
   }
 }

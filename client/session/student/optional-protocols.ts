@@ -46,10 +46,11 @@ export class OptionalProtocols {
           return added;
         });
         const { timers, mesh } = tab.roomConnection;
+        const ownName = () => mesh.nameOf(mesh.self);
         this.#board = {
           node,
           board,
-          onWatched: parts.startBackgroundTasks(board, { node, timeSync, self: mesh.self, timers }),
+          onWatched: parts.startBackgroundTasks(board, { node, timeSync, self: mesh.self, ownName, timers }),
         };
       },
     );

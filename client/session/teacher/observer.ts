@@ -143,6 +143,10 @@ export class Observer {
     return this.#undo.next(this.network) !== null;
   }
 
+  /** The recording has every name, also after a reload. The mesh only remembers the latest. */
+  readonly formerNameOf = (id: NodeId): string | undefined =>
+    this.roomConnection.mesh.nameOf(id) ?? this.recording?.nameOf(id);
+
   observed(): Observed {
     const nodes = this.nodes();
     return { nodes, links: this.#links(nodes) };

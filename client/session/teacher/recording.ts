@@ -131,6 +131,10 @@ export class Recording {
     this.#names.set(node, name);
   }
 
+  nameOf(node: NodeId): string | undefined {
+    return this.#names.get(node);
+  }
+
   view(): RecordingView {
     const { events = 0, bytes = 0, startedAt = null, dropped = 0 } = this.#info ?? {};
     return {

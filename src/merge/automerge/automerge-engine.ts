@@ -22,6 +22,7 @@ import {
   type Edit,
   type EditId,
   type FieldKind,
+  type ReplicaKey,
   type Scalar,
 } from '../intent.ts';
 
@@ -45,17 +46,24 @@ interface Received {
 
 const ROOT = '_root';
 
+/**
+ * Every change copies the document's root, which has all fields, so a thousand new ones would hold up each classmate for
+ * seconds. The limit is for each replica, because all of them must decide alike, in whatever order the edits come.
+ */
+export const MAX_FIELDS_PER_REPLICA = 64;
+
 /** Automerge finds a text by a path with slashes. Stored boards have slashes in the names of their other fields. */
 const escapedTextName = escaperOf(/\//);
 
 /**
  * Automerge, used as in any application: an operation is its change. For concurrent values, it
- * shows one and keeps both. README.md has AUTOMERGE-1 to AUTOMERGE-7.
+ * shows one and keeps both. README.md has AUTOMERGE-1 to AUTOMERGE-8.
  */
 export class AutomergeEngine extends MergeEngine {
   readonly name = 'automerge';
   private readonly automerge: AutomergeLibrary;
-  private doc: Automerge.Doc<Draft>;
+  private readonly actor: string;
+  private opened: Automerge.Doc<Draft> | null = null;
   private readonly changes: Uint8Array[] = [];
   /** The edits that wrote values and items of sets, by Automerge's operation id. */
   private readonly writers = new Map<string, EditId>();
@@ -69,13 +77,20 @@ export class AutomergeEngine extends MergeEngine {
   /** The atoms of texts, lists and counters, by the field's name in the document. */
   private readonly atoms = new Map<string, Atom[]>();
   private readonly standIns = new StandIns();
+  /** The fields in which each replica has written. */
+  private readonly fieldsByAuthor = new Map<ReplicaKey, Set<string>>();
   /** What the latest edit did to the atoms of its text or list. */
   private latest: Difference = { removed: [], added: [] };
 
   constructor({ self }: Pick<EngineWorld, 'self'>, automerge: AutomergeLibrary) {
     super();
     this.automerge = automerge;
-    this.doc = automerge.init({ actor: actorOf(keyOf(self)) });
+    this.actor = actorOf(keyOf(self));
+  }
+
+  /** It's made at its first use, because a broken library can throw here, too, and no guard covers a constructor. */
+  private get doc(): Automerge.Doc<Draft> {
+    return (this.opened ??= this.automerge.init({ actor: this.actor }));
   }
 
   override savedBytes(): number {
@@ -83,7 +98,7 @@ export class AutomergeEngine extends MergeEngine {
   }
 
   override dispose(): void {
-    this.automerge.free(this.doc);
+    if (this.opened) this.automerge.free(this.opened);
   }
 
   override inTransaction<Result>(receive: () => Result): Result {
@@ -130,11 +145,11 @@ export class AutomergeEngine extends MergeEngine {
     const { automerge } = this;
     this.flush();
     const action = fitted(edit.deed, this);
-    if (action === null) return null;
+    if (action === null || !this.admitField(edit)) return null;
     this.createFieldObject(action);
     // Automerge only stores whole seconds, and nothing depends on them.
     const options = { time: Math.floor(edit.wall / 1_000), patchCallback: this.trackAtoms(edit) };
-    this.doc = automerge.change(this.doc, options, (draft) => void perform(automerge, draft, forLibrary(action)));
+    this.opened = automerge.change(this.doc, options, (draft) => void perform(automerge, draft, forLibrary(action)));
     const change = automerge.getLastLocalChange(this.doc)!;
     this.changes.push(change);
     // A local change depends on all earlier ones, so it's the only head.
@@ -143,6 +158,7 @@ export class AutomergeEngine extends MergeEngine {
   }
 
   protected override applyRemote(edit: Edit, operation: EngineOperation): boolean {
+    if (!this.admitField(edit)) return false;
     const change = readChange(this.automerge, operation);
     // The author's document already had this object.
     this.createFieldObject(edit.deed);
@@ -156,6 +172,14 @@ export class AutomergeEngine extends MergeEngine {
     }
     this.flush();
     return this.addOne(received);
+  }
+
+  /** Counts the edit's field among its author's. False if that would be one too many. */
+  private admitField({ author, deed: action }: Edit): boolean {
+    const fields = this.fieldsByAuthor.get(keyOf(author)) ?? new Set<string>();
+    this.fieldsByAuthor.set(keyOf(author), fields);
+    if (fields.size < MAX_FIELDS_PER_REPLICA) fields.add(fieldOf(action));
+    return fields.has(fieldOf(action));
   }
 
   private flush(): void {
@@ -230,12 +254,11 @@ export class AutomergeEngine extends MergeEngine {
   private add(fresh: Uint8Array[], patchCallback?: Automerge.PatchCallback<Draft>): boolean {
     const { automerge, changes } = this;
     try {
-      [this.doc] = automerge.applyChanges(this.doc, fresh, patchCallback && { patchCallback });
+      [this.opened] = automerge.applyChanges(this.doc, fresh, patchCallback && { patchCallback });
     } catch {
       // A change was readable but contradicted its author's other changes, and has corrupted the document. Rebuild the
       // document.
-      const actor = automerge.getActorId(this.doc);
-      [this.doc] = automerge.applyChanges(automerge.init<Draft>({ actor }), changes);
+      [this.opened] = automerge.applyChanges(automerge.init<Draft>({ actor: this.actor }), changes);
       return false;
     }
     for (const change of fresh) changes.push(change);
@@ -320,7 +343,10 @@ function letterOf(op: DecodedChange['ops'][number]): string {
   return op.action === 'set' && 'insert' in op && op.insert && typeof op.value === 'string' ? op.value : '';
 }
 
-/** The atoms of each letter that an edit typed, by the id of its operation. On a board that an earlier version stored, an emoji has several. */
+/**
+ * The atoms of each letter that an edit typed, by the id of its operation. On a board that an earlier version stored, an
+ * emoji is one letter with two atoms.
+ */
 function lettersOf({ intent: edit, change }: Received): [string, Atom[]][] {
   const id = idOf(edit);
   let index = 0;

@@ -59,8 +59,7 @@ export class CrdtEngine extends MergeEngine {
     return { contents, atoms: places.flat(), rivals: places, hidden: places.flatMap((ofItem) => ofItem.slice(0, -1)) };
   }
 
-  /** All letters or items that a text or list has ever had, in order. */
-  everyPlace(field: string): readonly Atom[] {
+  override everyPlace(field: string): readonly Atom[] {
     return this.sequences.get(field)?.all.map(({ id }) => id) ?? [];
   }
 

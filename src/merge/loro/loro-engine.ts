@@ -42,7 +42,9 @@ const escaped = escaperOf(/[/\0]/, /^\p{Extended_Pictographic}/u);
  */
 export class LoroEngine extends MergeEngine {
   readonly name = 'loro';
-  private readonly doc: Loro.LoroDoc;
+  private readonly loro: LoroLibrary;
+  private readonly peer: Loro.PeerID;
+  private opened: Loro.LoroDoc | null = null;
   /** Loro only says which peer wrote a key of a map last. This is that peer's latest edit there, by `writerKey`. */
   private readonly writers = new Map<string, EditId>();
   /** The edit behind each place in a list, by the id of its operation. */
@@ -53,8 +55,16 @@ export class LoroEngine extends MergeEngine {
 
   constructor({ self }: Pick<EngineWorld, 'self'>, loro: LoroLibrary) {
     super();
-    this.doc = new loro.LoroDoc();
-    this.doc.setPeerId(peerOf(self));
+    this.loro = loro;
+    this.peer = peerOf(self);
+  }
+
+  /** It's made at its first use, because a broken library can throw here, too, and no guard covers a constructor. */
+  private get doc(): Loro.LoroDoc {
+    if (this.opened) return this.opened;
+    this.opened = new this.loro.LoroDoc();
+    this.opened.setPeerId(this.peer);
+    return this.opened;
   }
 
   override savedBytes(): number {
@@ -62,7 +72,7 @@ export class LoroEngine extends MergeEngine {
   }
 
   override dispose(): void {
-    this.doc.free();
+    this.opened?.free();
   }
 
   override read(field: string, kind: FieldKind): Content {

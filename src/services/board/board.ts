@@ -1,9 +1,11 @@
+import * as v from 'valibot';
 import type { Cancel, Host } from '../../runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../runtime/protocol.ts';
 import type { Json, Milliseconds, NodeId } from '../../vocabulary.ts';
 import { inParts, MAX_BATCH_ITEMS } from '../gossip/messages.ts';
 import { SyncSchedule } from '../gossip/sync-schedule.ts';
 import { encodeBody, encodedBytes } from '../../wire/frame.ts';
+import { nameSchema } from '../../wire/signaling-messages.ts';
 import {
   boardSchema,
   editsOf,
@@ -16,7 +18,7 @@ import {
   type Kind,
   type SignedRun,
 } from './edit.ts';
-import { MAX_OPERATION_BYTES, type Effect } from '../../merge/effect.ts';
+import { effectSchema, type Effect } from '../../merge/effect.ts';
 import type { EngineName } from '../../merge/engine.ts';
 import { BoardEngine, type EngineFactory } from '../../merge/engines.ts';
 import {
@@ -30,6 +32,7 @@ import {
   MAX_WRITING_INCARNATION,
   replicaOf,
   type BoardAction,
+  type Edit,
   type EditId,
   type Replica,
   type ReplicaKey,
@@ -43,7 +46,7 @@ import { editDetail, hasDetail, NODE_LIMITS, OFFER_NOTE } from './notes.ts';
 
 /**
  * The board gives each edit to every engine, and sends it to the other nodes. Edits are on the disk
- * before anybody else hears of them. README.md has BOARD-1 to BOARD-19.
+ * before anybody else hears of them. README.md has BOARD-1 to BOARD-21.
  *
  *     a                                        b
  *     | -- tell: signed runs of edits -----> |  new to b: stored, and passed on
@@ -83,6 +86,8 @@ const SOON_MS: Milliseconds = 150;
 export class Board implements Protocol<BoardMessage> {
   /** While a team has a board of its own: its members. Others may read that board, but not write on it. */
   team: readonly NodeId[] | null = null;
+  /** What this node is called now, if it has a name. */
+  ownName: () => string | undefined = () => undefined;
   private readonly host: Host<BoardMessage>;
   private readonly self: Replica;
   private readonly factories: readonly EngineFactory[];
@@ -163,10 +168,8 @@ export class Board implements Protocol<BoardMessage> {
     const seen = new Map(this.log.seen).set(keyOf(this.self), number);
     const edit = { author: this.self, number, seen, wall: this.host.wallClock(), deed: action };
     const id = idOf(edit);
-    const effects = this.engines.map((engine) => engine.apply(edit));
-    const tooLarge = effects.find(({ bytes }) => (bytes?.length ?? 0) > MAX_OPERATION_BYTES);
-    if (tooLarge) throw new Error(`an operation of ${tooLarge.bytes?.length} bytes`);
-    const wireEdit = toWireEdit(edit, this.log.seenBy(this.self), effects);
+    const effects = this.applyOwnEdit(edit);
+    const wireEdit = { ...toWireEdit(edit, this.log.seenBy(this.self), effects), ...this.newName() };
     this.addToLog(wireEdit);
     const bytes = encodeEdit(wireEdit);
     this.addUnsigned(wireEdit, bytes);
@@ -215,12 +218,22 @@ export class Board implements Protocol<BoardMessage> {
     return this.engines.map(({ name }) => name);
   }
 
+  /** Without those that have thrown. */
+  get workingEngineNames(): readonly EngineName[] {
+    return this.engines.filter(({ engine }) => engine.failure === null).map(({ name }) => name);
+  }
+
   engine(name: EngineName): BoardEngine | undefined {
     return this.engines.find((engine) => engine.name === name);
   }
 
   get seen(): Seen {
     return this.log.seen;
+  }
+
+  /** What the authors have called themselves in their edits. */
+  get authorNames(): ReadonlyMap<NodeId, string> {
+    return this.log.names;
   }
 
   /** All edits, in order of arrival. Other engines can replay them. */
@@ -484,6 +497,22 @@ export class Board implements Protocol<BoardMessage> {
     this.load();
     this.changed();
     this.rounds.bringForward(SOON_MS);
+  }
+
+  /** This node's name, unless its edits already carry it, or other nodes would refuse an edit with it. */
+  private newName(): Pick<WireEdit, 'name'> {
+    const { success, output: name } = v.safeParse(nameSchema, this.ownName());
+    return success && name !== this.log.names.get(this.self.node) ? { name } : {};
+  }
+
+  /** A stopped engine adds no effect, so to other nodes this one simply lacks that engine. */
+  private applyOwnEdit(edit: Edit): Effect[] {
+    return this.engines.flatMap((each) => {
+      const effect = each.apply(edit);
+      // Other nodes would refuse the whole edit, and all that follow it.
+      if (!v.is(effectSchema, effect)) each.engine.stop('Its operation is too large to send.');
+      return each.engine.failure === null ? [effect] : [];
+    });
   }
 
   /** Gives the newest edit to all engines, and returns the effects whose operations are invalid. */

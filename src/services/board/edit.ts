@@ -3,6 +3,7 @@ import { MAX_EDITION } from '../../room/choices.ts';
 import { MAX_BATCH_ITEMS } from '../gossip/messages.ts';
 import { encodeBody } from '../../wire/frame.ts';
 import { bytesUpTo, MAX_PROOF_BYTES } from '../../wire/schema.ts';
+import { nameSchema } from '../../wire/signaling-messages.ts';
 import { atMost, effectSchema, type Effect } from '../../merge/effect.ts';
 import { ENGINES, readerOf } from '../../merge/engine.ts';
 import { escaped, mapStrings, unescaped } from '../../merge/escaping.ts';
@@ -46,6 +47,8 @@ export const editSchema = v.object({
   ),
   deed: actionSchema,
   effects: atMost(effectSchema, ENGINES.length),
+  /** What its author is called. Only the author's first edit has it, and the first after a change of name. */
+  name: v.exactOptional(nameSchema),
 });
 export type WireEdit = v.InferOutput<typeof editSchema>;
 

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import type { ProtocolDisk } from '../../runtime/host.ts';
 import { fromBase64, toBase64 } from '../../wire/base64.ts';
 import { encodeBody } from '../../wire/frame.ts';
+import type { NodeId } from '../../vocabulary.ts';
 import { headSchema, fromWireEdit, readEdit, type WireEdit, type RunHead } from './edit.ts';
 import { readerOf } from '../../merge/engine.ts';
 import { keyOf, MAX_EDITS, MAX_REPLICAS, type Replica, type ReplicaKey, type Seen } from '../../merge/intent.ts';
@@ -21,6 +22,8 @@ export class EditLog {
   readonly records: LoggedEdit[] = [];
   /** How many letters were ever typed. */
   letters = 0;
+  /** The name that came last with each node's edits. */
+  readonly names = new Map<NodeId, string>();
   private readonly counts = new Map<ReplicaKey, number>();
   /** What each author had seen at its newest known edit. */
   private readonly newest = new Map<ReplicaKey, Seen>();
@@ -62,6 +65,7 @@ export class EditLog {
     this.counts.set(keyOf(wireEdit), wireEdit.number);
     this.newest.set(keyOf(wireEdit), edit.seen);
     this.records.push({ intent: edit, effects: wireEdit.effects, edit: wireEdit });
+    if (wireEdit.name !== undefined) this.names.set(wireEdit.node, wireEdit.name);
     if (wireEdit.deed.do === 'type') this.letters += wireEdit.deed.text.length;
     return true;
   }

@@ -65,7 +65,13 @@ class BoardClass {
   picture(lacks: string | null = null): OpenBoard {
     const { protocols: board, id: self } = this.cluster.members[1]!;
     const names = new Map(this.cluster.members.map(({ id }, nth) => [id, this.names[nth]!]));
-    return openBoardOf(board, { self, names, replays: new Replays(() => {}), missingEngine: lacks });
+    return openBoardOf(board, {
+      self,
+      names,
+      formerNameOf: () => undefined,
+      replays: new Replays(() => {}),
+      missingEngine: lacks,
+    });
   }
 }
 

@@ -6,13 +6,13 @@ import type { TraceEvent } from '#src/trace/event.ts';
 
 /** Nodes with a board, in virtual time. Tests link them. */
 export class BoardClass extends Cluster<Board> {
-  constructor(nodes: number, trace?: (event: TraceEvent) => void) {
+  constructor(nodes: number, trace?: (event: TraceEvent) => void, engines = OUR_ENGINES) {
     super({
       nodes,
       seed: 'boards',
       maxWriteMs: 5,
       ...(trace && { trace }),
-      protocols: (node) => node.add(boardOf(OUR_ENGINES)),
+      protocols: (node) => node.add(boardOf(engines)),
     });
   }
 

@@ -22,6 +22,7 @@ function afterSplit(heron: readonly BoardAction[], otter: readonly BoardAction[]
   return openBoardOf(boards.board(0), {
     self: boards.members[0]!.id,
     names,
+    formerNameOf: () => undefined,
     replays: new Replays(() => {}),
     missingEngine: null,
   });
@@ -49,7 +50,7 @@ test('a long list and a long ledger show their beginning, and say how much more 
     Array.from({ length: 101 }, (_, nth) => insert(`${nth}`)),
     [insert('x')],
   );
-  const { shown, hiddenItems: more } = view.fields.at(-1)!;
+  const { shown, hidden: more } = view.fields.at(-1)!;
   expect([shown.length, more]).toEqual([MAX_ITEMS_SHOWN, 2]);
   const { lines, moreLines } = view.ledgerOf({ engine: 'lww', fate: 'lost' })!;
   expect([lines.length, moreLines]).toEqual([MAX_LEDGER_LINES, 1]);

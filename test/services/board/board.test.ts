@@ -4,6 +4,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { boardOf, MAX_CONTENT_BYTES, type Board } from '#src/services/board/board.ts';
 import { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
 import { boardSchema, type BoardMessage, type WireEdit } from '#src/services/board/edit.ts';
+import type { MergeEngine } from '#src/merge/engine.ts';
 import { OUR_ENGINES, type EngineFactory } from '#src/merge/engines.ts';
 import { MAX_REPLICAS, MAX_WRITING_INCARNATION, type Replica } from '#src/merge/intent.ts';
 import { EditStore, FULL_BOARD_BYTES, MAX_BOARD_BYTES } from '#src/services/board/log.ts';
@@ -511,7 +512,7 @@ function lesson(seed: number) {
   return { board: boardNow(), pictures, picture: picture() };
 }
 
-const pictureOf = (engines: readonly Pick<NonNullable<ReturnType<Board['engine']>>, 'engine'>[]) =>
+const pictureOf = (engines: readonly { readonly engine: MergeEngine }[]) =>
   JSON.stringify(
     engines.map(({ engine }) => [engine.name, shown(engine)]),
     (_, value: unknown) => (value instanceof Map ? [...value].sort() : value),

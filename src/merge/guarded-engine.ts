@@ -1,0 +1,126 @@
+import {
+  emptyBoard,
+  MergeEngine,
+  NOTHING,
+  type Atom,
+  type BoardField,
+  type BoardValue,
+  type Content,
+  type EditOutcome,
+  type EngineName,
+  type EngineOperation,
+} from './engine.ts';
+import type { Edit, FieldKind } from './intent.ts';
+
+/** A library's error can quote a whole document. */
+const MAX_REASON_LENGTH = 120;
+
+/**
+ * Keeps an engine's exceptions away from the other engines and from the page. An engine that has thrown may be halfway
+ * through an edit, so it's stopped: from then on it does nothing, and its board is empty. README.md has GUARD-1 and
+ * GUARD-2.
+ */
+export class GuardedEngine extends MergeEngine {
+  readonly name: EngineName;
+  private readonly inner: MergeEngine;
+  private reason: string | null = null;
+
+  constructor(inner: MergeEngine) {
+    super();
+    this.name = inner.name;
+    this.inner = inner;
+    if (inner.savedBytes) this.savedBytes = () => this.guarded(() => inner.savedBytes?.()) ?? 0;
+  }
+
+  /** Why it was stopped, or null while it works. */
+  get failure(): string | null {
+    return this.reason;
+  }
+
+  stop(reason: string): void {
+    this.reason ??= reason.slice(0, MAX_REASON_LENGTH);
+  }
+
+  override applyWithDifference(edit: Edit): EditOutcome {
+    return this.guarded(() => this.inner.applyWithDifference(edit)) ?? { operation: null, removed: [], added: [] };
+  }
+
+  override fields(): readonly BoardField[] {
+    return this.guarded(() => this.inner.fields()) ?? [];
+  }
+
+  override value(): BoardValue {
+    return this.guarded(() => this.inner.value()) ?? emptyBoard();
+  }
+
+  override read(field: string, kind: FieldKind): Content {
+    // Copying it also lists the atoms, which an engine may put off.
+    return this.guarded(() => ({ ...this.inner.read(field, kind) })) ?? NOTHING;
+  }
+
+  override everyPlace(field: string): readonly Atom[] {
+    return this.guarded(() => this.inner.everyPlace(field)) ?? [];
+  }
+
+  override textLength(field: string): number {
+    return this.guarded(() => this.inner.textLength(field)) ?? 0;
+  }
+
+  override get contentBytes(): number {
+    return this.guarded(() => this.inner.contentBytes) ?? 0;
+  }
+
+  override showsMoreThan(bytes: number): boolean {
+    return this.guarded(() => this.inner.showsMoreThan(bytes)) ?? false;
+  }
+
+  override get tombstones(): number | null {
+    return this.guarded(() => this.inner.tombstones) ?? null;
+  }
+
+  /** `receive` runs exactly once, whatever the engine does. If it throws, that isn't the engine's fault. */
+  override inTransaction<Result>(receive: () => Result): Result {
+    let finish = receive;
+    this.guarded(() =>
+      this.inner.inTransaction(() => {
+        try {
+          const result = receive();
+          finish = () => result;
+        } catch (error) {
+          finish = () => {
+            throw error;
+          };
+        }
+      }),
+    );
+    return finish();
+  }
+
+  override dispose(): void {
+    try {
+      this.inner.dispose();
+    } catch {
+      // A library that has failed may be unable to free its document. That only wastes some memory.
+    }
+  }
+
+  protected override applyLocal(edit: Edit): EngineOperation | null {
+    return this.guarded(() => this.inner.apply(edit)) ?? null;
+  }
+
+  /** A stopped engine can't tell whether an operation is invalid, so it blames nobody. */
+  protected override applyRemote(edit: Edit, operation: EngineOperation): boolean {
+    return this.guarded(() => this.inner.receive(edit, operation)) ?? true;
+  }
+
+  /** Undefined if the engine is stopped, or throws now. */
+  private guarded<Result>(use: () => Result): Result | undefined {
+    if (this.reason !== null) return undefined;
+    try {
+      return use();
+    } catch (error) {
+      this.stop(error instanceof Error ? error.message : String(error));
+      return undefined;
+    }
+  }
+}
