@@ -109,7 +109,6 @@ export default defineConfig(
   },
   {
     files: ['client/**/*.svelte'],
-    ignores: ['client/board/ClassBoard.svelte'],
     rules: { 'no-restricted-syntax': ['error', SPREAD_LITERAL, UNGUARDED_THEN] },
   },
   {

@@ -8,6 +8,7 @@
   import type { Side } from '#src/services/board/watched.ts';
   import type { NodeId } from '#src/vocabulary.ts';
   import type { ClassSnapshot } from '../session/class-view.svelte.ts';
+  import Boundary from '../ui/Boundary.svelte';
   import { classAuthors } from './authors.ts';
   import { boardPhaseOf, boardsOf, MAX_SIDES } from './class-board.ts';
   import Comparison from './Comparison.svelte';
@@ -136,13 +137,15 @@
     <!-- It stays while the class is split, so that the teacher's choice outlasts the split. -->
     <div class="offers beside wrap" hidden={!comparer || isEmpty}>
       {#await loadOffers() then { default: OfferedCrdts }}
-        <OfferedCrdts
-          {offers}
-          edits={comparedEdits}
-          wasShared={split.wasShared}
-          {authorOf}
-          onrows={(rows) => (crdtRows = rows)}
-        />
+        <Boundary what="students’ CRDTs">
+          <OfferedCrdts
+            {offers}
+            edits={comparedEdits}
+            wasShared={split.wasShared}
+            {authorOf}
+            onrows={(rows) => (crdtRows = rows)}
+          />
+        </Boundary>
       {:catch}
         <p class="small alarm">
           I could not fetch what shows students’ CRDTs. Reload this page when the server is back.

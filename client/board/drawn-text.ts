@@ -1,5 +1,6 @@
 import type { ComparedPart, Fold } from '#src/merge/comparison.ts';
 import type { FieldKind } from '#src/merge/intent.ts';
+import { withFewMarks } from '#src/trace/marks.ts';
 
 /**
  * What a page draws of the strings that people write. The board itself keeps them whole. README.md has VIEW-10 and
@@ -15,15 +16,8 @@ export const MAX_ITEM_LETTERS_SHOWN = 200;
 /** Of one result: items, or stretches of one author's letters. Each is several elements of the page. */
 export const MAX_PARTS_SHOWN = 1_000;
 
-/** On one letter. Burmese and Tibetan need nearly this many, and the flag of Scotland exactly as many. */
-export const MAX_MARKS_SHOWN = 6;
-
 /** A browser's time to break a word into lines grows with the square of its length: seconds for 20,000 letters. */
 export const MAX_WORD_LENGTH = 500;
-
-/** Everything that clings to the letter before it: combining marks, joiners, skin tones, and the Thai and Lao vowel am. */
-const MARK = String.raw`[\p{M}\p{Cf}\p{Emoji_Modifier}\u0e33\u0eb3]`;
-const PILE = new RegExp(`(${MARK}{${MAX_MARKS_SHOWN}})(${MARK}+)`, 'gu');
 
 /** Chinese and Japanese need no spaces, because a line can end at any of their characters. */
 const WORD = /[^ \n\p{Script=Han}]+/gu;
@@ -34,10 +28,8 @@ const LONGEST_WORD = new RegExp(`([^]{${MAX_WORD_LENGTH}})([^])`, 'gu');
  * same, so a position in an input is still that position on the board.
  */
 export function legible(text: string): string {
-  const replaceBy = (standIn: string) => (_: string, kept: string, rest: string) => kept + standIn.repeat(rest.length);
-  return text
-    .replace(PILE, replaceBy('·'))
-    .replace(WORD, (word) => (word.length > MAX_WORD_LENGTH ? word.replace(LONGEST_WORD, replaceBy(' ')) : word));
+  const withGaps = (word: string) => word.replace(LONGEST_WORD, (_, kept, next) => kept + ' '.repeat(next.length));
+  return withFewMarks(text, '·').replace(WORD, (word) => (word.length > MAX_WORD_LENGTH ? withGaps(word) : word));
 }
 
 /** At most this many UTF-16 units, without cutting a character in two. */

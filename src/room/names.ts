@@ -1,3 +1,4 @@
+import { withFewMarks } from '../trace/marks.ts';
 import { MAX_NAME_LENGTH } from '../wire/signaling-limits.ts';
 
 /**
@@ -21,14 +22,15 @@ const LOOK_ALIKES = [
   ['r', /г/g],
 ] as const;
 
-/** Removes what joins emoji or changes the direction of the text, because no name can have it. */
+/** Removes what joins emoji, changes the direction of the text or piles up on a letter, because no name can have it. */
 export function cleanName(typed: string): string {
-  return typed.replace(CONTROLS, '').trim();
+  return withFewMarks(typed.replace(CONTROLS, '')).trim();
 }
 
 /** @returns why a node can't have this name among these others, or null */
 export function problemWithName(name: string, others: Iterable<string>): 'bad-name' | 'name-taken' | null {
   if (!/[\p{L}\p{N}]/u.test(name.replace(INVISIBLE, '')) || claimsToTeach(name)) return 'bad-name';
+  if (withFewMarks(name) !== name) return 'bad-name';
   const own = comparable(name);
   for (const other of others) if (comparable(other) === own) return 'name-taken';
   return null;

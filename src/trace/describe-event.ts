@@ -1,19 +1,14 @@
 import { parseNodeId, type NodeId } from '../vocabulary.ts';
 import type { TraceEvent } from './event.ts';
+import { withFewMarks } from './marks.ts';
 
 /** A browser needs half a minute to lay out the longest text that a node can send. */
 const MAX_SHOWN = 300;
 
-/**
- * Browsers stack combining marks without end, so a short text can paint over a whole page. No script needs more than five
- * on one letter. Invisible characters between them don't end a stack.
- */
-const STACKED_MARKS = /((?:\p{M}\p{Cf}*){5})\p{M}[\p{M}\p{Cf}]*/gu;
-
 /** Makes a text that somebody else wrote fit to be shown: neither too long, nor too high. */
 export function shortened(text: string, maxLength = MAX_SHOWN): string {
   const start = text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text;
-  return start.replace(STACKED_MARKS, '$1');
+  return withFewMarks(start);
 }
 
 export const describeEvent = (event: TraceEvent, nameOf: (node: NodeId) => string): string =>

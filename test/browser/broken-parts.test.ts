@@ -159,7 +159,7 @@ describe('a class', () => {
   });
 
   const TOWER = `a${'\u0301'.repeat(58)}z`;
-  const LOW = `a${'\u0301'.repeat(5)}z`;
+  const LOW = `a${'\u0301'.repeat(6)}z`;
 
   step('PAGE-3 a rumour or a note that is a tower of marks is shown low', async () => {
     for (const [view, field, button] of [

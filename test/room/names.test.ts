@@ -11,6 +11,7 @@ test.each([
   ['fillers that become others', '\uffa0 \u115f'],
   ['an empty Braille cell', '\u2800'],
   ['an accent alone', '\u0301'],
+  ['a tower of accents', `a${'\u0301'.repeat(20)}`],
   ['emoji alone', '🦊🦊'],
   ['punctuation', '...'],
 ])('%s is no name', (_what, name) => {
@@ -55,10 +56,11 @@ test('a taken name gets the next free number, and still fits', () => {
 });
 
 test('a taken name that would be the teacher’s once it’s shortened for its number is replaced', () => {
-  const name = 'teacher'.padEnd(MAX_NAME_LENGTH - 2, '\u0301') + 'xx';
+  const name = 'teacher'.padEnd(MAX_NAME_LENGTH - 2, '\u3164') + 'xx';
   expect([freeName(name, []), freeName(name, [name, 'Student 2'])]).toEqual([name, 'Student 3']);
 });
 
-test('what joins emoji is no part of a name', () => {
+test('what joins emoji, or piles up on a letter, is no part of a name', () => {
+  expect(cleanName(`a${'\u0301'.repeat(20)}`)).toBe(`a${'\u0301'.repeat(6)}`);
   expect(cleanName(' Ada 👩\u200d💻\u202e ')).toBe('Ada 👩💻');
 });

@@ -6,7 +6,6 @@ import {
   legible,
   MAX_ITEM_LETTERS_SHOWN,
   MAX_LETTERS_SHOWN,
-  MAX_MARKS_SHOWN,
   MAX_PARTS_SHOWN,
   MAX_WORD_LENGTH,
 } from '#client/board/drawn-text.ts';
@@ -14,6 +13,7 @@ import { TextEditor } from '#client/board/own/editing.svelte.ts';
 import { openBoardOf, type BoardContext } from '#client/board/own/open-board.ts';
 import { MAX_FIELDS_PER_AUTHOR, MAX_FIELDS_SHOWN } from '#client/board/own/picture.ts';
 import { Replays } from '#client/board/replays.ts';
+import { MAX_MARKS_SHOWN } from '#src/trace/marks.ts';
 import type { ComparedPart } from '#src/merge/comparison.ts';
 import { OUR_ENGINES, type EngineFactory } from '#src/merge/engines.ts';
 import { MAX_TYPED_LENGTH, type BoardAction } from '#src/merge/intent.ts';

@@ -117,7 +117,7 @@ test('REC-8 a recording’s names, texts and lists are cut to what a page can dr
     .note(A, 100, 'x'.repeat(100_000), 'told', { text: 'x'.repeat(500_000) });
   const { opened } = await open(fileOf({ head: { names: { [A]: tower } }, events }));
   const { nodes, order } = opened!.moment().scene;
-  const low = tower.slice(0, 6);
+  const low = tower.slice(0, 7);
   expect([nodes[0]!.name, nodes[0]!.condition['unpluggedBy'], order!.title.length]).toEqual([`${low}…`, low, 300]);
   expect(opened!.traceIndex.notesOf(low)).toMatchObject([{ detail: { text: tower } }]);
   expect(JSON.stringify(opened!.traceIndex.between(0, 100)).length).toBeLessThan(50_000);

@@ -42,7 +42,7 @@ test.each([
 ])('PAGE-3 a note with a tower of %s is shown low, on the projector and on phones', (_, mark) => {
   const text = `a${mark.repeat(20)}b`;
   const { events } = new TraceBuilder().note(LIAR, 0, 'notes', 'wrote', wrote({ [LIAR]: 1 }, text));
-  const low = `a${mark.repeat(5)}b`;
+  const low = `${text.slice(0, 7)}b`;
   expect([historyOf(events as NoteEvent[], 0)[0]!.text, payloadText(text)]).toEqual([low, low]);
 });
 

@@ -1,0 +1,13 @@
+/** Browsers stack combining marks without end, so a short text can paint over a whole page, and takes long to lay out. */
+
+/** On one letter. Burmese and Tibetan need nearly this many, and the flag of Scotland exactly as many. */
+export const MAX_MARKS_SHOWN = 6;
+
+/** Everything that clings to the letter before it: combining marks, joiners, skin tones, and the Thai and Lao vowel am. */
+const MARK = String.raw`[\p{M}\p{Cf}\p{Emoji_Modifier}\u0e33\u0eb3]`;
+const PILE = new RegExp(`(${MARK}{${MAX_MARKS_SHOWN}})(${MARK}+)`, 'gu');
+
+/** @param standIn takes the place of each UTF-16 unit that is too many */
+export function withFewMarks(text: string, standIn = ''): string {
+  return text.replace(PILE, (_, kept: string, rest: string) => kept + standIn.repeat(rest.length));
+}
