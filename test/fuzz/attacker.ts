@@ -215,9 +215,12 @@ export class Raid {
     const name = anyName(this.#random.fork(`name ${Math.ceil(this.tabs.length / 2)}`));
     const role = stage === 'teacher' && key ? { role: 'observer', key } : { name };
     const arrive = async (): Promise<void> => {
-      if (stage !== 'tcp') await tab.upgrade();
-      if (stage !== 'tcp' && stage !== 'upgraded') await tab.connect();
-      if (stage !== 'student' && stage !== 'teacher') return;
+      await tab.opened;
+      if (stage === 'tcp') return;
+      await tab.upgrade();
+      if (stage === 'upgraded') return;
+      await tab.connect();
+      if (stage === 'stranger') return;
       if (!(await tab.ask('enter', tab.claim(code, role, identity)))?.ok) return;
       this.seated++;
       if (stage === 'student') this.#ids.push(identity.id);

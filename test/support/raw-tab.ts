@@ -40,6 +40,7 @@ const MAX_KEPT_BYTES = 2_000_000;
  */
 export class RawTab {
   readonly tcp: Socket;
+  readonly opened: Promise<void>;
   readonly closed: Promise<void>;
   /** Of engine.io, and of socket.io. */
   sessionId = '';
@@ -58,6 +59,7 @@ export class RawTab {
     this.tcp = connect(port, '127.0.0.1').setNoDelay();
     this.tcp.on('error', () => undefined).on('data', (bytes) => this.#read(bytes));
     this.closed = new Promise((resolve) => this.tcp.once('close', () => resolve()));
+    this.opened = Promise.race([new Promise<void>((resolve) => this.tcp.once('connect', resolve)), this.closed]);
   }
 
   head(method: string, path: string, headers: Readonly<Record<string, string>> = {}): string {
