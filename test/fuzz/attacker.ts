@@ -3,11 +3,12 @@ import type { Random } from '#src/runtime/random.ts';
 import type { RoomCode } from '#src/vocabulary.ts';
 import { newIdentity } from '../support/entering.ts';
 import { frame, OPCODE, RawTab, repeated, SOCKET_PATH, UPGRADE_HEADERS } from '../support/raw-tab.ts';
-import { anyJson, anyName, EVENTS, jsonOfEvent, type Knowledge, pick, size } from './values.ts';
+import { anyJson, anyName, EVENTS, type Flaw, FLAWS, jsonOfEvent, type Knowledge, pick, size } from './values.ts';
 
 /**
  * Hostile connections. Each behaves like a tab for a while, and then makes random moves at every layer. A raid only uses
- * a few kinds of move (swarm testing), so that those which end a connection don't hide what the others would find.
+ * a few kinds of move and one flaw of events (swarm testing), so that those which end a connection don't hide what the
+ * others would find.
  */
 
 /** What one move may send, and one raid. More only keeps the machine busy. */
@@ -110,10 +111,10 @@ const EVENT_MOVES: Readonly<Record<string, Move>> = Object.fromEntries(
   Object.entries(EVENTS).map(([name, eventOf]): [string, Move] => [
     name,
     (attacker) => {
-      const { random, maxCharacters } = attacker;
+      const { random, raid, maxCharacters } = attacker;
       // These two usually come without a request for a reply.
       const wantsReply = random.next() < (name === 'signal' || name === 'leave' ? 0.1 : 0.95);
-      return text(`42${wantsReply ? 0 : ''}${jsonOfEvent(random, eventOf(attacker), maxCharacters)}`);
+      return text(`42${wantsReply ? 0 : ''}${jsonOfEvent(random, eventOf(attacker), raid.flaw, maxCharacters)}`);
     },
   ]),
 );
@@ -134,6 +135,7 @@ export class Raid {
   readonly tabs: RawTab[] = [];
   readonly stage: Stage;
   readonly swarm: readonly string[];
+  readonly flaw: Flaw;
   room: OwnRoom;
   moves = 0;
   sentBytes = 0;
@@ -153,13 +155,14 @@ export class Raid {
     this.#ids = [newIdentity().id];
     this.stage = pick(random, STAGES);
     this.swarm = swarmFor(this.stage, random);
+    this.flaw = pick(random, FLAWS);
     // The honest class's own address, one of a few others, or any of one IPv6 network.
     const addresses = [undefined, `192.0.2.${random.below(20)}`, `2001:db8::${random.below(65_536).toString(16)}`];
     this.#address = pick(random, addresses);
   }
 
   describe(): string {
-    return `${this.tabs.length} × ${this.stage} with ${this.swarm.join(', ')}`;
+    return `${this.tabs.length} × ${this.stage} with ${this.swarm.join(', ')} (flaw of events: ${this.flaw})`;
   }
 
   async run(): Promise<void> {

@@ -113,10 +113,14 @@ function mutate(random: Random, value: unknown): unknown {
   return Object.assign(Array.isArray(value) ? [...value] : { ...value }, { [key]: mutate(random, inner) });
 }
 
-/** An event as JSON of up to about `most` characters. Now and then it's mutated, or has more arguments. */
-export function jsonOfEvent(random: Random, [name, ...args]: readonly unknown[], most: number): string {
-  const chance = random.next();
-  const event = JSON.stringify([name, ...(chance < 0.25 ? args.map((arg) => mutate(random, arg)) : args)]);
+/** What can be wrong with an event, beyond its values. */
+export const FLAWS = ['none', 'mutated', 'more arguments'] as const;
+export type Flaw = (typeof FLAWS)[number];
+
+/** An event as JSON of up to about `most` characters. Every other one has the flaw. */
+export function jsonOfEvent(random: Random, [name, ...args]: readonly unknown[], flaw: Flaw, most: number): string {
+  const has = random.next() < 0.5 ? flaw : 'none';
+  const event = JSON.stringify([name, ...(has === 'mutated' ? args.map((arg) => mutate(random, arg)) : args)]);
   const filled = event.replace(JSON.stringify(HOLE), () => anyJson(random, most));
-  return chance < 0.95 ? filled : `${filled.slice(0, -1)}${',0'.repeat(size(random, most / 2))}]`;
+  return has === 'more arguments' ? `${filled.slice(0, -1)}${',0'.repeat(size(random, most / 2))}]` : filled;
 }
