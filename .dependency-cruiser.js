@@ -5,9 +5,9 @@
 
 /** Files that nothing imports by name: a command, an address or an alias in `vite.config.ts` leads to them. */
 const STARTED = [
-  '^demo/(begin\\.ts|offline\\.js)$',
+  '^client/demo/(begin\\.ts|offline\\.js)$',
   '^client/(.*worker\\.ts$|public/)',
-  '^client/platform/simple-peer/',
+  '^client/platform/webrtc/simple-peer/',
   '^test/',
   '\\.d\\.ts$',
 ];
@@ -41,7 +41,7 @@ export default {
   options: {
     // Type imports count, too.
     tsPreCompilationDeps: true,
-    exclude: { path: '^(cli|client|demo)/dist[./]|^client/write/(raft|crdt)-folder/' },
+    exclude: { path: '^(cli|client)/dist[./]|^client/pages/write/(raft|crdt)/download/' },
     doNotFollow: { path: 'node_modules' },
     enhancedResolveOptions: {
       exportsFields: ['exports'],

@@ -1,4 +1,4 @@
-# signaling/HOSTING.md says how to run this image, and compose.yaml adds https and a relay.
+# docs/hosting.md says how to run this image, and compose.yaml adds https and a relay.
 
 FROM node:24-alpine AS build
 WORKDIR /app

@@ -1,4 +1,4 @@
-# Netsplit for a school: the server, https by Caddy, and a relay by coturn. signaling/HOSTING.md explains it.
+# Netsplit for a school: the server, https by Caddy, and a relay by coturn. docs/hosting.md explains it.
 # Put DOMAIN and TURN_SECRET into a file .env next to this one, then run: docker compose up --detach --build
 
 name: netsplit

@@ -44,7 +44,7 @@ const UNGUARDED_THEN = {
 
 export default defineConfig(
   // The last one is what students begin with.
-  globalIgnores(['**/dist/', '**/dist.*/', 'data/', 'client/write/*-folder/']),
+  globalIgnores(['**/dist/', '**/dist.*/', 'data/', 'client/pages/write/*/download/']),
   {
     files: ['**/*.{ts,js,svelte}'],
     extends: [ts.configs.base, svelte.configs['flat/recommended']],
@@ -53,7 +53,7 @@ export default defineConfig(
     languageOptions: {
       parserOptions: {
         // A service worker has other types than a page.
-        projectService: { allowDefaultProject: ['demo/offline.js'] },
+        projectService: { allowDefaultProject: ['client/demo/offline.js'] },
         tsconfigRootDir: import.meta.dirname,
         extraFileExtensions: ['.svelte'],
       },
@@ -139,7 +139,7 @@ export default defineConfig(
   },
   {
     // They talk to the person who started them.
-    files: ['cli/**/*.{ts,js}', 'demo/vite.config.ts', 'test/**/*.{ts,js}'],
+    files: ['cli/**/*.{ts,js}', 'vite.demo.config.ts', 'test/**/*.{ts,js}'],
     rules: { 'no-console': 'off' },
   },
 );

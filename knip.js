@@ -5,16 +5,16 @@ export default {
   entry: [
     // Built by their names: what the grader starts, and what students download.
     'cli/grader/{grading,try}.ts',
-    'client/write/{raft,crdt}-folder/*',
+    'client/pages/write/*/download/*',
     // Loaded by the names of their labs, and as text for the sandbox.
     'src/labs/*/starters.ts',
     'client/sandbox/worker.ts',
     'cli/grader/guest/{raft,crdt,lab}.ts',
     // The build gives them to simple-peer.
-    'client/platform/simple-peer/*.ts',
+    'client/platform/webrtc/simple-peer/*.ts',
     // Written into each page of the demo.
-    'demo/begin.ts',
-    'demo/offline.js',
+    'client/demo/begin.ts',
+    'client/demo/offline.js',
     'test/bench/*.bench.ts',
     // Loaded before any test if an environment variable names a mutant.
     'test/mutants/setup.ts',
@@ -23,8 +23,8 @@ export default {
     // Started by hand, to take pictures of every page.
     'test/browser/gallery/shoot.ts',
   ],
-  project: ['{cli,client,demo,signaling,src,test}/**/*.{ts,js,svelte}'],
-  vite: { config: ['vite.config.ts', '{cli,demo,test/**}/vite.config.ts'] },
+  project: ['{cli,client,signaling,src,test}/**/*.{ts,js,svelte}'],
+  vite: { config: ['vite.config.ts', 'vite.demo.config.ts', '{cli,test/**}/vite.config.ts'] },
   // knip only sees the quick projects, and would take the slow ones' files for unused.
   vitest: { config: ['vitest.config.ts'], entry: ['test/**/*.test.ts'] },
   // Part of the system, where it has them: for network namespaces, Redis, the relay, its process, and pipes.

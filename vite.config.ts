@@ -1,72 +1,80 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
-import { join, resolve } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
-import { defineConfig, type Plugin, type Rolldown } from 'vite';
+import { defineConfig, normalizePath, type Plugin, type Rolldown } from 'vite';
 import { bundleTry } from './cli/grader/bundle.ts';
 import { BROWSERS, sandboxed } from './client/sandbox/bundled.ts';
 import { zipOf } from './cli/grader/zip.ts';
 import { PAGES, stamp } from './cli/setup/build.js';
 
-/** Builds the pages into `client/dist`. `cli/vite.config.ts` builds the command, and `demo/vite.config.ts` the demo. */
+/** Builds the pages into `client/dist`. `cli/vite.config.ts` builds the command, and `vite.demo.config.ts` the demo. */
 
 const CLIENT = join(import.meta.dirname, 'client');
 
 /** First the node, then what is drawn once its links are open. */
-const NODE = 'client/student/main.ts';
-const PAGE = 'client/student/page.ts';
+const NODE = 'client/pages/student/main.ts';
+const PAGE = 'client/pages/student/page.ts';
 /** For other software that uses the mesh. The shared board needs some of it, too. */
 const APPS = 'client/apps/apps.ts';
 /** Needed most when something is wrong. */
-const HELP = 'client/views/Help.svelte';
+const HELP = 'client/views/page/Help.svelte';
 const CONSOLE_HELP = 'client/session/student/console-help.ts';
 /** A tab can run the shared board without showing it. */
 const BOARD = 'client/session/student/board-parts.ts';
-const BOARD_VIEW = 'client/board/own/OwnBoard.svelte';
-const CLASS_BOARD = 'client/board/ClassBoard.svelte';
+const BOARD_VIEW = 'client/pages/student/board/OwnBoard.svelte';
+const CLASS_BOARD = 'client/views/board/ClassBoard.svelte';
 const TELEMETRY = 'client/session/student/telemetry.ts';
-const TEACHER_CHANGES = 'client/student/TeacherChanges.svelte';
-const OWN_LINKS = 'client/student/links/OwnLinks.svelte';
+const TEACHER_CHANGES = 'client/pages/student/node/TeacherChanges.svelte';
+const OWN_LINKS = 'client/pages/student/links/OwnLinks.svelte';
 const ELECTIONS = 'src/services/consensus.ts';
 const SEALS = 'src/room/seals.ts';
-const ELECTED = 'client/student/elected.ts';
+const ELECTED = 'client/pages/student/node/elected.ts';
 /** As one file, it takes fewer requests while a class waits for a question. */
 const LESSON = 'client/session/student/tab-lesson.ts';
-const OWN_LESSON = 'client/lesson/OwnLesson.svelte';
+const OWN_LESSON = 'client/pages/student/lab/OwnLesson.svelte';
 const OWN_PLAYER = 'client/sandbox/own-player.ts';
 /** Names every file of every lab, for pages that show code. */
 const SOURCES = 'client/sandbox/sources.ts';
 
 /** Only for those who plan, lead or learn alone. Every phone loads `sight` for its first lab, so these stay out of it. */
-const FOR_FEW =
-  /\/(node_modules\/yaml|src\/(plans\/(?!own-question)|projects|checkers)|client\/(plan|learn)\/|demo\/[\w-]+\.ts$)/;
+const FOR_FEW = new RegExp(
+  [
+    'node_modules/yaml',
+    'src/(plans/(?!own-question)|projects|checkers)',
+    'client/(pages/plan|pages/learn|views/plan-editor|demo)/',
+    'client/platform/rooms-in-page',
+    'signaling/in-page/',
+  ].join('|'),
+);
 
 const HASHED_SCRIPT = 'assets/[name]-[hash:8].js';
 
 /** Pages show the progress of large downloads, and the server only gives their compressed size. */
 const sizeOf = (file: string) => statSync(createRequire(import.meta.url).resolve(file)).size;
 
-const DOCUMENTS = [
-  'index.html',
-  'student.html',
-  'teacher.html',
-  'replay.html',
-  'write.html',
-  'merge.html',
-  'plan.html',
-  'learn.html',
-  'puzzles.html',
-];
+/** Each built document, and the folder in `client/pages/` whose `index.html` it's made from. */
+const DOCUMENTS = new Map([
+  ['index.html', 'lobby'],
+  ['student.html', 'student'],
+  ['teacher.html', 'teacher'],
+  ['replay.html', 'replay'],
+  ['write.html', 'write'],
+  ['merge.html', 'playground'],
+  ['plan.html', 'plan'],
+  ['learn.html', 'learn'],
+  ['puzzles.html', 'puzzles'],
+]);
 
 /** simple-peer brings Node's streams and buffers along, which every phone would load. It gets small files of ours. */
 export const SIMPLE_PEER_ALIASES = {
-  buffer: join(CLIENT, 'platform/simple-peer/buffer.ts'),
-  debug: join(CLIENT, 'platform/simple-peer/debug.ts'),
-  randombytes: join(CLIENT, 'platform/simple-peer/randombytes.ts'),
-  'readable-stream': join(CLIENT, 'platform/simple-peer/readable-stream.ts'),
+  buffer: join(CLIENT, 'platform/webrtc/simple-peer/buffer.ts'),
+  debug: join(CLIENT, 'platform/webrtc/simple-peer/debug.ts'),
+  randombytes: join(CLIENT, 'platform/webrtc/simple-peer/randombytes.ts'),
+  'readable-stream': join(CLIENT, 'platform/webrtc/simple-peer/readable-stream.ts'),
 };
 
 export default defineConfig({
@@ -82,6 +90,7 @@ export default defineConfig({
     svelte({ configFile: false, compilerOptions: { runes: true } }),
     websocketOnly(),
     sandboxed(),
+    documentsAtTheTop(),
     sharedHead(),
     namesWhatFollows(),
     projectFolders(),
@@ -105,7 +114,7 @@ export default defineConfig({
       // Compressing takes most of a build's time, and that's as it should be.
       checks: { pluginTimings: false },
       // Separate entry points, so that a student's tab never loads the teacher's code.
-      input: DOCUMENTS.map((page) => join(CLIENT, page)),
+      input: [...DOCUMENTS.keys()].map((document) => join(CLIENT, document)),
       // Shared code comes in a few files, not a dozen, because each request delays a tab's start.
       output: {
         // Short hashes: they can't be compressed, and a tab's files name each other dozens of times.
@@ -170,7 +179,10 @@ function websocketOnly(): Plugin {
 
 /** What students download to build a project in their own editor. The same `try.mjs` serves both projects. */
 function projectFolders(): Plugin {
-  const folders = Object.entries({ 'build-raft': 'write/raft-folder', 'build-crdt': 'write/crdt-folder' });
+  const folders = Object.entries({
+    'build-raft': 'pages/write/raft/download',
+    'build-crdt': 'pages/write/crdt/download',
+  });
   const pack = (project: string, folder: string, program: string) => {
     const names = readdirSync(join(CLIENT, folder)).sort();
     const texts = names.map((name) => [`${project}/${name}`, readFileSync(join(CLIENT, folder, name), 'utf8')]);
@@ -192,8 +204,36 @@ function projectFolders(): Plugin {
   };
 }
 
+/**
+ * Vite puts a document where its source is. Ours all belong at the top of the site, where the demo's relative links
+ * expect them.
+ */
+function documentsAtTheTop(): Plugin {
+  const sourceOf = (document: string) => DOCUMENTS.has(document) && `pages/${DOCUMENTS.get(document)}/index.html`;
+  const html = { id: /\.html$/ };
+  return {
+    name: 'documents-at-the-top',
+    enforce: 'pre',
+    resolveId: { filter: html, handler: (id) => (sourceOf(relative(CLIENT, id)) ? normalizePath(id) : null) },
+    load: {
+      filter: html,
+      handler(id) {
+        const source = sourceOf(relative(CLIENT, id));
+        return source ? readFile(join(CLIENT, source), 'utf8') : null;
+      },
+    },
+    configureServer({ middlewares }) {
+      middlewares.use((request, _response, next) => {
+        const source = sourceOf(new URL(request.url ?? '', 'http://localhost').pathname.slice(1));
+        if (source) request.url = `/${source}`;
+        next();
+      });
+    },
+  };
+}
+
 function sharedHead(): Plugin {
-  const head = readFileSync(join(CLIENT, 'head.html'), 'utf8');
+  const head = readFileSync(join(CLIENT, 'pages/head.html'), 'utf8');
   return {
     name: 'shared-head',
     transformIndexHtml: {
@@ -210,7 +250,7 @@ const FOLLOWS = {
 
 /**
  * Lists in the student's document which files its page needs, now and later. The tab loads them once its node has
- * joined (`client/student/main.ts`), so everything still works if the server dies.
+ * joined (`client/pages/student/main.ts`), so everything still works if the server dies.
  */
 function namesWhatFollows(): Plugin {
   let base = '/';

@@ -2,12 +2,12 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { inspect, parseArgs } from 'node:util';
 import { campaign, SIMULATIONS, WITH_AUTOMERGE, type Failure, type Simulation } from '#src/scenarios/campaign.ts';
-import { LABS, labNamed } from '#src/labs/contents.ts';
-import { PUZZLES } from '#src/labs/puzzles.ts';
-import { proveLab, showLab } from '#src/simulator/lab-proof.ts';
-import { tryPuzzle } from '#src/simulator/puzzle.ts';
-import { fewestMoves } from '#src/simulator/fewest-moves.ts';
-import { recordingOf } from '#src/simulator/recording.ts';
+import { LABS, labNamed } from '#src/course/contents.ts';
+import { PUZZLES } from '#src/course/puzzles.ts';
+import { proveLab, showLab } from '#src/simulator/rounds/lab-proof.ts';
+import { tryPuzzle } from '#src/simulator/what-if/puzzle.ts';
+import { fewestMoves } from '#src/simulator/what-if/fewest-moves.ts';
+import { recordingOf } from '#src/simulator/rounds/recording.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import { commandLine, UsageError, wholeNumber } from './usage.ts';
 

@@ -4,8 +4,8 @@ import manifest from '../package.json' with { type: 'json' };
 import { parseCommand, parseIceServers, USAGE } from './start-options.ts';
 import { reportToSupervisor } from './supervise.ts';
 import { ListenError, type SignalingServer, startServer } from '#signaling/server.ts';
-import { StoreError } from '#signaling/store.ts';
-import { DEFAULT_STUN_PORT } from '#signaling/stun-server.ts';
+import { StoreError } from '#signaling/stores/store.ts';
+import { DEFAULT_STUN_PORT } from '#signaling/stun/stun-server.ts';
 import type { PageHandler } from '#signaling/web.ts';
 
 /** Starts the server in this process, which it keeps alive until a signal or the supervisor ends it. */

@@ -68,7 +68,7 @@ interface Site extends Addresses {
     ((options: RoomOptions) => Promise<LobbyOutcome<{ readonly code: RoomCode; readonly key: string }>>) | null;
 }
 
-/** The site's addresses. The demo replaces them before anything else runs (`demo/begin.ts`). */
+/** The site's addresses. The demo replaces them before anything else runs (`client/demo/begin.ts`). */
 export const site: Site = {
   isShared: true,
   home: '/',

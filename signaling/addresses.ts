@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { isIP } from 'node:net';
 import type { NetworkInterfaceInfo } from 'node:os';
-import { ipv6Bytes } from './stun-message.ts';
+import { ipv6Bytes } from './stun/stun-message.ts';
 
 /** Bridges, tunnels and the like. No student's tab is on them. */
 const OWN_NETWORK = /^(docker|br-|veth|virbr|vmnet|vboxnet|vethernet|utun|tun|tap|wg|zt|tailscale)/i;

@@ -5,9 +5,9 @@ import { type AddressInfo, isIP } from 'node:net';
 import { hostname, networkInterfaces } from 'node:os';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import { lanAddresses, publicOrigins } from './addresses.ts';
-import { Connections } from './connections.ts';
-import { type ServerContext, refusal, connectedTabs } from './server-context.ts';
-import { type DiskOptions, openDiskStore } from './disk-store.ts';
+import { Connections } from './transport/connections.ts';
+import { type ServerContext, refusal, connectedTabs } from './handlers/server-context.ts';
+import { type DiskOptions, openDiskStore } from './stores/disk-store.ts';
 import {
   DEFAULT_LIMITS,
   ERROR_REPORT_RATE,
@@ -21,16 +21,16 @@ import { type Census, makeMetrics } from './metrics.ts';
 import { type SiteIceServer, siteServersFor } from './relay/credentials.ts';
 import { Relay } from './relay/relay.ts';
 import { serveTurn } from './relay/tcp.ts';
-import { Rooms } from './rooms.ts';
+import { Rooms } from './rooms/rooms.ts';
 import { SharedRate, Shares } from './shares.ts';
-import { addressOf, makeSocketServer, serveTabs, tabsOf } from './socket-io.ts';
-import { sweep } from './sockets.ts';
-import type { Store } from './store.ts';
-import { DEFAULT_STUN_PORT, startStun } from './stun-server.ts';
+import { addressOf, makeSocketServer, serveTabs, tabsOf } from './transport/socket-io.ts';
+import { sweep } from './handlers/sockets.ts';
+import type { Store } from './stores/store.ts';
+import { DEFAULT_STUN_PORT, startStun } from './stun/stun-server.ts';
 import { Tally } from './tally.ts';
-import { Turns } from './turns.ts';
+import { Turns } from './transport/turns.ts';
 import { nativeEd25519 } from './native-ed25519.ts';
-import { notifyTabs } from './notify.ts';
+import { notifyTabs } from './handlers/notify.ts';
 import { builtPages, makeWebHandler, type PageHandler } from './web.ts';
 
 export interface ServerOptions {
@@ -289,7 +289,7 @@ type StoreUse = Omit<DiskOptions, 'directory'>;
 
 async function openStore({ redis, data }: ServerOptions, use: StoreUse): Promise<Store> {
   if (redis === undefined) return openDiskStore({ ...use, directory: data });
-  const { openRedisStore } = await import('./redis-store.ts');
+  const { openRedisStore } = await import('./stores/redis-store.ts');
   return openRedisStore({ ...use, url: redis });
 }
 

@@ -6,11 +6,11 @@ import { lookup } from 'mrmime';
 import { type Milliseconds, parseRoomCode, type RoomCode } from '#src/vocabulary.ts';
 import { type RefusalCode, REFUSALS } from '#src/wire/refusals.ts';
 import { isAllowedHost, sameOrigin } from './addresses.ts';
-import type { Connections } from './connections.ts';
+import type { Connections } from './transport/connections.ts';
 import { AddressBuckets, type Limits } from './limits.ts';
 import type { Census, Metrics, RouteName } from './metrics.ts';
 import type { Tally } from './tally.ts';
-import type { Rooms } from './rooms.ts';
+import type { Rooms } from './rooms/rooms.ts';
 
 export interface WebOptions {
   readonly rooms: Rooms;

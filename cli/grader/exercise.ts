@@ -1,5 +1,5 @@
-import { labNamed } from '#src/labs/contents.ts';
-import { Search } from '#src/simulator/search.ts';
+import { labNamed } from '#src/course/contents.ts';
+import { Search } from '#src/simulator/search/search.ts';
 import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
 import { type GradingListener, stoppedAt } from './result.ts';
 import { openLab } from './student-lab.ts';

@@ -1,7 +1,7 @@
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { sep } from 'node:path';
 import * as v from 'valibot';
-import { LABS } from '#src/labs/contents.ts';
+import { LABS } from '#src/course/contents.ts';
 import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
 import { plainText } from './plain-text.ts';
 import { projectOf } from './project-of.ts';

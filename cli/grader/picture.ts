@@ -1,7 +1,7 @@
 import { render } from 'svelte/server';
 import type { StoryView } from '#src/room/story.ts';
-import StoryPicture from '#client/lesson/StoryPicture.svelte';
-import CrdtStory from '#client/write/CrdtStory.svelte';
+import StoryPicture from '#client/views/story/StoryPicture.svelte';
+import CrdtStory from '#client/pages/write/crdt/CrdtStory.svelte';
 import base from '#client/ui/base.css?inline';
 import tokens from '#client/ui/tokens.css?inline';
 import { plainText } from './plain-text.ts';

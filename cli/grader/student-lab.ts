@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import type { AnyLab, AnyLabTypes, LabHost, Player, Schemas } from '#src/labs/lab.ts';
-import { ALGORITHMS, DELAYS, FAILURES } from '#src/labs/pick-your-model/assumptions.ts';
-import { reportSchemaOf } from '#src/labs/report.ts';
-import type { AllServices } from '#src/labs/services.ts';
+import type { AnyLab, AnyLabTypes, LabHost, Player, Schemas } from '#src/lab-kit/lab.ts';
+import { ALGORITHMS, DELAYS, FAILURES } from '#src/lab-kit/system-models.ts';
+import { reportSchemaOf } from '#src/lab-kit/report.ts';
+import type { AllServices } from '#src/lab-kit/services.ts';
 import type { Cancel } from '#src/runtime/host.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { checkReport } from '#client/sandbox/check-calls.ts';

@@ -1,11 +1,11 @@
-import { LABS } from '#src/labs/contents.ts';
+import { LABS } from '#src/course/contents.ts';
 import { STEPS } from '#src/projects/build-raft/steps.ts';
 import model from '#src/services/raft/raft.ts?raw';
 import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import type { ExerciseOrder } from './exercise.ts';
-import beginning from '#client/write/raft-folder/raft.ts?raw';
-import crdtStarter from '#client/write/crdt-folder/crdt.ts?raw';
+import beginning from '#client/pages/write/raft/download/raft.ts?raw';
+import crdtStarter from '#client/pages/write/crdt/download/crdt.ts?raw';
 import type { CrdtOrder } from './grade-crdt.ts';
 import { RAFT } from './project-of.ts';
 import { type Submission, uniqueNames } from './handed-in.ts';

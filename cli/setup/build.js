@@ -22,7 +22,7 @@ export const PAGES = {
   config: 'vite.config.ts',
   folder: 'client',
   // Students download a part of the grader, and a learner's page runs the server's rooms as the demo does.
-  ingredients: ['client', 'src', 'cli/grader', 'demo', 'signaling', 'vite.config.ts', 'package-lock.json'],
+  ingredients: ['client', 'src', 'cli/grader', 'signaling', 'vite.config.ts', 'package-lock.json'],
 };
 
 /** @type {Build} */

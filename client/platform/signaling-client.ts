@@ -18,7 +18,7 @@ import type {
   Settings,
   Signal,
 } from '#src/wire/signaling-messages.ts';
-import type { SignalSender } from './mesh.ts';
+import type { SignalSender } from './webrtc/mesh.ts';
 
 /** On a LAN, an answer takes a few milliseconds. */
 const ANSWER_TIMEOUT_MS: Milliseconds = 5_000;

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { AnyLab, AnyLabTypes, LabProtocol } from '#src/labs/lab.ts';
-import { reportSchemaOf } from '#src/labs/report.ts';
+import type { AnyLab, AnyLabTypes, LabProtocol } from '#src/lab-kit/lab.ts';
+import { reportSchemaOf } from '#src/lab-kit/report.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 
 /** The network silently drops invalid messages. This throws, so that a protocol's author notices. */

@@ -1,4 +1,4 @@
-import type { AnyLab } from '#src/labs/lab.ts';
+import type { AnyLab } from '#src/lab-kit/lab.ts';
 import { type StudentHost, studentHost } from '#src/projects/build-raft/ask-until.ts';
 import type { Player, Raft } from '#src/services/raft/contract.ts';
 import { countTurn, EndlessLoop, restartTurns, insertTurnCounters } from './guard.ts';

@@ -1,19 +1,18 @@
 import * as valibot from 'valibot';
-import type { AnyLab, AnyLabTypes, LabProtocol } from '#src/labs/lab.ts';
+import type { AnyLab, AnyLabTypes, LabProtocol } from '#src/lab-kit/lab.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { checkMessage, checkReport } from './check-calls.ts';
 
 /** Files outside its own folder that a lab may import. */
 const SHARED = import.meta.glob<object>(
   [
-    '../../src/labs/{board-lab,board-round,holdings,lab,label,property,story}.ts',
+    '../../src/lab-kit/{board-lab,board-round,holdings,lab,label,property,story,system-models}.ts',
     '../../src/room/diagram.ts',
     '../../src/vocabulary.ts',
     '../../src/clocks/{clock-sync,lamport-clock,vector-clock}.ts',
     '../../src/network/distribution.ts',
     '../../src/runtime/shuffled.ts',
     '../../src/wire/{frame,signaling-messages}.ts',
-    '../../src/labs/pick-your-model/assumptions.ts',
     '../../src/merge/{effect,engine,engines,intent,ledger,lww,sentence,siblings,whole,words}.ts',
     '../../src/merge/{aligned-replay,paragraphs,replay,crdt/crdt-engine}.ts',
     '../../src/services/board/*.ts',
@@ -50,6 +49,8 @@ export function linkLab(name: string, moduleOf: (file: string) => Module | undef
 
 /** Code that students have saved, or have handed in, may still import from these former places. */
 const MOVED = [
+  ['src/labs/', 'src/lab-kit/'],
+  ['src/labs/pick-your-model/assumptions.ts', 'src/lab-kit/system-models.ts'],
   ['src/labs/the-shared-board/board/', 'src/merge/'],
   ['src/labs/the-shared-board/board/', 'src/services/board/'],
   ['src/clocks/logical-clocks.ts', 'src/clocks/lamport-clock.ts'],

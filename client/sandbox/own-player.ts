@@ -1,6 +1,6 @@
-import type { AnyLab, AnyLabTypes, LabHost, Player } from '#src/labs/lab.ts';
-import type { AllServices } from '#src/labs/services.ts';
-import { delegate } from '#src/labs/signatures.ts';
+import type { AnyLab, AnyLabTypes, LabHost, Player } from '#src/lab-kit/lab.ts';
+import type { AllServices } from '#src/lab-kit/services.ts';
+import { delegate } from '#src/lab-kit/signatures.ts';
 import type { Signer } from '#src/runtime/environment.ts';
 import { SECRET_KEY_BYTES } from '#src/runtime/key-pair.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';

@@ -1,4 +1,4 @@
-import type { Delegation } from '#src/labs/signatures.ts';
+import type { Delegation } from '#src/lab-kit/signatures.ts';
 import type { Host as RaftHost } from '#src/services/raft/contract.ts';
 import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { ProtocolCode } from './protocol-code.ts';

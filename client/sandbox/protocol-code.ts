@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import { storySchema } from '#src/room/story.ts';
 import type { Finding } from '#src/projects/build-raft/search.ts';
-import type { Counterexample, MeasureVerdict, PropertyVerdict } from '#src/simulator/search.ts';
-import type { MessageAction } from '#src/labs/action.ts';
-import type { SimulatedRound } from '#src/simulator/what-if.ts';
+import type { Counterexample, MeasureVerdict, PropertyVerdict } from '#src/simulator/search/search.ts';
+import type { MessageAction } from '#src/lab-kit/action.ts';
+import type { SimulatedRound } from '#src/simulator/what-if/what-if.ts';
 
 /**
  * The orders that a page gives the sandbox, and the reports that come back. Students' code could send anything instead

@@ -1,6 +1,6 @@
-import type { AnyLabTypes, LabHost } from '#src/labs/lab.ts';
-import type { AllServices } from '#src/labs/services.ts';
-import { hasSignedInRound, signAsDelegate } from '#src/labs/signatures.ts';
+import type { AnyLabTypes, LabHost } from '#src/lab-kit/lab.ts';
+import type { AllServices } from '#src/lab-kit/services.ts';
+import { hasSignedInRound, signAsDelegate } from '#src/lab-kit/signatures.ts';
 import { TicketVerifier } from '#src/room/tickets.ts';
 import { type Signer, signedText } from '#src/runtime/environment.ts';
 import type { NodeId } from '#src/vocabulary.ts';

@@ -1,7 +1,7 @@
-import { type AnyLab, startingSettings } from '#src/labs/lab.ts';
-import { Search } from '#src/simulator/search.ts';
-import { triedText } from '#src/simulator/aimed-runs.ts';
-import { type SimulatedRound, type WhatIf, whatIf } from '#src/simulator/what-if.ts';
+import { type AnyLab, startingSettings } from '#src/lab-kit/lab.ts';
+import { Search } from '#src/simulator/search/search.ts';
+import { triedText } from '#src/simulator/search/aimed-runs.ts';
+import { type SimulatedRound, type WhatIf, whatIf } from '#src/simulator/what-if/what-if.ts';
 import { play as playRun } from '#src/projects/build-raft/play.ts';
 import { trySteps } from '#src/projects/build-raft/search.ts';
 import { STEPS } from '#src/projects/build-raft/steps.ts';

@@ -1,4 +1,4 @@
-import type { ClassRound } from '#src/simulator/round-to-change.ts';
+import type { ClassRound } from '#src/simulator/what-if/round-to-change.ts';
 import type { TeacherLessonView } from './snapshots.ts';
 
 /**

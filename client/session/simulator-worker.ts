@@ -1,17 +1,17 @@
-import type { Assumptions, Ending } from '#src/labs/pick-your-model/assumptions.ts';
-import { labNamed } from '#src/labs/contents.ts';
-import { PUZZLES } from '#src/labs/puzzles.ts';
+import type { Assumptions, Ending } from '#src/lab-kit/system-models.ts';
+import { labNamed } from '#src/course/contents.ts';
+import { PUZZLES } from '#src/course/puzzles.ts';
 import type { Lesson } from '#src/room/lesson.ts';
 import type { StoryView } from '#src/room/story.ts';
-import type { Outcomes } from '#src/simulator/lab-proof.ts';
+import type { Outcomes } from '#src/simulator/rounds/lab-proof.ts';
 import { runOf } from '#src/simulator/models/run.ts';
-import type { PlayedPuzzle } from '#src/simulator/puzzle.ts';
-import type { RecordedRound } from '#src/simulator/recorded-round.ts';
-import type { ClassRound, RoundToChange } from '#src/simulator/round-to-change.ts';
-import type { MessageAction } from '#src/labs/action.ts';
-import type { SimulatedRound, WhatIf } from '#src/simulator/what-if.ts';
+import type { PlayedPuzzle } from '#src/simulator/what-if/puzzle.ts';
+import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
+import type { ClassRound, RoundToChange } from '#src/simulator/what-if/round-to-change.ts';
+import type { MessageAction } from '#src/lab-kit/action.ts';
+import type { SimulatedRound, WhatIf } from '#src/simulator/what-if/what-if.ts';
 import { storyOfRun } from '#src/simulator/models/story.ts';
-import { recordingOf } from '#src/simulator/recording.ts';
+import { recordingOf } from '#src/simulator/rounds/recording.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 
@@ -19,7 +19,7 @@ export type Request =
   RunRequest | OutcomesRequest | RoundRequest | RepeatRequest | WhatIfRequest | ResultRequest | PuzzleRequest;
 export type Task = { readonly id: number } & Request;
 
-/** A run of `pick-your-model`. */
+/** One run of an algorithm under a system model. */
 interface RunRequest {
   readonly assumed: Assumptions;
   readonly run: number;
@@ -71,29 +71,32 @@ async function playPuzzle({ puzzle: name, changes }: PuzzleRequest): Promise<Pla
   const [lab, puzzle, simulator] = await Promise.all([
     labNamed(listed.lab),
     listed.load(),
-    import('#src/simulator/puzzle.ts'),
+    import('#src/simulator/what-if/puzzle.ts'),
   ]);
   return lab && simulator.playPuzzle(puzzle.default, lab, changes);
 }
 
 async function canRepeat({ lab: name, recorded }: RepeatRequest): Promise<boolean> {
-  const [lab, { repetitionOf }] = await Promise.all([labNamed(name), import('#src/simulator/what-if.ts')]);
+  const [lab, { repetitionOf }] = await Promise.all([labNamed(name), import('#src/simulator/what-if/what-if.ts')]);
   return lab !== null && repetitionOf(lab, recorded) !== null;
 }
 
 async function findRound({ lab: name, played }: RoundRequest): Promise<RoundToChange | null> {
-  const [lab, { roundToChange }] = await Promise.all([labNamed(name), import('#src/simulator/round-to-change.ts')]);
+  const [lab, { roundToChange }] = await Promise.all([
+    labNamed(name),
+    import('#src/simulator/what-if/round-to-change.ts'),
+  ]);
   return lab && roundToChange(lab, played);
 }
 
 async function playAgain({ lab: name, round, changes, before }: WhatIfRequest): Promise<WhatIf | null> {
-  const [lab, { whatIf }] = await Promise.all([labNamed(name), import('#src/simulator/what-if.ts')]);
+  const [lab, { whatIf }] = await Promise.all([labNamed(name), import('#src/simulator/what-if/what-if.ts')]);
   const compared = before === null && changes.length === 0 ? undefined : { ...round, changes: before ?? [] };
   return lab && whatIf(lab, { ...round, changes }, compared);
 }
 
 async function playForResult({ lab: name, resultOf: round }: ResultRequest): Promise<Pick<WhatIf, 'result'> | null> {
-  const [lab, simulator] = await Promise.all([labNamed(name), import('#src/simulator/what-if.ts')]);
+  const [lab, simulator] = await Promise.all([labNamed(name), import('#src/simulator/what-if/what-if.ts')]);
   return lab && { result: simulator.resultOf(lab, round) };
 }
 
@@ -102,7 +105,7 @@ const MAX_ROUNDS = 100;
 const MAX_PLAYING_MS: Milliseconds = 8_000;
 
 async function outcomesOf({ lab: name, settings, nodes }: OutcomesRequest): Promise<Outcomes | null> {
-  const [lab, { usualOutcomes }] = await Promise.all([labNamed(name), import('#src/simulator/lab-proof.ts')]);
+  const [lab, { usualOutcomes }] = await Promise.all([labNamed(name), import('#src/simulator/rounds/lab-proof.ts')]);
   const end = performance.now() + MAX_PLAYING_MS;
   return lab && usualOutcomes(lab, settings, nodes, MAX_ROUNDS, () => performance.now() > end);
 }

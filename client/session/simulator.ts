@@ -1,13 +1,13 @@
-import type { Assumptions, Ending } from '#src/labs/pick-your-model/assumptions.ts';
+import type { Assumptions, Ending } from '#src/lab-kit/system-models.ts';
 import type { StoryView } from '#src/room/story.ts';
-import type { Outcomes } from '#src/simulator/lab-proof.ts';
+import type { Outcomes } from '#src/simulator/rounds/lab-proof.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import { trueTime } from '../platform/true-time.ts';
-import type { PlayedPuzzle } from '#src/simulator/puzzle.ts';
-import type { RecordedRound } from '#src/simulator/recorded-round.ts';
-import type { MessageAction } from '#src/labs/action.ts';
-import type { ClassRound, RoundToChange } from '#src/simulator/round-to-change.ts';
-import type { SimulatedRound, WhatIf } from '#src/simulator/what-if.ts';
+import type { PlayedPuzzle } from '#src/simulator/what-if/puzzle.ts';
+import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
+import type { MessageAction } from '#src/lab-kit/action.ts';
+import type { ClassRound, RoundToChange } from '#src/simulator/what-if/round-to-change.ts';
+import type { SimulatedRound, WhatIf } from '#src/simulator/what-if/what-if.ts';
 import type { OutcomesRequest, Request, Task } from './simulator-worker.ts';
 
 /** The page's simulator, in a worker. Simulated students share it. */

@@ -1,6 +1,6 @@
-import { labNamed } from '#src/labs/contents.ts';
-import { propertiesOf } from '#src/labs/property.ts';
-import type { AnyLab } from '#src/labs/lab.ts';
+import { labNamed } from '#src/course/contents.ts';
+import { propertiesOf } from '#src/lab-kit/property.ts';
+import type { AnyLab } from '#src/lab-kit/lab.ts';
 import { ownQuestion } from '#src/plans/own-question.ts';
 
 export async function fetchLab(name: string): Promise<AnyLab | null> {

@@ -21,7 +21,7 @@ import {
   successResponse,
   uint32,
   unknownAttributesError,
-} from '../stun-message.ts';
+} from '../stun/stun-message.ts';
 import { Credentials, REALM, type User } from './credentials.ts';
 import { Quotas, type QuotaShare, type Scope } from './quotas.ts';
 import { isRelayed, nameOf, RoomNetwork } from './room-network.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '#src/vocabulary.ts';
-import type { Endpoint } from '../stun-message.ts';
+import type { Endpoint } from '../stun/stun-message.ts';
 
 /** Reserved for documentation (RFC 5737). No socket is ever opened for such an address. */
 const NETWORK = '203.0.113.';

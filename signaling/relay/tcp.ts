@@ -1,6 +1,6 @@
-import type { Connection, Connections } from '../connections.ts';
+import type { Connection, Connections } from '../transport/connections.ts';
 import { type Limits, MAX_PACKETS_WITHOUT_ALLOCATION, MAX_RELAY_BACKLOG_BYTES, MAX_RELAYED_BYTES } from '../limits.ts';
-import { HEADER_BYTES, padded } from '../stun-message.ts';
+import { HEADER_BYTES, padded } from '../stun/stun-message.ts';
 import { CHANNEL_HEADER_BYTES, type Client, isChannelData, type Relay } from './relay.ts';
 
 /** Serves TURN over TCP at the port of the pages, so that the relay can be reached wherever they load. */

@@ -1,5 +1,5 @@
-import { CHAPTERS } from '../labs/contents.ts';
-import { PUZZLES } from '../labs/puzzles.ts';
+import { CHAPTERS } from '../course/contents.ts';
+import { PUZZLES } from '../course/puzzles.ts';
 import type { Watch } from '../room/choices.ts';
 import type { Plan, PlanStep } from './plan.ts';
 

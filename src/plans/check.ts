@@ -1,6 +1,6 @@
-import { labNamed, LABS } from '../labs/contents.ts';
-import type { Setting } from '../labs/lab.ts';
-import { PUZZLES } from '../labs/puzzles.ts';
+import { labNamed, LABS } from '../course/contents.ts';
+import type { Setting } from '../lab-kit/lab.ts';
+import { PUZZLES } from '../course/puzzles.ts';
 import { EXAMPLES } from '../merge/examples.ts';
 import { type Watch, WATCHES } from '../room/choices.ts';
 import { shortened } from '../trace/describe-event.ts';

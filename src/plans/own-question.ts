@@ -1,4 +1,4 @@
-import { type Lab, right } from '../labs/lab.ts';
+import { type Lab, right } from '../lab-kit/lab.ts';
 import { OWN_QUESTION, type Solution } from '../room/lesson.ts';
 
 /**

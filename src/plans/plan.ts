@@ -1,5 +1,5 @@
-import { LABS } from '../labs/contents.ts';
-import { PUZZLES } from '../labs/puzzles.ts';
+import { LABS } from '../course/contents.ts';
+import { PUZZLES } from '../course/puzzles.ts';
 import { EXAMPLES } from '../merge/examples.ts';
 import { type Watch, WATCH_TITLES } from '../room/choices.ts';
 import type { Lesson } from '../room/lesson.ts';

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 
 /**
  * Pictures that explain a result better than a timeline does, as plain data. A lab's story makes one, and
- * `client/lesson/diagrams/` draws it. Each ends in a `verdict`: one sentence that names the cause. It's empty if
+ * `client/views/story/diagrams/` draws it. Each ends in a `verdict`: one sentence that names the cause. It's empty if
  * another picture follows.
  */
 

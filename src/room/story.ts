@@ -19,7 +19,7 @@ const row = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(MAX_ROWS -
 const intervals = <Is>(is: v.GenericSchema<Is>) =>
   v.pipe(v.array(v.strictObject({ is, from: time, to: time })), v.maxLength(MAX_STATES));
 
-/** A time diagram that explains how a round ended. `labs/story.ts` makes it. */
+/** A time diagram that explains how a round ended. `lab-kit/story.ts` makes it. */
 export const storySchema = v.strictObject({
   lastsMs: time,
   rows: v.pipe(

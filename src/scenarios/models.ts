@@ -1,4 +1,4 @@
-import { ALGORITHMS, DELAYS, FAILURES, isLive, isSafe, type Assumptions } from '../labs/pick-your-model/assumptions.ts';
+import { ALGORITHMS, DELAYS, FAILURES, isLive, isSafe, type Assumptions } from '../lab-kit/system-models.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { Random } from '../runtime/random.ts';
 import type { SimulationResult } from './simulate.ts';

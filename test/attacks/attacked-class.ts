@@ -1,8 +1,8 @@
-import { nextMove, type Progress } from '#src/labs/director.ts';
-import { definitionOf, type LabNode } from '#src/labs/lab-node.ts';
-import type { AnyLab } from '#src/labs/lab.ts';
+import { nextMove, type Progress } from '#src/lab-kit/director.ts';
+import { definitionOf, type LabNode } from '#src/lab-kit/lab-node.ts';
+import type { AnyLab } from '#src/lab-kit/lab.ts';
 import lockLab from '#src/labs/one-lock-for-all/lab.ts';
-import { assignmentOf, newRound, RoundState } from '#src/labs/round.ts';
+import { assignmentOf, newRound, RoundState } from '#src/lab-kit/round.ts';
 import { DEFAULT_CHOICES } from '#src/room/choices.ts';
 import { boardOf, type Board } from '#src/services/board/board.ts';
 import { OUR_ENGINES } from '#src/merge/engines.ts';

@@ -1,8 +1,8 @@
-import { definitionOf } from '#src/labs/lab-node.ts';
-import type { AnyLab } from '#src/labs/lab.ts';
+import { definitionOf } from '#src/lab-kit/lab-node.ts';
+import type { AnyLab } from '#src/lab-kit/lab.ts';
 import type { Host } from '#src/runtime/host.ts';
 import type { Protocol } from '#src/runtime/protocol.ts';
-import { playRound, type PlayedRound } from '#src/simulator/lab-round.ts';
+import { playRound, type PlayedRound } from '#src/simulator/rounds/lab-round.ts';
 import { Liar, LIE_EVERY_MS } from './liar.ts';
 
 /** Without the hostile node. Some variants need more. */

@@ -8,7 +8,7 @@ import { encodeBody, encodeFrame, type FrameHeader } from '#src/wire/frame.ts';
 import { chunksOf, LABEL_BYTES, type Lane } from '#src/wire/lane.ts';
 import { decodeLinkMessage, LINK_VERSION, type LinkMessage } from '#src/wire/link-messages.ts';
 import type { Classroom, Student } from '../support/classroom.ts';
-import { isCallerOf } from '#client/platform/link.ts';
+import { isCallerOf } from '#client/platform/webrtc/link.ts';
 import { until } from '../support/until.ts';
 
 type AnyLane = Lane | 'management';

@@ -1,5 +1,5 @@
 import { channelData } from '#signaling/relay/relay.ts';
-import { ATTRIBUTE, type Attribute, CLASS, type Endpoint, METHOD, uint16 } from '#signaling/stun-message.ts';
+import { ATTRIBUTE, type Attribute, CLASS, type Endpoint, METHOD, uint16 } from '#signaling/stun/stun-message.ts';
 import type { Random } from '#src/runtime/random.ts';
 import { FOR_UDP, peerAttribute, type TurnClient } from '../support/turn-client.ts';
 

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import { MAX_CLASSMATES, SOLO_CLASSMATES } from '#client/session/teacher/classmate-count.ts';
-import { LABS } from '#src/labs/contents.ts';
+import { LABS } from '#src/course/contents.ts';
 import { Classroom, withoutFrames } from '../support/classroom.ts';
 import { launchBrowser } from '../support/browser.ts';
 import { playLab } from '../support/played-lab.ts';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { PUZZLES } from '#src/labs/puzzles.ts';
+import { PUZZLES } from '#src/course/puzzles.ts';
 import { COURSE, LESSONS, TOPICS } from '#src/plans/bundled.ts';
 import { type PlanStep, titleOf } from '#src/plans/plan.ts';
 import { WATCH_TITLES } from '#src/room/choices.ts';

@@ -42,7 +42,7 @@ test('npm run dev shows a changed page in the open browser, and starts a changed
   const [{ page }] = students;
   await page.getByText('Pull it and see who notices').waitFor();
   await page.evaluate('stays = true');
-  change('client/student/Plug.svelte', 'Pull it and see who notices', 'Pull it now');
+  change('client/pages/student/node/Plug.svelte', 'Pull it and see who notices', 'Pull it now');
   await page.getByText('Pull it now').waitFor({ timeout: SEEN_MS });
   expect(await page.evaluate('stays'), 'the page was not loaded again').toBe(true);
 

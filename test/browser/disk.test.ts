@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { MAX_KEPT_DISKS } from '#client/platform/disk/tab-disk.ts';
+import { MAX_KEPT_DISKS } from '#client/platform/storage/tab-disk.ts';
 import { Classroom, fullMesh, type Student } from '../support/classroom.ts';
 import { testNodeId } from '../support/node-ids.ts';
 import { holds } from '../support/until.ts';

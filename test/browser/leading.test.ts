@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { LABS } from '#src/labs/contents.ts';
+import { LABS } from '#src/course/contents.ts';
 import { Classroom, type Student, withoutFrames } from '../support/classroom.ts';
 import { lessonOf, playToTheEnd } from '../support/played-lab.ts';
 import { ServerLine } from '../support/server-line.ts';

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { SOLO_CLASSMATES } from '#client/session/teacher/classmate-count.ts';
-import { LABS } from '#src/labs/contents.ts';
+import { LABS } from '#src/course/contents.ts';
 import { LESSONS } from '#src/plans/bundled.ts';
 import { Classroom, type Student } from '../support/classroom.ts';
 import { playLab, playToTheEnd, stepEnds } from '../support/played-lab.ts';

@@ -54,7 +54,7 @@ describe('a node in a tab, over plain http', () => {
     const printed = first.page.waitForEvent('console', (message) => message.type() === 'info');
     await first.page.evaluate('netsplit.help()');
     expect((await printed).text()).toContain('clocks      time at this node');
-    const reference = readFileSync(new URL('../../client/CONSOLE.md', import.meta.url), 'utf8');
+    const reference = readFileSync(new URL('../../docs/console.md', import.meta.url), 'utf8');
     const own = await first.page.evaluate<string[]>(`(${callsOf})(netsplit, 'netsplit')`);
     const ofTeacher = await teacher.evaluate<string[]>(`(${callsOf})(netsplit, 'netsplit')`);
     const all = new Set([...own, ...ofTeacher]);

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { PUZZLES } from '#src/labs/puzzles.ts';
+import { PUZZLES } from '#src/course/puzzles.ts';
 import { launchBrowser } from '../support/browser.ts';
 import { startTestServer } from '../support/server.ts';
 import { listenForErrors } from './gallery/faults.ts';

@@ -9,8 +9,8 @@ const SOURCE = {
   'client/views/Roster.svelte': 'roster',
   'src/vocabulary.ts': 'words',
   'cli/grader/try.ts': 'try',
-  'demo/page-server.ts': 'server',
-  'signaling/room.ts': 'room',
+  'signaling/in-page/page-server.ts': 'server',
+  'signaling/rooms/room.ts': 'room',
   'vite.config.ts': 'settings',
   'package-lock.json': '{}',
 };
@@ -27,7 +27,7 @@ test.each([
   ['a changed file', { 'client/views/Roster.svelte': 'Roster' }],
   ['a new file', { 'src/wire/frame.ts': '' }],
   ['a change of what students download', { 'cli/grader/try.ts': 'Try' }],
-  ['a change of the rooms that a learner’s page runs', { 'signaling/room.ts': 'Room' }],
+  ['a change of the rooms that a learner’s page runs', { 'signaling/rooms/room.ts': 'Room' }],
   ['other settings', { 'vite.config.ts': 'Settings' }],
   ['another version of a package', { 'package-lock.json': '{ }' }],
 ])('%s makes another hash', (_, change) => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { linesOf, verdictOf } from '#client/lobby/check-words.ts';
+import { linesOf, verdictOf } from '#client/pages/lobby/check/check-words.ts';
 import { CHECKS } from '../browser/gallery/check-fixtures.ts';
 
 const READY = 'Ready for a class.';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LobbyForm } from '#client/lobby/lobby-form.svelte.ts';
+import { LobbyForm } from '#client/pages/lobby/lobby-form.svelte.ts';
 import { site } from '#client/route.ts';
 import type { FoundRoom } from '#client/session/lobby.ts';
 import type { RoomCode } from '#src/vocabulary.ts';

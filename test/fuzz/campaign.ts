@@ -10,7 +10,7 @@ import { type ClassReport, HONEST_CLASS, type Lesson } from './honest-class.ts';
 
 /** Lets raids loose on real server processes, with an honest class beside them, and says what went wrong. */
 
-/** What signaling/HOSTING.md promises. */
+/** What docs/hosting.md promises. */
 export const MAX_MEMORY_MB = 1_000;
 export const HEALTH_WITHIN_MS = 1_000;
 

@@ -34,6 +34,6 @@ test.skipIf(excuse !== null)(
 );
 
 test('SIG-35 the limit for memory is the one that the guide names', () => {
-  const guide = readFileSync(new URL('../../signaling/HOSTING.md', import.meta.url), 'utf8');
+  const guide = readFileSync(new URL('../../docs/hosting.md', import.meta.url), 'utf8');
   expect(guide).toContain(`stays below ${MAX_MEMORY_MB / 1_000} GB`);
 });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import lab from '#src/labs/all-or-nothing/lab.ts';
-import { definitionOf, type LabNode } from '#src/labs/lab-node.ts';
-import { startingSettings } from '#src/labs/lab.ts';
-import { assignmentOf, newRound, type Round, RoundState } from '#src/labs/round.ts';
+import { definitionOf, type LabNode } from '#src/lab-kit/lab-node.ts';
+import { startingSettings } from '#src/lab-kit/lab.ts';
+import { assignmentOf, newRound, type Round, RoundState } from '#src/lab-kit/round.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 import type { Json } from '#src/vocabulary.ts';
 

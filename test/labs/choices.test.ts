@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { LABS } from '#src/labs/contents.ts';
-import { type AnyLab, startingSettings } from '#src/labs/lab.ts';
-import { playRound } from '#src/simulator/lab-round.ts';
+import { LABS } from '#src/course/contents.ts';
+import { type AnyLab, startingSettings } from '#src/lab-kit/lab.ts';
+import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { tries } from '../support/tries.ts';
 
 const CLASS = { nodes: 8, notesLost: 0, isBrief: true };

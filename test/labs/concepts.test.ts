@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { LABS } from '#src/labs/contents.ts';
-import { type AnyLab, startingSettings } from '#src/labs/lab.ts';
+import { LABS } from '#src/course/contents.ts';
+import { type AnyLab, startingSettings } from '#src/lab-kit/lab.ts';
 
 const WIKIPEDIA = 'https://en.wikipedia.org/wiki/';
 

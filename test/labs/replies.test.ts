@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import lab from '#src/labs/all-or-nothing/lab.ts';
-import { definitionOf, type LabNode } from '#src/labs/lab-node.ts';
-import { startingSettings } from '#src/labs/lab.ts';
+import { definitionOf, type LabNode } from '#src/lab-kit/lab-node.ts';
+import { startingSettings } from '#src/lab-kit/lab.ts';
 import { RankedClass } from '../support/ranked-class.ts';
 
 const [COORDINATOR, BEN, CLEO, OUTSIDER] = [0, 1, 2, 3];

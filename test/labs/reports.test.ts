@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import { labNamed, LABS } from '#src/labs/contents.ts';
+import { labNamed, LABS } from '#src/course/contents.ts';
 import shop from '#src/labs/did-it-arrive/lab.ts';
-import { type AnyLab, type AnyLabTypes, type Groups, type Past, startingSettings } from '#src/labs/lab.ts';
-import { UNPACKERS } from '#src/labs/packed-reports.ts';
-import { brokenProperties, propertiesOf } from '#src/labs/property.ts';
-import { PUZZLES, puzzlesOf } from '#src/labs/puzzles.ts';
-import { noteOfReport, reportIn } from '#src/labs/report.ts';
-import { playRound } from '#src/simulator/lab-round.ts';
+import { type AnyLab, type AnyLabTypes, type Groups, type Past, startingSettings } from '#src/lab-kit/lab.ts';
+import { UNPACKERS } from '#src/lab-kit/packed-reports.ts';
+import { brokenProperties, propertiesOf } from '#src/lab-kit/property.ts';
+import { PUZZLES, puzzlesOf } from '#src/course/puzzles.ts';
+import { noteOfReport, reportIn } from '#src/lab-kit/report.ts';
+import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { changed } from '../write/exercises.ts';
 
 const CLASS = { nodes: 7, notesLost: 0 };

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import lab from '#src/labs/all-or-nothing/lab.ts';
-import { labNamed, LABS } from '#src/labs/contents.ts';
-import { nextMove } from '#src/labs/director.ts';
-import { startingSettings } from '#src/labs/lab.ts';
-import { groupsOf, groupSizes, newRound, RoundState } from '#src/labs/round.ts';
+import { labNamed, LABS } from '#src/course/contents.ts';
+import { nextMove } from '#src/lab-kit/director.ts';
+import { startingSettings } from '#src/lab-kit/lab.ts';
+import { groupsOf, groupSizes, newRound, RoundState } from '#src/lab-kit/round.ts';
 import { Random } from '#src/runtime/random.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { Life } from '../support/life.ts';

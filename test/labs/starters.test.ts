@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { compileLab } from '#client/sandbox/compile.ts';
 import { unreadable } from '#client/sandbox/guard.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import { startWith } from '#client/write/starters.ts';
-import { LABS } from '#src/labs/contents.ts';
+import { startWith } from '#client/pages/write/lab/starters.ts';
+import { LABS } from '#src/course/contents.ts';
 
 test.each(LABS)('$name can be written with a bug, and from nothing', async ({ name }) => {
   const builtIn = Object.fromEntries(await sourcesOf(name));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { labNamed, LABS } from '#src/labs/contents.ts';
+import { labNamed, LABS } from '#src/course/contents.ts';
 import { BUNDLED_PLANS, COURSE, LESSONS, TOPIC_OF } from '#src/plans/bundled.ts';
 import { verdictOf } from '#src/plans/own-question.ts';
 import { minutesOf } from '#src/plans/plan.ts';

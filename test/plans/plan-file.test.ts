@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Composer } from 'yaml';
-import { fragmentOf, MAX_JSON_LENGTH, planInLink } from '#client/plan/link.ts';
+import { fragmentOf, MAX_JSON_LENGTH, planInLink } from '#client/views/plan-editor/plan-address.ts';
 import { BUNDLED_PLANS } from '#src/plans/bundled.ts';
 import { checkedPlan, MAX_LENGTHS, MAX_STEPS } from '#src/plans/check.ts';
 import { type Plan, withoutNotes } from '#src/plans/plan.ts';

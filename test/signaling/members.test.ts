@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_LIMITS } from '#signaling/limits.ts';
-import { DEFAULT_ROOM_NAME } from '#signaling/stored-room.ts';
+import { DEFAULT_ROOM_NAME } from '#signaling/rooms/stored-room.ts';
 import { UNTOUCHED } from '#src/room/document.ts';
 import { TicketSigner } from '#src/room/tickets.ts';
 import { fromBase64 } from '#src/wire/base64.ts';

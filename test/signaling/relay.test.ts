@@ -8,7 +8,7 @@ import { Credentials, CREDENTIALS_LAST_MS } from '#signaling/relay/credentials.t
 import { SCOPES, type Scope } from '#signaling/relay/quotas.ts';
 import { channelData, Relay } from '#signaling/relay/relay.ts';
 import type { ServerOptions, SignalingServer } from '#signaling/server.ts';
-import { ATTRIBUTE, decode, METHOD, uint32 } from '#signaling/stun-message.ts';
+import { ATTRIBUTE, decode, METHOD, uint32 } from '#signaling/stun/stun-message.ts';
 import { Random } from '#src/runtime/random.ts';
 import type { RoomCode } from '#src/vocabulary.ts';
 import type { IceAdvice } from '#src/wire/signaling-messages.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { Attempts } from '#signaling/attempts.ts';
+import { Attempts } from '#signaling/rooms/attempts.ts';
 import { DEFAULT_LIMITS } from '#signaling/limits.ts';
-import { type Claim, Room } from '#signaling/room.ts';
-import { afterRestart, newRoom, type StoredRoom } from '#signaling/stored-room.ts';
+import { type Claim, Room } from '#signaling/rooms/room.ts';
+import { afterRestart, newRoom, type StoredRoom } from '#signaling/rooms/stored-room.ts';
 import type { RoomCode } from '#src/vocabulary.ts';
 import { MAX_ONLOOKERS, MAX_TEACHERS } from '#src/wire/signaling-limits.ts';
 import { testNodeId } from '../support/node-ids.ts';

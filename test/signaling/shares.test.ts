@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { subscriberOf } from '#signaling/addresses.ts';
-import { roomToEnd, type RoomUse } from '#signaling/room-use.ts';
+import { roomToEnd, type RoomUse } from '#signaling/rooms/room-use.ts';
 import { SharedRate, Shares } from '#signaling/shares.ts';
 import type { RoomCode } from '#src/vocabulary.ts';
 import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';

@@ -6,7 +6,7 @@ import { text } from 'node:stream/consumers';
 import { brotliCompressSync, gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, test } from 'vitest';
 import { lanAddresses, publicOrigins } from '#signaling/addresses.ts';
-import { DEFAULT_ROOM_NAME } from '#signaling/stored-room.ts';
+import { DEFAULT_ROOM_NAME } from '#signaling/rooms/stored-room.ts';
 import { makeFolder, openRoom, serve, serveAll, tab, verdict } from './support.ts';
 
 const SCRIPT = 'console.log("netsplit");'.repeat(100);

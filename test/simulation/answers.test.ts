@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { LABS } from '#src/labs/contents.ts';
-import { showLab } from '#src/simulator/lab-proof.ts';
+import { LABS } from '#src/course/contents.ts';
+import { showLab } from '#src/simulator/rounds/lab-proof.ts';
 
 /** How many rounds to play with each class size. Large classes take long. */
 const ROUNDS: readonly (readonly [nodes: number, rounds: number])[] = [

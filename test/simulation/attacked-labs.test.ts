@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { CHAPTERS } from '#src/labs/contents.ts';
-import { startingSettings } from '#src/labs/lab.ts';
+import { CHAPTERS } from '#src/course/contents.ts';
+import { startingSettings } from '#src/lab-kit/lab.ts';
 import { playAfterAttack } from '../attacks/attacked-lab.ts';
 
 test.each(CHAPTERS.flatMap(({ labs }) => labs))(

@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
-import { LABS } from '#src/labs/contents.ts';
+import { LABS } from '#src/course/contents.ts';
 import { endEverywhere, type Plan } from '../support/ended-rounds.ts';
 
 /** `test/client/lesson/ended-rounds.test.ts` has a sample of these. */

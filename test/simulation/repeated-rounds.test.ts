@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
-import { LABS } from '#src/labs/contents.ts';
-import { startingSettings } from '#src/labs/lab.ts';
-import { WITHOUT_MESSAGES } from '#src/labs/without-messages.ts';
-import { roundToChange } from '#src/simulator/round-to-change.ts';
-import { repetitionOf, whatIf } from '#src/simulator/what-if.ts';
+import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
+import { startingSettings } from '#src/lab-kit/lab.ts';
+import { roundToChange } from '#src/simulator/what-if/round-to-change.ts';
+import { repetitionOf, whatIf } from '#src/simulator/what-if/what-if.ts';
 import { recordRound } from '../support/record-round.ts';
 
 const ROUNDS = 10;
@@ -20,7 +19,7 @@ test.each(LABS)('WHATIF-6 most rounds of $name can be repeated', async ({ load }
   expect(repeated.filter((one) => one !== null).length).toBeGreaterThanOrEqual(MIN_REPEATED);
 });
 
-const WITH_MESSAGES = LABS.filter(({ name }) => !WITHOUT_MESSAGES.has(name));
+const WITH_MESSAGES = LABS.filter(({ name }) => whyNoWhatIf(name) === undefined);
 
 test.each(WITH_MESSAGES)('WHATIF-9 every variant of $name has a simulated round to change', async ({ load }) => {
   const { default: lab } = await load();

@@ -1,9 +1,9 @@
 import * as automerge from '@automerge/automerge';
 import { expect, test } from 'vitest';
 import { campaign, SIMULATIONS, WITH_AUTOMERGE, type Failure } from '#src/scenarios/campaign.ts';
-import { LABS } from '#src/labs/contents.ts';
-import type { AnyLab } from '#src/labs/lab.ts';
-import { proveLab } from '#src/simulator/lab-proof.ts';
+import { LABS } from '#src/course/contents.ts';
+import type { AnyLab } from '#src/lab-kit/lab.ts';
+import { proveLab } from '#src/simulator/rounds/lab-proof.ts';
 import { tries } from '../support/tries.ts';
 
 /** The first of these seeds runs twice, to check that the seed determines everything. */

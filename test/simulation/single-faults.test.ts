@@ -1,10 +1,10 @@
 import { afterAll, expect, test } from 'vitest';
-import { LABS } from '#src/labs/contents.ts';
-import { startingSettings } from '#src/labs/lab.ts';
-import { Search } from '#src/simulator/search.ts';
-import { isChoice } from '#src/labs/action.ts';
-import { propertiesOf } from '#src/labs/property.ts';
-import type { AimedRun } from '#src/simulator/aimed-runs.ts';
+import { LABS } from '#src/course/contents.ts';
+import { startingSettings } from '#src/lab-kit/lab.ts';
+import { Search } from '#src/simulator/search/search.ts';
+import { isChoice } from '#src/lab-kit/action.ts';
+import { propertiesOf } from '#src/lab-kit/property.ts';
+import type { AimedRun } from '#src/simulator/search/aimed-runs.ts';
 
 /**
  * A variant without a property that holds `always` only has to end. Some have 14,000 faults, so each class gets as many

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { LABS } from '#src/labs/contents.ts';
+import { LABS } from '#src/course/contents.ts';
 import board from '#src/labs/the-shared-board/lab.ts';
-import { startingSettings } from '#src/labs/lab.ts';
-import { measuredForTheory } from '#src/labs/measure.ts';
-import { isOff } from '#src/simulator/lab-proof.ts';
-import { playRound, SURPRISES } from '#src/simulator/lab-round.ts';
+import { startingSettings } from '#src/lab-kit/lab.ts';
+import { measuredForTheory } from '#src/lab-kit/measure.ts';
+import { isOff } from '#src/simulator/rounds/lab-proof.ts';
+import { playRound, SURPRISES } from '#src/simulator/rounds/lab-round.ts';
 
 const NODES = 150;
 

@@ -1,10 +1,10 @@
 import { afterAll, expect, test } from 'vitest';
 import { compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import { startWith } from '#client/write/starters.ts';
-import { LABS } from '#src/labs/contents.ts';
-import { Search } from '#src/simulator/search.ts';
-import { whatIf } from '#src/simulator/what-if.ts';
+import { startWith } from '#client/pages/write/lab/starters.ts';
+import { LABS } from '#src/course/contents.ts';
+import { Search } from '#src/simulator/search/search.ts';
+import { whatIf } from '#src/simulator/what-if/what-if.ts';
 import { changed, type Exercise, EXERCISES } from '../write/exercises.ts';
 import { SUBTLE_MISTAKES } from '../write/subtle-mistakes.ts';
 

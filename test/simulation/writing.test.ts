@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { startWith } from '#client/write/starters.ts';
+import { startWith } from '#client/pages/write/lab/starters.ts';
 import { compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import { LABS } from '#src/labs/contents.ts';
-import { Search } from '#src/simulator/search.ts';
-import { proveLab } from '#src/simulator/lab-proof.ts';
+import { LABS } from '#src/course/contents.ts';
+import { Search } from '#src/simulator/search/search.ts';
+import { proveLab } from '#src/simulator/rounds/lab-proof.ts';
 
 /** Tries more and more seeds, until the bug shows. So few never make a correct protocol look wrong. */
 const SEEDS = [4, 12, 40];

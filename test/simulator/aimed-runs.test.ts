@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import { isChoice } from '#src/labs/action.ts';
+import { isChoice } from '#src/lab-kit/action.ts';
 import allOrNothing from '#src/labs/all-or-nothing/lab.ts';
 import twoGenerals from '#src/labs/two-generals/lab.ts';
-import { Search } from '#src/simulator/search.ts';
+import { Search } from '#src/simulator/search/search.ts';
 import { changed } from '../write/exercises.ts';
 import { ABORT_IS_NOT_FINAL } from '../write/subtle-mistakes.ts';
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import { type AnyLab, startingSettings } from '#src/labs/lab.ts';
-import { labNamed } from '#src/labs/contents.ts';
-import { playRound } from '#src/simulator/lab-round.ts';
+import { type AnyLab, startingSettings } from '#src/lab-kit/lab.ts';
+import { labNamed } from '#src/course/contents.ts';
+import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { tries } from '../support/tries.ts';
 import { changed, EXERCISES } from '../write/exercises.ts';
 

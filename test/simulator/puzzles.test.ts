@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { labNamed } from '#src/labs/contents.ts';
-import { PUZZLES } from '#src/labs/puzzles.ts';
-import { playPuzzle } from '#src/simulator/puzzle.ts';
-import { fewestMoves } from '#src/simulator/fewest-moves.ts';
+import { labNamed } from '#src/course/contents.ts';
+import { PUZZLES } from '#src/course/puzzles.ts';
+import { playPuzzle } from '#src/simulator/what-if/puzzle.ts';
+import { fewestMoves } from '#src/simulator/what-if/fewest-moves.ts';
 import { tries } from '../support/tries.ts';
 
 test.each([...PUZZLES])('PUZZLE-1 %s: the solution solves it, and nothing shorter does', async (_name, listed) => {

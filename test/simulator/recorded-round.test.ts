@@ -3,8 +3,8 @@ import allOrNothing from '#src/labs/all-or-nothing/lab.ts';
 import didItArrive from '#src/labs/did-it-arrive/lab.ts';
 import inspector from '#src/labs/fool-the-inspector/lab.ts';
 import howLong from '#src/labs/how-long/lab.ts';
-import { type AnyLab, startingSettings } from '#src/labs/lab.ts';
-import { repetitionOf, whatIf } from '#src/simulator/what-if.ts';
+import { type AnyLab, startingSettings } from '#src/lab-kit/lab.ts';
+import { repetitionOf, whatIf } from '#src/simulator/what-if/what-if.ts';
 import { recordRound } from '../support/record-round.ts';
 
 test('WHATIF-6 a recorded round ends in the same way again, and one message changes it', () => {

@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest';
-import { LABS } from '#src/labs/contents.ts';
+import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
 import didItArrive from '#src/labs/did-it-arrive/lab.ts';
-import { startingSettings } from '#src/labs/lab.ts';
+import { startingSettings } from '#src/lab-kit/lab.ts';
 import twoGenerals from '#src/labs/two-generals/lab.ts';
-import { WITHOUT_MESSAGES } from '#src/labs/without-messages.ts';
-import type { RecordedRound } from '#src/simulator/recorded-round.ts';
-import { type ClassRound, roundToChange } from '#src/simulator/round-to-change.ts';
-import { whatIf } from '#src/simulator/what-if.ts';
+import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
+import { type ClassRound, roundToChange } from '#src/simulator/what-if/round-to-change.ts';
+import { whatIf } from '#src/simulator/what-if/what-if.ts';
 import { recordRound } from '../support/record-round.ts';
 
 const NAMES = ['Otter', 'Lynx', 'Heron', 'Mole', 'Wren'];
@@ -63,6 +62,6 @@ test.each(LABS)(
   'WHATIF-9 pages say that $name has no ‘What if?’ only if it has no messages',
   async ({ name, load }) => {
     const { default: lab } = await load();
-    expect(WITHOUT_MESSAGES.has(name)).toBe(Object.keys(lab.protocol.messages).length === 0);
+    expect(whyNoWhatIf(name) !== undefined).toBe(Object.keys(lab.protocol.messages).length === 0);
   },
 );

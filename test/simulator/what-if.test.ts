@@ -1,11 +1,11 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { LABS } from '#src/labs/contents.ts';
+import { LABS } from '#src/course/contents.ts';
 import didItArrive from '#src/labs/did-it-arrive/lab.ts';
 import rumours from '#src/labs/rumours/lab.ts';
-import { startingSettings } from '#src/labs/lab.ts';
+import { startingSettings } from '#src/lab-kit/lab.ts';
 import { storySchema } from '#src/room/story.ts';
-import { whatIf } from '#src/simulator/what-if.ts';
+import { whatIf } from '#src/simulator/what-if/what-if.ts';
 
 const CALM = { settings: { ...startingSettings(didItArrive), loss: 0 }, nodes: 4, seed: 1, changes: [] };
 

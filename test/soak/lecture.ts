@@ -1,4 +1,4 @@
-import { LABS } from '#src/labs/contents.ts';
+import { LABS } from '#src/course/contents.ts';
 import { isDone } from '#src/services/store/commands.ts';
 import type { AcquireOutcome } from '#src/services/store/lock.ts';
 import type { NodeId, Milliseconds } from '#src/vocabulary.ts';

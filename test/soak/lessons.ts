@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { LABS } from '#src/labs/contents.ts';
+import { LABS } from '#src/course/contents.ts';
 import { Random } from '#src/runtime/random.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import { Classroom, Student } from '../support/classroom.ts';

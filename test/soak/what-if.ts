@@ -1,8 +1,7 @@
-import { LABS } from '#src/labs/contents.ts';
-import { WITHOUT_MESSAGES } from '#src/labs/without-messages.ts';
+import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
 import { shuffled } from '#src/runtime/shuffled.ts';
-import type { MessageAction } from '#src/labs/action.ts';
-import type { WhatIf } from '#src/simulator/what-if.ts';
+import type { MessageAction } from '#src/lab-kit/action.ts';
+import type { WhatIf } from '#src/simulator/what-if/what-if.ts';
 import { Classroom } from '../support/classroom.ts';
 import { playLab } from '../support/played-lab.ts';
 import { Teacher } from '../support/teacher.ts';
@@ -33,7 +32,7 @@ export const whatIf: Soak = async ({ trials, first, tell }) => {
       for (const { name } of LABS.slice(first)) {
         const { result } = await playLab(teacher, students, name);
         const again = await ask([]);
-        if (WITHOUT_MESSAGES.has(name)) tell(`${name}: no messages`);
+        if (whyNoWhatIf(name) !== undefined) tell(`${name}: no messages`);
         else {
           found.rounds += 1;
           const buttons = [teacher.page, ...students.map(({ page }) => page)].map((page) =>

@@ -117,7 +117,7 @@ export class Balancer {
 
   private constructor(port: number, servers: readonly number[]) {
     this.port = port;
-    const page = readFileSync(new URL('../../signaling/HOSTING.md', import.meta.url), 'utf8');
+    const page = readFileSync(new URL('../../docs/hosting.md', import.meta.url), 'utf8');
     const [, recommended = ''] = /```nginx\n([^`]*)```/.exec(page) ?? [];
     const site = recommended
       .replace('server 127.0.0.1:4000', servers.map((at) => `server 127.0.0.1:${at}`).join(' max_fails=0; '))

@@ -1,7 +1,7 @@
-import { type AnyLab, sumOf } from '#src/labs/lab.ts';
+import { type AnyLab, sumOf } from '#src/lab-kit/lab.ts';
 import type { Json } from '#src/vocabulary.ts';
-import { type Conditions, playRound } from '#src/simulator/lab-round.ts';
-import { type RecordedRound, recordedRound } from '#src/simulator/recorded-round.ts';
+import { type Conditions, playRound } from '#src/simulator/rounds/lab-round.ts';
+import { type RecordedRound, recordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import { TraceIndex } from '#src/trace/trace-index.ts';
 

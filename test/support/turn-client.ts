@@ -18,7 +18,7 @@ import {
   METHOD,
   type StunMessage,
   uint16,
-} from '#signaling/stun-message.ts';
+} from '#signaling/stun/stun-message.ts';
 
 export interface Login {
   readonly username: string;

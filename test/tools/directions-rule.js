@@ -44,6 +44,8 @@ function fromRoot(path) {
  * @param {string} to
  */
 function forbids(direction, from, to) {
-  const isSpared = direction.toNot !== undefined && new RegExp(direction.toNot).test(to);
-  return new RegExp(direction.from).test(from) && new RegExp(direction.to).test(to) && !isSpared;
+  /** @type {(pattern: string | undefined, path: string) => boolean} */
+  const matches = (pattern, path) => pattern !== undefined && new RegExp(pattern).test(path);
+  const isSpared = matches(direction.fromNot, from) || matches(direction.toNot, to);
+  return matches(direction.from, from) && matches(direction.to, to) && !isSpared;
 }

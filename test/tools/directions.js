@@ -6,12 +6,13 @@ import manifest from '../../package.json' with { type: 'json' };
  * @typedef {object} Direction one kind of import that is forbidden
  * @property {string} comment what the reader of a violation should know
  * @property {string} from a pattern of the importing file's path
+ * @property {string} [fromNot] what `from` leaves out
  * @property {string} to   a pattern of the imported file's path, or of the package's name
  * @property {string} [toNot] what `to` leaves out
  */
 
 /** Later layers may import earlier ones. Within a layer everything is allowed except cycles. */
-const TOP_LAYERS = [['src'], ['client', 'signaling'], ['cli', 'demo'], ['test']];
+const TOP_LAYERS = [['src'], ['client', 'signaling'], ['cli'], ['test']];
 
 const CORE_LAYERS = [
   ['clocks', 'trace'],
@@ -19,7 +20,9 @@ const CORE_LAYERS = [
   ['network', 'merge'],
   ['room'],
   ['services'],
+  ['lab-kit'],
   ['labs'],
+  ['course'],
   ['simulator', 'checkers', 'plans'],
   ['projects', 'scenarios'],
 ];
@@ -27,20 +30,12 @@ const CORE_LAYERS = [
 /** They only meet in `node-protocols.ts` and `consensus.ts`. The store is built on Raft, and the board and notes on gossip. */
 const SERVICES = ['membership', '(gossip|board|notes)', 'epidemic', 'timesync', 'channels', '(raft|store)'];
 
-const CLIENT_LAYERS = [
-  ['platform'],
-  ['apps', 'sandbox'],
-  ['session'],
-  ['views', 'board'],
-  ['lesson'],
-  ['plan'],
-  ['stage'],
-  ['labs'],
-  ['student', 'lobby', 'write', 'merge', 'puzzles'],
-  ['learn'],
-];
+const CLIENT_LAYERS = [['platform'], ['apps', 'sandbox'], ['session'], ['views', 'demo'], ['pages']];
 
-const PAGES = ['student', 'lobby', 'write', 'merge', 'puzzles'];
+const PAGES = ['lobby', 'student', 'teacher', 'plan', 'puzzles', 'playground', 'write'];
+
+/** A replay is the teacher's page on a recording, and a learner has a student's page with the projector below it. */
+const PAGE_LAYERS = [PAGES, ['replay', 'learn']];
 
 /** npm packages that the core may use. They're pure, so they run anywhere. */
 const CORE_PACKAGES = [
@@ -90,6 +85,11 @@ function packages(names) {
   return `^(${names.join('|')})(/|$)`;
 }
 
+const OVER_THE_WIRE = 'the pages and the server only talk over the wire';
+
+/** The one file that starts a server inside a page. */
+const ROOMS_IN_PAGE = '^client/platform/rooms-in-page\\.ts$';
+
 /** @type {Direction[]} */
 export const DIRECTIONS = [
   {
@@ -98,8 +98,17 @@ export const DIRECTIONS = [
     to: '^(client|signaling)/',
   },
   ...oneWay('', TOP_LAYERS),
-  ...strangers('', ['client', 'signaling'], 'the pages and the server only talk over the wire'),
+  { comment: OVER_THE_WIRE, from: '^signaling/', to: '^client/' },
+  { comment: OVER_THE_WIRE, from: '^client/', fromNot: ROOMS_IN_PAGE, to: '^signaling/' },
+  { comment: OVER_THE_WIRE, from: ROOMS_IN_PAGE, to: '^signaling/', toNot: '^signaling/in-page/' },
   ...oneWay('src/', CORE_LAYERS),
+  {
+    // The simulator also runs the elections and commits of three labs under system models.
+    comment: 'only the course knows a lab by its name. What others need of it belongs in lab-kit',
+    from: '^(src|client|signaling|cli)/',
+    fromNot: '^src/(labs|course|simulator/models)/',
+    to: '^src/labs/',
+  },
   ...strangers('src/', ['network', 'merge'], 'merging knows nothing of links, and links nothing of merging'),
   ...strangers('src/services/', SERVICES, 'services don’t know each other'),
   {
@@ -114,7 +123,8 @@ export const DIRECTIONS = [
     toNot: packages(CORE_PACKAGES),
   },
   ...oneWay('client/', CLIENT_LAYERS),
-  ...strangers('client/', PAGES, 'one page must not load the code of another'),
+  ...oneWay('client/pages/', PAGE_LAYERS),
+  ...strangers('client/pages/', PAGES, 'one page must not load the code of another'),
   {
     comment: 'the elements of the design system only know Svelte',
     from: '^client/ui/',
@@ -133,7 +143,7 @@ export const DIRECTIONS = [
   },
   {
     comment: 'a teacher’s first start installs no devDependencies',
-    from: '^(src|client|signaling|cli|demo)/',
+    from: '^(src|client|signaling|cli)/',
     to: packages(Object.keys(manifest.devDependencies)),
   },
 ];

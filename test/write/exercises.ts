@@ -1,6 +1,6 @@
-import type { Starter } from '#client/write/starters.ts';
+import type { Starter } from '#client/pages/write/lab/starters.ts';
 
-/** The exercises of client/PROJECTS.md: a solution of each, and three typical mistakes. */
+/** The exercises of docs/projects.md: a solution of each, and three typical mistakes. */
 
 /** Replaces a text in this file by another. */
 type Change = readonly [file: string, was: string, is: string];

@@ -1,7 +1,7 @@
 import './text-coding.ts';
 import * as v from 'valibot';
-import type { AnyLab, AnyLabTypes, LabHost, Player } from '#src/labs/lab.ts';
-import type { AllServices } from '#src/labs/services.ts';
+import type { AnyLab, AnyLabTypes, LabHost, Player } from '#src/lab-kit/lab.ts';
+import type { AllServices } from '#src/lab-kit/services.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { linkLab } from '#client/sandbox/link.ts';
 import { boardCopy } from '../board-copy.ts';

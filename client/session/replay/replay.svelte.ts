@@ -1,4 +1,4 @@
-import { assumedIn } from '#src/labs/pick-your-model/assumptions.ts';
+import { assumedIn } from '#src/lab-kit/system-models.ts';
 import type { TraceFileHead } from '#src/trace/trace-file.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { AnyLab, Setting } from '#src/labs/lab.ts';
-import { RoundState } from '#src/labs/round.ts';
+import type { AnyLab, Setting } from '#src/lab-kit/lab.ts';
+import { RoundState } from '#src/lab-kit/round.ts';
 import { type Lesson, NO_LESSON } from '#src/room/lesson.ts';
 import { lessonSchema } from '#src/room/lesson-schema.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';

@@ -1,4 +1,4 @@
-import reference from '../../CONSOLE.md?raw';
+import reference from '../../../docs/console.md?raw';
 
 /** `netsplit.help()`: the console's reference, by topic. */
 

@@ -4,7 +4,7 @@ import type { Cancel } from '#src/runtime/host.ts';
 import { Node } from '#src/runtime/node.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { Incarnation, Milliseconds, RoomCode } from '#src/vocabulary.ts';
-import { DiskFailure, type DiskProblem } from '../../platform/disk/disk-problem.ts';
+import { DiskFailure, type DiskProblem } from '../../platform/storage/disk-problem.ts';
 import { randomUnit } from '../../platform/random.ts';
 import type { Timers } from '../../platform/timers.ts';
 import { trueTime } from '../../platform/true-time.ts';

@@ -5,7 +5,7 @@ import type { Board } from '#src/services/board/board.ts';
 import type { Epidemic, epidemic } from '#src/services/epidemic/epidemic.ts';
 import type { Node } from '#src/runtime/node.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
-import type { DownloadProgress } from '../../platform/fetch-bytes.ts';
+import type { DownloadProgress } from '../../platform/wasm/fetch-bytes.ts';
 import { mayBeSuspended } from '../../platform/screen.ts';
 import type { RaftGroup } from '#src/services/raft/group.ts';
 import type { CodeProblem } from '../../sandbox/protocol-code.ts';

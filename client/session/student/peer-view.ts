@@ -2,9 +2,9 @@ import type { MemberView } from '#src/services/membership/peer.ts';
 import type { LinkState } from '#src/wire/link-messages.ts';
 import type { Member } from '#src/wire/signaling-messages.ts';
 import type { NodeId } from '#src/vocabulary.ts';
-import type { Link } from '../../platform/link.ts';
-import type { CutBy } from '../../platform/mesh.ts';
-import { linkProblemOf } from '../../platform/link-problem.ts';
+import type { Link } from '../../platform/webrtc/link.ts';
+import type { CutBy } from '../../platform/webrtc/mesh.ts';
+import { linkProblemOf } from '../../platform/webrtc/link-problem.ts';
 import type { PeerView } from '../snapshots.ts';
 
 /** @param membership what the membership protocol knows about the peer */

@@ -1,13 +1,13 @@
-import { definitionOf, type LabEnvironment, type LabNode } from '#src/labs/lab-node.ts';
-import type { AnyLab, AnyLabTypes, PlayerView } from '#src/labs/lab.ts';
-import { assignmentOf, RoundState } from '#src/labs/round.ts';
+import { definitionOf, type LabEnvironment, type LabNode } from '#src/lab-kit/lab-node.ts';
+import type { AnyLab, AnyLabTypes, PlayerView } from '#src/lab-kit/lab.ts';
+import { assignmentOf, RoundState } from '#src/lab-kit/round.ts';
 import type { Board } from '#src/services/board/board.ts';
 import type { ConsensusProtocols } from '#src/services/consensus.ts';
 import type { KvOutcome } from '#src/services/store/commands.ts';
 import { type Lesson, OWN_QUESTION } from '#src/room/lesson.ts';
 import type { Node } from '#src/runtime/node.ts';
-import type { NodeServices } from '#src/labs/services.ts';
-import type { RecordedRound } from '#src/simulator/recorded-round.ts';
+import type { NodeServices } from '#src/lab-kit/services.ts';
+import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { Json, NodeId } from '#src/vocabulary.ts';
 import { ownCode } from '../../sandbox/own-code.ts';

@@ -13,7 +13,7 @@ import {
   type MessageEvent,
 } from '#src/trace/batch-summary.ts';
 import type { LeftOut } from '#src/trace/metrics.ts';
-import { LABS } from '#src/labs/contents.ts';
+import { LABS } from '#src/course/contents.ts';
 import { OWN_QUESTION } from '#src/room/lesson.ts';
 import { DEFAULT_CHOICES, paceOf } from '#src/room/choices.ts';
 import type { Cancel } from '#src/runtime/host.ts';

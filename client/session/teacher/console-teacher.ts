@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { CHAPTERS } from '#src/labs/contents.ts';
+import { CHAPTERS } from '#src/course/contents.ts';
 import { flag, type LinkRule } from '#src/network/link-rule.ts';
 import type { NetworkChange } from '#src/room/document.ts';
 import {
@@ -10,8 +10,8 @@ import {
 } from '#src/network/node-condition.ts';
 import type { SomeChoices } from '#src/room/choices.ts';
 import { refusalOf } from '#src/room/bad-change.ts';
-import { assertChanges } from '#src/simulator/changes.ts';
-import type { MessageAction } from '#src/labs/action.ts';
+import { assertChanges } from '#src/simulator/what-if/changes.ts';
+import type { MessageAction } from '#src/lab-kit/action.ts';
 import type { Json, NodeId } from '#src/vocabulary.ts';
 import type { Refusal } from '#src/wire/signaling-messages.ts';
 import { classRoundOf } from '../class-round.ts';

@@ -9,14 +9,14 @@ import {
   type PlayerView,
   type Setting,
   startingSettings,
-} from '#src/labs/lab.ts';
-import { scriptOf } from '#src/labs/director.ts';
-import { brokenProperties } from '#src/labs/property.ts';
-import { measured } from '#src/labs/measure.ts';
-import type { RoundState } from '#src/labs/round.ts';
+} from '#src/lab-kit/lab.ts';
+import { scriptOf } from '#src/lab-kit/director.ts';
+import { brokenProperties } from '#src/lab-kit/property.ts';
+import { measured } from '#src/lab-kit/measure.ts';
+import type { RoundState } from '#src/lab-kit/round.ts';
 import type { Ending, Lesson, Measurement } from '#src/room/lesson.ts';
 import { MAX_LESSON_TEXT } from '#src/room/lesson-schema.ts';
-import type { RecordedRound } from '#src/simulator/recorded-round.ts';
+import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import { shortened } from '#src/trace/describe-event.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
 import {

@@ -1,6 +1,6 @@
 import type { Tick } from '#src/clocks/vector-clock.ts';
-import { type AnyLab, startingSettings, sumOf, textOf } from '#src/labs/lab.ts';
-import { linksOf, nextMove, ordersOf, scriptOf } from '#src/labs/director.ts';
+import { type AnyLab, startingSettings, sumOf, textOf } from '#src/lab-kit/lab.ts';
+import { linksOf, nextMove, ordersOf, scriptOf } from '#src/lab-kit/director.ts';
 import {
   groupsOf,
   groupSizes,
@@ -9,8 +9,8 @@ import {
   RoundState,
   smallestGroup,
   teamSize,
-} from '#src/labs/round.ts';
-import type { Assumptions } from '#src/labs/pick-your-model/assumptions.ts';
+} from '#src/lab-kit/round.ts';
+import type { Assumptions } from '#src/lab-kit/system-models.ts';
 import { ownQuestion, verdictOf } from '#src/plans/own-question.ts';
 import type { QuestionStep } from '#src/plans/plan.ts';
 import { MAX_RECORDED } from '#src/room/lesson-schema.ts';
@@ -18,14 +18,14 @@ import { type Lesson, NO_LESSON, NOT_PLAYED, type SharedCode, type Solution } fr
 import type { NodeOrder } from '#src/network/node-condition.ts';
 import { shuffled } from '#src/runtime/shuffled.ts';
 import { inRing } from '#src/services/membership/overlay.ts';
-import { type RecordedRound, recordedRound } from '#src/simulator/recorded-round.ts';
+import { type RecordedRound, recordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { randomUnit } from '../../platform/random.ts';
 import { trueTime } from '../../platform/true-time.ts';
 import { Absences } from './absences.ts';
 import { MAX_CLASSMATES } from './classmate-count.ts';
-import type { AppliedRules } from '#src/labs/story.ts';
+import type { AppliedRules } from '#src/lab-kit/story.ts';
 import { countsOf, leadView, playedRound, variantOf } from './lead-view.ts';
 import type { Observer } from './observer.ts';
 import { endRound, hasGroups } from './round-end.ts';

@@ -14,8 +14,8 @@ import {
   summaryLine,
 } from '#src/trace/trace-file.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
-import { diskProblemOf } from '../../platform/disk/disk-problem.ts';
-import type { Chunk, RecordingInfo, RecordingStore } from '../../platform/recording-store.ts';
+import { diskProblemOf } from '../../platform/storage/disk-problem.ts';
+import type { Chunk, RecordingInfo, RecordingStore } from '../../platform/storage/recording-store.ts';
 import type { Timers } from '../../platform/timers.ts';
 import type { RecordingView } from '../snapshots.ts';
 

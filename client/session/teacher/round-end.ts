@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { scriptOf } from '#src/labs/director.ts';
-import type { AnyLabTypes, Group, Groups } from '#src/labs/lab.ts';
-import { type TracedRound, storyOf } from '#src/labs/story.ts';
+import { scriptOf } from '#src/lab-kit/director.ts';
+import type { AnyLabTypes, Group, Groups } from '#src/lab-kit/lab.ts';
+import { type TracedRound, storyOf } from '#src/lab-kit/story.ts';
 import { lessonStorySchema } from '#src/room/lesson-schema.ts';
 import type { Ending, Lesson } from '#src/room/lesson.ts';
 import type { StoryView } from '#src/room/story.ts';

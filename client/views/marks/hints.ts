@@ -1,4 +1,4 @@
-import type { Condition } from '../rule-words.ts';
+import type { Condition } from '../words/rule-words.ts';
 
 export const HINTS = ['clock', 'slow', 'mute', 'deaf'] as const;
 export type Hint = (typeof HINTS)[number];

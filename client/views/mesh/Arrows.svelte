@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { arrowPaths } from '../arrow.ts';
+  import { arrowPaths } from '../marks/arrow.ts';
   import type { MeshArrow } from './drawn-mesh.ts';
   import { lineBetween } from './geometry.ts';
   import type { Places } from './ring.ts';

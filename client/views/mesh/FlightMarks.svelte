@@ -1,7 +1,7 @@
 <script lang="ts">
   import { prefersReducedMotion } from 'svelte/motion';
-  import { CanvasColors } from '../canvas.ts';
-  import { inOrder } from '../protocol-looks.ts';
+  import { CanvasColors } from '../../ui/canvas.ts';
+  import { inOrder } from '../marks/protocol-looks.ts';
   import { FlightPainter, VisibleFlights } from './flight-course.ts';
   import type { MeshStage } from './mesh-stage.svelte.ts';
   import type { FlightSource, MotionCount } from './flight-source.ts';

@@ -2,7 +2,7 @@
   import HintMark from '../marks/HintMark.svelte';
   import { HINT_WORDS, HINTS } from '../marks/hints.ts';
   import RoleMark from '../marks/RoleMark.svelte';
-  import { lookOfProtocol } from '../protocol-looks.ts';
+  import { lookOfProtocol } from '../marks/protocol-looks.ts';
   import type { DrawnMesh } from './drawn-mesh.ts';
   import { SHORTEST_FLIGHT_MS } from './flight-course.ts';
   import type { MotionCount } from './flight-source.ts';

@@ -10,7 +10,7 @@ import type { ObservedLink, TeacherLessonView } from '../../session/snapshots.ts
 import { type Hint, hintsOf } from '../marks/hints.ts';
 import { type LinkEnds, LINK_WORDS, lookOfLink } from '../marks/link-look.ts';
 import { LOOK_WORDS, lookOfObserved, type RoleLook } from '../marks/node-look.ts';
-import { conditionWords } from '../rule-words.ts';
+import { conditionWords } from '../words/rule-words.ts';
 import { type DrawnLink, type DrawnNode, linkKey } from './drawn.ts';
 import { type CombinedLook, combinedLookOf } from './link-paths.ts';
 

@@ -1,7 +1,7 @@
 import type { Flight } from '#src/trace/messages.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
-import { type CanvasColors, clearCanvas } from '../canvas.ts';
-import { isBackground, isReply, lookOfProtocol } from '../protocol-looks.ts';
+import { type CanvasColors, clearCanvas } from '../../ui/canvas.ts';
+import { isBackground, isReply, lookOfProtocol } from '../marks/protocol-looks.ts';
 import { type Disc, lineBetween, type Point } from './geometry.ts';
 
 /** A shorter flight would only flicker, so it's drawn for this long. The legend says so. */

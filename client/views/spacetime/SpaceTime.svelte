@@ -6,7 +6,7 @@
   import type { LinkQueue } from '../../session/snapshots.ts';
   import Button from '../../ui/Button.svelte';
   import Choice from '../../ui/Choice.svelte';
-  import Traffic from '../Traffic.svelte';
+  import Traffic from './Traffic.svelte';
   import Diagram from './Diagram.svelte';
   import EventDetails from './EventDetails.svelte';
   import EventTable from './EventTable.svelte';

@@ -3,7 +3,7 @@ import type { TraceEvent } from '#src/trace/event.ts';
 import type { Flight, ReceiveEvent, SendEvent } from '#src/trace/messages.ts';
 import type { TraceOrder, TraceIndex } from '#src/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
-import { isBackground, lookOfProtocol } from '../protocol-looks.ts';
+import { isBackground, lookOfProtocol } from '../marks/protocol-looks.ts';
 import { type Arrow, arrowsOf, cross, type DiagramLayout, type Stroke, type Weight } from './arrows.ts';
 
 export interface SpaceTimeNode {

@@ -1,6 +1,13 @@
 import * as v from 'valibot';
 import type { Milliseconds } from '../../vocabulary.ts';
-import { messagesOf, type LabHost, type LabProtocol, type Messages, type Player, type Reported } from '../lab.ts';
+import {
+  messagesOf,
+  type LabHost,
+  type LabProtocol,
+  type Messages,
+  type Player,
+  type Reported,
+} from '../../lab-kit/lab.ts';
 
 const messages = messagesOf({
   prepare: [{}, { yes: v.boolean() }],

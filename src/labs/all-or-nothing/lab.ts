@@ -1,5 +1,5 @@
-import { meanOf, oneOf, right, type Group, type Lab } from '../lab.ts';
-import { always, sometimes } from '../property.ts';
+import { meanOf, oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { always, sometimes } from '../../lab-kit/property.ts';
 import { commit, type LabTypes } from './commit.ts';
 import { concept, story, labels } from './story.ts';
 

@@ -1,4 +1,4 @@
-import type { Concept, Story, StoryBuilder, Labels } from '../lab.ts';
+import type { Concept, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import type { LabTypes } from './commit.ts';
 
 /** One node heard the outcome before the coordinator crashed. The others had promised to wait for it. */

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../vocabulary.ts';
-import { anyOf, type LabHost, type LabProtocol, type Player } from '../lab.ts';
+import { anyOf, type LabHost, type LabProtocol, type Player } from '../../lab-kit/lab.ts';
 import { CHOOSE_WITHIN_MS, clerk, EVERY_MS, messages, PRICE, reports, type LabTypes, type Ware } from './clerk.ts';
 
 /** Two clerks share a price list. A baker tells one of them what cake costs, and customers ask either. */

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import { messagesOf, type LabHost, type Messages, type Player, type Reported } from '../lab.ts';
+import { messagesOf, type LabHost, type Messages, type Player, type Reported } from '../../lab-kit/lab.ts';
 
 const ware = v.picklist(['cake', 'bread']);
 

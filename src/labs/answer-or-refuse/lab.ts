@@ -1,5 +1,5 @@
-import { anyOf, between, oneOf, right, type Group, type Lab } from '../lab.ts';
-import { always } from '../property.ts';
+import { anyOf, between, oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { always } from '../../lab-kit/property.ts';
 import { bakery } from './bakery.ts';
 import { PRICE, type Policy, type LabTypes, type Ware } from './clerk.ts';
 import { concept, heardBy, story, labels } from './story.ts';

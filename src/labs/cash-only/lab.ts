@@ -1,5 +1,5 @@
-import { isComplete, between, oneOf, right, type Group, type Lab, type Question } from '../lab.ts';
-import { eventually } from '../property.ts';
+import { isComplete, between, oneOf, right, type Group, type Lab, type Question } from '../../lab-kit/lab.ts';
+import { eventually } from '../../lab-kit/property.ts';
 import { concept, story, labels } from './story.ts';
 import { anyPayment, BY_CARD, SIGN_MS, TILL_WAITS_MS, TILLS, tills, type LabTypes } from './tills.ts';
 

@@ -1,5 +1,5 @@
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import { type Concept, type Story, type StoryBuilder, type Labels, bodyOf } from '../lab.ts';
+import { type Concept, type Story, type StoryBuilder, type Labels, bodyOf } from '../../lab-kit/lab.ts';
 import { TILL_WAITS_MS, TILLS, type LabTypes } from './tills.ts';
 
 /** Events in the same step have almost the same time. */

@@ -1,6 +1,13 @@
 import * as v from 'valibot';
 import type { NodeId } from '../../vocabulary.ts';
-import { messagesOf, type LabHost, type LabProtocol, type Messages, type Player, type Reported } from '../lab.ts';
+import {
+  messagesOf,
+  type LabHost,
+  type LabProtocol,
+  type Messages,
+  type Player,
+  type Reported,
+} from '../../lab-kit/lab.ts';
 
 const PAYMENTS = ['cash', 'card'] as const;
 type Payment = (typeof PAYMENTS)[number];

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { boardMessages, boardReports, playOnBoard, RoundFields, WRITE_WITHIN_MS } from '../board-round.ts';
+import { boardMessages, boardReports, playOnBoard, RoundFields, WRITE_WITHIN_MS } from '../../lab-kit/board-round.ts';
 import {
   messagesOf,
   sumOf,
@@ -8,8 +8,8 @@ import {
   type Messages,
   type Player,
   type Reported,
-} from '../lab.ts';
-import type { WithBoard } from '../services.ts';
+} from '../../lab-kit/lab.ts';
+import type { WithBoard } from '../../lab-kit/services.ts';
 
 /** Of the whole group. */
 export const TAPS = 30;

@@ -1,6 +1,6 @@
-import { boardScript, countText, haveMerged, linksWith, whileWriting } from '../board-lab.ts';
-import { isComplete, oneOf, right, sumOf, type BoardFocus, type Group, type Lab } from '../lab.ts';
-import { eventually } from '../property.ts';
+import { boardScript, countText, haveMerged, linksWith, whileWriting } from '../../lab-kit/board-lab.ts';
+import { isComplete, oneOf, right, sumOf, type BoardFocus, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { eventually } from '../../lab-kit/property.ts';
 import { goals, TAPS, tapsOf, type LabTypes } from './goals.ts';
 import { concept, story } from './story.ts';
 

@@ -1,6 +1,6 @@
-import { collisionStory } from '../board-lab.ts';
-import { holdings, marked, plain, row, wrong } from '../holdings.ts';
-import type { Concept, Group, Past, Story, StoryBuilder } from '../lab.ts';
+import { collisionStory } from '../../lab-kit/board-lab.ts';
+import { holdings, marked, plain, row, wrong } from '../../lab-kit/holdings.ts';
+import type { Concept, Group, Past, Story, StoryBuilder } from '../../lab-kit/lab.ts';
 import type { LabTypes } from './goals.ts';
 
 export const story: StoryBuilder<LabTypes> = (all, past, { messages }): Story<LabTypes> | string =>

@@ -1,5 +1,5 @@
-import { anyOf, between, oneOf, right, type Group, type Lab, type PlayerView } from '../lab.ts';
-import { always, sometimes } from '../property.ts';
+import { anyOf, between, oneOf, right, type Group, type Lab, type PlayerView } from '../../lab-kit/lab.ts';
+import { always, sometimes } from '../../lab-kit/property.ts';
 import { concept, story, labels } from './story.ts';
 import { ATTEMPTS, FATES, ticketShop, type Fate, type LabTypes } from './ticket-shop.ts';
 

@@ -1,5 +1,5 @@
-import type { Concept, Story, StoryBuilder, Labels } from '../lab.ts';
-import { messagesBetween } from '../story.ts';
+import type { Concept, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
+import { messagesBetween } from '../../lab-kit/story.ts';
 import type { LabTypes } from './ticket-shop.ts';
 
 /** A buyer who got no reply, and therefore bought again. */

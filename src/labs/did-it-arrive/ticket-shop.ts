@@ -1,5 +1,12 @@
 import * as v from 'valibot';
-import { messagesOf, type LabHost, type LabProtocol, type Messages, type Player, type Reported } from '../lab.ts';
+import {
+  messagesOf,
+  type LabHost,
+  type LabProtocol,
+  type Messages,
+  type Player,
+  type Reported,
+} from '../../lab-kit/lab.ts';
 
 const messages = messagesOf({ buy: [{ attempt: v.number() }], ticket: [{}] });
 

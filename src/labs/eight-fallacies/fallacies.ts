@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { messagesOf, type Messages, type Reported } from '../lab.ts';
+import { messagesOf, type Messages, type Reported } from '../../lab-kit/lab.ts';
 
 /** Programmers take these for granted (Deutsch and others, 1994). In each round, another one is false. */
 export const FALLACIES = [

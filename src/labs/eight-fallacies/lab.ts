@@ -1,5 +1,5 @@
 import { shuffled } from '../../runtime/shuffled.ts';
-import { anyOf, between, outOf, right, type Group, type Lab, type PlayerView } from '../lab.ts';
+import { anyOf, between, outOf, right, type Group, type Lab, type PlayerView } from '../../lab-kit/lab.ts';
 import { FALLACIES, SUM, THINGS, type Fallacy, type LabTypes } from './fallacies.ts';
 import { shopping } from './shopping.ts';
 import { concept, story, labels } from './story.ts';

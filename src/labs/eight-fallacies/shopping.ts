@@ -1,5 +1,5 @@
 import type { Milliseconds } from '../../vocabulary.ts';
-import { anyOf, type LabHost, type LabProtocol, type Player } from '../lab.ts';
+import { anyOf, type LabHost, type LabProtocol, type Player } from '../../lab-kit/lab.ts';
 import { FALLACIES, messages, reports, thingAt, THINGS, type Fallacy, type LabTypes, type Thing } from './fallacies.ts';
 
 /** By then, the faults of this round apply to all links. */

@@ -1,4 +1,4 @@
-import type { Concept, Story, StoryBuilder, Labels } from '../lab.ts';
+import type { Concept, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import { THINGS, type LabTypes } from './fallacies.ts';
 
 /** How many requests are drawn. After three, everyone knows how it goes on. */

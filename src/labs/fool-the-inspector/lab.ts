@@ -1,6 +1,6 @@
 import type { Milliseconds } from '../../vocabulary.ts';
-import { isComplete, anyOf, between, oneOf, right, type Group, type Lab, type Question } from '../lab.ts';
-import { always } from '../property.ts';
+import { isComplete, anyOf, between, oneOf, right, type Group, type Lab, type Question } from '../../lab-kit/lab.ts';
+import { always } from '../../lab-kit/property.ts';
 import { CASH, COUNTING_MS, PAYS_EVERY_MS, snapshot, type LabTypes } from './snapshot.ts';
 import { concept, story, labels } from './story.ts';
 

@@ -1,4 +1,4 @@
-import type { Puzzle } from '../puzzle.ts';
+import type { Puzzle } from '../../lab-kit/puzzle.ts';
 import { CASH, type LabTypes } from './snapshot.ts';
 
 export default {

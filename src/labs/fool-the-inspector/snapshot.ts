@@ -8,7 +8,7 @@ import {
   type Messages,
   type Player,
   type Reported,
-} from '../lab.ts';
+} from '../../lab-kit/lab.ts';
 
 const messages = messagesOf({
   /** Says whether its sender has been counted. That's for people: the protocol doesn't use it. */

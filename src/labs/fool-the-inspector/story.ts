@@ -1,5 +1,5 @@
 import type { NodeId } from '../../vocabulary.ts';
-import type { Concept, Story, StoryBuilder, Labels, Message, Report } from '../lab.ts';
+import type { Concept, Story, StoryBuilder, Labels, Message, Report } from '../../lab-kit/lab.ts';
 import type { LabTypes } from './snapshot.ts';
 
 const CUT = 'when each was counted';

@@ -1,7 +1,14 @@
 import * as v from 'valibot';
 import { shuffled } from '../../runtime/shuffled.ts';
 import type { Milliseconds } from '../../vocabulary.ts';
-import { messagesOf, type LabHost, type LabProtocol, type Messages, type Player, type Reported } from '../lab.ts';
+import {
+  messagesOf,
+  type LabHost,
+  type LabProtocol,
+  type Messages,
+  type Player,
+  type Reported,
+} from '../../lab-kit/lab.ts';
 import { AdaptiveDetector, PhiDetector } from './detectors.ts';
 
 const messages = messagesOf({ ready: [{}, {}], beat: [{}] });

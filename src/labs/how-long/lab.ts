@@ -1,4 +1,4 @@
-import { meanOf, anyOf, between, oneOf, right, type Group, type Lab, type PlayerView } from '../lab.ts';
+import { meanOf, anyOf, between, oneOf, right, type Group, type Lab, type PlayerView } from '../../lab-kit/lab.ts';
 import { BEAT_MS, heartbeats, LEARNING, PAUSES, TIMEOUTS, type LabTypes } from './heartbeats.ts';
 import { concept, noticedAfter, story, timeoutOf, labels } from './story.ts';
 

@@ -1,4 +1,4 @@
-import type { Concept, PlayerView, Story, StoryBuilder, Labels } from '../lab.ts';
+import type { Concept, PlayerView, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import type { LabTypes } from './heartbeats.ts';
 
 /** Seconds from the crash until this node declared the sender dead; null while it has not noticed. */

@@ -1,7 +1,14 @@
 import * as v from 'valibot';
 import type { Cancel } from '../../runtime/host.ts';
 import type { NodeId } from '../../vocabulary.ts';
-import { messagesOf, type LabHost, type LabProtocol, type Messages, type Player, type Reported } from '../lab.ts';
+import {
+  messagesOf,
+  type LabHost,
+  type LabProtocol,
+  type Messages,
+  type Player,
+  type Reported,
+} from '../../lab-kit/lab.ts';
 
 const messages = messagesOf({
   ready: [{}, {}],

@@ -1,5 +1,5 @@
-import { isComplete, oneOf, right, type Group, type Lab } from '../lab.ts';
-import { always, eventually } from '../property.ts';
+import { isComplete, oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { always, eventually } from '../../lab-kit/property.ts';
 import { BOXES, countVotes, SLOWLY_MS, VOTES, type LabTypes } from './count-votes.ts';
 import { boxesFor, boxesOf, concept, secondsOf, story, labels } from './story.ts';
 

@@ -1,5 +1,5 @@
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import type { Concept, Group, PlayerView, Story, StoryBuilder, Labels } from '../lab.ts';
+import type { Concept, Group, PlayerView, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import { BOXES, SLOWLY_MS, type LabTypes } from './count-votes.ts';
 
 export const boxesFor = (size: number) => BOXES * (size - 1);

@@ -1,6 +1,6 @@
-import { ALL_APART, boardScript, countText, whileWriting } from '../board-lab.ts';
-import { anyOf, oneOf, right, type Group, type Lab } from '../lab.ts';
-import { eventually } from '../property.ts';
+import { ALL_APART, boardScript, countText, whileWriting } from '../../lab-kit/board-lab.ts';
+import { anyOf, oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { eventually } from '../../lab-kit/property.ts';
 import { mending, pairOf, TYPO, type LabTypes } from './mending.ts';
 import { concept, story } from './story.ts';
 

@@ -1,5 +1,5 @@
-import { collisionStory } from '../board-lab.ts';
-import type { Concept, Story, StoryBuilder } from '../lab.ts';
+import { collisionStory } from '../../lab-kit/board-lab.ts';
+import type { Concept, Story, StoryBuilder } from '../../lab-kit/lab.ts';
 import { pairOf, TYPO, type LabTypes } from './mending.ts';
 
 export const story: StoryBuilder<LabTypes> = (all, past, { task }): Story<LabTypes> | string => {

@@ -1,5 +1,5 @@
-import { isComplete, oneOf, right, type Group, type Lab, type PlayerView } from '../lab.ts';
-import { eventually } from '../property.ts';
+import { isComplete, oneOf, right, type Group, type Lab, type PlayerView } from '../../lab-kit/lab.ts';
+import { eventually } from '../../lab-kit/property.ts';
 import { BARISTAS, queue, type LabTypes } from './queue.ts';
 import { concept, story } from './story.ts';
 

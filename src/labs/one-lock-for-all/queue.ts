@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { messagesOf, type LabHost, type LabProtocol, type Messages, type Reported } from '../lab.ts';
-import type { WithTree } from '../services.ts';
+import { messagesOf, type LabHost, type LabProtocol, type Messages, type Reported } from '../../lab-kit/lab.ts';
+import type { WithTree } from '../../lab-kit/services.ts';
 
 const messages = messagesOf({});
 

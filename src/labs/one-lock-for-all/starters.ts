@@ -1,4 +1,4 @@
-import type { Starters } from '../writing.ts';
+import type { Starters } from '../../lab-kit/writing.ts';
 
 export default {
   // Everyone watches the first in the queue, not their predecessor, so all are notified each time.

@@ -1,4 +1,4 @@
-import type { Concept, Group, Past, Story, StoryBuilder } from '../lab.ts';
+import type { Concept, Group, Past, Story, StoryBuilder } from '../../lab-kit/lab.ts';
 import type { LabTypes } from './queue.ts';
 
 type Settings = LabTypes['settings'];

@@ -1,4 +1,4 @@
-import { oneOf, right, textOf, type Group, type Lab, type Question } from '../lab.ts';
+import { oneOf, right, textOf, type Group, type Lab, type Question } from '../../lab-kit/lab.ts';
 import { askAll, TIMES, type LabTypes } from './ask-all.ts';
 import { concept, story, labels, percent, waits } from './story.ts';
 

@@ -1,4 +1,4 @@
-import type { Starters } from '../writing.ts';
+import type { Starters } from '../../lab-kit/writing.ts';
 
 export default {
   // The asker goes on when one reply is still missing.

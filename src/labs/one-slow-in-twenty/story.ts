@@ -1,4 +1,4 @@
-import type { Concept, Story, StoryBuilder, Labels } from '../lab.ts';
+import type { Concept, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import { SLOW_MS, type LabTypes } from './ask-all.ts';
 
 /** Rounds to 5%, except near 0% and 100%: nobody guesses 69 rather than 70. */

@@ -1,6 +1,6 @@
-import { boardScript, countText, whileWriting } from '../board-lab.ts';
-import { anyOf, oneOf, right, sumOf, type Group, type Lab } from '../lab.ts';
-import { eventually } from '../property.ts';
+import { boardScript, countText, whileWriting } from '../../lab-kit/board-lab.ts';
+import { anyOf, oneOf, right, sumOf, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { eventually } from '../../lab-kit/property.ts';
 import { concept, percentText, shareLost, story, UNIT_NAMES } from './story.ts';
 import { beginningOf, typing, type LabTypes } from './typing.ts';
 

@@ -1,6 +1,6 @@
-import { collisionStory } from '../board-lab.ts';
-import { holdings, marked, plain, row, wrong } from '../holdings.ts';
-import type { Concept, Group, Report, Story, StoryBuilder } from '../lab.ts';
+import { collisionStory } from '../../lab-kit/board-lab.ts';
+import { holdings, marked, plain, row, wrong } from '../../lab-kit/holdings.ts';
+import type { Concept, Group, Report, Story, StoryBuilder } from '../../lab-kit/lab.ts';
 import { UNITS, type Unit } from './losses.ts';
 import type { LabTypes } from './typing.ts';
 

@@ -1,9 +1,17 @@
 import * as v from 'valibot';
 import { areConcurrent, knows, type Edit } from '../../merge/intent.ts';
 import type { Milliseconds } from '../../vocabulary.ts';
-import { boardMessages as messages, boardReports, playOnBoard, RoundFields } from '../board-round.ts';
-import { anyOf, sumOf, type LabHost, type LabProtocol, type Messages, type Player, type Reported } from '../lab.ts';
-import type { WithBoard } from '../services.ts';
+import { boardMessages as messages, boardReports, playOnBoard, RoundFields } from '../../lab-kit/board-round.ts';
+import {
+  anyOf,
+  sumOf,
+  type LabHost,
+  type LabProtocol,
+  type Messages,
+  type Player,
+  type Reported,
+} from '../../lab-kit/lab.ts';
+import type { WithBoard } from '../../lab-kit/services.ts';
 import { Losses } from './losses.ts';
 
 const loss = v.object({ letters: v.number(), bytes: v.number() });

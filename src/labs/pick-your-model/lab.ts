@@ -1,8 +1,16 @@
-import { oneOf, outOf, right, type Group, type Lab } from '../lab.ts';
-import { ALGORITHMS, DELAYS, FAILURES, isLive, isSafe, type Assumptions } from './assumptions.ts';
-import { concept, PROMISES, story } from './story.ts';
+import { oneOf, outOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
+import {
+  ALGORITHMS,
+  DELAYS,
+  FAILURES,
+  isLive,
+  isSafe,
+  type Assumptions,
+  PROMISES,
+} from '../../lab-kit/system-models.ts';
+import { concept, story } from './story.ts';
 import { RUNS, trials, type LabTypes } from './trials.ts';
-import { holdings, marked, row, withBar, wrong } from '../holdings.ts';
+import { holdings, marked, row, withBar, wrong } from '../../lab-kit/holdings.ts';
 import type { Diagram } from '../../room/diagram.ts';
 
 const WORLDS: { readonly [name in Assumptions['delays']]: string } = {

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { LabProtocol, Reported } from '../lab.ts';
-import type { WithSimulator } from '../services.ts';
-import type { Assumptions, Ending } from './assumptions.ts';
+import type { LabProtocol, Reported } from '../../lab-kit/lab.ts';
+import type { WithSimulator } from '../../lab-kit/services.ts';
+import type { Assumptions, Ending } from '../../lab-kit/system-models.ts';
 
 const reports = {
   runs: v.number(),

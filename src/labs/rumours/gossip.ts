@@ -9,7 +9,7 @@ import {
   type Messages,
   type Player,
   type Reported,
-} from '../lab.ts';
+} from '../../lab-kit/lab.ts';
 
 /** Each call carries the number of its round. */
 const messages = messagesOf({

@@ -1,5 +1,15 @@
-import { isComplete, anyOf, between, oneOf, right, textOf, type Group, type Lab, type Question } from '../lab.ts';
-import { eventually } from '../property.ts';
+import {
+  isComplete,
+  anyOf,
+  between,
+  oneOf,
+  right,
+  textOf,
+  type Group,
+  type Lab,
+  type Question,
+} from '../../lab-kit/lab.ts';
+import { eventually } from '../../lab-kit/property.ts';
 import { CALLS, gossip, type LabTypes } from './gossip.ts';
 import { callsOf, concept, hasDiedOut, heardIn, knownBy, lastHeard, story, labels } from './story.ts';
 

@@ -1,4 +1,4 @@
-import type { Concept, Group, PlayerView, Story, StoryBuilder, Labels } from '../lab.ts';
+import type { Concept, Group, PlayerView, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import { CALLS, type LabTypes } from './gossip.ts';
 
 export const heardIn = ({ reported }: PlayerView<LabTypes>) => reported.heardIn ?? Infinity;

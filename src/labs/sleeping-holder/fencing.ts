@@ -1,8 +1,15 @@
 import * as v from 'valibot';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { nodeIdSchema } from '../../wire/signaling-messages.ts';
-import { messagesOf, type LabHost, type LabProtocol, type Messages, type Player, type Reported } from '../lab.ts';
-import type { WithTree } from '../services.ts';
+import {
+  messagesOf,
+  type LabHost,
+  type LabProtocol,
+  type Messages,
+  type Player,
+  type Reported,
+} from '../../lab-kit/lab.ts';
+import type { WithTree } from '../../lab-kit/services.ts';
 
 const messages = messagesOf({ write: [{ token: v.number() }, {}] });
 

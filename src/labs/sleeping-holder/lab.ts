@@ -1,5 +1,5 @@
-import { isComplete, oneOf, right, type Group, type Lab } from '../lab.ts';
-import { always } from '../property.ts';
+import { isComplete, oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { always } from '../../lab-kit/property.ts';
 import { fencing, type LabTypes } from './fencing.ts';
 import { concept, SESSION_S, story, labels } from './story.ts';
 

@@ -1,6 +1,6 @@
-import type { Concept, Message, Story, StoryBuilder, Labels, PlayerView, Report } from '../lab.ts';
+import type { Concept, Message, Story, StoryBuilder, Labels, PlayerView, Report } from '../../lab-kit/lab.ts';
 import type { LabTypes } from './fencing.ts';
-import { holdings, marked, plain, row, wrong } from '../holdings.ts';
+import { holdings, marked, plain, row, wrong } from '../../lab-kit/holdings.ts';
 import type { Diagram } from '../../room/diagram.ts';
 import type { NodeId } from '../../vocabulary.ts';
 

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { naturalLog } from '../../network/distribution.ts';
 import type { Milliseconds } from '../../vocabulary.ts';
-import { type LabHost, type Messages, type Reported, messagesOf } from '../lab.ts';
+import { type LabHost, type Messages, type Reported, messagesOf } from '../../lab-kit/lab.ts';
 
 const call = { number: v.number() };
 

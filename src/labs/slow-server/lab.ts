@@ -1,4 +1,14 @@
-import { isComplete, sumOf, oneOf, outOf, right, textOf, type Group, type Lab, type Question } from '../lab.ts';
+import {
+  isComplete,
+  sumOf,
+  oneOf,
+  outOf,
+  right,
+  textOf,
+  type Group,
+  type Lab,
+  type Question,
+} from '../../lab-kit/lab.ts';
 import { HABITS, TIMEOUT_MS, PLACES, RUSH, SECONDS, WORK_MS, WORKERS, type LabTypes } from './calls.ts';
 import { LAST_SECONDS, queues } from './queues.ts';
 import { concept, story, timesOf, labels, LOADS, secondsAt } from './story.ts';

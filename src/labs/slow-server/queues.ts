@@ -1,6 +1,6 @@
 import { naturalLog } from '../../network/distribution.ts';
 import type { Milliseconds } from '../../vocabulary.ts';
-import type { LabHost, LabProtocol, Player } from '../lab.ts';
+import type { LabHost, LabProtocol, Player } from '../../lab-kit/lab.ts';
 import {
   gapMs,
   HABITS,

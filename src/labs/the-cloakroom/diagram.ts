@@ -1,7 +1,7 @@
 import { type Diagram, MAX_RING_POINTS } from '../../room/diagram.ts';
 import type { NodeId } from '../../vocabulary.ts';
-import { holdings, marked, plain, row, wrong } from '../holdings.ts';
-import type { Group, PlayerView } from '../lab.ts';
+import { holdings, marked, plain, row, wrong } from '../../lab-kit/holdings.ts';
+import type { Group, PlayerView } from '../../lab-kit/lab.ts';
 import { type LabTypes, TICKETS } from './hashing.ts';
 
 type Player = PlayerView<LabTypes>;

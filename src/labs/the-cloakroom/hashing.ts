@@ -11,7 +11,7 @@ import {
   type Messages,
   type Player,
   type Reported,
-} from '../lab.ts';
+} from '../../lab-kit/lab.ts';
 
 const place = v.object({ id: nodeIdSchema, at: v.number() });
 type Place = v.InferOutput<typeof place>;

@@ -1,5 +1,15 @@
-import { isComplete, sumOf, anyOf, oneOf, right, textOf, type Group, type Lab, type Question } from '../lab.ts';
-import { always } from '../property.ts';
+import {
+  isComplete,
+  sumOf,
+  anyOf,
+  oneOf,
+  right,
+  textOf,
+  type Group,
+  type Lab,
+  type Question,
+} from '../../lab-kit/lab.ts';
+import { always } from '../../lab-kit/property.ts';
 import { cloakroom, COATS_EACH, PLACES_EACH, TICKETS, type LabTypes } from './hashing.ts';
 import { coats as inWords, concept, story, labels } from './story.ts';
 

@@ -1,5 +1,5 @@
-import { sumOf } from '../lab.ts';
-import type { Puzzle } from '../puzzle.ts';
+import { sumOf } from '../../lab-kit/lab.ts';
+import type { Puzzle } from '../../lab-kit/puzzle.ts';
 import type { LabTypes } from './hashing.ts';
 
 export default {

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../vocabulary.ts';
-import type { Concept, PlayerView, Story, StoryBuilder, Labels } from '../lab.ts';
+import type { Concept, PlayerView, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import type { LabTypes } from './hashing.ts';
 import { remaindersDiagram, ringDiagram } from './diagram.ts';
 

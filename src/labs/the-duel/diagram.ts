@@ -1,8 +1,8 @@
 import { type Diagram, MAX_HOLDERS } from '../../room/diagram.ts';
 import type { NodeId } from '../../vocabulary.ts';
-import { holdings, marked, missing, plain, row } from '../holdings.ts';
-import { shortened } from '../label.ts';
-import { bodyOf, type Message, type Past } from '../lab.ts';
+import { holdings, marked, missing, plain, row } from '../../lab-kit/holdings.ts';
+import { shortened } from '../../lab-kit/label.ts';
+import { bodyOf, type Message, type Past } from '../../lab-kit/lab.ts';
 import type { LabTypes } from './paxos.ts';
 
 /**

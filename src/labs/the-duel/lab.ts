@@ -1,6 +1,6 @@
 import type { NodeId } from '../../vocabulary.ts';
-import { anyOf, between, oneOf, right, type Group, type Lab } from '../lab.ts';
-import { always, sometimes } from '../property.ts';
+import { anyOf, between, oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { always, sometimes } from '../../lab-kit/property.ts';
 import { paxos, PROPOSERS, type LabTypes } from './paxos.ts';
 import { concept, story, labels } from './story.ts';
 

@@ -9,7 +9,7 @@ import {
   type Messages,
   type Player,
   type Reported,
-} from '../lab.ts';
+} from '../../lab-kit/lab.ts';
 
 const accepted = v.nullable(v.object({ ballot: v.number(), colour: v.string() }));
 

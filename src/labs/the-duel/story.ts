@@ -1,8 +1,8 @@
 import type { NodeId } from '../../vocabulary.ts';
-import { type Concept, type Past, type Story, type StoryBuilder, type Labels, bodyOf } from '../lab.ts';
+import { type Concept, type Past, type Story, type StoryBuilder, type Labels, bodyOf } from '../../lab-kit/lab.ts';
 import { type LabTypes, PROPOSERS } from './paxos.ts';
 import { majoritiesDiagram } from './diagram.ts';
-import { shortened } from '../label.ts';
+import { shortened } from '../../lab-kit/label.ts';
 
 /** A failed ballot, the colour that was accepted, and the acceptor that told the other proposer about it. */
 export const story: StoryBuilder<LabTypes> = (all, past, settings): Story<LabTypes> | string => {

@@ -1,8 +1,14 @@
 import * as v from 'valibot';
 import type { Milliseconds } from '../../vocabulary.ts';
-import { boardMessages as messages, boardReports, playOnBoard, RoundFields, WRITE_WITHIN_MS } from '../board-round.ts';
-import type { LabHost, LabProtocol, Messages, Player, Reported } from '../lab.ts';
-import type { WithBoard, WithTree } from '../services.ts';
+import {
+  boardMessages as messages,
+  boardReports,
+  playOnBoard,
+  RoundFields,
+  WRITE_WITHIN_MS,
+} from '../../lab-kit/board-round.ts';
+import type { LabHost, LabProtocol, Messages, Player, Reported } from '../../lab-kit/lab.ts';
+import type { WithBoard, WithTree } from '../../lab-kit/services.ts';
 
 const reports = {
   ...boardReports,

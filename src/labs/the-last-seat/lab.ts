@@ -1,6 +1,6 @@
-import { ALL_APART, boardScript, haveMerged, timesText, whileWriting, type Faults } from '../board-lab.ts';
-import { oneOf, right, type Group, type Lab } from '../lab.ts';
-import { always, eventually } from '../property.ts';
+import { ALL_APART, boardScript, haveMerged, timesText, whileWriting, type Faults } from '../../lab-kit/board-lab.ts';
+import { oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { always, eventually } from '../../lab-kit/property.ts';
 import { booking, type LabTypes } from './booking.ts';
 import { concept, isCutOff, ownersOf, secondsText, story } from './story.ts';
 

@@ -1,6 +1,6 @@
-import { collisionStory, timesText } from '../board-lab.ts';
-import { holdings, marked, missing, plain, row, wrong } from '../holdings.ts';
-import type { Concept, Group, Story, StoryBuilder } from '../lab.ts';
+import { collisionStory, timesText } from '../../lab-kit/board-lab.ts';
+import { holdings, marked, missing, plain, row, wrong } from '../../lab-kit/holdings.ts';
+import type { Concept, Group, Story, StoryBuilder } from '../../lab-kit/lab.ts';
 import { STAY_APART_MS, type LabTypes } from './booking.ts';
 
 /** The last third of a group, so that the others are a majority. */

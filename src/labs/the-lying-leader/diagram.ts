@@ -1,8 +1,8 @@
 import type { HoldingsItem, HoldingsPanel } from '../../room/diagram.ts';
 import type { NodeId } from '../../vocabulary.ts';
-import { marked, missing, plain, row, withBar, wrong } from '../holdings.ts';
-import { shortened } from '../label.ts';
-import { bodyOf, type Group, type Message, type Report } from '../lab.ts';
+import { marked, missing, plain, row, withBar, wrong } from '../../lab-kit/holdings.ts';
+import { shortened } from '../../lab-kit/label.ts';
+import { bodyOf, type Group, type Message, type Report } from '../../lab-kit/lab.ts';
 import { dishesOf, type LabTypes } from './messages.ts';
 
 type Messages = readonly Message<LabTypes>[];

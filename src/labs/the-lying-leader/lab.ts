@@ -1,5 +1,5 @@
-import { anyOf, oneOf, right, type Group, type Lab, type PlayerView } from '../lab.ts';
-import { always } from '../property.ts';
+import { anyOf, oneOf, right, type Group, type Lab, type PlayerView } from '../../lab-kit/lab.ts';
+import { always } from '../../lab-kit/property.ts';
 import type { Lie, LabTypes } from './messages.ts';
 import { pbft } from './pbft.ts';
 import { concept, story, labels } from './story.ts';

@@ -1,5 +1,5 @@
 import type { Json, Milliseconds } from '../../vocabulary.ts';
-import { anyOf, type LabHost } from '../lab.ts';
+import { anyOf, type LabHost } from '../../lab-kit/lab.ts';
 import { LIES, orderOf, prepareText, type Lie, type Place, type LabTypes } from './messages.ts';
 
 const LATE_MS: Milliseconds = 4_000;

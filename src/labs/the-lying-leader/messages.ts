@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { NodeId } from '../../vocabulary.ts';
-import { messagesOf, type LabHost, type Messages, type Reported } from '../lab.ts';
+import { messagesOf, type LabHost, type Messages, type Reported } from '../../lab-kit/lab.ts';
 
 /** How a Byzantine leader can cheat. */
 export const LIES = ['nothing', 'two stories', 'old news', 'all too late', 'nonsense'] as const;

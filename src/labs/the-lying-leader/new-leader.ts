@@ -1,5 +1,5 @@
 import type { NodeId } from '../../vocabulary.ts';
-import type { LabHost } from '../lab.ts';
+import type { LabHost } from '../../lab-kit/lab.ts';
 import { changeText, listText, prepareText, type Change, type SignedChange, type LabTypes } from './messages.ts';
 
 /** The orders that a new leader inherits. Everyone works them out from the same proofs, so it can't cheat. */

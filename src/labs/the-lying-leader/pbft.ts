@@ -1,6 +1,6 @@
 import type { Cancel } from '../../runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import type { LabHost, LabProtocol, Player } from '../lab.ts';
+import type { LabHost, LabProtocol, Player } from '../../lab-kit/lab.ts';
 import { lying } from './lies.ts';
 import * as m from './messages.ts';
 import { faulty, inherited, isSound, quorum } from './new-leader.ts';

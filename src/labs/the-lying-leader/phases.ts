@@ -1,5 +1,5 @@
 import type { NodeId } from '../../vocabulary.ts';
-import type { LabHost } from '../lab.ts';
+import type { LabHost } from '../../lab-kit/lab.ts';
 import { commitText, prepareText, type Change, type Place, type LabTypes } from './messages.ts';
 import { quorum } from './new-leader.ts';
 

@@ -1,7 +1,7 @@
-import type { Concept, Story, StoryBuilder, Labels } from '../lab.ts';
+import type { Concept, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import type { Lie, LabTypes } from './messages.ts';
 import { dishOf, liePanel, costPanel, phasesOf } from './diagram.ts';
-import { holdings } from '../holdings.ts';
+import { holdings } from '../../lab-kit/holdings.ts';
 
 const LIES: { readonly [lie in Lie]: string } = {
   nothing: 'keeps new orders to itself',

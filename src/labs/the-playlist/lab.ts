@@ -1,6 +1,6 @@
-import { ALL_APART, boardScript, timesText, TWO_SIDES, whileWriting } from '../board-lab.ts';
-import { anyOf, oneOf, right, type Group, type Lab } from '../lab.ts';
-import { eventually } from '../property.ts';
+import { ALL_APART, boardScript, timesText, TWO_SIDES, whileWriting } from '../../lab-kit/board-lab.ts';
+import { anyOf, oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { eventually } from '../../lab-kit/property.ts';
 import { FOLDERS, moves, otherThan, ROOT, SONG, SONGS, type LabTypes } from './moves.ts';
 import { concept, isCycle, PLACES, story } from './story.ts';
 

@@ -1,6 +1,6 @@
-import { collisionStory } from '../board-lab.ts';
-import { holdings, missing, plain, row, wrong } from '../holdings.ts';
-import type { Concept, Group, Past, PlayerView, Report, Story, StoryBuilder } from '../lab.ts';
+import { collisionStory } from '../../lab-kit/board-lab.ts';
+import { holdings, missing, plain, row, wrong } from '../../lab-kit/holdings.ts';
+import type { Concept, Group, Past, PlayerView, Report, Story, StoryBuilder } from '../../lab-kit/lab.ts';
 import { folderOf, FOLDERS, otherThan, ROOT, SONG, type Folder, type LabTypes } from './moves.ts';
 
 export const PLACES = ['first', 'second', 'third'];

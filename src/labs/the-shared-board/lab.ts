@@ -1,7 +1,7 @@
 import { ENGINE_WORDS } from '../../merge/words.ts';
-import { ALL_APART, hasBegun, linksWith, TWO_SIDES } from '../board-lab.ts';
-import { isComplete, anyOf, oneOf, right, type Group, type Lab } from '../lab.ts';
-import { eventually } from '../property.ts';
+import { ALL_APART, hasBegun, linksWith, TWO_SIDES } from '../../lab-kit/board-lab.ts';
+import { isComplete, anyOf, oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { eventually } from '../../lab-kit/property.ts';
 import { sharing, type LabTypes } from './sharing.ts';
 import { concept, story } from './story.ts';
 import { lossWords } from './words.ts';

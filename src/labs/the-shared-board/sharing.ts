@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { boardMessages as messages, playOnBoard, WRITE_WITHIN_MS } from '../board-round.ts';
-import type { LabHost, LabProtocol, Messages, Player, Reported } from '../lab.ts';
+import { boardMessages as messages, playOnBoard, WRITE_WITHIN_MS } from '../../lab-kit/board-round.ts';
+import type { LabHost, LabProtocol, Messages, Player, Reported } from '../../lab-kit/lab.ts';
 import { type BoardAction, type EditId, knowsId, MAX_POSITION } from '../../merge/intent.ts';
 import { stateMark } from '../../services/board/tally.ts';
-import type { WithBoard } from '../services.ts';
+import type { WithBoard } from '../../lab-kit/services.ts';
 
 /** Null if this board doesn't have the engine. */
 const lost = v.nullable(v.number());

@@ -1,4 +1,4 @@
-import type { Concept, PlayerView, Story, StoryBuilder } from '../lab.ts';
+import type { Concept, PlayerView, Story, StoryBuilder } from '../../lab-kit/lab.ts';
 import type { LabTypes } from './sharing.ts';
 
 const lostBy = ({ reported }: PlayerView<LabTypes>) => reported.ownLost ?? 0;

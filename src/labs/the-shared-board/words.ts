@@ -1,5 +1,4 @@
 import type { EngineName } from '../../merge/engine.ts';
-import type { Fate } from '../../merge/ledger.ts';
 import { ENGINE_WORDS } from '../../merge/words.ts';
 
 /** Sentences about what the ways of merging have lost. */
@@ -19,22 +18,3 @@ export function lossWords(lost: readonly (readonly [EngineName, number])[], writ
   if (losers.every(([name]) => name === 'lww')) reported.push('The other ways of merging lost none.');
   return reported.join(' ');
 }
-
-export const FATE_WORDS: {
-  readonly [F in Fate]: { readonly name: string; readonly means: string };
-} = {
-  lost: {
-    name: 'Lost',
-    means: 'Gone from the board, though nobody took it away knowingly.',
-  },
-  doubled: { name: 'Doubled', means: 'On the board twice, though it was written once.' },
-  resurrected: {
-    name: 'Back again',
-    means: 'Somebody took something away, and it came back.',
-  },
-  superseded: {
-    name: 'Replaced',
-    means: 'Gone, and rightly so: the person who replaced it had seen it.',
-  },
-  visible: { name: 'Visible', means: 'Still on the board.' },
-};

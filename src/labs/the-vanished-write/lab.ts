@@ -1,5 +1,14 @@
-import { isComplete, anyOf, oneOf, right, type Group, type Lab, type PlayerView, type Step } from '../lab.ts';
-import { always } from '../property.ts';
+import {
+  isComplete,
+  anyOf,
+  oneOf,
+  right,
+  type Group,
+  type Lab,
+  type PlayerView,
+  type Step,
+} from '../../lab-kit/lab.ts';
+import { always } from '../../lab-kit/property.ts';
 import { AHEAD_MS, notebook, sideOf, type LabTypes } from './notebook.ts';
 import { concept, story, labels } from './story.ts';
 

@@ -9,7 +9,7 @@ import {
   type Messages,
   type Player,
   type Reported,
-} from '../lab.ts';
+} from '../../lab-kit/lab.ts';
 import { hasMore, isLost, merge, newTo, RULES, textsOf, type Copy, type Write } from './merge.ts';
 
 const seen = v.record(v.string(), v.number());

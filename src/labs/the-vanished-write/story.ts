@@ -1,8 +1,8 @@
-import type { Concept, Report, PlayerView, Story, StoryBuilder, Labels } from '../lab.ts';
+import type { Concept, Report, PlayerView, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import { AHEAD_MS, sideOf, type LabTypes } from './notebook.ts';
 import type { Diagram } from '../../room/diagram.ts';
 import type { NodeId } from '../../vocabulary.ts';
-import { shortened } from '../label.ts';
+import { shortened } from '../../lab-kit/label.ts';
 
 const side = ({ place, group }: PlayerView<LabTypes>) => sideOf(place, group.length);
 const namesIn = (captains: readonly string[] = []) => captains.length;

@@ -1,7 +1,7 @@
 import type { Diagram } from '../../room/diagram.ts';
 import type { NodeId } from '../../vocabulary.ts';
-import { holdings, marked, missing, plain, row, wrong } from '../holdings.ts';
-import { bodyOf, type Group, type Message, type PlayerView } from '../lab.ts';
+import { holdings, marked, missing, plain, row, wrong } from '../../lab-kit/holdings.ts';
+import { bodyOf, type Group, type Message, type PlayerView } from '../../lab-kit/lab.ts';
 import type { LabTypes } from './terms.ts';
 
 /** What each loyal member of a group with one traitor has heard, and what it did. */

@@ -1,8 +1,8 @@
-import { anyOf, oneOf, right, type Group, type Lab } from '../lab.ts';
+import { anyOf, oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
 import { orders } from './orders.ts';
 import type { LabTypes } from './terms.ts';
 import { shuffled } from '../../runtime/shuffled.ts';
-import { always } from '../property.ts';
+import { always } from '../../lab-kit/property.ts';
 import { concept, heardText, story, labels } from './story.ts';
 
 /** A group that stands three traitors, and not four: it takes 3f + 1 members to stand f of them. */

@@ -1,5 +1,5 @@
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import type { LabHost, Player } from '../lab.ts';
+import type { LabHost, Player } from '../../lab-kit/lab.ts';
 import type { LabTypes } from './terms.ts';
 
 /** More rounds take ten times as many messages each. Three are enough for ten members. */

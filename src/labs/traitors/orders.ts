@@ -1,5 +1,5 @@
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import type { LabHost, LabProtocol, Player } from '../lab.ts';
+import type { LabHost, LabProtocol, Player } from '../../lab-kit/lab.ts';
 import { manyTraitors } from './many-traitors.ts';
 import { messages, reports, type LabTypes } from './terms.ts';
 

@@ -1,4 +1,4 @@
-import type { Concept, PlayerView, Story, StoryBuilder, Labels } from '../lab.ts';
+import type { Concept, PlayerView, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import type { LabTypes } from './terms.ts';
 import { heardDiagram } from './diagram.ts';
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { NodeId } from '../../vocabulary.ts';
-import { messagesOf, type Messages, type Reported } from '../lab.ts';
+import { messagesOf, type Messages, type Reported } from '../../lab-kit/lab.ts';
 
 export const messages = messagesOf({
   order: [

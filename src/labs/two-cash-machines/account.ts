@@ -8,7 +8,7 @@ import {
   type Messages,
   type Player,
   type Reported,
-} from '../lab.ts';
+} from '../../lab-kit/lab.ts';
 
 const messages = messagesOf({
   withdraw: [{ visit: v.number() }, { pays: v.boolean() }],

@@ -1,5 +1,5 @@
-import { isComplete, anyOf, between, oneOf, right, type Group, type Lab } from '../lab.ts';
-import { always } from '../property.ts';
+import { isComplete, anyOf, between, oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { always } from '../../lab-kit/property.ts';
 import { account, ACCOUNT, VISITS, WANTED, type LabTypes } from './account.ts';
 import { concept, story, labels } from './story.ts';
 

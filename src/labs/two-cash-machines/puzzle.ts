@@ -1,4 +1,4 @@
-import type { Puzzle } from '../puzzle.ts';
+import type { Puzzle } from '../../lab-kit/puzzle.ts';
 import { ACCOUNT, type LabTypes } from './account.ts';
 
 export default {

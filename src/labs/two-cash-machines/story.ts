@@ -1,5 +1,5 @@
 import type { NodeId } from '../../vocabulary.ts';
-import type { Concept, Report, Story, StoryBuilder, Labels } from '../lab.ts';
+import type { Concept, Report, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import { ACCOUNT, WANTED, type LabTypes } from './account.ts';
 
 /** Two machines that spent the same money, or a customer that both turned down although some was left. */

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { messagesOf, type LabProtocol, type Messages, type Reported } from '../lab.ts';
+import { messagesOf, type LabProtocol, type Messages, type Reported } from '../../lab-kit/lab.ts';
 
 const messages = messagesOf({ plan: [{ number: v.number() }] });
 

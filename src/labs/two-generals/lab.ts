@@ -1,5 +1,5 @@
-import { between, oneOf, right, type Group, type Lab } from '../lab.ts';
-import { always } from '../property.ts';
+import { between, oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { always } from '../../lab-kit/property.ts';
 import { generals, RIDE_MS, type LabTypes } from './generals.ts';
 import { concept, story, labels } from './story.ts';
 

@@ -1,4 +1,4 @@
-import type { Puzzle } from '../puzzle.ts';
+import type { Puzzle } from '../../lab-kit/puzzle.ts';
 import type { LabTypes } from './generals.ts';
 
 /** How this lab's puzzles describe a round. */

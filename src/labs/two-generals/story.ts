@@ -1,4 +1,4 @@
-import type { Concept, Story, StoryBuilder, Labels } from '../lab.ts';
+import type { Concept, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import { type LabTypes, RIDE_MS } from './generals.ts';
 
 /** The messenger that was caught or late, if there was one, and what the pair did at dawn. */

@@ -1,5 +1,5 @@
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import type { Answers, LabHost, LabProtocol, Player } from '../lab.ts';
+import type { Answers, LabHost, LabProtocol, Player } from '../../lab-kit/lab.ts';
 import { Member, messages, reports, type LabTypes } from './member.ts';
 
 type Host = LabHost<LabTypes>;

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../vocabulary.ts';
-import { isComplete, between, oneOf, right, type Group, type Lab, type PlayerView } from '../lab.ts';
-import { always, eventually, sometimes } from '../property.ts';
+import { isComplete, between, oneOf, right, type Group, type Lab, type PlayerView } from '../../lab-kit/lab.ts';
+import { always, eventually, sometimes } from '../../lab-kit/property.ts';
 import { elections } from './elections.ts';
 import type { LabTypes } from './member.ts';
 import { concept, story, labels } from './story.ts';

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { Cancel } from '../../runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { nodeIdSchema } from '../../wire/signaling-messages.ts';
-import { messagesOf, type LabHost, type Messages, type Reported } from '../lab.ts';
+import { messagesOf, type LabHost, type Messages, type Reported } from '../../lab-kit/lab.ts';
 
 /** Each entry of a log is only the number of the term in which it was written. */
 const state = { term: v.number(), log: v.array(v.number()) };

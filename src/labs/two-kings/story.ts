@@ -1,4 +1,4 @@
-import type { Concept, Story, StoryBuilder, Labels } from '../lab.ts';
+import type { Concept, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import type { LabTypes } from './member.ts';
 
 /** How long there have been two leaders when the picture says so. */

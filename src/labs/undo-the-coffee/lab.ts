@@ -1,5 +1,5 @@
-import { oneOf, right, type Choice, type Group, type Lab } from '../lab.ts';
-import { always } from '../property.ts';
+import { oneOf, right, type Choice, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { always } from '../../lab-kit/property.ts';
 import { saga, type LabTypes } from './saga.ts';
 import { concept, story, labels } from './story.ts';
 

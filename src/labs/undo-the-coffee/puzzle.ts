@@ -1,4 +1,4 @@
-import type { Puzzle } from '../puzzle.ts';
+import type { Puzzle } from '../../lab-kit/puzzle.ts';
 import type { LabTypes } from './saga.ts';
 
 export default {

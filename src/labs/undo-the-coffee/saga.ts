@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { Milliseconds } from '../../vocabulary.ts';
-import { messagesOf, type LabProtocol, type Messages, type Reported } from '../lab.ts';
+import { messagesOf, type LabProtocol, type Messages, type Reported } from '../../lab-kit/lab.ts';
 
 const messages = messagesOf({
   do: [{}, { state: v.string() }],

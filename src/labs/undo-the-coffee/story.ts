@@ -1,4 +1,4 @@
-import type { Concept, Story, StoryBuilder, Labels } from '../lab.ts';
+import type { Concept, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import type { LabTypes } from './saga.ts';
 
 const PARTS = ['the front desk', 'the barista', 'the till', 'the courier'];

@@ -8,7 +8,7 @@ import {
   type Messages,
   type Player,
   type Reported,
-} from '../lab.ts';
+} from '../../lab-kit/lab.ts';
 
 /** The latest write: its time by the writer's clock, and the wait after it, as a multiple of `errorMs`. */
 const write = { at: v.number(), waited: v.number() };

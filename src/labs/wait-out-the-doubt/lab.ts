@@ -1,6 +1,6 @@
 import type { Milliseconds } from '../../vocabulary.ts';
-import { anyOf, oneOf, right, type Group, type Lab, type Measure } from '../lab.ts';
-import { always } from '../property.ts';
+import { anyOf, oneOf, right, type Group, type Lab, type Measure } from '../../lab-kit/lab.ts';
+import { always } from '../../lab-kit/property.ts';
 import { commitWait, WAITS, type LabTypes } from './commit-wait.ts';
 import { concept, story, labels } from './story.ts';
 

@@ -1,5 +1,5 @@
-import { isComplete, anyOf, oneOf, outOf, right, type Group, type Lab } from '../lab.ts';
-import { always } from '../property.ts';
+import { isComplete, anyOf, oneOf, outOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { always } from '../../lab-kit/property.ts';
 import { ORDERS, stamps, type LabTypes } from './stamps.ts';
 import { concept, story, labels } from './story.ts';
 import type { Order } from './vector.ts';

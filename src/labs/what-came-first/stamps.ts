@@ -10,7 +10,7 @@ import {
   type Reported,
   messagesOf,
   type Player,
-} from '../lab.ts';
+} from '../../lab-kit/lab.ts';
 import { compare, merge, type Order, tick } from './vector.ts';
 
 /** When something happened, according to three clocks. */

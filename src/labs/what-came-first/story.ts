@@ -7,9 +7,9 @@ import {
   type StoryBuilder,
   type Labels,
   bodyOf,
-} from '../lab.ts';
+} from '../../lab-kit/lab.ts';
 import type { LabTypes } from './stamps.ts';
-import { minutesAndSeconds } from '../label.ts';
+import { minutesAndSeconds } from '../../lab-kit/label.ts';
 import type { Diagram } from '../../room/diagram.ts';
 
 /** Devices whose clocks are set automatically agree at least this well. */

@@ -1,5 +1,15 @@
-import { meanOf, sumOf, anyOf, oneOf, right, type Group, type Lab, type Measure, type PlayerView } from '../lab.ts';
-import { always } from '../property.ts';
+import {
+  meanOf,
+  sumOf,
+  anyOf,
+  oneOf,
+  right,
+  type Group,
+  type Lab,
+  type Measure,
+  type PlayerView,
+} from '../../lab-kit/lab.ts';
+import { always } from '../../lab-kit/property.ts';
 import { quorum, RELOADS, REPAIR_ASKS, REPLICAS, type LabTypes } from './quorum.ts';
 import { authorsOf, concept, story, labels } from './story.ts';
 

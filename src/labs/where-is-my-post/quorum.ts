@@ -9,7 +9,7 @@ import {
   type Messages,
   type Player,
   type Reported,
-} from '../lab.ts';
+} from '../../lab-kit/lab.ts';
 
 const messages = messagesOf({ write: [{}, {}], read: [{}, { has: v.boolean() }] });
 

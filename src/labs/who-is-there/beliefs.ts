@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import { messagesOf, type LabProtocol, type Messages, type Reported } from '../lab.ts';
+import { messagesOf, type LabProtocol, type Messages, type Reported } from '../../lab-kit/lab.ts';
 
 const messages = messagesOf({
   /** ‘I’m here’, and how many followers have declared the leader dead, as far as the sender knows. */

@@ -1,4 +1,4 @@
-import { isComplete, oneOf, right, type Group, type Lab, type PlayerView } from '../lab.ts';
+import { isComplete, oneOf, right, type Group, type Lab, type PlayerView } from '../../lab-kit/lab.ts';
 import { beliefs, type LabTypes } from './beliefs.ts';
 import { concept, story, labels } from './story.ts';
 

@@ -1,4 +1,4 @@
-import type { Concept, Story, StoryBuilder, Labels } from '../lab.ts';
+import type { Concept, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import type { LabTypes } from './beliefs.ts';
 
 /** A follower that can't hear the leader, and how the leader learnt what the majority had decided. */

@@ -1,7 +1,14 @@
 import * as v from 'valibot';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { nodeIdSchema } from '../../wire/signaling-messages.ts';
-import { messagesOf, type LabHost, type LabProtocol, type Messages, type Player, type Reported } from '../lab.ts';
+import {
+  messagesOf,
+  type LabHost,
+  type LabProtocol,
+  type Messages,
+  type Player,
+  type Reported,
+} from '../../lab-kit/lab.ts';
 
 export const CLEANING = 'Who cleans up?';
 export const CAKE = 'Who wants the last piece of cake?';

@@ -1,5 +1,5 @@
-import { isComplete, anyOf, oneOf, right, type Group, type Lab, type PlayerView } from '../lab.ts';
-import { always } from '../property.ts';
+import { isComplete, anyOf, oneOf, right, type Group, type Lab, type PlayerView } from '../../lab-kit/lab.ts';
+import { always } from '../../lab-kit/property.ts';
 import { CAKE, chat, CLEANING, ME, type LabTypes } from './chat.ts';
 import { concept, story, labels } from './story.ts';
 

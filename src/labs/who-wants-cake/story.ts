@@ -1,6 +1,6 @@
-import type { Concept, Story, StoryBuilder, Labels } from '../lab.ts';
+import type { Concept, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import { ME, type LabTypes, CAKE, CLEANING } from './chat.ts';
-import { holdings, marked, plain, row, wrong } from '../holdings.ts';
+import { holdings, marked, plain, row, wrong } from '../../lab-kit/holdings.ts';
 import type { Diagram, HoldingsItem } from '../../room/diagram.ts';
 import type { Milliseconds } from '../../vocabulary.ts';
 

@@ -1,7 +1,14 @@
 import * as v from 'valibot';
 import { DriftMeter, measure, type Sample } from '../../clocks/clock-sync.ts';
 import type { Milliseconds } from '../../vocabulary.ts';
-import { type LabHost, type LabProtocol, type Messages, type Reported, messagesOf, type Player } from '../lab.ts';
+import {
+  type LabHost,
+  type LabProtocol,
+  type Messages,
+  type Reported,
+  messagesOf,
+  type Player,
+} from '../../lab-kit/lab.ts';
 
 const messages = messagesOf({ time: [{}, { received: v.number(), answered: v.number() }] });
 

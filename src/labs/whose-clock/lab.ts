@@ -1,5 +1,14 @@
 import { MS_A_DAY_PER_PPM } from '../../clocks/clock-sync.ts';
-import { meanOf, type Group, type Lab, oneOf, type Question, right, type PlayerView, textOf } from '../lab.ts';
+import {
+  meanOf,
+  type Group,
+  type Lab,
+  oneOf,
+  type Question,
+  right,
+  type PlayerView,
+  textOf,
+} from '../../lab-kit/lab.ts';
 import { clocks, SET_BACK_MS, SLOWER_MS, type LabTypes, WATCH_SECONDS } from './clocks.ts';
 import { concept, errorOf, ms, seconds, story, sureOf, labels } from './story.ts';
 

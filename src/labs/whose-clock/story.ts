@@ -6,10 +6,10 @@ import {
   type StoryBuilder,
   type Labels,
   bodyOf,
-} from '../lab.ts';
-import { messagesBetween } from '../story.ts';
+} from '../../lab-kit/lab.ts';
+import { messagesBetween } from '../../lab-kit/story.ts';
 import { SET_BACK_MS, type LabTypes } from './clocks.ts';
-import { minutesAndSeconds } from '../label.ts';
+import { minutesAndSeconds } from '../../lab-kit/label.ts';
 import type { Diagram } from '../../room/diagram.ts';
 import type { Milliseconds } from '../../vocabulary.ts';
 

@@ -1,6 +1,6 @@
 /**
  * What a student writes: four pure functions on plain JSON. Nodes send each other their whole state, which may be lost,
- * come late, or come twice. `client/write/crdt-folder/netsplit.d.ts` says the same to students.
+ * come late, or come twice. `client/pages/write/crdt/download/netsplit.d.ts` says the same to students.
  */
 export interface Crdt<State = unknown, Action = never, Value = unknown> {
   start(): State;

@@ -1,7 +1,7 @@
 import type { Entry, Host, Messages, Persisted, Player, Raft } from '../../services/raft/contract.ts';
 import type { Random } from '../../runtime/random.ts';
 import { RandomByLabel } from '../../runtime/random.ts';
-import type { MessageAction } from '../../labs/action.ts';
+import type { MessageAction } from '../../lab-kit/action.ts';
 import { VirtualTime } from '../../simulator/virtual-time.ts';
 import { makeNodeId, type Milliseconds, type NodeId } from '../../vocabulary.ts';
 import { checkedAnswer, checkedEntry, checkedQuestion } from './checked-messages.ts';

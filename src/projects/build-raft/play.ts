@@ -1,6 +1,6 @@
 import type { Raft } from '../../services/raft/contract.ts';
 import { Random } from '../../runtime/random.ts';
-import type { MessageAction } from '../../labs/action.ts';
+import type { MessageAction } from '../../lab-kit/action.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { Clients } from './client.ts';
 import type { RaftFact, RecordFact } from './facts.ts';

@@ -1,7 +1,7 @@
-import type { AnyLab, AnyLabTypes, Message, Past, Story, Labels } from '../../labs/lab.ts';
-import { drawStory } from '../../labs/story.ts';
+import type { AnyLab, AnyLabTypes, Message, Past, Story, Labels } from '../../lab-kit/lab.ts';
+import { drawStory } from '../../lab-kit/story.ts';
 import { MAX_ARROWS, type StoryView } from '../../room/story.ts';
-import type { WhatIf } from '../../simulator/what-if.ts';
+import type { WhatIf } from '../../simulator/what-if/what-if.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { RaftFact } from './facts.ts';
 import type { ProjectRun } from './play.ts';

@@ -1,7 +1,7 @@
 import allOrNothing from '../../labs/all-or-nothing/lab.ts';
-import { definitionOf, type LabNode } from '../../labs/lab-node.ts';
-import { type AnyLab, type AnyLabTypes, type Group, type PlayerView, startingSettings } from '../../labs/lab.ts';
-import { assignmentOf, RoundState } from '../../labs/round.ts';
+import { definitionOf, type LabNode } from '../../lab-kit/lab-node.ts';
+import { type AnyLab, type AnyLabTypes, type Group, type PlayerView, startingSettings } from '../../lab-kit/lab.ts';
+import { assignmentOf, RoundState } from '../../lab-kit/round.ts';
 import theDuel from '../../labs/the-duel/lab.ts';
 import { PROPOSERS } from '../../labs/the-duel/paxos.ts';
 import twoKings from '../../labs/two-kings/lab.ts';

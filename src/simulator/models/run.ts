@@ -1,4 +1,4 @@
-import type { Algorithm, Assumptions, Ending } from '../../labs/pick-your-model/assumptions.ts';
+import type { Algorithm, Assumptions, Ending } from '../../lab-kit/system-models.ts';
 import type { Lesson } from '../../room/lesson.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';

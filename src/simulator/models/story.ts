@@ -1,15 +1,13 @@
-import { type Algorithm, type Assumptions, isLive, isSafe } from '../../labs/pick-your-model/assumptions.ts';
-import lab from '../../labs/pick-your-model/lab.ts';
+import { type Algorithm, type Assumptions, isLive, isSafe, PROMISES } from '../../lab-kit/system-models.ts';
 import { PROPOSERS } from '../../labs/the-duel/paxos.ts';
-import { PROMISES } from '../../labs/pick-your-model/story.ts';
-import type { AnyLabTypes, Message, Report, Story } from '../../labs/lab.ts';
-import { drawStory } from '../../labs/story.ts';
+import type { AnyLabTypes, Message, Report, Story } from '../../lab-kit/lab.ts';
+import { drawStory } from '../../lab-kit/story.ts';
 import { MAX_MOMENTS, type StoryView } from '../../room/story.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { Flight } from '../../trace/messages.ts';
 import { TraceIndex } from '../../trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import { simulatedName } from '../recording.ts';
+import { simulatedName } from '../rounds/recording.ts';
 import { runOf } from './run.ts';
 import { BEGINS_AT } from './world.ts';
 
@@ -167,7 +165,7 @@ class RunTale {
       moments,
       shows: (_id, { is }) => (is as string | null) ?? null,
     };
-    const round = { lab, number: 1, settings: assumed, trace, rules: [], nameOf };
+    const round = { lab: {}, trace, rules: [], nameOf };
     return { ...drawStory(round, [], { messages, reports, nameOf }, story), others: 0 };
   }
 

@@ -1,4 +1,4 @@
-import type { Assumptions } from '../../labs/pick-your-model/assumptions.ts';
+import type { Assumptions } from '../../lab-kit/system-models.ts';
 import type { Delay } from '../../network/memory.ts';
 import { shuffled } from '../../runtime/shuffled.ts';
 import type { Milliseconds } from '../../vocabulary.ts';

@@ -1,17 +1,17 @@
 <script lang="ts">
-  import CheckPage from '#client/lobby/CheckPage.svelte';
-  import LobbyPage from '#client/lobby/LobbyPage.svelte';
-  import PuzzlesPage from '#client/puzzles/PuzzlesPage.svelte';
-  import StudentPage from '#client/student/StudentPage.svelte';
-  import TeacherPage from '#client/stage/TeacherPage.svelte';
+  import CheckPage from '#client/pages/lobby/check/CheckPage.svelte';
+  import LobbyPage from '#client/pages/lobby/LobbyPage.svelte';
+  import PuzzlesPage from '#client/pages/puzzles/PuzzlesPage.svelte';
+  import StudentPage from '#client/pages/student/StudentPage.svelte';
+  import TeacherPage from '#client/pages/teacher/TeacherPage.svelte';
   import { CHECKS } from './check-fixtures.ts';
-  import LogsView from '#client/stage/watch/leader/Logs.svelte';
+  import LogsView from '#client/pages/teacher/watch/leader/Logs.svelte';
   import { LOGS } from './log-fixtures.ts';
   import { REPLAYS } from './replay-fixtures.ts';
   import ReplayStage from './ReplayStage.svelte';
-  import BoardView from '#client/board/own/BoardView.svelte';
+  import BoardView from '#client/pages/student/board/BoardView.svelte';
   import { boardActions, BOARDS } from './board-fixtures.ts';
-  import OwnLesson from '#client/lesson/OwnLesson.svelte';
+  import OwnLesson from '#client/pages/student/lab/OwnLesson.svelte';
   import { LESSONS, OWN_LESSONS } from './lesson-fixtures.ts';
   import { LOBBIES } from './lobby-fixtures.ts';
   import { SPACE_TIMES } from './spacetime-fixtures.ts';

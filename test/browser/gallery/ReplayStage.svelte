@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { OpenRecording, ReplayState } from '#client/session/replay/replay.svelte.ts';
-  import ReplayPage from '#client/stage/replay/ReplayPage.svelte';
+  import ReplayPage from '#client/pages/replay/ReplayPage.svelte';
 
   /** The page of recordings. You can move its recording to any moment, but not play it. */
   interface Props {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import type { LinkQueue } from '#client/session/snapshots.ts';
-  import Traffic from '#client/views/Traffic.svelte';
+  import Traffic from '#client/views/spacetime/Traffic.svelte';
   import type { TrafficFixture } from './traffic-fixtures.ts';
 
   /** The chart after it has watched a queue grow for half a minute. It only knows what it has seen. */

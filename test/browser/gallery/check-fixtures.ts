@@ -1,4 +1,4 @@
-import type { Findings } from '#client/lobby/connection-check.svelte.ts';
+import type { Findings } from '#client/pages/lobby/check/connection-check.svelte.ts';
 import { REFUSALS } from '#src/wire/refusals.ts';
 
 /** One device for which everything works, including a relay. */

@@ -1,13 +1,13 @@
 import { leadView, playedRound } from '#client/session/teacher/lead-view.ts';
 import type { TeacherLessonView, LessonView, PlayedRound } from '#client/session/snapshots.ts';
 import howLong from '#src/labs/how-long/lab.ts';
-import { type AnyLab, startingSettings, textOf } from '#src/labs/lab.ts';
-import { ALGORITHMS, DELAYS, FAILURES } from '#src/labs/pick-your-model/assumptions.ts';
+import { type AnyLab, startingSettings, textOf } from '#src/lab-kit/lab.ts';
+import { ALGORITHMS, DELAYS, FAILURES } from '#src/lab-kit/system-models.ts';
 import pickYourModel from '#src/labs/pick-your-model/lab.ts';
-import type { RoundState } from '#src/labs/round.ts';
+import type { RoundState } from '#src/lab-kit/round.ts';
 import twoGenerals from '#src/labs/two-generals/lab.ts';
 import { type Lesson, NO_LESSON } from '#src/room/lesson.ts';
-import { playRound } from '#src/simulator/lab-round.ts';
+import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { ANIMALS, idOf } from './names.ts';
 

@@ -1,4 +1,4 @@
-import { LobbyForm } from '#client/lobby/lobby-form.svelte.ts';
+import { LobbyForm } from '#client/pages/lobby/lobby-form.svelte.ts';
 import type { LobbyActions } from '#client/session/lobby.ts';
 import { REFUSALS } from '#src/wire/refusals.ts';
 

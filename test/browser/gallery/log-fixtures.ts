@@ -1,4 +1,4 @@
-import type { NamedNode } from '#client/stage/watch/leader/log-table.ts';
+import type { NamedNode } from '#client/pages/teacher/watch/leader/log-table.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import { TraceIndex } from '#src/trace/trace-index.ts';
 import type { NodeId } from '#src/vocabulary.ts';

@@ -1,4 +1,4 @@
-import { diskName, type TabDisk, openNodeDisk, deleteOldDisks } from '#client/platform/disk/tab-disk.ts';
+import { diskName, type TabDisk, openNodeDisk, deleteOldDisks } from '#client/platform/storage/tab-disk.ts';
 import { IdentityHolder } from '#client/platform/identity.ts';
 import { TabTimers } from '#client/platform/timers.ts';
 import type { Json, NodeId } from '#src/vocabulary.ts';

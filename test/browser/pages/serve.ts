@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { afterAll, beforeAll } from 'vitest';
-import { startStun } from '#signaling/stun-server.ts';
+import { startStun } from '#signaling/stun/stun-server.ts';
 import { launchBrowser } from '../../support/browser.ts';
 import { servePage } from '../../support/served-page.ts';
 import { holds } from '../../support/until.ts';

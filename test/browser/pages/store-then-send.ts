@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { TabDisk } from '#client/platform/disk/tab-disk.ts';
-import { Mesh } from '#client/platform/mesh.ts';
+import { TabDisk } from '#client/platform/storage/tab-disk.ts';
+import { Mesh } from '#client/platform/webrtc/mesh.ts';
 import { TabTimers } from '#client/platform/timers.ts';
 import { NodeLifecycle } from '#client/session/student/node-lifecycle.ts';
 import type { Host } from '#src/runtime/host.ts';

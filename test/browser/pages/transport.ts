@@ -1,4 +1,4 @@
-import { Mesh } from '#client/platform/mesh.ts';
+import { Mesh } from '#client/platform/webrtc/mesh.ts';
 import { TabTimers } from '#client/platform/timers.ts';
 import { UNTOUCHED } from '#src/room/document.ts';
 import { RuledTransport } from '#src/network/ruled-transport.ts';

@@ -8,11 +8,11 @@ import {
   MAX_LETTERS_SHOWN,
   MAX_PARTS_SHOWN,
   MAX_WORD_LENGTH,
-} from '#client/board/drawn-text.ts';
-import { TextEditor } from '#client/board/own/editing.svelte.ts';
-import { openBoardOf, type BoardContext } from '#client/board/own/open-board.ts';
-import { MAX_FIELDS_PER_AUTHOR, MAX_FIELDS_SHOWN } from '#client/board/own/picture.ts';
-import { Replays } from '#client/board/replays.ts';
+} from '#client/views/board/drawn-text.ts';
+import { TextEditor } from '#client/pages/student/board/editing.svelte.ts';
+import { openBoardOf, type BoardContext } from '#client/pages/student/board/open-board.ts';
+import { MAX_FIELDS_PER_AUTHOR, MAX_FIELDS_SHOWN } from '#client/pages/student/board/picture.ts';
+import { Replays } from '#client/views/board/replays.ts';
 import { MAX_MARKS_SHOWN } from '#src/trace/marks.ts';
 import type { ComparedPart } from '#src/merge/comparison.ts';
 import { OUR_ENGINES, type EngineFactory } from '#src/merge/engines.ts';

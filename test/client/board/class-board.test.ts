@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { boardPhaseOf } from '#client/board/class-board.ts';
+import { boardPhaseOf } from '#client/views/board/class-board.ts';
 import type { Scene } from '#client/session/scene.ts';
 import { plus } from '../../merge/deeds.ts';
 import { NotingClass } from '../../support/noting-class.ts';

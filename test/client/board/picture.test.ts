@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { openBoardOf } from '#client/board/own/open-board.ts';
-import { MAX_ITEMS_SHOWN, MAX_LEDGER_LINES } from '#client/board/own/picture.ts';
-import { Replays } from '#client/board/replays.ts';
-import { verdictWords } from '#client/board/verdicts.ts';
+import { openBoardOf } from '#client/pages/student/board/open-board.ts';
+import { MAX_ITEMS_SHOWN, MAX_LEDGER_LINES } from '#client/pages/student/board/picture.ts';
+import { Replays } from '#client/views/board/replays.ts';
+import { verdictWords } from '#client/views/board/verdicts.ts';
 import type { BoardAction } from '#src/merge/intent.ts';
 import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
 import { until } from '../../support/until.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { simpleDiffString } from 'lib0/diff';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { actionsOf } from '#client/board/text-edits.ts';
+import { actionsOf } from '#client/views/board/text-edits.ts';
 import {
   applyChange,
   type Area,
@@ -10,7 +10,7 @@ import {
   rebased,
   TextEditor,
   ValueEditor,
-} from '#client/board/own/editing.svelte.ts';
+} from '#client/pages/student/board/editing.svelte.ts';
 import { checkedAction, KINDS, type BoardAction, type Scalar } from '#src/merge/intent.ts';
 
 test('every kind of field can be edited by the bar, with edits that a board takes', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { alignStories } from '#client/lesson/align-stories.ts';
+import { alignStories } from '#client/views/what-if/align-stories.ts';
 import type { StoryView } from '#src/room/story.ts';
 
 const story = (lastsMs: number, arrows: readonly (readonly [number: number, sentAt: number])[]): StoryView => ({

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { codeOf, linesOf } from '#client/lesson/code.ts';
-import { LABS, labNamed } from '#src/labs/contents.ts';
-import { startingSettings } from '#src/labs/lab.ts';
-import { playRound } from '#src/simulator/lab-round.ts';
+import { codeOf, linesOf } from '#client/views/round/code.ts';
+import { LABS, labNamed } from '#src/course/contents.ts';
+import { startingSettings } from '#src/lab-kit/lab.ts';
+import { playRound } from '#src/simulator/rounds/lab-round.ts';
 
 test.each(LABS)('$name: the lines that report something can be highlighted', async ({ name }) => {
   const lab = (await labNamed(name))!;

@@ -1,14 +1,14 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { clockLayoutOf } from '#client/lesson/diagrams/clock-layout.ts';
-import { ringLayoutOf } from '#client/lesson/diagrams/ring-layout.ts';
-import { layoutOf } from '#client/lesson/story-layout.ts';
-import { labNamed } from '#src/labs/contents.ts';
-import { startingSettings } from '#src/labs/lab.ts';
-import { labelOf, recordedBody } from '#src/labs/label.ts';
+import { clockLayoutOf } from '#client/views/story/diagrams/clock-layout.ts';
+import { ringLayoutOf } from '#client/views/story/diagrams/ring-layout.ts';
+import { layoutOf } from '#client/views/story/story-layout.ts';
+import { labNamed } from '#src/course/contents.ts';
+import { startingSettings } from '#src/lab-kit/lab.ts';
+import { labelOf, recordedBody } from '#src/lab-kit/label.ts';
 import type { Diagram } from '#src/room/diagram.ts';
 import { storySchema } from '#src/room/story.ts';
-import { playRound } from '#src/simulator/lab-round.ts';
+import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import { tries } from '../../support/tries.ts';
 

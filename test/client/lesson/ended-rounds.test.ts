@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LABS } from '#src/labs/contents.ts';
+import { LABS } from '#src/course/contents.ts';
 import { endEverywhere } from '../../support/ended-rounds.ts';
 
 /** `test/simulation/ended-rounds.test.ts` ends every variant, in more classes and at more moments. */

@@ -1,11 +1,11 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { type Mark, Marks } from '#client/lesson/marks.svelte.ts';
-import { Experiment } from '#client/lesson/what-if.svelte.ts';
+import { type Mark, Marks } from '#client/views/what-if/marks.svelte.ts';
+import { Experiment } from '#client/views/what-if/what-if.svelte.ts';
 import type { ResultWith } from '#client/session/simulator.ts';
-import { AT_A_NODE, type MessageAction, ON_THE_WAY } from '#src/labs/action.ts';
-import { labNamed } from '#src/labs/contents.ts';
-import { startingSettings } from '#src/labs/lab.ts';
-import { resultOf, whatIf } from '#src/simulator/what-if.ts';
+import { AT_A_NODE, type MessageAction, ON_THE_WAY } from '#src/lab-kit/action.ts';
+import { labNamed } from '#src/course/contents.ts';
+import { startingSettings } from '#src/lab-kit/lab.ts';
+import { resultOf, whatIf } from '#src/simulator/what-if/what-if.ts';
 
 afterEach(() => vi.useRealTimers());
 

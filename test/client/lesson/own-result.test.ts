@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { aboutAnswer, withYou } from '#client/lesson/own-result.ts';
+import { aboutAnswer, withYou } from '#client/pages/student/lab/own-result.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 
 const MORE = 'More than 6';

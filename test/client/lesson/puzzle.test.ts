@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { Attempt } from '#client/lesson/attempt.svelte.ts';
-import { sentenceOf } from '#client/lesson/move-texts.ts';
-import { linesOf, scaleOf } from '#client/lesson/puzzle-layout.ts';
-import { storySoFar } from '#client/lesson/story-so-far.ts';
-import { labNamed } from '#src/labs/contents.ts';
-import { PUZZLES } from '#src/labs/puzzles.ts';
-import { playPuzzle } from '#src/simulator/puzzle.ts';
+import { Attempt } from '#client/views/puzzle/attempt.svelte.ts';
+import { sentenceOf } from '#client/views/puzzle/move-texts.ts';
+import { linesOf, scaleOf } from '#client/views/puzzle/puzzle-layout.ts';
+import { storySoFar } from '#client/views/puzzle/story-so-far.ts';
+import { labNamed } from '#src/course/contents.ts';
+import { PUZZLES } from '#src/course/puzzles.ts';
+import { playPuzzle } from '#src/simulator/what-if/puzzle.ts';
 
 async function attemptAt(name: string): Promise<Attempt> {
   const listed = PUZZLES.get(name)!;

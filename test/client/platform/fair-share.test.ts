@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { FairShare } from '#client/platform/fair-share.ts';
+import { FairShare } from '#client/platform/webrtc/fair-share.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 
 const MESSAGE_BYTES = 100;

@@ -3,7 +3,7 @@ import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { fetchBytes, STALL_TIMEOUT_MS, type DownloadProgress } from '#client/platform/fetch-bytes.ts';
+import { fetchBytes, STALL_TIMEOUT_MS, type DownloadProgress } from '#client/platform/wasm/fetch-bytes.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 
 const FILE = Uint8Array.from({ length: 1_000 }, (_, i) => i % 251);

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { findsAddress } from '#client/platform/find-address.ts';
+import { findsAddress } from '#client/platform/webrtc/find-address.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { isCallerOf, nextPhase, type LinkEvent, type LinkPhase } from '#client/platform/link.ts';
+import { isCallerOf, nextPhase, type LinkEvent, type LinkPhase } from '#client/platform/webrtc/link.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 
 function run(calls: boolean, events: readonly LinkEvent[], from: LinkPhase = 'idle'): LinkPhase {

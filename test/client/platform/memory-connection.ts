@@ -1,4 +1,4 @@
-import type { AttemptSignal, CloseReason, ConnectionListener } from '#client/platform/connection.ts';
+import type { AttemptSignal, CloseReason, ConnectionListener } from '#client/platform/webrtc/connection.ts';
 
 /** Callers, by the description that they sent. */
 const callers = new Map<string, Connection>();

@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
-import { MAX_NAMES_KEPT, Mesh, type MeshOptions } from '#client/platform/mesh.ts';
+import { MAX_NAMES_KEPT, Mesh, type MeshOptions } from '#client/platform/webrtc/mesh.ts';
 import { LinkRules } from '#src/network/link-rule.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
@@ -8,7 +8,7 @@ import type { Member, Relay, Signal } from '#src/wire/signaling-messages.ts';
 import { TEST_ROOM, testNodeId } from '../../support/node-ids.ts';
 import { browser } from './memory-connection.ts';
 
-vi.mock('#client/platform/connection.ts', async () => await import('./memory-connection.ts'));
+vi.mock('#client/platform/webrtc/connection.ts', async () => await import('./memory-connection.ts'));
 
 /** Longer than any node waits for a call. */
 const LONG_MS = 10_000;

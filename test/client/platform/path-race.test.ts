@@ -1,7 +1,7 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import type { AttemptSignal, ConnectionListener } from '#client/platform/connection.ts';
-import { iceSetupFor, serverAddress } from '#client/platform/ice.ts';
-import { PathRace } from '#client/platform/path-race.ts';
+import type { AttemptSignal, ConnectionListener } from '#client/platform/webrtc/connection.ts';
+import { iceSetupFor, serverAddress } from '#client/platform/webrtc/ice.ts';
+import { PathRace } from '#client/platform/webrtc/path-race.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 
 /** A test plays the browser's part in each of them. The direct one comes first. */
@@ -31,7 +31,7 @@ const { made, Connection } = vi.hoisted(() => {
   const made: Connection[] = [];
   return { made, Connection };
 });
-vi.mock('#client/platform/connection.ts', () => ({ Connection }));
+vi.mock('#client/platform/webrtc/connection.ts', () => ({ Connection }));
 beforeEach(() => void (made.length = 0));
 
 const HEAD_START_MS = 1_000;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { entriesThatMatter, MAX_ROWS, noteDiagram } from '#client/stage/watch/note-diagram.ts';
+import { entriesThatMatter, MAX_ROWS, noteDiagram } from '#client/pages/teacher/watch/clocks/note-diagram.ts';
 import { causalRelation } from '#src/services/notes/history.ts';
 import type { Counts } from '#src/services/notes/notes.ts';
 import { NotePassingClass } from '../../support/note-passing-class.ts';

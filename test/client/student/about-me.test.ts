@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { aboutMe } from '#client/student/about-me.ts';
+import { aboutMe } from '#client/pages/student/node/about-me.ts';
 import { STUDENTS } from '../../browser/gallery/student-fixtures.ts';
 
 test('it names those that it cannot reach, but not those that pulled their own plug', () => {

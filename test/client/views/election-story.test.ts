@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { replayScene } from '#client/session/scene.ts';
-import { electionStory } from '#client/stage/watch/leader/election-story.ts';
-import { classElectorate, labElectorates } from '#client/stage/watch/leader/electorate.ts';
-import { needsElection } from '#client/stage/watch/leader/group.ts';
+import { electionStory } from '#client/pages/teacher/watch/leader/election-story.ts';
+import { classElectorate, labElectorates } from '#client/pages/teacher/watch/leader/electorate.ts';
+import { needsElection } from '#client/pages/teacher/watch/leader/group.ts';
 import twoKings from '#src/labs/two-kings/lab.ts';
 import type { LabTypes } from '#src/labs/two-kings/member.ts';
 import { addRaftStore } from '#src/services/store/client.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
-import { playRound } from '#src/simulator/lab-round.ts';
+import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import { TraceIndex } from '#src/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { minuteBefore, pathOf, roundedUp, slowestDirection } from '#client/views/traffic.ts';
+import { minuteBefore, pathOf, roundedUp, slowestDirection } from '#client/views/spacetime/traffic.ts';
 import { headStartOf } from '#src/trace/batch-summary.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';
 import { testNodeId } from '../../support/node-ids.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { OtherClockView, PeerView } from '#client/session/snapshots.ts';
 import { lookOfPeer } from '#client/views/marks/node-look.ts';
-import { describePeer, driftWords, offsetWords, explainVerdict } from '#client/views/words.ts';
+import { describePeer, driftWords, offsetWords, explainVerdict } from '#client/views/words/words.ts';
 import { STUDENTS } from '../../browser/gallery/student-fixtures.ts';
 
 const { peers, otherClocks } = STUDENTS.get('joined')!;

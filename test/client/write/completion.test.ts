@@ -3,8 +3,8 @@ import { javascript } from '@codemirror/lang-javascript';
 import { EditorState } from '@codemirror/state';
 import { expect, test } from 'vitest';
 import { DESCRIPTION_FILES, sourcesOf } from '#client/sandbox/sources.ts';
-import { hostCompletion } from '#client/write/completion.ts';
-import { crdtHelp, type EditorHelp, labHelp, raftHelp } from '#client/write/contracts.ts';
+import { hostCompletion } from '#client/pages/write/editor/completion.ts';
+import { crdtHelp, type EditorHelp, labHelp, raftHelp } from '#client/pages/write/editor/contracts.ts';
 
 const raft = raftHelp();
 

@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { MAX_FILE_BYTES, MAX_LESSON_CHANGES, MAX_NODES } from '#client/session/replay/import-trace.ts';
 import { ReplaySession } from '#client/session/replay/replay.svelte.ts';
-import { labNamed } from '#src/labs/contents.ts';
-import { startingSettings } from '#src/labs/lab.ts';
+import { labNamed } from '#src/course/contents.ts';
+import { startingSettings } from '#src/lab-kit/lab.ts';
 import { NO_LESSON } from '#src/room/lesson.ts';
 import { Random } from '#src/runtime/random.ts';
 import type { TraceEvent } from '#src/trace/event.ts';

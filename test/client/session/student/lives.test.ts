@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { DiskFailure, type DiskProblem } from '#client/platform/disk/disk-problem.ts';
+import { DiskFailure, type DiskProblem } from '#client/platform/storage/disk-problem.ts';
 import { NodeLifecycle, type DurableDisk } from '#client/session/student/node-lifecycle.ts';
 import { TeacherOrders } from '#client/session/student/teacher-orders.ts';
 import { MemoryNetwork } from '#src/network/memory.ts';

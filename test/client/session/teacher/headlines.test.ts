@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { resultOf } from '#client/session/teacher/lead-view.ts';
-import { LABS } from '#src/labs/contents.ts';
-import { type AnyLab, type AnyLabTypes, anyOf, type Groups, startingSettings, sumOf } from '#src/labs/lab.ts';
+import { LABS } from '#src/course/contents.ts';
+import { type AnyLab, type AnyLabTypes, anyOf, type Groups, startingSettings, sumOf } from '#src/lab-kit/lab.ts';
 import { type Lesson, type Measurement, NO_LESSON } from '#src/room/lesson.ts';
-import { playRound } from '#src/simulator/lab-round.ts';
+import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { tries } from '../../../support/tries.ts';
 
 /** A class's headline and its table count the same nodes, whoever decided, left or wrote the code. */

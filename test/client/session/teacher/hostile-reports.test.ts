@@ -2,17 +2,17 @@ import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
 import { countsOf, resultOf } from '#client/session/teacher/lead-view.ts';
 import { fetchLab } from '#client/session/tolerant-lab.ts';
-import { LABS } from '#src/labs/contents.ts';
-import { type AnyLab, type AnyLabTypes, type Groups, startingSettings, textOf } from '#src/labs/lab.ts';
-import { RoundState } from '#src/labs/round.ts';
+import { LABS } from '#src/course/contents.ts';
+import { type AnyLab, type AnyLabTypes, type Groups, startingSettings, textOf } from '#src/lab-kit/lab.ts';
+import { RoundState } from '#src/lab-kit/round.ts';
 import { lessonSchema } from '#src/room/lesson-schema.ts';
 import { type Lesson, NO_LESSON } from '#src/room/lesson.ts';
-import { type Conditions, playRound } from '#src/simulator/lab-round.ts';
+import { type Conditions, playRound } from '#src/simulator/rounds/lab-round.ts';
 import { Random } from '#src/runtime/random.ts';
 import { Life } from '../../../support/life.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { tries } from '../../../support/tries.ts';
-import type { ReportedFields } from '#src/labs/report.ts';
+import type { ReportedFields } from '#src/lab-kit/report.ts';
 
 // Pages log what a lab couldn't handle, and go on.
 vi.stubGlobal('reportError', () => {});

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { leadView, resultOf } from '#client/session/teacher/lead-view.ts';
-import { startingSettings } from '#src/labs/lab.ts';
-import { RoundState } from '#src/labs/round.ts';
+import { startingSettings } from '#src/lab-kit/lab.ts';
+import { RoundState } from '#src/lab-kit/round.ts';
 import shop from '#src/labs/did-it-arrive/lab.ts';
 import lab from '#src/labs/rumours/lab.ts';
 import { NO_LESSON, type Lesson } from '#src/room/lesson.ts';
-import { playRound } from '#src/simulator/lab-round.ts';
+import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 
 test('a page that has missed what nodes reported shows the measures that were saved with the result', () => {

@@ -7,7 +7,7 @@ import {
   SHORTEST_FLIGHT_MS,
 } from '#client/views/mesh/flight-course.ts';
 import { addLink, type LinkPaths, type LinkShape, combinedLookOf } from '#client/views/mesh/link-paths.ts';
-import { lookOfProtocol } from '#client/views/protocol-looks.ts';
+import { lookOfProtocol } from '#client/views/marks/protocol-looks.ts';
 import type { Flight, SendEvent } from '#src/trace/messages.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { TraceBuilder } from '../../trace-builder.ts';

@@ -1,0 +1,73 @@
+import { type Addresses, type PageRoute, site } from '../route.ts';
+import { saveClassmateCount, loadClassmateCount } from '../session/teacher/classmate-count.ts';
+import { parseRoomCode, type RoomCode } from '#src/vocabulary.ts';
+import '../platform/rooms-in-page.ts';
+
+/**
+ * Runs first on every page of the demo. The demo has no server, just files on any web host, so the room's code
+ * and key are in the fragment of the address, not in its path.
+ */
+
+/** Inside another site's frame, the browser may block storage. Then even reading `localStorage` throws. */
+for (const name of ['localStorage', 'sessionStorage'] as const)
+  try {
+    window[name].getItem('');
+  } catch {
+    Object.defineProperty(window, name, { value: memoryStorage() });
+  }
+
+function memoryStorage(): Pick<Storage, 'getItem' | 'setItem' | 'removeItem'> {
+  const kept = new Map<string, string>();
+  return {
+    getItem: (key) => kept.get(key) ?? null,
+    setItem: (key, value) => void kept.set(key, String(value)),
+    removeItem: (key) => void kept.delete(key),
+  };
+}
+
+/** `#CODE`, or `#CODE.KEY.COUNT` for a teacher. COUNT is how many simulated students the page starts with. */
+const NAMED = /^#([^.]+)(?:\.([0-9a-f]{32}))?(?:\.(\d+))?$/;
+
+function routeOf({ pathname, hash }: Pick<Location, 'pathname' | 'hash'>): PageRoute {
+  const [, typed = '', key] = NAMED.exec(hash) ?? [];
+  const code = parseRoomCode(typed);
+  if (code === undefined) return { page: 'nowhere' };
+  if (!pathname.endsWith('teacher.html')) return { page: 'student', code };
+  return key === undefined ? { page: 'keyless', code } : { page: 'teacher', code, key };
+}
+
+const addresses: Addresses = {
+  isShared: false,
+  home: './index.html',
+  replay: './replay.html',
+  check: './index.html',
+  playground: './merge.html',
+  plan: './plan.html',
+  learn: './learn.html',
+  puzzles: './puzzles.html',
+  sandbox: './sandbox.html',
+  student: (code) => `./student.html#${code}`,
+  teacher: (code, key) => `./teacher.html#${code}.${key}.${loadClassmateCount(code as RoomCode) ?? 0}`,
+  write: (lab) => `./write.html#${lab}`,
+  folder: (project) => `./${project}.zip`,
+  routeOf,
+  labOf: ({ hash }) => hash.slice(1),
+};
+
+Object.assign(site, addresses);
+
+// If only the fragment of the address changes, the browser doesn't load the page again.
+addEventListener('hashchange', () => location.reload());
+
+const route = routeOf(location);
+const [, , , count] = NAMED.exec(location.hash) ?? [];
+if (route.page === 'teacher' && count !== undefined && loadClassmateCount(route.code) === null)
+  saveClassmateCount(route.code, Number(count));
+
+if (route.page === 'teacher' || location.pathname.endsWith('learn.html'))
+  // Service workers need https or localhost, and some frames forbid them.
+  try {
+    void navigator.serviceWorker?.register('./offline.js').catch(() => {});
+  } catch {
+    // Then the demo only works online.
+  }

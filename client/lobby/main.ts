@@ -1,7 +1,0 @@
-import { showPage } from '../views/show-page.ts';
-import { lobby } from '../session/lobby.ts';
-import { LobbyForm } from './lobby-form.svelte.ts';
-import LobbyPage from './LobbyPage.svelte';
-
-if (location.pathname.startsWith('/check')) showPage((await import('./Check.svelte')).default, {});
-else showPage(LobbyPage, { form: new LobbyForm(lobby, (path) => location.assign(path)) });

@@ -1,0 +1,240 @@
+<script lang="ts">
+  import { CHAPTERS } from '#src/course/contents.ts';
+  import { PUZZLES } from '#src/course/puzzles.ts';
+  import { COURSE, LESSONS, TOPIC_OF, TOPICS } from '#src/plans/bundled.ts';
+  import { KIND_TITLES, kindOf, type Plan, type PlanStep, titleOf } from '#src/plans/plan.ts';
+  import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
+  import { STEPS as RAFT_STEPS } from '#src/projects/build-raft/steps.ts';
+  import { forgetProgress, isDone } from '../../platform/storage/progress.ts';
+  import { site } from '../../route.ts';
+  import ConfirmButton from '../../ui/ConfirmButton.svelte';
+  import PageHeader from '../../views/page/PageHeader.svelte';
+  import { firstOpenStep, isStepDone } from './achievements.ts';
+  import { addressOf } from './address.ts';
+
+  /** What there is to do, and what this browser has done: of the whole course, or of a shorter plan. */
+  const { plan, problem }: { plan: Plan; problem: string | null } = $props();
+  const isCourse = $derived(plan === COURSE);
+  const open = $derived(firstOpenStep(plan));
+  const doneIn = ({ steps }: Plan) => steps.filter(isStepDone).length;
+
+  const rows = $derived(plan.steps.map((step, index) => ({ step, index })));
+  /** A step belongs to the chapter of its lab. Free play comes before its lab. */
+  function chapterOf(index: number): string | undefined {
+    const step = plan.steps[index]!;
+    if ('watch' in step) return chapterOf(index + 1);
+    if (!('lab' in step)) return chapterOf(index - 1);
+    return CHAPTERS.find(({ labs }) => labs.some(({ name }) => name === step.lab))?.title;
+  }
+  const sections = $derived(
+    isCourse
+      ? CHAPTERS.map(({ title }) => ({ title, rows: rows.filter(({ index }) => chapterOf(index) === title) }))
+      : [{ title: 'Steps', rows }],
+  );
+  const aboutOf = (step: PlanStep) =>
+    'lab' in step ? `${step.settings ? 'Variant' : 'Lab'} · ${TOPIC_OF.get(step.lab)}` : KIND_TITLES[kindOf(step)];
+
+  const PROJECTS = [
+    { name: 'build-crdt', title: 'Build a CRDT', takes: 'an afternoon', steps: CRDT_STEPS },
+    { name: 'build-raft', title: 'Build Raft', takes: 'several weeks', steps: RAFT_STEPS },
+  ];
+  const solvedPuzzles = [...PUZZLES.keys()].filter((name) => isDone(`puzzle:${name}`)).length;
+
+  function forget(): void {
+    forgetProgress();
+    location.reload();
+  }
+</script>
+
+<svelte:head><title>Learn on your own · Netsplit</title></svelte:head>
+
+{#snippet entry(href: string, title: string, about: string, done: boolean)}
+  <li>
+    <a {href}>
+      <span class="tick" class:done role="img" aria-label={done ? 'Done:' : 'Not done:'}>{done ? '✓' : ''}</span>
+      <b>{title}</b>
+      <span class="small dim">{about}</span>
+    </a>
+  </li>
+{/snippet}
+
+<PageHeader code="" subtitle="Learn on your own" />
+<main>
+  <section class="stack start">
+    {#if !isCourse}<p><a class="back" href={addressOf({ plan: COURSE, step: null })}>← The whole course</a></p>{/if}
+    {#if problem}<p class="alarm" role="alert">{problem}</p>{/if}
+    <h2>{isCourse ? 'Learn distributed systems by breaking them' : plan.title}</h2>
+    <p class="dim">
+      You are one node in a class of simulated students. In each lab, you predict what will happen, play it, and read
+      why. Then you break it yourself. A lab takes a few minutes.
+    </p>
+    {#if open !== null}
+      {@const step = plan.steps[open]!}
+      <p>
+        <a class="go" href={addressOf({ plan, step: open })}
+          >{doneIn(plan) > 0 ? 'Go on' : 'Start'} with {'question' in step ? 'a question' : `‘${titleOf(step)}’`}</a
+        >
+      </p>
+    {/if}
+    <p class="dim" role="status">
+      <progress value={doneIn(plan)} max={plan.steps.length} aria-hidden="true"></progress>
+      You have done {open === null ? 'all' : `${doneIn(plan)} of`}
+      {plan.steps.length} steps{isCourse ? ': the labs, and the first puzzle of each' : ''}. This browser remembers
+      them.
+    </p>
+    {#if isCourse}
+      <p class="beside wrap more">
+        <a href={site.puzzles}>All puzzles ({solvedPuzzles} of {PUZZLES.size} solved)</a>
+        <a href={site.playground}>The merge playground</a>
+      </p>
+    {/if}
+  </section>
+
+  {#each sections as { title, rows } (title)}
+    <section aria-label={title}>
+      <h3>{title}</h3>
+      <ol>
+        {#each rows as { step, index } (index)}
+          {@render entry(addressOf({ plan, step: index }), titleOf(step), aboutOf(step), isStepDone(step))}
+        {/each}
+      </ol>
+    </section>
+  {/each}
+
+  {#if isCourse}
+    {#each PROJECTS as { name, title, takes, steps } (name)}
+      <section aria-label={title}>
+        <h3>{title} <span class="dim">A project for {takes}</span></h3>
+        <ol>
+          {#each steps as step, index (index)}
+            {@render entry(site.write(name), step.title, `Step ${index + 1}`, isDone(`project:${name}.${index + 1}`))}
+          {/each}
+        </ol>
+      </section>
+    {/each}
+    <section aria-label="Shorter routes">
+      <h3>Shorter routes</h3>
+      <ul>
+        {#each [...LESSONS, ...TOPICS] as { name, plan } (name)}
+          {@const [done, all] = [doneIn(plan), plan.steps.length]}
+          {@render entry(addressOf({ plan, step: null }), plan.title, `${done} of ${all} steps`, done === all)}
+        {/each}
+      </ul>
+    </section>
+    <footer class="beside wrap">
+      <a class="back" href={site.home}>← Front page</a>
+      <ConfirmButton
+        label="Forget my progress"
+        look="plain"
+        question="This removes all ticks in this browser. Your code stays."
+        confirm="Forget it"
+        onconfirm={forget}
+      />
+    </footer>
+  {/if}
+</main>
+
+<style>
+  main {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--gap-6);
+    max-width: 64rem;
+    margin-inline: auto;
+    padding: var(--gap-5);
+  }
+
+  .start {
+    gap: var(--gap-3);
+    max-width: 40rem;
+  }
+
+  h2 {
+    color: var(--ink);
+    font-size: var(--size-title);
+    font-weight: 700;
+    letter-spacing: -0.02em;
+  }
+
+  .go {
+    display: inline-block;
+    padding: 13px 20px;
+    border-radius: var(--radius);
+    background: var(--ink);
+    color: var(--surface);
+    font-weight: 600;
+    text-decoration: none;
+  }
+
+  progress {
+    display: block;
+    width: 100%;
+    accent-color: var(--good);
+  }
+
+  .more {
+    gap: 0 var(--gap-5);
+  }
+
+  .more a,
+  .back {
+    display: inline-block;
+    padding-block: 11px;
+  }
+
+  h3 {
+    padding-bottom: var(--gap-1);
+    border-bottom: 1.5px solid var(--ink);
+    font-size: var(--size-large);
+  }
+
+  h3 span {
+    font-size: var(--size-text);
+    font-weight: 400;
+  }
+
+  :is(ol, ul) {
+    columns: 19rem;
+    column-gap: var(--gap-6);
+  }
+
+  li {
+    border-bottom: 1px solid var(--line);
+    break-inside: avoid;
+  }
+
+  li a {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    gap: 0 var(--gap-3);
+    padding-block: 6px;
+    color: inherit;
+    text-decoration: none;
+  }
+
+  li a:hover b {
+    color: var(--accent);
+  }
+
+  .tick {
+    display: grid;
+    grid-row: span 2;
+    place-items: center;
+    align-self: center;
+    width: 24px;
+    height: 24px;
+    border: 1.5px solid var(--mark);
+    border-radius: 50%;
+    line-height: 1;
+  }
+
+  .done {
+    border-color: var(--good);
+    background: var(--good);
+    color: var(--surface);
+  }
+
+  footer {
+    justify-content: space-between;
+  }
+</style>

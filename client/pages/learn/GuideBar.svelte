@@ -1,0 +1,102 @@
+<script lang="ts">
+  import { titleOf } from '#src/plans/plan.ts';
+  import type { Watch } from '#src/room/choices.ts';
+  import Button from '../../ui/Button.svelte';
+  import type { Learner } from './learner.svelte.ts';
+
+  /** Says what a teacher would say, and has the one button that moves on. */
+  const { learner }: { learner: Learner } = $props();
+  const { step, move, problem, plan, at } = $derived(learner);
+  const { lesson } = $derived(learner.teacher.snapshot);
+
+  const FREE_PLAY: { readonly [Name in Watch]: string } = {
+    gossip: 'Start a rumour, and watch below how it spreads. Does everybody hear it?',
+    clocks: 'Send a few notes, and watch your vector clock. Then unplug yourself, and send another.',
+    leader: 'Wait until there’s a leader, and pull its plug. Who takes over?',
+    board: 'The boards have merged. Scroll down to see what last write wins has lost, and a CRDT has kept.',
+  };
+
+  const onward = $derived.by(() => {
+    const next = plan.steps[at + 1];
+    if (next === undefined) return 'Back to the map';
+    if ('puzzle' in next) return 'lab' in step ? 'Next: break it yourself' : 'Next: a puzzle';
+    if ('question' in next) return 'Next: a question';
+    return 'lab' in next && 'lab' in step && next.lab === step.lab ? 'Next: a variant' : `Next: ${titleOf(next)}`;
+  });
+
+  const roundStep = $derived(lesson?.steps.find(({ isDone }) => !isDone));
+  const isMyTurn = $derived(lesson?.waitingFor.includes(learner.node.roomConnection.self.name) ?? false);
+
+  /** Without a button, the learner can only skip the step. */
+  const guide = $derived.by((): { readonly says: string; readonly button?: string } => {
+    if (problem !== null) return { says: problem, button: 'Try again' };
+    switch (move?.kind) {
+      case undefined:
+      case 'play':
+        return { says: 'Your class is getting ready…' };
+      case 'answers':
+        return { says: lesson?.answered ? 'Here we go…' : 'What do you expect? Choose an answer, and it begins.' };
+      case 'stop waiting':
+      case 'end early':
+        return {
+          says: isMyTurn
+            ? 'Your turn. If you take long, your node may choose for you.'
+            : roundStep
+              ? `Now: ${roundStep.says}`
+              : 'The round is ending…',
+        };
+      case 'start over':
+        return { says: 'This round has lost a node that it needs.', button: 'Start over' };
+      case 'split':
+        return { says: 'Write a few words on the board. Then split the class.', button: 'Split the class' };
+      case 'heal':
+        return { says: 'The class is split. Write some more: the other side does, too.', button: 'Heal the split' };
+      case 'merge':
+        return { says: 'Predict the result, and press ‘Merge’.', button: onward };
+      case 'step':
+        if ('puzzle' in step && !learner.isStepDone) return { says: 'You are the network. Can you reach the goal?' };
+        return { says: 'watch' in step ? FREE_PLAY[step.watch] : '', button: onward };
+    }
+  });
+  const progress = $derived(lesson?.phase === 'play' && !isMyTurn ? roundStep?.progress : null);
+</script>
+
+<section class="beside wrap" aria-label="Your guide">
+  <div class="says" hidden={guide.says === ''}>
+    <p role="status" class:alarm={problem !== null}>{guide.says}</p>
+    {#if typeof progress === 'number'}<progress value={progress} aria-label="How far it is"></progress>{/if}
+  </div>
+  {#if guide.button}
+    <Button look="main" onclick={() => (problem === null ? void learner.next() : location.reload())}
+      >{guide.button}</Button
+    >
+  {:else}
+    <Button look="plain" disabled={move === null} onclick={() => void learner.skip()}>Skip</Button>
+  {/if}
+</section>
+
+<style>
+  section {
+    justify-content: end;
+    min-height: 61px;
+    padding: var(--gap-2) max(var(--gap-5), 50% - 20rem + var(--gap-5)) max(var(--gap-2), env(safe-area-inset-bottom));
+    border-top: 1.5px solid var(--ink);
+  }
+
+  .says {
+    flex: 1 1 14rem;
+    font-weight: 600;
+  }
+
+  progress {
+    display: block;
+    width: 100%;
+    height: 8px;
+    accent-color: var(--accent);
+  }
+
+  section :global(button) {
+    max-width: 100%;
+    white-space: normal;
+  }
+</style>

@@ -1,0 +1,28 @@
+<script lang="ts">
+  import type { Plan } from '#src/plans/plan.ts';
+  import { lobby } from '../../session/lobby.ts';
+  import Boundary from '../../ui/Boundary.svelte';
+  import Fetched from '../../ui/Fetched.svelte';
+
+  /** Makes a room for a learner, and loads the class only then, so that the map stays light. */
+  const { plan, step }: { plan: Plan; step: number } = $props();
+  const loadClass = () => import('./OwnClass.svelte');
+</script>
+
+{#await lobby.createRoom({ isKept: false })}
+  <p class="dim" role="status">Your class is on its way…</p>
+{:then room}
+  <Boundary what="your class">
+    {#if room.ok}
+      <Fetched what="your class" from={loadClass} props={{ plan, step, room: room.value }} />
+    {:else}
+      <p class="alarm" role="alert">{room.problem}</p>
+    {/if}
+  </Boundary>
+{/await}
+
+<style>
+  p {
+    padding: var(--gap-3) var(--gap-5);
+  }
+</style>

@@ -1,0 +1,114 @@
+import type { Plan, PlanStep } from '#src/plans/plan.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
+import { markDone } from '../../platform/storage/progress.ts';
+import type { NewRoom } from '../../session/lobby.ts';
+import { openConsole } from '../../session/student/console.ts';
+import { StudentNode } from '../../session/student/student-node.ts';
+import { SOLO_CLASSMATES } from '../../session/teacher/classmate-count.ts';
+import { TeacherSession } from '../../session/teacher/teacher.svelte.ts';
+import { achievementOf, isStepDone } from './achievements.ts';
+import { addressOf } from './address.ts';
+
+/** After an answer, the round waits this long, so that a slip of the finger can be put right. */
+const CHANGE_ANSWER_WITHIN_MS: Milliseconds = 1_500;
+
+/**
+ * A whole class in one page: the learner's node, simulated students, and a teacher whom nobody sees. That teacher presses
+ * ‘Next’ by itself from the prediction to the result. Between steps, the learner does.
+ */
+export class Learner {
+  readonly plan: Plan;
+  readonly node: StudentNode;
+  readonly teacher: TeacherSession;
+  problem = $state<string | null>(null);
+  /** The index of the current step. */
+  readonly at: number = $derived.by(() => Math.max(this.#view?.at ?? -1, this.#firstStep));
+  readonly step: PlanStep = $derived.by(() => this.plan.steps[this.at]!);
+  readonly hasBegun: boolean = $derived.by(() => (this.#view?.at ?? -1) >= 0);
+  /** What the plan would do next. Null while the class is arriving, or a move is being made. */
+  readonly move = $derived.by(() => (this.hasBegun && !this.#view!.isBusy ? this.#view!.next : null));
+  /** Progress isn't reactive, so it's read again with each snapshot. */
+  readonly isStepDone = $derived.by(() => (void this.teacher.snapshot, isStepDone(this.step)));
+  readonly #firstStep: number;
+  readonly #view = $derived.by(() => this.teacher.snapshot.plan);
+
+  constructor(plan: Plan, firstStep: number, { code, key }: NewRoom) {
+    this.plan = plan;
+    this.#firstStep = firstStep;
+    this.node = new StudentNode(code);
+    this.teacher = new TeacherSession(code, key, { keepsRecords: false });
+  }
+
+  /** Call it while a component is being set up, because it has effects. */
+  start(): void {
+    this.teacher.start();
+    this.node.start();
+    openConsole(this.node);
+
+    const isInRoom = $derived(this.teacher.snapshot.nodes.length > 0);
+    let wasInRoom = false;
+    $effect(() => {
+      if (isInRoom && !wasInRoom) void this.#begin();
+      wasInRoom ||= isInRoom;
+    });
+
+    const nextKind = $derived(this.problem === null ? this.move?.kind : undefined);
+    const prediction = $derived(this.teacher.snapshot.lesson?.answers.find(({ count }) => count > 0)?.text);
+    $effect(() => {
+      const hasPredicted = nextKind === 'answers' && prediction !== undefined;
+      if (!hasPredicted && nextKind !== 'play') return;
+      const timer = setTimeout(() => void this.next(), hasPredicted ? CHANGE_ANSWER_WITHIN_MS : 0);
+      return () => clearTimeout(timer);
+    });
+
+    $effect(() => {
+      const isOver = this.teacher.snapshot.lesson?.phase === 'result';
+      if (isOver && nextKind === 'step' && !this.isStepDone) markDone(achievementOf(this.step));
+    });
+
+    $effect(() => history.replaceState(null, '', addressOf({ plan: this.plan, step: this.at })));
+  }
+
+  stop(): void {
+    this.node.stop();
+    this.teacher.stop();
+  }
+
+  async next(): Promise<void> {
+    const isExample = 'example' in this.step;
+    if (this.move?.kind !== 'step' && !isExample) return this.#try(this.teacher.plan.next());
+    // These two have no end of their own, so the learner says when they're done.
+    if ('watch' in this.step || isExample) markDone(achievementOf(this.step));
+    await this.skip();
+  }
+
+  /** After the last step comes the map. */
+  async skip(): Promise<void> {
+    if (this.at + 1 < this.plan.steps.length) await this.#try(this.teacher.plan.goTo(this.at + 1));
+    else location.hash = addressOf({ plan: this.plan, step: null });
+  }
+
+  /** The plan then finds the round unplayed, and plays it. */
+  async playAgain(): Promise<void> {
+    await this.#try(this.teacher.lesson.back());
+  }
+
+  async playVariant(lab: string, settings: Parameters<TeacherSession['lesson']['open']>[1]): Promise<void> {
+    await this.#try(this.teacher.lesson.open(lab, settings));
+  }
+
+  async #begin(): Promise<void> {
+    const { teacher } = this;
+    const classmates = teacher.classmates(SOLO_CLASSMATES);
+    void teacher.change({ do: 'choose', choices: { studentsMayUnplug: true } });
+    // A lab would add more of them if it didn't see these yet. Other steps needn't wait.
+    if ('lab' in this.step || 'watch' in this.step) await classmates;
+    await this.#try(teacher.plan.use(this.plan));
+    if (this.problem === null) await this.#try(teacher.plan.goTo(this.#firstStep));
+  }
+
+  async #try(done: Promise<string | null>): Promise<void> {
+    this.problem = null;
+    this.problem = await done;
+  }
+}

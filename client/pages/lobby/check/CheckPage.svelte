@@ -1,0 +1,84 @@
+<script lang="ts">
+  import type { Findings } from './connection-check.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
+  import FullPageNotice from '../../../views/page/FullPageNotice.svelte';
+  import OtherAddresses from '../../../views/join/OtherAddresses.svelte';
+  import QrCode from '../../../views/join/QrCode.svelte';
+  import { linesOf, verdictOf } from './check-words.ts';
+
+  /** For the person who looks after the network, the day before a lesson. */
+  interface Props {
+    findings: Findings;
+  }
+  const { findings }: Props = $props();
+
+  const lines = $derived(linesOf(findings));
+  const verdict = $derived(verdictOf(findings, lines));
+  let chosen = $state('');
+  const url = $derived(chosen || findings.urls[0]);
+</script>
+
+<FullPageNotice title={verdict.text} explanation={verdict.advice}>
+  {#if findings.problem}
+    <a href="/check">Start again</a>
+  {:else}
+    <ul>
+      {#each lines as { mark, text, advice } (text)}
+        <li class:good={mark === '✓'} class:alarm={mark === '✕' || mark === '!'}>
+          <span class="mono" aria-hidden="true">{mark}</span>
+          <p>
+            {text}
+            {#if advice !== verdict.advice}<span class="dim">{advice}</span>{/if}
+          </p>
+        </li>
+      {/each}
+      {#if url}
+        <li>
+          <div class="qr"><QrCode text={url} label="QR code of {url}" /></div>
+          <div>
+            <p>
+              Scan this with {findings.paths.length > 0 ? 'another' : 'a second'} device, or open
+            </p>
+            <p class="mono">{new URL(url).host}<wbr />{new URL(url).pathname}</p>
+            <p class="dim small">Each device tries the way to every other one.</p>
+            <OtherAddresses joinUrls={findings.urls} joinUrl={url} onchoose={(chosenUrl) => (chosen = chosenUrl)} />
+          </div>
+        </li>
+      {/if}
+    </ul>
+    <Button onclick={() => location.reload()}>Check again</Button>
+  {/if}
+</FullPageNotice>
+
+<style>
+  ul {
+    flex: 1 0 100%;
+  }
+
+  li {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--gap-3);
+    padding-block: var(--gap-3);
+    border-top: 1px solid var(--line);
+  }
+
+  li > :last-child {
+    flex: 1 0 12rem;
+    color: var(--ink);
+  }
+
+  li > span {
+    width: 1em;
+    text-align: center;
+  }
+
+  .good {
+    color: var(--good);
+  }
+
+  .qr {
+    width: 11rem;
+    aspect-ratio: 1;
+  }
+</style>

@@ -1,0 +1,95 @@
+import { relayPlaceOf } from '../../../session/relay-place.ts';
+import { relaySentence } from '../../../views/words/relay-words.ts';
+import type { Findings } from './connection-check.svelte.ts';
+
+/** ✓ is fine, ! will do, ✕ stops a class from working, – doesn't matter here, … isn't known yet. */
+type Mark = '✓' | '!' | '✕' | '–' | '…';
+
+export interface CheckLine {
+  readonly mark: Mark;
+  readonly text: string;
+  /** Empty if there's nothing to do. */
+  readonly advice: string;
+}
+
+const line = (mark: Mark, text: string, advice = ''): CheckLine => ({ mark, text, advice });
+
+export function verdictOf(findings: Findings, lines: readonly CheckLine[]): CheckLine {
+  const { problem, server, paths } = findings;
+  const first = (mark: Mark) => lines.find((each) => each.mark === mark);
+  const failure = first('✕');
+  // The last warning wins, because later lines come from testing two devices, which says more than testing one.
+  const warning = lines.findLast(({ mark }) => mark === '!');
+  if (problem) return line('✕', 'Nothing can be checked here.', problem);
+  if (first('…') && server !== 'gone') return line('…', 'Checking…', 'This takes some seconds.');
+  if (failure) return { ...failure, text: 'A class will not work here yet.' };
+  if (warning) return { ...warning, text: 'A class will work here, but only through the relay.' };
+  if (paths.length > 0) return line('✓', 'Ready for a class.', 'There is nothing to change.');
+  return line('✓', 'So far so good.', 'Now open this page on a second device.');
+}
+
+export function linesOf(findings: Findings): readonly CheckLine[] {
+  const devices = findings.paths.length > 0 ? [devicesLine(findings)] : [];
+  return [serverLine(findings), udpLine(findings), relayLine(findings), ...devices];
+}
+
+function serverLine({ server, ice, urls }: Findings): CheckLine {
+  if (server === 'connecting') return line('…', 'Does the server answer?');
+  const wifiAdvice = 'Bring this computer into the Wi-Fi of the class, and start Netsplit again.';
+  if (ice && urls.length === 0) return line('✕', 'Only this computer reaches the server.', wifiAdvice);
+  if (server === 'connected') return line('✓', 'The connection to the server holds.');
+  const advice = 'Does Netsplit still run? Then let WebSockets pass the web filter or proxy.';
+  return line('✕', 'The connection to the server does not hold.', advice);
+}
+
+const isDirect = ({ paths }: Findings) =>
+  paths.length > 0 && paths.every((path) => path === 'host' || path === 'srflx');
+
+function udpLine(findings: Findings): CheckLine {
+  const { udp, ice, relay } = findings;
+  if (udp === undefined) return line('…', 'Does UDP reach the server?');
+  if (udp) return line('✓', 'UDP reaches the server.');
+  const port = ice?.stunPort;
+  const fix = port
+    ? `UDP port ${port} must pass the Wi-Fi, and the firewall of the computer that runs Netsplit.`
+    : 'UDP port 3478 must be free when Netsplit starts.';
+  const text = 'UDP does not reach the server.';
+  // If the relay doesn't answer either, the advice is in the relay's own line.
+  if (isDirect(findings) || relay === 'silent') return line('–', text, fix);
+  if (relay === 'missing') return line('✕', text, fix);
+  return line('!', text, `Every lab works like that. For direct links, ${fix}`);
+}
+
+function relayLine(findings: Findings): CheckLine {
+  const { relay, udp, ice } = findings;
+  if (relay === undefined) return line('…', 'Is there a relay?');
+  const condition = 'if the Wi-Fi keeps devices apart.';
+  if (relay === 'by-udp') return line('✓', `A relay helps ${condition}`);
+  if (relay === 'by-tcp') return line('✓', `A relay helps, by TCP, ${condition}`);
+  if (relay === 'missing')
+    return line(
+      '–',
+      `There is no relay to help ${condition}`,
+      'Start Netsplit without NO_RELAY, or name a relay in ICE_SERVERS.',
+    );
+  const mark = udp || isDirect(findings) ? '–' : '✕';
+  if (!ice?.relay)
+    return line(mark, 'The relay in ICE_SERVERS doesn’t answer.', 'Check its address, its ports and its credentials.');
+  const port = ice.stunPort === null ? 'a UDP port' : `UDP port ${ice.stunPort}`;
+  return line(
+    mark,
+    'No relay can work here: UDP is blocked, and a proxy or filter only passes web pages.',
+    `Use a phone’s hotspot, or have ${port} opened to the server. If the proxy is yours, let it pass plain TCP (HOSTING.md).`,
+  );
+}
+
+function devicesLine({ paths, ice }: Findings): CheckLine {
+  if (paths.includes(null)) return line('…', 'Do the devices reach each other?');
+  const wifiAdvice = 'switch off “client isolation” in the Wi-Fi, or leave its guest network.';
+  if (paths.includes('none'))
+    return line('✕', 'These devices do not reach each other.', `Put them into one Wi-Fi, and ${wifiAdvice}`);
+  if (paths.includes('relay'))
+    return line('!', relaySentence(relayPlaceOf(ice)), `Every lab works like that. For direct links, ${wifiAdvice}`);
+  const all = `This device reaches ${paths.length} others directly.`;
+  return line('✓', paths.length > 1 ? all : 'These two devices reach each other directly.');
+}

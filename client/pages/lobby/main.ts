@@ -1,0 +1,7 @@
+import { showPage } from '../../views/page/show-page.ts';
+import { lobby } from '../../session/lobby.ts';
+import { LobbyForm } from './lobby-form.svelte.ts';
+import LobbyPage from './LobbyPage.svelte';
+
+if (location.pathname.startsWith('/check')) showPage((await import('./check/Check.svelte')).default, {});
+else showPage(LobbyPage, { form: new LobbyForm(lobby, (path) => location.assign(path)) });

@@ -1,0 +1,85 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import type { Plan } from '#src/plans/plan.ts';
+  import { site } from '../../route.ts';
+  import { lobby } from '../../session/lobby.ts';
+  import { notBegun, saveTaughtPlan } from '../../session/teacher/taught-plans.ts';
+  import Boundary from '../../ui/Boundary.svelte';
+  import Button from '../../ui/Button.svelte';
+  import PageHeader from '../../views/page/PageHeader.svelte';
+  import { Draft } from '../../views/plan-editor/draft.svelte.ts';
+  import { planInLink } from '../../views/plan-editor/plan-address.ts';
+  import PlanChooser from '../../views/plan-editor/PlanChooser.svelte';
+  import PlanEditor from '../../views/plan-editor/PlanEditor.svelte';
+  import { savePlan } from '../../views/plan-editor/saved-plans.ts';
+
+  /** For the evening before: plans without a room. */
+  let draft = $state.raw<Draft | null>(null);
+  let problem = $state<string | null>(null);
+
+  function edit(chosen: Draft | null): void {
+    [draft, problem] = [chosen, null];
+    scrollTo(0, 0);
+  }
+
+  async function followLink(): Promise<void> {
+    const fragment = location.hash.slice(1);
+    if (fragment === '') return;
+    const opened = await planInLink(fragment);
+    if ('problem' in opened) {
+      problem = opened.problem;
+      return;
+    }
+    const linked = new Draft(opened.plan);
+    // From now on it's among the plans of every room in this browser, and a reload mustn't bring back the link's version.
+    if (savePlan(linked.id, opened.plan)) history.replaceState(null, '', location.pathname);
+    edit(linked);
+  }
+
+  async function teach(plan: Plan): Promise<void> {
+    const room = await lobby.createRoom();
+    if (!room.ok) problem = room.problem;
+    else if (!saveTaughtPlan(room.value.code, notBegun(plan)))
+      problem = 'This browser can’t store the plan. Save it as a file, and open that under ‘Plans’ in your room.';
+    else location.assign(site.teacher(room.value.code, room.value.key));
+  }
+
+  onMount(() => void followLink());
+</script>
+
+<svelte:window onhashchange={() => void followLink()} />
+<svelte:head><title>Prepare a lesson · Netsplit</title></svelte:head>
+
+<PageHeader code="" subtitle="Prepare a lesson" />
+<main class="stack">
+  {#if draft}
+    <p><Button look="plain" onclick={() => edit(null)}>← All plans</Button></p>
+  {:else}
+    <p><a href={site.home}>← Front page</a></p>
+  {/if}
+  {#if problem}<p class="alarm" role="alert" {@attach (alert) => alert.scrollIntoView({ block: 'center' })}>
+      {problem}
+    </p>{/if}
+  {#if draft}
+    {#key draft}<Boundary what="this plan">
+        <PlanEditor {draft} teachLabel="Teach or rehearse it" onteach={teach} />
+      </Boundary>{/key}
+  {:else}
+    <Boundary what="your plans">
+      <PlanChooser onteach={teach} onedit={edit} />
+    </Boundary>
+  {/if}
+</main>
+
+<style>
+  main {
+    max-width: calc(56rem + 2 * var(--gap-5));
+    margin-inline: auto;
+    padding: var(--gap-2) var(--gap-5) var(--gap-5);
+  }
+
+  a {
+    display: inline-block;
+    padding-block: 11px;
+  }
+</style>

@@ -1,0 +1,57 @@
+<script lang="ts">
+  import { EXAMPLE_GROUPS, type Example } from '#src/merge/examples.ts';
+  import { STARTERS } from '../../views/playground/playground-address.ts';
+
+  const { current }: { current: Example | null } = $props();
+</script>
+
+<nav aria-label="Examples">
+  {#each EXAMPLE_GROUPS as { title, examples } (title)}
+    <h2>{title}</h2>
+    <ul>
+      {#each examples as { name, title } (name)}
+        <li><a href="#{name}" aria-current={name === current?.name ? 'page' : undefined}>{title}</a></li>
+      {/each}
+    </ul>
+  {/each}
+  <h2>Make your own</h2>
+  <ul class="beside wrap">
+    {#each Object.keys(STARTERS) as kind (kind)}
+      <li><a class="kind" href="#new-{kind}">{kind}</a></li>
+    {/each}
+  </ul>
+</nav>
+
+<style>
+  nav {
+    padding: 0 var(--gap-5) var(--gap-5);
+  }
+
+  h2 {
+    padding-block: var(--gap-5) var(--gap-1);
+    border-bottom: 1px solid var(--line);
+  }
+
+  a {
+    display: flex;
+    align-items: center;
+    min-height: max(34px, var(--finger));
+    color: var(--ink);
+    text-decoration: none;
+  }
+
+  a:hover,
+  .kind {
+    text-decoration: underline;
+  }
+
+  .kind {
+    min-width: var(--finger);
+    color: var(--accent);
+  }
+
+  [aria-current] {
+    color: var(--accent);
+    font-weight: 650;
+  }
+</style>

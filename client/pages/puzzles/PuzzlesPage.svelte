@@ -1,0 +1,160 @@
+<script lang="ts">
+  import { SvelteSet } from 'svelte/reactivity';
+  import { LABS } from '#src/course/contents.ts';
+  import { PUZZLES } from '#src/course/puzzles.ts';
+  import { countOf } from '../../views/puzzle/move-texts.ts';
+  import Puzzle from '../../views/puzzle/Puzzle.svelte';
+  import Tick from '../../views/puzzle/Tick.svelte';
+  import { isDone } from '../../platform/storage/progress.ts';
+  import { site } from '../../route.ts';
+  import Button from '../../ui/Button.svelte';
+  import PageHeader from '../../views/page/PageHeader.svelte';
+
+  /** All puzzles, or the one that the address names. */
+  const { address }: { address: Pick<URL, 'hash'> } = $props();
+
+  const names = [...PUZZLES.keys()];
+  const levels = [...new Set([...PUZZLES.values()].map(({ moves }) => moves))];
+  const titleOfLab = (lab: string) => LABS.find(({ name }) => name === lab)!.title;
+
+  const name = $derived(address.hash.slice(1));
+  const open = $derived(PUZZLES.get(name));
+  const solved = new SvelteSet(names.filter((each) => isDone(`puzzle:${each}`)));
+  /** The next one that isn't solved yet. After the hardest come those that were skipped. */
+  const next = $derived.by(() => {
+    const place = names.indexOf(name);
+    return [...names.slice(place + 1), ...names.slice(0, Math.max(0, place))].find((each) => !solved.has(each));
+  });
+</script>
+
+<svelte:head><title>{open ? `${open.title} · ` : ''}Puzzles · Netsplit</title></svelte:head>
+
+<PageHeader code="" subtitle="Puzzles" />
+<main class="stack" tabindex="-1">
+  <nav class="beside">
+    <a href={site.home}>Home</a>
+    <a href={site.learn}>Map of the course</a>
+    {#if open}<a href="#all">All puzzles</a>{/if}
+  </nav>
+  {#if open}
+    <p class="dim">
+      {names.indexOf(name) + 1} of {names.length}: {open.title}
+      {#if solved.has(name)}<Tick />{/if}
+    </p>
+    <Puzzle {name} onsolved={() => solved.add(name)} />
+    <p class="beside wrap">
+      {#if next}
+        <Button look={solved.has(name) ? 'main' : 'normal'} onclick={() => (location.hash = next)}>Next puzzle</Button>
+      {:else if solved.has(name)}
+        <b>You have solved them all.</b>
+      {/if}
+    </p>
+  {:else}
+    {#if name !== '' && name !== 'all'}
+      <p class="alarm" role="alert">This link doesn’t name a puzzle. Choose one from the list.</p>
+    {/if}
+    <h2 class="title">You are the network</h2>
+    <p class="about">
+      In each puzzle, a few nodes run a real protocol. You lose, delay or repeat their messages, or you pause or restart
+      a node. Reach the goal in as few moves as you can.
+    </p>
+    <p class="beside wrap start">
+      {#if next}
+        <Button look="main" onclick={() => (location.hash = next)}>
+          {solved.size === 0 ? 'Begin with the easiest' : 'Next puzzle'}
+        </Button>
+      {/if}
+      <span class="dim">You have solved {solved.size} of {names.length}.</span>
+    </p>
+    <div class="levels">
+      {#each levels as level (level)}
+        <section aria-labelledby="moves-{level}">
+          <h2 id="moves-{level}">In {countOf(level)}</h2>
+          <ol>
+            {#each [...PUZZLES].filter(([, { moves }]) => moves === level) as [each, { title, lab }] (each)}
+              <li>
+                <a href="#{each}">
+                  <span class="number dim">{names.indexOf(each) + 1}</span>
+                  <span class="name"><b>{title}</b> <span class="dim small">Lab: {titleOfLab(lab)}</span></span>
+                  {#if solved.has(each)}<Tick />{/if}
+                </a>
+              </li>
+            {/each}
+          </ol>
+        </section>
+      {/each}
+    </div>
+  {/if}
+</main>
+
+<style>
+  main {
+    max-width: 82rem;
+    margin-inline: auto;
+    padding: 0 clamp(var(--gap-4), 2.5 * var(--vw), 40px) var(--gap-6);
+    outline: none;
+  }
+
+  nav {
+    gap: var(--gap-5);
+    margin-bottom: calc(-1 * var(--gap-2));
+  }
+
+  nav a {
+    display: grid;
+    align-content: center;
+    min-width: var(--touch);
+    min-height: var(--touch);
+  }
+
+  .title {
+    color: var(--ink);
+    font-size: var(--size-title);
+    font-weight: 700;
+  }
+
+  .about {
+    max-width: 46rem;
+  }
+
+  .start {
+    gap: var(--gap-2) var(--gap-4);
+    margin-block: var(--gap-2) var(--gap-4);
+  }
+
+  .levels {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 17rem), 1fr));
+    gap: var(--gap-6);
+  }
+
+  section h2 {
+    padding-bottom: var(--gap-2);
+  }
+
+  li a {
+    display: flex;
+    align-items: center;
+    gap: var(--gap-3);
+    padding: 6px var(--gap-2) 6px 0;
+    border-top: 1px solid var(--line);
+    color: inherit;
+    text-decoration: none;
+  }
+
+  li a:hover b {
+    text-decoration: underline 1px;
+    text-underline-offset: 0.2em;
+  }
+
+  .number {
+    width: 1.4rem;
+    text-align: end;
+  }
+
+  .name {
+    display: grid;
+    flex: 1;
+    line-height: 1.25;
+  }
+</style>

@@ -1,0 +1,13 @@
+import { SvelteURL } from 'svelte/reactivity';
+import { showPage } from '../../views/page/show-page.ts';
+import PuzzlesPage from './PuzzlesPage.svelte';
+
+const address = new SvelteURL(location.href);
+showPage(PuzzlesPage, { address });
+
+addEventListener('hashchange', () => {
+  address.hash = location.hash;
+  // As if it were a new page.
+  document.querySelector('main')!.focus({ preventScroll: true });
+  scrollTo(0, 0);
+});

@@ -1,0 +1,107 @@
+<script lang="ts">
+  import type { Playback } from '../../session/replay/playback.ts';
+  import type { ReplayState } from '../../session/replay/replay.svelte.ts';
+  import PageHeader from '../../views/page/PageHeader.svelte';
+  import Boundary from '../../ui/Boundary.svelte';
+  import OpenFile from './OpenFile.svelte';
+  import ReplayRoom from './ReplayRoom.svelte';
+
+  interface Props {
+    state: ReplayState;
+    problem: string | null;
+    onopen: (file: File) => void;
+    oncontrol: (act: (playback: Playback) => void) => void;
+  }
+  const { state: replay, problem, onopen, oncontrol }: Props = $props();
+
+  const DAY = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
+  let isDraggedOver = $state(false);
+
+  function drop(event: DragEvent): void {
+    event.preventDefault();
+    isDraggedOver = false;
+    const file = event.dataTransfer?.files[0];
+    if (file) onopen(file);
+  }
+</script>
+
+<svelte:head><title>Replay · Netsplit</title></svelte:head>
+<svelte:window
+  ondragover={(event) => {
+    event.preventDefault();
+    isDraggedOver = true;
+  }}
+  ondragleave={() => (isDraggedOver = false)}
+  ondrop={drop}
+/>
+
+<div class="room" class:over={isDraggedOver}>
+  {#if replay.at === 'open'}
+    {@const { head, name } = replay.opened}
+    <PageHeader code={head.room} subtitle="{name}, of {DAY.format(head.exportedAt)}">
+      <OpenFile {onopen} label="Open another" />
+    </PageHeader>
+  {:else}
+    <PageHeader code="" subtitle="" />
+  {/if}
+  {#if problem !== null}<p class="problem alarm" role="alert">{problem}</p>{/if}
+  {#if replay.at === 'open'}
+    {#key replay.opened}
+      <Boundary what="this recording">
+        <ReplayRoom opened={replay.opened} moment={replay.moment} {oncontrol} />
+      </Boundary>
+    {/key}
+  {:else if replay.at === 'reading'}
+    <main class="empty">
+      <h1>Reading the recording</h1>
+      <progress value={replay.share} aria-label="Read so far"></progress>
+      <p class="dim clip">{replay.name}</p>
+    </main>
+  {:else}
+    <main class="empty">
+      <h1>Look at a lesson again</h1>
+      <p class="lead">
+        Open a recording that you exported from the teacher’s page. It needs no network: what happened is all in the
+        file.
+      </p>
+      <p><OpenFile {onopen} label="Open a recording" main /></p>
+      <p class="dim">Or drop the file anywhere on this page.</p>
+    </main>
+  {/if}
+</div>
+
+<style>
+  .room > :global(main) {
+    grid-row: 3;
+  }
+
+  .over {
+    outline: 3px dashed var(--accent);
+    outline-offset: -8px;
+  }
+
+  .problem {
+    padding: var(--gap-3) var(--gap-5);
+    border-bottom: 1px solid var(--line);
+  }
+
+  .empty {
+    display: grid;
+    place-content: center;
+    justify-items: center;
+    gap: var(--gap-4);
+    padding: var(--gap-6) var(--gap-5);
+    text-align: center;
+  }
+
+  .lead {
+    max-width: 34rem;
+    font-size: var(--size-large);
+    color: var(--ink-2);
+  }
+
+  progress {
+    width: min(20rem, 70 * var(--vw));
+    accent-color: var(--accent);
+  }
+</style>

@@ -1,0 +1,45 @@
+<script lang="ts">
+  import { site } from '../../route.ts';
+  import JoinHere from '../../views/join/JoinHere.svelte';
+
+  const { code }: { code: string } = $props();
+  const path = $derived(site.student(code));
+</script>
+
+<!-- Without an opener, or the new tab would start with a copy of this one's identity. -->
+<div>
+  {#if site.isShared}
+    <p class="dim">A mesh needs two. On another device, open</p>
+    <p class="mono address">{location.host}{path}</p>
+    <p class="dim">or type the code</p>
+    <p class="code big">{code}</p>
+    <p><a href={path} target="_blank" rel="noopener">Open a second tab here</a></p>
+  {:else}
+    <p>A mesh needs two.</p>
+    <JoinHere {code} />
+  {/if}
+</div>
+
+<style>
+  div {
+    max-width: 24rem;
+    display: grid;
+    gap: var(--gap-1);
+  }
+
+  .address {
+    font-size: var(--size-large);
+    user-select: all;
+  }
+
+  .big {
+    font-size: 2.5rem;
+    line-height: 1.2;
+  }
+
+  a {
+    display: inline-flex;
+    align-items: center;
+    min-height: var(--touch);
+  }
+</style>

@@ -1,0 +1,337 @@
+<script lang="ts">
+  import { type Snippet, untrack } from 'svelte';
+  import { WATCH_TITLES } from '#src/room/choices.ts';
+
+  import WriteLink from './lab/WriteLink.svelte';
+  import type { StudentActions, StudentSnapshot } from '../../session/snapshots.ts';
+  import Clocks from './node/Clocks.svelte';
+  import NodeDisc from '../../views/marks/NodeDisc.svelte';
+  import OtherClocks from './node/OtherClocks.svelte';
+  import PageHeader from '../../views/page/PageHeader.svelte';
+  import Boundary from '../../ui/Boundary.svelte';
+  import Button from '../../ui/Button.svelte';
+  import Fetched from '../../ui/Fetched.svelte';
+  import Switch from '../../ui/Switch.svelte';
+  import PeerList from './links/PeerList.svelte';
+  import RoomNotices from '../../views/notices/RoomNotices.svelte';
+  import Notice from '../../views/notices/Notice.svelte';
+  import { DISK_WORDS } from '../../views/words/words.ts';
+  import Alone from './Alone.svelte';
+  import DeviceNotices from './DeviceNotices.svelte';
+  import Me from './node/Me.svelte';
+  import Say from './Say.svelte';
+  import { PARTS, type StudentPageState } from './student-page-state.svelte.ts';
+
+  interface Props {
+    snapshot: StudentSnapshot;
+    actions: StudentActions;
+    pageState: StudentPageState;
+    /** Replaces all other parts. */
+    lab: Snippet;
+    /** Replaces the room's header and notices. */
+    header?: Snippet | undefined;
+  }
+  const { snapshot, actions, pageState, lab, header }: Props = $props();
+
+  const code = $derived(snapshot.room?.code ?? '');
+  /** Derived, so that the browser only gets it when it changes, not with each drawing. */
+  const title = $derived(`${snapshot.self.name} · ${code} · Netsplit`);
+  const showsWholeClass = $derived(pageState.showsWholeClass && snapshot.room?.godView === true);
+  const crashed = $derived(snapshot.self.state === 'crashed');
+  const hasElection = $derived(snapshot.election !== null);
+  /** Loaded with the first election, because most lessons have none. */
+  let electionViews = $state.raw<typeof import('./node/elected.ts') | null>(null);
+  $effect(() => {
+    if (hasElection)
+      void import('./node/elected.ts').then(
+        (module) => (electionViews = module),
+        () => {},
+      );
+  });
+  /**
+   * The title of what the class does together, if anything: a lab or a demonstration. It takes the place of all other
+   * parts.
+   */
+  const activityTitle = $derived.by(() => {
+    const { lesson, exercise, watching } = snapshot;
+    if (lesson) return 'Lab';
+    return exercise ? 'Exercise' : watching && WATCH_TITLES[watching];
+  });
+  /** Changes whenever the lesson advances or the teacher starts a demonstration. The page then switches to it. */
+  const activityKey = $derived(
+    snapshot.lesson ? `${snapshot.lesson.round} ${snapshot.lesson.phase}` : (snapshot.exercise?.name ?? activityTitle),
+  );
+  /** The latest lab, which students can still write when the teacher has closed it. */
+  let latestLab = $state.raw<{ readonly name: string; readonly title: string } | null>(null);
+  $effect(() => {
+    if (activityKey !== null) pageState.part = 'lab';
+    else if (untrack(() => latestLab !== null || pageState.part === 'lab')) pageState.part = 'me';
+    const lesson = untrack(() => snapshot.lesson);
+    if (lesson?.hasProtocol) latestLab = lesson;
+  });
+  const reachesNobody = $derived(
+    snapshot.self.state === 'isolated' && snapshot.peers.some(({ link }) => link !== 'cut'),
+  );
+  const parts = $derived(activityTitle === null ? PARTS : [...PARTS, { part: 'lab', label: activityTitle } as const]);
+  const linksMissing = $derived(
+    snapshot.peers.some(({ link }) => link !== 'open' && (link !== 'closed' || !snapshot.partial)),
+  );
+</script>
+
+<svelte:head><title>{title}</title></svelte:head>
+
+{#snippet role(radius: number)}
+  {#if electionViews}<electionViews.Upon {snapshot} node={snapshot.self} {radius} />{/if}
+{/snippet}
+
+<div class="page">
+  {#if header}{@render header()}{:else}
+    <PageHeader {code} subtitle={snapshot.room?.name ?? ''} onhelp={() => (pageState.helpOpen = true)}>
+      <div class="wide">
+        {#if activityTitle !== null}
+          <Button onclick={() => pageState.toggleLab()}>
+            {pageState.part === 'lab' ? 'Back to my node' : activityTitle}
+          </Button>
+        {/if}
+      </div>
+    </PageHeader>
+    <div class="notices">
+      <Boundary what="the notices">
+        <RoomNotices {snapshot} links={snapshot.peers} {linksMissing} />
+        <DeviceNotices {reachesNobody} />
+        {#if snapshot.diskProblem !== null}<Notice>{DISK_WORDS[snapshot.diskProblem]}</Notice>{/if}
+      </Boundary>
+    </div>
+  {/if}
+  <main data-part={pageState.part}>
+    {#if pageState.part === 'lab'}<div class="lab part">
+        <Boundary what="what the class does">{@render lab()}</Boundary>
+      </div>{/if}
+    <div class="me part">
+      <Boundary what="your node">
+        <Me {snapshot} {actions} {pageState} {role} />
+      </Boundary>
+      <Boundary what="the election">
+        {#if electionViews}<electionViews.Leader {snapshot} />{/if}
+      </Boundary>
+      {#if latestLab && snapshot.lesson === null}
+        <section aria-labelledby="latest">
+          <h2 id="latest">{latestLab.title}</h2>
+          <WriteLink lab={latestLab.name} server={snapshot.server} />
+        </section>
+      {/if}
+      <section aria-labelledby="clocks">
+        <h2 id="clocks">My clocks</h2>
+        <Boundary what="the clocks">
+          <Clocks clocks={snapshot.clocks} />
+          {#if snapshot.otherClocks.length > 0}<OtherClocks clocks={snapshot.otherClocks} />{/if}
+        </Boundary>
+      </section>
+      <section aria-labelledby="peers" class="peers">
+        <h2 id="peers">Who I believe is there</h2>
+        {#if crashed}
+          <p class="dim">I know of nobody any more.</p>
+        {:else if snapshot.peers.length === 0}
+          <p class="dim wide">Nobody yet.</p>
+          <div class="narrow"><Alone {code} /></div>
+        {:else}
+          <Boundary what="your classmates">
+            <PeerList peers={snapshot.peers} partial={snapshot.partial} />
+          </Boundary>
+        {/if}
+      </section>
+    </div>
+    <section class="mesh part" aria-labelledby="mesh">
+      <header class="beside wrap">
+        <h2 id="mesh">{showsWholeClass ? 'The room from above' : 'The mesh as I know it'}</h2>
+        {#if snapshot.room?.godView}
+          <Switch
+            on={pageState.showsWholeClass}
+            label="See everything"
+            onchange={(on) => (pageState.showsWholeClass = on)}
+          />
+        {/if}
+      </header>
+      {#if showsWholeClass && snapshot.room}
+        <Fetched
+          what="the view from above"
+          from={() => import('./Above.svelte')}
+          props={{
+            code: snapshot.room.code,
+            name: snapshot.self.name,
+            onclose: () => (pageState.showsWholeClass = false),
+          }}
+        />
+      {:else if crashed}
+        <div class="lone">
+          <NodeDisc look="crashed" size={96} />
+          <p class="dim">
+            My links are closed and nobody was told. The others find out by themselves, each in its own time.
+          </p>
+        </div>
+      {:else if snapshot.peers.length === 0}
+        <div class="lone">
+          <NodeDisc look={snapshot.self.state} size={96} />
+          <Alone {code} />
+        </div>
+      {:else}
+        <Fetched what="my links" from={() => import('./links/OwnLinks.svelte')} props={{ snapshot, actions }} />
+      {/if}
+    </section>
+    <div class="say part"><Boundary what="the messages"><Say {snapshot} {pageState} /></Boundary></div>
+  </main>
+  <nav aria-label="Parts of this page">
+    {#each parts as { part, label } (part)}
+      <button
+        type="button"
+        aria-current={pageState.part === part ? 'true' : undefined}
+        onclick={() => (pageState.part = part)}>{label}</button
+      >
+    {/each}
+  </nav>
+</div>
+
+<style>
+  .page {
+    height: var(--page-height, 100dvh);
+    display: grid;
+    grid-template: auto auto minmax(0, 1fr) auto / minmax(0, 1fr);
+  }
+
+  main {
+    grid-row: 3;
+    min-height: 0;
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+  }
+
+  .part {
+    /* A change in one part causes no layout or painting in the others. */
+    contain: layout paint style;
+    position: relative;
+    min-width: 0;
+    min-height: 0;
+    overflow: hidden auto;
+  }
+
+  .page :global(section) {
+    padding: var(--gap-4) var(--gap-5);
+  }
+
+  .me :global(section:not(:last-child)) {
+    border-bottom: 1px solid var(--line);
+  }
+
+  .me h2 {
+    margin-bottom: var(--gap-2);
+  }
+
+  .mesh header {
+    justify-content: space-between;
+  }
+
+  .mesh {
+    display: grid;
+    grid-template-rows: auto minmax(0, 1fr) auto;
+    gap: var(--gap-2);
+  }
+
+  .lab {
+    grid-area: 1 / 1 / -1 / -1;
+  }
+
+  /* Hidden parts keep their layout, so that a tap shows them quickly, even on an old phone. */
+  [data-part='lab'] > .part:not(.lab) {
+    visibility: hidden;
+    content-visibility: hidden;
+  }
+
+  .lone {
+    place-self: center;
+    display: grid;
+    gap: var(--gap-5);
+    max-width: 24rem;
+  }
+
+  nav {
+    grid-row: 4;
+    display: grid;
+    grid-auto-flow: column;
+    grid-auto-columns: 1fr;
+    border-top: 1px solid var(--line);
+    padding-bottom: env(safe-area-inset-bottom);
+  }
+
+  nav button {
+    min-height: 52px;
+    color: var(--ink-2);
+  }
+
+  nav button:focus-visible {
+    outline-offset: -4px;
+  }
+
+  nav [aria-current] {
+    color: var(--ink);
+    font-weight: 700;
+    box-shadow: inset 0 2px var(--ink);
+  }
+
+  @media (max-width: 899px) {
+    .wide {
+      display: none;
+    }
+
+    .part {
+      grid-area: 1 / 1;
+    }
+
+    [data-part='me'] > .part:not(.me),
+    [data-part='mesh'] > .part:not(.mesh),
+    [data-part='say'] > .part:not(.say) {
+      visibility: hidden;
+      content-visibility: hidden;
+    }
+  }
+
+  @media (min-width: 900px) {
+    .narrow,
+    nav {
+      display: none;
+    }
+
+    main {
+      grid-template: minmax(0, 1fr) minmax(220px, 40%) / 380px minmax(0, 1fr);
+    }
+
+    .me {
+      grid-row: 1 / 3;
+      border-inline-end: 1px solid var(--line);
+    }
+
+    .say {
+      border-top: 1px solid var(--line);
+    }
+  }
+
+  @media (min-width: 1280px) {
+    main {
+      grid-template: minmax(0, 1fr) / 400px minmax(0, 1fr) 340px;
+    }
+
+    .me {
+      grid-row: auto;
+    }
+
+    .say {
+      border-top: 0;
+      border-inline-start: 1px solid var(--line);
+    }
+  }
+
+  @media (min-width: 1800px) {
+    main {
+      grid-template-columns: 460px minmax(0, 1fr) 420px;
+    }
+  }
+</style>

@@ -1,0 +1,113 @@
+<script lang="ts">
+  import { tick, type Snippet } from 'svelte';
+  import { fieldId } from '#src/merge/intent.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { inSight } from '../../../ui/in-sight.ts';
+  import Comparison from '../../../views/board/Comparison.svelte';
+  import { PageEngines } from '../../../views/board/engines.svelte.ts';
+  import EditBar from './EditBar.svelte';
+  import Field from './Field.svelte';
+  import LedgerList from './LedgerList.svelte';
+  import { MAX_FIELDS_PER_AUTHOR, MAX_FIELDS_SHOWN, type BoardActions, type OpenBoard } from './picture.ts';
+
+  /** A node's own board: the fields to write in, and what the ways of merging have made of all edits that it has. */
+  interface Props {
+    view: OpenBoard;
+    actions: BoardActions;
+    /** Goes below the fields. */
+    children?: Snippet;
+  }
+  const { view, actions, children }: Props = $props();
+  const { fields, comparer } = $derived(view);
+  const engines = new PageEngines();
+  const ambiguousKeys = $derived(
+    new Set(fields.map(({ key }) => key).filter((key, nth, all) => all.indexOf(key) !== nth)),
+  );
+  let merged: HTMLElement;
+  let isLedgerOpen = $state(false);
+  let isMergeInSight = $state(false);
+  /** On a phone, the merge is below the fields. It isn't worked out again while somebody types up there. */
+  let shown: OpenBoard | null = $state.raw(null);
+  $effect.pre(() => {
+    if (isMergeInSight) shown = view;
+  });
+
+  async function showMerge(): Promise<void> {
+    shown = view;
+    await tick();
+    merged.scrollIntoView();
+  }
+</script>
+
+<div class="board">
+  <div class="stack" role="group" aria-label="Write on the board">
+    <p class="onward">
+      <Button look="plain" disabled={comparer === null} onclick={() => void showMerge()}>See how it has merged ↓</Button
+      >
+    </p>
+    {#key view.edition}
+      {#each fields as field (fieldId(field))}
+        <Field {field} edition={view.edition} {actions} ambiguous={ambiguousKeys.has(field.key)} />
+      {/each}
+    {/key}
+    {#if view.hiddenFields > 0}
+      <p class="small dim">
+        {view.hiddenFields === 1
+          ? 'One more field isn’t'
+          : `${view.hiddenFields.toLocaleString('en')} more fields aren’t`} shown. There’s room for {MAX_FIELDS_PER_AUTHOR}
+        new fields from each of you, and {MAX_FIELDS_SHOWN} in all.
+      </p>
+    {/if}
+    <details>
+      <summary>Add another field</summary>
+      <EditBar {fields} onedit={(action) => actions.edit([action], view.edition)} />
+    </details>
+    {@render children?.()}
+  </div>
+  <div class="stack merged" bind:this={merged}>
+    {#each view.missingEngines as sentence (sentence)}<p class="small dim" role="status">{sentence}</p>{/each}
+    <h2>How the edits that I have were merged</h2>
+    <div class="stack" {@attach inSight((isSeen) => (isMergeInSight = isSeen))}>
+      {#if shown?.comparer}
+        <Comparison comparer={shown.comparer} {engines} authorOf={shown.authorOf} />
+      {:else if comparer}
+        <p class="dim">Merging…</p>
+      {:else}
+        <p class="dim">There’s nothing to merge until two of you have written.</p>
+      {/if}
+      <details bind:open={isLedgerOpen}>
+        <summary>What became of each edit</summary>
+        {#if isLedgerOpen && shown}<LedgerList view={shown} />{/if}
+      </details>
+    </div>
+  </div>
+</div>
+
+<style>
+  .board {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--gap-5) var(--gap-6);
+    padding: var(--gap-3) var(--gap-5) var(--gap-5);
+  }
+
+  .onward {
+    margin-block: calc(-1 * var(--gap-3));
+    text-align: end;
+  }
+
+  @media (min-width: 1000px) {
+    .onward {
+      display: none;
+    }
+
+    .board {
+      grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
+    }
+  }
+
+  /* This page's sections have margins, but the board already has some. */
+  .board .merged :global(section) {
+    padding: 0;
+  }
+</style>

@@ -1,0 +1,125 @@
+<script lang="ts">
+  import { MAX_POSITION, type BoardAction } from '#src/merge/intent.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { drawnItem } from '../../../views/board/drawn-text.ts';
+  import type { FieldPicture } from './picture.ts';
+
+  /** The items of a set or list. You can add and remove them, and move those of a list. */
+  interface Props {
+    field: FieldPicture;
+    /** Returns why it was refused, or null. */
+    onedit: (action: BoardAction) => string | null;
+  }
+  const { field, onedit }: Props = $props();
+  const { key } = $derived(field);
+  const items = $derived(field.shown.map(String));
+  const isList = $derived(field.kind === 'list');
+
+  let draft = $state('');
+
+  function add(event: SubmitEvent): void {
+    event.preventDefault();
+    const item = draft.trim();
+    if (item === '') return;
+    if (onedit(isList ? { do: 'insert', key, position: MAX_POSITION, item } : { do: 'add', key, item }) === null)
+      draft = '';
+  }
+
+  function removeItem(item: string, position: number): void {
+    onedit(isList ? { do: 'drop', key, position } : { do: 'remove', key, item });
+  }
+</script>
+
+<ul class:list={isList}>
+  {#each items as item, n (isList ? n : item)}
+    <li>
+      <span>{drawnItem(item)}</span>
+      <span class="do">
+        {#if isList && n > 0}
+          <button
+            type="button"
+            aria-label="Move {item} up"
+            title="Up"
+            onclick={() => onedit({ do: 'move', key, from: n, to: n - 1 })}>↑</button
+          >
+        {/if}
+        <button
+          type="button"
+          aria-label="Take {item} out of {key}"
+          title="Take it out"
+          onclick={() => removeItem(item, n)}>×</button
+        >
+      </span>
+    </li>
+  {/each}
+</ul>
+{#if field.hidden > 0}<p class="tiny dim">and {field.hidden} more</p>{/if}
+<form class="beside" onsubmit={add}>
+  <input class="in-place" aria-label="Add to {key}" placeholder="Another item…" autocomplete="off" bind:value={draft} />
+  <Button type="submit">Add</Button>
+</form>
+
+<style>
+  ul {
+    display: flex;
+    flex-wrap: wrap;
+  }
+
+  .list {
+    display: grid;
+    counter-reset: place;
+  }
+
+  li {
+    display: flex;
+    min-width: 0;
+    align-items: baseline;
+  }
+
+  /* A pile of accents stays in its own item. */
+  li > span:first-child {
+    overflow-y: clip;
+  }
+
+  .list li {
+    justify-content: space-between;
+    counter-increment: place;
+  }
+
+  .list li > span:first-child::before {
+    content: counter(place) '. ';
+    color: var(--ink-2);
+  }
+
+  .do {
+    flex: none;
+    display: flex;
+  }
+
+  button {
+    width: 24px;
+    height: 28px;
+    color: var(--ink-2);
+  }
+
+  button:hover {
+    color: var(--ink);
+  }
+
+  @media (hover: hover) {
+    button:not(:focus-visible) {
+      opacity: 0;
+    }
+
+    li:hover button {
+      opacity: 1;
+    }
+  }
+
+  @media (pointer: coarse) {
+    button {
+      width: 32px;
+      height: 36px;
+    }
+  }
+</style>

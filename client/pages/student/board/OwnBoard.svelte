@@ -1,0 +1,49 @@
+<script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import type { LessonView } from '../../../session/snapshots.ts';
+  import type { StudentNode } from '../../../session/student/student-node.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { BoardSession } from './board-session.svelte.ts';
+  import BoardView from './BoardView.svelte';
+  import LabBoard from './LabBoard.svelte';
+  import OfferCrdt from './OfferCrdt.svelte';
+
+  /** The board on a student's page. Its node keeps the board while this isn't shown. */
+  const props: { studentNode: StudentNode; lesson: LessonView | null } = $props();
+  const session = untrack(() => new BoardSession(props.studentNode));
+  const { state: board } = $derived(session);
+
+  onMount(() => {
+    session.start();
+    return () => session.stop();
+  });
+</script>
+
+{#if board.at === 'open' && props.lesson?.focus}
+  <LabBoard view={board} actions={session} lesson={props.lesson} />
+{:else if board.at === 'open'}
+  <BoardView view={board} actions={session}><OfferCrdt studentNode={props.studentNode} /></BoardView>
+{:else}
+  <div class="stack">
+    {#if board.at === 'fetching'}
+      <p role="status">Fetching the board…</p>
+      <progress value={board.share} max="1" aria-label="Fetched so far"></progress>
+    {:else}
+      <p role="status">{board.sentence}</p>
+    {/if}
+    {#if board.at === 'failed'}
+      <p><Button look="main" onclick={() => session.retry()}>Try again</Button></p>
+    {/if}
+  </div>
+{/if}
+
+<style>
+  .stack {
+    padding: var(--gap-5);
+  }
+
+  progress {
+    width: 100%;
+    accent-color: var(--accent);
+  }
+</style>

@@ -1,0 +1,124 @@
+import type { Cancel } from '#src/runtime/host.ts';
+import { NODE_SHARE, Publisher } from '../../../session/publisher.ts';
+import type { StudentNode } from '../../../session/student/student-node.ts';
+import type { Board } from '#src/services/board/board.ts';
+import { type BoardAction, EditRefused, fieldId } from '#src/merge/intent.ts';
+import { Replays } from '../../../views/board/replays.ts';
+import { openBoardOf } from './open-board.ts';
+import type { BoardActions, BoardState } from './picture.ts';
+
+const NO_NODE = 'Your node has crashed, and its board with it. Restart it to get back what was stored.';
+const PAUSED = 'Your node is paused. You can write again when it goes on.';
+
+/** Publishes snapshots of a tab's board, a few a second, while it changes and is visible. */
+export class BoardSession implements BoardActions {
+  state: BoardState = $state.raw({ at: 'fetching', share: null });
+
+  #studentNode: StudentNode;
+  #publisher = new Publisher(() => this.#draw(), { share: NODE_SHARE });
+  #unsubscribe: Cancel = () => {};
+  /** The board whose changes this session listens to. */
+  #board: Board | null = null;
+  #stopFollowing: Cancel = () => {};
+  #replays = new Replays(() => {
+    this.#isStale = true;
+    this.#publisher.atOnce();
+  });
+  #isStale = true;
+  #problem: string | null = null;
+
+  constructor(studentNode: StudentNode) {
+    this.#studentNode = studentNode;
+  }
+
+  start(): void {
+    this.#unsubscribe = this.#studentNode.subscribe(() => this.#publisher.soon());
+    this.#publisher.start();
+    this.retry();
+  }
+
+  stop(): void {
+    this.#unsubscribe();
+    this.#publisher.stop();
+    this.#replays.stop();
+    this.#follow(null);
+  }
+
+  retry(): void {
+    this.#problem = null;
+    if (!this.#studentNode.board) void this.#open();
+    this.#publisher.atOnce();
+  }
+
+  edit(actions: readonly BoardAction[], edition: number): string | null {
+    const { lifecycle, node, board } = this.#studentNode;
+    if (!node || !board) return NO_NODE;
+    if (lifecycle?.state === 'paused') return PAUSED;
+    try {
+      if (edition !== board.edition) return null;
+      for (const action of actions) node.step(() => board.edit(action));
+      return null;
+    } catch (error) {
+      if (error instanceof EditRefused) return error.message;
+      throw error;
+    } finally {
+      this.#publisher.atOnce();
+    }
+  }
+
+  textNow(key: string): string {
+    return (
+      this.#studentNode.board
+        ?.engine('crdt')
+        ?.engine.read(fieldId({ kind: 'text', key }), 'text')
+        .contents.join('') ?? ''
+    );
+  }
+
+  async #open(): Promise<void> {
+    try {
+      await this.#studentNode.openBoard();
+    } catch {
+      this.#problem = 'The board could not be fetched. Try again when the server is back.';
+    }
+    this.#publisher.atOnce();
+  }
+
+  #draw(): void {
+    const { board } = this.#studentNode;
+    if (board !== this.#board) this.#follow(board);
+    if (!board) return void (this.state = this.#stateWithoutBoard());
+    if (!this.#isStale) return;
+    this.#isStale = false;
+    const { nameOf, roomConnection, missingBoardEngine } = this.#studentNode;
+    const { self } = roomConnection.mesh;
+    const nodes = roomConnection.mesh.members().flatMap(({ id, role }) => (role === 'node' ? id : []));
+    const names = new Map([self, ...nodes].map((id) => [id, nameOf(id)]));
+    this.state = openBoardOf(board, {
+      self,
+      names,
+      formerNameOf: (id) => roomConnection.mesh.nameOf(id),
+      replays: this.#replays,
+      missingEngine: missingBoardEngine,
+    });
+  }
+
+  #stateWithoutBoard(): BoardState {
+    const { lifecycle, boardFetch } = this.#studentNode;
+    if (lifecycle?.state === 'crashed') return { at: 'away', sentence: NO_NODE };
+    if (this.#problem !== null) return { at: 'failed', sentence: this.#problem };
+    return { at: 'fetching', share: boardFetch && boardFetch.received / boardFetch.total };
+  }
+
+  /** Each incarnation has a new board. */
+  #follow(board: Board | null): void {
+    this.#stopFollowing();
+    this.#board = board;
+    this.#isStale = true;
+    const changed = (): void => {
+      this.#isStale = true;
+      this.#publisher.soon();
+    };
+    this.#stopFollowing = board?.onChange(changed) ?? (() => {});
+  }
+}

@@ -1,0 +1,70 @@
+import { compare, type Comparer } from '#src/merge/comparison.ts';
+import type { EngineName } from '#src/merge/engine.ts';
+import { mergedOf } from '#src/merge/replay.ts';
+import { failureSentence } from '#src/merge/words.ts';
+import { freeName } from '#src/room/names.ts';
+import type { Board } from '#src/services/board/board.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import { authorClockOffsetsOf } from '../../../session/student/clock-notes.ts';
+import { classAuthors } from '../../../views/board/authors.ts';
+import type { Replays } from '../../../views/board/replays.ts';
+import { fieldsOf, ledgerPicture, shownFieldIds, type OpenBoard } from './picture.ts';
+
+export interface BoardContext {
+  readonly self: NodeId;
+  /** The names of all nodes in the room. */
+  readonly names: ReadonlyMap<NodeId, string>;
+  /** Names a node that this tab has seen leave. */
+  readonly formerNameOf: (node: NodeId) => string | undefined;
+  /** For the engines that the board doesn't have. */
+  readonly replays: Replays;
+  readonly missingEngine: string | null;
+}
+
+/** Ledgers and comparisons take a while, so they're only made if a view asks for them. */
+export function openBoardOf(board: Board, context: BoardContext): OpenBoard {
+  const { self, names, formerNameOf, replays, missingEngine } = context;
+  const claimedNameOf = claimedNamesOf(board, [...names.values()]);
+  const crdt = () => board.engine('crdt')!.engine;
+  const authorOf = classAuthors(names, (node) => formerNameOf(node) ?? claimedNameOf(node));
+  const only = shownFieldIds(board.records);
+  const comparer: Comparer = (wanted, options) => {
+    const others = new Map([...wanted].filter(([name]) => !board.engine(name)));
+    const replayed = replays.catchUp(others, board.records, ({ intent }) => intent);
+    if (replayed === null) return null;
+    const merged = Array.from(wanted.keys(), (name) =>
+      others.has(name) ? replayed.get(name)!.read() : mergedOf(board.engine(name)!, board.records),
+    );
+    return replays.areLedgersReady(merged) ? compare(merged, crdt(), { ...options, only }) : null;
+  };
+  const failureOf = (name: EngineName) => {
+    const { failure } = board.engine(name)!.engine;
+    return failure === null ? [] : [failureSentence(name, failure)];
+  };
+  return {
+    at: 'open',
+    edition: board.edition,
+    ...fieldsOf(crdt().value(), only),
+    engines: board.workingEngineNames,
+    comparer: board.seen.size > 1 ? comparer : null,
+    authorOf,
+    edits: () => board.records.map(({ intent }) => intent),
+    ledgerOf({ engine: name, fate }) {
+      const { engine, keeper } = board.engine(name)!;
+      if (engine.failure !== null || !replays.areLedgersReady([{ engine, keeper }])) return null;
+      const ledger = keeper.ledger(engine.fields(), authorClockOffsetsOf(board).offsetOf);
+      return ledgerPicture(ledger, fate, self, (node) => authorOf(node)!.name);
+    },
+    missingEngines: [...(missingEngine === null ? [] : [missingEngine]), ...board.engineNames.flatMap(failureOf)],
+  };
+}
+
+/** The name in an edit is only its author's claim, so it mustn't pass for that of a classmate or of the teacher. */
+function claimedNamesOf(board: Board, taken: readonly string[]): (node: NodeId) => string | undefined {
+  const checked = new Map<NodeId, string>();
+  return (node) => {
+    const claimed = board.authorNames.get(node);
+    if (claimed !== undefined && !checked.has(node)) checked.set(node, freeName(claimed, taken));
+    return checked.get(node);
+  };
+}

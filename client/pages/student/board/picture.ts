@@ -1,0 +1,165 @@
+import type { Comparer } from '#src/merge/comparison.ts';
+import type { BoardValue, EngineName } from '#src/merge/engine.ts';
+import {
+  fieldId,
+  fieldOf,
+  idOf,
+  KINDS,
+  type BoardAction,
+  type Edit,
+  type EditId,
+  type FieldKind,
+  type Scalar,
+} from '#src/merge/intent.ts';
+import type { EditRecord, Fate, Ledger } from '#src/merge/ledger.ts';
+import { sentence } from '#src/merge/sentence.ts';
+import { NODE_LIMITS } from '#src/services/board/notes.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { AuthorOf } from '../../../views/board/authors.ts';
+import { drawnText } from '../../../views/board/drawn-text.ts';
+import { USUAL_KEYS } from '../../../session/usual-fields.ts';
+
+/** A node's board at one moment, for the views. */
+
+/** Items and lines beyond these limits are only counted. */
+export const MAX_ITEMS_SHOWN = 100;
+export const MAX_LEDGER_LINES = 100;
+
+/** Beside the usual fields. One author gets as many as on the projector, which leaves most of the room to the others. */
+export const MAX_FIELDS_SHOWN = 64;
+export const MAX_FIELDS_PER_AUTHOR = NODE_LIMITS.fields;
+
+export interface FieldPicture {
+  readonly kind: FieldKind;
+  readonly key: string;
+  /** Only the beginning of a long list or text. */
+  readonly shown: readonly Scalar[];
+  /** How many items or letters are left out. */
+  readonly hidden: number;
+}
+
+export interface LedgerFocus {
+  readonly engine: EngineName;
+  readonly fate: Fate;
+}
+
+export interface LedgerLine {
+  readonly intent: EditId;
+  readonly key: string;
+  readonly sentence: string;
+  readonly mine: boolean;
+}
+
+export interface LedgerPicture {
+  readonly counts: Ledger['counts'];
+  /** The edits with the chosen fate, the newest first. */
+  readonly lines: readonly LedgerLine[];
+  readonly moreLines: number;
+}
+
+/** This tab's board, or why there's none. */
+export type BoardState =
+  /** `share` is how much has been downloaded, from 0 to 1. Null if unknown. */
+  | { readonly at: 'fetching'; readonly share: number | null }
+  | { readonly at: 'failed'; readonly sentence: string }
+  | { readonly at: 'away'; readonly sentence: string }
+  | OpenBoard;
+
+export interface OpenBoard {
+  readonly at: 'open';
+  /** Differs for each new board, so that no draft outlives its board. */
+  readonly edition: number;
+  /** The fields as our CRDTs have them. People edit these, and all engines get the edits. */
+  readonly fields: readonly FieldPicture[];
+  /** How many fields are left out. */
+  readonly hiddenFields: number;
+  readonly engines: readonly EngineName[];
+  /** Null until two people have written. */
+  readonly comparer: Comparer | null;
+  readonly authorOf: AuthorOf;
+  /** In causal order. */
+  readonly edits: () => readonly Edit[];
+  /** Null while it's being worked out. */
+  readonly ledgerOf: (focus: LedgerFocus) => LedgerPicture | null;
+  /** For each engine that this tab's board lacks, a sentence that says why. */
+  readonly missingEngines: readonly string[];
+}
+
+export interface BoardActions {
+  /**
+   * Makes these edits in order. Returns null, or why one was refused. Those before it stay.
+   *
+   * @param edition the board that they were meant for. If it has been wiped, they're dropped
+   */
+  edit(actions: readonly BoardAction[], edition: number): string | null;
+  textNow(key: string): string;
+}
+
+const EMPTY = { text: '', list: [], set: [], counter: 0, value: '' };
+
+const USUAL_FIELDS = (Object.keys(USUAL_KEYS) as (keyof typeof USUAL_KEYS)[]).map((kind) => ({
+  kind,
+  key: USUAL_KEYS[kind],
+}));
+const USUAL_IDS: ReadonlySet<string> = new Set(USUAL_FIELDS.map(fieldId));
+
+/** The ids of the fields that a page draws. The first to arrive get the room, so no flood pushes a field out. */
+export function shownFieldIds(records: readonly EditRecord[]): ReadonlySet<string> {
+  const shown = new Set(USUAL_IDS);
+  const added = new Map<NodeId, number>();
+  for (const { intent: edit } of records) {
+    if (shown.size === USUAL_IDS.size + MAX_FIELDS_SHOWN) break;
+    const count = added.get(edit.author.node) ?? 0;
+    if (count === MAX_FIELDS_PER_AUTHOR || shown.has(fieldOf(edit.deed))) continue;
+    added.set(edit.author.node, count + 1);
+    shown.add(fieldOf(edit.deed));
+  }
+  return shown;
+}
+
+/** The usual fields first, also if they're empty, and then the others by kind and by name. */
+export function fieldsOf(board: BoardValue, shownIds: ReadonlySet<string>): Pick<OpenBoard, 'fields' | 'hiddenFields'> {
+  const others = KINDS.flatMap((kind) => Array.from(board[kind].keys(), (key) => ({ kind, key }))).filter(
+    (field) => !USUAL_IDS.has(fieldId(field)),
+  );
+  const shown = others.filter((field) => shownIds.has(fieldId(field)));
+  const fields = [...USUAL_FIELDS, ...shown].map(({ kind, key }) =>
+    fieldPictureOf(kind, key, board[kind].has(key) ? board[kind].get(key)! : EMPTY[kind]),
+  );
+  return { fields, hiddenFields: others.length - shown.length };
+}
+
+function fieldPictureOf(kind: FieldKind, key: string, content: Scalar | readonly Scalar[]): FieldPicture {
+  if (kind === 'text') {
+    const text = drawnText(String(content));
+    return { kind, key, shown: [text], hidden: String(content).length - text.length };
+  }
+  const all: readonly Scalar[] = [content].flat();
+  // Two people who wrote the same value have nothing to choose from.
+  const shown = kind === 'value' ? [...new Set(all)] : all;
+  return { kind, key, shown: shown.slice(0, MAX_ITEMS_SHOWN), hidden: Math.max(0, shown.length - MAX_ITEMS_SHOWN) };
+}
+
+export function ledgerPicture(
+  { counts, entries }: Ledger,
+  fate: Fate,
+  self: NodeId,
+  nameOf: (node: NodeId) => string,
+): LedgerPicture {
+  const matching = entries.filter((entry) => entry.fate === fate).reverse();
+  const lines = matching.slice(0, MAX_LEDGER_LINES).map((entry) => {
+    const { intent } = entry;
+    return {
+      intent: idOf(intent),
+      key: intent.deed.key,
+      sentence: sentence(entry, nameOf, timeOf),
+      mine: intent.author.node === self,
+    };
+  });
+  return { counts, lines, moreLines: matching.length - lines.length };
+}
+
+/** Local time: '10:42:07'. */
+function timeOf(wall: Milliseconds): string {
+  return new Date(wall).toTimeString().slice(0, 8);
+}

@@ -1,0 +1,38 @@
+<script lang="ts">
+  import { puzzlesOf } from '#src/course/puzzles.ts';
+  import { whyNoWhatIf } from '#src/course/contents.ts';
+  import type { LessonView } from '../../../session/snapshots.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { isAlone } from '../alone.ts';
+  import LabPuzzles from '../../../views/puzzle/LabPuzzles.svelte';
+  import RoundAgain from '../../../views/what-if/RoundAgain.svelte';
+
+  /** For students who have read their result: change this round, or break a small one. */
+  const { lesson }: { lesson: LessonView } = $props();
+  let asksWhatIf = $state(false);
+  let breaksIt = $state(false);
+  /** A learner's guide leads to the puzzle. */
+  const alone = isAlone();
+</script>
+
+{#if whyNoWhatIf(lesson.name) !== undefined}
+  <p class="dim">{whyNoWhatIf(lesson.name)}</p>
+{:else if asksWhatIf}
+  {@const { settings, names, outcome, recorded } = lesson}
+  <!-- Marks would give the puzzle below away. -->
+  {#key lesson.round}
+    <RoundAgain
+      lab={lesson.name}
+      played={{ settings, names, outcome, recorded }}
+      headline={lesson.result}
+      hasMarks={!breaksIt}
+    />
+  {/key}
+{:else}
+  <p><Button onclick={() => (asksWhatIf = true)}>What if …?</Button></p>
+{/if}
+{#if breaksIt}
+  <LabPuzzles lab={lesson.name} />
+{:else if puzzlesOf(lesson.name).length > 0 && !alone}
+  <p><Button onclick={() => (breaksIt = true)}>Can you break it yourself?</Button></p>
+{/if}

@@ -1,0 +1,18 @@
+<script lang="ts">
+  import { site } from '../../../route.ts';
+  import type { ServerView } from '../../../session/snapshots.ts';
+
+  /** Leads to the editor for a lab's protocol. The server has that page, so without it, there's no link. */
+  const { lab, server }: { lab: string; server: ServerView } = $props();
+</script>
+
+{#if server === 'gone'}
+  <p class="dim">When the server is back, you can write this protocol yourself.</p>
+{:else}
+  <p><a href={site.write(lab)} target="_blank">Write this protocol yourself</a></p>
+  {#if lab === 'two-kings'}
+    <p><a href={site.write('build-raft')} target="_blank">Build all of Raft: a project for a whole course</a></p>
+  {:else if lab === 'the-shared-board'}
+    <p><a href={site.write('build-crdt')} target="_blank">Build a CRDT: a project for an afternoon</a></p>
+  {/if}
+{/if}

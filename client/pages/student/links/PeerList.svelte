@@ -1,0 +1,67 @@
+<script lang="ts">
+  import type { PeerView } from '../../../session/snapshots.ts';
+  import Ladder from './Ladder.svelte';
+  import { lookOfPeer } from '../../../views/marks/node-look.ts';
+  import NodeDisc from '../../../views/marks/NodeDisc.svelte';
+  import { describePeer, PATH_WORDS, RUNG_WORDS, explainVerdict } from '../../../views/words/words.ts';
+
+  interface Props {
+    peers: readonly PeerView[];
+    /** Each node only links to a few neighbours. */
+    partial: boolean;
+  }
+  const { peers, partial }: Props = $props();
+</script>
+
+<ul>
+  {#each peers as peer (peer.id)}
+    {@const isConnecting = peer.link === 'connecting'}
+    {@const explanation = explainVerdict(peer)}
+    <li>
+      <div class="line">
+        <NodeDisc look={lookOfPeer(peer, partial)} />
+        <b class="clip" title={peer.name}>{peer.name}</b>
+        <span class="small dim belief" title={peer.path && PATH_WORDS[peer.path].explanation}>
+          {describePeer(peer, partial)}
+        </span>
+      </div>
+      {#if explanation !== ''}<p class="tiny dim more">{explanation}</p>{/if}
+      {#if isConnecting}
+        <div class="more">
+          <Ladder rung={peer.rung} stuck={peer.linkProblem !== null} />
+          {#if peer.linkProblem === null}
+            <p class="tiny dim">{RUNG_WORDS[peer.rung]}</p>
+          {/if}
+        </div>
+      {/if}
+      {#if peer.linkProblem !== null}<p class="small alarm more">{peer.linkProblem}</p>{/if}
+    </li>
+  {/each}
+</ul>
+
+<style>
+  .line {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    min-height: 34px;
+    padding-block: 3px;
+  }
+
+  b {
+    flex: 1 1 5rem;
+  }
+
+  .belief {
+    flex: 0 1 auto;
+    text-align: end;
+  }
+
+  .more {
+    margin: 2px 0 6px 30px;
+  }
+
+  .more p {
+    margin-top: var(--gap-1);
+  }
+</style>

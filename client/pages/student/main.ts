@@ -1,0 +1,89 @@
+import './arriving.css';
+import { site } from '../../route.ts';
+import { arrive, linkedTo, settled } from '../../session/student/arrival.ts';
+import { openConsole } from '../../session/student/console.ts';
+import { StudentNode } from '../../session/student/student-node.ts';
+
+/**
+ * The tab is a node before it draws more than the few words in student.html, and the page loads when there's time for
+ * it.
+ */
+
+const RETRY_MS = 2_000;
+
+const TOUCHES = ['pointermove', 'pointerdown', 'keydown'] as const;
+
+function setText(id: 'arriving' | 'links', text: string): void {
+  const element = document.getElementById(id);
+  if (element) element.textContent = text;
+}
+
+/**
+ * Loads files that the build has listed in the document, so that they're there even if the server dies. One at a time,
+ * so that nothing else has to wait. @returns whether all of them have arrived
+ */
+async function fetchAhead(fileList: 'page' | 'follows'): Promise<boolean> {
+  const files = document.querySelector<HTMLMetaElement>(`meta[name="${fileList}"]`);
+  const load = fileList === 'page' ? preload : isFetched;
+  for (const path of files?.content.split(' ') ?? []) if (!(await load(path))) return false;
+  return true;
+}
+
+/** The browser keeps the file until the page asks for it. If this fails, `import()` may still succeed later. */
+function preload(path: string): Promise<boolean> {
+  return new Promise((resolve) => {
+    const link = document.createElement('link');
+    link.rel = 'preload';
+    link.as = path.endsWith('.css') ? 'style' : 'script';
+    link.crossOrigin = '';
+    link.href = path;
+    link.onload = () => resolve(true);
+    link.onerror = () => {
+      link.remove();
+      resolve(false);
+    };
+    document.head.append(link);
+  });
+}
+
+async function isFetched(path: string): Promise<boolean> {
+  try {
+    const answer = await fetch(path);
+    await answer.arrayBuffer();
+    return answer.ok;
+  } catch {
+    return false;
+  }
+}
+
+async function showPage(studentNode: StudentNode): Promise<void> {
+  while (!(await fetchAhead('page'))) {
+    if (studentNode.roomConnection.phase.at === 'inside') setText('arriving', 'This tab is a node');
+    setText(
+      'links',
+      'Its page could not be fetched. It follows when the server answers again; if not, reload it then.',
+    );
+    await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+  }
+  (await import('./page.ts')).showStudent(studentNode);
+}
+
+const route = site.routeOf(location);
+if (route.page === 'student') {
+  const studentNode = new StudentNode(route.code);
+  studentNode.start();
+  openConsole(studentNode);
+  const touched = new Promise((resolve) => {
+    for (const kind of TOUCHES) addEventListener(kind, resolve, { once: true });
+  });
+  await arrive(studentNode, {
+    progress: (open, total) => setText('links', `${linkedTo(open, total)}.`),
+    touched,
+    linked: () => setText('arriving', `You are ${studentNode.roomConnection.self.name}`),
+  });
+  await showPage(studentNode);
+  await settled(studentNode);
+  await fetchAhead('follows');
+} else {
+  (await import('./page.ts')).showNotFound();
+}

@@ -1,0 +1,23 @@
+<script lang="ts">
+  import { MIN_WAIT_MS } from '#src/trace/election-notes.ts';
+  import type { StudentSnapshot } from '../../../session/snapshots.ts';
+  import { leaderSentence } from './about-me.ts';
+
+  const { snapshot }: { snapshot: StudentSnapshot } = $props();
+  const election = $derived(snapshot.self.state === 'crashed' ? null : snapshot.election);
+  const timer = $derived(election?.timer ?? null);
+  /** Whether the election timeout is long enough to be seen running down. */
+  const isTimerVisible = $derived(timer !== null && timer.leftMs >= MIN_WAIT_MS * timer.share);
+</script>
+
+{#if election}
+  <section aria-labelledby="leader">
+    <h2 id="leader">Who I think leads</h2>
+    <p role="status">{leaderSentence(snapshot)}</p>
+    {#if isTimerVisible}
+      <p class="small dim">
+        The ring in my disc is my patience. A leader’s word fills it up; once it is gone, I want to lead.
+      </p>
+    {/if}
+  </section>
+{/if}

@@ -1,0 +1,94 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
+  import type { StudentActions, StudentSnapshot } from '../../../session/snapshots.ts';
+  import Fetched from '../../../ui/Fetched.svelte';
+  import Button from '../../../ui/Button.svelte';
+  import EditableText from '../../../ui/EditableText.svelte';
+  import NodeDisc from '../../../views/marks/NodeDisc.svelte';
+  import { aboutMe } from './about-me.ts';
+  import Plug from './Plug.svelte';
+  import type { StudentPageState } from '../student-page-state.svelte.ts';
+
+  interface Props {
+    snapshot: StudentSnapshot;
+    actions: StudentActions;
+    pageState: StudentPageState;
+    role: Snippet<[radius: number]>;
+  }
+  const { snapshot, actions, pageState, role }: Props = $props();
+  const status = $derived(aboutMe(snapshot));
+  let problem = $state<string | null>(null);
+  /** Usually false, so the list of the teacher's changes only loads when it's needed. */
+  const hasTeacherChanges = $derived(
+    Object.values(snapshot.imposedFaults).some(Boolean) || snapshot.peers.some(({ cutBy }) => cutBy === 'teacher'),
+  );
+</script>
+
+<section aria-label="My node">
+  <div class="me">
+    <NodeDisc look={snapshot.self.state} size={76} overlay={role} />
+    <div class="who">
+      <h2>
+        <EditableText
+          value={snapshot.self.name}
+          label="my name"
+          maxLength={MAX_NAME_LENGTH}
+          onsave={(name) => (problem = actions.rename(name))}
+        />
+      </h2>
+      <div role="alert">
+        {#if problem}<p class="alarm small">{problem}</p>{/if}
+      </div>
+      <p class="dim" role="status">
+        {status.plain}
+        {#if status.alarm}<span class="alarm">{status.alarm}</span>{/if}
+      </p>
+    </div>
+  </div>
+  {#if snapshot.self.state === 'crashed'}
+    <div class="restart beside wrap">
+      <Button look="main" onclick={() => actions.restart(true)}>Restart</Button>
+      {#if snapshot.diskProblem === null}
+        <Button onclick={() => actions.restart(false)}>Restart with an empty disk</Button>
+      {/if}
+    </div>
+  {:else}
+    <Plug
+      plugged={pageState.plugged}
+      isHeld={snapshot.imposedFaults.unplugged}
+      pulledBy={snapshot.imposedFaults.unpluggedBy}
+      onclick={() => pageState.togglePlug()}
+    />
+  {/if}
+  {#if hasTeacherChanges}
+    <Fetched what="your teacher’s changes" from={() => import('./TeacherChanges.svelte')} props={{ snapshot }} />
+  {/if}
+</section>
+
+<style>
+  .me {
+    display: grid;
+    grid-template-columns: 76px minmax(0, 1fr);
+    gap: var(--gap-4);
+    align-items: center;
+    margin-block: 14px 18px;
+  }
+
+  h2 {
+    color: var(--ink);
+    font-weight: 700;
+    font-size: var(--size-title);
+    letter-spacing: -0.02em;
+    line-height: 1.1;
+  }
+
+  .restart {
+    align-content: center;
+    min-height: 72px;
+  }
+
+  .alarm {
+    display: block;
+  }
+</style>

@@ -1,0 +1,21 @@
+<script lang="ts">
+  import type { StudentSnapshot } from '../../../session/snapshots.ts';
+  import { teacherChanges } from './about-me.ts';
+
+  const { snapshot }: { snapshot: StudentSnapshot } = $props();
+  const sentences = $derived(teacherChanges(snapshot));
+</script>
+
+{#if sentences.length > 0}
+  <ul class="stack" aria-label="What the teacher has done to me">
+    {#each sentences as sentence (sentence)}<li>{sentence}</li>{/each}
+  </ul>
+{/if}
+
+<style>
+  ul {
+    margin: var(--gap-4) 0 0;
+    padding-inline-start: var(--gap-4);
+    border-inline-start: 3px solid var(--ink);
+  }
+</style>

@@ -1,0 +1,14 @@
+import type { StudentNode } from '../../session/student/student-node.ts';
+import { warmUpSigning } from '../../session/student/warm-up.ts';
+import { showPage } from '../../views/page/show-page.ts';
+import PageNotFound from '../../views/page/PageNotFound.svelte';
+import Student from './Student.svelte';
+
+export function showStudent(studentNode: StudentNode): void {
+  showPage(Student, { studentNode });
+  void warmUpSigning();
+}
+
+export function showNotFound(): void {
+  showPage(PageNotFound, {});
+}

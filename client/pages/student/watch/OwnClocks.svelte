@@ -1,0 +1,121 @@
+<script lang="ts">
+  import { MAX_SHORT_TEXT_LENGTH } from '#src/room/choices.ts';
+  import type { Counts } from '#src/services/notes/notes.ts';
+  import type { NodeId } from '#src/vocabulary.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { NOTES } from '../../../views/words/things-to-say.ts';
+  import { payloadText } from '../../../views/words/words.ts';
+  import type { OwnWatchProps } from './own-watch.ts';
+
+  /** This node's vector clock, a note to send, and the latest notes with their vectors. */
+  const { snapshot, actions }: OwnWatchProps = $props();
+  const { self, peers, clocks, deliveries } = $derived(snapshot);
+
+  const MAX_NOTES_SHOWN = 4;
+  const latest = $derived(deliveries.slice(-MAX_NOTES_SHOWN).reverse());
+  const nameOf = (id: string) => (id === self.id ? 'You' : (peers.find((peer) => peer.id === id)?.name ?? 'Somebody'));
+  const written = $derived(clocks.vector.find(({ id }) => id === self.id)?.count ?? 0);
+  const suggestion = $derived(NOTES[(clocks.lamport ?? 0) % NOTES.length]!);
+  let draft = $state('');
+  /**
+   * The note's receiver. Until the student chooses one, it's the last writer, or else the next name in the alphabet.
+   */
+  let chosen = $state<NodeId | 'everybody' | null>(null);
+  const defaultRecipient = $derived(
+    deliveries.findLast(({ from, to }) => to === self.id && from !== self.id)?.from ??
+      (peers.find(({ name }) => name > self.name) ?? peers[0])?.id,
+  );
+  const to = $derived(peers.find(({ id }) => id === (chosen ?? defaultRecipient))?.id ?? 'everybody');
+  let problem = $state<string | null>(null);
+
+  function send(event: SubmitEvent): void {
+    event.preventDefault();
+    problem = actions.sendNote(draft.trim() || suggestion, to === 'everybody' ? null : to);
+    if (problem === null) draft = '';
+  }
+
+  function entriesOf(vector: Counts): string {
+    const entries = Object.entries(vector).map(([id, count]) => `${nameOf(id)}\u00a0${count}`);
+    return entries.sort().join(', ');
+  }
+</script>
+
+<section class="stack" aria-label="Notes">
+  <form class="stack" onsubmit={send}>
+    <div class="beside">
+      <input
+        type="text"
+        aria-label="Your note"
+        placeholder={suggestion}
+        autocomplete="off"
+        maxlength={MAX_SHORT_TEXT_LENGTH}
+        bind:value={draft}
+      />
+      <select aria-label="To" bind:value={() => to, (id) => (chosen = id)}>
+        {#each peers as { id, name } (id)}<option value={id}>to {name}</option>{/each}
+        <option value="everybody">to everybody</option>
+      </select>
+    </div>
+    <Button type="submit" look="main" disabled={self.state === 'crashed'}>Send the note</Button>
+  </form>
+  {#if problem}<p class="alarm" role="alert">{problem}</p>{/if}
+  <p class="small dim">Your vector clock counts the notes that you know of.</p>
+  <dl aria-label="Your vector clock">
+    <div>
+      <dt>You</dt>
+      <dd>{written}</dd>
+    </div>
+    {#each clocks.vector.filter(({ id }) => id !== self.id) as { id, name, count } (id)}
+      <div>
+        <dt>{name}</dt>
+        <dd>{count}</dd>
+      </div>
+    {/each}
+  </dl>
+  <ol aria-label="The latest notes">
+    {#each latest as note (note.id)}
+      <li>
+        <b>{nameOf(note.from)}</b> to {note.to === null ? 'everybody' : note.to === self.id ? 'you' : nameOf(note.to)}:
+        ‘{payloadText(note.payload)}’
+        <span class="small dim">{entriesOf(note.vector)}</span>
+      </li>
+    {/each}
+  </ol>
+</section>
+
+<style>
+  form {
+    max-width: 32rem;
+  }
+
+  input,
+  select {
+    flex: 1;
+    min-width: 0;
+    min-height: var(--touch);
+    padding: 0 var(--gap-3);
+    font: inherit;
+  }
+
+  dl {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--gap-1) var(--gap-4);
+    text-align: center;
+  }
+
+  dd {
+    font-size: 1.6rem;
+    font-weight: 700;
+    line-height: 1.1;
+  }
+
+  li {
+    padding-block: var(--gap-1);
+    border-top: 1px solid var(--line);
+  }
+
+  li span {
+    display: block;
+  }
+</style>

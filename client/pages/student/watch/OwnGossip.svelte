@@ -1,0 +1,89 @@
+<script lang="ts">
+  import { MAX_SHORT_TEXT_LENGTH } from '#src/room/choices.ts';
+  import { shortened } from '#src/trace/describe-event.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { listOf } from '../../../ui/list.ts';
+  import { RUMOURS } from '../../../views/words/things-to-say.ts';
+  import type { OwnWatchProps } from './own-watch.ts';
+
+  /** The rumour that this node has heard, from whom, and a way to start one. */
+  const { snapshot, actions }: OwnWatchProps = $props();
+  const { rumour: heard, peers, self } = $derived(snapshot);
+  const nameOf = (id: string) => peers.find((peer) => peer.id === id)?.name ?? 'somebody';
+  const suggestion = $derived(RUMOURS[(heard?.rumour.number ?? 0) % RUMOURS.length]!);
+  let draft = $state('');
+  let problem = $state<string | null>(null);
+
+  const routeText = $derived.by(() => {
+    if (heard === null) return '';
+    const { from, hops, hasAsked, told } = heard;
+    const hopsText = `It has come over ${hops === 1 ? 'one link' : `${hops} links`}.`;
+    const originText =
+      from === null
+        ? 'You started it.'
+        : `${hasAsked ? `You asked ${nameOf(from)} for news` : `${nameOf(from)} told you`}. ${hopsText}`;
+    if (told === null) return `${originText} You’re about to pass it on.`;
+    return `${originText} ${told.length === 0 ? 'You had nobody else to tell.' : `You told ${listOf(told.map(nameOf))}.`}`;
+  });
+
+  function start(event: SubmitEvent): void {
+    event.preventDefault();
+    problem = actions.startRumour(draft.trim() || suggestion);
+    if (problem === null) draft = '';
+  }
+</script>
+
+<section class="stack" aria-label="The rumour">
+  <div class="heard" role="status">
+    {#if heard}
+      <p class="rumour">‘{shortened(heard.rumour.text)}’</p>
+      <p>{routeText}</p>
+    {:else}
+      <p class="rumour dim">You haven’t heard a rumour.</p>
+    {/if}
+  </div>
+  <form class="beside" onsubmit={start}>
+    <input
+      type="text"
+      aria-label="A new rumour"
+      placeholder={suggestion}
+      autocomplete="off"
+      maxlength={MAX_SHORT_TEXT_LENGTH}
+      bind:value={draft}
+    />
+    <Button type="submit" look="main" disabled={self.state === 'crashed' || heard?.isFresh === true}
+      >Start a rumour</Button
+    >
+  </form>
+  {#if problem}<p class="alarm" role="alert">{problem}</p>{/if}
+</section>
+
+<style>
+  /* The button mustn't move under somebody's finger when a rumour arrives. */
+  .heard {
+    min-height: 6.5rem;
+  }
+
+  .rumour {
+    font-size: 1.5rem;
+    font-weight: 700;
+  }
+
+  .rumour:not(.dim) {
+    color: var(--accent);
+  }
+
+  form {
+    max-width: 32rem;
+  }
+
+  input {
+    flex: 1;
+    min-width: 0;
+    min-height: var(--touch);
+    padding: 0 var(--gap-3);
+    border: 1px solid var(--mark);
+    border-radius: var(--radius);
+    background: var(--raised);
+  }
+</style>

@@ -1,0 +1,47 @@
+<script lang="ts">
+  import Button from '../../../ui/Button.svelte';
+  import NodeDisc from '../../../views/marks/NodeDisc.svelte';
+  import RoleBadge from '../node/RoleBadge.svelte';
+  import { ownElection } from './own-election.ts';
+  import type { OwnWatchProps } from './own-watch.ts';
+
+  /** What this node believes about the election, which isn't always the truth. */
+  const { snapshot, actions }: OwnWatchProps = $props();
+  const { belief, vote, task, canUnplugLeader } = $derived(ownElection(snapshot));
+</script>
+
+{#snippet role(radius: number)}<RoleBadge {snapshot} node={snapshot.self} {radius} />{/snippet}
+
+<section class="stack" aria-label="My part in the election">
+  <div class="me beside">
+    <NodeDisc look={snapshot.self.state} size={68} overlay={role} />
+    <div>
+      <p class="belief" role="status">{belief}</p>
+      <p>{vote}</p>
+    </div>
+  </div>
+  <div class="task stack">
+    {#if canUnplugLeader}<Button look="main" onclick={() => actions.unplug()}>Pull my plug</Button>{/if}
+    <p class="dim">{task}</p>
+  </div>
+</section>
+
+<style>
+  /* Both parts keep their height, so that nothing moves under somebody's finger during an election. */
+  .me {
+    gap: var(--gap-5);
+    min-height: 7.5rem;
+    padding: var(--gap-3) 0 0 var(--gap-2);
+  }
+
+  .task {
+    max-width: 24rem;
+    min-height: 5rem;
+  }
+
+  .belief {
+    font-size: 1.5rem;
+    font-weight: 700;
+    line-height: 1.15;
+  }
+</style>

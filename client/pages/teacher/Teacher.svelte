@@ -1,0 +1,31 @@
+<script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import type { RoomCode } from '#src/vocabulary.ts';
+  import { liveAnimationTime } from '../../session/class-view.svelte.ts';
+  import { TeacherSession } from '../../session/teacher/teacher.svelte.ts';
+  import Boundary from '../../ui/Boundary.svelte';
+  import TeacherPage from './TeacherPage.svelte';
+
+  interface Props {
+    code: RoomCode;
+    key: string;
+  }
+  const props: Props = $props();
+  // A tab never changes its room.
+  const session = untrack(() => new TeacherSession(props.code, props.key));
+
+  onMount(() => {
+    session.start();
+    return () => session.stop();
+  });
+</script>
+
+<!-- The session is outside, so the lesson and its recording go on while the page is replaced. -->
+<Boundary what="this page">
+  <TeacherPage
+    snapshot={session.snapshot}
+    actions={session}
+    classSnapshot={session.classSnapshot}
+    motion={liveAnimationTime}
+  />
+</Boundary>

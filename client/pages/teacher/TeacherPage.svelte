@@ -1,0 +1,334 @@
+<script lang="ts">
+  import { site } from '../../route.ts';
+  import { onDestroy, untrack } from 'svelte';
+  import { LABS } from '#src/course/contents.ts';
+  import { OWN_QUESTION } from '#src/room/lesson.ts';
+  import type { Milliseconds } from '#src/vocabulary.ts';
+  import type { ClassSnapshot } from '../../session/class-view.svelte.ts';
+  import type { TeacherActions, TeacherSnapshot } from '../../session/snapshots.ts';
+  import Boundary from '../../ui/Boundary.svelte';
+  import Button from '../../ui/Button.svelte';
+  import Choice from '../../ui/Choice.svelte';
+  import Fetched from '../../ui/Fetched.svelte';
+  import Help from '../../views/page/Help.svelte';
+  import PageHeader from '../../views/page/PageHeader.svelte';
+  import PhaseNotice from '../../views/notices/PhaseNotice.svelte';
+  import RoomNotices from '../../views/notices/RoomNotices.svelte';
+  import { SPACE_TIME_KEYS } from '../../views/spacetime/keys.ts';
+  import ClassPanel from './room/ClassPanel.svelte';
+  import EmptyRoom from './room/EmptyRoom.svelte';
+  import LabList from './lab/LabList.svelte';
+  import LabPanel from './lab/LabPanel.svelte';
+  import { loadView } from './lab/lab-view.ts';
+  import LinkMatrix from './network/LinkMatrix.svelte';
+  import PlanBar from './plan/PlanBar.svelte';
+  import QrDialog from './room/QrDialog.svelte';
+  import LabCover from './lab/LabCover.svelte';
+  import SaveLesson from './saved-lesson/SaveLesson.svelte';
+  import SelectionPanel from './network/SelectionPanel.svelte';
+  import Stage from '../../views/stage/Stage.svelte';
+  import { TeacherPageState, VIEWS } from './teacher-page-state.svelte.ts';
+  import StoreRaft from './watch/leader/StoreRaft.svelte';
+  import ToolBar from './network/ToolBar.svelte';
+  import { WATCH_STAGES } from './watch/stages.ts';
+
+  interface Props {
+    snapshot: TeacherSnapshot;
+    actions: TeacherActions;
+    classSnapshot: ClassSnapshot;
+    /** The moment at which moving messages are drawn. Null if none are. */
+    motion: (() => Milliseconds) | null;
+  }
+  const props: Props = $props();
+  const { snapshot, actions, classSnapshot, motion } = $derived(props);
+  const pageState = new TeacherPageState(
+    () => props.actions,
+    () => props.snapshot,
+  );
+  const { lesson, plan } = $derived(snapshot);
+  /** Any other view takes its place on the projector, and leaves it on the phones. */
+  const exercise = $derived(lesson || pageState.view ? null : snapshot.network.choices.exercise);
+  const loadExercise = () => import('../../views/Exercise.svelte');
+  const loadPlanPanel = () => import('./plan/PlanPanel.svelte');
+  const offline = $derived(snapshot.server !== 'connected');
+  const wrongKey = $derived(snapshot.phase.at === 'refused' && snapshot.phase.code === 'wrong-key');
+  const linksMissing = $derived(classSnapshot.scene.links.some(({ fromA }) => fromA !== 'open' && fromA !== 'cut'));
+  const { cover } = pageState;
+  const hasNodes = $derived(snapshot.nodes.length > 0);
+  const watched = $derived(cover.isShown || !hasNodes ? null : pageState.watched);
+  /** The projector follows the room: to a lab's picture, and back to what the phones show. Also after a reload. */
+  const followed = $derived(
+    lesson ? (LABS.find(({ name }) => name === lesson.name)?.watch ?? null) : snapshot.network.choices.watching,
+  );
+  const labName = $derived(lesson?.name);
+  const planStep = $derived(plan?.at);
+  $effect(() => {
+    // A lab brings its picture back, even if the phones showed the same one before.
+    const isInLab = labName !== undefined;
+    const name = followed;
+    untrack(() => pageState.follow(name, isInLab));
+  });
+  // A new step of the plan shows itself, whatever the teacher was looking at.
+  $effect(() => {
+    if (planStep === -1) pageState.panel = 'plan';
+    else if (planStep !== undefined) untrack(() => pageState.showStep(followed));
+  });
+  // Loads the views ahead while the server is there, because all of them must also work without it.
+  $effect(() => {
+    if (hasNodes) for (const load of Object.values(WATCH_STAGES)) load().catch(() => {});
+  });
+
+  /** At this page's own address, because the browser keeps a plan for one origin. The Teach link may name another. */
+  const teachUrlHere = () => site.teacher(snapshot.code, new URL(actions.teachUrl()).hash.slice(1));
+
+  const PHASES = {
+    ask: 'what do you expect?',
+    answers: 'what you expect',
+    play: 'it happens',
+    result: 'what happened',
+  } as const;
+  const PICTURE = 'picture';
+  const VIEW_OPTIONS = [
+    { value: PICTURE, name: 'Picture' },
+    ...VIEWS.map(({ name, title, key }) => ({
+      value: name,
+      name: title,
+      title: `${title} (${key.toUpperCase()})`,
+    })),
+  ];
+  const KEYS = [
+    { key: '→ or Page Down', does: 'in a plan: next; ← or Page Up goes back' },
+    { key: 'N', does: 'in a plan: your notes' },
+    { key: 'Q', does: 'show the QR code to the class' },
+    { key: 'C', does: 'the class and its settings, next to the picture' },
+    ...VIEWS.map(({ key, title }) => ({
+      key: key.toUpperCase(),
+      does: `${title}, or the picture`,
+    })),
+    { key: 'V', does: 'select: nodes, links; drag a node and it stays there' },
+    { key: 'W', does: 'wall: draw a line, or choose a side with Space and split with Enter' },
+    { key: 'L', does: 'lasso: draw around some nodes' },
+    { key: 'X', does: 'cut the links or nodes that you click' },
+    { key: 'S', does: 'slow them down' },
+    { key: 'F', does: 'pause a node for 4 seconds' },
+    { key: 'R', does: 'presets' },
+    { key: 'H', does: 'heal all links, and undo what students broke' },
+    { key: 'Ctrl+Z', does: 'undo your last change' },
+    { key: '← ↑ ↓ →', does: 'from node to node, from cell to cell' },
+    { key: 'Shift+Enter', does: 'select one more node; Shift and a click do the same' },
+    { key: 'Home', does: 'let go of a node that you dragged; so does a double click' },
+    { key: 'Esc', does: 'put the tool away, or select nothing' },
+    ...SPACE_TIME_KEYS.map(({ key, does }) => ({ key, does: `in the picture of time: ${does}` })),
+    { key: '?', does: 'this help' },
+  ];
+  const LOOKS = ['joined', 'joining', 'isolated', 'unplugged', 'paused', 'crashed', 'unknown'] as const;
+
+  // An effect, because it announces changes to screen readers.
+  $effect(() => pageState.watchRoster());
+  onDestroy(() => pageState.announcer.stop());
+</script>
+
+<svelte:window onkeydown={(event) => pageState.onKeydown(event)} />
+<svelte:head><title>Teach {snapshot.code} · Netsplit</title></svelte:head>
+
+{#snippet asNode()}
+  <a href={site.student(snapshot.code)}>Join this room as a node</a>
+{/snippet}
+
+{#snippet arrival()}<Boundary what="how to join">
+    <EmptyRoom {snapshot} {actions} {pageState} />
+  </Boundary>{/snippet}
+
+{#snippet question()}
+  {#if lesson}
+    <Boundary what="the lab">
+      <LabCover {lesson} {classSnapshot} open={(settings) => actions.lesson.open(lesson.name, settings)} />
+    </Boundary>
+  {/if}
+{/snippet}
+
+{#snippet exercising()}
+  {#if exercise}<Fetched what="this step" from={loadExercise} props={{ exercise }} />{/if}
+{/snippet}
+
+{#snippet watch()}
+  {#if watched}
+    <Fetched
+      what="this view"
+      from={WATCH_STAGES[watched]}
+      props={{ classSnapshot, motion, pageState, lesson, teacher: { snapshot, actions, pageState } }}
+    />
+  {/if}
+{/snippet}
+
+{#snippet toolbar()}
+  <ToolBar
+    networkTools={pageState.networkTools}
+    canUndo={snapshot.canUndo}
+    {offline}
+    canAim={pageState.view === null}
+  />
+  {#if snapshot.network.choices.raft}<StoreRaft raft={snapshot.network.choices.raft} {actions} {offline} />{/if}
+{/snippet}
+
+{#snippet view()}
+  {#if pageState.view === 'links'}
+    <Boundary what="the links">
+      <LinkMatrix networkTools={pageState.networkTools} scene={classSnapshot.scene} />
+    </Boundary>
+  {:else if pageState.view !== null && pageState.watched === null}
+    {#key pageState.view}
+      <Fetched
+        what="this view"
+        from={() => loadView(pageState.view!)}
+        props={{ classSnapshot, snapshot, actions, selection: pageState.selection }}
+      />
+    {/key}
+  {/if}
+{/snippet}
+
+{#if snapshot.phase.at === 'inside'}
+  <div class="room">
+    <PageHeader
+      code={snapshot.code}
+      subtitle={lesson && lesson.name !== OWN_QUESTION
+        ? `${lesson.title} · ${PHASES[lesson.phase]}`
+        : (snapshot.room?.name ?? '')}
+      onhelp={() => (pageState.helpOpen = true)}
+    >
+      {#if site.isShared}
+        <span class="host dim clip" title={pageState.joinUrl}>{new URL(pageState.joinUrl).host}</span>
+      {/if}
+      <Button title="How to join (Q)" onclick={() => (pageState.qrOpen = true)}>
+        {site.isShared ? 'Show QR' : 'Join in a second tab'}
+      </Button>
+      {#snippet navigation()}
+        {#if snapshot.nodes.length > 0}
+          <Choice
+            label="What the stage shows"
+            options={VIEW_OPTIONS}
+            chosen={cover.isShown ? '' : (pageState.view ?? PICTURE)}
+            onchoose={(chosen) => pageState.toggleView(chosen === PICTURE ? null : chosen)}
+          />
+        {/if}
+      {/snippet}
+    </PageHeader>
+    <div class="notices">
+      <Boundary what="the notices">
+        <RoomNotices {snapshot} links={snapshot.links} {linksMissing} isTeacher />
+      </Boundary>
+    </div>
+    <main class="staged">
+      <Boundary what="the class">
+        <Stage
+          label="The mesh as the nodes report it"
+          {classSnapshot}
+          {motion}
+          {lesson}
+          {pageState}
+          tools={pageState.networkTools}
+          {toolbar}
+          view={pageState.view === null ? null : view}
+          cover={cover.isShown ? question : exercise ? exercising : !hasNodes ? arrival : watched ? watch : null}
+        />
+      </Boundary>
+      {#if (!watched && !exercise) || lesson || pageState.panel !== 'lab' || pageState.selection.current.kind !== 'nothing'}
+        <aside>
+          {#if pageState.selection.current.kind !== 'nothing'}
+            <Boundary what="the selection">
+              <SelectionPanel {classSnapshot} {pageState} {lesson} {offline} />
+            </Boundary>
+          {:else}
+            <Choice
+              label="Beside the stage"
+              options={[
+                { value: 'lab', name: lesson ? 'Lab' : 'Labs' },
+                { value: 'plan', name: plan ? 'Plan' : 'Plans' },
+                { value: 'class', name: `Class (${snapshot.nodes.length})`, title: 'Class (C)' },
+              ]}
+              chosen={pageState.panel}
+              onchoose={(panel) => (pageState.panel = panel)}
+            />
+            {#if pageState.panel === 'class'}
+              <Boundary what="the list of students">
+                <ClassPanel {snapshot} {actions} {pageState} {offline} now={classSnapshot.scene.at} />
+              </Boundary>
+            {:else if pageState.panel === 'plan'}
+              <Fetched what="the plans" from={loadPlanPanel} props={{ view: plan, actions: actions.plan }} />
+            {:else if lesson}
+              <Boundary what="the lab’s controls">
+                <LabPanel {lesson} actions={actions.lesson} {offline} isInPlan={Boolean(plan?.next) && plan!.at >= 0}>
+                  {#if cover.content}
+                    <Button look="plain" onclick={() => cover.show(!cover.isShown)}
+                      >Show the {cover.isShown ? 'class' : cover.content}</Button
+                    >
+                  {/if}
+                  {#if lesson.shares && lesson.phase === 'play' && watched !== 'board'}
+                    <Button onclick={() => pageState.show('board')}>Show the boards</Button>
+                  {/if}
+                  {#if lesson.phase === 'result'}<SaveLesson {snapshot} {classSnapshot} look="plain" />{/if}
+                </LabPanel>
+              </Boundary>
+            {:else}
+              <Boundary what="the labs">
+                <LabList
+                  {snapshot}
+                  {classSnapshot}
+                  {actions}
+                  {offline}
+                  onwatch={(name) => void pageState.watch(name)}
+                  onplan={() => (pageState.panel = 'plan')}
+                />
+              </Boundary>
+            {/if}
+          {/if}
+        </aside>
+      {/if}
+    </main>
+    {#if plan}<Boundary what="the plan">
+        <PlanBar
+          view={plan}
+          actions={actions.plan}
+          teachUrl={site.isShared ? teachUrlHere : null}
+          onsteps={() => (pageState.panel = pageState.panel === 'plan' ? 'lab' : 'plan')}
+        />
+      </Boundary>{/if}
+  </div>
+  <p class="unseen" aria-live="polite">{pageState.announcer.sentence}</p>
+  {#if pageState.qrOpen}
+    <Boundary what="the QR code">
+      <QrDialog
+        joinUrl={pageState.joinUrl}
+        joinUrls={snapshot.joinUrls}
+        code={snapshot.code}
+        joined={snapshot.nodes.length}
+        onchoose={(url) => (pageState.joinUrl = url)}
+        onclose={() => (pageState.qrOpen = false)}
+      />
+    </Boundary>
+  {/if}
+  {#if pageState.helpOpen}
+    <Help
+      keys={KEYS}
+      looks={LOOKS}
+      intro="Every node reports its own links to this page over a connection that no fault touches. You see what they report, so the two ends of a link may disagree."
+      onclose={() => (pageState.helpOpen = false)}
+    />
+  {/if}
+{:else}
+  <PhaseNotice
+    phase={snapshot.phase}
+    server={snapshot.server}
+    code={snapshot.code}
+    onretry={() => actions.retry()}
+    instead={wrongKey ? asNode : undefined}
+  />
+{/if}
+
+<style>
+  @media (max-width: 599px) {
+    .host {
+      display: none;
+    }
+  }
+</style>

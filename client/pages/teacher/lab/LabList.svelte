@@ -1,0 +1,133 @@
+<script lang="ts">
+  import { CHAPTERS, LABS } from '#src/course/contents.ts';
+  import type { Watch } from '#src/room/choices.ts';
+  import type { ClassSnapshot } from '../../../session/class-view.svelte.ts';
+  import type { TeacherActions, TeacherSnapshot } from '../../../session/snapshots.ts';
+  import Button from '../../../ui/Button.svelte';
+  import LessonDownloads from '../saved-lesson/LessonDownloads.svelte';
+  import UnplugSwitch from '../network/UnplugSwitch.svelte';
+
+  interface Props {
+    snapshot: TeacherSnapshot;
+    classSnapshot: ClassSnapshot;
+    actions: TeacherActions;
+    offline: boolean;
+    onwatch: (name: Watch) => void;
+    onplan: () => void;
+  }
+  const { snapshot, classSnapshot, actions, offline, onwatch, onplan }: Props = $props();
+
+  const FREE_PLAY = [
+    ['board', 'Open the board'],
+    ['gossip', 'Spread a rumour'],
+    ['clocks', 'Pass notes'],
+    ['leader', 'Watch the leader'],
+  ] as const;
+
+  let opening = $state<string | null>(null);
+  let problem = $state<string | null>(null);
+  const played = $derived(new Set(snapshot.rounds.map(({ name }) => name)));
+  const nextLab = $derived(LABS.find(({ name }) => !played.has(name)) ?? LABS[0]!);
+  const disabled = $derived(offline || opening !== null);
+
+  async function open(name: string): Promise<void> {
+    opening = name;
+    problem = await actions.lesson.open(name);
+    opening = null;
+  }
+</script>
+
+<section class="stack" aria-labelledby="today">
+  <h2 id="today">What shall we break today?</h2>
+  <p class="dim">
+    Every lab asks first, then breaks something, then shows whether you were right. If too few of you are here,
+    simulated students join.
+  </p>
+  <p class="beside wrap">
+    <Button look="main" {disabled} onclick={() => void open(nextLab.name)}
+      >{played.size > 0 ? 'Go on' : 'Start'} with ‘{nextLab.title}’</Button
+    >
+    <Button onclick={onplan}>{snapshot.plan ? 'Show the plan' : 'Plan a lesson'}</Button>
+  </p>
+  {#if offline}<p class="dim">Labs are loaded from the server, so you can’t open one until it’s back.</p>{/if}
+  {#if problem}<p class="alarm" role="alert">{problem}</p>{/if}
+</section>
+<section class="stack" aria-label="Free play">
+  <p class="dim">Or play freely, while students pull plugs and cut links. The phones follow.</p>
+  <p class="beside wrap">
+    {#each FREE_PLAY as [name, label] (name)}
+      <Button disabled={disabled || snapshot.nodes.length === 0} onclick={() => onwatch(name)}>{label}</Button>
+    {/each}
+  </p>
+  <UnplugSwitch {snapshot} {actions} />
+</section>
+{#if snapshot.rounds.length > 0}<LessonDownloads {snapshot} {classSnapshot} />{/if}
+<nav aria-label="Labs">
+  {#each CHAPTERS as { title, labs } (title)}
+    <h3>{title}</h3>
+    <ul>
+      {#each labs as lab (lab.name)}
+        <li>
+          <button type="button" {disabled} onclick={() => void open(lab.name)}>
+            <b>{lab.title}{opening === lab.name ? ' …' : ''}</b>
+            {#if played.has(lab.name)}<span class="small played">✓ played</span>{/if}
+            <span class="teaser small">{lab.teaser}</span>
+          </button>
+        </li>
+      {/each}
+    </ul>
+  {/each}
+</nav>
+
+<style>
+  h2 {
+    font-size: 1.6rem;
+    line-height: 1.15;
+    letter-spacing: -0.02em;
+    color: var(--ink);
+  }
+
+  section :global(button.main) {
+    white-space: normal;
+    text-align: start;
+  }
+
+  nav {
+    padding: 0 var(--gap-5) var(--gap-5);
+  }
+
+  h3 {
+    padding-block: var(--gap-4) var(--gap-1);
+    border-bottom: 1.5px solid var(--ink);
+    font-size: var(--size-text);
+  }
+
+  li {
+    border-bottom: 1px solid var(--line);
+  }
+
+  button {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 var(--gap-2);
+    width: 100%;
+    min-height: max(52px, var(--finger));
+    padding: 7px 0;
+    text-align: start;
+  }
+
+  button:hover:not(:disabled) b {
+    color: var(--accent);
+  }
+
+  .teaser {
+    flex: 1 0 100%;
+    color: var(--ink-2);
+  }
+
+  .played {
+    color: var(--good);
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,318 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { LABS } from '#src/course/contents.ts';
+  import { OWN_QUESTION } from '#src/room/lesson.ts';
+  import Bars from '../../../views/round/Bars.svelte';
+  import Code from '../../../views/round/Code.svelte';
+  import DotsView from '../../../views/round/Dots.svelte';
+  import { figure, rightOf } from '../../../views/round/figures.ts';
+  import type { TeacherLessonView, LessonActions } from '../../../session/snapshots.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { shortNameList } from '../../../views/words/words.ts';
+  import StepList from '../../../views/round/StepList.svelte';
+
+  interface Props {
+    lesson: TeacherLessonView;
+    /** Null in a recording. */
+    actions: LessonActions | null;
+    /** The server is away, so no other lab can be loaded. */
+    offline?: boolean;
+    /** Then the plan's own button moves the lesson on. */
+    isInPlan?: boolean;
+    children?: Snippet;
+  }
+  const { lesson, actions, offline = false, isInPlan = false, children }: Props = $props();
+
+  const NEXT_LABELS = { ask: 'Show the answers', answers: 'Play', play: 'End it now' } as const;
+  const BACK_LABELS = {
+    answers: 'Ask again',
+    play: 'Back to the answers',
+    result: 'Play it again',
+  } as const;
+
+  /** A problem is only shown until the lesson moves on: a change that got no reply in time may have worked after all. */
+  let problem = $state<{ readonly text: string | null; readonly at: string } | null>(null);
+  const position = $derived(`${lesson.round} ${lesson.phase}`);
+  let isBusy = $state(false);
+  async function run(done: Promise<string | null>): Promise<void> {
+    isBusy = true;
+    const text = await done;
+    problem = { text, at: position };
+    isBusy = false;
+  }
+
+  const isQuestion = $derived(lesson.name === OWN_QUESTION);
+  const nextLabel = $derived(isQuestion && lesson.phase === 'answers' ? 'Show the solution' : null);
+  const authors = $derived(lesson.authors.map(({ name }) => name));
+  const maxCount = $derived(Math.max(1, ...lesson.answers.map(({ count }) => count)));
+  const favourite = $derived(lesson.answers.find(({ count }) => count === maxCount));
+  const currentStep = $derived(lesson.steps.findIndex(({ isDone }) => !isDone));
+  const nextLab = $derived(LABS[LABS.findIndex(({ name }) => name === lesson.name) + 1]);
+  const missingNames = $derived(
+    `${lesson.missing.slice(0, 3).join(', ')}${lesson.missing.length > 3 ? ` and ${lesson.missing.length - 3} more` : ''}`,
+  );
+</script>
+
+<section class="stack">
+  <h2>{lesson.title}</h2>
+  {#if lesson.variant}<p>{lesson.variant}</p>{/if}
+  {#if lesson.phase === 'ask' || lesson.phase === 'answers'}
+    {#if lesson.of > 0}
+      <p class="count">{lesson.answered} <span class="dim">of {lesson.of}</span></p>
+    {/if}
+    <p class="dim">
+      {lesson.of === 0
+        ? 'Only simulated students are here. Let real ones join, or just go on.'
+        : lesson.phase === 'answers'
+          ? `Let neighbours argue. Then ask again, or ${isQuestion ? 'show the solution' : 'play'}.`
+          : lesson.missing.length === 0
+            ? 'All have answered.'
+            : `Still thinking: ${missingNames}`}
+      {lesson.of > 0 && lesson.simulated > 0 ? 'Simulated students don’t answer.' : ''}
+    </p>
+    {#if lesson.teams > 1}
+      <p class="dim" role="status">
+        {isBusy && lesson.phase === 'answers'
+          ? 'Everybody is being linked to their team…'
+          : `You play in ${lesson.teams} teams, all at the same time.`}
+      </p>
+    {:else if isBusy && lesson.phase === 'answers'}
+      <p class="dim" role="status">Waiting until everybody is ready…</p>
+    {/if}
+  {:else if isQuestion}
+    {#if lesson.answered > 0 && lesson.outcome !== null}
+      <p class="count">{rightOf(lesson.answers)} <span class="dim">of {lesson.answered} got it right</span></p>
+    {/if}
+  {:else if !lesson.canEnd}
+    <p class="result" role="status">This round can’t finish</p>
+    <p>Somebody it needs has left or reloaded their page. Start over with everybody who is here.</p>
+  {:else if lesson.phase === 'play'}
+    <StepList
+      steps={lesson.steps.map(({ says }) => says)}
+      at={currentStep}
+      progress={lesson.steps[currentStep]?.progress ?? null}
+    />
+    {#if lesson.isDisturbed}
+      <p class="dim">You changed the network, so this round won’t count in the plots.</p>
+    {/if}
+    {#if lesson.sharedBy}
+      <p>Everybody plays {lesson.sharedBy}’s code.</p>
+    {:else if authors.length > 0}
+      <p class="dim">
+        {shortNameList(authors)}
+        {authors.length === 1 ? 'uses' : 'use'} their own code.
+      </p>
+    {/if}
+    {#if lesson.waitingFor.length > 0}
+      <p>Waiting for {shortNameList(lesson.waitingFor)} to choose.</p>
+      {#if actions}
+        <p>
+          <Button disabled={isBusy} onclick={() => void run(actions.chooseForThem())}>Go on without waiting</Button>
+        </p>
+      {/if}
+    {/if}
+    {#if favourite && favourite.count > 0}
+      <p class="dim">{favourite.count} of {lesson.answered} said ‘{favourite.text}’.</p>
+    {/if}
+  {:else}
+    {#if lesson.isDisturbed}
+      <p class="dim">You changed the network or ended this round early, so it isn’t in the plots.</p>
+    {/if}
+    {#if lesson.sharedBy}
+      <p>You all played {lesson.sharedBy}’s code, so this round isn’t in the plots.</p>
+      {#if actions}
+        <p>
+          <Button disabled={isBusy} onclick={() => void run(actions.playCodeOf(null))}
+            >Play the lab’s own protocol</Button
+          >
+        </p>
+      {/if}
+    {:else if authors.length > 0}
+      <p class="dim">
+        {shortNameList(authors)} used their own code, so this round isn’t in the plots.
+      </p>
+      {#if actions}
+        {#each lesson.authors as { id, name } (id)}
+          <p>
+            <Button disabled={isBusy} onclick={() => void run(actions.playCodeOf(id))}
+              >Let everybody play {name}’s code</Button
+            >
+          </p>
+        {/each}
+      {/if}
+    {/if}
+    <p>{lesson.ask}</p>
+    {#if lesson.answered > 0}
+      <p class="dim">{rightOf(lesson.answers)} of {lesson.answered} of you were right.</p>
+    {/if}
+    <ul>
+      {#each lesson.answers as { text, count, isRight } (text)}
+        <li class="beside" class:isRight>
+          <span class="sign">{isRight ? '✓' : ''}</span><span>{text}</span>
+          {#if !isRight && text === lesson.outcome}<span class="dim small">this round</span>{/if}
+          {#if lesson.answered > 0}<span class="dim votes">{count}</span>{/if}
+        </li>
+      {/each}
+    </ul>
+    {#if lesson.run}
+      <p><a href={lesson.run.href} target="_blank" rel="noopener">{lesson.run.says}</a></p>
+    {/if}
+  {/if}
+</section>
+{#if lesson.measures.length > 0 || lesson.dots}
+  <section>
+    <details>
+      <summary>More numbers</summary>
+      {#if lesson.plot}<div class="chart"><Bars plot={lesson.plot} /></div>{/if}
+      {#if lesson.dots}<div class="chart"><DotsView dots={lesson.dots} /></div>{/if}
+      <table class="ruled" hidden={lesson.measures.length === 0}>
+        <thead>
+          <tr>
+            <th scope="col"><span class="unseen">What was measured</span></th>
+            <th scope="col">This class</th>
+            <th scope="col">Theory</th>
+          </tr>
+        </thead>
+        <tbody>
+          {#each lesson.measures as measure (measure.name)}
+            <tr>
+              <th scope="row">{measure.label}</th>
+              <td><b>{figure(measure.value, measure)}</b></td>
+              <td>{figure(measure.theory, measure)}</td>
+            </tr>
+          {/each}
+        </tbody>
+      </table>
+    </details>
+  </section>
+{/if}
+{#if !isQuestion && (lesson.phase === 'play' || lesson.phase === 'result')}
+  <section><Code lab={lesson.name} selected={null} /></section>
+{/if}
+{#if actions && lesson.phase === 'result' && lesson.again.length > 0}
+  <section class="go">
+    <h2>Try a variant</h2>
+    {#each lesson.again as { says, settings } (says)}
+      <Button disabled={isBusy} onclick={() => void run(actions.open(lesson.name, settings))}
+        >{says === lesson.variant ? `✓ ${says}` : says}</Button
+      >
+    {/each}
+  </section>
+{/if}
+{#if actions}
+  <section class="go main">
+    {#if lesson.phase !== 'result' && (!isInPlan || lesson.phase === 'play')}
+      <Button
+        look={lesson.phase === 'play' && lesson.canEnd ? 'normal' : 'main'}
+        disabled={isBusy}
+        onclick={() => void run(actions.next())}
+        >{lesson.canEnd ? (nextLabel ?? NEXT_LABELS[lesson.phase]) : 'Start over'}</Button
+      >
+    {:else if nextLab && !isInPlan}
+      <Button look="main" disabled={isBusy || offline} onclick={() => void run(actions.open(nextLab.name))}
+        >Next: {nextLab.title}</Button
+      >
+    {/if}
+    {#if lesson.phase !== 'ask'}
+      <Button look="plain" disabled={isBusy} onclick={() => void run(actions.back())}
+        >{isQuestion && lesson.phase === 'result' ? 'Hide the solution' : BACK_LABELS[lesson.phase]}</Button
+      >
+    {/if}
+    {@render children?.()}
+    <Button
+      look={lesson.phase === 'result' && !nextLab && !isInPlan ? 'main' : 'plain'}
+      disabled={isBusy}
+      onclick={() => void run(actions.close())}>Close the {isQuestion ? 'question' : 'lab'}</Button
+    >
+    {#if offline}<p class="dim small">Once you close this lab, you need the server to open one.</p>{/if}
+    {#if problem?.text && problem.at === position}<p class="alarm" role="alert">{problem.text}</p>{/if}
+  </section>
+{/if}
+
+<style>
+  section {
+    gap: var(--gap-3);
+  }
+
+  h2 {
+    font-size: var(--size-text);
+  }
+
+  .count {
+    font-size: 3.2rem;
+    font-weight: 700;
+    line-height: 1;
+  }
+
+  .count span {
+    font-size: 1.6rem;
+  }
+
+  .result {
+    font-size: 1.6rem;
+    font-weight: 700;
+    line-height: 1.2;
+    letter-spacing: -0.01em;
+  }
+
+  .sign {
+    width: 1rem;
+    color: var(--good);
+    font-weight: 700;
+  }
+
+  .votes {
+    margin-inline-start: auto;
+  }
+
+  .isRight {
+    font-weight: 700;
+  }
+
+  .chart {
+    margin-block: var(--gap-3);
+  }
+
+  table {
+    width: 100%;
+  }
+
+  thead th {
+    color: var(--ink-2);
+    font-size: var(--size-small);
+  }
+
+  :is(td, thead th:not(:first-child)) {
+    text-align: end;
+    white-space: nowrap;
+    padding-inline-start: var(--gap-3);
+  }
+
+  tbody :is(td, th) {
+    padding-block: 6px;
+  }
+
+  .go {
+    display: flex;
+    flex-wrap: wrap;
+  }
+
+  .go h2 {
+    flex: 1 0 100%;
+  }
+
+  /* The next step is always visible. */
+  .main {
+    position: sticky;
+    bottom: 0;
+    gap: 0 var(--gap-1);
+    margin-top: auto;
+    background: var(--surface);
+  }
+
+  .go :global(button) {
+    max-width: 100%;
+    white-space: normal;
+    text-align: start;
+  }
+</style>

@@ -1,0 +1,21 @@
+import type { Component } from 'svelte';
+import type { ClassSnapshot } from '../../../session/class-view.svelte.ts';
+import type { TeacherActions, TeacherSnapshot } from '../../../session/snapshots.ts';
+import type { Selection } from '../../../views/stage/stage-state.svelte.ts';
+
+/** A lab's own view also works when the lab isn't open. */
+export type ClassViewProps = {
+  readonly classSnapshot: ClassSnapshot;
+  readonly snapshot: TeacherSnapshot;
+  readonly actions: TeacherActions;
+  /** Shared with the picture. */
+  readonly selection: Selection;
+};
+
+const VIEWS = import.meta.glob<{ readonly default: Component<ClassViewProps> }>('./*/Class.svelte');
+
+/** @param name the lab's folder */
+export function loadView(name: string): Promise<{ readonly default: Component<ClassViewProps> }> {
+  const load = VIEWS[`./${name}/Class.svelte`];
+  return load ? load() : Promise.reject(new Error(`${name} has no view`));
+}

@@ -1,0 +1,221 @@
+import type { Verdict } from '#src/services/membership/peer.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import { type MajorityVerdict, majorityVerdicts } from '../../../../session/beliefs.ts';
+import type { ClassBeliefs, ObservedNode } from '../../../../session/snapshots.ts';
+import { LOOK_WORDS, lookOfObserved, type NodeLook } from '../../../../views/marks/node-look.ts';
+import { shortNameList } from '../../../../views/words/words.ts';
+
+/** A table of beliefs. Each row is a believer, each column the node that it's about. */
+interface BeliefTable {
+  /** The same nodes as the rows, in the same order. */
+  readonly columns: readonly BeliefColumn[];
+  readonly rows: readonly BeliefRow[];
+  /** The majority's belief, and the truth. */
+  readonly totals: readonly BeliefRow<string>[];
+}
+
+interface BeliefColumn {
+  readonly id: NodeId;
+  readonly name: string;
+  /** The class's verdict. Null while nobody reports one. */
+  readonly majority: MajorityVerdict | null;
+  /** The node's true state. */
+  readonly look: NodeLook;
+  /** Whether the node is really alive. Null if the teacher's page can't know. */
+  readonly isAlive: boolean | null;
+  /** Whether the majority's verdict is wrong. */
+  readonly mistaken: boolean;
+}
+
+interface BeliefRow<Id = NodeId> {
+  readonly id: Id;
+  readonly name: string;
+  /** The node reports no beliefs: it has crashed, or this page has no link to it. */
+  readonly isStale?: boolean;
+  /** The node is on another side of a wall than the row above. */
+  readonly startsGroup?: boolean;
+  /** One for each column; null where the node meets itself. */
+  readonly cells: readonly (BeliefCell | null)[];
+}
+
+interface BeliefCell {
+  /** Null if the node has reported no verdict. */
+  readonly verdict: Verdict | 'tie' | null;
+  /** The node's true state, in place of a verdict. */
+  readonly look?: NodeLook;
+  readonly label: string;
+  /** Whether the verdict is wrong. */
+  readonly isHighlighted?: boolean;
+}
+
+/** @param sides of a wall, if there is one. Nodes on the same side are next to each other */
+export function beliefTable(
+  all: readonly ObservedNode[],
+  beliefs: ClassBeliefs,
+  sides: readonly (readonly string[])[] = [],
+): BeliefTable {
+  const sideOf = ({ id }: { readonly id: string }) => sides.findIndex((side) => side.includes(id));
+  const nodes = all.toSorted((a, b) => sideOf(a) - sideOf(b));
+  const majority = new Map(majorityVerdicts(beliefs).map((each) => [each.id, each]));
+  const columns = nodes.map((node) => columnOf(node, majority.get(node.id) ?? null));
+  const rows = nodes.map((node, i) => {
+    const { id, name } = node;
+    const startsGroup = i > 0 && sideOf(node) !== sideOf(nodes[i - 1]!);
+    const verdicts = beliefs.get(id);
+    const cells = columns.map((column): BeliefCell | null => {
+      if (column.id === id) return null;
+      const verdict = verdicts?.get(column.id) ?? null;
+      return { verdict, label: cellWords(name, column.name, verdict), isHighlighted: isFalse(verdict, column.isAlive) };
+    });
+    return { id, name, isStale: verdicts === undefined, startsGroup, cells };
+  });
+  const majorityCells = columns.map((column): BeliefCell => {
+    const verdict = column.majority && (column.majority.verdict ?? 'tie');
+    return { verdict, label: majorityWords(column), isHighlighted: column.mistaken };
+  });
+  const truthCells = columns.map(({ name, look }) => ({
+    verdict: null,
+    look,
+    label: `${name}: ${LOOK_WORDS[look]}`,
+  }));
+  const totals = [
+    { id: 'majority', name: 'Majority', cells: majorityCells },
+    { id: 'above', name: 'From above', cells: truthCells },
+  ];
+  return { columns, rows, totals };
+}
+
+function columnOf(node: ObservedNode, majority: MajorityVerdict | null): BeliefColumn {
+  const isAlive = isAliveOf(node);
+  const { id, name } = node;
+  const mistaken = isFalse(majority?.verdict ?? null, isAlive);
+  return { id, name, majority, look: lookOfObserved(node), isAlive, mistaken };
+}
+
+const isFalse = (verdict: Verdict | null, isAlive: boolean | null): boolean =>
+  (isAlive === true && verdict === 'dead') || (isAlive === false && verdict === 'alive');
+
+/** Null for a node that doesn't report: it may be dead, or only unreachable. */
+function isAliveOf({ state, watched, present }: ObservedNode): boolean | null {
+  if (state === 'crashed') return false;
+  if (watched && state !== null) return true;
+  return watched || present ? null : false;
+}
+
+/** Nobody reads more sentences than this, and the table has the rest. */
+const MAX_SENTENCES = 2;
+
+const NUMBERS = 'none one two three four five six seven eight nine ten eleven twelve'.split(' ');
+
+/** 'seven', '13' */
+function numberWord(count: number): string {
+  return NUMBERS[count] ?? String(count);
+}
+
+/** Nodes that have got the same number of votes for each verdict, and so share a sentence. */
+interface SameVerdicts {
+  readonly names: string[];
+  readonly column: BeliefColumn;
+}
+
+/** Notable beliefs, in a sentence or two: 'Seven of eight think Otter is dead; Heron thinks it’s alive.' */
+export function beliefSummary(table: BeliefTable): string {
+  const reported = table.columns.filter(({ majority }) => majority !== null);
+  if (reported.length === 0) return 'No node has said yet which others it believes to be there.';
+  const cases = groupByVerdicts(reported);
+  if (cases.length === 0) {
+    const deadNames = reported.filter(({ isAlive }) => isAlive === false).map(({ name }) => name);
+    const exception =
+      deadNames.length === 0
+        ? ''
+        : `, though ${shortNameList(deadNames)} no longer ${deadNames.length === 1 ? 'lives' : 'live'}`;
+    return `Everybody thinks that everybody is alive${exception}.`;
+  }
+  const nameOf = new Map(table.rows.map(({ id, name }) => [id, name] as const));
+  const sentences = cases
+    .slice(0, MAX_SENTENCES)
+    .map((each) => sentenceOf(each, (id) => nameOf.get(id) ?? 'somebody who has left'));
+  const rest = cases.slice(MAX_SENTENCES).flatMap(({ names }) => names).length;
+  if (rest > 0) {
+    const are = rest === 1 ? 'is' : 'are';
+    sentences.push(`${capital(numberWord(rest))} more ${are} in doubt or believed dead.`);
+  }
+  return sentences.join(' ');
+}
+
+/**
+ * The most interesting first: where the majority is wrong, then where nodes disagree, then by the share that say dead.
+ */
+function groupByVerdicts(columns: readonly BeliefColumn[]): SameVerdicts[] {
+  const cases = new Map<string, SameVerdicts>();
+  for (const column of columns) {
+    const { votes } = column.majority!;
+    if (votes.dead.length + votes.suspect.length === 0) continue;
+    const key = [...counts(column), column.isAlive].join();
+    const existing = cases.get(key);
+    if (existing) existing.names.push(column.name);
+    else cases.set(key, { names: [column.name], column });
+  }
+  const weight = ({ column }: SameVerdicts): number => {
+    const [alive, suspect, dead] = counts(column);
+    const doubt = (dead + suspect / 2) / (alive + suspect + dead);
+    return (column.mistaken ? 4 : 0) + (column.majority!.disputed ? 2 : 0) + doubt;
+  };
+  return [...cases.values()].sort((a, b) => weight(b) - weight(a));
+}
+
+function counts({ majority }: BeliefColumn): [alive: number, suspect: number, dead: number] {
+  const { alive, suspect, dead } = majority!.votes;
+  return [alive.length, suspect.length, dead.length];
+}
+
+function sentenceOf({ names, column }: SameVerdicts, nameOf: (id: NodeId) => string): string {
+  const { votes } = column.majority!;
+  const [alive, suspect, dead] = counts(column);
+  const all = alive + suspect + dead;
+  const subjects = shortNameList(names);
+  const pronoun = names.length === 1 ? 'it' : 'them';
+  const are = names.length === 1 ? 'is' : 'are';
+  /** A single voter is named, but only in a sentence about a single node: in other columns it may be another. */
+  const votersText = (ids: readonly NodeId[]): string =>
+    ids.length === 1 && names.length === 1 ? nameOf(ids[0]!) : numberWord(ids.length);
+  const main =
+    dead > 0
+      ? `${capital(shareText(dead, all, votersText(votes.dead)))} ${dead === 1 ? 'thinks' : 'think'} ${subjects} ${are} dead`
+      : `${capital(shareText(suspect, all, votersText(votes.suspect)))} ${suspect === 1 ? 'suspects' : 'suspect'} ${subjects}`;
+  const others = [
+    dead > 0 && suspect > 0 ? `${votersText(votes.suspect)} ${suspect === 1 ? 'suspects' : 'suspect'} ${pronoun}` : '',
+    alive > 0
+      ? `${votersText(votes.alive)} ${alive === 1 ? 'thinks' : 'think'} ${pronoun === 'it' ? 'it’s' : 'they’re'} alive`
+      : '',
+  ].filter((words) => words !== '');
+  const truth =
+    column.mistaken && column.isAlive === true ? `, though ${pronoun === 'it' ? 'it lives' : 'they live'}` : '';
+  return `${[main + truth, ...others].join('; ')}.`;
+}
+
+/** 'all seven', 'seven of eight', 'Heron alone' */
+function shareText(count: number, all: number, votersText: string): string {
+  if (count === all) return all === 1 ? votersText : all === 2 ? 'both' : `all ${numberWord(all)}`;
+  if (votersText !== numberWord(count)) return `${votersText} alone`;
+  return `${numberWord(count)} of ${numberWord(all)}`;
+}
+
+function capital(words: string): string {
+  return words.charAt(0).toUpperCase() + words.slice(1);
+}
+
+function cellWords(believer: string, subject: string, verdict: Verdict | null): string {
+  if (verdict === null) return `${believer} has said nothing of ${subject}`;
+  return verdict === 'suspect' ? `${believer} suspects ${subject}` : `${believer} thinks that ${subject} is ${verdict}`;
+}
+
+/** Describes a whole column. */
+function majorityWords({ name, majority, mistaken, isAlive }: BeliefColumn): string {
+  if (majority === null) return `Nobody says anything of ${name}`;
+  const { alive, suspect, dead } = majority.votes;
+  const votes = `${alive.length} alive, ${suspect.length} suspected, ${dead.length} dead`;
+  const verdictText = majority.verdict === 'suspect' ? 'suspected' : (majority.verdict ?? 'no majority');
+  const wrong = mistaken ? `; but it ${isAlive === true ? 'lives' : 'does not live'}` : '';
+  return `${name}: ${verdictText} (${votes})${wrong}`;
+}

@@ -1,0 +1,16 @@
+import { site } from '../../route.ts';
+import { showPage } from '../../views/page/show-page.ts';
+import PageNotFound from '../../views/page/PageNotFound.svelte';
+import Keyless from './Keyless.svelte';
+import Teacher from './Teacher.svelte';
+
+const { pathname } = location;
+/** public/teacher-key.js has moved the teacher's key from the address to sessionStorage. */
+const key = sessionStorage.getItem(`netsplit.key ${pathname}`) ?? '';
+const route = site.routeOf({ pathname, hash: location.hash || key });
+// Opening the Teach link in this tab only changes the fragment.
+addEventListener('hashchange', () => location.reload());
+
+if (route.page === 'teacher') showPage(Teacher, { code: route.code, key: route.key });
+else if (route.page === 'keyless') showPage(Keyless, { code: route.code });
+else showPage(PageNotFound, {});

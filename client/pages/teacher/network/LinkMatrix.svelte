@@ -1,0 +1,120 @@
+<script lang="ts">
+  import type { NodeId } from '#src/vocabulary.ts';
+  import type { Scene } from '../../../session/scene.ts';
+  import Grid from '../../../ui/Grid.svelte';
+  import { lookOfDirection } from '../../../views/marks/link-look.ts';
+  import { inTable, SELECT_FIRST } from '../in-table.ts';
+  import { drawnMesh } from '../../../views/mesh/drawn-mesh.ts';
+  import { ruleWords } from '../../../views/words/rule-words.ts';
+  import type { LinkDirection } from '../../../views/stage/stage-state.svelte.ts';
+  import type { NetworkTools } from './network-tools.svelte.ts';
+
+  interface Props {
+    networkTools: NetworkTools;
+    scene: Scene;
+  }
+  const { networkTools, scene }: Props = $props();
+
+  const SIGNS: Readonly<Record<string, string>> = {
+    open: '●',
+    relayed: '◇',
+    connecting: '◌',
+    closed: '–',
+    cut: '×',
+    blackhole: '◉',
+    lossy: '⌁',
+    slow: '⋯',
+    garbled: '≈',
+    'no neighbours': '',
+  };
+  const { selection } = $derived(networkTools);
+  const nodes = $derived(inTable(scene.nodes, selection.nodes));
+  const selectedKeys = $derived(new Set(selection.directions.map(keyOf)));
+  const states = $derived(
+    new Map(
+      drawnMesh(scene).links.flatMap(({ a, b, ends, look }) => [
+        [keyOf({ from: a, to: b }), look === 'relayed' ? look : ends.a] as const,
+        [keyOf({ from: b, to: a }), look === 'relayed' ? look : ends.b] as const,
+      ]),
+    ),
+  );
+  const rows = $derived(
+    nodes.map((from) => ({
+      id: from.id,
+      name: from.name,
+      title: `${from.name} → everyone`,
+      cells: nodes.map((to) => {
+        if (from === to) return null;
+        const direction = { from: from.id, to: to.id };
+        const rule = networkTools.ruleOf(direction);
+        const look = lookOfDirection(rule);
+        const sign = look === 'clear' ? (states.get(keyOf(direction)) ?? 'no neighbours') : look;
+        const words = look === 'clear' ? sign : ruleWords(rule);
+        const label = `${from.name} to ${to.name}: ${words}`;
+        return { look, sign, words, label, isSelected: selectedKeys.has(keyOf(direction)) };
+      }),
+    })),
+  );
+
+  function keyOf({ from, to }: { readonly from: string; readonly to: string }): string {
+    return `${from} ${to}`;
+  }
+
+  function choose(row: NodeId | null, column: NodeId | null): void {
+    const directions = nodes.flatMap(({ id: from }) =>
+      nodes.flatMap(({ id: to }): LinkDirection[] =>
+        from !== to && (row ?? from) === from && (column ?? to) === to ? [{ from, to }] : [],
+      ),
+    );
+    const nameOf = (id: NodeId | null) => nodes.find((node) => node.id === id)?.name;
+    const title = `${nameOf(row) ?? 'Everyone'} → ${nameOf(column) ?? 'everyone'}`;
+    if (directions.length > 1) selection.selectDirections(title, directions);
+    else if (directions[0]) selection.selectLink(directions[0]);
+  }
+</script>
+
+<section>
+  <p class="tiny dim marks">
+    <span>Rows send, columns receive. Choose a cell, or a name for all of its ways.</span>
+    <span>● open</span> <span>◇ relayed by the server</span> <span>◌ connecting</span>
+    <span>– closed</span> <span>× cut</span>
+    <span>◉ black hole</span> <span>⌁ lossy</span> <span>⋯ slow</span>
+    <span>≈ doubles, swaps or damages</span>
+  </p>
+  {#if nodes.length === 0}
+    <p>{SELECT_FIRST}</p>
+  {:else}
+    <Grid
+      label="The mesh as a table"
+      columns={nodes.map(({ id, name }) => ({ id, name, title: `Everyone → ${name}` }))}
+      {rows}
+      selected={selection.nodes}
+      cellKind="nodes"
+      onchoose={choose}
+    >
+      {#snippet mark({ look, sign, words }, isRoomy)}
+        <span class={look}>{SIGNS[sign]}</span>
+        {#if isRoomy && look !== 'clear' && look !== 'cut'}
+          <span class="tiny clip {look}">{words}</span>
+        {/if}
+      {/snippet}
+    </Grid>
+  {/if}
+</section>
+
+<style>
+  .clip {
+    display: block;
+  }
+
+  .clear {
+    color: var(--ink-2);
+  }
+
+  .cut,
+  .blackhole,
+  .lossy,
+  .garbled {
+    color: var(--alarm);
+  }
+</style>

@@ -1,0 +1,34 @@
+<script lang="ts">
+  import type { LinkState } from '#src/wire/link-messages.ts';
+  import type { ObservedLink } from '../../../session/snapshots.ts';
+  import { duration, PATH_WORDS } from '../../../views/words/words.ts';
+
+  interface Props {
+    link: Pick<ObservedLink, 'a' | 'b' | 'fromA' | 'fromB' | 'path' | 'rttMs'>;
+    nameOf: (id: string) => string;
+  }
+  const { link, nameOf }: Props = $props();
+  const stateText = (state: LinkState | null): string => (state === null ? 'nothing yet' : `it is ${state}`);
+  const agreed = $derived(link.fromA === link.fromB && link.fromA !== null);
+</script>
+
+<p class="small">
+  <b>{nameOf(link.a)} – {nameOf(link.b)}</b>
+  <span class="dim">
+    {#if agreed}
+      Both say {stateText(link.fromA)}.
+    {:else}
+      {nameOf(link.a)} says {stateText(link.fromA)}; {nameOf(link.b)} says {stateText(link.fromB)}.
+    {/if}
+    {#if link.path !== null}
+      <span title={PATH_WORDS[link.path].explanation}>Path: {PATH_WORDS[link.path].word}.</span>
+    {/if}
+    {#if link.rttMs !== null}There and back in <span class="mono">{duration(link.rttMs)}</span>.{/if}
+  </span>
+</p>
+
+<style>
+  b {
+    margin-inline-end: 0.4em;
+  }
+</style>

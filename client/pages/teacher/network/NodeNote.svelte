@@ -1,0 +1,75 @@
+<script lang="ts">
+  import type { Scene, SceneNode } from '../../../session/scene.ts';
+  import { linkKey } from '../../../views/mesh/drawn.ts';
+  import { wordsOfLink } from '../../../views/mesh/drawn-mesh.ts';
+  import { duration, PATH_WORDS } from '../../../views/words/words.ts';
+  import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
+
+  interface Props {
+    node: SceneNode;
+    scene: Scene;
+    pageState: TeacherPageState;
+    nameOf: (id: string) => string;
+  }
+  const { node, scene, pageState, nameOf }: Props = $props();
+  const links = $derived(
+    scene.links
+      .filter((link) => link.a === node.id || link.b === node.id)
+      .map((link) => ({ link, other: nameOf(link.a === node.id ? link.b : link.a) }))
+      .sort((x, y) => x.other.localeCompare(y.other)),
+  );
+</script>
+
+<p class="small dim">
+  Life {node.incarnation}{#if links.length > 0}; by its own account:{/if}
+</p>
+<ul>
+  {#each links as { link, other } (linkKey(link.a, link.b))}
+    {@const key = linkKey(link.a, link.b)}
+    <li>
+      <button
+        type="button"
+        class="small"
+        title={wordsOfLink(link, nameOf)}
+        onfocus={() => (pageState.hoveredLink = key)}
+        onpointerenter={() => (pageState.hoveredLink = key)}
+        onclick={() =>
+          pageState.selection.selectLink(
+            link.a === node.id ? { from: link.a, to: link.b } : { from: link.b, to: link.a },
+          )}
+        onblur={() => (pageState.hoveredLink = null)}
+        onpointerleave={() => (pageState.hoveredLink = null)}
+      >
+        <span class="clip">to {other}</span>
+        <span class="dim">
+          {(link.a === node.id ? link.fromA : link.fromB) ?? 'nothing said'}{#if link.path !== null},
+            {PATH_WORDS[link.path].word}{/if}{#if link.rttMs !== null},
+            <span class="mono">{duration(link.rttMs)}</span>{/if}
+        </span>
+      </button>
+    </li>
+  {/each}
+</ul>
+
+<style>
+  ul {
+    margin-top: var(--gap-1);
+    /* This height cuts a row in half, which shows that the list scrolls. */
+    max-height: 11.4rem;
+    overflow: hidden auto;
+    margin-bottom: var(--gap-2);
+  }
+
+  button {
+    display: flex;
+    justify-content: space-between;
+    gap: var(--gap-3);
+    width: 100%;
+    min-height: 28px;
+    text-align: start;
+  }
+
+  button > :last-child {
+    flex: none;
+  }
+</style>

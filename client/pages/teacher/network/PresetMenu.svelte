@@ -1,0 +1,93 @@
+<script lang="ts">
+  import Button from '../../../ui/Button.svelte';
+  import type { NetworkTools } from './network-tools.svelte.ts';
+  import PresetPicture from './PresetPicture.svelte';
+  import { NEED_HINTS, canApply, type Preset, PRESETS } from './presets.ts';
+
+  interface Props {
+    networkTools: NetworkTools;
+    offline: boolean;
+  }
+  const { networkTools, offline }: Props = $props();
+  const id = $props.id();
+  const target = $derived(networkTools.target);
+  let menu = $state<HTMLElement>();
+
+  function apply(preset: Preset): void {
+    menu?.hidePopover();
+    networkTools.apply(preset);
+  }
+</script>
+
+<Button popovertarget={id} title="Presets (R)" data-presets disabled={offline}>Presets</Button>
+<div bind:this={menu} {id} popover="auto" class="menu" aria-label="Presets">
+  <ul>
+    {#each PRESETS as preset (preset.id)}
+      {@const fits = canApply(preset, target)}
+      <li>
+        <button type="button" disabled={!fits} onclick={() => apply(preset)}>
+          <PresetPicture id={preset.id} />
+          <span>
+            <b>{preset.name}</b>
+            <span class="small dim what">{preset.description}</span>
+            {#if !fits}<span class="small ask">{NEED_HINTS[preset.needs]}</span>{/if}
+          </span>
+        </button>
+      </li>
+    {/each}
+  </ul>
+</div>
+
+<style>
+  .menu {
+    inset: auto;
+    position: fixed;
+    top: 112px;
+    left: max(16px, min(27 * var(--vw), 420px));
+    width: min(680px, calc(100 * var(--vw) - 32px));
+    max-height: calc(100 * var(--vh) - 140px);
+    margin: 0;
+    padding: var(--gap-3);
+    overflow: auto;
+  }
+
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(300px, 100%), 1fr));
+    gap: 2px var(--gap-3);
+  }
+
+  li button {
+    display: flex;
+    align-items: start;
+    gap: var(--gap-3);
+    width: 100%;
+    height: 100%;
+    min-height: 64px;
+    padding: var(--gap-2);
+    border-radius: var(--radius);
+    text-align: start;
+  }
+
+  li button:hover:not(:disabled) {
+    background: var(--sunk);
+  }
+
+  b,
+  .what,
+  .ask {
+    display: block;
+  }
+
+  .ask {
+    color: var(--accent);
+  }
+
+  @media (max-width: 599px) {
+    .menu {
+      left: 16px;
+      top: 72px;
+      max-height: calc(100 * var(--vh) - 90px);
+    }
+  }
+</style>

@@ -1,0 +1,131 @@
+<script lang="ts">
+  import type { NodeId } from '#src/vocabulary.ts';
+  import Code from '../../../views/round/Code.svelte';
+  import type { ClassSnapshot } from '../../../session/class-view.svelte.ts';
+  import type { TeacherLessonView } from '../../../session/snapshots.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Choice from '../../../ui/Choice.svelte';
+  import ConfirmButton from '../../../ui/ConfirmButton.svelte';
+  import { shortNameList } from '../../../views/words/words.ts';
+  import LinkNote from './LinkNote.svelte';
+  import NodeNote from './NodeNote.svelte';
+  import NodePanel from './NodePanel.svelte';
+  import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
+  import WayPanel from './WayPanel.svelte';
+
+  interface Props {
+    classSnapshot: ClassSnapshot;
+    pageState: TeacherPageState;
+    lesson: TeacherLessonView | null;
+    offline: boolean;
+  }
+  const { classSnapshot, pageState, lesson, offline }: Props = $props();
+
+  const { scene } = $derived(classSnapshot);
+  const { networkTools, selection } = $derived(pageState);
+  const names = $derived(new Map<string, string>(scene.nodes.map((node) => [node.id, node.name])));
+  const nameOf = (id: string): string => names.get(id) ?? id;
+  const selected = $derived(selection.current);
+  const nodes = $derived(scene.nodes.filter(({ id }) => selection.nodes.includes(id)));
+  const direction = $derived(selection.direction);
+  const link = $derived(
+    direction === null
+      ? undefined
+      : scene.links.find(
+          ({ a, b }) => (a === direction.from && b === direction.to) || (a === direction.to && b === direction.from),
+        ),
+  );
+  /** Both directions. Their order stays the same, whichever is selected. */
+  const directionOptions = $derived(
+    (link ? [link.a, link.b] : []).map((from) => {
+      const to = from === link!.a ? link!.b : link!.a;
+      return { value: from, name: `${nameOf(from)} → ${nameOf(to)}` };
+    }),
+  );
+  const title = $derived(nodes.length === 1 ? nodes[0]!.name : shortNameList(nodes.map(({ name }) => name)));
+  const player = $derived(nodes.length === 1 ? lesson?.groups.flat().find(({ id }) => id === nodes[0]!.id) : undefined);
+  const remove = (id: NodeId): void => void pageState.remove([id]);
+</script>
+
+{#if selected.kind !== 'nothing'}
+  <section aria-labelledby="selected">
+    <header class="beside">
+      <h2 id="selected">
+        {#if selected.kind === 'nodes'}
+          {nodes.length === 1 ? 'Node' : `${nodes.length} nodes`} <b>{title}</b>
+        {:else if selected.kind === 'ways'}
+          {selected.title}
+        {:else}
+          Link
+        {/if}
+      </h2>
+      <Button look="plain" title="Select nothing (Esc)" onclick={() => selection.clear()}>Close</Button>
+    </header>
+    {#if selected.kind === 'link'}
+      <Choice
+        label="Direction"
+        options={directionOptions}
+        chosen={direction!.from}
+        onchoose={(from) => from !== direction!.from && selection.selectLink({ from, to: direction!.from })}
+      />
+    {/if}
+    {#if selected.kind === 'nodes'}
+      <NodePanel {nodes} {networkTools} disabled={offline} />
+      {#if nodes.length === 1}
+        <div class="more">
+          <NodeNote node={nodes[0]!} {scene} {pageState} {nameOf} />
+          <ConfirmButton
+            label="Remove"
+            name="Remove {nodes[0]!.name}"
+            question="{nodes[0]!.name} is sent out of the room and its links close."
+            confirm="Yes, remove it"
+            onconfirm={() => remove(nodes[0]!.id)}
+          />
+        </div>
+      {/if}
+    {:else}
+      <WayPanel directions={selection.directions} {networkTools} disabled={offline} />
+      {#if link}<div class="more"><LinkNote {link} {nameOf} /></div>{/if}
+    {/if}
+  </section>
+  {#if lesson && player}<section><Code lab={lesson.name} selected={player} /></section>{/if}
+{/if}
+
+<style>
+  header {
+    align-items: baseline;
+    justify-content: space-between;
+    gap: var(--gap-3);
+    margin-bottom: var(--gap-1);
+  }
+
+  h2 b {
+    color: var(--ink);
+  }
+
+  .more {
+    margin-top: var(--gap-3);
+  }
+
+  section :global(.acts) {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px;
+    margin-block: var(--gap-2);
+  }
+
+  section :global(:is(.acts, .field, header) button) {
+    min-height: max(28px, var(--finger));
+    padding-inline: 8px;
+    font-size: var(--size-small);
+  }
+
+  section :global(.field button) {
+    margin-block: 3px;
+  }
+
+  .more > :global(.confirm),
+  .more > :global(button) {
+    margin-top: var(--gap-2);
+  }
+</style>

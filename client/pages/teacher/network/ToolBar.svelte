@@ -1,0 +1,110 @@
+<script lang="ts">
+  import Button from '../../../ui/Button.svelte';
+  import Choice from '../../../ui/Choice.svelte';
+  import { type NetworkTools, TOOLS } from './network-tools.svelte.ts';
+  import PresetMenu from './PresetMenu.svelte';
+
+  interface Props {
+    networkTools: NetworkTools;
+    canUndo: boolean;
+    offline: boolean;
+    /** The picture is shown, so nodes and links can be clicked. */
+    canAim: boolean;
+  }
+  const { networkTools, canUndo, offline, canAim }: Props = $props();
+
+  const STYLES = [
+    { value: 'cut', name: 'cut' },
+    { value: 'blackhole', name: 'black hole' },
+  ] as const;
+  const activeTool = $derived(TOOLS.find(({ tool }) => tool === networkTools.tool)!);
+  const isSplitTool = $derived(networkTools.tool === 'wall' || networkTools.tool === 'lasso');
+</script>
+
+<div class="bar beside wrap" role="toolbar" aria-label="Tools">
+  {#if canAim}
+    <div class="group beside wrap">
+      {#each TOOLS as { tool, name, key } (tool)}
+        <Button
+          aria-pressed={networkTools.tool === tool}
+          title="{name} ({key})"
+          disabled={offline && tool !== 'select'}
+          onclick={() => networkTools.selectTool(tool)}>{name}</Button
+        >
+      {/each}
+    </div>
+  {/if}
+  <div class="group beside wrap">
+    <PresetMenu {networkTools} {offline} />
+    <Button look="plain" title="Undo (Ctrl+Z)" disabled={!canUndo || offline} onclick={() => void networkTools.undo()}
+      >Undo</Button
+    >
+    <Button
+      look="plain"
+      title="Heal all links, and undo what students broke (H)"
+      disabled={offline}
+      onclick={() => void networkTools.heal()}>Heal all</Button
+    >
+  </div>
+</div>
+{#if offline}
+  <p class="hint small dim">Until the server is back, you can watch the network, but not change it.</p>
+{:else if canAim && activeTool.hint !== ''}
+  <div class="hint small beside wrap">
+    {#if isSplitTool}
+      <Choice
+        label="How the sides are parted"
+        options={STYLES}
+        chosen={networkTools.style}
+        onchoose={(style) => (networkTools.style = style)}
+      />
+      {#if networkTools.sideCounts}
+        <b class="mono" role="status">{networkTools.sideCounts.one} | {networkTools.sideCounts.other}</b>
+      {/if}
+    {/if}
+    <span class="dim words">{activeTool.hint}</span>
+  </div>
+{/if}
+<div role="alert">
+  {#if networkTools.problem}<p class="hint alarm small beside wrap">{networkTools.problem}</p>{/if}
+</div>
+
+<style>
+  .bar {
+    gap: 6px var(--gap-4);
+  }
+
+  .group {
+    gap: 6px;
+  }
+
+  .bar :global(.plain:disabled) {
+    border-color: transparent;
+  }
+
+  .hint {
+    gap: 2px var(--gap-3);
+    width: fit-content;
+    max-width: 100%;
+    margin-top: var(--gap-1);
+    background: var(--surface);
+  }
+
+  /* Fits on one row, even on a laptop with the panel open. */
+  @media (min-width: 600px) {
+    .bar :global(.plain) {
+      padding-inline: var(--gap-3);
+    }
+  }
+
+  @media (max-width: 599px) {
+    .bar :global(button) {
+      padding-inline: 7px;
+      font-size: var(--size-small);
+    }
+
+    .group {
+      gap: 4px;
+    }
+  }
+</style>

@@ -1,0 +1,138 @@
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Rule } from '#src/network/link-rule.ts';
+import { halves } from '../../../session/teacher/halves.ts';
+import { bothDirections, applyRule, directionsOf, type RuleOf, type NetworkStep } from './network-steps.ts';
+import type { LinkDirection } from '../../../views/stage/stage-state.svelte.ts';
+
+export interface PresetTarget {
+  /** Sorted by name. */
+  readonly ids: readonly NodeId[];
+  readonly nodes: readonly NodeId[];
+  readonly direction: LinkDirection | null;
+  readonly ruleOf: RuleOf;
+}
+
+export interface Preset {
+  readonly id: PresetId;
+  readonly name: string;
+  readonly description: string;
+  readonly needs: 'nothing' | 'node' | 'nodes' | 'link';
+  readonly steps: (target: PresetTarget) => readonly NetworkStep[];
+}
+
+export type PresetId =
+  'clean-cut' | 'one-way' | 'bridge' | 'minority' | 'flaky' | 'slow' | 'clock-ahead' | 'long-pause';
+
+/** Noticeable in every protocol here, but too little for a node to be declared dead. */
+export const SLOW: Rule = { latencyMs: 200, jitterMs: 50 };
+
+/** Like Wi-Fi in the last row: one frame in seven is lost, in bursts of four, and some are very late. */
+const FLAKY: Rule = {
+  loss: 0.15,
+  lossBurst: 4,
+  latencyMs: 80,
+  jitterMs: 120,
+  latencyShape: 'long-tailed',
+};
+
+/** A line that a few messages fill, with a buffer for ten seconds of traffic. */
+const BUFFERBLOAT: Rule = { latencyMs: 20, bytesPerSecond: 20_000, queueBytes: 200_000 };
+
+const AHEAD_MS: Milliseconds = 5_000;
+
+/** Long enough for a failure detector to declare a node dead. */
+const LONG_PAUSE_MS: Milliseconds = 15_000;
+
+export const NEED_HINTS: { readonly [Need in Preset['needs']]: string } = {
+  nothing: 'Needs two nodes in the room.',
+  node: 'Select a node first.',
+  nodes: 'Select one or more nodes first.',
+  link: 'Select a link first.',
+};
+
+export const PRESETS: readonly Preset[] = [
+  {
+    id: 'clean-cut',
+    name: 'Clean cut',
+    description: 'Half of the class on each side; every connection between them is closed.',
+    needs: 'nothing',
+    steps: ({ ids }) => [{ do: 'partition', groups: halves(ids), style: 'cut' }],
+  },
+  {
+    id: 'one-way',
+    name: 'One way',
+    description: 'What the selected way carries arrives; what is sent back vanishes.',
+    needs: 'link',
+    steps: ({ direction, ruleOf }) => {
+      const back = { from: direction!.to, to: direction!.from };
+      return [applyRule([back], ruleOf, { blackhole: true })];
+    },
+  },
+  {
+    id: 'bridge',
+    name: 'Bridge',
+    description: 'The class is split, and only the selected node sees both sides.',
+    needs: 'node',
+    steps: ({ ids, nodes }) => {
+      const bridge = nodes[0]!;
+      const sides = halves(ids.filter((id) => id !== bridge));
+      const groups = sides.map((side) => [...side, bridge]);
+      return [{ do: 'partition', groups, style: 'cut' }];
+    },
+  },
+  {
+    id: 'minority',
+    name: 'Minority with the leader',
+    description: 'The selected node keeps one neighbour; all others are on the other side.',
+    needs: 'node',
+    steps: ({ ids, nodes }) => {
+      const leader = nodes[0]!;
+      const neighbour = nodes[1] ?? ids.find((id) => id !== leader);
+      const minority = neighbour === undefined ? [leader] : [leader, neighbour];
+      const rest = ids.filter((id) => !minority.includes(id));
+      return [{ do: 'partition', groups: [minority, rest], style: 'cut' }];
+    },
+  },
+  {
+    id: 'flaky',
+    name: 'Flaky Wi-Fi',
+    description: 'All links of the selected nodes lose frames in bursts, and some come very late.',
+    needs: 'nodes',
+    steps: ({ ids, nodes, ruleOf }) => [applyRule(directionsOf(nodes, ids), ruleOf, FLAKY)],
+  },
+  {
+    id: 'slow',
+    name: 'Slow link, big buffer',
+    description: '20 kB/s before a queue of 200 kB: nothing is lost, everything is late (bufferbloat).',
+    needs: 'link',
+    steps: ({ direction, ruleOf }) => [applyRule(bothDirections(direction!.from, direction!.to), ruleOf, BUFFERBLOAT)],
+  },
+  {
+    id: 'clock-ahead',
+    name: 'Clock 5 s ahead',
+    description: 'The time of day of the selected nodes runs five seconds early.',
+    needs: 'nodes',
+    steps: ({ nodes }) => nodes.map((id) => ({ do: 'node', condition: { id, wallOffsetMs: AHEAD_MS } })),
+  },
+  {
+    id: 'long-pause',
+    name: 'Long pause',
+    description: 'The selected nodes are paused for 15 s, long enough to be declared dead.',
+    needs: 'nodes',
+    steps: ({ nodes }) => nodes.map((id) => ({ do: 'act', act: { do: 'pause', id, ms: LONG_PAUSE_MS } })),
+  },
+];
+
+export function canApply(preset: Preset, { ids, nodes, direction }: PresetTarget): boolean {
+  switch (preset.needs) {
+    case 'nothing':
+      return ids.length > 1;
+    case 'node':
+    case 'nodes':
+      return nodes.length > 0;
+    case 'link':
+      return direction !== null;
+  }
+}
+
+/** If the number is odd, the first half has one more. */

@@ -1,0 +1,96 @@
+<script lang="ts">
+  import { KIND_TITLES, kindOf, type Plan, titleOf } from '#src/plans/plan.ts';
+  import { Draft } from '../../../views/plan-editor/draft.svelte.ts';
+  import PlanChooser from '../../../views/plan-editor/PlanChooser.svelte';
+  import PlanEditor from '../../../views/plan-editor/PlanEditor.svelte';
+  import { site } from '../../../route.ts';
+  import type { PlanActions, PlanView } from '../../../session/snapshots.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Dialog from '../../../ui/Dialog.svelte';
+
+  /** Beside the stage: the plans to choose from, or the steps of the one that's being taught. */
+  const { view, actions }: { view: PlanView | null; actions: PlanActions } = $props();
+
+  let draft = $state.raw<Draft | null>(null);
+  let problem = $state<string | null>(null);
+
+  async function teach(plan: Plan): Promise<void> {
+    problem = await (view ? actions.revise(plan) : actions.use(plan));
+    draft = null;
+  }
+
+  async function goTo(index: number): Promise<void> {
+    problem = await actions.goTo(index);
+  }
+</script>
+
+<section class="stack">
+  {#if problem}<p class="alarm" role="alert">{problem}</p>{/if}
+  {#if view}
+    <h2>{view.plan.title}</h2>
+    <ol>
+      {#each view.plan.steps as step, index (index)}
+        <li>
+          <button
+            type="button"
+            aria-current={index === view.at ? 'step' : undefined}
+            disabled={view.isBusy}
+            onclick={() => void goTo(index)}
+          >
+            <span class="dim">{index + 1}</span>
+            <!-- The class may be looking, so a question isn't given away before its turn. -->
+            <span class="clip">{'question' in step && index > view.at ? 'A question of your own' : titleOf(step)}</span>
+            <span class="small dim"
+              >{'settings' in step ? 'Variant' : KIND_TITLES[kindOf(step)]}{step.notes ? ' · notes' : ''}</span
+            >
+          </button>
+        </li>
+      {/each}
+    </ol>
+    <p class="small dim">
+      Your notes stay closed until you press N. {#if site.isShared}To read them on your own screen, press ‘Second
+        window’ at a step that has some.{/if}
+    </p>
+    <p class="beside wrap">
+      <Button onclick={() => (draft = new Draft(view.plan))}>Edit</Button>
+      <Button look="plain" onclick={() => void actions.use(null)}>Choose another plan</Button>
+    </p>
+  {:else}
+    {#key draft}<PlanChooser onteach={teach} onedit={(chosen) => (draft = chosen)} />{/key}
+  {/if}
+</section>
+{#if draft}
+  <Dialog title="Prepare a lesson" fullScreen onclose={() => (draft = null)}>
+    <PlanEditor {draft} teachLabel={view ? 'Go on with these changes' : 'Teach it'} onteach={teach} />
+  </Dialog>
+{/if}
+
+<style>
+  h2 {
+    font-size: var(--size-text);
+    color: var(--ink);
+  }
+
+  li {
+    border-bottom: 1px solid var(--line);
+  }
+
+  li button {
+    display: grid;
+    grid-template-columns: 1.5rem minmax(0, 1fr) auto;
+    align-items: center;
+    gap: var(--gap-2);
+    width: 100%;
+    min-height: var(--touch);
+    text-align: start;
+  }
+
+  li button:hover,
+  [aria-current] {
+    color: var(--accent);
+  }
+
+  [aria-current] {
+    font-weight: 700;
+  }
+</style>

@@ -1,0 +1,124 @@
+<script lang="ts">
+  import type { Milliseconds } from '#src/vocabulary.ts';
+  import type { TeacherActions, TeacherSnapshot } from '../../../session/snapshots.ts';
+  import ConfirmButton from '../../../ui/ConfirmButton.svelte';
+  import { lookOfObserved } from '../../../views/marks/node-look.ts';
+  import NodeDisc from '../../../views/marks/NodeDisc.svelte';
+  import { shortNameList } from '../../../views/words/words.ts';
+  import RecordingNote from './RecordingNote.svelte';
+  import RoomSettings from './RoomSettings.svelte';
+  import StoreRaft from '../watch/leader/StoreRaft.svelte';
+  import { countLinks, nodeWords } from './roster.ts';
+  import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
+
+  interface Props {
+    snapshot: TeacherSnapshot;
+    actions: TeacherActions;
+    pageState: TeacherPageState;
+    /** The server can't be reached, so nothing can be changed. */
+    offline: boolean;
+    now: Milliseconds;
+  }
+  const { snapshot, actions, pageState, offline, now }: Props = $props();
+  const counts = $derived(countLinks(snapshot.links));
+  const others = $derived(snapshot.nodes.length - 1);
+  const unlinked = $derived(snapshot.nodes.filter(({ id }) => snapshot.unlinked.includes(id)).map(({ name }) => name));
+</script>
+
+<section aria-labelledby="class">
+  <h2 id="class">
+    Class
+    {#if snapshot.nodes.length > 0}
+      <span class="count">
+        {snapshot.nodes.length} of {snapshot.room?.capacity ?? snapshot.nodes.length}
+      </span>
+    {/if}
+  </h2>
+  {#if snapshot.nodes.length === 0}
+    <p class="dim">Nobody yet.</p>
+  {/if}
+  <ul>
+    {#each snapshot.nodes as node (node.id)}
+      {@const open = counts.get(node.id) ?? 0}
+      {@const selected = pageState.selection.nodes.includes(node.id)}
+      <li class:selected>
+        <button
+          type="button"
+          class="node beside"
+          aria-pressed={selected}
+          title="{node.name}: {nodeWords(node)}"
+          onclick={(event) => pageState.selection.selectNode(node.id, event.shiftKey)}
+        >
+          <NodeDisc look={lookOfObserved(node)} />
+          <b class="clip">{node.name}</b>
+          <span class="clip dim">{nodeWords(node)}</span>
+          <span class="small mono dim links">
+            {#if others > 0}
+              <span aria-hidden="true">{open}/{others}</span>
+              <span class="unseen">linked to {open} of {others}</span>
+            {/if}
+          </span>
+        </button>
+      </li>
+    {/each}
+  </ul>
+  {#if unlinked.length > 0}
+    <ConfirmButton
+      label="Remove all who aren’t linked ({unlinked.length})"
+      question="Nobody has had a link to {shortNameList(unlinked)} for over a minute. This sends them out of the room."
+      confirm="Yes, remove them"
+      disabled={offline}
+      onconfirm={() => void pageState.remove(snapshot.unlinked)}
+    />
+  {/if}
+  <div role="alert">
+    {#if pageState.problem}<p class="alarm small">{pageState.problem}</p>{/if}
+  </div>
+</section>
+<RecordingNote recording={snapshot.recording} {now} onexport={() => actions.exportRecording()} />
+{#if snapshot.room}
+  <RoomSettings
+    room={snapshot.room}
+    classmates={snapshot.classmates}
+    inTeams={snapshot.network.choices.inTeams}
+    {actions}
+    {offline}
+  />
+  <StoreRaft raft={null} {actions} {offline} />
+{/if}
+
+<style>
+  h2 {
+    display: flex;
+    justify-content: space-between;
+    margin-bottom: var(--gap-1);
+  }
+
+  .count {
+    font-weight: 400;
+  }
+
+  .node {
+    width: calc(100% + 16px);
+    min-height: max(32px, var(--finger));
+    margin-inline: -8px;
+    padding: 2px 8px;
+    border-radius: var(--radius);
+    text-align: start;
+  }
+
+  .node:hover,
+  .selected .node {
+    background: var(--sunk);
+  }
+
+  b {
+    flex: 0 1 auto;
+    max-width: 60%;
+  }
+
+  .links {
+    margin-inline-start: auto;
+    white-space: nowrap;
+  }
+</style>

@@ -1,0 +1,100 @@
+<script lang="ts">
+  import { SOLO_CLASSMATES } from '../../../session/teacher/classmate-count.ts';
+  import type { TeacherActions, TeacherSnapshot } from '../../../session/snapshots.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { site } from '../../../route.ts';
+  import JoinHere from '../../../views/join/JoinHere.svelte';
+  import OtherAddresses from '../../../views/join/OtherAddresses.svelte';
+  import QrCode from '../../../views/join/QrCode.svelte';
+  import { PendingChanges } from '../edits.svelte.ts';
+  import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
+
+  interface Props {
+    snapshot: TeacherSnapshot;
+    actions: TeacherActions;
+    pageState: TeacherPageState;
+  }
+  const { snapshot, actions, pageState }: Props = $props();
+
+  const classmates = new PendingChanges(
+    () => ({ count: 0 }),
+    ({ count = 0 }) => actions.classmates(count),
+  );
+</script>
+
+<div class="empty beside wrap">
+  {#if site.isShared}
+    <div class="qr"><QrCode text={pageState.joinUrl} label="QR code of {pageState.joinUrl}" /></div>
+  {/if}
+  <div class="words">
+    <h2>Nobody is here yet.</h2>
+    {#if site.isShared}
+      <p class="dim">Open this link on a second device, or in a second tab:</p>
+      <p class="mono">
+        <a href={site.student(snapshot.code)} target="_blank" rel="noopener">{pageState.joinUrl}</a>
+      </p>
+      <p class="code">{snapshot.code}</p>
+      <OtherAddresses
+        joinUrls={snapshot.joinUrls}
+        joinUrl={pageState.joinUrl}
+        onchoose={(url) => (pageState.joinUrl = url)}
+      />
+    {:else}
+      <JoinHere code={snapshot.code} />
+    {/if}
+    <p>
+      <Button disabled={classmates.isSaving} onclick={() => void classmates.set({ count: SOLO_CLASSMATES })}>
+        {classmates.isSaving ? 'They are coming…' : `Try it alone, with ${SOLO_CLASSMATES} nodes in this page`}
+      </Button>
+    </p>
+    {#if classmates.problem}<p class="alarm small" role="alert">{classmates.problem}</p>{/if}
+  </div>
+</div>
+
+<style>
+  .empty {
+    height: 100%;
+    overflow: auto;
+    align-content: center;
+    justify-content: center;
+    gap: var(--gap-5) 56px;
+  }
+
+  .qr {
+    width: min(46 * var(--vh), 34 * var(--vw));
+    min-width: min(240px, 100%);
+    max-width: 100%;
+    aspect-ratio: 1;
+  }
+
+  .words {
+    flex: 0 1 24rem;
+    min-width: 0;
+  }
+
+  .words :global(button) {
+    white-space: normal;
+    text-align: start;
+  }
+
+  h2 {
+    font-size: var(--size-title);
+    color: var(--ink);
+    letter-spacing: -0.02em;
+  }
+
+  p {
+    margin-top: var(--gap-3);
+  }
+
+  a {
+    display: inline-flex;
+    align-items: center;
+    min-height: var(--touch);
+  }
+
+  .code {
+    font-size: 3.5rem;
+    line-height: 1.1;
+  }
+</style>

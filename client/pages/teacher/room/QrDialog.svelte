@@ -1,0 +1,87 @@
+<script lang="ts">
+  import Dialog from '../../../ui/Dialog.svelte';
+  import { site } from '../../../route.ts';
+  import JoinHere from '../../../views/join/JoinHere.svelte';
+  import OtherAddresses from '../../../views/join/OtherAddresses.svelte';
+  import QrCode from '../../../views/join/QrCode.svelte';
+
+  /** For the projector: large enough to read and scan from the back row. */
+  interface Props {
+    joinUrl: string;
+    joinUrls: readonly string[];
+    code: string;
+    joined: number;
+    onchoose: (joinUrl: string) => void;
+    onclose: () => void;
+  }
+  const { joinUrl, joinUrls, code, joined, onchoose, onclose }: Props = $props();
+</script>
+
+<Dialog title="Join this room" fullScreen {onclose}>
+  <div class="show beside wrap">
+    {#if site.isShared}
+      <div class="qr"><QrCode text={joinUrl} label="QR code of {joinUrl}" /></div>
+      <div class="words">
+        <p class="dim">Scan this, or open</p>
+        <p class="mono address">{joinUrl.replace(/^https?:\/\//, '')}</p>
+        <p class="dim">The code is</p>
+        <p class="code">{code}</p>
+        <p role="status"><b>{joined}</b> {joined === 1 ? 'has' : 'have'} joined</p>
+        <div class="others"><OtherAddresses {joinUrls} {joinUrl} {onchoose} /></div>
+      </div>
+    {:else}
+      <div class="words"><JoinHere {code} /></div>
+    {/if}
+  </div>
+</Dialog>
+
+<style>
+  .show {
+    flex: 1;
+    min-height: 0;
+    justify-content: center;
+    align-content: center;
+    gap: var(--gap-5) var(--gap-6);
+  }
+
+  .qr {
+    width: min(78 * var(--vh), 46 * var(--vw));
+    aspect-ratio: 1;
+  }
+
+  .words {
+    font-size: clamp(1.1rem, 2 * var(--vw), 2rem);
+    max-width: calc(40 * var(--vw));
+  }
+
+  .address {
+    font-size: clamp(1.2rem, 2.3 * var(--vw), 2.6rem);
+    font-weight: 600;
+    margin-bottom: 1.2em;
+  }
+
+  .code {
+    font-size: clamp(3rem, 8 * var(--vw), 9rem);
+    line-height: 1.05;
+  }
+
+  .others {
+    margin-top: 1em;
+    font-size: max(0.6em, var(--size-text));
+  }
+
+  @media (max-aspect-ratio: 1) {
+    .qr {
+      width: min(86 * var(--vw), 52 * var(--vh));
+    }
+
+    .words {
+      max-width: calc(88 * var(--vw));
+      text-align: center;
+    }
+
+    .address {
+      margin-bottom: 0.4em;
+    }
+  }
+</style>

@@ -1,0 +1,31 @@
+<script lang="ts">
+  import { csvFile, fileName, saveFile } from '../../../platform/save-file.ts';
+  import type { ClassSnapshot } from '../../../session/class-view.svelte.ts';
+  import type { TeacherSnapshot } from '../../../session/snapshots.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { figuresOf } from '../../../views/round/figures.ts';
+  import SaveLesson from './SaveLesson.svelte';
+
+  const {
+    snapshot,
+    classSnapshot,
+  }: { snapshot: Pick<TeacherSnapshot, 'code' | 'room' | 'rounds'>; classSnapshot: ClassSnapshot } = $props();
+  const { code, rounds } = $derived(snapshot);
+</script>
+
+<section class="stack" aria-labelledby="memory">
+  <h3 id="memory">{rounds.length === 1 ? '1 round' : `${rounds.length} rounds`} played</h3>
+  <p class="small dim">Questions, answers, results and plots, to keep or to hand out.</p>
+  <p class="beside wrap">
+    <SaveLesson {snapshot} {classSnapshot} />
+    <Button look="plain" onclick={() => saveFile(csvFile(figuresOf(rounds)), fileName(code, new Date(), 'csv'))}
+      >Figures</Button
+    >
+  </p>
+</section>
+
+<style>
+  h3 {
+    font-size: var(--size-text);
+  }
+</style>

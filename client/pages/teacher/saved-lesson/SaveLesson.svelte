@@ -1,0 +1,36 @@
+<script lang="ts">
+  import { bookOf } from './book.ts';
+  import { fileName, saveFile } from '../../../platform/save-file.ts';
+  import type { ClassSnapshot } from '../../../session/class-view.svelte.ts';
+  import type { PlayedRound, TeacherSnapshot } from '../../../session/snapshots.ts';
+  import Button from '../../../ui/Button.svelte';
+
+  interface Props {
+    snapshot: Pick<TeacherSnapshot, 'code' | 'room' | 'rounds'>;
+    classSnapshot: ClassSnapshot;
+    look?: 'normal' | 'plain';
+  }
+  const { snapshot, classSnapshot, look = 'normal' }: Props = $props();
+  let SavedBoard = $state.raw<typeof import('./SavedBoard.svelte').default | null>(null);
+
+  // The board's view is loaded as soon as a round has used a board, because the server may be gone when the lesson is
+  // saved.
+  const hasBoards = $derived(snapshot.rounds.some(({ shares }) => shares));
+  const loading = $derived(hasBoards ? import('./SavedBoard.svelte').catch(() => null) : null);
+  $effect(() => void loading);
+
+  /** `bookOf` is bundled with the page, so a lesson can still be saved when the server has stopped. */
+  async function save(): Promise<void> {
+    const { code, room, rounds } = snapshot;
+    const boardView = await loading;
+    await boardView?.prepare(rounds);
+    SavedBoard = boardView?.default ?? null;
+    saveFile(await bookOf(room?.name || `Room ${code}`, rounds, boards), fileName(code, new Date(), 'html'));
+  }
+</script>
+
+{#snippet boards(round: PlayedRound)}
+  {#if round.shares && SavedBoard}<SavedBoard {classSnapshot} {round} />{/if}
+{/snippet}
+
+<Button {look} onclick={() => void save()}>Save the lesson</Button>

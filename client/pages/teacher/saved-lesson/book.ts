@@ -1,0 +1,56 @@
+import { mount, type Snippet, tick, unmount } from 'svelte';
+import type { PlayedRound } from '../../../session/snapshots.ts';
+import Book from './Book.svelte';
+
+/** As wide as a sheet of paper; pictures are drawn for it. */
+const WIDTH = '60rem';
+
+/** One file that any browser opens, without a network. It looks like the page that made it. */
+export async function bookOf(
+  title: string,
+  rounds: readonly PlayedRound[],
+  boards: Snippet<[round: PlayedRound]>,
+): Promise<Blob> {
+  const target = document.createElement('main');
+  Object.assign(target.style, { position: 'absolute', left: '-200rem', width: WIDTH });
+  document.body.append(target);
+  const book = mount(Book, { target, props: { title, rounds, boards } });
+  await tick();
+  // Pictures are measured in one frame, and drawn in the next.
+  for (const _frame of ['laid out', 'drawn']) await new Promise(requestAnimationFrame);
+  const head = document.createElement('title');
+  head.textContent = title;
+  const styles = `${stylesOf(target)} body { max-width: ${WIDTH}; margin: 0 auto; padding: 2rem 1.25rem } `;
+  const html = `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">${head.outerHTML}<style>${styles}</style><body><main>${target.innerHTML}</main></body></html>`;
+  await unmount(book);
+  target.remove();
+  return new Blob([html], { type: 'text/html' });
+}
+
+/** The page's CSS rules that apply to something here. Fonts stay out: the file uses the reader's. */
+function stylesOf(target: Element): string {
+  const isUsed = (rule: CSSRule): boolean => {
+    if (!(rule instanceof CSSStyleRule)) return !(rule instanceof CSSFontFaceRule);
+    if (/^(:root|html|body|\*)/.test(rule.selectorText)) return true;
+    try {
+      return (
+        target.querySelector(
+          rule.selectorText.replace(/:{1,2}(hover|focus[-\w]*|active|before|after|disabled)/g, ''),
+        ) !== null
+      );
+    } catch {
+      return false;
+    }
+  };
+  const rules = [...document.styleSheets].flatMap(rulesOf);
+  return rules.flatMap((rule) => (isUsed(rule) ? rule.cssText : [])).join('\n');
+}
+
+/** A sheet that failed to load, because the server was away, throws when it's read. */
+function rulesOf(sheet: CSSStyleSheet): CSSRule[] {
+  try {
+    return [...sheet.cssRules];
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,176 @@
+// What the teacher's page keeps for itself: the view on the stage, the open panel and dialogs, and its keyboard
+// shortcuts.
+
+import { LABS } from '#src/course/contents.ts';
+import { WATCH_TITLES, WATCHES, type Watch } from '#src/room/choices.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import type { TeacherActions, TeacherSnapshot } from '../../session/snapshots.ts';
+import { Announcer } from '../../ui/announcer.svelte.ts';
+import { shortcut } from '../../ui/shortcut.ts';
+import { NetworkTools, type Tool, TOOLS } from './network/network-tools.svelte.ts';
+import { Cover, StageState } from '../../views/stage/stage-state.svelte.ts';
+
+const WATCH_KEYS = { gossip: 'g', clocks: 'k', leader: 'e', board: 'm' };
+
+export const VIEWS = [
+  ...WATCHES.map((name) => ({ name, title: WATCH_TITLES[name], key: WATCH_KEYS[name] })),
+  { name: 'links', title: 'Links', key: 't' },
+  ...LABS.flatMap(({ name, view }) => (view ? [{ name, ...view }] : [])),
+] as const;
+
+export class TeacherPageState extends StageState {
+  readonly networkTools: NetworkTools;
+  /** One of `VIEWS` by name; null for the picture. */
+  view = $state<string | null>(null);
+  /** `view`, if it's one of the four demonstrations in `WATCHES`. Otherwise null. */
+  readonly watched = $derived(WATCHES.find((name) => name === this.view) ?? null);
+  panel = $state<'lab' | 'plan' | 'class'>('lab');
+  readonly cover = new Cover(() => this.#snapshot().lesson);
+  qrOpen = $state(false);
+  helpOpen = $state(false);
+  #chosenUrl = $state<string | null>(null);
+  problem = $state<string | null>(null);
+  readonly announcer = new Announcer();
+  readonly #actions: () => TeacherActions;
+  readonly #snapshot: () => TeacherSnapshot;
+  /** If the teacher picked a tool while the board was shown, the page returns to the board once the wall is drawn. */
+  #viewAfterWall: 'board' | null = null;
+  /** What this page has asked the room to watch, oldest first, until the room's document says so. */
+  #requestedWatches: (Watch | null)[] = [];
+  #knownNames = new Map<NodeId, string>();
+  /** The first roster isn't announced. */
+  #hasSeenRoster = false;
+
+  constructor(actions: () => TeacherActions, snapshot: () => TeacherSnapshot) {
+    super();
+    this.#actions = actions;
+    this.#snapshot = snapshot;
+    this.networkTools = new NetworkTools(
+      this.selection,
+      () => snapshot().nodes,
+      () => snapshot().network,
+      actions,
+      () => this.#onSplit(),
+    );
+  }
+
+  get joinUrl(): string {
+    const { joinUrls } = this.#snapshot();
+    return joinUrls.find((url) => url === this.#chosenUrl) ?? joinUrls[0]!;
+  }
+
+  set joinUrl(url: string) {
+    this.#chosenUrl = url;
+  }
+
+  async remove(ids: readonly NodeId[]): Promise<void> {
+    this.problem = await this.#actions().remove(ids);
+    if (this.problem === null) this.selection.clear();
+  }
+
+  watchRoster(): void {
+    const { nodes, phase } = this.#snapshot();
+    if (phase.at !== 'inside') return;
+    const now = new Map(nodes.map((node) => [node.id, node.name]));
+    this.selection.keepOnly(new Set(now.keys()));
+    if (this.#hasSeenRoster) {
+      for (const [id, name] of now) if (!this.#knownNames.has(id)) this.announcer.note(name, 'joined');
+      for (const [id, name] of this.#knownNames) if (!now.has(id)) this.announcer.note(name, 'left');
+    }
+    this.#hasSeenRoster = true;
+    this.#knownNames = now;
+  }
+
+  /** Puts a demonstration on the projector and on the phones. Null takes it away from both. */
+  async watch(watching: Watch | null): Promise<void> {
+    this.show(watching);
+    const { choices } = this.#snapshot().network;
+    const expected = [choices.watching, ...this.#requestedWatches].at(-1);
+    if (expected === watching && !choices.exercise) return;
+    this.#requestedWatches.push(watching);
+    const problem = await this.#actions().change({ do: 'choose', choices: { watching, exercise: null } });
+    this.networkTools.problem = problem;
+    if (problem !== null) this.#requestedWatches = [];
+  }
+
+  /**
+   * Shows what the room now watches, unless this page has asked for that itself: then it was shown at the click, and the
+   * teacher may have moved on since.
+   */
+  follow(watching: Watch | null, isInLab: boolean): void {
+    const request = isInLab ? -1 : this.#requestedWatches.indexOf(watching);
+    this.#requestedWatches = request < 0 ? [] : this.#requestedWatches.slice(request + 1);
+    if (request < 0 && (watching !== null || this.watched !== null)) this.view = watching;
+  }
+
+  /** Clears the stage for a new step of a plan. */
+  showStep(watching: Watch | null): void {
+    this.view = watching;
+    this.panel = 'lab';
+    this.qrOpen = false;
+    this.selection.clear();
+  }
+
+  #onSplit(): void {
+    if (this.#viewAfterWall === null) return;
+    this.networkTools.selectTool('select');
+    this.show(this.#viewAfterWall);
+  }
+
+  toggleView(view: string | null): void {
+    this.show(view === this.view && !this.cover.isShown ? null : view);
+    const { lesson, server } = this.#snapshot();
+    if (this.watched !== null && lesson === null && server === 'connected') void this.watch(this.watched);
+  }
+
+  show(view: string | null): void {
+    this.#viewAfterWall = null;
+    this.view = view;
+    this.cover.show(false);
+  }
+
+  pickTool(tool: Tool): void {
+    this.cover.show(false);
+    // Tools need the picture of the class. All demonstrations but the board have it, so only other views are closed.
+    if (this.view !== null && (this.watched === null || this.watched === 'board')) {
+      this.#viewAfterWall = this.view === 'board' ? 'board' : null;
+      this.view = null;
+    }
+    this.networkTools.selectTool(tool);
+  }
+
+  onKeydown(event: KeyboardEvent): void {
+    if (this.#snapshot().phase.at !== 'inside') return;
+    const mayChange = this.#snapshot().server === 'connected';
+    if (mayChange && isUndo(event)) {
+      event.preventDefault();
+      if (this.#snapshot().canUndo) void this.networkTools.undo();
+      return;
+    }
+    // The page's other keys do nothing in a dialog.
+    if (this.qrOpen && event.key.toLowerCase() === 'q') this.qrOpen = false;
+    const key = shortcut(event);
+    if (key === null) return;
+    const tool = TOOLS.find((each) => each.key === key.toUpperCase())?.tool;
+    const view = VIEWS.find((each) => each.key === key);
+    if (tool !== undefined) this.pickTool(mayChange ? tool : 'select');
+    else if (view) this.toggleView(view.name);
+    else if (key === 'c') this.panel = this.panel === 'class' ? 'lab' : 'class';
+    else if (key === 'h') void this.networkTools.heal();
+    else if (key === 'r') document.querySelector<HTMLElement>('[data-presets]')?.click();
+    else if (key === 'q') this.qrOpen = true;
+    else if (key === '?') this.helpOpen = true;
+    else if (key === 'Escape') {
+      this.networkTools.cancel();
+      this.hoveredLink = null;
+    } else return;
+    event.preventDefault();
+  }
+}
+
+/** In a text field, Ctrl+Z belongs to the field. */
+function isUndo(event: KeyboardEvent): boolean {
+  if (event.key.toLowerCase() !== 'z' || event.shiftKey || !(event.ctrlKey || event.metaKey)) return false;
+  const { target } = event;
+  return !(target instanceof Element && target.closest('input, textarea, dialog'));
+}

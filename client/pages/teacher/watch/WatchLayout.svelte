@@ -1,0 +1,142 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { Watch } from '#src/room/choices.ts';
+  import type { DrawnMesh } from '../../../views/mesh/drawn-mesh.ts';
+  import { flightsIn } from '../../../views/mesh/flight-source.ts';
+  import type { MotionCount } from '../../../views/mesh/flight-source.ts';
+  import MeshArea from '../../../views/stage/MeshArea.svelte';
+  import ToolBar from '../network/ToolBar.svelte';
+  import UnplugSwitch from '../network/UnplugSwitch.svelte';
+  import OnPhones from './OnPhones.svelte';
+  import type { WatchProps } from './watch.ts';
+
+  /** One large sentence, the class with the messages of one protocol, and a picture of that protocol's own beside it. */
+  interface Props {
+    name: Watch;
+    watch: WatchProps;
+    /** What is happening now. */
+    sentence: string;
+    mesh: DrawnMesh;
+    protocol: string;
+    /** The share of the width that the class gets. */
+    meshShare: number;
+    /** The teacher's settings for this protocol. They're left out in a recording. */
+    controls?: Snippet | undefined;
+    legend?: Snippet<[MotionCount | null]>;
+    children: Snippet;
+  }
+  const { name, watch, sentence, mesh, protocol, meshShare, controls, legend, children }: Props = $props();
+
+  /** Up to this many nodes, there is room for names that the last row can read. */
+  const MAX_ENLARGED = 12;
+
+  const { classSnapshot, pageState, teacher } = $derived(watch);
+  const motion = $derived(watch.motion && flightsIn(classSnapshot.traceIndex, watch.motion, protocol));
+</script>
+
+<div class="watch" style:--columns="minmax(0, {meshShare}fr) minmax(0, {1 - meshShare}fr)">
+  {#if teacher}
+    {@const { snapshot } = teacher}
+    <div class="tools">
+      <div>
+        <ToolBar
+          networkTools={teacher.pageState.networkTools}
+          canUndo={snapshot.canUndo}
+          offline={snapshot.server !== 'connected'}
+          canAim
+        />
+      </div>
+      <div class="class beside wrap">
+        <UnplugSwitch {snapshot} actions={teacher.actions} />
+        <OnPhones {name} {teacher} />
+      </div>
+    </div>
+  {/if}
+  <h2 aria-live="polite">{sentence}</h2>
+  <div class="mesh" class:large={meshShare > 0.5 && mesh.nodes.length <= MAX_ENLARGED}>
+    <MeshArea
+      label={teacher ? 'The mesh as the nodes report it' : 'The mesh as it was'}
+      {mesh}
+      {motion}
+      {pageState}
+      tools={teacher?.pageState.networkTools ?? null}
+      {legend}
+    />
+  </div>
+  <div class="own">{@render children()}</div>
+  {#if teacher && controls}<div class="controls beside wrap">{@render controls()}</div>{/if}
+</div>
+
+<style>
+  .watch {
+    display: grid;
+    grid-template: 'tools tools' auto 'says says' auto 'mesh own' minmax(0, 1fr) 'controls controls' auto / var(
+        --columns
+      );
+    gap: var(--gap-2) var(--gap-5);
+    height: 100%;
+    padding: var(--gap-3) clamp(var(--gap-4), 2.5 * var(--vw), 40px);
+    container-type: inline-size;
+  }
+
+  .tools {
+    grid-area: tools;
+    display: flex;
+    justify-content: space-between;
+    align-items: start;
+    gap: var(--gap-3);
+  }
+
+  .class {
+    justify-content: end;
+  }
+
+  /* Always as high as two lines, so that the class doesn't move when the sentence changes. */
+  h2 {
+    grid-area: says;
+    display: grid;
+    align-content: center;
+    min-height: 2lh;
+    color: var(--ink);
+    font-size: clamp(1.3rem, 3.1cqw, 2.7rem);
+    font-weight: 700;
+    line-height: 1.12;
+    letter-spacing: -0.015em;
+  }
+
+  .mesh {
+    grid-area: mesh;
+    position: relative;
+    min-height: 300px;
+  }
+
+  @media (min-width: 1200px) and (min-height: 800px) {
+    .large {
+      zoom: 1.3;
+    }
+  }
+
+  .own {
+    grid-area: own;
+    min-height: 0;
+    overflow: hidden auto;
+  }
+
+  .controls {
+    grid-area: controls;
+    gap: var(--gap-1) var(--gap-6);
+    padding-top: var(--gap-1);
+    border-top: 1px solid var(--line);
+  }
+
+  @media (max-width: 899px) {
+    .watch {
+      grid-template: 'tools' 'says' 'mesh' calc(55 * var(--vh)) 'own' minmax(420px, auto) 'controls' / minmax(0, 1fr);
+      height: auto;
+    }
+
+    .tools {
+      flex-wrap: wrap;
+    }
+  }
+</style>

@@ -1,0 +1,38 @@
+<script lang="ts">
+  import ClassBoard from '../../../../views/board/ClassBoard.svelte';
+  import { pullerOf } from '../../../../views/mesh/drawn-mesh.ts';
+  import PulledPlugs from '../../../../views/stage/PulledPlugs.svelte';
+  import LiveBoard from './LiveBoard.svelte';
+  import type { WatchProps } from '../watch.ts';
+
+  const { classSnapshot, teacher }: WatchProps = $props();
+  const nodes = $derived(
+    classSnapshot.scene.nodes.map((node) => ({ id: node.id, name: node.name, unpluggedBy: pullerOf(node) })),
+  );
+</script>
+
+{#if teacher}
+  <LiveBoard {classSnapshot} {teacher} />
+{:else}
+  <div class="recorded"><ClassBoard {classSnapshot} edition={null} /></div>
+{/if}
+<div class="pulled"><PulledPlugs {nodes} /></div>
+
+<style>
+  /* At the lower edge, however far the board is scrolled. It takes no room, so the board doesn't move. */
+  .pulled {
+    position: sticky;
+    bottom: 0;
+    display: flex;
+    align-items: end;
+    height: 0;
+    padding-inline: var(--gap-5);
+    translate: 0 calc(-1 * var(--gap-2));
+  }
+
+  .recorded {
+    display: flex;
+    min-height: 100%;
+    padding: var(--gap-4) var(--gap-5);
+  }
+</style>

@@ -1,0 +1,121 @@
+<script lang="ts">
+  import { EXAMPLE_GROUPS } from '#src/merge/examples.ts';
+  import type { SomeChoices } from '#src/room/choices.ts';
+  import ClassBoard from '../../../../views/board/ClassBoard.svelte';
+  import { simulatedEdits } from '../../../../session/teacher/simulated-edits.ts';
+  import ProjectedExample from '../../../../views/playground/ProjectedExample.svelte';
+  import type { ClassSnapshot } from '../../../../session/class-view.svelte.ts';
+  import Button from '../../../../ui/Button.svelte';
+  import ConfirmButton from '../../../../ui/ConfirmButton.svelte';
+  import { PRESETS } from '../../network/presets.ts';
+  import UnplugSwitch from '../../network/UnplugSwitch.svelte';
+  import OnPhones from '../OnPhones.svelte';
+  import { simulatedStudents, type TeacherControls } from '../watch.ts';
+
+  /** The class's board on the projector, with all that the teacher needs for it. */
+  interface Props {
+    classSnapshot: ClassSnapshot;
+    teacher: TeacherControls;
+  }
+  const { classSnapshot, teacher }: Props = $props();
+  const { snapshot, actions, pageState } = $derived(teacher);
+  const { networkTools } = $derived(pageState);
+  const { watching, boardEdition } = $derived(snapshot.network.choices);
+  const offline = $derived(snapshot.server !== 'connected');
+  const isInLab = $derived(snapshot.lesson !== null);
+  const cannotSplit = $derived(offline || snapshot.nodes.length < 2);
+  const classmates = $derived(simulatedStudents(snapshot));
+  let clicks = 0;
+  /** The name of the example that is shown instead of the class's board. Empty for none. */
+  let example = $state('');
+
+  async function choose(choices: SomeChoices): Promise<void> {
+    networkTools.problem = await actions.change({ do: 'choose', choices });
+  }
+
+  /**
+   * Lets two simulated students edit: the first and the last by name, who are on different sides of a clean cut. Each
+   * further click takes the next pair inwards.
+   */
+  function simulateEdits(): void {
+    const writers = new Set([
+      classmates.at(clicks % classmates.length)!,
+      classmates.at(-1 - (clicks % classmates.length))!,
+    ]);
+    const steps = [...writers].map(
+      ({ id }, nth) => ({ do: 'act', act: { do: 'edit', id, deeds: simulatedEdits(2 * clicks + nth) } }) as const,
+    );
+    clicks += 1;
+    void networkTools.perform(steps);
+  }
+
+  const hint = $derived(
+    watching === 'board' || isInLab
+      ? 'Write something on your phones. Then split the class, go on writing on both sides, and heal it.'
+      : 'Put it on the phones, and everybody can write.',
+  );
+</script>
+
+<div class="stage">
+  <div class="beside wrap" role="toolbar" aria-label="Tools for the board">
+    {#if example !== ''}
+      <Button onclick={() => (example = '')}>Back to the class’s board</Button>
+    {:else}
+      <Button disabled={cannotSplit} onclick={() => networkTools.apply(PRESETS.find(({ id }) => id === 'clean-cut')!)}
+        >Split in two</Button
+      >
+      <Button disabled={cannotSplit} title="Draw a wall (W)" onclick={() => pageState.pickTool('wall')}
+        >Draw a wall</Button
+      >
+      <Button
+        disabled={offline}
+        title="Heal all links, and undo what students broke (H)"
+        onclick={() => void networkTools.heal()}>Heal</Button
+      >
+      {#if classmates.length > 0}<Button onclick={simulateEdits}>Let simulated students write</Button>{/if}
+      {#if !isInLab}
+        <ConfirmButton
+          label="New board"
+          question="This wipes the board on every phone."
+          confirm="Wipe it"
+          disabled={offline}
+          onconfirm={() => void choose({ boardEdition: boardEdition + 1 })}
+        />
+      {/if}
+      <OnPhones name="board" {teacher} />
+      <UnplugSwitch {snapshot} {actions} />
+    {/if}
+    <select aria-label="Classic examples" bind:value={example}>
+      <option value="">Classic examples…</option>
+      {#each EXAMPLE_GROUPS as { title, examples } (title)}
+        <optgroup label={title}>
+          {#each examples as { name, title } (name)}<option value={name}>{title}</option>{/each}
+        </optgroup>
+      {/each}
+    </select>
+  </div>
+  {#if networkTools.problem}<p class="alarm" role="alert">{networkTools.problem}</p>{/if}
+  {#if example === ''}
+    <ClassBoard {classSnapshot} edition={boardEdition} {hint} />
+  {:else}
+    <ProjectedExample name={example} onnext={(next) => (example = next)} />
+  {/if}
+</div>
+
+<style>
+  select {
+    min-height: max(30px, var(--finger));
+    max-width: 12rem;
+    align-self: stretch;
+    padding-inline: var(--gap-2);
+    font: inherit;
+  }
+
+  .stage {
+    display: flex;
+    flex-direction: column;
+    gap: var(--gap-3);
+    min-height: 100%;
+    padding: var(--gap-3) clamp(var(--gap-4), 2.5 * var(--vw), 40px) var(--gap-4);
+  }
+</style>

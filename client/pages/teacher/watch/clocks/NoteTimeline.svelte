@@ -1,0 +1,172 @@
+<script lang="ts">
+  import type { WrittenNote } from '#src/services/notes/history.ts';
+  import type { Counts } from '#src/services/notes/notes.ts';
+  import type { NodeId } from '#src/vocabulary.ts';
+  import type { Author } from '../../../../views/board/authors.ts';
+  import { arrowPaths } from '../../../../views/marks/arrow.ts';
+  import { MAX_COLUMNS, shortText, type NoteDiagram } from './note-diagram.ts';
+
+  /** A line for each node, with the notes that it wrote and their vectors. Arrows lead to where they were read. */
+  interface Props {
+    diagram: NoteDiagram;
+    /** The two notes that are compared. */
+    selected: readonly WrittenNote[];
+    authorOf: (id: NodeId) => Author;
+    onselect: (note: WrittenNote) => void;
+  }
+  const { diagram, selected, authorOf, onselect }: Props = $props();
+  const { rows, notes, arrows } = $derived(diagram);
+
+  let width = $state(0);
+  let height = $state(0);
+  /** The names and the clocks at the beginning take a column of their own. */
+  const columnPx = $derived(width / (Math.max(4, notes.length) + 1.25));
+  const rowPx = $derived(Math.min(120, height / rows.length));
+  const fontPx = $derived(Math.min(28, rowPx / 2.6, (width / (MAX_COLUMNS + 1.25) / (rows.length + 0.8)) * 1.15));
+  const xOf = (column: number) => (column + 1.6) * columnPx;
+  const yOf = (id: NodeId) => (rows.findIndex((row) => row.id === id) + 0.72) * rowPx;
+
+  const drawnArrows = $derived(
+    arrows.map(({ note, to, column }) => {
+      const nth = notes.indexOf(note);
+      const toY = yOf(to);
+      // A note from before the diagram comes from the side.
+      const from =
+        nth === -1
+          ? { x: xOf(column!) - 0.3 * columnPx, y: toY + 0.4 * rowPx }
+          : { x: xOf(nth) + 0.2 * columnPx, y: yOf(note.by) };
+      // The arrow of a note that hasn't been read yet stops short of its reader.
+      const unreadEnd = { x: xOf(nth + 0.45), y: toY + 0.3 * rowPx * Math.sign(from.y - toY) };
+      const end = column === null ? unreadEnd : { x: xOf(column), y: toY };
+      const earlier = nth === -1 ? rows.map(({ id }) => note.vector[id] ?? 0).join(' ') : null;
+      return {
+        ...arrowPaths(from, end, 15),
+        from,
+        end,
+        earlier,
+        isRead: column !== null,
+        color: authorOf(note.by).colour,
+      };
+    }),
+  );
+
+  const ariaTextOf = (vector: Counts) => rows.map(({ id }) => `${authorOf(id).name} ${vector[id] ?? 0}`).join(', ');
+</script>
+
+{#snippet numbers(vector: Counts)}
+  {#each rows as { id } (id)}<span class:zero={!vector[id]} style:color={authorOf(id).colour}>{vector[id] ?? 0}</span
+    >{/each}
+{/snippet}
+
+<div
+  class="timeline"
+  role="group"
+  aria-label="The notes"
+  bind:clientWidth={width}
+  bind:clientHeight={height}
+  style:font-size="{fontPx}px"
+>
+  <svg {width} {height} aria-hidden="true">
+    {#each rows as { id } (id)}<path class="row" d="M0 {yOf(id)}H{width}" />{/each}
+    {#each drawnArrows as { line, head, from, end, earlier, isRead, color }, nth (nth)}
+      <path d={line} style:stroke={color} stroke-width="3" stroke-dasharray={isRead ? null : '6 5'} />
+      {#if isRead}<path d={head} style:fill={color} />{:else}<text x={end.x + 5} y={end.y + 5}>not yet</text>{/if}
+      {#if earlier}<text x={from.x - 4} y={from.y + 4} text-anchor="end">late: {earlier}</text>{/if}
+    {/each}
+  </svg>
+  {#each rows as { id, before } (id)}
+    <div class="start" style:top="{yOf(id)}px" style:max-width="{columnPx}px">
+      <b class="above clip" style:color={authorOf(id).colour}>{authorOf(id).name}</b>
+      <span class="vector">{@render numbers(before)}</span>
+    </div>
+  {/each}
+  {#each notes as note, nth (note.key)}
+    <button
+      type="button"
+      class="vector"
+      style:left="{xOf(nth)}px"
+      style:top="{yOf(note.by)}px"
+      aria-pressed={selected.some(({ key }) => key === note.key)}
+      aria-label="{authorOf(note.by).name} wrote ‘{note.text}’: {ariaTextOf(note.vector)}"
+      onclick={() => onselect(note)}
+    >
+      <span class="above text">{shortText(note.text)}</span>
+      {@render numbers(note.vector)}
+    </button>
+  {/each}
+</div>
+
+<style>
+  .timeline {
+    position: relative;
+    min-height: 160px;
+    line-height: 1.25;
+  }
+
+  svg {
+    position: absolute;
+  }
+
+  .row {
+    stroke: var(--mark);
+    stroke-width: 1.5;
+  }
+
+  text {
+    fill: var(--ink-2);
+    font-size: 0.75em;
+  }
+
+  .start,
+  button {
+    position: absolute;
+    translate: 0 -50%;
+  }
+
+  .vector {
+    display: flex;
+    gap: 0.35em;
+    padding-inline: 0.3em;
+    background: var(--surface);
+    font: inherit;
+    font-weight: 700;
+    font-variant-numeric: tabular-nums;
+  }
+
+  .zero {
+    font-weight: 300;
+  }
+
+  .start .vector {
+    padding-inline-start: 0;
+  }
+
+  button.vector {
+    translate: -50% -50%;
+    border: 1.5px solid var(--mark);
+    border-radius: var(--radius);
+    background: var(--raised);
+  }
+
+  button[aria-pressed='true'] {
+    border-color: var(--ink);
+    box-shadow: 0 0 0 2px var(--ink);
+  }
+
+  .above {
+    position: absolute;
+    bottom: 100%;
+    white-space: nowrap;
+  }
+
+  .text {
+    left: 50%;
+    translate: -50% -3px;
+    padding-inline: 2px;
+    background: var(--surface);
+    color: var(--ink);
+    font-size: 0.9em;
+    font-weight: 400;
+    line-height: 1.1;
+  }
+</style>

@@ -1,0 +1,119 @@
+<script lang="ts">
+  import { causalRelation, type WrittenNote } from '#src/services/notes/history.ts';
+  import type { NodeId } from '#src/vocabulary.ts';
+  import type { Author } from '../../../../views/board/authors.ts';
+  import { timeOfDay } from '../../../../views/words/words.ts';
+  import { entriesThatMatter, shortText } from './note-diagram.ts';
+
+  /** Two vectors, one above the other, compared entry by entry. Beside them is what the other clocks would have said. */
+  interface Props {
+    a: WrittenNote;
+    b: WrittenNote;
+    order: readonly NodeId[];
+    authorOf: (id: NodeId) => Author;
+  }
+  const { a, b, order, authorOf }: Props = $props();
+  const { ids, equal, different } = $derived(entriesThatMatter(a, b, order));
+  const verdict = $derived(causalRelation(a.vector, b.vector));
+
+  const orderOf = (one: number, other: number) => (one < other ? 'before' : one > other ? 'after' : 'a tie');
+  /** In tenths of a second, as they're shown. */
+  const tenths = ({ wall }: WrittenNote) => Math.floor(wall / 100);
+  const otherVerdicts = $derived([orderOf(a.lamport, b.lamport), orderOf(tenths(a), tenths(b))]);
+</script>
+
+{#snippet row(note: WrittenNote, other: WrittenNote)}
+  <tr>
+    <th scope="row">{authorOf(note.by).name}’s ‘{shortText(note.text)}’</th>
+    {#each ids as id (id)}
+      {@const count = note.vector[id] ?? 0}
+      <td class="entry" style:color={authorOf(id).colour}
+        ><span class:larger={count > (other.vector[id] ?? 0)}>{count}</span></td
+      >
+    {/each}
+    <td class="apart">{note.lamport}</td>
+    <td class="apart">{timeOfDay(note.wall).slice(0, -2)}</td>
+  </tr>
+{/snippet}
+
+<table aria-label="The two notes, compared">
+  <thead>
+    <tr>
+      <td class="dim rest">
+        {#if different > 0}{different + equal} more entries{:else if equal > 0}{equal} more {equal === 1 ? 'is' : 'are'} equal{/if}
+      </td>
+      {#each ids as id (id)}<th scope="col" style:color={authorOf(id).colour}>{authorOf(id).name}</th>{/each}
+      <th scope="col" class="apart">Lamport</th>
+      <th scope="col" class="apart">Wall clock</th>
+    </tr>
+  </thead>
+  <tbody>
+    {@render row(a, b)}
+    {@render row(b, a)}
+    <tr class="verdicts">
+      <th scope="row" class="dim">The first note is</th>
+      <td colspan={ids.length}>
+        <b>{verdict}</b>{#if verdict === 'concurrent'}: each is larger somewhere{:else}: {verdict === 'before'
+            ? 'never larger'
+            : 'never smaller'}{/if}
+      </td>
+      {#each otherVerdicts as otherVerdict, nth (nth)}
+        <td class="apart" class:alarm={otherVerdict !== verdict}
+          >{otherVerdict === verdict ? otherVerdict : `‘${otherVerdict}’`}</td
+        >
+      {/each}
+    </tr>
+  </tbody>
+</table>
+
+<style>
+  table {
+    width: 100%;
+    border-collapse: collapse;
+    font-size: clamp(var(--size-tiny), 1.6cqw, 1.4rem);
+    line-height: 1.3;
+    white-space: nowrap;
+  }
+
+  th,
+  td {
+    padding-inline: 0.35em;
+    text-align: center;
+  }
+
+  th[scope='row'],
+  .rest {
+    padding-inline-start: 0;
+    font-weight: 400;
+    text-align: start;
+  }
+
+  thead tr {
+    border-bottom: 1px solid var(--line);
+  }
+
+  .entry {
+    font-size: 1.3em;
+  }
+
+  .entry span {
+    display: inline-block;
+    min-width: 1.3em;
+    border: 2px solid transparent;
+    border-radius: 1em;
+    line-height: 1.15;
+  }
+
+  .entry .larger {
+    border-color: currentColor;
+    font-weight: 700;
+  }
+
+  .apart {
+    border-inline-start: 1px solid var(--line);
+  }
+
+  .verdicts {
+    border-top: 1px solid var(--line);
+  }
+</style>

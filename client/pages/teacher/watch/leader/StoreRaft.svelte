@@ -1,0 +1,46 @@
+<script lang="ts">
+  import type { RoomChoices } from '#src/room/choices.ts';
+  import type { TeacherActions } from '../../../../session/snapshots.ts';
+  import Button from '../../../../ui/Button.svelte';
+
+  interface Props {
+    raft: RoomChoices['raft'];
+    actions: TeacherActions;
+    offline: boolean;
+  }
+  const { raft, actions, offline }: Props = $props();
+  let fileInput = $state<HTMLInputElement>();
+  let problem = $state<string | null>(null);
+
+  const useRaft = async (raft: RoomChoices['raft']) => {
+    problem = await actions.change({ do: 'choose', choices: { raft } });
+  };
+
+  async function onFileChosen(): Promise<void> {
+    const [file] = fileInput!.files ?? [];
+    fileInput!.value = '';
+    if (file) await useRaft({ by: file.name.replace(/\.\w+$/, ''), code: await file.text() });
+  }
+</script>
+
+{#if raft}
+  <p class="small beside">
+    <span>The class’s store runs on <b>{raft.by}</b>’s Raft.</span>
+    <Button disabled={offline} onclick={() => useRaft(null)}>Back to our own</Button>
+  </p>
+{:else}
+  <p>
+    <Button look="plain" disabled={offline} onclick={() => fileInput!.click()}
+      >Run the store on a student’s Raft…</Button
+    >
+    <input
+      bind:this={fileInput}
+      type="file"
+      accept=".ts,.js"
+      hidden
+      onchange={onFileChosen}
+      aria-label="A student’s Raft"
+    />
+  </p>
+{/if}
+{#if problem}<p class="alarm small" role="alert">{problem}</p>{/if}

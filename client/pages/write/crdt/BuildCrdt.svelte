@@ -1,0 +1,201 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { CRDT_FILE, CRDT_PROJECT } from '#src/projects/build-crdt/contract.ts';
+  import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
+  import { site } from '../../../route.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { crdtHelp } from '../editor/contracts.ts';
+  import { CrdtBench } from './crdt-bench.svelte.ts';
+  import CrdtStory from './CrdtStory.svelte';
+  import Halves from '../editor/Halves.svelte';
+  import { ProjectEditor } from '../editor/project-editor.ts';
+  import ProjectFile from '../ProjectFile.svelte';
+  import WithCode from '../WithCode.svelte';
+
+  const bench = new CrdtBench();
+  /** The number of the step that the page shows. ‘Try it’ checks all of them. */
+  let current = $state(bench.everPassed.next);
+  /** By the step's number. */
+  const hintsShown = $state<Record<number, number>>({});
+  const { checked, problem, isTrying, passed, triedCode } = $derived(bench);
+  const step = $derived(CRDT_STEPS[current - 1]!);
+  const result = $derived(checked.get(current));
+  const hints = $derived(step.hints.slice(0, hintsShown[current] ?? 0));
+  const isOld = $derived(triedCode !== null && triedCode !== bench.code);
+
+  const help = crdtHelp();
+  const editor = new ProjectEditor({ file: CRDT_FILE, help, bench, ontried: markLine, verdict });
+
+  function verdict() {
+    const findings = [...checked].flatMap(([step, { finding }]) => (finding ? { ...finding, step } : []));
+    return { passed, broken: findings[0] ?? null, problem };
+  }
+
+  function markLine(): void {
+    if (isOld) return;
+    if (problem) editor.show(problem.line, problem.message);
+    else editor.show(result?.finding?.line ?? null, result?.finding?.says ?? null);
+  }
+
+  function turnTo(number: number): void {
+    current = number;
+    const from = bench.code.search(new RegExp(`^export const ${step.type}\\b`, 'm'));
+    if (from >= 0) editor.scrollTo(from);
+    markLine();
+  }
+
+  const stateOf = (number: number) =>
+    !checked.has(number) ? 'open' : checked.get(number)!.finding ? 'broken' : 'passed';
+  const SIGNS = { passed: '✓', broken: '✗', open: '' };
+
+  onMount(() => () => bench.remove());
+</script>
+
+<svelte:head><title>Build a CRDT · Netsplit</title></svelte:head>
+
+{#snippet files()}
+  <ProjectFile name={CRDT_FILE} code={bench.code} label="A file with your CRDTs" onopen={editor.open} />
+{/snippet}
+
+{#snippet actions()}
+  <Button look="main" title="Ctrl+Enter" onclick={editor.attempt} disabled={isTrying}>Try it</Button>
+  <p role="status" class={passed === CRDT_STEPS.length && !isOld ? 'good' : 'dim'}>
+    {#if isTrying}Playing stories…
+    {:else if isOld}You have changed the code since.
+    {:else if triedCode !== null}{passed} of {CRDT_STEPS.length} steps passed.{/if}
+  </p>
+{/snippet}
+
+<Halves subtitle="Build a CRDT" {files} mountEditor={editor.mount} {help} {actions}>
+  {#if triedCode === null && !bench.everPassed.has(1)}
+    <p>
+      A CRDT is data that every node, such as a phone, may edit without asking the others, and that still ends up the
+      same everywhere. The code here works on one node. Press ‘Try it’ to see what goes wrong with more, and then mend
+      it.
+    </p>
+  {/if}
+  <div class="steps" role="group" aria-label="Steps">
+    {#each CRDT_STEPS as { title }, index (title)}
+      {@const state = stateOf(index + 1)}
+      <button type="button" aria-pressed={current === index + 1} onclick={() => turnTo(index + 1)}>
+        <b class={{ good: state === 'passed', alarm: state === 'broken' }}>{SIGNS[state] || index + 1}</b>
+        {title}
+        {#if state === 'open' && bench.everPassed.has(index + 1)}<span class="small">(passed before)</span>{/if}
+      </button>
+    {/each}
+  </div>
+  <p>{step.task}</p>
+
+  {#if problem && !result}
+    <div role="alert">
+      <h2 class="alarm">It stopped{problem.line === null ? '' : ` at line ${problem.line}`}.</h2>
+      <p>{problem.message}</p>
+    </div>
+  {:else if result?.finding}
+    <h2 class="alarm">{result.finding.says}</h2>
+    <CrdtStory type={step.type} finding={result.finding} />
+  {:else if result}
+    <h2 class="good">Step {current} is passed.</h2>
+    <p>
+      Your {step.type} held in {result.stories.toLocaleString('en')} stories: every possible one of up to {step.depth} events
+      on three nodes, and some longer ones.
+    </p>
+    {#if current < CRDT_STEPS.length}
+      <p><Button onclick={() => turnTo(current + 1)}>Go on to step {current + 1}</Button></p>
+    {/if}
+  {:else if step.needs !== undefined && triedCode !== null && !isTrying}
+    <p class="dim">This step is checked once step {step.needs} is passed.</p>
+  {/if}
+
+  <!-- They stay when a step is passed: they may describe a smaller state than the student's. -->
+  <section class="stack" aria-label="Hints">
+    {#each hints as hint, nth (hint)}<p><b>Hint {nth + 1}.</b> <WithCode text={hint} /></p>{/each}
+    {#if hints.length < step.hints.length}
+      <p>
+        <Button onclick={() => (hintsShown[current] = hints.length + 1)}>
+          Show hint {hints.length + 1} of {step.hints.length}
+        </Button>
+      </p>
+    {/if}
+  </section>
+
+  <section class="stack ruled" aria-labelledby="contract">
+    <h3 id="contract">The four functions of your {step.type}</h3>
+    <p>
+      Every node has a state of its own. Now and then it sends its whole state to another node. Such a message may be
+      lost, come late, or come twice.
+    </p>
+    <dl>
+      <dt class="mono">start()</dt>
+      <dd>The state with which every node begins. You choose its shape.</dd>
+      <dt class="mono">edit(state, action, me)</dt>
+      <dd>
+        <WithCode
+          text={`The state after an edit on this node. \`me\` is the node’s name, such as \`'Dove'\`, which no other has. \`action\` is ${step.action}`}
+        />
+      </dd>
+      <dt class="mono">merge(mine, theirs)</dt>
+      <dd>The state after another node’s state has arrived.</dd>
+      <dt class="mono">value(state)</dt>
+      <dd>What the node shows. <WithCode text={step.value} /></dd>
+    </dl>
+    <p>
+      <WithCode
+        text="A state is plain JSON, so it has no `Set` or `Map` in it. Keep nothing outside it, use no random numbers and no clock, and don’t change your arguments: `structuredClone(state)` makes a copy that you may change."
+      />
+    </p>
+  </section>
+
+  <section class="stack ruled small" aria-label="More">
+    {#if bench.isSaved}
+      <p>
+        This browser keeps your code. Later, in class, the page with the shared board lets you offer it. Your teacher
+        can then show what it makes of everybody’s edits.
+      </p>
+    {:else}
+      <p class="alarm">Your browser doesn’t keep what you write. Save it before you leave.</p>
+    {/if}
+    <p>
+      Do you prefer your own editor? <a href={site.folder(CRDT_PROJECT)} download>Download the folder</a>. It has
+      instructions, types, and a program that tries your file whenever you save it. It needs Node.js.
+    </p>
+    <p>For a whole course, there’s <a href={site.write('build-raft')}>Build Raft</a>.</p>
+  </section>
+</Halves>
+
+<style>
+  .steps {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--gap-4);
+  }
+
+  .steps button {
+    min-height: max(36px, var(--finger));
+    border-bottom: 2px solid transparent;
+    color: var(--ink-2);
+  }
+
+  .steps [aria-pressed='true'] {
+    border-bottom-color: var(--accent);
+    color: var(--ink);
+  }
+
+  .ruled {
+    padding-top: var(--gap-3);
+    border-top: 1px solid var(--line);
+  }
+
+  h3 {
+    font-size: var(--size-text);
+  }
+
+  dt {
+    font-weight: 600;
+  }
+
+  dd {
+    margin-bottom: var(--gap-1);
+    padding-inline-start: var(--gap-4);
+  }
+</style>

@@ -1,0 +1,84 @@
+<script lang="ts">
+  import { writerId } from '#src/merge/scene.ts';
+  import type { CrdtType } from '#src/projects/build-crdt/contract.ts';
+  import type { CrdtFinding } from '#src/projects/build-crdt/finding.ts';
+  import { NODE_NAMES } from '#src/projects/build-crdt/meanings.ts';
+  import { KIND_OF_TYPE } from '#src/projects/build-crdt/result.ts';
+  import { LAWS } from '#src/projects/build-crdt/steps.ts';
+  import { type AuthorOf, nthAuthor } from '../../../views/board/authors.ts';
+  import { crdtRow, type ResultRow } from '../../../views/board/result-row.ts';
+  import Results from '../../../views/board/Results.svelte';
+  import WithCode from '../WithCode.svelte';
+
+  /** A story that breaks a student's CRDT: its events with every state, what the nodes show in the end, and the law. */
+  const { type, finding }: { type: CrdtType; finding: CrdtFinding } = $props();
+  const { events, results, law, evidence, isShortest } = $derived(finding);
+  const kind = $derived(KIND_OF_TYPE[type]);
+
+  const AUTHORS = NODE_NAMES.map((name, node) => nthAuthor(node, name));
+  const authorOf: AuthorOf = (id) => AUTHORS.find((_, node) => writerId(node) === id) ?? null;
+
+  const rows = $derived(
+    results.map(({ node, result }): ResultRow => {
+      const row = crdtRow(`${NODE_NAMES[node]} shows`, kind, result, authorOf);
+      if (row.isHarm) return row;
+      // Nothing is missing or doubled, so the trouble is the order, or that another node shows something else.
+      return {
+        ...row,
+        word: results.length > 1 ? 'Nodes disagree' : 'Wrong',
+        explanation: '',
+        isHarm: true,
+        isKept: false,
+      };
+    }),
+  );
+</script>
+
+<div class="stack">
+  {#if events.length > 0}
+    <p class="small dim">{isShortest ? 'The shortest story that shows it:' : 'A story that shows it:'}</p>
+    <ol aria-label="The story">
+      {#each events as { says, nodes }, nth (nth)}
+        <li>
+          <span class="numbered" aria-hidden="true">{nth + 1}</span>
+          <div>
+            <p>{says}</p>
+            {#each nodes as { node, shows, state } (node)}
+              <p class="small dim">
+                <b style:color={AUTHORS[node]?.colour}>{NODE_NAMES[node]}</b> shows {shows}, and its state is
+                <code class="mono">{state}</code>
+              </p>
+            {/each}
+          </div>
+        </li>
+      {/each}
+    </ol>
+  {/if}
+  {#if rows.length > 0}
+    <Results
+      comparison={{ failures: [], engines: [], fields: [{ kind, key: type, results: [] }], costs: null }}
+      {authorOf}
+      large={false}
+      moreRows={() => rows}
+    />
+  {/if}
+  {#if law}<p><b>This broke the law ‘{law}’.</b> <WithCode text={LAWS[law]} /> {evidence}</p>
+  {:else if evidence}<p class="small dim">{evidence}</p>{/if}
+</div>
+
+<style>
+  ol {
+    display: grid;
+    gap: var(--gap-2);
+  }
+
+  li {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    align-items: baseline;
+  }
+
+  code {
+    color: var(--ink);
+  }
+</style>

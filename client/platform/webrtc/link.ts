@@ -1,0 +1,489 @@
+import type { Cancel } from '#src/runtime/host.ts';
+import type { Incarnation, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
+import type { Lane, SendOutcome } from '#src/wire/lane.ts';
+import type { ByeReason, LinkMessage, Path, Rung } from '#src/wire/link-messages.ts';
+import type { Member, Signal } from '#src/wire/signaling-messages.ts';
+import type { AttemptSignal, CloseReason } from './connection.ts';
+import { Conversation, type ManagementMessage, type TimeShares, sharesOf } from './conversation.ts';
+import type { IceSetup, RelayMemory } from './ice.ts';
+import type { Pacer } from './pacer.ts';
+import { randomBytes, randomUnit } from '../random.ts';
+import type { Timers } from '../timers.ts';
+
+/** Through the server, or through a tab that's linked to both. */
+export type SignalRoute = 'server' | NodeId;
+
+export type LostReason =
+  | CloseReason
+  | 'no-answer'
+  /** The other tab replied, and then went silent. */
+  | 'timeout'
+  | 'no-route'
+  | 'garbage'
+  | 'replaced'
+  | 'unwanted'
+  | 'unplugged'
+  | 'cut';
+
+export interface LinkOwner {
+  readonly room: RoomCode;
+  readonly timers: Timers;
+  readonly ice: IceSetup;
+  readonly relayMemory: RelayMemory;
+  /** Calls queue up. Answers don't, because the caller has already waited. */
+  readonly callPacer: Pacer;
+  /** How many times longer than usual to wait, in a class of this size. */
+  readonly pace: number;
+  selfMember(): Member;
+  /** Whether a lost link reconnects. */
+  wantsLinkTo(to: NodeId): boolean;
+  /** Whether this tab must knock (ask for a call), because the other may not know that it should call. */
+  mustKnock(to: NodeId): boolean;
+  route(to: NodeId): SignalRoute | null;
+  sendSignal(route: SignalRoute, to: NodeId, nonce: string, signal: Signal): void;
+
+  joined(link: Link, hello: Member): void;
+  /** Called when an open link has closed. */
+  lost(link: Link, reason: LostReason): void;
+  /** An attempt has failed, or an open link has closed. The link then checks whether to retry. */
+  failed(link: Link, reason: LostReason): void;
+  frame(link: Link, bytes: Uint8Array, lane: Lane): void;
+  management(link: Link, message: ManagementMessage): void;
+  changed(): void;
+}
+
+type Knock = Extract<Signal, { type: 'knock' }>;
+
+/**
+ * The link to one other tab, over all attempts to make it. Only one of the two tabs calls, so calls never
+ * cross. The other waits for the call, and knocks when none comes.
+ *
+ *     idle ── want (caller) ─► connecting ── joined ─► open
+ *      │                        ▲      │ lost           │ lost
+ *      │      retry, knock, offer      ▼                ▼
+ *      └───── want (callee) ──► waiting ◄───────────────┘
+ *
+ * `unwant` leads to idle from everywhere.
+ */
+export class Link {
+  readonly id: NodeId;
+  readonly isCaller: boolean;
+  phase: LinkPhase = 'idle';
+  rung: Rung = 'waiting';
+  path: Path | null = null;
+  /** Failed attempts in a row. */
+  failures = 0;
+  lastLostReason: LostReason | null = null;
+  /** The other node's incarnation when this link was joined. */
+  incarnation: Incarnation = 0;
+
+  #mesh: LinkOwner;
+  #conversation: Conversation | null = null;
+  #nonce = '';
+  /** The other end has received a call or a knock, so it believes that the link is wanted. */
+  #hasRequested = false;
+  #calledAt: Milliseconds = -Infinity;
+  /** The other end has knocked since the last call. */
+  #isAwaited = false;
+  /** The newest nonce with which the other end has called, knocked or changed its mind. */
+  #newestPeerNonce = '';
+  /** When the other end recently asked for an answer or a call, for rate limiting. */
+  #requestTimes: Milliseconds[] = [];
+  readonly #shares: TimeShares;
+  /** The other end is ignored until then, because it has sent garbage, or far too much. */
+  #ignoredUntil: Milliseconds = 0;
+  /** Signals that the current attempt has sent so far. */
+  #sentSignals: Signal[] = [];
+  #route: SignalRoute = 'server';
+  #cancelTimer: Cancel | null = null;
+  #releasePacerSlot: Cancel | null = null;
+
+  constructor(id: NodeId, mesh: LinkOwner) {
+    this.id = id;
+    this.isCaller = isCallerOf(mesh.selfMember().id, id);
+    this.#mesh = mesh;
+    this.#shares = sharesOf(mesh.timers);
+  }
+
+  get open(): boolean {
+    return this.phase === 'open';
+  }
+
+  /** A relay could carry the link if there's no direct path. */
+  get hasRelay(): boolean {
+    return this.#mesh.ice.relayed !== null;
+  }
+
+  want(): void {
+    this.#transition('want', 'unwanted');
+  }
+
+  unwant(bye: ByeReason | null, reason: LostReason = 'unwanted'): void {
+    const leaving = this.#conversation;
+    if (leaving && bye) {
+      leaving.sendManagement({ type: 'bye', reason: bye });
+      leaving.ignore();
+      this.#mesh.timers.after(BYE_FLUSH_MS, () => leaving.close());
+      this.#conversation = null;
+    }
+    this.#transition('unwant', reason);
+  }
+
+  /** This end no longer wants the link, so the other can stop trying. */
+  withdrawRequest(): void {
+    if (!this.#hasRequested || this.open) return;
+    this.#hasRequested = false;
+    const route = this.#mesh.route(this.id);
+    if (route) this.#mesh.sendSignal(route, this.id, this.#makeNonce(), { type: 'never-mind' });
+  }
+
+  /** Answers a call by saying that this end's student has cut the link. A flood of calls gets few answers. */
+  refuse(route: SignalRoute): void {
+    if (this.#admitRequest()) this.#mesh.sendSignal(route, this.id, this.#makeNonce(), { type: 'cut' });
+  }
+
+  /** Knocks at once, because the other end believes that the link is still cut, and won't call by itself. */
+  mended(): void {
+    if (!this.isCaller && this.phase === 'waiting' && this.rung === 'waiting') this.#knock();
+  }
+
+  /** The page is closing, so this can't wait. */
+  abandon(): void {
+    this.#conversation?.sendManagement({ type: 'bye', reason: 'leaving' });
+    this.#conversation?.close();
+  }
+
+  /** Starts over, because the other tab has restarted. */
+  renew(): void {
+    if (this.phase === 'idle') return;
+    this.#transition('unwant', 'replaced');
+    this.failures = 0;
+    this.#transition('want', 'replaced');
+  }
+
+  /**
+   * Accepts a nonce only if it's newer than all before. A neighbour that has forwarded a signal could replay it later,
+   * which would close a link that works.
+   */
+  acceptNonce(nonce: string): boolean {
+    if (nonce <= this.#newestPeerNonce) return false;
+    this.#newestPeerNonce = nonce;
+    return true;
+  }
+
+  /** @returns false if the signal was ignored, because it's stale or this neighbour is being ignored */
+  signal(route: SignalRoute, nonce: string, signal: AttemptSignal | Knock): boolean {
+    if (this.#mesh.timers.now() < this.#ignoredUntil) return false;
+    if (signal.type === 'knock') {
+      if (!this.isCaller || !this.acceptNonce(nonce) || !this.#admitRequest()) return false;
+      if (this.#callSeemsLost()) this.#resendCall();
+      else {
+        this.#isAwaited = true;
+        this.#transition('knock', 'replaced');
+      }
+      return true;
+    }
+    // An offer through the relay belongs to an attempt that has already begun.
+    if (signal.type === 'offer' && !signal.viaRelay) {
+      if (nextPhase(this.isCaller, this.phase, 'offer') === null) return false;
+      if (!this.acceptNonce(nonce) || !this.#admitRequest()) return false;
+      this.#nonce = nonce;
+      this.#route = route;
+      this.#transition('offer', 'replaced');
+      this.#conversation?.signal(signal);
+      return true;
+    }
+    if (nonce !== this.#nonce || !this.#conversation) return false;
+    this.#conversation.signal(signal);
+    this.#expectProgress();
+    return true;
+  }
+
+  /** A neighbour couldn't forward a signal of this attempt. */
+  unreachable(nonce: string): void {
+    if (nonce === this.#nonce && this.phase === 'connecting') this.#fail('no-route');
+  }
+
+  send(frame: Uint8Array, lane: Lane): SendOutcome {
+    return this.open && this.#conversation ? this.#conversation.send(frame, lane) : 'no-link';
+  }
+
+  get managementBacklogBytes(): number {
+    return this.#conversation?.managementBacklogBytes ?? 0;
+  }
+
+  sendManagement(message: LinkMessage): void {
+    if (this.open) this.#conversation?.sendManagement(message);
+  }
+
+  /**
+   * The other tab asks for a call long after this one has called: the messages crossed, or it wasn't allowed to answer
+   * then.
+   */
+  #callSeemsLost(): boolean {
+    if (this.phase !== 'connecting' || this.rung !== 'signaled') return false;
+    return this.#mesh.timers.now() - this.#calledAt >= KNOCK_AFTER_MS;
+  }
+
+  /** If the other end has accepted the call after all, it ignores this one, and no work is lost. */
+  #resendCall(): void {
+    this.#calledAt = this.#mesh.timers.now();
+    for (const signal of this.#sentSignals) this.#mesh.sendSignal(this.#route, this.id, this.#nonce, signal);
+  }
+
+  #transition(event: LinkEvent, reason: LostReason): void {
+    const next = nextPhase(this.isCaller, this.phase, event);
+    if (next === null) return;
+    const wasOpen = this.open;
+    this.#cancelTimer?.();
+    this.#cancelTimer = null;
+    this.#releasePacerSlot?.();
+    this.#releasePacerSlot = null;
+    if (next !== 'open') this.#closeConversation();
+    this.phase = next;
+    if (wasOpen) this.#mesh.lost(this, reason);
+    this.#enter(next);
+    this.#mesh.changed();
+  }
+
+  #enter(phase: LinkPhase): void {
+    switch (phase) {
+      case 'idle':
+        this.#hasRequested = false;
+        this.failures = 0;
+        return;
+      case 'waiting':
+        return this.#wait();
+      case 'connecting':
+        if (this.isCaller)
+          this.#releasePacerSlot = this.#mesh.callPacer.enter(
+            () => this.#call(),
+            () => this.#isAwaited,
+          );
+        else this.#attempt();
+        return;
+      case 'open':
+        this.failures = 0;
+        this.lastLostReason = null;
+        this.#reachRung('joined');
+        void this.#learnPath();
+    }
+  }
+
+  /** The caller waits before it calls again. The other gives it time to call, and then knocks. */
+  #wait(): void {
+    if (!this.isCaller && (this.failures > 0 || this.#mesh.mustKnock(this.id))) this.#knock();
+    const graceMs = this.isCaller ? 0 : KNOCK_AFTER_MS * this.#mesh.pace;
+    const ignoredMs = this.#ignoredUntil - this.#mesh.timers.now();
+    this.#cancelTimer = this.#mesh.timers.after(Math.max(ignoredMs, graceMs + backoffMs(this.failures)), () => {
+      if (!this.isCaller) this.failures++;
+      this.#transition('retry', 'timeout');
+    });
+  }
+
+  #knock(): void {
+    const route = this.#mesh.route(this.id);
+    if (!route) return;
+    this.#reachRung('signaled');
+    this.#hasRequested = true;
+    this.#mesh.sendSignal(route, this.id, this.#makeNonce(), { type: 'knock' });
+  }
+
+  #call(): void {
+    this.#isAwaited = false;
+    const route = this.#mesh.route(this.id);
+    if (!route) return this.#failSoon('no-route');
+    this.#nonce = this.#makeNonce();
+    this.#calledAt = this.#mesh.timers.now();
+    this.#hasRequested = true;
+    this.#route = route;
+    this.#attempt();
+  }
+
+  /** Nonces can't be guessed, and each is higher than all before it, over reloads, too. */
+  #makeNonce(): string {
+    const { timers } = this.#mesh;
+    lastNonceAt = Math.max(lastNonceAt + 1, Math.floor(timers.now()));
+    const order = [this.#mesh.selfMember().incarnation, lastNonceAt].map((n) => n.toString(36).padStart(8, '0'));
+    return order.join('') + Array.from(randomBytes(6), (byte) => (byte % 36).toString(36)).join('');
+  }
+
+  /** Each connection costs this page some work. A tab that keeps asking for new ones is broken or hostile. */
+  #admitRequest(): boolean {
+    const now = this.#mesh.timers.now();
+    this.#requestTimes = this.#requestTimes.filter((at) => now - at < REQUEST_WINDOW_MS);
+    return this.#requestTimes.length < MAX_REQUESTS && this.#requestTimes.push(now) > 0;
+  }
+
+  #attempt(): void {
+    try {
+      this.#conversation = this.#openConversation();
+    } catch {
+      return this.#failSoon('failed');
+    }
+    this.#reachRung('signaled');
+    this.#expectProgress();
+  }
+
+  /** Transitions can't nest, so this fails the attempt after the transition that began it. */
+  #failSoon(reason: LostReason): void {
+    this.#cancelTimer = this.#mesh.timers.after(0, () => this.#fail(reason));
+  }
+
+  #openConversation(): Conversation {
+    const options = {
+      isCaller: this.isCaller,
+      peerId: this.id,
+      room: this.#mesh.room,
+      self: () => this.#mesh.selfMember(),
+      ice: this.#mesh.ice,
+      timers: this.#mesh.timers,
+      headStartMs: this.#mesh.pace * (this.#mesh.relayMemory.wasNeeded ? SHORT_HEAD_START_MS : HEAD_START_MS),
+      trustsDirectPath: this.lastLostReason !== 'timeout',
+      shares: this.#shares,
+    };
+    return new Conversation(options, {
+      signal: (signal) => {
+        if (this.isCaller) this.#sentSignals.push(signal);
+        this.#mesh.sendSignal(this.#route, this.id, this.#nonce, signal);
+      },
+      reachedRung: (rung) => this.#reachRung(rung),
+      joined: (hello) => {
+        this.incarnation = hello.incarnation;
+        this.#transition('joined', 'unwanted');
+        this.#mesh.joined(this, hello);
+      },
+      frame: (bytes, lane) => this.#mesh.frame(this, bytes, lane),
+      management: (message) => this.#mesh.management(this, message),
+      ended: (reason) => this.#fail(reason),
+    });
+  }
+
+  #fail(reason: LostReason): void {
+    this.failures++;
+    this.lastLostReason = reason;
+    if (reason === 'garbage') this.#ignoredUntil = this.#mesh.timers.now() + IGNORE_MS;
+    this.#mesh.failed(this, reason);
+    this.#transition(this.#mesh.wantsLinkTo(this.id) ? 'lost' : 'unwant', reason);
+  }
+
+  #closeConversation(): void {
+    this.#conversation?.close();
+    this.#conversation = null;
+    this.#sentSignals = [];
+    this.path = null;
+    this.rung = 'waiting';
+  }
+
+  #reachRung(rung: Rung): void {
+    if (this.rung === rung) return;
+    this.rung = rung;
+    this.#expectProgress();
+    this.#mesh.changed();
+  }
+
+  #expectProgress(): void {
+    if (this.phase !== 'connecting') return;
+    this.#cancelTimer?.();
+    this.#cancelTimer = this.#mesh.timers.after(stepTimeoutMs(this.failures, this.#mesh.pace), () =>
+      this.#fail(this.rung === 'signaled' ? 'no-answer' : 'timeout'),
+    );
+  }
+
+  async #learnPath(): Promise<void> {
+    const conversation = this.#conversation;
+    const path = (await conversation?.path()) ?? null;
+    if (this.#conversation !== conversation || !this.open) return;
+    const { timers } = this.#mesh;
+    // All links check at the same moment, so an idle tab wakes up once, not once for each of them.
+    const waitMs = PATH_CHECK_EVERY_MS - (timers.now() % PATH_CHECK_EVERY_MS);
+    this.#cancelTimer = timers.after(waitMs, () => void this.#learnPath());
+    if (this.path === path) return;
+    this.path = path;
+    if (path === 'relay') this.#mesh.relayMemory.remember();
+    this.#mesh.changed();
+  }
+}
+
+export type LinkPhase = 'idle' | 'waiting' | 'connecting' | 'open';
+
+export type LinkEvent =
+  | 'want'
+  | 'unwant'
+  | 'retry'
+  /** The other tab asks for a call. */
+  | 'knock'
+  /** The other tab calls, in a new attempt. */
+  | 'offer'
+  | 'joined'
+  | 'lost';
+
+/** Returns null if nothing changes. Re-entering a phase restarts it, with a new call, knock or backoff. */
+export function nextPhase(isCaller: boolean, phase: LinkPhase, event: LinkEvent): LinkPhase | null {
+  const first = isCaller ? 'connecting' : 'waiting';
+  if (phase === 'idle') return event === 'want' ? first : null;
+  switch (event) {
+    case 'want':
+      return null;
+    case 'unwant':
+      return 'idle';
+    case 'retry':
+      return phase === 'waiting' ? first : null;
+    case 'knock':
+      return isCaller && phase !== 'connecting' ? 'connecting' : null;
+    case 'offer':
+      return isCaller ? null : 'connecting';
+    case 'joined':
+      return phase === 'connecting' ? 'open' : null;
+    case 'lost':
+      return phase === 'waiting' ? null : 'waiting';
+  }
+}
+
+/**
+ * Both tabs get the same answer. Everybody calls about half of the others: if the lower id always called, the lowest
+ * would call the whole class.
+ */
+export function isCallerOf(self: NodeId, other: NodeId): boolean {
+  const even = (self.charCodeAt(self.length - 1) + other.charCodeAt(other.length - 1)) % 2 === 0;
+  return even === self < other;
+}
+
+/** When the last nonce was made. Each nonce gets a later millisecond than the one before. */
+let lastNonceAt: Milliseconds = 0;
+
+export const BYE_FLUSH_MS: Milliseconds = 40;
+
+/** How long a direct connection looks for a path before the relay is tried, too. On a LAN, it needs a tenth of a second. */
+const HEAD_START_MS: Milliseconds = 1_000;
+
+/**
+ * The head start in a tab that has needed the relay before. As in Happy Eyeballs, it's enough for a good path to win.
+ */
+const SHORT_HEAD_START_MS: Milliseconds = 250;
+
+/** Browsers may switch from their first path to a better one, or to a relay. */
+const PATH_CHECK_EVERY_MS: Milliseconds = 10_000;
+
+/** How long to ignore a tab that has sent garbage. A node ignores a neighbour's invalid frames for the same time. */
+const IGNORE_MS: Milliseconds = 30_000;
+
+/** An honest tab backs off, so it makes about six requests in six seconds. More than this many are ignored. */
+const MAX_REQUESTS = 10;
+const REQUEST_WINDOW_MS: Milliseconds = 10_000;
+
+/** The caller normally calls without being asked. If no call has come after this long, the other tab knocks. */
+const KNOCK_AFTER_MS: Milliseconds = 1_500;
+
+/**
+ * How long an attempt may go without progress. On a LAN, all of it takes well under a second. If two dozen tabs start
+ * on one old laptop, attempts fail because the machine is slow, so the time doubles with each failure.
+ */
+function stepTimeoutMs(failures: number, pace: number): Milliseconds {
+  return Math.min(40_000, 10_000 * pace * 2 ** failures);
+}
+
+/** Exponential backoff, with jitter so that a class doesn't call all at once. */
+function backoffMs(failures: number): Milliseconds {
+  return Math.min(8_000, 300 * 2 ** failures) * (0.5 + randomUnit() / 2);
+}

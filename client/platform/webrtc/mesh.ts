@@ -1,0 +1,610 @@
+import type { Links } from '#src/services/membership/overlay.ts';
+import { LinkRules } from '#src/network/link-rule.ts';
+import type { Signer, Transport, TransportListener } from '#src/runtime/environment.ts';
+import { paceOf } from '#src/room/choices.ts';
+import { freeName } from '#src/room/names.ts';
+import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
+import type { Lane, SendOutcome } from '#src/wire/lane.ts';
+import type { Introduce, Introduced, LinkMessage, Report, WatchRequest } from '#src/wire/link-messages.ts';
+import { MAX_CAPACITY, MAX_OBSERVERS } from '#src/wire/signaling-limits.ts';
+import type { Member, Relay, Signal } from '#src/wire/signaling-messages.ts';
+import type { ManagementMessage } from './conversation.ts';
+import { type IceSetup, type RelayMemory, WITHOUT_SERVERS } from './ice.ts';
+import { Link, type LinkOwner, type LostReason, type SignalRoute } from './link.ts';
+import { callsAtOnce, Pacer } from './pacer.ts';
+import { randomUnit } from '../random.ts';
+import type { Timers } from '../timers.ts';
+import { WantedLinks } from './wanted-links.ts';
+
+/**
+ * How long a member that the server no longer lists is kept after its link has closed, in case it finds another path.
+ * The server waits just as long for a member that has disconnected.
+ */
+const UNLISTED_GRACE_MS: Milliseconds = 60_000;
+
+/** A room can't hold more members, so a longer roster is invalid. */
+const MAX_MEMBERS = MAX_CAPACITY + MAX_OBSERVERS;
+
+/** How many names of former nodes are remembered: enough for a room that was refilled a few times. */
+export const MAX_NAMES_KEPT = 256;
+
+/** Who has cut a link: the teacher, this tab's student, or the one at the other end. */
+export type CutBy = 'teacher' | 'self' | 'peer';
+
+export interface SignalSender {
+  readonly connected: boolean;
+  signal(relay: Relay): void;
+}
+
+/** Carries events from nodes to observers. A node is only called with `subscribed`, an observer with the other two. */
+export interface TelemetryListener {
+  linked?(to: NodeId): void;
+  subscribed?(via: NodeId, watch: WatchRequest): void;
+  /** `batch` hasn't been checked yet. */
+  eventsReceived?(via: NodeId, batch: Uint8Array): void;
+}
+
+export interface MeshOptions {
+  readonly self: Member;
+  readonly room: RoomCode;
+  readonly timers: Timers;
+  readonly signer: Signer;
+  /** Whether the member's ticket proves that the server has admitted it. */
+  readonly hasTicket: (member: Member) => boolean;
+  readonly signaling: SignalSender;
+  /** Called often, so draw at most once per frame. */
+  readonly changed: () => void;
+  /** Whether the node will choose its own links. */
+  readonly willChoose?: (contacts: number) => boolean;
+  readonly reported?: (from: NodeId, report: Report) => void;
+  readonly telemetry?: TelemetryListener;
+  readonly teacherMessage?: (what: Json) => void;
+}
+
+/**
+ * All links of one tab, and the transport of its node. Observers are always linked to nodes. Two nodes are if nobody
+ * has cut the link, both are plugged in and running, and either end wants it. LINKS-1 to 25 are in README.md.
+ */
+export class Mesh implements Transport, Links, LinkOwner {
+  readonly room: RoomCode;
+  readonly timers: Timers;
+  ice: IceSetup = WITHOUT_SERVERS;
+  relayMemory: RelayMemory = { wasNeeded: false, remember() {} };
+  readonly callPacer = new Pacer(
+    () => callsAtOnce(this.#members.size),
+    () => this.timers.now(),
+  );
+  readonly counters = {
+    staleSignals: 0,
+    strangerSignals: 0,
+    /** Signals that a neighbour has forwarded without a valid signature of their sender. */
+    forgedSignals: 0,
+    introductionsPassed: 0,
+    introductionsUnreachable: 0,
+    cutSignals: 0,
+    cutIntroductions: 0,
+    lost: {} as { [reason in LostReason]?: number },
+  };
+
+  #options: MeshOptions;
+  #self: Member;
+  #members = new Map<NodeId, Member>();
+  #links = new Map<NodeId, Link>();
+  #rules = new LinkRules();
+  #wanted = new WantedLinks();
+  /** The links that this tab's student has cut. They stay cut while the other end reloads. */
+  #cutBySelf = new Set<NodeId>();
+  /**
+   * The links that the other end has cut, as far as it has said. Forgetting one only costs a call, which it refuses.
+   */
+  #cutByPeer = new Set<NodeId>();
+  /** Members that the server no longer lists, but that are still linked. */
+  #unlisted = new Set<NodeId>();
+  /** Members that the teacher has removed: nobody can bring them back. The server limits how many there are. */
+  #removed = new Set<NodeId>();
+  /** The names of former nodes, because their edits are still here. */
+  #formerNames = new Map<NodeId, string>();
+  #node: TransportListener | null = null;
+  #isNodeUp = true;
+  #running = true;
+
+  constructor(options: MeshOptions) {
+    this.#options = options;
+    this.#self = options.self;
+    this.room = options.room;
+    this.timers = options.timers;
+  }
+
+  setRoster(members: readonly Member[]): void {
+    const listed = new Set(members.map((member) => member.id));
+    for (const id of this.#members.keys()) if (!listed.has(id)) this.markUnlisted(id);
+    const updated = members.filter((member) => this.#storeMember(member));
+    const { willChoose } = this.#options;
+    if (this.#wanted.chosen === null && this.neighbours().length === 0 && willChoose?.(this.contacts().length))
+      this.#wanted.chosen = new Set();
+    for (const member of updated) this.#reconcileLink(member);
+  }
+
+  /** The server no longer lists this member. If it's still linked, it stays, because the mesh outlives the server. */
+  markUnlisted(id: NodeId): void {
+    if (this.#links.get(id)?.open) this.#unlisted.add(id);
+    else this.dropMember(id);
+  }
+
+  updateMember(member: Member): void {
+    if (this.#storeMember(member)) this.#reconcileLink(member);
+  }
+
+  dropMember(id: NodeId): void {
+    this.#unlisted.delete(id);
+    const member = this.#members.get(id);
+    if (member) {
+      this.#formerNames.delete(id);
+      this.#formerNames.set(id, member.name);
+      const [first] = this.#formerNames.keys();
+      if (this.#formerNames.size > MAX_NAMES_KEPT) this.#formerNames.delete(first!);
+    }
+    this.#links.get(id)?.unwant(null, 'closed-there');
+    this.#links.delete(id);
+    this.#members.delete(id);
+    this.#cutByPeer.delete(id);
+    this.changed();
+  }
+
+  /** @returns whether any of them was a member until now */
+  banMembers(ids: readonly NodeId[]): boolean {
+    const members = ids.filter((id) => this.#members.has(id));
+    for (const id of ids) this.#removed.add(id);
+    for (const id of members) this.dropMember(id);
+    return members.length > 0;
+  }
+
+  receiveSignal(route: SignalRoute, from: NodeId, nonce: string, signal: Signal): void {
+    const member = this.#members.get(from);
+    if (!member) {
+      this.counters.strangerSignals++;
+      return;
+    }
+    if (this.isCut(from)) {
+      this.counters.cutSignals++;
+      return;
+    }
+    if (signal.type === 'never-mind') {
+      if (this.#linkTo(from).acceptNonce(nonce)) this.#onPeerWant(from, false);
+      return;
+    }
+    if (signal.type === 'cut') {
+      if (this.#linkTo(from).acceptNonce(nonce)) this.#onPeerCut(member);
+      return;
+    }
+    const isCall = signal.type === 'offer' || signal.type === 'knock';
+    if (this.#cutBySelf.has(from)) {
+      this.counters.cutSignals++;
+      if (isCall) this.#linkTo(from).refuse(route);
+      return;
+    }
+    // A tab that calls is plugged in and has mended the link, even if that news hasn't arrived yet.
+    if (isCall) {
+      this.#cutByPeer.delete(from);
+      this.#wanted.setWantedByPeer(from, true);
+      this.updateMember({ ...member, plugged: true });
+    }
+    const isAccepted = this.#linkTo(from).signal(route, nonce, signal);
+    if (!isAccepted) this.counters.staleSignals++;
+    // A new call closes any old link that only looked open, so the peer's wish for a link is recorded afterwards.
+    else if (isCall) this.#wanted.setWantedByPeer(from, true);
+  }
+
+  applyRules(rules: LinkRules): void {
+    this.#rules = rules;
+    for (const member of this.#members.values()) this.#reconcileLink(member);
+  }
+
+  get ownCuts(): ReadonlySet<NodeId> {
+    return this.#cutBySelf;
+  }
+
+  /** Cuts or mends a link for this tab's student. It needs no server. */
+  setCut(id: NodeId, isCut: boolean): void {
+    if (isCut) this.#cutBySelf.add(id);
+    else this.#cutBySelf.delete(id);
+    // If both ends had cut it, this one has refused the call by which the other mended it.
+    this.#cutByPeer.delete(id);
+    if (this.#cutBySelf.size > MAX_MEMBERS)
+      for (const other of this.#cutBySelf) if (!this.#members.has(other)) this.#cutBySelf.delete(other);
+    // Only a call tells the other end that the link is mended, so it's made even if this node doesn't need it.
+    this.#onPeerWant(id, !isCut);
+    this.#links.get(id)?.mended();
+  }
+
+  mendAll(): void {
+    this.#cutByPeer.clear();
+    for (const id of this.#cutBySelf) this.setCut(id, false);
+    for (const member of this.#members.values()) this.#reconcileLink(member);
+  }
+
+  /** Neighbours hear about it even without a server. */
+  setSelf(self: Member): void {
+    // Nobody calls an unplugged node, so it may have missed that a link was mended.
+    if (self.plugged && !this.#self.plugged) this.#cutByPeer.clear();
+    this.#self = self;
+    for (const member of this.#members.values()) this.#reconcileLink(member);
+    this.#sendToAll({ type: 'roster', members: [self] }, 'node');
+    this.changed();
+  }
+
+  report(report: Report): void {
+    this.#sendToAll(report, 'observer');
+  }
+
+  members(): readonly Member[] {
+    return [...this.#members.values()];
+  }
+
+  get classSize(): number {
+    return [this.#self, ...this.#members.values()].filter(({ role }) => role === 'node').length;
+  }
+
+  get pace(): number {
+    return paceOf(this.classSize);
+  }
+
+  member(id: NodeId): Member | undefined {
+    return this.#members.get(id);
+  }
+
+  /** Also works for former nodes. */
+  nameOf(id: NodeId): string | undefined {
+    const member = id === this.self ? this.#self : this.#members.get(id);
+    return member?.name ?? this.#formerNames.get(id);
+  }
+
+  link(id: NodeId): Link | undefined {
+    return this.#links.get(id);
+  }
+
+  /** Links to other nodes close without a bye. Observers stay linked, because they watch the machine, not the node. */
+  crash(): void {
+    this.#node = null;
+    this.#isNodeUp = false;
+    this.#wanted.chosen = new Set();
+    for (const member of this.#members.values()) this.#reconcileLink(member);
+  }
+
+  /** Call `start` before, with the new incarnation's listener. */
+  revive(self: Member): void {
+    this.#isNodeUp = true;
+    this.setSelf(self);
+  }
+
+  /**
+   * The relay has restarted. Browsers would take half a minute to notice that its links are dead, and attempts that are
+   * under way have its old credentials.
+   */
+  renewRelayedLinks(): void {
+    if (!this.relayMemory.wasNeeded) return;
+    for (const link of this.#links.values()) if (link.path === 'relay' || !link.open) link.renew();
+  }
+
+  abandon(): void {
+    this.#running = false;
+    for (const link of this.#links.values()) link.abandon();
+  }
+
+  get self(): NodeId {
+    return this.#self.id;
+  }
+
+  start(listener: TransportListener): void {
+    this.#node = listener;
+  }
+
+  stop(): void {
+    this.#node = null;
+    this.#running = false;
+    for (const link of this.#links.values()) link.unwant('leaving');
+  }
+
+  neighbours(): readonly NodeId[] {
+    return [...this.#links.values()]
+      .filter((link) => link.open && this.#isNode(link.id))
+      .map((link) => link.id)
+      .sort();
+  }
+
+  send(to: NodeId, frame: Uint8Array, lane: Lane): SendOutcome {
+    const link = this.#links.get(to);
+    return link && this.#isNode(to) ? link.send(frame, lane) : 'no-link';
+  }
+
+  #isNode(id: NodeId): boolean {
+    return this.#self.role === 'node' && this.#members.get(id)?.role === 'node';
+  }
+
+  /** Links to observers are never cut. */
+  isCut(id: NodeId): boolean {
+    return this.#isNode(id) && this.#rules.isCut(this.self, id);
+  }
+
+  /** Messages from that node may still get through. */
+  isSendingCutTo(id: NodeId): boolean {
+    return this.#isNode(id) && this.#rules.cutsDirection(this.self, id);
+  }
+
+  /** Who keeps this node from sending to that one. Null if nobody does. */
+  cutBy(id: NodeId): CutBy | null {
+    if (this.#cutBySelf.has(id)) return 'self';
+    if (this.isSendingCutTo(id)) return 'teacher';
+    return this.#cutByPeer.has(id) ? 'peer' : null;
+  }
+
+  /** Whether the teacher or the student at either end has closed the link. */
+  isCutByAnybody(id: NodeId): boolean {
+    return this.isCut(id) || this.#cutBySelf.has(id) || this.#cutByPeer.has(id);
+  }
+
+  #mayLinkTo({ id, plugged }: Member): boolean {
+    return this.#isNode(id) && !this.isCutByAnybody(id) && this.#isNodeUp && this.#self.plugged && plugged;
+  }
+
+  #shouldLinkTo(member: Member): boolean {
+    if (!this.#running) return false;
+    if (this.#self.role === 'observer') return member.role === 'node';
+    return member.role === 'observer' || (this.#mayLinkTo(member) && this.#wanted.isWantedByEither(member.id));
+  }
+
+  /** Nodes that this one could be linked to now. */
+  contacts(): readonly NodeId[] {
+    // Without a server, nobody knows who is there.
+    const isReachable = ({ id, present }: Member) =>
+      present || !this.#options.signaling.connected || this.#links.get(id)?.open === true;
+    return this.members()
+      .filter((member) => this.#mayLinkTo(member) && isReachable(member))
+      .map(({ id }) => id);
+  }
+
+  choose(ids: ReadonlySet<NodeId> | null): void {
+    const { chosen } = this.#wanted;
+    if (ids === chosen || (ids !== null && chosen?.size === ids.size && [...ids].every((id) => chosen.has(id)))) return;
+    this.#wanted.chosen = ids;
+    // Deferred, because a node must not be told about links in the middle of one of its steps.
+    queueMicrotask(() => {
+      for (const member of this.members()) {
+        if (this.#isNode(member.id) && !this.#wanted.isWantedHere(member.id))
+          this.#links.get(member.id)?.withdrawRequest();
+        this.#reconcileLink(member);
+      }
+    });
+  }
+
+  selfMember(): Member {
+    return this.#self;
+  }
+
+  wantsLinkTo(to: NodeId): boolean {
+    const member = this.#members.get(to);
+    return member !== undefined && this.#shouldLinkTo(member);
+  }
+
+  mustKnock(to: NodeId): boolean {
+    return this.#isNode(to) && this.#wanted.chosen?.has(to) === true;
+  }
+
+  /** Through the server if both are connected to it, otherwise through any linked tab. */
+  route(to: NodeId): SignalRoute | null {
+    if (this.#options.signaling.connected && this.#members.get(to)?.present) return 'server';
+    const relays = [...this.#links.values()].filter((link) => link.open && link.id !== to);
+    return relays[Math.floor(randomUnit() * relays.length)]?.id ?? null;
+  }
+
+  sendSignal(route: SignalRoute, to: NodeId, nonce: string, signal: Signal): void {
+    if (route === 'server') this.#options.signaling.signal({ to, nonce, signal });
+    else {
+      const proof = isSigned(signal) ? this.#options.signer.sign(this.#signedText(this.self, to, nonce, signal)) : null;
+      this.#links.get(route)?.sendManagement({ type: 'introduce', to, nonce, signal, proof });
+    }
+  }
+
+  joined(link: Link, hello: Member): void {
+    if (this.#isNode(link.id)) this.#wanted.opened(link.id);
+    this.updateMember(this.#sanitiseMember(hello));
+    if (!link.open) return;
+    if (!this.#options.signaling.connected) {
+      const members = [this.#self, ...this.members()].slice(0, MAX_MEMBERS);
+      link.sendManagement({ type: 'roster', members });
+    }
+    if (this.#isNode(link.id)) this.#node?.up(link.id);
+    this.#sendWant(link);
+    this.#options.telemetry?.linked?.(link.id);
+    this.changed();
+  }
+
+  lost(link: Link, reason: LostReason): void {
+    this.#wanted.closed(link.id);
+    if (this.#isNode(link.id)) this.#node?.down(link.id, reason);
+    if (!this.#unlisted.has(link.id)) return;
+    this.timers.after(UNLISTED_GRACE_MS, () => {
+      if (this.#unlisted.has(link.id)) this.markUnlisted(link.id);
+    });
+  }
+
+  failed(link: Link, reason: LostReason): void {
+    // If the other tab still wants the link, it calls again.
+    this.#wanted.closed(link.id);
+    this.counters.lost[reason] = (this.counters.lost[reason] ?? 0) + 1;
+  }
+
+  frame(link: Link, bytes: Uint8Array, lane: Lane): void {
+    if (this.#isNode(link.id)) this.#node?.receive(link.id, bytes, lane);
+  }
+
+  changed(): void {
+    this.#options.changed();
+  }
+
+  /** Handles a management message. This is where it's decided how far the other tab is trusted. */
+  management(link: Link, message: ManagementMessage): void {
+    const { telemetry, reported, teacherMessage } = this.#options;
+    const member = this.#members.get(link.id);
+    switch (message.type) {
+      case 'bye':
+        // Ignore what an earlier incarnation says.
+        if (!member || member.incarnation > link.incarnation) return;
+        if (message.reason === 'unwanted') this.#onPeerWant(link.id, false);
+        else if (message.reason === 'cut') this.#onPeerCut(member);
+        else if (message.reason === 'unplugged') this.updateMember({ ...member, plugged: false });
+        else if (!this.#mustStayListed(member)) this.dropMember(link.id);
+        return;
+      case 'want':
+        return this.#onPeerWant(link.id, message.wanted);
+      case 'introduce':
+        return this.#introduce(link, message);
+      case 'introduced':
+        return this.#introduced(link.id, message);
+      case 'unreachable':
+        return this.#links.get(message.to)?.unreachable(message.nonce);
+      case 'roster':
+        return this.#onPeerRoster(link.id, message.members);
+      case 'report':
+        return reported?.(link.id, message);
+      case 'watch':
+        if (member?.role === 'observer') telemetry?.subscribed?.(link.id, message);
+        return;
+      case 'events':
+        if (member?.role === 'node') telemetry?.eventsReceived?.(link.id, message.batch);
+        return;
+      case 'teach':
+        if (member?.teaches === true) teacherMessage?.(message.what);
+    }
+  }
+
+  /** A node could say goodbye to the teacher's page alone, so that nobody can remove it. The server knows better. */
+  #mustStayListed({ present }: Member): boolean {
+    return this.#self.role === 'observer' && this.#options.signaling.connected && present;
+  }
+
+  #introduce(from: Link, { to, nonce, signal, proof }: Introduce): void {
+    const target = this.#links.get(to);
+    const isCut = this.#rules.isCut(from.id, to);
+    if (isCut || !target?.open) {
+      this.counters[isCut ? 'cutIntroductions' : 'introductionsUnreachable']++;
+      return from.sendManagement({ type: 'unreachable', to, nonce });
+    }
+    this.counters.introductionsPassed++;
+    target.sendManagement({ type: 'introduced', from: from.id, nonce, signal, proof });
+  }
+
+  /**
+   * The server knows who has sent a signal, but a neighbour could invent one, or put itself between two others. So the
+   * sender signs its description, which names the certificate of its connection.
+   */
+  #introduced(via: NodeId, { from, nonce, signal, proof }: Introduced): void {
+    const { signer } = this.#options;
+    const isProven = () =>
+      proof !== null && signer.hasSigned(from, this.#signedText(from, this.self, nonce, signal), proof);
+    if (!isSigned(signal) || isProven()) this.receiveSignal(via, from, nonce, signal);
+    else this.counters.forgedSignals++;
+  }
+
+  #signedText(from: NodeId, to: NodeId, nonce: string, signal: Signal): string {
+    return [this.room, from, to, nonce, signal.type, 'sdp' in signal ? signal.sdp : ''].join(' ');
+  }
+
+  /**
+   * A tab may describe itself. About others, it may only say that the server has admitted a node, and must show its
+   * ticket. Nobody becomes an observer that way, and the node itself says the rest once its link opens.
+   */
+  #onPeerRoster(sender: NodeId, members: readonly Member[]): void {
+    const { signaling, hasTicket } = this.#options;
+    for (const member of members) {
+      const { id, role } = member;
+      if (this.#members.has(id)) {
+        if (id === sender) this.updateMember(this.#sanitiseMember(member));
+      } else if (!signaling.connected && role === 'node' && id !== this.self) {
+        // Each check takes milliseconds, so the first forgery ends the list.
+        if (!hasTicket(member)) return;
+        this.updateMember({ ...this.#sanitiseMember(member), incarnation: 1, plugged: true, present: false });
+      }
+    }
+  }
+
+  /**
+   * Removes from a peer's description of a member whatever only the server may decide: who teaches, and which names are
+   * taken. While the server is down, this tab makes the names unique.
+   */
+  #sanitiseMember(claimed: Member): Member {
+    const known = this.#members.get(claimed.id);
+    const names = [this.#self, ...this.members()].filter(({ id }) => id !== claimed.id).map(({ name }) => name);
+    const name = known && this.#options.signaling.connected ? known.name : freeName(claimed.name, names);
+    const { role, present, teaches = false, ticket } = known ?? { ...claimed, teaches: false };
+    return { ...claimed, role, present, teaches, name, ...(ticket !== undefined && { ticket }) };
+  }
+
+  #sendToAll(message: LinkMessage, role: Member['role']): void {
+    for (const link of this.#links.values())
+      if (link.open && this.#members.get(link.id)?.role === role) link.sendManagement(message);
+  }
+
+  /** @returns false if nothing is new */
+  #storeMember(member: Member): boolean {
+    if (member.id === this.self || this.#removed.has(member.id)) return false;
+    const known = this.#members.get(member.id);
+    if (!known && this.#members.size >= MAX_MEMBERS) return false;
+    if (known && known.incarnation > member.incarnation) return false;
+    const isBackAtServer = member.present && (known?.present === false || this.#unlisted.has(member.id));
+    this.#members.set(member.id, member);
+    if (member.present) this.#unlisted.delete(member.id);
+    if (known && known.incarnation < member.incarnation) this.#cutByPeer.delete(member.id);
+    const link = this.#linkTo(member.id);
+    const joinedIn = link.open ? link.incarnation : known?.incarnation;
+    if (joinedIn !== undefined && joinedIn < member.incarnation) link.renew();
+    // The member may have answered a call with credentials that the relay no longer knows.
+    else if (isBackAtServer && this.relayMemory.wasNeeded && link.phase === 'connecting') link.renew();
+    return true;
+  }
+
+  #linkTo(id: NodeId): Link {
+    let link = this.#links.get(id);
+    if (!link) this.#links.set(id, (link = new Link(id, this)));
+    return link;
+  }
+
+  /** Links to observers can't be cut. */
+  #onPeerCut(member: Member): void {
+    if (!this.#isNode(member.id)) return;
+    this.#cutByPeer.add(member.id);
+    this.#reconcileLink(member);
+  }
+
+  #onPeerWant(id: NodeId, wanted: boolean): void {
+    this.#wanted.setWantedByPeer(id, wanted);
+    const member = this.#members.get(id);
+    if (member) this.#reconcileLink(member);
+  }
+
+  #reconcileLink(member: Member): void {
+    const link = this.#linkTo(member.id);
+    if (this.#shouldLinkTo(member)) {
+      link.want();
+      if (link.open) this.#sendWant(link);
+    } else {
+      const mayLink = this.#mayLinkTo(member);
+      if (mayLink) link.withdrawRequest();
+      const byeReason = this.#cutBySelf.has(member.id) ? 'cut' : mayLink ? 'unwanted' : null;
+      const bye = this.#self.plugged ? byeReason : 'unplugged';
+      link.unwant(bye, this.isCutByAnybody(member.id) ? 'cut' : mayLink ? 'unwanted' : 'unplugged');
+      this.#wanted.closed(member.id);
+    }
+    this.changed();
+  }
+
+  #sendWant(link: Link): void {
+    const update = this.#isNode(link.id) ? this.#wanted.takeUpdate(link.id) : null;
+    if (update) link.sendManagement({ type: 'want', ...update });
+  }
+}
+
+/** ICE candidates need no signature: there are many of them, and a forged one only leads nowhere. */
+function isSigned({ type }: Signal): boolean {
+  return type !== 'candidate';
+}

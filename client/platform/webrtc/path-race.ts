@@ -1,0 +1,152 @@
+import type { Cancel } from '#src/runtime/host.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
+import { type AttemptSignal, type CloseReason, Connection, type ConnectionListener } from './connection.ts';
+import type { IceSetup } from './ice.ts';
+import type { Timers } from '../timers.ts';
+
+export interface PathRaceOptions {
+  /** Whether this side makes the offers, and decides who wins. */
+  readonly isCaller: boolean;
+  readonly ice: IceSetup;
+  readonly timers: Pick<Timers, 'after' | 'now'>;
+  /**
+   * How long the direct connection may look for a path after the other side's latest signal, before the relay is tried
+   * as well. Busy machines get extra time.
+   */
+  readonly headStartMs: Milliseconds;
+  /** False if an earlier attempt has timed out: a firewall may let ICE's checks through, and then block the data. */
+  readonly trustsDirectPath: boolean;
+}
+
+/** A busy machine gets a longer head start, but the attempt must not time out before the relay is tried. */
+const MAX_EXTRA_HEAD_START_MS: Milliseconds = 5_000;
+
+type PathKind = 'direct' | 'relayed';
+
+/**
+ * Direct first, in the manner of Happy Eyeballs (RFC 8305). A direct connection gets a head start. If it has found no
+ * path by then, a second one starts through the relay, and the first goes on trying. So a machine that's only slow still
+ * ends up with the direct one.
+ *
+ * Both sides choose the same winner: the caller takes the first that opens, and only speaks on that one. While the other
+ * side has two connections, it waits to be spoken to. The listener only hears the winner open and speak.
+ */
+export class PathRace {
+  /** Null until the race is decided. */
+  winner: Connection | null = null;
+  readonly #options: PathRaceOptions;
+  readonly #listener: ConnectionListener;
+  /** The connections that are still in the race. */
+  readonly #connections = new Map<PathKind, Connection>();
+  readonly #opened = new Set<PathKind>();
+  /** An attempt has one relayed connection at most. */
+  #mayStartRelayed: boolean;
+  #cancelHeadStart: Cancel | null = null;
+  readonly #startedAt: Milliseconds;
+  /** How long the other side took to answer. It tells how busy the two machines are. */
+  #answeredAfterMs: Milliseconds | null = null;
+
+  /** @throws while the browser allows no more connections */
+  constructor(options: PathRaceOptions, listener: ConnectionListener) {
+    this.#options = options;
+    this.#listener = listener;
+    this.#startedAt = options.timers.now();
+    this.#mayStartRelayed = options.ice.relayed !== null;
+    this.#start('direct', options.ice.direct);
+  }
+
+  signal(signal: AttemptSignal): void {
+    const { isCaller, timers, headStartMs } = this.#options;
+    if (!isCaller && signal.viaRelay && signal.type === 'offer') this.#startRelayed();
+    this.#connections.get(signal.viaRelay ? 'relayed' : 'direct')?.signal(signal);
+    if (!isCaller || !this.#mayStartRelayed) return;
+    this.#cancelHeadStart?.();
+    this.#answeredAfterMs ??= timers.now() - this.#startedAt;
+    this.#cancelHeadStart = timers.after(headStartMs + Math.min(this.#answeredAfterMs, MAX_EXTRA_HEAD_START_MS), () => {
+      if (!this.#isDirectOnItsWay()) this.#startRelayed();
+    });
+  }
+
+  /** The listener hears nothing more. */
+  close(): void {
+    this.#keepOnly(null);
+  }
+
+  #isDirectOnItsWay(): boolean {
+    return this.#options.trustsDirectPath && this.#connections.get('direct')?.hasPath === true;
+  }
+
+  #startRelayed(): void {
+    if (!this.#mayStartRelayed) return;
+    this.#mayStartRelayed = false;
+    try {
+      this.#start('relayed', this.#options.ice.relayed!);
+    } catch {
+      if (this.#connections.size === 0) this.#listener.close('failed');
+    }
+  }
+
+  #start(kind: PathKind, configuration: RTCConfiguration): void {
+    const listener = this.#listener;
+    const isInRace = () => this.#connections.has(kind);
+    const connection = new Connection(this.#options.isCaller, configuration, {
+      signal: (signal) => {
+        if (isInRace()) listener.signal(kind === 'relayed' ? { ...signal, viaRelay: true } : signal);
+      },
+      trying: () => {
+        if (isInRace() && this.winner === null) listener.trying();
+      },
+      open: () => {
+        if (isInRace()) this.#onOpen(kind);
+      },
+      message: (lane, bytes) => {
+        if (isInRace() && this.winner === null) this.#declareWinner(kind);
+        if (isInRace()) listener.message(lane, bytes);
+      },
+      close: (reason) => {
+        if (isInRace()) this.#onClose(kind, reason);
+      },
+    });
+    this.#connections.set(kind, connection);
+  }
+
+  #onOpen(kind: PathKind): void {
+    this.#opened.add(kind);
+    if (this.winner !== null) return this.#listener.open();
+    const { isCaller } = this.#options;
+    if (isCaller && kind === 'relayed' && this.#isDirectOnItsWay()) this.#drop(kind);
+    else if (isCaller || this.#connections.size === 1) this.#declareWinner(kind);
+  }
+
+  #onClose(kind: PathKind, reason: CloseReason): void {
+    this.#connections.delete(kind);
+    const [other] = this.#connections.keys();
+    if (other !== undefined) {
+      if (this.#opened.has(other)) this.#declareWinner(other);
+    } else if (reason === 'unreachable' && this.#mayStartRelayed) {
+      // The browser has given up by itself. The other side waits for the caller's second offer.
+      if (this.#options.isCaller) this.#startRelayed();
+    } else {
+      this.close();
+      this.#listener.close(reason);
+    }
+  }
+
+  #declareWinner(kind: PathKind): void {
+    this.winner = this.#connections.get(kind)!;
+    this.#keepOnly(kind);
+    if (this.#opened.has(kind)) this.#listener.open();
+  }
+
+  #keepOnly(kept: PathKind | null): void {
+    this.#mayStartRelayed = false;
+    this.#cancelHeadStart?.();
+    for (const kind of this.#connections.keys()) if (kind !== kept) this.#drop(kind);
+  }
+
+  #drop(kind: PathKind): void {
+    const connection = this.#connections.get(kind);
+    this.#connections.delete(kind);
+    connection?.close();
+  }
+}

@@ -1,0 +1,2 @@
+// simple-peer calls what `require` returns, and only ever turns the bytes into hexadecimal text.
+export { randomHex as 'module.exports' } from '../../random.ts';

@@ -1,7 +1,0 @@
-import type { StudentActions, StudentSnapshot } from '../../session/snapshots.ts';
-
-/** What a phone's part of each demonstration gets. */
-export type OwnWatchProps = {
-  readonly snapshot: StudentSnapshot;
-  readonly actions: StudentActions;
-};

@@ -1,0 +1,42 @@
+<script lang="ts">
+  import { PUZZLES } from '#src/course/puzzles.ts';
+  import { EXAMPLES } from '#src/merge/examples.ts';
+  import type { Exercise } from '#src/room/choices.ts';
+  import Fetched from '../ui/Fetched.svelte';
+
+  /** The puzzle or the example that a plan has come to, on the projector or on a phone. Each page has its own copy. */
+  const { exercise }: { exercise: Exercise } = $props();
+  const { kind, name } = $derived(exercise);
+  const loadPuzzle = () => import('./puzzle/Puzzle.svelte');
+  const loadExample = () => import('./playground/ProjectedExample.svelte');
+</script>
+
+<div class:puzzle={kind === 'puzzle'}>
+  {#if kind === 'puzzle' && PUZZLES.has(name)}
+    <Fetched what="the puzzle" from={loadPuzzle} props={{ name }} />
+  {:else if kind !== 'puzzle' && EXAMPLES.some((example) => example.name === name)}
+    <Fetched what="the example" from={loadExample} props={{ name, isMerged: kind === 'merged example' }} />
+  {:else}
+    <p>This page doesn’t know ‘{name}’. Reload it to get the newest version.</p>
+  {/if}
+</div>
+
+<style>
+  div {
+    max-width: 80rem;
+    margin-inline: auto;
+    padding: var(--gap-4) var(--gap-5);
+  }
+
+  /* A puzzle is laid out for one reader, so the projector enlarges it. */
+  @media (min-width: 1200px) {
+    :global([data-for='class']) .puzzle {
+      zoom: 1.25;
+    }
+  }
+
+  /* A student's page pads all its sections. */
+  div :global(section) {
+    padding: 0 !important;
+  }
+</style>

@@ -1,0 +1,130 @@
+<script lang="ts">
+  import { splitKey } from '#src/lab-kit/board-round.ts';
+  import type { Comparison } from '#src/merge/comparison.ts';
+  import { failureSentence } from '#src/merge/words.ts';
+  import type { NodeId } from '#src/vocabulary.ts';
+  import type { AuthorOf } from './authors.ts';
+  import { legible } from './drawn-text.ts';
+  import Parts from './Parts.svelte';
+
+  /** The boards of a class's sides, with a wall between them. */
+  interface Props {
+    sides: readonly { readonly nodes: readonly NodeId[]; readonly board: Comparison }[];
+    authorOf: AuthorOf;
+    /** Whether the sides are all that the page shows. */
+    large: boolean;
+  }
+  const { sides, authorOf, large }: Props = $props();
+
+  /** With more nodes on a side, the rest is given as a number. */
+  const MAX_NAMES = 8;
+
+  /** Up to this many letters get the largest type. */
+  const FEW_LETTERS = 120;
+
+  const lettersOf = ({ fields }: Comparison) =>
+    fields
+      .flatMap(({ results }) => results[0]!.versions.flat())
+      .reduce((sum, part) => sum + ('text' in part ? part.text.length + 1 : 0), 0);
+  const scale = $derived(
+    Math.min(
+      1,
+      Math.sqrt((2 * FEW_LETTERS) / sides.length / Math.max(1, ...sides.map(({ board }) => lettersOf(board)))),
+    ),
+  );
+</script>
+
+<div class="sides" class:large style:--scale={scale}>
+  {#each sides as { nodes, board }, nth (nth)}
+    <section aria-label="Side {nth + 1}">
+      <h3>
+        {#each nodes.slice(0, MAX_NAMES) as node (node)}
+          {@const author = authorOf(node)}
+          <span class="name" style:color={author?.colour} style:--underline={author?.line}>{author?.name}</span>
+        {/each}
+        {#if nodes.length > MAX_NAMES}<span class="dim">and {nodes.length - MAX_NAMES} more</span>{/if}
+      </h3>
+      <div class="fields">
+        {#each board.fields as { kind, key, results } (`${kind} ${key}`)}
+          {@const { total, versions } = results[0]!}
+          <p>
+            {#if board.fields.length > 1 || kind !== 'text'}<span class="key dim">{legible(splitKey(key).name)}</span
+              >{/if}
+            {#if total !== null}<b>{total}</b> <span class="dim">=</span>{/if}
+            <Parts {kind} parts={versions[0]!} {authorOf} marksCopies={false} />
+          </p>
+        {:else}
+          {@const [failure] = board.failures}
+          {#if failure}
+            <p class="alarm" role="alert">{failureSentence(failure.engine, failure.reason)}</p>
+          {:else}
+            <p class="dim">Nothing yet.</p>
+          {/if}
+        {/each}
+      </div>
+    </section>
+  {/each}
+</div>
+
+<style>
+  .sides {
+    container-type: inline-size;
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--gap-4) 0;
+  }
+
+  section {
+    flex: 1 1 14rem;
+    min-width: 0;
+    padding-inline-end: var(--gap-5);
+  }
+
+  section + section {
+    padding-inline-start: var(--gap-5);
+    border-inline-start: 3px dashed var(--wall);
+  }
+
+  h3 {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 0.6em;
+    font-size: clamp(var(--size-text), 1.6cqw, 1.4rem);
+  }
+
+  .name {
+    border-bottom: 2px var(--underline);
+  }
+
+  .fields {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 1em;
+    font-size: max(var(--size-text), min(1.9cqw, 1.6rem) * var(--scale));
+  }
+
+  /* A pile of accents stays in its own field. */
+  .fields > p {
+    overflow-y: clip;
+  }
+
+  .key {
+    margin-inline-end: 0.4em;
+    font-size: max(var(--size-small), 0.55em);
+  }
+
+  .large {
+    flex: 1;
+  }
+
+  .large h3 {
+    margin-bottom: var(--gap-3);
+    font-size: clamp(var(--size-text), 2cqw, 1.8rem);
+  }
+
+  .large .fields {
+    display: grid;
+    gap: 0.3em;
+    font-size: max(1.2rem, min(3.6cqw, 3.2rem) * var(--scale));
+  }
+</style>

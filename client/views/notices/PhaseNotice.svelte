@@ -1,0 +1,48 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { site } from '../../route.ts';
+  import type { JoinPhase, ServerView } from '../../session/snapshots.ts';
+  import Button from '../../ui/Button.svelte';
+  import FullPageNotice from '../page/FullPageNotice.svelte';
+  import NodeDisc from '../marks/NodeDisc.svelte';
+  import { isPermanent, refusalTitle } from './refusal-titles.ts';
+
+  interface Props {
+    phase: Exclude<JoinPhase, { at: 'inside' }>;
+    server: ServerView;
+    code: string;
+    onretry: () => void;
+    /** Replaces 'Try again' and the link to the start page. */
+    instead?: Snippet | undefined;
+  }
+  const { phase, server, code, onretry, instead }: Props = $props();
+  const room = $derived(code === '' ? 'the room' : `room ${code}`);
+</script>
+
+{#if phase.at === 'no-webrtc'}
+  <FullPageNotice
+    title="This browser has no WebRTC"
+    explanation="Nodes talk to each other straight from browser to browser, and this browser cannot or may not. Open this page in a current Chrome, Edge, Firefox or Safari."
+  />
+{:else if phase.at === 'entering' && server === 'gone'}
+  <FullPageNotice
+    title="The server does not answer"
+    explanation="Nobody can let this tab in without it. Check that you are in the same Wi-Fi as your teacher. This page keeps knocking by itself."
+  >
+    <Button look="main" onclick={onretry}>Try again now</Button>
+  </FullPageNotice>
+{:else if phase.at === 'entering'}
+  <FullPageNotice title="Entering {room}" explanation="The server is being asked who else is there.">
+    {#snippet mark()}<NodeDisc look="joining" size={64} />{/snippet}
+  </FullPageNotice>
+{:else}
+  <FullPageNotice title={refusalTitle(phase.code)} explanation={phase.message}>
+    {#if instead}
+      {@render instead()}
+    {:else if phase.at === 'refused' && !isPermanent(phase.code)}
+      <Button look="main" onclick={onretry}>Try again</Button>
+    {:else}
+      <a href={site.home}>{site.isShared ? 'Enter another code' : 'Start a class of your own'}</a>
+    {/if}
+  </FullPageNotice>
+{/if}

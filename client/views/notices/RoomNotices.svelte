@@ -1,0 +1,54 @@
+<script lang="ts">
+  import type { Path } from '#src/wire/link-messages.ts';
+  import type { RelayPlace, ServerView } from '../../session/snapshots.ts';
+  import Button from '../../ui/Button.svelte';
+  import Notice from './Notice.svelte';
+  import { relaySentence } from '../words/relay-words.ts';
+
+  interface Props {
+    snapshot: { readonly server: ServerView; readonly withoutStun: boolean; readonly relayPlace: RelayPlace };
+    links: readonly { readonly path: Path | null }[];
+    /** Some links didn't open, so the missing STUN server matters. */
+    linksMissing: boolean;
+    /** The teacher loses more with the server than students do, and can start it again. */
+    isTeacher?: boolean;
+  }
+  const { snapshot, links, linksMissing, isTeacher = false }: Props = $props();
+  const { server, withoutStun, relayPlace } = $derived(snapshot);
+  /** The share of relayed links among those whose path is known, from 0 to 1. */
+  const relayedShare = $derived.by(() => {
+    const known = links.filter(({ path }) => path !== null);
+    return known.length === 0 ? 0 : known.filter(({ path }) => path === 'relay').length / known.length;
+  });
+
+  /** Relayed links close soon after the server has gone, but the reason must stay on the page. */
+  let hadRelayedLinks = $state(false);
+  $effect(() => {
+    if (server === 'connected') hadRelayedLinks = relayedShare > 0;
+  });
+  let isRelayNoticeHidden = $state(false);
+</script>
+
+{#snippet hideButton()}<Button look="plain" onclick={() => (isRelayNoticeHidden = true)}>Hide</Button>{/snippet}
+
+{#if server === 'gone' && hadRelayedLinks && relayPlace !== 'site'}
+  <Notice>
+    The server is gone, and so are the links that it relayed (◇). They come back by themselves when
+    {isTeacher ? 'you start it again' : 'it’s back'}.
+  </Notice>
+{:else if server === 'gone' && isTeacher}
+  <Notice>
+    The server is gone. Nodes and an open lab go on, but you can’t change the network or open another lab, and nobody
+    can join or reload until you start it again.
+  </Notice>
+{:else if server === 'gone'}
+  <Notice>The server is gone. The mesh goes on without it; nobody new can join.</Notice>
+{:else if isTeacher && relayedShare > 0 && !isRelayNoticeHidden}
+  <Notice action={hideButton}>{relaySentence(relayPlace, relayedShare < 0.9)}</Notice>
+{/if}
+{#if withoutStun && linksMissing}
+  <Notice>
+    The server could not open a UDP port, so tabs may not learn their own address and not find each other. Ask your
+    teacher to allow UDP for the server, then reload.
+  </Notice>
+{/if}

@@ -1,0 +1,48 @@
+<script lang="ts">
+  import Dialog from '../../ui/Dialog.svelte';
+  import NodeDisc from '../marks/NodeDisc.svelte';
+  import { LOOK_WORDS, type NodeLook } from '../marks/node-look.ts';
+
+  interface Props {
+    keys: readonly { readonly key: string; readonly does: string }[];
+    looks: readonly NodeLook[];
+    intro: string;
+    onclose: () => void;
+  }
+  const { keys, looks, intro, onclose }: Props = $props();
+</script>
+
+<Dialog title="Help" {onclose}>
+  <p>{intro}</p>
+  <h3 class="small dim">Keys</h3>
+  <dl>
+    {#each keys as { key, does } (key)}
+      <dt><kbd>{key}</kbd></dt>
+      <dd>{does}</dd>
+    {/each}
+  </dl>
+  <h3 class="small dim">Nodes</h3>
+  <ul>
+    {#each looks as look (look)}
+      <li class="beside"><NodeDisc {look} size={26} />{LOOK_WORDS[look]}</li>
+    {/each}
+  </ul>
+</Dialog>
+
+<style>
+  h3 {
+    margin: var(--gap-5) 0 var(--gap-2);
+  }
+
+  dl {
+    display: grid;
+    grid-template-columns: max-content 1fr;
+    gap: var(--gap-2) var(--gap-4);
+  }
+
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(11rem, 1fr));
+    gap: var(--gap-2) var(--gap-4);
+  }
+</style>

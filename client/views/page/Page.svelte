@@ -1,0 +1,30 @@
+<!-- @component Surrounds every page, so that none goes blank or stands still without saying so. -->
+<script lang="ts" generics="Props extends Record<string, unknown>">
+  import type { Component } from 'svelte';
+  import Boundary from '../../ui/Boundary.svelte';
+  import Failure from '../../ui/Failure.svelte';
+  import { stalledSources } from '../../session/stalled.svelte.ts';
+
+  const { Content, props }: { Content: Component<Props>; props: Props } = $props();
+</script>
+
+<Boundary what="this page"><Content {...props} /></Boundary>
+{#if stalledSources().length > 0}
+  <div>
+    <Failure onretry={() => stalledSources().forEach((source) => source.atOnce())}>
+      This page couldn’t update, so what you see may be out of date.
+    </Failure>
+  </div>
+{/if}
+
+<style>
+  /* Above the page, so that nothing moves under a finger. The buttons of a wide header stay free. */
+  div {
+    position: fixed;
+    inset: 0 auto auto 0;
+    z-index: 10;
+    border: solid var(--line);
+    border-width: 0 1px 1px 0;
+    background: var(--raised);
+  }
+</style>

@@ -1,0 +1,95 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import ThemeMenu from '../../ui/ThemeMenu.svelte';
+  import Wordmark from './Wordmark.svelte';
+
+  interface Props {
+    /** Empty on pages outside a room. */
+    code: string;
+    subtitle: string;
+    onhelp?: () => void;
+    children?: Snippet;
+    navigation?: Snippet;
+  }
+  const { code, subtitle, onhelp, children, navigation }: Props = $props();
+</script>
+
+<header class:full={children !== undefined}>
+  <Wordmark />
+  {#if code !== ''}
+    <h1 class="code"><span class="unseen">Room</span> {code}</h1>
+  {/if}
+  {@render children?.()}
+  <svelte:element this={code === '' && subtitle !== '' ? 'h1' : 'span'} class="about clip dim" title={subtitle}>
+    {subtitle}
+  </svelte:element>
+  {#if navigation}<span class="places">{@render navigation()}</span>{/if}
+  <span class="quiet">
+    <ThemeMenu />
+    {#if onhelp}
+      <button type="button" aria-label="Help" title="Help (?)" onclick={onhelp}>?</button>
+    {/if}
+  </span>
+</header>
+
+<style>
+  header {
+    display: flex;
+    align-items: center;
+    gap: var(--gap-2) clamp(14px, 1.6 * var(--vw), 22px);
+    min-height: 56px;
+    padding: 4px var(--gap-2) 4px var(--gap-5);
+    border-bottom: 1px solid var(--line);
+  }
+
+  .code {
+    font-size: var(--size-large);
+  }
+
+  .about {
+    flex: 1;
+    font-size: var(--size-text);
+    font-weight: 400;
+  }
+
+  @media (max-width: 599px) {
+    /* It doesn't fit, but screen readers need it: it may be the page's heading. */
+    header.full .about {
+      position: absolute;
+      width: 1px;
+      clip-path: inset(50%);
+    }
+  }
+
+  @media (max-width: 599px) {
+    header {
+      flex-wrap: wrap;
+      gap: 0 11px;
+      padding-inline-start: var(--gap-4);
+    }
+
+    .places {
+      order: 1;
+      flex: 1 0 100%;
+      min-width: 0;
+    }
+
+    .places > :global(*) {
+      flex-wrap: wrap;
+    }
+  }
+
+  .quiet {
+    margin-inline-start: auto;
+    display: flex;
+    flex: none;
+  }
+
+  button {
+    width: var(--touch);
+    height: var(--touch);
+    color: var(--ink-2);
+    font-weight: 600;
+    font-size: var(--size-large);
+  }
+</style>

@@ -1,0 +1,13 @@
+import '@fontsource-variable/atkinson-hyperlegible-mono';
+import '@fontsource-variable/atkinson-hyperlegible-next';
+import { mount, type Component } from 'svelte';
+import Page from './Page.svelte';
+import '../../ui/tokens.css';
+import '../../ui/base.css';
+
+export function showPage<Props extends Record<string, unknown>>(page: Component<Props>, props: Props): void {
+  const target = document.getElementById('app');
+  if (target === null) throw new Error('the document has no #app');
+  target.replaceChildren();
+  mount(Page<Props>, { target, props: { Content: page, props } });
+}

@@ -1,0 +1,126 @@
+<script lang="ts">
+  import { LESSONS, TOPICS } from '#src/plans/bundled.ts';
+  import { minutesOf, type Plan, titleOf } from '#src/plans/plan.ts';
+  import { MAX_FILE_LENGTH, planInFile } from '#src/plans/plan-file.ts';
+  import Button from '../../ui/Button.svelte';
+  import ConfirmButton from '../../ui/ConfirmButton.svelte';
+  import { Draft, EMPTY_PLAN } from './draft.svelte.ts';
+  import { deletePlan, idFor, newId, savedPlans, savePlan } from './saved-plans.ts';
+
+  /** The teacher's own plans, and those that come along. It never shows notes, because it may be on the projector. */
+  interface Props {
+    onteach: (plan: Plan) => unknown;
+    onedit: (draft: Draft) => void;
+  }
+  const { onteach, onedit }: Props = $props();
+
+  let saved = $state.raw(savedPlans());
+  let opened = $state.raw<{ readonly text: string; readonly isProblem: boolean } | null>(null);
+  let picker: HTMLInputElement;
+
+  async function openFile(): Promise<void> {
+    const [file] = picker.files ?? [];
+    // Otherwise the same file couldn't be chosen again once it's mended.
+    picker.value = '';
+    if (!file) return;
+    // A character takes four bytes at most, so this is enough to refuse a larger file without reading all of it.
+    const read = await planInFile(await file.slice(0, 4 * MAX_FILE_LENGTH + 1).text());
+    if ('problem' in read) {
+      opened = { text: `${file.name} wasn’t opened. ${read.problem}`, isProblem: true };
+      return;
+    }
+    if (!savePlan(idFor(read.plan), read.plan)) return onedit(new Draft(read.plan));
+    saved = savedPlans();
+    opened = { text: `‘${read.plan.title}’ is now among your plans.`, isProblem: false };
+  }
+
+  /** A plan that was left unfinished opens in the editor, which says what it lacks. */
+  async function teach(plan: Plan, id?: string): Promise<void> {
+    const draft = new Draft(plan, id);
+    const checked = await draft.checked();
+    if (checked) await onteach(checked);
+    else onedit(draft);
+  }
+
+  function remove(id: string): void {
+    deletePlan(id);
+    saved = savedPlans();
+  }
+
+  const contentsOf = ({ steps }: Plan) =>
+    [...new Set(steps.map((step) => ('question' in step ? 'questions' : titleOf(step))))].join(' · ');
+</script>
+
+<svelte:window onstorage={() => (saved = savedPlans())} />
+
+{#snippet row(plan: Plan, id?: string)}
+  <li aria-label={plan.title}>
+    <div>
+      <b>{plan.title}</b>
+      <p class="small dim">{minutesOf(plan)} minutes: {contentsOf(plan)}</p>
+    </div>
+    <div class="beside wrap">
+      <Button onclick={() => void teach(plan, id)}>Teach</Button>
+      <Button look="plain" onclick={() => onedit(new Draft(plan, id))}>{id ? 'Edit' : 'Read or adapt'}</Button>
+      {#if id}
+        <ConfirmButton
+          label="Delete"
+          look="plain"
+          question="This deletes the plan from this browser."
+          confirm="Delete it"
+          onconfirm={() => remove(id)}
+        />
+      {/if}
+    </div>
+  </li>
+{/snippet}
+
+<div class="stack">
+  <p class="dim">
+    A plan puts labs, free play and your own questions in order. In class, you only press ‘Next’. If you rehearse it
+    alone, simulated students join.
+  </p>
+  <p class="beside wrap">
+    <Button look="main" onclick={() => onedit(new Draft(EMPTY_PLAN, newId()))}>Make a plan</Button>
+    <Button onclick={() => picker.click()}>Open a file…</Button>
+    <input type="file" hidden accept=".yaml,.yml,.json,.txt" bind:this={picker} onchange={() => void openFile()} />
+  </p>
+  {#if opened}<p class:alarm={opened.isProblem} role={opened.isProblem ? 'alert' : 'status'}>{opened.text}</p>{/if}
+  {#if saved.length > 0}
+    <h2>Your plans</h2>
+    <ul>
+      {#each saved as { id, plan } (id)}{@render row(plan, id)}{/each}
+    </ul>
+  {/if}
+  <h2>Whole lessons</h2>
+  <ul>
+    {#each LESSONS as { name, plan } (name)}{@render row(plan)}{/each}
+  </ul>
+  <h2>One for each topic</h2>
+  <ul>
+    {#each TOPICS as { name, plan } (name)}{@render row(plan)}{/each}
+  </ul>
+</div>
+
+<style>
+  h2 {
+    color: var(--ink);
+    padding-block: var(--gap-4) var(--gap-1);
+    border-bottom: 1.5px solid var(--ink);
+    font-size: var(--size-text);
+  }
+
+  li {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--gap-1) var(--gap-4);
+    padding-block: var(--gap-2);
+    border-bottom: 1px solid var(--line);
+  }
+
+  li > :first-child {
+    flex: 1 1 22rem;
+    min-width: 0;
+  }
+</style>

@@ -1,0 +1,287 @@
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { MAX_LENGTHS } from '#src/plans/check.ts';
+  import { KIND_TITLES, kindOf, minutesOf, type Plan, type StepKind, titleOf, withoutNotes } from '#src/plans/plan.ts';
+  import { fileOf } from '#src/plans/plan-file.ts';
+  import { saveFile } from '../../platform/save-file.ts';
+  import { site } from '../../route.ts';
+  import Boundary from '../../ui/Boundary.svelte';
+  import Button from '../../ui/Button.svelte';
+  import CopyButton from '../../ui/CopyButton.svelte';
+  import type { Draft } from './draft.svelte.ts';
+  import { fragmentOf } from './plan-address.ts';
+  import StepEditor from './StepEditor.svelte';
+
+  /** Puts a lesson together, on a page of its own or in front of a class. */
+  interface Props {
+    draft: Draft;
+    teachLabel: string;
+    onteach: (plan: Plan) => unknown;
+  }
+  const { draft, teachLabel, onteach }: Props = $props();
+  const { rows, problem, removed } = $derived(draft);
+
+  const ADDITIONS: readonly (readonly [StepKind, string, string])[] = [
+    ['lab', 'Add a lab', 'The class predicts, plays a protocol, and sees why.'],
+    ['question', 'Add a question', 'A question of your own, answered on the phones.'],
+    ['watch', 'Add free play', 'The shared board, gossip, vector clocks or the election.'],
+    ['example', 'Add an example', 'A classic anomaly of merging, to predict together.'],
+    ['puzzle', 'Add a puzzle', 'Each student breaks a small class in a few moves.'],
+  ];
+
+  let list: HTMLElement;
+
+  async function add(kind: StepKind): Promise<void> {
+    draft.add(kind);
+    await tick();
+    focusOn(rows.length - 1);
+  }
+
+  async function move(from: number, to: number): Promise<void> {
+    draft.move(from, to);
+    await tick();
+    focusOn(to, '.position select');
+  }
+
+  function focusOn(index: number, field = ':scope > .stack :is(select, textarea)'): void {
+    const row = list.querySelectorAll('.step')[index];
+    row?.scrollIntoView({ block: 'center' });
+    row?.querySelector<HTMLElement>(field)?.focus({ preventScroll: true });
+  }
+
+  /** Null if the plan isn't complete. Then the step that isn't comes into view. */
+  async function checked(): Promise<Plan | null> {
+    const plan = await draft.checked();
+    const step = draft.problem?.step ?? null;
+    if (step !== null) focusOn(step);
+    return plan;
+  }
+
+  async function teach(): Promise<void> {
+    const plan = await checked();
+    if (plan) await onteach(plan);
+  }
+
+  /** The last file, until the plan changes. */
+  let savedAs = $state.raw<{ readonly of: Plan; readonly name: string } | null>(null);
+  async function download(): Promise<void> {
+    const plan = await checked();
+    if (!plan) return;
+    const name =
+      plan.title
+        .toLowerCase()
+        .match(/[\p{L}\p{N}]+/gu)
+        ?.join('-') ?? 'plan';
+    saveFile(new Blob([fileOf(plan)], { type: 'application/yaml' }), `${name}.yaml`);
+    savedAs = { of: draft.plan, name: `${name}.yaml` };
+  }
+
+  /** The plan that the links carry. They're only offered once it's checked, and until it changes. */
+  let shared = $state.raw<{ readonly of: Plan; readonly plan: Plan } | null>(null);
+  async function offerLinks(): Promise<void> {
+    const plan = await checked();
+    shared = plan && { of: draft.plan, plan };
+  }
+  const linkTo = (page: string, plan: Plan) => new URL(`${page}#${fragmentOf(plan)}`, location.href).href;
+  const NOT_COPIED = 'Your browser didn’t copy it. Save a file instead.';
+</script>
+
+<div class="editor">
+  <label class="title">
+    <span class="small dim">Title</span>
+    <input
+      maxlength={MAX_LENGTHS.title}
+      value={draft.title}
+      oninput={({ currentTarget }) => draft.rename(currentTarget.value)}
+    />
+  </label>
+
+  {#if rows.length > 1}
+    <nav class="beside wrap small outline" aria-label="Outline">
+      {#each rows as { key, step }, index (key)}
+        <button type="button" class="clip" onclick={() => focusOn(index)}
+          ><b>{index + 1}</b> {titleOf(step) || 'Question'}</button
+        >
+      {/each}
+    </nav>
+  {/if}
+
+  <ol bind:this={list}>
+    {#each rows as { key, step }, index (key)}
+      {#if removed?.index === index}{@render undo()}{/if}
+      <li class="step" aria-label="Step {index + 1}">
+        <div class="beside head">
+          <h2><span class="numbered">{index + 1}</span>{KIND_TITLES[kindOf(step)]}</h2>
+          <label class="beside dim position"
+            >Position
+            <select value={index} onchange={({ currentTarget }) => void move(index, currentTarget.selectedIndex)}>
+              {#each rows as _row, position (position)}<option value={position}>{position + 1}</option>{/each}
+            </select></label
+          >
+          <Button look="plain" onclick={() => draft.remove(index)}>Remove</Button>
+        </div>
+        <Boundary what="this step">
+          <StepEditor {step} onchange={(changed) => draft.change(key, changed)} />
+        </Boundary>
+        {#if problem?.step === index}<p class="alarm">{problem.message}</p>{/if}
+      </li>
+    {/each}
+    {#if removed?.index === rows.length}{@render undo()}{/if}
+  </ol>
+
+  <footer class="stack">
+    <div role="group" aria-label="Add a step" class="additions" class:explained={rows.length === 0}>
+      {#each ADDITIONS as [kind, label, what] (kind)}
+        <div>
+          <Button title={what} disabled={draft.isFull} onclick={() => void add(kind)}>{label}</Button>
+          {#if rows.length === 0}<p class="small dim">{what}</p>{/if}
+        </div>
+      {/each}
+    </div>
+    {#if problem}<p class="alarm" role="alert">{problem.sentence}</p>{/if}
+    {#if savedAs?.of === draft.plan}<p role="status">
+        {savedAs.name} has the whole plan, with your notes. On another computer, press ‘Open a file…’ under ‘Plans’ or ‘Prepare
+        a lesson’.
+      </p>{/if}
+    {#if shared?.of === draft.plan}
+      {@const { plan } = shared}
+      <CopyButton
+        text={() => linkTo(site.plan, plan)}
+        copied="Copied. It opens the whole plan, with your notes."
+        refused={NOT_COPIED}>Copy a link for teachers</CopyButton
+      >
+      <CopyButton
+        text={() => linkTo(site.learn, withoutNotes(plan))}
+        copied="Copied. Students take it on their own, without your notes."
+        refused={NOT_COPIED}>Copy a link for students</CopyButton
+      >
+    {/if}
+    <div class="beside wrap">
+      <Button look="main" onclick={() => void teach()}>{teachLabel}</Button>
+      <Button onclick={() => void download()}>Save as a file</Button>
+      <Button onclick={() => void offerLinks()}>Get a link</Button>
+
+      <p
+        class="small sum"
+        class:dim={draft.storage !== 'failed'}
+        class:alarm={draft.storage === 'failed'}
+        role="status"
+      >
+        {rows.length > 0 ? `Roughly ${minutesOf(draft.plan)} minutes.` : ''}
+        {draft.storage === 'saved' ? 'Saved in this browser.' : ''}
+        {draft.storage === 'failed' ? 'This browser can’t store it: save a file.' : ''}
+      </p>
+    </div>
+  </footer>
+</div>
+
+{#snippet undo()}
+  <li class="beside gone">
+    <span class="dim">You removed a step.</span>
+    <Button onclick={() => draft.putBack()}>Put it back</Button>
+  </li>
+{/snippet}
+
+<style>
+  .editor {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--gap-4);
+    width: 100%;
+    max-width: 56rem;
+    margin-inline: auto;
+  }
+
+  /* All fields of the editor look alike, whichever step they belong to. */
+  .editor :global(:is(input:not([type]), textarea, select)) {
+    width: 100%;
+    min-height: max(38px, var(--finger));
+    padding: 6px var(--gap-2);
+    border: 1px solid var(--mark);
+    border-radius: var(--radius);
+    background: var(--raised);
+    color: inherit;
+    font: inherit;
+  }
+
+  .editor :global(textarea) {
+    display: block;
+    field-sizing: content;
+    resize: vertical;
+  }
+
+  .editor .title input {
+    font-size: 1.5rem;
+    font-weight: 700;
+  }
+
+  li {
+    padding-block: var(--gap-2) var(--gap-4);
+    border-top: 1px solid var(--line);
+  }
+
+  .head {
+    margin-bottom: var(--gap-1);
+  }
+
+  .gone {
+    padding-block: var(--gap-2);
+  }
+
+  h2 {
+    color: var(--ink);
+    flex: 1;
+    font-size: var(--size-text);
+  }
+
+  .outline {
+    gap: 0 var(--gap-4);
+  }
+
+  .outline button {
+    max-width: 16rem;
+    min-height: max(28px, var(--finger));
+    color: var(--accent);
+  }
+
+  .editor .position select {
+    width: auto;
+    min-height: max(30px, var(--finger));
+    padding-block: 0;
+  }
+
+  .additions {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--gap-2);
+  }
+
+  .explained {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(9.5rem, 1fr));
+    gap: var(--gap-3);
+    margin-bottom: var(--gap-4);
+  }
+
+  .additions p {
+    margin-top: var(--gap-1);
+  }
+
+  footer {
+    padding-block: var(--gap-3);
+    border-top: 1.5px solid var(--ink);
+    background: var(--surface);
+  }
+
+  .sum {
+    margin-inline-start: auto;
+  }
+
+  /* On a phone, the keyboard needs the room. */
+  @media (min-width: 600px) {
+    footer {
+      position: sticky;
+      bottom: 0;
+    }
+  }
+</style>

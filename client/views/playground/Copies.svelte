@@ -1,0 +1,188 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { EXAMPLES } from '#src/merge/examples.ts';
+  import { fieldId, type BoardAction } from '#src/merge/intent.ts';
+  import { ENGINE_WORDS } from '#src/merge/words.ts';
+  import Comparison from '../board/Comparison.svelte';
+  import { legible } from '../board/drawn-text.ts';
+  import Button from '../../ui/Button.svelte';
+  import { contentsOf } from './copy.ts';
+  import FieldEditor from './FieldEditor.svelte';
+  import type { Playground } from './playground.svelte.ts';
+
+  /** The copies of a board, a prediction, and their merge: on the playground's page, or on the teacher's. */
+  interface Props {
+    playground: Playground;
+    onnext: ((example: string) => void) | undefined;
+    /** More buttons. */
+    children?: Snippet;
+  }
+  const { playground, onnext, children }: Props = $props();
+  const { scene, example, fields, writers, nextWriter, hasEdits, options, prediction, answer } = $derived(playground);
+  const { name: engine } = $derived(ENGINE_WORDS[playground.predictedEngine]);
+  const next = $derived(example && EXAMPLES[EXAMPLES.indexOf(example) + 1]);
+  const missing = $derived(playground.engines.whyMissing(playground.predictedEngine));
+</script>
+
+{#snippet editors(writer: string | null, edits: readonly BoardAction[])}
+  {#each fields as field (fieldId(field))}
+    {#if fields.length > 1}<p class="small dim">{legible(field.key)}</p>{/if}
+    <FieldEditor
+      {field}
+      contents={contentsOf(field, edits)}
+      label={writer === null ? `The ${field.key} before the split` : `${writer}’s ${field.key}`}
+      onedit={(newEdits) => playground.edit(writer, newEdits)}
+    />
+  {/each}
+{/snippet}
+
+<div class="scene">
+  <div class="stack">
+    <h2 class="title">{example?.title ?? 'Your own edits'}</h2>
+    <p class="story dim">
+      {example?.story ??
+        'The copies can’t reach each other. Edit them, predict, and merge. By the clocks, the last copy’s edits are the latest.'}
+      {#if !example && scene.slow !== undefined}But {scene.slow}’s clock is slow.{/if}
+    </p>
+  </div>
+
+  {#if hasEdits}
+    <p class="before">
+      <span class="dim">Before the split</span>
+      {#each fields as field (fieldId(field))}
+        <span class="was"
+          >{legible(contentsOf(field, scene.before).join(field.kind === 'text' ? '' : ', ')) || 'empty'}</span
+        >
+      {/each}
+    </p>
+  {:else}
+    <section class="stack" aria-label="Before the split">
+      <h3 class="dim">Before the split</h3>
+      {@render editors(null, scene.before)}
+    </section>
+  {/if}
+
+  <div class="copies">
+    {#each writers as { name, colour, line } (name)}
+      <section class="stack" aria-label="{name}’s copy" style:--colour={colour} style:--underline={line}>
+        <h3><span class="writer">{name}</span></h3>
+        {@render editors(name, [...scene.before, ...scene.apart[name]!])}
+      </section>
+    {/each}
+  </div>
+  {#if playground.problem !== null}<p class="alarm" role="alert">{playground.problem}</p>{/if}
+
+  {#if playground.isMerged}
+    <Comparison
+      comparer={playground.comparer}
+      engines={playground.engines}
+      authorOf={playground.authorOf}
+      extraEngine={example?.about}
+    />
+    <p class="lesson" role="status">
+      {#if prediction !== null}
+        <b>{prediction === answer ? 'You were right.' : `You expected ‘${legible(prediction)}’.`}</b>
+      {/if}
+      {#if example}The term for it is <b>{example.term}</b>. <span class="dim">Read {example.source}.</span>{/if}
+    </p>
+  {:else if hasEdits && answer === null && 'failed' in missing}
+    <p role="alert">{engine} couldn’t be loaded: {missing.failed}. You can merge without it.</p>
+  {:else if hasEdits && !playground.engines.get(playground.predictedEngine)}
+    <p class="dim" role="status">Loading {engine}…</p>
+  {:else if hasEdits && options.length > 1}
+    <fieldset class="stack">
+      <legend>What will ‘{engine}’ make of these copies?</legend>
+      {#each options as option (option)}
+        <label class="beside">
+          <input type="radio" name="prediction" value={option} bind:group={playground.prediction} />
+          <span>{legible(option) || 'nothing'}</span>
+        </label>
+      {/each}
+    </fieldset>
+  {/if}
+
+  <div class="beside wrap">
+    {#if !playground.isMerged}
+      <Button look="main" disabled={!hasEdits} onclick={() => (playground.isMerged = true)}>Merge</Button>
+    {:else if next && onnext}
+      <Button look="main" onclick={() => onnext(next.name)}>Next: {next.title}</Button>
+    {/if}
+    <Button look="plain" disabled={!hasEdits} onclick={() => playground.clearEdits()}>Clear the edits</Button>
+    {#if nextWriter !== undefined}
+      <Button look="plain" onclick={() => playground.addWriter(nextWriter)}>Add a copy</Button>
+    {/if}
+    {@render children?.()}
+  </div>
+</div>
+
+<style>
+  .scene {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--gap-3);
+  }
+
+  .title {
+    font-size: var(--size-title);
+    font-weight: 700;
+    color: var(--ink);
+  }
+
+  .story,
+  .lesson,
+  .before,
+  h3 {
+    font-size: var(--size-large);
+  }
+
+  h3.dim {
+    font-weight: 400;
+  }
+
+  .before {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--gap-4);
+  }
+
+  .was,
+  label span {
+    white-space: pre-wrap;
+  }
+
+  .copies {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(15rem, 100%), 1fr));
+    gap: var(--gap-3) var(--gap-5);
+  }
+
+  .writer {
+    color: var(--colour);
+    border-bottom: 2px var(--underline) var(--colour);
+  }
+
+  fieldset {
+    margin-top: var(--gap-3);
+    padding: 0;
+    border: 0;
+    font-size: clamp(var(--size-large), 1.7 * var(--vw), 1.5rem);
+  }
+
+  legend {
+    padding: 0 0 var(--gap-2);
+    font-weight: 650;
+  }
+
+  label {
+    min-height: var(--touch);
+    gap: var(--gap-3);
+    cursor: pointer;
+  }
+
+  input {
+    flex: none;
+    width: 24px;
+    height: 24px;
+    accent-color: var(--accent);
+  }
+</style>

@@ -1,0 +1,145 @@
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { MAX_POSITION, type BoardAction } from '#src/merge/intent.ts';
+  import Button from '../../ui/Button.svelte';
+  import { drawnItem, legible } from '../board/drawn-text.ts';
+  import { editsFromTyping, type FieldName } from './copy.ts';
+
+  /** One field of one copy. It only shows `contents`: what somebody does is reported, and may be refused. */
+  interface Props {
+    field: FieldName;
+    contents: readonly string[];
+    /** For screen readers: 'Dove’s note'. */
+    label: string;
+    onedit: (edits: readonly BoardAction[]) => void;
+  }
+  const { field, contents, label, onedit }: Props = $props();
+  const { kind, key } = $derived(field);
+  const text = $derived(legible(contents.join('')));
+  let item = $state('');
+
+  async function report(input: HTMLInputElement | HTMLTextAreaElement, edits: readonly BoardAction[]): Promise<void> {
+    onedit(edits);
+    await tick();
+    if (input.value !== text) input.value = text;
+  }
+
+  function add(event: SubmitEvent): void {
+    event.preventDefault();
+    if (item === '') return;
+    onedit([kind === 'list' ? { do: 'insert', key, position: MAX_POSITION, item } : { do: 'add', key, item }]);
+    item = '';
+  }
+</script>
+
+{#if kind === 'text'}
+  <textarea
+    class="box"
+    aria-label={label}
+    rows={text.split('\n').length}
+    spellcheck="false"
+    value={text}
+    oninput={({ currentTarget }) => void report(currentTarget, editsFromTyping(key, text, currentTarget))}></textarea>
+{:else if kind === 'value'}
+  <input
+    class="box"
+    aria-label={label}
+    autocomplete="off"
+    value={text}
+    oninput={({ currentTarget }) => void report(currentTarget, [{ do: 'set', key, value: currentTarget.value }])}
+  />
+{:else if kind === 'counter'}
+  <div class="box beside" role="group" aria-label={label}>
+    <output>{text}</output>
+    <Button onclick={() => onedit([{ do: 'increment', key, by: -1 }])}>−1</Button>
+    <Button onclick={() => onedit([{ do: 'increment', key, by: 1 }])}>+1</Button>
+  </div>
+{:else}
+  <div class="box items" role="group" aria-label={label}>
+    {#each contents as each, position (position)}
+      <span class="item">
+        {#if kind === 'list' && position > 0}
+          <button
+            type="button"
+            aria-label="Move {each} forward"
+            title="Move it forward"
+            onclick={() => onedit([{ do: 'move', key, from: position, to: position - 1 }])}>←</button
+          >
+        {/if}
+        {drawnItem(each)}
+        <button
+          type="button"
+          aria-label="Remove {each}"
+          title="Remove it"
+          onclick={() => onedit([kind === 'list' ? { do: 'drop', key, position } : { do: 'remove', key, item: each }])}
+          >×</button
+        >
+      </span>
+    {/each}
+    <form onsubmit={add}>
+      <input aria-label="Add to {label}" placeholder="Add…" autocomplete="off" enterkeyhint="done" bind:value={item} />
+    </form>
+  </div>
+{/if}
+
+<style>
+  .box {
+    width: 100%;
+    padding: var(--gap-2) var(--gap-3);
+    border: 1.5px solid var(--colour, var(--mark));
+    border-radius: var(--radius);
+    background: var(--raised);
+    color: inherit;
+    font: inherit;
+    font-size: clamp(var(--size-large), 1.7 * var(--vw), 1.5rem);
+  }
+
+  textarea {
+    display: block;
+    resize: none;
+    field-sizing: content;
+  }
+
+  output {
+    flex: 1;
+    font-weight: 650;
+  }
+
+  .items {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--gap-1) var(--gap-2);
+    padding: var(--gap-2);
+    font-size: var(--size-large);
+  }
+
+  .item {
+    display: flex;
+    align-items: center;
+    border: 1px solid var(--line);
+    background: var(--sunk);
+    border-radius: var(--radius);
+  }
+
+  .item:not(:has(button + button)) {
+    padding-inline-start: var(--gap-2);
+  }
+
+  .item button {
+    min-width: max(26px, var(--finger));
+    min-height: max(30px, var(--finger));
+    color: var(--ink-2);
+  }
+
+  form {
+    flex: 1 1 3.5rem;
+    display: flex;
+  }
+
+  form input {
+    width: 100%;
+    min-height: max(30px, var(--finger));
+    border: 0;
+    background: none;
+  }
+</style>

@@ -1,0 +1,44 @@
+import { simpleDiffStringWithCursor } from 'lib0/diff';
+import { fieldId, fieldOf, kindOf, type BoardAction, type EditId, type FieldKind } from '#src/merge/intent.ts';
+import type { MergeScene } from '#src/merge/scene.ts';
+import { carryOut, type Pieces } from '#src/merge/whole.ts';
+import { actionsOf } from '../board/text-edits.ts';
+
+export interface FieldName {
+  readonly kind: FieldKind;
+  readonly key: string;
+}
+
+/** In the order in which they're first edited. */
+export function fieldsOf({ before, apart }: MergeScene): FieldName[] {
+  const names = [before, ...Object.values(apart)].flat().map((edit) => ({ kind: kindOf(edit), key: edit.key }));
+  return [...new Map(names.map((name) => [fieldId(name), name])).values()];
+}
+
+/** A field after these edits of one person: its letters, its items, or its one value or total. */
+export function contentsOf(field: FieldName, edits: readonly BoardAction[]): string[] {
+  const pieces = edits
+    .filter((edit) => fieldOf(edit) === fieldId(field))
+    // The id is empty because authors don't matter here.
+    .reduce((before: Pieces, edit) => carryOut(edit, '' as EditId, before), []);
+  if (field.kind === 'counter') return [String(pieces.reduce((sum, { content }) => sum + Number(content), 0))];
+  const contents = pieces.map(({ content }) => String(content));
+  return field.kind === 'set' ? [...new Set(contents)].sort() : contents;
+}
+
+/** The caret tells which of two equal letters was typed. */
+export function editsFromTyping(
+  key: string,
+  before: string,
+  { value, selectionStart }: HTMLTextAreaElement,
+): BoardAction[] {
+  const caretBefore = selectionStart - Math.max(0, value.length - before.length);
+  return actionsOf(key, simpleDiffStringWithCursor(before, value, Math.max(0, caretBefore)));
+}
+
+/** Typing a value is one write, however many letters it takes. */
+export function withEdits(edits: readonly BoardAction[], newEdits: readonly BoardAction[]): BoardAction[] {
+  const [last, next] = [edits.at(-1), newEdits[0]];
+  const isSameWrite = last?.do === 'set' && next?.do === 'set' && last.key === next.key;
+  return [...(isSameWrite ? edits.slice(0, -1) : edits), ...newEdits];
+}

@@ -1,0 +1,272 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { AnyPuzzle } from '#src/lab-kit/puzzle.ts';
+  import { playPuzzle } from '../../session/simulator.ts';
+  import Button from '../../ui/Button.svelte';
+  import { Attempt } from './attempt.svelte.ts';
+  import { countOf, limitOf, sentenceOf } from './move-texts.ts';
+  import { scaleOf } from './puzzle-layout.ts';
+  import PuzzleMessages from './PuzzleMessages.svelte';
+  import StoryPicture from '../story/StoryPicture.svelte';
+  import { storySoFar } from './story-so-far.ts';
+
+  /** A puzzle's round as a picture and as a list, with the moves so far and what they lead to. */
+  const { name, puzzle, onsolved }: { name: string; puzzle: AnyPuzzle; onsolved: () => void } = $props();
+
+  const needed = untrack(() => puzzle.solution.length);
+  const attempt = new Attempt((moves) => playPuzzle(name, moves), needed);
+  void untrack(() => attempt.begin());
+  const { round, chosen, isStepping } = $derived(attempt);
+  const isSolved = $derived(round?.isSolved === true);
+  const left = $derived(needed - (round?.moves.length ?? 0));
+
+  $effect(() => {
+    if (isSolved) untrack(onsolved);
+  });
+
+  let movesHeight = $state(0);
+  /** The list of messages has gone, and with it the button that had the focus. */
+  function show(element: HTMLElement): void {
+    element.focus({ preventScroll: true });
+    element.scrollIntoView({ block: 'center' });
+  }
+</script>
+
+<section aria-label="Puzzle" aria-busy={attempt.isBusy}>
+  <div class="stack">
+    <h2>{puzzle.goal}</h2>
+    <p>{puzzle.setup}</p>
+    <p>You are the network. It takes <b>{countOf(needed)}</b>. {puzzle.only ? limitOf(puzzle.only) : ''}</p>
+    {#if attempt.isBroken}
+      <p class="alarm" role="alert">The simulator couldn’t play this round. Reload this page, and try again.</p>
+    {:else if round === null}
+      <p class="dim">Playing the round…</p>
+    {/if}
+  </div>
+  {#if round}
+    <div class="round" class:solved={isSolved} style:--moves="{movesHeight}px">
+      <div class="picture">
+        <StoryPicture
+          story={isStepping ? storySoFar(round.story, chosen!) : round.story}
+          scale={scaleOf(round.story, round.messages)}
+          hasCaptions={false}
+          {chosen}
+          onmessage={(number) => (attempt.chosen = number)}
+        />
+      </div>
+      {#if !isSolved}
+        <div class="messages">
+          <p class="lead">
+            {isStepping ? 'Decide what happens to each message.' : 'Select a message to make a move.'}
+          </p>
+          <PuzzleMessages {attempt} />
+          <p class="mode">
+            {#if isStepping}
+              <Button look="plain" onclick={() => (attempt.isStepping = false)}>Show the whole round</Button>
+            {:else}
+              <Button onclick={() => void attempt.beginStepping()}>Decide about one message after the other</Button>
+            {/if}
+          </p>
+        </div>
+      {/if}
+      <div class="moves" bind:offsetHeight={movesHeight}>
+        <ol aria-label="Your moves">
+          {#each round.moves as move, i (move.message)}
+            <li>
+              <b class="numbered">{i + 1}</b>
+              <span
+                >{sentenceOf(
+                  move,
+                  round.messages.find(({ number }) => number === move.message)!,
+                )}</span
+              >
+              <Button look="plain" aria-label="Undo move {i + 1}" onclick={() => void attempt.undo(move)}>Undo</Button>
+            </li>
+          {/each}
+          {#if left > 0 && round.moves.length > 0}
+            <li class="dim open">
+              <b class="numbered">{round.moves.length + 1}</b>
+              <span>Select a message for your next move.</span>
+            </li>
+          {/if}
+        </ol>
+        <div role="status" class="stack">
+          {#if attempt.dropped > 0}
+            <p class="dim">That took back {countOf(attempt.dropped)} on messages that are different now.</p>
+          {/if}
+          {#if !isStepping}
+            <p>
+              {#if !isSolved}
+                <b class:alarm={left <= 0}>{left <= 0 ? 'Not yet.' : left < needed ? 'So far:' : 'Without a move:'}</b>
+              {/if}
+              {round.result ?? 'The round can’t finish.'}
+            </p>
+          {/if}
+          {#if isSolved}
+            <p class="good" tabindex="-1" {@attach show}>
+              <b>You did it in {countOf(round.moves.length)}.</b>
+              {left < 0 ? `It can be done in ${countOf(needed)}.` : ''}
+            </p>
+            <p class="why">{puzzle.explanation}</p>
+          {:else if attempt.deservesHint}
+            <details>
+              <summary>Hint</summary>
+              <span>{puzzle.hint}</span>
+            </details>
+          {/if}
+        </div>
+        {#if isSolved || (left <= 0 && round.moves.length > 1)}
+          <p><Button onclick={() => void attempt.begin()}>Start again</Button></p>
+        {/if}
+      </div>
+    </div>
+  {/if}
+</section>
+
+<style>
+  section {
+    container-type: inline-size;
+    padding: 0;
+  }
+
+  h2 {
+    color: var(--ink);
+    font-size: 1.35rem;
+    font-weight: 700;
+  }
+
+  section > .stack,
+  .why {
+    max-width: 46rem;
+  }
+
+  .round {
+    --covered: var(--moves);
+  }
+
+  .picture {
+    display: grid;
+    margin-block: var(--gap-2) var(--gap-3);
+  }
+
+  /* Without captions, the drawing has all the room. */
+  .picture > :global(figure) {
+    grid-template-rows: minmax(0, 1fr);
+  }
+
+  .lead {
+    padding-bottom: var(--gap-2);
+    font-weight: 600;
+  }
+
+  .mode {
+    border-top: 1px solid var(--line);
+  }
+
+  .mode > :global(button) {
+    white-space: normal;
+  }
+
+  /* It stays in sight while the messages scroll, so that each move shows what it has led to. */
+  .moves {
+    position: sticky;
+    bottom: 0;
+    display: grid;
+    gap: var(--gap-1);
+    max-height: calc(45 * var(--vh));
+    padding-block: var(--gap-1) var(--gap-3);
+    overflow-y: auto;
+    border-top: 1px solid var(--mark);
+    background: var(--surface);
+  }
+
+  .solved .moves {
+    position: static;
+    gap: var(--gap-2);
+    max-height: none;
+    overflow: visible;
+  }
+
+  .moves li {
+    display: flex;
+    align-items: center;
+    min-height: 36px;
+    line-height: 1.2;
+  }
+
+  .moves li span {
+    flex: 1;
+  }
+
+  .numbered {
+    flex: none;
+  }
+
+  .open .numbered {
+    border: 1px dashed var(--mark);
+    background: none;
+    color: inherit;
+  }
+
+  summary {
+    float: inline-start;
+    min-height: 0;
+    margin: -10px var(--gap-2) -10px 0;
+    padding-block: 10px;
+    color: var(--accent);
+    font-weight: 700;
+  }
+
+  .good {
+    outline: none;
+    color: var(--good);
+    font-size: 1.35rem;
+  }
+
+  .why {
+    font-size: var(--size-large);
+  }
+
+  @container (min-width: 900px) {
+    .round {
+      --covered: 0px;
+
+      display: grid;
+      grid-template: 'picture messages' auto 'moves messages' 1fr / minmax(0, 1fr) 24rem;
+      column-gap: var(--gap-6);
+    }
+
+    .round.solved {
+      grid-template: 'picture moves' auto / minmax(0, 1fr) 24rem;
+    }
+
+    .picture {
+      grid-area: picture;
+      min-height: clamp(17rem, 36 * var(--vh), 26rem);
+    }
+
+    .messages {
+      grid-area: messages;
+      display: flex;
+      flex-direction: column;
+      max-height: calc(68 * var(--vh));
+    }
+
+    .messages > :global(ol) {
+      overflow-y: auto;
+    }
+
+    .moves {
+      grid-area: moves;
+      position: static;
+      align-content: start;
+      max-height: none;
+      overflow: visible;
+      border-top-color: var(--line);
+    }
+
+    .solved .moves {
+      border-top: 0;
+    }
+  }
+</style>

@@ -1,0 +1,43 @@
+import { DELAY_MS, type MessageAction, PAUSE_MS } from '#src/lab-kit/action.ts';
+import type { PuzzleMessage } from '#src/simulator/what-if/puzzle.ts';
+
+/** A puzzle's moves in words. */
+
+export const countOf = (moves: number): string =>
+  moves === 1 ? 'one move' : `${['two', 'three'][moves - 2] ?? moves} moves`;
+
+const ORDERS = {
+  lose: 'Lose it',
+  deliver: 'Deliver it',
+  delay: `Delay it by ${DELAY_MS / 1_000} s`,
+  repeat: 'Deliver it twice',
+};
+
+/** For a button below the message. */
+export function orderOf(move: MessageAction, { from, to }: PuzzleMessage): string {
+  if (!('node' in move)) return ORDERS[move.does];
+  const name = move.node === 'sender' ? from : to;
+  return move.does === 'pause' ? `Pause ${name} for ${PAUSE_MS / 1_000} s` : `Restart ${name}`;
+}
+
+const FATES = { lose: 'is lost', deliver: 'arrives', delay: 'is late', repeat: 'arrives twice' };
+
+/** For the list of moves. */
+export function sentenceOf(move: MessageAction, { from, to, says }: PuzzleMessage): string {
+  if (!('node' in move)) return `‘${says}’ from ${from} to ${to} ${FATES[move.does]}.`;
+  const [name, did] = move.node === 'sender' ? [from, 'sending'] : [to, 'receiving'];
+  return `${name} ${move.does === 'pause' ? 'is paused' : 'restarts'} after ${did} ‘${says}’.`;
+}
+
+const ABILITIES = {
+  lose: 'lose messages',
+  deliver: 'deliver lost messages',
+  delay: 'delay messages',
+  repeat: 'deliver messages twice',
+  pause: 'pause nodes',
+  reload: 'restart nodes',
+};
+
+/** For a puzzle that doesn't allow every kind of move. */
+export const limitOf = (only: readonly MessageAction['does'][]): string =>
+  `This time, you can only ${new Intl.ListFormat('en-GB').format(only.map((does) => ABILITIES[does]))}.`;

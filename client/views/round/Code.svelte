@@ -1,0 +1,102 @@
+<script lang="ts">
+  import { shortened } from '#src/trace/describe-event.ts';
+  import { site } from '../../route.ts';
+  import type { Fact } from '../../session/snapshots.ts';
+  import Boundary from '../../ui/Boundary.svelte';
+  import { scrollable } from '../../ui/scrollable.ts';
+  import { codeOf, linesOf } from './code.ts';
+
+  /** The source of the protocol that has just run. Highlights the line that reported the selected fact. */
+  interface Props {
+    lab: string;
+    /** The selected node's name and latest report. */
+    selected: { readonly name: string; readonly fact: Fact | null } | null;
+  }
+  const { lab, selected }: Props = $props();
+  let isAsked = $state(false);
+  const isOpen = $derived(isAsked || selected !== null);
+  const fact = $derived(selected?.fact ?? null);
+  const reported = $derived(
+    shortened(
+      Object.entries(fact ?? {})
+        .map(([field, value]) => `${field}: ${JSON.stringify(value)}`)
+        .join(', '),
+    ),
+  );
+
+  /** Scrolls to the highlighted line, and moves the page itself as little as possible. */
+  const show = (isLit: boolean) => (line: HTMLElement) => {
+    if (!isLit) return;
+    const code = line.parentElement!;
+    code.scrollTop = line.offsetTop - code.offsetTop - code.clientHeight / 2;
+    code.scrollIntoView({ block: 'nearest' });
+  };
+</script>
+
+<details open={isOpen} ontoggle={({ currentTarget }) => (isAsked = currentTarget.open)}>
+  <summary>The code that ran</summary>
+  {#if isOpen}
+    {#await codeOf(lab)}
+      <p class="dim">Fetching it…</p>
+    {:then lines}
+      <Boundary what="the code">
+        {@const lit = fact ? linesOf(lines, Object.keys(fact)) : new Set<number>()}
+        <p class="small">
+          {#if selected === null}
+            Choose a node to see which line reported it, or <a href={site.write(lab)} target="_blank">change it</a>.
+          {:else if fact === null}
+            {selected.name} has reported nothing.
+          {:else}
+            <b>{selected.name}</b> reported <code>{reported}</code> here:
+          {/if}
+        </p>
+        <pre {@attach scrollable}>{#each lines as { text, reports }, i (i)}<code
+              class="line"
+              class:reports={reports !== null}
+              class:lit={lit.has(i)}
+              {@attach show(lit.has(i))}>{text}</code
+            >{/each}</pre>
+      </Boundary>
+    {:catch}
+      <p class="alarm">It could not be fetched. Is the server away?</p>
+    {/await}
+  {/if}
+</details>
+
+<style>
+  summary {
+    min-height: 40px;
+    padding-block: 8px;
+    cursor: pointer;
+  }
+
+  pre {
+    max-height: 24rem;
+    margin-top: var(--gap-2);
+    overflow: auto;
+    padding: var(--gap-3);
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    background: var(--raised);
+    font: 400 var(--size-tiny) / 1.5 var(--font-mono);
+    overflow-wrap: normal;
+  }
+
+  .line {
+    display: block;
+    width: max-content;
+    min-width: 100%;
+    min-height: 1lh;
+    padding-inline-start: 6px;
+  }
+
+  .reports {
+    box-shadow: inset 3px 0 var(--line);
+  }
+
+  .lit {
+    font-weight: 700;
+    background: color-mix(in srgb, var(--hue-amber) 22%, var(--raised));
+    box-shadow: inset 3px 0 var(--hue-amber);
+  }
+</style>

@@ -1,0 +1,304 @@
+<script lang="ts">
+  import { onMount, type Snippet, untrack } from 'svelte';
+  import { fade } from 'svelte/transition';
+  import { whyNoWhatIf } from '#src/course/contents.ts';
+  import type { ClassRound } from '#src/simulator/what-if/round-to-change.ts';
+  import type { RoundResult } from '../../session/snapshots.ts';
+  import { usualOutcomes } from '../../session/simulator.ts';
+  import Boundary from '../../ui/Boundary.svelte';
+  import Button from '../../ui/Button.svelte';
+
+  import BrokenProperties from './BrokenProperties.svelte';
+  import { shortNameList } from '../words/words.ts';
+  import Diagram from '../story/diagrams/Diagram.svelte';
+  import Moments from '../story/Moments.svelte';
+  import RoundAgain from '../what-if/RoundAgain.svelte';
+  import StoryPicture from '../story/StoryPicture.svelte';
+
+  /** The round's outcome, its reason, and what it's called: large enough for the last row. */
+  interface Props {
+    lesson: RoundResult;
+    /** False in a file, where nothing can be pressed or looked up. */
+    isLive?: boolean;
+    /** A team's round, for playing it again with changes. */
+    roundOf?: (team: number | undefined) => ClassRound;
+    /** A picture of the lab's own for the team whose story is told. It takes the place of the timeline. */
+    picture?: Snippet<[team: number]> | undefined;
+    children?: Snippet;
+  }
+  const { lesson, isLive = true, roundOf, picture, children }: Props = $props();
+  const { concept } = $derived(lesson);
+
+  /** Lessons that were saved earlier have no teams. */
+  const endings = $derived(lesson.endings ?? []);
+  /** The team whose story was asked for. At first, it's a typical one's. */
+  let asked = $state<number | null>(null);
+  const told = $derived(endings.find(({ team }) => team === asked) ?? endings[0]);
+  const { result, outcome, story, broken = [] } = $derived(told ?? lesson);
+  const byOutcome = $derived(
+    [...new Set(endings.map((each) => each.outcome))]
+      .map((each) => ({ outcome: each, teams: endings.filter((ending) => ending.outcome === each) }))
+      .sort((a, b) => b.teams.length - a.teams.length),
+  );
+  const alike = $derived(endings.filter((each) => each.outcome === outcome).length);
+
+  const siteOf = (href: string) => new URL(href).hostname.replace(/^www\./, '');
+
+  /** Longer headlines are smaller, so that the picture and what it's called fit below them. */
+  const LONG = 120;
+
+  let plays = $state(0);
+  const timeline = $derived(typeof story === 'string' ? null : story);
+  /** If the lab has a better picture, its timeline is only shown on request. */
+  const hasPicture = $derived(picture !== undefined || timeline?.diagram !== undefined);
+  let wantsTimeline = $state(false);
+  /** Whether the class changes this round, instead of looking at its story. */
+  let asksWhatIf = $state(false);
+  const whyNot = $derived(whyNoWhatIf(lesson.name));
+  const canAsk = $derived(roundOf !== undefined && whyNot === undefined);
+  /** The headline comes first, so that a page with a large class stays responsive. */
+  let isDrawn = $state(untrack(() => !isLive));
+  onMount(() => {
+    const timer = setTimeout(() => (isDrawn = true));
+    return () => clearTimeout(timer);
+  });
+
+  /** Whether this round has shown another answer than the one that theory expects. */
+  const isUnusual = $derived(
+    Boolean(lesson.outcome) &&
+      lesson.isCounted !== false &&
+      !lesson.answers.some(({ text, isRight }) => isRight && text === lesson.outcome),
+  );
+  const expected = $derived(lesson.answers.find(({ isRight }) => isRight)?.text);
+  /** How often simulated classes show the expected answer. It's only looked up after an unusual round. */
+  let usually = $state<string | null>(null);
+  const unusualRound = $derived(isLive && isUnusual ? lesson.round : null);
+  $effect(() => {
+    usually = null;
+    if (unusualRound !== null) void untrack(lookUpUsual);
+  });
+
+  async function lookUpUsual(): Promise<void> {
+    const { name, settings, size, round } = lesson;
+    const found = await usualOutcomes({ lab: name, settings, nodes: size });
+    if (found === null || expected === undefined || round !== unusualRound) return;
+    usually = `Of ${found.rounds} simulated classes, ${found.outcomes[expected] ?? 0} ended as expected.`;
+  }
+</script>
+
+<article>
+  <header>
+    <div>
+      <div role="status"><h2 class:long={(result?.length ?? 0) > LONG}>{result}</h2></div>
+      <BrokenProperties names={broken} />
+      {#if told}
+        <p class="alike">
+          <!-- Teams that confirmed no answer, as in a round that ended early, needn't have ended alike. -->
+          {#if outcome !== null}
+            {alike === endings.length
+              ? `The same in ${alike === 2 ? 'both' : `all ${alike}`} teams.`
+              : alike === 1
+                ? `Only in this one of ${endings.length} teams.`
+                : `The same in ${alike} of ${endings.length} teams.`}
+          {/if}
+          This is the story of {shortNameList(told.names)}.
+        </p>
+        <p class="dim">{lesson.ask}</p>
+        <ul class="teams">
+          {#each byOutcome as { outcome, teams } (outcome)}
+            <li>
+              <span>{outcome ?? 'Otherwise'}</span>
+              <span class="wrap">
+                {#each teams as { team, names } (team)}
+                  <button
+                    type="button"
+                    aria-pressed={team === told.team}
+                    title="The story of {names.join(', ')}"
+                    aria-label="The story of {shortNameList(names)}"
+                    disabled={!isLive}
+                    onclick={() => (asked = team)}
+                  ></button>
+                {/each}
+              </span>
+              <b>{teams.length}</b>
+            </li>
+          {/each}
+        </ul>
+      {/if}
+      {#if isUnusual && expected !== undefined}
+        <p class="alike">
+          This round points to ‘{lesson.outcome}’, but theory expects ‘{expected}’.
+          {#if usually}<span transition:fade>{usually}</span>{/if}
+        </p>
+      {/if}
+    </div>
+    {#if isLive}
+      <div class="wrap">
+        {#if canAsk}
+          <Button aria-pressed={asksWhatIf} onclick={() => (asksWhatIf = !asksWhatIf)}>What if …?</Button>
+        {/if}
+        {#if timeline && hasPicture}
+          <Button look="plain" aria-pressed={wantsTimeline} onclick={() => (wantsTimeline = !wantsTimeline)}
+            >Timeline</Button
+          >
+        {:else if timeline}
+          <Button look="plain" title="Draw it once more" onclick={() => (plays += 1)}>▶ Replay</Button>
+        {/if}
+      </div>
+    {/if}
+  </header>
+  <Boundary what="the story">
+    {#if canAsk && roundOf && asksWhatIf}
+      {#key `${lesson.round} ${told?.team}`}
+        <RoundAgain lab={lesson.name} played={roundOf(told?.team)} headline={result} />
+      {/key}
+    {:else if timeline && (wantsTimeline || !hasPicture)}
+      {#if isDrawn}{#key `${plays} ${asked}`}<StoryPicture story={timeline} />{/key}{/if}
+    {:else if picture}
+      <div class="own-picture">
+        {#if timeline?.diagram}
+          <Diagram diagram={timeline.diagram} moments={timeline.moments} />
+        {:else if timeline}
+          <Moments moments={timeline.moments} />
+        {/if}
+        {@render picture(told?.team ?? 0)}
+      </div>
+    {:else if timeline?.diagram}
+      <Diagram diagram={timeline.diagram} moments={timeline.moments} />
+    {:else if typeof story === 'string'}
+      <p class="none">{story}</p>
+    {/if}
+  </Boundary>
+  <footer hidden={canAsk && asksWhatIf}>
+    {#if concept}
+      <p class="called">
+        This is called <b>{concept.name}</b>{concept.more ? `; ${concept.more}` : ''}.
+      </p>
+    {/if}
+    <p>{lesson.why}</p>
+    {#if concept}
+      <p class="small dim">
+        Read on: <a href={concept.href} target="_blank" rel="noopener">{concept.read} ({siteOf(concept.href)})</a
+        >{concept.source ? `. See also ${concept.source}.` : ''}
+      </p>
+    {/if}
+    {#if isLive && whyNot}<p class="small dim">{whyNot}</p>{/if}
+  </footer>
+  {@render children?.()}
+</article>
+
+<style>
+  article {
+    display: grid;
+    grid-template: auto 1fr auto / minmax(0, 1fr);
+    gap: var(--gap-4);
+    min-height: 100%;
+    padding: var(--gap-5) var(--gap-6);
+  }
+
+  header {
+    display: flex;
+    align-items: start;
+    justify-content: space-between;
+    gap: var(--gap-4);
+  }
+
+  header > .wrap {
+    flex: none;
+    display: flex;
+    gap: var(--gap-1);
+  }
+
+  h2 {
+    color: var(--ink);
+    font-size: clamp(1.5rem, 2.6 * var(--vw), 2.3rem);
+    font-weight: 700;
+    line-height: 1.12;
+    letter-spacing: -0.02em;
+  }
+
+  h2.long {
+    font-size: 1.5rem;
+  }
+
+  .alike {
+    font-size: 1.35rem;
+  }
+
+  .teams {
+    display: grid;
+    grid-template-columns: repeat(3, max-content);
+    gap: 2px var(--gap-3);
+    margin-top: var(--gap-2);
+  }
+
+  .teams li {
+    display: grid;
+    grid-template-columns: subgrid;
+    grid-column: 1 / -1;
+    align-items: center;
+  }
+
+  .teams .wrap {
+    display: flex;
+    gap: 4px;
+    max-width: 30rem;
+  }
+
+  .teams button {
+    width: 24px;
+    height: 24px;
+    border: 2px solid var(--accent);
+    border-radius: 4px;
+    background: var(--surface);
+  }
+
+  .teams button[aria-pressed='true'] {
+    background: var(--accent);
+  }
+
+  .own-picture {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+    gap: var(--gap-3);
+  }
+
+  /* A diagram leaves room for the picture below it. */
+  .own-picture :global(figure :is(th, td)) {
+    padding-block: 0.2em;
+  }
+
+  .none {
+    align-self: center;
+    font-size: 1.35rem;
+  }
+
+  footer:not([hidden]) {
+    display: grid;
+    gap: var(--gap-1);
+    padding-top: var(--gap-3);
+    border-top: 1px solid var(--line);
+  }
+
+  .called {
+    font-size: 1.4rem;
+    line-height: 1.2;
+    letter-spacing: -0.01em;
+  }
+
+  .called b {
+    text-decoration: underline 2px var(--accent);
+    text-underline-offset: 0.2em;
+  }
+
+  @media (max-width: 899px) {
+    article {
+      padding-inline: var(--gap-4);
+    }
+
+    header {
+      flex-direction: column;
+    }
+  }
+</style>

@@ -1,0 +1,158 @@
+<script lang="ts">
+  import type { Cell, Table } from '../../session/snapshots.ts';
+  import { percent } from './figures.ts';
+
+  /** All settings of a lab. Each cell shows what this class has measured, and opens a round with them. */
+  interface Props {
+    table: Table;
+    /** Null if no round can be opened. */
+    onopen: ((settings: Cell['settings']) => void) | null;
+  }
+  const { table, onopen }: Props = $props();
+  const [outer, inner] = $derived(table.columns);
+</script>
+
+<section class="stack" aria-label="What this class has found">
+  {#each outer.values as head, group (head)}
+    <table class:first={group === 0}>
+      <caption>{outer.label} <b>{head}</b></caption>
+      <thead>
+        <tr>
+          <th scope="row">{inner.label}</th>
+          {#each inner.values as column (column)}<th scope="col">{column}</th>{/each}
+        </tr>
+      </thead>
+      <tbody>
+        {#each table.rows as { says, cells } (says)}
+          <tr>
+            <th scope="row">{says}</th>
+            {#each inner.values as column, i (column)}
+              {@const cell = cells[group * inner.values.length + i]!}
+              <td>
+                <button
+                  type="button"
+                  aria-current={cell.isNow}
+                  disabled={onopen === null}
+                  onclick={() => onopen?.(cell.settings)}
+                >
+                  <span class="unseen">{Object.values(cell.settings).join(', ')}.</span>
+                  {#each cell.measures ?? [] as { name, label, value } (name)}
+                    <span class:whole={value === 1} title={label}>
+                      <span class="unseen">{label}:</span>
+                      {percent(value)}
+                    </span>
+                  {:else}
+                    <span class="open">? <span class="unseen">Not played yet</span></span>
+                  {/each}
+                </button>
+              </td>
+            {/each}
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+  {/each}
+  <p class="dim">
+    Of 100 runs,
+    {table.figures.map((each, i) => `${i === 0 ? 'above' : 'below'}: ${each.toLowerCase()}`).join('; ')}.
+    {#if onopen}Choose a cell, and ask the class.{/if}
+  </p>
+</section>
+
+<style>
+  section {
+    gap: var(--gap-5) 0;
+    padding: var(--gap-5);
+    overflow: hidden auto;
+  }
+
+  table {
+    width: 100%;
+    table-layout: fixed;
+  }
+
+  caption {
+    padding-bottom: var(--gap-2);
+    color: var(--ink-2);
+  }
+
+  b {
+    color: var(--ink);
+  }
+
+  th {
+    padding: var(--gap-2) 2px;
+    text-align: center;
+  }
+
+  th[scope='row'] {
+    width: 8.5rem;
+    text-align: start;
+  }
+
+  thead th {
+    height: 4.6rem;
+    vertical-align: bottom;
+    color: var(--ink-2);
+    font-size: var(--size-small);
+  }
+
+  tbody tr {
+    border-top: 1px solid var(--line);
+  }
+
+  td {
+    padding: 2px;
+  }
+
+  /* Side by side, only the first table needs row headers. */
+  @media (min-width: 900px) {
+    section {
+      grid-template-columns: calc(8.5rem + (100% - 8.5rem) / 3) minmax(0, 1fr) minmax(0, 1fr);
+    }
+
+    table:not(.first) {
+      border-inline-start: 1px solid var(--mark);
+    }
+
+    table:not(.first) th[scope='row'] {
+      width: 0;
+      padding: 0;
+      font-size: 0;
+    }
+
+    p {
+      grid-column: 1 / -1;
+    }
+  }
+
+  button {
+    display: grid;
+    place-content: center;
+    width: 100%;
+    height: max(52px, 7.5 * var(--vh));
+    border: 2px solid transparent;
+    border-radius: var(--radius);
+    color: var(--alarm);
+    font-size: 1.1rem;
+    font-weight: 700;
+    line-height: 1.2;
+  }
+
+  button:hover:enabled {
+    background: var(--raised);
+  }
+
+  button[aria-current='true'] {
+    border-color: var(--ink);
+  }
+
+  .whole {
+    color: var(--good);
+  }
+
+  .open {
+    color: var(--ink-2);
+    font-weight: 400;
+  }
+</style>

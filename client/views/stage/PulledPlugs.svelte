@@ -1,0 +1,34 @@
+<script lang="ts">
+  import { MAX_PULLED_AT_ONCE } from '#src/room/pulls.ts';
+  import NodeDisc from '../marks/NodeDisc.svelte';
+  import type { MeshNode } from '../mesh/drawn-mesh.ts';
+
+  /** Says who has pulled whose plug, for as long as it's out. */
+  const { nodes }: { nodes: readonly Pick<MeshNode, 'id' | 'name' | 'unpluggedBy'>[] } = $props();
+  // A recording may claim more than the server allows.
+  const pulled = $derived(nodes.filter(({ unpluggedBy }) => unpluggedBy).slice(0, MAX_PULLED_AT_ONCE));
+</script>
+
+<div role="status">
+  {#each pulled as { id, name, unpluggedBy } (id)}
+    <p><NodeDisc look="unplugged" size={30} /><span><b>{unpluggedBy}</b> unplugged <b>{name}</b></span></p>
+  {/each}
+</div>
+
+<style>
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--gap-5);
+  }
+
+  p {
+    display: flex;
+    align-items: center;
+    gap: var(--gap-2);
+    background: var(--surface);
+    color: var(--ink);
+    font-size: clamp(1rem, 1.6 * var(--vw), 1.5rem);
+    line-height: 1.3;
+  }
+</style>

@@ -1,0 +1,216 @@
+<script lang="ts">
+  import { onDestroy, type Snippet, untrack } from 'svelte';
+  import type { Milliseconds } from '#src/vocabulary.ts';
+  import type { ClassSnapshot } from '../../session/class-view.svelte.ts';
+  import type { TeacherLessonView } from '../../session/snapshots.ts';
+  import Boundary from '../../ui/Boundary.svelte';
+  import Later from '../../ui/Later.svelte';
+  import { linkKey } from '../mesh/drawn.ts';
+  import { drawnMesh, NEW_NODES_PER_FRAME, nodesForDiagram } from '../mesh/drawn-mesh.ts';
+  import MeshLegend from '../mesh/MeshLegend.svelte';
+  import { flightsIn, type MotionCount } from '../mesh/flight-source.ts';
+  import SpaceTime from '../spacetime/SpaceTime.svelte';
+  import { setElectionWatch } from './election-context.ts';
+  import { ElectionWatch } from './election-watch.ts';
+  import ElectionProblems from './ElectionProblems.svelte';
+  import MeshArea from './MeshArea.svelte';
+  import type { StageTools } from './stage-tools.ts';
+  import type { StageState } from './stage-state.svelte.ts';
+
+  /** The picture of the class above its space-time diagram: live or recorded, with or without the teacher's tools. */
+  interface Props {
+    /** For screen readers. */
+    label: string;
+    classSnapshot: ClassSnapshot;
+    /** The moment at which moving messages are drawn. Null if none are. */
+    motion: (() => Milliseconds) | null;
+    lesson: TeacherLessonView | null;
+    pageState: StageState;
+    /** Null if nothing can be changed. */
+    tools?: StageTools | null;
+    /** Covers the top of the picture. */
+    toolbar?: Snippet;
+    /** Replaces the picture: a table, or a lab's own view. */
+    view?: Snippet | null;
+    /** Replaces everything: a question, or how to join. */
+    cover?: Snippet | null;
+    /** Between the picture and the diagram. */
+    playback?: Snippet;
+    /** False leaves out the space-time diagram. */
+    hasDiagram?: boolean;
+  }
+  const props: Props = $props();
+  const { label, classSnapshot, lesson, pageState } = $derived(props);
+  const { tools = null, toolbar, view = null, cover = null, playback, hasDiagram = true } = $derived(props);
+  const { scene, traceIndex, version, queues } = $derived(classSnapshot);
+
+  /**
+   * The watch is created here and not in a view, because views are removed whenever a lab's question covers the stage,
+   * and a new watch would have to read all election events again. `traceIndex` never changes.
+   */
+  const watch = new ElectionWatch(untrack(() => traceIndex));
+  setElectionWatch(watch);
+  watch.start();
+  onDestroy(() => watch.stop());
+
+  /** Long enough that a link with a heartbeat every second stays visible. */
+  const ACTIVE_MS = 1_500;
+
+  /** The lab that is being played. */
+  const playedLab = $derived(lesson !== null && lesson.groups.length > 0 ? lesson.name : null);
+  /** In a class of twenty, only links in use are drawn. All of them would be a tangle. */
+  const activeLinks = $derived.by(() => {
+    void version;
+    if (playedLab === null) return new Set<string>();
+    const flights = traceIndex.flightsDuring(scene.at - ACTIVE_MS, scene.at);
+    return new Set(flights.flatMap(({ protocol, from, to }) => (protocol === playedLab ? linkKey(from, to) : [])));
+  });
+  const mesh = $derived(drawnMesh(scene, lesson, activeLinks));
+  /** A large class is drawn over several frames: first the page, then the picture, its nodes, and last the diagram. */
+  const framesToFill = $derived(Math.floor(mesh.nodes.length / NEW_NODES_PER_FRAME));
+  const motion = $derived(props.motion && flightsIn(traceIndex, props.motion, playedLab));
+  const { selection } = $derived(pageState);
+  const nodesOfEvents = $derived([pageState.event, pageState.secondEvent].flatMap((event) => event?.node ?? []));
+  const shownInDiagram = $derived(nodesForDiagram(mesh, lesson, selection.nodes, nodesOfEvents));
+  /** The height in pixels of the toolbar and the election problems, which cover the top of the picture. */
+  let top = $state(0);
+</script>
+
+{#snippet legend(count: MotionCount | null)}
+  <MeshLegend {mesh} {count} />
+{/snippet}
+
+<section class="stage" class:covered={cover !== null || !hasDiagram} aria-label="The class">
+  {#if cover}
+    <div class="cover">{@render cover()}</div>
+  {:else}
+    <div class="picture" class:with-view={view !== null}>
+      <div class="over" bind:offsetHeight={top}>
+        {@render toolbar?.()}
+        <Boundary what="the election’s problems">
+          <ElectionProblems {watch} {version} {scene} onshow={(events) => pageState.showInTime(events)} />
+        </Boundary>
+      </div>
+      {#if view}
+        <div class="view scroll">{@render view()}</div>
+      {:else}
+        <Later frames={Math.min(1, framesToFill)}>
+          {@const outlinedNodes = shownInDiagram !== null && playedLab !== null ? shownInDiagram.nodes : []}
+          <Boundary what="the mesh">
+            <MeshArea {label} {mesh} {motion} {pageState} {tools} {top} {outlinedNodes} {legend} />
+          </Boundary>
+        </Later>
+      {/if}
+    </div>
+  {/if}
+  {@render playback?.()}
+  {#if !cover && hasDiagram}
+    <div class="time">
+      <Later frames={2 * framesToFill}>
+        <Boundary what="the space-time diagram">
+          <SpaceTime
+            {traceIndex}
+            {version}
+            nodes={mesh.nodes}
+            subset={shownInDiagram}
+            now={scene.at}
+            {queues}
+            selected={pageState.event}
+            second={pageState.secondEvent}
+            selectedNode={selection.nodes[0] ?? null}
+            onselect={(event) => pageState.select(event)}
+            onselectnode={(id) => selection.selectNode(id)}
+          />
+        </Boundary>
+      </Later>
+    </div>
+  {/if}
+</section>
+
+<style>
+  .stage {
+    --side: var(--gap-5);
+    display: grid;
+    grid-template: minmax(300px, 1fr) auto clamp(220px, 32 * var(--vh), 420px) / minmax(0, 1fr);
+    min-width: 0;
+    min-height: 0;
+  }
+
+  .covered {
+    grid-template-rows: minmax(0, 1fr) auto;
+  }
+
+  .cover {
+    min-height: 0;
+    overflow: hidden auto;
+  }
+
+  .picture {
+    position: relative;
+    min-width: 0;
+    min-height: 0;
+    overflow: hidden;
+  }
+
+  .with-view {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+  }
+
+  .view {
+    min-height: 0;
+    overflow: auto;
+    padding: 0 var(--side) var(--gap-4);
+  }
+
+  .time {
+    grid-row: -2 / -1;
+    min-height: 0;
+    border-top: 1px solid var(--line);
+  }
+
+  /* On a student's page, sections have padding. Here, they fill their area. */
+  .time :global(section) {
+    padding: 0;
+  }
+
+  .over {
+    z-index: 1;
+    padding: var(--gap-3) var(--side) var(--gap-2);
+  }
+
+  :not(.with-view) > .over {
+    position: absolute;
+    inset-inline: 0;
+    pointer-events: none;
+  }
+
+  .over {
+    top: 0;
+  }
+
+  .over :global(:is(button, p)) {
+    pointer-events: auto;
+  }
+
+  /* Walls run from edge to edge, so text needs a background. `.plain` is a `Button` without a border. */
+  .over :global(:is(.plain, .problems)) {
+    background: var(--surface);
+  }
+
+  @media (max-width: 899px) {
+    .stage {
+      grid-template-rows: calc(68 * var(--vh)) auto 320px;
+    }
+
+    .covered {
+      grid-template-rows: auto;
+    }
+  }
+
+  @media (max-width: 599px) {
+    .stage {
+      --side: var(--gap-3);
+    }
+  }
+</style>

@@ -1,0 +1,190 @@
+import * as v from 'valibot';
+import { lessonSchema } from '#src/room/lesson-schema.ts';
+import { nodeOrderSchema } from '#src/network/node-condition.ts';
+import { networkChangeSchema } from '#src/room/document.ts';
+import { refusalOf } from '#src/room/bad-change.ts';
+import type { RefusalCode } from '#src/wire/refusals.ts';
+import {
+  enterSchema,
+  presentSchema,
+  type Relay,
+  relaySchema,
+  removeSchema,
+  settingsSchema,
+  type Signal,
+  unplugSchema,
+} from '#src/wire/signaling-messages.ts';
+import { type AnyReply, contain, mayWork, type ServerContext, refuse } from './server-context.ts';
+import { COSTS, RULES_UNIT, SIGNAL_UNIT, WORK } from '../limits.ts';
+import { enter, leave, present } from './join.ts';
+import type { Room } from '../rooms/room.ts';
+import type { TabSocket } from './tabs.ts';
+import { act, end, network, remove, settings } from './teaching.ts';
+import { unplug } from './unplug.ts';
+import { weightOf } from '../rooms/weight.ts';
+
+/**
+ * Checks and handles the arguments of one event, or returns what is wrong with them. A reply must be the last argument.
+ */
+type Reader = (context: ServerContext, socket: TabSocket, args: readonly unknown[]) => Wrong | undefined;
+
+interface Wrong {
+  readonly code: RefusalCode;
+  readonly message?: string;
+}
+const NO_MESSAGE: Wrong = { code: 'bad-message' };
+
+/** Tabs trust the lesson, so it's checked here. It goes on as its schema has made it, with all defaults. */
+const checkedChangeSchema = v.pipe(
+  networkChangeSchema,
+  v.rawTransform(({ dataset: { value: change }, addIssue, NEVER }) => {
+    if (change.do !== 'choose' || change.choices.lesson === undefined || change.choices.lesson === null) return change;
+    const result = v.safeParse(lessonSchema, change.choices.lesson, { abortEarly: true });
+    if (result.success) return { ...change, choices: { ...change.choices, lesson: result.output } };
+    addIssue({ message: result.issues[0].message });
+    return NEVER;
+  }),
+);
+
+/** Every event except `signal`. A Map, because the names come from outside. */
+const readers = new Map<unknown, Reader>([
+  ['enter', withPayload(enterSchema, enter)],
+  ['present', withPayload(presentSchema, present)],
+  ['unplug', withPayload(unplugSchema, unplug)],
+  ['settings', withPayload(settingsSchema, settings)],
+  ['remove', withPayload(removeSchema, remove)],
+  ['network', withPayload(checkedChangeSchema, network, wrongWithOrder)],
+  ['act', withPayload(nodeOrderSchema, act, wrongWithOrder)],
+  [
+    'end',
+    (context, socket, args) => {
+      const [reply] = args;
+      if (!isReply(reply)) return NO_MESSAGE;
+      end(context, socket, undefined, reply);
+      return undefined;
+    },
+  ],
+  [
+    'leave',
+    (context, socket, args) => {
+      if (args.length > 0) return NO_MESSAGE;
+      leave(context, socket);
+      return undefined;
+    },
+  ],
+]);
+
+function withPayload<Payload>(
+  schema: v.GenericSchema<unknown, Payload>,
+  act: (context: ServerContext, socket: TabSocket, payload: Payload, reply: AnyReply) => void | Promise<void>,
+  wrong: (issue: v.BaseIssue<unknown>) => Wrong = () => NO_MESSAGE,
+): Reader {
+  return (context, socket, args) => {
+    const [payload, reply] = args;
+    if (!isReply(reply)) return NO_MESSAGE;
+    const result = v.safeParse(schema, payload, { abortEarly: true });
+    if (!result.success) return wrong(result.issues[0]);
+    contain(context, socket, () => act(context, socket, result.output, reply));
+    return undefined;
+  };
+}
+
+function wrongWithOrder(issue: v.BaseIssue<unknown>): Wrong {
+  return issue.type === 'variant' ? NO_MESSAGE : refusalOf(issue);
+}
+
+function isReply(value: unknown): value is AnyReply {
+  return typeof value === 'function';
+}
+
+export function receive(context: ServerContext, socket: TabSocket, event: unknown, args: readonly unknown[]): void {
+  // The rest of a batch whose first message got the socket disconnected.
+  if (!socket.connected) return;
+  context.tally.messages++;
+  contain(context, socket, () => handle(context, socket, event, args));
+}
+
+function handle(context: ServerContext, socket: TabSocket, event: unknown, args: readonly unknown[]): void {
+  if (event === 'signal' && args.length === 1) {
+    const read = readRelay(args[0]);
+    const isBad = typeof read === 'string';
+    if (!pay(context, socket, isBad ? COSTS.bad : signalCost(read.signal))) return;
+    if (isBad) refuse(context, socket, read);
+    else relay(context, socket, read);
+    return;
+  }
+  const last = args.at(-1);
+  const reply = isReply(last) ? last : undefined;
+  const reader = readers.get(event);
+  if (!pay(context, socket, reader ? COSTS.told * sizeOf(socket, event, args) : COSTS.bad, reply)) return;
+  const { place } = socket.data;
+  // Entering pays by itself, once it has found its room. Leaving is never refused.
+  if (reader && place && event !== 'enter' && event !== 'leave') {
+    const { room } = place.replica;
+    if (!mayWork(context, socket, place.holder, room, moreWorkOf(event, args[0], room)))
+      return refuse(context, socket, 'too-fast', reply);
+  }
+  const wrong = reader ? reader(context, socket, args) : NO_MESSAGE;
+  if (wrong) refuse(context, socket, wrong.code, reply, wrong.message);
+}
+
+/** Everybody gets the whole document, so thousands of rules cost as much as several messages. */
+function sizeOf(socket: TabSocket, event: unknown, [change]: readonly unknown[]): number {
+  if (event !== 'network') return 1;
+  const there = socket.data.place?.replica.room.network.rules.length ?? 0;
+  const { rules } = (change ?? {}) as { readonly rules?: unknown };
+  return 1 + Math.floor((there + (Array.isArray(rules) ? rules.length : 0)) / RULES_UNIT);
+}
+
+/** A new document goes to every tab, and so does each removed id. */
+function moreWorkOf(event: unknown, payload: unknown, { seatCount, weight }: Room): number {
+  if (event === 'remove') {
+    const { ids } = (payload ?? {}) as { readonly ids?: unknown };
+    return Array.isArray(ids) ? ids.length * seatCount * WORK.message : 0;
+  }
+  if (event !== 'network' && event !== 'unplug') return 0;
+  const added = weightOf(payload);
+  return added * WORK.documentByte + (weight + added) * seatCount * WORK.sentByte;
+}
+
+/** A tab that sends too fast is refused. If it continues, it's disconnected. */
+function pay(context: ServerContext, socket: TabSocket, cost: number, reply?: AnyReply): boolean {
+  const outcome = socket.data.tokens.charge(cost, context.clock());
+  if (outcome === 'granted') return true;
+  refuse(context, socket, 'too-fast', reply);
+  if (outcome === 'abused') {
+    context.tally.abusersCut++;
+    context.tabs.cut(socket);
+  }
+  return false;
+}
+
+const FIRST_ISSUE = { abortEarly: true } as const;
+
+function readRelay(payload: unknown): Relay | 'bad-message' | 'too-large' {
+  const result = v.safeParse(relaySchema, payload, FIRST_ISSUE);
+  if (result.success) return result.output;
+  return result.issues[0].type === 'max_length' ? 'too-large' : 'bad-message';
+}
+
+function signalCost(signal: Signal): number {
+  if (signal.type !== 'offer' && signal.type !== 'answer') return COSTS.signal;
+  return COSTS.signal * (1 + Math.floor(signal.sdp.length / SIGNAL_UNIT));
+}
+
+/** This is the server's busiest path. Between two servers, outdated signals pass, and the tabs drop them. */
+function relay(context: ServerContext, socket: TabSocket, { to, nonce, signal, from }: Relay): void {
+  const place = socket.data.place;
+  if (!place) return refuse(context, socket, 'not-entered');
+  const { replica, id } = place;
+  if (from !== undefined && from !== id) return refuse(context, socket, 'not-you');
+  const session = to === id ? null : replica.room.seat(to)?.session;
+  const target = session && context.tabs.find(session.socket);
+  if (!session || (session.server === context.store.server && !target)) return refuse(context, socket, 'unknown-node');
+  if (replica.isCut(id, to)) return refuse(context, socket, 'link-cut');
+  const said = { from: id, nonce, signal };
+  if (!target) context.tabs.sendToOtherServer(session.socket, ['signal', said]);
+  else if (replica.attempts.isCurrent(id, to, nonce, signal.type)) target.emit('signal', said);
+  else return refuse(context, socket, 'stale-nonce');
+  context.tally.signalsRelayed++;
+}

@@ -1,0 +1,120 @@
+import type { Ed25519 } from '#src/runtime/key-pair.ts';
+import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
+import { type RefusalCode, REFUSALS } from '#src/wire/refusals.ts';
+import type { IceAdvice, Refusal } from '#src/wire/signaling-messages.ts';
+import { type Limits, WORK } from '../limits.ts';
+import type { Room } from '../rooms/room.ts';
+import type { Rooms } from '../rooms/rooms.ts';
+import type { Holder, SharedRate, Shares } from '../shares.ts';
+import type { Store } from '../stores/store.ts';
+import type { Seat } from '../rooms/stored-room.ts';
+import type { Place, Tabs, TabSocket } from './tabs.ts';
+import type { Tally } from '../tally.ts';
+
+export interface ServerContext {
+  readonly tabs: Tabs;
+  readonly rooms: Rooms;
+  readonly store: Store;
+  readonly tally: Tally;
+  readonly limits: Limits;
+  readonly ed25519: Ed25519;
+  readonly clock: () => Milliseconds;
+  /** Each tab's credentials are personal and expire. */
+  ice(socket: TabSocket, room: RoomCode, id: NodeId): IceAdvice;
+  /** Gets an error that has ended only one connection or one change. */
+  readonly caught: (error: unknown) => void;
+  /** What all changes of all rooms may cost together. */
+  readonly work: SharedRate;
+  /** The sockets that have a place in a room. */
+  readonly seated: Shares<TabSocket>;
+  /** Since when each socket hasn't joined a room. The longest waiting is first. */
+  readonly waiting: Map<TabSocket, Milliseconds>;
+  joinUrls(origin: string | undefined, code: string): readonly string[];
+  readonly closing: boolean;
+}
+
+/** The events have the exact types. */
+export type AnyReply = (answer: object) => void;
+
+const refusals = new Map(
+  (Object.entries(REFUSALS) as [RefusalCode, string][]).map(([code, message]) => [
+    code,
+    Object.freeze({ code, message }),
+  ]),
+);
+
+export function refusal(code: RefusalCode): Refusal {
+  return refusals.get(code)!;
+}
+
+/** @param message replaces the usual sentence for this code, to name a field or a node */
+export function refuse(
+  { tally }: Pick<ServerContext, 'tally'>,
+  socket: TabSocket,
+  code: RefusalCode,
+  reply?: AnyReply,
+  message?: string,
+): void {
+  tally.refuse(code);
+  const said = message === undefined ? refusal(code) : { code, message };
+  if (reply) reply({ ok: false, refusal: said });
+  else socket.emit('refused', said);
+}
+
+/** If the handler throws, now or later, that ends only this tab's connection. */
+export function contain(context: ServerContext, socket: TabSocket, handler: () => void | Promise<void>): void {
+  const fail = (error: unknown): void => {
+    context.caught(error);
+    context.tabs.cut(socket);
+  };
+  try {
+    handler()?.catch(fail);
+  } catch (error) {
+    fail(error);
+  }
+}
+
+/** A room's teachers are a small group of their own, so they aren't the ones who give way. */
+export function holderOf(socket: TabSocket, room: RoomCode, teacher: boolean): Holder {
+  return [socket.data.subscriber, teacher ? `${room} teachers` : room];
+}
+
+/** Whether the server has time for a change of this room. If it's short of time, only those within their share get any. */
+export function mayWork(context: ServerContext, socket: TabSocket, holder: Holder, room: Room, more = 0): boolean {
+  const { limits, work, clock } = context;
+  const cost = WORK.change + room.seatCount * WORK.message + room.weight * WORK.documentByte + more;
+  return work.take([...holder, socket.id], Math.min(cost, limits.workRate.burst), clock());
+}
+
+/** A connected socket is either seated or waiting. If too many are seated, the largest holder's newest gives way. */
+export function setPlace(context: ServerContext, socket: TabSocket, place: Place | undefined): void {
+  const { seated, waiting, tabs, tally, limits } = context;
+  socket.data.place = place;
+  seated.delete(socket);
+  waiting.delete(socket);
+  if (!socket.connected) return;
+  if (place) seated.set(socket, place.holder);
+  else waiting.set(socket, context.clock());
+  tabs.moved(socket);
+  if (seated.total <= limits.connections) return;
+  tally.gaveWay.seats++;
+  tabs.cut([...seated.largest()].at(-1)!);
+}
+
+/** If the tab gets a reason, it won't return by itself. */
+export function disconnectTab(context: ServerContext, socket: TabSocket, why: RefusalCode | undefined): void {
+  setPlace(context, socket, undefined);
+  if (why) socket.emit('out', refusal(why));
+  socket.disconnect(true);
+}
+
+/** The tab with this seat, if it's connected to this server. */
+export function seatedAt({ tabs }: ServerContext, { code }: Room, seat: Seat): TabSocket | undefined {
+  const socket = tabs.find(seat.session?.socket ?? '');
+  const place = socket?.data.place;
+  return place?.id === seat.id && place.replica.room.code === code ? socket : undefined;
+}
+
+export function connectedTabs(context: ServerContext, room: Room): TabSocket[] {
+  return [...room.seats()].flatMap((seat) => seatedAt(context, room, seat) ?? []);
+}

@@ -1,0 +1,99 @@
+import * as v from 'valibot';
+import { actAnswerSchema } from '#src/room/control-plane.ts';
+import type { NetworkChange } from '#src/room/document.ts';
+import type { NodeOrder } from '#src/network/node-condition.ts';
+import type { Removal, Settings } from '#src/wire/signaling-messages.ts';
+import { type AnyReply, type ServerContext, refuse } from './server-context.ts';
+import type { Room } from '../rooms/room.ts';
+import type { Replica } from '../rooms/rooms.ts';
+import type { TabSocket } from './tabs.ts';
+
+/**
+ * Only teachers can make these requests. If the store fails, the change hasn't happened, and nobody is told about it.
+ */
+
+export function settings(context: ServerContext, socket: TabSocket, change: Settings, reply: AnyReply): void {
+  changeRoom(
+    context,
+    socket,
+    reply,
+    (room) => room.set(change),
+    (_nothing, room) => reply({ ok: true, room: room.info() }),
+  );
+}
+
+export function remove(context: ServerContext, socket: TabSocket, { ids, listed }: Removal, reply: AnyReply): void {
+  changeRoom(
+    context,
+    socket,
+    reply,
+    (room) => {
+      const removed = ids.filter((id) => room.remove(id));
+      // A student may have had more ids in the class when it was locked, and have left with those since.
+      if (removed.length > 0) room.closeLock(listed);
+      return removed;
+    },
+    (removed) => {
+      if (removed.length > 0) reply({ ok: true });
+      else refuse(context, socket, 'unknown-node', reply);
+    },
+  );
+}
+
+export function end(context: ServerContext, socket: TabSocket, _nothing: undefined, reply: AnyReply): void {
+  changeRoom(
+    context,
+    socket,
+    reply,
+    (room) => room.end(),
+    () => reply({ ok: true }),
+  );
+}
+
+export function network(context: ServerContext, socket: TabSocket, change: NetworkChange, reply: AnyReply): void {
+  const now = context.clock();
+  changeRoom(
+    context,
+    socket,
+    reply,
+    (room) => ({ before: room.network, ...room.applyNetworkChange(change, now) }),
+    (laid, room) => {
+      if (!laid.ok) return refuse(context, socket, laid.code, reply, laid.message);
+      if (laid.document !== laid.before) context.tally.networkChanges++;
+      reply({ ok: true, document: room.network });
+    },
+  );
+}
+
+function changeRoom<Result>(
+  context: ServerContext,
+  socket: TabSocket,
+  reply: AnyReply,
+  act: (room: Room) => Result,
+  done: (result: Result, room: Room) => void,
+): void {
+  const refused = () => refuse(context, socket, 'not-saved', reply);
+  teachersRoom(context, socket, reply)?.change(act, { done, refused });
+}
+
+export async function act(context: ServerContext, socket: TabSocket, order: NodeOrder, reply: AnyReply): Promise<void> {
+  const replica = teachersRoom(context, socket, reply);
+  if (!replica) return;
+  const seat = replica.room.seat(order.id);
+  if (seat?.post !== 'node' || !seat.session)
+    return refuse(context, socket, 'unknown-node', reply, `No node ${order.id} is in this room now.`);
+  context.tally.actsPassedOn++;
+  const said = await context.tabs.ask(seat.session.socket, ['act', order], context.limits.answerWithinMs);
+  if (said.length === 0) return refuse(context, socket, 'no-answer', reply);
+  const answer = v.safeParse(actAnswerSchema, said[0]);
+  if (!answer.success) return refuse(context, socket, 'not-done', reply);
+  if (answer.output.ok) return reply({ ok: true });
+  refuse(context, socket, 'not-done', reply, answer.output.message);
+}
+
+function teachersRoom(context: ServerContext, socket: TabSocket, reply: AnyReply): Replica | undefined {
+  const place = socket.data.place;
+  if (place?.teacher) return place.replica;
+  refuse(context, socket, place ? 'not-teacher' : 'not-entered', reply);
+  return undefined;
+}

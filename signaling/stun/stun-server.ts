@@ -1,0 +1,151 @@
+import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
+import { once } from 'node:events';
+import { isIP } from 'node:net';
+import { subscriberOf } from '../addresses.ts';
+import { AddressBuckets, MAX_STUN_BYTES, STUN_RATE, STUN_RATE_PER_ADDRESS, TokenBucket } from '../limits.ts';
+import type { Client, Relay } from '../relay/relay.ts';
+import {
+  ATTRIBUTE,
+  decode,
+  encodeXorAddress,
+  METHOD,
+  successResponse,
+  unknownAttributesError,
+} from './stun-message.ts';
+
+export const DEFAULT_STUN_PORT = 3478;
+
+/** A port that is free for IPv4 can be taken for IPv6. */
+const DRAWS = 4;
+
+export interface StunServer {
+  /** The same for IPv4 and IPv6. */
+  readonly port: number;
+  close(): Promise<void>;
+}
+
+export interface StunOptions {
+  /** The web server's address, where STUN listens too. */
+  readonly host: string;
+  /** 0 for any. If it's taken, another is used. */
+  readonly port: number;
+  readonly clock: () => number;
+  count(outcome: 'answered' | 'ignored'): void;
+  /** Gets what a packet has made the server throw. */
+  readonly caught: (error: unknown) => void;
+  /** Gets the packets of TURN, which use the same port. */
+  readonly relay?: Relay | null;
+}
+
+/** @returns null if no UDP port could be opened */
+export async function startStun(options: StunOptions): Promise<StunServer | null> {
+  const ports = [options.port, ...Array<number>(DRAWS).fill(0)];
+  for (const port of ports) {
+    const sockets = await bindFamilies(options.host, port);
+    if (sockets) return serve(sockets, options);
+  }
+  return null;
+}
+
+/** One port for IPv4 and IPv6, or only IPv4 if the machine has nothing else. */
+async function bindFamilies(host: string, port: number): Promise<Socket[] | null> {
+  if (isIP(host) === 4 && host !== '0.0.0.0') return one(await bind('udp4', host, port));
+  if (isIP(host) === 6 && host !== '::') return one(await bind('udp6', host, port));
+
+  const v4 = await bind('udp4', '0.0.0.0', port);
+  if (typeof v4 === 'string') return null;
+  const v6 = await bind('udp6', '::', v4.address().port);
+  if (typeof v6 !== 'string') return [v4, v6];
+  if (v6 !== 'EADDRINUSE') return [v4];
+  v4.close();
+  return null;
+}
+
+function one(socket: Socket | string): Socket[] | null {
+  return typeof socket === 'string' ? null : [socket];
+}
+
+async function bind(type: 'udp4' | 'udp6', address: string, port: number): Promise<Socket | string> {
+  const socket = createSocket({ type, ipv6Only: type === 'udp6' });
+  try {
+    socket.bind({ address, port, exclusive: true });
+    await once(socket, 'listening');
+    return socket;
+  } catch (error) {
+    socket.close();
+    return (error as NodeJS.ErrnoException).code ?? 'unknown';
+  }
+}
+
+function serve(sockets: readonly Socket[], { clock, count, caught, relay }: StunOptions): StunServer {
+  const bucket = new TokenBucket(STUN_RATE, clock());
+  const senders = new AddressBuckets(STUN_RATE_PER_ADDRESS);
+
+  function receive(socket: Socket, packet: Buffer, { address, port }: RemoteInfo): void {
+    // Only a forged packet comes from port 0, and Node throws if it's to send there.
+    if (port === 0) return count('ignored');
+    const client: Client = {
+      name: `udp ${address} ${port}`,
+      // If sending fails, the tab retries.
+      send: (reply) => socket.send(reply, port, address, () => undefined),
+    };
+    // The relay's own quotas limit those that it knows.
+    const isKnown = relay?.hasAllocation(client) === true;
+    if (isKnown && relay.receive(client, packet)) return;
+    const now = clock();
+    if (packet.length > MAX_STUN_BYTES || !senders.take(subscriberOf(address), now) || !bucket.take(1, now))
+      return count('ignored');
+    const answer = answerStun(packet, address, port);
+    if (answer) client.send(answer);
+    count(answer || (!isKnown && relay?.receive(client, packet)) ? 'answered' : 'ignored');
+  }
+
+  for (const socket of sockets) {
+    socket.on('message', (packet, sender) => {
+      try {
+        receive(socket, packet, sender);
+      } catch (error) {
+        caught(error);
+      }
+    });
+    // Network errors about earlier replies can be ignored.
+    socket.on('error', () => count('ignored'));
+  }
+  return {
+    port: sockets[0]!.address().port,
+    async close() {
+      await Promise.all(sockets.map((s) => new Promise<void>((done) => s.close(() => done()))));
+    },
+  };
+}
+
+/** RFC 8489 allows these in a request, and a server without users can ignore them. */
+const KNOWN_ATTRIBUTES: ReadonlySet<number> = new Set([
+  ATTRIBUTE.mappedAddress,
+  ATTRIBUTE.username,
+  ATTRIBUTE.errorCode,
+  ATTRIBUTE.unknownAttributes,
+  ATTRIBUTE.realm,
+  ATTRIBUTE.nonce,
+  ATTRIBUTE.messageIntegritySha256,
+  ATTRIBUTE.passwordAlgorithm,
+  ATTRIBUTE.userhash,
+  ATTRIBUTE.xorMappedAddress,
+]);
+
+/**
+ * The server side of STUN binding (RFC 8489). On a network without a default route, that's the only way for a tab to
+ * learn its own address.
+ *
+ * @param address as the socket reports it: dotted IPv4, or IPv6 with or without a zone
+ * @returns the reply, or undefined if there should be none: not STUN, damaged, an indication, a
+ *   response, or another method
+ */
+export function answerStun(packet: Buffer, address: string, port: number): Buffer | undefined {
+  const request = decode(packet);
+  if (request?.type !== METHOD.binding) return undefined;
+  const unknown = unknownAttributesError(request, KNOWN_ATTRIBUTES);
+  if (unknown) return unknown;
+  const value = encodeXorAddress({ address, port }, request.transaction);
+  return value && successResponse(request, [{ type: ATTRIBUTE.xorMappedAddress, value }]);
+}

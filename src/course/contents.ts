@@ -1,0 +1,284 @@
+import type { Watch } from '../room/choices.ts';
+import type { AnyLab } from '../lab-kit/lab.ts';
+
+/** The table of contents of the course: a new lab is a folder, and a line here. */
+
+interface Entry {
+  /** The name of its folder. */
+  readonly name: string;
+  readonly title: string;
+  /** The topic, as a question. */
+  readonly teaser: string;
+  /** Labs are loaded when they are opened. */
+  readonly load: () => Promise<{ readonly default: AnyLab }>;
+  /**
+   * Another way to show the class on the teacher's stage, opened by a key. It's in `client/pages/teacher/lab/NAME/Class.svelte`,
+   * and also works without the lab.
+   */
+  readonly view?: { readonly title: string; readonly key: string };
+  /** The thing to watch whose picture shows the lab's rounds on the projector. */
+  readonly watch?: Watch;
+  /** If its protocol sends no messages of its own: what pages say instead of offering ‘What if?’. */
+  readonly whyNoWhatIf?: string;
+}
+
+interface Chapter {
+  readonly title: string;
+  readonly labs: readonly Entry[];
+}
+
+export const CHAPTERS: readonly Chapter[] = [
+  {
+    title: 'Messages',
+    labs: [
+      {
+        name: 'did-it-arrive',
+        title: 'Did it arrive?',
+        teaser: 'No answer came. What happened?',
+        load: () => import('../labs/did-it-arrive/lab.ts'),
+      },
+      {
+        name: 'two-generals',
+        title: 'Two generals',
+        teaser: 'How many messages make it safe?',
+        load: () => import('../labs/two-generals/lab.ts'),
+      },
+      {
+        name: 'how-long',
+        title: 'How long do you wait?',
+        teaser: 'Dead, or just slow?',
+        load: () => import('../labs/how-long/lab.ts'),
+      },
+      {
+        name: 'slow-server',
+        title: 'The slow server',
+        teaser: 'What do impatient callers do to it?',
+        load: () => import('../labs/slow-server/lab.ts'),
+      },
+      {
+        name: 'cash-only',
+        title: 'Cash only',
+        teaser: 'Can one silent bank close a shop?',
+        load: () => import('../labs/cash-only/lab.ts'),
+      },
+      {
+        name: 'one-slow-in-twenty',
+        title: 'One slow in twenty',
+        teaser: 'How often does the whole class wait?',
+        load: () => import('../labs/one-slow-in-twenty/lab.ts'),
+      },
+      {
+        name: 'many-hands',
+        title: 'Many hands',
+        teaser: 'Are many always faster than one?',
+        load: () => import('../labs/many-hands/lab.ts'),
+      },
+      {
+        name: 'rumours',
+        title: 'Rumours',
+        teaser: 'How soon does everyone know?',
+        load: () => import('../labs/rumours/lab.ts'),
+        watch: 'gossip',
+      },
+    ],
+  },
+  {
+    title: 'Time',
+    labs: [
+      {
+        name: 'whose-clock',
+        title: 'Whose clock is right?',
+        teaser: 'Can you tell that yours is wrong?',
+        load: () => import('../labs/whose-clock/lab.ts'),
+      },
+      {
+        name: 'what-came-first',
+        title: 'Which came first?',
+        teaser: 'Can an answer come before its question?',
+        load: () => import('../labs/what-came-first/lab.ts'),
+        watch: 'clocks',
+      },
+      {
+        name: 'who-wants-cake',
+        title: 'Who wants cake?',
+        teaser: 'What if an answer overtakes its question?',
+        load: () => import('../labs/who-wants-cake/lab.ts'),
+      },
+      {
+        name: 'fool-the-inspector',
+        title: 'Fool the inspector',
+        teaser: 'Everyone is honest. Can the sum be wrong?',
+        load: () => import('../labs/fool-the-inspector/lab.ts'),
+      },
+      {
+        name: 'wait-out-the-doubt',
+        title: 'Wait it out',
+        teaser: 'What does a bad clock cost?',
+        load: () => import('../labs/wait-out-the-doubt/lab.ts'),
+      },
+      {
+        name: 'eight-fallacies',
+        title: 'Eight fallacies',
+        teaser: 'What do programmers take for granted?',
+        load: () => import('../labs/eight-fallacies/lab.ts'),
+      },
+      {
+        name: 'sleeping-holder',
+        title: 'Asleep with the lock',
+        teaser: 'Is it still yours when you wake up?',
+        load: () => import('../labs/sleeping-holder/lab.ts'),
+      },
+      {
+        name: 'who-is-there',
+        title: 'Who’s there?',
+        teaser: 'Can a living leader be voted dead?',
+        load: () => import('../labs/who-is-there/lab.ts'),
+        view: { title: 'Who believes whom', key: 'b' },
+      },
+    ],
+  },
+  {
+    title: 'Agreement',
+    labs: [
+      {
+        name: 'two-kings',
+        title: 'Two kings',
+        teaser: 'Who leads a split class?',
+        load: () => import('../labs/two-kings/lab.ts'),
+        watch: 'leader',
+      },
+      {
+        name: 'the-duel',
+        title: 'The duel',
+        teaser: 'Can two proposers block each other?',
+        load: () => import('../labs/the-duel/lab.ts'),
+      },
+      {
+        name: 'traitors',
+        title: 'Traitors',
+        teaser: 'Can three agree if one of them lies?',
+        load: () => import('../labs/traitors/lab.ts'),
+      },
+      {
+        name: 'the-lying-leader',
+        title: 'The lying leader',
+        teaser: 'What does it cost to trust nobody?',
+        load: () => import('../labs/the-lying-leader/lab.ts'),
+      },
+      {
+        name: 'all-or-nothing',
+        title: 'All or nothing',
+        teaser: 'The coordinator is gone. May you back out?',
+        load: () => import('../labs/all-or-nothing/lab.ts'),
+      },
+      {
+        name: 'undo-the-coffee',
+        title: 'Undo the coffee',
+        teaser: 'What does the customer see halfway?',
+        load: () => import('../labs/undo-the-coffee/lab.ts'),
+      },
+      {
+        name: 'pick-your-model',
+        title: 'Pick your model',
+        teaser: 'What can an algorithm promise?',
+        load: () => import('../labs/pick-your-model/lab.ts'),
+        whyNoWhatIf:
+          'This lab has no ‘What if …?’, because your nodes sent each other no messages: each of them ran simulations.',
+      },
+    ],
+  },
+  {
+    title: 'Data',
+    labs: [
+      {
+        name: 'the-vanished-write',
+        title: 'The write that vanished',
+        teaser: 'Whose edit survives?',
+        load: () => import('../labs/the-vanished-write/lab.ts'),
+      },
+      {
+        name: 'the-shared-board',
+        title: 'The shared board',
+        teaser: 'What happens to edits made on both sides of a split?',
+        load: () => import('../labs/the-shared-board/lab.ts'),
+      },
+      {
+        name: 'count-the-goals',
+        title: 'Count the goals',
+        teaser: 'Will 30 taps make 30?',
+        load: () => import('../labs/count-the-goals/lab.ts'),
+      },
+      {
+        name: 'one-story',
+        title: 'One story',
+        teaser: 'How much vanishes even without a split?',
+        load: () => import('../labs/one-story/lab.ts'),
+      },
+      {
+        name: 'mend-the-typo',
+        title: 'Mend the typo',
+        teaser: 'If every edit is kept, is the text right?',
+        load: () => import('../labs/mend-the-typo/lab.ts'),
+      },
+      {
+        name: 'the-playlist',
+        title: 'The playlist',
+        teaser: 'How often will the song play?',
+        load: () => import('../labs/the-playlist/lab.ts'),
+      },
+      {
+        name: 'the-last-seat',
+        title: 'The last seat',
+        teaser: 'All boards agree. Is all well?',
+        load: () => import('../labs/the-last-seat/lab.ts'),
+      },
+      {
+        name: 'where-is-my-post',
+        title: 'Where is my post?',
+        teaser: 'How can it vanish, and come back?',
+        load: () => import('../labs/where-is-my-post/lab.ts'),
+      },
+      {
+        name: 'the-cloakroom',
+        title: 'The cloakroom',
+        teaser: 'One of you goes home. What has to move?',
+        load: () => import('../labs/the-cloakroom/lab.ts'),
+      },
+      {
+        name: 'two-cash-machines',
+        title: 'Two cash machines',
+        teaser: 'Pay out, or turn customers away?',
+        load: () => import('../labs/two-cash-machines/lab.ts'),
+      },
+      {
+        name: 'one-lock-for-all',
+        title: 'One lock for all',
+        teaser: 'How many are woken for nothing?',
+        load: () => import('../labs/one-lock-for-all/lab.ts'),
+        whyNoWhatIf:
+          'This lab has no ‘What if …?’, because it sends no messages of its own: your nodes only used the class’s store.',
+      },
+      {
+        name: 'answer-or-refuse',
+        title: 'Answer or refuse?',
+        teaser: 'Which side gets the complaints?',
+        load: () => import('../labs/answer-or-refuse/lab.ts'),
+      },
+    ],
+  },
+];
+
+export const LABS: readonly Entry[] = CHAPTERS.flatMap(({ labs }) => labs);
+
+export function whyNoWhatIf(name: string): string | undefined {
+  return LABS.find((lab) => lab.name === name)?.whyNoWhatIf;
+}
+
+/**
+ * Rejects if the lab can't be loaded.
+ * @returns null if no lab has that name: it may be newer than this page
+ */
+export async function labNamed(name: string): Promise<AnyLab | null> {
+  const found = LABS.find((lab) => lab.name === name);
+  return found ? (await found.load()).default : null;
+}

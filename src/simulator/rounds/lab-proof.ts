@@ -1,0 +1,154 @@
+import * as v from 'valibot';
+import {
+  type AnyLab,
+  type AnyLabTypes,
+  type Group,
+  type Groups,
+  type Measure,
+  startingSettings,
+} from '../../lab-kit/lab.ts';
+import { measuredForTheory, type Measured } from '../../lab-kit/measure.ts';
+import { storySchema } from '../../room/story.ts';
+import { naturalLog } from '../../network/distribution.ts';
+import { type Conditions, type PlayedRound, playRound, SURPRISES } from './lab-round.ts';
+import { TraceHash } from '../trace-hash.ts';
+
+const ALARM = 1e-6;
+
+/** So many standard errors are just as unlikely. */
+const ERRORS = 4.9;
+
+/** Nobody can see a smaller difference from theory than this share of it. */
+const UNSEEN = 1 / 1_000;
+
+export interface Line extends Measured {
+  readonly round: string;
+  readonly measure: string;
+  /** By more than chance would, except once in a million times. */
+  readonly isOff: boolean;
+}
+
+/** How rounds answer the lab's question. */
+export interface Shown extends Outcomes {
+  readonly round: string;
+  readonly right: readonly string[];
+  readonly stories: number;
+  /** Explanations of rounds that have no story. */
+  readonly sentences: readonly string[];
+}
+
+export interface ProofOptions {
+  readonly nodes: number;
+  readonly firstSeed: number;
+  readonly seeds: number;
+}
+
+/** In every round, some reports are lost. In three of four, a student does something unexpected. */
+function conditionsOf(nodes: number, seed: number): Conditions {
+  return { nodes, notesLost: 0.1, ...SURPRISES[seed % SURPRISES.length] };
+}
+
+export function proveLab(lab: AnyLab, options: ProofOptions) {
+  const { nodes, firstSeed, seeds } = options;
+  const measures: Line[] = [];
+  /** Rounds that never ended, or that the same seed played differently. */
+  const problems: string[] = [];
+  const hash = new TraceHash();
+  for (const [round, some] of Object.entries({ 'As it is': {}, ...lab.variants })) {
+    const settings = { ...startingSettings(lab), ...some };
+    const groups: Group<AnyLabTypes>[] = [];
+    for (let seed = firstSeed; seed < firstSeed + seeds; seed++) {
+      const conditions = conditionsOf(nodes, seed);
+      const played = playRound(lab, settings, seed, conditions);
+      hash.text(played.hash);
+      if (played.stuckAt === null) groups.push(...played.groups);
+      else problems.push(`${round}, seed ${seed}: stuck at ‘${played.stuckAt}’`);
+      if (seed !== firstSeed) continue;
+      const again = playRound(lab, settings, seed, { ...conditions, tellsStory: true });
+      if (again.hash !== played.hash)
+        problems.push(`${round}, seed ${seed}: the same seed did not give the same trace twice`);
+      if (again.story !== null && typeof again.story !== 'string' && !v.is(storySchema, again.story))
+        problems.push(`${round}, seed ${seed}: its story has too much or too little in it`);
+    }
+    for (const [measure, how] of Object.entries(lab.measures)) {
+      const found = measuredForTheory(how, settings, groups);
+      if (found) measures.push({ round, measure, ...found, isOff: isOff(how, found) });
+    }
+  }
+  return { measures, problems, hash: hash.hex };
+}
+
+/** Whether rounds show the answer that's marked as right, and can explain themselves. */
+export function showLab(lab: AnyLab, { nodes, firstSeed, seeds }: ProofOptions): readonly Shown[] {
+  return Object.entries({ 'As it is': {}, ...lab.variants }).map(([round, some]) => {
+    const settings = { ...startingSettings(lab), ...some };
+    const { answers } = lab.question(settings, nodes);
+    const right = answers.flatMap((answer) => (typeof answer === 'string' ? [] : answer.right));
+    const played = Array.from({ length: seeds }, (_, i) =>
+      playRound(lab, settings, firstSeed + i, { ...CALM, nodes, tellsStory: true }),
+    );
+    const stories = played.flatMap(({ story }) => story ?? []);
+    const sentences = stories.filter((story) => typeof story === 'string');
+    return {
+      round,
+      right,
+      sentences,
+      stories: stories.length - sentences.length,
+      ...countOutcomes(lab, settings, played),
+    };
+  });
+}
+
+const CALM = { notesLost: 0 };
+
+export interface Outcomes {
+  readonly rounds: number;
+  /** By the text of the answer. */
+  readonly outcomes: { readonly [answer: string]: number };
+}
+
+function countOutcomes(lab: AnyLab, settings: object, played: readonly PlayedRound[]): Outcomes {
+  const outcomes: { [answer: string]: number } = {};
+  const ended = played.filter(({ stuckAt, groups }) => stuckAt === null && groups.length > 0);
+  for (const { groups } of ended) {
+    const outcome = lab.outcome(groups as Groups<AnyLabTypes>, settings);
+    outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
+  }
+  return { rounds: ended.length, outcomes };
+}
+
+export function usualOutcomes(
+  lab: AnyLab,
+  settings: object,
+  nodes: number,
+  most: number,
+  isOver: () => boolean,
+): Outcomes {
+  const played: PlayedRound[] = [];
+  while (played.length < most && !isOver()) played.push(playRound(lab, settings, played.length, { ...CALM, nodes }));
+  return countOutcomes(lab, settings, played);
+}
+
+export function isOff(measure: Measure<AnyLabTypes>, { values, value, theory }: Measured): boolean {
+  if (theory === null) return false;
+  // Chernoff's bound holds for every number of trials, and for a theory of 0 or 1.
+  if ('share' in measure) return values.length * divergence(value, theory) > naturalLog(2 / ALARM);
+  return !(Math.abs(value - theory) <= bound(values, value, theory));
+}
+
+function bound(values: readonly number[], mean: number, theory: number): number {
+  const variance = values.reduce((sum, one) => sum + (one - mean) ** 2, 0) / Math.max(1, values.length - 1);
+  // A rare event, one in a thousand, doesn't show in a hundred trials, so they all look the same.
+  const seldom = variance === 0 ? naturalLog(1 / ALARM) / values.length : 0;
+  const errors = ERRORS * Math.sqrt(variance / values.length);
+  return Math.max(errors, seldom, Math.abs(theory) * UNSEEN);
+}
+
+/** The Kullback-Leibler divergence. Infinite if theory rules the result out. */
+function divergence(seen: number, theory: number): number {
+  const part = (a: number, b: number) => {
+    if (a === 0) return 0;
+    return b === 0 ? Infinity : a * naturalLog(a / b);
+  };
+  return part(seen, theory) + part(1 - seen, 1 - theory);
+}

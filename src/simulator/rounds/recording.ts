@@ -1,0 +1,33 @@
+import type { Lesson } from '../../room/lesson.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { lessonLine, writeTraceFile } from '../../trace/trace-file.ts';
+import type { Milliseconds } from '../../vocabulary.ts';
+import { ROOM } from '../machine.ts';
+
+/** Reports a class's events and lessons. Returns the time at which the recording ends. */
+type Runs = (onEvent: (event: TraceEvent) => void, onLesson: (lesson: Lesson) => void) => Milliseconds;
+
+/** Nobody in a class is called that, so nobody takes it for a classmate. */
+export const simulatedName = (index: number) => `Node ${index + 1}`;
+
+/** The same run gives the same file. Without `names`, its nodes are numbered. */
+export function recordingOf(runs: Runs, names: readonly string[], beganAt: Milliseconds): string {
+  const all: TraceEvent[] = [];
+  let lesson: Lesson | null = null;
+  const end = runs(
+    (event) => all.push(event),
+    (begun) => (lesson = begun),
+  );
+  const events = all
+    .filter(({ at }) => at <= end)
+    .map((event) => ({ ...event, at: event.at + beganAt, wall: event.wall + beganAt }));
+  const ids = [...new Set(events.map(({ node }) => node))];
+  const head = {
+    room: ROOM,
+    exportedAt: beganAt,
+    names: Object.fromEntries(ids.map((id, i) => [id, names[i] ?? simulatedName(i)])),
+  };
+  const [first, ...lines] = writeTraceFile(head, events);
+  const at = { at: beganAt, is: { lesson, classmates: [] } };
+  return [first, ...(lesson ? [lessonLine(at)] : []), ...lines].join('');
+}

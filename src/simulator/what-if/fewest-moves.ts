@@ -1,0 +1,42 @@
+import type { AnyLab } from '../../lab-kit/lab.ts';
+import type { MessageAction } from '../../lab-kit/action.ts';
+import type { AnyPuzzle } from '../../lab-kit/puzzle.ts';
+import { movesOf, tryPuzzle } from './puzzle.ts';
+
+type Tried = ReturnType<typeof tryPuzzle>;
+
+/**
+ * A shortest solution of a puzzle, by breadth-first search. Null if it takes more than `most` moves. If a change makes
+ * no difference but for the time, it isn't combined with others. If two make the same, only one of them is.
+ */
+export function fewestMoves(puzzle: AnyPuzzle, lab: AnyLab, most: number): readonly MessageAction[] | null {
+  const seen = new Set<string>();
+  let open: readonly (readonly MessageAction[])[] = [[]];
+  for (let moves = 0; moves <= most; moves++) {
+    const next: (readonly MessageAction[])[] = [];
+    for (const changes of open) {
+      const tried = tryPuzzle(puzzle, lab, changes);
+      if (tried.isSolved) return changes;
+      const happened = inOrder(tried);
+      if (moves === most || seen.has(happened)) continue;
+      seen.add(happened);
+      next.push(...movesAfter(changes, tried, puzzle, lab).map((move) => [...changes, move]));
+    }
+    open = next;
+  }
+  return null;
+}
+
+/** Everything that happened, but not when. */
+function inOrder({ messages, groups }: Tried): string {
+  const events = messages.flatMap(({ number, from, to, type, sentAt, arrivesAt, lost }) => [
+    { at: sentAt, says: `${from} ${to} ${type} ${lost}` },
+    ...(arrivesAt === null ? [] : [{ at: arrivesAt, says: number }]),
+  ]);
+  events.sort((a, b) => a.at - b.at);
+  return JSON.stringify([events.map(({ says }) => says), groups.map((group) => group.map(({ reported }) => reported))]);
+}
+
+/** A change gives later messages other numbers, so the earliest message is changed first. */
+const movesAfter = (changes: readonly MessageAction[], { messages }: Tried, puzzle: AnyPuzzle, lab: AnyLab) =>
+  messages.slice((changes.at(-1)?.message ?? -1) + 1).flatMap((message) => movesOf(message, puzzle, lab));
