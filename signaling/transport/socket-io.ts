@@ -176,7 +176,8 @@ export function tabsOf(io: SocketServer, connections: Connections): Tabs {
       new Promise((resolve) => {
         const socket = sockets.get(id);
         const gone = (): void => resolve([]);
-        socket?.once('disconnect', gone);
+        // Many questions may wait for one tab, but none for longer than `withinMs`, so Node needn't warn of a leak.
+        socket?.setMaxListeners(Infinity).once('disconnect', gone);
         const asked = (socket ?? io.to(id)).timeout(withinMs) as unknown as Asked;
         asked.emit(...question, (late, answer) => {
           socket?.off('disconnect', gone);

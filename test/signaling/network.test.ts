@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { MAX_REASON_LENGTH, type ActAnswer } from '#src/room/control-plane.ts';
 import { UNTOUCHED } from '#src/room/document.ts';
 import { type Lesson, NO_LESSON } from '#src/room/lesson.ts';
@@ -133,6 +133,17 @@ describe('SIG-74 an act', () => {
       expect(verdict(answer)).toBe('not-done');
       expect(JSON.stringify(answer)).not.toContain(long);
     }
+  });
+
+  test('many that wait for one tab end when it goes, and are no leak to warn of', async () => {
+    const { teacher, a } = await classroom(server);
+    const warn = vi.spyOn(process, 'emitWarning');
+    onTestFinished(() => warn.mockRestore());
+    const answers = Array.from({ length: 12 }, () => teacher.ask('act', { id: a.id, do: 'crash' }));
+    await vi.waitUntil(() => a.heard.act.length === answers.length, { timeout: 30_000 });
+    a.socket.disconnect();
+    expect(new Set((await Promise.all(answers)).map(verdict))).toEqual(new Set(['no-answer']));
+    expect(warn).not.toHaveBeenCalled();
   });
 
   test('that its tab does not answer is no-answer', async () => {
