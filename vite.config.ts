@@ -7,7 +7,7 @@ import { brotliCompress, constants, gzip } from 'node:zlib';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig, normalizePath, type Plugin, type Rolldown } from 'vite';
 import { bundleTry } from './cli/grader/bundle.ts';
-import { BROWSERS, sandboxed } from './client/sandbox/bundled.ts';
+import { BROWSERS, sandboxed } from './client/sandbox/vite-plugin.ts';
 import { zipOf } from './cli/grader/zip.ts';
 import { PAGES, stamp } from './cli/setup/build.js';
 
@@ -32,7 +32,7 @@ const TEACHER_CHANGES = 'client/pages/student/node/TeacherChanges.svelte';
 const OWN_LINKS = 'client/pages/student/links/OwnLinks.svelte';
 const ELECTIONS = 'src/services/consensus.ts';
 const SEALS = 'src/room/seals.ts';
-const ELECTED = 'client/pages/student/node/elected.ts';
+const ELECTED = 'client/pages/student/node/election-parts.ts';
 /** As one file, it takes fewer requests while a class waits for a question. */
 const LESSON = 'client/session/student/tab-lesson.ts';
 const OWN_LESSON = 'client/pages/student/lab/OwnLesson.svelte';

@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { parseCLI } from 'vitest/node';
-import { sandboxed } from './client/sandbox/bundled.ts';
+import { sandboxed } from './client/sandbox/vite-plugin.ts';
 import { Tally } from './test/support/tally.js';
 
 /**

@@ -1,6 +1,6 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig, type InlineConfig, mergeConfig } from 'vite';
-import { sandboxed } from '#client/sandbox/bundled.ts';
+import { sandboxed } from '#client/sandbox/vite-plugin.ts';
 import { COMMAND, stamp } from './setup/build.js';
 
 /** What programs for Node.js have in common. Their libraries are bundled, so that they start quickly and from anywhere. */

@@ -1,4 +1,4 @@
-import { MAX_CHANGE_CHARACTERS } from '#src/room/document.ts';
+import { MAX_CHANGE_CHARACTERS } from '#src/room/room-state.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import { MAX_CAPACITY, MAX_OBSERVERS, MAX_SDP_LENGTH } from '#src/wire/signaling-limits.ts';
 
@@ -18,7 +18,7 @@ export const DEFAULT_LIMITS = {
   sharedRooms: 5_000,
 
   /**
-   * The memory that all rooms' documents take, by `weightOf`. A class with a lab's result takes less than a megabyte,
+   * The memory that all rooms' documents take, by `memorySizeOf`. A class with a lab's result takes less than a megabyte,
    * a split lecture two, and the worst that a teacher's page can send about twenty.
    */
   documentBytes: 96 * MB,

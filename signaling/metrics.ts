@@ -1,7 +1,7 @@
 import { collectDefaultMetrics, Counter, Gauge, Registry } from 'prom-client';
 import { REFUSALS, type RefusalCode } from '#src/wire/refusals.ts';
 import type { Relay } from './relay/relay.ts';
-import type { Tally } from './tally.ts';
+import type { Counters } from './counters.ts';
 
 /** Paths from outside never become labels in metrics. */
 export type RouteName = 'health' | 'metrics' | 'create-room' | 'room' | 'page' | 'asset' | 'nowhere';
@@ -17,7 +17,7 @@ export interface Census {
 
 export type Metrics = ReturnType<typeof makeMetrics>;
 
-export function makeMetrics(tally: Tally, census: () => Census, relay: Relay | null) {
+export function makeMetrics(counters: Counters, census: () => Census, relay: Relay | null) {
   const registry = new Registry();
   const registers = [registry];
   collectDefaultMetrics({ register: registry });
@@ -67,20 +67,27 @@ export function makeMetrics(tally: Tally, census: () => Census, relay: Relay | n
       this.set({ role: 'observer' }, observers);
     },
   });
-  counter('netsplit_messages_total', 'Messages from tabs, good and bad', () => tally.messages);
-  counter('netsplit_signals_relayed_total', 'Signals relayed', () => tally.signalsRelayed);
-  counter('netsplit_network_changes_total', 'Changes to the faults in networks', () => tally.networkChanges);
-  counter('netsplit_acts_total', 'Acts passed on to nodes', () => tally.actsPassedOn);
-  counter('netsplit_abusers_cut_total', 'Sockets cut for flooding', () => tally.abusersCut);
-  counter('netsplit_slow_readers_cut_total', 'Sockets cut because they did not read', () => tally.slowReadersCut);
-  counter('netsplit_errors_total', 'Errors that ended one connection or one change', () => tally.errors);
-  counterBy('pool', 'netsplit_gave_way_total', 'What the largest holder of a full pool has lost', () => tally.gaveWay);
+  counter('netsplit_messages_total', 'Messages from tabs, good and bad', () => counters.messages);
+  counter('netsplit_signals_relayed_total', 'Signals relayed', () => counters.signalsRelayed);
+  counter('netsplit_network_changes_total', 'Changes to the faults in networks', () => counters.networkChanges);
+  counter('netsplit_acts_total', 'Acts passed on to nodes', () => counters.actsPassedOn);
+  counter('netsplit_abusers_cut_total', 'Sockets cut for flooding', () => counters.abusersCut);
+  counter('netsplit_slow_readers_cut_total', 'Sockets cut because they did not read', () => counters.slowReadersCut);
+  counter('netsplit_errors_total', 'Errors that ended one connection or one change', () => counters.errors);
+  counterBy(
+    'pool',
+    'netsplit_gave_way_total',
+    'What the largest holder of a full pool has lost',
+    () => counters.gaveWay,
+  );
   counterBy('code', 'netsplit_refusals_total', 'Refusals by code', () =>
-    Object.fromEntries((Object.keys(REFUSALS) as RefusalCode[]).map((code) => [code, tally.refusals.get(code) ?? 0])),
+    Object.fromEntries(
+      (Object.keys(REFUSALS) as RefusalCode[]).map((code) => [code, counters.refusals.get(code) ?? 0]),
+    ),
   );
   counterBy('outcome', 'netsplit_stun_packets_total', 'UDP packets at the STUN port by outcome', () => ({
-    answered: tally.stunAnswered,
-    ignored: tally.stunIgnored,
+    answered: counters.stunAnswered,
+    ignored: counters.stunIgnored,
   }));
   if (relay !== null) {
     const { counts } = relay;

@@ -27,8 +27,8 @@ import { addressOf, makeSocketServer, serveTabs, tabsOf } from './transport/sock
 import { sweep } from './handlers/sockets.ts';
 import type { Store } from './stores/store.ts';
 import { DEFAULT_STUN_PORT, startStun } from './stun/stun-server.ts';
-import { Tally } from './tally.ts';
-import { Turns } from './transport/turns.ts';
+import { Counters } from './counters.ts';
+import { FairQueue } from './transport/fair-queue.ts';
 import { nativeEd25519 } from './native-ed25519.ts';
 import { notifyTabs } from './handlers/notify.ts';
 import { builtPages, makeWebHandler, type PageHandler } from './web.ts';
@@ -69,21 +69,21 @@ export async function startServer(options: ServerOptions) {
   const report = options.report ?? (() => undefined);
   const startedAt = clock();
   const behindProxy = options.behindProxy ?? false;
-  const tally = new Tally();
+  const counters = new Counters();
   const errorReports = new TokenBucket(ERROR_REPORT_RATE, startedAt);
   const caught = (error: unknown): void => {
-    tally.errors++;
+    counters.errors++;
     if (!errorReports.take(1, clock())) return;
     report(`Netsplit goes on after an error. Please report it:\n${error instanceof Error ? error.stack : error}`);
   };
 
   const store = await openStore(options, { limits, report, clock });
-  const turns = new Turns(caught);
+  const fairQueue = new FairQueue(caught);
   const rooms = new Rooms({
-    takeTurn: (owner) => turns.take(`rooms of ${owner}`),
+    takeTurn: (owner) => fairQueue.take(`rooms of ${owner}`),
     store,
     limits,
-    tally,
+    counters,
     clock,
     randomBytes,
     report,
@@ -103,8 +103,8 @@ export async function startServer(options: ServerOptions) {
     : null;
   const connections: Connections = new Connections(http, {
     limits,
-    tally,
-    turns,
+    counters,
+    fairQueue,
     behindProxy,
     serveTurn: relay && ((connection) => serveTurn(connection, { relay, connections, limits })),
   });
@@ -115,8 +115,8 @@ export async function startServer(options: ServerOptions) {
     clock,
     caught,
     count: (outcome) => {
-      if (outcome === 'answered') tally.stunAnswered++;
-      else tally.stunIgnored++;
+      if (outcome === 'answered') counters.stunAnswered++;
+      else counters.stunIgnored++;
     },
   });
   const stunPort = stun?.port ?? null;
@@ -135,8 +135,8 @@ export async function startServer(options: ServerOptions) {
     'request',
     makeWebHandler({
       rooms,
-      tally,
-      metrics: makeMetrics(tally, census, relay),
+      counters,
+      metrics: makeMetrics(counters, census, relay),
       pages: typeof options.pages === 'string' ? builtPages(options.pages) : options.pages,
       limits,
       allowedHosts,
@@ -151,14 +151,14 @@ export async function startServer(options: ServerOptions) {
       caught,
     }),
   );
-  const io = makeSocketServer(http, { limits, allowedHosts, connections, turns, tally });
+  const io = makeSocketServer(http, { limits, allowedHosts, connections, fairQueue, counters });
   if (store.adapter) io.adapter(store.adapter);
   const context: ServerContext = {
     tabs: tabsOf(io, connections),
     ed25519: nativeEd25519,
     rooms,
     store,
-    tally,
+    counters,
     limits,
     clock,
     ice(socket, room, id) {
@@ -208,7 +208,7 @@ export async function startServer(options: ServerOptions) {
     stunPort,
     /** Where others on the network can probably reach it, the most likely first. At least one. */
     urls,
-    tally,
+    counters,
     census,
     async house() {
       const room = await rooms.house(clock());

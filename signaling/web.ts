@@ -9,12 +9,12 @@ import { isAllowedHost, sameOrigin } from './addresses.ts';
 import type { Connections } from './transport/connections.ts';
 import { AddressBuckets, type Limits } from './limits.ts';
 import type { Census, Metrics, RouteName } from './metrics.ts';
-import type { Tally } from './tally.ts';
+import type { Counters } from './counters.ts';
 import type { Rooms } from './rooms/rooms.ts';
 
 export interface WebOptions {
   readonly rooms: Rooms;
-  readonly tally: Tally;
+  readonly counters: Counters;
   readonly metrics: Metrics;
   readonly pages: PageHandler;
   readonly limits: Limits;
@@ -122,7 +122,7 @@ export function makeWebHandler(options: WebOptions): RequestListener {
   }
 
   function sendRefusal(response: ServerResponse, status: number, code: RefusalCode): void {
-    options.tally.refuse(code);
+    options.counters.refuse(code);
     sendJson(response, status, { code, message: REFUSALS[code] });
   }
 }

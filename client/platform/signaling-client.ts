@@ -1,7 +1,7 @@
 import { io, type Socket } from 'socket.io-client';
 import { site, type TabLink } from '../route.ts';
 import type { ActAnswer, Admission, ServerToTab, TabToServer } from '#src/room/control-plane.ts';
-import { MAX_CHANGE_CHARACTERS, type NetworkChange, type NetworkDocument } from '#src/room/document.ts';
+import { MAX_CHANGE_CHARACTERS, type NetworkChange, type NetworkDocument } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
 import { challengeOf } from '#src/room/tickets.ts';
 import type { KeyPair } from '#src/runtime/key-pair.ts';

@@ -1,8 +1,8 @@
 import type { AnyLab } from '#src/lab-kit/lab.ts';
 import { type StudentHost, studentHost } from '#src/projects/build-raft/ask-until.ts';
 import type { Player, Raft } from '#src/services/raft/contract.ts';
-import { countTurn, EndlessLoop, restartTurns, insertTurnCounters } from './guard.ts';
-import { linkLab } from './link.ts';
+import { countTurn, EndlessLoop, restartTurns, insertTurnCounters } from './loop-guard.ts';
+import { linkLab } from './lab-linker.ts';
 import { type CodeProblem, type ProtocolCode, RAFT_FILE } from './protocol-code.ts';
 import { BadCode, FILE_AND_LINE, STUDENTS_FOLDER, toScript } from './script.ts';
 import { CRDT_GLOBALS, type Exports } from '#src/projects/build-crdt/calls.ts';

@@ -5,14 +5,14 @@ import type { Signer } from '#src/runtime/environment.ts';
 import { SECRET_KEY_BYTES } from '#src/runtime/key-pair.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import { checkMessage, checkReport } from './check-calls.ts';
-import { type CallHandlers, type Line, type LineOptions, openLine } from './line.ts';
+import { type CallHandlers, type Channel, type ChannelOptions, openChannel } from './channel.ts';
 import type { Call, PlayOrder } from './player-messages.ts';
 import type { ProtocolCode } from './protocol-code.ts';
 import { Sandbox } from './sandbox.ts';
 
 /** A student's own protocol runs in a sandbox, because the code may be wrong or hostile. */
 
-interface OwnPlayerOptions extends Pick<LineOptions, 'within' | 'onFailed'> {
+interface OwnPlayerOptions extends Pick<ChannelOptions, 'within' | 'onFailed'> {
   readonly lab: AnyLab;
   readonly changed: ProtocolCode;
   readonly host: LabHost<AnyLabTypes>;
@@ -26,7 +26,7 @@ interface OwnPlayerOptions extends Pick<LineOptions, 'within' | 'onFailed'> {
 /** Runs a student's own protocol on this node, one round at a time: a new round stops the code of the previous one. */
 export class OwnPlayers {
   readonly #sandbox = new Sandbox();
-  #currentLine: Line | null = null;
+  #currentLine: Channel | null = null;
 
   play({ lab, changed, host, round, signer, room, issuerKey, ...rest }: OwnPlayerOptions): Player<AnyLabTypes> {
     this.#currentLine?.end();
@@ -40,8 +40,8 @@ export class OwnPlayers {
       return { does: 'play', lab: lab.name, code, self, group, settings, secret, persisted: { ...persisted }, keys };
     };
     const clocks = () => [host.monotonic(), host.wallClock()] as const;
-    const handlersFor = (line: Line) => callHandlersOf(lab, host, line);
-    const line = openLine({ sandbox: this.#sandbox, order, handlersFor, clocks, ...rest });
+    const handlersFor = (line: Channel) => callHandlersOf(lab, host, line);
+    const line = openChannel({ sandbox: this.#sandbox, order, handlersFor, clocks, ...rest });
     this.#currentLine = line;
     const receivers = Object.keys(lab.protocol.messages).map((type) => [
       type,
@@ -51,7 +51,7 @@ export class OwnPlayers {
   }
 }
 
-function callHandlersOf(lab: AnyLab, host: LabHost<AnyLabTypes>, { cancels, callbackFor }: Line): CallHandlers {
+function callHandlersOf(lab: AnyLab, host: LabHost<AnyLabTypes>, { cancels, callbackFor }: Channel): CallHandlers {
   // If the lab doesn't use a service, a call of it throws, and the student's code is stopped.
   const services = host as unknown as AllServices;
   return {

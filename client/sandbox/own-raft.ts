@@ -2,27 +2,27 @@ import * as v from 'valibot';
 import { checkedAnswer, checkedLog, checkedQuestion } from '#src/projects/build-raft/checked-messages.ts';
 import type { Host, Messages, Persisted, Player, Raft } from '#src/services/raft/contract.ts';
 import type { NodeId } from '#src/vocabulary.ts';
-import { type CallHandlers, type Line, type LineOptions, openLine } from './line.ts';
+import { type CallHandlers, type Channel, type ChannelOptions, openChannel } from './channel.ts';
 import type { RaftPlayOrder } from './player-messages.ts';
 import { Sandbox } from './sandbox.ts';
 
 /** A student's Raft plays in a sandbox in everybody's tab, since nobody else has checked it. */
 
-interface OwnRaftOptions extends Pick<LineOptions, 'within' | 'onFailed'> {
+interface OwnRaftOptions extends Pick<ChannelOptions, 'within' | 'onFailed'> {
   readonly code: string;
 }
 
 /** @returns a Raft to start in each configuration that this node enters, and a function that removes its sandbox */
 export function ownRaft({ code, ...rest }: OwnRaftOptions): { readonly raft: Raft; readonly end: () => void } {
   const sandbox = new Sandbox();
-  let currentLine: Line | null = null;
+  let currentLine: Channel | null = null;
   const raft: Raft = (host) => {
     currentLine?.end();
     const { self, group, others, persisted } = host;
     const order: RaftPlayOrder = { does: 'play raft', code, self, group, others, persisted: { ...persisted } };
     const clocks = () => [host.monotonic(), 0] as const;
-    const handlersFor = (line: Line) => callHandlersOf(host, line);
-    const line = openLine({ sandbox, order: () => order, handlersFor, clocks, ...rest });
+    const handlersFor = (line: Channel) => callHandlersOf(host, line);
+    const line = openChannel({ sandbox, order: () => order, handlersFor, clocks, ...rest });
     currentLine = line;
     const receiverOf =
       <M extends keyof Messages>(type: M): NonNullable<Player[M]> =>
@@ -47,7 +47,7 @@ const persistedSchema = v.partial(
   v.object({ term: countSchema, votedFor: v.nullable(v.string()), log: v.array(v.any()) }),
 );
 
-function callHandlersOf(host: Host, { cancels, callbackFor }: Line): CallHandlers {
+function callHandlersOf(host: Host, { cancels, callbackFor }: Channel): CallHandlers {
   let log = host.persisted.log ?? [];
   return {
     after: (callback, delay) => cancels.set(callback, host.after(delay, callbackFor(callback))),

@@ -6,7 +6,7 @@ import { type CheckOptions, checkStep } from '#src/projects/build-crdt/search.ts
 import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
 import { compileCrdt, problemOf } from './compile.ts';
 import type { CrdtReport, ReplayCrdtOrder, ReplayReport, TryCrdtOrder } from './crdt-orders.ts';
-import { restartTurns } from './guard.ts';
+import { restartTurns } from './loop-guard.ts';
 
 /** What the sandbox's worker does with a student's CRDTs. */
 

@@ -5,7 +5,7 @@ import { TicketVerifier } from '#src/room/tickets.ts';
 import { type Signer, signedText } from '#src/runtime/environment.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { compileLab } from './compile.ts';
-import { InsideLine } from './inside-line.ts';
+import { SandboxedChannel } from './sandboxed-channel.ts';
 import type { PlayOrder } from './player-messages.ts';
 
 /** The host that a student's protocol gets inside the sandbox. It forwards calls to the real node through the port. */
@@ -13,7 +13,7 @@ import type { PlayOrder } from './player-messages.ts';
 type Answers = readonly (readonly [NodeId, object])[];
 
 export function play(order: PlayOrder, port: MessagePort): void {
-  const line = new InsideLine(port);
+  const line = new SandboxedChannel(port);
   const { call, callWith, monotonic, wallClock } = line;
   const { self, group, settings, secret, keys } = order;
   const persisted = { ...order.persisted };

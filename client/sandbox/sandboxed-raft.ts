@@ -1,9 +1,9 @@
 import { compileRaft } from './compile.ts';
-import { InsideLine } from './inside-line.ts';
+import { SandboxedChannel } from './sandboxed-channel.ts';
 import type { RaftPlayOrder } from './player-messages.ts';
 
 export function playRaft({ code, self, group, others, persisted }: RaftPlayOrder, port: MessagePort): void {
-  const line = new InsideLine(port);
+  const line = new SandboxedChannel(port);
   const { call, callWith, monotonic } = line;
   line.run(() =>
     compileRaft(code)({

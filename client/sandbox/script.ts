@@ -1,5 +1,5 @@
 import { transform } from 'sucrase';
-import { unreadable } from './guard.ts';
+import { unreadable } from './loop-guard.ts';
 import type { CodeProblem } from './protocol-code.ts';
 
 /** Marks students' files in stack traces, to tell them from ours. */

@@ -1,11 +1,11 @@
 import type { ActAnswer, Admission } from '#src/room/control-plane.ts';
-import { type NetworkDocument, UNTOUCHED } from '#src/room/document.ts';
+import { type NetworkDocument, UNTOUCHED } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
 import type { Cancel } from '#src/runtime/host.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { RefusalCode } from '#src/wire/refusals.ts';
 import type { Member, Present, Refusal, RoomInfo, Signal } from '#src/wire/signaling-messages.ts';
-import { animalName } from '../platform/animals.ts';
+import { animalName } from '../platform/animal-names.ts';
 import { webRtcSupported } from '../platform/webrtc/connection.ts';
 import { iceSetupFor, relayMemory, serverAddress } from '../platform/webrtc/ice.ts';
 import { IdentityHolder } from '../platform/identity.ts';

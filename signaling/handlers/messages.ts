@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { lessonSchema } from '#src/room/lesson-schema.ts';
 import { nodeOrderSchema } from '#src/network/node-condition.ts';
-import { networkChangeSchema } from '#src/room/document.ts';
+import { networkChangeSchema } from '#src/room/room-state.ts';
 import { refusalOf } from '#src/room/bad-change.ts';
 import type { RefusalCode } from '#src/wire/refusals.ts';
 import {
@@ -21,7 +21,7 @@ import type { Room } from '../rooms/room.ts';
 import type { TabSocket } from './tabs.ts';
 import { act, end, network, remove, settings } from './teaching.ts';
 import { unplug } from './unplug.ts';
-import { weightOf } from '../rooms/weight.ts';
+import { memorySizeOf } from '../rooms/memory-size.ts';
 
 /**
  * Checks and handles the arguments of one event, or returns what is wrong with them. A reply must be the last argument.
@@ -100,7 +100,7 @@ function isReply(value: unknown): value is AnyReply {
 export function receive(context: ServerContext, socket: TabSocket, event: unknown, args: readonly unknown[]): void {
   // The rest of a batch whose first message got the socket disconnected.
   if (!socket.connected) return;
-  context.tally.messages++;
+  context.counters.messages++;
   contain(context, socket, () => handle(context, socket, event, args));
 }
 
@@ -143,7 +143,7 @@ function moreWorkOf(event: unknown, payload: unknown, { seatCount, weight }: Roo
     return Array.isArray(ids) ? ids.length * seatCount * WORK.message : 0;
   }
   if (event !== 'network' && event !== 'unplug') return 0;
-  const added = weightOf(payload);
+  const added = memorySizeOf(payload);
   return added * WORK.documentByte + (weight + added) * seatCount * WORK.sentByte;
 }
 
@@ -153,7 +153,7 @@ function pay(context: ServerContext, socket: TabSocket, cost: number, reply?: An
   if (outcome === 'granted') return true;
   refuse(context, socket, 'too-fast', reply);
   if (outcome === 'abused') {
-    context.tally.abusersCut++;
+    context.counters.abusersCut++;
     context.tabs.cut(socket);
   }
   return false;
@@ -186,5 +186,5 @@ function relay(context: ServerContext, socket: TabSocket, { to, nonce, signal, f
   if (!target) context.tabs.sendToOtherServer(session.socket, ['signal', said]);
   else if (replica.attempts.isCurrent(id, to, nonce, signal.type)) target.emit('signal', said);
   else return refuse(context, socket, 'stale-nonce');
-  context.tally.signalsRelayed++;
+  context.counters.signalsRelayed++;
 }

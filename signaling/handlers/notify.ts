@@ -1,4 +1,4 @@
-import { isForAll, type NetworkDocument, seenBy } from '#src/room/document.ts';
+import { isForAll, type NetworkDocument, seenBy } from '#src/room/room-state.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import type { RefusalCode } from '#src/wire/refusals.ts';
 import { type ServerContext, disconnectTab, seatedAt, connectedTabs } from './server-context.ts';
@@ -65,5 +65,5 @@ function dismissUnlessSeated(context: ServerContext, was: Seat, room: Room): voi
   else if (seat?.session) why = 'superseded';
   else if (post === 'onlooker' && !room.info().godView) why = 'god-view-off';
   disconnectTab(context, socket, why);
-  if (why === 'superseded') context.tally.refuse(why);
+  if (why === 'superseded') context.counters.refuse(why);
 }

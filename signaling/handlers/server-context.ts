@@ -9,13 +9,13 @@ import type { Holder, SharedRate, Shares } from '../shares.ts';
 import type { Store } from '../stores/store.ts';
 import type { Seat } from '../rooms/stored-room.ts';
 import type { Place, Tabs, TabSocket } from './tabs.ts';
-import type { Tally } from '../tally.ts';
+import type { Counters } from '../counters.ts';
 
 export interface ServerContext {
   readonly tabs: Tabs;
   readonly rooms: Rooms;
   readonly store: Store;
-  readonly tally: Tally;
+  readonly counters: Counters;
   readonly limits: Limits;
   readonly ed25519: Ed25519;
   readonly clock: () => Milliseconds;
@@ -49,13 +49,13 @@ export function refusal(code: RefusalCode): Refusal {
 
 /** @param message replaces the usual sentence for this code, to name a field or a node */
 export function refuse(
-  { tally }: Pick<ServerContext, 'tally'>,
+  { counters }: Pick<ServerContext, 'counters'>,
   socket: TabSocket,
   code: RefusalCode,
   reply?: AnyReply,
   message?: string,
 ): void {
-  tally.refuse(code);
+  counters.refuse(code);
   const said = message === undefined ? refusal(code) : { code, message };
   if (reply) reply({ ok: false, refusal: said });
   else socket.emit('refused', said);
@@ -88,7 +88,7 @@ export function mayWork(context: ServerContext, socket: TabSocket, holder: Holde
 
 /** A connected socket is either seated or waiting. If too many are seated, the largest holder's newest gives way. */
 export function setPlace(context: ServerContext, socket: TabSocket, place: Place | undefined): void {
-  const { seated, waiting, tabs, tally, limits } = context;
+  const { seated, waiting, tabs, counters, limits } = context;
   socket.data.place = place;
   seated.delete(socket);
   waiting.delete(socket);
@@ -97,7 +97,7 @@ export function setPlace(context: ServerContext, socket: TabSocket, place: Place
   else waiting.set(socket, context.clock());
   tabs.moved(socket);
   if (seated.total <= limits.connections) return;
-  tally.gaveWay.seats++;
+  counters.gaveWay.seats++;
   tabs.cut([...seated.largest()].at(-1)!);
 }
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { actAnswerSchema } from '#src/room/control-plane.ts';
-import type { NetworkChange } from '#src/room/document.ts';
+import type { NetworkChange } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
 import type { Removal, Settings } from '#src/wire/signaling-messages.ts';
 import { type AnyReply, type ServerContext, refuse } from './server-context.ts';
@@ -59,7 +59,7 @@ export function network(context: ServerContext, socket: TabSocket, change: Netwo
     (room) => ({ before: room.network, ...room.applyNetworkChange(change, now) }),
     (laid, room) => {
       if (!laid.ok) return refuse(context, socket, laid.code, reply, laid.message);
-      if (laid.document !== laid.before) context.tally.networkChanges++;
+      if (laid.document !== laid.before) context.counters.networkChanges++;
       reply({ ok: true, document: room.network });
     },
   );
@@ -82,7 +82,7 @@ export async function act(context: ServerContext, socket: TabSocket, order: Node
   const seat = replica.room.seat(order.id);
   if (seat?.post !== 'node' || !seat.session)
     return refuse(context, socket, 'unknown-node', reply, `No node ${order.id} is in this room now.`);
-  context.tally.actsPassedOn++;
+  context.counters.actsPassedOn++;
   const said = await context.tabs.ask(seat.session.socket, ['act', order], context.limits.answerWithinMs);
   if (said.length === 0) return refuse(context, socket, 'no-answer', reply);
   const answer = v.safeParse(actAnswerSchema, said[0]);

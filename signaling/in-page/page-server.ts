@@ -8,7 +8,7 @@ import { Rooms } from '../rooms/rooms.ts';
 import { SharedRate, Shares } from '../shares.ts';
 import { sweep, welcome } from '../handlers/sockets.ts';
 import { newRoom } from '../rooms/stored-room.ts';
-import { Tally } from '../tally.ts';
+import { Counters } from '../counters.ts';
 import { notifyTabs } from '../handlers/notify.ts';
 import { portableEd25519 } from '#src/runtime/key-pair.ts';
 import type { RoomCode } from '#src/vocabulary.ts';
@@ -39,13 +39,13 @@ export async function startServer({ isKept, taught, joinUrlOf, randomBytes }: Pa
   const options = { name: NAME, channel, limits: LIMITS, clock };
   const kept = isKept ? await openBrowserStore(options).catch(() => null) : null;
   const store = kept ?? makeMemoryStore(channel.page);
-  const tally = new Tally();
+  const counters = new Counters();
   const rooms = new Rooms({
     // The last changes of a page that closes can't wait.
     takeTurn: async () => {},
     store,
     limits: LIMITS,
-    tally,
+    counters,
     clock,
     randomBytes,
     report: reportError,
@@ -58,7 +58,7 @@ export async function startServer({ isKept, taught, joinUrlOf, randomBytes }: Pa
     store,
     limits: LIMITS,
     clock,
-    tally,
+    counters,
     caught: (error) => reportError(error),
     waiting: new Map(),
     ed25519: portableEd25519,

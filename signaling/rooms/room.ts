@@ -1,5 +1,5 @@
 import { applyChange, type ChangeResult, withPulls } from '#src/room/change.ts';
-import { type NetworkChange, type NetworkDocument, UNTOUCHED } from '#src/room/document.ts';
+import { type NetworkChange, type NetworkDocument, UNTOUCHED } from '#src/room/room-state.ts';
 import { NO_LESSON } from '#src/room/lesson.ts';
 import { freeName, problemWithName } from '#src/room/names.ts';
 import { objectionToPull, PULLS_REMEMBERED_MS } from '#src/room/pull-rules.ts';
@@ -10,7 +10,7 @@ import { MAX_CAPACITY, MAX_ONLOOKERS, MAX_TEACHERS } from '#src/wire/signaling-l
 import type { Enter, Member, Present, Refusal, RoomInfo, Settings } from '#src/wire/signaling-messages.ts';
 import type { Limits } from '../limits.ts';
 import type { Post, RoomRecord, Seat, Session, StoredRoom } from './stored-room.ts';
-import { weightOf } from './weight.ts';
+import { memorySizeOf } from './memory-size.ts';
 
 /** The tab's signature and the teacher's key have already been checked. */
 export interface Claim extends Pick<Enter, 'id' | 'publicKey' | 'incarnation' | 'name' | 'role' | 'plugged'> {
@@ -75,7 +75,7 @@ export class Room {
 
   /** Of its document. */
   get weight(): number {
-    const weight = weights.get(this.network) ?? weightOf(this.network);
+    const weight = weights.get(this.network) ?? memorySizeOf(this.network);
     weights.set(this.network, weight);
     return weight;
   }

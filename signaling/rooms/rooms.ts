@@ -1,18 +1,18 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { type NetworkDocument, withLessonRules } from '#src/room/document.ts';
+import { type NetworkDocument, withLessonRules } from '#src/room/room-state.ts';
 import { LinkRules } from '#src/network/link-rule.ts';
 import type { KeyPair } from '#src/runtime/key-pair.ts';
 import { makeRoomCode, type Milliseconds, type NodeId, ROOM_CODE_LENGTH, type RoomCode } from '#src/vocabulary.ts';
 import { REFUSALS } from '#src/wire/refusals.ts';
-import { Attempts } from './attempts.ts';
+import { Attempts } from './link-attempts.ts';
 import type { Limits } from '../limits.ts';
-import { roomToEnd } from './room-use.ts';
+import { roomToEnd } from './eviction.ts';
 import { Room } from './room.ts';
 import { Shares } from '../shares.ts';
 import { type Store, StoreError } from '../stores/store.ts';
 import { newRoom, type StoredRoom } from './stored-room.ts';
-import type { Tally } from '../tally.ts';
+import type { Counters } from '../counters.ts';
 
 const KEY_BYTES = 16;
 
@@ -34,7 +34,7 @@ function ownerOf(subscriber: string): string {
 export interface RoomsOptions {
   readonly store: Store;
   readonly limits: Limits;
-  readonly tally: Tally;
+  readonly counters: Counters;
   readonly clock: () => Milliseconds;
   /** Resolves when a room may do some work, so that many busy rooms don't keep the server from everything else. */
   readonly takeTurn: (owner: string) => Promise<void>;
@@ -265,7 +265,7 @@ export class Rooms {
 
   /** If all documents together are too heavy, the owner of the most loses the heaviest, first in rooms without a class. */
   #weigh(changed: Replica): void {
-    const { limits, tally, clock } = this.#options;
+    const { limits, counters, clock } = this.#options;
     const { owner, weight } = changed.room;
     if (weight > MAX_UNLOADED_WEIGHT) this.#documents.set(changed, [owner], weight);
     else this.#documents.delete(changed);
@@ -274,7 +274,7 @@ export class Rooms {
       const empty = all.filter(({ room }) => room.seatCount === 0);
       const heaviest = (empty.length > 0 ? empty : all).reduce((a, b) => (b.room.weight > a.room.weight ? b : a));
       this.#documents.delete(heaviest);
-      tally.gaveWay.documents++;
+      counters.gaveWay.documents++;
       heaviest.change((room) => room.dropLessonAndRules(clock()));
     }
   }
@@ -313,12 +313,12 @@ export class Rooms {
 
   /** @returns false if no room has to give way to this owner */
   async #endRoomFor(owner: string, now: Milliseconds): Promise<boolean> {
-    const { store, tally } = this.#options;
+    const { store, counters } = this.#options;
     const uses = await store.uses?.();
     const code = uses && roomToEnd(uses, owner, now);
     const replica = code && (await this.find(code, now));
     if (!replica) return false;
-    tally.gaveWay.rooms++;
+    counters.gaveWay.rooms++;
     return new Promise((resolve) =>
       replica.change((room) => room.end(), { done: () => resolve(true), refused: () => resolve(false) }),
     );

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { networkDocumentSchema, UNTOUCHED } from '#src/room/document.ts';
+import { networkDocumentSchema, UNTOUCHED } from '#src/room/room-state.ts';
 import { lessonSchema } from '#src/room/lesson-schema.ts';
 import { pullSchema } from '#src/room/pulls.ts';
 import type { Milliseconds, RoomCode } from '#src/vocabulary.ts';

@@ -4,7 +4,7 @@ import { createAdapter } from '@socket.io/redis-streams-adapter';
 import * as v from 'valibot';
 import { type Milliseconds, parseRoomCode, type RoomCode } from '#src/vocabulary.ts';
 import type { DiskOptions } from './disk-store.ts';
-import { roomToDelete, type RoomUses, roomUseSchema, useOf } from '../rooms/room-use.ts';
+import { roomToDelete, type RoomUses, roomUseSchema, useOf } from '../rooms/eviction.ts';
 import { type Store, StoreError } from './store.ts';
 import { storedRoomSchema } from '../rooms/stored-room.ts';
 

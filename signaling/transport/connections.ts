@@ -3,8 +3,8 @@ import type { Socket as TcpSocket } from 'node:net';
 import { subscriberOf, visitorAddress } from '../addresses.ts';
 import { type Limits, MAX_REQUEST_BYTES, PIECE_OVERHEAD_BYTES, TokenBucket } from '../limits.ts';
 import { type Holder, Shares } from '../shares.ts';
-import type { Tally } from '../tally.ts';
-import type { Turns } from './turns.ts';
+import type { Counters } from '../counters.ts';
+import type { FairQueue } from './fair-queue.ts';
 
 /**
  * All TCP connections, below HTTP, WebSockets and TURN. Those protocols don't read for themselves: they're fed a slice
@@ -24,8 +24,8 @@ const GUESTS = '';
 
 export interface ConnectionsOptions {
   readonly limits: Limits;
-  readonly tally: Tally;
-  readonly turns: Turns;
+  readonly counters: Counters;
+  readonly fairQueue: FairQueue;
   readonly behindProxy: boolean;
   /** Gets the connections that begin with a zero. A request of HTTP begins with a letter. */
   readonly serveTurn: ((connection: Connection) => void) | null;
@@ -127,15 +127,15 @@ export class Connections {
   /** Call this when more waits in a connection. It may end this one, or those of a larger holder. */
   measure(connection: Connection): void {
     if (!this.#open.has(connection)) return;
-    const { limits, tally } = this.#options;
+    const { limits, counters } = this.#options;
     if (connection.backlogBytes > limits.backlogBytes) {
-      tally.slowReadersCut++;
+      counters.slowReadersCut++;
       return this.cut(connection);
     }
     this.#buffers.set(connection, connection.holder, connection.bufferedBytes);
     while (this.#buffers.total > limits.bufferedBytes) {
       const fullest = [...this.#buffers.largest()].reduce((a, b) => (b.bufferedBytes > a.bufferedBytes ? b : a));
-      tally.gaveWay.buffers++;
+      counters.gaveWay.buffers++;
       this.cut(fullest);
     }
   }
@@ -163,10 +163,10 @@ export class Connections {
   }
 
   #accept(tcp: TcpSocket, serveHttp: () => void): void {
-    const { limits, tally, turns, serveTurn } = this.#options;
+    const { limits, counters, fairQueue, serveTurn } = this.#options;
     const connection: Connection = new Connection(tcp, limits, () => this.#readSlice(connection));
     const cut = (): void => this.cut(connection);
-    turns.accepted();
+    fairQueue.accepted();
     this.#byTcp.set(tcp, connection);
     this.#open.add(connection);
     this.#guests.set(connection, connection.holder);
@@ -193,7 +193,7 @@ export class Connections {
     // Tabs with a seat have a lower limit of their own, so there is always a guest.
     if (this.#open.size - this.#relayed.size <= limits.connections + limits.spareConnections) return;
     const [oldest] = this.#guests.largest();
-    tally.gaveWay.connections++;
+    counters.gaveWay.connections++;
     this.cut(oldest!);
   }
 
@@ -202,7 +202,7 @@ export class Connections {
     this.measure(connection);
     const { holder, protocol, tcp, readSlice } = connection;
     const length = tcp.readableLength > SLICE_BYTES ? 'long' : 'short';
-    this.#options.turns.add(`${holder[0]} ${protocol} ${length}`, readSlice);
+    this.#options.fairQueue.add(`${holder[0]} ${protocol} ${length}`, readSlice);
   }
 
   #readSlice(connection: Connection): void {
@@ -211,7 +211,7 @@ export class Connections {
     if (tcp.readableLength > 0) {
       const bytes = Math.min(tcp.readableLength, SLICE_BYTES, maxMessageBytes - unfinished.bytes);
       if (bytes <= 0) {
-        this.#options.tally.refuse('too-large');
+        this.#options.counters.refuse('too-large');
         return this.cut(connection);
       }
       // Until the next sweep, TCP slows the sender down.

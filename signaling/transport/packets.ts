@@ -1,5 +1,5 @@
 import { Decoder as UsualDecoder, Encoder as UsualEncoder, type Packet, PacketType } from 'socket.io-parser';
-import type { NetworkDocument } from '#src/room/document.ts';
+import type { NetworkDocument } from '#src/room/room-state.ts';
 import { isJson } from '#src/wire/schema.ts';
 
 /** The server's parser for socket.io. It speaks the usual protocol, but only takes the part of it that tabs use. */

@@ -20,8 +20,8 @@ import { lose } from '../handlers/join.ts';
 import { Decoder, Encoder } from './packets.ts';
 import { welcome } from '../handlers/sockets.ts';
 import type { Tabs, TabSocket, Visitor } from '../handlers/tabs.ts';
-import type { Tally } from '../tally.ts';
-import type { Turns } from './turns.ts';
+import type { Counters } from '../counters.ts';
+import type { FairQueue } from './fair-queue.ts';
 
 /** Carries messages between tabs and this server, and to tabs of other servers with the same store. */
 
@@ -41,12 +41,12 @@ export interface SocketServerOptions {
   readonly limits: Limits;
   readonly allowedHosts: readonly string[];
   readonly connections: Connections;
-  readonly turns: Turns;
-  readonly tally: Tally;
+  readonly fairQueue: FairQueue;
+  readonly counters: Counters;
 }
 
 export function makeSocketServer(http: HttpServer, options: SocketServerOptions): SocketServer {
-  const { limits, allowedHosts, connections, turns, tally } = options;
+  const { limits, allowedHosts, connections, fairQueue, counters } = options;
 
   /** Returns a function to call for each frame or packet that is no event. Events have a rate of their own. */
   function controlRateOf(request: IncomingMessage): () => void {
@@ -54,7 +54,7 @@ export function makeSocketServer(http: HttpServer, options: SocketServerOptions)
     const tokens = new TokenBucket(CONTROL_RATE, performance.now());
     return () => {
       if (tokens.take(1, performance.now()) || connection.tcp.destroyed) return;
-      tally.abusersCut++;
+      counters.abusersCut++;
       connections.cut(connection);
     };
   }
@@ -112,7 +112,7 @@ export function makeSocketServer(http: HttpServer, options: SocketServerOptions)
     if (namesSession) return next(new Error('no tab moves its session'));
     // A handshake is much more work than a request, so pages shouldn't wait for a crowd of them.
     const [subscriber] = connections.of(request).holder;
-    turns.add(`${subscriber} handshakes`, () => next());
+    fairQueue.add(`${subscriber} handshakes`, () => next());
   });
 
   io.engine.on('connection', (session: IoSocket['conn']) => {

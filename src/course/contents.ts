@@ -12,7 +12,7 @@ interface Entry {
   /** Labs are loaded when they are opened. */
   readonly load: () => Promise<{ readonly default: AnyLab }>;
   /**
-   * Another way to show the class on the teacher's stage, opened by a key. It's in `client/pages/teacher/lab/NAME/Class.svelte`,
+   * Another way to show the class on the teacher's stage, opened by a key. It's in `client/pages/teacher/lab/NAME/ClassView.svelte`,
    * and also works without the lab.
    */
   readonly view?: { readonly title: string; readonly key: string };

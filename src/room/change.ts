@@ -1,7 +1,7 @@
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import type { RefusalCode } from '../wire/refusals.ts';
 import { canonicalRules, type LinkRule, MAX_RULES, partition, effectiveFields } from '../network/link-rule.ts';
-import { MAX_DOCUMENT_CHARACTERS, type NetworkChange, type NetworkDocument } from './document.ts';
+import { MAX_DOCUMENT_CHARACTERS, type NetworkChange, type NetworkDocument } from './room-state.ts';
 import type { NodeCondition } from '../network/node-condition.ts';
 import { withChoices, type RoomChoices } from './choices.ts';
 import { mayPull, type Pull } from './pulls.ts';

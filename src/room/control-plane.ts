@@ -13,7 +13,7 @@ import type {
   Settings,
   Signal,
 } from '../wire/signaling-messages.ts';
-import type { NetworkChange, NetworkDocument } from './document.ts';
+import type { NetworkChange, NetworkDocument } from './room-state.ts';
 import type { NodeOrder } from '../network/node-condition.ts';
 
 /** The server's reply to a tab that may join. */

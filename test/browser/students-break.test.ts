@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { UNTOUCHED } from '#src/room/document.ts';
+import { UNTOUCHED } from '#src/room/room-state.ts';
 import { LAB_IS_OPEN_TEXT } from '#src/room/pulls.ts';
 import { type NodeId, parseRoomCode } from '#src/vocabulary.ts';
 import { HostileTab } from '../attacks/hostile-tab.ts';

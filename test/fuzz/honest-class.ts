@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
-import type { NetworkDocument } from '#src/room/document.ts';
+import type { NetworkDocument } from '#src/room/room-state.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { Answer } from '#src/wire/signaling-messages.ts';
 import { play } from '../bench/child.ts';

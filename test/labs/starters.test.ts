@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { compileLab } from '#client/sandbox/compile.ts';
-import { unreadable } from '#client/sandbox/guard.ts';
+import { unreadable } from '#client/sandbox/loop-guard.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import { startWith } from '#client/pages/write/lab/starters.ts';
 import { LABS } from '#src/course/contents.ts';

@@ -1,6 +1,6 @@
 import type { LinkRule } from '#src/network/link-rule.ts';
 import { MemoryNetwork, type Delay, type MemoryTransport } from '#src/network/memory.ts';
-import { UNTOUCHED, type NetworkDocument } from '#src/room/document.ts';
+import { UNTOUCHED, type NetworkDocument } from '#src/room/room-state.ts';
 import { RuledTransport } from '#src/network/ruled-transport.ts';
 import type { TransportListener } from '#src/runtime/environment.ts';
 import { Random } from '#src/runtime/random.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MAX_QUEUE_BYTES } from '#src/network/link-rule.ts';
-import { type NetworkDocument } from '#src/room/document.ts';
+import { type NetworkDocument } from '#src/room/room-state.ts';
 import { GRACE_MS, labelled, MAX_UNREAD_BYTES } from '#src/network/ruled-transport.ts';
 import { testNodeId } from '../support/node-ids.ts';
 import { tries } from '../support/tries.ts';

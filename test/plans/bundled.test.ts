@@ -3,7 +3,7 @@ import { labNamed, LABS } from '#src/course/contents.ts';
 import { BUNDLED_PLANS, COURSE, LESSONS, TOPIC_OF } from '#src/plans/bundled.ts';
 import { verdictOf } from '#src/plans/own-question.ts';
 import { minutesOf } from '#src/plans/plan.ts';
-import { seenBy, UNTOUCHED } from '#src/room/document.ts';
+import { seenBy, UNTOUCHED } from '#src/room/room-state.ts';
 import { NO_LESSON, OWN_QUESTION } from '#src/room/lesson.ts';
 import { testNodeId } from '../support/node-ids.ts';
 

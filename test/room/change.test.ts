@@ -10,7 +10,7 @@ import {
   UNTOUCHED,
   type NetworkChange,
   type NetworkDocument,
-} from '#src/room/document.ts';
+} from '#src/room/room-state.ts';
 import type { NodeCondition } from '#src/network/node-condition.ts';
 import { DEFAULT_CHOICES, type SomeChoices } from '#src/room/choices.ts';
 import { MAX_RULES } from '#src/network/link-rule.ts';

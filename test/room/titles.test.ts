@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { MAX_TITLE_LENGTH, type NetworkChange, networkChangeSchema, UNTOUCHED } from '#src/room/document.ts';
+import { MAX_TITLE_LENGTH, type NetworkChange, networkChangeSchema, UNTOUCHED } from '#src/room/room-state.ts';
 import { nodeOrderSchema } from '#src/network/node-condition.ts';
 import { whatIsWrong } from '#src/room/bad-change.ts';
 import { titleOfChange } from '#src/room/titles.ts';

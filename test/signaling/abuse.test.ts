@@ -3,7 +3,7 @@ import { connect } from 'node:net';
 import fc from 'fast-check';
 import * as v from 'valibot';
 import { expect, onTestFinished, test } from 'vitest';
-import { MAX_CHANGE_CHARACTERS, networkDocumentSchema, UNTOUCHED } from '#src/room/document.ts';
+import { MAX_CHANGE_CHARACTERS, networkDocumentSchema, UNTOUCHED } from '#src/room/room-state.ts';
 import { MAX_SDP_LENGTH } from '#src/wire/signaling-limits.ts';
 import type { Answer } from '#src/wire/signaling-messages.ts';
 import { MAX_MESSAGE_BYTES, MAX_TEACHER_MESSAGE_BYTES } from '#signaling/limits.ts';
@@ -21,8 +21,8 @@ test('SIG-31 a flood is refused by name, then cut off, and nobody else notices',
   for (let i = 0; i < 3 * BURST; i++) a.signal(b, 'a');
   await closed;
   await settled(b);
-  expect(server.tally.abusersCut).toBe(1);
-  expect(server.tally.refusals.get('too-fast')).toBe(BURST);
+  expect(server.counters.abusersCut).toBe(1);
+  expect(server.counters.refusals.get('too-fast')).toBe(BURST);
   expect(b.heard.signal.length).toBeGreaterThan(0);
   expect(b.heard.signal.length).toBeLessThan(BURST);
   expect(b.heard.member).toMatchObject([{ id: a.id, present: false }]);
@@ -53,7 +53,7 @@ test('SIG-32 SIG-36 what is too large closes the socket; only a teacher’s page
     void who.change(large(characters));
     await closed;
   }
-  expect(server.tally.refusals.get('too-large')).toBe(4);
+  expect(server.counters.refusals.get('too-large')).toBe(4);
 });
 
 test('SIG-37 silent connections keep nobody out, and only they are closed', async () => {
@@ -79,12 +79,12 @@ test('SIG-33 a tab that does not read is cut off before it costs much memory', a
   freeze(b);
   // The system buffers a few megabytes before anything queues up in the server.
   const large = { type: 'offer', sdp: 'x'.repeat(MAX_SDP_LENGTH) };
-  for (let sent = 0; sent < 5_000 && server.tally.slowReadersCut === 0; sent += 50) {
+  for (let sent = 0; sent < 5_000 && server.counters.slowReadersCut === 0; sent += 50) {
     for (let i = 0; i < 50; i++) a.signal(b, 'a', large);
     await settled(a);
   }
   await settled(c);
-  expect(server.tally.slowReadersCut).toBe(1);
+  expect(server.counters.slowReadersCut).toBe(1);
   expect(c.heard.member).toMatchObject([{ id: b.id, present: false }]);
 });
 
@@ -124,7 +124,7 @@ test(`SIG-35 random messages (seed ${SEED}) leave the server up, small and hones
   const random = anyMessage(room, [a.id, b.id]);
   const messages = fc.sample(random, { seed: SEED, numRuns: count });
   const heapBefore = process.memoryUsage().heapUsed;
-  const before = server.tally.messages;
+  const before = server.counters.messages;
   let fuzzer = tab(server);
   for (const [i, [event, ...args]] of messages.entries()) {
     // Some messages end the connection, such as a removal or the end of the room. Then a new tab continues.
@@ -140,7 +140,7 @@ test(`SIG-35 random messages (seed ${SEED}) leave the server up, small and hones
 
   expect(b.heard.signal).toHaveLength(count / 20);
   expect([a.refusals(), b.refusals(), a.heard.out, b.heard.out]).toEqual([[], [], [], []]);
-  const { refusals, messages: handled } = server.tally;
+  const { refusals, messages: handled } = server.counters;
   expect(handled - before).toBeGreaterThan(0.8 * count);
   expect(refusals.get('bad-message')).toBeGreaterThan(0.1 * count);
   expect(refusals.get('too-large')).toBeGreaterThan(0);

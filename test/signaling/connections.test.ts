@@ -65,7 +65,7 @@ describe('SIG-35 a connection ends, and nothing else does,', () => {
     for (const each of frames) hostile.tcp.write(each);
     await hostile.closed;
     await expectClassToWork(server);
-    expect(server.tally.errors).toBe(0);
+    expect(server.counters.errors).toBe(0);
   });
 
   test('if a teacher’s event has so many arguments that no stack holds them', async () => {
@@ -114,7 +114,7 @@ describe('SIG-35 a connection ends, and nothing else does,', () => {
     const problems: string[] = [];
     const own = await serve({ pages: () => expect.fail('a bug'), report: (problem) => problems.push(problem) });
     for (let i = 0; i < 12; i++) await expect(fetch(`http://127.0.0.1:${own.port}/`)).rejects.toThrow();
-    expect(own.tally.errors).toBe(12);
+    expect(own.counters.errors).toBe(12);
     expect(problems, 'the log isn’t flooded').toEqual(Array(10).fill(expect.stringContaining('a bug')));
     await expectClassToWork(own);
   });
@@ -129,7 +129,7 @@ describe('SIG-35 a connection ends, and nothing else does,', () => {
     await closed;
     await until(() => b.heard.member.length > 0, { what: 'news of the lost tab' });
     expect(b.heard.member).toMatchObject([{ id: a.id, present: false }]);
-    expect(own.tally.errors).toBe(1);
+    expect(own.counters.errors).toBe(1);
   });
 });
 
@@ -187,7 +187,7 @@ describe('SIG-39 a room goes on', () => {
     onTestFinished(() => encode.mockRestore());
     for (const name of ['First', 'Last']) expect(verdict(await teacher.ask('settings', { name }))).toBe('ok');
     await settled(b);
-    expect([own.tally.errors, b.heard.room.at(-1)?.name]).toEqual([1, 'Last']);
+    expect([own.counters.errors, b.heard.room.at(-1)?.name]).toEqual([1, 'Last']);
   });
 
   test('with a lesson that lacks what has a default, also if an older server has stored it like that', async () => {
@@ -221,9 +221,9 @@ describe('SIG-33 bytes', () => {
     const { code, teacher } = await classroom(own);
     (await intruder(own, code)).tcp.pause();
     // The system's buffers take some megabytes first.
-    for (let turn = 1; turn <= 40 && own.tally.slowReadersCut === 0; turn++)
+    for (let turn = 1; turn <= 40 && own.counters.slowReadersCut === 0; turn++)
       await teacher.change(lessonChange(turn, { settings: { x: 'x'.repeat(900_000) } }));
-    expect(own.tally.slowReadersCut).toBe(1);
+    expect(own.counters.slowReadersCut).toBe(1);
     expect(teacher.socket.connected).toBe(true);
   });
 
@@ -233,7 +233,7 @@ describe('SIG-33 bytes', () => {
     const honest = await intruder(own, (await openRoom(own)).code, {}, '192.0.2.1');
     honest.tcp.write(unfinished(60_000));
     for (let i = 0; i < 20; i++) (await stranger(own, `2001:db8::${i}`)).tcp.write(unfinished(40_000));
-    await until(() => own.tally.gaveWay.buffers >= 10, { what: 'the end of half of them' });
+    await until(() => own.counters.gaveWay.buffers >= 10, { what: 'the end of half of them' });
     honest.tcp.write(frame(OPCODE.continuation, '"}]'));
     expect(await honest.next('431')).toEqual([{ ok: true }]);
   });
@@ -292,5 +292,5 @@ test('SIG-33 a tab that was dropped comes back by itself', async () => {
   await until(() => entries.length === 1, { what: 'the tab to enter' });
   teacher.signal({ id }, 'a', { type: 'offer', sdp: 'x'.repeat(MAX_SDP_LENGTH) });
   await until(() => entries.length === 2, { what: 'the tab to enter again' });
-  expect([entries, own.tally.slowReadersCut]).toEqual([['ok', 'ok'], 1]);
+  expect([entries, own.counters.slowReadersCut]).toEqual([['ok', 'ok'], 1]);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_LIMITS } from '#signaling/limits.ts';
 import { DEFAULT_ROOM_NAME } from '#signaling/rooms/stored-room.ts';
-import { UNTOUCHED } from '#src/room/document.ts';
+import { UNTOUCHED } from '#src/room/room-state.ts';
 import { TicketSigner } from '#src/room/tickets.ts';
 import { fromBase64 } from '#src/wire/base64.ts';
 import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
@@ -54,7 +54,7 @@ test('SIG-1 every refusal of an entry has its name, and is counted under it', as
     'bad-signature': { id: a.id },
   };
   for (const [why, claim] of Object.entries(refused)) expect(verdict(await stranger.enter(code, claim))).toBe(why);
-  expect([...own.tally.refusals]).toEqual(Object.keys(refused).map((why) => [why, 1]));
+  expect([...own.counters.refusals]).toEqual(Object.keys(refused).map((why) => [why, 1]));
 });
 
 test('SIG-3 while a tab reloads, nobody gets its id: not with their own key, nor by repeating what it sent', async () => {

@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { UNTOUCHED } from '#src/room/document.ts';
+import { UNTOUCHED } from '#src/room/room-state.ts';
 import { classroom, makeFolder, openRoom, serve, tab, verdict } from './support.ts';
 
 /** A server that starts with the data of an earlier one. */

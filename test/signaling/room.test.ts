@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Attempts } from '#signaling/rooms/attempts.ts';
+import { Attempts } from '#signaling/rooms/link-attempts.ts';
 import { DEFAULT_LIMITS } from '#signaling/limits.ts';
 import { type Claim, Room } from '#signaling/rooms/room.ts';
 import { afterRestart, newRoom, type StoredRoom } from '#signaling/rooms/stored-room.ts';

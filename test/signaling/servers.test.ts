@@ -4,7 +4,7 @@ import { json } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { SignalingClient } from '#client/platform/signaling-client.ts';
 import type { Admission } from '#src/room/control-plane.ts';
-import { type NetworkDocument, UNTOUCHED } from '#src/room/document.ts';
+import { type NetworkDocument, UNTOUCHED } from '#src/room/room-state.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { newIdentity } from '../support/entering.ts';
 import type { Member, Refusal } from '#src/wire/signaling-messages.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { subscriberOf } from '#signaling/addresses.ts';
-import { roomToEnd, type RoomUse } from '#signaling/rooms/room-use.ts';
+import { roomToEnd, type RoomUse } from '#signaling/rooms/eviction.ts';
 import { SharedRate, Shares } from '#signaling/shares.ts';
 import type { RoomCode } from '#src/vocabulary.ts';
 import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
@@ -69,7 +69,7 @@ describe('SIG-37 sockets', () => {
       outcomes.push(verdict(await tab(server, undefined, from('192.0.2.1')).enter(code, claim)));
     expect(outcomes, 'a teacher takes a student’s place').toEqual(['ok', 'ok', 'ok', 'server-full', 'ok']);
     await Promise.all(hoard.slice(3).map(({ closed }) => closed));
-    expect([server.tally.gaveWay.seats, hoard[2]!.tcp.destroyed]).toEqual([4, false]);
+    expect([server.counters.gaveWay.seats, hoard[2]!.tcp.destroyed]).toEqual([4, false]);
   });
 
   test('of a school with 160 phones behind one address all get a seat, on a server that another has filled', async () => {
@@ -87,7 +87,7 @@ describe('SIG-37 sockets', () => {
     const { code } = await openRoom(server);
     const slow = await stranger(server, '192.0.2.1');
     for (let i = 0; i < 12; i++) await stranger(server, '192.0.2.66');
-    expect(server.tally.gaveWay.connections).toBeGreaterThan(6);
+    expect(server.counters.gaveWay.connections).toBeGreaterThan(6);
     expect(await slow.ask('enter', slow.claim(code))).toMatchObject({ ok: true });
   });
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { io, type Socket } from 'socket.io-client';
 import { afterAll, onTestFinished } from 'vitest';
 import type { Admission, ServerToTab } from '#src/room/control-plane.ts';
-import type { NetworkDocument } from '#src/room/document.ts';
+import type { NetworkDocument } from '#src/room/room-state.ts';
 import { NO_LESSON } from '#src/room/lesson.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { RefusalCode } from '#src/wire/refusals.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { NetworkDocument } from '#src/room/document.ts';
+import type { NetworkDocument } from '#src/room/room-state.ts';
 import { NO_LESSON } from '#src/room/lesson.ts';
 import { MAX_PULLS_OF_A_VICTIM, PULLER_WAITS_MS, PULLS_REMEMBERED_MS, VICTIM_RESTS_MS } from '#src/room/pull-rules.ts';
 import { MAX_PULLED_AT_ONCE, PULL_MS } from '#src/room/pulls.ts';

@@ -199,7 +199,7 @@ describe('SIG-52 rooms over HTTP', () => {
     expect(await make()).toBe(503);
     await teacher.ask('end');
     expect([await make(), await make()]).toEqual([201, 429]);
-    expect([...own.tally.refusals.keys()]).toEqual(['too-many-rooms', 'too-fast']);
+    expect([...own.counters.refusals.keys()]).toEqual(['too-many-rooms', 'too-fast']);
   });
 });
 

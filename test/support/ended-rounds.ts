@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { vi } from 'vitest';
-import { figuresOf } from '#client/views/round/figures.ts';
+import { figuresOf } from '#client/views/round/format-measurement.ts';
 import { aboutAnswer, withYou } from '#client/pages/student/lab/own-result.ts';
 import { layoutOf } from '#client/views/story/story-layout.ts';
 import { ReplayedLesson } from '#client/session/replay/replayed-lesson.ts';

@@ -1,5 +1,5 @@
 import type { Cancel } from '#src/runtime/host.ts';
-import type { Module } from '#client/sandbox/link.ts';
+import type { Module } from '#client/sandbox/lab-linker.ts';
 
 /**
  * The guest's end of the bridge, which runs in QuickJS next to the student's code. `../sandbox.ts` is the other end.

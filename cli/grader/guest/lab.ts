@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import type { AnyLab, AnyLabTypes, LabHost, Player } from '#src/lab-kit/lab.ts';
 import type { AllServices } from '#src/lab-kit/services.ts';
 import type { NodeId } from '#src/vocabulary.ts';
-import { linkLab } from '#client/sandbox/link.ts';
+import { linkLab } from '#client/sandbox/lab-linker.ts';
 import { boardCopy } from '../board-copy.ts';
 import { call, cancelOf, registerCallback, modules, registerOnce, serve } from './bridge.ts';
 

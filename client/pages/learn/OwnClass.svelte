@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { type Plan, titleOf } from '#src/plans/plan.ts';
-  import { setAlone } from '../student/alone.ts';
+  import { setAlone } from '../student/learning-alone.ts';
   import { liveAnimationTime } from '../../session/class-view.svelte.ts';
   import type { NewRoom } from '../../session/lobby.ts';
   import Stage from '../../views/stage/Stage.svelte';

@@ -3,7 +3,7 @@ import '../../platform/rooms-in-page.ts';
 import { showPage } from '../../views/page/show-page.ts';
 import { placeAt } from './address.ts';
 import CourseMap from './CourseMap.svelte';
-import Walk from './Walk.svelte';
+import OpenRoom from './OpenRoom.svelte';
 
 // Each address gets a fresh page, so leaving a step also ends its simulated class.
 addEventListener('hashchange', () => location.reload());
@@ -12,4 +12,4 @@ addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
 
 const { plan, step, problem } = await placeAt(location.hash);
 if (step === null) showPage(CourseMap, { plan, problem });
-else showPage(Walk, { plan, step });
+else showPage(OpenRoom, { plan, step });

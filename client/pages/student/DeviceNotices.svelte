@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { asksForLocalNetwork, rememberSleepWarning, keepScreenOn } from '../../platform/screen.ts';
+  import { asksForLocalNetwork, rememberSleepWarning, keepScreenOn } from '../../platform/wake-lock.ts';
   import Button from '../../ui/Button.svelte';
   import Notice from '../../views/notices/Notice.svelte';
 

@@ -16,10 +16,10 @@
   import RoomNotices from '../../views/notices/RoomNotices.svelte';
   import Notice from '../../views/notices/Notice.svelte';
   import { DISK_WORDS } from '../../views/words/words.ts';
-  import Alone from './Alone.svelte';
+  import EmptyRoom from './EmptyRoom.svelte';
   import DeviceNotices from './DeviceNotices.svelte';
-  import Me from './node/Me.svelte';
-  import Say from './Say.svelte';
+  import OwnNode from './node/OwnNode.svelte';
+  import Broadcasts from './Broadcasts.svelte';
   import { PARTS, type StudentPageState } from './student-page-state.svelte.ts';
 
   interface Props {
@@ -40,10 +40,10 @@
   const crashed = $derived(snapshot.self.state === 'crashed');
   const hasElection = $derived(snapshot.election !== null);
   /** Loaded with the first election, because most lessons have none. */
-  let electionViews = $state.raw<typeof import('./node/elected.ts') | null>(null);
+  let electionViews = $state.raw<typeof import('./node/election-parts.ts') | null>(null);
   $effect(() => {
     if (hasElection)
-      void import('./node/elected.ts').then(
+      void import('./node/election-parts.ts').then(
         (module) => (electionViews = module),
         () => {},
       );
@@ -109,7 +109,7 @@
       </div>{/if}
     <div class="me part">
       <Boundary what="your node">
-        <Me {snapshot} {actions} {pageState} {role} />
+        <OwnNode {snapshot} {actions} {pageState} {role} />
       </Boundary>
       <Boundary what="the election">
         {#if electionViews}<electionViews.Leader {snapshot} />{/if}
@@ -133,7 +133,7 @@
           <p class="dim">I know of nobody any more.</p>
         {:else if snapshot.peers.length === 0}
           <p class="dim wide">Nobody yet.</p>
-          <div class="narrow"><Alone {code} /></div>
+          <div class="narrow"><EmptyRoom {code} /></div>
         {:else}
           <Boundary what="your classmates">
             <PeerList peers={snapshot.peers} partial={snapshot.partial} />
@@ -155,7 +155,7 @@
       {#if showsWholeClass && snapshot.room}
         <Fetched
           what="the view from above"
-          from={() => import('./Above.svelte')}
+          from={() => import('./WholeClass.svelte')}
           props={{
             code: snapshot.room.code,
             name: snapshot.self.name,
@@ -172,13 +172,13 @@
       {:else if snapshot.peers.length === 0}
         <div class="lone">
           <NodeDisc look={snapshot.self.state} size={96} />
-          <Alone {code} />
+          <EmptyRoom {code} />
         </div>
       {:else}
         <Fetched what="my links" from={() => import('./links/OwnLinks.svelte')} props={{ snapshot, actions }} />
       {/if}
     </section>
-    <div class="say part"><Boundary what="the messages"><Say {snapshot} {pageState} /></Boundary></div>
+    <div class="say part"><Boundary what="the messages"><Broadcasts {snapshot} {pageState} /></Boundary></div>
   </main>
   <nav aria-label="Parts of this page">
     {#each parts as { part, label } (part)}

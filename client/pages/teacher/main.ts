@@ -1,7 +1,7 @@
 import { site } from '../../route.ts';
 import { showPage } from '../../views/page/show-page.ts';
 import PageNotFound from '../../views/page/PageNotFound.svelte';
-import Keyless from './Keyless.svelte';
+import MissingKey from './MissingKey.svelte';
 import Teacher from './Teacher.svelte';
 
 const { pathname } = location;
@@ -12,5 +12,5 @@ const route = site.routeOf({ pathname, hash: location.hash || key });
 addEventListener('hashchange', () => location.reload());
 
 if (route.page === 'teacher') showPage(Teacher, { code: route.code, key: route.key });
-else if (route.page === 'keyless') showPage(Keyless, { code: route.code });
+else if (route.page === 'keyless') showPage(MissingKey, { code: route.code });
 else showPage(PageNotFound, {});

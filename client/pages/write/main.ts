@@ -3,7 +3,7 @@ import { site } from '../../route.ts';
 import { showPage } from '../../views/page/show-page.ts';
 import BuildCrdt from './crdt/BuildCrdt.svelte';
 import BuildRaft from './raft/BuildRaft.svelte';
-import { PROJECT } from './raft/raft-bench.svelte.ts';
+import { PROJECT } from './raft/raft-workbench.svelte.ts';
 import Write from './lab/Write.svelte';
 
 const lab = site.labOf(location);

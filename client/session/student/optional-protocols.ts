@@ -6,7 +6,7 @@ import type { Epidemic, epidemic } from '#src/services/epidemic/epidemic.ts';
 import type { Node } from '#src/runtime/node.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import type { DownloadProgress } from '../../platform/wasm/fetch-bytes.ts';
-import { mayBeSuspended } from '../../platform/screen.ts';
+import { mayBeSuspended } from '../../platform/wake-lock.ts';
 import type { RaftGroup } from '#src/services/raft/group.ts';
 import type { CodeProblem } from '../../sandbox/protocol-code.ts';
 import type { BoardParts } from './board-parts.ts';

@@ -1,4 +1,4 @@
-import type { NetworkDocument } from '#src/room/document.ts';
+import type { NetworkDocument } from '#src/room/room-state.ts';
 import { isLabOpen, LAB_IS_OPEN_TEXT, mayPull, type Pull, PULL_MS } from '#src/room/pulls.ts';
 import type { Cancel } from '#src/runtime/host.ts';
 import type { ActiveFaults } from '#src/trace/event.ts';

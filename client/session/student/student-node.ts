@@ -1,4 +1,4 @@
-import type { NetworkDocument } from '#src/room/document.ts';
+import type { NetworkDocument } from '#src/room/room-state.ts';
 import { MAX_PAUSE_MS } from '#src/network/node-condition.ts';
 import { isFullMesh, type RoomChoices } from '#src/room/choices.ts';
 import { RuledTransport } from '#src/network/ruled-transport.ts';

@@ -1,4 +1,4 @@
-import { type NetworkDocument, withLessonRules, UNTOUCHED } from '#src/room/document.ts';
+import { type NetworkDocument, withLessonRules, UNTOUCHED } from '#src/room/room-state.ts';
 import type { NodeOrder, NodeCondition } from '#src/network/node-condition.ts';
 import type { RoomChoices } from '#src/room/choices.ts';
 import type { RuledTransport } from '#src/network/ruled-transport.ts';

@@ -22,7 +22,7 @@ import { encodeEventBatch } from '#src/wire/event-batch.ts';
 import type { WatchRequest } from '#src/wire/link-messages.ts';
 import type { Timers } from '../../platform/timers.ts';
 import { trueTime } from '../../platform/true-time.ts';
-import { Allowance } from '../allowance.ts';
+import { EventRate } from '../event-rate.ts';
 import type { RoomConnection } from '../room-connection.ts';
 
 /** Often enough for a live view, and rarely enough to batch events. */
@@ -140,7 +140,7 @@ class Subscription {
   #watchedFrom: number;
   /** Notes that are older than anything in the recorder. The first batch begins with them. */
   readonly #oldNotes: TraceEvent[];
-  readonly #allowance: Allowance;
+  readonly #allowance: EventRate;
   #level = 0;
   #lost = 0;
   /** How many sending intervals have passed without a batch. */
@@ -150,7 +150,7 @@ class Subscription {
     const { recorder, timers } = options;
     this.#options = options;
     this.eventsPerSecond = eventsPerSecond;
-    this.#allowance = new Allowance(eventsPerSecond * BURST_SECONDS, timers.now());
+    this.#allowance = new EventRate(eventsPerSecond * BURST_SECONDS, timers.now());
     this.#oldNotes = oldNotes.filter((note) => tickOf(note) > after);
     const { events } = recorder.since(recorder.dropped, Infinity);
     const known = events.findLastIndex((event) => tickOf(event) <= after) + 1;

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { CHAPTERS } from '#src/course/contents.ts';
 import { flag, type LinkRule } from '#src/network/link-rule.ts';
-import type { NetworkChange } from '#src/room/document.ts';
+import type { NetworkChange } from '#src/room/room-state.ts';
 import {
   type NodeOrder,
   nodeOrderSchema,

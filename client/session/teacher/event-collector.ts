@@ -10,7 +10,7 @@ import { TraceIndex } from '#src/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { decodeEventBatch } from '#src/wire/event-batch.ts';
 import type { WatchRequest } from '#src/wire/link-messages.ts';
-import { Allowance } from '../allowance.ts';
+import { EventRate } from '../event-rate.ts';
 import { boundedEvent } from '../bounded-event.ts';
 
 /** Enough for 24 nodes that send 500 messages a second, plus pings. */
@@ -38,7 +38,7 @@ function withKnownIds({ vector }: TraceEvent, nodes: number, isKnown: (id: strin
 
 interface ReportingNode {
   readonly clock: ObservedClock;
-  readonly allowance: Allowance;
+  readonly allowance: EventRate;
   newest: Tick;
   unreadable: number;
 }
@@ -148,7 +148,7 @@ export class EventCollector {
     let reporter = this.#reporters.get(node);
     if (!reporter) {
       if (this.#reporters.size >= MAX_REPORTING_NODES) this.#reporters.delete(this.#reporters.keys().next().value!);
-      const allowance = new Allowance(MAX_BURST_EVENTS, this.#options.trueTime());
+      const allowance = new EventRate(MAX_BURST_EVENTS, this.#options.trueTime());
       reporter = { clock: new ObservedClock(), allowance, newest: 0, unreadable: 0 };
       this.#reporters.set(node, reporter);
     }

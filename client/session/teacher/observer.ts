@@ -1,5 +1,5 @@
 import type { Lesson } from '#src/room/lesson.ts';
-import { type NetworkChange, type NetworkDocument, seenBy, UNTOUCHED } from '#src/room/document.ts';
+import { type NetworkChange, type NetworkDocument, seenBy, UNTOUCHED } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
 import { isFullMesh } from '#src/room/choices.ts';
 import type { TraceEvent } from '#src/trace/event.ts';

@@ -1,7 +1,7 @@
 import { checkedPlan, PlanProblem } from '#src/plans/check.ts';
 import { kindOf, type PlanStep, titleOf } from '#src/plans/plan.ts';
 import type { Exercise, SomeChoices } from '#src/room/choices.ts';
-import type { NetworkChange } from '#src/room/document.ts';
+import type { NetworkChange } from '#src/room/room-state.ts';
 import type { Lesson } from '#src/room/lesson.ts';
 import type { PlanView } from '../snapshots.ts';
 import { halves } from './halves.ts';

@@ -2,7 +2,7 @@
 // it.
 
 import { site } from '../../route.ts';
-import type { NetworkChange } from '#src/room/document.ts';
+import type { NetworkChange } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { Refusal, Settings } from '#src/wire/signaling-messages.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Cell, Table } from '../../session/snapshots.ts';
-  import { percent } from './figures.ts';
+  import { percent } from './format-measurement.ts';
 
   /** All settings of a lab. Each cell shows what this class has measured, and opens a round with them. */
   interface Props {

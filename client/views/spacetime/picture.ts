@@ -42,14 +42,14 @@ export function pictureOf(
 ): DiagramPicture {
   const { from, to } = layout;
   const cone = selected && traceIndex.causality.cone(selected);
-  const weightOf = (event: TraceEvent): Weight => {
+  const memorySizeOf = (event: TraceEvent): Weight => {
     const order = cone?.orderOf(event) ?? 'after';
     return order === 'concurrent' ? 'faint' : order === 'after' ? 'plain' : 'bold';
   };
   /** A message is in the past if its receipt is, and in the future if its sending is. */
   const weightOfMessage = (send: SendEvent, receive: ReceiveEvent | null): Weight => {
-    if (receive !== null && weightOf(receive) === 'bold') return 'bold';
-    return send === selected || weightOf(send) === 'plain' ? 'plain' : 'faint';
+    if (receive !== null && memorySizeOf(receive) === 'bold') return 'bold';
+    return send === selected || memorySizeOf(send) === 'plain' ? 'plain' : 'faint';
   };
 
   const rowOf = new Map(nodes.map(({ id }, row) => [id, row]));
@@ -82,7 +82,7 @@ export function pictureOf(
     if (row === undefined || event.type === 'send' || event.type === 'receive' || !isShown(event)) return [];
     const [shape, color = 'var(--ink-2)'] = markOf(event);
     const tip = `M${Math.round(layout.x(event.at))} ${layout.y(row)}${shape}`;
-    return [{ tip, weight: weightOf(event), color }];
+    return [{ tip, weight: memorySizeOf(event), color }];
   });
   const rings = [selected, second].flatMap((event): Stroke[] => {
     if (!event || !rowOf.has(event.node)) return [];

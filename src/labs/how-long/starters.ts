@@ -1,4 +1,4 @@
-import type { Starters } from '../../lab-kit/writing.ts';
+import type { Starters } from '../../lab-kit/starters.ts';
 
 export default {
   // After one false alarm, a watcher never trusts the sender again, so every heartbeat counts as a false alarm.

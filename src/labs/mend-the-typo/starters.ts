@@ -1,4 +1,4 @@
-import type { Starters } from '../../lab-kit/writing.ts';
+import type { Starters } from '../../lab-kit/starters.ts';
 
 export default {
   // The missing letter lands behind the word, so not even a single edit mends it.

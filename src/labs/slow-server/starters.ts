@@ -1,4 +1,4 @@
-import type { Starters } from '../../lab-kit/writing.ts';
+import type { Starters } from '../../lab-kit/starters.ts';
 
 export default {
   // Callers forget that the server has ten workers, so they call too rarely.

@@ -1,4 +1,4 @@
-import type { Starters } from '../../lab-kit/writing.ts';
+import type { Starters } from '../../lab-kit/starters.ts';
 
 export default {
   // A captain counts as lost, although the register has only chosen another.

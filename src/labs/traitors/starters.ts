@@ -1,4 +1,4 @@
-import type { Starters } from '../../lab-kit/writing.ts';
+import type { Starters } from '../../lab-kit/starters.ts';
 
 export default {
   // Lieutenants pass on the order to attack, but not the order to stay.

@@ -1,4 +1,4 @@
-import type { Starters } from '../../lab-kit/writing.ts';
+import type { Starters } from '../../lab-kit/starters.ts';
 
 export default {
   // A writer waits for 2 milliseconds, instead of 2 times as long as a clock can be wrong.

@@ -1,4 +1,4 @@
-import type { Starters } from '../../lab-kit/writing.ts';
+import type { Starters } from '../../lab-kit/starters.ts';
 
 export default {
   // A phone shows its own ‘Me!’ before the list has it, so everyone sees themselves first.

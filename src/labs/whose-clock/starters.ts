@@ -1,4 +1,4 @@
-import type { Starters } from '../../lab-kit/writing.ts';
+import type { Starters } from '../../lab-kit/starters.ts';
 
 export default {
   // An asker takes half of the round trip off its result, though that's already in it.

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { ObservedLink, ObservedNode, TeacherActions, TeacherSnapshot } from '#client/session/snapshots.ts';
 import { someChoicesSchema } from '#src/room/choices.ts';
-import { UNTOUCHED } from '#src/room/document.ts';
+import { UNTOUCHED } from '#src/room/room-state.ts';
 import { REFUSALS, type RefusalCode } from '#src/wire/refusals.ts';
 import { ANIMALS, CODE, idOf, LONG_NAME, ROOM } from './names.ts';
 

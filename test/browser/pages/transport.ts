@@ -1,6 +1,6 @@
 import { Mesh } from '#client/platform/webrtc/mesh.ts';
 import { TabTimers } from '#client/platform/timers.ts';
-import { UNTOUCHED } from '#src/room/document.ts';
+import { UNTOUCHED } from '#src/room/room-state.ts';
 import { RuledTransport } from '#src/network/ruled-transport.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';
 import { Random } from '#src/runtime/random.ts';

@@ -1,5 +1,5 @@
 import { defineConfig } from 'vite';
-import { BROWSERS } from '#client/sandbox/bundled.ts';
+import { BROWSERS } from '#client/sandbox/vite-plugin.ts';
 import { SIMPLE_PEER_ALIASES } from '../../../vite.config.ts';
 
 export default defineConfig({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { PendingChanges } from '#client/pages/teacher/edits.svelte.ts';
+import { PendingChanges } from '#client/pages/teacher/pending-changes.svelte.ts';
 
 interface Values {
   loss?: number;

@@ -3,7 +3,7 @@
   import { whyNoWhatIf } from '#src/course/contents.ts';
   import type { LessonView } from '../../../session/snapshots.ts';
   import Button from '../../../ui/Button.svelte';
-  import { isAlone } from '../alone.ts';
+  import { isAlone } from '../learning-alone.ts';
   import LabPuzzles from '../../../views/puzzle/LabPuzzles.svelte';
   import RoundAgain from '../../../views/what-if/RoundAgain.svelte';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Boundary from '../../../ui/Boundary.svelte';
-  import { isAlone } from '../alone.ts';
+  import { isAlone } from '../learning-alone.ts';
   import { aboutAnswer, withYou } from './own-result.ts';
   import BrokenProperties from '../../../views/round/BrokenProperties.svelte';
   import Diagram from '../../../views/story/diagrams/Diagram.svelte';

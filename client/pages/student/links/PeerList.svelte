@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { PeerView } from '../../../session/snapshots.ts';
-  import Ladder from './Ladder.svelte';
+  import LinkProgress from './LinkProgress.svelte';
   import { lookOfPeer } from '../../../views/marks/node-look.ts';
   import NodeDisc from '../../../views/marks/NodeDisc.svelte';
   import { describePeer, PATH_WORDS, RUNG_WORDS, explainVerdict } from '../../../views/words/words.ts';
@@ -28,7 +28,7 @@
       {#if explanation !== ''}<p class="tiny dim more">{explanation}</p>{/if}
       {#if isConnecting}
         <div class="more">
-          <Ladder rung={peer.rung} stuck={peer.linkProblem !== null} />
+          <LinkProgress rung={peer.rung} stuck={peer.linkProblem !== null} />
           {#if peer.linkProblem === null}
             <p class="tiny dim">{RUNG_WORDS[peer.rung]}</p>
           {/if}

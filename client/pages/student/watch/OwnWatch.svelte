@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isAlone } from '../alone.ts';
+  import { isAlone } from '../learning-alone.ts';
   import Button from '../../../ui/Button.svelte';
   import OwnLinks from '../links/OwnLinks.svelte';
   import type { OwnWatchProps } from './own-watch.ts';

@@ -2,10 +2,10 @@
   import type { Snippet } from 'svelte';
   import { LABS } from '#src/course/contents.ts';
   import { OWN_QUESTION } from '#src/room/lesson.ts';
-  import Bars from '../../../views/round/Bars.svelte';
+  import BarChart from '../../../views/round/BarChart.svelte';
   import Code from '../../../views/round/Code.svelte';
-  import DotsView from '../../../views/round/Dots.svelte';
-  import { figure, rightOf } from '../../../views/round/figures.ts';
+  import ScatterPlot from '../../../views/round/ScatterPlot.svelte';
+  import { figure, rightOf } from '../../../views/round/format-measurement.ts';
   import type { TeacherLessonView, LessonActions } from '../../../session/snapshots.ts';
   import Button from '../../../ui/Button.svelte';
   import { shortNameList } from '../../../views/words/words.ts';
@@ -163,8 +163,8 @@
   <section>
     <details>
       <summary>More numbers</summary>
-      {#if lesson.plot}<div class="chart"><Bars plot={lesson.plot} /></div>{/if}
-      {#if lesson.dots}<div class="chart"><DotsView dots={lesson.dots} /></div>{/if}
+      {#if lesson.plot}<div class="chart"><BarChart plot={lesson.plot} /></div>{/if}
+      {#if lesson.dots}<div class="chart"><ScatterPlot dots={lesson.dots} /></div>{/if}
       <table class="ruled" hidden={lesson.measures.length === 0}>
         <thead>
           <tr>

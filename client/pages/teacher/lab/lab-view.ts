@@ -12,10 +12,10 @@ export type ClassViewProps = {
   readonly selection: Selection;
 };
 
-const VIEWS = import.meta.glob<{ readonly default: Component<ClassViewProps> }>('./*/Class.svelte');
+const VIEWS = import.meta.glob<{ readonly default: Component<ClassViewProps> }>('./*/ClassView.svelte');
 
 /** @param name the lab's folder */
 export function loadView(name: string): Promise<{ readonly default: Component<ClassViewProps> }> {
-  const load = VIEWS[`./${name}/Class.svelte`];
+  const load = VIEWS[`./${name}/ClassView.svelte`];
   return load ? load() : Promise.reject(new Error(`${name} has no view`));
 }

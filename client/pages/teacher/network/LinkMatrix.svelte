@@ -3,7 +3,7 @@
   import type { Scene } from '../../../session/scene.ts';
   import Grid from '../../../ui/Grid.svelte';
   import { lookOfDirection } from '../../../views/marks/link-look.ts';
-  import { inTable, SELECT_FIRST } from '../in-table.ts';
+  import { inTable, SELECT_FIRST } from '../table-limit.ts';
   import { drawnMesh } from '../../../views/mesh/drawn-mesh.ts';
   import { ruleWords } from '../../../views/words/rule-words.ts';
   import type { LinkDirection } from '../../../views/stage/stage-state.svelte.ts';

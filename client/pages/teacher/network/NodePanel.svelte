@@ -6,7 +6,7 @@
   import NumberField from '../../../ui/NumberField.svelte';
   import Switch from '../../../ui/Switch.svelte';
   import type { Condition } from '../../../views/words/rule-words.ts';
-  import { PendingChanges } from '../edits.svelte.ts';
+  import { PendingChanges } from '../pending-changes.svelte.ts';
   import type { NetworkTools } from './network-tools.svelte.ts';
   import { cutLinks, directionsOf } from './network-steps.ts';
   import { CONDITION_FIELDS, JUMP, PAUSE } from './rule-fields.ts';

@@ -11,7 +11,7 @@
   import NodeNote from './NodeNote.svelte';
   import NodePanel from './NodePanel.svelte';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
-  import WayPanel from './WayPanel.svelte';
+  import LinkRulePanel from './LinkRulePanel.svelte';
 
   interface Props {
     classSnapshot: ClassSnapshot;
@@ -84,7 +84,7 @@
         </div>
       {/if}
     {:else}
-      <WayPanel directions={selection.directions} {networkTools} disabled={offline} />
+      <LinkRulePanel directions={selection.directions} {networkTools} disabled={offline} />
       {#if link}<div class="more"><LinkNote {link} {nameOf} /></div>{/if}
     {/if}
   </section>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { TeacherActions, TeacherSnapshot } from '../../../session/snapshots.ts';
   import Switch from '../../../ui/Switch.svelte';
-  import { PendingChanges } from '../edits.svelte.ts';
+  import { PendingChanges } from '../pending-changes.svelte.ts';
 
   /**
    * Lets the teacher allow students to pull classmates' plugs. It has no effect during a lab, so it isn't shown then.

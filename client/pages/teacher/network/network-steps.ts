@@ -1,5 +1,5 @@
 import type { Rule } from '#src/network/link-rule.ts';
-import type { NetworkChange } from '#src/room/document.ts';
+import type { NetworkChange } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import type { TeacherActions } from '../../../session/snapshots.ts';

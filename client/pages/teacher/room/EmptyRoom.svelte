@@ -6,7 +6,7 @@
   import JoinHere from '../../../views/join/JoinHere.svelte';
   import OtherAddresses from '../../../views/join/OtherAddresses.svelte';
   import QrCode from '../../../views/join/QrCode.svelte';
-  import { PendingChanges } from '../edits.svelte.ts';
+  import { PendingChanges } from '../pending-changes.svelte.ts';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 
   interface Props {

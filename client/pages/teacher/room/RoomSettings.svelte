@@ -9,7 +9,7 @@
   import EditableText from '../../../ui/EditableText.svelte';
   import NumberField from '../../../ui/NumberField.svelte';
   import Switch from '../../../ui/Switch.svelte';
-  import { PendingChanges } from '../edits.svelte.ts';
+  import { PendingChanges } from '../pending-changes.svelte.ts';
 
   interface Props {
     room: RoomInfo;

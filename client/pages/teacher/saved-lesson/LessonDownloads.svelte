@@ -3,7 +3,7 @@
   import type { ClassSnapshot } from '../../../session/class-view.svelte.ts';
   import type { TeacherSnapshot } from '../../../session/snapshots.ts';
   import Button from '../../../ui/Button.svelte';
-  import { figuresOf } from '../../../views/round/figures.ts';
+  import { figuresOf } from '../../../views/round/format-measurement.ts';
   import SaveLesson from './SaveLesson.svelte';
 
   const {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { bookOf } from './book.ts';
+  import { savedLessonOf } from './saved-lesson.ts';
   import { fileName, saveFile } from '../../../platform/save-file.ts';
   import type { ClassSnapshot } from '../../../session/class-view.svelte.ts';
   import type { PlayedRound, TeacherSnapshot } from '../../../session/snapshots.ts';
@@ -19,13 +19,13 @@
   const loading = $derived(hasBoards ? import('./SavedBoard.svelte').catch(() => null) : null);
   $effect(() => void loading);
 
-  /** `bookOf` is bundled with the page, so a lesson can still be saved when the server has stopped. */
+  /** `savedLessonOf` is bundled with the page, so a lesson can still be saved when the server has stopped. */
   async function save(): Promise<void> {
     const { code, room, rounds } = snapshot;
     const boardView = await loading;
     await boardView?.prepare(rounds);
     SavedBoard = boardView?.default ?? null;
-    saveFile(await bookOf(room?.name || `Room ${code}`, rounds, boards), fileName(code, new Date(), 'html'));
+    saveFile(await savedLessonOf(room?.name || `Room ${code}`, rounds, boards), fileName(code, new Date(), 'html'));
   }
 </script>
 

@@ -5,14 +5,14 @@
   import { site } from '../../../route.ts';
   import Button from '../../../ui/Button.svelte';
   import { crdtHelp } from '../editor/contracts.ts';
-  import { CrdtBench } from './crdt-bench.svelte.ts';
+  import { CrdtWorkbench } from './crdt-workbench.svelte.ts';
   import CrdtStory from './CrdtStory.svelte';
-  import Halves from '../editor/Halves.svelte';
+  import EditorLayout from '../editor/EditorLayout.svelte';
   import { ProjectEditor } from '../editor/project-editor.ts';
   import ProjectFile from '../ProjectFile.svelte';
   import WithCode from '../WithCode.svelte';
 
-  const bench = new CrdtBench();
+  const bench = new CrdtWorkbench();
   /** The number of the step that the page shows. ‘Try it’ checks all of them. */
   let current = $state(bench.everPassed.next);
   /** By the step's number. */
@@ -66,7 +66,7 @@
   </p>
 {/snippet}
 
-<Halves subtitle="Build a CRDT" {files} mountEditor={editor.mount} {help} {actions}>
+<EditorLayout subtitle="Build a CRDT" {files} mountEditor={editor.mount} {help} {actions}>
   {#if triedCode === null && !bench.everPassed.has(1)}
     <p>
       A CRDT is data that every node, such as a phone, may edit without asking the others, and that still ends up the
@@ -161,7 +161,7 @@
     </p>
     <p>For a whole course, there’s <a href={site.write('build-raft')}>Build Raft</a>.</p>
   </section>
-</Halves>
+</EditorLayout>
 
 <style>
   .steps {

@@ -6,7 +6,7 @@
   import StoryPicture from '../../../views/story/StoryPicture.svelte';
   import LabPuzzles from '../../../views/puzzle/LabPuzzles.svelte';
   import WhatIf from '../../../views/what-if/WhatIf.svelte';
-  import { figure } from '../../../views/round/figures.ts';
+  import { figure } from '../../../views/round/format-measurement.ts';
   import { saveFile } from '../../../platform/save-file.ts';
   import Button from '../../../ui/Button.svelte';
   import Choice from '../../../ui/Choice.svelte';
@@ -14,7 +14,7 @@
   import type { Starter } from './starters.ts';
   import { labHelp } from '../editor/contracts.ts';
   import { Editor } from '../editor/editor.ts';
-  import Halves from '../editor/Halves.svelte';
+  import EditorLayout from '../editor/EditorLayout.svelte';
   import { isBroken, RUNS, Workbench } from './workbench.svelte.ts';
   import { writeConsole } from './write-console.ts';
 
@@ -155,7 +155,7 @@
       <p class="dim" role="status">{trial.done} of {trial.runs} classes…</p>
     {/if}
   {/snippet}
-  <Halves subtitle="Write it yourself: {lab.title}" {files} {mountEditor} {help} {actions}>
+  <EditorLayout subtitle="Write it yourself: {lab.title}" {files} {mountEditor} {help} {actions}>
     {#if !isChanged}
       <p class="small dim">This is the lab’s own protocol. Your node plays it anyway.</p>
     {/if}
@@ -268,7 +268,7 @@
         {/each}
       </table>
     {/if}
-  </Halves>
+  </EditorLayout>
 {/if}
 
 <style>

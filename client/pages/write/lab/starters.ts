@@ -1,5 +1,5 @@
-import type { Starters } from '#src/lab-kit/writing.ts';
-import { bodiesOf } from '../../../sandbox/guard.ts';
+import type { Starters } from '#src/lab-kit/starters.ts';
+import { bodiesOf } from '../../../sandbox/loop-guard.ts';
 import type { ProtocolCode } from '../../../sandbox/protocol-code.ts';
 
 const STARTERS = import.meta.glob<Starters>('../../../../src/labs/*/starters.ts', {

@@ -8,14 +8,14 @@
   import { RAFT_FILE } from '../../../sandbox/protocol-code.ts';
   import Button from '../../../ui/Button.svelte';
   import { raftHelp } from '../editor/contracts.ts';
-  import Halves from '../editor/Halves.svelte';
+  import EditorLayout from '../editor/EditorLayout.svelte';
   import { ProjectEditor } from '../editor/project-editor.ts';
   import ProjectFile from '../ProjectFile.svelte';
-  import { PROJECT, RaftBench } from './raft-bench.svelte.ts';
+  import { PROJECT, RaftWorkbench } from './raft-workbench.svelte.ts';
 
-  const bench = new RaftBench();
+  const bench = new RaftWorkbench();
   /** The failed run that the student explores with ‘What if?’. Null until they ask. */
-  let whatIfFailure = $state.raw<RaftBench['broken']>(null);
+  let whatIfFailure = $state.raw<RaftWorkbench['broken']>(null);
 
   const { steps, broken, problem, isTrying } = $derived(bench);
   const passed = $derived(steps.filter((step) => step.passed).length);
@@ -55,7 +55,7 @@
   </p>
 {/snippet}
 
-<Halves subtitle="Build Raft" {files} mountEditor={editor.mount} {help} {actions}>
+<EditorLayout subtitle="Build Raft" {files} mountEditor={editor.mount} {help} {actions}>
   <ol class="steps" class:old={bench.wasTried && !bench.isCurrent}>
     {#each STEPS as { title, task }, i (title)}
       <li aria-current={currentStep === i + 1 ? 'step' : undefined} class={stateOf(i)}>
@@ -102,7 +102,7 @@
     types, and a program that tries your file whenever you save it. It needs Node.js.
   </p>
   <p class="small">For one afternoon, there’s <a href={site.write('build-crdt')}>Build a CRDT</a>.</p>
-</Halves>
+</EditorLayout>
 
 <style>
   .steps {

@@ -3,7 +3,7 @@ import { DiskFailure, type DiskProblem } from '#client/platform/storage/disk-pro
 import { NodeLifecycle, type DurableDisk } from '#client/session/student/node-lifecycle.ts';
 import { TeacherOrders } from '#client/session/student/teacher-orders.ts';
 import { MemoryNetwork } from '#src/network/memory.ts';
-import { UNTOUCHED, type NetworkDocument } from '#src/room/document.ts';
+import { UNTOUCHED, type NetworkDocument } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
 import { RuledTransport } from '#src/network/ruled-transport.ts';
 import { Random } from '#src/runtime/random.ts';

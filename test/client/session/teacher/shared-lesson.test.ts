@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { SharedLesson } from '#client/session/teacher/shared-lesson.ts';
 import { applyChange } from '#src/room/change.ts';
-import { UNTOUCHED } from '#src/room/document.ts';
+import { UNTOUCHED } from '#src/room/room-state.ts';
 import type { Lesson } from '#src/room/lesson.ts';
 
 /** The server judges a change when it arrives, and the page sees its answer later. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { MAX_UNDO_STEPS, UndoStack } from '#client/session/teacher/observer.ts';
 import { applyChange } from '#src/room/change.ts';
-import { type NetworkChange, UNTOUCHED } from '#src/room/document.ts';
+import { type NetworkChange, UNTOUCHED } from '#src/room/room-state.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 
 /** A page that has slowed a node down by each of these in turn, and its room's document. */

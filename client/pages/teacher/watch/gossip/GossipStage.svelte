@@ -10,7 +10,7 @@
   import { drawnMesh } from '../../../../views/mesh/drawn-mesh.ts';
   import Legend from '../../../../views/mesh/Legend.svelte';
   import { RUMOURS } from '../../../../views/words/things-to-say.ts';
-  import { PendingChanges } from '../../edits.svelte.ts';
+  import { PendingChanges } from '../../pending-changes.svelte.ts';
   import { rumourSentence, spreadInLab, withRumour } from './rumour.ts';
   import SpreadCurve from './SpreadCurve.svelte';
   import { simulatedStudents, type WatchProps } from '../watch.ts';

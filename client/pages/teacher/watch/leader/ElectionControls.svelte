@@ -5,7 +5,7 @@
   import Button from '../../../../ui/Button.svelte';
   import type { NumberFieldSpec } from '../../../../ui/field.ts';
   import NumberField from '../../../../ui/NumberField.svelte';
-  import { PendingChanges } from '../../edits.svelte.ts';
+  import { PendingChanges } from '../../pending-changes.svelte.ts';
   import StoreRaft from './StoreRaft.svelte';
   import type { TeacherControls } from '../watch.ts';
   import { isElecting, needsElection, nextElectionOrder } from './group.ts';

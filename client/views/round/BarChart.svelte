@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Plot } from '../../session/snapshots.ts';
-  import { figure } from './figures.ts';
+  import { figure } from './format-measurement.ts';
 
   /** For each variant: what theory expects, next to this class's result. */
   const { plot }: { plot: Plot } = $props();

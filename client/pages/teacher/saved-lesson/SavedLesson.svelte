@@ -2,9 +2,9 @@
   import type { Snippet } from 'svelte';
   import { OWN_QUESTION } from '#src/room/lesson.ts';
   import type { PlayedRound } from '../../../session/snapshots.ts';
-  import Bars from '../../../views/round/Bars.svelte';
-  import DotsView from '../../../views/round/Dots.svelte';
-  import { figure } from '../../../views/round/figures.ts';
+  import BarChart from '../../../views/round/BarChart.svelte';
+  import ScatterPlot from '../../../views/round/ScatterPlot.svelte';
+  import { figure } from '../../../views/round/format-measurement.ts';
   import Result from '../../../views/round/Result.svelte';
 
   /** A lesson to save as a file: what was asked, what happened, and why. */
@@ -38,8 +38,8 @@
     {#if round.name === OWN_QUESTION}<p><b>{round.result}</b> {round.story ?? ''}</p>
     {:else}
       <Result lesson={round} isLive={false}>
-        {#if round.plot}<div class="dots"><Bars plot={round.plot} /></div>{/if}
-        {#if round.dots}<div class="dots"><DotsView dots={round.dots} /></div>{/if}
+        {#if round.plot}<div class="dots"><BarChart plot={round.plot} /></div>{/if}
+        {#if round.dots}<div class="dots"><ScatterPlot dots={round.dots} /></div>{/if}
       </Result>
     {/if}
     {@render boards?.(round)}

@@ -1,10 +1,10 @@
 import type { Cancel } from '#src/runtime/host.ts';
 import { problemOf } from './compile.ts';
-import { restartTurns } from './guard.ts';
+import { restartTurns } from './loop-guard.ts';
 import type { Call, FromPlayer, ToPlayer } from './player-messages.ts';
 
-/** The sandbox's end of the message channel in `line.ts`: sends the code's calls to the node, and runs its handlers. */
-export class InsideLine {
+/** The sandbox's end of the message channel in `channel.ts`: sends the code's calls to the node, and runs its handlers. */
+export class SandboxedChannel {
   private readonly port: MessagePort;
   private readonly callbacks = new Map<number, (...args: never[]) => void>();
   private lastCallbackId = 0;

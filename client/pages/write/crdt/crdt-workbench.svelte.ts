@@ -9,7 +9,7 @@ import starter from './download/crdt.ts?raw';
 import { PassedSteps } from '../passed-steps.svelte.ts';
 
 /** The state of the page ‘Build a CRDT’: the student's code, and how it has fared in each step. */
-export class CrdtBench {
+export class CrdtWorkbench {
   code = $state(ownCode(CRDT_PROJECT)?.changed[CRDT_FILE] ?? starter);
   /** By the step's number. A step that hasn't been checked is missing. */
   checked = $state.raw<ReadonlyMap<number, CheckedStep>>(new Map());

@@ -3,7 +3,7 @@
   import Grid from '../../../../ui/Grid.svelte';
   import NodeDisc from '../../../../views/marks/NodeDisc.svelte';
   import VerdictMark from '../../../../views/marks/VerdictMark.svelte';
-  import { inTable, SELECT_FIRST } from '../../in-table.ts';
+  import { inTable, SELECT_FIRST } from '../../table-limit.ts';
   import { drawnMesh } from '../../../../views/mesh/drawn-mesh.ts';
   import { beliefSummary, beliefTable } from './belief-table.ts';
 

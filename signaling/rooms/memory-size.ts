@@ -5,7 +5,7 @@ const VALUE_BYTES = 32;
  * Estimates the bytes that parsed JSON takes in memory. That also says how long it takes to check and to encode, which
  * its length doesn't: a megabyte of `{},` weighs ten times as much as a megabyte of text. It's safe at any depth.
  */
-export function weightOf(json: unknown): number {
+export function memorySizeOf(json: unknown): number {
   let weight = 0;
   const waiting = [json];
   while (waiting.length > 0) {

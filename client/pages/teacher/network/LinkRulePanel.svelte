@@ -5,7 +5,7 @@
   import NumberField from '../../../ui/NumberField.svelte';
   import type { Rule } from '#src/network/link-rule.ts';
   import { ruleWords } from '../../../views/words/rule-words.ts';
-  import { PendingChanges } from '../edits.svelte.ts';
+  import { PendingChanges } from '../pending-changes.svelte.ts';
   import type { NetworkTools } from './network-tools.svelte.ts';
   import type { LinkDirection } from '../../../views/stage/stage-state.svelte.ts';
   import { RULE_FIELDS } from './rule-fields.ts';

@@ -1,7 +1,7 @@
 import type { Milliseconds } from '#src/vocabulary.ts';
 
 /** A token bucket that limits a node's events per second. The node and the observer each keep one. */
-export class Allowance {
+export class EventRate {
   #tokens: number;
   #refilledAt: Milliseconds;
 

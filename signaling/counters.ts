@@ -1,6 +1,6 @@
 import type { RefusalCode } from '#src/wire/refusals.ts';
 
-export class Tally {
+export class Counters {
   readonly refusals = new Map<RefusalCode, number>();
   signalsRelayed = 0;
   messages = 0;

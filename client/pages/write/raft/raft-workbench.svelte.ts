@@ -28,7 +28,7 @@ interface StepState {
 const UNTRIED_STEPS: readonly StepState[] = STEPS.map(() => ({ runs: 0, passed: false }));
 
 /** The state of the page ‘Build Raft’: the student's code, and how it has fared in each step of the project. */
-export class RaftBench {
+export class RaftWorkbench {
   code = $state(ownCode(PROJECT)?.changed[RAFT_FILE] ?? beginning);
   steps = $state.raw(UNTRIED_STEPS);
   /** The step that failed, with the run that shows it. */

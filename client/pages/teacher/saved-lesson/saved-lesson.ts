@@ -1,12 +1,12 @@
 import { mount, type Snippet, tick, unmount } from 'svelte';
 import type { PlayedRound } from '../../../session/snapshots.ts';
-import Book from './Book.svelte';
+import SavedLesson from './SavedLesson.svelte';
 
 /** As wide as a sheet of paper; pictures are drawn for it. */
 const WIDTH = '60rem';
 
 /** One file that any browser opens, without a network. It looks like the page that made it. */
-export async function bookOf(
+export async function savedLessonOf(
   title: string,
   rounds: readonly PlayedRound[],
   boards: Snippet<[round: PlayedRound]>,
@@ -14,7 +14,7 @@ export async function bookOf(
   const target = document.createElement('main');
   Object.assign(target.style, { position: 'absolute', left: '-200rem', width: WIDTH });
   document.body.append(target);
-  const book = mount(Book, { target, props: { title, rounds, boards } });
+  const book = mount(SavedLesson, { target, props: { title, rounds, boards } });
   await tick();
   // Pictures are measured in one frame, and drawn in the next.
   for (const _frame of ['laid out', 'drawn']) await new Promise(requestAnimationFrame);

@@ -20,7 +20,7 @@ interface Queue {
  * Shares the server's one thread. Work that others cause is cut into tasks, which wait in named queues. All queues that
  * have work get the same time, however many tasks they have, and however long these are (deficit round robin).
  */
-export class Turns {
+export class FairQueue {
   readonly #caught: (error: unknown) => void;
   /** The first is next. */
   readonly #queues = new Map<string, Queue>();

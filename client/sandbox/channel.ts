@@ -21,11 +21,11 @@ const MAX_PENDING = 2_000;
  */
 export type CallHandlers = { readonly [call: string]: (callback: number, ...args: never[]) => unknown };
 
-export interface LineOptions {
+export interface ChannelOptions {
   readonly sandbox: Sandbox;
   /** Makes the first message to the sandbox, which has the code to run. */
   readonly order: () => object | Promise<object>;
-  readonly handlersFor: (line: Line) => CallHandlers;
+  readonly handlersFor: (line: Channel) => CallHandlers;
   readonly clocks: () => ToPlayer['clocks'];
   /** Runs something as a step of the node. */
   readonly within: (step: () => void) => void;
@@ -33,10 +33,10 @@ export interface LineOptions {
 }
 
 /**
- * The node's end of the message channel to a student's code in the sandbox; `inside-line.ts` is the other end. Code
+ * The node's end of the message channel to a student's code in the sandbox; `sandboxed-channel.ts` is the other end. Code
  * that throws, hangs or floods the node is stopped, and the node goes on.
  */
-export interface Line {
+export interface Channel {
   /** Cancels the code's pending timers and calls, by the id of their callback. */
   readonly cancels: Map<number, Cancel>;
   /** Returns a function that runs the code's callback with this id, inside the sandbox. */
@@ -46,8 +46,8 @@ export interface Line {
   readonly end: () => void;
 }
 
-export function openLine({ sandbox, order, handlersFor, clocks, within, onFailed }: LineOptions): Line {
-  const cancels: Line['cancels'] = new Map();
+export function openChannel({ sandbox, order, handlersFor, clocks, within, onFailed }: ChannelOptions): Channel {
+  const cancels: Channel['cancels'] = new Map();
   const replyHandlers = new Map<number, (body: never) => void>();
   let lastRequestId = 0;
   let callsThisSecond = { since: 0, count: 0 };
@@ -97,7 +97,7 @@ export function openLine({ sandbox, order, handlersFor, clocks, within, onFailed
       if (unfinishedSteps === 1) resetWatchdog();
     });
   };
-  const line: Line = {
+  const line: Channel = {
     cancels,
     end,
     callbackFor:
