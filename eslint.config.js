@@ -113,7 +113,7 @@ export default defineConfig(
   },
   {
     // A seed must give the same run everywhere, so the core knows neither the time nor the machine.
-    files: ['src/**/*.ts', 'test/checkers/histories.ts'],
+    files: ['src/**/*.ts', 'test/quick/src/checkers/histories.ts'],
     rules: {
       'no-restricted-globals': ['error', ...IMPURE],
       'no-restricted-properties': [

@@ -17,11 +17,11 @@ export default {
     'client/demo/offline.js',
     'test/bench/*.bench.ts',
     // Loaded before any test if an environment variable names a mutant.
-    'test/mutants/setup.ts',
+    'test/long/mutants/setup.ts',
     // Bundled by test/soak/watch.ts.
-    'test/support/bare-peers.ts',
+    'test/support/tabs/bare-peers.ts',
     // Started by hand, to take pictures of every page.
-    'test/browser/gallery/shoot.ts',
+    'test/gallery/shoot.ts',
   ],
   project: ['{cli,client,signaling,src,test}/**/*.{ts,js,svelte}'],
   vite: { config: ['vite.config.ts', 'vite.demo.config.ts', '{cli,test/**}/vite.config.ts'] },

@@ -2,7 +2,7 @@ import type { EngineName } from './engine.ts';
 import type { BoardAction } from './intent.ts';
 import type { MergeScene } from './scene.ts';
 
-/** The classic anomalies of merging. `test/merge/examples.test.ts` plays each with the bare libraries, too. */
+/** The classic anomalies of merging. `test/quick/src/merge/examples.test.ts` plays each with the bare libraries, too. */
 
 export interface Example {
   /** The example's name in its URL. */

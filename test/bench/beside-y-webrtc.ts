@@ -3,10 +3,10 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import { NAMING_HELPER } from '../support/browser.ts';
-import prepareTabs from '../support/prepare-tabs.ts';
-import { servePage } from '../support/served-page.ts';
-import { startTestServer } from '../support/server.ts';
+import { NAMING_HELPER } from '../support/browsers/browser.ts';
+import prepareTabs from '../support/browsers/prepare-tabs.ts';
+import { servePage } from '../support/browsers/served-page.ts';
+import { startTestServer } from '../support/server/server.ts';
 import { holds } from '../support/until.ts';
 import type { Measured } from './section.ts';
 

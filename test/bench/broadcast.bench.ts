@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { launchBrowser } from '../support/browser.ts';
+import { launchBrowser } from '../support/browsers/browser.ts';
 import { percentile } from '../support/percentile.ts';
 import { holds } from '../support/until.ts';
 import { besideYWebrtc, LIMIT, openClass, type Side } from './beside-y-webrtc.ts';

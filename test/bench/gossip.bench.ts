@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import { launchBrowser } from '../support/browser.ts';
+import { launchBrowser } from '../support/browsers/browser.ts';
 import { percentile } from '../support/percentile.ts';
 import { besideYWebrtc, openClass, type Side } from './beside-y-webrtc.ts';
 import { compare, type Row } from './section.ts';

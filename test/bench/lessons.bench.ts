@@ -2,10 +2,10 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import { MAX_CLASSMATES, SOLO_CLASSMATES } from '#client/session/teacher/classmate-count.ts';
 import { LABS } from '#src/course/contents.ts';
-import { Classroom, withoutFrames } from '../support/classroom.ts';
-import { launchBrowser } from '../support/browser.ts';
-import { playLab } from '../support/played-lab.ts';
-import { Teacher } from '../support/teacher.ts';
+import { Classroom, withoutFrames } from '../support/tabs/classroom.ts';
+import { launchBrowser } from '../support/browsers/browser.ts';
+import { playLab } from '../support/tabs/played-lab.ts';
+import { Teacher } from '../support/tabs/teacher.ts';
 import { compare, median, type Row } from './section.ts';
 import { tasksOf } from './tasks.ts';
 

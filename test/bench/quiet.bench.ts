@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
-import { launchBrowser } from '../support/browser.ts';
+import { launchBrowser } from '../support/browsers/browser.ts';
 import { besideYWebrtc, blankTabs, TABS, type Side } from './beside-y-webrtc.ts';
 import { compare, type Row } from './section.ts';
 

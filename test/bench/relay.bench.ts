@@ -2,14 +2,14 @@ import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import type { Browser } from 'playwright-core';
-import { NAMING_HELPER } from '../support/browser.ts';
-import { fullMesh, Student, withoutFrames } from '../support/classroom.ts';
-import { Lan, whyNoLan } from '../support/lan.ts';
-import { playLab } from '../support/played-lab.ts';
-import prepareTabs from '../support/prepare-tabs.ts';
-import { whyWithout } from '../support/programs.ts';
-import { startTestServer, type TestServer } from '../support/server.ts';
-import { Teacher } from '../support/teacher.ts';
+import { NAMING_HELPER } from '../support/browsers/browser.ts';
+import { fullMesh, Student, withoutFrames } from '../support/tabs/classroom.ts';
+import { Lan, whyNoLan } from '../support/browsers/lan.ts';
+import { playLab } from '../support/tabs/played-lab.ts';
+import prepareTabs from '../support/browsers/prepare-tabs.ts';
+import { whyWithout } from '../support/server/programs.ts';
+import { startTestServer, type TestServer } from '../support/server/server.ts';
+import { Teacher } from '../support/tabs/teacher.ts';
 import { compare, type Row } from './section.ts';
 
 /** What the relay costs beside coturn, and that a class on a good network does without it. In network namespaces. */

@@ -10,7 +10,7 @@ import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import { newIdentity, proofOf } from '../support/entering.ts';
 import { Child, cpuMs, play } from './child.ts';
 import { type Bar, compare, type Row } from './section.ts';
-import { Redis, whyWithout } from '../support/programs.ts';
+import { Redis, whyWithout } from '../support/server/programs.ts';
 
 /** The signaling server compared with a bare socket.io relay. Both get the same messages. */
 

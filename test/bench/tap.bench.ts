@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
 import { MAX_CLASSMATES } from '#client/session/teacher/classmate-count.ts';
-import { GIVE_WAY, launchBrowser, writeWrapper, NAMING_HELPER } from '../support/browser.ts';
-import prepareTabs from '../support/prepare-tabs.ts';
+import { GIVE_WAY, launchBrowser, writeWrapper, NAMING_HELPER } from '../support/browsers/browser.ts';
+import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { percentile } from '../support/percentile.ts';
-import { startTestServer } from '../support/server.ts';
-import { Teacher } from '../support/teacher.ts';
+import { startTestServer } from '../support/server/server.ts';
+import { Teacher } from '../support/tabs/teacher.ts';
 import { compare, type Row } from './section.ts';
 
 /** How fast a student's page on an old phone answers a tap while the rest of the class joins. */

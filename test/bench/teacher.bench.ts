@@ -1,10 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
-import { launchBrowser } from '../support/browser.ts';
-import prepareTabs from '../support/prepare-tabs.ts';
-import { Classroom, fullMesh, idsOf, withoutFrames, type Student } from '../support/classroom.ts';
-import { waitForNetwork, Teacher, orderEventOf } from '../support/teacher.ts';
+import { launchBrowser } from '../support/browsers/browser.ts';
+import prepareTabs from '../support/browsers/prepare-tabs.ts';
+import { Classroom, fullMesh, idsOf, withoutFrames, type Student } from '../support/tabs/classroom.ts';
+import { waitForNetwork, Teacher, orderEventOf } from '../support/tabs/teacher.ts';
 import { compare, type Row } from './section.ts';
 import { tasksOf } from './tasks.ts';
 

@@ -6,7 +6,7 @@ import { AlignedReplay, lostLetters } from '#src/merge/aligned-replay.ts';
 import { ALL_ENGINES } from '#src/merge/engine.ts';
 import type { Edit } from '#src/merge/intent.ts';
 import { Replay } from '#src/merge/replay.ts';
-import { EVERY_ENGINE } from '../support/every-engine.ts';
+import { EVERY_ENGINE } from '../support/merge/every-engine.ts';
 import { cpuMs } from './child.ts';
 import { compare, type Bar, type Row } from './section.ts';
 import { inAutomerge, inEngine, inLoro, inYjs, onBoard, type MakeWriter } from './writers.ts';

@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { USUAL_KEYS } from '#client/session/usual-fields.ts';
-import { GIVE_WAY, launchBrowser, NAMING_HELPER, writeWrapper } from '../support/browser.ts';
-import { Student } from '../support/classroom.ts';
-import prepareTabs from '../support/prepare-tabs.ts';
-import { startTestServer } from '../support/server.ts';
-import { Teacher } from '../support/teacher.ts';
+import { GIVE_WAY, launchBrowser, NAMING_HELPER, writeWrapper } from '../support/browsers/browser.ts';
+import { Student } from '../support/tabs/classroom.ts';
+import prepareTabs from '../support/browsers/prepare-tabs.ts';
+import { startTestServer } from '../support/server/server.ts';
+import { Teacher } from '../support/tabs/teacher.ts';
 import { compare, type Row } from './section.ts';
 
 /** Typing on the board in a real tab of a phone's size, in a long text. The baseline is the same in a short one. */

@@ -7,7 +7,7 @@ import type { Host } from '#src/runtime/host.ts';
 import { Board } from '#src/services/board/board.ts';
 import type { BoardMessage, SignedRun } from '#src/services/board/edit.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
-import { EVERY_ENGINE } from '../support/every-engine.ts';
+import { EVERY_ENGINE } from '../support/merge/every-engine.ts';
 import { testNodeId } from '../support/node-ids.ts';
 
 /** One person's copy of a text: in one of our engines, on a whole board, or in a library without Netsplit. */

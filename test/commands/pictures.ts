@@ -4,16 +4,16 @@ import { fileURLToPath } from 'node:url';
 import gifenc from 'gifenc';
 import type { Page } from 'playwright-core';
 import { PNG } from 'pngjs';
-import prepareTabs from '../support/prepare-tabs.ts';
-import { launchBrowser } from '../support/browser.ts';
-import { idsOf, type Student } from '../support/classroom.ts';
-import { startTestServer } from '../support/server.ts';
-import { Teacher } from '../support/teacher.ts';
+import prepareTabs from '../support/browsers/prepare-tabs.ts';
+import { launchBrowser } from '../support/browsers/browser.ts';
+import { idsOf, type Student } from '../support/tabs/classroom.ts';
+import { startTestServer } from '../support/server/server.ts';
+import { Teacher } from '../support/tabs/teacher.ts';
 import { until } from '../support/until.ts';
 
 /** `npm run pictures`: takes the README's pictures again, of a real class. */
 
-const FOLDER = fileURLToPath(new URL('../../client/pictures/', import.meta.url));
+const FOLDER = fileURLToPath(new URL('../../docs/pictures/', import.meta.url));
 const SIZE = { width: 1280, height: 800 };
 const CLASS = 6;
 

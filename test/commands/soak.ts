@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import prepareTabs from '../support/prepare-tabs.ts';
+import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { attacks } from '../soak/attacks.ts';
 import { kill } from '../soak/kill.ts';
 import { lecture } from '../soak/lecture.ts';

@@ -4,10 +4,18 @@ import type { BoardValue, MergeEngine, EngineOperation } from '#src/merge/engine
 import { fieldOf, idOf, kindOf, MAX_INCREMENT, MAX_POSITION, type BoardAction, type Edit } from '#src/merge/intent.ts';
 import { effectOf } from '#src/merge/ledger.ts';
 import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
-import { anyWords, KNOWN_WORDS, writingOf } from '../support/any-text.ts';
-import { erase, seen, type } from '../merge/deeds.ts';
-import { MergeClass, newcomer, type AppliedEdit, type MakeEngine, type Member } from '../support/merge-class.ts';
-import { anyDeed, anySession, anyWriting, play, REPLICAS, shown, type Session } from '../support/merge-session.ts';
+import { anyWords, KNOWN_WORDS, writingOf } from '../support/merge/any-text.ts';
+import { erase, seen, type } from '../support/merge/deeds.ts';
+import { MergeClass, newcomer, type AppliedEdit, type MakeEngine, type Member } from '../support/merge/merge-class.ts';
+import {
+  anyDeed,
+  anySession,
+  anyWriting,
+  play,
+  REPLICAS,
+  shown,
+  type Session,
+} from '../support/merge/merge-session.ts';
 import { tries } from '../support/tries.ts';
 
 /** What every merge engine must pass: MERGE-1 to MERGE-10 in `src/merge/README.md`. */

@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Random } from '#src/runtime/random.ts';
 import type { RoomCode } from '#src/vocabulary.ts';
 import { newIdentity } from '../support/entering.ts';
-import { frame, OPCODE, RawTab, repeated, SOCKET_PATH, UPGRADE_HEADERS } from '../support/raw-tab.ts';
+import { frame, OPCODE, RawTab, repeated, SOCKET_PATH, UPGRADE_HEADERS } from '../support/server/raw-tab.ts';
 import { anyJson, anyName, EVENTS, type Flaw, FLAWS, jsonOfEvent, type Knowledge, pick, size } from './values.ts';
 
 /**

@@ -4,7 +4,7 @@ import { promisify } from 'node:util';
 import { Random } from '#src/runtime/random.ts';
 import type { RoomCode } from '#src/vocabulary.ts';
 import { Child } from '../bench/child.ts';
-import { startTestServer, type TestServer } from '../support/server.ts';
+import { startTestServer, type TestServer } from '../support/server/server.ts';
 import { Raid, type Target } from './attacker.ts';
 import { type ClassReport, HONEST_CLASS, type Lesson } from './honest-class.ts';
 

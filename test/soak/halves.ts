@@ -1,4 +1,4 @@
-import { KillableClass } from '../support/killable-class.ts';
+import { KillableClass } from '../support/tabs/killable-class.ts';
 import { told, type Finding, type Soak, type SoakOptions } from './soak.ts';
 
 export const CLASS = 8;

@@ -2,11 +2,11 @@ import { LABS } from '#src/course/contents.ts';
 import { isDone } from '#src/services/store/commands.ts';
 import type { AcquireOutcome } from '#src/services/store/lock.ts';
 import type { NodeId, Milliseconds } from '#src/vocabulary.ts';
-import { Classroom, withoutFrames, type Student } from '../support/classroom.ts';
-import { hostNodes } from '../support/crowd.ts';
-import { lessonOf, playToTheEnd } from '../support/played-lab.ts';
-import { type Observed, Teacher } from '../support/teacher.ts';
-import { put } from '../support/store-tabs.ts';
+import { Classroom, withoutFrames, type Student } from '../support/tabs/classroom.ts';
+import { hostNodes } from '../support/tabs/crowd.ts';
+import { lessonOf, playToTheEnd } from '../support/tabs/played-lab.ts';
+import { type Observed, Teacher } from '../support/tabs/teacher.ts';
+import { put } from '../support/tabs/store-tabs.ts';
 import { until } from '../support/until.ts';
 import { none, told, type Soak, type SoakOptions } from './soak.ts';
 

@@ -2,9 +2,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { LABS } from '#src/course/contents.ts';
 import { Random } from '#src/runtime/random.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
-import { Classroom, Student } from '../support/classroom.ts';
-import { lessonOf, playToTheEnd, startLab } from '../support/played-lab.ts';
-import { Teacher } from '../support/teacher.ts';
+import { Classroom, Student } from '../support/tabs/classroom.ts';
+import { lessonOf, playToTheEnd, startLab } from '../support/tabs/played-lab.ts';
+import { Teacher } from '../support/tabs/teacher.ts';
 import { none, told, type Soak } from './soak.ts';
 
 /** Simulated students fill the class up to the size that a lab needs. */

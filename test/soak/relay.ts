@@ -5,11 +5,11 @@ import { io } from 'socket.io-client';
 import type { Admission } from '#src/room/control-plane.ts';
 import { Random } from '#src/runtime/random.ts';
 import type { Milliseconds, RoomCode } from '#src/vocabulary.ts';
-import { hostileTurnPacket } from '../attacks/turn-packets.ts';
+import { hostileTurnPacket } from '../support/attacks/turn-packets.ts';
 import { newIdentity, proofOf } from '../support/entering.ts';
 import { percentile } from '../support/percentile.ts';
-import { startTestServer } from '../support/server.ts';
-import { TurnClient } from '../support/turn-client.ts';
+import { startTestServer } from '../support/server/server.ts';
+import { TurnClient } from '../support/server/turn-client.ts';
 import { none, type Soak, told } from './soak.ts';
 
 /** Attacks and pauses alternate, so that both see the same machine. */

@@ -1,5 +1,5 @@
 import { Campaign, HEALTH_WITHIN_MS, MAX_MEMORY_MB } from '../fuzz/campaign.ts';
-import { Redis } from '../support/programs.ts';
+import { Redis } from '../support/server/programs.ts';
 import { type Finding, none, type Soak, type SoakOptions, told } from './soak.ts';
 
 /** The server's fuzzer, seed after seed. After a problem, it goes on with a new server. */

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { launchBrowser } from '../support/browser.ts';
-import { BrowserProcesses } from '../support/browser-processes.ts';
-import { Classroom, fullMesh, studentIn, type Student } from '../support/classroom.ts';
+import { launchBrowser } from '../support/browsers/browser.ts';
+import { BrowserProcesses } from '../support/browsers/browser-processes.ts';
+import { Classroom, fullMesh, studentIn, type Student } from '../support/tabs/classroom.ts';
 import { none, timed, type Soak } from './soak.ts';
 
 /** Longer than the server keeps the seat of a lost tab, and longer than any connection survives. */

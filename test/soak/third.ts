@@ -1,5 +1,5 @@
 import type { Milliseconds } from '#src/vocabulary.ts';
-import { PartialClass } from '../support/partial-class.ts';
+import { PartialClass } from '../support/tabs/partial-class.ts';
 import { timed, type Soak } from './soak.ts';
 
 const TABS = 30;

@@ -5,9 +5,9 @@ import type { Page } from 'playwright-core';
 import { build, type Rolldown } from 'vite';
 import { SIMPLE_PEER_ALIASES } from '../../vite.config.ts';
 import { tasksOf } from '../bench/tasks.ts';
-import { launchBrowser, NAMING_HELPER } from '../support/browser.ts';
-import { startTestServer } from '../support/server.ts';
-import { Teacher } from '../support/teacher.ts';
+import { launchBrowser, NAMING_HELPER } from '../support/browsers/browser.ts';
+import { startTestServer } from '../support/server/server.ts';
+import { Teacher } from '../support/tabs/teacher.ts';
 import { until } from '../support/until.ts';
 import { none, type Soak } from './soak.ts';
 
@@ -83,7 +83,7 @@ async function bundled(name: string): Promise<string> {
     build: {
       write: false,
       reportCompressedSize: false,
-      rolldownOptions: { input: join(import.meta.dirname, '../support', name), output: { format: 'iife' } },
+      rolldownOptions: { input: join(import.meta.dirname, '../support/tabs', name), output: { format: 'iife' } },
     },
   });
   return (built as Rolldown.RolldownOutput).output[0].code;

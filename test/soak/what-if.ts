@@ -2,9 +2,9 @@ import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
 import { shuffled } from '#src/runtime/shuffled.ts';
 import type { MessageAction } from '#src/lab-kit/action.ts';
 import type { WhatIf } from '#src/simulator/what-if/what-if.ts';
-import { Classroom } from '../support/classroom.ts';
-import { playLab } from '../support/played-lab.ts';
-import { Teacher } from '../support/teacher.ts';
+import { Classroom } from '../support/tabs/classroom.ts';
+import { playLab } from '../support/tabs/played-lab.ts';
+import { Teacher } from '../support/tabs/teacher.ts';
 import { told, type Soak } from './soak.ts';
 
 const TABS = 3;

@@ -1,6 +1,6 @@
-import { Classroom, fullMesh, withoutFrames } from '../support/classroom.ts';
+import { Classroom, fullMesh, withoutFrames } from '../support/tabs/classroom.ts';
 import { percentile } from '../support/percentile.ts';
-import { put } from '../support/store-tabs.ts';
+import { put } from '../support/tabs/store-tabs.ts';
 import { told, type Soak } from './soak.ts';
 
 const TABS = 24;

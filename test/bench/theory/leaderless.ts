@@ -4,7 +4,7 @@ import { Random } from '#src/runtime/random.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { testNodeId } from '../../support/node-ids.ts';
-import { entry } from '../../support/raft-bench.ts';
+import { entry } from '../../support/simulated/raft-bench.ts';
 
 /**
  * How long a group is without a leader after the leader has died: figure 16 of the Raft paper, in virtual time.

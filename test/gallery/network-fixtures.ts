@@ -1,0 +1,256 @@
+import { liveScene, type Scene } from '#client/session/scene.ts';
+import type { ClassBeliefs, ObservedNode, TeacherSnapshot } from '#client/session/snapshots.ts';
+import { type LinkRule, LinkRules, partition } from '#src/network/link-rule.ts';
+import type { NodeCondition } from '#src/network/node-condition.ts';
+import { DEFAULT_CHOICES } from '#src/room/choices.ts';
+import type { Verdict } from '#src/services/membership/peer.ts';
+import type { RaftRole } from '#src/services/raft/standings.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import type { NoteDetail } from '#src/trace/state-notes.ts';
+import { TraceIndex } from '#src/trace/trace-index.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { LESSON_BEGAN_AT, type LessonTrace, splitLesson } from '../support/traces/lesson-trace.ts';
+import { boardEvents } from './board-fixtures.ts';
+import { ROUNDS } from './lesson-fixtures.ts';
+import { LOGS } from './log-fixtures.ts';
+import { mesh, node, PLAIN_TEACHERS, snapshot } from './teacher-fixtures.ts';
+
+/** Rooms whose teacher has changed the network, and rooms that elect leaders or share a board. */
+
+/** The moment that the pictures show. */
+const NOW = LESSON_BEGAN_AT;
+
+const networkOf = (title: string, choices = DEFAULT_CHOICES) => ({
+  version: 3,
+  editedIn: 3,
+  title,
+  at: NOW,
+  rules: [],
+  conditions: [],
+  choices,
+  pulls: [],
+  heals: 0,
+});
+
+const nodesOf = (size: number) => Array.from({ length: size }, (_, i) => node(i));
+const idsOf = (nodes: readonly ObservedNode[]) => nodes.map(({ id }) => id);
+
+function ruled(
+  nodes: readonly ObservedNode[],
+  rules: readonly LinkRule[],
+  conditions: readonly NodeCondition[] = [],
+): TeacherSnapshot {
+  const network = {
+    ...networkOf('the class is split 5 | 3'),
+    rules: [...rules],
+    conditions: [...conditions],
+  };
+  const inForce = new LinkRules(network);
+  const cut = { fromA: 'cut', fromB: 'cut', path: null, rttMs: null } as const;
+  return snapshot(nodes.length, {
+    nodes: nodes.toSorted((a, b) => a.name.localeCompare(b.name)),
+    links: mesh(nodes).map((link) => (inForce.isCut(link.a, link.b) ? { ...link, ...cut } : link)),
+    network,
+    canUndo: true,
+  });
+}
+
+const both = (a: NodeId, b: NodeId, rule: Omit<LinkRule, 'from' | 'to'>): LinkRule[] => [
+  { ...rule, from: a, to: b },
+  { ...rule, from: b, to: a },
+];
+
+const eight = nodesOf(8);
+type Eight = [NodeId, NodeId, NodeId, NodeId, NodeId, NodeId, NodeId, NodeId];
+const [heron, ibex, tern, otter, lynx, mole, wren, newt] = idsOf(eight) as Eight;
+const five = [otter, lynx, mole, wren, newt];
+const three = [heron, ibex, tern];
+const slow = { latencyMs: 200, jitterMs: 50 };
+
+/** A 5 | 3 split with a lossy link, a slow one, a paused node and a wrong clock. */
+const partitioned = ruled(
+  eight.map((each) => (each.id === newt ? { ...each, state: 'paused' } : each)),
+  [
+    ...partition([five, three], 'cut'),
+    ...both(heron, tern, { loss: 0.2, ...slow, bytesPerSecond: 50_000, queueBytes: 65_536 }),
+    ...both(wren, mole, slow),
+  ],
+  [{ id: heron, wallOffsetMs: 5_000 }],
+);
+
+/** One link of each kind, side by side. */
+const everyRule = ruled(
+  eight,
+  [
+    ...both(heron, ibex, slow),
+    ...both(ibex, tern, { loss: 0.3, lossBurst: 4 }),
+    ...both(tern, otter, { duplicate: 0.2, corrupt: 0.05 }),
+    ...both(otter, lynx, { blackhole: true }),
+    ...both(lynx, mole, { cut: true }),
+    { from: mole, to: wren, blackhole: true },
+    { from: wren, to: newt, ...slow },
+    { from: newt, to: wren, loss: 0.1 },
+  ],
+  [
+    { id: heron, slowMs: 200 },
+    { id: otter, sendOmission: 0.3, receiveOmission: 0.2 },
+    { id: wren, driftPpm: 5_000, slowMs: 50, receiveOmission: 0.1 },
+  ],
+);
+
+const ids24 = idsOf(nodesOf(24));
+const severalRules = ruled(
+  nodesOf(24),
+  [
+    ...partition([ids24.slice(0, 12), ids24.slice(12, 19), ids24.slice(19)], 'blackhole'),
+    ...both(ids24[0]!, ids24[3]!, slow),
+    ...both(ids24[2]!, ids24[9]!, { loss: 0.3 }),
+    ...both(ids24[13]!, ids24[16]!, { cut: true }),
+  ],
+  [{ id: ids24[4]!, wallOffsetMs: -30_000 }],
+);
+
+const bridge = ruled(eight, partition([[...three, mole], five], 'cut'));
+const ids60 = idsOf(nodesOf(60));
+const sixtySplit = ruled(nodesOf(60), partition([ids60.slice(0, 35), ids60.slice(35)], 'cut'));
+
+/** Thirty nodes with five neighbours each: some next to them on the ring, some across it. */
+function partial(): TeacherSnapshot {
+  const thirty = idsOf(nodesOf(30));
+  const apart = { fromA: 'closed', fromB: 'closed', path: null, rttMs: null } as const;
+  const isNear = (a: NodeId, b: NodeId) => [1, 2, 15, 28, 29].includes(Math.abs(thirty.indexOf(a) - thirty.indexOf(b)));
+  const choices = { ...DEFAULT_CHOICES, fullMeshUpTo: 12, activeView: 5 };
+  return snapshot(30, {
+    links: mesh(nodesOf(30)).map((link) => (isNear(link.a, link.b) ? link : { ...link, ...apart })),
+    network: networkOf('five neighbours each', choices),
+  });
+}
+
+/** Every node sees every other as alive, except where `but` says otherwise. Crashed nodes have no verdicts. */
+function believing(
+  room: TeacherSnapshot,
+  but: (by: NodeId, of: NodeId) => Verdict | undefined = () => undefined,
+): TeacherSnapshot {
+  const living = idsOf(room.nodes.filter(({ state }) => state !== 'crashed'));
+  const heldBy = (by: NodeId) =>
+    idsOf(room.nodes).flatMap((of) => (of === by ? [] : [[of, but(by, of) ?? 'alive'] as const]));
+  const beliefs: ClassBeliefs = new Map(living.map((by) => [by, new Map(heldBy(by))]));
+  return { ...room, beliefs };
+}
+
+/** Each side of a wall has declared the other dead. */
+const acrossTheWall = (room: TeacherSnapshot, side: readonly NodeId[]) =>
+  believing(room, (by, of) => (side.includes(by) === side.includes(of) ? undefined : 'dead'));
+
+/** This many nodes, of which Otter has crashed. */
+const bereft = (size: number) =>
+  snapshot(size, {
+    nodes: nodesOf(size)
+      .map((each) => (each.id === otter ? { ...each, state: 'crashed' as const } : each))
+      .toSorted((a, b) => a.name.localeCompare(b.name)),
+  });
+
+/** One node hasn't noticed the crash and one isn't sure of it. Two suspect another node. */
+const beliefs = believing(bereft(9), (by, of) => {
+  if (of === otter) return by === heron ? 'alive' : by === ibex ? 'suspect' : 'dead';
+  return of === newt && [lynx, mole].includes(by) ? 'suspect' : undefined;
+});
+
+let noted = 0;
+function note(node: NodeId, protocol: string, kind: string, detail: NoteDetail): TraceEvent {
+  noted += 1;
+  const stamp = { node, incarnation: 9, sequence: noted, lamport: noted, vector: {} };
+  const at = NOW - 1_000;
+  return { ...stamp, at, wall: at, monotonic: at, type: 'note', protocol, kind, detail };
+}
+
+/** What nodes report about their leader. The leader comes first, unless there is none. */
+const ledBy = (leader: NodeId | null, followers: readonly NodeId[], term: number, role: RaftRole = 'follower') =>
+  [...(leader === null ? [] : [leader]), ...followers].map((each) =>
+    note(each, 'election', 'role', {
+      group: `1.${heron}.1`,
+      birth: 1,
+      algorithm: 'raft',
+      leader,
+      term,
+      role: each === leader ? 'leader' : role,
+    }),
+  );
+
+/** Another class's events, as if they had happened to these nodes and ended a moment ago. */
+function eventsAsNodes({ events, nodes }: LessonTrace, ids: readonly NodeId[]): TraceEvent[] {
+  let text = JSON.stringify(events);
+  for (const [i, id] of ids.entries()) text = text.replaceAll(nodes[i]!, id);
+  const lived = JSON.parse(text) as TraceEvent[];
+  const laterMs = NOW - 1_000 - lived.at(-1)!.at;
+  return lived.map((event) => ({ ...event, at: event.at + laterMs }));
+}
+
+/** An election with timeouts that are long enough for people to see it. */
+function election(): TraceEvent[] {
+  const { nodes, traceIndex } = LOGS.get('voting')!();
+  const events = traceIndex.between(-Infinity, Infinity);
+  const ids = [otter, heron, ibex, tern, lynx, mole, wren, newt];
+  const waits = ids.map((id, i) => note(id, 'election', 'waits', { leftMs: 1_500 * (i + 2), ofMs: 15_000 }));
+  return [...eventsAsNodes({ events, nodes: nodes.map(({ id }) => id) }, ids), ...waits];
+}
+
+const four = [heron, ibex, tern, otter];
+
+/** Each room, with its nodes' events if it needs more than a split lesson. */
+const ROOMS: readonly (readonly [string, TeacherSnapshot, (() => TraceEvent[])?])[] = [
+  ['played', snapshot(6, { rounds: ROUNDS })],
+  ['partitioned', partitioned],
+  ['every-rule', everyRule],
+  ['several-rules', severalRules],
+  ['bridge', bridge],
+  ['sixty-split', sixtySplit],
+  ['partial', partial()],
+  ['beliefs', beliefs],
+  ['beliefs-agreed', believing(bereft(9))],
+  ['beliefs-split', acrossTheWall(partitioned, five)],
+  ['beliefs-many', acrossTheWall(snapshot(24), ids24.slice(0, 14))],
+  ['beliefs-sixty', acrossTheWall(sixtySplit, ids60.slice(0, 35))],
+  [
+    'two-leaders',
+    { ...partitioned },
+    () => [...ledBy(otter, five.slice(1), 3), ...ledBy(heron, [ibex], 4), ...ledBy(null, [tern], 4, 'candidate')],
+  ],
+  ['same-term', { ...partitioned }, () => [...ledBy(otter, five.slice(1), 4), ...ledBy(heron, [ibex, tern], 4)]],
+  ['voting', bereft(8), election],
+  // Yesterday's room: its group has gone home.
+  ['deserted', snapshot(4), () => ledBy(null, [newt, ...four], 0, 'learner')],
+  ['leader-of-many', snapshot(24), () => ledBy(heron, ids24.slice(1), 2)],
+  [
+    'lab-split',
+    ruled(nodesOf(4), partition([four.slice(0, 2), four.slice(2)], 'cut')),
+    () => eventsAsNodes(boardEvents('split'), four),
+  ],
+  ['lab-healed', snapshot(4), () => eventsAsNodes(boardEvents('healed'), four)],
+];
+
+export const TEACHERS: ReadonlyMap<string, TeacherSnapshot> = new Map([
+  ...PLAIN_TEACHERS,
+  ...ROOMS.map(([name, room]) => [name, room] as const),
+]);
+
+/** The trace of a class so far. A split class of eight has a whole lesson behind it. */
+export function pastOf(given: TeacherSnapshot): TraceIndex {
+  const told = ROOMS.find(([, room]) => room === given)?.[2];
+  const isSplit = given.nodes.length === eight.length && given.network.version > 0;
+  const past = new TraceIndex();
+  for (const event of told?.() ?? []) past.add(event);
+  if (isSplit) for (const event of eventsAsNodes(splitLesson(), [...five, ...three])) past.add(event);
+  return past;
+}
+
+export function sceneOf(given: TeacherSnapshot, past: TraceIndex): Scene {
+  return liveScene(given, given.network, past, NOW);
+}
+
+/** Messages in flight, from the last exchange before the class was healed. */
+export function motionOf(given: TeacherSnapshot, past: TraceIndex): (() => Milliseconds) | null {
+  const said = past.between(-Infinity, NOW - 5_000).findLast(({ type }) => type === 'receive');
+  if (given !== partitioned || said === undefined) return null;
+  return () => said.at + 30;
+}

@@ -1,0 +1,20 @@
+import { svelte } from '@sveltejs/vite-plugin-svelte';
+import { defineConfig } from 'vite';
+import { BROWSERS, sandboxed } from '#client/sandbox/vite-plugin.ts';
+
+/** The server sends this with every page. A page that breaks it logs an error, and the gallery's test fails. */
+const CONTENT_SECURITY_POLICY = "default-src 'self'; script-src 'self'; style-src 'self'; img-src 'self'";
+
+export default defineConfig({
+  root: import.meta.dirname,
+  publicDir: '../../client/public',
+  plugins: [sandboxed(), svelte({ configFile: false, compilerOptions: { runes: true } })],
+  build: {
+    target: BROWSERS,
+    cssTarget: BROWSERS,
+    assetsInlineLimit: 0,
+    modulePreload: { polyfill: false },
+    emptyOutDir: true,
+  },
+  preview: { headers: { 'Content-Security-Policy': CONTENT_SECURITY_POLICY } },
+});

@@ -1,0 +1,54 @@
+import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { launchBrowser } from '../../support/browsers/browser.ts';
+import { fullMesh, pairAt } from '../../support/tabs/classroom.ts';
+import { printedJoinUrl } from '../../support/server/printed-address.ts';
+import { tempFolder } from '../../support/temp-folder.ts';
+import { until } from '../../support/until.ts';
+import { REPOSITORY } from '../../support/repository.ts';
+
+const INGREDIENTS = [
+  'cli',
+  'client',
+  'signaling',
+  'src',
+  'package.json',
+  'package-lock.json',
+  'tsconfig.json',
+  'vite.config.ts',
+];
+
+/** From a saved file to a visible change. On an idle machine that's at most a second. */
+const SEEN_MS = 20_000;
+
+test('npm run dev shows a changed page in the open browser, and starts a changed server again', async () => {
+  const copy = tempFolder();
+  const isBuilt = (path: string) => path.startsWith(join(REPOSITORY, 'client', 'dist'));
+  for (const name of INGREDIENTS)
+    cpSync(join(REPOSITORY, name), join(copy, name), { recursive: true, filter: (path) => !isBuilt(path) });
+  symlinkSync(join(REPOSITORY, 'node_modules'), join(copy, 'node_modules'));
+  const change = (path: string, from: string, to: string) => {
+    const text = readFileSync(join(copy, path), 'utf8');
+    expect(text).toContain(from);
+    writeFileSync(join(copy, path), text.replace(from, to));
+  };
+
+  const joinUrl = await printedJoinUrl('npm', ['run', 'dev', '--'], copy);
+  const browser = await launchBrowser();
+  onTestFinished(() => browser.close());
+  const students = await pairAt(joinUrl, browser);
+
+  const [{ page }] = students;
+  await page.getByText('Pull it and see who notices').waitFor();
+  await page.evaluate('stays = true');
+  change('client/pages/student/node/Plug.svelte', 'Pull it and see who notices', 'Pull it now');
+  await page.getByText('Pull it now').waitFor({ timeout: SEEN_MS });
+  expect(await page.evaluate('stays'), 'the page was not loaded again').toBe(true);
+
+  change('signaling/web.ts', 'ok: true', 'isChanged: true');
+  const health = () => fetch(new URL('/health', joinUrl)).then((response) => response.text());
+  const isChanged = async () => (await health().catch(() => '')).includes('isChanged');
+  await until(isChanged, { what: 'the new server', deadlineMs: SEEN_MS });
+  await fullMesh(students);
+});

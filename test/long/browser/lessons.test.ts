@@ -1,0 +1,124 @@
+import { readFile } from 'node:fs/promises';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { SOLO_CLASSMATES } from '#client/session/teacher/classmate-count.ts';
+import { LABS } from '#src/course/contents.ts';
+import { LESSONS } from '#src/plans/bundled.ts';
+import { Classroom, type Student } from '../../support/tabs/classroom.ts';
+import { playLab, playToTheEnd, stepEnds } from '../../support/tabs/played-lab.ts';
+import { Teacher } from '../../support/tabs/teacher.ts';
+
+/** Together with two students, they fill groups of two, three and four. */
+const CLASSMATES = 10;
+
+const PHONE = { width: 390, height: 844 };
+
+describe('every lab, from the question to the result', () => {
+  let classroom: Classroom;
+  let teacher: Teacher;
+  let students: Student[] = [];
+
+  beforeAll(async () => {
+    classroom = await Classroom.open();
+    teacher = await Teacher.of(classroom);
+    await teacher.classmates(SOLO_CLASSMATES);
+    await teacher.watches(SOLO_CLASSMATES);
+  }, 120_000);
+  afterAll(() => classroom?.close());
+
+  const results: { readonly text: string; readonly at: number }[] = [];
+
+  async function play(name: string): Promise<void> {
+    const { result, steps } = await playLab(teacher, students, name);
+    expect(result).toMatch(/\.$/);
+    expect(steps.every(({ done }) => done)).toBe(true);
+    for (const student of students) await student.until('the result', (net) => net.lab.state()?.result);
+    results.push({ text: result!, at: Date.now() });
+    expect((await teacher.observe()).rules).toEqual([]);
+    await teacher.callConsole('close', []);
+    for (const { page } of students) await page.getByRole('heading', { name: 'My clocks' }).waitFor();
+  }
+
+  test.each(LABS)('$name, by a teacher alone', ({ name }) => play(name));
+
+  test('two students come, one with a phone', async () => {
+    students = await classroom.join(2);
+    await students[0]!.page.setViewportSize(PHONE);
+    await teacher.classmates(CLASSMATES);
+    await teacher.watches(CLASSMATES + students.length);
+  });
+
+  test.each(LABS)('$name, with two students and classmates', ({ name }) => play(name));
+
+  test('a run of the simulator that went wrong is played on the mesh', async () => {
+    const { page } = teacher;
+    const settings = { algorithm: 'Bully election', delays: 'bounded in the end' };
+    await teacher.callConsole('open', ['pick-your-model', settings]);
+    await teacher.callConsole('next', []);
+    await teacher.callConsole('next', []);
+    const { measures, story } = await playToTheEnd(teacher, students);
+    expect(story).toMatchObject({
+      moments: [{}, {}, { says: expect.stringContaining('two leaders at once') }],
+    });
+    const cell = page.getByRole('button', { name: 'Bully election, bounded in the end, stop.' });
+    expect(await cell.innerText()).toMatch(
+      new RegExp(`safe:\\s+${Math.round(100 * measures['safe']!.value)}\\s.*in time:\\s+100$`, 's'),
+    );
+    const opened = page.context().waitForEvent('page');
+    await page.getByRole('link', { name: 'Watch the shortest run that went wrong' }).click();
+    const replay = await opened;
+    await replay.getByLabel('The moment that is shown').press('End');
+    await replay.getByRole('group', { name: 'The mesh as it was' }).waitFor();
+    await replay.close();
+    await page.getByRole('button', { name: /^Raft, bounded, stop\..*Not played yet/ }).click();
+    await page.getByText(/^Raft\. Messages always arrive in time/).waitFor();
+  });
+
+  test('a teacher’s page that is reloaded in the middle brings its classmates back, and goes on', async () => {
+    await teacher.callConsole('open', ['all-or-nothing']);
+    await teacher.callConsole('next', []);
+    await teacher.callConsole('next', []);
+    // They promise to pay, and never back out.
+    const votes = (student: Student) =>
+      student.until(
+        'a vote',
+        ({ lab }) => lab.state()?.role?.startsWith('The coordinator') || lab.choose('vote', true),
+      );
+    await Promise.all(students.map(votes));
+    await stepEnds(teacher, 1);
+    await teacher.page.reload();
+    const { measures } = await playToTheEnd(teacher, []);
+    expect(measures['paid']?.value).toBe(CLASSMATES + 1);
+  });
+
+  test('REC-2 the recording goes on after that reload, and shows each lab again', async () => {
+    const replay = await classroom.replay(teacher.page);
+    const moment = replay.getByLabel('The moment that is shown');
+    for (const { text, at } of results) {
+      await moment.evaluate((slider: HTMLInputElement, value) => {
+        slider.value = String(value);
+        slider.dispatchEvent(new Event('input', { bubbles: true }));
+      }, at);
+      await replay.getByRole('status').filter({ hasText: text }).waitFor();
+    }
+    await replay.context().close();
+    await teacher.page.getByRole('button', { name: /^Labs?$/ }).click();
+  });
+
+  test('the labs of the first lesson end with one page that has all of them', async () => {
+    const { steps } = LESSONS[0]!.plan;
+    const hour = LABS.filter(({ name }) => steps.some((step) => 'lab' in step && step.lab === name));
+    expect(hour.length).toBe(4);
+    await teacher.callConsole('close', []);
+    await teacher.classmates(6);
+    for (const { name } of hour) await play(name);
+    const download = teacher.page.waitForEvent('download');
+    await teacher.page.getByRole('button', { name: 'Save the lesson' }).click();
+    const page = await readFile(await (await download).path(), 'utf8');
+    for (const { title } of hour) expect(page).toContain(title.replace('?', ''));
+    for (const { text } of results.slice(-hour.length)) expect(page).toContain(text);
+  });
+
+  test('complain of nothing', () => {
+    expect(students.flatMap(({ errors }) => errors)).toEqual([]);
+  });
+});

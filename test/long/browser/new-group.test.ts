@@ -1,0 +1,92 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { turnOf } from '#src/room/versioned-choice.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
+import { ElectingTabs } from '../../support/tabs/electing-tabs.ts';
+import { rendererOf } from '../../support/browsers/renderer.ts';
+import { get, lastNote, put } from '../../support/tabs/store-tabs.ts';
+import { Teacher } from '../../support/tabs/teacher.ts';
+import { until } from '../../support/until.ts';
+
+const VOTERS = 5;
+const MAJORITY = 3;
+const STEP_MS = 60_000;
+
+/** Real tabs, each in its own process, and the teacher's page. */
+describe(`${VOTERS} tabs that vote`, () => {
+  let classroom: Classroom;
+  let teacher: Teacher;
+  let students: readonly Student[];
+  let ids: readonly NodeId[];
+
+  /** Waits until the condition holds for each node's last event of this kind. */
+  async function allNote(
+    kind: string,
+    isSo: (detail: Awaited<ReturnType<typeof lastNote>>) => boolean,
+    among = students,
+  ): Promise<void> {
+    let said: Awaited<ReturnType<typeof lastNote>>[] = [];
+    await until(
+      async () => {
+        said = await Promise.all(among.map((student) => lastNote(student, kind)));
+        return said.every(isSo);
+      },
+      { what: `${kind} of all` },
+      () => said,
+    );
+  }
+
+  beforeAll(async () => {
+    classroom = await Classroom.open();
+    teacher = await Teacher.of(classroom);
+    students = await classroom.join(VOTERS);
+    await fullMesh(students);
+    ids = await idsOf(students);
+    await teacher.watches(VOTERS);
+  }, 180_000);
+  afterAll(() => classroom?.close());
+
+  test(
+    'three die: the teacher is told, and founds a new group that has what was committed',
+    async () => {
+      expect(await put(students[0]!, 'colour', 'green')).toEqual({ ok: true });
+      const leader = await new ElectingTabs(students).agree();
+      await allNote('members', (said) => String(said?.['voters']).split(' ').length === VOTERS);
+      const committed = Number((await lastNote(students[ids.indexOf(leader)]!, 'committed'))!['index']);
+      await allNote('committed', (said) => Number(said?.['index']) >= committed);
+
+      const others = students.filter((_, place) => ids[place] !== leader);
+      const left = others.slice(0, VOTERS - MAJORITY);
+      const dying = students.filter((student) => !left.includes(student));
+      expect(dying).toHaveLength(MAJORITY);
+      for (const { page } of dying) (await rendererOf(page)).kill();
+
+      await teacher.page.keyboard.press('e');
+      const told = teacher.page.getByText(/^Too few voters are left/);
+      await told.waitFor({ timeout: STEP_MS });
+      await teacher.page.getByRole('button', { name: 'Found a new group' }).click();
+      await told.waitFor({ state: 'detached', timeout: STEP_MS });
+
+      const leftIds = ids.filter((_, place) => left.includes(students[place]!));
+      const next = await new ElectingTabs(left).agree();
+      expect(leftIds).toContain(next);
+      for (const student of left) expect(await get(student, 'colour')).toEqual({ ok: true, value: 'green' });
+      expect(await put(left.at(-1)!, 'colour', 'blue')).toEqual({ ok: true });
+      expect(await get(left[0]!, 'colour')).toEqual({ ok: true, value: 'blue' });
+
+      // The traces say who founded it, and that the teacher ordered it.
+      for (const student of left) {
+        const { algorithm, turn, by } = (await lastNote(student, 'election'))!;
+        expect(algorithm).toBe('raft');
+        expect(leftIds).toContain(by);
+        expect(turnOf(String((await lastNote(student, 'role'))!['group']))).toBe(turn);
+        const orders = (await student.call('trace', { limit: 100_000 })).flatMap((event) =>
+          event.type === 'order' ? [event.title] : [],
+        );
+        expect(orders.at(-1)).toMatch(/Raft/);
+        expect(student.errors).toEqual([]);
+      }
+    },
+    5 * STEP_MS,
+  );
+});

@@ -1,0 +1,96 @@
+import { expect, test } from 'vitest';
+import { MODEL } from '../../support/student-code/raft-bugs.ts';
+import { Classroom, fullMesh, idsOf } from '../../support/tabs/classroom.ts';
+import { ElectingTabs } from '../../support/tabs/electing-tabs.ts';
+import { get, put, putUntilOne } from '../../support/tabs/store-tabs.ts';
+import { Teacher } from '../../support/tabs/teacher.ts';
+
+const STUDENTS = 6;
+
+/** A leader doesn't wait for the others before it says that something is committed. */
+const HASTY = MODEL.replace('longestFirst[Math.floor(group.length / 2)]!', 'longestFirst[0]!');
+
+test('the class’s store runs on a student’s Raft, and the page says which rule that breaks', async ({
+  onTestFinished,
+}) => {
+  const classroom = await Classroom.open();
+  onTestFinished(() => classroom.close());
+  const teacher = await Teacher.of(classroom);
+  const { page } = teacher;
+  const students = await classroom.join(STUDENTS);
+  await fullMesh(students);
+  await teacher.watches(STUDENTS);
+  const tabs = new ElectingTabs(students);
+  await put(students[0]!, 'before', 'kept');
+  await tabs.voting();
+  const { term } = await tabs.state(students[0]!);
+
+  const run = async (name: string, code: string) => {
+    await page.getByRole('button', { name: /^Class/ }).click();
+    await page
+      .getByLabel('A student’s Raft')
+      .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(code) });
+    await page.getByText(`The class’s store runs on ${name.replace('.ts', '')}’s Raft.`).waitFor();
+  };
+  await run('anna.ts', MODEL);
+  for (const student of students)
+    await student.until('a leader elected by Anna’s Raft', (net, old) => net.election.state().term > old, term);
+  expect(await students[0]!.page.locator('iframe').count()).toBe(1);
+  await tabs.agree();
+  expect(await get(students[1]!, 'before')).toMatchObject({ ok: true, value: 'kept' });
+
+  // The leader dies.
+  const ids = await idsOf(students);
+  const old = students[ids.indexOf(await tabs.agree())]!;
+  const rest = students.filter((student) => student !== old);
+  const killedAt = Date.now();
+  await old.page.close();
+  await putUntilOne(rest[0]!, killedAt);
+
+  // A wall is drawn and healed. Whatever was confirmed stays.
+  const others = await idsOf(rest);
+  await teacher.order('partition', [others.slice(0, 2), others.slice(2)]);
+  const confirmed: number[] = [];
+  for (let i = 0; i < 10; i++) {
+    const outcome = await put(rest[2 + (i % 3)]!, `count ${i}`, i);
+    if ('ok' in outcome && outcome.ok) confirmed.push(i);
+  }
+  expect(confirmed.length).toBeGreaterThan(0);
+  await teacher.order('heal');
+  await new ElectingTabs(rest).agree();
+  for (const i of confirmed) expect(await get(rest[0]!, `count ${i}`)).toMatchObject({ ok: true, value: i });
+
+  expect(await page.getByText('Must never be').count()).toBe(0);
+
+  const { term: before } = await tabs.state(rest[0]!);
+  await run('ben.ts', HASTY);
+  for (const student of rest)
+    await student.until('a leader elected by Ben’s Raft', (net, old) => net.election.state().term > old, before);
+  const hasty = rest[others.indexOf(await new ElectingTabs(rest).agree())]!;
+  await hasty.run(async (net) => {
+    // It writes on while it's being cut off.
+    void (async () => {
+      for (let i = 0; i < 1_000; i++) await net.kv.put('hasty', i);
+    })();
+  });
+  const left = await hasty.call('self');
+  await teacher.order('partition', [[left.id!], others.filter((id) => id !== left.id)]);
+  await page
+    .getByText(/have committed different entries|the logs of .* differ|has replaced entry/i)
+    .first()
+    .waitFor();
+  await page.getByText('Must never be').first().waitFor();
+  await teacher.order('heal');
+
+  // If the code stops, a tab goes on with ours by itself.
+  await run('carl.ts', 'export default function raft(host) {\n  host.after(1, () => missing());\n  return {};\n}');
+  await page
+    .getByText(/The student’s Raft stopped in .* Line 2: missing is not defined/)
+    .first()
+    .waitFor();
+  expect(await put(rest[0]!, 'meanwhile', 'works')).toMatchObject({ ok: true });
+  await page.getByRole('button', { name: 'Back to our own' }).click();
+  await page.getByText(/^The class’s store runs on/).waitFor({ state: 'hidden' });
+  await new ElectingTabs(rest).agree();
+  expect(await put(rest[0]!, 'after', 'works')).toMatchObject({ ok: true });
+}, 240_000);

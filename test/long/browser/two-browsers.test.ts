@@ -1,0 +1,84 @@
+import type { Browser, Page } from 'puppeteer-core';
+import { afterAll, beforeAll, describe, expect } from 'vitest';
+import { firefox, launchFirefox } from '../../support/tabs/both-browsers.ts';
+import { Classroom, type Student } from '../../support/tabs/classroom.ts';
+import { story } from '../../support/story.ts';
+import { until } from '../../support/until.ts';
+
+const PROJECTOR = { width: 1920, height: 1080 };
+
+if (firefox === undefined) console.log('skipped: there is no Firefox on this computer');
+
+describe.skipIf(firefox === undefined)('a class of both browsers', () => {
+  let classroom: Classroom;
+  let chromium: Student[];
+  let browser: Browser;
+  let tabs: Page[];
+  const errors: string[] = [];
+  const step = story();
+
+  const open = async (url: string, size?: typeof PROJECTOR): Promise<Page> => {
+    const page = await (await browser.createBrowserContext()).newPage();
+    if (size) await page.setViewport(size);
+    page.on('console', (message) => {
+      if (message.type() === 'error') errors.push(message.text());
+    });
+    page.on('pageerror', (error) => errors.push(String(error)));
+    await page.goto(url);
+    return page;
+  };
+  /** Waits until an expression is true in each of these pages. */
+  const hold = (expression: string, pages = tabs) =>
+    Promise.all(pages.map((page) => until(() => page.evaluate(expression), { what: expression })));
+  const seen = (text: string, pages = tabs) => hold(`document.body.innerText.includes(${JSON.stringify(text)})`, pages);
+
+  beforeAll(async () => {
+    classroom = await Classroom.open();
+    browser = await launchFirefox();
+    const { joinUrl } = classroom.server;
+    tabs = [await open(joinUrl), await open(joinUrl)];
+    chromium = await classroom.join(2);
+  });
+  afterAll(async () => {
+    await browser?.close();
+    await classroom?.close();
+  });
+
+  step('all are linked to all, and hear each other', async () => {
+    await Promise.all(chromium.map((student) => student.hasOpenLinks(3)));
+    await hold(`netsplit.peers().filter(({ link }) => link === 'open').length === 3`);
+    const { id } = await chromium[0]!.call('broadcast', 'from Chromium');
+    await hold(`netsplit.delivered().some((said) => said.id === '${id}')`);
+    const said = (await tabs[0]!.evaluate(`netsplit.broadcast('from Firefox').id`)) as string;
+    await Promise.all(chromium.map((student) => student.hasDelivered(said)));
+  });
+
+  step('a node is chosen with the mouse on a teacher’s page as large as a projector', async () => {
+    const teacher = await open(classroom.server.teachUrl, PROJECTOR);
+    const names = `[...document.querySelectorAll('.picture svg g.node')]`;
+    await hold(`${names}.length === 4`, [teacher]);
+    const at = (await teacher.evaluate(`(() => {
+      const { x, y, width, height } = ${names}[0].querySelector('circle').getBoundingClientRect();
+      return [x + width / 2, y + height / 2];
+    })()`)) as [number, number];
+    await teacher.mouse.click(...at);
+    await seen('Pause for', [teacher]);
+    await teacher.close();
+  });
+
+  step('what a student may open is there though the server has died', async () => {
+    // It's fetched once the page has been drawn.
+    await hold(`performance.getEntriesByType('resource').some(({ name }) => name.includes('elected'))`);
+    await classroom.server.kill('SIGKILL');
+    await seen('The server is gone');
+    const [page] = tabs as [Page];
+    await page.keyboard.press('?');
+    await seen('this help', [page]);
+    await page.keyboard.press('Escape');
+  });
+
+  step('complain of nothing', async () => {
+    // After the kill, the browser itself logs that its socket finds no server.
+    expect(errors.filter((text) => !/can’t establish a connection|interrupted/.test(text))).toEqual([]);
+  });
+});

@@ -1,0 +1,167 @@
+import type { Protocol, ProtocolDefinition } from '#src/runtime/protocol.ts';
+import type { Simulation } from '#src/scenarios/campaign.ts';
+import type { Fault } from '#src/simulator/fault.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+
+/**
+ * Looks for a bug, with or without faults, and returns whether it found one. Its imports must wait until it's
+ * called, so that it gets the mutant.
+ */
+export interface Check {
+  readonly name: string;
+  readonly finds: (faults: boolean, effort?: Effort) => Promise<boolean>;
+}
+
+/** `all` searches until it finds the bug. If there should be none, a `sample` is enough. */
+export type Effort = 'all' | 'sample';
+
+const NODES = 5;
+
+/** If this many runs don't find a bug, a class would find it before us. */
+const SEEDS = 200;
+
+const SAMPLE = 10;
+
+interface Search {
+  readonly seeds?: number;
+  readonly nodes?: number;
+  readonly sample?: number;
+  /** Only violations of this rule count. By default all do. */
+  readonly rule?: string;
+}
+
+/**
+ * Some bugs need more nodes to show. If runs are long and have many events, use fewer seeds or a smaller
+ * sample.
+ */
+export function scenario(name: string, search: Search = {}): Check {
+  return searched(name, search, async () => {
+    const { SIMULATIONS } = await import('#src/scenarios/campaign.ts');
+    return SIMULATIONS.find((simulation) => simulation.name === name)!;
+  });
+}
+
+/** This scenario's engine needs its library passed in. */
+export function scenarioWithAutomerge(search: Search = {}): Check {
+  return searched('board-automerge', search, async () => {
+    const { WITH_AUTOMERGE } = await import('#src/scenarios/campaign.ts');
+    return WITH_AUTOMERGE.from(await import('@automerge/automerge'));
+  });
+}
+
+function searched(
+  name: string,
+  { seeds = SEEDS, nodes = NODES, sample = SAMPLE, rule }: Search,
+  load: () => Promise<Simulation>,
+): Check {
+  return {
+    name: `scenario \`${name}\`${rule === undefined ? '' : `: ${rule}`}`,
+    async finds(faults, effort = 'all') {
+      const { run } = await load();
+      const most = effort === 'all' ? seeds : Math.min(seeds, sample);
+      for (let seed = 0; seed < most; seed++) {
+        const { violations } = run(nodes, seed, faults ? undefined : []);
+        if (violations.some((found) => rule === undefined || found.rule === rule)) return true;
+      }
+      return false;
+    },
+  };
+}
+
+/** Compares the order of the vector clocks with the true one, derived from all sends and receives. */
+export const vectorsAgainstTruth: Check = {
+  name: 'vectors against true happened-before',
+  async finds(faults) {
+    const { flood } = await import('../../support/simulated/flood.ts');
+    const { causalOrder } = await import('../../support/traces/causal-order.ts');
+    const { cluster, traces } = await traced(3, flood);
+    for (let i = 0; i < 3; i++) {
+      cluster.members[i]!.protocols.broadcast(i);
+      if (faults) cluster.unlink(i, (i + 1) % 3);
+      cluster.time.runFor(10);
+    }
+    return causalOrder(traces()).disagreements.length > 0;
+  },
+};
+
+/** While a link fails in one direction, nothing arrives that way, but everything does in the other. */
+export const deliveriesOneWay: Check = {
+  name: 'deliveries over a link that fails one way',
+  async finds(faults) {
+    const { timeSync } = await import('#src/services/timesync/time-sync.ts');
+    const { Nemesis } = await import('#src/simulator/nemesis.ts');
+    const { cluster, traces } = await traced(2, timeSync);
+    const oneWay: Fault = { kind: 'one-way', at: 0, node: 0, other: 1, forMs: 20_000 };
+    new Nemesis(cluster, faults ? [oneWay] : []);
+    cluster.time.runFor(10_000);
+    const [firstHears, secondHears] = traces().map((events) => events.some(({ type }) => type === 'receive'));
+    return firstHears !== true || secondHears !== !faults;
+  },
+};
+
+/** A mesh was split for so long that each half has all the links it wants. It must become one again. */
+export const islandsMeet: Check = {
+  name: 'islands that should meet',
+  async finds(faults) {
+    const { OverlayClass } = await import('../../support/simulated/overlay-class.ts');
+    const room = new OverlayClass({ nodes: 16, fullMeshUpTo: 0, activeView: 4 });
+    room.runFor(20_000);
+    const { members } = room.cluster;
+    const half = new Set(members.slice(8).map(({ id }) => id));
+    const across = members.flatMap(({ id: from }) =>
+      members.flatMap(({ id: to }) => (half.has(from) === half.has(to) ? [] : [{ from, to }])),
+    );
+    room.cluster.setRules(faults ? across.map((way) => ({ ...way, blackhole: true })) : []);
+    room.runFor(60_000);
+    room.cluster.setRules([]);
+    return room.oneWithin(10_000) === null;
+  },
+};
+
+/** A mesh without faults never splits while newcomers find their places. */
+export const newcomers: Check = {
+  name: 'newcomers in a ring',
+  async finds() {
+    const { OverlayClass } = await import('../../support/simulated/overlay-class.ts');
+    const { componentsOf } = await import('#src/network/parts.ts');
+    let present = 8;
+    const knows = (self: number, other: number) => Math.max(self, other) < present;
+    const room = new OverlayClass({ nodes: 24, fullMeshUpTo: 0, activeView: 2, knows });
+    // One alone would only open the ring.
+    for (room.runFor(20_000); present < 24; present += 8)
+      for (let step = 0; step < 100; step++) {
+        if (componentsOf(room.graph()).filter((part) => part.some((index) => index < 8)).length > 1) return true;
+        room.runFor(50);
+      }
+    return false;
+  },
+};
+
+/**
+ * What's sent over a channel arrives at most once, whole, in order and in its own meeting, even over a link
+ * that loses, duplicates and delays messages. In a meeting that lasts, all of it arrives.
+ */
+export const wordsOnChannels: Check = {
+  name: 'words on channels',
+  async finds(faults, effort = 'all') {
+    const { WordsOnChannels } = await import('../../support/simulated/words-on-channels.ts');
+    const seeds = effort === 'all' ? 40 : 10;
+    for (let seed = 0; seed < seeds; seed++) if (new WordsOnChannels(seed, faults).isBroken()) return true;
+    return false;
+  },
+};
+
+/** A full mesh, and the events of each of its nodes so far. */
+async function traced<Message, P extends Protocol<Message>>(nodes: number, definition: ProtocolDefinition<Message, P>) {
+  const { Cluster } = await import('#src/simulator/cluster.ts');
+  const events: TraceEvent[] = [];
+  const cluster = new Cluster<P>({
+    nodes,
+    seed: 1,
+    protocols: (node) => node.add(definition),
+    trace: (event) => events.push(event),
+  });
+  cluster.linkAll();
+  const traces = () => cluster.members.map(({ id }) => events.filter(({ node }) => node === id));
+  return { cluster, traces };
+}

@@ -1,0 +1,233 @@
+import { afterAll, beforeAll, describe, expect } from 'vitest';
+import { isDone } from '#src/services/store/commands.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import { causalOrder } from '../../support/traces/causal-order.ts';
+import { Classroom, fullMesh, idsOf, withoutFrames, type Student } from '../../support/tabs/classroom.ts';
+import { ElectingTabs } from '../../support/tabs/electing-tabs.ts';
+import { doubleVotes, get, put, type GivenVote } from '../../support/tabs/store-tabs.ts';
+import { story } from '../../support/story.ts';
+import { waitForNetwork, Teacher } from '../../support/tabs/teacher.ts';
+import { until } from '../../support/until.ts';
+
+const TABS = 3;
+const CLASSMATES = 3;
+const CLASS = TABS + CLASSMATES;
+
+/** In each direction. Votes take so long that several nodes become candidates at once. */
+const SLOW_MS = 150;
+
+describe('a lesson of three tabs, three classmates and a teacher', () => {
+  let classroom: Classroom;
+  let teacher: Teacher;
+  let nodes: Student[];
+  let ids: NodeId[];
+  let tabs: ElectingTabs;
+  /** The ids of all broadcasts in this lesson. */
+  const said: string[] = [];
+  const votes = new Map<Student, GivenVote[]>();
+  const step = story();
+
+  beforeAll(async () => {
+    classroom = await Classroom.open();
+    teacher = await Teacher.of(classroom);
+    const [students, classmates] = await Promise.all([
+      classroom.join(TABS, undefined, withoutFrames),
+      teacher.classmates(CLASSMATES),
+    ]);
+    nodes = [...students, ...classmates];
+    tabs = new ElectingTabs(nodes);
+    ids = await idsOf(nodes);
+  });
+  afterAll(() => classroom?.close());
+
+  const at = (places: readonly number[]) => places.map((place) => nodes[place]!);
+  const but = (...places: number[]) => [...nodes.keys()].filter((place) => !places.includes(place));
+
+  step('all are linked to all, know by which way and how far, and the teacher watches each', async () => {
+    await fullMesh(nodes);
+    await teacher.watches(CLASS);
+    for (const node of nodes)
+      await node.until('a round trip to each', (net) =>
+        net.peers().every(({ rttMs, path, verdict }) => rttMs !== null && path !== null && verdict === 'alive'),
+      );
+  });
+
+  step('what anybody says all hear, once, and the clocks order all of it as it happened', async () => {
+    await heard(nodes, await eachSays('hello'));
+    await nothingTwice();
+    // From the start of the trace, and no more than can be compared in a moment.
+    const traces = await Promise.all(nodes.map((node) => node.call('trace', { limit: 200 })));
+    const { messages, disagreements } = causalOrder(traces);
+    expect(messages).toBeGreaterThan(CLASS * (CLASS - 1));
+    expect(disagreements).toEqual([]);
+  });
+
+  step('split by a black hole, no side hears the other, and each buries it', async () => {
+    const sides = [
+      [0, 3, 4],
+      [1, 2, 5],
+    ];
+    const since = await split(sides, 'blackhole');
+    const inside = await eachSays('anybody?');
+    for (const side of sides)
+      await heard(
+        at(side),
+        side.map((place) => inside[place]!),
+      );
+    for (const side of sides)
+      for (const node of at(side))
+        await node.until(
+          'the other side to be dead',
+          (net, own) => net.peers().every(({ id, verdict }) => own.includes(id) || verdict === 'dead'),
+          side.map((place) => ids[place]!),
+        );
+    expect(await crossings(sides, since)).toEqual([]);
+
+    await heal();
+    await heard(nodes, inside);
+    await nothingTwice();
+  });
+
+  step('Raft: cut off with one other, the leader steps down; the others commit', async () => {
+    await tabs.elect(nodes[0]!);
+    const roles = await tabs.voting();
+    const leader = ids.indexOf(await tabs.agree());
+    // A node that most others declared dead can write again once they have heard from it.
+    await until(async () => isDone(await put(nodes[leader]!, 'colour', 'green')), { what: 'a leader that may write' });
+    const voters = [...nodes.keys()].filter((place) => roles[place] !== 'learner');
+    const few = [leader, ...voters.filter((place) => place !== leader).slice(0, (voters.length - 3) / 2)];
+    const many = but(...few);
+    const since = await split([many, few], 'cut');
+    const [among, alone] = [nodes[many[0]!]!, nodes[leader]!];
+    const asked = put(alone, 'colour', 'red');
+    expect(many.map((place) => ids[place])).toContain(await tabs.agree(at(many)));
+    expect(await put(among, 'colour', 'blue')).toEqual({ ok: true });
+    const late = await asked;
+    expect(late).not.toEqual({ ok: true });
+    expect((await tabs.state(alone)).role).not.toBe('leader');
+    expect(await crossings([many, few], since)).toEqual([]);
+    await keepVotes();
+
+    await heal();
+    await tabs.agree();
+    const read = async (node: Student) => {
+      const answer = await get(node, 'colour');
+      return isDone(answer) && answer;
+    };
+    // A node that was declared dead can't read until a majority has heard from it.
+    const seen = await Promise.all(nodes.map((node) => until(() => read(node), { what: 'a colour' })));
+    // A write without an answer may still have been committed, but then everybody has it.
+    expect(seen).toEqual(seen.map(() => seen[0]));
+    if (!('unknown' in late)) expect(seen[0]).toEqual({ ok: true, value: 'blue' });
+  });
+
+  step(
+    'the leader dies on slow links: nobody votes twice in a term, and nothing that was answered is lost',
+    async () => {
+      await tabs.voting();
+      const leader = ids.indexOf(await tabs.agree());
+      expect(await put(nodes[leader]!, 'kept', 'yes')).toEqual({ ok: true });
+      const ways = ids.flatMap((from) => ids.flatMap((to) => (to === from ? [] : [{ from, to, latencyMs: SLOW_MS }])));
+      await waitForNetwork(nodes, (await teacher.order('links', ways)).version);
+      const rest = at(but(leader));
+      if (leader < TABS) await (await classroom.prepareKill(nodes[leader]!))();
+      else await nodes[leader]!.call('crash');
+      await tabs.agree(rest);
+      nodes.splice(leader, 1);
+      await heal();
+      expect(await tabs.agree(rest)).not.toBe(ids[leader]);
+      for (const node of rest) expect(await get(node, 'kept')).toEqual({ ok: true, value: 'yes' });
+      await keepVotes();
+      const given = [...votes.values()];
+      expect(given.flat().length).toBeGreaterThan(nodes.length / 2);
+      expect(given.flatMap(doubleVotes)).toEqual([]);
+    },
+  );
+
+  step('the recording of it all is saved, and shows again who was parted from whom', async () => {
+    const living = await idsOf(nodes);
+    const sides = [living.slice(0, 3), living.slice(3)];
+    const { version } = await teacher.order('partition', sides, { style: 'cut' });
+    await waitForNetwork(nodes, version);
+    await until(() => teacher.isAppliedByNodes(version, living.length), {
+      what: 'word from each of them that it is so',
+    });
+    const replay = await classroom.replay(teacher.page);
+    const picture = replay.getByRole('group', { name: 'The mesh as it was' });
+    const { name } = await nodes[0]!.call('self');
+    await picture.getByLabel(`${name}:`).waitFor();
+    await replay.getByText('The teacher splits 3 | 2').first().waitFor();
+    // Before the first event, nobody had done anything.
+    await replay.getByLabel('The moment that is shown').press('Home');
+    await replay.getByText('The teacher splits 3 | 2').first().waitFor({ state: 'detached' });
+  });
+
+  step('no page has complained', async () => {
+    expect([...classroom.students, ...nodes].flatMap(({ errors }) => errors)).toEqual([]);
+  });
+
+  /** Returns the version of the network from then on. */
+  async function split(sides: readonly (readonly number[])[], style: 'cut' | 'blackhole'): Promise<number> {
+    const groups = sides.map((side) => side.map((place) => ids[place]!));
+    const { version } = await teacher.order('partition', groups, { style });
+    await waitForNetwork(nodes, version);
+    return version;
+  }
+
+  async function heal(): Promise<void> {
+    await waitForNetwork(nodes, (await teacher.order('heal')).version);
+    await fullMesh(nodes);
+  }
+
+  /** Every node broadcasts this. Returns the ids of the broadcasts, by place. */
+  async function eachSays(text: string): Promise<string[]> {
+    const made = await Promise.all(nodes.map((node) => node.call('broadcast', text)));
+    const news = made.map(({ id }) => id);
+    said.push(...news);
+    return news;
+  }
+
+  async function heard(by: readonly Student[], news: readonly string[]): Promise<void> {
+    await Promise.all(by.map((node) => node.hasDelivered(...news)));
+  }
+
+  /** Every node has delivered every broadcast exactly once. */
+  async function nothingTwice(): Promise<void> {
+    for (const node of nodes) {
+      const delivered = (await node.call('delivered')).map(({ id }) => id);
+      expect(delivered.toSorted()).toEqual(said.toSorted());
+    }
+  }
+
+  /** Messages from another side that a node received after it had applied this version of the network. */
+  async function crossings(sides: readonly (readonly number[])[], version: number): Promise<string[]> {
+    const sideOf = (id: NodeId) => sides.findIndex((side) => side.includes(ids.indexOf(id)));
+    const found = await Promise.all(
+      nodes.map(async (node) => {
+        const trace = await node.call('trace', { limit: 100_000 });
+        const told = trace.findIndex((event) => event.type === 'order' && event.version === version);
+        expect(told).toBeGreaterThanOrEqual(0);
+        return trace
+          .slice(told)
+          .flatMap((event) =>
+            event.type === 'receive' && sideOf(event.from) !== sideOf(event.node)
+              ? [`${event.from} to ${event.node}`]
+              : [],
+          );
+      }),
+    );
+    return found.flat();
+  }
+
+  /** A trace drops events that are older than some minutes. */
+  async function keepVotes(): Promise<void> {
+    for (const node of nodes) {
+      const given = await node.run((net) =>
+        net
+          .trace({ limit: 100_000 })
+          .flatMap((event) => (event.type === 'note' && event.kind === 'vote' ? [event.detail] : [])),
+      );
+      votes.set(node, [...(votes.get(node) ?? []), ...(given as unknown as GivenVote[])]);
+    }
+  }
+});

@@ -1,0 +1,56 @@
+import * as v from 'valibot';
+import { expect, test } from 'vitest';
+import { carryOut, type NetworkActions, type NetworkStep } from '#client/pages/teacher/network/network-steps.ts';
+import { canApply, type PresetId, PRESETS, type PresetTarget } from '#client/pages/teacher/network/presets.ts';
+import { networkChangeSchema } from '#src/room/room-state.ts';
+import { nodeOrderSchema } from '#src/network/node-condition.ts';
+import { testNodeId } from '../../../../support/node-ids.ts';
+
+const ids = Array.from({ length: 7 }, (_, i) => testNodeId(i));
+const [a, b, c] = ids as [(typeof ids)[0], (typeof ids)[0], (typeof ids)[0]];
+const ruleOf = () => ({ latencyMs: 200 });
+const target = (change: Partial<PresetTarget>): PresetTarget => {
+  return { ids, nodes: [], direction: null, ruleOf, ...change };
+};
+
+test.each<[PresetId, Partial<PresetTarget>, string]>([
+  ['clean-cut', {}, '0123 456'],
+  ['bridge', { nodes: [b] }, '0231 4561'],
+  ['minority', { nodes: [c] }, '20 13456'],
+  ['minority', { nodes: [c, a] }, '20 13456'],
+])('MESH-9 the preset %s splits the class as it says', (id, change, sides) => {
+  const [step] = PRESETS.find((preset) => preset.id === id)!.steps(target(change));
+  if (step?.do !== 'partition') throw new Error('no partition');
+  const groups = step.groups.map((group) => group.map((each) => ids.indexOf(each)).join(''));
+  expect(groups.join(' ')).toBe(sides);
+});
+
+test('MESH-9 one way silences the way back alone, and keeps what lay upon it', () => {
+  const oneWay = PRESETS.find(({ id }) => id === 'one-way')!;
+  expect(oneWay.steps(target({ direction: { from: a, to: b } }))).toEqual([
+    { do: 'links', rules: [{ from: b, to: a, latencyMs: 200, blackhole: true }] },
+  ]);
+});
+
+test('MESH-9 presets ask for what they need, and for nothing that the server would refuse', () => {
+  for (const preset of PRESETS) expect(canApply(preset, target({}))).toBe(preset.needs === 'nothing');
+  const full = target({ nodes: [a, b], direction: { from: a, to: b } });
+  for (const step of PRESETS.flatMap((preset) => preset.steps(full)))
+    if (step.do === 'act') v.parse(nodeOrderSchema, step.act);
+    else v.parse(networkChangeSchema, step);
+});
+
+test('steps end with the first that is refused, and give its sentence', async () => {
+  const asked: string[] = [];
+  const answer = (what: string, says: string | null) => () => {
+    asked.push(what);
+    return Promise.resolve(says);
+  };
+  const actions = { act: answer('act', null), change: answer('change', 'No.') };
+  const steps: NetworkStep[] = [
+    { do: 'act', act: { do: 'crash', id: a } },
+    { do: 'links', rules: [] },
+  ];
+  expect(await carryOut([...steps, ...steps], actions as unknown as NetworkActions)).toBe('No.');
+  expect(asked).toEqual(['act', 'change']);
+});

@@ -1,0 +1,124 @@
+import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { MAX_FILE_BYTES, MAX_LESSON_CHANGES, MAX_NODES } from '#client/session/replay/import-trace.ts';
+import { ReplaySession } from '#client/session/replay/replay.svelte.ts';
+import { labNamed } from '#src/course/contents.ts';
+import { startingSettings } from '#src/lab-kit/lab.ts';
+import { NO_LESSON } from '#src/room/lesson.ts';
+import { Random } from '#src/runtime/random.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import { endLine, eventLine, headLine, lessonLine } from '#src/trace/trace-file.ts';
+import { mutate } from '../../../../support/attacks/mutations.ts';
+import { TEST_ROOM, testNodeId } from '../../../../support/node-ids.ts';
+import { tries } from '../../../../support/tries.ts';
+import { TraceBuilder } from '../../../../support/traces/trace-builder.ts';
+
+const [A, B] = [testNodeId(0), testNodeId(1)];
+const EVENTS = new TraceBuilder().did(A, 100, { type: 'start' }).did(B, 200, { type: 'start' }).events;
+const SETTINGS = startingSettings((await labNamed('two-generals'))!);
+const LESSON = { ...NO_LESSON, lab: 'two-generals', phase: 'result', settings: SETTINGS, size: 2, groups: [[A, B]] };
+
+const reportError = vi.fn();
+beforeEach(() => void vi.stubGlobal('reportError', reportError.mockClear()));
+
+interface Parts {
+  readonly head?: object;
+  readonly events?: readonly TraceEvent[];
+  readonly lessons?: readonly unknown[];
+}
+
+function fileOf({ head, events = EVENTS, lessons = [LESSON] }: Parts): File {
+  const lines = [
+    headLine({ room: TEST_ROOM, exportedAt: 0, names: {}, ...head }),
+    ...events.map(eventLine),
+    ...lessons.map((lesson) => lessonLine({ at: 100, is: { lesson, classmates: [] } })),
+    endLine(events.length, 0),
+  ];
+  return new File([lines.join('')], 'lesson.ndjson');
+}
+
+async function open(file: File) {
+  const session = new ReplaySession();
+  await session.open(file);
+  const { state, problem } = session;
+  return { at: state.at, problem, opened: state.at === 'open' ? state.opened : null };
+}
+
+const startOf = (node: number, at = 100) => ({ ...EVENTS[0]!, node: testNodeId(node), at });
+
+test('REC-6 an honest recording opens without a word', async () => {
+  const { problem, opened } = await open(fileOf({}));
+  expect([problem, opened!.moment().lesson?.name]).toEqual([null, 'two-generals']);
+});
+
+describe('REC-6 a recording that no lesson can have left is refused with a reason', () => {
+  test.each<[string, Parts, RegExp]>([
+    ['a date beyond the calendar', { head: { exportedAt: 1e300 } }, /time that no clock shows/],
+    ['an event at the end of time', { events: [startOf(0, Infinity)] }, /time that no clock shows/],
+    ['an event before all time', { events: [startOf(0, -1e17)] }, /time that no clock shows/],
+    ['too many nodes', { events: Array.from({ length: MAX_NODES + 1 }, (_, i) => startOf(i)) }, /2000 nodes/],
+    ['too many lessons', { lessons: Array(MAX_LESSON_CHANGES + 1).fill(null) }, /changes more than/],
+  ])('%s', async (_, parts, reason) => {
+    expect(await open(fileOf(parts))).toMatchObject({ at: 'empty', problem: expect.stringMatching(reason) });
+  });
+
+  test('a giant file isn’t read at all', async () => {
+    const file = Object.defineProperty(fileOf({}), 'size', { value: MAX_FILE_BYTES + 1 });
+    expect((await open(file)).problem).toMatch(/larger than any recording/);
+  });
+
+  test('if reading throws, the page doesn’t wait for ever', async () => {
+    const file = fileOf({});
+    vi.spyOn(file, 'slice').mockImplementation(() => expect.fail('The file was deleted.'));
+    expect(await open(file)).toMatchObject({ at: 'empty', problem: expect.stringMatching(/couldn’t read it/) });
+    expect(reportError).toHaveBeenCalledOnce();
+  });
+});
+
+describe('REC-7 a lab that can’t be shown is left out, and the page says so', () => {
+  const hugeSettings = Object.fromEntries(Object.keys(SETTINGS).map((name) => [name, 1e9]));
+
+  test.each<[string, object]>([
+    ['an unknown lab', { lab: 'constructor' }],
+    ['a lesson that is none', { phase: 'other' }],
+    ['huge settings', { settings: hugeSettings }],
+    ['a question without answers', { lab: 'question' }],
+    ['the ending of a team that doesn’t exist', { endings: [{ team: 9, outcome: null, result: null, story: null }] }],
+    ['a node that plays twice', { groups: [[A, A]] }],
+    ['more players than a room has', { groups: Array.from({ length: 100 }, (_, i) => [i, i + 100].map(testNodeId)) }],
+  ])('%s', async (_, change) => {
+    const { problem, opened } = await open(fileOf({ lessons: [LESSON, { ...LESSON, ...change }] }));
+    expect(problem).toMatch(/labs in this recording are left out/);
+    expect(opened!.moment()).toMatchObject({ lesson: null, scene: { nodes: [{ id: A }, { id: B }] } });
+  });
+
+  test('whatever is changed in a lesson’s settings and teams, the recording opens and plays', async () => {
+    const inTeams = {
+      settings: SETTINGS,
+      groups: [[A, B]],
+      endings: [{ team: 0, outcome: null, result: null, story: null }],
+    };
+    const ownQuestion = { lab: 'question', settings: { question: 'Why?', answers: ['Yes', 'No'] } };
+    for (let seed = 1; seed <= tries(100, 20_000); seed++) {
+      const random = new Random(seed);
+      const changes = [inTeams, ownQuestion].map((part) => mutate(part, [A, B], random) as object);
+      const lessons = changes.map((change) => ({ ...LESSON, ...change }));
+      const { opened } = await open(fileOf({ lessons }));
+      expect(opened?.moment().scene.nodes, `seed ${seed}`).toHaveLength(2);
+    }
+  });
+});
+
+test('REC-8 a recording’s names, texts and lists are cut to what a page can draw', async () => {
+  const tower = `x${'\u0301'.repeat(150)}`;
+  const under = { node: { unpluggedBy: tower }, links: Array(10_000).fill({ to: B, rule: {} }) };
+  const { events } = new TraceBuilder()
+    .did(A, 100, { type: 'order', title: 'x'.repeat(500_000), version: 1, under })
+    .note(A, 100, tower, 'edit', { text: tower })
+    .note(A, 100, 'x'.repeat(100_000), 'told', { text: 'x'.repeat(500_000) });
+  const { opened } = await open(fileOf({ head: { names: { [A]: tower } }, events }));
+  const { nodes, order } = opened!.moment().scene;
+  const low = tower.slice(0, 7);
+  expect([nodes[0]!.name, nodes[0]!.condition['unpluggedBy'], order!.title.length]).toEqual([`${low}…`, low, 300]);
+  expect(opened!.traceIndex.notesOf(low)).toMatchObject([{ detail: { text: tower } }]);
+  expect(JSON.stringify(opened!.traceIndex.between(0, 100)).length).toBeLessThan(50_000);
+});

@@ -1,0 +1,231 @@
+import { describe, expect, test } from 'vitest';
+import { DiskFailure, type DiskProblem } from '#client/platform/storage/disk-problem.ts';
+import { NodeLifecycle, type DurableDisk } from '#client/session/student/node-lifecycle.ts';
+import { TeacherOrders } from '#client/session/student/teacher-orders.ts';
+import { MemoryNetwork } from '#src/network/memory.ts';
+import { UNTOUCHED, type NetworkDocument } from '#src/room/room-state.ts';
+import type { NodeOrder } from '#src/network/node-condition.ts';
+import { RuledTransport } from '#src/network/ruled-transport.ts';
+import { Random } from '#src/runtime/random.ts';
+import { simulatedSigner } from '#src/simulator/signer.ts';
+import { VirtualTime } from '#src/simulator/virtual-time.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import { echo, type EchoProtocol } from '../../../../support/simulated/lone-node.ts';
+import { TEST_ROOM, testNodeId } from '../../../../support/node-ids.ts';
+import { SlowDisk } from '../../../../support/simulated/slow-disk.ts';
+
+class TestDisk extends SlowDisk implements DurableDisk {
+  closed = false;
+
+  reset(keep: boolean): Promise<void> {
+    this.crash();
+    if (!keep) this.durable.clear();
+    return Promise.resolve();
+  }
+
+  close(): void {
+    this.closed = true;
+  }
+}
+
+const [SELF, OTHER] = [testNodeId(1), testNodeId(2)];
+
+/** A tab with or without its disk, linked to another node and controlled by a teacher. */
+function tabWithTeacher(trouble?: DiskProblem) {
+  const time = new VirtualTime();
+  const network = new MemoryNetwork(time, () => 1, new Random('network'));
+  const [own, other] = [network.transport(SELF), network.transport(OTHER)];
+  const heard: Uint8Array[] = [];
+  own.start({ receive() {}, up() {}, down() {} });
+  other.start({ receive: (_from, bytes) => void heard.push(bytes), up() {}, down() {} });
+  network.connect(own, other);
+  time.runFor(10);
+
+  const disk = new TestDisk();
+  const events: TraceEvent[] = [];
+  let incarnation = 1;
+  let loseDisk: (trouble: DiskProblem) => void = () => {};
+  const transport = new RuledTransport(own, time, new Random('a seed'));
+  const lives = new NodeLifecycle<EchoProtocol>({
+    room: TEST_ROOM,
+    transport,
+    signer: simulatedSigner(SELF),
+    timers: time,
+    openDisk: (lost) => {
+      loseDisk = lost;
+      return trouble ? Promise.reject(new DiskFailure(trouble)) : Promise.resolve(disk);
+    },
+    incarnation: () => incarnation,
+    protocols: (node) => node.add(echo),
+    onStarted: (node) => teacherOrders.onNodeStarted(node),
+    onCrashed: () => {},
+    renew: () => void incarnation++,
+    trace: (event) => events.push(event),
+    changed: () => {},
+  });
+  const teacherOrders = new TeacherOrders({
+    transport,
+    lifecycle: lives,
+    lesson: null,
+    roomConnection: { mesh: { applyRules() {} }, timers: time },
+    studentFaults: { applyDocument() {}, addTo: (faults) => faults },
+    startRumour: () => null,
+    sendNote: () => null,
+    updatePlug: () => {},
+    choose: () => {},
+    edit: (deeds) => (deeds.length > 0 ? Promise.resolve(null) : 'Nothing to do.'),
+    nameOf: () => 'Heron',
+  });
+  const take = (change: Partial<NetworkDocument>) => teacherOrders.applyDocument({ ...UNTOUCHED, ...change });
+  const act = (told: object) => teacherOrders.act({ id: SELF, ...told } as NodeOrder);
+  const orders = () => events.filter(({ type }) => type === 'order');
+  /** What has happened to the node, with orders by their titles. */
+  const told = () =>
+    events.filter(({ type }) => type !== 'store').map((event) => (event.type === 'order' ? event.title : event.type));
+  return {
+    time,
+    transport,
+    heard,
+    disk,
+    lives,
+    teacherOrders,
+    take,
+    act,
+    orders,
+    told,
+    loseDisk: (trouble: DiskProblem) => loseDisk(trouble),
+  };
+}
+
+/** Lets pending promises settle. */
+const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+
+describe('the lives of a node in a tab', () => {
+  test('the first one begins when the disk is open, and hears of links that opened before', async () => {
+    const { lives, told } = tabWithTeacher();
+    const begun = lives.start();
+    expect(lives).toMatchObject({ state: 'starting', node: null, disk: { state: 'opening' } });
+    await begun;
+    expect(lives).toMatchObject({ state: 'up', disk: { state: 'ready' } });
+    expect(told()).toEqual(['start', 'up']);
+  });
+
+  test('without a disk the node works; a page that goes before it is known begins no life', async () => {
+    const without = tabWithTeacher('refused').lives;
+    await without.start();
+    expect(without).toMatchObject({ state: 'up', disk: { state: 'none', trouble: 'refused' } });
+    const { lives, disk } = tabWithTeacher();
+    const begun = lives.start();
+    lives.stop();
+    await begun;
+    expect([lives.state, lives.node, disk.closed]).toEqual(['stopped', null, true]);
+  });
+
+  test('STORE-1 a disk that fails ends the life: what waited for it is never let out, and the next one works without', async () => {
+    const { lives, disk, heard, time, told, loseDisk } = tabWithTeacher();
+    await lives.start();
+    disk.finishAll();
+    const send = () => lives.protocols!.host.send(OTHER, { text: 'hi' });
+    lives.node!.step(() => {
+      lives.protocols!.host.disk.put('promise', 1);
+      send();
+    });
+    loseDisk('full');
+    await settle();
+    time.runFor(1_000);
+    expect([heard.length, told()]).toEqual([0, ['start', 'up', 'crash', 'start', 'up']]);
+    expect(lives).toMatchObject({ state: 'up', disk: { state: 'none', trouble: 'full' } });
+    send();
+    time.runFor(10);
+    expect(heard).toHaveLength(1);
+  });
+
+  test('NODE-10 restart finds what is durable, and nothing of what was still on its way', async () => {
+    const { lives, disk } = tabWithTeacher();
+    await lives.start();
+    lives.protocols!.host.disk.put('kept', 1);
+    disk.finishAll();
+    lives.protocols!.host.disk.put('lost', 2);
+    // Two calls at once start one new incarnation, with the disk that the first call asked for.
+    await Promise.all([lives.restart(true), lives.restart(false)]);
+    const { host } = lives.protocols!;
+    expect([host.disk.keys(), host.incarnation]).toEqual([['kept'], 2]);
+    await lives.restart(false);
+    expect(lives.protocols!.host.disk.keys()).toEqual([]);
+  });
+
+  test('NODE-9 a pause ends by itself, and a second one replaces what was left', async () => {
+    const { lives, time, told } = tabWithTeacher();
+    await lives.start();
+    lives.pause(1_000);
+    time.runFor(600);
+    lives.pause(1_000);
+    time.runFor(999);
+    expect(lives.state).toBe('paused');
+    time.runFor(1);
+    expect(lives.state).toBe('up');
+    lives.pause(1_000);
+    lives.crash();
+    time.runFor(5_000);
+    expect([lives.state, lives.resumesAt]).toEqual(['crashed', null]);
+    expect(told()).toEqual(['start', 'up', 'pause', 'resume', 'pause', 'crash']);
+  });
+});
+
+describe('a tab under the teacher’s network', () => {
+  test('writes each document down, and what befalls its own node only when that changes', async () => {
+    const { lives, take, orders } = tabWithTeacher();
+    await lives.start();
+    const rules = [{ from: SELF, to: OTHER, latencyMs: 9 }];
+    const conditions = [{ id: SELF, slowMs: 5 }];
+    take({ version: 1, rules: [{ from: OTHER, to: SELF, loss: 1 }] });
+    for (const version of [2, 2, 3]) take({ version, rules, conditions });
+    take({ version: 4 });
+    const under = { links: [{ to: OTHER, rule: { latencyMs: 9 } }], node: { slowMs: 5 } };
+    expect(orders()).toMatchObject([
+      { version: 1, under: null },
+      { version: 2, under },
+      { version: 3, under: null },
+      { version: 4, under: { links: [], node: {} } },
+    ]);
+  });
+
+  test('sets both clocks, by which timers run, and a life that begins later is under the same', async () => {
+    const { time, lives, teacherOrders, take, act, orders } = tabWithTeacher();
+    await lives.start();
+    const startedAt = time.now();
+    let rangAt = 0;
+    lives.protocols!.host.after(1_000, () => (rangAt = time.now()));
+    const clocks = { wallOffsetMs: 5_000, driftPpm: 100_000 };
+    take({ version: 5, conditions: [{ id: SELF, ...clocks }] });
+    expect(lives.wall.error).toBeGreaterThanOrEqual(5_000);
+    time.runFor(2_000);
+    // A clock that runs 10% too fast shows 1,000 ms after 909.
+    expect(rangAt - startedAt).toBeCloseTo(1_000 / 1.1, 3);
+    await lives.restart(true);
+    const order = { version: 5, under: { links: [], node: clocks } };
+    expect(orders()).toMatchObject([order, order]);
+    expect([act({ do: 'jump', byMs: -2_000 }), teacherOrders.jumpedMs]).toEqual([null, -2_000]);
+  });
+
+  test('does what it is told while it can, each an event before it happens', async () => {
+    const { time, lives, teacherOrders, act, told } = tabWithTeacher();
+    const edit = { do: 'edit', deeds: [{}] };
+    expect(act(edit)).toBe('This tab is not a node yet.');
+    await lives.start();
+    expect(await act(edit)).toBeNull();
+    expect(act({ do: 'pause', ms: 4_000 })).toBeNull();
+    expect([lives.state, teacherOrders.stoppedByTeacher]).toEqual(['paused', true]);
+    expect(act(edit)).toBe('This node is paused.');
+    time.runFor(4_000);
+    expect(act({ do: 'crash' })).toBeNull();
+    const refused = [edit, { do: 'crash' }, { do: 'pause', ms: 5 }].map(act);
+    expect(refused).toEqual(Array(3).fill('This node has crashed already.'));
+    expect(act({ do: 'restart', keepDisk: false })).toBeNull();
+    await settle();
+    expect([lives.state, teacherOrders.stoppedByTeacher]).toEqual(['up', false]);
+    expect(told().join(', ')).toBe(
+      'start, up, lets Heron edit the board, freezes Heron for 4 s, pause, resume, crashes Heron, crash, start, restart, up, restarts Heron without its disk',
+    );
+  });
+});

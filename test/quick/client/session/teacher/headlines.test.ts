@@ -1,0 +1,209 @@
+import { expect, test } from 'vitest';
+import { resultOf } from '#client/session/teacher/lead-view.ts';
+import { LABS } from '#src/course/contents.ts';
+import { type AnyLab, type AnyLabTypes, anyOf, type Groups, startingSettings, sumOf } from '#src/lab-kit/lab.ts';
+import { type Lesson, type Measurement, NO_LESSON } from '#src/room/lesson.ts';
+import { playRound } from '#src/simulator/rounds/lab-round.ts';
+import { tries } from '../../../../support/tries.ts';
+
+/** A class's headline and its table count the same nodes, whoever decided, left or wrote the code. */
+
+type Counts = (numbers: readonly number[], nodes: number) => { readonly [measure: string]: number };
+
+/** For each sentence that counts something: what the table has to say then. Other sentences count nothing. */
+const HEADLINES: { readonly [lab: string]: readonly (readonly [sentence: RegExp, counts: Counts])[] } = {
+  'all-or-nothing': [
+    [/^All or nothing\? (\d+) of/, ([paid]) => ({ paid: paid!, broken: 1 })],
+    [/^Nobody paid/, () => ({ paid: 0, broken: 0 })],
+    [/^(\d+) of \d+ paid/, ([paid]) => ({ paid: paid!, broken: 0 })],
+  ],
+  'answer-or-refuse': [
+    [/right about bread|always right/, () => ({ bread: 0 })],
+    [/answered\. Complaints: (\d+) .* (\d+)/, ([a, b], nodes) => ({ cake: a! / (nodes - 3), bread: b! / (nodes - 3) })],
+    [/refused\. Complaints: (\d+) .* (\d+)/, ([a, b], nodes) => ({ refused: (a! + b!) / 2 / (nodes - 3) })],
+  ],
+  'cash-only': [
+    [/^(\d) card payments stopped/, ([stuck]) => ({ stuck: stuck! })],
+    [/^(\d) tills got stuck/, ([stuck]) => ({ stuck: stuck! })],
+    [/^One till got stuck/, () => ({ stuck: 1 })],
+    [/no till got stuck/i, () => ({ stuck: 0 })],
+  ],
+  'count-the-goals': [
+    [/made (\d+) in one shared number.* made (\d+)/, ([one, each]) => ({ overwritten: one!, counter: each! })],
+    [/made (\d+) on every phone/, ([each]) => ({ counter: each! })],
+  ],
+  'did-it-arrive': [[/^(\d+) of you .* sold (\d+)/, ([buyers, sold]) => ({ sold: sold! / buyers! })]],
+  'eight-fallacies': [
+    [
+      /requests took ([\d.]+) seconds.* only (\d+\.\d)/,
+      ([latency, oneCall]) => ({ latency: latency!, oneCall: oneCall! }),
+    ],
+  ],
+  'fool-the-inspector': [
+    [/had €(\d+).* counted €(\d+)\. Some euros were missed\./, ([had, sum]) => ({ missed: had! - sum!, twice: 0 })],
+    [
+      /had €(\d+).* counted €(\d+)\. Some euros were counted twice/,
+      ([had, sum]) => ({ missed: 0, twice: sum! - had! }),
+    ],
+    [/Even the euros on their way/, () => ({ missed: 0, twice: 0 })],
+  ],
+  'many-hands': [[/^It took (\d+) seconds/, ([seconds]) => ({ seconds: seconds! })]],
+  'mend-the-typo': [
+    [/‘Last write wins’ wrote ‘Hello’/, () => ({ right: 1 })],
+    [/tore (\d+) of .* tore none/, ([torn]) => ({ torn: torn!, tornInFugue: 0 })],
+  ],
+  'one-lock-for-all': [[/^It took (\d+) notification/, ([flashes]) => ({ flashes: flashes! })]],
+  'one-slow-in-twenty': [[/^(\d+) of (\d+) requests/, ([waited, all]) => ({ waited: waited! / all! })]],
+  'one-story': [
+    [
+      /text lost ([\d.]+)% .* paragraphs lost ([\d.]+)%.* letters ([\d.]+)%/,
+      ([text, paragraph, letter]) => ({ text: text!, paragraph: paragraph!, letter: letter! }),
+    ],
+  ],
+  'pick-your-model': [
+    [/: (\d+) of (\d+) .* ended with/, ([bad, runs]) => ({ safe: 1 - bad! / runs! })],
+    [/But (\d+) of (\d+) .* never/, ([never, runs]) => ({ safe: 1, live: 1 - never! / runs! })],
+    [/finished in all \d+/, () => ({ safe: 1, live: 1 })],
+  ],
+  rumours: [
+    [/^(\d+) of you never/, ([leftOut]) => ({ leftOut: leftOut! })],
+    [
+      /after (\d+) rounds and (\d+) calls/,
+      ([rounds, calls], nodes) => ({ leftOut: 0, rounds: rounds!, calls: calls! / (nodes - 1) }),
+    ],
+  ],
+  'sleeping-holder': [
+    [/accepted the late write.* rejected it/, () => ({ unchecked: 1, checked: 0 })],
+    [/Nobody else had written/, () => ({ unchecked: 0, checked: 0 })],
+  ],
+  'slow-server': [
+    [/a reply took ([\d.]+) seconds/, ([took]) => ({ took: took! })],
+    [/refused (\d+)% of/, ([refused]) => ({ refused: refused! / 100 })],
+    [/(\d+)% of the replies still/, ([late]) => ({ inVain: late! / 100 })],
+    [/(\d+)% of the replies came in time/, ([intime]) => ({ inVain: 1 - intime! / 100 })],
+  ],
+  'the-cloakroom': [
+    [/(\d+) of \d+ coats changed hands/, ([moved]) => ({ moved: moved! })],
+    [/(?:more than|somebody had) (\d+) coats/, ([most]) => ({ most: most! })],
+  ],
+  'the-duel': [
+    [/outbid each other (\d+) times/, ([burned]) => ({ burned: burned!, none: 1 })],
+    [/only one was chosen/, () => ({ two: 0, none: 0 })],
+  ],
+  'the-last-seat': [
+    [/seat twice\. Asking a majority first sold it once/, () => ({ board: 2, raft: 1 })],
+    [/seat (\d+) times\. Asking a majority first sold it once/, ([sold]) => ({ board: sold!, raft: 1 })],
+  ],
+  'the-lying-leader': [
+    [/all honest lists are the same/, () => ({ split: 0 })],
+    [/differ in (\d+) of (\d+) groups/, ([split, groups]) => ({ split: split! / groups! })],
+  ],
+  'the-playlist': [
+    [/Waterloo plays (\d+) times.* plays once/, ([plays]) => ({ yjs: plays!, movable: 1 })],
+    [/inside the other/, () => ({ unreachable: 2 })],
+  ],
+  'the-shared-board': [
+    [/‘The last write wins’ lost (\d+)/, ([lww]) => ({ lww: lww! })],
+    [/The other ways of merging lost none/, () => ({ siblings: 0, crdt: 0, yjs: 0 })],
+  ],
+  'the-vanished-write': [
+    [/(\d+) of \d+ writes are lost/, ([lost]) => ({ lost: lost! })],
+    [/^None of your/, () => ({ lost: 0 })],
+    [/named by the fast clock.* other (\d+)/, ([others]) => ({ ahead: 1, lost: 3 * others! })],
+  ],
+  traitors: [
+    [/in (\d+) of (\d+) groups? of three/, ([split, groups]) => ({ threes: split! / groups! })],
+    [/in (\d+) of (\d+) groups? of four/, ([split, groups]) => ({ fours: split! / groups! })],
+    [/ disagreed in the group of three/, () => ({ threes: 1 })],
+    [/were traitors.* disagreed/, () => ({ tens: 1 })],
+  ],
+  'two-cash-machines': [
+    [/€(\d+) overdrawn/, ([overdrawn]) => ({ overdrawn: overdrawn! })],
+    [/turned down (\d+)/, ([refused]) => ({ overdrawn: 0, refused: refused! })],
+  ],
+  'two-generals': [
+    [/(\d+) of (\d+) pairs attacked together/, ([together, pairs]) => ({ together: together! / pairs! })],
+    [/of (\d+) pairs .* (\d+) generals? attacked/, ([pairs, alone]) => ({ alone: alone! / pairs! })],
+    [/nobody attacked alone/, () => ({ alone: 0 })],
+  ],
+  'two-kings': [
+    [/^(\d+) leaders? during the split/, ([leaders]) => ({ leaders: leaders! })],
+    [/^Nobody led for ([\d.]+) seconds/, ([without]) => ({ without: without! })],
+  ],
+  'undo-the-coffee': [
+    [/^(\d+) of (\d+) orders ended half/, ([half, orders]) => ({ half: half! / orders! })],
+    [/orders? (?:was|were) (?:completed|undone)/, () => ({ half: 0 })],
+  ],
+  'what-came-first': [[/(\d+) of (\d+) answers/, ([wall, answers]) => ({ wall: wall! / answers! })]],
+  'where-is-my-post': [[/to ([\d.]+) others, on average/, ([holders]) => ({ holders: holders! })]],
+  'who-is-there': [
+    [/thought that (\d+) of you were dead/, ([believes]) => ({ believes: believes! })],
+    [/had to step down/, () => ({ down: 1 })],
+    [/stayed the leader/, () => ({ down: 0 })],
+  ],
+  'who-wants-cake': [
+    [/^(\d+) of you were first/, ([owners]) => ({ owners: owners! })],
+    [/on (\d+) phones?/, ([wrong]) => ({ wrong: wrong! })],
+  ],
+  'whose-clock': [[/misjudged your clocks by (\d+) ms/, ([error]) => ({ error: error! })]],
+};
+
+/** The teacher's page adds simulated students up to this number. */
+const MIN_NODES = 7;
+/** Rounds with 30 take seconds. */
+const SIZES = [1, 2, 5, 12, 30].slice(0, tries(4, 5));
+
+const WAYS = ['as usual', 'people decide', 'own code', 'ended early', 'somebody leaves'] as const;
+type Way = (typeof WAYS)[number];
+
+/** The same lab, if people choose anything, or if the teacher ends it before a certain step. */
+function played(lab: AnyLab, way: Way, step: number): AnyLab {
+  const choices = Object.entries(lab.choices ?? {}).map(([name, choice]) => [name, { ...choice, classmate: anyOf }]);
+  if (way === 'people decide') return { ...lab, choices: Object.fromEntries(choices) };
+  if (way !== 'ended early') return lab;
+  return { ...lab, script: (settings) => lab.script(settings).slice(0, step % lab.script(settings).length) };
+}
+
+/** Headlines are rounded. */
+const isSame = (said: number, { value, isShare }: Measurement) => Math.abs(said - value) <= (isShare ? 0.0051 : 0.51);
+
+/** `npm test` plays a sample that has every variant, and `npm run test:all` plays every combination. */
+const EVERY = tries(17, 1);
+
+test.each(LABS)('the headline and the table of $name count the same', async ({ name, load }) => {
+  const lab: AnyLab = (await load()).default;
+  const cases = Object.entries({ 'As it is': {}, ...lab.variants }).flatMap(([variant, some]) =>
+    SIZES.flatMap((size) => WAYS.map((way) => ({ variant, some, size, way }))),
+  );
+  const problems: string[] = [];
+  let compared = 0;
+  cases.forEach(({ variant, some, size, way }, i) => {
+    if ((i + LABS.findIndex((one) => one.name === name)) % EVERY > 0) return;
+    const settings = { ...startingSettings(lab), ...some };
+    const { groups } = playRound(played(lab, way, i), settings, i, {
+      nodes: Math.max(size, MIN_NODES, sumOf(lab.groups?.(settings) ?? [])),
+      notesLost: 0,
+      isBrief: true,
+      actions: way === 'somebody leaves' ? [{ does: 'leave', place: -1 }] : [],
+    });
+    if (groups.length === 0) return;
+    const [first, ...others] = groups;
+    const seen = way === 'own code' ? [first!.map((one) => ({ ...one, ownCode: '{}' })), ...others] : groups;
+    const lesson = { ...NO_LESSON, settings: settings as Lesson['settings'] };
+    const { result, measures, own } = resultOf(lab, lesson, seen as unknown as Groups<AnyLabTypes>, false);
+    const where = `‘${variant}’ with ${size}, ${way}`;
+    for (const text of [result!, ...Object.values(own)])
+      if (/undefined|NaN|Infinity|null/.test(text)) problems.push(`${where}: ${text}`);
+    for (const [sentence, counts] of HEADLINES[name] ?? []) {
+      const numbers = sentence.exec(result!)?.slice(1).map(Number);
+      if (numbers === undefined) continue;
+      compared++;
+      for (const [measure, said] of Object.entries(counts(numbers, groups.flat().length))) {
+        const found = measures!.find((one) => one.name === measure);
+        if (!found || !isSame(said, found)) problems.push(`${where}: ${result} But ${measure} is ${found?.value}.`);
+      }
+    }
+  });
+  expect(problems).toEqual([]);
+  if (name in HEADLINES) expect(compared).toBeGreaterThan(0);
+});

@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import { leadView, resultOf } from '#client/session/teacher/lead-view.ts';
+import { startingSettings } from '#src/lab-kit/lab.ts';
+import { RoundState } from '#src/lab-kit/round.ts';
+import shop from '#src/labs/did-it-arrive/lab.ts';
+import lab from '#src/labs/rumours/lab.ts';
+import { NO_LESSON, type Lesson } from '#src/room/lesson.ts';
+import { playRound } from '#src/simulator/rounds/lab-round.ts';
+import { testNodeId } from '../../../../support/node-ids.ts';
+
+test('a page that has missed what nodes reported shows the measures that were saved with the result', () => {
+  const ids = Array.from({ length: 7 }, (_, i) => testNodeId(i));
+  const missed = { name: 'missed', label: 'Never heard it', isShare: false, value: 1, theory: 0 };
+  const lesson: Lesson = {
+    ...NO_LESSON,
+    lab: lab.name,
+    phase: 'result',
+    size: 7,
+    groups: [ids],
+    settings: startingSettings(lab) as Lesson['settings'],
+    measures: [missed],
+  };
+  const nodes = ids.map((id) => ({ id, name: id, isClassmate: true }));
+  const notes = new RoundState(lab, lesson);
+  const view = leadView({ lab, lesson, notes, nodes, rounds: [] });
+  expect(view.measures).toEqual([missed]);
+});
+
+test('a round that the teacher ends early confirms no answer, and isn’t in the plots', () => {
+  const settings = startingSettings(shop) as Lesson['settings'];
+  const { groups } = playRound(shop, settings, 1, { nodes: 7, notesLost: 0 });
+  const question = { title: '', before: '', ask: '', answers: ['Fewer than 6', '6', 'More than 6'] };
+  const endedWith = (isEarly: boolean) =>
+    resultOf(shop, { ...NO_LESSON, settings, question }, groups as never, isEarly);
+  expect(endedWith(false)).toMatchObject({ outcome: 'More than 6', isDisturbed: false });
+  expect(endedWith(true)).toMatchObject({
+    outcome: null,
+    isDisturbed: true,
+    result: expect.stringMatching(/^Ended early\. 6 of you wanted one ticket each/),
+  });
+});

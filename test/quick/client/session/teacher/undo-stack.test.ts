@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import { MAX_UNDO_STEPS, UndoStack } from '#client/session/teacher/observer.ts';
+import { applyChange } from '#src/room/change.ts';
+import { type NetworkChange, UNTOUCHED } from '#src/room/room-state.ts';
+import { testNodeId } from '../../../../support/node-ids.ts';
+
+/** A page that has slowed a node down by each of these in turn, and its room's document. */
+function page(...changes: readonly number[]) {
+  const id = testNodeId(1);
+  const stack = new UndoStack();
+  let document = UNTOUCHED;
+  const apply = (change: NetworkChange) => {
+    const changed = applyChange(document, change, new Map([[id, 'Otter']]), 0);
+    if (!changed.ok) throw new Error(changed.code);
+    return (document = changed.document);
+  };
+  const slow = (slowMs: number) => apply({ do: 'node', condition: { id, slowMs } });
+  const change = (slowMs: number) => stack.push(document, slow(slowMs));
+  /** Undoes everything that it can. @returns how slow the node is after each step */
+  const undone = () => {
+    const seen: number[] = [];
+    for (let next = stack.next(document); next; next = stack.next(document)) {
+      stack.pop(apply(next));
+      seen.push(document.conditions[0]?.slowMs ?? 0);
+    }
+    return seen;
+  };
+  changes.forEach(change);
+  return { change, undone, somebodyElse: slow };
+}
+
+test('steps are taken back one after the other, of so many; a change that changed nothing is none', () => {
+  const { change, undone } = page(1, 2, 2, 3);
+  expect(undone()).toEqual([2, 1, 0]);
+  change(9);
+  expect(undone()).toEqual([0]);
+  const many = Array.from({ length: MAX_UNDO_STEPS + 5 }, (_, i) => i + 1);
+  expect(page(...many).undone()).toHaveLength(MAX_UNDO_STEPS);
+});
+
+test('once somebody else has changed the network, what was before is out of reach', () => {
+  const { change, undone, somebodyElse } = page(1);
+  somebodyElse(2);
+  expect(undone()).toEqual([]);
+  change(3);
+  expect(undone()).toEqual([2]);
+});

@@ -1,0 +1,110 @@
+import { expect, test } from 'vitest';
+import { ElectionWatch, MAX_FINDINGS } from '#client/views/stage/election-watch.ts';
+import { Random } from '#src/runtime/random.ts';
+import { TraceIndex } from '#src/trace/trace-index.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import { Life } from '../../../../support/traces/incarnation.ts';
+import { testNodeId } from '../../../../support/node-ids.ts';
+import { StoreClass } from '../../../../support/simulated/store-class.ts';
+import { tries } from '../../../../support/tries.ts';
+
+/** The events of a class whose leaders crash and restart, so that logs are restored and have many terms. */
+function notesOf(seed: number): TraceEvent[] {
+  const room = new StoreClass({ seed });
+  for (let leaders = 0; leaders < 4; leaders++) {
+    const leader = room.leader!;
+    for (let i = 0; i < 3; i++) room.ended(room.put(leader, 'x', i));
+    room.crash(leader);
+    room.runFor(3_000);
+    room.restart(leader);
+    room.runFor(1_000);
+  }
+  return room.events.filter(({ type }) => type === 'note');
+}
+
+/**
+ * Some events are lost one by one, and some in a row. One node is only seen later, and some events come late.
+ */
+function heard(notes: readonly TraceEvent[], random: Random): TraceEvent[] {
+  const share = random.next() * 0.6;
+  const [from, length] = [random.below(notes.length), random.below(notes.length / 2)];
+  const late = notes[random.below(notes.length)]!;
+  const left = notes.filter(
+    (event, i) =>
+      random.next() >= share && !(i >= from && i < from + length) && !(event.node === late.node && event.at < late.at),
+  );
+  const rest = new Set(left.filter(() => random.next() < 0.1));
+  return [...left.filter((event) => !rest.has(event)), ...rest];
+}
+
+function watched(...events: TraceEvent[]) {
+  const traceIndex = new TraceIndex();
+  const watch = new ElectionWatch(traceIndex);
+  watch.start();
+  for (const event of events) traceIndex.add(event);
+  return { traceIndex, watch };
+}
+
+test('WATCH-2 of a group that keeps every rule nothing is told, whatever of it is missed or comes late', () => {
+  for (let seed = 1; seed <= tries(1, 5); seed++) {
+    const notes = notesOf(seed);
+    for (let way = 0; way < tries(15, 200); way++) {
+      const random = new Random(`${seed} ${way}`);
+      const { watch } = watched(...(way === 0 ? notes : heard(notes, random)));
+      const found = watch.findingsAt(Infinity).map(({ text }) => text);
+      expect(found, `seed ${seed}, way ${way}`).toEqual([]);
+    }
+  }
+});
+
+/** One leader after another, a second apart. */
+function leaders(count: number, termOf = (_: number) => 4): TraceEvent[] {
+  return Array.from({ length: count }, (_, i) => {
+    const detail = {
+      algorithm: 'raft',
+      group: 'g',
+      birth: 1,
+      role: 'leader',
+      term: termOf(i),
+      leader: null,
+    };
+    const note = { type: 'note', protocol: 'election', kind: 'role', detail } as const;
+    return new Life(testNodeId(i)).did(i * 1_000, note);
+  });
+}
+
+test('WATCH-1 what was broken stays told from the moment when it was plain, with its witnesses', () => {
+  const [first, second] = leaders(2) as [TraceEvent, TraceEvent];
+  const { watch } = watched(first, second, second);
+  expect(watch.findingsAt(999)).toEqual([]);
+  const finding = { rule: 'one leader a term', since: 1_000, events: [first, second] };
+  for (const time of [1_000, 1e9]) expect(watch.findingsAt(time)).toMatchObject([finding]);
+  expect(watch.standingAt(second.node, 5_000)).toBe(second);
+  expect(watch.standingAt(second.node, 999)).toBeUndefined();
+});
+
+test('WATCH-1 nothing is heard after it has stopped; what was there before it began is read', () => {
+  const { traceIndex, watch } = watched();
+  watch.stop();
+  for (const event of leaders(2)) traceIndex.add(event);
+  expect(watch.findingsAt(Infinity)).toEqual([]);
+  watch.start();
+  expect(watch.findingsAt(Infinity)).toHaveLength(1);
+});
+
+test('WATCH-3 of many findings the first are kept', () => {
+  const pairs = leaders(2 * MAX_FINDINGS + 2, (i) => Math.floor(i / 2));
+  const found = watched(...pairs).watch.findingsAt(Infinity);
+  expect(found).toHaveLength(MAX_FINDINGS);
+  expect(found[0]!.text).toMatch(new RegExp(`^two leaders in term ${MAX_FINDINGS - 1}:`));
+});
+
+test('a leader stays known after the trace has forgotten its election', () => {
+  const [first, ...later] = leaders(6, (i) => i + 1) as [TraceEvent, ...TraceEvent[]];
+  const traceIndex = new TraceIndex(2);
+  const watch = new ElectionWatch(traceIndex);
+  watch.start();
+  for (const event of [first, ...later]) traceIndex.add(event);
+  expect(traceIndex.size).toBe(2);
+  expect(watch.standingAt(first.node, Infinity)).toBe(first);
+});

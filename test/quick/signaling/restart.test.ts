@@ -1,0 +1,103 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { UNTOUCHED } from '#src/room/room-state.ts';
+import { classroom, makeFolder, openRoom, serve, tab, verdict } from '../../support/server/signaling.ts';
+
+/** A server that starts with the data of an earlier one. */
+
+const DAY_MS = 24 * 3_600_000;
+
+test('SIG-7 a class comes back to its locked and full room; SIG-72 with all that was laid upon it', async () => {
+  const data = await makeFolder();
+  const first = await serve({ data });
+  const { code, key, teacher, a, b, c } = await classroom(first);
+  await teacher.ask('settings', { capacity: 3, locked: true });
+  await teacher.change({ do: 'links', rules: [{ from: a.id, to: b.id, cut: true }] });
+  const last = await teacher.change({ do: 'node', condition: { id: b.id, slowMs: 20 } });
+  if (!last.ok) expect.fail(last.refusal.code);
+  await first.close();
+
+  const second = await serve({ data });
+  expect(verdict(await tab(second).enter(code))).toBe('room-locked');
+  const page = tab(second);
+  const entered = await page.enter(code, { role: 'observer', key });
+  expect(entered).toMatchObject({ members: [{ id: page.id }], network: last.document });
+  // The other node isn't back yet, but its seat is kept, and so are its conditions.
+  expect(await page.change({ do: 'heal' })).toMatchObject({
+    document: { version: 3, rules: [], conditions: last.document.conditions },
+  });
+  for (const each of [a, b, c]) expect(verdict(await tab(second, each).enter(code))).toBe('ok');
+});
+
+test('SIG-61 the printed room stays the same, and is a new one once it was ended', async () => {
+  const data = await makeFolder();
+  const printed = async (mayEnd = false) => {
+    const server = await serve({ data });
+    const [, code, key] = /r\/(\w+)\/teach#(\w+)/.exec((await server.house()).teachUrl)!;
+    const teacher = tab(server);
+    await teacher.enter(code as never, { role: 'observer', key });
+    if (mayEnd) await teacher.ask('end');
+    await server.close();
+    return { code, key };
+  };
+  const first = await printed();
+  expect(await printed(true)).toEqual(first);
+  expect((await printed()).code).not.toBe(first.code);
+});
+
+test('SIG-62 a damaged file costs one room, and stays as it is', async () => {
+  const data = await makeFolder();
+  const first = await serve({ data });
+  const rooms = [await openRoom(first), await openRoom(first), await openRoom(first)] as const;
+  await first.close();
+  const [cut, mistaken, whole] = rooms.map(({ code }) => join(data, 'rooms', `${code}.json`)) as [
+    string,
+    string,
+    string,
+  ];
+  const half = (await readFile(cut, 'utf8')).slice(0, 100);
+  await writeFile(cut, half);
+  await writeFile(mistaken, await readFile(whole));
+  // An earlier version stored its rooms in this file.
+  await writeFile(join(data, 'rooms', 'data.mdb'), 'x'.repeat(40_000));
+
+  const problems: string[] = [];
+  const second = await serve({ data, report: (problem) => problems.push(problem) });
+  expect(problems).toHaveLength(2);
+  for (const file of [cut, mistaken])
+    expect(problems).toContainEqual(
+      expect.stringMatching(
+        new RegExp(`^Room \\w{6} can't be opened, because ${file} is damaged .* your backup .*\\.$`),
+      ),
+    );
+  const entries = rooms.map(async ({ code }) => verdict(await tab(second).enter(code)));
+  expect(await Promise.all(entries)).toEqual(['not-saved', 'not-saved', 'ok']);
+  await second.close();
+  expect(await readFile(cut, 'utf8')).toBe(half);
+});
+
+test('SIG-72 a room from before there were documents has an untouched network', async () => {
+  const data = await makeFolder();
+  const first = await serve({ data });
+  const { code } = await openRoom(first);
+  await first.close();
+  const file = join(data, 'rooms', `${code}.json`);
+  const { network: _network, godView: _godView, ...old } = JSON.parse(await readFile(file, 'utf8'));
+  await writeFile(file, JSON.stringify(old));
+  expect(await tab(await serve({ data })).enter(code)).toMatchObject({ ok: true, network: UNTOUCHED });
+});
+
+test('SIG-63 a room that nobody used for thirty days is forgotten', async () => {
+  const data = await makeFolder();
+  const first = await serve({ data, clock: () => 100 * DAY_MS });
+  const { code } = await openRoom(first);
+  await first.close();
+  const entryOn = async (day: number) => {
+    const server = await serve({ data, clock: () => day * DAY_MS });
+    const entered = verdict(await tab(server).enter(code));
+    await server.close();
+    return entered;
+  };
+  expect([await entryOn(129), await entryOn(158), await entryOn(189)]).toEqual(['ok', 'ok', 'unknown-room']);
+});

@@ -1,0 +1,174 @@
+import { describe, expect, test } from 'vitest';
+import { subscriberOf } from '#signaling/addresses.ts';
+import { roomToEnd, type RoomUse } from '#signaling/rooms/eviction.ts';
+import { SharedRate, Shares } from '#signaling/shares.ts';
+import type { RoomCode } from '#src/vocabulary.ts';
+import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
+import { until } from '../../support/until.ts';
+import {
+  intruder,
+  lessonChange,
+  openRoom,
+  serve,
+  settled,
+  stranger,
+  tab,
+  verdict,
+} from '../../support/server/signaling.ts';
+
+/** SIG-37 and SIG-38: when a pool is full, its largest holder gives way. */
+
+const from = (address: string) => ({ 'x-forwarded-for': address });
+
+test.each([
+  ['2001:db8:0:1::7', '2001:DB8:0:1:a:b:c:d', true],
+  ['2001:db8:0:1::7', '[2001:db8:0:1::8]:443', true],
+  ['2001:db8:0:1::7', '2001:db8:0:2::7', false],
+  ['192.0.2.1', '::ffff:192.0.2.1', true],
+  ['192.0.2.1', '192.0.2.1:50000', true],
+  ['::ffff:192.0.2.1', '::ffff:192.0.2.2', false],
+  ['nonsense', '1:2:3:fffff::', true],
+])('SIG-37 %s and %s are one subscriber: %s', (one, other, isSame) => {
+  expect(subscriberOf(one) === subscriberOf(other)).toBe(isSame);
+});
+
+describe('SIG-37 shares', () => {
+  function sharesOf(...holders: string[]): Shares<number> {
+    const shares = new Shares<number>();
+    for (const [item, holder] of holders.entries()) shares.set(item, [...holder]);
+    return shares;
+  }
+
+  test('are compared from the outside in, so many small rooms make a large holder', () => {
+    const shares = sharesOf('a1', 'a1', 'a1', 'b1', 'b2', 'b2', 'b3');
+    expect([...shares.largest()]).toEqual([4, 5]);
+    for (const item of [4, 5]) shares.delete(item);
+    expect([shares.total, [...shares.largest()]]).toEqual([5, [0, 1, 2]]);
+  });
+
+  test('give way only to a holder that stays the smaller one', () => {
+    const shares = sharesOf('a1', 'a1', 'a1', 'b1', 'b1');
+    const givingWay = ['c1', 'b1', 'a1', 'a2', 'b2'].map((newcomer) => [...shares.givingWayTo([...newcomer])]);
+    expect(givingWay).toEqual([[0, 1, 2], [], [], [0, 1, 2], [3, 4]]);
+  });
+
+  test('of a rate: a modest holder gets all it asks for beside a crowd of greedy ones, and the total holds', () => {
+    const rate = new SharedRate({ burst: 1_000, perSecond: 1_000 }, 0);
+    const granted = { modest: 0, greedy: 0 };
+    for (let now = 0; now < 20_000; now += 10) {
+      for (let tab = 0; tab < 20; tab++) if (rate.take(['greedy', `${tab}`], 5, now)) granted.greedy += 5;
+      if (rate.take(['modest', '0'], 3, now)) granted.modest += 3;
+    }
+    expect(granted.modest).toBe(6_000);
+    expect(granted.greedy).toBeGreaterThan(14_000);
+    expect(granted.greedy).toBeLessThanOrEqual(16_000);
+  });
+});
+
+describe('SIG-37 sockets', () => {
+  test('of one address that has all seats make way for another’s, until both have as many', async () => {
+    const server = await serve({ behindProxy: true, limits: { connections: 6 } });
+    const [hoarded, { code, key }] = [await openRoom(server), await openRoom(server)];
+    const hoard = [];
+    for (let i = 0; i < 6; i++) hoard.push(await intruder(server, hoarded.code, {}, `2001:db8::${i}`));
+    expect(verdict(await tab(server, undefined, from('2001:db8::ff')).enter(hoarded.code))).toBe('server-full');
+
+    const outcomes = [];
+    for (const claim of [{}, {}, {}, {}, { role: 'observer', key }])
+      outcomes.push(verdict(await tab(server, undefined, from('192.0.2.1')).enter(code, claim)));
+    expect(outcomes, 'a teacher takes a student’s place').toEqual(['ok', 'ok', 'ok', 'server-full', 'ok']);
+    await Promise.all(hoard.slice(3).map(({ closed }) => closed));
+    expect([server.counters.gaveWay.seats, hoard[2]!.tcp.destroyed]).toEqual([4, false]);
+  });
+
+  test('of a school with 160 phones behind one address all get a seat, on a server that another has filled', async () => {
+    const server = await serve({ behindProxy: true, limits: { connections: 2 * MAX_CAPACITY } });
+    const enter = (code: RoomCode, address: string) =>
+      Promise.all(Array.from({ length: MAX_CAPACITY }, () => intruder(server, code, {}, address)));
+    for (let i = 0; i < 2; i++) await enter((await openRoom(server)).code, '192.0.2.66');
+    const phones = await enter((await openRoom(server)).code, '192.0.2.1');
+    await until(() => server.census().nodes === 2 * MAX_CAPACITY, { what: 'the others to make way' });
+    expect(phones.filter(({ tcp }) => tcp.destroyed)).toEqual([]);
+  });
+
+  test('without a seat only push out those of their own address', async () => {
+    const server = await serve({ behindProxy: true, limits: { connections: 2, spareConnections: 4 } });
+    const { code } = await openRoom(server);
+    const slow = await stranger(server, '192.0.2.1');
+    for (let i = 0; i < 12; i++) await stranger(server, '192.0.2.66');
+    expect(server.counters.gaveWay.connections).toBeGreaterThan(6);
+    expect(await slow.ask('enter', slow.claim(code))).toMatchObject({ ok: true });
+  });
+
+  test('of one address can’t use up the server’s time for changes', async () => {
+    const server = await serve({ behindProxy: true, limits: { workRate: { burst: 200, perSecond: 0 } } });
+    const { code } = await openRoom(server);
+    const busy = tab(server, undefined, from('192.0.2.66'));
+    const outcomes = new Set();
+    for (let i = 0; i < 12; i++) outcomes.add(verdict(await busy.enter(code)));
+    expect([...outcomes]).toEqual(['ok', 'too-fast']);
+    expect(verdict(await busy.ask('present', {}))).toBe('too-fast');
+    expect(verdict(await tab(server, undefined, from('192.0.2.1')).enter(code))).toBe('ok');
+  });
+});
+
+describe('SIG-38 rooms', () => {
+  test('are counted for a whole IPv6 network', async () => {
+    const server = await serve({ behindProxy: true, limits: { roomsPerAddress: { burst: 2, perSecond: 0 } } });
+    const made = [];
+    for (const address of ['2001:db8::1', '2001:db8::2', '2001:db8::3', '2001:db8:0:1::1'])
+      made.push((await openRoom(server, address)).key !== undefined);
+    expect(made).toEqual([true, true, false, true]);
+  });
+
+  test('of an address that has all of them make way for a teacher, even with tabs in them', async () => {
+    const server = await serve({ behindProxy: true, limits: { rooms: 4 } });
+    const printed = await server.house();
+    const squatters = [];
+    for (let i = 0; i < 3; i++) {
+      const squatter = tab(server);
+      await squatter.enter((await openRoom(server, '192.0.2.66')).code);
+      squatters.push(squatter);
+    }
+    expect(await openRoom(server, '192.0.2.66')).toMatchObject({ code: 'too-many-rooms' });
+    const out = squatters[0]!.next('out');
+    const { code, key } = await openRoom(server, '192.0.2.1');
+    expect(await out).toMatchObject({ code: 'room-ended' });
+    // Nobody has joined the teacher's room yet, but it isn't the one to go.
+    expect(await openRoom(server, '192.0.2.66')).toMatchObject({ code: 'too-many-rooms' });
+    expect(verdict(await tab(server).enter(code, { role: 'observer', key }))).toBe('ok');
+    expect(await server.house()).toEqual(printed);
+  });
+
+  test('without a class go first, then the smallest, then the oldest', () => {
+    const usual: RoomUse = { owner: 'a', ended: false, house: false, hasSeats: false, known: 5, lastUsedAt: 2 };
+    const rooms = { small: { known: 1 }, old: { lastUsedAt: 1 }, usual: {}, inUse: { hasSeats: true, known: 1 } };
+    const order = Object.keys(rooms) as RoomCode[];
+    const uses = new Map(
+      Object.entries(rooms)
+        .map(([code, use]) => [code as RoomCode, { ...usual, ...use }] as const)
+        .reverse(),
+    );
+    for (const code of order.slice(0, -1)) {
+      expect(roomToEnd(uses, 'b', 3)).toBe(code);
+      uses.delete(code);
+    }
+    expect(roomToEnd(uses, 'b', 3), 'a lesson of somebody with one room').toBeUndefined();
+  });
+
+  test('with heavy documents lose them if memory is short, and another owner’s lesson stays', async () => {
+    const server = await serve({ behindProxy: true, limits: { documentBytes: 1_000_000 } });
+    const teach = async (address: string, characters: number) => {
+      const { code, key } = await openRoom(server, address);
+      const teacher = tab(server);
+      await teacher.enter(code, { role: 'observer', key });
+      await teacher.change(lessonChange(1, { settings: { x: 'x'.repeat(characters) } }));
+      return teacher;
+    };
+    const teachers = [await teach('192.0.2.1', 400_000)];
+    for (const characters of [200_000, 300_000, 200_000]) teachers.push(await teach('192.0.2.66', characters));
+    await settled(...teachers);
+    const haveLesson = teachers.map(({ heard }) => 'x' in heard.network.at(-1)!.choices.lesson!.settings);
+    expect(haveLesson).toEqual([true, true, false, true]);
+  });
+});

@@ -1,0 +1,160 @@
+import { expect, test } from 'vitest';
+import type { NetworkDocument } from '#src/room/room-state.ts';
+import { NO_LESSON } from '#src/room/lesson.ts';
+import { MAX_PULLS_OF_A_VICTIM, PULLER_WAITS_MS, PULLS_REMEMBERED_MS, VICTIM_RESTS_MS } from '#src/room/pull-rules.ts';
+import { MAX_PULLED_AT_ONCE, PULL_MS } from '#src/room/pulls.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
+import { makeFolder, openRoom, serve, settled, tab, type Tab, verdict } from '../../support/server/signaling.ts';
+
+/** Students pull each other's plugs. Each tab here is a bare socket, which no page holds back. */
+
+async function classOf(size: number, { isAllowed = true } = {}) {
+  let now = Date.now();
+  const options = { clock: () => now, data: await makeFolder() };
+  const server = await serve(options);
+  const { code, key } = await openRoom(server);
+  const teacher = tab(server);
+  await teacher.enter(code, { role: 'observer', key });
+  const nodes = Array.from({ length: size }, () => tab(server));
+  for (const [i, node] of nodes.entries()) await node.enter(code, { name: `Node ${i}` });
+  const allow = (studentsMayUnplug: boolean) => teacher.change({ do: 'choose', choices: { studentsMayUnplug } });
+  if (isAllowed) await allow(true);
+
+  async function network(): Promise<NetworkDocument> {
+    const answer = await teacher.change({ do: 'choose', choices: {} });
+    if (!answer.ok) throw new Error(answer.refusal.message);
+    return answer.document;
+  }
+  async function pass(ms: Milliseconds): Promise<void> {
+    now += ms;
+    server.sweep();
+    await network();
+  }
+  const pulled = async () => (await network()).pulls.map(({ id }) => id);
+  const [a, b, c] = nodes as [Tab, Tab, Tab];
+  return { server, options, code, teacher, nodes, a, b, c, allow, network, pass, pulled };
+}
+
+/** 'ok', or the sentence of the refusal. */
+async function pull(by: Tab, { id }: Tab): Promise<string> {
+  const answer = await by.ask('unplug', { id });
+  return answer.ok ? 'ok' : answer.refusal.message;
+}
+
+test('PULL-1 it takes the teacher’s leave, which no student can give', async () => {
+  const { a, b, allow, pulled } = await classOf(3, { isAllowed: false });
+  expect(await pull(a, b)).toBe('Your teacher hasn’t allowed students to unplug each other.');
+  expect(verdict(await a.change({ do: 'choose', choices: { studentsMayUnplug: true } }))).toBe('not-teacher');
+  expect(verdict(await a.change({ do: 'node', condition: { id: b.id, unplugged: true } }))).toBe('not-teacher');
+  expect(await pulled()).toEqual([]);
+  await allow(true);
+  expect(await pull(a, b)).toBe('ok');
+  await allow(false);
+  expect(await pulled()).toEqual([]);
+});
+
+test('PULL-1 only a node of the room pulls, and only the plug of another node that is plugged in', async () => {
+  const { server, code, teacher, a, b, c, pulled } = await classOf(3);
+  await teacher.ask('settings', { godView: true });
+  const [onlooker, outsider] = [tab(server), tab(server)];
+  await onlooker.enter(code, { role: 'observer' });
+  await c.ask('present', { plugged: false });
+  expect(await pull(outsider, b)).toBe('Enter a room first.');
+  expect(await pull(onlooker, b)).toBe('Only a node can pull a classmate’s plug.');
+  for (const other of [teacher, outsider]) expect(await pull(a, other)).toBe('No such node is in this room now.');
+  expect(await pull(a, a)).toBe('That’s your own plug. Choose a classmate.');
+  expect(await pull(a, c)).toBe('Node 2 is unplugged already.');
+  expect(verdict(await a.ask('unplug', { id: [b.id] }))).toBe('bad-message');
+  expect(await pulled()).toEqual([]);
+});
+
+test('PULL-2 everybody is told who did it, whatever the puller claims, and the plug goes back in by itself', async () => {
+  const { a, b, c, network, pass, pulled } = await classOf(3);
+  const { editedIn } = await network();
+  expect(verdict(await a.ask('unplug', { id: b.id, by: c.id, byName: 'Node 2', at: 1e15 }))).toBe('ok');
+  await a.ask('present', { name: 'Somebody else' });
+  await settled(b, c);
+  const told = { pulls: [{ id: b.id, by: a.id, byName: 'Node 0' }], title: 'lets Node 0 unplug Node 1', editedIn };
+  for (const { heard } of [b, c]) expect(heard.network.at(-1)).toMatchObject(told);
+  await pass(PULL_MS - 1);
+  expect(await pulled()).toEqual([b.id]);
+  await pass(1);
+  await settled(b);
+  expect(b.heard.network.at(-1)).toMatchObject({ pulls: [], editedIn });
+});
+
+test('PULL-3 a node rests after each pull, and is left alone after a few, however many gang up on it', async () => {
+  const { nodes, a: victim, pass } = await classOf(MAX_PULLS_OF_A_VICTIM + 2);
+  const [first, second] = nodes.slice(1) as [Tab, Tab];
+  expect(await pull(first, victim)).toBe('ok');
+  expect(await pull(second, victim)).toBe('Node 0 is unplugged already.');
+  await pass(VICTIM_RESTS_MS - 5_000);
+  expect(await pull(second, victim)).toBe('Node 0 was unplugged a moment ago. Try again in 5 seconds.');
+  await pass(5_000);
+  for (const puller of nodes.slice(2, -1)) {
+    expect(await pull(puller, victim)).toBe('ok');
+    await pass(VICTIM_RESTS_MS);
+  }
+  expect(await pull(nodes.at(-1)!, victim)).toBe('Node 0 has been unplugged 3 times. Try again in 6 minutes.');
+  await pass(PULLS_REMEMBERED_MS - MAX_PULLS_OF_A_VICTIM * VICTIM_RESTS_MS);
+  expect(await pull(nodes.at(-1)!, victim)).toBe('ok');
+});
+
+test('PULL-4 a student waits between two pulls, and gains nothing by a reload or a new tab', async () => {
+  const { server, code, nodes, a, b, c, pass } = await classOf(12);
+  const answers = await Promise.all(nodes.slice(1).map((victim) => pull(a, victim)));
+  expect(answers.filter((answer) => answer === 'ok')).toHaveLength(1);
+  await pass(1_000);
+  const reload = async (old: Tab) => {
+    old.socket.emit('leave');
+    await old.ask('present', {});
+    const again = tab(server, old);
+    await again.enter(code, { incarnation: 2 });
+    return again;
+  };
+  const [reloaded, another] = [await reload(a), tab(server)];
+  await another.enter(code);
+  expect(await pull(reloaded, c)).toBe('You’ve just pulled a plug. Try again in 29 seconds.');
+  expect(await pull(another, c)).toBe('You’ve only just joined. Try again in 29 seconds.');
+  expect(await pull(await reload(b), c), 'a classmate who reloads is no newcomer').toBe('ok');
+  await pass(PULLER_WAITS_MS - 1_000);
+  expect([await pull(reloaded, nodes[3]!), await pull(another, nodes[4]!)]).toEqual(['ok', 'ok']);
+});
+
+test.each([
+  [2, 1],
+  [5, 1],
+  [6, 2],
+  [24, MAX_PULLED_AT_ONCE],
+])('PULL-5 if all of %i nodes pull at once, %i plugs come out', async (size, expected) => {
+  const { nodes, pulled } = await classOf(size);
+  const answers = await Promise.all(nodes.map((node, i) => pull(node, nodes[(i + 1) % size]!)));
+  expect(await pulled()).toHaveLength(expected);
+  expect(new Set(answers)).toEqual(new Set(['ok', 'Enough plugs are out for now. Try again in 20 seconds.']));
+});
+
+test('PULL-6 healing and opening a lab put all plugs back, but the limits stay', async () => {
+  const { teacher, a, b, c, pulled, pass } = await classOf(3);
+  await pull(a, b);
+  await teacher.change({ do: 'heal' });
+  expect(await pulled()).toEqual([]);
+  expect(await pull(c, b)).toMatch(/^Node 1 was unplugged a moment ago/);
+  expect(await pull(c, a)).toBe('ok');
+  await teacher.change({ do: 'choose', choices: { lesson: { ...NO_LESSON, turn: 1, lab: 'traitors', number: 1 } } });
+  expect(await pulled()).toEqual([]);
+  await pass(VICTIM_RESTS_MS);
+  expect(await pull(a, b)).toMatch(/^While a lab is open/);
+  await teacher.change({ do: 'choose', choices: { lesson: { ...NO_LESSON, turn: 2, number: 1 } } });
+  expect(await pull(a, b)).toBe('ok');
+});
+
+test('PULL-7 a pull and its limits outlast a restart of the server', async () => {
+  const { server, options, code, a, b, c } = await classOf(6);
+  await pull(a, b);
+  await server.close();
+  const restarted = await serve(options);
+  const [puller, victim, third] = [a, b, c].map((like) => tab(restarted, like)) as [Tab, Tab, Tab];
+  expect(await victim.enter(code)).toMatchObject({ network: { pulls: [{ id: b.id }] } });
+  for (const node of [puller, third]) await node.enter(code);
+  expect(await pull(puller, third)).toMatch(/^You’ve just pulled a plug/);
+});

@@ -1,0 +1,63 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { checkOptionsOf } from '#client/sandbox/sandboxed-crdt.ts';
+import { checkStep } from '#src/projects/build-crdt/search.ts';
+import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
+import { REPOSITORY } from '../../../support/repository.ts';
+import { RIGHT, TIMES_AS_TEXT, UNFIT, WRONG } from '../../../support/student-code/crdts.ts';
+
+const STARTER = readFileSync(`${REPOSITORY}/client/write/crdt-folder/crdt.ts`, 'utf8');
+
+/** Of processor time, so a busy machine fails nothing. */
+const FOUND_MS = 1_000;
+
+const findingIn = (code: string, step: number) => checkStep(CRDT_STEPS[step - 1]!, checkOptionsOf(code)).finding;
+
+describe('CRDT-PROJECT-1 a wrong solution is found within a second, with a shortest story and its law', () => {
+  test.each(Object.entries(WRONG))('%s', (_name, { code, step, events, law }) => {
+    const began = process.cpuUsage();
+    const finding = findingIn(code, step);
+    expect(process.cpuUsage(began).user / 1_000).toBeLessThan(FOUND_MS);
+    expect(finding).toMatchObject({ law, events: { length: events }, isShortest: true });
+  });
+});
+
+test.each(Object.entries(RIGHT))('CRDT-PROJECT-2 %s passes', (_name, [step, code]) => {
+  expect(findingIn(code, step)).toBeNull();
+});
+
+test.each(Object.entries(UNFIT))('CRDT-PROJECT-3 a counter that %s is told so', (_name, [code, says]) => {
+  expect(findingIn(code, 1)).toMatchObject({ law: null, says: expect.stringMatching(says) });
+});
+
+test('a bug that needs ten writes is found in a long story, which is shrunk and not called the shortest', () => {
+  const finding = findingIn(TIMES_AS_TEXT, 3);
+  expect(finding).toMatchObject({ law: 'edits mean what they said', isShortest: false });
+  expect(finding!.events.length).toBeLessThan(15);
+});
+
+test('the story of the starter’s counter has its sentences, its states and its evidence', () => {
+  expect(findingIn(STARTER, 1)).toMatchObject({
+    events: [
+      { says: 'Dove adds 1.', nodes: [{ node: 0, shows: '1', state: '1' }] },
+      { says: 'Swift gets Dove’s state, and merges it.' },
+      { says: 'Swift gets Dove’s state again, and merges it.', nodes: [{ node: 1, shows: '2' }] },
+    ],
+    says: 'Swift got nothing new, but went from 1 to 2.',
+    law: 'merging is idempotent',
+    evidence: 'A state that shows 1, merged with itself, shows 2.',
+  });
+});
+
+test.each([
+  [2, [{ text: 'milk', mark: 'resurrected' }]],
+  [
+    4,
+    [
+      { text: 'a', mark: 'lost' },
+      { text: 'x', mark: 'kept' },
+    ],
+  ],
+])('the picture of the starter’s step %i marks what went wrong', (step, parts) => {
+  expect(findingIn(STARTER, step)?.results).toMatchObject([{ node: 1, result: { parts } }]);
+});

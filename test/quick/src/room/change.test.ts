@@ -1,0 +1,231 @@
+import fc from 'fast-check';
+import * as v from 'valibot';
+import { describe, expect, test } from 'vitest';
+import type { LinkRule } from '#src/network/link-rule.ts';
+import { applyChange } from '#src/room/change.ts';
+import {
+  MAX_DOCUMENT_CHARACTERS,
+  networkChangeSchema,
+  networkDocumentSchema,
+  UNTOUCHED,
+  type NetworkChange,
+  type NetworkDocument,
+} from '#src/room/room-state.ts';
+import type { NodeCondition } from '#src/network/node-condition.ts';
+import { DEFAULT_CHOICES, type SomeChoices } from '#src/room/choices.ts';
+import { MAX_RULES } from '#src/network/link-rule.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import { NO_LESSON } from '#src/room/lesson.ts';
+import { testNodeId } from '../../../support/node-ids.ts';
+import { rule } from '../../../support/relative-error.ts';
+
+const IDS = [1, 2, 3, 4, 5].map(testNodeId);
+const [a, b, c, d, e] = IDS as [NodeId, NodeId, NodeId, NodeId, NodeId];
+const STRANGER = testNodeId(9);
+
+type Class = ReadonlyMap<NodeId, string>;
+const classOf = (ids: readonly NodeId[]): Class => new Map(ids.map((id) => [id, 'Otter']));
+const CLASS = classOf(IDS);
+const without = (...gone: NodeId[]) => classOf(IDS.filter((id) => !gone.includes(id)));
+
+function changed(before: NetworkDocument, change: NetworkChange, nodes = CLASS): NetworkDocument {
+  const outcome = applyChange(before, change, nodes, before.version + 1_000);
+  if (!outcome.ok) throw new Error(`${outcome.code}: ${outcome.message}`);
+  return outcome.document;
+}
+
+function refusal(before: NetworkDocument, change: NetworkChange, nodes = CLASS) {
+  const outcome = applyChange(before, change, nodes, 0);
+  return outcome.ok ? null : { code: outcome.code, message: outcome.message };
+}
+
+const links = (...rules: LinkRule[]): NetworkChange => ({ do: 'links', rules });
+const node = (condition: NodeCondition): NetworkChange => ({ do: 'node', condition });
+const choose = (choices: SomeChoices): NetworkChange => ({ do: 'choose', choices });
+const cut = (...groups: NodeId[][]): NetworkChange => ({ do: 'partition', groups, style: 'cut' });
+const restore = (editedIn: number, before: NetworkDocument): NetworkChange => {
+  const { rules, conditions, choices } = before;
+  return { do: 'restore', editedIn, rules, conditions, choices };
+};
+
+describe('whatever is changed', () => {
+  const id = fc.constantFrom(...IDS);
+  const someRule = fc
+    .tuple(id, id, fc.constantFrom({}, { cut: true }, { loss: 0.2 }, { cut: false, latencyMs: 50 }))
+    .filter(([from, to]) => from !== to)
+    .map(([from, to, faults]): LinkRule => ({ from, to, ...faults }));
+  const someChange: fc.Arbitrary<NetworkChange> = fc.oneof(
+    fc.array(someRule, { minLength: 1, maxLength: 8 }).map((rules) => links(...rules)),
+    fc.array(fc.array(id), { minLength: 1, maxLength: 4 }).map((groups) => cut(...groups)),
+    fc.constant<NetworkChange>({ do: 'heal' }),
+    fc.tuple(id, fc.constantFrom(0, 20)).map(([of, slowMs]) => node({ id: of, slowMs })),
+  );
+  /** Any document that a lesson could lead to. */
+  const someDocument = fc
+    .array(someChange, { maxLength: 6 })
+    .map((all) => all.reduce((before, next) => changed(before, next), UNTOUCHED));
+
+  test('NET-1 there is a next version, or none if nothing is another then', () => {
+    fc.assert(
+      fc.property(someDocument, someChange, (before, change) => {
+        const written = JSON.stringify(before);
+        const after = changed(before, change);
+        const laid = ({ rules, conditions }: NetworkDocument) => JSON.stringify([rules, conditions]);
+        const isHealing = change.do === 'heal';
+        if (laid(after) === laid(before) && !isHealing) expect(after).toBe(before);
+        else expect(after.version).toBe(before.version + 1);
+        expect(after.heals).toBe(before.heals + (isHealing ? 1 : 0));
+        expect(JSON.stringify(before)).toBe(written);
+        const again = changed(after, change);
+        // Students may have cut links since, so tabs hear of each healing. It leaves the teacher nothing to undo.
+        if (isHealing) expect([laid(again), again.editedIn]).toEqual([laid(after), after.editedIn]);
+        else expect(again, 'said twice').toBe(after);
+      }),
+    );
+  });
+
+  test('NET-6 it can be taken back, if nothing has happened since', () => {
+    fc.assert(
+      fc.property(someDocument, someChange, (before, change) => {
+        const after = changed(before, change);
+        const back = changed(after, restore(after.editedIn, before));
+        expect([back.rules, back.conditions]).toEqual([before.rules, before.conditions]);
+      }),
+    );
+    const after = changed(UNTOUCHED, links(rule({ cut: true })));
+    for (const version of [0, 2]) expect(refusal(after, restore(version, UNTOUCHED))!.code).toBe('changed-meanwhile');
+  });
+
+  test('NET-6 it can be taken back while a lab goes on, and the lab stays where it is', () => {
+    const walled = changed(UNTOUCHED, links(rule({ cut: true })));
+    const lesson = { ...NO_LESSON, turn: 1, lab: 'two-kings' };
+    const later = changed(walled, choose({ lesson }));
+    expect(later.version).toBe(2);
+    const back = changed(later, restore(later.editedIn, UNTOUCHED));
+    expect([back.rules, back.choices.lesson]).toEqual([[], lesson]);
+  });
+
+  test('NET-9 a document has one writing, which passes its schema', () => {
+    fc.assert(
+      fc.property(someDocument, (document) => {
+        expect(v.parse(networkDocumentSchema, document)).toEqual(document);
+        const again = { ...document, rules: document.rules.toReversed() };
+        expect(changed(again, choose({ causal: true })).rules).toEqual(document.rules);
+      }),
+    );
+  });
+});
+
+describe('links and nodes', () => {
+  test('NET-2 links keeps all that is said of a direction, in place of what was said, and clears it by nothing', () => {
+    const two = [rule({ loss: 0.5 }), rule({ loss: 0.5 })];
+    const first = changed(UNTOUCHED, links(...two, rule({ cut: true }, 2, 1)));
+    expect(first.rules).toEqual([...two, rule({ cut: true }, 2, 1)]);
+    const second = changed(first, links(rule({}), rule({ loss: 0 }, 3, 1)));
+    expect(second.rules).toEqual([rule({ cut: true }, 2, 1)]);
+  });
+
+  test('NET-3 partition closes and opens links among the nodes it names, and leaves all else', () => {
+    const rules = [rule({ cut: true, loss: 0.1 }), rule({ blackhole: true }, 1, 5)];
+    const before = changed(UNTOUCHED, links(...rules));
+    const split = changed(before, cut([a, b], [c]));
+    expect(split.rules).toEqual([
+      rule({ loss: 0.1 }),
+      rule({ cut: true }, 1, 3),
+      rule({ blackhole: true }, 1, 5),
+      rule({ cut: true }, 2, 3),
+      rule({ cut: true }, 3, 1),
+      rule({ cut: true }, 3, 2),
+    ]);
+  });
+
+  test('NET-4 NET-5 node replaces the fields it names, 0 and false clear theirs; heal clears rules alone', () => {
+    const said = (before: NetworkDocument, condition: NodeCondition) => changed(before, node(condition));
+    const first = said(UNTOUCHED, { id: b, slowMs: 20, unplugged: true });
+    const second = said(first, { id: a, wallOffsetMs: -5 });
+    const third = said(second, { id: b, unplugged: false, driftPpm: 9 });
+    const all = [
+      { id: a, wallOffsetMs: -5 },
+      { id: b, driftPpm: 9, slowMs: 20 },
+    ];
+    expect(third.conditions).toEqual(all);
+    const cutOff = changed(third, links(rule({ cut: true })));
+    expect(changed(cutOff, { do: 'heal' })).toMatchObject({ rules: [], conditions: all });
+    expect(said(third, { id: a, wallOffsetMs: 0 }).conditions).toEqual(all.slice(1));
+  });
+
+  test.each<[string, NetworkChange]>([
+    ['links', links(rule({ cut: true }), rule({ cut: true }, 1, 9))],
+    ['partition', cut([a], [b, STRANGER])],
+    ['node', node({ id: STRANGER, slowMs: 5 })],
+    ['election', choose({ election: { algorithm: 'raft', turn: 1, by: { id: STRANGER, life: 1 } } })],
+    ['refound', { do: 'refound', turn: 2, by: { id: STRANGER, life: 1 } }],
+  ])('NET-7 %s for a node without a seat is refused with its id', (_what, change) => {
+    const { code, message } = refusal(UNTOUCHED, change)!;
+    expect([code, message]).toEqual(['unknown-node', expect.stringContaining(STRANGER)]);
+  });
+
+  test('NET-7 what was said of a node that has left goes with the next change', () => {
+    const rules = links(rule({ cut: true }, 1, 5), rule({ loss: 0.1 }, 1, 2));
+    const before = changed(changed(UNTOUCHED, rules), node({ id: e, slowMs: 3 }));
+    const after = changed(before, node({ id: d, slowMs: 3 }), without(e));
+    expect(after.rules).toEqual([rule({ loss: 0.1 }, 1, 2)]);
+    expect(after.conditions).toEqual([{ id: d, slowMs: 3 }]);
+    expect(changed(after, restore(after.version, before), without(e)).rules).toEqual(after.rules);
+  });
+
+  test('NET-8 a class of 60 takes a rich rule for every direction and a partition besides; more is refused', () => {
+    const all = Array.from({ length: 60 }, (_, i) => testNodeId(i));
+    const full = classOf(all);
+    const everywhere = (faults: object) =>
+      all.flatMap((from) => all.flatMap((to) => (from === to ? [] : [{ from, to, ...faults }])));
+    const rich = { latencyMs: 200, jitterMs: 50, loss: 0.2, lossBurst: 4, bytesPerSecond: 50_000 };
+    const halves = cut(all.slice(0, 30), all.slice(30));
+    const slowed = changed(UNTOUCHED, links(...everywhere(rich)), full);
+    const split = changed(slowed, halves, full);
+    expect(split.rules).toHaveLength(60 * 59 + 2 * 30 * 30);
+    expect(v.is(networkChangeSchema, restore(split.version, slowed))).toBe(true);
+
+    const tooMany = Array.from({ length: 20 }, (_, i) => everywhere({ loss: i / 20 })).flat();
+    expect(tooMany.length).toBeGreaterThan(MAX_RULES);
+    expect(refusal(UNTOUCHED, links(...tooMany), full)!.code).toBe('too-many-rules');
+    const long = { latencyMs: 200.123456789, jitterMs: 50.123456789, loss: 0.123456789 };
+    const longer = everywhere({ ...long, duplicate: 0.123456789, corrupt: 0.123456789 });
+    expect(2 * JSON.stringify(longer).length).toBeGreaterThan(MAX_DOCUMENT_CHARACTERS);
+    expect(refusal(UNTOUCHED, links(...longer, ...longer), full)!.code).toBe('too-many-rules');
+  });
+});
+
+const BY = { id: a, life: 1 };
+
+describe('choices', () => {
+  test('NET-12 what is named is chosen, all else stays, and taken back the old ones hold again', () => {
+    const laid = changed(UNTOUCHED, links(rule({ loss: 0.1 })));
+    const after = changed(laid, choose({ causal: true }));
+    expect(after.choices).toEqual({ ...DEFAULT_CHOICES, causal: true });
+    expect(after.rules).toEqual(laid.rules);
+    expect(changed(after, choose({ causal: true }))).toBe(after);
+    expect(changed(after, restore(2, laid)).choices).toEqual(DEFAULT_CHOICES);
+  });
+
+  test('NET-13 an election that was begun is not taken back: nodes elect by the newest choice', () => {
+    const election = { algorithm: 'raft', turn: 2, by: BY } as const;
+    const after = changed(UNTOUCHED, choose({ election, electionSlowness: 4 }));
+    expect(changed(after, restore(1, UNTOUCHED)).choices).toEqual({ ...DEFAULT_CHOICES, election });
+  });
+
+  test('NET-14 a group that is given up: another is founded', () => {
+    const before = changed(UNTOUCHED, choose({ electionSlowness: 4 }));
+    const { choices } = changed(before, { do: 'refound', turn: 2, by: BY });
+    const election = { algorithm: 'raft', turn: 2, by: BY };
+    expect(choices).toEqual({ ...DEFAULT_CHOICES, electionSlowness: 4, election });
+  });
+});
+
+test('NET-15 a document with choices that no longer exist is read without them; a change that makes one is refused', () => {
+  const choices = { ...DEFAULT_CHOICES, activeView: 3 };
+  const written = { ...UNTOUCHED, choices: { ...choices, lostChoice: { n: 3 } } };
+  expect(v.parse(networkDocumentSchema, written)).toEqual({ ...UNTOUCHED, choices });
+  const made = { do: 'choose', choices: { lostChoice: null } };
+  expect(v.is(networkChangeSchema, made)).toBe(false);
+});

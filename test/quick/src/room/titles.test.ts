@@ -1,0 +1,53 @@
+import * as v from 'valibot';
+import { expect, test } from 'vitest';
+import { MAX_TITLE_LENGTH, type NetworkChange, networkChangeSchema, UNTOUCHED } from '#src/room/room-state.ts';
+import { nodeOrderSchema } from '#src/network/node-condition.ts';
+import { whatIsWrong } from '#src/room/bad-change.ts';
+import { titleOfChange } from '#src/room/titles.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import { testNodeId } from '../../../support/node-ids.ts';
+import { rule } from '../../../support/relative-error.ts';
+
+const [otter, heron, wren] = [1, 2, 3].map(testNodeId) as [NodeId, NodeId, NodeId];
+const NAMES = new Map([
+  [otter, 'Otter'],
+  [heron, 'Heron'],
+  [wren, 'Wren'],
+]);
+const nameOf = (id: NodeId) => NAMES.get(id) ?? id;
+const titleOf = (change: NetworkChange, before = UNTOUCHED) => titleOfChange(change, before, nameOf);
+const ids = (count: number, from = 1) => Array.from({ length: count }, (_, i) => testNodeId(from + i));
+
+test.each<[NodeId[][], 'cut' | 'blackhole', string]>([
+  [[ids(5), [], ids(3, 6)], 'cut', 'splits 5 | 3'],
+  [[ids(5), ids(3, 6)], 'blackhole', 'splits 5 | 3 silently'],
+  [[ids(5), ids(4, 5)], 'cut', 'splits 5 | 4 with a bridge'],
+  [[ids(8)], 'cut', 'joins 8 nodes again'],
+  [ids(60).map((id) => [id]), 'cut', 'splits 60 nodes into 60 groups'],
+])('NET-10 a partition has the sizes of its groups', (groups, style, title) => {
+  expect(titleOf({ do: 'partition', groups, style })).toBe(title);
+});
+
+test('NET-10 no name, however long, makes it longer than a title may be, or leaves half a character', () => {
+  const condition = { id: otter, unplugged: true, driftPpm: 5, slowMs: 5, wallOffsetMs: 5, sendOmission: 1 };
+  for (const name of ['🦦'.repeat(12), `x${'🦦'.repeat(11)}`]) {
+    const title = titleOfChange({ do: 'node', condition }, UNTOUCHED, () => name);
+    expect(title.length).toBeLessThanOrEqual(MAX_TITLE_LENGTH);
+    expect(title.length).toBeGreaterThan(MAX_TITLE_LENGTH - 3);
+    expect(title).not.toMatch(/\p{Surrogate}/u);
+  }
+});
+
+const SECOND = { do: 'links', rules: [{ from: otter, to: heron }] };
+const second = (more: object) => ({ ...SECOND, rules: [...SECOND.rules, rule(more)] });
+
+test.each<[v.GenericSchema, object, string]>([
+  [networkChangeSchema, second({ latencyMs: -1 }), 'rule 2: latencyMs must be a number from 0 to 60000'],
+  [networkChangeSchema, second({ latency: 5 }), "rule 2: there is no field 'latency'"],
+  [networkChangeSchema, second({ from: 'Otter' }), 'rule 2: from is not a node id'],
+  [networkChangeSchema, { do: 'partition', groups: [[otter], ['x']], style: 'cut' }, 'group 2: not a node id'],
+  [nodeOrderSchema, { id: wren, do: 'pause', ms: 0 }, 'pauseMs must be a number from 1 to 600000'],
+])('NET-11 the sentence names the field, and the place of its rule or group', (schema, said, sentence) => {
+  const result = v.safeParse(schema, said, { abortEarly: true });
+  expect(whatIsWrong(result.issues![0])).toBe(sentence);
+});

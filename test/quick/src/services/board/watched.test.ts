@@ -1,0 +1,144 @@
+import { describe, expect, test } from 'vitest';
+import { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
+import { OUR_ENGINES } from '#src/merge/engines.ts';
+import { idOf, type BoardAction } from '#src/merge/intent.ts';
+import { replay } from '#src/merge/replay.ts';
+import { NODE_LIMITS, MAX_OFFER_BYTES, OFFER_NOTE } from '#src/services/board/notes.ts';
+import { KEPT_AWAY_MS } from '#src/services/board/watched.ts';
+import type { NoteEvent } from '#src/trace/trace-index.ts';
+import { erase, plus, type } from '../../../../support/merge/deeds.ts';
+import { NotingClass } from '../../../../support/simulated/noting-class.ts';
+
+/** 0 and 1 on one side, 2 and 3 on the other. */
+function healed() {
+  const mesh = new NotingClass(4);
+  mesh.write(0, type(0, 'Exam: '));
+  mesh.split([0, 1]);
+  mesh.write(1, type(6, 'Monday'));
+  mesh.write(2, type(6, 'Friday'));
+  mesh.write(3, erase(0, 1));
+  mesh.pass(3_000);
+  const whileApart = mesh.time.now();
+  mesh.heal();
+  mesh.pass(6_000);
+  return { mesh, whileApart, now: mesh.time.now() };
+}
+
+test.each([
+  ['in order', (notes: NoteEvent[]) => notes],
+  ['backwards, and twice', (notes: NoteEvent[]) => [...notes, ...notes].reverse()],
+])('WATCHED-1 from notes that come %s, an observer gets the boards that the nodes have', (_, mix) => {
+  const { mesh, now } = healed();
+  const edits = mesh.watched(mix(mesh.boardNotes)).edition(0).intents(now);
+  for (const make of OUR_ENGINES) {
+    const { engine } = replay(make, edits).read();
+    expect(engine.value()).toEqual(mesh.machine(0).protocols.engine(engine.name)!.engine.value());
+  }
+});
+
+describe('WATCHED-2 a merge', () => {
+  test('is found with its sides, and with what each of them had', () => {
+    const { mesh, whileApart, now } = healed();
+    const board = mesh.watched().edition(0);
+    expect(board.lastMerge(whileApart)).toBeNull();
+    const played = replay(() => new CrdtEngine(), board.intents(now));
+    const sides = board
+      .lastMerge(now)!
+      .sides.map(({ nodes, seen }) => [
+        nodes.map((id) => mesh.rankOf(id)).sort(),
+        played.read(seen).engine.value().text.get('k'),
+      ]);
+    expect(sides.sort()).toEqual([
+      [[0, 1], 'Exam: Monday'],
+      [[2, 3], 'xam: Friday'],
+    ]);
+  });
+
+  test('stays the latest one when a node that wrote nothing catches up afterwards', () => {
+    const { mesh, now } = healed();
+    const merge = mesh.watched().edition(0).lastMerge(now);
+    mesh.pass(6_000);
+    mesh.split([3]);
+    mesh.write(0, plus(1));
+    mesh.pass(3_000);
+    mesh.heal();
+    mesh.pass(6_000);
+    expect(mesh.watched().edition(0).lastMerge(mesh.time.now())).toEqual(merge);
+  });
+});
+
+test('WATCHED-3 an observer that came late is told of each node’s own edits again, and counts the others', () => {
+  const { mesh } = healed();
+  const before = mesh.boardNotes.length;
+  for (const rank of [0, 2, 3]) mesh.step(rank, (board) => board.noteOwnEditsAgain());
+  mesh.pass(2 * KEPT_AWAY_MS);
+  const board = mesh.watched(mesh.boardNotes.slice(before)).edition(0);
+  const now = mesh.time.now();
+  expect(board.intents(now).map(idOf)).toEqual([0, 2, 3].map((rank) => `${mesh.id(rank)}/1/1`));
+  expect(
+    board.untold(
+      mesh.ranks.map((rank) => mesh.id(rank)),
+      now,
+    ),
+  ).toBe(1);
+});
+
+describe('WATCHED-4 a node that lies', () => {
+  /** Node 3's note of its erasing, changed. */
+  function lying(...lies: NoteEvent['detail'][]) {
+    const { mesh, now } = healed();
+    const [note] = mesh.notes('edit', 3) as [NoteEvent];
+    const others = mesh.boardNotes.filter((other) => other !== note);
+    const boards = mesh.watched([...others, ...lies.map((lie) => ({ ...note, detail: { ...note.detail, ...lie } }))]);
+    return { mesh, boards, now, intents: boards.edition(0).intents(now) };
+  }
+
+  test.each([
+    { deed: '{"do":"fly"}' },
+    { deed: '{' },
+    { seen: '[["x",1,1]]' },
+    { number: 0 },
+    { wall: 'now' },
+    { edition: -1 },
+  ])('is ignored if it notes %j', (lie) => {
+    expect(lying(lie).intents).toHaveLength(3);
+  });
+
+  test('only speaks in its own name, and has only seen edits that exist', () => {
+    const honest = healed().mesh;
+    const { mesh, intents: edits } = lying({
+      intent: `${honest.id(0)}/1/9`,
+      seen: JSON.stringify([[honest.id(2), 1, 99_999]]),
+    });
+    const { author, seen } = edits.at(-1)!;
+    expect(author.node).toBe(mesh.id(3));
+    // Node 2 had seen node 0's edit.
+    expect(seen).toEqual(new Map([0, 2, 3].map((rank) => [`${mesh.id(rank)}/1`, 1])));
+  });
+
+  test('can’t make the observer replay more than its share', () => {
+    const flood = (count: number, deedOf: (nth: number) => BoardAction) =>
+      lying(...Array.from({ length: count }, (_, nth) => ({ number: nth + 1, deed: JSON.stringify(deedOf(nth)) })))
+        .intents.length - 3;
+    expect(flood(50, () => type(0, 'x'.repeat(1_000)))).toBe(NODE_LIMITS.letters / 1_000);
+    expect(flood(50, (nth) => ({ ...plus(1), key: `${nth}` }))).toBe(NODE_LIMITS.fields);
+    expect(flood(NODE_LIMITS.edits + 1, () => plus(1))).toBe(NODE_LIMITS.edits);
+  });
+
+  test('WATCHED-5 can’t choose which board a recording shows', () => {
+    const { mesh, boards, now } = lying({ edition: 7 });
+    expect(boards.editionAt(now)).toBe(0);
+    for (const rank of mesh.ranks) mesh.step(rank, (board) => board.turnTo(1));
+    mesh.pass(400);
+    expect([now, mesh.time.now()].map((time) => mesh.watched().editionAt(time))).toEqual([0, 1]);
+  });
+});
+
+test('WATCHED-6 a node’s latest offer counts in whatever order the notes come, unless it’s too long', () => {
+  const mesh = new NotingClass(3);
+  const offers = [['old', 'new'], ['taken back', null], ['x'.repeat(MAX_OFFER_BYTES + 1)]];
+  for (const [rank, codes] of offers.entries()) for (const code of codes) mesh.machine(rank).protocols.noteOffer(code);
+  const nodes = mesh.boardNotes.filter(({ kind }) => kind === OFFER_NOTE).map(({ node }) => node);
+  expect(nodes).toHaveLength(5);
+  expect([...mesh.watched(mesh.boardNotes.toReversed()).offers.of(nodes)]).toEqual([[nodes[0], 'new']]);
+});

@@ -1,0 +1,4 @@
+import { testRecovery } from '../../../../support/attacks/recovery.ts';
+
+// `slow/simulation/recovery.test.ts` gives each field a class of its own.
+testRecovery({ groupOf: () => 'every message', victimCounts: [2] });

@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import { compileLab } from '#client/sandbox/compile.ts';
+import { sourcesOf } from '#client/sandbox/sources.ts';
+import { isChoice } from '#src/lab-kit/action.ts';
+import allOrNothing from '#src/labs/all-or-nothing/lab.ts';
+import twoGenerals from '#src/labs/two-generals/lab.ts';
+import { Search } from '#src/simulator/search/search.ts';
+import { changed } from '../../../support/student-code/exercises.ts';
+import { ABORT_IS_NOT_FINAL } from '../../../support/student-code/subtle-mistakes.ts';
+
+test('the lane and `recovers` say which faults are fair', () => {
+  const kindsIn = (lab: typeof allOrNothing | typeof twoGenerals) =>
+    [...new Set(new Search(lab, lab).aimed.runs.flatMap(({ actions }) => actions.map(({ does }) => does)))].sort();
+  expect(kindsIn(allOrNothing)).toEqual(['choose', 'delay', 'pause', 'reload']);
+  expect(kindsIn(twoGenerals)).toEqual(['choose', 'delay', 'lose', 'pause', 'repeat']);
+});
+
+test('WRITE-9 the search plays people: it finds a bug that takes a reload and a second press of a button', async () => {
+  const builtIn = Object.fromEntries(await sourcesOf('all-or-nothing'));
+  const search = new Search(compileLab('all-or-nothing', changed(builtIn, ABORT_IS_NOT_FINAL)), allOrNothing);
+  for (const [number, { actions }] of search.aimed.runs.entries()) if (actions.some(isChoice)) search.playAimed(number);
+  const found = search.shortest(() => null);
+  expect(found).toMatchObject({ property: 'All pay, or nobody does', isUsual: false });
+  expect(found!.actions.join(' ')).toMatch(/pressed ‘Ask everyone to pay’.*reloaded the page/);
+  expect(found!.actions.length).toBeLessThanOrEqual(3);
+});
+
+test('WRITE-9 nobody presses a button that breaks the protocol’s rules', () => {
+  const choices = new Search(allOrNothing, allOrNothing).calmRuns().flatMap((run) => run.choices);
+  expect([...new Set(choices.map(({ question }) => question))]).toEqual(['begin', 'vote']);
+});

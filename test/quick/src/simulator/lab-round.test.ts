@@ -1,0 +1,76 @@
+import { expect, test } from 'vitest';
+import { compileLab } from '#client/sandbox/compile.ts';
+import { sourcesOf } from '#client/sandbox/sources.ts';
+import { type AnyLab, startingSettings } from '#src/lab-kit/lab.ts';
+import { labNamed } from '#src/course/contents.ts';
+import { playRound } from '#src/simulator/rounds/lab-round.ts';
+import { tries } from '../../../support/tries.ts';
+import { changed, EXERCISES } from '../../../support/student-code/exercises.ts';
+
+/** Classes whose first node reloads at a random moment of the round, and the steps that never ended. */
+function stuckIn(lab: AnyLab, nodes: number): readonly string[] {
+  const conditions = { nodes, notesLost: 0, actions: [{ does: 'leave and return', place: 0 }] } as const;
+  return Object.entries({ 'As it is': {}, ...lab.variants }).flatMap(([round, some]) =>
+    Array.from({ length: tries(4, 12) }, (_, seed) => seed).flatMap((seed) => {
+      const { stuckAt } = playRound(lab, { ...startingSettings(lab), ...some }, seed, conditions);
+      return stuckAt === null ? [] : `${round}, seed ${seed}: ${stuckAt}`;
+    }),
+  );
+}
+
+test('an order goes on if the front desk reloads', async () => {
+  expect(stuckIn((await labNamed('undo-the-coffee'))!, 4)).toEqual([]);
+});
+
+test('a commit ends if the coordinator reloads, with the lab’s protocol and with the sample solution', async () => {
+  const name = 'all-or-nothing';
+  const { solution } = EXERCISES.find(({ lab }) => lab === name)!;
+  const solved = compileLab(name, changed(Object.fromEntries(await sourcesOf(name)), solution));
+  expect(stuckIn((await labNamed(name))!, 4)).toEqual([]);
+  expect(stuckIn(solved, 4)).toEqual([]);
+});
+
+test.each([
+  ['the-shared-board', 'sharing.ts', /\.\.\/\.\.\/(merge|services\/board)\//g, './board/'],
+  ['what-came-first', 'stamps.ts', /lamport-clock/g, 'logical-clocks'],
+])('code for %s that a student saved before its imports moved still runs', async (name, file, is, was) => {
+  const sources = Object.fromEntries(await sourcesOf(name));
+  expect(sources[file]).toMatch(is);
+  const lab = compileLab(name, { ...sources, [file]: sources[file]!.replaceAll(is, was) });
+  const conditions = { nodes: 3, notesLost: 0, isBrief: true };
+  expect(playRound(lab, startingSettings(lab), 1, conditions).stuckAt).toBeNull();
+});
+
+test.each(['the-shared-board', 'eight-fallacies'])(
+  '%s ends if a node reloads right after it has sent or received one of the first messages',
+  async (name) => {
+    const lab = (await labNamed(name))!;
+    const stuck = Array.from({ length: tries(4, 9) }, (_, message) => message).flatMap((message) =>
+      (['sender', 'receiver'] as const).flatMap((node) => {
+        const faults = [{ message, does: 'reload', node }] as const;
+        const conditions = { nodes: 3, notesLost: 0, isBrief: true, actions: faults };
+        const { stuckAt } = playRound(lab, startingSettings(lab), 1, conditions);
+        return stuckAt === null ? [] : `${node} of message ${message}: ${stuckAt}`;
+      }),
+    );
+    expect(stuck).toEqual([]);
+  },
+);
+
+test.for([
+  [10_000, [1, 1]],
+  [60_000, [1]],
+] as const)('if one team gets its lock %i ms late, the round ends, and holders %j sleep', async ([lateMs, tokens]) => {
+  const lab = (await labNamed('sleeping-holder'))!;
+  let late: string | undefined;
+  const create: AnyLab['protocol']['create'] = (host) => {
+    const player = lab.protocol.create(host);
+    late ??= host.group[0];
+    return { ...player, start: () => void host.after(late === host.group[0] ? lateMs : 0, () => player.start?.()) };
+  };
+  const conditions = { nodes: 12, inTeams: true, notesLost: 0, isBrief: true };
+  const slow = { ...lab, protocol: { ...lab.protocol, create } };
+  const { stuckAt, groups } = playRound(slow, startingSettings(lab), 1, conditions);
+  const sleepers = groups.flat().filter(({ downAt }) => downAt !== null);
+  expect([stuckAt, sleepers.map(({ reported }) => reported['token'])]).toEqual([null, tokens]);
+});

@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest';
+import allOrNothing from '#src/labs/all-or-nothing/lab.ts';
+import didItArrive from '#src/labs/did-it-arrive/lab.ts';
+import inspector from '#src/labs/fool-the-inspector/lab.ts';
+import howLong from '#src/labs/how-long/lab.ts';
+import { type AnyLab, startingSettings } from '#src/lab-kit/lab.ts';
+import { repetitionOf, whatIf } from '#src/simulator/what-if/what-if.ts';
+import { recordRound } from '../../../support/simulated/record-round.ts';
+
+test('WHATIF-6 a recorded round ends in the same way again, and one message changes it', () => {
+  const recorded = recordRound(didItArrive, { ...startingSettings(didItArrive), loss: 0.5 }, 1)!;
+  const { round, told: again } = repetitionOf(didItArrive, JSON.parse(JSON.stringify(recorded)))!;
+  expect(again.result).toBe(recorded.result);
+  expect(again.messages[0]!.from).toMatch('Student ');
+  const endings = again.messages.map(
+    ({ number, lost }) =>
+      whatIf(didItArrive, { ...round, changes: [{ message: number, does: lost ? 'deliver' : 'lose' }] }).result,
+  );
+  expect(new Set(endings).size).toBeGreaterThan(1);
+});
+
+test.for<AnyLab>([howLong, inspector])('WHATIF-6 $name can be repeated although its timers were late', (lab) => {
+  const recorded = recordRound(lab, startingSettings(lab), 1, {}, (event) => ({ ...event, at: 1.005 * event.at }))!;
+  expect(repetitionOf(lab, recorded)?.told.result).toBe(recorded.result);
+});
+
+test('WHATIF-6 a round with many messages can be repeated although its recording hides when timers fired', () => {
+  const recorded = recordRound(inspector, startingSettings(inspector), 0)!;
+  expect(repetitionOf(inspector, recorded)?.told.result).toBe(recorded.result);
+});
+
+test('WHATIF-6 a round that would end in another way can’t be repeated', () => {
+  const recorded = recordRound(didItArrive, startingSettings(didItArrive), 1)!;
+  expect(repetitionOf(didItArrive, { ...recorded, result: 'The shop sold 40.' })).toBeNull();
+});
+
+test.each([
+  ['no JSON', { choice: '{' }],
+  ['too long', { choice: JSON.stringify('x'.repeat(3_000)) }],
+  ['at no time', { afterMs: Infinity }],
+  ['no text', { question: 7 }],
+])('WHATIF-7 a choice that somebody reports wrongly is left out: %s', (_what, wrong) => {
+  const choicesIn = (some: object) =>
+    Object.values(
+      recordRound(allOrNothing, startingSettings(allOrNothing), 1, {}, (event) =>
+        event.type === 'note' && event.kind === 'chose' ? { ...event, detail: { ...event.detail, ...some } } : event,
+      )!.nodes,
+    ).flatMap(({ lives }) => lives.flatMap(({ choices }) => choices));
+  expect(choicesIn({})).not.toEqual([]);
+  expect(choicesIn(wrong)).toEqual([]);
+});

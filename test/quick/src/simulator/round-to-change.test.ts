@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
+import didItArrive from '#src/labs/did-it-arrive/lab.ts';
+import { startingSettings } from '#src/lab-kit/lab.ts';
+import twoGenerals from '#src/labs/two-generals/lab.ts';
+import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
+import { type ClassRound, roundToChange } from '#src/simulator/what-if/round-to-change.ts';
+import { whatIf } from '#src/simulator/what-if/what-if.ts';
+import { recordRound } from '../../../support/simulated/record-round.ts';
+
+const NAMES = ['Otter', 'Lynx', 'Heron', 'Mole', 'Wren'];
+const PLAYED: ClassRound = { settings: startingSettings(didItArrive), names: NAMES, outcome: null, recorded: null };
+const RECORDED = recordRound(didItArrive, PLAYED.settings, 1)!;
+
+const storyOf = (played: ClassRound) => whatIf(didItArrive, roundToChange(didItArrive, played)!.round);
+
+test('WHATIF-8 a round that can be repeated is the one to change', () => {
+  const played = { ...PLAYED, recorded: RECORDED };
+  expect(roundToChange(didItArrive, played)!.isSimulated).toBe(false);
+  expect(storyOf(played).result).toBe(RECORDED.result);
+});
+
+test.each([
+  ['was not recorded', null],
+  ['has a headline in other words', { ...RECORDED, result: 'The shop has sold 5.' }],
+  ['is nonsense', { groups: 7 } as unknown as RecordedRound],
+])('WHATIF-8 a round that %s is replaced by one with its settings, size and names', (_why, recorded) => {
+  const played = { ...PLAYED, settings: { ...PLAYED.settings, loss: 0 }, recorded };
+  expect(roundToChange(didItArrive, played)!.isSimulated).toBe(true);
+  const { result, messages } = storyOf(played);
+  expect(result).toBe('4 of you wanted one ticket each. The shop sold 4.');
+  const orders = messages.filter(({ type }) => type === 'buy');
+  expect(orders.map(({ from, to }) => `${from} ${to}`).sort()).toEqual(
+    NAMES.slice(1)
+      .map((buyer) => `${buyer} Otter`)
+      .sort(),
+  );
+});
+
+test('WHATIF-8 the simulated round has the class’s outcome, or says that it hasn’t', () => {
+  const outcomes = [0, 1, 2, 3, 4, 5, 6, 7].map(
+    (seed) => whatIf(didItArrive, { settings: PLAYED.settings, nodes: NAMES.length, seed, changes: [] }).outcome,
+  );
+  expect(new Set(outcomes).size).toBeGreaterThan(1);
+  for (const outcome of new Set(outcomes)) {
+    expect(roundToChange(didItArrive, { ...PLAYED, outcome })!.hasOtherOutcome).toBe(false);
+    expect(storyOf({ ...PLAYED, outcome }).outcome).toBe(outcome);
+  }
+  expect(roundToChange(didItArrive, { ...PLAYED, outcome: 'A million' })!.hasOtherOutcome).toBe(true);
+});
+
+test('WHATIF-8 a class that is too large or too small, or has unknown settings, still gets a round', () => {
+  const roundOf = (size: number) =>
+    roundToChange(twoGenerals, { ...PLAYED, settings: { messages: 1e9 }, names: Array(size).fill('Otter') })!.round;
+  expect([roundOf(0).nodes, roundOf(160).nodes]).toEqual([2, 24]);
+  expect(roundOf(2).settings).toEqual(startingSettings(twoGenerals));
+  const { from, to } = whatIf(twoGenerals, roundOf(2)).messages[0]!;
+  expect(from).not.toBe(to);
+});
+
+test.each(LABS)(
+  'WHATIF-9 pages say that $name has no ‘What if?’ only if it has no messages',
+  async ({ name, load }) => {
+    const { default: lab } = await load();
+    expect(whyNoWhatIf(name) !== undefined).toBe(Object.keys(lab.protocol.messages).length === 0);
+  },
+);

@@ -1,0 +1,209 @@
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { epidemic, MAX_RUMOURS } from '#src/services/epidemic/epidemic.ts';
+import { writeTraceFile } from '#src/trace/trace-file.ts';
+import { HostileTab } from '../../support/attacks/hostile-tab.ts';
+import { TraceBuilder } from '../../support/traces/trace-builder.ts';
+import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
+import { TEST_ROOM, testNodeId } from '../../support/node-ids.ts';
+import { press } from '../../support/tabs/press.ts';
+import { story } from '../../support/story.ts';
+import { Teacher } from '../../support/tabs/teacher.ts';
+
+const PHONE = { width: 390, height: 844 };
+const BUG = 'A planted bug';
+
+declare global {
+  interface Window {
+    /** While it's set, building markup that matches this selector throws. */
+    testBrokenPart?: string | null;
+  }
+}
+
+/** Runs in the page. Svelte builds all markup by cloning templates, so this can make any part of any page throw. */
+function breakPart([selector, bug]: readonly [string, string]): void {
+  window.testBrokenPart = selector;
+  const { cloneNode } = Node.prototype;
+  Node.prototype.cloneNode = function (isDeep) {
+    const broken = window.testBrokenPart;
+    const isMarkup = this instanceof Element || this instanceof DocumentFragment;
+    if (broken && isMarkup && (this.querySelector(broken) || (this instanceof Element && this.matches(broken))))
+      throw new Error(bug);
+    return cloneNode.call(this, isDeep);
+  };
+}
+
+const noticeOf = (page: Page, text: string) => page.getByRole('alert').filter({ hasText: text });
+
+/** Takes the bug out, and waits until ‘Try again’ has brought the part back. */
+async function mend(page: Page, what: string, selector: string): Promise<void> {
+  const notice = noticeOf(page, `couldn’t show ${what}.`);
+  await notice.waitFor();
+  await page.evaluate(() => (window.testBrokenPart = null));
+  await notice.getByRole('button', { name: 'Try again' }).click();
+  await page.locator(selector).first().waitFor({ state: 'attached' });
+  await notice.waitFor({ state: 'detached' });
+}
+
+function errorsOf(page: Page): string[] {
+  const errors: string[] = [];
+  page.on('pageerror', ({ message }) => errors.push(message));
+  return errors;
+}
+
+let classroom: Classroom;
+beforeAll(async () => {
+  classroom = await Classroom.open();
+});
+afterAll(() => classroom?.close());
+
+describe('pages without a class', () => {
+  async function open(path: string, brokenPart: string) {
+    const context = await classroom.browser.newContext();
+    onTestFinished(() => context.close());
+    const page = await context.newPage();
+    await page.addInitScript(breakPart, [brokenPart, BUG] as const);
+    const errors = errorsOf(page);
+    await page.goto(`${classroom.server.origin}${path}`);
+    return { page, errors };
+  }
+
+  test.each([
+    ['/plan', 'your plans', 'input[type=file]'],
+    ['/puzzles#two-generals', 'this puzzle', 'figure'],
+    ['/merge', 'the copies', 'textarea'],
+    ['/write/build-raft', 'what happened', 'span.number'],
+  ])('PAGE-1 at %s, a notice replaces %s, and the error is reported', async (path, what, selector) => {
+    const { page, errors } = await open(path, selector);
+    await noticeOf(page, what).waitFor();
+    await page.getByRole('banner').waitFor();
+    await mend(page, what, selector);
+    expect(errors).toEqual([BUG]);
+  });
+
+  test('PAGE-1 a page that throws outside all of its parts doesn’t go blank', async () => {
+    const { page } = await open('/learn', 'main');
+    await mend(page, 'this page', 'main');
+  });
+
+  test('PAGE-1 PAGE-2 a replay plays without its diagram, and says when it can’t update', async () => {
+    const { page, errors } = await open('/replay', '.spacetime');
+    const { events } = new TraceBuilder()
+      .did(testNodeId(0), 0, { type: 'start' })
+      .did(testNodeId(1), 3_600_000, { type: 'start' });
+    const buffer = Buffer.from([...writeTraceFile({ room: TEST_ROOM, exportedAt: 0, names: {} }, events)].join(''));
+    await page.locator('input[type=file]').setInputFiles({ name: 'lesson.ndjson', mimeType: 'text/plain', buffer });
+    await press(page, 'Play');
+    await press(page, 'Pause');
+    await mend(page, 'the space-time diagram', '.spacetime');
+
+    // Every scene sorts its nodes.
+    await page.evaluate(`window.sort = [].sort; Array.prototype.sort = () => { throw new Error('${BUG}'); }; null`);
+    await press(page, 'Play');
+    await noticeOf(page, 'out of date').waitFor();
+    await page.evaluate('Array.prototype.sort = window.sort; null');
+    await page.getByRole('button', { name: 'Pause' }).waitFor();
+    await noticeOf(page, 'out of date').waitFor({ state: 'detached' });
+    expect(errors).toEqual([BUG, BUG]);
+  });
+});
+
+describe('a class', () => {
+  let teacher: Teacher;
+  let projector: Page;
+  let projectorErrors: string[];
+  let ada: Student;
+  let ben: Student;
+  let hostile: HostileTab;
+  const step = story();
+
+  const show = (name: string) =>
+    projector.getByRole('group', { name: 'What the stage shows' }).getByRole('button', { name }).click();
+
+  beforeAll(async () => {
+    teacher = await Teacher.of(classroom);
+    projector = teacher.page;
+    projectorErrors = errorsOf(projector);
+    [ada, ben] = (await classroom.join(2, undefined, (page) => page.setViewportSize(PHONE))) as [Student, Student];
+    hostile = await HostileTab.join(classroom);
+    await fullMesh([ada, ben, hostile.student]);
+    await teacher.watches(3);
+  });
+
+  step('PAGE-1 a part that throws when a message arrives leaves the phone a node', async () => {
+    await press(ada.page, 'Say');
+    await ada.page.evaluate(breakPart, ['time', BUG] as const);
+    await ben.call('broadcast', 'Hello');
+    await noticeOf(ada.page, 'the messages').waitFor();
+    await press(ada.page, 'Me');
+    await ada.page.getByRole('heading', { name: 'My clocks' }).waitFor();
+    await ben.hasDelivered((await ada.call('broadcast', 'Still here')).id);
+    await press(ada.page, 'Say');
+    await mend(ada.page, 'the messages', 'time');
+    expect(ada.errors.splice(0)).toEqual([`Error: ${BUG}`]);
+  });
+
+  step('PAGE-1 a lab goes on while the projector can’t show its question, nor a phone its lesson', async () => {
+    const [question, lesson] = ['[aria-labelledby=question]', '[aria-labelledby=lesson]'];
+    await projector.evaluate(breakPart, [question, BUG] as const);
+    await ada.page.evaluate(breakPart, [lesson, BUG] as const);
+    await teacher.callConsole('open', ['two-generals']);
+    await noticeOf(projector, 'the lab').waitFor();
+    await ben.page.locator('.answers button').first().click();
+    await projector.locator('aside').getByText('1 of 3').waitFor();
+    await mend(projector, 'the lab', question);
+    await mend(ada.page, 'the lesson', lesson);
+    expect([projectorErrors.splice(0), ada.errors.splice(0)]).toEqual([[BUG], [`Error: ${BUG}`]]);
+    await teacher.callConsole('close', []);
+    await projector.getByRole('button', { name: 'Labs', exact: true }).waitFor();
+  });
+
+  const TOWER = `a${'\u0301'.repeat(58)}z`;
+  const LOW = `a${'\u0301'.repeat(6)}z`;
+
+  step('PAGE-3 a rumour or a note that is a tower of marks is shown low', async () => {
+    for (const [view, field, button] of [
+      ['Clocks', 'Your note', 'Send the note'],
+      ['Gossip', 'A new rumour', 'Start a rumour'],
+    ] as const) {
+      await show(view);
+      const { page } = hostile.student;
+      await page.getByLabel(field).fill(TOWER);
+      if (view === 'Clocks') await page.getByLabel('To', { exact: true }).selectOption('everybody');
+      await press(page, button);
+      for (const shown of [projector, ada.page]) {
+        await shown.getByText(LOW).filter({ visible: true }).first().waitFor();
+        expect(await shown.getByText(TOWER).count()).toBe(0);
+      }
+    }
+  });
+
+  step('after a flood of rumours and cuts, the class recovers when the tab is removed', async () => {
+    const ids = await idsOf([ada, ben]);
+    const { rumourEdition: edition } = (await teacher.observe()).choices;
+    const flood = Array.from({ length: 100 }, (_, i) => {
+      const rumour = { number: MAX_RUMOURS - 99 + i, origin: ids[1], text: `Lie ${i}` };
+      return hostile.frames(epidemic.name, epidemic.version, { type: 'tell', edition, rumour, hops: 999 });
+    });
+    await hostile.send(ids[0]!, 'stream', flood.flat());
+    await ben.page.getByText('Lie 99').waitFor();
+    await hostile.student.run((net, victims) => {
+      for (let i = 0; i < 1_500; i++) net[i % 4 < 2 ? 'cut' : 'mend'](victims[i % 2]!);
+    }, ids);
+
+    const { name } = await hostile.student.call('self');
+    await projector
+      .getByRole('button', { name: new RegExp(`^${name}`) })
+      .first()
+      .click();
+    await press(projector, `Remove ${name}`);
+    await press(projector, 'Yes, remove it');
+    await fullMesh([ada, ben]);
+    await press(projector, 'Start again');
+    await ada.page.getByText('You haven’t heard a rumour.').waitFor();
+    await ada.page.getByLabel('A new rumour').fill('Cake');
+    await press(ada.page, 'Start a rumour');
+    await projector.getByText('All 2 know the rumour').waitFor();
+    expect([...projectorErrors, ...ada.errors, ...ben.errors]).toEqual([]);
+  });
+});

@@ -1,0 +1,33 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { parseRoomCode } from '#src/vocabulary.ts';
+import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
+import { tab, verdict } from '../../support/server/signaling.ts';
+import { Classroom } from '../../support/tabs/classroom.ts';
+import { until } from '../../support/until.ts';
+
+/** The page waits for a minute before it takes somebody for a false student. */
+const NOTICED_MS = 150_000;
+
+test('SIG-16 programs that fill a room without being tabs give way to students, and the teacher can remove them', async () => {
+  const classroom = await Classroom.open();
+  onTestFinished(() => classroom.close());
+  const { origin } = classroom.server;
+  const code = parseRoomCode(classroom.server.code)!;
+  const page = await classroom.teach();
+  const programs = Array.from({ length: MAX_CAPACITY }, () => tab({ port: Number(new URL(origin).port) }));
+  const entries = await Promise.all(programs.map((each, i) => each.enter(code, { name: `Program ${i}` })));
+  expect(entries.every(({ ok }) => ok)).toBe(true);
+  const student = await classroom.enter();
+  await student.page.getByText('The room is full').waitFor();
+
+  // It knocks again by itself, whenever the server has closed its idle socket.
+  const isWatched = () => page.evaluate('netsplit.teacher.observe().nodes.some(({ watched }) => watched)');
+  await until(isWatched, { what: 'the student', deadlineMs: NOTICED_MS, everyMs: 500 });
+
+  await page.getByRole('button', { name: /^Class/ }).click();
+  await page.getByRole('button', { name: `Remove all who aren’t linked (${MAX_CAPACITY - 1})` }).click();
+  await page.getByRole('button', { name: 'Yes, remove them' }).click();
+  await page.getByText(`1 of ${MAX_CAPACITY}`, { exact: true }).waitFor();
+  await student.is('joined');
+  expect(verdict(await tab({ port: Number(new URL(origin).port) }, programs[9]).enter(code))).toBe('removed');
+}, 180_000);

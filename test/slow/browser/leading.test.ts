@@ -1,0 +1,199 @@
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { LABS } from '#src/course/contents.ts';
+import { Classroom, type Student, withoutFrames } from '../../support/tabs/classroom.ts';
+import { lessonOf, playToTheEnd } from '../../support/tabs/played-lab.ts';
+import { ServerLine } from '../../support/tabs/server-line.ts';
+import { Teacher, waitForNetwork } from '../../support/tabs/teacher.ts';
+import { until } from '../../support/until.ts';
+
+/** The teacher's page leads a lesson although the machine is busy, the class changes, or the server is gone. */
+
+/** The page adds simulated students up to this number. */
+const CLASS = 7;
+
+let classroom: Classroom;
+let teacher: Teacher;
+let line: ServerLine;
+let student: Student;
+
+beforeEach(async () => {
+  classroom = await Classroom.open();
+  const page = await classroom.teach('about:blank');
+  line = await ServerLine.of(page);
+  await page.goto(classroom.server.teachUrl);
+  teacher = new Teacher(page);
+  [student] = (await classroom.join(1, undefined, withoutFrames)) as [Student];
+  await teacher.watches(1);
+});
+afterEach(() => classroom.close());
+
+const open = (lab: string, settings = {}) => teacher.callConsole('open', [lab, settings]);
+const next = () => teacher.callConsole('next', []);
+const close = () => teacher.callConsole('close', []);
+const sharedLesson = async () => (await teacher.observe()).choices.lesson!;
+
+const pageShows = (phase: string) =>
+  until(async () => (await lessonOf(teacher))?.phase === phase, { what: `‘${phase}’ on the teacher’s page` });
+const phoneShows = (phase: string) =>
+  student.until(`‘${phase}’`, (net, wanted) => net.lab.state()?.phase === wanted, phase);
+
+describe('LEAD-1 a page that is out of step with the server catches up by itself', () => {
+  test.each(['deliverHeld', 'loseHeld'] as const)('after it has given up on a reply (%s)', async (fate) => {
+    await open('two-generals');
+    await phoneShows('ask');
+    // This tab never gets the next lab, so the round waits for it, and only the teacher changes the lesson.
+    await student.page.route('**/assets/**', () => {});
+    await open('rumours');
+    await next();
+    await next();
+    await teacher.page.getByRole('button', { name: 'End it now' }).waitFor();
+    line.hold();
+    await teacher.page.getByRole('button', { name: 'End it now' }).click();
+    await phoneShows('result');
+    const complaint = teacher.page.getByText('The server does not answer');
+    await complaint.waitFor();
+    line[fate]();
+    await pageShows('result');
+    await complaint.waitFor({ state: 'hidden' });
+    await teacher.page.getByRole('button', { name: 'Close the lab' }).click();
+    await student.until('no lab', (net) => net.lab.state() === null);
+  });
+
+  test('after it went on alone, and the server’s document has the same version as its own', async () => {
+    await open('two-generals');
+    const { id } = await student.call('self');
+    const { version } = await teacher.observe();
+    line.hold();
+    const changed = teacher.order('node', id!, { wallOffsetMs: 1_000 }).catch(() => {});
+    await waitForNetwork([student], version + 1);
+    await line.cut();
+    await changed;
+    await next();
+    await pageShows('answers');
+    line.mend();
+    await phoneShows('answers');
+    await next();
+    await phoneShows('play');
+  });
+});
+
+test('LEAD-2 a round doesn’t begin if the lab was closed while the page waited for a node', async () => {
+  await teacher.classmates(3);
+  await teacher.watches(4);
+  // The lab needs more simulated students, and the page waits for them.
+  const letThemJoin = line.holdNewSockets();
+  const opened = open('rumours');
+  await pageShows('ask');
+  await next();
+  const played = next();
+  await teacher.page.evaluate('netsplit.teacher.lesson()');
+  const closed = close();
+  await student.until('no lab', (net) => net.lab.state() === null);
+  letThemJoin();
+  await Promise.all([opened, played, closed]);
+  expect(await sharedLesson()).toMatchObject({ lab: null, phase: 'ask', groups: [] });
+});
+
+describe('LEAD-3 as many play as the question says', () => {
+  test('if simulated students are slow to join, the round waits for them', async () => {
+    await teacher.classmates(3);
+    await teacher.watches(4);
+    const letThemJoin = line.holdNewSockets();
+    const opened = open('rumours');
+    await pageShows('ask');
+    await next();
+    const played = next();
+    await teacher.page.evaluate('netsplit.teacher.lesson()');
+    letThemJoin();
+    await Promise.all([opened, played]);
+    const { question, groups } = await sharedLesson();
+    expect([question!.ask, groups.flat().length]).toEqual([expect.stringContaining(`all ${CLASS} of you`), CLASS]);
+    expect((await playToTheEnd(teacher, [student])).result).toMatch(`All ${CLASS} of you`);
+  });
+
+  test('a latecomer takes the place of a simulated student, and is counted when the teacher asks again', async () => {
+    await open('rumours');
+    await next();
+    const [late] = await classroom.join(1, undefined, withoutFrames);
+    await until(async () => (await teacher.observe()).nodes.filter(({ state }) => state === 'joined').length > CLASS, {
+      what: 'the latecomer',
+    });
+    await next();
+    const players = (await sharedLesson()).groups.flat();
+    expect(players).toHaveLength(CLASS);
+    expect(players).toContain((await late!.call('self')).id);
+    for (const back of ['Back to the answers', 'Ask again'])
+      await teacher.page.getByRole('button', { name: back }).click();
+    await teacher.page.getByRole('heading', { name: `all ${CLASS + 1} of you` }).waitFor();
+  });
+
+  test('a simulated student takes the place of somebody who has left', async () => {
+    await open('rumours');
+    await next();
+    await student.page.goto('about:blank');
+    await teacher.watches(CLASS - 1);
+    await next();
+    expect((await sharedLesson()).groups.flat()).toHaveLength(CLASS);
+  });
+
+  test('if nobody can take that place, the class is asked again', async () => {
+    await open('rumours');
+    await next();
+    await student.page.goto('about:blank');
+    await teacher.watches(CLASS - 1);
+    await classroom.server.kill();
+    await teacher.page.getByText('The server is gone').waitFor();
+    await teacher.page.getByRole('button', { name: 'Play', exact: true }).click();
+    await teacher.page.getByRole('heading', { name: `all ${CLASS - 1} of you` }).waitFor();
+    await teacher.page.getByText(`Only ${CLASS - 1} of ${CLASS} nodes are ready`).waitFor();
+  });
+});
+
+test('LAB-14 no real page throws if a round is ended as soon as it has begun', { timeout: 600_000 }, async () => {
+  const [phone] = (await classroom.join(1)) as [Student];
+  const errors: string[] = [];
+  teacher.page.on('pageerror', ({ message }) => errors.push(message));
+  for (const { name } of LABS) {
+    await open(name);
+    for (const _phase of ['ask', 'answers', 'play']) await next();
+    const { result } = (await lessonOf(teacher))!;
+    expect(result, name).toMatch('Ended early');
+    for (const page of [teacher.page, phone.page]) await page.getByText(result!).first().waitFor();
+  }
+  const download = teacher.page.waitForEvent('download');
+  await teacher.page.getByRole('button', { name: 'Save the lesson' }).click();
+  await download;
+  expect([...errors, ...phone.errors, ...student.errors]).toEqual([]);
+});
+
+test('without the server, the page says what can’t be done, and the open lab and its variants can be played', async () => {
+  const { page } = teacher;
+  await open('two-generals');
+  await teacher.watches(CLASS);
+  await student.until('the question', (net) => net.lab.answer('4'));
+  await next();
+  await next();
+  await student.until('a role', (net) => net.lab.state()?.role);
+  await classroom.server.kill();
+  await page.getByText('you can’t change the network or open another lab').waitFor();
+  expect(await page.getByRole('button', { name: 'Wall' }).isDisabled()).toBe(true);
+  await playToTheEnd(teacher, [student]);
+  await page.getByRole('button', { name: /^Next: /, disabled: true }).waitFor();
+
+  await page.getByRole('button', { name: 'Two messages' }).click();
+  for (const button of ['Show the answers', 'Play'])
+    await page.getByRole('button', { name: button, exact: true }).click();
+  expect((await playToTheEnd(teacher, [student])).result).toMatch('With 2 messages');
+  await phoneShows('result');
+  await page.getByRole('button', { name: 'Close the lab' }).click();
+  await page.getByText('you can’t open one until it’s back').waitFor();
+  await page.getByRole('button', { name: 'Who believes whom' }).click();
+  await page.getByText('Reload this page when the server is back').waitFor();
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save the lesson' }).click();
+  await download;
+
+  await classroom.server.restart();
+  await page.getByRole('button', { name: /^Go on with/ }).click();
+  await phoneShows('ask');
+});

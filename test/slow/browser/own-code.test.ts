@@ -1,0 +1,98 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { Classroom, type Student } from '../../support/tabs/classroom.ts';
+import { lessonOf, playLab, playToTheEnd, startLab } from '../../support/tabs/played-lab.ts';
+import { Teacher } from '../../support/tabs/teacher.ts';
+import { until } from '../../support/until.ts';
+
+/** With six tabs, everybody plays even in labs with only one group. */
+const STUDENTS = 6;
+
+describe('students’ own code in a class', () => {
+  let classroom: Classroom;
+  let teacher: Teacher;
+  let students: Student[];
+  let names: string[];
+
+  /** Changes a lab's protocol in a student's browser. The next round uses it. */
+  const write = async ({ page }: Student, lab: string, change: readonly [was: string, is: string]) => {
+    const editor = await page.context().newPage();
+    await editor.goto(new URL(`/write/${lab}`, classroom.server.joinUrl).href);
+    await editor.waitForFunction('window.netsplit?.write');
+    const isUsed = await editor.evaluate(`(() => {
+      const { write } = netsplit;
+      write.source(write.source().replace(${JSON.stringify(change[0])}, ${JSON.stringify(change[1])}));
+      return write.use();
+    })()`);
+    expect(isUsed).toBe(true);
+    await editor.close();
+  };
+  const codeOf = (student: Student) => student.run((net) => net.lab.state()?.ownCode ?? null);
+
+  beforeAll(async () => {
+    classroom = await Classroom.open();
+    teacher = await Teacher.of(classroom);
+    students = await classroom.join(STUDENTS);
+    await teacher.watches(STUDENTS);
+    names = await Promise.all(students.map(async (student) => (await student.call('self')).name!));
+  }, 180_000);
+  afterAll(() => classroom?.close());
+
+  test.each(['two-kings', 'all-or-nothing'])('WRITE-5 two students’ own code plays %s with the others', async (lab) => {
+    const authors = students.slice(0, 2);
+    for (const student of authors) await write(student, lab, ['/**', '// mine\n/**']);
+    const lesson = await playLab(teacher, students, lab);
+    expect(lesson.result).toMatch(/\.$/);
+    expect(new Set(lesson.authors)).toEqual(new Set(names.slice(0, 2)));
+    expect(lesson.isCounted).toBe(false);
+    for (const student of authors) expect(await codeOf(student)).toEqual({ problem: null });
+    await teacher.page.getByText('used their own code').waitFor();
+    await teacher.callConsole('close', []);
+  });
+
+  test('LAB-20 students’ code and the lab’s own protocol accept each other’s signatures', async () => {
+    // Four of the six play, so the group has both kinds of node.
+    for (const student of students.slice(0, 3)) await write(student, 'the-lying-leader', ['/**', '// mine\n/**']);
+    const { result, authors } = await playLab(teacher, students, 'the-lying-leader');
+    expect(authors.length).toBeGreaterThan(0);
+    expect(result).toMatch(/took 24 messages.*all honest lists are the same/);
+    await teacher.callConsole('close', []);
+  });
+
+  test('it plays on after a reload', async () => {
+    await startLab(teacher, students, 'two-kings');
+    const [author] = students as [Student];
+    await until(() => codeOf(author), { what: 'own code' });
+    await author.page.reload();
+    await author.is('joined');
+    await until(() => codeOf(author), { what: 'own code after the reload' });
+    const { result, authors } = await playToTheEnd(teacher, students);
+    expect(result).toMatch(/\.$/);
+    expect(authors).toContain(names[0]);
+  });
+
+  test('the teacher lets everybody play one student’s code, and goes back', async () => {
+    await teacher.page.getByRole('button', { name: `Let everybody play ${names[0]}’s code` }).click();
+    await until(async () => (await lessonOf(teacher))?.phase === 'play', { what: 'another round' });
+    const { sharedBy, isCounted } = await playToTheEnd(teacher, students);
+    expect({ sharedBy, isCounted }).toEqual({ sharedBy: names[0], isCounted: false });
+    for (const student of students) expect(await codeOf(student)).toEqual({ problem: null });
+    await teacher.page.getByRole('button', { name: 'Play the lab’s own protocol' }).click();
+    await until(async () => (await lessonOf(teacher))?.phase === 'play', { what: 'another round' });
+    await playToTheEnd(teacher, students);
+    await teacher.callConsole('close', []);
+  });
+
+  test('an endless loop ends its own node, and the class goes on', async () => {
+    const last = students.at(-1)!;
+    await write(last, 'rumours', [
+      'function create(host: LabHost<LabTypes>): Player<LabTypes> {',
+      'function create(host: LabHost<LabTypes>): Player<LabTypes> { while (true) {}',
+    ]);
+    await startLab(teacher, students, 'rumours');
+    // A round can't do without its first node. If that's the one with the loop, the teacher starts over.
+    const startOver = () => teacher.callConsole('next', []) as Promise<void>;
+    const { result } = await playToTheEnd(teacher, students, { startOver });
+    expect(result).toMatch(/\.$/);
+    expect((await codeOf(last))?.problem).toMatch(/never ends/);
+  });
+});

@@ -1,0 +1,165 @@
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect } from 'vitest';
+import type { NodeId } from '#src/vocabulary.ts';
+import { firefox } from '../../support/tabs/both-browsers.ts';
+import { fullMesh, idsOf, openLinks, Student, studentIn } from '../../support/tabs/classroom.ts';
+import { type Capture, Lan, whyNoLan } from '../../support/browsers/lan.ts';
+import { playLab } from '../../support/tabs/played-lab.ts';
+import { whyWithout } from '../../support/server/programs.ts';
+import { startTestServer, type TestServer } from '../../support/server/server.ts';
+import { story } from '../../support/story.ts';
+import { Teacher, waitForNetwork } from '../../support/tabs/teacher.ts';
+
+const excuse = whyNoLan() ?? whyWithout('nft', 'tcpdump') ?? (firefox === undefined ? 'needs Firefox' : null);
+
+/** The browser of each laptop, and how many students use it. The teacher uses the first. Firefox hides and slows all windows but one. */
+const LAPTOPS = [
+  ['Chromium', 2],
+  ['Firefox', 1],
+  ['Chromium', 2],
+  ['Firefox', 1],
+] as const;
+
+const NETWORKS = [
+  { title: 'a network that blocks everything but the port of the pages', blocked: [0, 1, 2, 3] },
+  { title: 'the same for half of the class', blocked: [2, 3] },
+];
+
+describe.skipIf(excuse !== null).each(NETWORKS)(`$title${excuse ? ` (skipped: ${excuse})` : ''}`, ({ blocked }) => {
+  const lan = new Lan();
+  let server: TestServer;
+  let capture: Capture;
+  let teacher: Teacher;
+  const students: Student[] = [];
+  const isBlocked = new Map<Student, boolean>();
+  let ids: NodeId[];
+  const step = story();
+
+  beforeAll(async () => {
+    await lan.open();
+    server = await startTestServer(lan.addHost());
+    const { hostname, port } = new URL(server.origin);
+    capture = await lan.capture();
+    for (const [number, [name, users]] of LAPTOPS.entries()) {
+      const { within } = lan.addHost();
+      // Without a default route, a packet for a stranger would never leave the laptop, and couldn't be captured.
+      lan.addDefaultRoute(within);
+      if (blocked.includes(number)) lan.blockAllBut(within, hostname, [Number(port)]);
+      const tabs: Student[] = [];
+      if (name === 'Firefox') {
+        const browser = await lan.launchFirefox(within);
+        // Both kinds of page can evaluate an expression, and that's all that a student needs.
+        for (let i = 0; i < users; i++)
+          tabs.push(new Student((await (await browser.createBrowserContext()).newPage()) as unknown as Page));
+      } else {
+        const browser = await lan.launch(within);
+        if (number === 0) teacher = await Teacher.in(browser, server.teachUrl, { reducedMotion: 'reduce' });
+        for (let i = 0; i < users; i++) tabs.push(await studentIn(browser, 'about:blank'));
+      }
+      for (const student of tabs) isBlocked.set(student, blocked.includes(number));
+      students.push(...tabs);
+    }
+  });
+  afterAll(async () => {
+    await server?.stop();
+    await lan.close();
+  });
+
+  async function hasTheRightPaths(): Promise<void> {
+    for (const student of students) {
+      const peers = await student.until('the paths', (net) => net.peers().every(({ path }) => path) && net.peers());
+      const needsRelay = (id: NodeId) => isBlocked.get(student)! || isBlocked.get(students[ids.indexOf(id)]!)!;
+      expect(peers.map(({ path }) => path === 'relay')).toEqual(peers.map(({ id }) => needsRelay(id)));
+    }
+  }
+
+  step('six students in two browsers are linked, and only those without a direct path are relayed', async () => {
+    const startedAt = performance.now();
+    await Promise.all(students.map(({ page }) => page.goto(server.joinUrl)));
+    await fullMesh(students);
+    console.log(`From opening the page until all are linked: ${Math.round(performance.now() - startedAt)} ms`);
+    ids = await idsOf(students);
+    await hasTheRightPaths();
+  });
+
+  step('the teacher’s page says that the class depends on the server', async () => {
+    await teacher.watches(students.length);
+    const which = blocked.length === LAPTOPS.length ? 'devices apart, so the class runs' : 'some devices apart';
+    await teacher.page.getByText(new RegExp(`This network keeps ${which}.*will stop with the server`)).waitFor();
+  });
+
+  step('nothing passes a wall, and the board merges when it has gone', async () => {
+    const sides = [0, 1].map((side) => students.filter((_, i) => i % 2 === side));
+    const sideIds = await Promise.all(sides.map(idsOf));
+    for (const student of students) await student.run(async (net) => void (await net.board.engines()));
+    await waitForNetwork(students, (await teacher.order('partition', sideIds)).version);
+    for (const [side, [writer]] of sides.entries())
+      await writer!.run((net, guest) => void net.board.add('guests', guest), `guest ${side}`);
+    const guestsOf = (student: Student, count: number) =>
+      student.until(
+        `${count} guests`,
+        (net, count) => {
+          const guests = JSON.stringify(net.board.state('crdt')).match(/guest \d/g);
+          return guests?.length === count && guests.sort();
+        },
+        count,
+      );
+    for (const [side, members] of sides.entries())
+      for (const student of members) {
+        await student.until(
+          'three that are declared dead',
+          (net) => net.peers().filter(({ verdict }) => verdict === 'dead').length === 3,
+        );
+        expect(await guestsOf(student, 1)).toEqual([`guest ${side}`]);
+        expect(sideIds[side]).toEqual(expect.arrayContaining(await openLinks(student)));
+      }
+    await teacher.order('heal');
+    for (const student of students) expect(await guestsOf(student, 2)).toEqual(['guest 0', 'guest 1']);
+    await fullMesh(students);
+  });
+
+  step('a throttle holds', async () => {
+    const [sender, ...others] = students.toReversed() as [Student, ...Student[]];
+    const rule = { from: ids.at(-1)!, bytesPerSecond: 20_000, burstBytes: 2_000, queueBytes: 1_000_000 };
+    const rules = ids.slice(0, -1).map((to) => ({ ...rule, to }));
+    await waitForNetwork(students, (await teacher.order('links', rules)).version);
+    const { id, sentAt } = await sender.call('broadcast', 'x'.repeat(62_000));
+    for (const student of others) {
+      const { receivedAt } = await student.until(
+        'the broadcast',
+        (net, id) => net.delivered().find((each) => each.id === id),
+        id,
+      );
+      expect(receivedAt - sentAt).toBeGreaterThan(2_900);
+    }
+    await teacher.order('heal');
+  });
+
+  step('a lab ends', async () => {
+    expect((await playLab(teacher, students, 'two-generals')).result).toEqual(expect.any(String));
+    await teacher.callConsole('close', []);
+  });
+
+  step('the pages say why links end with the server, and they return by themselves after its restart', async () => {
+    await server.kill();
+    await teacher.page.getByText('The server is gone, and so are the links that it relayed').waitFor();
+    await server.start();
+    const startedAt = performance.now();
+    for (const student of students) {
+      const { id } = await student.call('broadcast', 'Back again');
+      await Promise.all(students.map((other) => other.hasDelivered(id)));
+    }
+    await fullMesh(students);
+    console.log(`From the restart until all have heard each other: ${Math.round(performance.now() - startedAt)} ms`);
+    await hasTheRightPaths();
+  });
+
+  step('no packet was for anybody but the server and the laptops', async () => {
+    const destinations = await capture.stop();
+    expect(destinations).toContain(new URL(server.origin).hostname);
+    // Browsers ask their own network for each other's names by multicast (mDNS), which no router passes on.
+    const isOnThisNetwork = (address: string) =>
+      /^(224\.0\.0\.|ff02:)/.test(address) || lan.addresses.includes(address);
+    expect(destinations.filter((address) => !isOnThisNetwork(address))).toEqual([]);
+  });
+});

@@ -1,0 +1,199 @@
+import { LoroDoc } from 'loro-crdt';
+import { describe, expect, test } from 'vitest';
+import * as Y from 'yjs';
+import { compareRound, editsOfTeam, roundReplay } from '#client/views/board/round-board.ts';
+import { splitKey } from '#src/lab-kit/board-round.ts';
+import goals from '#src/labs/count-the-goals/lab.ts';
+import { type AnyLab, type AnyLabTypes, type Group, startingSettings, sumOf } from '#src/lab-kit/lab.ts';
+import typo from '#src/labs/mend-the-typo/lab.ts';
+import { newestFirst } from '#src/labs/mend-the-typo/mending.ts';
+import oneStory from '#src/labs/one-story/lab.ts';
+import seat from '#src/labs/the-last-seat/lab.ts';
+import { isCutOff } from '#src/labs/the-last-seat/story.ts';
+import playlist from '#src/labs/the-playlist/lab.ts';
+import type { ComparedPart } from '#src/merge/comparison.ts';
+import { knows, type Edit } from '#src/merge/intent.ts';
+import { replay } from '#src/merge/replay.ts';
+import type { MergeScene } from '#src/merge/scene.ts';
+import { WatchedBoards } from '#src/services/board/watched.ts';
+import { type Conditions, playRound } from '#src/simulator/rounds/lab-round.ts';
+import { BARE } from '../../support/merge/bare-libraries.ts';
+import { EVERY_ENGINE } from '../../support/merge/every-engine.ts';
+import { tries } from '../../support/tries.ts';
+
+/** What a lab on the board reports, beside what its picture shows, and what theory or the bare libraries say. */
+
+const SEEDS = Array.from({ length: tries(8, 60) }, (_, nth) => nth + 1);
+
+/** Returns the round of each team. */
+function play(lab: AnyLab, variant: object, seed: number, conditions: Partial<Conditions> = {}) {
+  const settings = { ...startingSettings(lab), ...variant };
+  const focus = lab.focus!(settings);
+  const boards = new WatchedBoards();
+  const { groups, stuckAt } = playRound(lab, settings, seed, {
+    nodes: 4 + (seed % 5),
+    notesLost: 0,
+    isBrief: true,
+    ...conditions,
+    watch: (event) => void (event.type === 'note' && boards.add(event)),
+  });
+  expect(stuckAt).toBeNull();
+  return groups.map((all) => {
+    const known = editsOfTeam(boards, all[0].group, Infinity);
+    const opener = all[0].id;
+    const merged = focus.rows.map(({ engine }) => {
+      const played = roundReplay(EVERY_ENGINE[engine], engine);
+      for (const edit of known) played.add(edit);
+      return played.read();
+    });
+    const order = replay(EVERY_ENGINE.crdt, known).read().engine;
+    const { fields } = compareRound({ edits: known, opener, focus }, merged, order, { folds: false });
+    const { tag } = splitKey(known.findLast(({ author }) => author.node === opener)!.deed.key);
+    const own = known.filter(({ deed }) => deed.key.endsWith(tag));
+    const [opening, edits] = [own.slice(0, focus.openingEdits), own.slice(focus.openingEdits)];
+    const picture = fields[0]!.results.map(({ versions, total, verdict }) => {
+      const parts = versions[0] as ComparedPart[];
+      const textsOf = (isLost: boolean) =>
+        parts.flatMap(({ mark, text }) => ((mark === 'lost') === isLost ? text : []));
+      return { total, verdict, shown: textsOf(false), lost: textsOf(true) };
+    });
+    return { all, reported: all[0].reported, fields, picture, opening, edits, scene: sceneOf(opening, edits) };
+  });
+}
+
+/** For a round in which everybody was cut off. */
+function sceneOf(opening: readonly Edit[], edits: readonly Edit[]): MergeScene {
+  const authors = [...new Set(edits.map(({ author }) => author.node))].sort();
+  const editsOf = (node: string) => edits.filter(({ author }) => author.node === node).map(({ deed }) => deed);
+  return { before: opening.map(({ deed }) => deed), apart: Object.fromEntries(authors.map((id) => [id, editsOf(id)])) };
+}
+
+/** Last write wins without any engine: the latest write stays, with the latest one that its author had, and so on. */
+function survivors(writes: readonly Edit[]): Edit[] {
+  const [latest, ...earlier] = writes.toSorted((a, b) => b.wall - a.wall || (a.author.node < b.author.node ? 1 : -1));
+  return latest ? [latest, ...survivors(earlier.filter((write) => knows(latest.seen, write)))] : [];
+}
+
+const lettersOf = (edits: readonly Edit[]) => sumOf(edits.map(({ deed }) => ('text' in deed ? deed.text.length : 0)));
+const timesIn = (list: unknown, item: string) => (list as string[]).filter((each) => each === item).length;
+
+describe.each(SEEDS)('LAB-23 with seed %i', (seed) => {
+  test('one number has the taps of one chain of writes, and the entries have all 30', () => {
+    const { reported, picture, edits, scene } = play(goals, {}, seed)[0]!;
+    const chain = survivors(edits).length;
+    expect(reported).toMatchObject({ taps: 30, overwritten: chain, counter: BARE.yjs(scene, 'counter') });
+    expect(picture).toMatchObject([
+      { total: chain, verdict: 'lost' },
+      { total: 30, verdict: 'kept' },
+    ]);
+  });
+
+  test('a story keeps one chain of writes for each value', () => {
+    const { all, reported, picture, edits } = play(oneStory, {}, seed, { isBrief: false })[0]!;
+    const lostOf = (writes: readonly Edit[]) => lettersOf(writes) - lettersOf(survivors(writes));
+    const paragraphOf = ({ author }: Edit) => all[0].group.indexOf(author.node) >> 1;
+    const paragraphs = [...new Set(edits.map(paragraphOf))].map((nth) =>
+      edits.filter((edit) => paragraphOf(edit) === nth),
+    );
+    const lost = [lostOf(edits), sumOf(paragraphs.map(lostOf)), 0];
+    const { text, paragraph, letter } = reported['losses'];
+    expect([reported['typed'], text.letters, paragraph.letters, letter.letters]).toEqual([lettersOf(edits), ...lost]);
+    expect(picture.map((row) => row.lost.join('').length)).toEqual(lost);
+    expect(sumOf(all.map((each) => each.reported['ownLost']))).toBe(lost[0]);
+  });
+
+  test('every library keeps an l from each who mended the typo', () => {
+    const { all, reported, picture, scene } = play(typo, {}, seed)[0]!;
+    const word = `Hel${'l'.repeat(all.length)}o`;
+    expect(Object.values(BARE).map((bare) => bare(scene, 'text'))).toEqual([word, word, word]);
+    expect([reported['kept'], reported['latest']]).toEqual([word, 'Hello']);
+    expect(picture.map(({ shown }) => shown.join(''))).toEqual([word, 'Hello']);
+  });
+
+  test('a node without Automerge knows its order for a list, even if somebody stopped after one word', () => {
+    const actions = [{ does: 'leave', place: -1 }] as const;
+    const { all, reported, picture, opening, edits, scene } = play(typo, { task: 'add to a list' }, seed, {
+      actions,
+    })[0]!;
+    expect(newestFirst([...opening, ...edits])).toEqual(BARE.automerge(scene, 'list'));
+    expect(picture).toMatchObject([
+      { shown: BARE.automerge(scene, 'list'), verdict: 'interleaved' },
+      { verdict: 'kept' },
+    ]);
+    expect(reported).toMatchObject({ torn: reported['pairs'], tornInFugue: 0 });
+    expect(reported['pairs']).toBeGreaterThanOrEqual(all.length);
+    const uneven = edits.toSpliced(-1);
+    expect(newestFirst([...opening, ...uneven])).toEqual(BARE.automerge(sceneOf(opening, uneven), 'list'));
+  });
+
+  test('the song plays once for each move in Yjs, and once in Loro', () => {
+    const { all, reported, picture, scene } = play(playlist, {}, seed)[0]!;
+    const bare = [BARE.yjs, BARE.loro].map((library) => timesIn(library(scene, 'list'), 'Waterloo'));
+    expect(bare).toEqual([all.length, 1]);
+    expect([reported['inYjs'], reported['inMovable']]).toEqual(bare);
+    expect(picture.map(({ shown }) => timesIn(shown, 'Waterloo'))).toEqual(bare);
+  });
+
+  test('each booking takes a seat in every library, Raft sells one, and only those who were cut off wait', () => {
+    const { all, reported, picture, scene } = play(seat, {}, seed)[0]!;
+    expect(reported['sold']).toBeGreaterThanOrEqual(2);
+    const left = 1 - reported['sold'];
+    expect(Object.values(BARE).map((bare) => bare(scene, 'counter'))).toEqual([left, left, left]);
+    expect([reported['seatsLeft'], ...picture.map(({ total }) => total)]).toEqual([left, left, 0]);
+    expect(new Set(all.map((each) => each.reported['owner'])).size).toBe(1);
+    const waited = all.filter((each) => each.reported['waitedMs'] > 4_000);
+    expect(waited).toEqual(all.filter(({ place }) => isCutOff(place, all.length)));
+  });
+});
+
+test('LAB-23 folders make a cycle as in bare Yjs, where the tree of bare Loro drops one move', () => {
+  const { reported, fields } = play(playlist, { moved: 'folders' }, 1)[0]!;
+  const [one, other] = [new Y.Doc(), new Y.Doc()];
+  one.getMap().set('Photos', 'Trips');
+  other.getMap().set('Trips', 'Photos');
+  Y.applyUpdate(one, Y.encodeStateAsUpdate(other));
+  expect(reported['parents']).toEqual(one.getMap().toJSON());
+  expect(fields.map(({ key }) => key).sort()).toEqual(['Photos is in', 'Trips is in']);
+
+  const doc = new LoroDoc();
+  const [photos, trips] = [doc.getTree('home').createNode().id, doc.getTree('home').createNode().id];
+  const fork = doc.fork();
+  doc.getTree('home').move(photos, trips);
+  fork.getTree('home').move(trips, photos);
+  doc.import(fork.export({ mode: 'update' }));
+  expect(
+    doc
+      .getTree('home')
+      .roots()
+      .map((root) => root.children()?.length),
+  ).toEqual([1]);
+});
+
+test.each([
+  ['in teams', { nodes: 16, inTeams: true }],
+  ['after an earlier round on the same board', { nodes: 8, hasPlayedBefore: true }],
+])('LAB-24 %s, a round only counts and shows its own edits', (_, conditions) => {
+  for (const seed of SEEDS)
+    for (const { reported, fields, picture } of play(typo, {}, seed, conditions)) {
+      expect(fields).toHaveLength(1);
+      expect([reported['kept'], picture[0]!.shown.join('')]).toEqual(Array(2).fill(`Hel${'l'.repeat(8)}o`));
+    }
+});
+
+test('Raft doesn’t sell the seat again if its owner’s node is down while others still ask', () => {
+  const ownerIn = (all: Group<AnyLabTypes>) => all.find(({ id, reported }) => reported['owner'] === id);
+  const crashing: AnyLab = {
+    ...(seat as AnyLab),
+    script: () => [
+      { label: 'Somebody gets the seat', until: (all) => ownerIn(all) !== undefined },
+      {
+        label: 'Its node crashes',
+        does: (room, all) => room.crash(ownerIn(all)!.id, 8_000, { keepDisk: true }),
+        until: () => true,
+      },
+      ...(seat as AnyLab).script(startingSettings(seat)),
+    ],
+  };
+  const { all } = play(crashing, {}, 4)[0]!;
+  expect(new Set(all.map(({ reported }) => reported['owner'])).size).toBe(1);
+});

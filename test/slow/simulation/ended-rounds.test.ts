@@ -1,0 +1,35 @@
+import { afterAll, expect, test } from 'vitest';
+import { LABS } from '#src/course/contents.ts';
+import { endEverywhere, type Plan } from '../../support/simulated/ended-rounds.ts';
+
+/** `test/quick/client/views/round/ended-rounds.test.ts` has a sample of these. */
+const CLASSES: readonly Omit<Plan, 'variant'>[] = [
+  { nodes: 7, seed: 1, endsPerStep: 7 },
+  { nodes: 4, seed: 2, endsPerStep: 3 },
+  { nodes: 7, seed: 3, actions: [{ does: 'leave', place: -1 }], endsPerStep: 2 },
+  { nodes: 7, seed: 4, actions: [{ does: 'leave and return', place: 0 }], endsPerStep: 2 },
+  { nodes: 7, seed: 5, lagging: 0, endsPerStep: 3 },
+  { nodes: 7, seed: 6, lagging: -1, endsPerStep: 3 },
+  { nodes: 7, seed: 8, isReloaded: true, endsPerStep: 1 },
+  { nodes: 12, seed: 7, inTeams: true, endsPerStep: 1 },
+];
+
+const total = { endings: 0, pictures: 0 };
+afterAll(() => console.table(total));
+
+test.for(LABS)(
+  'LAB-14 no page throws or shows a hole, whenever a round of $name ends, and whoever has left',
+  { timeout: 600_000 },
+  async ({ name, load }) => {
+    const { default: lab } = await load();
+    const problems: string[] = [];
+    for (const variant of ['As it is', ...Object.keys(lab.variants)])
+      for (const plan of CLASSES) {
+        const found = await endEverywhere(name, { ...plan, variant });
+        problems.push(...found.problems);
+        total.endings += found.endings;
+        total.pictures += found.pictures;
+      }
+    expect(problems).toEqual([]);
+  },
+);

@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
+import { startingSettings } from '#src/lab-kit/lab.ts';
+import { roundToChange } from '#src/simulator/what-if/round-to-change.ts';
+import { repetitionOf, whatIf } from '#src/simulator/what-if/what-if.ts';
+import { recordRound } from '../../support/simulated/record-round.ts';
+
+const ROUNDS = 10;
+/** For labs on the shared board, whose engines also draw random numbers. All other labs repeat all ten. */
+const MIN_REPEATED = 8;
+
+test.each(LABS)('WHATIF-6 most rounds of $name can be repeated', async ({ load }) => {
+  const { default: lab } = await load();
+  const rounds = Object.values({ 'As it is': {}, ...lab.variants });
+  const repeated = Array.from({ length: ROUNDS }, (_, seed) => {
+    const settings = { ...startingSettings(lab), ...rounds[seed % rounds.length] };
+    return repetitionOf(lab, recordRound(lab, settings, seed)!);
+  });
+  expect(repeated.filter((one) => one !== null).length).toBeGreaterThanOrEqual(MIN_REPEATED);
+});
+
+const WITH_MESSAGES = LABS.filter(({ name }) => whyNoWhatIf(name) === undefined);
+
+test.each(WITH_MESSAGES)('WHATIF-9 every variant of $name has a simulated round to change', async ({ load }) => {
+  const { default: lab } = await load();
+  for (const variant of [{}, ...Object.values(lab.variants)]) {
+    const settings = { ...startingSettings(lab), ...variant };
+    const names = Array.from({ length: 7 }, (_, place) => `Student ${place}`);
+    const found = roundToChange(lab, { settings, names, outcome: null, recorded: null });
+    expect(found, JSON.stringify(variant)).toMatchObject({ isSimulated: true, round: { settings } });
+    const { result, story } = whatIf(lab, found!.round);
+    expect(result).not.toBeNull();
+    expect(story!.arrows.filter(({ number }) => number !== undefined)).not.toEqual([]);
+    expect(names).toEqual(expect.arrayContaining(story!.rows.map(({ name }) => name)));
+  }
+});

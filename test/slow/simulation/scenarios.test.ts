@@ -1,0 +1,27 @@
+import * as automerge from '@automerge/automerge';
+import { expect, test } from 'vitest';
+import { campaign, SIMULATIONS, WITH_AUTOMERGE, type Failure } from '#src/scenarios/campaign.ts';
+import { LABS } from '#src/course/contents.ts';
+import type { AnyLab } from '#src/lab-kit/lab.ts';
+import { proveLab } from '#src/simulator/rounds/lab-proof.ts';
+import { tries } from '../../support/tries.ts';
+
+/** The first of these seeds runs twice, to check that the seed determines everything. */
+test.each([...SIMULATIONS, WITH_AUTOMERGE.from(automerge)])('SIM-10 scenario $name holds', (simulation) => {
+  const failures: Failure[] = [];
+  const onFailure = (failure: Failure) => failures.push(failure);
+  campaign({ simulation, nodes: 5, firstSeed: 1, seeds: tries(2, 200), onFailure });
+  expect(failures).toEqual([]);
+});
+
+/** The first two seeds are classes in which somebody reloads or has played before. `quick/src/labs/choices.test.ts` has others. */
+test.each(LABS)('LAB-1 the lab $name measures what theory says, and ends', async ({ load }) => {
+  const lab: AnyLab = (await load()).default;
+  // In `npm test`, `headlines.test.ts` plays the variants.
+  const variants = Object.fromEntries(Object.entries(lab.variants).slice(0, tries(0, Infinity)));
+  // A round of `pick-your-model` is 200 simulated classes.
+  const seeds = tries(lab.uses?.simulator ? 1 : 2, 200);
+  const { measures, problems } = proveLab({ ...lab, variants }, { nodes: 8, firstSeed: 2, seeds });
+  expect(problems).toEqual([]);
+  expect(measures.filter(({ isOff }) => isOff)).toEqual([]);
+});

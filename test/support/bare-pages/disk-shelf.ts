@@ -1,0 +1,70 @@
+import { diskName, type TabDisk, openNodeDisk, deleteOldDisks } from '#client/platform/storage/tab-disk.ts';
+import { IdentityHolder } from '#client/platform/identity.ts';
+import { TabTimers } from '#client/platform/timers.ts';
+import type { Json, NodeId } from '#src/vocabulary.ts';
+import { TEST_ROOM } from '../node-ids.ts';
+
+/** The disks that a browser keeps, and their order, without any nodes. */
+
+const timers = new TabTimers();
+timers.start();
+
+const shelf = {
+  /** Leaves a disk behind, like a tab that has closed. */
+  async leave(id: NodeId): Promise<void> {
+    (await open(id)).close();
+  },
+
+  /** Leaves a disk whose node's identity stays in use, like a living tab. */
+  async hold(): Promise<NodeId> {
+    const { id } = new IdentityHolder('node').identity;
+    await shelf.leave(id);
+    return id;
+  },
+
+  tidy: () => deleteOldDisks(timers),
+
+  async kept(): Promise<(string | undefined)[]> {
+    return (await indexedDB.databases()).map(({ name }) => name).sort();
+  },
+
+  nameOf: (id: NodeId) => diskName(TEST_ROOM, id),
+
+  /** Writes the batches. Returns the order in which they were durable, and what the next incarnation finds. */
+  async write(id: NodeId, batches: readonly (readonly [string, Json | null])[][]) {
+    const disk = await open(id);
+    disk.load();
+    const order: number[] = [];
+    await Promise.all(
+      batches.map(
+        (batch, i) =>
+          new Promise<void>((resolve) => {
+            const writes = batch.map(([key, value]) => ({ key, value: value ?? undefined }));
+            disk.write(writes, () => {
+              order.push(i);
+              resolve();
+            });
+          }),
+      ),
+    );
+    disk.close();
+    const again = await open(id);
+    const found = [...again.load()];
+    again.close();
+    return { order, found };
+  },
+};
+
+function open(id: NodeId): Promise<TabDisk> {
+  return openNodeDisk(TEST_ROOM, id, timers, (trouble) => {
+    throw new Error(`the disk failed: ${trouble}`);
+  });
+}
+
+declare global {
+  interface Window {
+    shelf?: typeof shelf;
+  }
+}
+
+window.shelf = shelf;

@@ -1,0 +1,182 @@
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { type AddressInfo, createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import type { Browser } from 'playwright-core';
+import { firefox, launchFirefox } from '../tabs/both-browsers.ts';
+import { launchBrowser, writeWrapper } from './browser.ts';
+
+/** Nobody's real network: it exists only between the namespaces of one test. */
+const NETWORK = '10.77.0';
+
+function ip(...args: string[]): void {
+  execFileSync('ip', args, { stdio: ['ignore', 'ignore', 'pipe'] });
+}
+
+/** Null if this machine can create network namespaces, else the reason why not. */
+export function whyNoLan(): string | null {
+  if (process.platform !== 'linux') return 'network namespaces are of Linux';
+  const probe = `netsplit-probe-${process.pid}`;
+  try {
+    ip('netns', 'add', probe);
+    ip('netns', 'del', probe);
+    return null;
+  } catch (error) {
+    return `network namespaces cannot be made here (${String(error).split('\n')[0]})`;
+  }
+}
+
+export const WITHOUT_RELAY = { NO_RELAY: '1' };
+
+export interface Capture {
+  /** @returns each address that a packet was sent to */
+  stop(): Promise<string[]>;
+}
+
+/** Runs in a namespace, and connects its standard input and output to a port there. */
+const PIPE_TO_PORT = `const socket = require('net').connect(process.argv[1], '127.0.0.1');
+process.stdin.pipe(socket).pipe(process.stdout);
+socket.on('close', () => process.exit());`;
+
+/**
+ * A switch with hosts on it, each in its own network namespace, without a default route or multicast. It's like
+ * a classroom's access point when the internet is down and mDNS is filtered.
+ */
+export class Lan {
+  readonly #name = `netsplit${process.pid}`;
+  #hosts = 0;
+  #folder = '';
+  /** Browsers and other programs. */
+  readonly #running: { close(): unknown }[] = [];
+
+  async open(): Promise<void> {
+    this.#folder = await mkdtemp(join(tmpdir(), 'netsplit-lan-'));
+    await writeFile(join(this.#folder, 'resolv.conf'), 'nameserver 127.0.0.1\n');
+    ip('netns', 'add', this.#switch());
+    ip('-n', this.#switch(), 'link', 'add', 'bridge', 'type', 'bridge', 'mcast_snooping', '0');
+    ip('-n', this.#switch(), 'link', 'set', 'bridge', 'up');
+  }
+
+  async close(): Promise<void> {
+    await Promise.all(this.#running.map((each) => each.close()));
+    for (let host = 1; host <= this.#hosts; host++) ip('netns', 'del', this.#host(host));
+    ip('netns', 'del', this.#switch());
+    await rm(this.#folder, { recursive: true, force: true });
+  }
+
+  closeWith(program: { close(): unknown }): void {
+    this.#running.push(program);
+  }
+
+  get addresses(): string[] {
+    return Array.from({ length: this.#hosts }, (_, i) => `${NETWORK}.${i + 1}`);
+  }
+
+  /** @returns its address, and the command prefix that runs a program on it */
+  addHost(): { host: string; within: readonly string[] } {
+    const number = ++this.#hosts;
+    const host = this.#host(number);
+    const port = `port${number}`;
+    const address = `${NETWORK}.${number}`;
+    ip('netns', 'add', host);
+    ip('-n', this.#switch(), 'link', 'add', port, 'type', 'veth', 'peer', 'name', 'eth0', 'netns', host);
+    ip('-n', this.#switch(), 'link', 'set', port, 'master', 'bridge', 'up');
+    ip('-n', host, 'link', 'set', 'lo', 'up');
+    // The kernel's own IPv6 address would appear a second or two later, and Chromium aborts its requests when an
+    // address appears. So the host gets one that needs no duplicate address detection.
+    ip('-n', host, 'link', 'set', 'eth0', 'addrgenmode', 'none');
+    ip('-n', host, 'link', 'set', 'eth0', 'multicast', 'off', 'up');
+    ip('-n', host, 'addr', 'add', `fe80::${number}/64`, 'dev', 'eth0', 'nodad');
+    ip('-n', host, 'addr', 'add', `${address}/24`, 'dev', 'eth0');
+    return { host: address, within: ['ip', 'netns', 'exec', host] };
+  }
+
+  /** Client isolation, as on many access points: isolated hosts can't reach each other. */
+  isolate(within: readonly string[]): void {
+    const port = `port${within.at(-1)!.split('-').at(-1)}`;
+    ip('-n', this.#switch(), 'link', 'set', port, 'type', 'bridge_slave', 'isolated', 'on');
+  }
+
+  /** Like a school's filter: web pages load, but the host can't send UDP. */
+  blockUdp(within: readonly string[]): void {
+    ip('-n', within.at(-1)!, 'rule', 'add', 'ipproto', 'udp', 'blackhole');
+  }
+
+  /** The host receives nothing but what comes from these TCP ports of this server, not even from its own other tabs. */
+  blockAllBut(within: readonly string[], server: string, ports: readonly number[]): void {
+    const input = `table inet school {
+      chain input {
+        type filter hook input priority 0; policy drop;
+        ip saddr ${server} tcp sport { ${ports.join(', ')} } accept
+        ip daddr 127.0.0.1 meta l4proto tcp accept
+      }
+    }`;
+    execFileSync(within[0]!, [...within.slice(1), 'nft', '-f', '-'], { input });
+  }
+
+  /** It leads to a router that doesn't exist, so packets for other networks get as far as the switch. */
+  addDefaultRoute(within: readonly string[]): void {
+    const router = `${NETWORK}.254`;
+    ip('-n', within.at(-1)!, 'neighbour', 'add', router, 'lladdr', '02:00:00:00:00:fe', 'dev', 'eth0');
+    ip('-n', within.at(-1)!, 'route', 'add', 'default', 'via', router);
+  }
+
+  /** Watches all packets that pass the switch from now on. */
+  async capture(): Promise<Capture> {
+    const tcpdump = spawn('ip', ['netns', 'exec', this.#switch(), 'tcpdump', '-lnqt', '-i', 'bridge', 'ip or ip6']);
+    this.#running.push({ close: () => tcpdump.kill() });
+    const destinations = new Set<string>();
+    const lines = createInterface(tcpdump.stdout).on('line', (line) => {
+      const [, address = line] = /> (\d+\.\d+\.\d+\.\d+|[\da-f:]+)(\.\d+)?: /.exec(line) ?? [];
+      if (address !== '') destinations.add(address);
+    });
+    // It says when it has begun to listen.
+    await once(tcpdump.stderr, 'data');
+    return {
+      async stop() {
+        tcpdump.kill();
+        await once(lines, 'close');
+        return [...destinations];
+      },
+    };
+  }
+
+  /** A Chromium on that host. */
+  async launch(within: readonly string[]): Promise<Browser> {
+    const browser = await launchBrowser({ wrap: (program) => this.#wrap(within, program) });
+    this.#running.push(browser);
+    return browser;
+  }
+
+  /** Firefox is controlled through a port in its own namespace, so the same port here leads there. */
+  async launchFirefox(within: readonly string[]) {
+    const forwarder = createServer((socket) => {
+      const pipe = spawn(within[0]!, [...within.slice(1), process.execPath, '-e', PIPE_TO_PORT, `${port}`]);
+      socket.on('error', () => pipe.kill()).pipe(pipe.stdin.on('error', () => socket.destroy()));
+      pipe.stdout.pipe(socket);
+    }).listen(0, '127.0.0.1');
+    await once(forwarder, 'listening');
+    const { port } = forwarder.address() as AddressInfo;
+    this.#running.push(forwarder);
+    const browser = await launchFirefox({ executablePath: await this.#wrap(within, firefox!), debuggingPort: port });
+    this.#running.push(browser);
+    return browser;
+  }
+
+  /** A browser looks up its maker's names by itself. With this name server, those questions stay on its host. */
+  #wrap(within: readonly string[], program: string): Promise<string> {
+    const withoutDns = `sh -c 'mount --bind ${join(this.#folder, 'resolv.conf')} /etc/resolv.conf; exec "$@"' sh`;
+    return writeWrapper(join(this.#folder, within.at(-1)!), `exec ${within.join(' ')} ${withoutDns}`, program);
+  }
+
+  #switch(): string {
+    return `${this.#name}-switch`;
+  }
+
+  #host(number: number): string {
+    return `${this.#name}-${number}`;
+  }
+}

@@ -1,0 +1,307 @@
+import type { Browser, BrowserContext, Page } from 'playwright-core';
+import type { NetsplitConsole } from '#client/session/student/console.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import { launchBrowser, NAMING_HELPER, type BrowserOptions } from '../browsers/browser.ts';
+import { rendererOf } from '../browsers/renderer.ts';
+import { Laptop } from '../browsers/laptop.ts';
+import { startTestServer, type ServerOptions, type TestServer } from '../server/server.ts';
+import { until } from '../until.ts';
+
+/** How long one step may take in a class of slow laptops before it counts as hanging. */
+const STEP_MS = 60_000;
+
+/** Polling many tabs on every animation frame would keep them from linking. */
+const POLL_MS = 100;
+
+export interface ClassroomOptions {
+  readonly browser?: BrowserOptions;
+  readonly server?: ServerOptions;
+  /** Each student gets a whole browser, which costs a dozen processes. */
+  readonly ownLaptops?: boolean;
+}
+
+/** Prepares a page before it loads. */
+type Prepare = (page: Page) => Promise<unknown>;
+
+/** The page never draws a frame, like a hidden tab, which leaves the processor to others. */
+export const withoutFrames: Prepare = (page) =>
+  page.addInitScript(() => {
+    window.requestAnimationFrame = () => 0;
+  });
+
+const CALM = { reducedMotion: 'reduce' } as const;
+
+/** Enough to read the page, few enough to leave the processor to the class. */
+const FRAMES_A_SECOND = 5;
+
+/** A real server, and one browser with a context per student. With `ownLaptops`, each gets a browser. */
+export class Classroom {
+  readonly server: TestServer;
+  readonly browser: Browser;
+  readonly students: Student[] = [];
+  /** By the page that runs there; null if the students share one browser. */
+  readonly #laptops: Map<Page, Laptop> | null;
+
+  private constructor(server: TestServer, browser: Browser, ownLaptops: boolean) {
+    this.server = server;
+    this.browser = browser;
+    this.#laptops = ownLaptops ? new Map() : null;
+  }
+
+  static async open({ browser, server, ownLaptops = false }: ClassroomOptions = {}): Promise<Classroom> {
+    return new Classroom(await startTestServer(server), await launchBrowser(browser), ownLaptops);
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([...(this.#laptops?.values() ?? [])].map((laptop) => laptop.scrap()));
+    await this.browser.close();
+    await this.server.stop();
+  }
+
+  /** Opens the link for `count` students at once, and waits until each of them is a node. */
+  async join(count: number, url = this.server.joinUrl, prepare?: Prepare): Promise<Student[]> {
+    const joined = await Promise.all(Array.from({ length: count }, () => this.enter(url, prepare)));
+    await Promise.all(joined.map((student) => student.is('joined')));
+    return joined;
+  }
+
+  /**
+   * Opens the link for one student, and doesn't wait until it has joined. @param prepare runs before the page
+   * loads
+   */
+  async enter(url = this.server.joinUrl, prepare: Prepare = async () => {}): Promise<Student> {
+    const page = this.#laptops
+      ? await this.#start(await Laptop.buy())
+      : await newPage(await this.browser.newContext(CALM));
+    await prepare(page);
+    return this.#open(page, url);
+  }
+
+  /** @returns a function that kills the student's whole laptop, or just the tab if students share a browser */
+  async prepareKill({ page }: Student): Promise<() => Promise<void>> {
+    const laptop = this.#laptops?.get(page);
+    if (laptop) return laptop.aim();
+    const renderer = await rendererOf(page);
+    return async () => {
+      const crashed = page.waitForEvent('crash');
+      renderer.kill();
+      await crashed;
+    };
+  }
+
+  /** Reopens a killed tab with its session storage, as browsers do: the same node's next incarnation. */
+  async reopen({ page: killed }: Student, session: Session): Promise<Student> {
+    const laptop = this.#laptops?.get(killed);
+    const page = laptop ? await this.#start(laptop) : await killed.context().newPage();
+    this.#laptops?.delete(killed);
+    await page.addInitScript(takeUpSession, session);
+    const student = await this.#open(page, killed.url());
+    if (!laptop) await killed.close();
+    return student;
+  }
+
+  async teach(url = this.server.teachUrl): Promise<Page> {
+    const context = await this.browser.newContext(CALM);
+    await context.addInitScript((everyMs) => {
+      window.requestAnimationFrame = (draw) => window.setTimeout(() => draw(performance.now()), everyMs);
+      window.cancelAnimationFrame = (frame) => window.clearTimeout(frame);
+    }, 1_000 / FRAMES_A_SECOND);
+    const page = await context.newPage();
+    await page.goto(url);
+    return page;
+  }
+
+  /** Opens the recording of a teacher's page at its end. That of a long lesson takes a while. */
+  async replay(teacher: Page): Promise<Page> {
+    await teacher
+      .getByRole('group', { name: 'Beside the stage' })
+      .getByRole('button', { name: /^Class/ })
+      .click();
+    const download = teacher.waitForEvent('download');
+    await teacher.getByRole('button', { name: 'Export' }).click();
+    const replay = await (await this.browser.newContext()).newPage();
+    await replay.goto(`${this.server.origin}/replay`);
+    await replay.locator('input[type=file]').setInputFiles(await (await download).path());
+    await replay.getByLabel('The moment that is shown').press('End', { timeout: 120_000 });
+    return replay;
+  }
+
+  async #start(laptop: Laptop): Promise<Page> {
+    const page = await newPage(await laptop.start());
+    this.#laptops!.set(page, laptop);
+    return page;
+  }
+
+  async #open(page: Page, url: string): Promise<Student> {
+    const student = new Student(page);
+    this.students.push(student);
+    await page.goto(url);
+    return student;
+  }
+}
+
+async function newPage(context: BrowserContext): Promise<Page> {
+  await context.addInitScript(NAMING_HELPER);
+  await context.addInitScript(keepConnections);
+  return context.newPage();
+}
+
+/** A tab's session storage, which the browser gives back when it restores the tab. */
+export type Session = Readonly<Record<string, string>>;
+
+/** Runs in the page. */
+function readSession(): Session {
+  return { ...sessionStorage };
+}
+
+/** Runs in a restored page before its own code. */
+function takeUpSession(session: Session): void {
+  for (const [key, value] of Object.entries(session))
+    if (sessionStorage.getItem(key) === null) sessionStorage.setItem(key, value);
+}
+
+/** Waits until a teacher's page shows this student's node in this state. */
+export async function waitForShownState(page: Page, student: Student, state: string): Promise<void> {
+  const { name } = await student.call('self');
+  await page.getByText(`${name}: ${state}`).first().waitFor({ state: 'attached', timeout: STEP_MS });
+}
+
+declare global {
+  interface Window {
+    /** The page's real peer connections, for tests that count them or break one. */
+    testConnections?: { made(): number; unclosed(): number; closeOne(): boolean };
+  }
+}
+
+/** Runs in each page before its own code, and remembers the connections that it makes. */
+function keepConnections(): void {
+  const made: RTCPeerConnection[] = [];
+  const Real = window.RTCPeerConnection;
+  window.RTCPeerConnection = class extends Real {
+    constructor(...given: ConstructorParameters<typeof Real>) {
+      super(...given);
+      made.push(this);
+    }
+  };
+  window.testConnections = {
+    made: () => made.length,
+    unclosed: () => made.filter(({ signalingState }) => signalingState !== 'closed').length,
+    closeOne() {
+      const open = made.find(({ connectionState }) => connectionState === 'connected');
+      open?.close();
+      return open !== undefined;
+    },
+  };
+}
+
+/** Functions of the console itself. Use `run` for nested ones, such as `kv.put`. */
+type Call = Exclude<keyof NetsplitConsole, 'board' | 'election' | 'kv' | 'lock' | 'lab' | 'tree'>;
+
+/** One node of the class, used as a curious student would: through its console. */
+export class Student {
+  readonly page: Page;
+  /** The page's errors. Tests assert that there are none. */
+  readonly errors: string[] = [];
+  readonly #console: string;
+
+  /** @param console an expression for the node's console in the page; by default that of the tab's own node */
+  constructor(page: Page, console = 'window.netsplit') {
+    this.page = page;
+    this.#console = console;
+    page.on('pageerror', (error) => this.errors.push(String(error)));
+    page.on('console', (message) => {
+      if (message.type() === 'error') this.errors.push(message.text());
+    });
+  }
+
+  /** Runs in the page, so `act` can only use the node's console and `arg`, which must be JSON. */
+  run<Answer, Arg = undefined>(
+    act: (netsplit: NetsplitConsole, arg: Arg) => Answer | Promise<Answer>,
+    arg?: Arg,
+  ): Promise<Answer> {
+    return this.page.evaluate(`(${act})(${this.#console}, ${JSON.stringify(arg)})`);
+  }
+
+  async call<Name extends Call>(
+    name: Name,
+    ...args: Parameters<NetsplitConsole[Name]>
+  ): Promise<Awaited<ReturnType<NetsplitConsole[Name]>>> {
+    const answer: unknown = await this.page.evaluate(`${this.#console}.${name}(...${JSON.stringify(args)})`);
+    return answer as Awaited<ReturnType<NetsplitConsole[Name]>>;
+  }
+
+  /** Calls `ask` until it returns something other than false, null or undefined, and returns that. */
+  until<Answer, Arg = undefined>(
+    what: string,
+    ask: (netsplit: NetsplitConsole, arg: Arg) => Answer | Promise<Answer>,
+    arg?: Arg,
+    deadlineMs = STEP_MS,
+  ): Promise<NonNullable<Exclude<Awaited<Answer>, false>>> {
+    const question = () => this.run(ask, arg) as Promise<Awaited<Answer>>;
+    return until(question, { what, deadlineMs, everyMs: POLL_MS }, () => this.run(ask, arg));
+  }
+
+  /** Waits until the node is in this state. */
+  async is(state: string): Promise<void> {
+    await this.until(`a node that is ${state}`, (net, wanted) => net.self().state === wanted, state);
+  }
+
+  /** Waits until exactly `count` links are open, and returns when that was, by this tab's clock. */
+  hasOpenLinks(count: number, timeout = STEP_MS): Promise<number> {
+    return this.until(
+      `${count} open links`,
+      (net, wanted) =>
+        net.peers().filter(({ link }) => link === 'open').length === wanted &&
+        performance.timeOrigin + performance.now(),
+      count,
+      timeout,
+    );
+  }
+
+  session(): Promise<Session> {
+    return this.page.evaluate(readSession);
+  }
+
+  async hasDelivered(...ids: readonly string[]): Promise<void> {
+    await this.until(
+      `${ids.length} broadcasts`,
+      (net, wanted) => {
+        const delivered = new Set(net.delivered().map(({ id }) => id));
+        return wanted.every((id) => delivered.has(id));
+      },
+      ids,
+    );
+  }
+}
+
+/** Waits until every two of them have an open link. */
+export async function fullMesh(students: readonly Student[], timeout = STEP_MS): Promise<void> {
+  await Promise.all(students.map((student) => student.hasOpenLinks(students.length - 1, timeout)));
+}
+
+export function idsOf(students: readonly Student[]): Promise<NodeId[]> {
+  return Promise.all(students.map(async (student) => (await student.call('self')).id!));
+}
+
+/** A student in a browser that no classroom owns. */
+export async function studentIn(browser: Browser, joinUrl: string): Promise<Student> {
+  const student = new Student(await (await browser.newContext()).newPage());
+  await student.page.goto(joinUrl);
+  return student;
+}
+
+/** Two of them, linked to each other. */
+export async function pairAt(joinUrl: string, browser: Browser): Promise<[Student, Student]> {
+  const pair = await Promise.all([studentIn(browser, joinUrl), studentIn(browser, joinUrl)]);
+  await fullMesh(pair);
+  return pair;
+}
+
+/** The ids of all nodes to which this student has an open link, sorted. */
+export async function openLinks(student: Student): Promise<string[]> {
+  const peers = await student.call('peers');
+  return peers
+    .filter((peer) => peer.link === 'open')
+    .map((peer) => peer.id)
+    .sort();
+}

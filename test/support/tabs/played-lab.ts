@@ -1,0 +1,88 @@
+import type { Student } from './classroom.ts';
+import type { Teacher } from './teacher.ts';
+import { until } from '../until.ts';
+
+/** Labs play slowly enough for a class to follow. */
+const PLAYED_MS = 110_000;
+
+export interface LessonState {
+  readonly phase: string;
+  readonly answered: number;
+  readonly answers: { readonly [answer: string]: number };
+  readonly steps: readonly { readonly done: boolean }[];
+  /** False if it has lost nodes that it needs; going on then plays it again. */
+  readonly canEnd: boolean;
+  readonly result: string | null;
+  readonly outcome: string | null;
+  readonly teams: readonly { readonly members: readonly string[]; readonly outcome: string | null }[];
+  readonly authors: readonly string[];
+  readonly sharedBy: string | null;
+  readonly isCounted: boolean;
+  readonly story: {
+    readonly who: readonly string[];
+    readonly moments: readonly { readonly who: string; readonly says: string }[];
+  } | null;
+  readonly measures: { readonly [name: string]: { readonly value: number } };
+}
+
+export const lessonOf = (teacher: Teacher) => teacher.callConsole('lesson', []) as Promise<LessonState | null>;
+
+export const stepEnds = (teacher: Teacher, step: number) =>
+  until(async () => (await lessonOf(teacher))?.steps[step]?.done, {
+    what: `the end of step ${step}`,
+    deadlineMs: PLAYED_MS,
+  });
+
+interface Playing {
+  /** What the teacher does when a round can't end because somebody it needs has left. */
+  readonly startOver?: () => Promise<void>;
+  readonly deadlineMs?: number;
+  readonly everyMs?: number;
+}
+
+/** Every student takes the first choice on offer until there's a result. */
+export async function playToTheEnd(
+  teacher: Teacher,
+  students: readonly Student[],
+  { startOver, deadlineMs = PLAYED_MS, everyMs = 500 }: Playing = {},
+): Promise<LessonState> {
+  const playAlong = () =>
+    Promise.all(
+      students.map((student) =>
+        student.run((net) => {
+          const [first] = net.lab.state()?.choices ?? [];
+          if (first) net.lab.choose(first.question, first.from[0]!.value);
+        }),
+      ),
+    );
+  const playing = setInterval(() => void playAlong().catch(() => {}), 1_000);
+  const isOver = async () => {
+    const now = await lessonOf(teacher);
+    if (now?.canEnd === false) await startOver?.();
+    return now?.phase === 'result' && now;
+  };
+  const limits = { what: 'result', deadlineMs, everyMs };
+  return until(isOver, limits, () => lessonOf(teacher)).finally(() => clearInterval(playing));
+}
+
+/** Opens a lab, has every student answer its question, and starts to play. */
+export async function startLab(teacher: Teacher, students: readonly Student[], name: string): Promise<void> {
+  await teacher.callConsole('open', [name]);
+  for (const student of students)
+    await student.until('the question', (net) => {
+      const [first] = net.lab.state()?.answers ?? [];
+      return first !== undefined && net.lab.answer(first);
+    });
+  await until(async () => (await lessonOf(teacher))!.answered >= students.length, {
+    what: 'all answers',
+    deadlineMs: PLAYED_MS,
+  });
+  await teacher.callConsole('next', []);
+  await teacher.callConsole('next', []);
+}
+
+/** From the question to the result. */
+export async function playLab(teacher: Teacher, students: readonly Student[], name: string): Promise<LessonState> {
+  await startLab(teacher, students, name);
+  return playToTheEnd(teacher, students);
+}

@@ -1,0 +1,100 @@
+import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
+import type { TeacherConsole } from '#client/session/teacher/console-teacher.ts';
+import { Student, type Classroom } from './classroom.ts';
+import { until } from '../until.ts';
+
+type Orders = TeacherConsole['teacher'];
+export type Observed = ReturnType<Orders['observe']>;
+
+/** The teacher's page, used through its console. */
+export class Teacher {
+  readonly page: Page;
+
+  constructor(page: Page) {
+    this.page = page;
+  }
+
+  /** Resolves when the page has joined the room. */
+  static async of(classroom: Classroom): Promise<Teacher> {
+    return new Teacher(await classroom.teach()).#joined();
+  }
+
+  /** The same with a page that draws every frame, as on a teacher's own computer. */
+  static async in(browser: Browser, url: string, options?: BrowserContextOptions): Promise<Teacher> {
+    const page = await (await browser.newContext(options)).newPage();
+    await page.goto(url);
+    return new Teacher(page).#joined();
+  }
+
+  /** A refusal rejects with its name and its message. */
+  async order<Name extends 'links' | 'partition' | 'heal' | 'choose' | 'node'>(
+    name: Name,
+    ...args: Parameters<Orders[Name]>
+  ): Promise<{ version: number }> {
+    return (await this.callConsole(name, args)) as { version: number };
+  }
+
+  async observe(): Promise<Observed> {
+    return (await this.callConsole('observe', [])) as Observed;
+  }
+
+  /** Calls any function of the teacher's console. */
+  callConsole(name: string, args: readonly unknown[]): Promise<unknown> {
+    return this.page.evaluate(
+      ([called, text]) => {
+        const teacher = window.netsplit!.teacher as unknown as Record<string, (...args: unknown[]) => unknown>;
+        return teacher[called!]!(...(JSON.parse(text!) as unknown[]));
+      },
+      [name, JSON.stringify(args)],
+    );
+  }
+
+  /** Waits until this page has its own link to this many nodes. */
+  async watches(count: number): Promise<void> {
+    const watched = 'netsplit.teacher.observe().nodes.filter(({ watched }) => watched).length';
+    await this.#until(`${count} nodes that are watched`, `${watched} === ${count}`);
+  }
+
+  /** Starts simulated students: real nodes in this very page. */
+  async classmates(count: number): Promise<Student[]> {
+    await this.page.evaluate(`netsplit.teacher.classmates(${count}).then((all) => { window.testClassmates = all; })`);
+    return Array.from({ length: count }, (_, place) => new Student(this.page, `window.testClassmates[${place}]`));
+  }
+
+  /** Whether this many nodes have reported to this page that they apply this version of the network. */
+  isAppliedByNodes(version: number, nodes: number): Promise<boolean> {
+    const orders = `netsplit.trace({ limit: 100000 }).filter((event) => event.type === 'order' && event.version === ${version})`;
+    return this.page.evaluate(`${orders}.length === ${nodes}`);
+  }
+
+  async #joined(): Promise<this> {
+    await this.#until('a page that has joined', `netsplit.self().state === 'joined'`);
+    return this;
+  }
+
+  async #until(what: string, condition: string): Promise<void> {
+    await until(() => this.page.evaluate(condition), { what, everyMs: 100 });
+  }
+}
+
+/** Waits until each of them applies this version of the network. */
+export async function waitForNetwork(students: readonly Student[], version: number): Promise<void> {
+  await Promise.all(
+    students.map((student) =>
+      student.until(`network ${version}`, (net, wanted) => net.network().version >= wanted, version),
+    ),
+  );
+}
+
+export interface Ordered {
+  readonly sequence: number;
+  readonly at: number;
+}
+
+/** When a node got this version of the network, by its trace. */
+export async function orderEventOf(student: Student, version: number): Promise<Ordered> {
+  const trace = await student.call('trace', { limit: 100_000 });
+  const order = trace.find((event) => event.type === 'order' && event.version === version);
+  if (order === undefined) throw new Error(`no order of version ${version} is in the trace`);
+  return order;
+}
