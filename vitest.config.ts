@@ -37,14 +37,15 @@ const misprints = {
   },
 } as const;
 
+type ProjectOptions = NonNullable<TestProjectInlineConfiguration['test']>;
+
 /** Below a tier's folder, the next one says what its tests need. */
 function projectsOf(tier: Tier): TestProjectInlineConfiguration[] {
   const testsIn = (folder: string) => posix.join('test', tier, folder, '**/*.test.ts');
-  const project = (name: string, folder: string, options: TestProjectInlineConfiguration['test']) =>
-    ({
-      extends: true,
-      test: { name: `${tier}/${name}`, include: [testsIn(folder)], testTimeout: TEST_TIMEOUT_MS[tier], ...options },
-    }) as const;
+  const project = (name: string, folder: string, options: ProjectOptions): TestProjectInlineConfiguration => ({
+    extends: true,
+    test: { name: `${tier}/${name}`, include: [testsIn(folder)], testTimeout: TEST_TIMEOUT_MS[tier], ...options },
+  });
   const inTurn = (turn: number) => ({ sequence: { groupOrder: 3 * TIERS.indexOf(tier) + turn } });
   // Quick tests share their modules, which halves their time. A mutant is put in its place for each file anew.
   const isolate = tier !== 'quick' || WITH_MUTANT;

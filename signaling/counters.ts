@@ -11,7 +11,7 @@ export class Counters {
   /** Errors in the server's own code, or in a library, that it has survived. */
   errors = 0;
   /** How often a pool was full, and its largest holder lost something. */
-  readonly gaveWay = { connections: 0, seats: 0, buffers: 0, rooms: 0, documents: 0 };
+  readonly gaveWay = { connections: 0, seats: 0, buffers: 0, rooms: 0, roomStates: 0 };
   stunAnswered = 0;
   stunIgnored = 0;
 

@@ -18,10 +18,10 @@ export const DEFAULT_LIMITS = {
   sharedRooms: 5_000,
 
   /**
-   * The memory that all rooms' documents take, by `memorySizeOf`. A class with a lab's result takes less than a megabyte,
+   * The memory that all rooms' states take, by `memorySizeOf`. A class with a lab's result takes less than a megabyte,
    * a split lecture two, and the worst that a teacher's page can send about twenty.
    */
-  documentBytes: 96 * MB,
+  roomStateBytes: 96 * MB,
 
   /** Tabs in rooms: about 130 classes of 30. A socket takes about 30 kB. */
   connections: 4_000,
@@ -38,7 +38,7 @@ export const DEFAULT_LIMITS = {
   /** What one connection may send. The burst is several of a teacher's largest changes. Beyond it, it has to wait. */
   byteRate: { burst: 8 * MB, perSecond: MB },
 
-  /** What may wait for one tab: several of the largest documents. A tab that reads at all is never this far behind. */
+  /** What may wait for one tab: several of the largest states. A tab that reads at all is never this far behind. */
   backlogBytes: 8 * MB,
 
   /** What may wait in all connections together, in both directions. A lab's result for a full lecture takes a third. */
@@ -132,9 +132,9 @@ export const WORK = {
   change: 20,
   /** For each message to a tab. */
   message: 0.5,
-  /** For each byte of a document's weight, because it's checked, compared and stored. */
+  /** For each byte of a state's weight, because it's checked, compared and stored. */
   documentByte: 1 / 1_000,
-  /** For each byte of a document's weight and each tab that gets it. */
+  /** For each byte of a state's weight and each tab that gets it. */
   sentByte: 1 / 40_000,
 } as const;
 
@@ -147,7 +147,7 @@ export const PIECE_OVERHEAD_BYTES = 256;
 /** For the other end to read the last messages and agree to close. */
 export const CLOSE_WITHIN_MS = 5 * SECOND;
 
-/** A change costs as much again for each 1,000 rules in it and in the document. */
+/** A change costs as much again for each 1,000 rules in it and in the state. */
 export const RULES_UNIT = 1_000;
 
 /** In characters. A description for data channels only fits into one unit. */
@@ -159,7 +159,7 @@ export const SIGNAL_UNIT = 2_048;
  */
 export const MAX_MESSAGE_BYTES = 4 * MAX_SDP_LENGTH;
 
-/** For a teacher's page. Undoing a change sends the whole document before it. Larger changes are refused by name. */
+/** For a teacher's page. Undoing a change sends the whole state before it. Larger changes are refused by name. */
 export const MAX_TEACHER_MESSAGE_BYTES = MAX_CHANGE_CHARACTERS + MAX_MESSAGE_BYTES;
 
 /** A connection that keeps causing errors mustn't fill the log. */

@@ -1,7 +1,7 @@
 import { io, type Socket } from 'socket.io-client';
 import { site, type TabLink } from '../route.ts';
 import type { ActAnswer, Admission, ServerToTab, TabToServer } from '#src/room/control-plane.ts';
-import { MAX_CHANGE_CHARACTERS, type NetworkChange, type NetworkDocument } from '#src/room/room-state.ts';
+import { MAX_CHANGE_CHARACTERS, type NetworkChange, type RoomState } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
 import { challengeOf } from '#src/room/tickets.ts';
 import type { KeyPair } from '#src/runtime/key-pair.ts';
@@ -83,7 +83,7 @@ export class SignalingClient implements SignalSender {
     this.#socket.on('expired', (id) => listener.expired(id));
     this.#socket.on('room', (room) => listener.room(room));
     this.#socket.on('signal', ({ from, nonce, signal }) => listener.signal(from, nonce, signal));
-    this.#socket.on('network', (document) => listener.network(document));
+    this.#socket.on('network', (roomState) => listener.network(roomState));
     this.#socket.on('act', (act, reply) => void listener.act(act).then(reply));
     this.#socket.on('there', (reply) => reply());
     this.#socket.on('refused', (refusal) => listener.refused(refusal));
@@ -142,7 +142,7 @@ export class SignalingClient implements SignalSender {
     return this.#request((reply) => this.#withTimeout().emit('end', reply));
   }
 
-  async network(change: NetworkChange): Promise<Answer<{ document: NetworkDocument }>> {
+  async network(change: NetworkChange): Promise<Answer<{ roomState: RoomState }>> {
     // The server would close the connection without an answer.
     if (JSON.stringify(change).length > MAX_CHANGE_CHARACTERS) return TOO_LARGE;
     return this.#request((reply) => this.#withTimeout().emit('network', change, reply));

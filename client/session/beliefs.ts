@@ -2,7 +2,10 @@ import type { Verdict } from '#src/services/membership/peer.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import type { Report } from '#src/wire/link-messages.ts';
 import { memoized } from './memoized.ts';
-import type { ClassBeliefs, ObservedNode } from './snapshots.ts';
+import type { ObservedNode } from './observed.ts';
+
+/** The failure detectors' verdicts: `beliefs.get(a).get(b)` is what a believes about b. */
+export type ClassBeliefs = ReadonlyMap<NodeId, ReadonlyMap<NodeId, Verdict>>;
 
 const verdictsById = memoized(
   (beliefs: Report['beliefs']) => new Map(beliefs.map(({ id, verdict }) => [id, verdict] as const)),

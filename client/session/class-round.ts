@@ -1,5 +1,5 @@
 import type { ClassRound } from '#src/simulator/what-if/round-to-change.ts';
-import type { TeacherLessonView } from './snapshots.ts';
+import type { TeacherLessonView } from './teacher/lesson-view.ts';
 
 /**
  * The round whose story the projector tells, for ‘What if?’.

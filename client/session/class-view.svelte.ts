@@ -4,7 +4,8 @@ import { trueTime } from '../platform/true-time.ts';
 import { Observer } from './teacher/observer.ts';
 import { Publisher } from './publisher.ts';
 import { liveScene, type Observed, type Scene } from './scene.ts';
-import type { JoinPhase, ServerView, LinkQueue } from './snapshots.ts';
+import type { JoinPhase, ServerView } from './room-connection.ts';
+import type { LinkQueue } from './observed.ts';
 
 /** Moving messages are drawn this late: events arrive every 200 ms, and both ends must have reported a message. */
 const ANIMATION_DELAY_MS: Milliseconds = 600;

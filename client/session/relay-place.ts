@@ -1,5 +1,7 @@
 import type { IceAdvice } from '#src/wire/signaling-messages.ts';
-import type { RelayPlace } from './snapshots.ts';
+
+/** Where relayed links pass: through the server, which may run on this computer, or through a relay of the site. */
+export type RelayPlace = 'this computer' | 'server' | 'site';
 
 export function relayPlaceOf(ice: IceAdvice | undefined): RelayPlace {
   if (!ice?.relay) return 'site';

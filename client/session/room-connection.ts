@@ -1,5 +1,5 @@
 import type { ActAnswer, Admission } from '#src/room/control-plane.ts';
-import { type NetworkDocument, UNTOUCHED } from '#src/room/room-state.ts';
+import { type RoomState, UNTOUCHED } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
 import type { Cancel } from '#src/runtime/host.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
@@ -13,7 +13,17 @@ import { BYE_FLUSH_MS } from '../platform/webrtc/link.ts';
 import { Mesh, type MeshOptions } from '../platform/webrtc/mesh.ts';
 import { SignalingClient, type SignalingListener } from '../platform/signaling-client.ts';
 import { TabTimers } from '../platform/timers.ts';
-import type { JoinPhase, ServerView } from './snapshots.ts';
+
+export type ServerView = 'connecting' | 'connected' | 'gone';
+
+export type JoinPhase =
+  | { readonly at: 'no-webrtc' }
+  | { readonly at: 'entering' }
+  | { readonly at: 'inside' }
+  /** Trying again may help. */
+  | { readonly at: 'refused'; readonly code: RefusalCode; readonly message: string }
+  /** Out for good: removed, superseded, or the room has ended. */
+  | { readonly at: 'out'; readonly code: RefusalCode; readonly message: string };
 
 /** The delay before joining again: long enough to relieve a busy server, and too short for anybody to notice. */
 const RETRY_MS: Milliseconds = 1_000;
@@ -37,7 +47,7 @@ export interface ClassmateOptions {
 
 /** A message from a teacher's page to a node while the server is away. */
 export interface TeacherMessage {
-  readonly document?: NetworkDocument;
+  readonly roomState?: RoomState;
   readonly act?: NodeOrder;
 }
 
@@ -54,7 +64,7 @@ export interface RoomConnectionOptions extends Pick<
   readonly ready?: () => void;
   /** Called whenever the server admits the tab, for the first time or again. */
   readonly admitted?: () => void;
-  readonly network?: (document: NetworkDocument) => void;
+  readonly network?: (roomState: RoomState) => void;
   /** Returns null, or a sentence that says why it failed. */
   readonly act?: (act: NodeOrder) => string | null | Promise<string | null>;
   /** The server has lost its connection to that node. */
@@ -76,7 +86,7 @@ export class RoomConnection implements SignalingListener {
   server: ServerView = 'connecting';
   roomInfo: RoomInfo | null = null;
   admission: Admission | null = null;
-  document: NetworkDocument = UNTOUCHED;
+  roomState: RoomState = UNTOUCHED;
 
   #options: RoomConnectionOptions;
   /** No other tab has this one's identity. */
@@ -210,10 +220,10 @@ export class RoomConnection implements SignalingListener {
     this.mesh.receiveSignal('server', from, nonce, signal);
   }
 
-  network(document: NetworkDocument): void {
-    if (document.version <= this.document.version) return;
-    this.document = document;
-    this.#options.network?.(document);
+  network(roomState: RoomState): void {
+    if (roomState.version <= this.roomState.version) return;
+    this.roomState = roomState;
+    this.#options.network?.(roomState);
     this.#options.changed();
   }
 
@@ -223,8 +233,8 @@ export class RoomConnection implements SignalingListener {
     return message === null ? { ok: true } : { ok: false, message };
   }
 
-  #onTeacherMessage({ document, act }: TeacherMessage): void {
-    if (document) this.network(document);
+  #onTeacherMessage({ roomState, act }: TeacherMessage): void {
+    if (roomState) this.network(roomState);
     if (act) void this.act(act);
   }
 

@@ -128,7 +128,7 @@ function handle(context: ServerContext, socket: TabSocket, event: unknown, args:
   if (wrong) refuse(context, socket, wrong.code, reply, wrong.message);
 }
 
-/** Everybody gets the whole document, so thousands of rules cost as much as several messages. */
+/** Everybody gets the whole state, so thousands of rules cost as much as several messages. */
 function sizeOf(socket: TabSocket, event: unknown, [change]: readonly unknown[]): number {
   if (event !== 'network') return 1;
   const there = socket.data.place?.replica.room.network.rules.length ?? 0;
@@ -136,7 +136,7 @@ function sizeOf(socket: TabSocket, event: unknown, [change]: readonly unknown[])
   return 1 + Math.floor((there + (Array.isArray(rules) ? rules.length : 0)) / RULES_UNIT);
 }
 
-/** A new document goes to every tab, and so does each removed id. */
+/** A new state goes to every tab, and so does each removed id. */
 function moreWorkOf(event: unknown, payload: unknown, { seatCount, weight }: Room): number {
   if (event === 'remove') {
     const { ids } = (payload ?? {}) as { readonly ids?: unknown };

@@ -1,4 +1,4 @@
-import { isForAll, type NetworkDocument, seenBy } from '#src/room/room-state.ts';
+import { isForAll, type RoomState, seenBy } from '#src/room/room-state.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import type { RefusalCode } from '#src/wire/refusals.ts';
 import { type ServerContext, disconnectTab, seatedAt, connectedTabs } from './server-context.ts';
@@ -33,21 +33,21 @@ const isSame = (one: object, other: object | null | undefined) =>
 /** Also tells the page that made the change, because a busy page may have stopped waiting for its reply. */
 function tellNetwork(context: ServerContext, room: Room): void {
   const { code, network } = room;
-  // Nobody gets another node's secret. But most documents have none, and can be sent to all at once.
+  // Nobody gets another node's secret. But most states have none, and can be sent to all at once.
   if (isForAll(network)) return context.tabs.tell(code, ['network', network]);
-  const audiences = new Map<string, { readonly document: NetworkDocument; readonly sockets: TabSocket[] }>();
+  const audiences = new Map<string, { readonly roomState: RoomState; readonly sockets: TabSocket[] }>();
   for (const socket of connectedTabs(context, room)) {
     const { id, teacher } = socket.data.place!;
-    const document = teacher ? network : seenBy(id, network);
-    const name = teacher ? 'teachers' : audienceOf(id, document, network);
-    if (!audiences.has(name)) audiences.set(name, { document, sockets: [] });
+    const roomState = teacher ? network : seenBy(id, network);
+    const name = teacher ? 'teachers' : audienceOf(id, roomState, network);
+    if (!audiences.has(name)) audiences.set(name, { roomState, sockets: [] });
     audiences.get(name)!.sockets.push(socket);
   }
-  for (const { document, sockets } of audiences.values()) context.tabs.tellEach(sockets, ['network', document]);
+  for (const { roomState, sockets } of audiences.values()) context.tabs.tellEach(sockets, ['network', roomState]);
 }
 
-/** The same for all nodes that see the same document: those of one team that have no secret and no rules of their own. */
-function audienceOf(id: NodeId, seen: NetworkDocument, whole: NetworkDocument): string {
+/** The same for all nodes that see the same state: those of one team that have no secret and no rules of their own. */
+function audienceOf(id: NodeId, seen: RoomState, whole: RoomState): string {
   const { lesson } = seen.choices;
   if (seen.rules !== whole.rules || lesson?.secrets[id] !== undefined) return id;
   return `teams ${lesson?.endings.map(({ team }) => team).join()}`;

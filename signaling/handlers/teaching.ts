@@ -59,8 +59,8 @@ export function network(context: ServerContext, socket: TabSocket, change: Netwo
     (room) => ({ before: room.network, ...room.applyNetworkChange(change, now) }),
     (laid, room) => {
       if (!laid.ok) return refuse(context, socket, laid.code, reply, laid.message);
-      if (laid.document !== laid.before) context.counters.networkChanges++;
-      reply({ ok: true, document: room.network });
+      if (laid.roomState !== laid.before) context.counters.networkChanges++;
+      reply({ ok: true, roomState: room.network });
     },
   );
 }

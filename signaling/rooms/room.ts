@@ -1,5 +1,5 @@
 import { applyChange, type ChangeResult, withPulls } from '#src/room/change.ts';
-import { type NetworkChange, type NetworkDocument, UNTOUCHED } from '#src/room/room-state.ts';
+import { type NetworkChange, type RoomState, UNTOUCHED } from '#src/room/room-state.ts';
 import { NO_LESSON } from '#src/room/lesson.ts';
 import { freeName, problemWithName } from '#src/room/names.ts';
 import { objectionToPull, PULLS_REMEMBERED_MS } from '#src/room/pull-rules.ts';
@@ -26,8 +26,8 @@ function postOf({ role, key }: Pick<Claim, 'role' | 'key'>): Post {
   return key === 'right' ? 'observer' : 'onlooker';
 }
 
-/** A document is never changed, and many copies of a room share it. */
-const weights = new WeakMap<NetworkDocument, number>();
+/** A state is never changed, and many copies of a room share it. */
+const weights = new WeakMap<RoomState, number>();
 
 /** One class. Changes are made to a copy, which counts once it's written. README.md has the rules. */
 export class Room {
@@ -65,7 +65,7 @@ export class Room {
     return this.#record.ended;
   }
 
-  get network(): NetworkDocument {
+  get network(): RoomState {
     return this.#record.network;
   }
 
@@ -73,7 +73,7 @@ export class Room {
     return this.#record.owner ?? this.code;
   }
 
-  /** Of its document. */
+  /** Of its state. */
   get weight(): number {
     const weight = weights.get(this.network) ?? memorySizeOf(this.network);
     weights.set(this.network, weight);
@@ -286,11 +286,11 @@ export class Room {
 
   applyNetworkChange(change: NetworkChange, now: Milliseconds): ChangeResult {
     const changed = applyChange(this.network, change, this.nodes(), now);
-    if (changed.ok && changed.document !== this.network) this.#keep({ network: changed.document });
+    if (changed.ok && changed.roomState !== this.network) this.#keep({ network: changed.roomState });
     return changed;
   }
 
-  /** Frees the memory of its document. The class and its other settings stay. */
+  /** Frees the memory of its state. The class and its other settings stay. */
   dropLessonAndRules(now: Milliseconds): void {
     const { network } = this;
     const version = network.version + 1;

@@ -1,6 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { type NetworkDocument, withLessonRules } from '#src/room/room-state.ts';
+import { type RoomState, withLessonRules } from '#src/room/room-state.ts';
 import { LinkRules } from '#src/network/link-rule.ts';
 import type { KeyPair } from '#src/runtime/key-pair.ts';
 import { makeRoomCode, type Milliseconds, type NodeId, ROOM_CODE_LENGTH, type RoomCode } from '#src/vocabulary.ts';
@@ -23,7 +23,7 @@ const MAX_CREATE_TRIES = 8;
 const MAX_BATCH = 32;
 const MAX_BATCH_MS: Milliseconds = 10;
 
-/** A room with a heavier document stays in memory. So the limit for documents also holds for what is stored. */
+/** A room with a heavier state stays in memory. So the limit for states also holds for what is stored. */
 const MAX_UNLOADED_WEIGHT = 64_000;
 
 /** 16 bits of a hash: enough to tell subscribers apart, and too few to say who they are. */
@@ -70,7 +70,7 @@ export class Replica {
 
   #version: number;
   #options: RoomsOptions;
-  #rules: { readonly of: NetworkDocument; readonly rules: LinkRules } | null = null;
+  #rules: { readonly of: RoomState; readonly rules: LinkRules } | null = null;
   #changes: Change[] = [];
   #isOutdated = false;
   #isRefused = false;
@@ -208,7 +208,7 @@ export class Replica {
 export class Rooms {
   #replicas = new Map<RoomCode, Replica>();
   #finding = new Map<RoomCode, Promise<Replica | undefined>>();
-  #documents = new Shares<Replica>();
+  #roomStates = new Shares<Replica>();
   #options: RoomsOptions;
 
   constructor(options: RoomsOptions) {
@@ -263,18 +263,18 @@ export class Rooms {
     return replica;
   }
 
-  /** If all documents together are too heavy, the owner of the most loses the heaviest, first in rooms without a class. */
+  /** If all states together are too heavy, the owner of the most loses the heaviest, first in rooms without a class. */
   #weigh(changed: Replica): void {
     const { limits, counters, clock } = this.#options;
     const { owner, weight } = changed.room;
-    if (weight > MAX_UNLOADED_WEIGHT) this.#documents.set(changed, [owner], weight);
-    else this.#documents.delete(changed);
-    while (this.#documents.total > limits.documentBytes) {
-      const all = [...this.#documents.largest()];
+    if (weight > MAX_UNLOADED_WEIGHT) this.#roomStates.set(changed, [owner], weight);
+    else this.#roomStates.delete(changed);
+    while (this.#roomStates.total > limits.roomStateBytes) {
+      const all = [...this.#roomStates.largest()];
       const empty = all.filter(({ room }) => room.seatCount === 0);
       const heaviest = (empty.length > 0 ? empty : all).reduce((a, b) => (b.room.weight > a.room.weight ? b : a));
-      this.#documents.delete(heaviest);
-      counters.gaveWay.documents++;
+      this.#roomStates.delete(heaviest);
+      counters.gaveWay.roomStates++;
       heaviest.change((room) => room.dropLessonAndRules(clock()));
     }
   }
@@ -332,7 +332,7 @@ export class Rooms {
       const keptForMs = weight > MAX_UNLOADED_WEIGHT ? forgetRoomAfterMs : awayGraceMs;
       if (seatCount > 0 || now - replica.idleSince <= keptForMs) continue;
       this.#replicas.delete(code);
-      this.#documents.delete(replica);
+      this.#roomStates.delete(replica);
     }
   }
 

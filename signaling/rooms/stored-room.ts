@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { networkDocumentSchema, UNTOUCHED } from '#src/room/room-state.ts';
+import { roomStateSchema, UNTOUCHED } from '#src/room/room-state.ts';
 import { lessonSchema } from '#src/room/lesson-schema.ts';
 import { pullSchema } from '#src/room/pulls.ts';
 import type { Milliseconds, RoomCode } from '#src/vocabulary.ts';
@@ -13,11 +13,11 @@ export type Post = v.InferOutput<typeof postSchema>;
 export const DEFAULT_ROOM_NAME = 'Our class';
 
 /** Older servers stored a lesson without its defaults. If it's no lesson at all, the room opens without it. */
-const storedDocumentSchema = v.pipe(
-  networkDocumentSchema,
-  v.transform((document) => {
-    const lesson = v.parse(v.fallback(v.nullable(lessonSchema), null), document.choices.lesson);
-    return { ...document, choices: { ...document.choices, lesson } };
+const storedStateSchema = v.pipe(
+  roomStateSchema,
+  v.transform((roomState) => {
+    const lesson = v.parse(v.fallback(v.nullable(lessonSchema), null), roomState.choices.lesson);
+    return { ...roomState, choices: { ...roomState.choices, lesson } };
   }),
 );
 
@@ -29,7 +29,7 @@ export const roomRecordSchema = v.object({
   locked: v.boolean(),
   /** Old records lack the next two. */
   godView: v.optional(v.boolean(), false),
-  network: v.optional(storedDocumentSchema, UNTOUCHED),
+  network: v.optional(storedStateSchema, UNTOUCHED),
   capacity: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_CAPACITY)),
   ended: v.boolean(),
   /** Created by the server itself, and printed at its start. */

@@ -1,5 +1,5 @@
 import { Decoder as UsualDecoder, Encoder as UsualEncoder, type Packet, PacketType } from 'socket.io-parser';
-import type { NetworkDocument } from '#src/room/room-state.ts';
+import type { RoomState } from '#src/room/room-state.ts';
 import { isJson } from '#src/wire/schema.ts';
 
 /** The server's parser for socket.io. It speaks the usual protocol, but only takes the part of it that tabs use. */
@@ -34,25 +34,25 @@ export class Decoder extends UsualDecoder {
   }
 }
 
-/** Nodes get documents that only differ in small parts, such as their secrets. What they share is encoded once. */
+/** Nodes get states that only differ in small parts, such as their secrets. What they share is encoded once. */
 export class Encoder extends UsualEncoder {
   override encode(packet: Packet): unknown[] {
     const { type, id = '', data } = packet;
-    if (type === PacketType.EVENT && data[0] === 'network') return [`${type}["network",${jsonOfDocument(data[1])}]`];
-    const field = type === PacketType.ACK && DOCUMENT_FIELDS.find((name) => data[0]?.[name] !== undefined);
-    if (field) return [`${type}${id}[${jsonOfFields(data[0], { [field]: jsonOfDocument(data[0][field]) })}]`];
+    if (type === PacketType.EVENT && data[0] === 'network') return [`${type}["network",${jsonOfRoomState(data[1])}]`];
+    const field = type === PacketType.ACK && STATE_FIELDS.find((name) => data[0]?.[name] !== undefined);
+    if (field) return [`${type}${id}[${jsonOfFields(data[0], { [field]: jsonOfRoomState(data[0][field]) })}]`];
     return super.encode(packet);
   }
 }
 
-/** The fields in which replies have a document: that to `enter`, and that to `network`. */
-const DOCUMENT_FIELDS = ['network', 'document'];
+/** The fields in which replies have a state: that to `enter`, and that to `network`. */
+const STATE_FIELDS = ['network', 'roomState'];
 
-function jsonOfDocument(document: NetworkDocument): string {
-  const { choices } = document;
+function jsonOfRoomState(roomState: RoomState): string {
+  const { choices } = roomState;
   const { lesson } = choices;
   const lessonJson = lesson ? jsonOfFields(lesson, { endings: `[${lesson.endings.map(jsonOfPart).join()}]` }) : 'null';
-  return jsonOfFields(document, { choices: jsonOfFields(choices, { lesson: lessonJson }) });
+  return jsonOfFields(roomState, { choices: jsonOfFields(choices, { lesson: lessonJson }) });
 }
 
 /** @param encoded the JSON of some of its fields */
@@ -63,7 +63,7 @@ function jsonOfFields(object: object, encoded: Readonly<Record<string, string>>)
   return `{${fields.join()}}`;
 }
 
-/** No part of a document is ever changed, so its JSON stays true. */
+/** No part of a state is ever changed, so its JSON stays true. */
 const encodedParts = new WeakMap<object, string>();
 
 function jsonOfPart(part: unknown): string {

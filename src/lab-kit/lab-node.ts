@@ -140,7 +140,7 @@ export class LabNode implements Protocol<Envelope> {
 
   stop(): void {}
 
-  /** Takes this node's assignment from the room's document, whenever there's a new one, and after a restart. */
+  /** Takes this node's assignment from the room's state, whenever there's a new one, and after a restart. */
   use(assignment: Assignment | null): void {
     // If the room has given up on this node, it only watches from now on, even if it's still running.
     const isSame =

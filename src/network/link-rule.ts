@@ -119,17 +119,17 @@ export function partition(groups: readonly (readonly NodeId[])[], style: 'cut' |
 }
 
 /**
- * Two rules for every direction in a full room: a partition, and a slow link. `MAX_DOCUMENT_CHARACTERS` limits their
+ * Two rules for every direction in a full room: a partition, and a slow link. `MAX_ROOM_STATE_CHARACTERS` limits their
  * size, too.
  */
 export const MAX_RULES = 2 * MAX_CAPACITY * (MAX_CAPACITY - 1);
 
 /** All link rules of a room. A higher version replaces a lower one as a whole. */
-export const rulesDocumentSchema = v.object({
+export const versionedRulesSchema = v.object({
   version: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
   rules: v.pipe(v.array(linkRuleSchema), v.maxLength(MAX_RULES, `a room takes ${MAX_RULES} rules at most`)),
 });
-export interface RulesDocument {
+export interface VersionedRules {
   readonly version: number;
   readonly rules: readonly LinkRule[];
 }
@@ -222,7 +222,7 @@ export class LinkRules {
   readonly version: number;
   private readonly bySender = new Map<NodeId, Map<NodeId, Rule>>();
 
-  constructor({ version, rules }: RulesDocument = { version: 0, rules: [] }) {
+  constructor({ version, rules }: VersionedRules = { version: 0, rules: [] }) {
     this.version = version;
     for (const { from, to, ...rule } of canonicalRules(rules)) {
       let receivers = this.bySender.get(from);

@@ -1,7 +1,7 @@
 import type { Transport, TransportListener } from '../runtime/environment.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { type Lane, MAX_CARRIED_BYTES, type SendOutcome } from '../wire/lane.ts';
-import { MAX_QUEUE_BYTES, type Rule, type RulesDocument } from './link-rule.ts';
+import { MAX_QUEUE_BYTES, type Rule, type VersionedRules } from './link-rule.ts';
 import { type RandomSource, type Shaper, Shapers } from './shaper.ts';
 
 /** Callbacks for the same time run in the order they were requested. */
@@ -97,9 +97,9 @@ export class MemoryNetwork {
   }
 
   /** Returns false, without any effect, if the rules aren't newer than the current ones. */
-  setRules(document: RulesDocument): boolean {
+  setRules(roomState: VersionedRules): boolean {
     const now = this.scheduler.now();
-    if (!this.shapers.adopt(document, now)) return false;
+    if (!this.shapers.adopt(roomState, now)) return false;
     const { rules } = this.shapers;
     for (const direction of this.directions) {
       const { from, to } = direction;

@@ -41,7 +41,7 @@ const textSchema = v.pipe(v.string('text must be a text'), v.maxLength(280, 'tex
 
 const PAUSE = `pauseMs must be a number from 1 to ${MAX_PAUSE_MS}`;
 
-/** An order that one node carries out once. It isn't part of the room's document. */
+/** An order that one node carries out once. It isn't part of the room's state. */
 export const nodeOrderSchema = v.variant('do', [
   /** Backwards if `byMs` is negative. */
   v.object({

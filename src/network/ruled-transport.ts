@@ -4,12 +4,12 @@ import { type Timer, TimerQueue } from '../runtime/timer-queue.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { LABEL_BYTES, type Lane, MAX_DATAGRAM_BYTES, MAX_FRAME_BYTES, type SendOutcome } from '../wire/lane.ts';
 import { MAX_CAPACITY } from '../wire/signaling-limits.ts';
-import { type LinkRules, MAX_QUEUE_BYTES, MAX_QUEUE_MS, type Rule, type RulesDocument } from './link-rule.ts';
+import { type LinkRules, MAX_QUEUE_BYTES, MAX_QUEUE_MS, type Rule, type VersionedRules } from './link-rule.ts';
 import type { NodeCondition } from './node-condition.ts';
 import { happens, type RandomSource, type Shaper, Shapers, TokenBucket } from './shaper.ts';
 
-/** The part of a room's document that acts on frames. */
-interface NetworkInForce extends RulesDocument {
+/** The part of a room's state that acts on frames. */
+interface NetworkInForce extends VersionedRules {
   readonly conditions: readonly NodeCondition[];
 }
 
@@ -96,12 +96,12 @@ export class RuledTransport implements Transport {
   /**
    * Returns false, without any effect, if the rules aren't newer. It keeps links open: the mesh closes those that are cut.
    */
-  take(document: NetworkInForce): boolean {
+  take(roomState: NetworkInForce): boolean {
     const now = this.timing.now();
-    if (!this.shapers.adopt(document, now)) return false;
-    for (const { from, to } of document.rules) if (to === this.self) this.neighbour(from);
+    if (!this.shapers.adopt(roomState, now)) return false;
+    for (const { from, to } of roomState.rules) if (to === this.self) this.neighbour(from);
     for (const [id, neighbour] of this.known) this.applyRules(id, neighbour);
-    this.condition = document.conditions.find(({ id }) => id === this.self) ?? {};
+    this.condition = roomState.conditions.find(({ id }) => id === this.self) ?? {};
     this.reader.pace(this.condition.slowMs ?? 0);
     return true;
   }

@@ -7,7 +7,7 @@ import {
   MAX_QUEUE_BYTES,
   MAX_QUEUE_MS,
   type Rule,
-  type RulesDocument,
+  type VersionedRules,
 } from './link-rule.ts';
 
 /**
@@ -129,10 +129,10 @@ export class Shapers {
     this.random = random;
   }
 
-  /** @returns false, without any effect, if the document isn't newer */
-  adopt(document: RulesDocument, now: Milliseconds): boolean {
-    if (document.version <= this.rules.version) return false;
-    this.rules = new LinkRules(document);
+  /** @returns false, without any effect, if the state isn't newer */
+  adopt(roomState: VersionedRules, now: Milliseconds): boolean {
+    if (roomState.version <= this.rules.version) return false;
+    this.rules = new LinkRules(roomState);
     for (const [key, shaper] of this.byDirection) {
       const [from, to] = key.split(' ') as [NodeId, NodeId];
       shaper.change(this.rules.rule(from, to) ?? {}, now);

@@ -1,7 +1,7 @@
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import type { RefusalCode } from '../wire/refusals.ts';
 import { canonicalRules, type LinkRule, MAX_RULES, partition, effectiveFields } from '../network/link-rule.ts';
-import { MAX_DOCUMENT_CHARACTERS, type NetworkChange, type NetworkDocument } from './room-state.ts';
+import { MAX_ROOM_STATE_CHARACTERS, type NetworkChange, type RoomState } from './room-state.ts';
 import type { NodeCondition } from '../network/node-condition.ts';
 import { withChoices, type RoomChoices } from './choices.ts';
 import { mayPull, type Pull } from './pulls.ts';
@@ -9,21 +9,21 @@ import { titleOfChange } from './titles.ts';
 
 /** The same object if nothing changed. */
 export type ChangeResult =
-  | { readonly ok: true; readonly document: NetworkDocument }
+  | { readonly ok: true; readonly roomState: RoomState }
   | {
       readonly ok: false;
       readonly code: Extract<RefusalCode, 'unknown-node' | 'changed-meanwhile' | 'too-many-rules'>;
       readonly message: string;
     };
 
-type NetworkSettings = Pick<NetworkDocument, 'rules' | 'conditions' | 'choices'>;
+type NetworkSettings = Pick<RoomState, 'rules' | 'conditions' | 'choices'>;
 
 /**
  * @param nodes the nodes with a seat in the room, and their names
  * @param at true milliseconds since 1970
  */
 export function applyChange(
-  before: NetworkDocument,
+  before: RoomState,
   change: NetworkChange,
   nodes: ReadonlyMap<NodeId, string>,
   at: Milliseconds,
@@ -48,12 +48,12 @@ export function applyChange(
       `A room takes ${MAX_RULES} rules, and this would make ${settings.rules.length}. Nothing was changed.`,
     );
   const written = JSON.stringify([settings.rules, settings.conditions, settings.choices]);
-  if (written.length > MAX_DOCUMENT_CHARACTERS)
+  if (written.length > MAX_ROOM_STATE_CHARACTERS)
     return refuse('too-many-rules', 'These rules have more fields than a room can hold. Nothing was changed.');
   const isSame = written === JSON.stringify([before.rules, before.conditions, before.choices]);
   // Only tabs know which links their students have cut, so healing always makes a new version.
   const isHealing = change.do === 'heal';
-  if (isSame && !isHealing) return { ok: true, document: before };
+  if (isSame && !isHealing) return { ok: true, roomState: before };
 
   const title = titleOfChange(change, before, (id) => nodes.get(id) ?? id);
   const isOfLesson = change.do === 'choose' && Object.keys(change.choices).join() === 'lesson';
@@ -62,14 +62,14 @@ export function applyChange(
   const editedIn = isOfLesson || isSame ? before.editedIn : version;
   const pulls = isHealing || !mayPull(settings.choices) ? [] : before.pulls;
   const heals = before.heals + (isHealing ? 1 : 0);
-  return { ok: true, document: { version, ...settings, pulls, heals, editedIn, title, at } };
+  return { ok: true, roomState: { version, ...settings, pulls, heals, editedIn, title, at } };
 }
 
 /**
- * The next version of the document, with these pulled plugs. It doesn't count as a change by the teacher, who can
+ * The next version of the state, with these pulled plugs. It doesn't count as a change by the teacher, who can
  * therefore still undo their last one.
  */
-export function withPulls(before: NetworkDocument, pulls: Pull[], title: string, at: Milliseconds): NetworkDocument {
+export function withPulls(before: RoomState, pulls: Pull[], title: string, at: Milliseconds): RoomState {
   return { ...before, version: before.version + 1, pulls, title, at };
 }
 
@@ -96,7 +96,7 @@ function idsNamedBy(change: NetworkChange): readonly NodeId[] {
   }
 }
 
-function resultOf(before: NetworkDocument, change: NetworkChange): NetworkSettings {
+function resultOf(before: RoomState, change: NetworkChange): NetworkSettings {
   const { rules, conditions, choices } = before;
   switch (change.do) {
     case 'links': {

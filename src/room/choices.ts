@@ -5,7 +5,7 @@ import type { Lesson } from './lesson.ts';
 import { whole } from '../network/link-rule.ts';
 import { versionedChoiceSchema } from './versioned-choice.ts';
 
-/** The protocols that a teacher has chosen. They're part of the network's document, so every node has the same ones. */
+/** The protocols that a teacher has chosen. They're part of the room's state, so every node has the same ones. */
 
 /** With more neighbours, a partial view costs as much as a full mesh. */
 export const MAX_ACTIVE_VIEW = 20;

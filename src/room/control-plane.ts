@@ -13,7 +13,7 @@ import type {
   Settings,
   Signal,
 } from '../wire/signaling-messages.ts';
-import type { NetworkChange, NetworkDocument } from './room-state.ts';
+import type { NetworkChange, RoomState } from './room-state.ts';
 import type { NodeOrder } from '../network/node-condition.ts';
 
 /** The server's reply to a tab that may join. */
@@ -28,7 +28,7 @@ export interface Admission {
   readonly ice: IceAdvice;
   /** Addresses where others on the network can open this room, the most likely first. */
   readonly joinUrls: readonly string[];
-  readonly network: NetworkDocument;
+  readonly network: RoomState;
 }
 
 /** The teacher sees this sentence of a student's tab. */
@@ -58,8 +58,8 @@ export interface TabToServer {
   settings(settings: Settings, reply: Reply<{ room: RoomInfo }>): void;
   remove(removal: Removal, reply: Reply<object>): void;
   end(reply: Reply<object>): void;
-  /** Replies with the current document: a newer one, or the same if nothing changed. */
-  network(change: NetworkChange, reply: Reply<{ document: NetworkDocument }>): void;
+  /** Replies with the current state: a newer one, or the same if nothing changed. */
+  network(change: NetworkChange, reply: Reply<{ roomState: RoomState }>): void;
   act(act: NodeOrder, reply: Reply<object>): void;
 }
 
@@ -73,7 +73,7 @@ export interface ServerToTab {
   expired(id: NodeId): void;
   room(room: RoomInfo): void;
   signal(signal: { from: NodeId; nonce: string; signal: Signal }): void;
-  network(document: NetworkDocument): void;
+  network(roomState: RoomState): void;
   /** Only sent to the node it names. */
   act(act: NodeOrder, reply: (answer: ActAnswer) => void): void;
   /** Somebody else wants this tab's seat and has its key. A tab that is still open replies. */

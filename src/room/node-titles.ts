@@ -2,7 +2,7 @@ import { canonicalRules, effectiveFields } from '../network/link-rule.ts';
 import type { NodeOrder } from '../network/node-condition.ts';
 import type { AppliedFaults, ActiveFaults } from '../trace/event.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
-import type { NetworkDocument } from './room-state.ts';
+import type { RoomState } from './room-state.ts';
 
 /** How a node describes in its trace what the teacher has done to it. Phones load this, but not `titles.ts`. */
 
@@ -31,10 +31,7 @@ export function titleOfAct(act: NodeOrder, nameOf: NameOf): string {
 }
 
 /** All faults of one node: the rules of its outgoing links, and its conditions. */
-export function faultsOf(
-  self: NodeId,
-  { rules, conditions }: Pick<NetworkDocument, 'rules' | 'conditions'>,
-): ActiveFaults {
+export function faultsOf(self: NodeId, { rules, conditions }: Pick<RoomState, 'rules' | 'conditions'>): ActiveFaults {
   const own = canonicalRules(rules.filter(({ from }) => from === self));
   const { id: _, ...condition } = conditions.find(({ id }) => id === self) ?? { id: self };
   // Fields with an effect are never undefined, but the types don't know that.

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { NodeId } from '../vocabulary.ts';
 import { MAX_CAPACITY } from '../wire/signaling-limits.ts';
 import { versionedChoiceSchema } from './versioned-choice.ts';
-import { linkRuleSchema, MAX_RULES, rulesDocumentSchema } from '../network/link-rule.ts';
+import { linkRuleSchema, MAX_RULES, versionedRulesSchema } from '../network/link-rule.ts';
 import { nodeConditionSchema } from '../network/node-condition.ts';
 import { DEFAULT_CHOICES, roomChoicesSchema, someChoicesSchema } from './choices.ts';
 import { MAX_PULLED_AT_ONCE, pullSchema } from './pulls.ts';
@@ -14,32 +14,32 @@ export const MAX_TITLE_LENGTH = 200;
  * As JSON. Rules with five numbers for every direction of a full room, plus a partition, take half of it. Undoing a
  * change must fit into one message.
  */
-export const MAX_DOCUMENT_CHARACTERS = 1024 * 1024;
+export const MAX_ROOM_STATE_CHARACTERS = 1024 * 1024;
 
-export const MAX_CHANGE_CHARACTERS = MAX_DOCUMENT_CHARACTERS + 1_024;
+export const MAX_CHANGE_CHARACTERS = MAX_ROOM_STATE_CHARACTERS + 1_024;
 
 /** Far below the highest safe integer, so that a room can count on from any version that a page names. */
 const MAX_VERSION_SINCE = 2 ** 48;
 
 /** The teacher's settings for a room. A higher version replaces a lower one as a whole. */
-export const networkDocumentSchema = v.object({
-  ...rulesDocumentSchema.entries,
+export const roomStateSchema = v.object({
+  ...versionedRulesSchema.entries,
   conditions: v.pipe(v.array(nodeConditionSchema), v.maxLength(MAX_CAPACITY)),
-  /** Older documents have other choices: missing ones get their defaults, unknown ones are ignored. */
+  /** Older states have other choices: missing ones get their defaults, unknown ones are ignored. */
   choices: v.optional(v.object(roomChoicesSchema.entries), DEFAULT_CHOICES),
   /** The plugs that students have pulled on classmates, the oldest first. */
   pulls: v.optional(v.pipe(v.array(pullSchema), v.maxLength(MAX_PULLED_AT_ONCE)), []),
   /** How often the teacher has healed the network. When it rises, each tab undoes what its own student has broken. */
-  heals: v.optional(rulesDocumentSchema.entries.version, 0),
+  heals: v.optional(versionedRulesSchema.entries.version, 0),
   /** The version of the teacher's last change. Steps of a lab mustn't keep the teacher from undoing something. */
-  editedIn: v.optional(rulesDocumentSchema.entries.version, 0),
+  editedIn: v.optional(versionedRulesSchema.entries.version, 0),
   title: v.pipe(v.string(), v.maxLength(MAX_TITLE_LENGTH)),
   /** By the server's clock, since 1970. */
   at: v.number(),
 });
-export type NetworkDocument = v.InferOutput<typeof networkDocumentSchema>;
+export type RoomState = v.InferOutput<typeof roomStateSchema>;
 
-export const UNTOUCHED: NetworkDocument = {
+export const UNTOUCHED: RoomState = {
   version: 0,
   rules: [],
   conditions: [],
@@ -89,8 +89,8 @@ export const networkChangeSchema = v.variant('do', [
   /** Undoes a change. Refused unless `editedIn` is still the version of that change. */
   v.object({
     do: v.literal('restore'),
-    editedIn: rulesDocumentSchema.entries.version,
-    rules: rulesDocumentSchema.entries.rules,
+    editedIn: versionedRulesSchema.entries.version,
+    rules: versionedRulesSchema.entries.rules,
     conditions: v.pipe(v.array(nodeConditionSchema), v.maxLength(MAX_CAPACITY)),
     choices: roomChoicesSchema,
   }),
@@ -98,10 +98,10 @@ export const networkChangeSchema = v.variant('do', [
 export type NetworkChange = v.InferOutput<typeof networkChangeSchema>;
 
 /** With the lesson's own link rules, while it's being played. */
-export function withLessonRules(document: NetworkDocument): NetworkDocument {
-  const { lesson } = document.choices;
-  if (lesson?.phase !== 'play' || lesson.links.length === 0) return document;
-  return { ...document, rules: [...document.rules, ...lesson.links] };
+export function withLessonRules(roomState: RoomState): RoomState {
+  const { lesson } = roomState.choices;
+  if (lesson?.phase !== 'play' || lesson.links.length === 0) return roomState;
+  return { ...roomState, rules: [...roomState.rules, ...lesson.links] };
 }
 
 /**
@@ -110,22 +110,22 @@ export function withLessonRules(document: NetworkDocument): NetworkDocument {
  */
 const MANY_RULES = 500;
 
-/** Whether every node may get the whole document, so that it needn't be filtered for each. */
-export const isForAll = ({ rules, choices: { lesson } }: NetworkDocument): boolean =>
+/** Whether every node may get the whole state, so that it needn't be filtered for each. */
+export const isForAll = ({ rules, choices: { lesson } }: RoomState): boolean =>
   rules.length <= MANY_RULES &&
   (lesson === null || (Object.keys(lesson.secrets).length === 0 && lesson.endings.length === 0 && !lesson.solution));
 
 /**
- * The document as one node gets it: without other nodes' secrets, other teams' stories and a question's solution. If
+ * The state as one node gets it: without other nodes' secrets, other teams' stories and a question's solution. If
  * there are many rules, it only has those about this node.
  */
-export function seenBy(id: NodeId, document: NetworkDocument): NetworkDocument {
-  if (isForAll(document)) return document;
-  const { rules, choices } = document;
+export function seenBy(id: NodeId, roomState: RoomState): RoomState {
+  if (isForAll(roomState)) return roomState;
+  const { rules, choices } = roomState;
   const { lesson } = choices;
   const own = rules.length > MANY_RULES ? rules.filter(({ from, to }) => from === id || to === id) : rules;
   // A student's page that watches the whole class is named in no rule, and gets all rules.
-  const seen = { ...document, rules: own.length === 0 ? rules : own };
+  const seen = { ...roomState, rules: own.length === 0 ? rules : own };
   if (lesson === null) return seen;
   const secret = lesson.secrets[id];
   const secrets = secret === undefined ? {} : { [id]: secret };

@@ -3,7 +3,7 @@ import { MAX_CAPACITY } from '../wire/signaling-limits.ts';
 import { nodeIdSchema } from '../wire/signaling-messages.ts';
 import { diagramSchema } from './diagram.ts';
 
-/** As much as a class can take in at a glance. The room's document carries all of it to every tab. */
+/** As much as a class can take in at a glance. The room's state carries all of it to every tab. */
 export const MAX_ROWS = 7;
 export const MAX_MOMENTS = 3;
 export const MAX_ARROWS = 80;

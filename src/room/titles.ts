@@ -1,7 +1,7 @@
 import { type LinkRule, effectiveRule } from '../network/link-rule.ts';
 import type { NodeCondition } from '../network/node-condition.ts';
 import { withChoices, WATCH_TITLES, type RoomChoices, type SomeChoices } from './choices.ts';
-import { MAX_TITLE_LENGTH, type NetworkChange, type NetworkDocument } from './room-state.ts';
+import { MAX_TITLE_LENGTH, type NetworkChange, type RoomState } from './room-state.ts';
 import { aheadOrBack, type NameOf, short, span } from './node-titles.ts';
 
 /**
@@ -11,8 +11,8 @@ import { aheadOrBack, type NameOf, short, span } from './node-titles.ts';
 /** If there are more, they're counted, not listed. */
 const MAX_LISTED_GROUPS = 8;
 
-/** @param before the document before the change, which only `restore` needs */
-export function titleOfChange(change: NetworkChange, before: NetworkDocument, nameOf: NameOf): string {
+/** @param before the state before the change, which only `restore` needs */
+export function titleOfChange(change: NetworkChange, before: RoomState, nameOf: NameOf): string {
   switch (change.do) {
     case 'links':
       return clip(titleOfLinks(change.rules, nameOf));

@@ -95,7 +95,7 @@ type Seer = {
   observe(): { readonly links: readonly { readonly fromA: string; readonly fromB: string }[] };
 };
 
-/** Compared with the time until the phone's node has the document that contains the question. */
+/** Compared with the time until the phone's node has the room’s state that contains the question. */
 async function question(classroom: Classroom): Promise<Row> {
   const teacher = await Teacher.in(classroom.browser, classroom.server.teachUrl);
   const { page } = teacher;

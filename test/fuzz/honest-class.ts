@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
-import type { NetworkDocument } from '#src/room/room-state.ts';
+import type { RoomState } from '#src/room/room-state.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { Answer } from '#src/wire/signaling-messages.ts';
 import { play } from '../bench/child.ts';
@@ -47,7 +47,7 @@ async function enter(port: number, code: RoomCode, role: object): Promise<Honest
   const identity = newIdentity();
   const socket = io(`http://127.0.0.1:${port}`, { transports: ['websocket'], forceNew: true, reconnection: false });
   const tab = { id: identity.id, socket, version: 0, nonces: new Set<string>() };
-  socket.on('network', ({ version }: NetworkDocument) => (tab.version = version));
+  socket.on('network', ({ version }: RoomState) => (tab.version = version));
   socket.on('signal', ({ nonce }: { nonce: string }) => tab.nonces.add(nonce));
   socket.on('disconnect', (reason) => report.problems.push(`an honest tab was disconnected: ${reason}`));
   await new Promise<void>((resolve) => socket.once('connect', resolve));
@@ -63,12 +63,12 @@ async function playRound(teacher: HonestTab, students: readonly HonestTab[], rou
   for (const [i, { socket }] of students.entries())
     socket.emit('signal', { to: students[(i + 1) % STUDENTS]!.id, nonce, signal: { type: 'offer', sdp: 'v=0' } });
   const change = { do: 'node', condition: { id: students[0]!.id, slowMs: 1 + (round % 100) } };
-  const answer: Answer<{ document: NetworkDocument }> = await teacher.socket
+  const answer: Answer<{ roomState: RoomState }> = await teacher.socket
     .timeout(ROUND_WITHIN_MS)
     .emitWithAck('network', change);
   if (!answer.ok) throw new Error(`the teacher was refused: ${answer.refusal.code}`);
   const isHeard = () =>
-    students.every(({ version, nonces }) => version >= answer.document.version && nonces.has(nonce));
+    students.every(({ version, nonces }) => version >= answer.roomState.version && nonces.has(nonce));
   await until(isHeard, { what: 'all students to hear a round', deadlineMs: ROUND_WITHIN_MS });
   for (const { nonces } of students) nonces.clear();
   report.rounds++;

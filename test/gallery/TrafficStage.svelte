@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import type { LinkQueue } from '#client/session/snapshots.ts';
+  import type { LinkQueue } from '#client/session/observed.ts';
   import Traffic from '#client/views/spacetime/Traffic.svelte';
   import type { TrafficFixture } from './traffic-fixtures.ts';
 

@@ -1,5 +1,7 @@
 import { leadView, playedRound } from '#client/session/teacher/lead-view.ts';
-import type { TeacherLessonView, LessonView, PlayedRound } from '#client/session/snapshots.ts';
+import type { TeacherLessonView } from '#client/session/teacher/lesson-view.ts';
+import type { LessonView } from '#client/session/student/lesson-view.ts';
+import type { PlayedRound } from '#client/session/teacher/played-round.ts';
 import howLong from '#src/labs/how-long/lab.ts';
 import { type AnyLab, startingSettings, textOf } from '#src/lab-kit/lab.ts';
 import { ALGORITHMS, DELAYS, FAILURES } from '#src/lab-kit/system-models.ts';

@@ -1,5 +1,7 @@
 import { liveScene, type Scene } from '#client/session/scene.ts';
-import type { ClassBeliefs, ObservedNode, TeacherSnapshot } from '#client/session/snapshots.ts';
+import type { ClassBeliefs } from '#client/session/beliefs.ts';
+import type { ObservedNode } from '#client/session/observed.ts';
+import type { TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.ts';
 import { type LinkRule, LinkRules, partition } from '#src/network/link-rule.ts';
 import type { NodeCondition } from '#src/network/node-condition.ts';
 import { DEFAULT_CHOICES } from '#src/room/choices.ts';

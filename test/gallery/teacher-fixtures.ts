@@ -1,5 +1,6 @@
 import * as v from 'valibot';
-import type { ObservedLink, ObservedNode, TeacherActions, TeacherSnapshot } from '#client/session/snapshots.ts';
+import type { ObservedLink, ObservedNode } from '#client/session/observed.ts';
+import type { TeacherActions, TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.ts';
 import { someChoicesSchema } from '#src/room/choices.ts';
 import { UNTOUCHED } from '#src/room/room-state.ts';
 import { REFUSALS, type RefusalCode } from '#src/wire/refusals.ts';

@@ -5,7 +5,7 @@
   import { OWN_QUESTION } from '#src/room/lesson.ts';
   import type { Milliseconds } from '#src/vocabulary.ts';
   import type { ClassSnapshot } from '../../session/class-view.svelte.ts';
-  import type { TeacherActions, TeacherSnapshot } from '../../session/snapshots.ts';
+  import type { TeacherActions, TeacherSnapshot } from '../../session/teacher/teacher-snapshot.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
   import Choice from '../../ui/Choice.svelte';

@@ -4,7 +4,7 @@
 import { LABS } from '#src/course/contents.ts';
 import { WATCH_TITLES, WATCHES, type Watch } from '#src/room/choices.ts';
 import type { NodeId } from '#src/vocabulary.ts';
-import type { TeacherActions, TeacherSnapshot } from '../../session/snapshots.ts';
+import type { TeacherActions, TeacherSnapshot } from '../../session/teacher/teacher-snapshot.ts';
 import { Announcer } from '../../ui/announcer.svelte.ts';
 import { shortcut } from '../../ui/shortcut.ts';
 import { NetworkTools, type Tool, TOOLS } from './network/network-tools.svelte.ts';
@@ -35,7 +35,7 @@ export class TeacherPageState extends StageState {
   readonly #snapshot: () => TeacherSnapshot;
   /** If the teacher picked a tool while the board was shown, the page returns to the board once the wall is drawn. */
   #viewAfterWall: 'board' | null = null;
-  /** What this page has asked the room to watch, oldest first, until the room's document says so. */
+  /** What this page has asked the room to watch, oldest first, until the room's state says so. */
   #requestedWatches: (Watch | null)[] = [];
   #knownNames = new Map<NodeId, string>();
   /** The first roster isn't announced. */

@@ -7,7 +7,7 @@ import { Playback, type Speed, SPEEDS } from './playback.ts';
 import { Publisher } from '../publisher.ts';
 import { ReplayedLesson } from './replayed-lesson.ts';
 import { replayScene, type Scene } from '../scene.ts';
-import type { TeacherLessonView } from '../snapshots.ts';
+import type { TeacherLessonView } from '../teacher/lesson-view.ts';
 
 /** Shorter recordings play slowly at first, or nobody would see them. */
 const SHORT_MS: Milliseconds = 5_000;

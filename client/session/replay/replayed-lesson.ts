@@ -10,7 +10,8 @@ import { type Json, parseNodeId, type Milliseconds, type NodeId } from '#src/voc
 import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
 import { nextTask } from '../../platform/timers.ts';
 import { leadView, playedRound } from '../teacher/lead-view.ts';
-import type { TeacherLessonView, PlayedRound } from '../snapshots.ts';
+import type { TeacherLessonView } from '../teacher/lesson-view.ts';
+import type { PlayedRound } from '../teacher/played-round.ts';
 import { fetchLab } from '../tolerant-lab.ts';
 
 /** The note that the teacher's page writes whenever the lesson advances. */

@@ -1,7 +1,8 @@
 import type { Milliseconds } from '#src/vocabulary.ts';
 import type { Cancel } from '#src/runtime/host.ts';
 import type { NodeChange } from './student-node.ts';
-import type { PeerView, JoinPhase, ServerView } from '../snapshots.ts';
+import type { PeerView } from './peer-view.ts';
+import type { JoinPhase, ServerView } from '../room-connection.ts';
 
 /**
  * Drawing the whole page costs as much as opening several links. So a tab first shows only its name and its number of

@@ -1,6 +1,21 @@
 import { ASSUMED_DRIFT_PPM } from '#src/clocks/clock-sync.ts';
 import type { ClockView, TimeSync } from '#src/services/timesync/time-sync.ts';
-import type { OtherClockView, PeerView } from '../snapshots.ts';
+import type { PeerView } from './peer-view.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+
+export interface OtherClockView {
+  readonly id: NodeId;
+  readonly name: string;
+  /** Null until it has answered once. */
+  readonly offset: { readonly ms: Milliseconds; readonly errorMs: Milliseconds } | null;
+  /**
+   * How much faster that clock runs than ours. Null until the estimate is tighter than the drift we assume of any
+   * clock.
+   */
+  readonly drift: { readonly ppm: number; readonly errorPpm: number } | null;
+  /** False once it certainly drifts more than the error bounds assume, so they may not hold. */
+  readonly isDriftWithinBounds: boolean;
+}
 
 export function otherClocks(peers: readonly PeerView[], timeSync: TimeSync | null): OtherClockView[] {
   const linked = timeSync === null ? [] : peers.filter(({ link }) => link === 'open');

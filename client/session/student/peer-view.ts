@@ -1,11 +1,34 @@
-import type { MemberView } from '#src/services/membership/peer.ts';
-import type { LinkState } from '#src/wire/link-messages.ts';
+import type { MemberView, Verdict } from '#src/services/membership/peer.ts';
+import type { LinkState, Path, Rung } from '#src/wire/link-messages.ts';
 import type { Member } from '#src/wire/signaling-messages.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId, Milliseconds } from '#src/vocabulary.ts';
 import type { Link } from '../../platform/webrtc/link.ts';
 import type { CutBy } from '../../platform/webrtc/mesh.ts';
 import { linkProblemOf } from '../../platform/webrtc/link-problem.ts';
-import type { PeerView } from '../snapshots.ts';
+import type { MemberState } from '#src/services/membership/messages.ts';
+
+export interface PeerView {
+  readonly id: NodeId;
+  readonly name: string;
+  readonly link: LinkState;
+  /** Null unless the link is cut. */
+  readonly cutBy: CutBy | null;
+  readonly rung: Rung;
+  readonly path: Path | null;
+  readonly rttMs: Milliseconds | null;
+  readonly verdict: Verdict;
+  /** For a dead node, says whether it left by itself. */
+  readonly state: MemberState;
+  /** The reason for the verdict, in words. Empty if only the peer's name is known. */
+  readonly reason: string;
+  /** The names of the nodes that suspect this peer, as far as this node knows. */
+  readonly suspectedBy: readonly string[];
+  /** Null if this node never heard from it. */
+  readonly silentMs: Milliseconds | null;
+  readonly plugged: boolean;
+  /** Why the link isn't open, as a sentence. */
+  readonly linkProblem: string | null;
+}
 
 /** @param membership what the membership protocol knows about the peer */
 export function viewPeer(

@@ -6,7 +6,7 @@ import type { Cancel } from '#src/runtime/host.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import type { NodeState, Report } from '#src/wire/link-messages.ts';
 import type { Timers } from '../../platform/timers.ts';
-import type { PeerView } from '../snapshots.ts';
+import type { PeerView } from './peer-view.ts';
 
 /** One report has everything that changed in this time. */
 const REPORT_DELAY_MS: Milliseconds = 200;

@@ -1,4 +1,4 @@
-import type { NetworkDocument } from '#src/room/room-state.ts';
+import type { RoomState } from '#src/room/room-state.ts';
 import { isLabOpen, LAB_IS_OPEN_TEXT, mayPull, type Pull, PULL_MS } from '#src/room/pulls.ts';
 import type { Cancel } from '#src/runtime/host.ts';
 import type { ActiveFaults } from '#src/trace/event.ts';
@@ -59,14 +59,14 @@ export class StudentFaults {
     return answer.ok ? null : answer.refusal.message;
   }
 
-  applyDocument({ heals, pulls, choices }: NetworkDocument): void {
+  applyRoomState({ heals, pulls, choices }: RoomState): void {
     const { mesh, timers } = this.#tab.roomConnection;
     const isHealed = heals > this.#heals;
     const opensLab = isLabOpen(choices) && !this.#isLabOpen;
     this.#heals = heals;
     this.#isLabOpen = isLabOpen(choices);
 
-    // Without the server, the teacher's page can open a lab and leave the pulls in the document.
+    // Without the server, the teacher's page can open a lab and leave the pulls in the state.
     const pull = mayPull(choices) ? pulls.find(({ id }) => id === mesh.self) : undefined;
     if (pull?.at !== this.#pulledAt) {
       this.#cancelTimer?.();

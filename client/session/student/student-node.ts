@@ -1,4 +1,4 @@
-import type { NetworkDocument } from '#src/room/room-state.ts';
+import type { RoomState } from '#src/room/room-state.ts';
 import { MAX_PAUSE_MS } from '#src/network/node-condition.ts';
 import { isFullMesh, type RoomChoices } from '#src/room/choices.ts';
 import { RuledTransport } from '#src/network/ruled-transport.ts';
@@ -22,10 +22,9 @@ import { trueTime } from '../../platform/true-time.ts';
 import { byName } from '../by-name.ts';
 import { NodeLifecycle } from './node-lifecycle.ts';
 import { OptionalProtocols } from './optional-protocols.ts';
-import { viewPeer } from './peer-view.ts';
+import { viewPeer, type PeerView } from './peer-view.ts';
 import { Reporter, reportOf } from './reporter.ts';
 import { anotherName, nameOf, nameOfUnknownNode, RoomConnection, type ClassmateOptions } from '../room-connection.ts';
-import type { PeerView } from '../snapshots.ts';
 import { StudentFaults } from './student-faults.ts';
 import type { TabLesson } from './tab-lesson.ts';
 import { TeacherOrders } from './teacher-orders.ts';
@@ -94,7 +93,7 @@ export class StudentNode {
       name: nameOf,
       ready: () => this.#startLifecycle(),
       admitted: () => this.#admitted(),
-      network: (document) => this.applyNetwork(document),
+      network: (roomState) => this.applyNetwork(roomState),
       memberDisconnected: (id) => this.#dispatch(({ membership }) => membership.witnessedGone(id)),
       removed: () =>
         this.#dispatch(({ consensus }) => consensus?.elections.afterRemoval(this.#otherNodes().map(({ id }) => id))),
@@ -174,8 +173,8 @@ export class StudentNode {
     this.updatePlug();
   }
 
-  applyNetwork(document: NetworkDocument): void {
-    this.teacherOrders.applyDocument(document);
+  applyNetwork(roomState: RoomState): void {
+    this.teacherOrders.applyRoomState(roomState);
     this.#somethingChanged();
   }
 
@@ -321,7 +320,7 @@ export class StudentNode {
   readonly nameOf = (id: NodeId): string => this.roomConnection.mesh.nameOf(id) ?? nameOfUnknownNode(id);
 
   get choices(): RoomChoices {
-    return this.teacherOrders.document.choices;
+    return this.teacherOrders.roomState.choices;
   }
 
   choose(choices: RoomChoices): void {

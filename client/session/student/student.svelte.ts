@@ -8,18 +8,17 @@ import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { BAD_NAME_TEXT, NAME_TAKEN_TEXT } from '#src/wire/refusal-texts.ts';
 import { randomUnit } from '../../platform/random.ts';
 import { byName } from '../by-name.ts';
-import { otherClocks } from './other-clocks.ts';
+import { otherClocks, type OtherClockView } from './other-clocks.ts';
 import { NODE_SHARE, Publisher, TICK_MS } from '../publisher.ts';
 import { relayPlaceOf } from '../relay-place.ts';
 import type {
   ClocksView,
   DeliveryView,
   ImposedFaultsView,
-  OtherClockView,
-  PeerView,
   StudentActions,
   StudentSnapshot,
-} from '../snapshots.ts';
+} from './student-snapshot.ts';
+import type { PeerView } from './peer-view.ts';
 import type { NodeChange, StudentNode } from './student-node.ts';
 
 const CLOCKS_EVERY_MS: Milliseconds = 1_000;

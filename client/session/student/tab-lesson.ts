@@ -14,7 +14,7 @@ import { ownCode } from '../../sandbox/own-code.ts';
 import type { OwnPlayers } from '../../sandbox/own-player.ts';
 import type { ProtocolCode } from '../../sandbox/protocol-code.ts';
 import type { RoomConnection } from '../room-connection.ts';
-import type { LessonView } from '../snapshots.ts';
+import type { LessonView } from './lesson-view.ts';
 import { fetchLab } from '../tolerant-lab.ts';
 
 export interface LessonTab {

@@ -1,4 +1,4 @@
-import { type NetworkDocument, withLessonRules, UNTOUCHED } from '#src/room/room-state.ts';
+import { type RoomState, withLessonRules, UNTOUCHED } from '#src/room/room-state.ts';
 import type { NodeOrder, NodeCondition } from '#src/network/node-condition.ts';
 import type { RoomChoices } from '#src/room/choices.ts';
 import type { RuledTransport } from '#src/network/ruled-transport.ts';
@@ -17,7 +17,7 @@ interface OrderedTab {
   readonly roomConnection: { readonly mesh: Pick<Mesh, 'applyRules'>; readonly timers: Pick<Timers, 'after'> };
   readonly lifecycle: NodeLifecycle<unknown>;
   readonly lesson: TabLesson | null;
-  readonly studentFaults: Pick<StudentFaults, 'applyDocument' | 'addTo'>;
+  readonly studentFaults: Pick<StudentFaults, 'applyRoomState' | 'addTo'>;
   readonly nameOf: (id: NodeId) => string;
   updatePlug(): void;
   choose(choices: RoomChoices): void;
@@ -33,7 +33,7 @@ const NO_FAULTS = JSON.stringify(faultsOf('' as NodeId, UNTOUCHED));
 
 /** Carries out the teacher's orders for this tab. Each is an event of the node. */
 export class TeacherOrders {
-  document: NetworkDocument = UNTOUCHED;
+  roomState: RoomState = UNTOUCHED;
   jumpedMs: Milliseconds = 0;
   stoppedByTeacher = false;
 
@@ -47,28 +47,28 @@ export class TeacherOrders {
 
   get condition(): Omit<NodeCondition, 'id'> {
     const { self } = this.#tab.transport;
-    return this.document.conditions.find(({ id }) => id === self) ?? {};
+    return this.roomState.conditions.find(({ id }) => id === self) ?? {};
   }
 
-  applyDocument(document: NetworkDocument): void {
+  applyRoomState(roomState: RoomState): void {
     const { transport, lifecycle } = this.#tab;
-    if (!transport.take(withLessonRules(document))) return;
-    this.document = document;
+    if (!transport.take(withLessonRules(roomState))) return;
+    this.roomState = roomState;
     const { wallOffsetMs = 0, driftPpm = 0 } = this.condition;
     lifecycle.wall.setOffset(wallOffsetMs);
     if (driftPpm !== lifecycle.wall.driftPpm) lifecycle.drift(driftPpm);
     this.#tab.updatePlug();
     this.#tab.roomConnection.mesh.applyRules(transport.rules);
-    this.#tab.studentFaults.applyDocument(document);
-    this.#tab.choose(document.choices);
-    this.#record(lifecycle.node, document.title, document.version);
+    this.#tab.studentFaults.applyRoomState(roomState);
+    this.#tab.choose(roomState.choices);
+    this.#record(lifecycle.node, roomState.title, roomState.version);
   }
 
   /** An incarnation starts with the faults that applied before. */
   onNodeStarted(node: Node): void {
     this.stoppedByTeacher = false;
     this.#recordedFaults = NO_FAULTS;
-    const { title, version } = this.document;
+    const { title, version } = this.roomState;
     if (version > 0) this.#record(node, title, version);
     else if (this.#faults().links.length > 0) this.#record(node, 'its own cuts stay', null);
   }
@@ -131,7 +131,7 @@ export class TeacherOrders {
   }
 
   #faults(): ActiveFaults {
-    return this.#tab.studentFaults.addTo(faultsOf(this.#tab.transport.self, this.document));
+    return this.#tab.studentFaults.addTo(faultsOf(this.#tab.transport.self, this.roomState));
   }
 
   #record(node: Node | null, title: string, version: number | null): void {

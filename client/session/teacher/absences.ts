@@ -1,5 +1,5 @@
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
-import type { ObservedNode } from '../snapshots.ts';
+import type { ObservedNode } from '../observed.ts';
 
 /** A reloaded page is back within this time. A closed one isn't. */
 export const GONE_AFTER_MS: Milliseconds = 10_000;

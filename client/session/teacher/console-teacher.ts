@@ -16,11 +16,10 @@ import type { Json, NodeId } from '#src/vocabulary.ts';
 import type { Refusal } from '#src/wire/signaling-messages.ts';
 import { classRoundOf } from '../class-round.ts';
 import { playAgain, roundToChange } from '../simulator.ts';
-import { majorityVerdicts } from '../beliefs.ts';
+import { majorityVerdicts, type ClassBeliefs } from '../beliefs.ts';
 import { help } from '../student/console.ts';
 import type { Observer } from './observer.ts';
 import type { Leads } from './plan-lead.ts';
-import type { ClassBeliefs } from '../snapshots.ts';
 
 const TRACE_LIMIT = 1_000;
 
@@ -33,7 +32,7 @@ function consoleOf(observer: Observer, leading: Promise<Leads>) {
   async function versionOrThrow(refusal: Promise<Refusal | null>): Promise<{ version: number }> {
     const refused = await refusal;
     if (refused) throw new Error(`${refused.code}: ${refused.message}`);
-    return { version: roomConnection.document.version };
+    return { version: roomConnection.roomState.version };
   }
 
   return {
@@ -64,12 +63,12 @@ function consoleOf(observer: Observer, leading: Promise<Leads>) {
               ? observer.act(order.act)
               : observer.changeNetwork({ do: 'node', condition: order.condition }),
           );
-        return { version: roomConnection.document.version };
+        return { version: roomConnection.roomState.version };
       },
       observe: () => {
         const observed = observer.observed();
         const beliefs = beliefsAsJson(observer.beliefs(observed.nodes));
-        return { ...roomConnection.document, ...observed, ...beliefs };
+        return { ...roomConnection.roomState, ...observed, ...beliefs };
       },
       believes: () => beliefsAsJson(observer.beliefs(observer.observed().nodes)),
       told: () => Object.fromEntries(observer.collector.traceIndex.accounts()),

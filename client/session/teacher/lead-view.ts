@@ -19,18 +19,10 @@ import { MAX_LESSON_TEXT } from '#src/room/lesson-schema.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import { shortened } from '#src/trace/describe-event.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
-import {
-  type Cell,
-  type Dots,
-  type Fact,
-  type ObservedNode,
-  type PlayedRound,
-  type Plot,
-  ROUND_FIELDS,
-  type RoundResult,
-  type Table,
-  type TeacherLessonView,
-} from '../snapshots.ts';
+import type { Cell, Dots, Plot, Table } from './charts.ts';
+import type { Fact, TeacherLessonView } from './lesson-view.ts';
+import type { ObservedNode } from '../observed.ts';
+import { type PlayedRound, ROUND_FIELDS, type RoundResult } from './played-round.ts';
 
 export interface LessonNow {
   readonly lab: AnyLab;
@@ -174,7 +166,7 @@ export function resultOf(
   );
   const shown = lab.outcome(groups, settings);
   return {
-    // The room's document takes no long texts, and nodes can cause them.
+    // The room's state takes no long texts, and nodes can cause them.
     result: shortened(isEarly ? `Ended early. ${result}` : result, MAX_LESSON_TEXT),
     // If somebody has left, the outcome may not be one of the answers.
     outcome: !isEarly && question?.answers.includes(shown) ? shown : null,

@@ -31,7 +31,8 @@ import type { Observer } from './observer.ts';
 import { endRound, hasGroups } from './round-end.ts';
 import { SharedLesson } from './shared-lesson.ts';
 import type { LessonNote } from '../replay/replayed-lesson.ts';
-import type { TeacherLessonView, PlayedRound } from '../snapshots.ts';
+import type { TeacherLessonView } from './lesson-view.ts';
+import type { PlayedRound } from './played-round.ts';
 import { fetchLab } from '../tolerant-lab.ts';
 
 const LOOK_EVERY_MS: Milliseconds = 200;
@@ -57,7 +58,7 @@ const TAKE_OVER_MS: Milliseconds = 3_000;
 /** Enough for a group of three and one of four, and for a majority even if a few nodes fail. */
 const MIN_NODES = 7;
 
-/** Leads a class through a lab. Its state is only in the room's document, so a reloaded page can continue. */
+/** Leads a class through a lab. Its state is only in the room's state, so a reloaded page can continue. */
 export class LessonLead {
   readonly #observer: Observer;
   readonly #changed: () => void;
@@ -466,7 +467,7 @@ export class LessonLead {
     this.#changed();
   }
 
-  /** Records in the document when a step begins and when its orders are sent, so no other page repeats it. */
+  /** Records in the state when a step begins and when its orders are sent, so no other page repeats it. */
   async #advanceScript(lab: AnyLab, lesson: Lesson): Promise<void> {
     const notes = this.#roundStateOf(lab, lesson);
     const nodes = this.#observer.nodes();

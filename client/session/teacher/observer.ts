@@ -1,5 +1,5 @@
 import type { Lesson } from '#src/room/lesson.ts';
-import { type NetworkChange, type NetworkDocument, seenBy, UNTOUCHED } from '#src/room/room-state.ts';
+import { type NetworkChange, type RoomState, seenBy, UNTOUCHED } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
 import { isFullMesh } from '#src/room/choices.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
@@ -10,7 +10,7 @@ import type { Refusal, Settings } from '#src/wire/signaling-messages.ts';
 import { openRecordingStore } from '../../platform/storage/recording-store.ts';
 import { fileName, saveFile } from '../../platform/save-file.ts';
 import { trueTime } from '../../platform/true-time.ts';
-import { beliefsOf } from '../beliefs.ts';
+import { beliefsOf, type ClassBeliefs } from '../beliefs.ts';
 import { byName } from '../by-name.ts';
 import type { Classmates } from '../student/classmates.ts';
 import type { NetsplitConsole } from '../student/console.ts';
@@ -18,7 +18,7 @@ import { saveClassmateCount, loadClassmateCount } from './classmate-count.ts';
 import { Recording } from './recording.ts';
 import { RoomConnection, type TeacherMessage } from '../room-connection.ts';
 import type { Observed } from '../scene.ts';
-import type { ClassBeliefs, ObservedLink, ObservedNode, LinkQueue } from '../snapshots.ts';
+import type { ObservedLink, ObservedNode, LinkQueue } from '../observed.ts';
 import { EventCollector } from './event-collector.ts';
 import { UnlinkedNodes } from './unlinked-nodes.ts';
 
@@ -36,7 +36,7 @@ const SENT_WITHOUT_SERVER: Refusal = {
 /** After these refusals, this page and the server may have different lessons. */
 const OUT_OF_STEP: ReadonlySet<RefusalCode> = new Set(['changed-meanwhile', 'closing', 'too-fast', 'not-saved']);
 
-/** A newer document that is on its way arrives within this time. */
+/** A newer state that is on its way arrives within this time. */
 const RESYNC_AFTER_MS: Milliseconds = 1_000;
 
 export interface ObserverOptions {
@@ -77,10 +77,10 @@ export class Observer {
   /** The number of simulated students in this page, including those that are about to join. */
   classmateCount = 0;
   #undo = new UndoStack();
-  /** The newest document, and the last one before the teacher's latest change. Steps of a lab don't count as changes. */
-  #documents = { newest: UNTOUCHED, beforeEdit: UNTOUCHED };
-  /** The document that this page had when the server last refused its lesson. Null if no resync is due. */
-  #documentAtRefusal: NetworkDocument | null = null;
+  /** The newest state, and the last one before the teacher's latest change. Steps of a lab don't count as changes. */
+  #roomStates = { newest: UNTOUCHED, beforeEdit: UNTOUCHED };
+  /** The state that this page had when the server last refused its lesson. Null if no resync is due. */
+  #stateAtRefusal: RoomState | null = null;
 
   constructor({ room, key, name, keepsRecords = key !== undefined, changed }: ObserverOptions) {
     this.room = room;
@@ -100,9 +100,12 @@ export class Observer {
         this.collector.rebalance();
         changed();
       },
-      network: (document) => {
-        const { newest, beforeEdit } = this.#documents;
-        this.#documents = { newest: document, beforeEdit: document.editedIn === newest.editedIn ? beforeEdit : newest };
+      network: (roomState) => {
+        const { newest, beforeEdit } = this.#roomStates;
+        this.#roomStates = {
+          newest: roomState,
+          beforeEdit: roomState.editedIn === newest.editedIn ? beforeEdit : newest,
+        };
       },
       admitted: () => {
         this.#reportUnlinked();
@@ -111,7 +114,7 @@ export class Observer {
       telemetry: {
         linked: (to) => {
           this.collector.linked(to);
-          this.#sendDocumentDirectly(to);
+          this.#sendStateDirectly(to);
         },
         eventsReceived: (node, batch) => this.collector.receiveBatch(node, batch),
       },
@@ -135,8 +138,8 @@ export class Observer {
     });
   }
 
-  get network(): NetworkDocument {
-    return this.roomConnection.document;
+  get network(): RoomState {
+    return this.roomConnection.roomState;
   }
 
   get canUndo(): boolean {
@@ -255,10 +258,10 @@ export class Observer {
     const { editedIn } = this.network;
     const answer = await this.roomConnection.signaling.network(change);
     if (!answer.ok) return answer.refusal;
-    // The server also tells this page like any other, so the document may be here already.
-    this.roomConnection.network(answer.document);
-    if (answer.document.editedIn === editedIn) return null;
-    this.#undo.push(this.#documents.beforeEdit, answer.document);
+    // The server also tells this page like any other, so the state may be here already.
+    this.roomConnection.network(answer.roomState);
+    if (answer.roomState.editedIn === editedIn) return null;
+    this.#undo.push(this.#roomStates.beforeEdit, answer.roomState);
     this.onChange();
     return null;
   }
@@ -269,7 +272,7 @@ export class Observer {
     if (!roomConnection.signaling.connected) {
       const choices = { ...network.choices, lesson };
       roomConnection.network({ ...network, version: network.version + 1, choices, at: trueTime() });
-      for (const id of this.#linkedNodes()) this.#sendDocumentDirectly(id);
+      for (const id of this.#linkedNodes()) this.#sendStateDirectly(id);
       return null;
     }
     return this.#sendLesson({ do: 'choose', choices: { lesson } });
@@ -278,25 +281,25 @@ export class Observer {
   async #sendLesson(change: NetworkChange): Promise<Refusal | null> {
     const { roomConnection, network } = this;
     const answer = await roomConnection.signaling.network(change);
-    if (answer.ok) roomConnection.network(answer.document);
+    if (answer.ok) roomConnection.network(answer.roomState);
     else if (OUT_OF_STEP.has(answer.refusal.code)) this.#resyncUnlessReplaced(network);
     return answer.ok ? null : answer.refusal;
   }
 
-  /** Entering the room again brings the server's document, and `#catchUp` sends this page's if that one is newer. */
-  #resyncUnlessReplaced(document: NetworkDocument): void {
-    const isDue = this.#documentAtRefusal !== null;
-    this.#documentAtRefusal = document;
+  /** Entering the room again brings the server's state, and `#catchUp` sends this page's if that one is newer. */
+  #resyncUnlessReplaced(roomState: RoomState): void {
+    const isDue = this.#stateAtRefusal !== null;
+    this.#stateAtRefusal = roomState;
     if (isDue) return;
     this.roomConnection.timers.after(RESYNC_AFTER_MS, () => {
-      if (this.network === this.#documentAtRefusal) void this.roomConnection.enter();
-      this.#documentAtRefusal = null;
+      if (this.network === this.#stateAtRefusal) void this.roomConnection.enter();
+      this.#stateAtRefusal = null;
     });
   }
 
-  #sendDocumentDirectly(id: NodeId): void {
+  #sendStateDirectly(id: NodeId): void {
     if (this.roomConnection.signaling.connected) return;
-    this.#sendDirectly(id, { document: seenBy(id, this.network) });
+    this.#sendDirectly(id, { roomState: seenBy(id, this.network) });
   }
 
   #sendDirectly(id: NodeId, message: TeacherMessage): void {
@@ -330,8 +333,8 @@ export class Observer {
     if (!change) return NOTHING_TO_UNDO;
     const answer = await this.roomConnection.signaling.network(change);
     if (!answer.ok) return answer.refusal;
-    this.#undo.pop(answer.document);
-    this.roomConnection.network(answer.document);
+    this.#undo.pop(answer.roomState);
+    this.roomConnection.network(answer.roomState);
     this.onChange();
     return null;
   }
@@ -404,16 +407,16 @@ export class Observer {
   }
 }
 
-/** More than a teacher remembers. Each step holds a document, usually a small one, and 1 MB at most. */
+/** More than a teacher remembers. Each step holds a state, usually a small one, and 1 MB at most. */
 export const MAX_UNDO_STEPS = 20;
 
 /** Undoes this page's own changes, newest first, until somebody else changes the network. */
 export class UndoStack {
-  #before: NetworkDocument[] = [];
-  /** `editedIn` of the document after the last step. */
+  #before: RoomState[] = [];
+  /** `editedIn` of the state after the last step. */
   #editedIn = 0;
 
-  push(before: NetworkDocument, after: NetworkDocument): void {
+  push(before: RoomState, after: RoomState): void {
     if (after.editedIn === before.editedIn || after.editedIn === this.#editedIn) return;
     if (before.editedIn !== this.#editedIn) this.#before = [];
     this.#editedIn = after.editedIn;
@@ -422,14 +425,14 @@ export class UndoStack {
   }
 
   /** Null if there's nothing to undo, or somebody has changed the network since. */
-  next(now: NetworkDocument): NetworkChange | null {
+  next(now: RoomState): NetworkChange | null {
     const before = this.#before.at(-1);
     if (!before || now.editedIn !== this.#editedIn) return null;
     const { rules, conditions, choices } = before;
     return { do: 'restore', editedIn: now.editedIn, rules, conditions, choices };
   }
 
-  pop(after: NetworkDocument): void {
+  pop(after: RoomState): void {
     this.#before.pop();
     this.#editedIn = after.editedIn;
   }

@@ -3,7 +3,7 @@ import { kindOf, type PlanStep, titleOf } from '#src/plans/plan.ts';
 import type { Exercise, SomeChoices } from '#src/room/choices.ts';
 import type { NetworkChange } from '#src/room/room-state.ts';
 import type { Lesson } from '#src/room/lesson.ts';
-import type { PlanView } from '../snapshots.ts';
+import type { PlanView } from './plan-view.ts';
 import { halves } from './halves.ts';
 import { LessonLead } from './lesson-lead.ts';
 import type { Observer } from './observer.ts';

@@ -17,7 +17,16 @@ import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { diskProblemOf } from '../../platform/storage/disk-problem.ts';
 import type { Chunk, RecordingInfo, RecordingStore } from '../../platform/storage/recording-store.ts';
 import type { Timers } from '../../platform/timers.ts';
-import type { RecordingView } from '../snapshots.ts';
+
+export interface RecordingView {
+  readonly events: number;
+  readonly bytes: number;
+  /** True time; null until it has begun. */
+  readonly since: Milliseconds | null;
+  /** Events that were deleted to make room, or never saved. */
+  readonly dropped: number;
+  readonly problem: string | null;
+}
 
 /** A page that is closed loses at most this much of its recording. */
 export const SAVE_EVERY_MS: Milliseconds = 2_000;

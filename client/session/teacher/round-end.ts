@@ -16,7 +16,7 @@ export interface EndedRound extends Pick<TracedRound, 'lab' | 'trace' | 'rules' 
 }
 
 export interface RoundEnd {
-  /** What the room's document gets. Every page shows the round from these fields. */
+  /** What the room's state gets. Every page shows the round from these fields. */
   readonly shown: Pick<
     Lesson,
     'result' | 'outcome' | 'broken' | 'measures' | 'own' | 'isDisturbed' | 'story' | 'endings'

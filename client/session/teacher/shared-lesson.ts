@@ -1,7 +1,7 @@
 import { type Lesson, NO_LESSON } from '#src/room/lesson.ts';
 import type { Observer } from './observer.ts';
 
-/** The lesson in the room's document. The server refuses a change by somebody who hasn't seen the latest turn. */
+/** The lesson in the room's state. The server refuses a change by somebody who hasn't seen the latest turn. */
 export class SharedLesson {
   readonly #room: Pick<Observer, 'network' | 'advanceLesson'>;
   readonly #changed: () => void;

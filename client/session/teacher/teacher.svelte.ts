@@ -12,7 +12,10 @@ import { Observer } from './observer.ts';
 import { Publisher } from '../publisher.ts';
 import { relayPlaceOf } from '../relay-place.ts';
 import { type ClassSnapshot, classSnapshotOf } from '../class-view.svelte.ts';
-import type { LessonActions, PlanActions, RecordingView, TeacherActions, TeacherSnapshot } from '../snapshots.ts';
+import type { LessonActions } from './lesson-view.ts';
+import type { PlanActions } from './plan-view.ts';
+import type { RecordingView } from './recording.ts';
+import type { TeacherActions, TeacherSnapshot } from './teacher-snapshot.ts';
 
 const messageOf = (error: unknown) => (error instanceof Error ? error.message : String(error));
 

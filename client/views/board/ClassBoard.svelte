@@ -20,7 +20,7 @@
   /** The whole class's board, live or in a recording: what each side has, and what became of it when they met. */
   interface Props {
     classSnapshot: ClassSnapshot;
-    /** From the room's document. Null for the edition that most nodes have, as in a recording. */
+    /** From the room's state. Null for the edition that most nodes have, as in a recording. */
     edition: number | null;
     /** What to say while the board is empty. */
     hint?: string;

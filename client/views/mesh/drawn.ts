@@ -1,4 +1,4 @@
-import type { StudentSnapshot } from '../../session/snapshots.ts';
+import type { StudentSnapshot } from '../../session/student/student-snapshot.ts';
 import { LOOK_WORDS, lookOfPeer, type NodeLook } from '../marks/node-look.ts';
 import { linkBetween, type LinkShape } from './link-paths.ts';
 

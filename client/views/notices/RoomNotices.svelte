@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Path } from '#src/wire/link-messages.ts';
-  import type { RelayPlace, ServerView } from '../../session/snapshots.ts';
+  import type { RelayPlace } from '../../session/relay-place.ts';
+  import type { ServerView } from '../../session/room-connection.ts';
   import Button from '../../ui/Button.svelte';
   import Notice from './Notice.svelte';
   import { relaySentence } from '../words/relay-words.ts';

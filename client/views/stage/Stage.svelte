@@ -2,7 +2,7 @@
   import { onDestroy, type Snippet, untrack } from 'svelte';
   import type { Milliseconds } from '#src/vocabulary.ts';
   import type { ClassSnapshot } from '../../session/class-view.svelte.ts';
-  import type { TeacherLessonView } from '../../session/snapshots.ts';
+  import type { TeacherLessonView } from '../../session/teacher/lesson-view.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import Later from '../../ui/Later.svelte';
   import { linkKey } from '../mesh/drawn.ts';

@@ -1,6 +1,6 @@
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { NodeId } from '#src/vocabulary.ts';
-import type { TeacherLessonView } from '../../session/snapshots.ts';
+import type { TeacherLessonView } from '../../session/teacher/lesson-view.ts';
 import { linkKey } from '../mesh/drawn.ts';
 
 export interface LinkDirection {

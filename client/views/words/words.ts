@@ -3,7 +3,8 @@ import { shortened } from '#src/trace/describe-event.ts';
 import type { Json, Milliseconds } from '#src/vocabulary.ts';
 import type { Path, Rung } from '#src/wire/link-messages.ts';
 import type { DiskProblem } from '../../platform/storage/disk-problem.ts';
-import type { OtherClockView, PeerView } from '../../session/snapshots.ts';
+import type { OtherClockView } from '../../session/student/other-clocks.ts';
+import type { PeerView } from '../../session/student/peer-view.ts';
 import { listOf } from '../../ui/list.ts';
 
 const AMNESIA_TEXT = 'A reload or a crash makes my node forget everything.';

@@ -74,5 +74,5 @@ export function ringDiagram(all: Group<LabTypes>, leaver: Player, nameOf: (id: N
   };
 }
 
-/** Enough digits to keep coats and places in their order, and few enough for the room's document. */
+/** Enough digits to keep coats and places in their order, and few enough for the room's state. */
 const rounded = (share: number) => Number(share.toFixed(6));

@@ -69,7 +69,7 @@ export class WatchedBoards {
     return board;
   }
 
-  /** The edition that most nodes had by then, for a recording, which lacks the room's document. Null if none had one. */
+  /** The edition that most nodes had by then, for a recording, which lacks the room's state. Null if none had one. */
   editionAt(time: Milliseconds): number | null {
     const votes = new Map<number, number>();
     for (const firsts of this.firstNotes.values()) {

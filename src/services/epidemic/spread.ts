@@ -38,7 +38,7 @@ const toldSchema = v.object({ count: v.pipe(count, v.maxValue(MAX_CAPACITY)) });
 
 export interface SpreadOptions {
   readonly at: Milliseconds;
-  /** From the room's document. Null for that of the latest note, as in a recording. */
+  /** From the room's state. Null for that of the latest note, as in a recording. */
   readonly edition: number | null;
   /** Of the nodes that are there. A node that has restarted has forgotten what it heard. */
   readonly incarnations: ReadonlyMap<NodeId, number>;

@@ -43,8 +43,8 @@ const STUCK_AFTER_MS: Milliseconds = 180_000;
 
 const LOOK_EVERY_MS: Milliseconds = 200;
 
-/** By then, everybody has the room's new document. */
-const DOCUMENT_MS: Milliseconds = 500;
+/** By then, everybody has the room's new state. */
+const STATE_ARRIVES_MS: Milliseconds = 500;
 
 /** How long a report takes to the teacher's page, and how often an observer requests the newest ones. */
 const NOTE_MS: Milliseconds = 400;
@@ -145,7 +145,7 @@ class SimulatedLesson {
   private readonly conditions: Conditions;
   private readonly random: Random;
   private readonly reportLuck: RandomByLabel;
-  private readonly documents: RandomByLabel;
+  private readonly roomStates: RandomByLabel;
   private readonly steering: Steering;
   private readonly slowness = new Map<string, Milliseconds>();
   private readonly hash = new TraceHash();
@@ -171,7 +171,7 @@ class SimulatedLesson {
     this.conditions = conditions;
     this.random = new Random(`${lab.name} ${JSON.stringify(settings)} ${seed}`);
     this.reportLuck = new RandomByLabel(this.random.fork('telling'));
-    this.documents = new RandomByLabel(this.random.fork('documents'));
+    this.roomStates = new RandomByLabel(this.random.fork('documents'));
     const delays = new RandomByLabel(this.random.fork('delays'));
     this.steering = new Steering(lab, conditions, new RandomByLabel(this.random.fork('luck')));
     this.cluster = new Cluster<LabNode>({
@@ -398,11 +398,11 @@ class SimulatedLesson {
     return action && { choice: action.choice, afterMs: PACES_MS[action.pace] };
   }
 
-  /** Each node gets the room's document a moment later, at its own time. */
+  /** Each node gets the room's state a moment later, at its own time. */
   private inform(index: number): void {
     const { time, members } = this.cluster;
     const begins = this.recordedOf(index, members[index]?.incarnation ?? 1)?.beganMs;
-    const soon = time.now() + DOCUMENT_MS * this.documents.next(`${index}`);
+    const soon = time.now() + STATE_ARRIVES_MS * this.roomStates.next(`${index}`);
     time.at(begins === undefined ? soon : Math.max(time.now(), this.steering.beganAt + begins), () => {
       const { id, node, protocols } = this.cluster.members[index]!;
       if (this.round) {

@@ -71,7 +71,7 @@ test('SIG-60 killed in the middle of changes, it comes back with every one that 
       const named = await teacher.ask('settings', { name: String(number) });
       if (named.ok) acknowledged.name = Math.max(acknowledged.name, number);
       const laid = await screen.change({ do: 'node', condition: { id: a.id, slowMs: number } });
-      if (laid.ok) acknowledged.version = Math.max(acknowledged.version, laid.document.version);
+      if (laid.ok) acknowledged.version = Math.max(acknowledged.version, laid.roomState.version);
       if (number % 5 === 0) acknowledged.rooms.push((await openRoom(at)).code);
       return change();
     };

@@ -3,7 +3,7 @@ import { connect } from 'node:net';
 import fc from 'fast-check';
 import * as v from 'valibot';
 import { expect, onTestFinished, test } from 'vitest';
-import { MAX_CHANGE_CHARACTERS, networkDocumentSchema, UNTOUCHED } from '#src/room/room-state.ts';
+import { MAX_CHANGE_CHARACTERS, roomStateSchema, UNTOUCHED } from '#src/room/room-state.ts';
 import { MAX_SDP_LENGTH } from '#src/wire/signaling-limits.ts';
 import type { Answer } from '#src/wire/signaling-messages.ts';
 import { MAX_MESSAGE_BYTES, MAX_TEACHER_MESSAGE_BYTES } from '#signaling/limits.ts';
@@ -158,7 +158,7 @@ test(`SIG-35 random messages (seed ${SEED}) leave the server up, small and hones
   expect(process.memoryUsage().heapUsed - heapBefore).toBeLessThan(200 * 1024 * 1024);
 });
 
-test(`SIG-35 whatever a teacher’s page says of the network (seed ${SEED}), the document stays one`, async () => {
+test(`SIG-35 whatever a teacher’s page says of the network (seed ${SEED}), the room’s state stays one`, async () => {
   const numRuns = tries(300, 3_000);
   const server = await serve({ limits: { socketRate: UNLIMITED, answerWithinMs: 10 } });
   const { teacher, a, b } = await classroom(server);
@@ -176,9 +176,9 @@ test(`SIG-35 whatever a teacher’s page says of the network (seed ${SEED}), the
     'unknown-node',
   ]);
   await settled(a);
-  const documents = a.heard.network;
-  expect(documents.length).toBeGreaterThan(0.02 * numRuns);
-  const versions = documents.map(({ version }) => version);
+  const roomStates = a.heard.network;
+  expect(roomStates.length).toBeGreaterThan(0.02 * numRuns);
+  const versions = roomStates.map(({ version }) => version);
   expect(versions).toEqual([...new Set(versions)].sort((a, b) => a - b));
-  for (const document of documents) expect(v.is(networkDocumentSchema, document)).toBe(true);
+  for (const roomState of roomStates) expect(v.is(roomStateSchema, roomState)).toBe(true);
 });

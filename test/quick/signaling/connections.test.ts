@@ -249,16 +249,16 @@ describe('SIG-33 bytes', () => {
     expect(slow.a.socket.connected).toBe(true);
   });
 
-  test('of a document are encoded once, even if each node has a secret in it', async () => {
+  test('of a state are encoded once, even if each node has a secret in it', async () => {
     const own = await serve();
     const { teacher, a, b, c } = await classroom(own);
     const [encode, stringify] = [vi.spyOn(Encoder.prototype, 'encode'), vi.spyOn(JSON, 'stringify')];
     onTestFinished(() => [encode, stringify].forEach((spy) => spy.mockRestore()));
-    const documents = () => encode.mock.calls.filter(([{ data }]) => data?.[0] === 'network').length;
+    const roomStates = () => encode.mock.calls.filter(([{ data }]) => data?.[0] === 'network').length;
 
     await teacher.change(lessonChange(1, { solution: { right: [], why: 'Because.' } }));
     await settled(a, b, c);
-    expect(documents(), 'one for the teacher, and one for all nodes').toBe(2);
+    expect(roomStates(), 'one for the teacher, and one for all nodes').toBe(2);
 
     const secrets = { [a.id]: 1, [b.id]: 2, [c.id]: 3 };
     await teacher.change(lessonChange(2, { secrets, settings: { isLarge: true } }));

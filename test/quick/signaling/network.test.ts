@@ -38,7 +38,7 @@ test('SIG-70 a change reaches everyone in the room, and whoever enters later; no
     at: expect.any(Number),
   };
   for (let i = 0; i < 2; i++)
-    expect(await teacher.change({ do: 'links', rules })).toEqual({ ok: true, document: told });
+    expect(await teacher.change({ do: 'links', rules })).toEqual({ ok: true, roomState: told });
   await settled(a, screen, teacher);
   expect([a, screen, teacher].map(({ heard }) => heard.network)).toEqual([[told], [told], [told]]);
   expect(await tab(server).enter(code)).toMatchObject({ network: told });

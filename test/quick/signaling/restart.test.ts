@@ -22,10 +22,10 @@ test('SIG-7 a class comes back to its locked and full room; SIG-72 with all that
   expect(verdict(await tab(second).enter(code))).toBe('room-locked');
   const page = tab(second);
   const entered = await page.enter(code, { role: 'observer', key });
-  expect(entered).toMatchObject({ members: [{ id: page.id }], network: last.document });
+  expect(entered).toMatchObject({ members: [{ id: page.id }], network: last.roomState });
   // The other node isn't back yet, but its seat is kept, and so are its conditions.
   expect(await page.change({ do: 'heal' })).toMatchObject({
-    document: { version: 3, rules: [], conditions: last.document.conditions },
+    roomState: { version: 3, rules: [], conditions: last.roomState.conditions },
   });
   for (const each of [a, b, c]) expect(verdict(await tab(second, each).enter(code))).toBe('ok');
 });
@@ -77,7 +77,7 @@ test('SIG-62 a damaged file costs one room, and stays as it is', async () => {
   expect(await readFile(cut, 'utf8')).toBe(half);
 });
 
-test('SIG-72 a room from before there were documents has an untouched network', async () => {
+test('SIG-72 a room from before there were states has an untouched network', async () => {
   const data = await makeFolder();
   const first = await serve({ data });
   const { code } = await openRoom(first);

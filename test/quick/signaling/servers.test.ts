@@ -4,7 +4,7 @@ import { json } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { SignalingClient } from '#client/platform/signaling-client.ts';
 import type { Admission } from '#src/room/control-plane.ts';
-import { type NetworkDocument, UNTOUCHED } from '#src/room/room-state.ts';
+import { type RoomState, UNTOUCHED } from '#src/room/room-state.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { newIdentity } from '../../support/entering.ts';
 import type { Member, Refusal } from '#src/wire/signaling-messages.ts';
@@ -28,7 +28,7 @@ class Tab {
   readonly #teaches: boolean;
   readonly client: SignalingClient;
   members = new Map<NodeId, Member>();
-  network: NetworkDocument = UNTOUCHED;
+  network: RoomState = UNTOUCHED;
   heard: string[] = [];
   isInside = false;
   out: Refusal | null = null;
@@ -49,7 +49,7 @@ class Tab {
         expired: forget,
         room: () => undefined,
         signal: (_from, nonce) => void this.heard.push(nonce),
-        network: (document) => this.#hear(() => (this.network = document)),
+        network: (roomState) => this.#hear(() => (this.network = roomState)),
         act: async () => ({ ok: true }),
         refused: (refusal) => void this.refusals.push(refusal),
         out: (refusal) => void (this.out = refusal),
@@ -199,7 +199,7 @@ describe.skipIf(excuse !== null)(
         const rules = [{ from: tabs[1]!.id, to: tabs[2]!.id, loss: 0.5 }];
         const laid = await client.network({ do: 'links', rules });
         if (!laid.ok) expect.fail(laid.refusal.code);
-        tabs[0]!.network = laid.document;
+        tabs[0]!.network = laid.roomState;
       }
       await allWhole('every class to be whole');
       const figures = await Promise.all(servers.map(async ({ origin }) => (await fetch(`${origin}/health`)).json()));

@@ -156,8 +156,8 @@ describe('SIG-38 rooms', () => {
     expect(roomToEnd(uses, 'b', 3), 'a lesson of somebody with one room').toBeUndefined();
   });
 
-  test('with heavy documents lose them if memory is short, and another owner’s lesson stays', async () => {
-    const server = await serve({ behindProxy: true, limits: { documentBytes: 1_000_000 } });
+  test('with heavy states lose them if memory is short, and another owner’s lesson stays', async () => {
+    const server = await serve({ behindProxy: true, limits: { roomStateBytes: 1_000_000 } });
     const teach = async (address: string, characters: number) => {
       const { code, key } = await openRoom(server, address);
       const teacher = tab(server);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { NetworkDocument } from '#src/room/room-state.ts';
+import type { RoomState } from '#src/room/room-state.ts';
 import { NO_LESSON } from '#src/room/lesson.ts';
 import { MAX_PULLS_OF_A_VICTIM, PULLER_WAITS_MS, PULLS_REMEMBERED_MS, VICTIM_RESTS_MS } from '#src/room/pull-rules.ts';
 import { MAX_PULLED_AT_ONCE, PULL_MS } from '#src/room/pulls.ts';
@@ -20,10 +20,10 @@ async function classOf(size: number, { isAllowed = true } = {}) {
   const allow = (studentsMayUnplug: boolean) => teacher.change({ do: 'choose', choices: { studentsMayUnplug } });
   if (isAllowed) await allow(true);
 
-  async function network(): Promise<NetworkDocument> {
+  async function network(): Promise<RoomState> {
     const answer = await teacher.change({ do: 'choose', choices: {} });
     if (!answer.ok) throw new Error(answer.refusal.message);
-    return answer.document;
+    return answer.roomState;
   }
   async function pass(ms: Milliseconds): Promise<void> {
     now += ms;

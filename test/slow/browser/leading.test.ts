@@ -59,7 +59,7 @@ describe('LEAD-1 a page that is out of step with the server catches up by itself
     await student.until('no lab', (net) => net.lab.state() === null);
   });
 
-  test('after it went on alone, and the server’s document has the same version as its own', async () => {
+  test('after it went on alone, and the server’s state has the same version as its own', async () => {
     await open('two-generals');
     const { id } = await student.call('self');
     const { version } = await teacher.observe();

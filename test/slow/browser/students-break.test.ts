@@ -168,7 +168,7 @@ describe('students break the network', () => {
         for (const name of ['Gossip', 'Picture']) buttons.find(({ textContent }) => textContent === name)!.click();
       });
       await ben.page.getByRole('heading', { name: 'Gossip' }).waitFor();
-      // The switch shows that the page has drawn a later document.
+      // The switch shows that the page has drawn a later state.
       await teacher.order('choose', { studentsMayUnplug: false });
       await projector.getByRole('switch', { name: 'Students may unplug each other', checked: false }).waitFor();
       expect(await views.getByRole('button', { pressed: true }).innerText()).toBe('Picture');
@@ -194,7 +194,7 @@ describe('students break the network', () => {
     await fullMesh([...all, hostile.student]);
     const [victim, other] = (await idsOf([ada, ben])) as [NodeId, NodeId];
     const { version } = await ada.call('network');
-    const document = {
+    const roomState = {
       ...UNTOUCHED,
       version: version + 1,
       choices: { ...UNTOUCHED.choices, studentsMayUnplug: true },
@@ -203,7 +203,7 @@ describe('students break the network', () => {
     };
     const member = { id: victim, name: 'Ada', role: 'node', incarnation: 9, plugged: false, present: true };
     for (const to of [victim, other]) {
-      await hostile.manage(to, { type: 'teach', what: { document } });
+      await hostile.manage(to, { type: 'teach', what: { roomState } });
       await hostile.manage(to, { type: 'unplug', id: victim });
       await hostile.manage(to, { type: 'roster', members: [member] });
     }

@@ -8,7 +8,7 @@ import { Liar, LIE_EVERY_MS } from './liar.ts';
 /** Without the hostile node. Some variants need more. */
 const MIN_NODES = 7;
 
-/** Everybody has the round's document by then. */
+/** Everybody has the round's state by then. */
 const BEGUN_MS = 1_000;
 
 /**

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { io, type Socket } from 'socket.io-client';
 import { afterAll, onTestFinished } from 'vitest';
 import type { Admission, ServerToTab } from '#src/room/control-plane.ts';
-import type { NetworkDocument } from '#src/room/room-state.ts';
+import type { RoomState } from '#src/room/room-state.ts';
 import { NO_LESSON } from '#src/room/lesson.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { RefusalCode } from '#src/wire/refusals.ts';
@@ -105,7 +105,7 @@ export class Tab {
     return this.ask('enter', { room, ...proof, ...usual, ...more });
   }
 
-  change(change: object): Promise<Answer<{ document: NetworkDocument }>> {
+  change(change: object): Promise<Answer<{ roomState: RoomState }>> {
     return this.ask('network', change);
   }
 

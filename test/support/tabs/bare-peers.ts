@@ -63,7 +63,7 @@ class BarePeer {
     const { mates } = this;
     const to = mates[Math.floor(Math.random() * mates.length)];
     if (to === undefined) return [];
-    const protocol = Math.random() < 0.5 ? this.connection.document.choices.lesson!.lab! : 'membership';
+    const protocol = Math.random() < 0.5 ? this.connection.roomState.choices.lesson!.lab! : 'membership';
     const about = { to, protocol, kind: 'told', message: (this.messages += 1), bytes: 120 };
     this.record({ type: 'send', ...about });
     return [{ ...about, from: this.id, tick: ticks[this.id]! }];
@@ -80,7 +80,7 @@ class BarePeer {
   }
 
   private get mates(): readonly NodeId[] {
-    const { teams = [] } = this.connection.document.choices.lesson ?? {};
+    const { teams = [] } = this.connection.roomState.choices.lesson ?? {};
     return teams.find((team) => team.includes(this.id))?.filter((id) => id !== this.id) ?? [];
   }
 

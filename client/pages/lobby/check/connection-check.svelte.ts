@@ -4,8 +4,7 @@ import type { IceAdvice } from '#src/wire/signaling-messages.ts';
 import { findsAddress } from '../../../platform/webrtc/find-address.ts';
 import { iceSetupFor, isTurn, serverAddress } from '../../../platform/webrtc/ice.ts';
 import { lobby } from '../../../session/lobby.ts';
-import { RoomConnection } from '../../../session/room-connection.ts';
-import type { ServerView } from '../../../session/snapshots.ts';
+import { RoomConnection, type ServerView } from '../../../session/room-connection.ts';
 
 /** Null while it's still being tried. */
 type PathResult = Path | 'none' | null;

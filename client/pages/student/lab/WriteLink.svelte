@@ -1,6 +1,6 @@
 <script lang="ts">
   import { site } from '../../../route.ts';
-  import type { ServerView } from '../../../session/snapshots.ts';
+  import type { ServerView } from '../../../session/room-connection.ts';
 
   /** Leads to the editor for a lab's protocol. The server has that page, so without it, there's no link. */
   const { lab, server }: { lab: string; server: ServerView } = $props();

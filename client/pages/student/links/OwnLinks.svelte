@@ -1,5 +1,6 @@
 <script lang="ts">
-  import type { PeerView, StudentActions, StudentSnapshot } from '../../../session/snapshots.ts';
+  import type { PeerView } from '../../../session/student/peer-view.ts';
+  import type { StudentActions, StudentSnapshot } from '../../../session/student/student-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
   import Switch from '../../../ui/Switch.svelte';
   import { drawnByStudent, type DrawnNode } from '../../../views/mesh/drawn.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PeerView } from '../../../session/snapshots.ts';
+  import type { PeerView } from '../../../session/student/peer-view.ts';
   import LinkProgress from './LinkProgress.svelte';
   import { lookOfPeer } from '../../../views/marks/node-look.ts';
   import NodeDisc from '../../../views/marks/NodeDisc.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { scrollable } from '../../../ui/scrollable.ts';
-  import type { ClocksView } from '../../../session/snapshots.ts';
+  import type { ClocksView } from '../../../session/student/student-snapshot.ts';
   import { minuteOfDay, secondOfDay } from '../../../views/words/words.ts';
 
   const { clocks }: { clocks: ClocksView } = $props();

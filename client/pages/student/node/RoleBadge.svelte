@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { StudentSnapshot } from '../../../session/snapshots.ts';
+  import type { StudentSnapshot } from '../../../session/student/student-snapshot.ts';
   import RoleMark from '../../../views/marks/RoleMark.svelte';
   import type { DrawnNode } from '../../../views/mesh/drawn.ts';
 

@@ -4,7 +4,7 @@
   import TableView from '../../../views/round/Table.svelte';
   import { classRoundOf } from '../../../session/class-round.ts';
   import type { ClassSnapshot } from '../../../session/class-view.svelte.ts';
-  import type { TeacherLessonView } from '../../../session/snapshots.ts';
+  import type { TeacherLessonView } from '../../../session/teacher/lesson-view.ts';
   import Fetched from '../../../ui/Fetched.svelte';
 
   interface Props {

@@ -2,7 +2,7 @@
   import { CHAPTERS, LABS } from '#src/course/contents.ts';
   import type { Watch } from '#src/room/choices.ts';
   import type { ClassSnapshot } from '../../../session/class-view.svelte.ts';
-  import type { TeacherActions, TeacherSnapshot } from '../../../session/snapshots.ts';
+  import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
   import LessonDownloads from '../saved-lesson/LessonDownloads.svelte';
   import UnplugSwitch from '../network/UnplugSwitch.svelte';

@@ -6,7 +6,7 @@
   import Code from '../../../views/round/Code.svelte';
   import ScatterPlot from '../../../views/round/ScatterPlot.svelte';
   import { figure, rightOf } from '../../../views/round/format-measurement.ts';
-  import type { TeacherLessonView, LessonActions } from '../../../session/snapshots.ts';
+  import type { TeacherLessonView, LessonActions } from '../../../session/teacher/lesson-view.ts';
   import Button from '../../../ui/Button.svelte';
   import { shortNameList } from '../../../views/words/words.ts';
   import StepList from '../../../views/round/StepList.svelte';

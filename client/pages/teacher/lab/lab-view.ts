@@ -1,6 +1,6 @@
 import type { Component } from 'svelte';
 import type { ClassSnapshot } from '../../../session/class-view.svelte.ts';
-import type { TeacherActions, TeacherSnapshot } from '../../../session/snapshots.ts';
+import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
 import type { Selection } from '../../../views/stage/stage-state.svelte.ts';
 
 /** A lab's own view also works when the lab isn't open. */

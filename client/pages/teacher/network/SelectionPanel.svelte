@@ -2,7 +2,7 @@
   import type { NodeId } from '#src/vocabulary.ts';
   import Code from '../../../views/round/Code.svelte';
   import type { ClassSnapshot } from '../../../session/class-view.svelte.ts';
-  import type { TeacherLessonView } from '../../../session/snapshots.ts';
+  import type { TeacherLessonView } from '../../../session/teacher/lesson-view.ts';
   import Button from '../../../ui/Button.svelte';
   import Choice from '../../../ui/Choice.svelte';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';

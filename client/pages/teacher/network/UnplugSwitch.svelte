@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { TeacherActions, TeacherSnapshot } from '../../../session/snapshots.ts';
+  import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Switch from '../../../ui/Switch.svelte';
   import { PendingChanges } from '../pending-changes.svelte.ts';
 

@@ -2,7 +2,7 @@ import type { Rule } from '#src/network/link-rule.ts';
 import type { NetworkChange } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
 import type { NodeId } from '#src/vocabulary.ts';
-import type { TeacherActions } from '../../../session/snapshots.ts';
+import type { TeacherActions } from '../../../session/teacher/teacher-snapshot.ts';
 import type { LinkDirection } from '../../../views/stage/stage-state.svelte.ts';
 
 export type RuleOf = (direction: LinkDirection) => Rule;

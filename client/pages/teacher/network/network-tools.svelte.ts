@@ -1,9 +1,9 @@
 // The teacher's tools for breaking the network: turns clicks and strokes in the picture into changes for the server.
 
 import type { NodeId } from '#src/vocabulary.ts';
-import type { RulesDocument } from '#src/network/link-rule.ts';
+import type { VersionedRules } from '#src/network/link-rule.ts';
 import { rulesOf } from '../../../session/scene.ts';
-import type { PartitionStyle } from '../../../session/snapshots.ts';
+import type { PartitionStyle } from '../../../session/teacher/teacher-snapshot.ts';
 import { groupsOf } from '../../../views/mesh/drawn-mesh.ts';
 import type { Box, Point } from '../../../views/mesh/geometry.ts';
 import { splitByStroke, splitGroups } from '../../../views/mesh/wall.ts';
@@ -53,7 +53,7 @@ export class NetworkTools implements StageTools {
   stroke = $state.raw<readonly Point[]>([]);
   problem = $state<string | null>(null);
   readonly selection: Selection;
-  readonly #network: () => RulesDocument;
+  readonly #network: () => VersionedRules;
   readonly #actions: () => NetworkActions;
   /** The teacher has drawn a wall, and the server has taken it. */
   readonly #onSplit: () => void;
@@ -75,7 +75,7 @@ export class NetworkTools implements StageTools {
   constructor(
     selection: Selection,
     nodes: () => readonly { readonly id: NodeId }[],
-    network: () => RulesDocument,
+    network: () => VersionedRules,
     actions: () => NetworkActions,
     onSplit: () => void = () => {},
   ) {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Milliseconds } from '#src/vocabulary.ts';
-  import type { TeacherActions, TeacherSnapshot } from '../../../session/snapshots.ts';
+  import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';
   import { lookOfObserved } from '../../../views/marks/node-look.ts';
   import NodeDisc from '../../../views/marks/NodeDisc.svelte';

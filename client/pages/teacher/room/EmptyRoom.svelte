@@ -1,6 +1,6 @@
 <script lang="ts">
   import { SOLO_CLASSMATES } from '../../../session/teacher/classmate-count.ts';
-  import type { TeacherActions, TeacherSnapshot } from '../../../session/snapshots.ts';
+  import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
   import { site } from '../../../route.ts';
   import JoinHere from '../../../views/join/JoinHere.svelte';

@@ -2,7 +2,7 @@
   import { MAX_CAPACITY, MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
   import type { RoomInfo, Settings } from '#src/wire/signaling-messages.ts';
   import { MAX_CLASSMATES } from '../../../session/teacher/classmate-count.ts';
-  import type { TeacherActions } from '../../../session/snapshots.ts';
+  import type { TeacherActions } from '../../../session/teacher/teacher-snapshot.ts';
   import { site } from '../../../route.ts';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';
   import CopyButton from '../../../ui/CopyButton.svelte';

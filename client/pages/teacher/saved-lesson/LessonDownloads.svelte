@@ -1,7 +1,7 @@
 <script lang="ts">
   import { csvFile, fileName, saveFile } from '../../../platform/save-file.ts';
   import type { ClassSnapshot } from '../../../session/class-view.svelte.ts';
-  import type { TeacherSnapshot } from '../../../session/snapshots.ts';
+  import type { TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
   import { figuresOf } from '../../../views/round/format-measurement.ts';
   import SaveLesson from './SaveLesson.svelte';

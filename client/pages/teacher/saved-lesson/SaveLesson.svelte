@@ -2,7 +2,8 @@
   import { savedLessonOf } from './saved-lesson.ts';
   import { fileName, saveFile } from '../../../platform/save-file.ts';
   import type { ClassSnapshot } from '../../../session/class-view.svelte.ts';
-  import type { PlayedRound, TeacherSnapshot } from '../../../session/snapshots.ts';
+  import type { PlayedRound } from '../../../session/teacher/played-round.ts';
+  import type { TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
 
   interface Props {

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { PlayedRound } from '../../../session/snapshots.ts';
+  import type { PlayedRound } from '../../../session/teacher/played-round.ts';
   import { PageEngines } from '../../../views/board/engines.svelte.ts';
 
   const engines = new PageEngines();

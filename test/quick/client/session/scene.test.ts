@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { liveScene, replayScene } from '#client/session/scene.ts';
-import type { ObservedNode } from '#client/session/snapshots.ts';
+import type { ObservedNode } from '#client/session/observed.ts';
 import { partition } from '#src/network/link-rule.ts';
-import { UNTOUCHED, type NetworkDocument } from '#src/room/room-state.ts';
+import { UNTOUCHED, type RoomState } from '#src/room/room-state.ts';
 import type { AppliedFaults, Happening } from '#src/trace/event.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
@@ -102,10 +102,10 @@ describe('this moment', () => {
     return { id, name: NAMES.get(id) ?? id, incarnation: 1, ...there, ...change };
   };
 
-  test('SCENE-2 it is what is observed, with what the document lays upon it', () => {
+  test('SCENE-2 it is what is observed, with what the state lays upon it', () => {
     const ends = { a: A, b: B, fromA: 'open', fromB: 'open', path: 'host', rttMs: 3 } as const;
     const late = { from: B, to: A, latencyMs: 5 };
-    const document = {
+    const roomState = {
       ...UNTOUCHED,
       version: 4,
       title: 'slows',
@@ -113,7 +113,7 @@ describe('this moment', () => {
       conditions: [{ id: B, slowMs: 9, driftPpm: 0 }],
     };
     const links = [ends];
-    const scene = liveScene({ nodes: [node(A), node(B)], links }, document, LESSON, 60);
+    const scene = liveScene({ nodes: [node(A), node(B)], links }, roomState, LESSON, 60);
     expect(scene.nodes.map(({ condition }) => condition)).toEqual([{}, { slowMs: 9 }]);
     const ways = { aToB: {}, bToA: { latencyMs: 10 } };
     expect(scene.links).toEqual([{ ...links[0], ...ways }]);
@@ -135,11 +135,11 @@ describe('this moment', () => {
   test('SCENE-3 OVERLAY-1 nodes keep a few neighbours where the largest side of the class is too large for a full mesh', () => {
     const ids = Array.from({ length: 8 }, (_, index) => testNodeId(index));
     /** The smallest limit with which all nodes are linked to each other. */
-    const sizeOf = (nodes: readonly ObservedNode[], rules: NetworkDocument['rules'] = []) => {
+    const sizeOf = (nodes: readonly ObservedNode[], rules: RoomState['rules'] = []) => {
       let fullMeshUpTo = 0;
       const isPartial = () => {
-        const document = { ...UNTOUCHED, rules, choices: { ...UNTOUCHED.choices, fullMeshUpTo } };
-        return liveScene({ nodes, links: [] }, document, LESSON, 60).partial;
+        const roomState = { ...UNTOUCHED, rules, choices: { ...UNTOUCHED.choices, fullMeshUpTo } };
+        return liveScene({ nodes, links: [] }, roomState, LESSON, 60).partial;
       };
       while (isPartial()) fullMeshUpTo += 1;
       return fullMeshUpTo;

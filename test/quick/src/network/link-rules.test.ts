@@ -13,7 +13,7 @@ import {
   MIN_BYTES_PER_SECOND,
   partition,
   type Rule,
-  rulesDocumentSchema,
+  versionedRulesSchema,
 } from '#src/network/link-rule.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
@@ -145,7 +145,7 @@ describe('all rules of a room', () => {
 
   test('LINK-6 are as many as a full room needs, with a version', () => {
     const rules = Array.from({ length: MAX_RULES }, () => rule({ loss: 0.1 }));
-    const fits = (document: object) => v.is(rulesDocumentSchema, document);
+    const fits = (roomState: object) => v.is(versionedRulesSchema, roomState);
     expect(fits({ version: 1, rules })).toBe(true);
     expect(fits({ version: 1, rules: [...rules, rules[0]] })).toBe(false);
     expect(fits({ rules: [] })).toBe(false);

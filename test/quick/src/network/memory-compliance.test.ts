@@ -36,15 +36,15 @@ function rulesOf(faults: Rule): LinkRule[] {
 function harness(place: Place, faults: Rule, delay?: Delay): TransportHarness {
   const time = new VirtualTime();
   const network = new MemoryNetwork(time, delay, new Random('compliance'));
-  const document = { ...UNTOUCHED, version: 1, rules: rulesOf(faults) };
-  if (place === 'network') network.setRules(document);
+  const roomState = { ...UNTOUCHED, version: 1, rules: rulesOf(faults) };
+  if (place === 'network') network.setRules(roomState);
   /** The suite only knows the contract, so this finds the transport underneath. */
   const beneath = new Map<Transport, MemoryTransport>();
 
   function make(bare: MemoryTransport): Transport {
     if (place === 'network') return bare;
     const ruled = new RuledTransport(bare, time, new Random(bare.self));
-    ruled.take(document);
+    ruled.take(roomState);
     return ruled;
   }
 

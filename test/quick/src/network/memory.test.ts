@@ -77,7 +77,7 @@ describe('rules', () => {
     expect([a.story, b.story]).toEqual([['#3 at 20'], []]);
   });
 
-  test('MEMORY-8 a document that is not newer changes nothing', () => {
+  test('MEMORY-8 a state that is not newer changes nothing', () => {
     const { network, nodes } = memory();
     expect(network.setRules({ version: 5, rules: [] })).toBe(true);
     expect(network.setRules({ version: 5, rules: [rule({ cut: true })] })).toBe(false);

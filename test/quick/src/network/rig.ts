@@ -1,6 +1,6 @@
 import type { LinkRule } from '#src/network/link-rule.ts';
 import { MemoryNetwork, type Delay, type MemoryTransport } from '#src/network/memory.ts';
-import { UNTOUCHED, type NetworkDocument } from '#src/room/room-state.ts';
+import { UNTOUCHED, type RoomState } from '#src/room/room-state.ts';
 import { RuledTransport } from '#src/network/ruled-transport.ts';
 import type { TransportListener } from '#src/runtime/environment.ts';
 import { Random } from '#src/runtime/random.ts';
@@ -106,8 +106,8 @@ export class Rig {
     this.network.setRules({ version: ++this.version, rules });
   }
 
-  /** Gives a network document to the `ruled` transports of these nodes. By default, of all. */
-  order(change: Partial<NetworkDocument>, nodes: readonly RigNode[] = this.nodes): void {
+  /** Gives a room's state to the `ruled` transports of these nodes. By default, of all. */
+  order(change: Partial<RoomState>, nodes: readonly RigNode[] = this.nodes): void {
     for (const { ruled } of nodes) ruled.take({ ...UNTOUCHED, version: 1, ...change });
   }
 }

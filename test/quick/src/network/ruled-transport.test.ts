@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MAX_QUEUE_BYTES } from '#src/network/link-rule.ts';
-import { type NetworkDocument } from '#src/room/room-state.ts';
+import { type RoomState } from '#src/room/room-state.ts';
 import { GRACE_MS, labelled, MAX_UNREAD_BYTES } from '#src/network/ruled-transport.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { tries } from '../../../support/tries.ts';
@@ -147,7 +147,7 @@ describe('a sender that does not obey', () => {
   });
 
   const elsewhere = { version: 9, rules: [...slow.rules, rule({ loss: 1 }, 3, 2)] };
-  type Documents = Partial<NetworkDocument>[];
+  type Documents = Partial<RoomState>[];
   test.each<[string, Documents, Documents]>([
     ['where the rule was lifted again', [], [slow, { version: 4 }]],
     ['where only another direction has changed', [slow], [slow, elsewhere]],
@@ -155,8 +155,8 @@ describe('a sender that does not obey', () => {
   ])('RULED-6 nobody is refused %s', (_where, ofSender, ofReceiver) => {
     const rig = new Rig(2);
     const [a, b] = rig.nodes;
-    for (const document of ofSender) rig.order(document, [a]);
-    for (const document of ofReceiver) rig.order(document, [b]);
+    for (const roomState of ofSender) rig.order(roomState, [a]);
+    for (const roomState of ofReceiver) rig.order(roomState, [b]);
     rig.time.runFor(2 * GRACE_MS);
     a.send(b, 1);
     rig.time.runFor(100);

@@ -4,12 +4,12 @@ import { describe, expect, test } from 'vitest';
 import type { LinkRule } from '#src/network/link-rule.ts';
 import { applyChange } from '#src/room/change.ts';
 import {
-  MAX_DOCUMENT_CHARACTERS,
+  MAX_ROOM_STATE_CHARACTERS,
   networkChangeSchema,
-  networkDocumentSchema,
+  roomStateSchema,
   UNTOUCHED,
   type NetworkChange,
-  type NetworkDocument,
+  type RoomState,
 } from '#src/room/room-state.ts';
 import type { NodeCondition } from '#src/network/node-condition.ts';
 import { DEFAULT_CHOICES, type SomeChoices } from '#src/room/choices.ts';
@@ -28,13 +28,13 @@ const classOf = (ids: readonly NodeId[]): Class => new Map(ids.map((id) => [id, 
 const CLASS = classOf(IDS);
 const without = (...gone: NodeId[]) => classOf(IDS.filter((id) => !gone.includes(id)));
 
-function changed(before: NetworkDocument, change: NetworkChange, nodes = CLASS): NetworkDocument {
+function changed(before: RoomState, change: NetworkChange, nodes = CLASS): RoomState {
   const outcome = applyChange(before, change, nodes, before.version + 1_000);
   if (!outcome.ok) throw new Error(`${outcome.code}: ${outcome.message}`);
-  return outcome.document;
+  return outcome.roomState;
 }
 
-function refusal(before: NetworkDocument, change: NetworkChange, nodes = CLASS) {
+function refusal(before: RoomState, change: NetworkChange, nodes = CLASS) {
   const outcome = applyChange(before, change, nodes, 0);
   return outcome.ok ? null : { code: outcome.code, message: outcome.message };
 }
@@ -43,7 +43,7 @@ const links = (...rules: LinkRule[]): NetworkChange => ({ do: 'links', rules });
 const node = (condition: NodeCondition): NetworkChange => ({ do: 'node', condition });
 const choose = (choices: SomeChoices): NetworkChange => ({ do: 'choose', choices });
 const cut = (...groups: NodeId[][]): NetworkChange => ({ do: 'partition', groups, style: 'cut' });
-const restore = (editedIn: number, before: NetworkDocument): NetworkChange => {
+const restore = (editedIn: number, before: RoomState): NetworkChange => {
   const { rules, conditions, choices } = before;
   return { do: 'restore', editedIn, rules, conditions, choices };
 };
@@ -60,7 +60,7 @@ describe('whatever is changed', () => {
     fc.constant<NetworkChange>({ do: 'heal' }),
     fc.tuple(id, fc.constantFrom(0, 20)).map(([of, slowMs]) => node({ id: of, slowMs })),
   );
-  /** Any document that a lesson could lead to. */
+  /** Any state that a lesson could lead to. */
   const someDocument = fc
     .array(someChange, { maxLength: 6 })
     .map((all) => all.reduce((before, next) => changed(before, next), UNTOUCHED));
@@ -70,7 +70,7 @@ describe('whatever is changed', () => {
       fc.property(someDocument, someChange, (before, change) => {
         const written = JSON.stringify(before);
         const after = changed(before, change);
-        const laid = ({ rules, conditions }: NetworkDocument) => JSON.stringify([rules, conditions]);
+        const laid = ({ rules, conditions }: RoomState) => JSON.stringify([rules, conditions]);
         const isHealing = change.do === 'heal';
         if (laid(after) === laid(before) && !isHealing) expect(after).toBe(before);
         else expect(after.version).toBe(before.version + 1);
@@ -105,12 +105,12 @@ describe('whatever is changed', () => {
     expect([back.rules, back.choices.lesson]).toEqual([[], lesson]);
   });
 
-  test('NET-9 a document has one writing, which passes its schema', () => {
+  test('NET-9 a state has one writing, which passes its schema', () => {
     fc.assert(
-      fc.property(someDocument, (document) => {
-        expect(v.parse(networkDocumentSchema, document)).toEqual(document);
-        const again = { ...document, rules: document.rules.toReversed() };
-        expect(changed(again, choose({ causal: true })).rules).toEqual(document.rules);
+      fc.property(someDocument, (roomState) => {
+        expect(v.parse(roomStateSchema, roomState)).toEqual(roomState);
+        const again = { ...roomState, rules: roomState.rules.toReversed() };
+        expect(changed(again, choose({ causal: true })).rules).toEqual(roomState.rules);
       }),
     );
   });
@@ -140,7 +140,7 @@ describe('links and nodes', () => {
   });
 
   test('NET-4 NET-5 node replaces the fields it names, 0 and false clear theirs; heal clears rules alone', () => {
-    const said = (before: NetworkDocument, condition: NodeCondition) => changed(before, node(condition));
+    const said = (before: RoomState, condition: NodeCondition) => changed(before, node(condition));
     const first = said(UNTOUCHED, { id: b, slowMs: 20, unplugged: true });
     const second = said(first, { id: a, wallOffsetMs: -5 });
     const third = said(second, { id: b, unplugged: false, driftPpm: 9 });
@@ -191,7 +191,7 @@ describe('links and nodes', () => {
     expect(refusal(UNTOUCHED, links(...tooMany), full)!.code).toBe('too-many-rules');
     const long = { latencyMs: 200.123456789, jitterMs: 50.123456789, loss: 0.123456789 };
     const longer = everywhere({ ...long, duplicate: 0.123456789, corrupt: 0.123456789 });
-    expect(2 * JSON.stringify(longer).length).toBeGreaterThan(MAX_DOCUMENT_CHARACTERS);
+    expect(2 * JSON.stringify(longer).length).toBeGreaterThan(MAX_ROOM_STATE_CHARACTERS);
     expect(refusal(UNTOUCHED, links(...longer, ...longer), full)!.code).toBe('too-many-rules');
   });
 });
@@ -222,10 +222,10 @@ describe('choices', () => {
   });
 });
 
-test('NET-15 a document with choices that no longer exist is read without them; a change that makes one is refused', () => {
+test('NET-15 a state with choices that no longer exist is read without them; a change that makes one is refused', () => {
   const choices = { ...DEFAULT_CHOICES, activeView: 3 };
   const written = { ...UNTOUCHED, choices: { ...choices, lostChoice: { n: 3 } } };
-  expect(v.parse(networkDocumentSchema, written)).toEqual({ ...UNTOUCHED, choices });
+  expect(v.parse(roomStateSchema, written)).toEqual({ ...UNTOUCHED, choices });
   const made = { do: 'choose', choices: { lostChoice: null } };
   expect(v.is(networkChangeSchema, made)).toBe(false);
 });

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { MAX_INCARNATION, MAX_VECTOR_ENTRIES } from '#src/clocks/vector-clock.ts';
 import { actAnswerSchema } from '#src/room/control-plane.ts';
-import { networkChangeSchema, networkDocumentSchema } from '#src/room/room-state.ts';
+import { networkChangeSchema, roomStateSchema } from '#src/room/room-state.ts';
 import { nodeOrderSchema } from '#src/network/node-condition.ts';
 import { channels } from '#src/services/channels/channels.ts';
 import { PART_BYTES } from '#src/services/channels/messages.ts';
@@ -75,10 +75,10 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     [linkMessageSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
-    ...(['signaling', 32, signaling.SIGNALING_VERSION, '425cf2e8c4468c51'] as const),
+    ...(['signaling', 33, signaling.SIGNALING_VERSION, '425cf2e8c4468c51'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
-      [networkDocumentSchema, networkChangeSchema, nodeOrderSchema, actAnswerSchema],
+      [roomStateSchema, networkChangeSchema, nodeOrderSchema, actAnswerSchema],
     ],
   ],
   [

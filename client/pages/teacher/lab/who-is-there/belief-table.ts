@@ -1,7 +1,7 @@
 import type { Verdict } from '#src/services/membership/peer.ts';
 import type { NodeId } from '#src/vocabulary.ts';
-import { type MajorityVerdict, majorityVerdicts } from '../../../../session/beliefs.ts';
-import type { ClassBeliefs, ObservedNode } from '../../../../session/snapshots.ts';
+import { type MajorityVerdict, majorityVerdicts, type ClassBeliefs } from '../../../../session/beliefs.ts';
+import type { ObservedNode } from '../../../../session/observed.ts';
 import { LOOK_WORDS, lookOfObserved, type NodeLook } from '../../../../views/marks/node-look.ts';
 import { shortNameList } from '../../../../views/words/words.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { RoomChoices } from '#src/room/choices.ts';
-  import type { TeacherActions } from '../../../../session/snapshots.ts';
+  import type { TeacherActions } from '../../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../../ui/Button.svelte';
 
   interface Props {

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { arrive } from '#client/session/student/arrival.ts';
-import { anotherName } from '#client/session/room-connection.ts';
+import { anotherName, type JoinPhase, type ServerView } from '#client/session/room-connection.ts';
 import type { NodeChange } from '#client/session/student/student-node.ts';
 import type { IdentityHolder } from '#client/platform/identity.ts';
-import type { PeerView, JoinPhase, ServerView } from '#client/session/snapshots.ts';
+import type { PeerView } from '#client/session/student/peer-view.ts';
 import type { Member } from '#src/wire/signaling-messages.ts';
 
 beforeEach(() => void vi.useFakeTimers());

@@ -3,7 +3,7 @@ import { DiskFailure, type DiskProblem } from '#client/platform/storage/disk-pro
 import { NodeLifecycle, type DurableDisk } from '#client/session/student/node-lifecycle.ts';
 import { TeacherOrders } from '#client/session/student/teacher-orders.ts';
 import { MemoryNetwork } from '#src/network/memory.ts';
-import { UNTOUCHED, type NetworkDocument } from '#src/room/room-state.ts';
+import { UNTOUCHED, type RoomState } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
 import { RuledTransport } from '#src/network/ruled-transport.ts';
 import { Random } from '#src/runtime/random.ts';
@@ -68,7 +68,7 @@ function tabWithTeacher(trouble?: DiskProblem) {
     lifecycle: lives,
     lesson: null,
     roomConnection: { mesh: { applyRules() {} }, timers: time },
-    studentFaults: { applyDocument() {}, addTo: (faults) => faults },
+    studentFaults: { applyRoomState() {}, addTo: (faults) => faults },
     startRumour: () => null,
     sendNote: () => null,
     updatePlug: () => {},
@@ -76,7 +76,7 @@ function tabWithTeacher(trouble?: DiskProblem) {
     edit: (deeds) => (deeds.length > 0 ? Promise.resolve(null) : 'Nothing to do.'),
     nameOf: () => 'Heron',
   });
-  const take = (change: Partial<NetworkDocument>) => teacherOrders.applyDocument({ ...UNTOUCHED, ...change });
+  const take = (change: Partial<RoomState>) => teacherOrders.applyRoomState({ ...UNTOUCHED, ...change });
   const act = (told: object) => teacherOrders.act({ id: SELF, ...told } as NodeOrder);
   const orders = () => events.filter(({ type }) => type === 'order');
   /** What has happened to the node, with orders by their titles. */
@@ -173,7 +173,7 @@ describe('the lives of a node in a tab', () => {
 });
 
 describe('a tab under the teacher’s network', () => {
-  test('writes each document down, and what befalls its own node only when that changes', async () => {
+  test('writes each state down, and what befalls its own node only when that changes', async () => {
     const { lives, take, orders } = tabWithTeacher();
     await lives.start();
     const rules = [{ from: SELF, to: OTHER, latencyMs: 9 }];

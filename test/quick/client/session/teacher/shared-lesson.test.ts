@@ -13,10 +13,10 @@ class Room {
   async advanceLesson(lesson: Lesson) {
     await setImmediate();
     const changed = applyChange(this.#server, { do: 'choose', choices: { lesson } }, new Map(), 0);
-    if (changed.ok) this.#server = changed.document;
+    if (changed.ok) this.#server = changed.roomState;
     await setImmediate();
     if (!changed.ok) return { code: changed.code, message: changed.message };
-    this.network = changed.document;
+    this.network = changed.roomState;
     return null;
   }
 }

@@ -4,24 +4,24 @@ import { applyChange } from '#src/room/change.ts';
 import { type NetworkChange, UNTOUCHED } from '#src/room/room-state.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
-/** A page that has slowed a node down by each of these in turn, and its room's document. */
+/** A page that has slowed a node down by each of these in turn, and its room's state. */
 function page(...changes: readonly number[]) {
   const id = testNodeId(1);
   const stack = new UndoStack();
-  let document = UNTOUCHED;
+  let roomState = UNTOUCHED;
   const apply = (change: NetworkChange) => {
-    const changed = applyChange(document, change, new Map([[id, 'Otter']]), 0);
+    const changed = applyChange(roomState, change, new Map([[id, 'Otter']]), 0);
     if (!changed.ok) throw new Error(changed.code);
-    return (document = changed.document);
+    return (roomState = changed.roomState);
   };
   const slow = (slowMs: number) => apply({ do: 'node', condition: { id, slowMs } });
-  const change = (slowMs: number) => stack.push(document, slow(slowMs));
+  const change = (slowMs: number) => stack.push(roomState, slow(slowMs));
   /** Undoes everything that it can. @returns how slow the node is after each step */
   const undone = () => {
     const seen: number[] = [];
-    for (let next = stack.next(document); next; next = stack.next(document)) {
+    for (let next = stack.next(roomState); next; next = stack.next(roomState)) {
       stack.pop(apply(next));
-      seen.push(document.conditions[0]?.slowMs ?? 0);
+      seen.push(roomState.conditions[0]?.slowMs ?? 0);
     }
     return seen;
   };

@@ -1,0 +1,35 @@
+import type { Incarnation, Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { LinkState, NodeState, Path } from '#src/wire/link-messages.ts';
+
+/** The class's nodes and links as an observer knows them, live or from a recording. */
+
+export interface ObservedNode {
+  readonly id: NodeId;
+  readonly name: string;
+  readonly incarnation: Incarnation;
+  /** A simulated student, in this page. */
+  readonly isClassmate: boolean;
+  readonly plugged: boolean;
+  /** Whether the node is connected to the server. Always true in a replay, which can't know. */
+  readonly present: boolean;
+  /** Whether this page has a link to the node. In a replay: whether the recording has events of it by then. */
+  readonly watched: boolean;
+  /** Null if unknown. In a replay, a node that its student has unplugged looks `isolated` or `joined`. */
+  readonly state: NodeState | null;
+}
+
+/** `a` is the lower id. Null: that end hasn't reported. */
+export interface ObservedLink {
+  readonly a: NodeId;
+  readonly b: NodeId;
+  readonly fromA: LinkState | null;
+  readonly fromB: LinkState | null;
+  readonly path: Path | null;
+  readonly rttMs: Milliseconds | null;
+}
+
+export interface LinkQueue {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly bytes: number;
+}

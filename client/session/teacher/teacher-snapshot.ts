@@ -1,0 +1,58 @@
+import type { NodeOrder } from '#src/network/node-condition.ts';
+import type { NetworkChange, RoomState } from '#src/room/room-state.ts';
+import type { NodeId, RoomCode } from '#src/vocabulary.ts';
+import type { RoomInfo, Settings } from '#src/wire/signaling-messages.ts';
+import type { ClassBeliefs } from '../beliefs.ts';
+import type { ObservedNode, ObservedLink } from '../observed.ts';
+import type { RelayPlace } from '../relay-place.ts';
+import type { ServerView, JoinPhase } from '../room-connection.ts';
+import type { TeacherLessonView, LessonActions } from './lesson-view.ts';
+import type { PlanView, PlanActions } from './plan-view.ts';
+import type { PlayedRound } from './played-round.ts';
+import type { RecordingView } from './recording.ts';
+
+/** What the teacher's page draws at one moment, and what it can ask of the room. */
+
+export interface TeacherSnapshot {
+  readonly phase: JoinPhase;
+  readonly server: ServerView;
+  readonly room: RoomInfo | null;
+  readonly code: RoomCode;
+  /** The most likely one first. At least one. */
+  readonly joinUrls: readonly string[];
+  readonly classmates: number;
+  readonly lesson: TeacherLessonView | null;
+  readonly plan: PlanView | null;
+  readonly rounds: readonly PlayedRound[];
+  /** Sorted by name. */
+  readonly nodes: readonly ObservedNode[];
+  readonly links: readonly ObservedLink[];
+  readonly network: RoomState;
+  /** Nodes that have had no link for a minute or more, the longest first. */
+  readonly unlinked: readonly NodeId[];
+  readonly beliefs: ClassBeliefs;
+  /** False once somebody else has changed the network. */
+  readonly canUndo: boolean;
+  readonly withoutStun: boolean;
+  readonly relayPlace: RelayPlace;
+  readonly recording: RecordingView;
+}
+
+export type PartitionStyle = Extract<NetworkChange, { do: 'partition' }>['style'];
+
+/** Each returns null, or a sentence that says why it failed. */
+export interface TeacherActions {
+  readonly lesson: LessonActions;
+  readonly plan: PlanActions;
+  setRoom(settings: Settings): Promise<string | null>;
+  classmates(count: number): Promise<string | null>;
+  remove(ids: readonly NodeId[]): Promise<string | null>;
+  change(change: NetworkChange): Promise<string | null>;
+  act(act: NodeOrder): Promise<string | null>;
+  undo(): Promise<string | null>;
+  end(): Promise<string | null>;
+  /** The address that makes any tab a teacher's page of this room. */
+  teachUrl(): string;
+  exportRecording(): Promise<string | null>;
+  retry(): void;
+}
