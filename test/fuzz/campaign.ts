@@ -24,6 +24,13 @@ const AFTERMATH_MS = 300;
 
 const MEMORY_EVERY_MS = 250;
 
+interface CampaignOptions {
+  /** With it, two servers share their rooms. */
+  readonly redis?: string | undefined;
+  /** Only for a machine that does nothing else. Without it, `/health` just has to answer. */
+  readonly healthWithinMs?: number;
+}
+
 export class Campaign {
   /** Each names its seed. A seed repeats the moves, but not their timing. */
   readonly problems: string[] = [];
@@ -37,13 +44,14 @@ export class Campaign {
     mostMemoryMb: 0,
   };
   readonly #redis: string | undefined;
+  readonly #healthWithinMs: number;
   #servers: TestServer[] = [];
   #class!: Child;
   #target!: Target;
 
-  /** @param redis with it, two servers share their rooms */
-  constructor(redis?: string) {
+  constructor({ redis, healthWithinMs = Infinity }: CampaignOptions = {}) {
     this.#redis = redis;
+    this.#healthWithinMs = healthWithinMs;
   }
 
   async start(): Promise<void> {
@@ -75,7 +83,7 @@ export class Campaign {
     await running;
 
     const { rounds, slowestHealthMs, problems } = await this.#class.ask<ClassReport>('report');
-    if (slowestHealthMs > HEALTH_WITHIN_MS) problems.unshift(`/health took ${Math.round(slowestHealthMs)} ms`);
+    if (slowestHealthMs > this.#healthWithinMs) problems.unshift(`/health took ${Math.round(slowestHealthMs)} ms`);
     if (memoryMb > MAX_MEMORY_MB) problems.unshift(`a server grew to ${memoryMb} MB`);
     for (const [i, { output }] of this.#servers.entries())
       if (output.length > printedBefore[i]!)

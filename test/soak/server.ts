@@ -16,7 +16,7 @@ export const servers: Soak = async (options) => {
 
 async function fuzz({ minutes, first, tell }: SoakOptions, redis?: string): Promise<Finding[]> {
   const endsAt = performance.now() + minutes * 60_000;
-  const campaign = new Campaign(redis);
+  const campaign = new Campaign({ redis, healthWithinMs: HEALTH_WITHIN_MS });
   let seed = first;
   while (performance.now() < endsAt) {
     const toldSoFar = campaign.problems.length;

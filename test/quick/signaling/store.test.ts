@@ -129,7 +129,7 @@ describe.for([
     const room = makeRoom();
     await (await open({ forgetRoomAfterMs: 50 })).write(room, 0);
     const isForgotten = async () => (await (await open({ forgetRoomAfterMs: -1 })).read(room.code)) === undefined;
-    await until(isForgotten, { what: 'the end of a room', deadlineMs: 10_000 });
+    await until(isForgotten, { what: 'the end of a room' });
   });
 });
 
@@ -178,7 +178,7 @@ describe('SIG-60 a disk', () => {
     // No file can replace a folder, as no file can replace one that's in use on Windows.
     await mkdir(file);
     const written = store.write(room, 0);
-    await until(() => existsSync(`${file}.new`), { what: 'the new file', deadlineMs: 10_000, everyMs: 1 });
+    await until(() => existsSync(`${file}.new`), { what: 'the new file', everyMs: 1 });
     await rmdir(file);
     expect(await written).toBe('written');
   });
@@ -228,7 +228,7 @@ describe.skipIf(noRedis !== null)(
       const now = await stored(other, room.code);
       expect(now.room.members().map(({ id }) => id)).toEqual([testNodeId(1)]);
       const hears = () => heard[1]!.filter((code) => code === room.code).length === 2;
-      await until(hears, { what: 'news of both writes', deadlineMs: 10_000 });
+      await until(hears, { what: 'news of both writes' });
       expect(heard[0]).not.toContain(room.code);
     });
 
@@ -243,7 +243,7 @@ describe.skipIf(noRedis !== null)(
       expect(await isAlive()).toBe(true);
       await other.close();
       const isDead = async () => !(await isAlive());
-      await until(isDead, { what: 'the end of a server', deadlineMs: 20_000 });
+      await until(isDead, { what: 'the end of a server' });
       expect(await one.isAlive(one.server)).toBe(true);
     });
   },

@@ -17,7 +17,7 @@ async function complaints(file: string, code: string): Promise<string[]> {
 
 test.each([
   "import { words } from '#client/views/words/words.ts';",
-  "import type { Words } from '../../../client/views/words/words.ts';",
+  "import type { Words } from '../../client/views/words/words.ts';",
   "import '#src/../client/views/words/words.ts';",
   "export * from '#client/views/words/words.ts';",
   "export { words } from '#client/views/words/words.ts';",

@@ -7,20 +7,13 @@ import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/cla
 import { get, put } from '../../support/tabs/store-tabs.ts';
 import { story } from '../../support/story.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
-import { longestFreeze, watchFreezes } from '../../support/attacks/freezes.ts';
+import { HUGE_BROADCAST, sendBombs } from '../../support/attacks/freezes.ts';
 import { HostileTab } from '../../support/attacks/hostile-tab.ts';
 
-/**
- * These attacks once froze pages for 3.5 to 50 seconds. While other tests run, a page may stand still for half a second by
- * itself; `npm run soak -- attacks` measures exactly.
- */
-const FREEZE_MS = 1_500;
+/** `npm run bench -- freezes` measures how long the first two attacks hold up a page. */
 
 /** How long a victim gets to believe a lie. */
 const BELIEVE_MS = 4_000;
-
-/** 40 arrays within each other, each of which claims 33 million entries. */
-const BOMB = Uint8Array.from(Array.from({ length: 40 }, () => [0xdd, 0x01, 0xff, 0xff, 0xff]).flat());
 
 describe('a class of four with a teacher, and a student who has the developer tools open', () => {
   let classroom: Classroom;
@@ -40,28 +33,22 @@ describe('a class of four with a teacher, and a student who has the developer to
     await teacher.watches(4);
     ids = await idsOf(victims);
     teacherId = await teacher.page.evaluate('netsplit.self().id');
-    for (const page of [teacher.page, ...victims.map((victim) => victim.page)]) await watchFreezes(page);
   });
   afterAll(() => classroom?.close());
 
-  const pages = () => [teacher.page, ...victims.map(({ page }) => page)];
-  const haveNotFrozen = async () => {
-    for (const page of pages()) expect(await longestFreeze(page)).toBeLessThan(FREEZE_MS);
-  };
-
-  step('a small message that claims to be huge freezes nobody', async () => {
-    for (const id of [teacherId, ...ids])
-      for (const lane of ['management', 'datagram', 'stream'] as const) await hostile.send(id, lane, [BOMB]);
-    await haveNotFrozen();
+  step('after a small message that claims to be huge, the class goes on', async () => {
+    await sendBombs(hostile, [teacherId, ...ids]);
+    const { id } = await victims[0]!.call('broadcast', 'still here');
+    for (const victim of victims) await victim.hasDelivered(id);
+    await teacher.watches(4);
   });
 
-  step('a broadcast of 64,000 letters freezes nobody', async () => {
-    const { id } = await hostile.student.call('broadcast', 'x'.repeat(64_000));
+  step('a broadcast of 64,000 letters is delivered, but only its beginning is drawn', async () => {
+    const { id } = await hostile.student.call('broadcast', HUGE_BROADCAST);
     for (const victim of victims) {
       await victim.hasDelivered(id);
-      await victim.page.getByText('xxxxxxxx').first().waitFor();
+      expect((await victim.page.getByText('xxxxxxxx').first().textContent())!.length).toBeLessThan(1_000);
     }
-    await haveNotFrozen();
   });
 
   step('it can’t replace the class’s store with one of its own', async () => {

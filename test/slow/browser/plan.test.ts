@@ -221,5 +221,5 @@ test('simulated students close all their connections when they leave', async () 
   await teacher.classmates(3);
   expect(await unclosed()).toBeGreaterThan(0);
   await teacher.classmates(0);
-  await until(async () => (await unclosed()) === 0, { what: 'no connection left', deadlineMs: 15_000 }, unclosed);
+  await until(async () => (await unclosed()) === 0, { what: 'no connection left' }, unclosed);
 });

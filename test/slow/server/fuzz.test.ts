@@ -29,7 +29,7 @@ test.skipIf(excuse !== null)(
   async () => {
     const redis = await Redis.start();
     onTestFinished(() => redis.stop());
-    await fuzz(new Campaign(redis.url), tries(6, 30));
+    await fuzz(new Campaign({ redis: redis.url }), tries(6, 30));
   },
 );
 

@@ -1,51 +1,15 @@
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import type { RoomCode } from '#src/vocabulary.ts';
 import { makeFolder, tab, verdict } from '../../support/server/signaling.ts';
+import { spawnSupervised } from '../../support/server/supervised.ts';
 import { REPOSITORY } from '../../support/repository.ts';
 import { until } from '../../support/until.ts';
 
-/** `npm start` with its supervisor. */
-
-/** The processes that `fork` has started for this data folder. */
-function serversOf(data: string): number[] {
-  const lines = execFileSync('ps', ['-Aww', '-o', 'pid=,args='], { encoding: 'utf8' }).split('\n');
-  const own = lines.filter((line) => line.includes('cli/main.ts start') && line.includes(`--data ${data}`));
-  return own.map((line) => Number.parseInt(line, 10));
-}
-
 async function startSupervised() {
-  const data = await makeFolder();
-  const options = ['--host', '127.0.0.1', '--port', '0', '--data', data];
-  // A group of its own, as in a terminal.
-  const supervisor = spawn(process.execPath, ['--import', 'tsx', 'cli/main.ts', ...options], {
-    cwd: REPOSITORY,
-    detached: true,
-  });
-  const exited = once(supervisor, 'close').then(([exitCode]) => exitCode as number | null);
-  onTestFinished(async () => {
-    supervisor.kill('SIGTERM');
-    await exited;
-  });
-  let output = '';
-  for (const stream of [supervisor.stdout, supervisor.stderr]) stream.on('data', (text) => (output += text));
-
-  /** Waits for the links of the server that has started as this one, from 0. */
-  async function started(number: number) {
-    const [link, port, code, key] = await until(
-      () => [...output.matchAll(/^Teach +http:\S+:(\d+)\/r\/(\w+)\/teach#(\w+)$/gm)][number],
-      { what: `the links of server ${number}` },
-      () => output,
-    );
-    // By the time that it answers, it has sent its first heartbeat.
-    await fetch(`http://127.0.0.1:${port}/health`);
-    const [processId] = serversOf(data);
-    return { link, port: Number(port), code: code as RoomCode, key, processId: processId! };
-  }
-  return { supervisor, exited, started, servers: () => serversOf(data), output: () => output };
+  const supervised = spawnSupervised(await makeFolder());
+  onTestFinished(supervised.stop);
+  return supervised;
 }
 
 describe.skipIf(process.platform === 'win32')('SIG-67 the supervisor (needs POSIX signals)', () => {

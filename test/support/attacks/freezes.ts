@@ -1,4 +1,18 @@
 import type { Page } from 'playwright-core';
+import type { NodeId } from '#src/vocabulary.ts';
+import type { HostileTab } from './hostile-tab.ts';
+
+/** Attacks that once froze pages for 3.5 to 50 seconds, and a way to measure that. */
+
+export const HUGE_BROADCAST = 'x'.repeat(64_000);
+
+/** 40 arrays within each other, each of which claims 33 million entries. */
+const BOMB = Uint8Array.from(Array.from({ length: 40 }, () => [0xdd, 0x01, 0xff, 0xff, 0xff]).flat());
+
+export async function sendBombs(hostile: HostileTab, victims: readonly NodeId[]): Promise<void> {
+  for (const id of victims)
+    for (const lane of ['management', 'datagram', 'stream'] as const) await hostile.send(id, lane, [BOMB]);
+}
 
 declare global {
   interface Window {

@@ -86,16 +86,21 @@ export class TestServer {
     this.#read(said);
   }
 
-  /** Ends the process and waits until it's gone. After `SIGKILL` it can't say goodbye. */
-  async kill(signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
+  /**
+   * Ends the process and waits until it's gone. After `SIGKILL` it can't say goodbye.
+   *
+   * @returns its exit code, or null if it didn't end by itself
+   */
+  async kill(signal: NodeJS.Signals = 'SIGKILL'): Promise<number | null> {
     const child = this.#child;
     this.#child = undefined;
-    if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
+    if (child === undefined || child.exitCode !== null || child.signalCode !== null) return null;
     const gone = once(child, 'exit');
     child.kill(signal);
     const insist = setTimeout(() => child.kill('SIGKILL'), STOP_LIMIT_MS);
     await gone;
     clearTimeout(insist);
+    return child.exitCode;
   }
 
   /** Keeps the data and the port, as after a power cut. */

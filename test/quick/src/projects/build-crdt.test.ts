@@ -6,7 +6,7 @@ import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
 import { REPOSITORY } from '../../../support/repository.ts';
 import { RIGHT, TIMES_AS_TEXT, UNFIT, WRONG } from '../../../support/student-code/crdts.ts';
 
-const STARTER = readFileSync(`${REPOSITORY}/client/write/crdt-folder/crdt.ts`, 'utf8');
+const STARTER = readFileSync(`${REPOSITORY}/client/pages/write/crdt/download/crdt.ts`, 'utf8');
 
 /** Of processor time, so a busy machine fails nothing. */
 const FOUND_MS = 1_000;

@@ -1,0 +1,93 @@
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { Fleet, ROOMS, SERVERS, Tab } from '../../support/server/fleet.ts';
+import { Redis, whyWithout } from '../../support/server/programs.ts';
+import { classroom, serve, tab, verdict } from '../../support/server/signaling.ts';
+import { until } from '../../support/until.ts';
+
+/** Servers that share one Redis. `npm run bench -- recovery` measures how soon they recover. */
+
+const noRedis = whyWithout('redis-server');
+
+test.skipIf(noRedis !== null)(
+  `SIG-82 a Redis that comes back empty gets its rooms again${noRedis === null ? '' : ` (skipped: ${noRedis})`}`,
+  async () => {
+    const redis = await Redis.start('--appendonly', 'no');
+    onTestFinished(() => redis.stop());
+    const [one, other] = [await serve({ redis: redis.url }), await serve({ redis: redis.url })];
+    const { code, a } = await classroom(one);
+    await redis.kill();
+    expect(verdict(await a.ask('present', { name: 'Lynx' }))).toBe('not-saved');
+    await redis.start();
+    const isKnown = async () => verdict(await tab(other).enter(code)) === 'ok';
+    await until(isKnown, { what: 'the room at the other server' });
+    const hears = () => a.heard.member.length > 0;
+    await until(hears, { what: 'news of who came there' });
+  },
+);
+
+const excuse = whyWithout('redis-server', 'nginx');
+
+describe.skipIf(excuse !== null)(
+  `SIG-83 ${ROOMS} classes on ${SERVERS} servers${excuse === null ? '' : ` (skipped: ${excuse})`}`,
+  () => {
+    const fleet = new Fleet();
+
+    /** In each class, the first tab sends a signal to each of the others. */
+    const talk = async (word: string) => {
+      for (const { tabs } of fleet.classes)
+        for (const { id } of tabs.slice(1)) tabs[0]!.client.signal({ to: id, nonce: word, signal: { type: 'knock' } });
+      const isHeard = () => fleet.classes.every(({ tabs }) => tabs.slice(1).every(({ heard }) => heard.includes(word)));
+      await until(isHeard, { what: `'${word}' in every tab` });
+    };
+
+    beforeAll(() => fleet.start());
+    afterAll(() => fleet.stop());
+
+    test('form, whichever server each tab comes to', async () => {
+      await fleet.formClasses();
+      const figures = await Promise.all(
+        fleet.servers.map(async ({ origin }) => (await fetch(`${origin}/health`)).json()),
+      );
+      expect(figures.every(({ members }) => members > 0)).toBe(true);
+      await talk('hello');
+    });
+
+    test('are whole again when a server is killed', async () => {
+      await fleet.killServer();
+      await fleet.allWhole();
+      await talk('afterdeath');
+    });
+
+    test('are whole again after a restart of Redis', async () => {
+      await fleet.redis.kill();
+      const teacher = fleet.classes[0]!.tabs[0]!.client;
+      expect(await teacher.settings({ locked: true })).toMatchObject({
+        refusal: { code: 'not-saved' },
+      });
+      // Tabs that join now must wait for Redis.
+      fleet.reconnectSome();
+      await fleet.redis.start();
+      await fleet.allWhole();
+      await talk('afterwards');
+    });
+
+    test('have lost nothing: a server that starts now has every room, key, rule and removal', async () => {
+      const [server] = fleet.servers;
+      await server!.restart();
+      const { host } = new URL(server!.origin);
+      Object.assign(globalThis, { location: { protocol: 'http:', host } });
+      const late = fleet.classes.map(({ room }) => new Tab(room, true));
+      await until(() => late.every(({ isInside }) => isInside), {
+        what: 'teachers to enter with their keys',
+      });
+      expect(late.map(({ network }) => network.rules.length)).toEqual(fleet.classes.map(() => 1));
+      for (const { client } of late) client.stop();
+      for (const { removed } of fleet.classes) {
+        removed.out = null;
+        removed.client.start();
+      }
+      const areOut = () => fleet.classes.every(({ removed }) => removed.out?.code === 'removed');
+      await until(areOut, { what: 'all removed students to be refused' });
+    });
+  },
+);
