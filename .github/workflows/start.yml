@@ -1,4 +1,4 @@
-# Starts Netsplit in each way that the README and HOSTING.md describe.
+# Starts Netsplit in each way that the README and docs/hosting.md describe.
 name: Start
 
 on:

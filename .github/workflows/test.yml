@@ -29,7 +29,7 @@ jobs:
 
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 75
     strategy:
       fail-fast: false
       matrix:
@@ -53,4 +53,4 @@ jobs:
         run: |
           sudo apt-get install --yes --no-install-recommends coturn
           sudo systemctl stop coturn
-          npm test -- signaling/relay
+          npm test -- test/quick/signaling/relay

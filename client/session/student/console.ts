@@ -13,7 +13,7 @@ const NOBODY_ELECTED: ElectionState = { algorithm: null, role: 'follower', leade
 const TRACE_LIMIT = 1_000;
 
 /**
- * `window.netsplit` on a student's page: see CONSOLE.md. All values are JSON. Times named `…At` are milliseconds since
+ * `window.netsplit` on a student's page: see docs/console.md. All values are JSON. Times named `…At` are milliseconds since
  * 1970, without the node's clock faults.
  */
 export function consoleOf(studentNode: StudentNode) {

@@ -25,7 +25,7 @@ const TRACE_LIMIT = 1_000;
 
 type Partition = Extract<NetworkChange, { do: 'partition' }>;
 
-/** `window.netsplit` on the teacher's page: see CONSOLE.md. Errors begin with the code of the server's reason. */
+/** `window.netsplit` on the teacher's page: see docs/console.md. Errors begin with the code of the server's reason. */
 function consoleOf(observer: Observer, leading: Promise<Leads>) {
   const { roomConnection } = observer;
 

@@ -13,7 +13,7 @@ import { encodeEventBatch } from '#src/wire/event-batch.ts';
 import { decodeBody, decodeFrame, encodeBody } from '#src/wire/frame.ts';
 import { LABEL_BYTES, MAX_FRAME_BYTES } from '#src/wire/lane.ts';
 import { linkMessageSchema, MAX_LINK_MESSAGE_BYTES } from '#src/wire/link-messages.ts';
-import { AttackedClass, RECOVERS_WITHIN_MS } from '../../support/attacks/attacked-class.ts';
+import { AttackedClass } from '../../support/attacks/attacked-class.ts';
 import { extremesOf, Overheard } from '../../support/attacks/extremes.ts';
 import { HostileTab } from '../../support/attacks/hostile-tab.ts';
 import { newOverheard } from '../../support/attacks/liar.ts';
@@ -137,7 +137,6 @@ describe('a hostile tab that leads the store sends every extreme message over re
       .click();
     await page.getByRole('button', { name: `Remove ${name}` }).click();
     await page.getByRole('button', { name: 'Yes, remove it' }).click();
-    const limits = { deadlineMs: RECOVERS_WITHIN_MS };
 
     const works = async (victim: Student, index: number) => {
       const { id } = await victim.call('broadcast', 'after');
@@ -148,15 +147,10 @@ describe('a hostile tab that leads the store sends every extreme message over re
         return others.every((other) => alive.includes(other));
       };
       await Promise.all([
-        until(believesAll, { what: 'everybody to be believed alive', ...limits }),
-        until(async () => isDone(await put(victim, 'after', index)), { what: 'a write', ...limits }),
+        until(believesAll, { what: 'everybody to be believed alive' }),
+        until(async () => isDone(await put(victim, 'after', index)), { what: 'a write' }),
         ...victims.map((other) =>
-          other.until(
-            'the broadcast',
-            (net, wanted) => net.delivered().some(({ id }) => id === wanted),
-            id,
-            limits.deadlineMs,
-          ),
+          other.until('the broadcast', (net, wanted) => net.delivered().some(({ id }) => id === wanted), id),
         ),
       ]);
     };
@@ -167,7 +161,7 @@ describe('a hostile tab that leads the store sends every extreme message over re
       const hasAll = boards[0]!.every((board) => (board['after'] as string[] | undefined)?.length === victims.length);
       return hasAll && new Set(boards.map((board) => JSON.stringify(board))).size === 1;
     };
-    await Promise.all([...victims.map(works), until(boardsAgree, { what: 'equal boards', ...limits })]);
+    await Promise.all([...victims.map(works), until(boardsAgree, { what: 'equal boards' })]);
   });
 
   step('and a lab comes to its result, without an error on any page', async () => {

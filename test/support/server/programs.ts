@@ -108,7 +108,7 @@ export class Redis {
 }
 
 /**
- * nginx with the settings that HOSTING.md recommends, except for the certificate and the line that sends all
+ * nginx with the settings that docs/hosting.md recommends, except for the certificate and the line that sends all
  * tabs of a room to one server. Without it, each connection goes to the next server.
  */
 export class Balancer {

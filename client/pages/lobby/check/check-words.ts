@@ -79,7 +79,7 @@ function relayLine(findings: Findings): CheckLine {
   return line(
     mark,
     'No relay can work here: UDP is blocked, and a proxy or filter only passes web pages.',
-    `Use a phone’s hotspot, or have ${port} opened to the server. If the proxy is yours, let it pass plain TCP (HOSTING.md).`,
+    `Use a phone’s hotspot, or have ${port} opened to the server. If the proxy is yours, let it pass plain TCP (docs/hosting.md).`,
   );
 }
 

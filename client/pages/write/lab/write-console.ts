@@ -3,7 +3,7 @@ import type { MessageAction } from '#src/lab-kit/action.ts';
 import type { Starter } from './starters.ts';
 import { isBroken, type Workbench } from './workbench.svelte.ts';
 
-/** `netsplit.write`: see CONSOLE.md. All values are JSON. */
+/** `netsplit.write`: see docs/console.md. All values are JSON. */
 export function writeConsole(workbench: Workbench, onChange: () => void) {
   return {
     source: (code?: string, file: string = workbench.files[0]!): string => {

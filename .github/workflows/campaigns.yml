@@ -1,0 +1,33 @@
+# Runs all three tiers of tests with many more seeds, which takes too long for every change.
+name: Campaigns
+
+on:
+  schedule:
+    - cron: '17 2 * * 0'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  all:
+    runs-on: ubuntu-latest
+    timeout-minutes: 260
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4]
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          cache: npm
+      - name: Install Redis and nginx, for the tests of several servers
+        run: |
+          sudo apt-get update
+          sudo apt-get install --yes --no-install-recommends redis-server nginx
+      - run: npm ci
+      - run: npm test -- --mode all --shard ${{ matrix.shard }}/4

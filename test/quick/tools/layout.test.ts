@@ -1,0 +1,35 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { REPOSITORY, repositoryFiles } from '../../support/repository.ts';
+
+/** The rules of the layout that no linter sees. */
+
+const FILES = repositoryFiles();
+
+test('every test file belongs to a tier', () => {
+  const tests = FILES.filter((file) => /\.(test|spec)\.[cm]?[jt]s$/.test(file));
+  expect(tests.filter((file) => !/^test\/(quick|slow|long)\/.+\.test\.ts$/.test(file))).toEqual([]);
+});
+
+test('src/labs/ has only labs', () => {
+  const strays = FILES.filter((file) => file.startsWith('src/labs/') && file !== 'src/labs/README.md').filter(
+    (file) => !FILES.includes(`src/labs/${file.split('/')[2]}/lab.ts`),
+  );
+  expect(strays).toEqual([]);
+});
+
+// ESLint checks the layers from `main.ts` on, but doesn't read HTML.
+test.each(FILES.filter((file) => /^client\/pages\/.*\.html$/.test(file)))(
+  '%s only loads its own main.ts, and scripts of public/',
+  (file) => {
+    const scripts = readFileSync(join(REPOSITORY, file), 'utf8').match(/<script.*?<\/script>/gs) ?? [];
+    const allowed = [
+      `<script type="module" src="/pages/${file.split('/')[2]}/main.ts"></script>`,
+      ...FILES.filter((each) => each.startsWith('client/public/')).map(
+        (each) => `<script src="${each.replace('client/public', '')}"></script>`,
+      ),
+    ];
+    expect(scripts.filter((script) => !allowed.includes(script))).toEqual([]);
+  },
+);
