@@ -192,7 +192,7 @@ class SimulatedLesson {
         return played;
       },
     });
-    if (!this.isLecture) this.cluster.linkAll();
+    if (!this.linksOnlyTeams) this.cluster.linkAll();
     // In a class, the first node that needs the tree does this.
     this.cluster.members[0]!.node.dispatch(() => this.founder?.found());
   }
@@ -283,16 +283,20 @@ class SimulatedLesson {
     const groups = recorded?.groups ?? groupsOf(sizes, ids);
     const round = newRound(this.lab, number, this.settings, groups, secret);
     this.round = recorded ? { ...round, secrets: recorded.secrets } : round;
-    if (this.isLecture) for (const group of groups) this.link(group);
+    if (this.linksOnlyTeams) for (const group of groups) this.link(group);
     this.steering.beganAt = this.cluster.time.now();
     this.state = new RoundState(this.lab, this.round);
     this.cluster.members.forEach((_member, index) => this.inform(index));
   }
 
-  /** Only teams are linked, unless the lab needs the store of the whole class. */
   private get isLecture(): boolean {
     const { nodes, inTeams = false } = this.conditions;
-    return inTeams && !isFullMesh(nodes, DEFAULT_CHOICES) && !this.lab.uses?.tree;
+    return inTeams && !isFullMesh(nodes, DEFAULT_CHOICES);
+  }
+
+  /** The store needs links across the whole class. */
+  private get linksOnlyTeams(): boolean {
+    return this.isLecture && !this.lab.uses?.tree;
   }
 
   private link(group: readonly NodeId[]): void {
@@ -360,9 +364,24 @@ class SimulatedLesson {
     };
     return {
       ...(tree && { tree: this.addTree(node) }),
-      ...(board && { board: node.add(boardOf(ENGINES)) }),
+      ...(board && { board: this.addBoard(node) }),
       ...(simulator && { simulator: simulate }),
     };
+  }
+
+  /**
+   * A lecture that uses the store is a full mesh here, and each edit would cross all of its 11,000 links. So its boards
+   * only sync within their teams, as they do in every other simulated lecture.
+   */
+  private addBoard(node: Node): NonNullable<NodeServices['board']> {
+    const board = boardOf(ENGINES);
+    if (!this.isLecture || this.linksOnlyTeams) return node.add(board);
+    const teamOf = (id: NodeId) => this.round?.groups.find((group) => group.includes(id)) ?? [];
+    return node.add({
+      ...board,
+      create: (host) =>
+        board.create({ ...host, neighbours: () => teamOf(host.self).filter((id) => host.neighbours().includes(id)) }),
+    });
   }
 
   private addTree(node: Node): NonNullable<NodeServices['tree']> {
