@@ -1,25 +1,12 @@
 import { afterAll, expect, test } from 'vitest';
-import { compileLab } from '#client/sandbox/compile.ts';
-import { sourcesOf } from '#client/sandbox/sources.ts';
-import { startWith } from '#client/pages/write/lab/starters.ts';
 import { LABS } from '#src/course/contents.ts';
-import { Search } from '#src/simulator/search/search.ts';
 import { whatIf } from '#src/simulator/what-if/what-if.ts';
-import { changed, type Exercise, EXERCISES } from '../../support/student-code/exercises.ts';
+import { EXERCISES } from '../../support/student-code/exercises.ts';
 import { SUBTLE_MISTAKES } from '../../support/student-code/subtle-mistakes.ts';
-
-/** As many as ‘Try it’ plays before it aims. */
-const RANDOM_CLASSES = 200;
+import { RANDOM_CLASSES, searchOn, type Written } from '../../support/student-code/try-it.ts';
 
 /** No class that ‘Try it’ plays shows these. */
 const NOT_FOUND = ['a ballot after a restart has the same number', 'it votes for a node that knows less'];
-
-interface Written {
-  readonly lab: string;
-  /** If left out, the lab's own protocol. */
-  readonly begin?: Exercise['begin'];
-  readonly changes: Exercise['solution'];
-}
 
 const WRONG: readonly (Written & { readonly kind: string; readonly name: string })[] = [
   ...LABS.map(({ name: lab }) => ({
@@ -42,25 +29,6 @@ const WRONG: readonly (Written & { readonly kind: string; readonly name: string 
     Object.entries(mistakes).map(([name, changes]) => ({ kind: 'subtle', lab, name, changes })),
   ),
 ];
-
-async function searchOn({ lab, begin, changes }: Written) {
-  const builtIn = Object.fromEntries(await sourcesOf(lab));
-  const written = compileLab(lab, changed(begin ? await startWith(lab, builtIn, begin) : builtIn, changes));
-  const search = new Search(written, compileLab(lab, builtIn));
-  let played = 0;
-  return {
-    written,
-    /** Goes on until it has played this many classes in all. */
-    gamble(classes: number) {
-      while (played < classes) search.playRandom(played++);
-      return search.shortest(() => null);
-    },
-    aim() {
-      search.aimed.runs.forEach((_one, number) => search.playAimed(number));
-      return search.shortest(() => null);
-    },
-  };
-}
 
 const table: { [kind: string]: { all: number; 'found by chance': number; 'found with aimed faults, too': number } } =
   {};

@@ -1,0 +1,35 @@
+import { startWith } from '#client/pages/write/lab/starters.ts';
+import { compileLab } from '#client/sandbox/compile.ts';
+import { sourcesOf } from '#client/sandbox/sources.ts';
+import { Search } from '#src/simulator/search/search.ts';
+import { changed, type Exercise } from './exercises.ts';
+
+/** As many as ‘Try it’ plays before it aims. */
+export const RANDOM_CLASSES = 200;
+
+export interface Written {
+  readonly lab: string;
+  /** If left out, the lab's own protocol. */
+  readonly begin?: Exercise['begin'];
+  readonly changes: Exercise['solution'];
+}
+
+/** Searches for a class that breaks this code, as the page and the grader do. */
+export async function searchOn({ lab, begin, changes }: Written) {
+  const builtIn = Object.fromEntries(await sourcesOf(lab));
+  const written = compileLab(lab, changed(begin ? await startWith(lab, builtIn, begin) : builtIn, changes));
+  const search = new Search(written, compileLab(lab, builtIn));
+  let played = 0;
+  return {
+    written,
+    /** Goes on until it has played this many classes in all. */
+    gamble(classes: number) {
+      while (played < classes) search.playRandom(played++);
+      return search.shortest(() => null);
+    },
+    aim() {
+      search.aimed.runs.forEach((_one, number) => search.playAimed(number));
+      return search.shortest(() => null);
+    },
+  };
+}
