@@ -30,6 +30,8 @@ describe('the Leader view, by clicks alone', () => {
     students = await classroom.join(TABS);
     await fullMesh(students);
     await teacher.watches(TABS);
+    // At the usual speed, a busy machine that holds up the leader's tab for 600 ms causes a real second election.
+    await teacher.order('choose', { electionSlowness: 10 });
     names = await Promise.all(students.map(async (student) => (await student.call('self')).name));
   });
   afterAll(() => classroom?.close());
@@ -64,7 +66,7 @@ describe('the Leader view, by clicks alone', () => {
   });
 
   step('the leader pulls its plug, and the stopwatch runs until the class has elected another', async () => {
-    // Slow enough for this page's few frames to catch the stopwatch running.
+    // A change of speed is a new election. This is still slow enough for this page's few frames to catch the stopwatch running.
     const slowness = projector.getByRole('spinbutton', { name: 'Slowed down' });
     await slowness.fill('4');
     await slowness.press('Enter');
