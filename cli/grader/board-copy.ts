@@ -1,6 +1,6 @@
 import type { Board } from '#src/services/board/board.ts';
 import type { BoardValue } from '#src/merge/engine.ts';
-import { idOf, type Edit, type EditId } from '#src/merge/intent.ts';
+import { idOf, type Edit, type EditId } from '#src/merge/edit.ts';
 
 /** The shared board stays outside of the sandbox. A student's code reads a copy, which crosses as JSON. */
 
@@ -11,13 +11,11 @@ const mapValues = <From, To>(record: object, change: (value: From) => To) =>
 export function boardUpdateOf(board: Board, knownEdits: number) {
   if (board.records.length === knownEdits) return null;
   return {
-    intents: board.records
-      .slice(Math.max(0, knownEdits))
-      .map(({ intent: edit }) => ({ ...edit, seen: [...edit.seen] })),
+    edits: board.records.slice(Math.max(0, knownEdits)).map(({ edit }) => ({ ...edit, seen: [...edit.seen] })),
     engines: [...board.ledger()].map(([name, { counts, entries }]) => ({
       name,
       counts,
-      entries: entries.map((entry) => ({ ...entry, intent: idOf(entry.intent), by: entry.by && idOf(entry.by) })),
+      entries: entries.map((entry) => ({ ...entry, edit: idOf(entry.edit), by: entry.by && idOf(entry.by) })),
       value: mapValues(board.engine(name)!.engine.value(), (fields: Map<string, unknown>) => [...fields]),
     })),
   };
@@ -32,7 +30,7 @@ export function boardCopy(fetchUpdate: (knownEdits: number) => Update | null, ed
   const refreshed = (): Update['engines'] => {
     // A board without edits still has engines, so the first fetch asks for an update regardless.
     const update = fetchUpdate(engines === null ? -1 : edits.size);
-    for (const edit of update?.intents ?? []) edits.set(idOf(edit), { ...edit, seen: new Map(edit.seen) });
+    for (const edit of update?.edits ?? []) edits.set(idOf(edit), { ...edit, seen: new Map(edit.seen) });
     engines = update?.engines ?? engines ?? [];
     return engines;
   };
@@ -40,7 +38,7 @@ export function boardCopy(fetchUpdate: (knownEdits: number) => Update | null, ed
     edit,
     get records() {
       refreshed();
-      return [...edits.values()].map((edit) => ({ intent: edit }));
+      return [...edits.values()].map((edit) => ({ edit }));
     },
     get engineNames() {
       return refreshed().map(({ name }) => name);
@@ -51,13 +49,13 @@ export function boardCopy(fetchUpdate: (knownEdits: number) => Update | null, ed
       return found && { engine: { value: () => mapValues(found.value, toMap) as unknown as BoardValue } };
     },
     ledger() {
-      const withIntents = (entry: Update['engines'][number]['entries'][number]) => ({
+      const withEdits = (entry: Update['engines'][number]['entries'][number]) => ({
         ...entry,
-        intent: edits.get(entry.intent),
+        edit: edits.get(entry.edit),
         by: entry.by && edits.get(entry.by),
       });
       return new Map(
-        refreshed().map(({ name, counts, entries }) => [name, { counts, entries: entries.map(withIntents) }]),
+        refreshed().map(({ name, counts, entries }) => [name, { counts, entries: entries.map(withEdits) }]),
       );
     },
   };

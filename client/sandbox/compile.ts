@@ -5,13 +5,15 @@ import { countTurn, EndlessLoop, restartTurns, insertTurnCounters } from './loop
 import { linkLab } from './lab-linker.ts';
 import { type CodeProblem, type ProtocolCode, RAFT_FILE } from './protocol-code.ts';
 import { BadCode, FILE_AND_LINE, STUDENTS_FOLDER, toScript } from './script.ts';
+import { upgradeLab } from './upgrade-lab.ts';
 import { CRDT_GLOBALS, type Exports } from '#src/projects/build-crdt/calls.ts';
 import { CRDT_FILE } from '#src/projects/build-crdt/contract.ts';
 
 /** Compiles and links a lab's files, with a guard against endless loops. Only call this in a sandbox or a test. */
 export function compileLab(name: string, code: ProtocolCode): AnyLab {
+  const upgraded = upgradeLab(code);
   const lab = linkLab(name, (file) => {
-    const text = code[file];
+    const text = upgraded[file];
     if (text === undefined) return undefined;
     return (exports, require) =>
       functionOf(file, text, ['exports', 'require', 'countTurn'])(exports, require, countTurn);

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Edit } from '#src/merge/intent.ts';
+import type { Edit } from '#src/merge/edit.ts';
 import type { CrdtType } from '#src/projects/build-crdt/contract.ts';
 import { MAX_LETTERS, type ReplayOutcome } from '#src/projects/build-crdt/replay.ts';
 import { CRDT_VERDICTS } from '#src/projects/build-crdt/result.ts';

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { FORMER_RAFT_NAMES, withPresentNames } from '#src/former-names.ts';
 import { roomStateSchema, UNTOUCHED } from '#src/room/room-state.ts';
 import { lessonSchema } from '#src/room/lesson-schema.ts';
 import { pullSchema } from '#src/room/pulls.ts';
@@ -12,8 +13,19 @@ export type Post = v.InferOutput<typeof postSchema>;
 
 export const DEFAULT_ROOM_NAME = 'Our class';
 
+const withElectionSchema = v.looseObject({ choices: v.looseObject({ election: v.unknown() }) });
+
+/** Older servers stored the election with the former names. */
+function upgradeElection(roomState: unknown): unknown {
+  if (!v.is(withElectionSchema, roomState)) return roomState;
+  const { choices } = roomState;
+  return { ...roomState, choices: { ...choices, election: withPresentNames(choices.election, FORMER_RAFT_NAMES) } };
+}
+
 /** Older servers stored a lesson without its defaults. If it's no lesson at all, the room opens without it. */
 const storedStateSchema = v.pipe(
+  v.unknown(),
+  v.transform(upgradeElection),
   roomStateSchema,
   v.transform((roomState) => {
     const lesson = v.parse(v.fallback(v.nullable(lessonSchema), null), roomState.choices.lesson);

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { BoardValue, EngineName } from '../merge/engine.ts';
-import { EditRefused, idOf, type BoardAction, type Edit } from '../merge/intent.ts';
+import { EditRefused, idOf, type BoardAction, type Edit } from '../merge/edit.ts';
 import type { Milliseconds } from '../vocabulary.ts';
 import { crc32, encodeBody } from '../wire/frame.ts';
 import { messagesOf, type LabHost, type Messages, type Player } from './lab.ts';
@@ -103,7 +103,7 @@ export function playOnBoard(host: BoardHost, play: BoardPlay): Required<Player<B
     },
     begin(from, { opening }, answer) {
       const look = (): void => {
-        const isHere = board.records.some(({ intent }) => idOf(intent) === opening);
+        const isHere = board.records.some(({ edit }) => idOf(edit) === opening);
         if (!isHere) return void host.after(COUNT_EVERY_MS / 4, look);
         if (persisted.opening === undefined) join(opening);
         answer({});
@@ -143,7 +143,7 @@ export class RoundFields {
   open(...actions: readonly BoardAction[]): string {
     const { board, random } = this.host;
     const tag = ` #${Math.floor(TAGS * random()).toString(36)}`;
-    return actions.map((action) => board.edit({ ...action, key: action.key + tag }).intent).at(-1)!;
+    return actions.map((action) => board.edit({ ...action, key: action.key + tag }).edit).at(-1)!;
   }
 
   /** Does nothing if the board is full. */
@@ -167,8 +167,8 @@ export class RoundFields {
 
   keyOf(name: string): string {
     const { board, persisted } = this.host;
-    const opening = () => board.records.find(({ intent }) => idOf(intent) === persisted.opening);
-    this.knownTag ??= splitKey(opening()?.intent.deed.key ?? '').tag;
+    const opening = () => board.records.find(({ edit }) => idOf(edit) === persisted.opening);
+    this.knownTag ??= splitKey(opening()?.edit.action.key ?? '').tag;
     return name + this.knownTag;
   }
 
@@ -181,7 +181,7 @@ export class RoundFields {
   /** In causal order, the opening first. */
   get allEdits(): readonly Edit[] {
     const tag = this.keyOf('');
-    return this.host.board.records.flatMap(({ intent }) => (intent.deed.key.endsWith(tag) ? intent : []));
+    return this.host.board.records.flatMap(({ edit }) => (edit.action.key.endsWith(tag) ? edit : []));
   }
 
   /** What people wrote after the opening. */

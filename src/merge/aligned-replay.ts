@@ -1,6 +1,6 @@
 import { CrdtEngine } from './crdt/crdt-engine.ts';
 import type { Atom } from './engine.ts';
-import { fieldOf, MAX_POSITION, type BoardAction, type Edit } from './intent.ts';
+import { fieldOf, MAX_POSITION, type BoardAction, type Edit } from './edit.ts';
 import { Replay, type Merged } from './replay.ts';
 
 type TextAction = Extract<BoardAction, { do: 'type' | 'erase' }>;
@@ -16,13 +16,13 @@ export class AlignedReplay extends Replay {
 
   /** Returns the edit as the engine got it. */
   override add(edit: Edit): Edit {
-    const { deed: action } = edit;
+    const { action } = edit;
     if (action.do !== 'type' && action.do !== 'erase') {
       super.add(edit);
       return edit;
     }
     const lettersIn = (replay: Replay) => replay.boardOf(edit).read(fieldOf(action), 'text').atoms;
-    const moved = { ...edit, deed: aligned(action, lettersIn(this.guide), lettersIn(this)) };
+    const moved = { ...edit, action: aligned(action, lettersIn(this.guide), lettersIn(this)) };
     this.guide.add(edit);
     super.add(moved);
     return moved;
@@ -35,10 +35,10 @@ export class AlignedReplay extends Replay {
  */
 function aligned(action: TextAction, seen: readonly Atom[], held: readonly Atom[]): TextAction {
   const heldEdits = new Set<string>();
-  for (const { intent } of held) heldEdits.add(intent);
+  for (const { edit } of held) heldEdits.add(edit);
   const positionOf = (letter: Atom) =>
-    heldEdits.has(letter.intent)
-      ? held.findIndex(({ intent, index }) => index === letter.index && intent === letter.intent)
+    heldEdits.has(letter.edit)
+      ? held.findIndex(({ edit, index }) => index === letter.index && edit === letter.edit)
       : -1;
   const isHeld = (letter: Atom) => positionOf(letter) >= 0;
 

@@ -1,7 +1,7 @@
 import type { NodeId } from '../vocabulary.ts';
 import { atomKey, compareAtoms, type Atom, type Content, type EngineName, type MergeEngine } from './engine.ts';
 import type { EngineFactory } from './engines.ts';
-import { areConcurrent, fieldId, fieldOf, type Edit, type EditId, type FieldKind, type Replica } from './intent.ts';
+import { areConcurrent, fieldId, fieldOf, type Edit, type EditId, type FieldKind, type Replica } from './edit.ts';
 import { areTwins, type Mark, type Marks } from './ledger.ts';
 import type { Merged } from './replay.ts';
 
@@ -111,7 +111,7 @@ const KIND_ORDER: readonly FieldKind[] = ['text', 'list', 'set', 'counter', 'val
 
 export interface MarkedAtom extends Omit<ComparedPart, 'isShared'> {
   readonly atom: Atom;
-  readonly intent: Edit;
+  readonly edit: Edit;
 }
 
 /**
@@ -142,7 +142,7 @@ export function compare(
       return { versions, content, ...verdictOf(field, kind, versions, hidden, marks) };
     });
     const marked = new AtomMap(results.flatMap(({ notable }) => notable.map(({ atom }) => [atom, true] as const)));
-    const stays = ({ atom, intent: edit }: MarkedAtom) => wasShared?.(edit) === false || marked.get(atom) === true;
+    const stays = ({ atom, edit }: MarkedAtom) => wasShared?.(edit) === false || marked.get(atom) === true;
     return {
       kind,
       key,
@@ -177,7 +177,7 @@ export function partsOf(
   pieces: readonly MarkedAtom[],
   { folds = true, wasShared }: CompareOptions,
 ): (ComparedPart | Fold)[] {
-  const stays = ({ mark, intent: edit }: MarkedAtom) => mark !== 'kept' || wasShared?.(edit) === false;
+  const stays = ({ mark, edit }: MarkedAtom) => mark !== 'kept' || wasShared?.(edit) === false;
   return joined(kind, folds ? folded(kind, pieces, stays) : pieces, wasShared);
 }
 
@@ -204,12 +204,12 @@ function piecesOf(
       const origin = kind === 'list' ? marks.editOf(marks.originOf(atom)) : edit;
       if (!edit || !origin) continue;
       const [text, mark] = [textOf(origin, atom.index), marks.markOf(atom)];
-      pieces.push({ atom, intent: edit, text, author: edit.author.node, mark });
+      pieces.push({ atom, edit, text, author: edit.author.node, mark });
     }
     return pieces;
   };
   const hidden = new AtomMap(content.hidden?.map((atom) => [atom, true] as const));
-  const lost = piecesFrom(marks.lostAtoms.filter((atom) => fieldOf(marks.editOf(atom)!.deed) === field));
+  const lost = piecesFrom(marks.lostAtoms.filter((atom) => fieldOf(marks.editOf(atom)!.action) === field));
   const isShown = (atom: Atom) => marks.markOf(atom) !== 'lost' && !hidden.get(atom);
   const versions = (kind === 'text' && content.versions ? content.versions : [content.atoms]).map((atoms, nth) => {
     const shown = piecesFrom(content.hidden ? atoms.filter((atom) => !hidden.get(atom)) : atoms);
@@ -224,7 +224,7 @@ function piecesOf(
 const byAuthor = (a: MarkedAtom, b: MarkedAtom) => compareAtoms(a.atom, b.atom);
 const byText = (a: MarkedAtom, b: MarkedAtom) => (a.text === b.text ? byAuthor(a, b) : a.text < b.text ? -1 : 1);
 
-function textOf({ deed: action }: Edit, index: number): string {
+function textOf({ action }: Edit, index: number): string {
   if (action.do === 'type') return action.text.charAt(index);
   if (action.do === 'set') return String(action.value);
   if (action.do === 'increment') return String(action.by);
@@ -269,12 +269,12 @@ function verdictOf(
   const pieces = versions.length === 1 ? versions[0]! : versions.flat();
   const shown = pieces.filter(({ mark }) => mark !== 'lost');
   const withMark = (wanted: Mark) => pieces.filter(({ mark }) => mark === wanted);
-  const isInField = ({ deed: action }: Edit) => fieldOf(action) === field;
+  const isInField = ({ action }: Edit) => fieldOf(action) === field;
   const neverShown = new Set(marks.neverShown.filter(isInField));
   const shownItems = new Set(kind === 'list' ? shown.map(({ atom }) => atomKey(marks.originOf(atom))) : []);
-  const isOverruled = ({ atom, intent: edit }: MarkedAtom) =>
+  const isOverruled = ({ atom, edit }: MarkedAtom) =>
     !neverShown.has(edit) &&
-    (kind === 'value' || (edit.deed.do === 'move' && shownItems.has(atomKey(marks.originOf(atom)))));
+    (kind === 'value' || (edit.action.do === 'move' && shownItems.has(atomKey(marks.originOf(atom)))));
   const isSingle = versions.length === 1;
 
   const found: { readonly [One in Exclude<MergeVerdict, 'kept'>]: readonly MarkedAtom[] } = {
@@ -296,7 +296,7 @@ function verdictOf(
       ? marks.undone.filter(isInField)
       : verdict === 'kept'
         ? []
-        : found[verdict].map(({ intent: edit }) => edit);
+        : found[verdict].map(({ edit }) => edit);
   return {
     verdict,
     authors: [...new Set(edits.map(({ author }) => author.node))],
@@ -317,8 +317,8 @@ export function interleaved(pieces: readonly MarkedAtom[]): MarkedAtom[] {
     latest.set(after.author, nth);
     if (previous === undefined) continue;
     const before = runs[previous]!.at(-1)!;
-    const isConcurrent = ({ intent: edit, text }: MarkedAtom) =>
-      text !== '\n' && areConcurrent(edit, before.intent) && areConcurrent(edit, after.intent);
+    const isConcurrent = ({ edit, text }: MarkedAtom) =>
+      text !== '\n' && areConcurrent(edit, before.edit) && areConcurrent(edit, after.edit);
     const between = runs.slice(previous + 1, nth);
     if (!between.every((other) => other.every(isConcurrent))) continue;
     for (const piece of [before, ...between.flat(), after]) mixed.add(piece);
@@ -330,14 +330,14 @@ export function interleaved(pieces: readonly MarkedAtom[]): MarkedAtom[] {
 function repeated(pieces: readonly MarkedAtom[]): MarkedAtom[] {
   const twins = new Set<Edit>();
   for (let at = 1; at < pieces.length; at++) {
-    const [each, next] = [pieces[at - 1]!.intent, pieces[at]!.intent];
+    const [each, next] = [pieces[at - 1]!.edit, pieces[at]!.edit];
     if (!isSameReplica(each.author, next.author) && areTwins(each, next)) twins.add(each).add(next);
   }
-  return twins.size === 0 ? [] : pieces.filter(({ intent: edit }) => twins.has(edit));
+  return twins.size === 0 ? [] : pieces.filter(({ edit }) => twins.has(edit));
 }
 
 function isSameReplica(a: Replica, b: Replica): boolean {
-  return a.node === b.node && a.life === b.life;
+  return a.node === b.node && a.incarnation === b.incarnation;
 }
 
 /** Replaces long stretches without a mark in any engine. If nothing is marked, the beginning and the end stay. */
@@ -379,7 +379,7 @@ function joined(
 ): (ComparedPart | Fold)[] {
   const parts = pieces.map((piece): ComparedPart | Fold => {
     if ('count' in piece) return piece;
-    const { text, author, mark, intent: edit } = piece;
+    const { text, author, mark, edit } = piece;
     return { text, author, mark, isShared: mark === 'kept' && wasShared?.(edit) === true };
   });
   if (kind === 'list') return parts;
@@ -421,13 +421,13 @@ class AtomMap<Value> {
     for (const [atom, value] of entries) this.set(atom, value);
   }
 
-  get({ intent, index }: Atom): Value | undefined {
-    return this.byEdit.get(intent)?.[index];
+  get({ edit, index }: Atom): Value | undefined {
+    return this.byEdit.get(edit)?.[index];
   }
 
-  set({ intent, index }: Atom, value: Value): void {
-    const values = this.byEdit.get(intent) ?? [];
-    this.byEdit.set(intent, values);
+  set({ edit, index }: Atom, value: Value): void {
+    const values = this.byEdit.get(edit) ?? [];
+    this.byEdit.set(edit, values);
     values[index] = value;
   }
 }

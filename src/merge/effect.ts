@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { ALL_ENGINES, type Atom } from './engine.ts';
-import { editIdSchema, MAX_TAKEN, type EditId } from './intent.ts';
+import { editIdSchema, MAX_TAKEN, type EditId } from './edit.ts';
 
 /** What an edit did in one engine of its author. It travels with the edit, so that every ledger knows. */
 
@@ -18,19 +18,19 @@ const RUN = /^(\S+) \d{1,3} \d{1,3}$/;
 const isRun = (run: unknown) => typeof run === 'string' && v.is(editIdSchema, RUN.exec(run)?.[1]);
 
 export function packed(atoms: readonly Atom[]): string[] {
-  const runs: [intent: EditId, first: number, last: number][] = [];
-  for (const { intent, index } of atoms) {
+  const runs: [edit: EditId, first: number, last: number][] = [];
+  for (const { edit, index } of atoms) {
     const run = runs.at(-1);
-    if (run?.[0] === intent && run[2] === index - 1) run[2] = index;
-    else runs.push([intent, index, index]);
+    if (run?.[0] === edit && run[2] === index - 1) run[2] = index;
+    else runs.push([edit, index, index]);
   }
   return runs.map((run) => run.join(' '));
 }
 
 /** Reads one of the runs that `packed` has made. */
-export function runOf(run: string): { readonly intent: EditId; readonly first: number; readonly length: number } {
+export function runOf(run: string): { readonly edit: EditId; readonly first: number; readonly length: number } {
   const [edit, first, last] = run.split(' ');
-  return { intent: edit as EditId, first: Number(first), length: Math.max(0, Number(last) - Number(first) + 1) };
+  return { edit: edit as EditId, first: Number(first), length: Math.max(0, Number(last) - Number(first) + 1) };
 }
 
 export const effectSchema = v.object({

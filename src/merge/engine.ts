@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { FORMER_BOARD_NAMES, withPresentNames } from '../former-names.ts';
 import type { Milliseconds } from '../vocabulary.ts';
 import { decodeBody, encodedBytes } from '../wire/frame.ts';
 import {
@@ -13,7 +14,7 @@ import {
   type FieldKind,
   type Replica,
   type Scalar,
-} from './intent.ts';
+} from './edit.ts';
 
 /**
  * The contract of a merge engine: one replica of the board, with one rule for concurrent edits. The
@@ -52,20 +53,20 @@ export interface Conflict {
  * typed; otherwise it's 0.
  */
 export interface Atom {
-  readonly intent: EditId;
+  readonly edit: EditId;
   readonly index: number;
 }
 
-export const atomSchema = v.object({ intent: editIdSchema, index: integer(0, MAX_TYPED_LENGTH) });
+export const atomSchema = v.object({ edit: editIdSchema, index: integer(0, MAX_TYPED_LENGTH) });
 
 /** A fixed order of atoms, which isn't their order on the board. */
 export function compareAtoms(a: Atom, b: Atom): number {
-  if (a.intent !== b.intent) return a.intent < b.intent ? -1 : 1;
+  if (a.edit !== b.edit) return a.edit < b.edit ? -1 : 1;
   return a.index - b.index;
 }
 
-export function atomKey({ intent, index }: Atom): string {
-  return `${intent} ${index}`;
+export function atomKey({ edit, index }: Atom): string {
+  return `${edit} ${index}`;
 }
 
 /** Those of `had` that aren't among `has`, in their order. */
@@ -129,7 +130,7 @@ export abstract class MergeEngine {
    */
   apply(edit: Edit): EngineOperation | null {
     const operation = this.applyLocal(edit);
-    if (operation !== null) this.touch(edit.deed);
+    if (operation !== null) this.touch(edit.action);
     return operation;
   }
 
@@ -138,7 +139,7 @@ export abstract class MergeEngine {
    * that run at every keystroke have a quicker way for texts.
    */
   applyWithDifference(edit: Edit): EditOutcome {
-    const atoms = () => this.read(fieldOf(edit.deed), kindOf(edit.deed)).atoms;
+    const atoms = () => this.read(fieldOf(edit.action), kindOf(edit.action)).atoms;
     const removed = atoms();
     const operation = this.apply(edit);
     return { operation, removed, added: atoms() };
@@ -150,7 +151,7 @@ export abstract class MergeEngine {
    */
   receive(edit: Edit, operation: EngineOperation): boolean {
     const isValid = this.applyRemote(edit, operation);
-    if (isValid) this.touch(edit.deed);
+    if (isValid) this.touch(edit.action);
     return isValid;
   }
 
@@ -194,7 +195,7 @@ export abstract class MergeEngine {
     return this.fields().flatMap(({ kind, key, atoms, rivals = kind === 'value' ? [atoms] : [] }) =>
       rivals
         .filter(({ length }) => length > 1)
-        .map((group) => ({ kind, key, between: group.map(({ intent }) => intent).sort() })),
+        .map((group) => ({ kind, key, between: group.map(({ edit }) => edit).sort() })),
     );
   }
 
@@ -300,14 +301,19 @@ export function fitted(action: BoardAction, engine: MergeEngine): BoardAction | 
   }
 }
 
-/** Reads what `encodeBody` has written, or returns null if it doesn't fit the schema. */
+/**
+ * Reads what `encodeBody` has written, or returns null if it doesn't fit the schema. Edits from old disks have the former
+ * names. Their authors have signed those very bytes, so they're stored and passed on as they are, and translated here.
+ */
 export function readerOf<Content>(
   schema: v.GenericSchema<unknown, Content>,
 ): (operation: EngineOperation) => Content | null {
   return (operation) => {
     const body = decodeBody(operation);
     if (!body.ok) return null;
-    const parsed = v.safeParse(schema, body.value, { abortEarly: true });
+    const parse = (value: unknown) => v.safeParse(schema, value, { abortEarly: true });
+    const asItIs = parse(body.value);
+    const parsed = asItIs.success ? asItIs : parse(withPresentNames(body.value, FORMER_BOARD_NAMES));
     return parsed.success ? parsed.output : null;
   };
 }

@@ -4,7 +4,7 @@ import { CrdtEngine } from './crdt/crdt-engine.ts';
 import type { Effect } from './effect.ts';
 import type { EngineName, EngineWorld, MergeEngine } from './engine.ts';
 import { GuardedEngine } from './guarded-engine.ts';
-import type { Edit } from './intent.ts';
+import type { Edit } from './edit.ts';
 import { effectOf, LedgerKeeper } from './ledger.ts';
 import { LastWriteWins } from './lww.ts';
 import { Siblings } from './siblings.ts';
@@ -95,7 +95,7 @@ export class BoardEngine {
    * The bytes that an edit takes on the wire. A library's operation is complete, but our own engines also need the
    * edit.
    */
-  private wireBytesOf({ author, number, wall, deed: action }: Edit, bytes: Uint8Array): number {
+  private wireBytesOf({ author, number, wall, action }: Edit, bytes: Uint8Array): number {
     const editBytes = this.engine.savedBytes ? 0 : encodedBytes([author, number, wall, action]);
     return editBytes + bytes.length;
   }

@@ -1,5 +1,5 @@
 import type { Atom } from './engine.ts';
-import { idOf, type BoardAction, type Edit, type EditId } from './intent.ts';
+import { idOf, type BoardAction, type Edit, type EditId } from './edit.ts';
 
 /**
  * People can write any string, but UTF-8 and the libraries can't carry every one. So strings are escaped on their way
@@ -63,7 +63,7 @@ export class StandIns {
   private readonly typed = new Map<EditId, string>();
 
   remember(edit: Edit): void {
-    const { deed: action } = edit;
+    const { action } = edit;
     if (action.do === 'type' && action.text.search(SURROGATES) >= 0) this.typed.set(idOf(edit), action.text);
   }
 
@@ -73,7 +73,7 @@ export class StandIns {
     const atoms = atomsOf();
     return text.replaceAll(STAND_IN, (_, position: number) => {
       const atom = atoms[position];
-      return (atom && this.typed.get(atom.intent)?.[atom.index]) ?? STAND_IN;
+      return (atom && this.typed.get(atom.edit)?.[atom.index]) ?? STAND_IN;
     });
   }
 }

@@ -1,5 +1,5 @@
 import type { EngineName } from './engine.ts';
-import type { BoardAction } from './intent.ts';
+import type { BoardAction } from './edit.ts';
 import type { MergeScene } from './scene.ts';
 
 /** The classic anomalies of merging. `test/quick/src/merge/examples.test.ts` plays each with the bare libraries, too. */

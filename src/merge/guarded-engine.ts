@@ -10,7 +10,7 @@ import {
   type EngineName,
   type EngineOperation,
 } from './engine.ts';
-import type { Edit, FieldKind } from './intent.ts';
+import type { Edit, FieldKind } from './edit.ts';
 
 /** A library's error can quote a whole document. */
 const MAX_REASON_LENGTH = 120;

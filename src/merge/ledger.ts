@@ -13,7 +13,7 @@ import {
   type Edit,
   type EditId,
   type ReplicaKey,
-} from './intent.ts';
+} from './edit.ts';
 import { withoutCommonEnds } from './rope.ts';
 
 /**
@@ -22,7 +22,7 @@ import { withoutCommonEnds } from './rope.ts';
  */
 
 export interface EditRecord {
-  readonly intent: Edit;
+  readonly edit: Edit;
   readonly effects: readonly Effect[];
 }
 
@@ -37,8 +37,8 @@ export function effectOf(
   after: readonly Atom[],
 ): Omit<Effect, 'engine'> {
   const own = idOf(edit);
-  const shown = new Set(after.filter((atom) => atom.intent === own).map(({ index }) => index));
-  const isShown = bytes === null || shown.size >= atomsBy(edit.deed);
+  const shown = new Set(after.filter((atom) => atom.edit === own).map(({ index }) => index));
+  const isShown = bytes === null || shown.size >= atomsBy(edit.action);
   return { bytes, shown: isShown, took: packed(missingFrom(after, before)) };
 }
 
@@ -55,7 +55,7 @@ export type Fate = (typeof FATES)[number];
 export type ClockOff = (edit: Edit) => Milliseconds | null;
 
 export interface LedgerEntry {
-  readonly intent: Edit;
+  readonly edit: Edit;
   readonly fate: Fate;
   /** Whether its author's own board ever showed it. */
   readonly shown: boolean;
@@ -99,7 +99,7 @@ type Fields = readonly Pick<Content, 'atoms' | 'hidden'>[];
 interface Write {
   /** Counts the writes in order of arrival. */
   readonly nth: number;
-  readonly intent: Edit;
+  readonly edit: Edit;
   readonly shown: boolean;
   readonly atoms: AtomsOfEdit;
   /** How many of them it made. */
@@ -132,8 +132,9 @@ interface Removal {
  * an item may also be written again later. Edits at a position are only twins if both began with the same board.
  */
 export function areTwins(a: Edit, b: Edit): boolean {
-  if (a.deed.do === 'increment' || knows(b.seen, a) || JSON.stringify(a.deed) !== JSON.stringify(b.deed)) return false;
-  if (a.deed.do === 'set' || a.deed.do === 'add') return true;
+  if (a.action.do === 'increment' || knows(b.seen, a) || JSON.stringify(a.action) !== JSON.stringify(b.action))
+    return false;
+  if (a.action.do === 'set' || a.action.do === 'add') return true;
   if (knows(a.seen, b)) return false;
   const before = ({ seen, author }: Edit, key: ReplicaKey) => (seen.get(key) ?? 0) - Number(key === keyOf(author));
   return [...a.seen.keys(), ...b.seen.keys()].every((key) => before(a, key) === before(b, key));
@@ -198,20 +199,20 @@ export class LedgerKeeper {
     return false;
   }
 
-  private enter({ intent: edit, effects }: EditRecord): void {
+  private enter({ edit, effects }: EditRecord): void {
     for (const { engine, bytes, shown, took } of effects) {
       if (engine !== this.engine) continue;
       const atoms = this.atomsOf(idOf(edit));
-      const made = bytes === null ? 0 : atomsBy(edit.deed);
-      const actionKey = JSON.stringify(edit.deed);
-      const write: Write = { nth: this.writes.length, intent: edit, shown, atoms, made, took: [], sameAction: [] };
+      const made = bytes === null ? 0 : atomsBy(edit.action);
+      const actionKey = JSON.stringify(edit.action);
+      const write: Write = { nth: this.writes.length, edit, shown, atoms, made, took: [], sameAction: [] };
       const alike = appended(this.bySameAction.get(actionKey), write);
       this.bySameAction.set(actionKey, alike);
       write.sameAction = alike;
       write.took = took
         .map(runOf)
         .filter(({ length }) => length > 0)
-        .map(({ intent, first, length }) => ({ by: write, atoms: this.atomsOf(intent), first, length }));
+        .map(({ edit, first, length }) => ({ by: write, atoms: this.atomsOf(edit), first, length }));
       atoms.creators = appended(atoms.creators, write);
       for (const removal of write.took) {
         removal.atoms.removals = appended(removal.atoms.removals, removal);
@@ -219,8 +220,8 @@ export class LedgerKeeper {
       }
       // A move only counts if it took an earlier edit's atom, so that forged moves can't form a cycle.
       const isEarlier = (removal: Removal) => removal.atoms !== atoms && knowsId(edit.seen, removal.atoms.id);
-      const from = edit.deed.do === 'move' && made > 0 ? write.took.find(isEarlier) : undefined;
-      if (from) this.moves.push({ write, from: { intent: from.atoms.id, index: from.first } });
+      const from = edit.action.do === 'move' && made > 0 ? write.took.find(isEarlier) : undefined;
+      if (from) this.moves.push({ write, from: { edit: from.atoms.id, index: from.first } });
       this.writes.push(write);
       this.fates.push(null);
       this.replacers.push(null);
@@ -247,27 +248,27 @@ export class LedgerKeeper {
   /** For the latest ledger, and only valid until the next edit. */
   marks(): Marks {
     const itemOf = (atom: Atom) => atomKey(this.originOf(atom));
-    const drops = this.writes.filter(({ intent: edit }) => edit.deed.do === 'drop').flatMap(({ took }) => took);
+    const drops = this.writes.filter(({ edit }) => edit.action.do === 'drop').flatMap(({ took }) => took);
     const dropped = new Set(
       drops.flatMap(({ atoms, first, length }) =>
-        indexes(first, length).map((index) => itemOf({ intent: atoms.id, index })),
+        indexes(first, length).map((index) => itemOf({ edit: atoms.id, index })),
       ),
     );
     const lost = [...this.vanished].filter(({ nth }) => this.fates[nth] === 'lost').sort(byWall);
     return {
-      neverShown: lost.filter(({ shown }) => !shown).map(({ intent: edit }) => edit),
+      neverShown: lost.filter(({ shown }) => !shown).map(({ edit }) => edit),
       undone: this.writes
         .filter(({ nth }) => this.fates[nth] === 'resurrected')
         .sort(byWall)
-        .map(({ intent: edit }) => edit),
-      editOf: (atom) => this.edits.get(atom.intent)?.creators?.[0]?.intent,
+        .map(({ edit }) => edit),
+      editOf: (atom) => this.edits.get(atom.edit)?.creators?.[0]?.edit,
       lostAtoms: lost.flatMap((write) => {
         const removers = removersOf(write);
-        return goneOf(write).flatMap((index) => (removers[index] ? [] : [{ intent: write.atoms.id, index }]));
+        return goneOf(write).flatMap((index) => (removers[index] ? [] : [{ edit: write.atoms.id, index }]));
       }),
       markOf: (atom) => {
         const { index } = atom;
-        const atoms = this.atomsOf(atom.intent);
+        const atoms = this.atomsOf(atom.edit);
         if (!atoms.times[index]) return 'lost';
         if (this.timesOfItem(atoms, index) > 1) return 'doubled';
         const isTaken = atoms.removals?.some(({ first, length }) => first <= index && index < first + length);
@@ -303,7 +304,7 @@ export class LedgerKeeper {
     const changed = new Set<AtomsOfEdit>();
     changes.forEach((change, atom) => {
       if (change === 0) return;
-      const atoms = this.atomsOf(atom.intent);
+      const atoms = this.atomsOf(atom.edit);
       atoms.times[atom.index] = (atoms.times[atom.index] ?? 0) + change;
       changed.add(atoms);
     });
@@ -315,13 +316,13 @@ export class LedgerKeeper {
   private followItems(fields: Fields): void {
     // An edit's author has seen more edits than the author of any of its causes, so sorting by that count gives a
     // causal order.
-    const known = ({ intent: edit }: Write) => [...edit.seen.values()].reduce((sum, count) => sum + count, 0);
+    const known = ({ edit }: Write) => [...edit.seen.values()].reduce((sum, count) => sum + count, 0);
     this.moves.sort((a, b) => known(a.write) - known(b.write) || byWall(a.write, b.write));
     const hidden = fields.flatMap(({ hidden = [] }) => hidden);
     const atoms = [...hidden];
     this.origins = new Map();
     for (const { write, from } of this.moves) {
-      const atom = { intent: write.atoms.id, index: 0 };
+      const atom = { edit: write.atoms.id, index: 0 };
       this.origins.set(atomKey(atom), this.originOf(from));
       atoms.push(atom, this.originOf(atom));
     }
@@ -334,14 +335,14 @@ export class LedgerKeeper {
       const origin = atomKey(this.originOf(atom));
       const item = items.get(origin) ?? { shown: 0 };
       items.set(origin, item);
-      if (!hiddenKeys.has(key)) item.shown += this.atomsOf(atom.intent).times[atom.index] ?? 0;
+      if (!hiddenKeys.has(key)) item.shown += this.atomsOf(atom.edit).times[atom.index] ?? 0;
       this.places.set(key, { atom, item });
     }
-    for (const { atom } of [...before.values(), ...this.places.values()]) this.markStale(this.atomsOf(atom.intent));
+    for (const { atom } of [...before.values(), ...this.places.values()]) this.markStale(this.atomsOf(atom.edit));
   }
 
   private classify(write: Write): void {
-    const { intent: edit, atoms, made, took } = write;
+    const { edit, atoms, made, took } = write;
     const gone = goneOf(write);
     const removers = gone.length > 0 ? removersOf(write) : [];
     if (gone.some((index) => !removers[index])) {
@@ -353,10 +354,10 @@ export class LedgerKeeper {
       return this.setFate(write, 'doubled');
     const isBack = ({ atoms, first, length }: Removal) =>
       indexes(first, length).some(
-        (index) => atoms.times[index] || (edit.deed.do === 'drop' && this.timesOfItem(atoms, index) > 0),
+        (index) => atoms.times[index] || (edit.action.do === 'drop' && this.timesOfItem(atoms, index) > 0),
       );
     if (took.some(isBack)) return this.setFate(write, 'resurrected');
-    if (gone.length > 0) return this.setFate(write, 'superseded', removers[gone[0]!]!.intent);
+    if (gone.length > 0) return this.setFate(write, 'superseded', removers[gone[0]!]!.edit);
     this.setFate(write, 'visible');
   }
 
@@ -365,15 +366,15 @@ export class LedgerKeeper {
    * both writes.
    */
   private classifyByTwin(write: Write): void {
-    const { intent: edit, sameAction } = write;
+    const { edit, sameAction } = write;
     // Increments have no twins, and there can be thousands of the same.
-    if (edit.deed.do === 'increment') return;
+    if (edit.action.do === 'increment') return;
     const twins = sameAction.filter(
-      (other) => other.made > 0 && !this.vanished.has(other) && areTwins(other.intent, edit),
+      (other) => other.made > 0 && !this.vanished.has(other) && areTwins(other.edit, edit),
     );
     for (const twin of twins.sort(byWall)) {
       const removers = removersOf(twin);
-      const replacers = goneOf(twin).map((index) => removers[index]!.intent);
+      const replacers = goneOf(twin).map((index) => removers[index]!.edit);
       if (replacers.every(({ seen }) => knows(seen, edit)))
         return this.setFate(write, replacers.length > 0 ? 'superseded' : 'visible', replacers[0]);
     }
@@ -395,7 +396,7 @@ export class LedgerKeeper {
 
   /** How often this atom's item is shown, in whichever of its places. */
   private timesOfItem({ id, times }: AtomsOfEdit, index: number): number {
-    const place = this.places.size > 0 ? this.places.get(atomKey({ intent: id, index })) : undefined;
+    const place = this.places.size > 0 ? this.places.get(atomKey({ edit: id, index })) : undefined;
     return place?.item.shown ?? times[index] ?? 0;
   }
 
@@ -448,10 +449,10 @@ function entriesOf(
   let cells: ReadonlyMap<string, readonly Write[]> | undefined;
   /** The edit that caused a write to be lost, or that brought back what the write had removed. */
   const causeOf = (write: Write): Edit | null => {
-    const { intent: edit, shown } = write;
+    const { edit, shown } = write;
     cells ??= cellsOf(writes);
-    const cell = cells.get(cellOf(edit.deed))!.filter((other) => other !== write);
-    const rivals = cell.filter((other) => areConcurrent(edit, other.intent));
+    const cell = cells.get(cellOf(edit.action))!.filter((other) => other !== write);
+    const rivals = cell.filter((other) => areConcurrent(edit, other.edit));
     const rival = nearest(
       write,
       rivals.filter((other) => other.made + other.took.length > 0 && !isLost(other)),
@@ -461,23 +462,23 @@ function entriesOf(
     // author had seen. That may be a removal that found nothing to remove.
     const older = nearest(
       write,
-      cell.filter((other) => knows(edit.seen, other.intent) && !isLost(other)),
+      cell.filter((other) => knows(edit.seen, other.edit) && !isLost(other)),
     );
     const eraser = rival ?? nearest(write, rivals);
     return shown ? (eraser ?? older) : (older ?? eraser);
   };
 
   return writes.map((write): LedgerEntry => {
-    const { nth, intent: edit, shown } = write;
+    const { nth, edit, shown } = write;
     const fate = fates[nth]!;
     const clockOffMs = clockOff(edit);
     if (fate !== 'lost' && fate !== 'resurrected') {
       const by = replacers[nth] ?? null;
-      return { intent: edit, fate, shown, clockOffMs, by, byClockOffMs: by && clockOff(by) };
+      return { edit, fate, shown, clockOffMs, by, byClockOffMs: by && clockOff(by) };
     }
     let cause: Edit | null | undefined;
     return {
-      intent: edit,
+      edit,
       fate,
       shown,
       clockOffMs,
@@ -495,7 +496,7 @@ function entriesOf(
 function cellsOf(writes: readonly Write[]): ReadonlyMap<string, readonly Write[]> {
   const cells = new Map<string, Write[]>();
   for (const write of writes) {
-    const cell = cellOf(write.intent.deed);
+    const cell = cellOf(write.edit.action);
     if (!cells.has(cell)) cells.set(cell, []);
     cells.get(cell)!.push(write);
   }
@@ -514,10 +515,10 @@ function cellOf(action: BoardAction): string {
  */
 function nearest(write: Write, writes: readonly Write[]): Edit | null {
   const later = writes.find((other) => byWall(other, write) > 0);
-  return (later ?? writes.at(-1))?.intent ?? null;
+  return (later ?? writes.at(-1))?.edit ?? null;
 }
 
 function byWall(a: Write, b: Write): number {
-  if (a.intent.wall !== b.intent.wall) return a.intent.wall - b.intent.wall;
+  if (a.edit.wall !== b.edit.wall) return a.edit.wall - b.edit.wall;
   return a.atoms.id < b.atoms.id ? -1 : a.atoms.id > b.atoms.id ? 1 : 0;
 }

@@ -1,6 +1,6 @@
 import { compareHybrid, HybridClock } from '../clocks/hybrid.ts';
 import type { EngineWorld } from './engine.ts';
-import { kindOf, type BoardAction, type FieldKind } from './intent.ts';
+import { kindOf, type BoardAction, type FieldKind } from './edit.ts';
 import { WholeValues, type Version } from './whole.ts';
 
 /**
@@ -18,7 +18,7 @@ export class LastWriteWins extends WholeValues {
 
   /** The removals from sets. Everything else is simply overwritten. */
   override get tombstones(): number {
-    return [...this.kept.values()].flat().filter(({ intent: edit }) => edit.deed.do === 'remove').length;
+    return [...this.kept.values()].flat().filter(({ edit }) => edit.action.do === 'remove').length;
   }
 
   /** Values and items of a set are written without reading what was there. */
@@ -33,10 +33,10 @@ export class LastWriteWins extends WholeValues {
    */
   protected override keep(versions: readonly Version[], fresh: Version): readonly Version[] {
     const sorted = [...versions, fresh].sort(compareStamps);
-    const { deed: action } = fresh.intent;
+    const { action } = fresh.edit;
     if (kindOf(action) !== 'set') return sorted.slice(-1);
-    const ofItem = sorted.filter(({ intent: edit }) => itemOf(edit.deed) === itemOf(action));
-    const tombstone = ofItem.findLastIndex(({ intent: edit }) => edit.deed.do === 'remove');
+    const ofItem = sorted.filter(({ edit }) => itemOf(edit.action) === itemOf(action));
+    const tombstone = ofItem.findLastIndex(({ edit }) => edit.action.do === 'remove');
     const older = new Set(ofItem.slice(0, Math.max(0, tombstone)));
     return sorted.filter((version) => !older.has(version));
   }
@@ -50,13 +50,13 @@ function itemOf(action: BoardAction): string | null {
  * Positive if `a` wins. For equal times, the higher node id, incarnation and number win, so the
  * order of arrival never matters.
  */
-export function compareStamps(a: Pick<Version, 'at' | 'intent'>, b: Pick<Version, 'at' | 'intent'>): number {
-  const [one, other] = [a.intent, b.intent];
+export function compareStamps(a: Pick<Version, 'at' | 'edit'>, b: Pick<Version, 'at' | 'edit'>): number {
+  const [one, other] = [a.edit, b.edit];
   const byTime = compareHybrid(
     a.at ?? { physical: one.wall, logical: 0 },
     b.at ?? { physical: other.wall, logical: 0 },
   );
   if (byTime !== 0) return byTime;
   if (one.author.node !== other.author.node) return one.author.node < other.author.node ? -1 : 1;
-  return one.author.life - other.author.life || one.number - other.number;
+  return one.author.incarnation - other.author.incarnation || one.number - other.number;
 }

@@ -12,7 +12,7 @@ import {
   type EngineOperation,
 } from './engine.ts';
 import { escaped, unescaped } from './escaping.ts';
-import { fieldOf, idOf, kindOf, type BoardAction, type Edit, type FieldKind } from './intent.ts';
+import { fieldOf, idOf, kindOf, type BoardAction, type Edit, type FieldKind } from './edit.ts';
 import { compareStamps, LastWriteWins } from './lww.ts';
 import { carryOut, type Piece } from './whole.ts';
 
@@ -31,7 +31,7 @@ const read = readerOf(changeSchema);
 
 /** A paragraph's latest write. Every paragraph but the first begins with its line break, and an erased one is empty. */
 interface Written {
-  readonly intent: Edit;
+  readonly edit: Edit;
   readonly letters: readonly Piece[];
 }
 
@@ -68,7 +68,7 @@ export class LastWriteWinsByParagraph extends MergeEngine {
   }
 
   protected override applyLocal(edit: Edit): EngineOperation | null {
-    const { deed: action } = edit;
+    const { action } = edit;
     if (action.do !== 'type' && action.do !== 'erase') return this.whole.apply(edit);
     const change = this.changeBy(edit, action);
     if (change === null) return null;
@@ -77,7 +77,7 @@ export class LastWriteWinsByParagraph extends MergeEngine {
   }
 
   protected override applyRemote(edit: Edit, operation: EngineOperation): boolean {
-    if (kindOf(edit.deed) !== 'text') return this.whole.receive(edit, operation);
+    if (kindOf(edit.action) !== 'text') return this.whole.receive(edit, operation);
     const change = read(operation);
     return change !== null && this.perform(edit, change);
   }
@@ -110,12 +110,12 @@ export class LastWriteWinsByParagraph extends MergeEngine {
 
   /** Returns false, without any effect, if it names a paragraph that doesn't exist. */
   private perform(edit: Edit, { writes, fresh }: Change): boolean {
-    const { order, latest } = this.textOf(fieldOf(edit.deed));
+    const { order, latest } = this.textOf(fieldOf(edit.action));
     if (writes.some(({ id }) => id && !order.find(id)) || (fresh && !order.has(fresh.place))) return false;
     const write = (element: Element | null, runs: readonly Run[]): void => {
-      const rival = latest.get(element)?.intent;
-      const wins = !rival || compareStamps({ intent: edit, at: null }, { intent: rival, at: null }) > 0;
-      if (wins) latest.set(element, { intent: edit, letters: lettersOf(runs) });
+      const rival = latest.get(element)?.edit;
+      const wins = !rival || compareStamps({ edit, at: null }, { edit: rival, at: null }) > 0;
+      if (wins) latest.set(element, { edit, letters: lettersOf(runs) });
     };
     for (const { id, runs } of writes) write(id && order.find(id)!, runs);
     if (fresh) {
@@ -158,18 +158,18 @@ function cutAtBreaks(letters: readonly Piece[], hasOwnBreak: boolean): Piece[][]
 
 function runsOf(letters: readonly Piece[]): Run[] {
   const runs: (Atom & { text: string })[] = [];
-  for (const { intent, index, content } of letters) {
+  for (const { edit, index, content } of letters) {
     const run = runs.at(-1);
-    if (run?.intent === intent && run.index + run.text.length === index) run.text += String(content);
-    else runs.push({ intent, index, text: String(content) });
+    if (run?.edit === edit && run.index + run.text.length === index) run.text += String(content);
+    else runs.push({ edit, index, text: String(content) });
   }
   return runs.map((run) => ({ ...run, text: escaped(run.text) }));
 }
 
 function lettersOf(runs: readonly Run[]): Piece[] {
-  return runs.flatMap(({ intent: edit, index, text }) =>
+  return runs.flatMap(({ edit, index, text }) =>
     unescaped(text)
       .split('')
-      .map((content, nth) => ({ intent: edit, index: index + nth, content })),
+      .map((content, nth) => ({ edit, index: index + nth, content })),
   );
 }

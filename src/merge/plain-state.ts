@@ -1,6 +1,6 @@
 import type { Json } from '../vocabulary.ts';
 import type { BoardValue } from './engine.ts';
-import { KINDS } from './intent.ts';
+import { KINDS } from './edit.ts';
 
 /** The fields by key. If two kinds share a key, the second one's kind is added: `title` and `title (text)`. */
 export function plainState(board: BoardValue): { [key: string]: Json } {

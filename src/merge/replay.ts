@@ -1,7 +1,7 @@
 import type { Milliseconds } from '../vocabulary.ts';
 import type { MergeEngine } from './engine.ts';
 import { BoardEngine, type EngineFactory } from './engines.ts';
-import { keyOf, knows, type Edit, type Replica, type ReplicaKey, type Seen } from './intent.ts';
+import { keyOf, knows, type Edit, type Replica, type ReplicaKey, type Seen } from './edit.ts';
 import type { EditRecord, LedgerKeeper } from './ledger.ts';
 
 /** An engine that has got some edits, and what each of them did on its author's board. */
@@ -17,7 +17,7 @@ export interface Merged {
 }
 
 /** The replica that only reads. It never writes, so its id never breaks a tie. */
-const READER = { node: 'zzzzzzzzzz', life: 1 } as Replica;
+const READER = { node: 'zzzzzzzzzz', incarnation: 1 } as Replica;
 
 interface ReplayedReplica {
   readonly replica: BoardEngine;
@@ -50,7 +50,7 @@ export class Replay {
   /** Edits must come in causal order. */
   add(edit: Edit): void {
     const author = this.authorOf(edit);
-    const record = { intent: edit, effects: [author.replica.apply(edit)] };
+    const record = { edit, effects: [author.replica.apply(edit)] };
     this.records.push(record);
     for (const other of [...this.authors.values(), ...this.readers.values()])
       if (other !== author) other.unseen.push(record);
@@ -68,7 +68,7 @@ export class Replay {
    */
   read(seen: Seen | null = null, name = ''): Merged {
     let reader = this.readers.get(name);
-    if (!reader || (seen !== null && reader.records.some(({ intent: edit }) => !knows(seen, edit)))) {
+    if (!reader || (seen !== null && reader.records.some(({ edit }) => !knows(seen, edit)))) {
       reader?.replica.engine.dispose();
       this.readers.set(name, (reader = this.newFollower(READER)));
     }
@@ -99,12 +99,12 @@ export class Replay {
 
 /** Returns the edits that were new to it. */
 function catchUp(follower: ReplayedReplica, seen: Seen | null): readonly EditRecord[] {
-  const isDue = ({ intent: edit }: EditRecord) => seen === null || knows(seen, edit);
+  const isDue = ({ edit }: EditRecord) => seen === null || knows(seen, edit);
   const fresh = follower.unseen.filter(isDue);
   follower.replica.inTransaction(() => {
     for (const record of fresh) {
       const bytes = record.effects[0]?.bytes;
-      if (bytes) follower.replica.receive(record.intent, bytes);
+      if (bytes) follower.replica.receive(record.edit, bytes);
       follower.records.push(record);
     }
   });

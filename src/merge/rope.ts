@@ -81,8 +81,8 @@ export class Rope<Item extends Atom> {
     const [removed, added] = unshared(joined(ours), joined(theirs));
     if (!this.mayRepeat || removed.length === 0) return { removed, added };
     // A removed atom may still be there a second time, in a chunk that both share.
-    const edits = new Set(removed.map(({ intent }) => intent));
-    return { removed, added: added.concat(other.toArray().filter(({ intent }) => edits.has(intent))) };
+    const edits = new Set(removed.map(({ edit }) => edit));
+    return { removed, added: added.concat(other.toArray().filter(({ edit }) => edits.has(edit))) };
   }
 
   /** The chunk with this position, or else the last one, and the position at which it starts. */

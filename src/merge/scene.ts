@@ -3,7 +3,7 @@ import { makeNodeId, NODE_ID_LENGTH, type Milliseconds, type NodeId } from '../v
 import { compare, type CompareOptions, type Comparison } from './comparison.ts';
 import { CrdtEngine } from './crdt/crdt-engine.ts';
 import type { EngineFactory } from './engines.ts';
-import { checkedAction, EditRefused, keyOf, type BoardAction, type Edit, type ReplicaKey } from './intent.ts';
+import { checkedAction, EditRefused, keyOf, type BoardAction, type Edit, type ReplicaKey } from './edit.ts';
 import { replay, type Merged } from './replay.ts';
 
 /** A split in its simplest form: all have the same board, each edits a copy of it alone, and then they merge. */
@@ -79,7 +79,7 @@ export function editsOfScene({ before, apart, slow }: MergeScene): Edit[] {
     known: [ReplicaKey, number][],
     behindMs: Milliseconds,
   ) => {
-    const author = { node, life: 1 };
+    const author = { node, incarnation: 1 };
     for (const [nth, action] of actions.entries()) {
       const seen = new Map([...known, [keyOf(author), nth + 1]]);
       edits.push({
@@ -87,7 +87,7 @@ export function editsOfScene({ before, apart, slow }: MergeScene): Edit[] {
         number: nth + 1,
         seen,
         wall: BEGINS_AT + edits.length * EDIT_TAKES_MS - behindMs,
-        deed: action,
+        action,
       });
     }
   };

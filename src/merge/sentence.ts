@@ -1,5 +1,5 @@
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
-import { isRemoval, type BoardAction, type Edit } from './intent.ts';
+import { isRemoval, type BoardAction, type Edit } from './edit.ts';
 import type { LedgerEntry } from './ledger.ts';
 
 /** Enough to recognise a text. */
@@ -16,15 +16,15 @@ const SECONDS_A_DAY = 86_400;
  * @param timeOf formats a time of day; in UTC by default
  */
 export function sentence(
-  { intent: edit, fate, by, shown, clockOffMs, byClockOffMs }: LedgerEntry,
+  { edit, fate, by, shown, clockOffMs, byClockOffMs }: LedgerEntry,
   nameOf: (node: NodeId) => string,
   timeOf: (wall: Milliseconds) => string = utcTime,
 ): string {
-  const editOf = ({ author, deed: action, wall }: Edit) =>
+  const editOf = ({ author, action, wall }: Edit) =>
     `${nameOf(author.node)}’s ${describeAction(action)} of ${timeOf(wall)}`;
   const subject = editOf(edit);
   const author = nameOf(edit.author.node);
-  if (fate === 'visible') return `${subject} ${isRemoval(edit.deed) ? 'holds' : 'is on the board'}.`;
+  if (fate === 'visible') return `${subject} ${isRemoval(edit.action) ? 'holds' : 'is on the board'}.`;
   if (fate === 'doubled')
     return `${subject} is on the board twice: two people changed the same thing, neither had seen the other’s change, and both copies were kept.`;
   if (by === null)

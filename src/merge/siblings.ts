@@ -1,5 +1,5 @@
 import type { Content } from './engine.ts';
-import { knowsId, type FieldKind } from './intent.ts';
+import { knowsId, type FieldKind } from './edit.ts';
 import { WholeValues, type Version } from './whole.ts';
 
 /**
@@ -19,7 +19,7 @@ export class Siblings extends WholeValues {
   }
 
   override read(field: string, kind: FieldKind): Content {
-    const siblings = this.keptOf(field).map(({ id }) => ({ intent: id, index: 0 }));
+    const siblings = this.keptOf(field).map(({ id }) => ({ edit: id, index: 0 }));
     const versions = this.keptOf(field).map(({ pieces }) => pieces.toArray());
     return { ...super.read(field, kind), rivals: [siblings], versions };
   }
@@ -35,7 +35,7 @@ export class Siblings extends WholeValues {
 
   /** A write replaces the siblings that its author had seen, and no others. */
   protected override keep(siblings: readonly Version[], fresh: Version): readonly Version[] {
-    const unseen = siblings.filter(({ id }) => !knowsId(fresh.intent.seen, id));
+    const unseen = siblings.filter(({ id }) => !knowsId(fresh.edit.seen, id));
     return [...unseen, fresh].sort((a, b) => (a.id < b.id ? -1 : 1));
   }
 }

@@ -16,7 +16,7 @@ import {
   type EditId,
   type FieldKind,
   type Scalar,
-} from './intent.ts';
+} from './edit.ts';
 import { Rope } from './rope.ts';
 
 /**
@@ -30,8 +30,8 @@ export type Pieces = readonly Piece[];
 /** A write, and the whole value that it made. */
 export interface Version {
   readonly id: EditId;
-  readonly intent: Edit;
-  /** The hybrid time. The wall clock's time is in the intent. */
+  readonly edit: Edit;
+  /** The hybrid time. The wall clock's time is in the edit. */
   readonly at: HybridTime | null;
   readonly pieces: Rope<Piece>;
 }
@@ -80,14 +80,14 @@ export abstract class WholeValues extends MergeEngine {
   }
 
   override applyWithDifference(edit: Edit): EditOutcome {
-    const pieces = () => this.piecesOf(fieldOf(edit.deed), kindOf(edit.deed));
+    const pieces = () => this.piecesOf(fieldOf(edit.action), kindOf(edit.action));
     const before = pieces();
     const operation = this.apply(edit);
     return { operation, ...before.differenceTo(pieces()) };
   }
 
   protected override applyLocal(edit: Edit): EngineOperation | null {
-    const { deed: action } = edit;
+    const { action } = edit;
     const [field, kind] = [fieldOf(action), kindOf(action)];
     const before = this.piecesOf(field, kind);
     if (this.reads(kind) && edited(action, idOf(edit), before) === before) return null;
@@ -114,8 +114,8 @@ export abstract class WholeValues extends MergeEngine {
 
   private write(edit: Edit, over: readonly EditId[], at: HybridTime | null): boolean {
     if (!this.versions.add(edit, over)) return false;
-    const [id, field] = [idOf(edit), fieldOf(edit.deed)];
-    this.kept.set(field, this.keep(this.keptOf(field), { id, intent: edit, at, pieces: this.versions.of(id) }));
+    const [id, field] = [idOf(edit), fieldOf(edit.action)];
+    this.kept.set(field, this.keep(this.keptOf(field), { id, edit, at, pieces: this.versions.of(id) }));
     return true;
   }
 }
@@ -129,7 +129,7 @@ export function carryOut(action: BoardAction, editId: EditId, before: Pieces): P
 
 /** `carryOut` for a rope. */
 function edited(action: BoardAction, editId: EditId, before: Rope<Piece>): Rope<Piece> {
-  const piece = (content: Scalar, index = 0): Piece => ({ intent: editId, index, content });
+  const piece = (content: Scalar, index = 0): Piece => ({ edit: editId, index, content });
   switch (action.do) {
     case 'set':
       return Rope.of([piece(action.value)]);
@@ -180,7 +180,7 @@ function unite(kind: FieldKind, versions: readonly Rope<Piece>[]): Rope<Piece> {
 const MAX_KEPT = 64;
 
 interface Write {
-  readonly deed: BoardAction;
+  readonly action: BoardAction;
   readonly over: readonly EditId[];
   readonly nth: number;
 }
@@ -195,13 +195,13 @@ export class Versions {
   private readonly kept = new Map<EditId, Rope<Piece>>();
 
   add(edit: Edit, over: readonly EditId[]): boolean {
-    const { deed: action, seen } = edit;
+    const { action, seen } = edit;
     const isRead = (id: EditId) => {
-      const read = this.writes.get(id)?.deed;
+      const read = this.writes.get(id)?.action;
       return read !== undefined && fieldOf(read) === fieldOf(action) && knowsId(seen, id);
     };
     if (!over.every(isRead)) return false;
-    this.writes.set(idOf(edit), { deed: action, over, nth: this.writes.size });
+    this.writes.set(idOf(edit), { action, over, nth: this.writes.size });
     return true;
   }
 
@@ -224,7 +224,7 @@ export class Versions {
     const lastReader = new Map<EditId, EditId>();
     for (const { id: reader, over } of steps) for (const read of over) lastReader.set(read, reader);
     const made = new Map<EditId, Rope<Piece>>();
-    for (const { id: step, deed: action, over } of steps) {
+    for (const { id: step, action, over } of steps) {
       const read = over.map((each) => (this.kept.get(each) ?? made.get(each))!);
       made.set(step, edited(action, step, unite(kindOf(action), read)));
       for (const each of over) if (lastReader.get(each) === step) made.delete(each);

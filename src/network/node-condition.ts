@@ -35,7 +35,7 @@ const JUMP = `wallJumpMs must be a number from ${-MAX_WALL_OFFSET_MS} to ${MAX_W
 /** Enough for a few sentences. Longer texts take several orders. */
 export const MAX_ORDERED_ACTIONS = 64;
 
-const ACTIONS_ERROR = `deeds must be a list of ${MAX_ORDERED_ACTIONS} edits at most`;
+const ACTIONS_ERROR = `actions must be a list of ${MAX_ORDERED_ACTIONS} edits at most`;
 
 const textSchema = v.pipe(v.string('text must be a text'), v.maxLength(280, 'text is too long'));
 
@@ -69,7 +69,7 @@ export const nodeOrderSchema = v.variant('do', [
   v.object({
     ...to,
     do: v.literal('edit'),
-    deeds: v.pipe(v.array(v.unknown(), ACTIONS_ERROR), v.maxLength(MAX_ORDERED_ACTIONS, ACTIONS_ERROR)),
+    actions: v.pipe(v.array(v.unknown(), ACTIONS_ERROR), v.maxLength(MAX_ORDERED_ACTIONS, ACTIONS_ERROR)),
   }),
   /** Starts a rumour, or writes a note to another node, for its student. */
   v.object({ ...to, do: v.literal('rumour'), text: textSchema }),

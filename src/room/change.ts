@@ -119,8 +119,8 @@ function resultOf(before: RoomState, change: NetworkChange): NetworkSettings {
     case 'choose':
       return { rules, conditions, choices: withChoices(choices, change.choices) };
     case 'refound': {
-      const { turn, by } = change;
-      const election = { algorithm: 'raft', turn, by } as const;
+      const { epoch, by } = change;
+      const election = { algorithm: 'raft', epoch, by } as const;
       return { rules, conditions, choices: withChoices(choices, { election }) };
     }
     case 'restore':

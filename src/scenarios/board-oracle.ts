@@ -1,6 +1,6 @@
 import { clientOf } from '../merge/yjs/yjs-engine.ts';
 import type { EngineName } from '../merge/engine.ts';
-import type { BoardAction } from '../merge/intent.ts';
+import type { BoardAction } from '../merge/edit.ts';
 import type { Fate } from '../merge/ledger.ts';
 import type { NodeId } from '../vocabulary.ts';
 
@@ -13,10 +13,10 @@ import type { NodeId } from '../vocabulary.ts';
 export interface RecordedEdit {
   readonly id: string;
   readonly node: NodeId;
-  readonly life: number;
+  readonly incarnation: number;
   readonly number: number;
   readonly wall: number;
-  readonly deed: BoardAction;
+  readonly action: BoardAction;
   /** The ids of all edits that its author's board had before. */
   readonly knew: ReadonlySet<string>;
 }
@@ -48,7 +48,7 @@ function ofCells(outcomeOf: (cell: readonly RecordedEdit[]) => Outcome): Oracle 
   return (all) =>
     new Map(
       cellsOf(all)
-        .filter(([first]) => ['set', 'increment', 'add', 'remove'].includes(first!.deed.do))
+        .filter(([first]) => ['set', 'increment', 'add', 'remove'].includes(first!.action.do))
         .flatMap((cell) => [...fates(cell, outcomeOf(cell))]),
     );
 }
@@ -60,7 +60,7 @@ export const ORACLES: ReadonlyMap<EngineName, Oracle> = new Map([
   // Adding an item again replaces it.
   ['automerge', keepsAll(['set', 'remove', 'add'])],
   // Each client has a sum of its own in a counter, so nothing can replace an increment.
-  ['yjs', ofCells((cell) => (cell[0]!.deed.do === 'increment' ? byKnowledge(cell, []) : byClients(cell)))],
+  ['yjs', ofCells((cell) => (cell[0]!.action.do === 'increment' ? byKnowledge(cell, []) : byClients(cell)))],
 ]);
 
 function byStamps(cell: readonly RecordedEdit[]): Outcome {
@@ -88,23 +88,23 @@ function byStamps(cell: readonly RecordedEdit[]): Outcome {
 /** For a set's item, all additions after the latest removal; otherwise the latest write. */
 function shownOf(writes: readonly RecordedEdit[], contents: ReadonlyMap<string, Content>): Content {
   const sorted = [...writes].sort(byStamp);
-  if (!isItem(sorted[0]?.deed)) return contents.get(sorted.at(-1)?.id ?? '') ?? [];
-  const removal = sorted.findLastIndex(({ deed: action }) => action.do === 'remove');
+  if (!isItem(sorted[0]?.action)) return contents.get(sorted.at(-1)?.id ?? '') ?? [];
+  const removal = sorted.findLastIndex(({ action }) => action.do === 'remove');
   return sorted.slice(removal + 1).map(({ id }) => `${id} 0`);
 }
 
 function byStamp(a: RecordedEdit, b: RecordedEdit): number {
   if (a.wall !== b.wall) return a.wall - b.wall;
   if (a.node !== b.node) return a.node < b.node ? -1 : 1;
-  return a.life - b.life || a.number - b.number;
+  return a.incarnation - b.incarnation || a.number - b.number;
 }
 
 function byKnowledge(cell: readonly RecordedEdit[], replacing: readonly BoardAction['do'][]): Outcome {
   const stands = (known: readonly RecordedEdit[]) =>
     known
-      .filter(({ id, deed: action }) => isMaking(action) && !known.some((other) => replaces(other, id)))
+      .filter(({ id, action }) => isMaking(action) && !known.some((other) => replaces(other, id)))
       .map(({ id }) => `${id} 0`);
-  const replaces = ({ deed: action, knew }: RecordedEdit, id: string) => replacing.includes(action.do) && knew.has(id);
+  const replaces = ({ action, knew }: RecordedEdit, id: string) => replacing.includes(action.do) && knew.has(id);
   const took = cell.map((edit) => {
     const known = cell.filter(({ id }) => edit.knew.has(id));
     const after = stands([...known, edit]);
@@ -137,7 +137,7 @@ function byClients(cell: readonly RecordedEdit[]): Outcome {
     return isRemoved ? [] : (contents.get(newest) ?? []);
   };
   for (const edit of [...cell].sort((a, b) => a.knew.size - b.knew.size)) {
-    const { id, deed: action, knew } = edit;
+    const { id, action, knew } = edit;
     const before = shownTo(knew);
     const newest = newestOf(knew);
     if (action.do === 'remove') removed.set(id, newest);
@@ -161,11 +161,11 @@ function fates(cell: readonly RecordedEdit[], { took, board, done }: Outcome): R
   const byWall = cell.toSorted((a, b) => a.wall - b.wall || (a.id < b.id ? -1 : 1));
   /** An item stays the same item however often it's moved. */
   const itemOf = (atom: string): string => {
-    const move = cell.find(({ id, deed: action }) => action.do === 'move' && atom === `${id} 0`);
+    const move = cell.find(({ id, action }) => action.do === 'move' && atom === `${id} 0`);
     const from = move && took.get(move.id)?.[0];
     return from === undefined ? atom : itemOf(from);
   };
-  const atomsOf = ({ id, deed: action }: RecordedEdit) =>
+  const atomsOf = ({ id, action }: RecordedEdit) =>
     Array.from({ length: done.has(id) ? sizeOf(action) : 0 }, (_, i) => `${id} ${i}`);
   const isGoneUnseen = (edit: RecordedEdit) => atomsOf(edit).some((atom) => times(atom) === 0 && !taken.has(atom));
   const fateIfKept = (edit: RecordedEdit): Fate =>
@@ -183,7 +183,7 @@ function fates(cell: readonly RecordedEdit[], { took, board, done }: Outcome): R
     }
     if (atomsOf(edit).some((atom) => times(atom) > 1)) return 'doubled';
     const isBack = (atom: string) =>
-      edit.deed.do === 'drop' ? board.some((other) => itemOf(other) === itemOf(atom)) : times(atom) > 0;
+      edit.action.do === 'drop' ? board.some((other) => itemOf(other) === itemOf(atom)) : times(atom) > 0;
     return took.get(edit.id)?.some(isBack) ? 'resurrected' : fateIfKept(edit);
   };
   return new Map(cell.map((edit) => [edit.id, fateOf(edit)]));
@@ -191,13 +191,13 @@ function fates(cell: readonly RecordedEdit[], { took, board, done }: Outcome): R
 
 /** `b` wrote the same value or item as `a`, but not before it. Or both made the same change to the same board. */
 function didTheSame(a: RecordedEdit, b: RecordedEdit): boolean {
-  const isSameAction = a !== b && a.deed.do !== 'increment' && JSON.stringify(a.deed) === JSON.stringify(b.deed);
-  if (a.deed.do === 'set' || a.deed.do === 'add') return isSameAction && !a.knew.has(b.id);
+  const isSameAction = a !== b && a.action.do !== 'increment' && JSON.stringify(a.action) === JSON.stringify(b.action);
+  if (a.action.do === 'set' || a.action.do === 'add') return isSameAction && !a.knew.has(b.id);
   return isSameAction && a.knew.size === b.knew.size && [...a.knew].every((id) => b.knew.has(id));
 }
 
 /** Null if there's nothing to do. */
-function carriedOut({ id, deed: action }: RecordedEdit, before: Content): Content | null {
+function carriedOut({ id, action }: RecordedEdit, before: Content): Content | null {
   const rest = [...before];
   switch (action.do) {
     case 'set':
@@ -228,7 +228,7 @@ function carriedOut({ id, deed: action }: RecordedEdit, before: Content): Conten
 function cellsOf(all: readonly RecordedEdit[]): RecordedEdit[][] {
   const cells = new Map<string, RecordedEdit[]>();
   for (const edit of all) {
-    const { deed: action } = edit;
+    const { action } = edit;
     const name = JSON.stringify([KIND[action.do], action.key, isItem(action) ? action.item : null]);
     cells.set(name, [...(cells.get(name) ?? []), edit]);
   }

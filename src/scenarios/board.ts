@@ -7,7 +7,7 @@ import { AutomergeEngine, type AutomergeLibrary } from '../merge/automerge/autom
 import { type Board, boardOf } from '../services/board/board.ts';
 import type { EngineName } from '../merge/engine.ts';
 import { type EngineFactory, OUR_ENGINES } from '../merge/engines.ts';
-import { type BoardAction, idOf } from '../merge/intent.ts';
+import { type BoardAction, idOf } from '../merge/edit.ts';
 import { YjsEngine } from '../merge/yjs/yjs-engine.ts';
 import type { Milliseconds } from '../vocabulary.ts';
 import { ALL_FAULTS } from '../simulator/fault.ts';
@@ -97,19 +97,19 @@ function brokenOrder({ records, seen }: Board): string | null {
   if (counted !== records.length) return 'each edit is taken once, in its author’s order';
   const hasPast = records
     .slice(-NEWEST)
-    .every(({ intent: edit }) => [...edit.seen].every(([key, count]) => count <= (seen.get(key) ?? 0)));
+    .every(({ edit }) => [...edit.seen].every(([key, count]) => count <= (seen.get(key) ?? 0)));
   return hasPast ? null : 'who has an edit has all that its author had seen';
 }
 
 function edit({ cluster, history }: BoardRun, index: number, value: number, boardAction: BoardAction): void {
   const { id: process, node, protocols, wall: clock } = cluster.members[index]!;
   const { board, marks } = protocols;
-  const knew = new Set<string>(board.records.map(({ intent: edit }) => idOf(edit)));
+  const knew = new Set<string>(board.records.map(({ edit }) => idOf(edit)));
   const wall = clock.now();
   const calledAt = cluster.time.now();
   const position = history.length;
   node.step(() => {
-    const { intent: id } = board.edit(boardAction, () => {
+    const { edit: id } = board.edit(boardAction, () => {
       const returnedAt = cluster.time.now();
       const known: Operation<ScenarioEdit> = { ...history[position]!, outcome: 'ok', returnedAt };
       history[position] = known;
@@ -118,10 +118,10 @@ function edit({ cluster, history }: BoardRun, index: number, value: number, boar
     const made = {
       id,
       node: process,
-      life: Number(incarnation),
+      incarnation: Number(incarnation),
       number: Number(number),
       wall,
-      deed: boardAction,
+      action: boardAction,
       knew,
     };
     const action: ScenarioEdit = { kind: boardAction.do, value, at: process, ...made };
@@ -193,7 +193,7 @@ function image(value: unknown): string {
 function lostEdits({ cluster, history }: BoardRun, part: readonly number[]): Violation[] {
   return part.flatMap((index): Violation[] => {
     const { id: process, protocols } = cluster.members[index]!;
-    const known = new Set<string>(protocols.board.records.map(({ intent: edit }) => idOf(edit)));
+    const known = new Set<string>(protocols.board.records.map(({ edit }) => idOf(edit)));
     const kept = new Set(protocols.marks.ids());
     const own = history.filter(({ action }) => action.at === process);
     const sinceWipe = own.slice(own.findIndex(({ action }) => kept.has(action.id)));
@@ -209,7 +209,7 @@ function lostEdits({ cluster, history }: BoardRun, part: readonly number[]): Vio
 
 /** Checks the ledger against the oracle, and against what each author knew. */
 function wrongFates({ history, faults }: BoardRun, board: Board): Violation[] {
-  const known = new Set<string>(board.records.map(({ intent: edit }) => idOf(edit)));
+  const known = new Set<string>(board.records.map(({ edit }) => idOf(edit)));
   const all = history.map(({ action }) => action).filter(({ id }) => known.has(id));
   const knowledge = new Map(all.map(({ id, knew }) => [id, knew]));
   return [...board.ledger()].flatMap(([name, { entries }]): Violation[] => {
@@ -221,7 +221,7 @@ function wrongFates({ history, faults }: BoardRun, board: Board): Violation[] {
     const right = ORACLES.get(name)?.(all);
     // The hybrid clock ignores clocks that are a minute ahead.
     const isSkewCorrected = name === 'lww-hybrid' && faults.every(({ kind }) => kind !== 'clock-jump');
-    for (const { intent: edit, fate, by } of entries) {
+    for (const { edit, fate, by } of entries) {
       const id = idOf(edit);
       const should = right?.get(id) ?? fate;
       claim('the ledger says what the oracle says', fate === should, `${id}: ${fate}, not ${should}`);

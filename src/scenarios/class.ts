@@ -15,7 +15,7 @@ import { maxLinksOf, overlayScenario } from './overlay.ts';
 interface ClassNode extends NodeProtocols {
   readonly choices: GossipChoices;
   readonly delivered: Delivery[];
-  readonly lastStandings: Map<NodeId, { readonly life: number; readonly refutation: number }>;
+  readonly lastStandings: Map<NodeId, { readonly incarnation: number; readonly refutations: number }>;
   maxLinks: number;
   /** Nodes that it suspected because a link closed, since the network became calm. */
   readonly suspectedByLink: NodeId[];

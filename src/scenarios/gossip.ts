@@ -187,7 +187,7 @@ export function gossipSafety({ cluster, history }: GossipRun): Violation[] {
       sources <= MAX_SOURCES,
     ];
     if (limits.every((holds) => holds)) return [];
-    const text = `node ${index} keeps ${kept} (${keptBytes} bytes), holds ${held} of ${sources} lives`;
+    const text = `node ${index} keeps ${kept} (${keptBytes} bytes), holds ${held} of ${sources} incarnations`;
     return [{ rule: 'what a node remembers is bounded', text }];
   });
 }

@@ -7,16 +7,16 @@ import { reachable, type ScenarioRun, type Scenario, survivors, type Violation }
 
 interface MembershipNode {
   readonly membership: Membership;
-  /** The highest incarnation and refutation at which this node has seen each node, itself included. */
+  /** The highest incarnation and count of refutations at which this node has seen each node, itself included. */
   readonly lastStandings: Map<NodeId, Standing>;
 }
 
 /** The two counters that order claims about a node, named as in messages. */
 interface Standing {
   /** The node's incarnation, which rises with each restart. */
-  readonly life: number;
+  readonly incarnation: number;
   /** How many suspicions it has refuted since its restart: SWIM's incarnation number. */
-  readonly refutation: number;
+  readonly refutations: number;
 }
 
 /** How often the server wrongly reports a node as gone: its socket closed, but it's still running. */
@@ -74,7 +74,7 @@ export const membershipScenario: Scenario<MembershipNode> = {
         lastStandings.set(view.id, view);
         if (before === undefined || !hasFallen(before, view)) continue;
         const text = `node ${index} saw ${view.id} fall from ${formatStanding(before)} to ${formatStanding(view)}`;
-        wrong.push({ rule: 'lives and refutations only rise', text });
+        wrong.push({ rule: 'incarnations and refutations only rise', text });
       }
       if (self.state !== 'alive' || members.some((view) => view.id === id)) {
         const rule = 'nobody holds itself for suspect, dead or gone';
@@ -107,12 +107,12 @@ interface Inspection {
 }
 
 function hasFallen(before: Standing, after: Standing): boolean {
-  if (after.life !== before.life) return after.life < before.life;
-  return after.refutation < before.refutation;
+  if (after.incarnation !== before.incarnation) return after.incarnation < before.incarnation;
+  return after.refutations < before.refutations;
 }
 
-function formatStanding({ life, refutation }: Standing): string {
-  return `${life}.${refutation}`;
+function formatStanding({ incarnation, refutations }: Standing): string {
+  return `${incarnation}.${refutations}`;
 }
 
 /**
@@ -129,7 +129,7 @@ function whatIsWrong(run: ScenarioRun<MembershipNode>): readonly Violation[] {
       if (other === index) return [];
       const view = membership.view(id);
       const text = `node ${index} holds node ${other} for ${view?.state}: ${view?.reason}`;
-      if (connected.has(other) && (view?.state !== 'alive' || view.life !== incarnation))
+      if (connected.has(other) && (view?.state !== 'alive' || view.incarnation !== incarnation))
         return [{ rule: 'after the faults who lives is alive to all', text }];
       if (run.dead.has(other) && view !== undefined && view.state !== 'dead')
         return [{ rule: 'after the faults the killed are dead to all', text }];

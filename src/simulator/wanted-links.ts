@@ -63,10 +63,10 @@ export class WantedLinks {
   /** The other ends find out by themselves, each in its time. */
   died(self: NodeId): void {
     const machine = this.machines.get(self)!;
-    const { incarnation: life } = machine;
+    const { incarnation } = machine;
     for (const other of this.made.get(self)!) {
       this.time.after(GIVEN_UP_MS, () => {
-        if (!machine.alive && machine.incarnation === life) this.disconnect(self, other, 'failed');
+        if (!machine.alive && machine.incarnation === incarnation) this.disconnect(self, other, 'failed');
       });
     }
   }

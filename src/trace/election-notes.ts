@@ -19,8 +19,8 @@ export interface LogRun {
 }
 
 export interface LogImage {
-  /** The Raft configuration that the log belongs to, which recordings call `group`. */
-  readonly group: string;
+  /** The Raft configuration that the log belongs to. */
+  readonly configuration: string;
   /** Entries up to here were compacted; 0 if none. */
   readonly baseIndex: number;
   readonly baseTerm: number;
@@ -29,7 +29,7 @@ export interface LogImage {
 }
 
 export class ElectionNotes {
-  /** {group, algorithm, role, term, leader}. */
+  /** {configuration, algorithm, role, term, leader}. */
   readonly roles = new StateNotes(PROTOCOL, 'role');
   readonly votes = new StateNotes(PROTOCOL, 'vote');
   readonly counts = new StateNotes(PROTOCOL, 'count');
@@ -94,13 +94,13 @@ function imageOf(notes: readonly LogNote[]): LogImage | null {
 }
 
 function changed(before: LogImage | null, { kind, detail }: LogNote): LogImage | null {
-  const group = String(detail['group']);
-  const known = before?.group === group ? before : emptyLog(group);
+  const configuration = String(detail['configuration']);
+  const known = before?.configuration === configuration ? before : emptyLog(configuration);
   return (kind === 'log' ? withRun(known, detail) : withBase(known, detail)) ?? before;
 }
 
-function emptyLog(group: string): LogImage {
-  return { group, baseIndex: 0, baseTerm: 0, runs: [] };
+function emptyLog(configuration: string): LogImage {
+  return { configuration, baseIndex: 0, baseTerm: 0, runs: [] };
 }
 
 /** Returns null for nonsense. */

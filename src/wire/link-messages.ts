@@ -11,7 +11,7 @@ import { memberSchema, nodeIdSchema, nonceSchema, roomCodeSchema, signalSchema }
  */
 
 /** Raise it with every change of these messages. */
-export const LINK_VERSION = 14;
+export const LINK_VERSION = 15;
 
 /** By this end's candidate: in the same network, through a NAT, or through a relay. */
 const pathSchema = v.picklist(['host', 'srflx', 'relay']);

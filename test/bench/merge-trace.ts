@@ -2,7 +2,7 @@ import * as automerge from '@automerge/automerge';
 import { AutomergeEngine } from '#src/merge/automerge/automerge-engine.ts';
 import type { EngineName, EngineOperation } from '#src/merge/engine.ts';
 import { type EngineFactory, OUR_ENGINES } from '#src/merge/engines.ts';
-import { keyOf, type BoardAction, type Edit, type Replica, type ReplicaKey } from '#src/merge/intent.ts';
+import { keyOf, type BoardAction, type Edit, type Replica, type ReplicaKey } from '#src/merge/edit.ts';
 import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
 import { Random } from '#src/runtime/random.ts';
 import { testNodeId } from '../support/node-ids.ts';
@@ -19,7 +19,7 @@ export const BURST = WRITERS * EDITS_BETWEEN;
 export const KEY = 'notes';
 
 export interface TracedEdit {
-  readonly intent: Edit;
+  readonly edit: Edit;
   readonly operation: EngineOperation;
 }
 
@@ -33,7 +33,7 @@ export function factoryOf(engine: EngineName): EngineFactory {
   return FACTORIES.find((make) => make(worldOf(READER)).name === engine)!;
 }
 
-const READER: Replica = { node: testNodeId(9), life: 1 };
+const READER: Replica = { node: testNodeId(9), incarnation: 1 };
 
 const worldOf = (self: Replica) => ({ self, wallClock: () => 0 });
 
@@ -50,7 +50,7 @@ class Writer {
   readonly seen = new Map<ReplicaKey, number>();
 
   constructor(engine: EngineName, index: number) {
-    this.#author = { node: testNodeId(index), life: 1 };
+    this.#author = { node: testNodeId(index), incarnation: 1 };
     this.#random = new Random(`writer ${index}`);
     this.engine = engineOf(engine, this.#author);
   }
@@ -60,15 +60,15 @@ class Writer {
       const number = (this.seen.get(keyOf(this.#author)) ?? 0) + 1;
       const author = this.#author;
       const seen = new Map(this.seen).set(keyOf(author), number);
-      const intent = { author, number, seen, wall: 0, deed: this.#nextDeed() };
-      const operation = this.engine.apply(intent);
+      const edit = { author, number, seen, wall: 0, action: this.#nextAction() };
+      const operation = this.engine.apply(edit);
       if (operation === null) continue;
       this.seen.set(keyOf(author), number);
-      return { intent, operation };
+      return { edit, operation };
     }
   }
 
-  #nextDeed(): BoardAction {
+  #nextAction(): BoardAction {
     const length = this.engine.value().text.get(KEY)?.length ?? 0;
     if (this.#random.below(20) === 0) this.#caret = this.#random.below(length + 1);
     const dice = this.#random.below(10);
@@ -90,9 +90,9 @@ export function editsOf(engine: EngineName, count: number): readonly TracedEdit[
   while (edits.length < count) {
     const round = writers.map((writer) => Array.from({ length: EDITS_BETWEEN }, () => writer.write()));
     for (const [i, writer] of writers.entries())
-      for (const { intent, operation } of round.filter((_, other) => other !== i).flat()) {
-        writer.engine.receive(intent, operation);
-        writer.seen.set(keyOf(intent.author), intent.number);
+      for (const { edit, operation } of round.filter((_, other) => other !== i).flat()) {
+        writer.engine.receive(edit, operation);
+        writer.seen.set(keyOf(edit.author), edit.number);
       }
     edits.push(...round.flat());
   }

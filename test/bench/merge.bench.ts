@@ -2,10 +2,10 @@ import * as automerge from '@automerge/automerge';
 import * as Y from 'yjs';
 import { creationChangeOf } from '#src/merge/automerge/automerge-engine.ts';
 import { boardOf } from '#src/services/board/board.ts';
-import { toWireEdit, type BoardMessage, type WireEdit, type SignedRun } from '#src/services/board/edit.ts';
+import { toWireEdit, type BoardMessage, type WireEdit, type SignedRun } from '#src/services/board/messages.ts';
 import { packed } from '#src/merge/effect.ts';
 import type { EngineName, MergeEngine } from '#src/merge/engine.ts';
-import { idOf, keyOf, type ReplicaKey, type Seen } from '#src/merge/intent.ts';
+import { idOf, keyOf, type ReplicaKey, type Seen } from '#src/merge/edit.ts';
 import { inParts } from '#src/services/gossip/messages.ts';
 import { encodedBytes } from '#src/wire/frame.ts';
 import { Node } from '#src/runtime/node.ts';
@@ -123,13 +123,13 @@ function compared(engine: EngineName, traced: readonly TracedEdit[]): number {
 
 function toldOf(engine: EngineName, traced: readonly TracedEdit[]): WireEdit[] {
   const before = new Map<ReplicaKey, Seen>();
-  return traced.map(({ intent, operation }) => {
-    const { author, number, deed } = intent;
-    const took = deed.do === 'erase' ? packed([{ intent: idOf({ author, number }), index: 0 }]) : [];
+  return traced.map(({ edit, operation }) => {
+    const { author, number, action } = edit;
+    const took = action.do === 'erase' ? packed([{ edit: idOf({ author, number }), index: 0 }]) : [];
     const effects = [{ engine, bytes: operation, shown: true, took }];
-    const edit = toWireEdit(intent, before.get(keyOf(author)) ?? new Map(), effects);
-    before.set(keyOf(author), intent.seen);
-    return edit;
+    const wireEdit = toWireEdit(edit, before.get(keyOf(author)) ?? new Map(), effects);
+    before.set(keyOf(author), edit.seen);
+    return wireEdit;
   });
 }
 
@@ -151,7 +151,7 @@ function received(engine: EngineName, messages: readonly BoardMessage[]): number
 function alone(engine: EngineName, edits: readonly TracedEdit[]): number {
   const reader = engineOf(engine);
   return timed(() => {
-    for (const { intent, operation } of edits) reader.receive(intent, operation);
+    for (const { edit, operation } of edits) reader.receive(edit, operation);
     return textOf(reader);
   });
 }
@@ -190,10 +190,10 @@ function mergeByYjs(updates: readonly Uint8Array[]): number {
 
 function mergeByAutomerge(changes: readonly Uint8Array[]): number {
   const field = `text ${KEY}`;
-  const birth = creationChangeOf(automerge, field, 'text');
+  const creation = creationChangeOf(automerge, field, 'text');
   let doc = automerge.init<{ [name: string]: unknown }>();
   return timed(() => {
-    for (const change of [birth, ...changes]) [doc] = automerge.applyChanges(doc, [change]);
+    for (const change of [creation, ...changes]) [doc] = automerge.applyChanges(doc, [change]);
     return String(doc[field]);
   });
 }

@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import { UsageError } from '#cli/usage.ts';
 import { AlignedReplay, lostLetters } from '#src/merge/aligned-replay.ts';
 import { ALL_ENGINES } from '#src/merge/engine.ts';
-import type { Edit } from '#src/merge/intent.ts';
+import type { Edit } from '#src/merge/edit.ts';
 import { Replay } from '#src/merge/replay.ts';
 import { EVERY_ENGINE } from '../support/merge/every-engine.ts';
 import { cpuMs } from './child.ts';
@@ -115,13 +115,13 @@ export function losses(trace: Trace, { only = ['lww', 'lww-paragraph', 'crdt'], 
       ...writer,
       write(patches) {
         const sent = writer.write(patches);
-        edits.push(...sent.map(({ intent }) => intent));
+        edits.push(...sent.map(({ edit }) => edit));
         return sent;
       },
     };
   };
   replayed(collecting, trace.txns.slice(0, first));
-  const typed = edits.reduce((sum, { deed }) => sum + (deed.do === 'type' ? deed.text.length : 0), 0);
+  const typed = edits.reduce((sum, { action }) => sum + (action.do === 'type' ? action.text.length : 0), 0);
   return TEXT_ENGINES.filter((name) => only.includes(name)).map((engine) => {
     const replay = new (TEXT_CRDTS.includes(engine) ? Replay : AlignedReplay)(EVERY_ENGINE[engine]);
     for (const edit of edits) replay.add(edit);

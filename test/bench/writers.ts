@@ -2,10 +2,10 @@ import * as automerge from '@automerge/automerge';
 import { LoroDoc } from 'loro-crdt';
 import * as Y from 'yjs';
 import { ENGINES, type EngineName, type EngineOperation } from '#src/merge/engine.ts';
-import { keyOf, MAX_TAKEN, MAX_TYPED_LENGTH, type BoardAction, type Edit, type ReplicaKey } from '#src/merge/intent.ts';
+import { keyOf, MAX_TAKEN, MAX_TYPED_LENGTH, type BoardAction, type Edit, type ReplicaKey } from '#src/merge/edit.ts';
 import type { Host } from '#src/runtime/host.ts';
 import { Board } from '#src/services/board/board.ts';
-import type { BoardMessage, SignedRun } from '#src/services/board/edit.ts';
+import type { BoardMessage, SignedRun } from '#src/services/board/messages.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import { EVERY_ENGINE } from '../support/merge/every-engine.ts';
 import { testNodeId } from '../support/node-ids.ts';
@@ -46,25 +46,25 @@ function actionsOf(patches: readonly Patch[]): BoardAction[] {
 
 export function inEngine(
   name: EngineName,
-): MakeWriter<{ from: ReplicaKey; intent: Edit; operation: EngineOperation | null }> {
+): MakeWriter<{ from: ReplicaKey; edit: Edit; operation: EngineOperation | null }> {
   return (index, wallClock) => {
-    const author = { node: testNodeId(index), life: 1 };
+    const author = { node: testNodeId(index), incarnation: 1 };
     const engine = EVERY_ENGINE[name]({ self: author, wallClock });
     const self = keyOf(author);
     const seen = new Map<ReplicaKey, number>();
     let number = 0;
     return {
       write: (patches) =>
-        actionsOf(patches).map((deed) => {
+        actionsOf(patches).map((action) => {
           seen.set(self, ++number);
-          const intent = { author, number, seen: new Map(seen), wall: wallClock(), deed };
-          return { from: self, intent, operation: engine.apply(intent) };
+          const edit = { author, number, seen: new Map(seen), wall: wallClock(), action };
+          return { from: self, edit, operation: engine.apply(edit) };
         }),
       receive: (edits) =>
         engine.inTransaction(() => {
-          for (const { from, intent, operation } of edits) {
-            if (operation && !engine.receive(intent, operation)) throw new Error(`${name} refused an operation`);
-            seen.set(from, intent.number);
+          for (const { from, edit, operation } of edits) {
+            if (operation && !engine.receive(edit, operation)) throw new Error(`${name} refused an operation`);
+            seen.set(from, edit.number);
           }
         }),
       texts: () => new Map([[name, engine.value().text.get(KEY) ?? '']]),

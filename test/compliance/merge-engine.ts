@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import type { BoardValue, MergeEngine, EngineOperation } from '#src/merge/engine.ts';
-import { fieldOf, idOf, kindOf, MAX_INCREMENT, MAX_POSITION, type BoardAction, type Edit } from '#src/merge/intent.ts';
+import { fieldOf, idOf, kindOf, MAX_INCREMENT, MAX_POSITION, type BoardAction, type Edit } from '#src/merge/edit.ts';
 import { effectOf } from '#src/merge/ledger.ts';
 import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
 import { anyWords, KNOWN_WORDS, writingOf } from '../support/merge/any-text.ts';
-import { erase, seen, type } from '../support/merge/deeds.ts';
+import { erase, seen, type } from '../support/merge/actions.ts';
 import { MergeClass, newcomer, type AppliedEdit, type MakeEngine, type Member } from '../support/merge/merge-class.ts';
 import {
-  anyDeed,
+  anyAction,
   anySession,
   anyWriting,
   play,
@@ -53,8 +53,8 @@ function filled({ set, text, list, ...board }: BoardValue): BoardValue {
   return { ...board, set: some(set), text: some(text), list: some(list) };
 }
 
-/** The content of this atom, as far as the intent alone tells. Undefined if it has no such atom. */
-function contentOf({ deed: action }: Edit, index: number): unknown {
+/** The content of this atom, as far as the edit alone tells. Undefined if it has no such atom. */
+function contentOf({ action }: Edit, index: number): unknown {
   if (action.do === 'type') return action.text[index];
   if (index > 0) return undefined;
   if (action.do === 'set') return action.value;
@@ -65,14 +65,14 @@ function contentOf({ deed: action }: Edit, index: number): unknown {
 
 /** Everything on the board comes from an edit, and the provenance says which. */
 function checkProvenance({ engine, known }: Member): void {
-  const edits = new Map(known.map(({ intent: edit }) => [idOf(edit), edit]));
+  const edits = new Map(known.map(({ edit }) => [idOf(edit), edit]));
   const board = engine.value();
   const sorted = (contents: Iterable<unknown>) => Array.from(contents, (content) => JSON.stringify(content)).sort();
   const fields = engine.fields();
   for (const { kind, key, atoms } of fields) {
-    const contents = atoms.map(({ intent: id, index }) => {
+    const contents = atoms.map(({ edit: id, index }) => {
       const edit = edits.get(id)!;
-      expect([kindOf(edit.deed), edit.deed.key]).toEqual([kind, key]);
+      expect([kindOf(edit.action), edit.action.key]).toEqual([kind, key]);
       return contentOf(edit, index);
     });
     expect(contents).not.toContain(undefined);
@@ -91,7 +91,7 @@ function checkProvenance({ engine, known }: Member): void {
 }
 
 function applyAndCompare(engine: MergeEngine, edit: Edit): EngineOperation | null {
-  const [field, kind] = [fieldOf(edit.deed), kindOf(edit.deed)];
+  const [field, kind] = [fieldOf(edit.action), kindOf(edit.action)];
   const before = [...engine.read(field, kind).atoms];
   const { operation, removed, added } = engine.applyWithDifference(edit);
   const { atoms, contents } = engine.read(field, kind);
@@ -119,7 +119,7 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
   {
     title: 'MERGE-2 as long as each knows all before it edits, all show what any engine shows',
     run(make) {
-      const turns = fc.array(fc.tuple(fc.nat(REPLICAS - 1), anyDeed()), {
+      const turns = fc.array(fc.tuple(fc.nat(REPLICAS - 1), anyAction()), {
         maxLength: 40,
         size: 'max',
       });
@@ -151,28 +151,28 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
         const mesh = play(make, session);
         mesh.meet();
         const late = newcomer(make);
-        for (const edit of mesh.at(0).known) {
-          const { intent, operation } = edit;
+        for (const applied of mesh.at(0).known) {
+          const { edit, operation } = applied;
           if (operation !== null) {
             const before = shown(late.engine);
             // A few random bytes can be a valid operation, but not so many.
             const noise = Uint8Array.from({ length: 10 + (pick() % 40) }, pick);
             for (const damaged of [noise, operation.slice(0, pick() % operation.length)]) {
-              expect(late.engine.receive(intent, damaged)).toBe(false);
+              expect(late.engine.receive(edit, damaged)).toBe(false);
               expect(shown(late.engine)).toEqual(before);
             }
           }
-          late.take(edit);
+          late.take(applied);
         }
-        const { intent, operation } = mesh.at(1).edit({ do: 'type', key: 'a', position: 3, text: 'x' });
+        const { edit, operation } = mesh.at(1).edit({ do: 'type', key: 'a', position: 3, text: 'x' });
         const before = shown(late.engine);
         const changed = operation!.with(pick() % operation!.length, pick());
-        if (!late.engine.receive(intent, changed)) expect(shown(late.engine)).toEqual(before);
+        if (!late.engine.receive(edit, changed)) expect(shown(late.engine)).toEqual(before);
       });
     },
   },
   {
-    title: 'MERGE-4 the same intents and clocks give the same bytes',
+    title: 'MERGE-4 the same edits and clocks give the same bytes',
     run(make) {
       always((session) => {
         const [once, again] = [play(make, session), play(make, session)];
@@ -183,14 +183,14 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
   {
     title: 'MERGE-5 nothing that people can ask for throws, and all see the same of it',
     run(make) {
-      const named = anyDeed(['__proto__', 'toString']).map((action) => [action]);
+      const named = anyAction(['__proto__', 'toString']).map((action) => [action]);
       const strange = fc.oneof(fc.constantFrom<readonly BoardAction[]>(...STRANGE), named);
       const steps = fc.array(fc.tuple(fc.nat(1), strange, fc.boolean()), { maxLength: 20 });
       fc.assert(
         fc.property(steps, (steps) => {
           const mesh = new MergeClass({ make, replicas: 2 });
-          for (const [who, deeds, isTold] of steps) {
-            for (const action of deeds) mesh.at(who).edit(action);
+          for (const [who, actions, isTold] of steps) {
+            for (const action of actions) mesh.at(who).edit(action);
             if (isTold) mesh.meet();
           }
           mesh.meet();
@@ -201,7 +201,7 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
     },
   },
   {
-    title: 'MERGE-6 each atom is of an intent that has come, and together they are the board',
+    title: 'MERGE-6 each atom is of an edit that has come, and together they are the board',
     run(make) {
       always((session) => {
         const mesh = play(make, session);
@@ -212,13 +212,13 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
     },
   },
   {
-    title: 'MERGE-7 one that is made anew and gets all is equal, and goes on in its next life',
+    title: 'MERGE-7 one that is made anew and gets all is equal, and goes on in its next incarnation',
     run(make) {
       always((session) => {
         const mesh = play(make, session);
         const [first, second] = [mesh.at(0), mesh.at(1)];
         mesh.meet();
-        const anew = first.nextLife();
+        const anew = first.nextIncarnation();
         anew.syncFrom(second);
         expect(shown(anew.engine)).toEqual(shown(first.engine));
         mesh.pass(100_000);
@@ -252,7 +252,7 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
           const late = newcomer(make);
           late.syncFrom(mesh.at(0));
           for (const { engine } of [...mesh.members, late]) expect(engine.value()).toEqual(board);
-          expect(late.engine.fields().flatMap(({ atoms }) => atoms.filter(({ intent }) => !intent))).toEqual([]);
+          expect(late.engine.fields().flatMap(({ atoms }) => atoms.filter(({ edit }) => !edit))).toEqual([]);
         }),
         { numRuns: KNOWN_WORDS.length + tries(10, 500), examples: KNOWN_WORDS.map((words) => [words]) },
       );
@@ -286,14 +286,14 @@ const ERASING_ACROSS_EDITS: Session = {
   skewMs: [],
   steps: (
     [
-      { who: 0, deed: { do: 'type', key: 'a', position: 0, text: 'ef' } },
+      { who: 0, action: { do: 'type', key: 'a', position: 0, text: 'ef' } },
       { who: 1, hears: 0 },
-      { who: 1, deed: { do: 'type', key: 'a', position: 0, text: 'cd' } },
-      { who: 0, deed: { do: 'type', key: 'a', position: 0, text: 'b' } },
+      { who: 1, action: { do: 'type', key: 'a', position: 0, text: 'cd' } },
+      { who: 0, action: { do: 'type', key: 'a', position: 0, text: 'b' } },
       { who: 0, hears: 1 },
-      { who: 0, deed: { do: 'type', key: 'a', position: 0, text: 'a' } },
-      { who: 0, deed: { do: 'erase', key: 'a', position: 2, count: 1 } },
-      { who: 0, deed: { do: 'erase', key: 'a', position: 0, count: 99 } },
+      { who: 0, action: { do: 'type', key: 'a', position: 0, text: 'a' } },
+      { who: 0, action: { do: 'erase', key: 'a', position: 2, count: 1 } },
+      { who: 0, action: { do: 'erase', key: 'a', position: 0, count: 99 } },
     ] as const
   ).map((step) => ({ ...step, passMs: 1 })),
 };

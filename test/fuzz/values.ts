@@ -80,7 +80,7 @@ function anyChange(knowledge: Knowledge): object {
     () => ({ do: 'heal' }),
     () => ({ do: 'node', condition: { id: pick(random, ids), slowMs: random.below(100) } }),
     () => ({ do: 'choose', choices: { studentsMayUnplug: true, fanout: 1 + random.below(4) } }),
-    () => ({ do: 'refound', turn: 1, by: { id: pick(random, ids), life: 1 } }),
+    () => ({ do: 'refound', epoch: 1, by: { id: pick(random, ids), incarnation: 1 } }),
     () => ({ do: 'restore', editedIn: random.below(4), rules: rules(), conditions: [], choices: DEFAULT_CHOICES }),
   ])();
 }

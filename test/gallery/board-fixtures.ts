@@ -3,7 +3,7 @@ import type { BoardActions, OpenBoard } from '#client/pages/student/board/pictur
 import { Replays } from '#client/views/board/replays.ts';
 import { boardOf, type Board } from '#src/services/board/board.ts';
 import { OUR_ENGINES } from '#src/merge/engines.ts';
-import type { BoardAction } from '#src/merge/intent.ts';
+import type { BoardAction } from '#src/merge/edit.ts';
 import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
@@ -41,10 +41,10 @@ class BoardClass {
   }
 
   /** Applies the edits a moment apart. */
-  edit(member: number, ...deeds: readonly BoardAction[]): void {
-    for (const deed of deeds) {
+  edit(member: number, ...actions: readonly BoardAction[]): void {
+    for (const action of actions) {
       const { node, protocols } = this.cluster.members[member]!;
-      node.step(() => protocols.edit(deed));
+      node.step(() => protocols.edit(action));
       this.pass(40);
     }
   }

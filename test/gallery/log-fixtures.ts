@@ -63,7 +63,7 @@ function withStore(fixture: LogsFixture): LogsFixture {
     type: 'note',
     protocol: 'kv',
     kind: 'holds',
-    detail: { key, text, sum: text.length, keys: 4, life: 1 },
+    detail: { key, text, sum: text.length, keys: 4, incarnation: 1 },
   });
   for (const [i, { id }] of nodes.entries()) {
     traceIndex.add(note(id, 900_001, 'captain', i < 2 ? '"Ida"' : '"Noor"'));

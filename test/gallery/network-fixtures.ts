@@ -170,8 +170,8 @@ function note(node: NodeId, protocol: string, kind: string, detail: NoteDetail):
 const ledBy = (leader: NodeId | null, followers: readonly NodeId[], term: number, role: RaftRole = 'follower') =>
   [...(leader === null ? [] : [leader]), ...followers].map((each) =>
     note(each, 'election', 'role', {
-      group: `1.${heron}.1`,
-      birth: 1,
+      configuration: `1.${heron}.1`,
+      diskIncarnation: 1,
       algorithm: 'raft',
       leader,
       term,

@@ -5,7 +5,7 @@ import { AutomergeEngine } from '#src/merge/automerge/automerge-engine.ts';
 import { type Board, boardOf } from '#src/services/board/board.ts';
 import type { Conflict, EngineName } from '#src/merge/engine.ts';
 import { type BoardEngine, type EngineFactory, OUR_ENGINES } from '#src/merge/engines.ts';
-import { type BoardAction, EditRefused, idOf, type EditId, type Scalar } from '#src/merge/intent.ts';
+import { type BoardAction, EditRefused, idOf, type EditId, type Scalar } from '#src/merge/edit.ts';
 import type { Fate } from '#src/merge/ledger.ts';
 import { plainState } from '#src/merge/plain-state.ts';
 import { sentence } from '#src/merge/sentence.ts';
@@ -141,6 +141,7 @@ function reportKnownEdits(board: Board, node: Pick<Node, 'dispatch'>, timers: Ti
 }
 
 interface EditReceipt {
+  /** The console's name for an edit's id, which scripts rely on. */
   readonly intent: EditId;
   readonly at: Milliseconds;
 }
@@ -233,10 +234,10 @@ export class BoardConsole {
       yield;
       const entries: LedgerEntryView[] = [];
       for (const entry of ledger.entries) {
-        const { intent, fate, by } = entry;
-        const { do: what, key } = intent.deed;
+        const { edit, fate, by } = entry;
+        const { do: what, key } = edit.action;
         const explanation = sentence(entry, this.#nameOf);
-        entries.push({ intent: idOf(intent), do: what, key, fate, by: by && idOf(by), sentence: explanation });
+        entries.push({ intent: idOf(edit), do: what, key, fate, by: by && idOf(by), sentence: explanation });
         yield;
       }
       views[name] = { ...ledger.counts, entries };
@@ -249,7 +250,7 @@ export class BoardConsole {
   }
 
   #edit(action: BoardAction): EditReceipt {
-    return { intent: this.#board.edit(action).intent, at: trueTime() };
+    return { intent: this.#board.edit(action).edit, at: trueTime() };
   }
 
   #engine(name: EngineName) {

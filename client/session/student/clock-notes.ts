@@ -1,5 +1,5 @@
 import type { Board } from '#src/services/board/board.ts';
-import { idOf, type Edit, type EditId } from '#src/merge/intent.ts';
+import { idOf, type Edit, type EditId } from '#src/merge/edit.ts';
 import type { EditRecord } from '#src/merge/ledger.ts';
 import type { TimeSync } from '#src/services/timesync/time-sync.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
@@ -33,19 +33,19 @@ export class AuthorClockOffsets {
   /** @param records all edits that the node knows, in order of arrival */
   update(records: readonly EditRecord[], offsets: Offsets): void {
     for (; this.processed < records.length; this.processed++) {
-      const { intent } = records[this.processed]!;
-      const { node } = intent.author;
+      const { edit } = records[this.processed]!;
+      const { node } = edit.author;
       const others = this.waiting.get(node);
-      if (others === undefined) this.waiting.set(node, [intent]);
-      else others.push(intent);
+      if (others === undefined) this.waiting.set(node, [edit]);
+      else others.push(edit);
     }
     for (const [node, ahead] of offsetsFromMedian(offsets)) {
-      for (const intent of this.waiting.get(node) ?? []) this.offsetByEdit.set(idOf(intent), ahead);
+      for (const edit of this.waiting.get(node) ?? []) this.offsetByEdit.set(idOf(edit), ahead);
       this.waiting.delete(node);
     }
   }
 
-  readonly offsetOf = (intent: Edit): Milliseconds | null => this.offsetByEdit.get(idOf(intent)) ?? null;
+  readonly offsetOf = (edit: Edit): Milliseconds | null => this.offsetByEdit.get(idOf(edit)) ?? null;
 }
 
 /** Assumes that the median clock is right. */

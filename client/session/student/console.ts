@@ -45,12 +45,12 @@ export function consoleOf(studentNode: StudentNode) {
         verdict,
       })),
     members: () =>
-      studentNode.members().map(({ id, state, verdict, life, refutation, reason, suspectedBy }) => ({
+      studentNode.members().map(({ id, state, verdict, incarnation, refutations, reason, suspectedBy }) => ({
         id,
         state,
         verdict,
-        life,
-        refutation,
+        life: incarnation,
+        refutation: refutations,
         reason,
         suspectedBy,
       })),

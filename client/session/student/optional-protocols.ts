@@ -7,7 +7,7 @@ import type { Node } from '#src/runtime/node.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import type { DownloadProgress } from '../../platform/wasm/fetch-bytes.ts';
 import { mayBeSuspended } from '../../platform/wake-lock.ts';
-import type { RaftGroup } from '#src/services/raft/group.ts';
+import type { ReconfigurableRaft } from '#src/services/raft/reconfigurable-raft.ts';
 import type { CodeProblem } from '../../sandbox/protocol-code.ts';
 import type { BoardParts } from './board-parts.ts';
 import type { NodeLifecycle } from './node-lifecycle.ts';
@@ -135,7 +135,7 @@ export class OptionalProtocols {
   }
 
   /** The teacher may let the class's store run on a student's Raft. */
-  #useRaft(chosen: RoomChoices['raft'], elections: RaftGroup, node: Node): void {
+  #useRaft(chosen: RoomChoices['raft'], elections: ReconfigurableRaft, node: Node): void {
     if (this.#raft?.node === node && this.#raft.code === (chosen?.code ?? null)) return;
     this.#raft?.end();
     const current = { node, code: chosen?.code ?? null, end: () => {} };

@@ -85,11 +85,11 @@ export class TeacherOrders {
     if (refusal !== null) return refusal;
     const order = { title: titleOfAct(act, nameOf), version: null, under: null };
     const { node } = lifecycle;
-    const isEmptyEdit = act.do === 'edit' && act.deeds.length === 0;
+    const isEmptyEdit = act.do === 'edit' && act.actions.length === 0;
     if (!isEmptyEdit) node?.recordOrder(order);
     switch (act.do) {
       case 'edit':
-        return this.#tab.edit(act.deeds);
+        return this.#tab.edit(act.actions);
       case 'rumour':
         return this.#tab.startRumour(act.text);
       case 'note':

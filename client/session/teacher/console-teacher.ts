@@ -202,7 +202,7 @@ export function nodeOrders(id: string, fields: NodeFields): readonly ConditionOr
 const ACTS: ReadonlyMap<string, (value: unknown) => object> = new Map([
   ['pauseMs', (ms: unknown): object => ({ do: 'pause', ms })],
   ['wallJumpMs', (byMs: unknown) => ({ do: 'jump', byMs })],
-  ['edits', (deeds: unknown) => ({ do: 'edit', deeds })],
+  ['edits', (actions: unknown) => ({ do: 'edit', actions })],
   ['crash', () => ({ do: 'crash' })],
   ['restart', (option: unknown) => ({ do: 'restart', keepDisk: keepDiskOf(option) })],
 ]);

@@ -166,7 +166,7 @@ export class PlanLead {
     await this.#change({ do: 'partition', groups: sides.map((side) => side.map(({ id }) => id)), style: 'cut' });
     const writers = sides.flatMap((side) => side.find(({ isClassmate }) => isClassmate) ?? []);
     for (const [nth, { id }] of writers.entries())
-      await this.#room.order({ do: 'edit', id, deeds: simulatedEdits(nth) });
+      await this.#room.order({ do: 'edit', id, actions: simulatedEdits(nth) });
   }
 
   async #healBoard(taught: TaughtPlan): Promise<void> {

@@ -1,4 +1,4 @@
-import { MAX_POSITION, type BoardAction } from '#src/merge/intent.ts';
+import { MAX_POSITION, type BoardAction } from '#src/merge/edit.ts';
 import { USUAL_KEYS } from '../usual-fields.ts';
 
 const SENTENCES = [

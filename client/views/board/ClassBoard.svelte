@@ -3,7 +3,7 @@
   import { compare, worstOf, type Comparer } from '#src/merge/comparison.ts';
   import type { EngineName } from '#src/merge/engine.ts';
   import type { EngineFactory } from '#src/merge/engines.ts';
-  import { knows, type Edit } from '#src/merge/intent.ts';
+  import { knows, type Edit } from '#src/merge/edit.ts';
   import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
   import type { Side } from '#src/services/board/watched.ts';
   import type { NodeId } from '#src/vocabulary.ts';
@@ -43,7 +43,7 @@
    */
   const latest = $derived.by(() => {
     const phase = boardPhaseOf(board, scene);
-    const edits = board.intents(scene.at);
+    const edits = board.edits(scene.at);
     const text = JSON.stringify([phase, edits.length], (_, value: unknown) =>
       value instanceof Map ? [...value] : value,
     );

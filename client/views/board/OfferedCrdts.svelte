@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { CompareOptions } from '#src/merge/comparison.ts';
-  import type { Edit } from '#src/merge/intent.ts';
+  import type { Edit } from '#src/merge/edit.ts';
   import type { NodeId } from '#src/vocabulary.ts';
   import Button from '../../ui/Button.svelte';
   import type { AuthorOf } from './authors.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Fold, ComparedPart } from '#src/merge/comparison.ts';
-  import type { FieldKind } from '#src/merge/intent.ts';
+  import type { FieldKind } from '#src/merge/edit.ts';
   import type { AuthorOf } from './authors.ts';
   import { drawnParts } from './drawn-text.ts';
 

@@ -1,4 +1,4 @@
-import type { Seen } from '#src/merge/intent.ts';
+import type { Seen } from '#src/merge/edit.ts';
 import { componentsOf } from '#src/network/parts.ts';
 import { WatchedBoards, type Side, type WatchedBoard } from '#src/services/board/watched.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';

@@ -1,5 +1,5 @@
 import type { ComparedPart, Fold } from '#src/merge/comparison.ts';
-import type { FieldKind } from '#src/merge/intent.ts';
+import type { FieldKind } from '#src/merge/edit.ts';
 import { withFewMarks } from '#src/trace/marks.ts';
 
 /**

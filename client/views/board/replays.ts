@@ -1,6 +1,6 @@
 import type { EngineName } from '#src/merge/engine.ts';
 import type { EngineFactory } from '#src/merge/engines.ts';
-import type { Edit } from '#src/merge/intent.ts';
+import type { Edit } from '#src/merge/edit.ts';
 import { Replay, type Merged } from '#src/merge/replay.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 

@@ -1,5 +1,5 @@
 import type { ComparedField, ComparedPart, FieldResult, Fold } from '#src/merge/comparison.ts';
-import type { FieldKind } from '#src/merge/intent.ts';
+import type { FieldKind } from '#src/merge/edit.ts';
 import type { CrdtResult } from '#src/projects/build-crdt/result.ts';
 import type { AuthorOf } from './authors.ts';
 import { verdictWords, type VerdictWords } from './verdicts.ts';

@@ -4,7 +4,7 @@ import { AlignedReplay } from '#src/merge/aligned-replay.ts';
 import { compare, type ComparedPart, type Comparison, type CompareOptions, type Fold } from '#src/merge/comparison.ts';
 import type { EngineName, MergeEngine } from '#src/merge/engine.ts';
 import type { EngineFactory } from '#src/merge/engines.ts';
-import { idOf, knows, type Edit } from '#src/merge/intent.ts';
+import { idOf, knows, type Edit } from '#src/merge/edit.ts';
 import { Replay, type Merged } from '#src/merge/replay.ts';
 import { EVERYBODY } from '#src/merge/scene.ts';
 import type { WatchedBoards } from '#src/services/board/watched.ts';
@@ -28,7 +28,7 @@ export function editsOfTeam(boards: WatchedBoards, team: readonly NodeId[], time
   if (edition === null) return [];
   const board = boards.edition(edition);
   const known = board.seenBy(team, time);
-  return board.intents(now).filter((edit) => knows(known, edit));
+  return board.edits(now).filter((edit) => knows(known, edit));
 }
 
 /** If the last write wins, words would otherwise land where nobody typed them. */
@@ -49,7 +49,7 @@ export function compareRound(
   options: CompareOptions,
 ): Comparison {
   if (focus === null) return compare(merged, order, options);
-  const tagOf = ({ deed }: Edit) => splitKey(deed.key).tag;
+  const tagOf = ({ action }: Edit) => splitKey(action.key).tag;
   const latest = edits.findLast((edit) => edit.author.node === opener && tagOf(edit) !== '');
   const tag = latest && tagOf(latest);
   const opening = new Set(

@@ -1,5 +1,5 @@
 import type { CompareOptions, ComparedField } from '#src/merge/comparison.ts';
-import { type Edit, fieldId, fieldOf, kindOf } from '#src/merge/intent.ts';
+import { type Edit, fieldId, fieldOf, kindOf } from '#src/merge/edit.ts';
 import { CRDT_TYPES } from '#src/projects/build-crdt/contract.ts';
 import { KIND_OF_TYPE, resultOf } from '#src/projects/build-crdt/result.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
@@ -127,8 +127,8 @@ export class ShownCrdt {
 function fieldsOf(edits: readonly Edit[]): ReplayedField[] {
   const fields = new Map<string, ReplayedField & { readonly edits: Edit[] }>();
   for (const edit of edits) {
-    const id = fieldOf(edit.deed);
-    const type = CRDT_TYPES.find((type) => KIND_OF_TYPE[type] === kindOf(edit.deed));
+    const id = fieldOf(edit.action);
+    const type = CRDT_TYPES.find((type) => KIND_OF_TYPE[type] === kindOf(edit.action));
     if (type && !fields.has(id) && fields.size < MAX_FIELDS) fields.set(id, { id, type, edits: [] });
     fields.get(id)?.edits.push(edit);
   }

@@ -1,6 +1,6 @@
 import type { FieldResult, MergeVerdict } from '#src/merge/comparison.ts';
 import type { EngineName } from '#src/merge/engine.ts';
-import type { FieldKind } from '#src/merge/intent.ts';
+import type { FieldKind } from '#src/merge/edit.ts';
 import type { AuthorOf } from './authors.ts';
 
 /** What a page says about one engine's result for one field. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { EXAMPLES } from '#src/merge/examples.ts';
-  import { fieldId, type BoardAction } from '#src/merge/intent.ts';
+  import { fieldId, type BoardAction } from '#src/merge/edit.ts';
   import { ENGINE_WORDS } from '#src/merge/words.ts';
   import Comparison from '../board/Comparison.svelte';
   import { legible } from '../board/drawn-text.ts';

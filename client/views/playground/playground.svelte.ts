@@ -1,7 +1,7 @@
 import { worstOf, type Comparer, type MergeVerdict } from '#src/merge/comparison.ts';
 import { ALL_ENGINES, type EngineName } from '#src/merge/engine.ts';
 import type { Example } from '#src/merge/examples.ts';
-import { EditRefused, type BoardAction } from '#src/merge/intent.ts';
+import { EditRefused, type BoardAction } from '#src/merge/edit.ts';
 import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
 import { plainState } from '#src/merge/plain-state.ts';
 import type { Merged } from '#src/merge/replay.ts';

@@ -92,7 +92,7 @@
         >
       {/each}
       {#each story.rows as { id }, row (id)}
-        <path class="life" d="M{layout.left} {layout.y(row)}H{width}" />
+        <path class="lifeline" d="M{layout.left} {layout.y(row)}H{width}" />
       {/each}
     </svg>
     <svg {viewBox} class="drawn" aria-hidden="true" style:--size="{half * 1.1}px" style:--shown={percent(first + MARK)}>
@@ -369,7 +369,7 @@
     font-size: 17px;
   }
 
-  .life {
+  .lifeline {
     stroke: var(--mark);
     stroke-width: 2;
   }

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { knows, type Edit } from '../../merge/intent.ts';
+import { knows, type Edit } from '../../merge/edit.ts';
 import {
   boardMessages as messages,
   boardReports,
@@ -138,5 +138,5 @@ export function newestFirst(edits: readonly Edit[]): string[] {
   }
   return timed
     .sort((a, b) => b.time - a.time || (a.edit.author.node < b.edit.author.node ? 1 : -1))
-    .flatMap(({ edit: { deed } }) => (deed.do === 'insert' ? deed.item : []));
+    .flatMap(({ edit: { action } }) => (action.do === 'insert' ? action.item : []));
 }

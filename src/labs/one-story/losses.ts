@@ -1,6 +1,6 @@
 import { AlignedReplay, lostLetters } from '../../merge/aligned-replay.ts';
 import { CrdtEngine } from '../../merge/crdt/crdt-engine.ts';
-import { fieldOf, type Edit } from '../../merge/intent.ts';
+import { fieldOf, type Edit } from '../../merge/edit.ts';
 import { LastWriteWins } from '../../merge/lww.ts';
 import { LastWriteWinsByParagraph } from '../../merge/paragraphs.ts';
 import { Replay } from '../../merge/replay.ts';
@@ -31,7 +31,7 @@ export class Losses {
   add(edit: Edit): void {
     this.letter.add(edit);
     this.text.add(edit);
-    const { deed: action } = this.paragraph.add(edit);
+    const { action } = this.paragraph.add(edit);
     const textIn = (replay: Replay) => replay.boardOf(edit).read(fieldOf(action), 'text').contents.join('');
     const paragraphs = textIn(this.paragraph);
     const nth = paragraphs.slice(0, 'position' in action ? action.position : 0).split('\n').length - 1;

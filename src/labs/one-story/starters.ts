@@ -6,12 +6,12 @@ export default {
   empty: {
     'typing.ts': {
       ownLostIn: `
-    // The engine's ledger has an entry for every edit on the board. The edit itself is its intent.
+    // The engine's ledger has an entry for every edit on the board.
     const { entries } = board.ledger().get(engine)!;
     // 1. Only return edits whose fate is 'lost'. For now, you return all of them.
-    // 2. Only return your own, where intent.author.node === self.
-    // 3. The board may have other fields. The story's key, in intent.deed.key, is fields.keyOf('story').
-    return entries.map(({ intent }) => intent);
+    // 2. Only return your own, where edit.author.node === self.
+    // 3. The board may have other fields. The story's key, in edit.action.key, is fields.keyOf('story').
+    return entries.map(({ edit }) => edit);
   `,
     },
   },

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { areConcurrent, knows, type Edit } from '../../merge/intent.ts';
+import { areConcurrent, knows, type Edit } from '../../merge/edit.ts';
 import type { Milliseconds } from '../../vocabulary.ts';
 import { boardMessages as messages, boardReports, playOnBoard, RoundFields } from '../../lab-kit/board-round.ts';
 import {
@@ -78,10 +78,10 @@ const MAX_REPLAYED = 50;
 const MAX_QUOTED = 24;
 
 const lettersOf = (edits: readonly Edit[]) =>
-  sumOf(edits.map(({ deed }) => (deed.do === 'type' ? deed.text.length : 0)));
+  sumOf(edits.map(({ action }) => (action.do === 'type' ? action.text.length : 0)));
 
-const wordsOf = ({ deed }: Edit) =>
-  deed.do === 'type' ? (deed.text.slice(0, MAX_QUOTED).match(/[\p{L}\p{N}’']+/gu) ?? []).join(' ') : '';
+const wordsOf = ({ action }: Edit) =>
+  action.do === 'type' ? (action.text.slice(0, MAX_QUOTED).match(/[\p{L}\p{N}’']+/gu) ?? []).join(' ') : '';
 
 /** Students type in the board's text themselves. This protocol keeps the time, and counts. */
 export const typing: LabProtocol<LabTypes> = { lane: 'stream', messages, reports, recovers: true, create };
@@ -94,8 +94,8 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   /** This node's edits of the story that are gone in this engine, although nobody erased them. */
   const ownLostIn = (engine: 'lww' | 'crdt'): Edit[] => {
     const { entries } = board.ledger().get(engine)!;
-    const lost = entries.filter(({ fate }) => fate === 'lost').map(({ intent }) => intent);
-    return lost.filter(({ author, deed }) => author.node === self && deed.key === fields.keyOf('story'));
+    const lost = entries.filter(({ fate }) => fate === 'lost').map(({ edit }) => edit);
+    return lost.filter(({ author, action }) => author.node === self && action.key === fields.keyOf('story'));
   };
 
   const momentOf = (edit: Edit) => {

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { boardMessages as messages, playOnBoard, WRITE_WITHIN_MS } from '../../lab-kit/board-round.ts';
 import type { LabHost, LabProtocol, Messages, Player, Reported } from '../../lab-kit/lab.ts';
-import { type BoardAction, type EditId, knowsId, MAX_POSITION } from '../../merge/intent.ts';
+import { type BoardAction, type EditId, knowsId, MAX_POSITION } from '../../merge/edit.ts';
 import { stateMark } from '../../services/board/tally.ts';
 import type { WithBoard } from '../../lab-kit/services.ts';
 
@@ -79,12 +79,12 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     const lost: LostBy = { lww: null, siblings: null, crdt: null, yjs: null, automerge: null };
     let [edits, ownLost] = [0, 0];
     for (const [engine, { entries }] of board.ledger()) {
-      const ofRound = entries.filter(({ intent }) => knowsId(intent.seen, opening));
+      const ofRound = entries.filter(({ edit }) => knowsId(edit.seen, opening));
       // Of two captains, a register has to choose one. That isn't counted as a loss.
-      const gone = ofRound.filter(({ fate, intent }) => fate === 'lost' && intent.deed.do !== 'set');
+      const gone = ofRound.filter(({ fate, edit }) => fate === 'lost' && edit.action.do !== 'set');
       if (engine in lost) lost[engine as keyof LostBy] = gone.length;
       edits = ofRound.length;
-      if (engine === 'lww') ownLost = gone.filter(({ intent }) => intent.author.node === self).length;
+      if (engine === 'lww') ownLost = gone.filter(({ edit }) => edit.author.node === self).length;
     }
     const shows = board.engineNames.map((name) => stateMark(board.engine(name)!.engine.value()));
     const { lww, siblings, crdt, yjs, automerge } = lost;
@@ -94,7 +94,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
 
   return playOnBoard(host, {
     // Later edits only count if their authors had seen this one.
-    open: () => board.edit({ do: 'set', key: 'captain', value: 'nobody yet' }).intent,
+    open: () => board.edit({ do: 'set', key: 'captain', value: 'nobody yet' }).edit,
     begun: () => host.report({ hasBegun: true }),
     write,
     count,

@@ -24,7 +24,7 @@ import {
   type FieldKind,
   type ReplicaKey,
   type Scalar,
-} from '../intent.ts';
+} from '../edit.ts';
 
 /**
  * Automerge is a megabyte of WebAssembly, so it's only loaded when a lesson needs it. The engine's
@@ -39,7 +39,7 @@ type Draft = { [field: string]: unknown };
 
 /** Another replica's edit. */
 interface Received {
-  readonly intent: Edit;
+  readonly edit: Edit;
   readonly operation: EngineOperation;
   readonly change: DecodedChange;
 }
@@ -136,7 +136,7 @@ export class AutomergeEngine extends MergeEngine {
   }
 
   override applyWithDifference(edit: Edit): EditOutcome {
-    if (kindOf(edit.deed) !== 'text') return super.applyWithDifference(edit);
+    if (kindOf(edit.action) !== 'text') return super.applyWithDifference(edit);
     const operation = this.apply(edit);
     return { operation, ...(operation === null ? { removed: [], added: [] } : this.latest) };
   }
@@ -144,7 +144,7 @@ export class AutomergeEngine extends MergeEngine {
   protected override applyLocal(edit: Edit): EngineOperation | null {
     const { automerge } = this;
     this.flush();
-    const action = fitted(edit.deed, this);
+    const action = fitted(edit.action, this);
     if (action === null || !this.admitField(edit)) return null;
     this.createFieldObject(action);
     // Automerge only stores whole seconds, and nothing depends on them.
@@ -161,11 +161,11 @@ export class AutomergeEngine extends MergeEngine {
     if (!this.admitField(edit)) return false;
     const change = readChange(this.automerge, operation);
     // The author's document already had this object.
-    this.createFieldObject(edit.deed);
+    this.createFieldObject(edit.action);
     if (change === null || !this.isNext(edit, change)) return false;
-    const received = { intent: edit, operation, change };
+    const received = { edit, operation, change };
     // A field's first edit is applied at once, because its success decides whether the field is on the board.
-    if (this.waiting && kindOf(edit.deed) === 'text' && this.atomsOf(propertyOf(edit.deed)).length > 0) {
+    if (this.waiting && kindOf(edit.action) === 'text' && this.atomsOf(propertyOf(edit.action)).length > 0) {
       this.waiting.push(received);
       this.recordAuthorship(edit, change.hash, () => change);
       return true;
@@ -175,7 +175,7 @@ export class AutomergeEngine extends MergeEngine {
   }
 
   /** Counts the edit's field among its author's. False if that would be one too many. */
-  private admitField({ author, deed: action }: Edit): boolean {
+  private admitField({ author, action }: Edit): boolean {
     const fields = this.fieldsByAuthor.get(keyOf(author)) ?? new Set<string>();
     this.fieldsByAuthor.set(keyOf(author), fields);
     if (fields.size < MAX_FIELDS_PER_REPLICA) fields.add(fieldOf(action));
@@ -191,10 +191,10 @@ export class AutomergeEngine extends MergeEngine {
   }
 
   private addOne(received: Received): boolean {
-    const { intent: edit, operation, change } = received;
+    const { edit, operation, change } = received;
     // A change on which it depends may have been dropped since it came.
     if (!this.isNext(edit, change)) return false;
-    const isText = kindOf(edit.deed) === 'text';
+    const isText = kindOf(edit.action) === 'text';
     if (!(isText ? this.addToTexts([received]) : this.add([operation], this.trackAtoms(edit)))) return false;
     this.recordAuthorship(edit, change.hash, () => change);
     return true;
@@ -203,7 +203,7 @@ export class AutomergeEngine extends MergeEngine {
   /** Patches don't say which change a new letter is from. The letter's cursor does: it's the id of its operation. */
   private addToTexts(edits: readonly Received[]): boolean {
     const { automerge } = this;
-    const unknown: Atom = { intent: idOf(edits[0]!.intent), index: 0 };
+    const unknown: Atom = { edit: idOf(edits[0]!.edit), index: 0 };
     const fields = new Set<string>();
     const isAdded = this.add(
       edits.map(({ operation }) => operation),
@@ -233,7 +233,7 @@ export class AutomergeEngine extends MergeEngine {
     const values = this.automerge.getBackend(this.doc).getAll(object, key);
     return {
       contents: values.map(([, value]) => unescapedValue(value)),
-      atoms: values.map((value) => ({ intent: this.writers.get(value.at(-1) as string)!, index: 0 })),
+      atoms: values.map((value) => ({ edit: this.writers.get(value.at(-1) as string)!, index: 0 })),
     };
   }
 
@@ -269,7 +269,7 @@ export class AutomergeEngine extends MergeEngine {
    * Whether this is a new change by its author, only refers to ones that it had seen, and only changes the edit's
    * field.
    */
-  private isNext({ author, deed: action, seen }: Edit, { actor, hash, deps, ops }: DecodedChange): boolean {
+  private isNext({ author, action, seen }: Edit, { actor, hash, deps, ops }: DecodedChange): boolean {
     const field = propertyOf(action);
     const isInField = ({ obj, key }: DecodedChange['ops'][number]) =>
       action.do === 'set' || action.do === 'increment' ? obj === ROOT && key === field : obj === objectOf(field);
@@ -289,7 +289,7 @@ export class AutomergeEngine extends MergeEngine {
   /** Does to a field's atoms what Automerge does to its text or list. */
   private trackAtoms(edit: Edit): Automerge.PatchCallback<Draft> {
     const id = idOf(edit);
-    const atoms = this.atomsOf(propertyOf(edit.deed));
+    const atoms = this.atomsOf(propertyOf(edit.action));
     const [removed, added]: [Atom[], Atom[]] = [[], []];
     this.latest = { removed, added };
     return (patches) => {
@@ -297,7 +297,7 @@ export class AutomergeEngine extends MergeEngine {
         const at = Number(patch.path[1]);
         const fresh = patch.action === 'splice' ? patch.value : patch.action === 'insert' ? patch.values : [];
         const gone = patch.action === 'del' ? (patch.length ?? 1) : 0;
-        const made = Array.from({ length: fresh.length }, (_, nth) => ({ intent: id, index: added.length + nth }));
+        const made = Array.from({ length: fresh.length }, (_, nth) => ({ edit: id, index: added.length + nth }));
         for (const atom of atoms.splice(at, gone, ...made)) removed.push(atom);
         added.push(...made);
       }
@@ -312,7 +312,7 @@ export class AutomergeEngine extends MergeEngine {
 
   /** @param decode is slow, and texts don't need it */
   private recordAuthorship(edit: Edit, hash: string, decode: () => DecodedChange): void {
-    const { deed: action } = edit;
+    const { action } = edit;
     const id = idOf(edit);
     this.editByHash.set(hash, id);
     this.standIns.remember(edit);
@@ -323,8 +323,8 @@ export class AutomergeEngine extends MergeEngine {
     // A counter only stores the sum of its increments, not who made them.
     if (action.do === 'increment') {
       const atoms = this.atomsOf(propertyOf(action));
-      atoms.push({ intent: id, index: 0 });
-      atoms.sort((a, b) => (a.intent < b.intent ? -1 : 1));
+      atoms.push({ edit: id, index: 0 });
+      atoms.sort((a, b) => (a.edit < b.edit ? -1 : 1));
     }
   }
 }
@@ -347,12 +347,12 @@ function letterOf(op: DecodedChange['ops'][number]): string {
  * The atoms of each letter that an edit typed, by the id of its operation. On a board that an earlier version stored, an
  * emoji is one letter with two atoms.
  */
-function lettersOf({ intent: edit, change }: Received): [string, Atom[]][] {
+function lettersOf({ edit, change }: Received): [string, Atom[]][] {
   const id = idOf(edit);
   let index = 0;
   return change.ops.map((op, nth) => [
     `${change.startOp + nth}@${change.actor}`,
-    Array.from({ length: letterOf(op).length }, () => ({ intent: id, index: index++ })),
+    Array.from({ length: letterOf(op).length }, () => ({ edit: id, index: index++ })),
   ]);
 }
 

@@ -10,13 +10,13 @@ import {
   type EngineOperation,
   type EditOutcome,
 } from '../engine.ts';
-import { fieldOf, idOf, knowsId, type Edit, type FieldKind, type Seen } from '../intent.ts';
+import { fieldOf, idOf, knowsId, type Edit, type FieldKind, type Seen } from '../edit.ts';
 import type { Piece } from '../whole.ts';
 import { Sequence, relocate } from './sequence.ts';
 
 /** Any id will do here, because `perform` only accepts the elements that it has. */
 const referenceSchema = v.custom<Atom>(
-  (value) => isObject(value) && typeof value['intent'] === 'string' && Number.isInteger(value['index']),
+  (value) => isObject(value) && typeof value['edit'] === 'string' && Number.isInteger(value['index']),
 );
 
 export const placeSchema = v.object({ parent: v.nullable(atomSchema), side: v.picklist(['lefts', 'rights']) });
@@ -72,7 +72,7 @@ export class CrdtEngine extends MergeEngine {
   }
 
   override applyWithDifference(edit: Edit): EditOutcome {
-    const { deed: action } = edit;
+    const { action } = edit;
     if (action.do !== 'type' && action.do !== 'erase') return super.applyWithDifference(edit);
     const sequence = this.sequenceOf(fieldOf(action));
     const erased = action.do === 'erase' ? sequence.slice(action.position, action.position + action.count) : [];
@@ -94,7 +94,7 @@ export class CrdtEngine extends MergeEngine {
   }
 
   /** Turns an edit into a change of the current board. Null if there's nothing to do. */
-  private changeBy({ deed: action }: Edit): Change | null {
+  private changeBy({ action }: Edit): Change | null {
     const sequence = this.sequenceOf(fieldOf(action));
     switch (action.do) {
       case 'remove':
@@ -121,7 +121,7 @@ export class CrdtEngine extends MergeEngine {
 
   /** Returns false if it refers to something that its author can't have seen. */
   private perform(edit: Edit, { place, from, to }: Change): boolean {
-    const { deed: action, seen } = edit;
+    const { action, seen } = edit;
     const id = idOf(edit);
     const field = fieldOf(action);
     const known = this.pieces.get(field) ?? [];
@@ -136,19 +136,19 @@ export class CrdtEngine extends MergeEngine {
       case 'set':
         return this.keep(
           field,
-          known.filter(({ intent }) => !knowsId(seen, intent)),
-          { intent: id, index: 0, content: action.value },
+          known.filter(({ edit }) => !knowsId(seen, edit)),
+          { edit: id, index: 0, content: action.value },
         );
       // A counter is the sum of all increments.
       case 'increment':
-        return this.keep(field, known, { intent: id, index: 0, content: action.by });
+        return this.keep(field, known, { edit: id, index: 0, content: action.by });
       // An observed-remove set without tombstones: an item is there while it has any additions.
       case 'add':
-        return this.keep(field, known, { intent: id, index: 0, content: action.item });
+        return this.keep(field, known, { edit: id, index: 0, content: action.item });
       case 'remove':
         return this.keep(
           field,
-          known.filter(({ intent, content }) => content !== action.item || !knowsId(seen, intent)),
+          known.filter(({ edit, content }) => content !== action.item || !knowsId(seen, edit)),
         );
       case 'type':
       case 'insert':
@@ -180,5 +180,5 @@ export class CrdtEngine extends MergeEngine {
 }
 
 function isUnseen(atom: Atom | null | undefined, seen: Seen): boolean {
-  return !!atom && !knowsId(seen, atom.intent);
+  return !!atom && !knowsId(seen, atom.edit);
 }

@@ -1,5 +1,5 @@
 import { compareAtoms, type Atom } from '../engine.ts';
-import { knowsId, type EditId, type Seen } from '../intent.ts';
+import { knowsId, type EditId, type Seen } from '../edit.ts';
 
 export type ChildSide = 'lefts' | 'rights';
 
@@ -96,8 +96,8 @@ export class Sequence {
     return this.byEdit.get(editId) ?? [];
   }
 
-  find({ intent, index }: Atom): Element | undefined {
-    return this.insertedBy(intent)[index];
+  find({ edit, index }: Atom): Element | undefined {
+    return this.insertedBy(edit)[index];
   }
 
   /** Includes hidden ones. */
@@ -130,12 +130,12 @@ export class Sequence {
   insert(editId: EditId, { parent, side }: TreePosition, contents: readonly string[]): readonly Element[] {
     const node = parent === null ? undefined : this.find(parent)!;
     const siblings = (node ?? this.root)[side];
-    const later = siblings.findIndex(({ id }) => compareAtoms(id, { intent: editId, index: 0 }) > 0);
+    const later = siblings.findIndex(({ id }) => compareAtoms(id, { edit: editId, index: 0 }) > 0);
     const at = later === -1 ? siblings.length : later;
     const { block, index } = this.gapOfChild(node, side, at > 0 ? siblings[at - 1] : undefined);
 
     const fresh = contents.map((content, index): Element => {
-      return { id: { intent: editId, index }, content, isVisible: true, item: null, lefts: NONE, rights: NONE, block };
+      return { id: { edit: editId, index }, content, isVisible: true, item: null, lefts: NONE, rights: NONE, block };
     });
     for (let i = 1; i < fresh.length; i++) fresh[i - 1]!.rights = [fresh[i]!];
     this.byEdit.set(editId, fresh);
@@ -209,7 +209,7 @@ function outermost(node: Element, side: ChildSide): Element {
 export function relocate(element: Element, seen: Seen, fresh = NONE): void {
   const item = element.item ?? { places: [element] };
   if (item.places.length === 0 && fresh.length === 0) return;
-  const unseen = item.places.filter(({ id }) => !knowsId(seen, id.intent));
+  const unseen = item.places.filter(({ id }) => !knowsId(seen, id.edit));
   for (const place of [...item.places, ...fresh]) {
     setVisible(place, false);
     place.item = item;

@@ -20,7 +20,7 @@ import {
   type EditId,
   type FieldKind,
   type Replica,
-} from '../intent.ts';
+} from '../edit.ts';
 
 /** Loro is more than a megabyte of WebAssembly. The engine's constructor gets it ready for use. */
 export type LoroLibrary = Pick<typeof Loro, 'LoroDoc'>;
@@ -86,7 +86,7 @@ export class LoroEngine extends MergeEngine {
         const writerOf = (key: string) => this.writers.get(writerKey(map.getLastEditor(key)!, field, unescaped(key)))!;
         return {
           contents: keys.map((key) => unescapedValue(map.get(key))),
-          atoms: keys.map((key) => ({ intent: writerOf(key), index: 0 })),
+          atoms: keys.map((key) => ({ edit: writerOf(key), index: 0 })),
         };
       }
       case 'counter':
@@ -101,7 +101,7 @@ export class LoroEngine extends MergeEngine {
         const ids = contents.map((_, position) => list.getCursor(position)!.pos()!);
         return {
           contents,
-          atoms: ids.map(({ peer, counter }) => ({ intent: this.places.get(`${counter}@${peer}`)!, index: 0 })),
+          atoms: ids.map(({ peer, counter }) => ({ edit: this.places.get(`${counter}@${peer}`)!, index: 0 })),
         };
       }
     }
@@ -112,7 +112,7 @@ export class LoroEngine extends MergeEngine {
   }
 
   protected override applyLocal(edit: Edit): EngineOperation | null {
-    const action = fitted(edit.deed, this);
+    const action = fitted(edit.action, this);
     if (action === null) return null;
     const from = this.doc.oplogVersion();
     this.withAuthorship(edit, () => {
@@ -159,7 +159,7 @@ export class LoroEngine extends MergeEngine {
 
   /** Runs `change`, and remembers that what it adds to the document is this edit's. */
   private withAuthorship(edit: Edit, change: () => void): void {
-    const { deed: action } = edit;
+    const { action } = edit;
     const [id, peer, field] = [idOf(edit), peerOf(edit.author), fieldOf(action)];
     const nextOperation = this.doc.oplogVersion().get(peer) ?? 0;
     const onText = ({ events }: Loro.LoroEventBatch) => {
@@ -175,7 +175,7 @@ export class LoroEngine extends MergeEngine {
     if (action.do === 'set') this.writers.set(writerKey(peer, field, VALUE), id);
     if (action.do === 'add') this.writers.set(writerKey(peer, field, action.item), id);
     if (action.do === 'insert' || action.do === 'move') this.places.set(`${nextOperation}@${peer}`, id);
-    if (action.do === 'increment') this.atomsOf(field).push({ intent: id, index: 0 });
+    if (action.do === 'increment') this.atomsOf(field).push({ edit: id, index: 0 });
   }
 
   private atomsOf(field: string): Atom[] {
@@ -189,7 +189,7 @@ export class LoroEngine extends MergeEngine {
 function applyDelta(atoms: Atom[], delta: readonly Loro.Delta<string>[], editId: EditId): void {
   let position = 0;
   for (const { retain = 0, insert = '', delete: erased = 0 } of delta) {
-    atoms.splice(position, erased, ...insert.split('').map((_, index) => ({ intent: editId, index })));
+    atoms.splice(position, erased, ...insert.split('').map((_, index) => ({ edit: editId, index })));
     position += retain + insert.length;
   }
 }

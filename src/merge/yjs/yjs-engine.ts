@@ -21,7 +21,7 @@ import {
   type Edit,
   type FieldKind,
   type Replica,
-} from '../intent.ts';
+} from '../edit.ts';
 
 /**
  * The document's client id while it isn't writing. Yjs picks a random id if it receives updates with its own, as it
@@ -114,9 +114,9 @@ export class YjsEngine extends MergeEngine {
   }
 
   override applyWithDifference(edit: Edit): EditOutcome {
-    if (kindOf(edit.deed) !== 'text') return super.applyWithDifference(edit);
+    if (kindOf(edit.action) !== 'text') return super.applyWithDifference(edit);
     const { doc, client } = this;
-    const text = doc.getText(escaped(fieldOf(edit.deed)));
+    const text = doc.getText(escaped(fieldOf(edit.action)));
     const firstClock = Y.getState(doc.store, client);
     let removed: readonly Atom[] = [];
     // Afterwards, Yjs merges the deleted items with their deleted neighbours.
@@ -130,7 +130,7 @@ export class YjsEngine extends MergeEngine {
   }
 
   protected override applyLocal(edit: Edit): EngineOperation | null {
-    const action = fitted(edit.deed, this);
+    const action = fitted(edit.action, this);
     if (action === null) return null;
     this.doc.clientID = this.client;
     const perform = () => this.perform(forLibrary(action));
@@ -144,7 +144,7 @@ export class YjsEngine extends MergeEngine {
     const client = clientOf(edit.author);
     const wasSeen = ({ client, clock }: Y.ID) => {
       const atom = this.atoms.get(client)?.[clock];
-      return atom !== undefined && knowsId(edit.seen, atom.intent);
+      return atom !== undefined && knowsId(edit.seen, atom.edit);
     };
     if (!isNextUpdate(doc, client, update, wasSeen)) return false;
     this.withAuthorship(client, edit, () => Y.applyUpdate(doc, update));
@@ -191,7 +191,7 @@ export class YjsEngine extends MergeEngine {
     const id = idOf(edit);
     const atoms = this.atoms.get(client) ?? [];
     const count = Y.getState(this.doc.store, client);
-    for (let index = 0; atoms.length < count; index++) atoms.push({ intent: id, index });
+    for (let index = 0; atoms.length < count; index++) atoms.push({ edit: id, index });
     this.atoms.set(client, atoms);
     this.standIns.remember(edit);
     return result;

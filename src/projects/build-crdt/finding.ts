@@ -1,4 +1,4 @@
-import { type BoardAction, type Edit, keyOf } from '../../merge/intent.ts';
+import { type BoardAction, type Edit, keyOf } from '../../merge/edit.ts';
 import { writerId } from '../../merge/scene.ts';
 import { shortened } from './calls.ts';
 import type { CrdtAction, CrdtType } from './contract.ts';
@@ -62,9 +62,9 @@ export function toldEvents(story: Story): ToldEvent[] {
 }
 
 function boardEditOf(key: CrdtType, { author, vector, action }: StoryEdit): Edit {
-  const replicaOf = (node: number) => ({ node: writerId(node), life: 1 });
+  const replicaOf = (node: number) => ({ node: writerId(node), incarnation: 1 });
   const seen = new Map(vector.map((count, node) => [keyOf(replicaOf(node)), count]));
-  return { author: replicaOf(author), number: vector[author]!, seen, wall: 0, deed: boardActionOf(key, action) };
+  return { author: replicaOf(author), number: vector[author]!, seen, wall: 0, action: boardActionOf(key, action) };
 }
 
 function boardActionOf(key: string, action: CrdtAction): BoardAction {

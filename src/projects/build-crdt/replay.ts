@@ -1,4 +1,4 @@
-import { type BoardAction, type Edit, keyOf, knows, type ReplicaKey } from '../../merge/intent.ts';
+import { type BoardAction, type Edit, keyOf, knows, type ReplicaKey } from '../../merge/edit.ts';
 import { checkedValue, jsonOf, Mistake } from './calls.ts';
 import type { Crdt, CrdtAction, CrdtType, CrdtValue } from './contract.ts';
 import type { CrdtOutcome } from './result.ts';
@@ -25,7 +25,7 @@ type AnyCrdt = Crdt<unknown, CrdtAction>;
  * @param edits in causal order
  */
 export function replayField(crdt: AnyCrdt, type: CrdtType, edits: readonly Edit[]): ReplayOutcome {
-  const letters = edits.reduce((sum, { deed }) => sum + (deed.do === 'type' ? deed.text.length : 0), 0);
+  const letters = edits.reduce((sum, { action }) => sum + (action.do === 'type' ? action.text.length : 0), 0);
   if (letters > MAX_LETTERS) throw new Mistake('This text is too long to send whole states around.');
   const { value, converges } = play(crdt, type, edits, (letter) => letter);
   if (type !== 'text') return { value, converges, trace: null };
@@ -52,12 +52,13 @@ function play(crdt: AnyCrdt, type: CrdtType, edits: readonly Edit[], spell: (let
     const own = parents.get(edit)!.find(({ author }) => keyOf(author) === keyOf(edit.author));
     const others = parents.get(edit)!.filter((parent) => parent !== own);
     let state = mergedInto(own ? received(own) : crdt.start(), others);
-    const { deed } = edit;
+    const { action: boardAction } = edit;
     const shown = valueOf(state);
-    if (deed.do === 'erase') erased += String(shown).slice(deed.position, deed.position + deed.count);
+    if (boardAction.do === 'erase')
+      erased += String(shown).slice(boardAction.position, boardAction.position + boardAction.count);
     // Like the names in the checker's stories, this has nothing in it that code might use as a separator.
-    const me = `${edit.author.node}${edit.author.life}`;
-    for (const action of actionsOf(deed, shown, spell)) state = crdt.edit(state, action, me);
+    const me = `${edit.author.node}${edit.author.incarnation}`;
+    for (const action of actionsOf(boardAction, shown, spell)) state = crdt.edit(state, action, me);
     // The check is slow, so only each author's last state gets it, and the first of all.
     const isChecked = edit === edits[0] || heads.includes(edit);
     states.set(edit, isChecked ? jsonOf('edit', state) : JSON.stringify(state));
@@ -90,23 +91,23 @@ function historyOf(edits: readonly Edit[]) {
 }
 
 /** As in our own engines, a position past the end means the end, and removing what isn't there does nothing. */
-function actionsOf(deed: BoardAction, shown: CrdtValue, spell: (letter: string) => string): CrdtAction[] {
-  switch (deed.do) {
+function actionsOf(action: BoardAction, shown: CrdtValue, spell: (letter: string) => string): CrdtAction[] {
+  switch (action.do) {
     case 'increment':
-      return [{ by: deed.by }];
+      return [{ by: action.by }];
     case 'set':
-      return [{ value: String(deed.value) }];
+      return [{ value: String(action.value) }];
     case 'add':
-      return [{ do: 'add', item: deed.item }];
+      return [{ do: 'add', item: action.item }];
     case 'remove':
-      return [shown].flat().includes(deed.item) ? [{ do: 'remove', item: deed.item }] : [];
+      return [shown].flat().includes(action.item) ? [{ do: 'remove', item: action.item }] : [];
     case 'type': {
-      const from = Math.min(deed.position, String(shown).length);
-      return deed.text.split('').map((letter, nth) => ({ do: 'type', at: from + nth, letter: spell(letter) }));
+      const from = Math.min(action.position, String(shown).length);
+      return action.text.split('').map((letter, nth) => ({ do: 'type', at: from + nth, letter: spell(letter) }));
     }
     case 'erase': {
-      const length = Math.min(deed.count, String(shown).length - deed.position);
-      return Array.from({ length }, () => ({ do: 'erase', at: deed.position }));
+      const length = Math.min(action.count, String(shown).length - action.position);
+      return Array.from({ length }, () => ({ do: 'erase', at: action.position }));
     }
     default:
       return [];

@@ -6,7 +6,7 @@ import {
   partsOf,
   type CompareOptions,
 } from '../../merge/comparison.ts';
-import { type Edit, type FieldKind, idOf, keyOf, knows } from '../../merge/intent.ts';
+import { type Edit, type FieldKind, idOf, keyOf, knows } from '../../merge/edit.ts';
 import type { Mark } from '../../merge/ledger.ts';
 import type { NodeId } from '../../vocabulary.ts';
 import type { CrdtType, CrdtValue } from './contract.ts';
@@ -111,11 +111,11 @@ function verdictOf(type: CrdtType, pieces: readonly MarkedAtom[]): keyof typeof 
 }
 
 function pieceOf(edit: Edit, text: string, mark: Mark = 'kept', index = 0): MarkedAtom {
-  return { atom: { intent: idOf(edit), index }, intent: edit, author: edit.author.node, text, mark };
+  return { atom: { edit: idOf(edit), index }, edit, author: edit.author.node, text, mark };
 }
 
 function counterResult(edits: readonly Edit[], total: number, options: CompareOptions): CrdtResult {
-  const pieces = edits.flatMap((edit) => (edit.deed.do === 'increment' ? pieceOf(edit, `${edit.deed.by}`) : []));
+  const pieces = edits.flatMap((edit) => (edit.action.do === 'increment' ? pieceOf(edit, `${edit.action.by}`) : []));
   const sum = pieces.reduce((sum, { text }) => sum + Number(text), 0);
   if (total !== sum)
     return { parts: [], total, verdict: 'wrong', authors: [], explanation: `The edits add up to ${sum}.` };
@@ -133,17 +133,17 @@ function latestOfEach(edits: readonly Edit[]): Edit[] {
 function setPieces(edits: readonly Edit[], shown: readonly string[]): MarkedAtom[] | null {
   const byItem = new Map<string, Edit[]>();
   for (const edit of edits) {
-    if (!('item' in edit.deed)) continue;
-    const ofItem = byItem.get(edit.deed.item) ?? [];
+    if (!('item' in edit.action)) continue;
+    const ofItem = byItem.get(edit.action.item) ?? [];
     ofItem.push(edit);
-    byItem.set(edit.deed.item, ofItem);
+    byItem.set(edit.action.item, ofItem);
   }
   const counts = new Map<string, number>();
   for (const item of shown) counts.set(item, (counts.get(item) ?? 0) + 1);
   if (shown.some((item) => !byItem.has(item))) return null;
   return [...byItem.keys()].sort().flatMap((item) => {
     const ofItem = byItem.get(item)!;
-    const latest = (does: string) => latestOfEach(ofItem.filter(({ deed }) => deed.do === does));
+    const latest = (does: string) => latestOfEach(ofItem.filter(({ action }) => action.do === does));
     const removals = latest('remove');
     const staying = latest('add').find((addition) => !removals.some(({ seen }) => knows(seen, addition)));
     const count = counts.get(item) ?? 0;
@@ -154,7 +154,7 @@ function setPieces(edits: readonly Edit[], shown: readonly string[]): MarkedAtom
 
 /** Null if it shows a value that nobody has written. */
 function registerPieces(edits: readonly Edit[], shown: string): MarkedAtom[] | null {
-  const valueOf = ({ deed }: Edit) => (deed.do === 'set' ? String(deed.value) : '');
+  const valueOf = ({ action }: Edit) => (action.do === 'set' ? String(action.value) : '');
   const latest = latestOfEach(edits);
   const newest = latest.filter((edit) => !latest.some((other) => other !== edit && knows(other.seen, edit)));
   const pieces = newest.map((edit) => pieceOf(edit, valueOf(edit), valueOf(edit) === shown ? 'kept' : 'lost'));
@@ -167,13 +167,13 @@ function registerPieces(edits: readonly Edit[], shown: string): MarkedAtom[] | n
 /** Null unless the trace spells the text. A lost letter stands after the one that was typed before it. */
 function textPieces(edits: readonly Edit[], text: string, trace: LetterTrace | null): MarkedAtom[] | null {
   const typed = edits.flatMap((edit) =>
-    edit.deed.do === 'type'
-      ? edit.deed.text.split('').map((letter, index) => pieceOf(edit, letter, 'kept', index))
+    edit.action.do === 'type'
+      ? edit.action.text.split('').map((letter, index) => pieceOf(edit, letter, 'kept', index))
       : [],
   );
   if (trace?.shown.length !== text.length || trace.shown.some((nth, at) => typed[nth]?.text !== text[at])) return null;
   const erased = new Set(trace.erased);
-  const erasable = edits.reduce((sum, { deed }) => sum + (deed.do === 'erase' ? deed.count : 0), 0);
+  const erasable = edits.reduce((sum, { action }) => sum + (action.do === 'erase' ? action.count : 0), 0);
   // The trace comes from the student's code. So it can't excuse more than was erased, or make a page draw without end.
   if (erased.size > erasable || text.length > 2 * typed.length) return null;
 

@@ -17,7 +17,7 @@ import {
   type RunHead,
   type Kind,
   type SignedRun,
-} from './edit.ts';
+} from './messages.ts';
 import { effectSchema, type Effect } from '../../merge/effect.ts';
 import type { EngineName } from '../../merge/engine.ts';
 import { BoardEngine, type EngineFactory } from '../../merge/engines.ts';
@@ -37,7 +37,7 @@ import {
   type Replica,
   type ReplicaKey,
   type Seen,
-} from '../../merge/intent.ts';
+} from '../../merge/edit.ts';
 import { headOf, isFork, isSameHash, RunLog, signedTextOf, type Fork } from './runs.ts';
 import { EditSender } from './spreading.ts';
 import type { ClockOff, EditRecord, Ledger } from '../../merge/ledger.ts';
@@ -119,7 +119,7 @@ export class Board implements Protocol<BoardMessage> {
 
   constructor(host: Host<BoardMessage>, factories: readonly EngineFactory[]) {
     this.host = host;
-    this.self = { node: host.self, life: host.incarnation };
+    this.self = { node: host.self, incarnation: host.incarnation };
     this.factories = factories;
     this.engines = this.newEngines();
     this.store = new EditStore(host.disk);
@@ -166,7 +166,7 @@ export class Board implements Protocol<BoardMessage> {
     this.assertWritable(action);
     const number = (this.log.seen.get(keyOf(this.self)) ?? 0) + 1;
     const seen = new Map(this.log.seen).set(keyOf(this.self), number);
-    const edit = { author: this.self, number, seen, wall: this.host.wallClock(), deed: action };
+    const edit = { author: this.self, number, seen, wall: this.host.wallClock(), action };
     const id = idOf(edit);
     const effects = this.applyOwnEdit(edit);
     const wireEdit = { ...toWireEdit(edit, this.log.seenBy(this.self), effects), ...this.newName() };
@@ -179,11 +179,11 @@ export class Board implements Protocol<BoardMessage> {
     this.sender.enqueue([]);
     this.host.disk.whenDurable(() => {
       this.acknowledged += 1;
-      this.host.record('acknowledged', { intent: id });
+      this.host.record('acknowledged', { edit: id });
       acknowledged(id);
     });
     this.changed();
-    return { intent: id, at: edit.wall };
+    return { edit: id, at: edit.wall };
   }
 
   receive(from: NodeId, message: BoardMessage): void {
@@ -255,8 +255,8 @@ export class Board implements Protocol<BoardMessage> {
    * events, or never have had them.
    */
   noteOwnEditsAgain(): void {
-    const own = this.records.filter(({ intent: edit }) => edit.author.node === this.self.node);
-    for (const { intent: edit } of own.slice(0, NODE_LIMITS.edits))
+    const own = this.records.filter(({ edit }) => edit.author.node === this.self.node);
+    for (const { edit } of own.slice(0, NODE_LIMITS.edits))
       this.host.record('edit', editDetail(this.edition, edit, Math.max(0, this.host.wallClock() - edit.wall)));
   }
 
@@ -273,7 +273,7 @@ export class Board implements Protocol<BoardMessage> {
   inspect() {
     const { edits, acknowledged, refused } = this;
     return {
-      intents: this.log.records.length,
+      knownEdits: this.log.records.length,
       replicas: this.log.seen.size,
       storedBytes: this.store.bytes,
       comparisons: this.comparisons,
@@ -371,7 +371,7 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   private assertWritable(action: BoardAction): void {
-    if (this.self.life > MAX_WRITING_INCARNATION)
+    if (this.self.incarnation > MAX_WRITING_INCARNATION)
       throw new EditRefused(
         `This node has started more than ${MAX_WRITING_INCARNATION} times, so it can only read. Join in a new tab to write.`,
       );
@@ -399,7 +399,7 @@ export class Board implements Protocol<BoardMessage> {
     const fresh = this.acceptRuns(from, runs);
     for (const run of fresh)
       for (let number = run.first; number <= run.last; number++)
-        this.host.record('received', { intent: idOf({ author: run, number }), from });
+        this.host.record('received', { edit: idOf({ author: run, number }), from });
     if (fresh.length > 0) this.sender.enqueue(fresh);
   }
 
@@ -442,7 +442,7 @@ export class Board implements Protocol<BoardMessage> {
   private acceptRun(from: NodeId, sent: SignedRun): SignedRun | null {
     this.sender.noteRun(from, sent);
     // Nobody else can have edits of this node's incarnation that it doesn't know.
-    if (sent.node === this.self.node && sent.life >= this.self.life) return null;
+    if (sent.node === this.self.node && sent.incarnation >= this.self.incarnation) return null;
     if (this.forks.has(keyOf(sent)) || sent.last <= this.runs.countOf(sent)) return null;
     const run = { ...headOf(sent), edits: sent.edits.map((bytes) => bytes.slice()) };
     const edits = editsOf(run);
@@ -480,7 +480,7 @@ export class Board implements Protocol<BoardMessage> {
       const fork = [headOf(head), headOf(other)] as const;
       this.forks.set(keyOf(head), fork);
       this.store.append([encodeBody(fork)]);
-      this.host.record('forked', { author: head.node, life: head.life, from });
+      this.host.record('forked', { author: head.node, incarnation: head.incarnation, from });
     }
     if (this.forks.size === before) return;
     // No engine can undo an edit, so all are rebuilt without the forked authors.
@@ -517,7 +517,7 @@ export class Board implements Protocol<BoardMessage> {
 
   /** Gives the newest edit to all engines, and returns the effects whose operations are invalid. */
   private applyNewestEdit(): readonly Effect[] {
-    const { intent: edit, effects } = this.log.records.at(-1)!;
+    const { edit, effects } = this.log.records.at(-1)!;
     return effects.filter(({ engine, bytes }) => bytes !== null && this.engine(engine)?.receive(edit, bytes) === false);
   }
 
@@ -572,7 +572,7 @@ export class Board implements Protocol<BoardMessage> {
 export function boardOf(factories: readonly EngineFactory[], name = 'board'): ProtocolDefinition<BoardMessage, Board> {
   return {
     name,
-    version: 7,
+    version: 8,
     schema: boardSchema,
     lane: 'stream',
     create: (host) => new Board(host, factories),

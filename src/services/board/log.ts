@@ -3,14 +3,14 @@ import type { ProtocolDisk } from '../../runtime/host.ts';
 import { fromBase64, toBase64 } from '../../wire/base64.ts';
 import { encodeBody } from '../../wire/frame.ts';
 import type { NodeId } from '../../vocabulary.ts';
-import { headSchema, fromWireEdit, readEdit, type WireEdit, type RunHead } from './edit.ts';
+import { headSchema, fromWireEdit, readEdit, type WireEdit, type RunHead } from './messages.ts';
 import { readerOf } from '../../merge/engine.ts';
-import { keyOf, MAX_EDITS, MAX_REPLICAS, type Replica, type ReplicaKey, type Seen } from '../../merge/intent.ts';
+import { keyOf, MAX_EDITS, MAX_REPLICAS, type Replica, type ReplicaKey, type Seen } from '../../merge/edit.ts';
 import type { EditRecord } from '../../merge/ledger.ts';
 import type { Fork } from './runs.ts';
 
 interface LoggedEdit extends EditRecord {
-  readonly edit: WireEdit;
+  readonly wireEdit: WireEdit;
 }
 
 /**
@@ -64,9 +64,9 @@ export class EditLog {
     const edit = fromWireEdit(wireEdit, this.seenBy(wireEdit));
     this.counts.set(keyOf(wireEdit), wireEdit.number);
     this.newest.set(keyOf(wireEdit), edit.seen);
-    this.records.push({ intent: edit, effects: wireEdit.effects, edit: wireEdit });
+    this.records.push({ edit, effects: wireEdit.effects, wireEdit });
     if (wireEdit.name !== undefined) this.names.set(wireEdit.node, wireEdit.name);
-    if (wireEdit.deed.do === 'type') this.letters += wireEdit.deed.text.length;
+    if (wireEdit.action.do === 'type') this.letters += wireEdit.action.text.length;
     return true;
   }
 

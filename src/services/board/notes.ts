@@ -11,11 +11,11 @@ import {
   type Edit,
   type ReplicaKey,
   type Seen,
-} from '../../merge/intent.ts';
+} from '../../merge/edit.ts';
 import type { NoteDetail } from '../../trace/state-notes.ts';
 import type { NoteEvent } from '../../trace/trace-index.ts';
 import type { Milliseconds } from '../../vocabulary.ts';
-import { editionSchema } from './edit.ts';
+import { editionSchema } from './messages.ts';
 
 /**
  * The events with which a node reports its board to observers: each of its own edits (`edit`), which edits it has
@@ -32,20 +32,20 @@ export const OFFER_NOTE = 'own code';
 export const MAX_OFFER_BYTES = 24_000;
 
 export type BoardNote = { readonly edition: number } & (
-  { readonly intent: Edit; readonly madeAt: Milliseconds } | { readonly seen: Seen }
+  { readonly edit: Edit; readonly madeAt: Milliseconds } | { readonly seen: Seen }
 );
 
 /** @param agoMs 0, unless it repeats an old edit for a page that has just begun to watch */
 export function editDetail(edition: number, edit: Edit, agoMs: Milliseconds): NoteDetail {
-  const { author, number, wall, deed: action, seen } = edit;
+  const { author, number, wall, action, seen } = edit;
   return {
-    intent: idOf(edit),
+    edit: idOf(edit),
     edition,
-    life: author.life,
+    incarnation: author.incarnation,
     number,
     wall,
     agoMs,
-    deed: JSON.stringify(action),
+    action: JSON.stringify(action),
     seen: seenText(seen),
   };
 }
@@ -55,19 +55,20 @@ export function hasDetail(edition: number, seen: Seen): NoteDetail {
 }
 
 function seenText(seen: Seen): string {
-  return JSON.stringify(Array.from(seen, ([key, count]) => [replicaOf(key).node, replicaOf(key).life, count]));
+  return JSON.stringify(Array.from(seen, ([key, count]) => [replicaOf(key).node, replicaOf(key).incarnation, count]));
 }
 
-const { node, life } = replicaSchema.entries;
+const { node, incarnation } = replicaSchema.entries;
 const count = integer(1, MAX_EDITS);
 
 const seenSchema = v.pipe(
   v.string(),
   v.parseJson(),
-  v.array(v.tuple([node, life, count])),
+  v.array(v.tuple([node, incarnation, count])),
   v.maxLength(MAX_REPLICAS),
   v.transform(
-    (counts) => new Map<ReplicaKey, number>(counts.map(([node, life, count]) => [keyOf({ node, life }), count])),
+    (counts) =>
+      new Map<ReplicaKey, number>(counts.map(([node, incarnation, count]) => [keyOf({ node, incarnation }), count])),
   ),
 );
 
@@ -75,11 +76,11 @@ const hasSchema = v.object({ edition: editionSchema, seen: seenSchema });
 
 const editSchema = v.object({
   ...hasSchema.entries,
-  life,
+  incarnation,
   number: count,
   wall: v.pipe(v.number(), v.finite()),
   agoMs: v.pipe(v.number(), v.finite(), v.minValue(0)),
-  deed: v.pipe(v.string(), v.parseJson(), actionSchema),
+  action: v.pipe(v.string(), v.parseJson(), actionSchema),
 });
 
 /** Null for other notes, for damaged ones, and for those of recordings from before edits were noted whole. */
@@ -91,11 +92,11 @@ export function readBoardNote({ protocol, kind, detail, node, at }: NoteEvent): 
   }
   const parsed = kind === 'edit' ? v.safeParse(editSchema, detail) : null;
   if (!parsed?.success) return null;
-  const { edition, life, number, wall, agoMs, deed: action, seen } = parsed.output;
-  const author = { node, life };
+  const { edition, incarnation, number, wall, agoMs, action, seen } = parsed.output;
+  const author = { node, incarnation };
   return {
     edition,
     madeAt: at - agoMs,
-    intent: { author, number, wall, deed: action, seen: seen.set(keyOf(author), number) },
+    edit: { author, number, wall, action, seen: seen.set(keyOf(author), number) },
   };
 }

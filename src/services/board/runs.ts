@@ -1,8 +1,8 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { encodeBody } from '../../wire/frame.ts';
-import { HASH_BYTES, type RunHead, type Kind, type SignedRun } from './edit.ts';
-import { keyOf, type Replica, type ReplicaKey } from '../../merge/intent.ts';
+import { HASH_BYTES, type RunHead, type Kind, type SignedRun } from './messages.ts';
+import { keyOf, type Replica, type ReplicaKey } from '../../merge/edit.ts';
 
 /**
  * Edits travel in runs: what one author wrote between two messages, with one signature for all of it. Each run's hash
@@ -26,9 +26,9 @@ export function signedTextOf(head: Omit<RunHead, 'proof'>, edition = 0): string 
   return `${keyOf(head)} wrote ${head.first} to ${head.last}${board}: ${bytesToHex(head.hash)}`;
 }
 
-export function headOf({ node, life, first, last, hash, proof }: RunHead): RunHead {
+export function headOf({ node, incarnation, first, last, hash, proof }: RunHead): RunHead {
   // Copies, because the bytes can be part of a frame, which would stay in memory as a whole.
-  return { node, life, first, last, hash: hash.slice(), proof: proof.slice() };
+  return { node, incarnation, first, last, hash: hash.slice(), proof: proof.slice() };
 }
 
 export function isSameHash(a: Uint8Array, b: Uint8Array): boolean {
@@ -81,8 +81,8 @@ export class RunLog {
   digest(): Digest {
     const ends = Array.from(this.chains.values(), (chain) => chain.at(-1)!);
     return {
-      log: ends.map(({ node, life, last, hash }) => ({ node, life, count: last, hash })),
-      forked: Array.from(this.forks.values(), ([{ node, life }]) => ({ node, life })),
+      log: ends.map(({ node, incarnation, last, hash }) => ({ node, incarnation, count: last, hash })),
+      forked: Array.from(this.forks.values(), ([{ node, incarnation }]) => ({ node, incarnation })),
     };
   }
 

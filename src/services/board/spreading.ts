@@ -2,8 +2,8 @@ import type { Cancel, Host } from '../../runtime/host.ts';
 import { inParts } from '../gossip/messages.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { encodedBytes } from '../../wire/frame.ts';
-import type { EditCount, Kind, SignedRun } from './edit.ts';
-import { keyOf, type ReplicaKey } from '../../merge/intent.ts';
+import type { EditCount, Kind, SignedRun } from './messages.ts';
+import { keyOf, type ReplicaKey } from '../../merge/edit.ts';
 
 /** Too short to notice, but a class of thirty that types makes several edits in this time. */
 export const BATCH_MS: Milliseconds = 20;

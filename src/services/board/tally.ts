@@ -1,6 +1,6 @@
 import { crc32, encodeBody } from '../../wire/frame.ts';
 import type { BoardValue } from '../../merge/engine.ts';
-import { KINDS } from '../../merge/intent.ts';
+import { KINDS } from '../../merge/edit.ts';
 
 /** A fingerprint, so that a class sees at a glance whether it agrees. */
 export function stateMark(board: BoardValue): string {

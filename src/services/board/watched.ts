@@ -1,4 +1,4 @@
-import { fieldOf, idOf, keyOf, knows, type Edit, type EditId, type ReplicaKey, type Seen } from '../../merge/intent.ts';
+import { fieldOf, idOf, keyOf, knows, type Edit, type EditId, type ReplicaKey, type Seen } from '../../merge/edit.ts';
 import type { NoteEvent } from '../../trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { NODE_LIMITS, readBoardNote, type BoardNote } from './notes.ts';
@@ -25,7 +25,7 @@ const MAX_HOLDINGS = 20_000;
 const MAX_EDITIONS = 200;
 
 interface NotedEdit {
-  readonly intent: Edit;
+  readonly edit: Edit;
   readonly madeAt: Milliseconds;
 }
 
@@ -92,8 +92,8 @@ export class WatchedBoard {
       holdings.splice(holdings.findLastIndex((other) => other.at <= at) + 1, 0, { at, seen: note.seen });
       if (holdings.length > MAX_HOLDINGS) holdings.shift();
       this.holdings.set(node, holdings);
-    } else if (!this.noted.has(idOf(note.intent)) && this.admitWithinLimits(node, note)) {
-      this.noted.set(idOf(note.intent), note);
+    } else if (!this.noted.has(idOf(note.edit)) && this.admitWithinLimits(node, note)) {
+      this.noted.set(idOf(note.edit), note);
       if (!this.order.add(note)) this.order = new CausalOrder([...this.noted.values()]);
     }
   }
@@ -102,7 +102,7 @@ export class WatchedBoard {
    * All edits, in causal order. Each call returns the same array, which only grows. The exception is an edit that
    * arrives after edits that depend on it were placed: then the order is rebuilt in a new array.
    */
-  intents(now: Milliseconds): readonly Edit[] {
+  edits(now: Milliseconds): readonly Edit[] {
     return this.order.settle(now);
   }
 
@@ -112,7 +112,7 @@ export class WatchedBoard {
     for (const node of nodes) {
       mergeSeen(seen, this.holdings.get(node)?.findLast(({ at }) => at <= time)?.seen);
       // A node reports its own edit at once, but which edits it has only a moment later.
-      mergeSeen(seen, this.written.get(node)?.edits.findLast(({ madeAt }) => madeAt <= time)?.intent.seen);
+      mergeSeen(seen, this.written.get(node)?.edits.findLast(({ madeAt }) => madeAt <= time)?.edit.seen);
     }
     return seen;
   }
@@ -121,7 +121,7 @@ export class WatchedBoard {
   untold(nodes: readonly NodeId[], time: Milliseconds): number {
     const counts = nodes.map((node) => {
       const seen = this.seenBy([node], time - KEPT_AWAY_MS);
-      return sizeOf(seen) - [...this.noted.values()].filter(({ intent: edit }) => knows(seen, edit)).length;
+      return sizeOf(seen) - [...this.noted.values()].filter(({ edit }) => knows(seen, edit)).length;
     });
     return counts.sort((a, b) => a - b)[(counts.length - 1) >> 1] ?? 0;
   }
@@ -129,7 +129,7 @@ export class WatchedBoard {
   /** When the latest edit was made that `seen` has and `other` lacks. */
   latestBeyond(seen: Seen, other: Seen): Milliseconds {
     let latest = -Infinity;
-    for (const { intent: edit, madeAt } of this.noted.values())
+    for (const { edit, madeAt } of this.noted.values())
       if (knows(seen, edit) && !knows(other, edit)) latest = Math.max(latest, madeAt);
     return latest;
   }
@@ -164,12 +164,12 @@ export class WatchedBoard {
     return [...after].flatMap(([key, count]) => {
       const had = before.get(key) ?? 0;
       const oldest = count > had ? this.noted.get(`${key}/${had + 1}` as EditId) : undefined;
-      return oldest && at - oldest.madeAt > KEPT_AWAY_MS ? oldest.intent.author.node : [];
+      return oldest && at - oldest.madeAt > KEPT_AWAY_MS ? oldest.edit.author.node : [];
     });
   }
 
   private admitWithinLimits(node: NodeId, notedEdit: NotedEdit): boolean {
-    const { deed: action } = notedEdit.intent;
+    const { action } = notedEdit.edit;
     const written = this.written.get(node) ?? { edits: [], letters: 0, fields: new Set<string>() };
     const letters = written.letters + (action.do === 'type' ? action.text.length : 0);
     const hasField = written.fields.has(fieldOf(action)) || written.fields.size < NODE_LIMITS.fields;
@@ -224,8 +224,8 @@ class CausalOrder {
   /** Returns false if the edit comes too late, because an edit that depends on it has already been placed. */
   add(notedEdit: NotedEdit): boolean {
     // Nobody can have seen an edit before it was made, whatever they claim.
-    const wasSeenBy = ({ intent: edit, madeAt }: NotedEdit) =>
-      knows(edit.seen, notedEdit.intent) && notedEdit.madeAt < madeAt + KEPT_AWAY_MS;
+    const wasSeenBy = ({ edit, madeAt }: NotedEdit) =>
+      knows(edit.seen, notedEdit.edit) && notedEdit.madeAt < madeAt + KEPT_AWAY_MS;
     if (this.placedEarly.some(wasSeenBy)) return false;
     this.waiting.push(notedEdit);
     return true;
@@ -233,13 +233,13 @@ class CausalOrder {
 
   settle(now: Milliseconds): readonly Edit[] {
     // An edit's author has seen more edits than the author of any of its causes, so this sorts them causally.
-    this.waiting.sort((a, b) => sizeOf(a.intent.seen) - sizeOf(b.intent.seen));
+    this.waiting.sort((a, b) => sizeOf(a.edit.seen) - sizeOf(b.edit.seen));
     this.waiting = this.waiting.filter((notedEdit) => {
-      const { author, seen } = notedEdit.intent;
+      const { author, seen } = notedEdit.edit;
       const isReady = [...seen].every(([key, count]) => count - Number(key === keyOf(author)) <= this.countOf(key));
       if (!isReady && now < notedEdit.madeAt + KEPT_AWAY_MS) return true;
       if (!isReady) this.placedEarly.push(notedEdit);
-      this.append(notedEdit.intent);
+      this.append(notedEdit.edit);
       return false;
     });
     return this.ordered;

@@ -169,8 +169,8 @@ export class AntiEntropy {
 
   /** Notes what a neighbour's digest offers, and pulls whatever is still missing a moment later. */
   private noteOffer(neighbour: NodeId, { heard }: Kind<'digest'>): void {
-    const runs = heard.flatMap(({ origin, life, ...theirs }) =>
-      runsOf(theirs).flatMap((run) => this.store.lacking({ origin, life, ...run })),
+    const runs = heard.flatMap(({ origin, incarnation, ...theirs }) =>
+      runsOf(theirs).flatMap((run) => this.store.lacking({ origin, incarnation, ...run })),
     );
     if (runs.length === 0) return;
     this.offers.set(neighbour, runs);
@@ -197,13 +197,13 @@ export class AntiEntropy {
   }
 
   /** The oldest broadcasts are evicted first, so one sequence number says which are gone. */
-  private noLongerKept({ origin, life, first, last }: SourceRun): Past[] {
-    const source = this.store.source({ origin, life });
+  private noLongerKept({ origin, incarnation, first, last }: SourceRun): Past[] {
+    const source = this.store.source({ origin, incarnation });
     if (source === undefined) return [];
     // Run by run, because a gap between two of them can be a billion numbers wide.
     for (const heard of runsOf(source.heard).toReversed())
       for (let upTo = Math.min(last, heard.last); upTo >= Math.max(first, heard.first); upTo--)
-        if (!source.kept.has(upTo)) return [{ origin, life, upTo }];
+        if (!source.kept.has(upTo)) return [{ origin, incarnation, upTo }];
     return [];
   }
 
@@ -227,5 +227,5 @@ export class AntiEntropy {
 }
 
 function overlap(a: SourceRun, b: SourceRun): boolean {
-  return a.origin === b.origin && a.life === b.life && a.first <= b.last && b.first <= a.last;
+  return a.origin === b.origin && a.incarnation === b.incarnation && a.first <= b.last && b.first <= a.last;
 }

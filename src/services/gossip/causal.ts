@@ -150,12 +150,12 @@ export class HoldBackQueue {
 
 /** The past of this node's next broadcast. */
 export function deliveredPast(store: BroadcastStore): Past[] {
-  return [...store.sources()].flatMap(({ origin, life, delivered: { newest } }) =>
-    store.isOwn({ origin, life }) || newest === 0 ? [] : [{ origin, life, upTo: newest }],
+  return [...store.sources()].flatMap(({ origin, incarnation, delivered: { newest } }) =>
+    store.isOwn({ origin, incarnation }) || newest === 0 ? [] : [{ origin, incarnation, upTo: newest }],
   );
 }
 
 /** A broadcast's causal past, beginning with its origin's own earlier broadcasts. */
-function pastOf({ origin, life, sequence, after }: Broadcast): readonly Past[] {
-  return sequence === 1 ? after : [{ origin, life, upTo: sequence - 1 }, ...after];
+function pastOf({ origin, incarnation, sequence, after }: Broadcast): readonly Past[] {
+  return sequence === 1 ? after : [{ origin, incarnation, upTo: sequence - 1 }, ...after];
 }

@@ -64,8 +64,8 @@ export class Gossip implements Protocol<GossipMessage> {
     const store = new BroadcastStore(host.self, host.incarnation, () => host.neighbours());
     this.host = host;
     this.store = store;
-    this.antiEntropy = new AntiEntropy(host, store, ({ origin, life, count }) => {
-      host.record('missed', { from: origin, life, count });
+    this.antiEntropy = new AntiEntropy(host, store, ({ origin, incarnation, count }) => {
+      host.record('missed', { from: origin, incarnation, count });
       this.holdBack?.deliverReady();
     });
     this.tree = new Plumtree({
@@ -102,7 +102,7 @@ export class Gossip implements Protocol<GossipMessage> {
     const { self: origin, incarnation } = this.host;
     const sequence = ++this.broadcasts;
     const after = this.holdBack === null ? [] : deliveredPast(this.store);
-    const content = { origin, life: incarnation, sequence, payload: copyJson(payload), after, ...(stamp && { stamp }) };
+    const content = { origin, incarnation, sequence, payload: copyJson(payload), after, ...(stamp && { stamp }) };
     const own = { ...content, proof: this.host.sign(signedTextOf(content)), hops: 0 };
     const broadcast = this.store.add(own, null)!;
     this.tree.receiveNew(broadcast, 'origin', null, []);
@@ -257,7 +257,7 @@ interface Queued {
 
 export const gossip: ProtocolDefinition<GossipMessage, Gossip> = {
   name: 'gossip',
-  version: 7,
+  version: 8,
   schema: gossipSchema,
   lane: 'stream',
   create: (host) => new Gossip(host),

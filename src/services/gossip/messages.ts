@@ -54,13 +54,12 @@ export const MAX_NAMED_RECIPIENTS = MAX_CAPACITY;
 /** Beyond this, hops are no longer counted. */
 export const MAX_HOPS = 65_535;
 
-/** An incarnation, which the wire calls `life`. */
-const life = v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_INCARNATION));
+const incarnation = v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_INCARNATION));
 /** An incarnation has no more broadcasts than events. */
 const sequence = v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(TICKS_PER_INCARNATION));
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 /** One incarnation of one node. Its broadcasts are counted from 1. */
-const source = { origin: nodeIdSchema, life };
+const source = { origin: nodeIdSchema, incarnation };
 
 function atMost<Item>(item: v.GenericSchema<unknown, Item>, limit: number) {
   return v.pipe(v.array(item), v.maxLength(limit));
@@ -120,5 +119,5 @@ export type SequenceRun = Readonly<v.InferOutput<typeof run>>;
 export type SourceRun = Readonly<v.InferOutput<typeof sourceRun>>;
 /** All of one source's broadcasts up to a number. */
 export type Past = Readonly<v.InferOutput<typeof past>>;
-export type Source = Pick<SourceRun, 'origin' | 'life'>;
-export type BroadcastRef = Pick<SentBroadcast, 'origin' | 'life' | 'sequence'>;
+export type Source = Pick<SourceRun, 'origin' | 'incarnation'>;
+export type BroadcastRef = Pick<SentBroadcast, 'origin' | 'incarnation' | 'sequence'>;

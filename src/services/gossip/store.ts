@@ -99,8 +99,8 @@ export class BroadcastStore {
   }
 
   /** Whether the source is this incarnation, or claims to be a later one. No other node can supply its broadcasts. */
-  isOwn({ origin, life }: Source): boolean {
-    return origin === this.self && life >= this.incarnation;
+  isOwn({ origin, incarnation }: Source): boolean {
+    return origin === this.self && incarnation >= this.incarnation;
   }
 
   get(broadcast: BroadcastRef): Broadcast | undefined {
@@ -149,17 +149,17 @@ export class BroadcastStore {
   /** The parts of `run` that others could send. */
   lacking(run: SourceRun): SourceRun[] {
     if (this.isOwn(run)) return [];
-    const { origin, life } = run;
+    const { origin, incarnation } = run;
     const source = this.source(run);
-    if (source !== undefined) return missing(source.heard, run).map((gap) => ({ origin, life, ...gap }));
+    if (source !== undefined) return missing(source.heard, run).map((gap) => ({ origin, incarnation, ...gap }));
     // An unknown source is only requested if there's room for it. A hint alone mustn't evict a known source.
     return this.known.size < MAX_SOURCES && !this.isForgotten(run) ? [run] : [];
   }
 
   digest(): SourceDigest[] {
-    return Array.from(this.known.values(), ({ origin, life, heard }) => ({
+    return Array.from(this.known.values(), ({ origin, incarnation, heard }) => ({
       origin,
-      life,
+      incarnation,
       upTo: heard.upTo,
       beyond: heard.beyond.slice(0, MAX_DIGEST_RUNS).map(({ first, last }) => ({ first, last })),
     }));
@@ -207,31 +207,31 @@ export class BroadcastStore {
   /** Stops waiting for broadcasts that were reported lost, if no other neighbour has supplied them in time. */
   giveUp(now: Milliseconds): (Source & { readonly count: number })[] {
     return [...this.known.values()].flatMap((source) => {
-      const { origin, life, heard, delivered, lost } = source;
+      const { origin, incarnation, heard, delivered, lost } = source;
       if (lost === null || now - lost.since < GIVEN_UP_AFTER_MS) return [];
       source.lost = null;
       const gaps = missing(heard, { first: 1, last: lost.upTo });
       for (const gap of gaps) for (const numbers of [heard, delivered]) numbers.addRun(gap);
       const count = gaps.reduce((sum, { first, last }) => sum + last - first + 1, 0);
-      return count > 0 ? [{ origin, life, count }] : [];
+      return count > 0 ? [{ origin, incarnation, count }] : [];
     });
   }
 
-  private isForgotten({ origin, life }: Source): boolean {
-    return life <= (this.forgotten.get(origin) ?? 0);
+  private isForgotten({ origin, incarnation }: Source): boolean {
+    return incarnation <= (this.forgotten.get(origin) ?? 0);
   }
 
-  private addSource({ origin, life }: Source): SourceState | undefined {
-    if (this.isForgotten({ origin, life })) return undefined;
+  private addSource({ origin, incarnation }: Source): SourceState | undefined {
+    if (this.isForgotten({ origin, incarnation })) return undefined;
     const incarnations = [...this.known.values()].filter((source) => source.origin === origin);
     if (incarnations.length === MAX_INCARNATIONS_PER_ORIGIN) {
-      const oldest = incarnations.reduce((a, b) => (b.life < a.life ? b : a));
-      if (life < oldest.life) return undefined;
+      const oldest = incarnations.reduce((a, b) => (b.incarnation < a.incarnation ? b : a));
+      if (incarnation < oldest.incarnation) return undefined;
       this.forget(oldest);
     } else if (this.known.size === MAX_SOURCES) this.forgetStalest();
     const source: SourceState = {
       origin,
-      life,
+      incarnation,
       kept: new Map(),
       keptBytes: 0,
       // Only `heard` needs a limit on its gaps. Each gap in `delivered` is a gap in `heard` or a held-back broadcast,
@@ -251,17 +251,17 @@ export class BroadcastStore {
    */
   private forgetStalest(): void {
     const present = new Map([this.self, ...this.neighbours()].map((id) => [id, 0]));
-    for (const { origin, life } of this.known.values())
-      if (present.has(origin)) present.set(origin, Math.max(life, present.get(origin)!));
-    const others = [...this.known.values()].filter(({ origin, life }) => present.get(origin) !== life);
+    for (const { origin, incarnation } of this.known.values())
+      if (present.has(origin)) present.set(origin, Math.max(incarnation, present.get(origin)!));
+    const others = [...this.known.values()].filter(({ origin, incarnation }) => present.get(origin) !== incarnation);
     this.forget(others.reduce((a, b) => (b.freshness < a.freshness ? b : a)));
   }
 
   private forget(source: SourceState): void {
-    const { origin, life, kept, keptBytes } = source;
+    const { origin, incarnation, kept, keptBytes } = source;
     this.known.delete(sourceKey(source));
     this.adjustTotals(source, -keptBytes, -kept.size);
-    const newest = Math.max(life, this.forgotten.get(origin) ?? 0);
+    const newest = Math.max(incarnation, this.forgotten.get(origin) ?? 0);
     this.forgotten.delete(origin);
     if (this.forgotten.size === MAX_SOURCES) this.forgotten.delete(this.forgotten.keys().next().value!);
     this.forgotten.set(origin, newest);
@@ -296,8 +296,8 @@ export function signedTextOf(content: BroadcastRef & Pick<SentBroadcast, 'payloa
   return `${idOf(content)} after ${after.join(',')}${stamp}: ${JSON.stringify(content.payload)}`;
 }
 
-export function sourceKey({ origin, life }: Source): string {
-  return `${origin}.${life}`;
+export function sourceKey({ origin, incarnation }: Source): string {
+  return `${origin}.${incarnation}`;
 }
 
 /** A broadcast's id, which is unique in the room, even across restarts. */
@@ -376,14 +376,14 @@ export function runsOf({ upTo, beyond }: NumberRuns): readonly SequenceRun[] {
 
 export function runsOfAll(broadcasts: Iterable<BroadcastRef>): SourceRun[] {
   const sources = new Map<string, Source & { readonly numbers: SequenceSet }>();
-  for (const { origin, life, sequence } of broadcasts) {
-    const key = sourceKey({ origin, life });
-    const source = sources.get(key) ?? { origin, life, numbers: new SequenceSet(Infinity) };
+  for (const { origin, incarnation, sequence } of broadcasts) {
+    const key = sourceKey({ origin, incarnation });
+    const source = sources.get(key) ?? { origin, incarnation, numbers: new SequenceSet(Infinity) };
     sources.set(key, source);
     source.numbers.add(sequence);
   }
-  return [...sources.values()].flatMap(({ origin, life, numbers }) =>
-    runsOf(numbers).map((run) => ({ origin, life, ...run })),
+  return [...sources.values()].flatMap(({ origin, incarnation, numbers }) =>
+    runsOf(numbers).map((run) => ({ origin, incarnation, ...run })),
   );
 }
 

@@ -241,14 +241,14 @@ export class Plumtree {
   private receiveHint(sender: NodeId, runs: readonly SourceRun[]): void {
     const { store, host } = this.context;
     const dueAt = host.monotonic() + GRAFT_AFTER_MS;
-    for (const { origin, life, first, last } of runs.flatMap((run) => store.lacking(run))) {
+    for (const { origin, incarnation, first, last } of runs.flatMap((run) => store.lacking(run))) {
       for (let sequence = first; sequence <= last; sequence++) {
-        const id = idOf({ origin, life, sequence });
+        const id = idOf({ origin, incarnation, sequence });
         const wanted = this.wanted.get(id);
         if (wanted?.from.includes(sender) === true) continue;
         if (wanted !== undefined) wanted.from.push(sender);
         else if (this.wanted.size === MAX_WANTED) break;
-        else this.wanted.set(id, { origin, life, sequence, dueAt, from: [sender] });
+        else this.wanted.set(id, { origin, incarnation, sequence, dueAt, from: [sender] });
       }
     }
     this.graftSoon();

@@ -105,7 +105,7 @@ export class Beliefs {
     const known = this.roster.get(claim.id);
     const member = known ?? this.meet(claim, heardAt);
     if (member === undefined) return;
-    if (claim.life >= member.life) member.freshAt = Math.max(member.freshAt, heardAt);
+    if (claim.incarnation >= member.incarnation) member.freshAt = Math.max(member.freshAt, heardAt);
     if (outranks(claim, member)) {
       if (!member.linked || member.state !== 'alive' || isGoodNews(claim)) {
         return this.adopt(member, claim, from);
@@ -196,21 +196,21 @@ export class Beliefs {
   }
 
   private adopt(member: Peer, claim: Claim, from: NodeId): void {
-    const { state, life, refutation, by } = claim;
-    const reborn = life > member.life && member.life > 0;
+    const { state, incarnation, refutations, by } = claim;
+    const reborn = incarnation > member.incarnation && member.incarnation > 0;
     const isCorrected = isSigned(claim) && !isSigned(member);
-    const hasAdvanced = life > member.life || refutation > member.refutation || isCorrected;
+    const hasAdvanced = incarnation > member.incarnation || refutations > member.refutations || isCorrected;
     if (hasAdvanced) member.serverSawGoneAt = null;
     if (state === 'alive' && member.state !== 'alive') {
       member.refutedAt = this.now();
       member.isSilent = false;
     }
-    // A suspicion with a higher refutation is a new one, so the suspect gets its full time again.
+    // A suspicion after more refutations is a new one, so the suspect gets its full time again.
     if (state !== member.state || reborn || (hasAdvanced && state === 'suspect')) {
       this.enterState(member, state, reborn ? 'it came back in a new life' : REASONS[state]);
     }
-    member.life = life;
-    member.refutation = refutation;
+    member.incarnation = incarnation;
+    member.refutations = refutations;
     // A copy, so that the frame that brought it needn't stay in memory.
     member.proof = claim.proof.slice();
     member.by = by;

@@ -79,9 +79,9 @@ export class Membership implements Protocol<MembershipMessage> {
   }
 
   receive(from: NodeId, message: MembershipMessage): void {
-    const { type, life, refutation, proof, claims } = message;
+    const { type, incarnation, refutations, proof, claims } = message;
     const state = type === 'leave' ? 'left' : 'alive';
-    const ofSender: Claim = { id: from, state, life, refutation, proof, by: [], heardMs: 0 };
+    const ofSender: Claim = { id: from, state, incarnation, refutations, proof, by: [], heardMs: 0 };
     for (const claim of [ofSender, ...claims]) {
       // An honest node passes on no forgery, so the rest of this message isn't worth checking.
       if (this.isForged(claim)) return;
@@ -188,9 +188,9 @@ export class Membership implements Protocol<MembershipMessage> {
   }
 
   inspect(): Json {
-    const { state, life, refutation } = this.own;
+    const { state, incarnation, refutations } = this.own;
     return {
-      self: { state, life, refutation },
+      self: { state, incarnation, refutations },
       health: this.health.score,
       news: this.beliefs.news.size,
       probes: this.probes.size,
@@ -293,7 +293,7 @@ function clearOutdatedWitness(member: Peer): void {
 
 export const membership: ProtocolDefinition<MembershipMessage, Membership> = {
   name: 'membership',
-  version: 4,
+  version: 5,
   schema: membershipSchema,
   lane: 'datagram',
   create: (host) => new Membership(host),

@@ -8,7 +8,7 @@ import { nodeIdSchema } from '../../wire/signaling-messages.ts';
  * Nodes exchange claims: a node is in this state, in this incarnation, after this many refutations. Claims are ordered,
  * so everyone who has heard the same ones believes the same.
  *
- * SWIM's incarnation number is two fields here: `life` rises with each restart, and `refutation` with each refuted
+ * SWIM's incarnation number is two fields here: `incarnation` rises with each restart, and `refutations` with each refuted
  * suspicion. `news` are SWIM's piggybacked membership updates.
  */
 
@@ -29,17 +29,17 @@ const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
 /** Zero until anybody has heard a message from the node. */
 const incarnationSchema = v.pipe(nonNegativeInteger, v.maxValue(MAX_INCARNATION));
-const refutationSchema = v.pipe(nonNegativeInteger, v.maxValue(MAX_REFUTATIONS));
+const refutationsSchema = v.pipe(nonNegativeInteger, v.maxValue(MAX_REFUTATIONS));
 
-/** The node's own signature of its incarnation and refutation. Empty as long as nobody has lied about these. */
+/** The node's own signature of its incarnation and refutations. Empty as long as nobody has lied about these. */
 const proofSchema = bytesUpTo(MAX_PROOF_BYTES);
 export const UNSIGNED: Uint8Array = new Uint8Array();
 
 const claimSchema = v.object({
   id: nodeIdSchema,
   state: v.picklist(STATES),
-  life: incarnationSchema,
-  refutation: refutationSchema,
+  incarnation: incarnationSchema,
+  refutations: refutationsSchema,
   proof: proofSchema,
   /** Those that suspect it or declared it dead, not those that pass the claim on. */
   by: v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_ACCUSERS)),
@@ -49,27 +49,30 @@ const claimSchema = v.object({
 export type Claim = v.InferOutput<typeof claimSchema>;
 
 /** The fields that decide between two claims about one node. */
-export type Standing = Pick<Claim, 'life' | 'refutation' | 'proof' | 'state'>;
+export type Standing = Pick<Claim, 'incarnation' | 'refutations' | 'proof' | 'state'>;
 
 export function isSigned({ proof }: Pick<Standing, 'proof'>): boolean {
   return proof.length > 0;
 }
 
 /** The state isn't signed, because others may suspect the node. It can refute that. */
-export function signedTextOf(id: NodeId, { life, refutation }: Pick<Standing, 'life' | 'refutation'>): string {
-  return `${id} is in incarnation ${life} after ${refutation} refutations`;
+export function signedTextOf(
+  id: NodeId,
+  { incarnation, refutations }: Pick<Standing, 'incarnation' | 'refutations'>,
+): string {
+  return `${id} is in incarnation ${incarnation} after ${refutations} refutations`;
 }
 
 /**
- * A later incarnation wins, then a higher refutation: only the node itself may raise them. Otherwise bad news beats
+ * A later incarnation wins, then more refutations: only the node itself may raise them. Otherwise bad news beats
  * good news, and a node's own goodbye beats everything.
  *
  * Anybody could invent the highest numbers. So a signed claim wins against all unsigned ones, whatever their numbers.
  */
 export function outranks(a: Standing, b: Standing): boolean {
   if (isSigned(a) !== isSigned(b)) return isSigned(a);
-  if (a.life !== b.life) return a.life > b.life;
-  if (a.refutation !== b.refutation) return a.refutation > b.refutation;
+  if (a.incarnation !== b.incarnation) return a.incarnation > b.incarnation;
+  if (a.refutations !== b.refutations) return a.refutations > b.refutations;
   return STATES.indexOf(a.state) > STATES.indexOf(b.state);
 }
 
@@ -77,7 +80,7 @@ export function outranks(a: Standing, b: Standing): boolean {
 export const MAX_CLAIMS = 16;
 
 /** Rows of a roster in one message. With all fields at their longest they still fit a datagram. */
-export const MAX_ROWS = 40;
+export const MAX_ROWS = 39;
 
 /** Far beyond any delay that a teacher can set. */
 const MAX_ROUND_TRIP_MS = 3_600_000;
@@ -88,7 +91,7 @@ const number = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
 const claims = v.pipe(v.array(claimSchema), v.maxLength(MAX_CLAIMS));
 
 /** Every message says this about its sender. */
-const senderFields = { life: incarnationSchema, refutation: refutationSchema, proof: proofSchema };
+const senderFields = { incarnation: incarnationSchema, refutations: refutationsSchema, proof: proofSchema };
 
 export const membershipSchema = v.variant('type', [
   /** Are you alive? */

@@ -11,9 +11,9 @@ export class Peer {
   readonly id: NodeId;
   state: MemberState = 'alive';
   /** Its incarnation. The field is named as in a `Claim`, so that the two can be compared. */
-  life: Incarnation = 0;
+  incarnation: Incarnation = 0;
   /** How often it has refuted a suspicion in this incarnation: SWIM's incarnation number. The higher count wins. */
-  refutation = 0;
+  refutations = 0;
   /** Its signature of these two numbers, which has been checked. */
   proof = UNSIGNED;
   /** The nodes that suspect it, or that declared it dead. */
@@ -64,17 +64,17 @@ export class Peer {
   }
 
   claim(now: Milliseconds): Claim {
-    const { id, state, life, refutation, proof, by, freshAt } = this;
+    const { id, state, incarnation, refutations, proof, by, freshAt } = this;
     const heardMs = Math.min(Math.max(0, now - freshAt), MAX_HEARD_MS);
-    return { id, state, life, refutation, proof, by: [...by], heardMs };
+    return { id, state, incarnation, refutations, proof, by: [...by], heardMs };
   }
 
   view(now: Milliseconds) {
-    const { id, state, verdict, life, refutation, reason, since, by, rttMs, heardAt } = this;
+    const { id, state, verdict, incarnation, refutations, reason, since, by, rttMs, heardAt } = this;
     const suspectedBy: readonly NodeId[] = state === 'suspect' ? by : [];
     /** Null if this node never heard it. */
     const silentMs = heardAt === null ? null : now - heardAt;
-    return { id, state, verdict, life, refutation, reason, since, suspectedBy, rttMs, silentMs } as const;
+    return { id, state, verdict, incarnation, refutations, reason, since, suspectedBy, rttMs, silentMs } as const;
   }
 }
 
@@ -147,23 +147,23 @@ export class Roster {
 
 /** This node's own incarnation and refutation count. Nobody else can raise either. */
 export class OwnStanding {
-  readonly life: Incarnation;
-  refutation = 0;
+  readonly incarnation: Incarnation;
+  refutations = 0;
   state: 'alive' | 'left' = 'alive';
   /** Signatures cost every receiver milliseconds, so a node only begins to sign once somebody has lied about it. */
   private mustSign = false;
-  private signed: { readonly refutation: number; readonly proof: Uint8Array } | null = null;
-  private readonly sign: (standing: Pick<Standing, 'life' | 'refutation'>) => Uint8Array;
+  private signed: { readonly refutations: number; readonly proof: Uint8Array } | null = null;
+  private readonly sign: (standing: Pick<Standing, 'incarnation' | 'refutations'>) => Uint8Array;
 
-  constructor(life: Incarnation, sign: OwnStanding['sign']) {
-    this.life = life;
+  constructor(incarnation: Incarnation, sign: OwnStanding['sign']) {
+    this.incarnation = incarnation;
     this.sign = sign;
   }
 
   get proof(): Uint8Array {
     if (!this.mustSign) return UNSIGNED;
-    const { refutation } = this;
-    if (this.signed?.refutation !== refutation) this.signed = { refutation, proof: this.sign(this) };
+    const { refutations } = this;
+    if (this.signed?.refutations !== refutations) this.signed = { refutations, proof: this.sign(this) };
     return this.signed.proof;
   }
 
@@ -173,21 +173,22 @@ export class OwnStanding {
    * @param claim if it's signed and ahead of this node, its signature has been checked
    */
   refute(claim: Claim): boolean {
-    const { life, refutation, state } = claim;
+    const { incarnation, refutations, state } = claim;
     if (this.state === 'left' || (this.mustSign && !isSigned(claim))) return false;
-    const isAhead = life > this.life || (life === this.life && refutation > this.refutation);
+    const isAhead =
+      incarnation > this.incarnation || (incarnation === this.incarnation && refutations > this.refutations);
     if (isAhead && !isSigned(claim)) return (this.mustSign = true);
     // An earlier incarnation has signed, so this one can only replace it by signing, too.
     const beginsToSign = isSigned(claim) && !this.mustSign;
     this.mustSign ||= beginsToSign;
-    const isAccused = life === this.life && refutation >= this.refutation && state !== 'alive';
-    if (isAccused) this.refutation = refutation + 1;
+    const isAccused = incarnation === this.incarnation && refutations >= this.refutations && state !== 'alive';
+    if (isAccused) this.refutations = refutations + 1;
     return isAccused || beginsToSign;
   }
 
   /** Whether this node has refuted the claim already. */
   hasRefuted(claim: Claim): boolean {
-    const isAboutThisIncarnation = claim.life === this.life || (this.mustSign && !isSigned(claim));
+    const isAboutThisIncarnation = claim.incarnation === this.incarnation || (this.mustSign && !isSigned(claim));
     return this.state === 'alive' && claim.state !== 'alive' && isAboutThisIncarnation && outranks(this, claim);
   }
 }

@@ -48,7 +48,7 @@ export class SelfFencing implements Protocol<never> {
   receiveClaims(from: NodeId, claims: readonly Claim[]): void {
     const { self, incarnation } = this.host;
     const claim = claims.find(({ id }) => id === self);
-    const dead = claim?.state === 'dead' && claim.life === incarnation;
+    const dead = claim?.state === 'dead' && claim.incarnation === incarnation;
     this.opinions.set(from, { dead, at: this.host.monotonic() });
   }
 

@@ -39,8 +39,8 @@ export class Sender {
 
   send(to: NodeId, message: BareMessage, news = this.beliefs.takeNews()): void {
     if (this.own.state === 'left') return;
-    const { life, refutation, proof } = this.own;
-    this.host.send(to, { ...message, life, refutation, proof, claims: this.beliefs.claimsFor(to, news) });
+    const { incarnation, refutations, proof } = this.own;
+    this.host.send(to, { ...message, incarnation, refutations, proof, claims: this.beliefs.claimsFor(to, news) });
   }
 
   sendToAll(message: BareMessage, ids = this.host.neighbours()): void {
@@ -59,11 +59,11 @@ export class Sender {
 
   sendRoster(to: NodeId, answer: boolean): void {
     if (this.own.state === 'left') return;
-    const { life, refutation, proof } = this.own;
+    const { incarnation, refutations, proof } = this.own;
     const rows = this.beliefs.rows();
     for (let i = 0; i === 0 || i < rows.length; i += MAX_ROWS) {
       const claims = rows.slice(i, i + MAX_ROWS);
-      this.host.send(to, { type: 'roster', answer: answer && i === 0, life, refutation, proof, claims });
+      this.host.send(to, { type: 'roster', answer: answer && i === 0, incarnation, refutations, proof, claims });
     }
   }
 

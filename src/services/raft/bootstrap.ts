@@ -20,7 +20,7 @@ interface Seeking {
 }
 
 /**
- * Gets a node its first configuration (GROUP-6). A class has none until somebody needs one.
+ * Gets a node its first configuration (CONFIG-6). A class has none until somebody needs one.
  *
  *     idle ── a call needs a configuration ──► seeking ── a neighbour has one, or this node founds it ──► idle
  *
@@ -94,6 +94,6 @@ export class Bootstrap {
   /** Whether at least `needed` of these nodes have answered, and none of them is in a configuration. */
   private knowOfNone(ids: readonly NodeId[], needed: number): boolean {
     const answers = ids.flatMap((id) => this.context.questions.statusOf(id) ?? []);
-    return answers.length >= needed && answers.every(({ group }) => group === null);
+    return answers.length >= needed && answers.every(({ configuration }) => configuration === null);
   }
 }

@@ -1,4 +1,4 @@
-import { isLaterTurn, isNewer } from '../../room/versioned-choice.ts';
+import { isLaterEpoch, isNewer } from '../../room/versioned-choice.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { hashOf, isSame } from './configuration.ts';
 import { type RaftContext, FRESH_MS } from './context.ts';
@@ -17,7 +17,7 @@ const FIRST_VERIFY_MS: Milliseconds = 300;
 const MAX_VERIFY_MS: Milliseconds = 2_400;
 
 /**
- * Decides whether to follow others into another configuration (GROUP-5). Anybody can claim that there's a newer one.
+ * Decides whether to follow others into another configuration (CONFIG-5). Anybody can claim that there's a newer one.
  *
  *     settled ── a claim that it can't believe yet ──► verifying ── it asks around ──► settled
  *
@@ -48,7 +48,12 @@ export class CatchUp {
     if (theirs === null || sinceExchangeMs < EXCHANGE_EVERY_MS * (configuration?.pace ?? 1)) return;
     this.exchangedAt.set(from, now);
     if (this.mayFollow(from, theirs))
-      questions.ask(from, { what: 'group' }, ({ group }) => group && this.consider(from, group), answerWithinMs);
+      questions.ask(
+        from,
+        { what: 'configuration' },
+        ({ configuration }) => configuration && this.consider(from, configuration),
+        answerWithinMs,
+      );
     else if (configuration !== null && isNewer(configuration, theirs)) questions.announce(from, configuration);
     else this.verifyNewConfiguration();
   }
@@ -93,13 +98,13 @@ export class CatchUp {
     if (isLater) {
       const wasOrdered = next.by.id === takeover.order?.by.id && context.leader === null;
       if (wasOrdered || takeover.expectsRepair || context.leaderlessMs >= LEADERLESS_MS) return true;
-      if (from === context.state().leader || this.haveWitnessesMovedTo(next.line, own)) return true;
+      if (from === context.state().leader || this.haveWitnessesMovedTo(next.lineage, own)) return true;
     }
-    if (next.line === own.line) return false;
+    if (next.lineage === own.lineage) return false;
     const { self, neighbours } = context.host;
-    const lineages = [self, ...neighbours()].map((id) => this.configurationOf(id)?.line ?? own.line);
-    const there = lineages.filter((lineage) => lineage === next.line).length;
-    const here = lineages.filter((lineage) => lineage === own.line).length;
+    const lineages = [self, ...neighbours()].map((id) => this.configurationOf(id)?.lineage ?? own.lineage);
+    const there = lineages.filter((lineage) => lineage === next.lineage).length;
+    const here = lineages.filter((lineage) => lineage === own.lineage).length;
     return there > here || (there === here && isLater);
   }
 
@@ -107,7 +112,7 @@ export class CatchUp {
     const { witnesses } = this;
     const moved = witnesses.filter((id) => {
       const theirs = this.configurationOf(id);
-      return theirs?.line === lineage && isLaterTurn(theirs.turn, own.turn);
+      return theirs?.lineage === lineage && isLaterEpoch(theirs.epoch, own.epoch);
     });
     return moved.length >= majorityOf(witnesses.length);
   }
@@ -115,6 +120,6 @@ export class CatchUp {
   /** Null if that node has none, or hasn't said so lately. */
   private configurationOf(id: NodeId): ConfigurationId | null {
     const { questions, slowness } = this.context;
-    return questions.silentMs(id) < FRESH_MS * slowness ? questions.statusOf(id)!.group : null;
+    return questions.silentMs(id) < FRESH_MS * slowness ? questions.statusOf(id)!.configuration : null;
   }
 }

@@ -46,7 +46,7 @@ export class ClientRequests {
     const answer = (reply: Reply | null) =>
       context.questions.answer(from, ask, { to: 'command', reply, leader: context.leader });
     // The leader names the client itself, so that no node can act as another.
-    const client = `${from}.${ask.life}`;
+    const client = `${from}.${ask.incarnation}`;
     const isForAnother = operation.kind === 'create' && operation.owner !== null && operation.owner !== client;
     if (!this.reconfiguration.takesCommands || isForAnother || operation.kind === 'expire') return answer(null);
 
@@ -86,7 +86,7 @@ export class ClientRequests {
     const { leadingSince } = this.reconfiguration;
     for (const [owner, leaseMs] of tree.owners()) {
       const id = nodeOf(owner);
-      const hasRestarted = (questions.statusOf(id)?.life ?? 0) > Number(owner.slice(id.length + 1));
+      const hasRestarted = (questions.statusOf(id)?.incarnation ?? 0) > Number(owner.slice(id.length + 1));
       // An earlier leader may have heard from it until this one took over.
       const measuredMs = Math.min(questions.silentMs(id), host.monotonic() - leadingSince) / slowMotion;
       const silentMs = hasRestarted ? Number.MAX_SAFE_INTEGER : Math.floor(measuredMs / LEASES_TO_WAIT);

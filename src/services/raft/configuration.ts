@@ -1,17 +1,17 @@
 import { sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { groupOf } from '../../room/versioned-choice.ts';
+import { configurationNameOf } from '../../room/versioned-choice.ts';
 import { type Configuration, type ConfigurationId, MAX_CARRIED_OVER } from './messages.ts';
 
 export function idOf(configuration: Configuration | null): ConfigurationId | null {
   if (configuration === null) return null;
-  const { turn, by, line, hash } = configuration;
-  return { turn, by, line, hash };
+  const { epoch, by, lineage, hash } = configuration;
+  return { epoch, by, lineage, hash };
 }
 
 export function isSame(a: ConfigurationId | null, b: ConfigurationId | null): boolean {
   if (a === null || b === null) return a === b;
-  return a.hash === b.hash && groupOf(a) === groupOf(b);
+  return a.hash === b.hash && configurationNameOf(a) === configurationNameOf(b);
 }
 
 export function hashOf({ members, pace, term, entriesBefore, state }: Omit<Configuration, 'hash'>): string {

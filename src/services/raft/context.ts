@@ -6,7 +6,7 @@ import type { Configuration, ElectionMessage } from './messages.ts';
 import type { ElectionState, RaftNotes } from './notes.ts';
 import type { Questions } from './questions.ts';
 
-/** What the parts of `group.ts` know of their node, and what they can ask it to do. */
+/** What the parts of `reconfigurable-raft.ts` know of their node, and what they can ask it to do. */
 export interface RaftContext {
   readonly host: Host<ElectionMessage>;
   readonly tree: Tree;

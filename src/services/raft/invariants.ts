@@ -45,7 +45,11 @@ const noteSchema = v.variant('kind', [
 ]);
 
 /** Old recordings may contain other algorithms. */
-const memberSchema = v.object({ group: v.string(), birth: count, algorithm: v.optional(v.literal('raft')) });
+const memberSchema = v.object({
+  configuration: v.string(),
+  diskIncarnation: count,
+  algorithm: v.optional(v.literal('raft')),
+});
 
 type RaftNote = v.InferOutput<typeof noteSchema> & v.InferOutput<typeof memberSchema> & { readonly event: TraceEvent };
 
@@ -66,7 +70,7 @@ interface Claim {
 }
 
 function claimsOf(note: RaftNote): Claim[] {
-  const member = `${note.event.node}.${note.birth}`;
+  const member = `${note.event.node}.${note.diskIncarnation}`;
   switch (note.kind) {
     case 'role': {
       const { term, role } = note;
@@ -121,13 +125,13 @@ export class RaftInvariants {
   add(event: TraceEvent): readonly RaftViolation[] {
     const note = raftNoteOf(event);
     if (note === null) return [];
-    const configuration = getOrCreate(this.configurations, note.group, MAX_CONFIGURATIONS, () => ({
+    const configuration = getOrCreate(this.configurations, note.configuration, MAX_CONFIGURATIONS, () => ({
       claims: new Map(),
       members: new Map(),
     }));
     const history = getOrCreate(
       configuration.members,
-      `${event.node}.${note.birth}`,
+      `${event.node}.${note.diskIncarnation}`,
       this.maxClaims,
       () => new MemberHistory(),
     );

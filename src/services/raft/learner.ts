@@ -39,7 +39,7 @@ export class Learner {
   /** Whether that node has named a leader of this configuration, for a term that isn't over. */
   isCredible(from: NodeId, { leader, term }: AnswerTo<'who'>): boolean {
     const { questions, members, slowness } = this.context;
-    if (!isSame(questions.statusOf(from)!.group, this.configuration)) return false;
+    if (!isSame(questions.statusOf(from)!.configuration, this.configuration)) return false;
     if (leader === null || !members.includes(leader)) return false;
     // If the leader of a higher term has gone silent, that term may have been a lie.
     return term >= this.term || this.silentMs >= STUCK_MS * slowness;

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
-import { groupOf } from '../../room/versioned-choice.ts';
+import { FORMER_RAFT_NAMES, withPresentNames } from '../../former-names.ts';
+import { configurationNameOf } from '../../room/versioned-choice.ts';
 import type { Cancel, Host as NodeHost } from '../../runtime/host.ts';
 import type { Json, Milliseconds, NodeId } from '../../vocabulary.ts';
 import { encodedBytes } from '../../wire/frame.ts';
@@ -61,9 +62,17 @@ const stopSignSchema = v.object({
   by: configurationSchema.entries.by,
   pace: configurationSchema.entries.pace,
   /** The next configuration begins a lineage of its own, which nodes in any other successor of this one can join. */
-  newLine: v.optional(v.boolean(), false),
+  newLineage: v.optional(v.boolean(), false),
 });
-const entryContentSchema = v.union([storeCommandSchema, stopSignSchema]);
+const entryContentSchema = v.union([
+  storeCommandSchema,
+  // A log from an old disk may end with a stop sign that has the former names.
+  v.pipe(
+    v.unknown(),
+    v.transform((stopSign) => withPresentNames(stopSign, FORMER_RAFT_NAMES)),
+    stopSignSchema,
+  ),
+]);
 
 /** Null for an entry that can't be parsed: a leader could have put anything into the log. */
 function parseEntry({ command }: Entry): StoreCommand | StopSign | null {
@@ -137,7 +146,7 @@ export class RaftMember {
   /** @param isFirst whether it stands for election at once, without waiting for a timeout */
   constructor(configuration: Configuration, options: RaftMemberOptions, isFirst: boolean) {
     this.options = options;
-    this.configurationKey = `${groupOf(configuration)} ${configuration.hash}`;
+    this.configurationKey = `${configurationNameOf(configuration)} ${configuration.hash}`;
     this.members = configuration.members.map(nodeOf);
     this.entriesBefore = configuration.entriesBefore;
     this.heardLeaderAt = this.now;

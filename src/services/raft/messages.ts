@@ -18,7 +18,7 @@ const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
  * A member's name: its node, and the incarnation in which its disk was new. A node that loses its disk has forgotten
  * its votes, so it counts as another member.
  */
-export const memberOf = (id: NodeId, birth: Incarnation): string => `${id}.${birth}`;
+export const memberOf = (id: NodeId, diskIncarnation: Incarnation): string => `${id}.${diskIncarnation}`;
 export const nodeOf = (of: string): NodeId => of.slice(0, NODE_ID_LENGTH) as NodeId;
 
 /** More members would make each write slower. A class is unlikely to lose half of this many at once. */
@@ -37,8 +37,8 @@ const carriedOver = v.pipe(count, v.maxValue(MAX_CARRIED_OVER));
 /** `hash` covers its members, pace, term and first state, so nobody can pass on another state in its name. */
 export const configurationIdSchema = v.object({
   ...versionedChoiceSchema.entries,
-  /** Its lineage: the epoch and the founder of its first ancestor. `turn` is its own epoch, and `by` leads it first. */
-  line: v.pipe(v.string(), v.maxLength(64), v.regex(/^[\w.]*$/)),
+  /** Its lineage: the epoch and the founder of its first ancestor. `by` is to lead this one first. */
+  lineage: v.pipe(v.string(), v.maxLength(64), v.regex(/^[\w.]*$/)),
   hash: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/)),
 });
 export type ConfigurationId = v.InferOutput<typeof configurationIdSchema>;
@@ -78,9 +78,9 @@ const questionSchema = v.variant('what', [
   /** The leader adds the client's name. */
   v.object({ what: v.literal('command'), number: count, operation: operationSchema }),
   /** Who leads? I'm here, and have followed the log up to this entry. */
-  v.object({ what: v.literal('who'), applied: count, wants: v.picklist(['to know', 'to lead', 'a group']) }),
+  v.object({ what: v.literal('who'), applied: count, wants: v.picklist(['to know', 'to lead', 'a configuration']) }),
   /** I'm in another configuration. What is yours? */
-  v.object({ what: v.literal('group') }),
+  v.object({ what: v.literal('configuration') }),
 ]);
 export type RaftRequest = v.InferOutput<typeof questionSchema>;
 export type QuestionOf<What extends RaftRequest['what']> = Extract<RaftRequest, { what: What }>;
@@ -98,19 +98,19 @@ const answerSchema = v.variant('to', [
     /** If it leads: the commands after that entry. Null stands for any other entry. */
     commands: v.pipe(v.array(v.nullable(storeCommandSchema)), v.maxLength(MAX_ENTRIES)),
   }),
-  v.object({ to: v.literal('group'), group: v.nullable(configurationSchema) }),
+  v.object({ to: v.literal('configuration'), configuration: v.nullable(configurationSchema) }),
 ]);
 export type RaftReply = v.InferOutput<typeof answerSchema>;
 export type AnswerTo<What> = Extract<RaftReply, { to: What }>;
 
 /**
- * Every message says this about its sender: its configuration (`group`), the incarnation in which its disk was new
- * (`birth`), and its current incarnation (`life`).
+ * Every message says this about its sender: its configuration, the incarnation in which its disk was new, and its
+ * current incarnation.
  */
 const status = {
-  group: v.nullable(configurationIdSchema),
-  birth: incarnationSchema,
-  life: incarnationSchema,
+  configuration: v.nullable(configurationIdSchema),
+  diskIncarnation: incarnationSchema,
+  incarnation: incarnationSchema,
   /** The node may soon stop, like a phone in a pocket. */
   mayStop: v.boolean(),
 };

@@ -1,4 +1,4 @@
-import { groupOf } from '../../room/versioned-choice.ts';
+import { configurationNameOf } from '../../room/versioned-choice.ts';
 import type { Cancel, Detail, Host } from '../../runtime/host.ts';
 import { MIN_WAIT_MS } from '../../trace/election-notes.ts';
 import type { Incarnation, Milliseconds, NodeId } from '../../vocabulary.ts';
@@ -22,7 +22,7 @@ export interface ElectionPicture extends Omit<ElectionState, 'algorithm'> {
 
 interface NoteContext {
   readonly configuration: ConfigurationId | null;
-  readonly birth: Incarnation;
+  readonly diskIncarnation: Incarnation;
   readonly state: ElectionState;
 }
 
@@ -41,8 +41,8 @@ export class RaftNotes {
 
   /** Records the event once the step is durable, since nobody should see what a crash could undo. */
   add(kind: string, detail: Detail): void {
-    const { configuration, birth } = this.context();
-    const member = { group: groupOf(configuration!), birth };
+    const { configuration, diskIncarnation } = this.context();
+    const member = { configuration: configurationNameOf(configuration!), diskIncarnation };
     this.host.disk.whenDurable(() => this.host.record(kind, { ...member, ...detail }));
   }
 
@@ -64,7 +64,7 @@ export class RaftNotes {
   roleMayHaveChanged(): void {
     const { configuration, state } = this.context();
     if (configuration === null) return;
-    const role = JSON.stringify([groupOf(configuration), state]);
+    const role = JSON.stringify([configurationNameOf(configuration), state]);
     if (role === this.lastRole) return;
     this.lastRole = role;
     this.add('role', { ...state });

@@ -94,8 +94,8 @@ export class Questions {
 
   /** Notes the sender's status. If the message is an answer, the code that asked gets it. */
   noteMessage(from: NodeId, message: DirectMessage): void {
-    const { group, birth, life, mayStop } = message;
-    this.statuses.set(from, { group, birth, life, mayStop, at: this.host.monotonic() });
+    const { configuration, diskIncarnation, incarnation, mayStop } = message;
+    this.statuses.set(from, { configuration, diskIncarnation, incarnation, mayStop, at: this.host.monotonic() });
     if (message.type === 'answer') this.open.receiveReply(from, message.number, message.answer.to, message.answer);
   }
 

@@ -4,7 +4,7 @@ import type { Command, Entry, Host, Messages, Player } from './contract.ts';
 
 /**
  * Raft, with the names of figure 2 in its paper. Students build the same, and their class runs on it. Its nodes never
- * change, and its log only grows. `group.ts` does everything else.
+ * change, and its log only grows. `reconfigurable-raft.ts` does everything else.
  *
  * It keeps the invariants of figure 3:
  * - Each term has one leader at most.

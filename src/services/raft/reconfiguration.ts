@@ -1,4 +1,4 @@
-import { isLaterTurn } from '../../room/versioned-choice.ts';
+import { isLaterEpoch } from '../../room/versioned-choice.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { isSame } from './configuration.ts';
 import { type RaftContext, SHORT_SILENCE_MS } from './context.ts';
@@ -16,7 +16,7 @@ const LONG_SILENCE_MS: Milliseconds = 5_000;
 const GROW_AFTER_MS: Milliseconds = 2_000;
 
 /**
- * The leader's part: it decides when the next configuration begins, and who is in it (GROUP-1 to GROUP-4).
+ * The leader's part: it decides when the next configuration begins, and who is in it (CONFIG-1 to CONFIG-4).
  *
  *     not leading ── elected ──► roll call ── the members are those who are here ──► serving
  *                                    │                                                  │
@@ -106,10 +106,10 @@ export class Reconfiguration {
     if (!losesMember && !grows && !needsNewLineage && successor === undefined && member.length < LONG_LOG) return false;
 
     this.state = 'stopping';
-    const by = successor ?? { id: host.self, life: host.incarnation };
+    const by = successor ?? { id: host.self, incarnation: host.incarnation };
     // Only a liar or a wrong Raft leaves a log without room for a stop sign.
     if (member.length >= MAX_LOG_LENGTH) context.found();
-    else member.propose({ next, by, pace: context.pace(), newLine: needsNewLineage });
+    else member.propose({ next, by, pace: context.pace(), newLineage: needsNewLineage });
     return true;
   }
 
@@ -119,9 +119,9 @@ export class Reconfiguration {
    */
   private isInRivalSuccessor(id: NodeId): boolean {
     const own = this.context.configuration!;
-    const theirs = this.context.questions.statusOf(id)?.group;
-    if (theirs?.line !== own.line || isSame(theirs, own)) return false;
-    return theirs.turn === own.turn || isLaterTurn(theirs.turn, own.turn);
+    const theirs = this.context.questions.statusOf(id)?.configuration;
+    if (theirs?.lineage !== own.lineage || isSame(theirs, own)) return false;
+    return theirs.epoch === own.epoch || isLaterEpoch(theirs.epoch, own.epoch);
   }
 
   /**
@@ -136,7 +136,9 @@ export class Reconfiguration {
     const members = configuration?.members ?? [];
     const here = this.nodesThatAreHere(maxSilenceMs ?? this.patienceMs());
     const awake = here.filter((id) => !questions.statusOf(id)!.mayStop);
-    const chosen = (awake.length >= 3 ? awake : here).map((id) => memberOf(id, questions.statusOf(id)!.birth));
+    const chosen = (awake.length >= 3 ? awake : here).map((id) =>
+      memberOf(id, questions.statusOf(id)!.diskIncarnation),
+    );
     // Two members need each other. If the silent third one stays, either of them can go on once it's back.
     if (members.length === 3 && chosen.length === 2 && chosen.every((each) => members.includes(each))) return members;
     chosen.push(...this.membersWorthWaitingFor().filter((each) => !here.includes(nodeOf(each))));

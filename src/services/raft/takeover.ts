@@ -26,7 +26,7 @@ interface Repair {
  *                          └─ there's none ─────► about to found ── still none, so this node founds one ──► idle
  *
  * Invariant: only a person's action leads to `about to found`, because the other members may only be cut off. Removing a
- * node counts as one (GROUP-12).
+ * node counts as one (CONFIG-12).
  */
 export class Takeover {
   state: 'idle' | 'asking the leader' | 'about to found' = 'idle';
@@ -51,9 +51,9 @@ export class Takeover {
   advance(): void {
     const { context, order } = this;
     const { host, leader } = context;
-    if (order !== null && order.turn !== this.handledOrder) {
-      this.handledOrder = order.turn;
-      if (order.by.id === host.self && order.by.life === host.incarnation) return this.request();
+    if (order !== null && order.epoch !== this.handledOrder) {
+      this.handledOrder = order.epoch;
+      if (order.by.id === host.self && order.by.incarnation === host.incarnation) return this.request();
     }
     if (this.state === 'idle') return;
     if (leader !== null) {

@@ -4,7 +4,7 @@ import type { Node } from '../../runtime/node.ts';
 import type { Protocol, ProtocolDefinition } from '../../runtime/protocol.ts';
 import type { Json, Milliseconds, NodeId } from '../../vocabulary.ts';
 import { copyJson, jsonSchema } from '../../wire/schema.ts';
-import { groupOver, type RaftGroup } from '../raft/group.ts';
+import { raftOver, type ReconfigurableRaft } from '../raft/reconfigurable-raft.ts';
 import type { AnswerTo } from '../raft/messages.ts';
 import type { ElectionState } from '../raft/notes.ts';
 import {
@@ -72,16 +72,16 @@ export class Kv implements Protocol<never> {
   readonly patientTree = treeOver(this, true);
   isDeclaredDead: () => boolean = () => false;
   readonly host: Host<never>;
-  private readonly group: RaftGroup;
+  private readonly raft: ReconfigurableRaft;
   private readonly calls = new Set<Call>();
   private lastWriteNumber = 0;
   /** The leader, according to the node that was asked last. */
   private leaderHint: NodeId | null = null;
 
-  constructor(host: Host<never>, machine: Tree, group: RaftGroup) {
+  constructor(host: Host<never>, machine: Tree, raft: ReconfigurableRaft) {
     this.host = host;
     this.stateMachine = machine;
-    this.group = group;
+    this.raft = raft;
     new Holdings(machine, host);
   }
 
@@ -151,9 +151,9 @@ export class Kv implements Protocol<never> {
 
   private attempt(call: Call): void {
     if (!this.calls.has(call)) return;
-    const { host, group, leaderHint } = this;
+    const { host, raft, leaderHint } = this;
     const all = [host.self, ...host.neighbours()];
-    const to = leaderHint ?? group.leader ?? all[Math.floor(host.random() * all.length)]!;
+    const to = leaderHint ?? raft.leader ?? all[Math.floor(host.random() * all.length)]!;
     this.leaderHint = null;
     let isWaiting = true;
     const retryIn = (ms: Milliseconds) => {
@@ -172,7 +172,7 @@ export class Kv implements Protocol<never> {
     call.unsettled += 1;
     this.after(ATTEMPT_MS, () => retryIn(REDIRECT_MS));
     const { number, operation } = call;
-    group.questions.ask(to, { what: 'command', number, operation }, answered, TIMEOUT_MS * group.slowness);
+    raft.questions.ask(to, { what: 'command', number, operation }, answered, TIMEOUT_MS * raft.slowness);
   }
 
   private end(call: Call, outcome: KvOutcome): void {
@@ -184,7 +184,7 @@ export class Kv implements Protocol<never> {
 
   /** A timer that is slowed down by the same factor as elections. */
   after(delay: Milliseconds, callback: () => void): Cancel {
-    return this.host.after(delay * this.group.slowness, callback);
+    return this.host.after(delay * this.raft.slowness, callback);
   }
 }
 
@@ -265,27 +265,27 @@ function treeOver(kv: Kv, isPatient: boolean) {
 }
 
 export interface RaftStore {
-  readonly elections: RaftGroup;
+  readonly elections: ReconfigurableRaft;
   readonly kv: Kv;
   readonly elect: (algorithm: string) => Promise<ElectionState>;
   /** Runs a call of a person or a page. If the class has no configuration yet, this node founds one first. */
   readonly call: <End>(act: (onEnd: (end: End) => void) => void) => Promise<End>;
 }
 
-const kvOver = (tree: Tree, group: RaftGroup): ProtocolDefinition<never, Kv> => ({
+const kvOver = (tree: Tree, raft: ReconfigurableRaft): ProtocolDefinition<never, Kv> => ({
   name: 'kv',
   version: 4,
   lane: 'stream',
   /** The store has no messages of its own. Raft carries its requests. */
   schema: v.never(),
-  create: (host) => new Kv(host, tree, group),
+  create: (host) => new Kv(host, tree, raft),
 });
 
 /** The node may already run. */
 export const addRaftStore = (node: Node): RaftStore =>
   node.extend(() => {
     const tree = new Tree();
-    const elections = node.add(groupOver(tree));
+    const elections = node.add(raftOver(tree));
     const kv = node.add(kvOver(tree, elections));
     const call: RaftStore['call'] = <End>(act: (onEnd: (end: End) => void) => void) =>
       new Promise<End>((resolve) => {

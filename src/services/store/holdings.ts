@@ -24,7 +24,7 @@ export class Holdings {
         if (reported.get(name) === text || (!reported.has(name) && reported.size >= MAX_REPORTED_KEYS)) continue;
         reported.set(name, text);
         const shown = { key: keyIn(name), text: text?.slice(0, REPORTED_CHARACTERS) ?? null, sum: digestOf(text) };
-        host.record('holds', { ...shown, keys: names.length, life: host.incarnation });
+        host.record('holds', { ...shown, keys: names.length, incarnation: host.incarnation });
       }
     };
     tree.listeners.push((path) => {

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { Cancel, Host } from '../../runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../runtime/protocol.ts';
 import type { Json, Milliseconds, NodeId } from '../../vocabulary.ts';
-import type { RaftGroup } from '../raft/group.ts';
+import type { ReconfigurableRaft } from '../raft/reconfigurable-raft.ts';
 import { nodeOf } from '../raft/messages.ts';
 import { lookOf, TIMEOUT_MS, type Kv } from './client.ts';
 import { isDone, numberedPath, numberIn, refusal } from './commands.ts';
@@ -56,7 +56,7 @@ interface HeldLock {
 export class Lock implements Protocol<never> {
   readonly host: Host<never>;
   private readonly kv: Kv;
-  private readonly group: RaftGroup;
+  private readonly raft: ReconfigurableRaft;
   /** Each ends a call that waits for a lock. */
   private readonly waiting = new Map<string, (outcome: AcquireOutcome) => void>();
   private readonly locks = new Map<string, HeldLock>();
@@ -66,10 +66,10 @@ export class Lock implements Protocol<never> {
    */
   private leasesRunFrom: Milliseconds = -Infinity;
 
-  constructor(host: Host<never>, kv: Kv, group: RaftGroup) {
+  constructor(host: Host<never>, kv: Kv, raft: ReconfigurableRaft) {
     this.host = host;
     this.kv = kv;
-    this.group = group;
+    this.raft = raft;
   }
 
   start(): void {
@@ -130,7 +130,7 @@ export class Lock implements Protocol<never> {
     };
     const timers = [
       host.after(waitMs, checkQueue),
-      host.after(waitMs + TIMEOUT_MS * this.group.slowness, () => end(refusal('no-leader'))),
+      host.after(waitMs + TIMEOUT_MS * this.raft.slowness, () => end(refusal('no-leader'))),
     ];
 
     const enqueue = (): void =>
@@ -168,7 +168,7 @@ export class Lock implements Protocol<never> {
     this.locks.delete(name);
     this.host.record('released', { name, token });
     let isLate = false;
-    const cancel = this.host.after(TIMEOUT_MS * this.group.slowness, () => {
+    const cancel = this.host.after(TIMEOUT_MS * this.raft.slowness, () => {
       isLate = true;
       onEnd({ unknown: true });
     });
@@ -217,8 +217,8 @@ export class Lock implements Protocol<never> {
   /** While this node has locks, the leader must hear that it's here. */
   private renew(): void {
     this.resumed();
-    const { leader } = this.group;
-    if (this.locks.size > 0 && leader !== null) this.group.askWho(leader, (since) => this.extendLeases(since));
+    const { leader } = this.raft;
+    if (this.locks.size > 0 && leader !== null) this.raft.askWho(leader, (since) => this.extendLeases(since));
     this.host.after(RENEW_EVERY_MS, () => this.renew());
   }
 
@@ -265,11 +265,11 @@ const pathOf = (name: string) => `/locks/${name}`;
 const queuePathOf = (name: string, token: number) => numberedPath(`${pathOf(name)}/n-`, token - 1);
 const tokenOf = (place: string) => numberIn(place) + 1;
 
-export const lockOver = (kv: Kv, group: RaftGroup): ProtocolDefinition<never, Lock> => ({
+export const lockOver = (kv: Kv, raft: ReconfigurableRaft): ProtocolDefinition<never, Lock> => ({
   name: 'lock',
   version: 3,
   lane: 'stream',
   /** Locks have no messages of their own. They use the store. */
   schema: v.never(),
-  create: (host) => new Lock(host, kv, group),
+  create: (host) => new Lock(host, kv, raft),
 });

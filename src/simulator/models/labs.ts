@@ -33,9 +33,9 @@ function trialOf(lab: AnyLab, specification: LabSpecification): Trial<LabNode> {
         lesson = { ...lesson, settings, groups: [members.map(({ id }) => id)] };
         round = new RoundState(lab, lesson);
       }
-      const { id, node, protocols, incarnation: life } = members[index]!;
+      const { id, node, protocols, incarnation } = members[index]!;
       node.dispatch(() => protocols.use(assignmentOf(lesson, id)));
-      if (index === 0 && life === 1) node.dispatch(() => specification.choose?.(protocols));
+      if (index === 0 && incarnation === 1) node.dispatch(() => specification.choose?.(protocols));
     },
     lesson: () => lesson,
     left: (run, index) => {

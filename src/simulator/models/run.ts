@@ -65,9 +65,9 @@ export function runOf(assumed: Assumptions, number: number, witness: Witness = {
     seed: `${random.next()}`,
     maxWriteMs: MAX_WRITE_MS,
     delay: world.delayAt(() => cluster.time.now()),
-    protocols: (node, life, index) => {
+    protocols: (node, incarnation, index) => {
       if (world.liar !== null) liar.speaksTo(node);
-      if (life > 1) cluster.time.after(0, () => trial.begins(run, index));
+      if (incarnation > 1) cluster.time.after(0, () => trial.begins(run, index));
       return trial.add(node);
     },
     trace: (event) => {

@@ -5,7 +5,7 @@ import { anyOf, type AnyLab, type AnyLabTypes, type Group } from '../../lab-kit/
 import { type Decision, definitionOf, isAmong, type LabNode, type Plan } from '../../lab-kit/lab-node.ts';
 import { fieldsIn, noteOfReport, REPORT_NOTE, type ReportedFields } from '../../lab-kit/report.ts';
 import type { NodeServices } from '../../lab-kit/services.ts';
-import type { RaftGroup } from '../../services/raft/group.ts';
+import type { ReconfigurableRaft } from '../../services/raft/reconfigurable-raft.ts';
 import { addRaftStore } from '../../services/store/client.ts';
 import { boardOf } from '../../services/board/board.ts';
 import { type EngineFactory, OUR_ENGINES } from '../../merge/engines.ts';
@@ -26,7 +26,7 @@ import type { Assumptions } from '../../lab-kit/system-models.ts';
 import { endingOf } from '../models/run.ts';
 import { storyOfRun } from '../models/story.ts';
 import { Random, RandomByLabel } from '../../runtime/random.ts';
-import type { RecordedLife } from './recorded-round.ts';
+import type { RecordedIncarnation } from './recorded-round.ts';
 import { type SentMessage, Steering, type SteeringOptions } from './steering.ts';
 import { TraceHash } from '../trace-hash.ts';
 
@@ -153,7 +153,7 @@ class SimulatedLesson {
   private round: Round | null = null;
   private state: RoundState | null = null;
   /** The first node's, if the lab uses the tree. */
-  private founder: RaftGroup | null = null;
+  private founder: ReconfigurableRaft | null = null;
   /** By place and question. */
   private readonly questions = new Map<string, AskedQuestion>();
   /** The newest reports, by node and kind. */
@@ -484,9 +484,9 @@ class SimulatedLesson {
     }
   }
 
-  private recordedOf(index: number, life: number): RecordedLife | undefined {
+  private recordedOf(index: number, incarnation: number): RecordedIncarnation | undefined {
     const { recorded } = this.conditions;
-    return recorded?.nodes[recorded.groups.flat()[index]!]?.lives[life - 1];
+    return recorded?.nodes[recorded.groups.flat()[index]!]?.incarnations[incarnation - 1];
   }
 
   /**

@@ -33,14 +33,14 @@ interface RecordedChoice extends Decision {
 }
 
 /** Everything that only chance and people decided in one incarnation of a node. */
-export interface RecordedLife {
+export interface RecordedIncarnation {
   readonly seed: string;
   readonly choices: readonly RecordedChoice[];
   readonly beganMs: Milliseconds;
 }
 
 interface RecordedNode {
-  readonly lives: readonly RecordedLife[];
+  readonly incarnations: readonly RecordedIncarnation[];
   /** When it did something of its own accord, which is when its timers really fired. Old recordings lack this. */
   readonly wokeMs?: readonly Milliseconds[];
   readonly failures: readonly {
@@ -101,7 +101,7 @@ export function recordedRound(
   const nodeOf = (id: NodeId): RecordedNode => {
     const own = notes.filter(({ node }) => node === id);
     const begun = own.filter(({ kind }) => kind === 'ready');
-    const lives = begun.map(({ at, incarnation, detail }) => ({
+    const incarnations = begun.map(({ at, incarnation, detail }) => ({
       beganMs: at - beganAt,
       seed: v.is(seedSchema, detail['seed']) ? detail['seed'] : '',
       choices: own.flatMap((note) => (note.incarnation === incarnation ? choiceOf(note) : [])).slice(0, MAX_CHOICES),
@@ -110,7 +110,7 @@ export function recordedRound(
       .filter((event) => event.node === id && 'protocol' in event && event.protocol === lab.name)
       .filter((one, i, all) => one.type !== 'receive' && one.at - (all[i - 1]?.at ?? -Infinity) > stepMsOf(one))
       .map(({ at }) => rounded(at - beganAt));
-    return { lives, wokeMs, failures: failuresOf(trace, id, beganAt, endedAt, begun) };
+    return { incarnations, wokeMs, failures: failuresOf(trace, id, beganAt, endedAt, begun) };
   };
   return {
     settings: round.settings,

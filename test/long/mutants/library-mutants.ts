@@ -15,7 +15,7 @@ export const LIBRARY_MUTANTS: readonly Mutant[] = [
       withFaultsOff: 'missed',
     },
     'keyOf(replica)',
-    'keyOf({ ...replica, life: 1 })',
+    'keyOf({ ...replica, incarnation: 1 })',
   ),
 
   /** Of concurrent values, only the one that's shown counts as being on the board. */

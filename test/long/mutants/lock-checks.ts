@@ -20,7 +20,8 @@ export const setBackAndCutOff: Check = {
     const cluster: Cluster<LockMember> = new Made<LockMember>({
       nodes: 3,
       seed: 1,
-      protocols: (node, life, index, links) => lockScenario.protocols(node, life, index, new Random(1), links),
+      protocols: (node, incarnation, index, links) =>
+        lockScenario.protocols(node, incarnation, index, new Random(1), links),
       delay: () => 5,
       maxWriteMs: 5,
     });

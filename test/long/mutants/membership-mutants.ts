@@ -20,9 +20,9 @@ export const MEMBERSHIP_MUTANTS: readonly Mutant[] = [
     ({ OwnStanding }) => ({
       OwnStanding: class extends OwnStanding {
         override refute(...[claim]: Parameters<ownStanding.OwnStanding['refute']>) {
-          const { refutation } = this;
+          const { refutations } = this;
           const contradicted = super.refute(claim);
-          this.refutation = refutation;
+          this.refutations = refutations;
           return contradicted;
         }
       },

@@ -1,4 +1,4 @@
-import { editsOf } from '#src/services/board/edit.ts';
+import { editsOf } from '#src/services/board/messages.ts';
 import type * as runs from '#src/services/board/runs.ts';
 import type * as engine from '#src/merge/engine.ts';
 import type * as log from '#src/services/board/log.ts';
@@ -33,9 +33,7 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
     ({ RunLog }) => ({
       RunLog: class extends RunLog {
         override missing(digest: Parameters<runs.RunLog['missing']>[0]) {
-          return super
-            .missing(digest)
-            .filter((run) => editsOf(run)!.every(({ deed: action }) => action.do !== 'remove'));
+          return super.missing(digest).filter((run) => editsOf(run)!.every(({ action }) => action.do !== 'remove'));
         }
       },
     }),
@@ -49,7 +47,7 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
       caughtBy: onTheBoard,
       withFaultsOff: 'caught',
     },
-    'content !== action.item || !knowsId(seen, intent)',
+    'content !== action.item || !knowsId(seen, edit)',
     'content !== action.item',
   ),
 
@@ -62,14 +60,14 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
       withFaultsOff: 'caught',
     },
     ({ compareAtoms }) => ({
-      compareAtoms: (a, b) => (a.intent === b.intent ? compareAtoms(a, b) : -1),
+      compareAtoms: (a, b) => (a.edit === b.edit ? compareAtoms(a, b) : -1),
     }),
   ),
 
   /** The board is only in memory. */
   mutant<typeof log>(
     {
-      name: 'board-forgets-with-its-life',
+      name: 'board-forgets-at-a-restart',
       module: 'services/board/log.ts',
       caughtBy: onTheBoard,
       withFaultsOff: 'missed',

@@ -32,21 +32,28 @@ export const olderTermCommitted: Check = {
   },
 };
 
-/** A member follows others to a new group, and then back. It has forgotten its votes, so it may not vote again. */
+/** A member follows others to a new configuration, and then back. It has forgotten its votes, so it may not vote again. */
 export const memberThatReturns: Check = {
-  name: 'a member that leaves its group and comes back',
+  name: 'a member that leaves its configuration and comes back',
   async finds(faults) {
     const { StoreClass } = await import('../../support/simulated/store-class.ts');
     const { LEADERLESS_MS } = await import('#src/services/raft/catch-up.ts');
     const { withHash } = await import('#src/services/raft/configuration.ts');
     const room = new StoreClass({ nodes: 3 });
     const old = room.of(2).elections.configuration!;
-    const by = { id: room.id(1), life: 1 };
-    const other = withHash({ ...old, by, turn: old.turn + 100, line: 'another', members: [`${by.id}.1`] });
+    const by = { id: room.id(1), incarnation: 1 };
+    const other = withHash({ ...old, by, epoch: old.epoch + 100, lineage: 'another', members: [`${by.id}.1`] });
     const follow = (next: typeof old) => {
       for (const rank of [0, 1])
         room.step(2, ({ elections }) =>
-          elections.receive(room.id(rank), { type: 'begin', group: next, birth: 1, life: 1, mayStop: false, next }),
+          elections.receive(room.id(rank), {
+            type: 'begin',
+            configuration: next,
+            diskIncarnation: 1,
+            incarnation: 1,
+            mayStop: false,
+            next,
+          }),
         );
     };
     room.split([2]);
@@ -58,9 +65,9 @@ export const memberThatReturns: Check = {
   },
 };
 
-/** A client gets no reply, and retries its command after the next group has begun with a snapshot. */
+/** A client gets no reply, and retries its command after the next configuration has begun with a snapshot. */
 export const retryInTheNextGroup: Check = {
-  name: 'a command that is retried in the next group',
+  name: 'a command that is retried in the next configuration',
   async finds(faults) {
     const { Tree } = await import('#src/services/store/tree.ts');
     const operation = { kind: 'create', path: '/n-', value: null, numbered: true, owner: null, leaseMs: 0 } as const;

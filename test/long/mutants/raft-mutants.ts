@@ -39,7 +39,7 @@ export const RAFT_MUTANTS: readonly Mutant[] = [
     'longestFirst[Math.floor(group.length / 2)]',
     'longestFirst[Math.max(0, Math.floor(group.length / 2) - 1)]',
   ),
-  /** The next group doesn't know which commands have been executed, so a retried one takes effect again. */
+  /** The next configuration doesn't know which commands have been executed, so a retried one takes effect again. */
   textMutant(
     {
       name: 'store-forgets-its-clients',
@@ -50,11 +50,11 @@ export const RAFT_MUTANTS: readonly Mutant[] = [
     'clients: [...clients]',
     'clients: []',
   ),
-  /** A member that comes back to a group has forgotten its votes there, and votes again. */
+  /** A member that comes back to a configuration has forgotten its votes there, and votes again. */
   textMutant(
     {
       name: 'group-votes-after-its-return',
-      module: 'services/raft/group.ts',
+      module: 'services/raft/reconfigurable-raft.ts',
       caughtBy: memberThatReturns,
       withFaultsOff: 'missed',
     },

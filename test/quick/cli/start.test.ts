@@ -60,7 +60,7 @@ test('SIG-65 options win over the environment, and both are checked', () => {
 const UNANSWERED = 10;
 
 test('SIG-60 killed in the middle of changes, it comes back with every one that it had acknowledged', async () => {
-  for (let life = 1; life <= tries(1, 5); life++) {
+  for (let incarnation = 1; incarnation <= tries(1, 5); incarnation++) {
     const { code, key, teacher, a, b } = await classroom(at);
     const screen = tab(at);
     await screen.enter(code, { role: 'observer', key });
@@ -78,7 +78,7 @@ test('SIG-60 killed in the middle of changes, it comes back with every one that 
     expect(verdict(await teacher.ask('remove', { ids: [b.id] }))).toBe('ok');
     // The server is killed before it answers the last ones.
     for (let i = 0; i < UNANSWERED; i++) change().catch(() => undefined);
-    while (a.heard.network.length < 7 * life) await a.next('network');
+    while (a.heard.network.length < 7 * incarnation) await a.next('network');
     await server.restart();
 
     const entered = await tab(at).enter(code, { role: 'observer', key });

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { withHash } from '#src/services/raft/configuration.ts';
-import { groupOver } from '#src/services/raft/group.ts';
+import { raftOver } from '#src/services/raft/reconfigurable-raft.ts';
 import { Tree } from '#src/services/store/tree.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
@@ -66,14 +66,21 @@ describe('a class of four with a teacher, and a student who has the developer to
 
   step('it can’t replace the class’s store with one of its own', async () => {
     expect(await put(victims[0]!, 'x', 'safe')).toEqual({ ok: true });
-    const by = { id: hostile.id, life: 1 };
-    const begins = { turn: 999_999, by, line: 'invented', term: 1_000_000, entriesBefore: 0 };
+    const by = { id: hostile.id, incarnation: 1 };
+    const begins = { epoch: 999_999, by, lineage: 'invented', term: 1_000_000, entriesBefore: 0 };
     const next = withHash({ ...begins, members: [`${hostile.id}.1`], pace: 1, state: null });
-    const { hash, turn, line } = next;
-    const begin = { type: 'begin', group: { turn, by, line, hash }, birth: 1, life: 1, mayStop: false, next };
+    const { hash, epoch, lineage } = next;
+    const begin = {
+      type: 'begin',
+      configuration: { epoch, by, lineage, hash },
+      diskIncarnation: 1,
+      incarnation: 1,
+      mayStop: false,
+      next,
+    };
     for (let i = 0; i < 20; i++)
       for (const id of ids)
-        await hostile.send(id, 'stream', hostile.frames('election', groupOver(new Tree()).version, begin));
+        await hostile.send(id, 'stream', hostile.frames('election', raftOver(new Tree()).version, begin));
     for (const victim of victims) expect(await get(victim, 'x')).toEqual({ ok: true, value: 'safe' });
     expect(await put(victims[1]!, 'x', 'changed')).toEqual({ ok: true });
   });

@@ -60,8 +60,8 @@ describe('a node whose browser keeps nothing', () => {
     await fullMesh([witness, student]);
 
     expect(await student.call('disk')).toEqual({ state: 'none', trouble: 'full' });
-    const lives = (await student.call('trace')).filter(({ type }) => ['start', 'crash'].includes(type));
-    expect(lives.map(({ type, incarnation }) => [type, incarnation])).toEqual([
+    const incarnations = (await student.call('trace')).filter(({ type }) => ['start', 'crash'].includes(type));
+    expect(incarnations.map(({ type, incarnation }) => [type, incarnation])).toEqual([
       ['start', 1],
       ['crash', 1],
       ['start', 2],

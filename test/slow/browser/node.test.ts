@@ -65,7 +65,7 @@ describe('a node in a tab, over plain http', () => {
     expect(named.filter((call) => !all.has(call))).toEqual([]);
   });
 
-  step('a reload is a crash: the same node in its next life, over the same disk', async () => {
+  step('a reload is a crash: the same node in its next incarnation, over the same disk', async () => {
     const [before, clocks] = [await first.call('self'), await first.call('clocks')];
     expect(await first.call('disk')).toEqual({ state: 'ready' });
     await first.page.reload();
@@ -138,7 +138,7 @@ describe('a node in a tab, over plain http', () => {
     await Promise.all(others.map((node) => node.hasDelivered(unheard.id)));
   });
 
-  step('crashed it says no word more, and is buried; its button brings the next life', async () => {
+  step('crashed it says no word more, and is buried; its button brings the next incarnation', async () => {
     const { id, incarnation } = await first.call('self');
     await first.call('crash');
     await waitForShownState(teacher, first, 'crashed');
@@ -208,8 +208,9 @@ describe('a node in a tab, over plain http', () => {
 
   step('the server is back: the same room with all who are in it, and others get in', async () => {
     const { code, key } = classroom.server;
-    const lives = () => Promise.all(all().map((node) => node.run((net) => [net.self().id!, net.self().incarnation])));
-    const before = await lives();
+    const incarnations = () =>
+      Promise.all(all().map((node) => node.run((net) => [net.self().id!, net.self().incarnation])));
+    const before = await incarnations();
     await classroom.server.restart();
     expect(classroom.server).toMatchObject({ code, key });
     await late.page.unroute(PAGE);
@@ -217,7 +218,7 @@ describe('a node in a tab, over plain http', () => {
     const newcomer = await classroom.enter(url);
     await fullMesh([...all(), newcomer]);
     teacher = await classroom.teach(named(classroom.server.teachUrl));
-    expect(await lives()).toEqual(before);
+    expect(await incarnations()).toEqual(before);
     expect(await openLinks(newcomer)).toEqual(before.map(([id]) => id).sort());
     for (const node of [...all(), newcomer]) await waitForShownState(teacher, node, 'in the mesh');
   });

@@ -72,7 +72,7 @@ describe('a hostile tab that leads the store sends every extreme message over re
 
   /** The stream is ordered, so a victim that delivers this broadcast has handled everything before it. */
   async function waitUntilHandled(): Promise<void> {
-    const said = { origin: hostile.id, life: 3, sequence: (markers += 1) };
+    const said = { origin: hostile.id, incarnation: 3, sequence: (markers += 1) };
     const marker = { ...said, payload: 'marker', after: [], proof: new Uint8Array(), hops: 0, told: ids };
     const chunks = hostile.frames(gossip.name, gossip.version, { type: 'tell', how: 'eager', broadcasts: [marker] });
     for (const id of ids) await hostile.send(id, 'stream', chunks);

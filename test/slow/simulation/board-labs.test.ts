@@ -12,7 +12,7 @@ import seat from '#src/labs/the-last-seat/lab.ts';
 import { isCutOff } from '#src/labs/the-last-seat/story.ts';
 import playlist from '#src/labs/the-playlist/lab.ts';
 import type { ComparedPart } from '#src/merge/comparison.ts';
-import { knows, type Edit } from '#src/merge/intent.ts';
+import { knows, type Edit } from '#src/merge/edit.ts';
 import { replay } from '#src/merge/replay.ts';
 import type { MergeScene } from '#src/merge/scene.ts';
 import { WatchedBoards } from '#src/services/board/watched.ts';
@@ -48,8 +48,8 @@ function play(lab: AnyLab, variant: object, seed: number, conditions: Partial<Co
     });
     const order = replay(EVERY_ENGINE.crdt, known).read().engine;
     const { fields } = compareRound({ edits: known, opener, focus }, merged, order, { folds: false });
-    const { tag } = splitKey(known.findLast(({ author }) => author.node === opener)!.deed.key);
-    const own = known.filter(({ deed }) => deed.key.endsWith(tag));
+    const { tag } = splitKey(known.findLast(({ author }) => author.node === opener)!.action.key);
+    const own = known.filter(({ action }) => action.key.endsWith(tag));
     const [opening, edits] = [own.slice(0, focus.openingEdits), own.slice(focus.openingEdits)];
     const picture = fields[0]!.results.map(({ versions, total, verdict }) => {
       const parts = versions[0] as ComparedPart[];
@@ -64,8 +64,11 @@ function play(lab: AnyLab, variant: object, seed: number, conditions: Partial<Co
 /** For a round in which everybody was cut off. */
 function sceneOf(opening: readonly Edit[], edits: readonly Edit[]): MergeScene {
   const authors = [...new Set(edits.map(({ author }) => author.node))].sort();
-  const editsOf = (node: string) => edits.filter(({ author }) => author.node === node).map(({ deed }) => deed);
-  return { before: opening.map(({ deed }) => deed), apart: Object.fromEntries(authors.map((id) => [id, editsOf(id)])) };
+  const editsOf = (node: string) => edits.filter(({ author }) => author.node === node).map(({ action }) => action);
+  return {
+    before: opening.map(({ action }) => action),
+    apart: Object.fromEntries(authors.map((id) => [id, editsOf(id)])),
+  };
 }
 
 /** Last write wins without any engine: the latest write stays, with the latest one that its author had, and so on. */
@@ -74,7 +77,8 @@ function survivors(writes: readonly Edit[]): Edit[] {
   return latest ? [latest, ...survivors(earlier.filter((write) => knows(latest.seen, write)))] : [];
 }
 
-const lettersOf = (edits: readonly Edit[]) => sumOf(edits.map(({ deed }) => ('text' in deed ? deed.text.length : 0)));
+const lettersOf = (edits: readonly Edit[]) =>
+  sumOf(edits.map(({ action }) => ('text' in action ? action.text.length : 0)));
 const timesIn = (list: unknown, item: string) => (list as string[]).filter((each) => each === item).length;
 
 describe.each(SEEDS)('LAB-23 with seed %i', (seed) => {

@@ -63,7 +63,7 @@ export class AttackedClass {
       maxWriteMs: 2,
       delay: () => 5,
       trace: (event) => this.#observe(event),
-      protocols: (node, _life, index) => {
+      protocols: (node, _incarnation, index) => {
         if (index === 0) this.liars = Liar.of(node);
         const protocols = addNodeProtocols(node, { contacts: () => [], choose() {} });
         const consensus = addConsensus(node, protocols);
@@ -159,7 +159,7 @@ export class AttackedClass {
     return [...failing, ...new Set(this.#garbage)];
   }
 
-  /** Shows harm that waits for the next election, group or incarnation. */
+  /** Shows harm that waits for the next election, configuration or incarnation. */
   reloadLeader(): void {
     const { members, time } = this.cluster;
     const leader = members.findIndex(

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { editSchema, type WireEdit } from '#src/services/board/edit.ts';
+import { editSchema, type WireEdit } from '#src/services/board/messages.ts';
 import { RunLog, signedTextOf as signedHead } from '#src/services/board/runs.ts';
-import { nextTurn } from '#src/room/versioned-choice.ts';
+import { nextEpoch } from '#src/room/versioned-choice.ts';
 import type { Host } from '#src/runtime/host.ts';
 import type { Node } from '#src/runtime/node.ts';
 import type { Protocol } from '#src/runtime/protocol.ts';
@@ -98,16 +98,21 @@ export class Liar {
     const { self, incarnation, sign } = this.#host;
     const said = message as {
       next?: Configuration;
-      answer?: { group?: Configuration | null };
+      answer?: { configuration?: Configuration | null };
       broadcasts?: SentBroadcast[];
     };
-    const asNext = (group: Configuration) =>
-      withHash(field.endsWith('.turn') ? group : { ...group, turn: nextTurn(group.turn) });
+    const asNext = (configuration: Configuration) =>
+      withHash(field.endsWith('.epoch') ? configuration : { ...configuration, epoch: nextEpoch(configuration.epoch) });
     if (said.next) return { ...said, next: asNext(said.next) };
-    if (said.answer?.group) return { ...said, answer: { ...said.answer, group: asNext(said.answer.group) } };
+    if (said.answer?.configuration)
+      return { ...said, answer: { ...said.answer, configuration: asNext(said.answer.configuration) } };
     if (!said.broadcasts) return null;
     const asOwn = (broadcast: SentBroadcast) => {
-      const own = { ...broadcast, origin: self, life: field.endsWith('.life') ? broadcast.life : incarnation };
+      const own = {
+        ...broadcast,
+        origin: self,
+        incarnation: field.endsWith('.incarnation') ? broadcast.incarnation : incarnation,
+      };
       if (!field.endsWith('.sequence')) own.sequence = 100 + this.sent;
       return { ...own, proof: sign(signedTextOf(own)) };
     };
@@ -125,13 +130,13 @@ export class Liar {
         const log = chains.get(overheard) ?? new RunLog(new Map());
         chains.set(overheard, log);
         // Its running board has the first incarnation.
-        const author = { node: this.#host.self, life: 2 };
-        const usual = { ...author, number: log.countOf(author) + 1, news: [], deed: { key: 'notes', position: 0 } };
+        const author = { node: this.#host.self, incarnation: 2 };
+        const usual = { ...author, number: log.countOf(author) + 1, news: [], action: { key: 'notes', position: 0 } };
         const edit = extreme.build(new Overheard().add(usual)) as WireEdit;
         if (!extreme.field.startsWith('.news')) edit.news = [];
         const edits = [encodeBody(edit)];
-        const { node, life, number } = edit;
-        const head = { node, life, first: number, last: number, hash: log.nextHash(edit, edits) };
+        const { node, incarnation, number } = edit;
+        const head = { node, incarnation, first: number, last: number, hash: log.nextHash(edit, edits) };
         const run = { ...head, proof: this.#host.sign(signedHead(head)), edits };
         if (edit.news.length === 0 && number === log.countOf(edit) + 1) log.add(run);
         return { type: 'tell', runs: [run] };

@@ -3,7 +3,7 @@ import { boardOf } from '#src/services/board/board.ts';
 import { channels } from '#src/services/channels/channels.ts';
 import { gossip } from '#src/services/gossip/gossip.ts';
 import { membership } from '#src/services/membership/membership.ts';
-import { groupOver } from '#src/services/raft/group.ts';
+import { raftOver } from '#src/services/raft/reconfigurable-raft.ts';
 import { Tree } from '#src/services/store/tree.ts';
 import { timeSync } from '#src/services/timesync/time-sync.ts';
 import type { Random } from '#src/runtime/random.ts';
@@ -19,7 +19,7 @@ import { linkMessageSchema } from '#src/wire/link-messages.ts';
 
 const definitions = [membership, gossip, timeSync, channels, boardOf([])];
 const SCHEMAS: ReadonlyMap<string, v.GenericSchema> = new Map<string, v.GenericSchema>(
-  [...definitions, groupOver(new Tree())].map(({ name, schema }) => [name, schema as v.GenericSchema]),
+  [...definitions, raftOver(new Tree())].map(({ name, schema }) => [name, schema as v.GenericSchema]),
 );
 
 const TRIES = 20;

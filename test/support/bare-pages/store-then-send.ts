@@ -61,7 +61,7 @@ const storeThenSend: ProtocolDefinition<Value, StoreThenSend> = {
 class Keeper {
   readonly mesh: Mesh;
   private readonly recorder = new Recorder();
-  private readonly lives: NodeLifecycle<StoreThenSend>;
+  private readonly lifecycle: NodeLifecycle<StoreThenSend>;
 
   constructor(self: Member, stunPort: number) {
     const timers = new TabTimers();
@@ -76,7 +76,7 @@ class Keeper {
       changed: () => {},
     });
     this.mesh.ice = { direct: { iceServers: [{ urls: `stun:${location.hostname}:${stunPort}` }] }, relayed: null };
-    this.lives = new NodeLifecycle({
+    this.lifecycle = new NodeLifecycle({
       room: TEST_ROOM,
       transport: this.mesh,
       signer: simulatedSigner(self.id),
@@ -94,7 +94,7 @@ class Keeper {
 
   /** Starts the node, and returns what it found on its disk. */
   async live(): Promise<number[]> {
-    await this.lives.start();
+    await this.lifecycle.start();
     const { disk } = this.protocol.host;
     return disk.keys().map((key) => disk.get(key) as number);
   }
@@ -109,7 +109,7 @@ class Keeper {
       });
     const startedAt = performance.now();
     for (let value = 1; value <= count; value++) {
-      this.lives.node!.step(() => this.protocol.put(value));
+      this.lifecycle.node!.step(() => this.protocol.put(value));
       do await turn();
       while (performance.now() < startedAt + value);
     }
@@ -130,7 +130,7 @@ class Keeper {
   }
 
   private get protocol(): StoreThenSend {
-    return this.lives.protocols!;
+    return this.lifecycle.protocols!;
   }
 }
 

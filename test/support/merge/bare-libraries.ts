@@ -1,7 +1,7 @@
 import * as Automerge from '@automerge/automerge';
 import { LoroDoc } from 'loro-crdt';
 import * as Y from 'yjs';
-import type { BoardAction, FieldKind } from '#src/merge/intent.ts';
+import type { BoardAction, FieldKind } from '#src/merge/edit.ts';
 import { EVERYBODY, writerId, type MergeScene } from '#src/merge/scene.ts';
 import { clientOf } from '#src/merge/yjs/yjs-engine.ts';
 
@@ -13,7 +13,7 @@ import { clientOf } from '#src/merge/yjs/yjs-engine.ts';
 /** After all writers. */
 const READER = 9;
 
-const idOf = (nth: number) => clientOf({ node: nth < 0 ? EVERYBODY : writerId(nth), life: 1 });
+const idOf = (nth: number) => clientOf({ node: nth < 0 ? EVERYBODY : writerId(nth), incarnation: 1 });
 
 function bareYjs({ before, apart }: MergeScene, kind: FieldKind): unknown {
   const edited = (nth: number, edits: readonly BoardAction[], ...known: Y.Doc[]): Y.Doc => {

@@ -1,6 +1,6 @@
 import { MAX_OPERATION_BYTES } from '#src/merge/effect.ts';
 import type { EngineWorld, MergeEngine, EngineOperation } from '#src/merge/engine.ts';
-import { idOf, keyOf, knows, type BoardAction, type Edit, type ReplicaKey } from '#src/merge/intent.ts';
+import { idOf, keyOf, knows, type BoardAction, type Edit, type ReplicaKey } from '#src/merge/edit.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import { testNodeId } from '../node-ids.ts';
 
@@ -16,9 +16,9 @@ export interface MergeClassOptions {
   readonly skewMs?: readonly Milliseconds[];
 }
 
-/** An edit as it travels: the user's intent, and the operation that the engine made of it. */
+/** An edit as it travels, with the operation that the engine made of it. */
 export interface AppliedEdit {
-  readonly intent: Edit;
+  readonly edit: Edit;
   readonly operation: EngineOperation | null;
 }
 
@@ -33,7 +33,7 @@ export class MergeClass {
   constructor({ make, replicas, skewMs = [] }: MergeClassOptions) {
     this.members = Array.from({ length: replicas }, (_, index) => {
       const wallClock = () => this.time.now + (skewMs[index] ?? 0);
-      return new Member(make, { self: { node: testNodeId(index), life: 1 }, wallClock });
+      return new Member(make, { self: { node: testNodeId(index), incarnation: 1 }, wallClock });
     });
   }
 
@@ -79,47 +79,47 @@ export class Member {
   }
 
   /** The same node after a restart with amnesia. */
-  nextLife(): Member {
+  nextIncarnation(): Member {
     const { self, wallClock } = this.world;
-    return new Member(this.make, { self: { ...self, life: self.life + 1 }, wallClock });
+    return new Member(this.make, { self: { ...self, incarnation: self.incarnation + 1 }, wallClock });
   }
 
   edit(action: BoardAction, apply: Apply = (engine, edit) => engine.apply(edit)): AppliedEdit {
     const { self, wallClock } = this.world;
     const number = (this.seen.get(keyOf(self)) ?? 0) + 1;
     const seen = new Map(this.seen).set(keyOf(self), number);
-    const intent: Edit = { author: self, number, seen, wall: wallClock(), deed: action };
-    const edit = { intent, operation: apply(this.engine, intent) };
-    if ((edit.operation?.length ?? 0) > MAX_OPERATION_BYTES) throw new Error('too long');
-    this.note(edit);
-    return edit;
+    const edit: Edit = { author: self, number, seen, wall: wallClock(), action };
+    const applied = { edit, operation: apply(this.engine, edit) };
+    if ((applied.operation?.length ?? 0) > MAX_OPERATION_BYTES) throw new Error('too long');
+    this.note(applied);
+    return applied;
   }
 
   /** Whether it has everything that this edit depends on. */
-  isReadyFor({ intent: edit }: AppliedEdit): boolean {
+  isReadyFor({ edit }: AppliedEdit): boolean {
     const isNext = (this.seen.get(keyOf(edit.author)) ?? 0) === edit.number - 1;
     const own = keyOf(edit.author);
     return isNext && [...edit.seen].every(([key, count]) => key === own || count <= (this.seen.get(key) ?? 0));
   }
 
   /** Copies the bytes, as every network does. */
-  take(edit: AppliedEdit): void {
-    const { intent, operation } = edit;
-    if (!this.isReadyFor(edit)) throw new Error(`${idOf(intent)} comes before its past`);
-    if (operation !== null && !this.engine.receive(intent, operation.slice()))
+  take(applied: AppliedEdit): void {
+    const { edit, operation } = applied;
+    if (!this.isReadyFor(applied)) throw new Error(`${idOf(edit)} comes before its past`);
+    if (operation !== null && !this.engine.receive(edit, operation.slice()))
       throw new Error('an operation was refused');
-    this.note(edit);
+    this.note(applied);
   }
 
   /** Takes every edit that the other has and this one lacks, as one message. */
   syncFrom(other: Member): void {
     this.engine.inTransaction(() => {
-      for (const edit of other.known) if (!knows(this.seen, edit.intent)) this.take(edit);
+      for (const edit of other.known) if (!knows(this.seen, edit.edit)) this.take(edit);
     });
   }
 
   private note(edit: AppliedEdit): void {
     this.known.push(edit);
-    this.seen.set(keyOf(edit.intent.author), edit.intent.number);
+    this.seen.set(keyOf(edit.edit.author), edit.edit.number);
   }
 }

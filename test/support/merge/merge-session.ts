@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import type { MergeEngine } from '#src/merge/engine.ts';
-import { MAX_POSITION, type BoardAction } from '#src/merge/intent.ts';
+import { MAX_POSITION, type BoardAction } from '#src/merge/edit.ts';
 import { MergeClass, type Apply, type MakeEngine } from './merge-class.ts';
 
 export const REPLICAS = 3;
@@ -9,7 +9,7 @@ export const REPLICAS = 3;
  * Mostly edits of one field of each kind, so that they conflict. More of them add something than remove it.
  * Positions are near the beginning, and sometimes far beyond the end.
  */
-export function anyDeed(keys: readonly string[] = ['a', 'a', 'a', 'b']): fc.Arbitrary<BoardAction> {
+export function anyAction(keys: readonly string[] = ['a', 'a', 'a', 'b']): fc.Arbitrary<BoardAction> {
   const key = fc.constantFrom(...keys);
   const position = fc.oneof({ weight: 9, arbitrary: fc.nat(7) }, fc.constant(MAX_POSITION));
   const item = fc.constantFrom('milk', 'eggs');
@@ -34,7 +34,7 @@ export function anyDeed(keys: readonly string[] = ['a', 'a', 'a', 'b']): fc.Arbi
 
 /** A replica edits, or syncs with another. Then time passes. */
 type Step = { readonly who: number; readonly passMs: number } & (
-  { readonly deed: BoardAction } | { readonly hears: number }
+  { readonly action: BoardAction } | { readonly hears: number }
 );
 
 const who = fc.nat(REPLICAS - 1);
@@ -49,7 +49,7 @@ function sessionsOf(action: fc.Arbitrary<BoardAction>): fc.Arbitrary<Session> {
   return fc.record({
     steps: fc.array(
       fc.oneof(
-        { weight: 5, arbitrary: fc.record({ who, passMs, deed: action }) },
+        { weight: 5, arbitrary: fc.record({ who, passMs, action }) },
         { weight: 2, arbitrary: fc.record({ who, passMs, hears: who }) },
       ),
       { minLength: 10, maxLength: 80, size: 'max' },
@@ -62,7 +62,7 @@ function sessionsOf(action: fc.Arbitrary<BoardAction>): fc.Arbitrary<Session> {
   });
 }
 
-export const anySession = sessionsOf(anyDeed());
+export const anySession = sessionsOf(anyAction());
 
 const caret = fc.noBias(fc.nat(900));
 const key = fc.constant('a');
@@ -84,7 +84,7 @@ export function play(make: MakeEngine, { steps, skewMs }: Session, apply?: Apply
   const mesh = new MergeClass({ make, replicas: REPLICAS, skewMs });
   for (const step of steps) {
     const member = mesh.at(step.who);
-    if ('deed' in step) member.edit(step.deed, apply);
+    if ('action' in step) member.edit(step.action, apply);
     else member.syncFrom(mesh.at(step.hears));
     mesh.pass(step.passMs);
   }
@@ -100,6 +100,6 @@ export function shown(engine: MergeEngine) {
   return {
     value: engine.value(),
     conflicts: sorted(engine.conflicts(), ({ between }) => between),
-    provenance: sorted(engine.fields(), ({ atoms }) => atoms.map(({ intent: edit, index }) => `${edit} ${index}`)),
+    provenance: sorted(engine.fields(), ({ atoms }) => atoms.map(({ edit, index }) => `${edit} ${index}`)),
   };
 }

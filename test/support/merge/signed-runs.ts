@@ -1,4 +1,4 @@
-import type { WireEdit, SignedRun } from '#src/services/board/edit.ts';
+import type { WireEdit, SignedRun } from '#src/services/board/messages.ts';
 import { RunLog, signedTextOf } from '#src/services/board/runs.ts';
 import { ROOM } from '#src/simulator/machine.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';
@@ -13,9 +13,15 @@ import { encodeBody } from '#src/wire/frame.ts';
 export function signedRuns(lists: readonly (readonly WireEdit[])[], signer?: NodeId): SignedRun[] {
   const log = new RunLog(new Map());
   return lists.map((list) => {
-    const { node, life, number: first } = list[0]!;
+    const { node, incarnation, number: first } = list[0]!;
     const edits = list.map(encodeBody);
-    const head = { node, life, first, last: first + list.length - 1, hash: log.nextHash({ node, life }, edits) };
+    const head = {
+      node,
+      incarnation,
+      first,
+      last: first + list.length - 1,
+      hash: log.nextHash({ node, incarnation }, edits),
+    };
     const run = { ...head, proof: simulatedSigner(signer ?? node).sign(`${ROOM}/board ${signedTextOf(head)}`), edits };
     log.add(run);
     return run;

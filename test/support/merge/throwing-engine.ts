@@ -1,6 +1,6 @@
 import type { EditOutcome, EngineOperation, Content } from '#src/merge/engine.ts';
 import type { EngineFactory } from '#src/merge/engines.ts';
-import type { Edit, FieldKind } from '#src/merge/intent.ts';
+import type { Edit, FieldKind } from '#src/merge/edit.ts';
 import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
 
 /** The name of the field that the engine can't cope with. */
@@ -35,7 +35,7 @@ export function throwingEngine(moment: (typeof WAYS_TO_THROW)[number]): EngineFa
     }
 
     private reach(now: typeof moment, edit?: Edit): void {
-      this.hasMetFatalKey ||= edit?.deed.key === FATAL_KEY;
+      this.hasMetFatalKey ||= edit?.action.key === FATAL_KEY;
       if (this.hasMetFatalKey && now === moment) throw new Error('out of order');
     }
   }

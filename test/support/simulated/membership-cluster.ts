@@ -44,7 +44,7 @@ export function membershipCluster(nodes: number, options: MembershipClusterOptio
       if (lost || network.swallows(indexOf(from), indexOf(to))) return Infinity;
       return minDelayMs + delay * (maxDelayMs - minDelayMs);
     },
-    protocols: (node, _life, index) => {
+    protocols: (node, _incarnation, index) => {
       const watched = (host: Host<MembershipMessage>): Host<MembershipMessage> => ({
         ...host,
         send: (to, message) => {

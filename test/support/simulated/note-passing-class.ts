@@ -23,7 +23,7 @@ export class NotePassingClass extends RankedClass<{ readonly gossip: Gossip; rea
       nodes,
       seed,
       ranking: (ids) => ids,
-      protocols: (node, _life, rank) => {
+      protocols: (node, _incarnation, rank) => {
         const broadcasts = node.add(gossip);
         const notes = node.add(
           notesOver(broadcasts, {

@@ -1,5 +1,5 @@
 import { OUR_ENGINES } from '#src/merge/engines.ts';
-import type { BoardAction } from '#src/merge/intent.ts';
+import type { BoardAction } from '#src/merge/edit.ts';
 import { boardOf, type Board } from '#src/services/board/board.ts';
 import { WatchedBoards } from '#src/services/board/watched.ts';
 import type { NoteEvent } from '#src/trace/trace-index.ts';
@@ -19,8 +19,8 @@ export class NotingClass extends RankedClass<Board> {
     }
   }
 
-  write(rank: number, deed: BoardAction): void {
-    this.step(rank, (board) => board.edit(deed));
+  write(rank: number, action: BoardAction): void {
+    this.step(rank, (board) => board.edit(action));
     this.pass(400);
   }
 
@@ -33,7 +33,7 @@ export class NotingClass extends RankedClass<Board> {
     for (const note of notes) {
       boards.add(note);
       // As a page does, which draws between the notes.
-      boards.edition(0).intents(this.time.now());
+      boards.edition(0).edits(this.time.now());
     }
     return boards;
   }

@@ -25,7 +25,7 @@ export class OverlayClass {
       nodes,
       seed,
       delay: () => 5,
-      protocols: (node, _life, self, links) => {
+      protocols: (node, _incarnation, self, links) => {
         // They're in the order of the nodes, without this one.
         const contacts = () => links.contacts().filter((_, at) => knows?.(self, at < self ? at : at + 1) ?? true);
         const members = node.add(membership);

@@ -30,7 +30,7 @@ export class RaftBench {
   leads = false;
   private readonly raft: Raft;
   private player!: Player;
-  private life = 0;
+  private incarnation = 0;
 
   constructor(raft: Raft, persisted: Partial<Persisted> = {}) {
     this.raft = raft;
@@ -40,9 +40,9 @@ export class RaftBench {
 
   /** What it hasn't stored is lost. */
   restart(): void {
-    this.life += 1;
+    this.incarnation += 1;
     this.leads = false;
-    this.player = this.raft(this.host(this.life));
+    this.player = this.raft(this.host(this.incarnation));
     this.player.start?.();
   }
 
@@ -69,8 +69,8 @@ export class RaftBench {
     answer({ term: (body as { term: number }).term, yes });
   }
 
-  private host(life: number): Host {
-    const isNow = () => life === this.life;
+  private host(incarnation: number): Host {
+    const isNow = () => incarnation === this.incarnation;
     return {
       self: SELF,
       group: [SELF, A, B],

@@ -11,7 +11,7 @@ interface Options {
   readonly linked?: boolean;
   readonly maxWriteMs?: Milliseconds;
   readonly messagesASecond?: number;
-  /** Whether the class already has a group. */
+  /** Whether the class already has a configuration. */
   readonly founded?: boolean;
 }
 
@@ -64,7 +64,7 @@ export class StoreClass extends RankedClass<RaftStore & { readonly lock: Lock }>
     return this.ranks.filter((rank) => this.machine(rank).responsive);
   }
 
-  /** The members of the group that this node is in. */
+  /** The members of the configuration that this node is in. */
   membersAt(rank: number): number[] {
     const { members = [] } = this.of(rank).elections.configuration ?? {};
     return members.map((member) => this.rankOf(nodeOf(member))!).sort((a, b) => a - b);

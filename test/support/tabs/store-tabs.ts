@@ -33,7 +33,7 @@ export function putUntilOne(student: Student, since: Milliseconds): Promise<Mill
 
 /** A vote that a node gave, from a `vote` event in its trace. */
 export interface GivenVote {
-  readonly group: string;
+  readonly configuration: string;
   readonly term: number;
   readonly for: NodeId;
 }
@@ -76,8 +76,8 @@ function keepVotes(): void {
 /** Elections in which one node voted for two candidates. */
 export function doubleVotes(votes: readonly GivenVote[]): readonly string[] {
   const given = new Map<string, NodeId>();
-  return votes.flatMap(({ group, term, for: candidate }) => {
-    const election = `${group} term ${term}`;
+  return votes.flatMap(({ configuration, term, for: candidate }) => {
+    const election = `${configuration} term ${term}`;
     const first = given.get(election) ?? candidate;
     given.set(election, first);
     return first === candidate ? [] : [`${election}: ${first} and ${candidate}`];

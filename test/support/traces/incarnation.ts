@@ -3,7 +3,7 @@ import { tickOf } from '#src/trace/timeline.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 
 /** Builds the events of one incarnation of a node. The test says what it knows of other nodes. */
-export class Life {
+export class TracedIncarnation {
   private readonly node: NodeId;
   private readonly incarnation: number;
   private sequence = 0;

@@ -68,8 +68,8 @@ export class TrueOrder {
 }
 
 /** A node numbers all messages of an incarnation in one sequence, whoever gets them. */
-export function frameKey(from: NodeId, life: number, message: number): string {
-  return `${from}/${life}#${message}`;
+export function frameKey(from: NodeId, incarnation: number, message: number): string {
+  return `${from}/${incarnation}#${message}`;
 }
 
 function headerOf(arrived: Uint8Array): FrameHeader | undefined {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
-  import { fieldId } from '#src/merge/intent.ts';
+  import { fieldId } from '#src/merge/edit.ts';
   import Button from '../../../ui/Button.svelte';
   import { inSight } from '../../../ui/in-sight.ts';
   import Comparison from '../../../views/board/Comparison.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { BoardAction } from '#src/merge/intent.ts';
+  import type { BoardAction } from '#src/merge/edit.ts';
   import type { FieldPicture } from './picture.ts';
   import Button from '../../../ui/Button.svelte';
   import Choice from '../../../ui/Choice.svelte';

@@ -41,7 +41,7 @@
   </header>
   <p class="small dim">{FATE_WORDS[focus.fate].means}</p>
   <ol>
-    {#each lines as line (line.intent)}
+    {#each lines as line (line.edit)}
       <li>
         <span class="tiny dim key">{legible(line.key)}{line.mine ? ' · mine' : ''}</span>
         {legible(line.sentence)}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import type { BoardAction } from '#src/merge/intent.ts';
+  import type { BoardAction } from '#src/merge/edit.ts';
   import { TextEditor } from './editing.svelte.ts';
 
   /** An editable text. Other people's typing appears while you type. */

@@ -2,7 +2,7 @@ import type { Cancel } from '#src/runtime/host.ts';
 import { NODE_SHARE, Publisher } from '../../../session/publisher.ts';
 import type { StudentNode } from '../../../session/student/student-node.ts';
 import type { Board } from '#src/services/board/board.ts';
-import { type BoardAction, EditRefused, fieldId } from '#src/merge/intent.ts';
+import { type BoardAction, EditRefused, fieldId } from '#src/merge/edit.ts';
 import { Replays } from '../../../views/board/replays.ts';
 import { openBoardOf } from './open-board.ts';
 import type { BoardActions, BoardState } from './picture.ts';

@@ -1,6 +1,6 @@
 import { simpleDiffString, type SimpleDiff } from 'lib0/diff';
 import { diff } from 'lib0/diff/patience';
-import { type BoardAction, type FieldKind, MAX_POSITION, type Scalar } from '#src/merge/intent.ts';
+import { type BoardAction, type FieldKind, MAX_POSITION, type Scalar } from '#src/merge/edit.ts';
 import { drawnText } from '../../../views/board/drawn-text.ts';
 import { actionsOf } from '../../../views/board/text-edits.ts';
 

@@ -30,7 +30,7 @@ export function openBoardOf(board: Board, context: BoardContext): OpenBoard {
   const only = shownFieldIds(board.records);
   const comparer: Comparer = (wanted, options) => {
     const others = new Map([...wanted].filter(([name]) => !board.engine(name)));
-    const replayed = replays.catchUp(others, board.records, ({ intent }) => intent);
+    const replayed = replays.catchUp(others, board.records, ({ edit }) => edit);
     if (replayed === null) return null;
     const merged = Array.from(wanted.keys(), (name) =>
       others.has(name) ? replayed.get(name)!.read() : mergedOf(board.engine(name)!, board.records),
@@ -48,7 +48,7 @@ export function openBoardOf(board: Board, context: BoardContext): OpenBoard {
     engines: board.workingEngineNames,
     comparer: board.seen.size > 1 ? comparer : null,
     authorOf,
-    edits: () => board.records.map(({ intent }) => intent),
+    edits: () => board.records.map(({ edit }) => edit),
     ledgerOf({ engine: name, fate }) {
       const { engine, keeper } = board.engine(name)!;
       if (engine.failure !== null || !replays.areLedgersReady([{ engine, keeper }])) return null;

@@ -10,7 +10,7 @@ import {
   type EditId,
   type FieldKind,
   type Scalar,
-} from '#src/merge/intent.ts';
+} from '#src/merge/edit.ts';
 import type { EditRecord, Fate, Ledger } from '#src/merge/ledger.ts';
 import { sentence } from '#src/merge/sentence.ts';
 import { NODE_LIMITS } from '#src/services/board/notes.ts';
@@ -44,7 +44,7 @@ export interface LedgerFocus {
 }
 
 export interface LedgerLine {
-  readonly intent: EditId;
+  readonly edit: EditId;
   readonly key: string;
   readonly sentence: string;
   readonly mine: boolean;
@@ -107,12 +107,12 @@ const USUAL_IDS: ReadonlySet<string> = new Set(USUAL_FIELDS.map(fieldId));
 export function shownFieldIds(records: readonly EditRecord[]): ReadonlySet<string> {
   const shown = new Set(USUAL_IDS);
   const added = new Map<NodeId, number>();
-  for (const { intent: edit } of records) {
+  for (const { edit } of records) {
     if (shown.size === USUAL_IDS.size + MAX_FIELDS_SHOWN) break;
     const count = added.get(edit.author.node) ?? 0;
-    if (count === MAX_FIELDS_PER_AUTHOR || shown.has(fieldOf(edit.deed))) continue;
+    if (count === MAX_FIELDS_PER_AUTHOR || shown.has(fieldOf(edit.action))) continue;
     added.set(edit.author.node, count + 1);
-    shown.add(fieldOf(edit.deed));
+    shown.add(fieldOf(edit.action));
   }
   return shown;
 }
@@ -148,12 +148,12 @@ export function ledgerPicture(
 ): LedgerPicture {
   const matching = entries.filter((entry) => entry.fate === fate).reverse();
   const lines = matching.slice(0, MAX_LEDGER_LINES).map((entry) => {
-    const { intent } = entry;
+    const { edit } = entry;
     return {
-      intent: idOf(intent),
-      key: intent.deed.key,
+      edit: idOf(edit),
+      key: edit.action.key,
       sentence: sentence(entry, nameOf, timeOf),
-      mine: intent.author.node === self,
+      mine: edit.author.node === self,
     };
   });
   return { counts, lines, moreLines: matching.length - lines.length };

@@ -98,7 +98,7 @@ describe('documents', () => {
     expect(texts()).toEqual(['seen x', 'seen x']);
   });
 
-  test('APP-3 a crash of the node leaves the document alone, and the next life brings it back', () => {
+  test('APP-3 a crash of the node leaves the document alone, and the next incarnation brings it back', () => {
     const mesh = documents(2);
     const { apps, texts, pass, cluster } = mesh;
     const told: boolean[] = [];

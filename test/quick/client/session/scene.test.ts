@@ -69,7 +69,7 @@ describe('a moment of a recording', () => {
   });
 });
 
-const FOLLOWER = { group: '1.a.1', algorithm: 'raft', role: 'follower', term: 1, leader: null };
+const FOLLOWER = { configuration: '1.a.1', algorithm: 'raft', role: 'follower', term: 1, leader: null };
 
 test.each(['election', 'patience'])(
   'SCENE-5 how long a node waits for a leader runs down from moment to moment, also in old recordings (%s)',

@@ -29,7 +29,7 @@ test('CLOCK-1 nobody can drive the clock to where no number is left', () => {
   expect(clock.tick()).toBeLessThan(Number.MAX_SAFE_INTEGER);
 });
 
-test('CLOCK-3 a life begins above every tick of the lives before it, and the last still counts exactly', () => {
+test('CLOCK-3 an incarnation begins above every tick of the incarnations before it, and the last still counts exactly', () => {
   expect(firstTick(1)).toBe(0);
   expect(firstTick(2)).toBeGreaterThan(firstTick(1) + TICKS_PER_INCARNATION - 1);
   expect(countInIncarnation(firstTick(4) + 17)).toBe(17);

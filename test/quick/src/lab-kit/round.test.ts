@@ -6,7 +6,7 @@ import { startingSettings } from '#src/lab-kit/lab.ts';
 import { groupsOf, groupSizes, newRound, RoundState } from '#src/lab-kit/round.ts';
 import { Random } from '#src/runtime/random.ts';
 import type { NodeId } from '#src/vocabulary.ts';
-import { Life } from '../../../support/traces/incarnation.ts';
+import { TracedIncarnation } from '../../../support/traces/incarnation.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 
 const [A, B] = [testNodeId(1), testNodeId(2)];
@@ -25,7 +25,7 @@ const ready = (isBack = false, round = 2) =>
 
 test('a crash counts in the round in which it happened, and not in the next one', () => {
   const notes = notesOf();
-  const [first, second] = [new Life(A), new Life(A, 2)];
+  const [first, second] = [new TracedIncarnation(A), new TracedIncarnation(A, 2)];
   notes.add(first.did(1, ready(false, 1)));
   notes.add(first.did(2, { type: 'crash' }));
   notes.add(second.did(5, { type: 'start' }));
@@ -37,9 +37,9 @@ test('a crash counts in the round in which it happened, and not in the next one'
 
 test('a node whose page was reloaded has been down, though nobody was told', () => {
   const notes = notesOf();
-  const life = new Life(A, 3);
-  notes.add(life.did(5, { type: 'start' }));
-  notes.add(life.did(6, ready(true)));
+  const incarnation = new TracedIncarnation(A, 3);
+  notes.add(incarnation.did(5, { type: 'start' }));
+  notes.add(incarnation.did(6, ready(true)));
   expect(notes.of(A)).toMatchObject({ downAt: 5, upAt: 5, isUp: true });
 });
 
@@ -47,9 +47,9 @@ test('a page that was reloaded in a later step waits until it has heard from eve
   const notes = notesOf();
   const quick = { ...lab, script: () => [{ label: 'Nothing happens', until: () => true }] };
   const isOver = () => nextMove(quick, {}, { step: 1, links: [], gone: [] }, notes).isOver;
-  notes.add(new Life(A).did(1, ready()));
+  notes.add(new TracedIncarnation(A).did(1, ready()));
   expect(isOver()).toBe(false);
-  notes.add(new Life(B).did(1, ready()));
+  notes.add(new TracedIncarnation(B).did(1, ready()));
   expect(isOver()).toBe(true);
 });
 

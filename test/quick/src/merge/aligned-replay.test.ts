@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { AlignedReplay, lostLetters } from '#src/merge/aligned-replay.ts';
-import type { BoardAction, Edit } from '#src/merge/intent.ts';
+import type { BoardAction, Edit } from '#src/merge/edit.ts';
 import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
 import { editsOfScene } from '#src/merge/scene.ts';
 

@@ -3,14 +3,14 @@ import { describe, expect, test } from 'vitest';
 import { compare, CONTEXT, type FieldResult, type ComparedPart } from '#src/merge/comparison.ts';
 import { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
 import { ALL_ENGINES, type EngineName } from '#src/merge/engine.ts';
-import { fieldId, fieldOf, type Edit } from '#src/merge/intent.ts';
+import { fieldId, fieldOf, type Edit } from '#src/merge/edit.ts';
 import { replay } from '#src/merge/replay.ts';
 import { checkedScene, EVERYBODY, playScene, writerId, type MergeScene } from '#src/merge/scene.ts';
 import { EVERY_ENGINE } from '../../../support/merge/every-engine.ts';
 import { anySession, play, shown } from '../../../support/merge/merge-session.ts';
 import { tries } from '../../../support/tries.ts';
 import { ledgerOf } from './judge-edits.ts';
-import { erase, plus, set, type } from '../../../support/merge/deeds.ts';
+import { erase, plus, set, type } from '../../../support/merge/actions.ts';
 
 const partsOf = ({ versions }: FieldResult) => versions.flat().filter((part): part is ComparedPart => 'text' in part);
 
@@ -20,7 +20,7 @@ describe.each(ALL_ENGINES)('%s, for random edits', (name) => {
       fc.property(anySession, (session) => {
         const mesh = play(EVERY_ENGINE[name], session);
         mesh.meet();
-        const edits = mesh.at(0).known.map(({ intent: edit }) => edit);
+        const edits = mesh.at(0).known.map(({ edit }) => edit);
         const merged = replay(EVERY_ENGINE[name], edits).read();
         if (name !== 'lww-hybrid') expect(shown(merged.engine)).toEqual(shown(mesh.at(0).engine));
 
@@ -38,9 +38,9 @@ describe.each(ALL_ENGINES)('%s, for random edits', (name) => {
             expect([result.total, texts.reduce((sum, by) => sum + Number(by), 0)]).toEqual([value, value]);
           else expect(new Set(texts)).toEqual(new Set([value].flat().map(String)));
 
-          const ofField = entries.filter(({ intent: edit }) => fieldOf(edit.deed) === fieldId({ kind, key }));
+          const ofField = entries.filter(({ edit }) => fieldOf(edit.action) === fieldId({ kind, key }));
           const withFate = (wanted: string) =>
-            new Set(ofField.filter(({ fate }) => fate === wanted).map(({ intent: edit }) => edit.author.node));
+            new Set(ofField.filter(({ fate }) => fate === wanted).map(({ edit }) => edit.author.node));
           const withMark = (wanted: string) =>
             new Set(parts.filter(({ mark }) => mark === wanted).map(({ author }) => author));
           expect(withMark('lost')).toEqual(withFate('lost'));

@@ -1,13 +1,25 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
-import { idOf, keyOf } from '#src/merge/intent.ts';
+import { idOf, keyOf } from '#src/merge/edit.ts';
 import { encodeBody } from '#src/wire/frame.ts';
 import { MergeClass, newcomer } from '../../../support/merge/merge-class.ts';
 import { anyWriting, play, shown } from '../../../support/merge/merge-session.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { tries } from '../../../support/tries.ts';
-import { add, atoms, drop, erase, plus, insert, move, remove, seen, set, type } from '../../../support/merge/deeds.ts';
+import {
+  add,
+  atoms,
+  drop,
+  erase,
+  plus,
+  insert,
+  move,
+  remove,
+  seen,
+  set,
+  type,
+} from '../../../support/merge/actions.ts';
 
 /** `test/compliance/merge-engine.ts` tests how all types behave together. */
 
@@ -78,7 +90,7 @@ test('MERGE-1 MERGE-2 in a text of many blocks, each edit does what it does to a
       () => new CrdtEngine(),
       session,
       (engine, edit) => {
-        const { deed: action } = edit;
+        const { action } = edit;
         const letters = [...(engine.value().text.get(action.key) ?? '')];
         if (action.do === 'type') letters.splice(action.position, 0, action.text);
         if (action.do === 'erase') letters.splice(action.position, action.count);
@@ -98,7 +110,7 @@ describe('a list', () => {
     const action = fc.oneof(fc.constant('insert'), fc.constant('move'), fc.constant('drop'));
     const turn = fc.record({
       who: fc.nat(2),
-      deed: action,
+      action,
       from: fc.nat(5),
       to: fc.nat(5),
       meets: fc.boolean(),
@@ -108,12 +120,12 @@ describe('a list', () => {
         const mesh = newClass(3);
         const dropped = new Set<unknown>();
         const inserted: string[] = [];
-        for (const { who, deed: action, from, to, meets } of turns) {
+        for (const { who, action, from, to, meets } of turns) {
           const items = (seen(mesh, 'list')[who] ?? []) as readonly string[];
           if (action === 'insert') inserted.push(`item ${inserted.length}`);
           if (action === 'drop') dropped.add(items[from]);
-          const deeds = { insert: insert(from, inserted.at(-1) ?? ''), move: move(from, to), drop: drop(from) };
-          mesh.at(who).edit(deeds[action as keyof typeof deeds]);
+          const actions = { insert: insert(from, inserted.at(-1) ?? ''), move: move(from, to), drop: drop(from) };
+          mesh.at(who).edit(actions[action as keyof typeof actions]);
           if (meets) mesh.meet();
         }
         mesh.meet();
@@ -156,20 +168,20 @@ describe('a list', () => {
 
 test('CRDT-9 what names what its author cannot have seen is refused and changes nothing', () => {
   const member = newcomer(() => new CrdtEngine());
-  const nowhere = idOf({ author: { node: testNodeId(5), life: 1 }, number: 99 });
-  const place = { parent: { intent: nowhere, index: 0 }, side: 'rights' };
+  const nowhere = idOf({ author: { node: testNodeId(5), incarnation: 1 }, number: 99 });
+  const place = { parent: { edit: nowhere, index: 0 }, side: 'rights' };
   const changes = [
     [type(0, 'x'), { place }],
     [type(0, 'x'), { place: { parent: null, side: 'lefts' } }],
     [type(0, 'x'), {}],
-    [erase(0, 1), { from: { intent: nowhere, index: 0 }, to: { intent: nowhere, index: 0 } }],
+    [erase(0, 1), { from: { edit: nowhere, index: 0 }, to: { edit: nowhere, index: 0 } }],
     [insert(0, 'x'), { place }],
-    [drop(0), { from: { intent: nowhere, index: 0 }, to: { intent: nowhere, index: 0 } }],
-    [move(0, 1), { from: { intent: nowhere, index: 0 }, place: { parent: null, side: 'rights' } }],
+    [drop(0), { from: { edit: nowhere, index: 0 }, to: { edit: nowhere, index: 0 } }],
+    [move(0, 1), { from: { edit: nowhere, index: 0 }, place: { parent: null, side: 'rights' } }],
   ] as const;
   for (const [action, change] of changes) {
-    const author = { node: testNodeId(6), life: 1 };
-    const edit = { author, number: 1, seen: new Map([[keyOf(author), 1]]), wall: 0, deed: action };
+    const author = { node: testNodeId(6), incarnation: 1 };
+    const edit = { author, number: 1, seen: new Map([[keyOf(author), 1]]), wall: 0, action };
     expect(member.engine.receive(edit, encodeBody(change))).toBe(false);
   }
   expect(member.engine.fields()).toEqual([]);

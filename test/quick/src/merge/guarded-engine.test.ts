@@ -7,7 +7,7 @@ import { LoroEngine, type LoroLibrary } from '#src/merge/loro/loro-engine.ts';
 import { playScene } from '#src/merge/scene.ts';
 import { newcomer } from '../../../support/merge/merge-class.ts';
 import { FATAL_KEY, throwingEngine, WAYS_TO_THROW } from '../../../support/merge/throwing-engine.ts';
-import { plus, type } from '../../../support/merge/deeds.ts';
+import { plus, type } from '../../../support/merge/actions.ts';
 
 test.each(WAYS_TO_THROW)('GUARD-2 an engine that throws while %s costs only its own results', (moment) => {
   const scene = { before: [type(0, 'a')], apart: { Dove: [{ ...plus(1), key: FATAL_KEY }], Swift: [type(1, 'b')] } };

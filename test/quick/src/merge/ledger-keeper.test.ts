@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ALL_ENGINES, type Atom, type Content, type EngineName } from '#src/merge/engine.ts';
-import { idOf, type Edit } from '#src/merge/intent.ts';
+import { idOf, type Edit } from '#src/merge/edit.ts';
 import { effectOf, LedgerKeeper, type EditRecord, type Ledger } from '#src/merge/ledger.ts';
 import { EVERY_ENGINE } from '../../../support/merge/every-engine.ts';
 import { MergeClass, newcomer } from '../../../support/merge/merge-class.ts';
 import { anySession, play, type Session } from '../../../support/merge/merge-session.ts';
 import { tries } from '../../../support/tries.ts';
-import { erase, type } from '../../../support/merge/deeds.ts';
+import { erase, type } from '../../../support/merge/actions.ts';
 import { judgeFromScratch, type OracleMarks } from './ledger-oracle.ts';
 
 type Fields = readonly Pick<Content, 'atoms' | 'hidden'>[];
@@ -19,7 +19,7 @@ function recordsOf(name: EngineName, session: Session): EditRecord[] {
   const records: EditRecord[] = [];
   play(EVERY_ENGINE[name], session, (engine, edit) => {
     const { operation, removed, added } = engine.applyWithDifference(edit);
-    records.push({ intent: edit, effects: [{ engine: name, ...effectOf(edit, operation, removed, added) }] });
+    records.push({ edit, effects: [{ engine: name, ...effectOf(edit, operation, removed, added) }] });
     return operation;
   });
   return records;
@@ -28,13 +28,13 @@ function recordsOf(name: EngineName, session: Session): EditRecord[] {
 function entriesOf({ counts, entries }: Ledger) {
   return {
     counts,
-    entries: entries.map(({ intent: edit, by, ...rest }) => ({ intent: idOf(edit), by: by && idOf(by), ...rest })),
+    entries: entries.map(({ edit, by, ...rest }) => ({ edit: idOf(edit), by: by && idOf(by), ...rest })),
   };
 }
 
 function marksOf(marks: OracleMarks, fields: Fields): string[] {
   const atoms = [...fields.flatMap(({ atoms }) => atoms), ...marks.lostAtoms];
-  return atoms.map((atom) => [atom.intent, atom.index, marks.markOf(atom), marks.originOf(atom).intent].join());
+  return atoms.map((atom) => [atom.edit, atom.index, marks.markOf(atom), marks.originOf(atom).edit].join());
 }
 
 /**
@@ -64,7 +64,7 @@ const anyPicks = fc.infiniteStream(fc.noBias(fc.nat()));
 test.each(ALL_ENGINES)('LEDGER-11 a ledger that follows the edits of %s is the one made from scratch', (name) => {
   const check = fc.property(anySession, anyPicks, (session, picks) => {
     const { engine } = newcomer(EVERY_ENGINE[name]);
-    follow(name, recordsOf(name, session), ({ intent: edit, effects: [effect] }) => {
+    follow(name, recordsOf(name, session), ({ edit, effects: [effect] }) => {
       if (effect?.bytes) engine.receive(edit, effect.bytes);
       return picks.next().value! % 2 === 0 ? engine.fields() : null;
     });
@@ -77,10 +77,10 @@ test('LEDGER-11 it is also the same for forged effects, for atoms that no edit m
     const below = (limit: number) => picks.next().value! % limit;
     const honest = recordsOf('crdt', session);
     fc.pre(honest.length > 0);
-    const anyId = () => idOf(honest[below(honest.length)]!.intent);
-    const anyAtoms = (length: number): Atom[] => Array.from({ length }, () => ({ intent: anyId(), index: below(2) }));
-    const forged = ({ intent: edit, effects }: EditRecord): EditRecord => ({
-      intent: edit,
+    const anyId = () => idOf(honest[below(honest.length)]!.edit);
+    const anyAtoms = (length: number): Atom[] => Array.from({ length }, () => ({ edit: anyId(), index: below(2) }));
+    const forged = ({ edit, effects }: EditRecord): EditRecord => ({
+      edit,
       effects: Array.from({ length: below(3) }, () => ({
         ...effects[0]!,
         took: Array.from({ length: below(3) }, () => `${anyId()} ${below(3)} ${below(9)}`),
@@ -103,7 +103,7 @@ test('LEDGER-12 a long ledger is prepared in several parts, and is the same for 
     mesh.pass(1);
     mesh.at(nth % 2).edit(nth % 7 === 6 ? erase(3, 1) : type(nth, 'x'), (engine, edit) => {
       const { operation, removed, added } = engine.applyWithDifference(edit);
-      records.push({ intent: edit, effects: [{ engine: 'lww', ...effectOf(edit, operation, removed, added) }] });
+      records.push({ edit, effects: [{ engine: 'lww', ...effectOf(edit, operation, removed, added) }] });
       return operation;
     });
     if (nth % 100 === 99) mesh.meet();

@@ -9,7 +9,7 @@ import {
   knowsId,
   type BoardAction,
   type Edit,
-} from '#src/merge/intent.ts';
+} from '#src/merge/edit.ts';
 import {
   areTwins,
   type ClockOff,
@@ -27,7 +27,7 @@ export type OracleMarks = Pick<Marks, 'lostAtoms' | 'markOf' | 'originOf'>;
 
 /** Atoms are listed by their keys. */
 interface Write {
-  readonly intent: Edit;
+  readonly edit: Edit;
   readonly shown: boolean;
   readonly made: readonly string[];
   readonly took: readonly string[];
@@ -46,30 +46,30 @@ export function judgeFromScratch(
   for (const atom of fields.flatMap(({ atoms }) => atoms.map(atomKey))) board.set(atom, times(atom) + 1);
 
   const writes = [...records]
-    .flatMap(({ intent: edit, effects }) => {
+    .flatMap(({ edit, effects }) => {
       const id = idOf(edit);
       return effects
         .filter((effect) => effect.engine === engine)
         .map(({ bytes, shown, took }): Write => {
-          const length = bytes === null ? 0 : atomsBy(edit.deed);
-          const made = Array.from({ length }, (_, index) => atomKey({ intent: id, index }));
+          const length = bytes === null ? 0 : atomsBy(edit.action);
+          const made = Array.from({ length }, (_, index) => atomKey({ edit: id, index }));
           const taken = unpacked(took);
           // Only an earlier edit's atom, so that no forged move leads in a circle.
-          const isEarlier = (atom: Atom) => atom.intent !== id && knowsId(edit.seen, atom.intent);
-          const from = edit.deed.do === 'move' ? (taken.find(isEarlier) ?? null) : null;
-          return { intent: edit, shown, made, took: taken.map(atomKey), from };
+          const isEarlier = (atom: Atom) => atom.edit !== id && knowsId(edit.seen, atom.edit);
+          const from = edit.action.do === 'move' ? (taken.find(isEarlier) ?? null) : null;
+          return { edit, shown, made, took: taken.map(atomKey), from };
         });
     })
-    .sort((a, b) => byWall(a.intent, b.intent));
+    .sort((a, b) => byWall(a.edit, b.edit));
   /** The first edit, by clock, that knowingly removed each atom. */
   const takers = new Map<string, Edit>();
   const cells = new Map<string, Write[]>();
   for (const write of writes) {
-    const { intent: edit, took } = write;
+    const { edit, took } = write;
     for (const atom of took) if (!takers.has(atom)) takers.set(atom, edit);
-    const cell = cells.get(cellOf(edit.deed));
+    const cell = cells.get(cellOf(edit.action));
     if (cell) cell.push(write);
-    else cells.set(cellOf(edit.deed), [write]);
+    else cells.set(cellOf(edit.action), [write]);
   }
 
   const origins = originsOf(writes);
@@ -79,35 +79,33 @@ export function judgeFromScratch(
   const hidden = new Set(fields.flatMap(({ hidden = [] }) => hidden.map(atomKey)));
   for (const [atom, count] of board)
     if (!hidden.has(atom)) items.set(itemOf(atom), (items.get(itemOf(atom)) ?? 0) + count);
-  const dropped = new Set(
-    writes.flatMap(({ intent: edit, took }) => (edit.deed.do === 'drop' ? took.map(itemOf) : [])),
-  );
+  const dropped = new Set(writes.flatMap(({ edit, took }) => (edit.action.do === 'drop' ? took.map(itemOf) : [])));
   const isDoubled = (atom: string) => times(atom) > 0 && (items.get(itemOf(atom)) ?? 0) > 1;
   const isGoneUnseen = (atom: string) => times(atom) === 0 && !takers.has(atom);
 
-  const fateOf = ({ intent: edit, made, took }: Write): Fate => {
+  const fateOf = ({ edit, made, took }: Write): Fate => {
     if (made.some(isGoneUnseen)) return 'lost';
     if (made.some(isDoubled)) return 'doubled';
-    const isBack = (atom: string) => times(atom) > 0 || (edit.deed.do === 'drop' && items.has(itemOf(atom)));
+    const isBack = (atom: string) => times(atom) > 0 || (edit.action.do === 'drop' && items.has(itemOf(atom)));
     if (took.some(isBack)) return 'resurrected';
     return made.some((atom) => times(atom) === 0) ? 'superseded' : 'visible';
   };
   const fates = new Map(writes.map((write) => [write, fateOf(write)]));
   /** A twin that was replaced only stands for another write if the person who replaced it had seen both. */
-  const standsFor = (twin: Write, { intent: edit }: Write) =>
-    areTwins(twin.intent, edit) && twin.made.every((atom) => times(atom) > 0 || knows(takers.get(atom)!.seen, edit));
+  const standsFor = (twin: Write, { edit }: Write) =>
+    areTwins(twin.edit, edit) && twin.made.every((atom) => times(atom) > 0 || knows(takers.get(atom)!.seen, edit));
   const twins = twinsOf(writes, (write) => fates.get(write) === 'lost', standsFor);
   for (const [write, twin] of twins)
     fates.set(write, twin.made.some((atom) => times(atom) === 0) ? 'superseded' : 'visible');
   const isLost = (write: Write) => fates.get(write) === 'lost';
 
   const byOf = (write: Write): Edit | null => {
-    const { intent: edit, made, shown } = write;
+    const { edit, made, shown } = write;
     const fate = fates.get(write)!;
     if (fate === 'visible' || fate === 'doubled') return null;
     if (fate === 'superseded') return takers.get((twins.get(write)?.made ?? made).find((atom) => times(atom) === 0)!)!;
-    const cell = cells.get(cellOf(edit.deed))!.filter((other) => other !== write);
-    const rivals = cell.filter((other) => areConcurrent(edit, other.intent));
+    const cell = cells.get(cellOf(edit.action))!.filter((other) => other !== write);
+    const rivals = cell.filter((other) => areConcurrent(edit, other.edit));
     const rival = nearest(
       edit,
       rivals.filter((other) => other.made.length + other.took.length > 0 && !isLost(other)),
@@ -117,7 +115,7 @@ export function judgeFromScratch(
     // author had seen. That may be a removal that found nothing to remove.
     const older = nearest(
       edit,
-      cell.filter((other) => knows(edit.seen, other.intent) && !isLost(other)),
+      cell.filter((other) => knows(edit.seen, other.edit) && !isLost(other)),
     );
     const eraser = rival ?? nearest(edit, rivals);
     return shown ? (eraser ?? older) : (older ?? eraser);
@@ -125,12 +123,12 @@ export function judgeFromScratch(
 
   const counts = { lost: 0, doubled: 0, resurrected: 0, superseded: 0, visible: 0 };
   const entries = writes.map((write): LedgerEntry => {
-    const { intent: edit, shown } = write;
+    const { edit, shown } = write;
     const fate = fates.get(write)!;
     counts[fate] += 1;
     let by: Edit | null | undefined;
     return {
-      intent: edit,
+      edit,
       fate,
       shown,
       clockOffMs: clockOff(edit),
@@ -145,8 +143,8 @@ export function judgeFromScratch(
   });
   const lostAtoms = writes
     .filter(isLost)
-    .flatMap(({ intent: edit, made }) =>
-      made.flatMap((atom, index) => (isGoneUnseen(atom) ? [{ intent: idOf(edit), index }] : [])),
+    .flatMap(({ edit, made }) =>
+      made.flatMap((atom, index) => (isGoneUnseen(atom) ? [{ edit: idOf(edit), index }] : [])),
     );
   const markOf = (atom: Atom): Mark => {
     const key = atomKey(atom);
@@ -161,7 +159,7 @@ export function judgeFromScratch(
 /** For the atom of each move, the atom with which its item was inserted. */
 function originsOf(writes: readonly Write[]): ReadonlyMap<string, Atom> {
   // An author has seen more edits at a later one, so this is a causal order.
-  const known = ({ intent: edit }: Write) => [...edit.seen.values()].reduce((sum, count) => sum + count, 0);
+  const known = ({ edit }: Write) => [...edit.seen.values()].reduce((sum, count) => sum + count, 0);
   const moves = writes.filter(({ from }) => from !== null).sort((a, b) => known(a) - known(b));
   const origins = new Map<string, Atom>();
   for (const { made, from } of moves) for (const atom of made) origins.set(atom, origins.get(atomKey(from!)) ?? from!);
@@ -175,13 +173,13 @@ function twinsOf(
   standsFor: (twin: Write, gone: Write) => boolean,
 ): ReadonlyMap<Write, Write> {
   const gone = writes.filter(isGone);
-  const stayed = new Map<string, Write[]>(gone.map(({ intent: edit }) => [JSON.stringify(edit.deed), []]));
+  const stayed = new Map<string, Write[]>(gone.map(({ edit }) => [JSON.stringify(edit.action), []]));
   if (gone.length > 0)
     for (const write of writes)
-      if (!isGone(write) && write.made.length > 0) stayed.get(JSON.stringify(write.intent.deed))?.push(write);
+      if (!isGone(write) && write.made.length > 0) stayed.get(JSON.stringify(write.edit.action))?.push(write);
   const twins = new Map<Write, Write>();
   for (const write of gone) {
-    const twin = stayed.get(JSON.stringify(write.intent.deed))!.find((other) => standsFor(other, write));
+    const twin = stayed.get(JSON.stringify(write.edit.action))!.find((other) => standsFor(other, write));
     if (twin) twins.set(write, twin);
   }
   return twins;
@@ -198,8 +196,8 @@ function cellOf(action: BoardAction): string {
  * @param writes sorted by clock
  */
 function nearest(edit: Edit, writes: readonly Write[]): Edit | null {
-  const later = writes.find((other) => byWall(other.intent, edit) > 0);
-  return (later ?? writes.at(-1))?.intent ?? null;
+  const later = writes.find((other) => byWall(other.edit, edit) > 0);
+  return (later ?? writes.at(-1))?.edit ?? null;
 }
 
 function byWall(a: Edit, b: Edit): number {
@@ -215,7 +213,5 @@ function atomsBy(action: BoardAction): number {
 function unpacked(runs: readonly string[]): Atom[] {
   return runs
     .map(runOf)
-    .flatMap(({ intent: edit, first, length }) =>
-      Array.from({ length }, (_, nth) => ({ intent: edit, index: first + nth })),
-    );
+    .flatMap(({ edit, first, length }) => Array.from({ length }, (_, nth) => ({ edit, index: first + nth })));
 }

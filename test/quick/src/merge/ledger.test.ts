@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { packed } from '#src/merge/effect.ts';
 import type { Atom } from '#src/merge/engine.ts';
-import { idOf, keyOf, type BoardAction, type Edit, type ReplicaKey } from '#src/merge/intent.ts';
+import { idOf, keyOf, type BoardAction, type Edit, type ReplicaKey } from '#src/merge/edit.ts';
 import { effectOf, type EditRecord } from '#src/merge/ledger.ts';
 import { sentence } from '#src/merge/sentence.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { ledgerOf } from './judge-edits.ts';
-import { add, drop, erase, insert, move, plus, remove, set, type } from '../../../support/merge/deeds.ts';
+import { add, drop, erase, insert, move, plus, remove, set, type } from '../../../support/merge/actions.ts';
 
 const [OTTER, HERON, LYNX, OWL] = [1, 2, 3, 4].map(testNodeId) as [NodeId, NodeId, NodeId, NodeId];
 const NAMES = new Map([
@@ -21,20 +21,20 @@ const nameOf = (node: NodeId) => NAMES.get(node)!;
 const TEN_O_TWO = (10 * 3_600 + 2 * 60) * 1_000;
 
 /** An edit this many seconds after 10:02, by an author who had seen the edits in `after`. */
-function intent(node: NodeId, second: number, action: BoardAction, ...after: readonly Edit[]): Edit {
+function edit(node: NodeId, second: number, action: BoardAction, ...after: readonly Edit[]): Edit {
   const seen = new Map<ReplicaKey, number>();
   for (const other of after) for (const [key, count] of other.seen) seen.set(key, count);
-  const author = { node, life: 1 };
+  const author = { node, incarnation: 1 };
   const number = (seen.get(keyOf(author)) ?? 0) + 1;
   seen.set(keyOf(author), number);
-  return { author, number, seen, wall: TEN_O_TWO + second * 1_000, deed: action };
+  return { author, number, seen, wall: TEN_O_TWO + second * 1_000, action };
 }
 
-const atom = (of: Edit, index = 0): Atom => ({ intent: idOf(of), index });
+const atom = (of: Edit, index = 0): Atom => ({ edit: idOf(of), index });
 
 /** The effect of an edit: how many atoms it made, and which ones it removed. */
 const record = (of: Edit, made: number, took: readonly Atom[] = [], shown = true): EditRecord => ({
-  intent: of,
+  edit: of,
   effects: [{ engine: 'lww', bytes: made === 0 ? null : new Uint8Array(), shown, took: packed(took) }],
 });
 
@@ -43,17 +43,17 @@ const board = (...atoms: readonly Atom[]) => [{ atoms }];
 /** The fates of these edits, if the board shows these atoms. */
 function judged(records: readonly EditRecord[], ...atoms: readonly Atom[]) {
   const ledger = ledgerOf('lww', records, board(...atoms));
-  const entryOf = (of: Edit) => ledger.entries.find((entry) => entry.intent === of)!;
-  const fates = records.map(({ intent: edit }) => entryOf(edit).fate);
+  const entryOf = (of: Edit) => ledger.entries.find((entry) => entry.edit === of)!;
+  const fates = records.map(({ edit }) => entryOf(edit).fate);
   return { ...ledger, entryOf, fates, said: (of: Edit) => sentence(entryOf(of), nameOf) };
 }
 
-const red = intent(OTTER, 5, set('red'));
-const blue = intent(HERON, 7, set('blue'));
+const red = edit(OTTER, 5, set('red'));
+const blue = edit(HERON, 7, set('blue'));
 
-describe('what becomes of an intent', () => {
+describe('what becomes of an edit', () => {
   test('LEDGER-1 it is visible if all its atoms are on the board once, or nothing of what it took', () => {
-    const gone = intent(HERON, 9, erase(0, 1), red);
+    const gone = edit(HERON, 9, erase(0, 1), red);
     const { fates, counts, said } = judged([record(red, 1), record(blue, 1)], atom(red), atom(blue));
     expect(counts).toEqual({ visible: 2, superseded: 0, lost: 0, doubled: 0, resurrected: 0 });
     expect(fates).toEqual(['visible', 'visible']);
@@ -62,7 +62,7 @@ describe('what becomes of an intent', () => {
   });
 
   test('LEDGER-2 it is superseded if an atom is gone and somebody took it knowingly', () => {
-    const green = intent(HERON, 9, set('green'), red);
+    const green = edit(HERON, 9, set('green'), red);
     const { fates, said } = judged([record(red, 1), record(green, 1, [atom(red)])], atom(green));
     expect(fates).toEqual(['superseded', 'visible']);
     expect(said(red)).toBe('Heron’s “green” of 10:02:09 replaced Otter’s “red” of 10:02:05, which Heron had seen.');
@@ -84,9 +84,9 @@ describe('what becomes of an intent', () => {
   });
 
   test('LEDGER-5 who took it knowingly is resurrected if it is there again', () => {
-    const milk = intent(OTTER, 1, add('milk'));
-    const taken = intent(OTTER, 3, remove('milk'), milk);
-    const again = intent(HERON, 4, add('milk'), milk);
+    const milk = edit(OTTER, 1, add('milk'));
+    const taken = edit(OTTER, 3, remove('milk'), milk);
+    const again = edit(HERON, 4, add('milk'), milk);
     const records = [record(milk, 1), record(taken, 0, [atom(milk)]), record(again, 1)];
     const { fates, said } = judged(records, atom(milk), atom(again));
     expect(fates).toEqual(['visible', 'resurrected', 'visible']);
@@ -96,9 +96,9 @@ describe('what becomes of an intent', () => {
   });
 
   test('LEDGER-6 the worst counts: lost, doubled, resurrected, superseded, visible', () => {
-    const old = intent(LYNX, 1, set('old'));
-    const typed = intent(OTTER, 5, type(0, 'abc'), old);
-    const taker = intent(HERON, 6, set('x'), typed);
+    const old = edit(LYNX, 1, set('old'));
+    const typed = edit(OTTER, 5, type(0, 'abc'), old);
+    const taker = edit(HERON, 6, set('x'), typed);
     const [a, b, c, d] = [atom(typed, 0), atom(typed, 1), atom(typed, 2), atom(old)];
     const fate = (taken: readonly Atom[], ...atoms: readonly Atom[]) =>
       judged([record(typed, 3, [d]), record(old, 1), record(taker, 0, taken)], ...atoms).fates[0];
@@ -110,8 +110,8 @@ describe('what becomes of an intent', () => {
     expect([fate([a], b, c), fate([], a, b, c)]).toEqual(['superseded', 'visible']);
   });
 
-  test('LEDGER-7 the order in which intents came does not matter, nor those whose author lacks the engine', () => {
-    const records = [record(red, 1), record(blue, 1), { intent: red, effects: [] }];
+  test('LEDGER-7 the order in which edits came does not matter, nor those whose author lacks the engine', () => {
+    const records = [record(red, 1), record(blue, 1), { edit: red, effects: [] }];
     const [one, other] = [records, records.toReversed()].map((each) => ledgerOf('lww', each, board()));
     expect(other).toEqual(one);
     expect(one!.entries).toHaveLength(2);
@@ -120,42 +120,42 @@ describe('what becomes of an intent', () => {
 
 describe('what two people did at the same time', () => {
   test('LEDGER-8 the same value is not lost, and shares the fate of the one that stayed', () => {
-    const alsoRed = intent(HERON, 7, set('red'));
+    const alsoRed = edit(HERON, 7, set('red'));
     expect(judged([record(red, 1), record(alsoRed, 1)], atom(alsoRed)).fates).toEqual(['visible', 'visible']);
-    const green = intent(LYNX, 9, set('green'), red, alsoRed);
+    const green = edit(LYNX, 9, set('green'), red, alsoRed);
     const later = judged([record(red, 1), record(alsoRed, 1), record(green, 1, [atom(alsoRed)])], atom(green));
     expect(later.entryOf(red)).toMatchObject({ fate: 'superseded', by: green });
     // Heron replaces its own red without knowing of Otter’s, which is then really gone.
-    const grey = intent(HERON, 9, set('grey'), alsoRed);
+    const grey = edit(HERON, 9, set('grey'), alsoRed);
     expect(judged([record(red, 1), record(alsoRed, 1), record(grey, 1, [atom(alsoRed)])], atom(grey)).fates[0]).toBe(
       'lost',
     );
   });
 
   test('LEDGER-8 nor is a value that somebody wrote again after it was gone', () => {
-    const again = intent(LYNX, 9, set('red'), red, blue);
+    const again = edit(LYNX, 9, set('red'), red, blue);
     expect(judged([record(red, 1), record(blue, 1), record(again, 1, [atom(blue)])], atom(again)).counts.lost).toBe(0);
   });
 
   test('LEDGER-8 equal increments are two, and so are equal letters on different boards', () => {
-    const [one, other] = [intent(OTTER, 1, plus(1)), intent(HERON, 2, plus(1))];
+    const [one, other] = [edit(OTTER, 1, plus(1)), edit(HERON, 2, plus(1))];
     expect(judged([record(one, 1), record(other, 1)], atom(other)).fates).toEqual(['lost', 'visible']);
     const [typed, same, elsewhere] = [
-      intent(OTTER, 6, type(0, 'l')),
-      intent(HERON, 7, type(0, 'l')),
-      intent(LYNX, 8, type(0, 'l'), blue),
+      edit(OTTER, 6, type(0, 'l')),
+      edit(HERON, 7, type(0, 'l')),
+      edit(LYNX, 8, type(0, 'l'), blue),
     ];
     expect(judged([record(typed, 1), record(same, 1)], atom(same)).fates[0]).toBe('visible');
     expect(judged([record(typed, 1), record(elsewhere, 1)], atom(elsewhere)).fates[0]).toBe('lost');
   });
 
-  const song = intent(LYNX, 1, insert(0, 'Waterloo'));
-  const moved = intent(OTTER, 2, move(0, 1), song);
+  const song = edit(LYNX, 1, insert(0, 'Waterloo'));
+  const moved = edit(OTTER, 2, move(0, 1), song);
   const before = [record(song, 1), record(moved, 1, [atom(song)])];
 
   test('LEDGER-9 an item that both moved is doubled if it shows in both places', () => {
-    const again = intent(OTTER, 3, move(1, 2), moved);
-    const other = intent(HERON, 4, move(0, 3), song);
+    const again = edit(OTTER, 3, move(1, 2), moved);
+    const other = edit(HERON, 4, move(0, 3), song);
     const records = [...before, record(again, 1, [atom(moved)]), record(other, 1, [atom(song)])];
     const atoms = [atom(again), atom(other)];
     expect(judged(records, ...atoms).fates).toEqual(['superseded', 'superseded', 'doubled', 'doubled']);
@@ -163,7 +163,7 @@ describe('what two people did at the same time', () => {
   });
 
   test('LEDGER-10 a removal is undone if a move keeps its item on the board', () => {
-    const dropped = intent(HERON, 3, drop(0), song);
+    const dropped = edit(HERON, 3, drop(0), song);
     expect(judged([...before, record(dropped, 0, [atom(song)])], atom(moved)).entryOf(dropped)).toMatchObject({
       fate: 'resurrected',
       by: moved,
@@ -174,9 +174,9 @@ describe('what two people did at the same time', () => {
 describe('LEDGER-3 who erased a lost write', () => {
   test('is found down a chain of writes that had seen both', () => {
     // Heron's blue erased red and also pink. Lynx saw all three and replaced blue, and then its own green.
-    const pink = intent(OWL, 6, set('pink'));
-    const green = intent(LYNX, 8, set('green'), red, pink, blue);
-    const grey = intent(LYNX, 9, set('grey'), green);
+    const pink = edit(OWL, 6, set('pink'));
+    const green = edit(LYNX, 8, set('green'), red, pink, blue);
+    const grey = edit(LYNX, 9, set('grey'), green);
     const { fates, entryOf } = judged(
       [
         record(red, 1),
@@ -192,17 +192,17 @@ describe('LEDGER-3 who erased a lost write', () => {
   });
 
   test('is of several that stand there the first that came later, by the clocks', () => {
-    const lost = intent(OTTER, 5, type(0, 'b'));
-    const before = intent(HERON, 3, type(0, 'a'));
-    const after = intent(HERON, 7, type(0, 'c'), before);
-    const last = intent(HERON, 9, type(0, 'd'), after);
+    const lost = edit(OTTER, 5, type(0, 'b'));
+    const before = edit(HERON, 3, type(0, 'a'));
+    const after = edit(HERON, 7, type(0, 'c'), before);
+    const last = edit(HERON, 9, type(0, 'd'), after);
     const records = [lost, before, after, last].map((each) => record(each, 1));
     const { entryOf } = judged(records, atom(before), atom(after), atom(last));
     expect(entryOf(lost)).toMatchObject({ fate: 'lost', by: after });
   });
 
   test('is the write that stayed, where one was hidden at once by its own author’s slow clock', () => {
-    const late = intent(OTTER, 2, set('late'), blue);
+    const late = edit(OTTER, 2, set('late'), blue);
     const { entryOf, said } = judged([record(blue, 1), record(late, 1, [], false)], atom(blue));
     expect(entryOf(late)).toMatchObject({ fate: 'lost', by: blue, shown: false });
     expect(said(late)).toBe(
@@ -211,9 +211,9 @@ describe('LEDGER-3 who erased a lost write', () => {
   });
 
   test('is a removal that found nothing, where it hid what came after it with a slower clock', () => {
-    const removal = intent(OTTER, 90, remove('milk'));
-    const stands = intent(LYNX, 95, add('milk'), removal);
-    const hidden = intent(HERON, 7, add('milk'), removal, stands);
+    const removal = edit(OTTER, 90, remove('milk'));
+    const stands = edit(LYNX, 95, add('milk'), removal);
+    const hidden = edit(HERON, 7, add('milk'), removal, stands);
     const records = [record(removal, 0), record(stands, 1), record(hidden, 1, [], false)];
     expect(judged(records, atom(stands)).entryOf(hidden)).toMatchObject({
       fate: 'lost',
@@ -222,8 +222,8 @@ describe('LEDGER-3 who erased a lost write', () => {
   });
 
   test('is looked for in the same item of a set', () => {
-    const [eggs, milk] = [intent(LYNX, 1, add('eggs')), intent(OTTER, 3, add('milk'))];
-    const removal = intent(HERON, 4, remove('milk'));
+    const [eggs, milk] = [edit(LYNX, 1, add('eggs')), edit(OTTER, 3, add('milk'))];
+    const removal = edit(HERON, 4, remove('milk'));
     const records = [record(eggs, 1), record(milk, 1), record(removal, 0)];
     expect(judged(records, atom(eggs)).entryOf(milk).by).toBe(removal);
   });
@@ -235,8 +235,8 @@ describe('LEDGER-3 who erased a lost write', () => {
   });
 });
 
-test('what an intent did is told by its author’s board just before and after', () => {
-  const green = intent(HERON, 9, set('green'), red, blue);
+test('what an edit did is told by its author’s board just before and after', () => {
+  const green = edit(HERON, 9, set('green'), red, blue);
   const before = [atom(red), atom(red), atom(blue)];
   const bytes = new Uint8Array();
   // Atoms that are there once less don't count as removed.
@@ -249,7 +249,7 @@ test('what an intent did is told by its author’s board just before and after',
 });
 
 test('a long text is told by its beginning', () => {
-  const long = intent(OTTER, 5, set('🦦'.repeat(60)));
+  const long = edit(OTTER, 5, set('🦦'.repeat(60)));
   const { said } = judged([record(long, 1)], atom(long));
   expect(said(long)).toBe(`Otter’s “${'🦦'.repeat(40)}…” of 10:02:05 is on the board.`);
 });

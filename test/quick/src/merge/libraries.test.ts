@@ -4,7 +4,19 @@ import { AutomergeEngine, MAX_FIELDS_PER_REPLICA } from '#src/merge/automerge/au
 import { clientOf, YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
 import { MergeClass, newcomer, type MakeEngine, type Member } from '../../../support/merge/merge-class.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
-import { add, atoms, drop, erase, plus, insert, move, remove, seen, set, type } from '../../../support/merge/deeds.ts';
+import {
+  add,
+  atoms,
+  drop,
+  erase,
+  plus,
+  insert,
+  move,
+  remove,
+  seen,
+  set,
+  type,
+} from '../../../support/merge/actions.ts';
 
 const onYjs: MakeEngine = (world) => new YjsEngine(world);
 const onAutomerge: MakeEngine = (world) => new AutomergeEngine(world, automerge);
@@ -97,7 +109,7 @@ describe('Yjs', () => {
 
   test('YJS-5 the same replica has the same client number, another another', () => {
     const numbers = Array.from({ length: 1_000 }, (_, index) =>
-      clientOf({ node: testNodeId(index % 100), life: 1 + Math.floor(index / 100) }),
+      clientOf({ node: testNodeId(index % 100), incarnation: 1 + Math.floor(index / 100) }),
     );
     expect(new Set(numbers).size).toBe(1_000);
     expect(numbers.every(Number.isSafeInteger)).toBe(true);
@@ -144,7 +156,7 @@ describe('Automerge', () => {
     twin.syncFrom(mesh.at(0));
     const edits = [mesh.at(1).edit(type(1, '😀x')), twin.edit(type(0, 'forged')), mesh.at(0).edit(type(2, 'c'))];
     const { engine } = mesh.at(2);
-    engine.inTransaction(() => edits.forEach(({ intent: edit, operation }) => engine.receive(edit, operation!)));
+    engine.inTransaction(() => edits.forEach(({ edit, operation }) => engine.receive(edit, operation!)));
     expect(engine.value().text.get('k')).toBe('a😀xbc');
     expect(atoms(engine, 'text')).toEqual(['0.1#0', '1.1#0', '1.1#1', '1.1#2', '0.1#1', '0.2#0']);
   });
@@ -163,7 +175,7 @@ describe('Automerge', () => {
     const { engine } = newcomer(onAutomerge);
     // Each field comes from another document of the same author, so only the receiver can count them.
     const taken = Array.from({ length: MAX_FIELDS_PER_REPLICA + 1 }, (_, nth) => {
-      const { intent: edit, operation } = two(onAutomerge)
+      const { edit, operation } = two(onAutomerge)
         .at(0)
         .edit({ ...plus(1), key: `f${nth}` });
       engine.receive(edit, operation!);
@@ -172,12 +184,12 @@ describe('Automerge', () => {
     expect(taken.slice(-2)).toEqual([1, 0]);
   });
 
-  test('AUTOMERGE-6 what changes another field than its intent names is refused and changes nothing', () => {
+  test('AUTOMERGE-6 what changes another field than its edit names is refused and changes nothing', () => {
     const mesh = two(onAutomerge);
     const { engine } = mesh.at(1);
     for (const action of [set(1), type(0, 'x')]) {
-      const { intent: edit, operation } = mesh.at(0).edit(action);
-      const lie = { ...edit, deed: { ...action, key: 'two' } };
+      const { edit, operation } = mesh.at(0).edit(action);
+      const lie = { ...edit, action: { ...action, key: 'two' } };
       expect(engine.receive(lie, operation!)).toBe(false);
     }
     expect(engine.fields()).toEqual([]);

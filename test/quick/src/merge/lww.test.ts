@@ -4,7 +4,7 @@ import { compareStamps, LastWriteWins } from '#src/merge/lww.ts';
 import { encodeBody } from '#src/wire/frame.ts';
 import { MergeClass, newcomer, type MakeEngine } from '../../../support/merge/merge-class.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
-import { add, atoms, plus, remove, seen, set, type } from '../../../support/merge/deeds.ts';
+import { add, atoms, plus, remove, seen, set, type } from '../../../support/merge/actions.ts';
 
 const byWall: MakeEngine = (world) => new LastWriteWins('lww', world);
 const byHybrid: MakeEngine = (world) => new LastWriteWins('lww-hybrid', world);
@@ -13,10 +13,10 @@ const BOTH = [
   { name: 'lww-hybrid', make: byHybrid },
 ];
 
-test('LWW-1 of equal times the higher node wins, then the higher life, then the higher number', () => {
-  const stamp = (index: number, life: number, number: number) => {
-    const author = { node: testNodeId(index), life };
-    return { at: null, intent: { author, number, seen: new Map(), wall: 1, deed: set(1) } };
+test('LWW-1 of equal times the higher node wins, then the higher incarnation, then the higher number', () => {
+  const stamp = (index: number, incarnation: number, number: number) => {
+    const author = { node: testNodeId(index), incarnation };
+    return { at: null, edit: { author, number, seen: new Map(), wall: 1, action: set(1) } };
   };
   const rising = [stamp(1, 1, 9), stamp(1, 1, 10), stamp(1, 9, 1), stamp(1, 10, 1), stamp(2, 1, 1)];
   for (const [i, one] of rising.entries())
@@ -114,7 +114,7 @@ describe('a clock that is 5 s fast', () => {
 });
 
 test('LWW-5 a stamp that a hybrid clock never shows is refused', () => {
-  const { intent: edit } = new MergeClass({ make: byHybrid, replicas: 1 }).at(0).edit(set('x'));
+  const { edit } = new MergeClass({ make: byHybrid, replicas: 1 }).at(0).edit(set('x'));
   const received = [0, -1, 0.5, MAX_PHYSICAL + 1].map((physical) => {
     const operation = encodeBody({ over: [], at: { physical, logical: 0 } });
     return newcomer(byHybrid).engine.receive(edit, operation);

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { BoardAction } from '#src/merge/intent.ts';
+import type { BoardAction } from '#src/merge/edit.ts';
 import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
 import { MergeClass } from '../../../support/merge/merge-class.ts';
-import { erase, seen, type } from '../../../support/merge/deeds.ts';
+import { erase, seen, type } from '../../../support/merge/actions.ts';
 
 /** What both show after one has made `earlier`, and the other `later`, to 'one⏎two⏎three'. */
 function merged(earlier: BoardAction, later: BoardAction): unknown {

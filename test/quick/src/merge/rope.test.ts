@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { atomKey, missingFrom, type Atom } from '#src/merge/engine.ts';
-import type { EditId } from '#src/merge/intent.ts';
+import type { EditId } from '#src/merge/edit.ts';
 import { Rope } from '#src/merge/rope.ts';
 
 const atomsOf = (name: string, length: number): Atom[] =>
-  Array.from({ length }, (_, index) => ({ intent: name as EditId, index }));
+  Array.from({ length }, (_, index) => ({ edit: name as EditId, index }));
 
 const keysOf = (atoms: readonly Atom[]) => atoms.map(atomKey).join();
 

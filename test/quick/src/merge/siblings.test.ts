@@ -2,7 +2,19 @@ import { expect, test } from 'vitest';
 import { Siblings } from '#src/merge/siblings.ts';
 import { MAX_DOUBLED_LENGTH } from '#src/merge/whole.ts';
 import { MergeClass } from '../../../support/merge/merge-class.ts';
-import { add, atoms, drop, erase, plus, insert, move, remove, seen, set, type } from '../../../support/merge/deeds.ts';
+import {
+  add,
+  atoms,
+  drop,
+  erase,
+  plus,
+  insert,
+  move,
+  remove,
+  seen,
+  set,
+  type,
+} from '../../../support/merge/actions.ts';
 
 /** Clocks don't matter here, so the first one is wrong. */
 const newClass = (replicas = 2) => new MergeClass({ make: () => new Siblings(), replicas, skewMs: [90_000] });

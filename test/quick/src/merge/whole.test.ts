@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest';
-import { idOf, keyOf, MAX_POSITION, type BoardAction, type EditId } from '#src/merge/intent.ts';
+import { idOf, keyOf, MAX_POSITION, type BoardAction, type EditId } from '#src/merge/edit.ts';
 import { carryOut, Versions, type Pieces } from '#src/merge/whole.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
-import { insert, move, type } from '../../../support/merge/deeds.ts';
+import { insert, move, type } from '../../../support/merge/actions.ts';
 
 const id = (name: string | number) => String(name) as EditId;
 const after = (before: Pieces, action: BoardAction) => carryOut(action, id('me'), before);
 
 const list = ['a', 'b', 'c'].map((content) => ({
-  intent: id(content),
+  edit: id(content),
   index: 0,
   content,
 }));
 
 test('WHOLE-1 a moved item is put in at its place in what is left, and is a new piece', () => {
   const moved = (from: number, to: number) =>
-    after(list, move(from, to)).map(({ intent: edit, content }) => `${content} of ${edit}`);
+    after(list, move(from, to)).map(({ edit, content }) => `${content} of ${edit}`);
   expect(moved(0, 1)).toEqual(['b of b', 'a of me', 'c of c']);
   expect(moved(0, 99)).toEqual(['b of b', 'c of c', 'a of me']);
   expect(after(list, move(3, 0))).toBe(list);
@@ -32,11 +32,11 @@ test('WHOLE-2 what would go beyond the longest text is cut', () => {
 test('WHOLE-3 a version that is no longer kept is made again, however long its past is', () => {
   const versions = new Versions();
   const ids: EditId[] = [];
-  const author = { node: testNodeId(0), life: 1 };
+  const author = { node: testNodeId(0), incarnation: 1 };
   const write = (...over: EditId[]) => {
     const number = ids.length + 1;
     const seen = new Map([[keyOf(author), number]]);
-    const edit = { author, number, seen, wall: 0, deed: { do: 'increment', key: 'k', by: 1 } } as const;
+    const edit = { author, number, seen, wall: 0, action: { do: 'increment', key: 'k', by: 1 } } as const;
     expect(versions.add(edit, over)).toBe(true);
     ids.push(idOf(edit));
   };

@@ -88,7 +88,7 @@ describe('what becomes of frames', () => {
     expect(b.frames).toEqual([0, 1, 2, 3, 4, 5, 6]);
   });
 
-  test('RULED-10 a node’s next life hears nothing of what was meant for the one before', () => {
+  test('RULED-10 a node’s next incarnation hears nothing of what was meant for the one before', () => {
     const rig = new Rig(2);
     const [a, b] = rig.nodes;
     rig.order({ rules: [rule({ latencyMs: 100 }, 2, 1)], conditions: node({ slowMs: 500 }) });

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { type ReplayReport, replayReportSchema } from '#client/sandbox/crdt-orders.ts';
 import { replayCrdt } from '#client/sandbox/sandboxed-crdt.ts';
 import { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
-import { type BoardAction, type Edit, keyOf, kindOf, type ReplicaKey } from '#src/merge/intent.ts';
+import { type BoardAction, type Edit, keyOf, kindOf, type ReplicaKey } from '#src/merge/edit.ts';
 import { replay } from '#src/merge/replay.ts';
 import { editsOfScene, writerId } from '#src/merge/scene.ts';
 import type { CrdtType } from '#src/projects/build-crdt/contract.ts';
@@ -12,7 +12,7 @@ import * as v from 'valibot';
 import { ALL_FIVE_STEPS, FOUR_STEPS, WRONG } from '../../../support/student-code/crdts.ts';
 
 function replayed(code: string, type: CrdtType, all: readonly Edit[]) {
-  const edits = all.filter(({ deed }) => kindOf(deed) === KIND_OF_TYPE[type]);
+  const edits = all.filter(({ action }) => kindOf(action) === KIND_OF_TYPE[type]);
   const reports: ReplayReport[] = [];
   replayCrdt({ does: 'replay crdt', code, fields: [{ type, edits }] }, (report) => reports.push(report));
   const report = reports.at(-1);
@@ -31,7 +31,7 @@ function randomClass(seed: number, hasNoDelay = false): Edit[] {
     const own = seen[node]!;
     const senders = hasNoDelay ? seen : seen.filter(() => random.next() < 0.1);
     for (const other of senders) for (const [id, count] of other) own.set(id, Math.max(count, own.get(id) ?? 0));
-    const author = { node: writerId(node), life: 1 };
+    const author = { node: writerId(node), incarnation: 1 };
     const number = (own.get(keyOf(author)) ?? 0) + 1;
     const item = ['milk', 'brown eggs'][random.below(2)]!;
     const actions: BoardAction[] = [
@@ -47,7 +47,7 @@ function randomClass(seed: number, hasNoDelay = false): Edit[] {
       number,
       seen: new Map(own.set(keyOf(author), number)),
       wall: 0,
-      deed: actions[random.below(actions.length)]!,
+      action: actions[random.below(actions.length)]!,
     };
   });
 }

@@ -158,8 +158,8 @@ describe('links and nodes', () => {
     ['links', links(rule({ cut: true }), rule({ cut: true }, 1, 9))],
     ['partition', cut([a], [b, STRANGER])],
     ['node', node({ id: STRANGER, slowMs: 5 })],
-    ['election', choose({ election: { algorithm: 'raft', turn: 1, by: { id: STRANGER, life: 1 } } })],
-    ['refound', { do: 'refound', turn: 2, by: { id: STRANGER, life: 1 } }],
+    ['election', choose({ election: { algorithm: 'raft', epoch: 1, by: { id: STRANGER, incarnation: 1 } } })],
+    ['refound', { do: 'refound', epoch: 2, by: { id: STRANGER, incarnation: 1 } }],
   ])('NET-7 %s for a node without a seat is refused with its id', (_what, change) => {
     const { code, message } = refusal(UNTOUCHED, change)!;
     expect([code, message]).toEqual(['unknown-node', expect.stringContaining(STRANGER)]);
@@ -196,7 +196,7 @@ describe('links and nodes', () => {
   });
 });
 
-const BY = { id: a, life: 1 };
+const BY = { id: a, incarnation: 1 };
 
 describe('choices', () => {
   test('NET-12 what is named is chosen, all else stays, and taken back the old ones hold again', () => {
@@ -209,15 +209,15 @@ describe('choices', () => {
   });
 
   test('NET-13 an election that was begun is not taken back: nodes elect by the newest choice', () => {
-    const election = { algorithm: 'raft', turn: 2, by: BY } as const;
+    const election = { algorithm: 'raft', epoch: 2, by: BY } as const;
     const after = changed(UNTOUCHED, choose({ election, electionSlowness: 4 }));
     expect(changed(after, restore(1, UNTOUCHED)).choices).toEqual({ ...DEFAULT_CHOICES, election });
   });
 
-  test('NET-14 a group that is given up: another is founded', () => {
+  test('NET-14 a configuration that is given up: another is founded', () => {
     const before = changed(UNTOUCHED, choose({ electionSlowness: 4 }));
-    const { choices } = changed(before, { do: 'refound', turn: 2, by: BY });
-    const election = { algorithm: 'raft', turn: 2, by: BY };
+    const { choices } = changed(before, { do: 'refound', epoch: 2, by: BY });
+    const election = { algorithm: 'raft', epoch: 2, by: BY };
     expect(choices).toEqual({ ...DEFAULT_CHOICES, electionSlowness: 4, election });
   });
 });

@@ -36,7 +36,7 @@ describe('checks on arrival', () => {
     expect(node.clocks().vector).not.toHaveProperty(peer);
   });
 
-  test('INBOX-3 a frame of an older life is stale once a newer one was seen', () => {
+  test('INBOX-3 a frame of an older incarnation is stale once a newer one was seen', () => {
     const { environment, node, protocol } = loneNode();
     node.receive(peer, frameFrom({ incarnation: 2 }));
     node.receive(peer, frameFrom({ incarnation: 1 }));
@@ -45,7 +45,7 @@ describe('checks on arrival', () => {
     expect(protocol.calls.filter(([call]) => call === 'receive')).toHaveLength(2);
   });
 
-  test('INBOX-2 an impostor does not raise the life of the one it claims to be', () => {
+  test('INBOX-2 an impostor does not raise the incarnation of the one it claims to be', () => {
     const { node, protocol } = loneNode();
     node.receive(testNodeId(2), frameFrom({ incarnation: 8 }));
     node.receive(peer, frameFrom({ incarnation: 1 }));
@@ -88,7 +88,7 @@ describe('quarantine', () => {
     expect(environment.types()).not.toContain('quarantine');
   });
 
-  test('NODE-5 what a correct peer may send is no garbage: unknown protocols, older lives', () => {
+  test('NODE-5 what a correct peer may send is no garbage: unknown protocols, older incarnations', () => {
     const { environment, node } = loneNode();
     node.receive(peer, frameFrom({ incarnation: 2 }));
     for (let i = 0; i < 2 * GARBAGE_LIMIT; i++) {

@@ -11,7 +11,7 @@ const self = testNodeId(0);
 const peer = testNodeId(1);
 
 describe('clocks', () => {
-  test('NODE-1 every event ticks, and the own entry counts the events of this life', () => {
+  test('NODE-1 every event ticks, and the own entry counts the events of this incarnation', () => {
     const { environment, node, protocol } = loneNode(3);
     protocol.host.record('thought', { deep: true });
     protocol.host.send(peer, { text: 'hi' });
@@ -57,7 +57,7 @@ describe('clocks', () => {
   });
 });
 
-describe('life', () => {
+describe('the lifecycle', () => {
   test('NODE-3 a protocol is started, told of links and messages, and stopped', () => {
     const { node, protocol } = loneNode();
     node.up(peer);

@@ -73,7 +73,7 @@ describe('a commanded pause', () => {
 });
 
 describe('a crash', () => {
-  test('NODE-10 ends a life in the middle of a step: nothing leaves and nothing is handled', () => {
+  test('NODE-10 ends an incarnation in the middle of a step: nothing leaves and nothing is handled', () => {
     const { environment, node, protocol } = loneNode();
     protocol.receive = () => {
       protocol.host.send(peer, { text: 'never' });

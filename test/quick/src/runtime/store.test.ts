@@ -56,7 +56,7 @@ describe('store before send', () => {
     expect(environment.events.some(({ type }) => type === 'send')).toBe(false);
   });
 
-  test('STORE-3 the next life finds what was durable and nothing else', () => {
+  test('STORE-3 the next incarnation finds what was durable and nothing else', () => {
     const { node, disk, host } = storingNode();
     host.disk.put('a', { list: [1] });
     disk.finishAll();
@@ -135,7 +135,7 @@ describe('what is stored', () => {
 });
 
 describe('Lamport over a restart', () => {
-  test('STORE-7 the clock of a later life begins above all that left an earlier one', () => {
+  test('STORE-7 the clock of a later incarnation begins above all that left an earlier one', () => {
     const { environment, node, disk, host } = storingNode();
     node.receive(peer, frameFrom({ lamport: 5_000_000 }));
     disk.finishAll();

@@ -22,7 +22,7 @@ function haunted(...faults: Fault[]) {
 }
 
 describe('the nemesis', () => {
-  test('SIM-6 crashes a node, and restarts it with its links, in a life of its own', () => {
+  test('SIM-6 crashes a node, and restarts it with its links, in an incarnation of its own', () => {
     const { cluster, of, types } = haunted({ kind: 'crash', at: 100, node: 0, forMs: 500 });
     cluster.time.runFor(400);
     expect([types(0).at(-1), cluster.members[0]!.responsive]).toEqual(['crash', false]);

@@ -45,7 +45,7 @@ test.each([
       recordRound(allOrNothing, startingSettings(allOrNothing), 1, {}, (event) =>
         event.type === 'note' && event.kind === 'chose' ? { ...event, detail: { ...event.detail, ...some } } : event,
       )!.nodes,
-    ).flatMap(({ lives }) => lives.flatMap(({ choices }) => choices));
+    ).flatMap(({ incarnations }) => incarnations.flatMap(({ choices }) => choices));
   expect(choicesIn({})).not.toEqual([]);
   expect(choicesIn(wrong)).toEqual([]);
 });

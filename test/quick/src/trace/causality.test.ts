@@ -6,7 +6,7 @@ import { Causality } from '#src/trace/causality.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import { compareVectors, vectorFromJson } from '../../../support/traces/compare-vectors.ts';
 import { flood } from '../../../support/simulated/flood.ts';
-import { Life, receiptFrom, sendTo } from '../../../support/traces/incarnation.ts';
+import { TracedIncarnation, receiptFrom, sendTo } from '../../../support/traces/incarnation.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { randomExecution } from '../../../support/simulated/random-execution.ts';
 import { tries } from '../../../support/tries.ts';
@@ -21,14 +21,14 @@ function indexOf(...events: TraceEvent[]): Causality {
 describe('of random executions, with pauses, crashes, lost messages and copies,', () => {
   const runs = Array.from({ length: tries(20, 300) }, (_, seed) => {
     const truth = randomExecution(seed);
-    return { truth, index: indexOf(...truth.events), mayMiss: hasLaterLives(truth) };
+    return { truth, index: indexOf(...truth.events), mayMiss: hasLaterIncarnations(truth) };
   });
 
-  function hasLaterLives({ events }: TrueOrder): boolean {
+  function hasLaterIncarnations({ events }: TrueOrder): boolean {
     return events.some(({ incarnation }) => incarnation > 1);
   }
 
-  test('TRACE-4 CLOCK-2 CLOCK-3 the order is true happened-before; bare vectors miss what lives have forgotten', () => {
+  test('TRACE-4 CLOCK-2 CLOCK-3 the order is true happened-before; bare vectors miss what incarnations have forgotten', () => {
     for (const [seed, { truth, index, mayMiss }] of runs.entries()) {
       const vectors = truth.events.map(({ vector }) => vectorFromJson(vector));
       for (const [b, event] of truth.events.entries()) {
@@ -64,7 +64,7 @@ describe('of random executions, with pauses, crashes, lost messages and copies,'
     expect(missed).toBeGreaterThan(0);
   });
 
-  test('TRACE-6 every receipt has its true sending, copies and later lives included', () => {
+  test('TRACE-6 every receipt has its true sending, copies and later incarnations included', () => {
     let copies = 0;
     for (const { truth, index } of runs)
       for (const [at, event] of truth.events.entries()) {
@@ -82,7 +82,7 @@ describe('of random executions, with pauses, crashes, lost messages and copies,'
 describe('by hand', () => {
   const [A, B, C] = [testNodeId(0), testNodeId(1), testNodeId(2)];
   const local = { type: 'up', peer: testNodeId(9) } as const;
-  const [a, b, c] = [new Life(A), new Life(B), new Life(C)];
+  const [a, b, c] = [new TracedIncarnation(A), new TracedIncarnation(B), new TracedIncarnation(C)];
   const [a1, a2] = [a.did(1, local), a.did(2, sendTo(B))];
   const [b1, b2] = [b.did(1, local), b.did(3, receiptFrom(A), { [A]: 2 })];
   const c1 = c.did(1, local);

@@ -7,7 +7,7 @@ import { MAX_COUNTED_NODES } from '#src/trace/metrics.ts';
 import { ObservedClock } from '#src/trace/recorder.ts';
 import { headStartOf, levelOf, type BatchSummary } from '#src/trace/batch-summary.ts';
 import { GIVEN_UP_AFTER_MS, TraceIndex } from '#src/trace/trace-index.ts';
-import { Life, receiptFrom, sendTo } from '../../../support/traces/incarnation.ts';
+import { TracedIncarnation, receiptFrom, sendTo } from '../../../support/traces/incarnation.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { randomExecution } from '../../../support/simulated/random-execution.ts';
 import { tries } from '../../../support/tries.ts';
@@ -80,7 +80,7 @@ describe('of a random execution', () => {
 
 describe('states and links', () => {
   test('TRACE-16 whoever does anything is up, and a pause that was noticed later was one', () => {
-    const a = new Life(A);
+    const a = new TracedIncarnation(A);
     const traceIndex = traceIndexOf([a.did(20, sendTo(B)), a.did(500, { type: 'pause', lengthMs: 400 })]);
     const states = [10, 20, 150, 499, 500].map((at) => traceIndex.stateAt(A, at));
     expect(states).toEqual(['never-seen', 'up', 'paused', 'paused', 'up']);
@@ -94,8 +94,8 @@ describe('states and links', () => {
     ]);
   });
 
-  test('TRACE-16 a link is open at an end while that life lasts, or until it says otherwise', () => {
-    const [one, two, other] = [new Life(A, 1), new Life(A, 2), new Life(B)];
+  test('TRACE-16 a link is open at an end while that incarnation lasts, or until it says otherwise', () => {
+    const [one, two, other] = [new TracedIncarnation(A, 1), new TracedIncarnation(A, 2), new TracedIncarnation(B)];
     const traceIndex = traceIndexOf([
       one.did(1, { type: 'up', peer: B }),
       other.did(2, { type: 'up', peer: A }),
@@ -116,7 +116,7 @@ describe('states and links', () => {
   });
 
   test('TRACE-17 what lies upon a node is what its newest order said, if it said anything', () => {
-    const a = new Life(A);
+    const a = new TracedIncarnation(A);
     const told = [order(1, { slowMs: 5 }), order(null, null), order(2, {})];
     const traceIndex = traceIndexOf(told.map((each, i) => a.did(10 * (i + 1), each)));
     const activeFaults = [5, 10, 20, 30].map((at) => traceIndex.faultsAt(A, at).node);
@@ -124,7 +124,7 @@ describe('states and links', () => {
   });
 
   test('TRACE-17 an order is there once, at the time when the first node heard of it', () => {
-    const [a, b] = [new Life(A), new Life(B)];
+    const [a, b] = [new TracedIncarnation(A), new TracedIncarnation(B)];
     const heard = [b.did(12, order(1, null)), a.did(10, order(1, null))];
     const alone = [a.did(40, order(null, null)), a.did(50, order(null, null))];
     const times = traceIndexOf([...heard, ...alone])
@@ -136,7 +136,7 @@ describe('states and links', () => {
 
 describe('messages', () => {
   test('TRACE-18 one without a receipt is under way until it is given up, and then lost', () => {
-    const traceIndex = traceIndexOf([new Life(A).did(100, sendTo(B))]);
+    const traceIndex = traceIndexOf([new TracedIncarnation(A).did(100, sendTo(B))]);
     const end = 100 + GIVEN_UP_AFTER_MS;
     const underWay = [99, 100, end - 1, end].map((at) => flightsAt(traceIndex, at).length);
     expect(underWay).toEqual([0, 1, 1, 0]);
@@ -145,13 +145,13 @@ describe('messages', () => {
   test('TRACE-18 a lab’s own slow links count, too', () => {
     const traceIndex = new TraceIndex();
     traceIndex.playUnder([{ from: A, to: B, latencyMs: 12_000 }]);
-    traceIndex.add(new Life(A).did(100, sendTo(B)));
+    traceIndex.add(new TracedIncarnation(A).did(100, sendTo(B)));
     expect(flightsAt(traceIndex, 100)[0]!.givenUpAt).toBe(100 + GIVEN_UP_AFTER_MS + 12_000);
   });
 
   test('TRACE-18 of two copies the first one ends the flight, whichever is told first, however late', () => {
-    const b = new Life(B);
-    const sending = new Life(A).did(100, sendTo(B));
+    const b = new TracedIncarnation(B);
+    const sending = new TracedIncarnation(A).did(100, sendTo(B));
     const receipts = [9_000, 9_500].map((at) => b.did(at, receiptFrom(A), { [A]: 1 }));
     for (const told of [receipts, receipts.toReversed()]) {
       const traceIndex = traceIndexOf([sending, ...told]);
@@ -169,7 +169,7 @@ describe('messages', () => {
 
   test('TRACE-19 one whose receipt was not to be told is neither under way nor lost', () => {
     const message = [1, 2, 3, 4, 5].find((number) => levelOf(A, number) === 0)!;
-    const traceIndex = traceIndexOf([new Life(A).did(100, sendTo(B, message))]);
+    const traceIndex = traceIndexOf([new TracedIncarnation(A).did(100, sendTo(B, message))]);
     traceIndex.account(B, told(50, 0));
     expect(flightsAt(traceIndex, 101)).toHaveLength(1);
     traceIndex.account(B, told(150, 1 + headStartOf(sendTo(B, message).protocol)));
@@ -180,7 +180,7 @@ describe('messages', () => {
 
 describe('what is kept', () => {
   test('TRACE-20 what makes room is gone, and what it changed is still known', () => {
-    const a = new Life(A);
+    const a = new TracedIncarnation(A);
     const up = a.did(2, { type: 'up', peer: B });
     const sends = Array.from({ length: 20 }, (_, i) => a.did(10 + i, sendTo(B, i)));
     const traceIndex = traceIndexOf([up, ...sends], 10);
@@ -191,9 +191,9 @@ describe('what is kept', () => {
 
   test('TRACE-20 the last note of each subject stands, at any time, of so many nodes and subjects', () => {
     const notes = new StateNotes('board', 'tally', 'engine');
-    const note = (life: Life, at: number, engine: string, lost = 0, kind = 'tally') =>
-      notes.add(life.did(at, { type: 'note', protocol: 'board', kind, detail: { engine, lost } }));
-    const a = new Life(A);
+    const note = (incarnation: TracedIncarnation, at: number, engine: string, lost = 0, kind = 'tally') =>
+      notes.add(incarnation.did(at, { type: 'note', protocol: 'board', kind, detail: { engine, lost } }));
+    const a = new TracedIncarnation(A);
     note(a, 30, 'lww', 2);
     note(a, 10, 'lww', 1);
     note(a, 20, 'crdt');
@@ -201,7 +201,7 @@ describe('what is kept', () => {
     expect(notes.at(A, 15)).toEqual([{ engine: 'lww', lost: 1 }]);
     expect(notes.at(A, 99).map(({ lost }) => lost)).toEqual([2, 0]);
     for (let i = 0; i < 20; i++) note(a, i, `engine ${i}`);
-    for (let i = 1; i <= MAX_COUNTED_NODES; i++) note(new Life(testNodeId(i)), 1, 'lww');
+    for (let i = 1; i <= MAX_COUNTED_NODES; i++) note(new TracedIncarnation(testNodeId(i)), 1, 'lww');
     const counts = [0, MAX_COUNTED_NODES - 1, MAX_COUNTED_NODES];
     expect(counts.map((i) => notes.at(testNodeId(i), 99).length)).toEqual([16, 1, 0]);
   });

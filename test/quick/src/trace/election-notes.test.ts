@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ElectionNotes } from '#src/trace/election-notes.ts';
 import type { NoteDetail } from '#src/trace/state-notes.ts';
-import { Life } from '../../../support/traces/incarnation.ts';
+import { TracedIncarnation } from '../../../support/traces/incarnation.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 
 const [a, b] = [testNodeId(1), testNodeId(2)];
@@ -9,15 +9,15 @@ const [a, b] = [testNodeId(1), testNodeId(2)];
 /** What an observer knows about a node that has recorded these events, a millisecond apart. */
 function told(...notes: [kind: string, detail: NoteDetail][]): ElectionNotes {
   const elections = new ElectionNotes();
-  const life = new Life(a);
+  const incarnation = new TracedIncarnation(a);
   notes.forEach(([kind, detail], i) => {
     const note = {
       type: 'note',
       protocol: 'election',
       kind,
-      detail: { group: 'g', ...detail },
+      detail: { configuration: 'g', ...detail },
     } as const;
-    elections.add(life.did(i + 1, note));
+    elections.add(incarnation.did(i + 1, note));
   });
   return elections;
 }

@@ -4,21 +4,21 @@ import { Cluster } from '#src/simulator/cluster.ts';
 import { timeSync } from '#src/services/timesync/time-sync.ts';
 import { Recorder } from '#src/trace/recorder.ts';
 import { MAX_COUNTED_PROTOCOLS, Traffic } from '#src/trace/metrics.ts';
-import { Life, sendTo } from '../../../support/traces/incarnation.ts';
+import { TracedIncarnation, sendTo } from '../../../support/traces/incarnation.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 
 test('TRACE-1 TRACE-2 a recorder gives the newest events in portions, and says how many are gone', () => {
   const recorder = new Recorder(10);
-  const life = new Life(testNodeId(0));
+  const incarnation = new TracedIncarnation(testNodeId(0));
   const excerpt = (since: number, limit: number) => {
     const { events, next, dropped } = recorder.since(since, limit);
     return [events.map(({ sequence }) => sequence), next, dropped];
   };
-  for (let i = 0; i < 5; i++) recorder.record(life.did(i, { type: 'start' }));
+  for (let i = 0; i < 5; i++) recorder.record(incarnation.did(i, { type: 'start' }));
   expect(excerpt(0, 3)).toEqual([[1, 2, 3], 3, 0]);
   expect(excerpt(3, 3)).toEqual([[4, 5], 5, 0]);
   expect(excerpt(9, 3)).toEqual([[], 9, 0]);
-  for (let i = 0; i < 20; i++) recorder.record(life.did(i, { type: 'start' }));
+  for (let i = 0; i < 20; i++) recorder.record(incarnation.did(i, { type: 'start' }));
   expect(recorder.dropped).toBe(15);
   expect(excerpt(12, 2)).toEqual([[16, 17], 17, 3]);
   expect(excerpt(20, 2)).toEqual([[21, 22], 22, 0]);
@@ -35,7 +35,7 @@ describe('traffic', () => {
     const cluster = new Cluster<Flood>({
       nodes: 4,
       seed: 'traffic',
-      protocols: (node, _life, index) => {
+      protocols: (node, _incarnation, index) => {
         // One node doesn't run this protocol, so it drops its messages.
         if (index > 0) node.add(timeSync);
         return node.add(flood);
@@ -59,7 +59,7 @@ describe('traffic', () => {
     const traffic = new Traffic();
     const send = (index: number, protocol: string) => {
       const node = testNodeId(index);
-      traffic.add(new Life(node).did(1, { ...sendTo(node), protocol }));
+      traffic.add(new TracedIncarnation(node).did(1, { ...sendTo(node), protocol }));
     };
     for (let i = 0; i < 3; i++) send(i, 'p');
     expect(traffic.all()['p']!.messagesSent).toBe(3);

@@ -12,7 +12,7 @@ import {
 } from '#src/trace/trace-file.ts';
 import { TraceFileReader } from '#src/trace/trace-reader.ts';
 import { readTraceFile } from '../../../support/traces/read-trace-file.ts';
-import { Life } from '../../../support/traces/incarnation.ts';
+import { TracedIncarnation } from '../../../support/traces/incarnation.ts';
 import { TEST_ROOM, testNodeId } from '../../../support/node-ids.ts';
 import { ONE_OF_EACH } from '../../../support/traces/one-of-each.ts';
 import { randomExecution } from '../../../support/simulated/random-execution.ts';
@@ -21,8 +21,8 @@ import { tries } from '../../../support/tries.ts';
 const [A, B] = [testNodeId(0), testNodeId(1)];
 const HEAD: TraceFileHead = { room: TEST_ROOM, exportedAt: 1.7e12, names: { [A]: 'Fox "1"\n' } };
 
-const life = new Life(A);
-const EVENTS = Object.values(ONE_OF_EACH).map((happening) => life.did(2.5, happening, { [B]: 0 }));
+const incarnation = new TracedIncarnation(A);
+const EVENTS = Object.values(ONE_OF_EACH).map((happening) => incarnation.did(2.5, happening, { [B]: 0 }));
 
 function fileOf(entries: Iterable<TraceEvent | NodeSummary>): string {
   return [...writeTraceFile(HEAD, entries)].join('');
@@ -32,7 +32,7 @@ describe('there and back', () => {
   test('TRACE-12 the schema and the union say the same, and the format says its name first', () => {
     expectTypeOf<v.InferOutput<typeof eventSchema>>().toExtend<TraceEvent>();
     expectTypeOf<TraceEvent>().toExtend<v.InferOutput<typeof eventSchema>>();
-    expect(fileOf([]).startsWith(`{"format":"${TRACE_FORMAT}","version":4,`)).toBe(true);
+    expect(fileOf([]).startsWith(`{"format":"${TRACE_FORMAT}","version":5,`)).toBe(true);
   });
 
   test('TRACE-12 an event of every kind comes back as it was, numbers that JSON lacks included', () => {
@@ -48,7 +48,7 @@ describe('there and back', () => {
       half: '\ud800',
       e: 1e-7,
     };
-    const odd = life.did(1, { type: 'note', protocol: 'p', kind: 'k', detail });
+    const odd = incarnation.did(1, { type: 'note', protocol: 'p', kind: 'k', detail });
     for (let seed = 0; seed < tries(2, 20); seed++) {
       const events = [...randomExecution(seed).events, odd];
       const read = readTraceFile(fileOf(events));
@@ -71,7 +71,7 @@ describe('there and back', () => {
     const lines = fileOf(EVENTS).split('\n');
     const file = lines.toSpliced(2, 0, lessonLine(lesson).trimEnd()).join('\n');
     expect(readTraceFile(file)).toMatchObject({ events: EVENTS, lessons: [lesson] });
-    const older = lines.join('\n').replace('"version":4', '"version":2');
+    const older = lines.join('\n').replace('"version":5', '"version":2');
     expect(readTraceFile(older)).toMatchObject({ events: EVENTS, lessons: [] });
   });
 
@@ -98,7 +98,7 @@ describe('what is refused', () => {
 
   test.each([
     ['nothing', '', 1, 'The file is empty.'],
-    ['a newer file', edited(1, '"version":4', '"version":5'), 1, 'Line 1 says that a newer'],
+    ['a newer file', edited(1, '"version":5', '"version":6'), 1, 'Line 1 says that a newer'],
     ['a line that was cut', whole.slice(0, -8), 17, 'Line 17 is no JSON'],
     ['a line that is missing', lines.toSpliced(3, 1).join('\n'), 16, 'there are 15 events, and there are 14.'],
     ['an end that is missing', lines.slice(0, -1).join('\n'), 16, 'ends after line 16'],
@@ -117,7 +117,7 @@ describe('what is refused', () => {
     expect(reader.push(most).ok).toBe(true);
     const refused = { ok: false, line: 1, problem: expect.stringContaining('longer') as string };
     expect([reader.push('x'), reader.push('\n')]).toEqual([refused, refused]);
-    const down = life.did(1, { type: 'down', peer: B, reason: most });
+    const down = incarnation.did(1, { type: 'down', peer: B, reason: most });
     expect(() => fileOf([down])).toThrow(RangeError);
   });
 });

@@ -13,7 +13,7 @@ import { membership } from '#src/services/membership/membership.ts';
 import { overlayOver } from '#src/services/membership/overlay.ts';
 import { boardOf } from '#src/services/board/board.ts';
 import { MAX_PATH_LENGTH, MAX_VALUE_BYTES } from '#src/services/store/commands.ts';
-import { groupOver } from '#src/services/raft/group.ts';
+import { raftOver } from '#src/services/raft/reconfigurable-raft.ts';
 import { Tree } from '#src/services/store/tree.ts';
 import { timeSync } from '#src/services/timesync/time-sync.ts';
 import { eventSchema } from '#src/trace/event-schema.ts';
@@ -71,24 +71,24 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     ],
   ],
   [
-    ...(['links', 14, LINK_VERSION, '2b36c1106ef2bd01'] as const),
+    ...(['links', 15, LINK_VERSION, 'a841222e13807a62'] as const),
     [linkMessageSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
-    ...(['signaling', 33, signaling.SIGNALING_VERSION, '425cf2e8c4468c51'] as const),
+    ...(['signaling', 33, signaling.SIGNALING_VERSION, '763d1a526d8660a5'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
       [roomStateSchema, networkChangeSchema, nodeOrderSchema, actAnswerSchema],
     ],
   ],
   [
-    ...(['trace files', 4, TRACE_FILE_VERSION, '789b00a438b3fc2b'] as const),
+    ...(['trace files', 5, TRACE_FILE_VERSION, '9520f7480d49e70f'] as const),
     [headSchema, eventSchema, summarySchema, lessonAtSchema, endSchema],
   ],
 ];
 
 // The messages of a protocol don't depend on what it's built on.
-const elections = groupOver(new Tree());
+const elections = raftOver(new Tree());
 const overlay = overlayOver({ contacts: () => [], choose() {} }, () => false);
 const board = boardOf([]);
 
@@ -96,14 +96,14 @@ type Spoken = Pick<typeof gossip, 'name' | 'version' | 'lane'> & { readonly sche
 
 /** Each with its version, its hash, and the limits that its schema depends on. */
 const protocols: readonly [Spoken, version: number, hash: string, limits?: readonly number[]][] = [
-  [membership, 4, '2b9663926da06ff2'],
-  [elections, 10, '9f084481122b746b', [MAX_PATH_LENGTH, MAX_VALUE_BYTES]],
+  [membership, 5, 'ab0e58c92f36e61f'],
+  [elections, 11, '840d7d5c5d2a2320', [MAX_PATH_LENGTH, MAX_VALUE_BYTES]],
   [epidemic, 1, '96eca2438b6d5654'],
-  [gossip, 7, '1f45cbc3fcb065b6', [MAX_PAYLOAD_BYTES, MAX_JSON_DEPTH]],
+  [gossip, 8, '0c02ea563064e177', [MAX_PAYLOAD_BYTES, MAX_JSON_DEPTH]],
   [overlay, 2, '82c3d6bcb3b252dc'],
   [timeSync, 2, 'f2ff09c4bb65a48d'],
   [channels, 1, '0408acb7574bbfa4', [PART_BYTES]],
-  [board, 7, '50f3cf49002bd5dd'],
+  [board, 8, 'd7ce4c4f55d4536e'],
 ];
 
 function hashOf(says: readonly unknown[]): string {

@@ -43,7 +43,7 @@
       classmates.at(-1 - (clicks % classmates.length))!,
     ]);
     const steps = [...writers].map(
-      ({ id }, nth) => ({ do: 'act', act: { do: 'edit', id, deeds: simulatedEdits(2 * clicks + nth) } }) as const,
+      ({ id }, nth) => ({ do: 'act', act: { do: 'edit', id, actions: simulatedEdits(2 * clicks + nth) } }) as const,
     );
     clicks += 1;
     void networkTools.perform(steps);

@@ -8,7 +8,7 @@
   import { PendingChanges } from '../../pending-changes.svelte.ts';
   import StoreRaft from './StoreRaft.svelte';
   import type { TeacherControls } from '../watch.ts';
-  import { isElecting, needsElection, nextElectionOrder } from './group.ts';
+  import { isElecting, needsElection, nextElectionOrder } from './next-election.ts';
   import { logTable, mostUpToDate } from './log-table.ts';
 
   /** The teacher begins an election here, and slows it down. The first one begins by itself. */
@@ -54,8 +54,8 @@
   async function refound(): Promise<void> {
     const founding = nextElectionOrder(nodes, mostUpToDateNode, choices.election);
     if (founding === null) return;
-    const { turn, by } = founding;
-    edits.problem = await actions.change({ do: 'refound', turn, by });
+    const { epoch, by } = founding;
+    edits.problem = await actions.change({ do: 'refound', epoch, by });
   }
 </script>
 

@@ -78,15 +78,15 @@ function readAll<Value>(changes: readonly TimedValue<NoteDetail>[], read: (note:
   });
 }
 
-function beliefIn({ role: claimedRole, leader, term, group }: NoteDetail): ElectionBelief | null {
+function beliefIn({ role: claimedRole, leader, term, configuration }: NoteDetail): ElectionBelief | null {
   const role = ROLES.find((each) => each === claimedRole);
-  if (role === undefined || !isCount(term) || typeof group !== 'string') return null;
-  return { role, leader: typeof leader === 'string' ? leader : null, term, configuration: group };
+  if (role === undefined || !isCount(term) || typeof configuration !== 'string') return null;
+  return { role, leader: typeof leader === 'string' ? leader : null, term, configuration };
 }
 
-function voteIn({ for: candidate, term, group }: NoteDetail): Vote | null {
-  return typeof candidate === 'string' && isCount(term) && typeof group === 'string'
-    ? { candidate, term, configuration: group }
+function voteIn({ for: candidate, term, configuration }: NoteDetail): Vote | null {
+  return typeof candidate === 'string' && isCount(term) && typeof configuration === 'string'
+    ? { candidate, term, configuration }
     : null;
 }
 

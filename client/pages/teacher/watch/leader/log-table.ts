@@ -1,4 +1,4 @@
-import { groupOf, turnOf } from '#src/room/versioned-choice.ts';
+import { configurationNameOf, epochOf } from '#src/room/versioned-choice.ts';
 import { majorityOf } from '#src/services/raft/standings.ts';
 import type { ElectionNotes, LogImage } from '#src/trace/election-notes.ts';
 import type { NoteDetail } from '#src/trace/state-notes.ts';
@@ -127,8 +127,8 @@ interface LogStanding {
 }
 
 function standingIn(notes: ConfigurationNotes, id: NodeId, voters: number): LogStanding {
-  const lifeState = notes.stateOf(id);
-  if (lifeState !== 'up') return { isLeader: false, isUp: false, role: lifeState, words: lifeState };
+  const runState = notes.stateOf(id);
+  if (runState !== 'up') return { isLeader: false, isUp: false, role: runState, words: runState };
   const reported = notes.last('roles', id);
   const role = typeof reported?.['role'] === 'string' ? reported['role'] : 'silent';
   const words = reported === undefined ? 'says nothing' : wordsOf(notes, id, reported, voters);
@@ -189,21 +189,21 @@ class ConfigurationNotes {
   /** The node's latest note of this kind, if it's about this configuration. */
   last(kind: NoteKind, id: NodeId): NoteDetail | undefined {
     const note = this.elections.last(this.elections[kind], id, this.time);
-    return note?.['group'] === this.configuration ? note : undefined;
+    return note?.['configuration'] === this.configuration ? note : undefined;
   }
 
   /** Null if the node has reported no log in this configuration. */
   logOf(id: NodeId): LogImage | null {
     const log = this.elections.logAt(id, this.time);
-    return log?.group === this.configuration ? log : null;
+    return log?.configuration === this.configuration ? log : null;
   }
 
   /** The voters according to the node with the highest term, and among these, the latest report. */
   voters(): ReadonlySet<NodeId> {
     const reported = this.nodes.flatMap(({ id }) => {
       const [members] = this.elections.members.datedAt(id, this.time);
-      const { group, voters } = members?.value ?? {};
-      if (members === undefined || group !== this.configuration || typeof voters !== 'string') return [];
+      const { configuration, voters } = members?.value ?? {};
+      if (members === undefined || configuration !== this.configuration || typeof voters !== 'string') return [];
       return [{ term: numberIn(this.last('roles', id), 'term'), at: members.at, voters }];
     });
     const [newest] = reported.sort((a, b) => b.term - a.term || b.at - a.at);
@@ -226,10 +226,12 @@ class ConfigurationNotes {
 
   /** Whether the incarnation that founded this configuration is still running. */
   get isFounderUp(): boolean {
-    const turn = turnOf(this.configuration);
+    const epoch = epochOf(this.configuration);
     return this.nodes.some(({ id }) => {
       const incarnation = this.traceIndex.incarnationAt(id, this.time);
-      return this.stateOf(id) === 'up' && groupOf({ turn, by: { id, life: incarnation } }) === this.configuration;
+      return (
+        this.stateOf(id) === 'up' && configurationNameOf({ epoch, by: { id, incarnation } }) === this.configuration
+      );
     });
   }
 
@@ -241,11 +243,11 @@ class ConfigurationNotes {
   private newestConfiguration(): string {
     const { elections, time } = this;
     const groups = this.nodes.flatMap(({ id }) => {
-      const role = elections.last(elections.roles, id, time)?.['group'];
-      const log = elections.logAt(id, time)?.group;
-      return [role, log].filter((group) => typeof group === 'string');
+      const role = elections.last(elections.roles, id, time)?.['configuration'];
+      const log = elections.logAt(id, time)?.configuration;
+      return [role, log].filter((configuration) => typeof configuration === 'string');
     });
-    const [newest] = groups.sort((a, b) => turnOf(b) - turnOf(a) || (a < b ? 1 : -1));
+    const [newest] = groups.sort((a, b) => epochOf(b) - epochOf(a) || (a < b ? 1 : -1));
     return newest ?? '';
   }
 }
@@ -276,14 +278,14 @@ export interface BallotLine {
 export function ballotOf(rows: readonly LogRow[], elections: ElectionNotes, time: Milliseconds): Ballot | null {
   const votes = rows.flatMap((row) => {
     const [vote] = elections.votes.datedAt(row.id, time);
-    const { term, for: candidate, group } = vote?.value ?? {};
+    const { term, for: candidate, configuration } = vote?.value ?? {};
     if (vote === undefined || typeof term !== 'number' || typeof candidate !== 'string') return [];
-    return [{ row, term, candidate, turn: turnOf(String(group)), at: vote.at }];
+    return [{ row, term, candidate, epoch: epochOf(String(configuration)), at: vote.at }];
   });
-  const newest = votes.toSorted((a, b) => b.turn - a.turn || b.term - a.term)[0];
+  const newest = votes.toSorted((a, b) => b.epoch - a.epoch || b.term - a.term)[0];
   if (newest === undefined) return null;
-  const { term, turn } = newest;
-  const cast = votes.filter((vote) => vote.term === term && vote.turn === turn).sort((a, b) => a.at - b.at);
+  const { term, epoch } = newest;
+  const cast = votes.filter((vote) => vote.term === term && vote.epoch === epoch).sort((a, b) => a.at - b.at);
   const voters = rows.filter(({ isVoter }) => isVoter);
   const candidates = [...new Set(cast.map(({ candidate }) => candidate))].map((id): BallotLine => {
     const role = elections.last(elections.roles, id as LogRow['id'], time);

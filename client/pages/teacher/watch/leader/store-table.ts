@@ -36,7 +36,7 @@ export function storeTable(rows: readonly LogRow[], traceIndex: TraceIndex, time
   const copies = rows.map((row) => {
     const incarnation = traceIndex.incarnationAt(row.id, time);
     const reported = traceIndex.elections.holdings.at(row.id, time);
-    const notes = reported.filter((note) => note['life'] === incarnation);
+    const notes = reported.filter((note) => note['incarnation'] === incarnation);
     return { row, notes: new Map(notes.map((note) => [shortened(String(note['key'])), note])) };
   });
   const counts = copies.flatMap(({ notes }) => [...notes.values()].map(({ keys }) => Number(keys)));

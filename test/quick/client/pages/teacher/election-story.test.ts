@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { replayScene } from '#client/session/scene.ts';
 import { electionStory } from '#client/pages/teacher/watch/leader/election-story.ts';
 import { classElectorate, labElectorates } from '#client/pages/teacher/watch/leader/electorate.ts';
-import { needsElection } from '#client/pages/teacher/watch/leader/group.ts';
+import { needsElection } from '#client/pages/teacher/watch/leader/next-election.ts';
 import twoKings from '#src/labs/two-kings/lab.ts';
 import type { LabTypes } from '#src/labs/two-kings/member.ts';
 import { addRaftStore } from '#src/services/store/client.ts';
@@ -98,10 +98,12 @@ describe('the election of a class', () => {
     const { id, incarnation } = scene().nodes[0]!;
     expect(room.story().sentence).toBe('Nobody is elected yet.');
     expect(needsElection(scene(), room.traceIndex, null)).toBe(true);
-    expect(needsElection(scene(), room.traceIndex, { algorithm: 'raft', turn: 1, by: { id, life: incarnation } })).toBe(
+    expect(needsElection(scene(), room.traceIndex, { algorithm: 'raft', epoch: 1, by: { id, incarnation } })).toBe(
       false,
     );
-    expect(needsElection(scene(), room.traceIndex, { algorithm: 'raft', turn: 1, by: { id, life: 9 } })).toBe(true);
+    expect(needsElection(scene(), room.traceIndex, { algorithm: 'raft', epoch: 1, by: { id, incarnation: 9 } })).toBe(
+      true,
+    );
     // A page that was just reloaded has the nodes, but not yet their events.
     expect(needsElection(scene(), new TraceIndex(), null)).toBe(false);
     room.elect();
@@ -113,7 +115,7 @@ describe('the election of a class', () => {
     [24, 25, 23, 12],
     [30, 13, 13, 7],
   ])(
-    'of %i nodes with room for %i voters has %i, and the growing group starts no stopwatch',
+    'of %i nodes with room for %i voters has %i, and the growing configuration starts no stopwatch',
     (nodes, most, voters, needed) => {
       const room = new ElectingClass(nodes, 1, most).elect();
       const { term } = room.cluster.members[0]!.protocols.elections.state();
@@ -190,7 +192,7 @@ describe('the election of a class', () => {
     expect(moments.some((tally) => tally?.received === 1 && tally.votedBy.length === 2)).toBe(true);
   });
 
-  test('has two leaders if the smaller side founds a group of its own', () => {
+  test('has two leaders if the smaller side founds a configuration of its own', () => {
     const room = new ElectingClass(8, 1).elect();
     const side = room.voters.filter((i) => i !== 0).slice(0, 3);
     room.split(side);

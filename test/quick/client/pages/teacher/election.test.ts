@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { replayScene } from '#client/session/scene.ts';
-import { nextElectionOrder } from '#client/pages/teacher/watch/leader/group.ts';
+import { nextElectionOrder } from '#client/pages/teacher/watch/leader/next-election.ts';
 import { ballotOf, logTable, mostUpToDate } from '#client/pages/teacher/watch/leader/log-table.ts';
 import { storeTable } from '#client/pages/teacher/watch/leader/store-table.ts';
 import { tickerLines } from '#client/views/stage/election-problems.ts';
-import { MAX_TURN } from '#src/room/versioned-choice.ts';
+import { MAX_EPOCH } from '#src/room/versioned-choice.ts';
 import { ElectionWatch } from '#client/views/stage/election-watch.ts';
 import { partition } from '#src/network/link-rule.ts';
 import { addRaftStore } from '#src/services/store/client.ts';
@@ -63,15 +63,15 @@ test('of a real class, the logs, the copies of the store and the votes are told 
 const [A, B, C] = [testNodeId(1), testNodeId(2), testNodeId(3)];
 const NODES = [A, B, C].map((id, i) => ({ id, name: ['Owl', 'Fox', 'Elk'][i]! }));
 
-/** What the members of a Raft group report about themselves, one event per millisecond. */
+/** What the members of a Raft configuration report about themselves, one event per millisecond. */
 class Members extends TraceBuilder {
-  /** The turn in which the current group was founded, and its voters. */
-  turn = 1;
+  /** The epoch in which the current configuration was founded, and its voters. */
+  epoch = 1;
   voters = [A, B, C];
 
   says(node: typeof A, kind: string, detail: Record<string, string | number | null>): this {
-    const group = `${this.turn}.${A}.1`;
-    return this.note(node, this.events.length, 'election', kind, { group, ...detail });
+    const configuration = `${this.epoch}.${A}.1`;
+    return this.note(node, this.events.length, 'election', kind, { configuration, ...detail });
   }
 
   /** Its log has this many entries, all of one term. */
@@ -99,7 +99,7 @@ describe('the logs of a class side by side', () => {
     expect([owl!.words, fox!.words]).toEqual(['leads term 1', 'wants term 2: 1 of 2 votes']);
   });
 
-  test('where too few are left, whoever has the newest term can found a new group, however long other logs are', () => {
+  test('where too few are left, whoever has the newest term can found a new configuration, however long other logs are', () => {
     const told = new Members().has(A, 9, 1);
     told.voters.push(testNodeId(4));
     told.has(B, 7, 2).has(C, 9, 3, 'leader');
@@ -116,27 +116,27 @@ describe('the logs of a class side by side', () => {
     expect(logTable(NODES, told.traceIndex(), 99, 8).isStuck).toBe(true);
   });
 
-  test('decide who forms the next group: whoever knows most, so that an election loses nothing', () => {
+  test('decide who forms the next configuration: whoever knows most, so that an election loses nothing', () => {
     const told = new Members().has(A, 4, 1).has(B, 9, 1, 'leader').has(C, 4, 1);
     const { nodes } = replayScene(told.traceIndex(), new Map(), told.events.length);
     expect(nextElectionOrder(nodes, mostUpToDate(told.logs()), null)).toMatchObject({
-      turn: 1,
+      epoch: 1,
       by: { id: B },
     });
-    const last = { algorithm: 'raft', turn: MAX_TURN, by: { id: A, life: 1 } } as const;
-    expect(nextElectionOrder(nodes, null, last)).toMatchObject({ turn: 1 });
+    const last = { algorithm: 'raft', epoch: MAX_EPOCH, by: { id: A, incarnation: 1 } } as const;
+    expect(nextElectionOrder(nodes, null, last)).toMatchObject({ epoch: 1 });
     expect(nextElectionOrder(nodes, null, null)).toMatchObject({ by: { id: A } });
     expect(nextElectionOrder([], null, null)).toBeNull();
   });
 
-  test('are those of the newest group, whatever terms the lost ones of the old group had', () => {
+  test('are those of the newest configuration, whatever terms the lost ones of the old configuration had', () => {
     const told = new Members().has(A, 1, 7, 'leader');
-    Object.assign(told, { turn: 2, voters: [B] });
+    Object.assign(told, { epoch: 2, voters: [B] });
     told.has(B, 1, 1, 'leader');
     expect(told.logs()).toMatchObject({ isStuck: false, rows: [{ name: 'Fox', isVoter: true }] });
   });
 
-  test('where nobody is left of the group that decided, it says so and what to do', () => {
+  test('where nobody is left of the configuration that decided, it says so and what to do', () => {
     const told = new Members();
     told.says(B, 'role', { algorithm: 'raft', role: 'learner', term: 0, leader: null });
     expect(told.logs()).toMatchObject({ rows: [], isStuck: true });
@@ -149,7 +149,7 @@ test.each([
   [3, { text: 'Two leaders: Owl and Fox', rule: null }],
 ])('of two that lead in terms 2 and %i the page says it', (term, line) => {
   const told = new TraceBuilder();
-  const role = { group: 'g', birth: 1, algorithm: 'raft', role: 'leader', leader: null };
+  const role = { configuration: 'g', diskIncarnation: 1, algorithm: 'raft', role: 'leader', leader: null };
   told.note(A, 0, 'election', 'role', { ...role, term: 2 });
   told.note(B, 1_000, 'election', 'role', { ...role, term });
   const watch = new ElectionWatch(told.traceIndex());
@@ -163,7 +163,7 @@ test.each([
 
 test('a recording of an election by another algorithm shows nobody who leads, and nothing wrong', () => {
   const told = new TraceBuilder();
-  const role = { group: '1.a.1', algorithm: 'naive', role: 'leader', term: 2, leader: null };
+  const role = { configuration: '1.a.1', algorithm: 'naive', role: 'leader', term: 2, leader: null };
   for (const [i, node] of [A, B].entries()) told.note(node, i, 'election', 'role', role);
   const watch = new ElectionWatch(told.traceIndex());
   watch.start();

@@ -290,7 +290,7 @@ describe('links that nodes choose', () => {
     expect(mesh!.contacts()).toEqual([testNodeId(2)]);
   });
 
-  test('LINKS-9 after a crash nobody is wanted until the next life says so', async () => {
+  test('LINKS-9 after a crash nobody is wanted until the next incarnation says so', async () => {
     const room = new Room(2);
     room.choose(0, [1]);
     room.choose(1, []);
@@ -342,7 +342,7 @@ describe('links that nodes choose', () => {
 });
 
 describe('what a tab believes of the others', () => {
-  test('whoever begins a new life is called anew, and older news of it changes nothing', async () => {
+  test('whoever begins a new incarnation is called anew, and older news of it changes nothing', async () => {
     const room = new Room(2);
     await room.runFor(200);
     const [mesh] = room.meshes;
@@ -425,7 +425,7 @@ describe('what a tab believes of the others', () => {
     expect(observer.members()).toEqual([]);
   });
 
-  test('a bye of an earlier life does not end the present one; the names of those who left are known, of so many', () => {
+  test('a bye of an earlier incarnation does not end the present one; the names of those who left are known, of so many', () => {
     const [mesh] = new Room(1).meshes;
     for (let index = 1; index <= MAX_NAMES_KEPT + 1; index++) {
       mesh!.updateMember(member(index, { name: `N${index}`, incarnation: 2 }));

@@ -13,7 +13,7 @@ import type { NodeId } from '#src/vocabulary.ts';
 import { encodeEventBatch } from '#src/wire/event-batch.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { TraceBuilder } from '../../../../support/traces/trace-builder.ts';
-import { keyOf, MAX_TYPED_LENGTH } from '#src/merge/intent.ts';
+import { keyOf, MAX_TYPED_LENGTH } from '#src/merge/edit.ts';
 import { editDetail, hasDetail, MAX_OFFER_BYTES, OFFER_NOTE, readBoardNote } from '#src/services/board/notes.ts';
 
 const TEACHER = testNodeId(99);
@@ -253,16 +253,16 @@ test('TELL-9 only the teacher’s page gets a CRDT that a student offers, and it
 
 test('WATCHED-1 the longest edit of a board arrives whole, and so does what a node has of a hundred authors', () => {
   const tab = new Tab(0);
-  const author = { node: tab.node, life: 1 };
-  const seen = new Map(Array.from({ length: 100 }, (_, nth) => [keyOf({ node: testNodeId(nth), life: 1 }), 1]));
-  const deed = { do: 'type', key: 'note', position: 0, text: '\ud83d'.repeat(MAX_TYPED_LENGTH) } as const;
-  const edit = { author, number: 1, seen, wall: 0, deed };
+  const author = { node: tab.node, incarnation: 1 };
+  const seen = new Map(Array.from({ length: 100 }, (_, nth) => [keyOf({ node: testNodeId(nth), incarnation: 1 }), 1]));
+  const action = { do: 'type', key: 'note', position: 0, text: '\ud83d'.repeat(MAX_TYPED_LENGTH) } as const;
+  const edit = { author, number: 1, seen, wall: 0, action };
   link(tab);
   tab.did({ type: 'note', protocol: 'board', kind: 'edit', detail: editDetail(0, edit, 0) });
   tab.did({ type: 'note', protocol: 'board', kind: 'has', detail: hasDetail(0, seen) });
   settle();
   const notes = eventsOf(tab).flatMap((event) => (event.type === 'note' ? [readBoardNote(event)] : []));
-  expect(notes).toMatchObject([{ intent: edit }, { seen }]);
+  expect(notes).toMatchObject([{ edit }, { seen }]);
 });
 
 test('TELL-2 a teacher’s page that comes late gets the last round, though the recorder has dropped it', () => {

@@ -9,7 +9,7 @@ import { lessonSchema } from '#src/room/lesson-schema.ts';
 import { type Lesson, NO_LESSON } from '#src/room/lesson.ts';
 import { type Conditions, playRound } from '#src/simulator/rounds/lab-round.ts';
 import { Random } from '#src/runtime/random.ts';
-import { Life } from '../../../../support/traces/incarnation.ts';
+import { TracedIncarnation } from '../../../../support/traces/incarnation.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { tries } from '../../../../support/tries.ts';
 import type { ReportedFields } from '#src/lab-kit/report.ts';
@@ -89,7 +89,9 @@ test('only answers on offer are counted', async () => {
   const notes = new RoundState(lab, lesson);
   [offered!, offered!, 'constructor', '__proto__', 'x'.repeat(30_000), 7].forEach((text, i) => {
     const detail = { round: 0, text };
-    notes.add(new Life(testNodeId(i)).did(1, { type: 'note', protocol: lab.name, kind: 'answered', detail }));
+    notes.add(
+      new TracedIncarnation(testNodeId(i)).did(1, { type: 'note', protocol: lab.name, kind: 'answered', detail }),
+    );
   });
   expect(countsOf(notes, lesson)).toEqual({ [offered!]: 2 });
 });

@@ -16,7 +16,7 @@ import { Replays } from '#client/views/board/replays.ts';
 import { MAX_MARKS_SHOWN } from '#src/trace/marks.ts';
 import type { ComparedPart } from '#src/merge/comparison.ts';
 import { OUR_ENGINES, type EngineFactory } from '#src/merge/engines.ts';
-import { MAX_TYPED_LENGTH, type BoardAction } from '#src/merge/intent.ts';
+import { MAX_TYPED_LENGTH, type BoardAction } from '#src/merge/edit.ts';
 import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
 import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
 import { MAX_OPERATION_BYTES } from '#src/merge/effect.ts';

@@ -1,6 +1,6 @@
 import { boardOf, type Board } from '#src/services/board/board.ts';
 import { OUR_ENGINES } from '#src/merge/engines.ts';
-import type { BoardAction } from '#src/merge/intent.ts';
+import type { BoardAction } from '#src/merge/edit.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 
@@ -20,8 +20,8 @@ export class BoardClass extends Cluster<Board> {
     return this.members[index]!.protocols;
   }
 
-  edit(index: number, ...deeds: readonly BoardAction[]): void {
-    this.members[index]!.node.step(() => deeds.forEach((deed) => this.board(index).edit(deed)));
+  edit(index: number, ...actions: readonly BoardAction[]): void {
+    this.members[index]!.node.step(() => actions.forEach((action) => this.board(index).edit(action)));
     this.time.runFor(10);
   }
 }

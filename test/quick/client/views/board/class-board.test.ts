@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { boardPhaseOf } from '#client/views/board/class-board.ts';
 import type { Scene } from '#client/session/scene.ts';
-import { plus } from '../../../../support/merge/deeds.ts';
+import { plus } from '../../../../support/merge/actions.ts';
 import { NotingClass } from '../../../../support/simulated/noting-class.ts';
 
 /** What the projector shows now, if links are open within these groups of ranks. */

@@ -22,7 +22,7 @@ async function noted() {
     edit();
     boards.time.runFor(UPDATE_AFTER_MS);
     const { records } = boards.board(0);
-    return records.map(({ intent }) => authorClockOffsetsOf(boards.board(0)).offsetOf(intent));
+    return records.map(({ edit }) => authorClockOffsetsOf(boards.board(0)).offsetOf(edit));
   };
   return { write };
 }

@@ -3,7 +3,7 @@ import { openBoardOf } from '#client/pages/student/board/open-board.ts';
 import { MAX_ITEMS_SHOWN, MAX_LEDGER_LINES } from '#client/pages/student/board/picture.ts';
 import { Replays } from '#client/views/board/replays.ts';
 import { verdictWords } from '#client/views/board/verdicts.ts';
-import type { BoardAction } from '#src/merge/intent.ts';
+import type { BoardAction } from '#src/merge/edit.ts';
 import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
 import { until } from '../../../../support/until.ts';
 import { BoardClass } from './board-class.ts';

@@ -11,19 +11,19 @@ import {
   TextEditor,
   ValueEditor,
 } from '#client/pages/student/board/editing.svelte.ts';
-import { checkedAction, KINDS, type BoardAction, type Scalar } from '#src/merge/intent.ts';
+import { checkedAction, KINDS, type BoardAction, type Scalar } from '#src/merge/edit.ts';
 
 test('every kind of field can be edited by the bar, with edits that a board takes', () => {
   expect(BAR_KINDS.map(({ value }) => value)).toEqual([...KINDS]);
   for (const { actions: acts, example } of BAR_KINDS)
-    for (const deed of Object.values(acts)) checkedAction(deed(example, 'what'));
+    for (const action of Object.values(acts)) checkedAction(action(example, 'what'));
 });
 
 /** Applies an edit to a text. */
-function done(text: string, deed: BoardAction): string {
-  const part = { index: 'position' in deed ? deed.position : 0, remove: 0, insert: '' };
-  if (deed.do === 'type') part.insert = deed.text;
-  if (deed.do === 'erase') part.remove = deed.count;
+function done(text: string, action: BoardAction): string {
+  const part = { index: 'position' in action ? action.position : 0, remove: 0, insert: '' };
+  if (action.do === 'type') part.insert = action.text;
+  if (action.do === 'erase') part.remove = action.count;
   return applyChange(text, part);
 }
 
@@ -33,8 +33,8 @@ test('VIEW-4 what an edit did makes one text of the other, in parts that a board
   const text = fc.string({ unit: letter, maxLength: 12 });
   const check = (before: string, after: string) => {
     let made = before;
-    for (const deed of actionsOf('k', simpleDiffString(before, after))) {
-      made = done(made, checkedAction(deed));
+    for (const action of actionsOf('k', simpleDiffString(before, after))) {
+      made = done(made, checkedAction(action));
       expect(made).not.toMatch(/\p{Surrogate}/u);
     }
     expect(made).toBe(after);
@@ -75,8 +75,8 @@ describe('a text that is typed into', () => {
     const editor = new TextEditor({
       key: 'report',
       read: () => board.text,
-      edit: (deeds) => {
-        if (board.refuses === null) board.text = deeds.reduce(done, board.text);
+      edit: (actions) => {
+        if (board.refuses === null) board.text = actions.reduce(done, board.text);
         return board.refuses;
       },
     });

@@ -65,7 +65,7 @@ test('a node that is not there has no arrows; the teacher’s acts are there onc
   expect(draw().orders.map(({ title }) => title)).toEqual(['heals all']);
 });
 
-test('a life is a line, dotted while the node was paused, and broken off when it is gone', () => {
+test('an incarnation is a line, dotted while the node was paused, and broken off when it is gone', () => {
   const crashed = new TraceBuilder()
     .did(B, 4_800, { type: 'start' })
     .did(B, 5_600, { type: 'pause', lengthMs: 400 })

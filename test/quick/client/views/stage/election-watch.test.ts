@@ -3,7 +3,7 @@ import { ElectionWatch, MAX_FINDINGS } from '#client/views/stage/election-watch.
 import { Random } from '#src/runtime/random.ts';
 import { TraceIndex } from '#src/trace/trace-index.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
-import { Life } from '../../../../support/traces/incarnation.ts';
+import { TracedIncarnation } from '../../../../support/traces/incarnation.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { StoreClass } from '../../../../support/simulated/store-class.ts';
 import { tries } from '../../../../support/tries.ts';
@@ -45,7 +45,7 @@ function watched(...events: TraceEvent[]) {
   return { traceIndex, watch };
 }
 
-test('WATCH-2 of a group that keeps every rule nothing is told, whatever of it is missed or comes late', () => {
+test('WATCH-2 of a configuration that keeps every rule nothing is told, whatever of it is missed or comes late', () => {
   for (let seed = 1; seed <= tries(1, 5); seed++) {
     const notes = notesOf(seed);
     for (let way = 0; way < tries(15, 200); way++) {
@@ -62,14 +62,14 @@ function leaders(count: number, termOf = (_: number) => 4): TraceEvent[] {
   return Array.from({ length: count }, (_, i) => {
     const detail = {
       algorithm: 'raft',
-      group: 'g',
-      birth: 1,
+      configuration: 'g',
+      diskIncarnation: 1,
       role: 'leader',
       term: termOf(i),
       leader: null,
     };
     const note = { type: 'note', protocol: 'election', kind: 'role', detail } as const;
-    return new Life(testNodeId(i)).did(i * 1_000, note);
+    return new TracedIncarnation(testNodeId(i)).did(i * 1_000, note);
   });
 }
 

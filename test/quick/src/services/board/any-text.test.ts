@@ -28,7 +28,7 @@ test('BOARD-19 any string reaches a classmate, the disk and an observer as it wa
       const watched = new WatchedBoards();
       for (const event of mesh.events) if (event.type === 'note') watched.add(event);
       for (const name of ALL_ENGINES) {
-        const played = replay(EVERY_ENGINE[name], watched.edition(0).intents(mesh.time.now()));
+        const played = replay(EVERY_ENGINE[name], watched.edition(0).edits(mesh.time.now()));
         expect(played.read().engine.value(), name).toEqual(board);
         played.dispose();
       }

@@ -3,10 +3,10 @@ import * as v from 'valibot';
 import { describe, expect, test, vi } from 'vitest';
 import { boardOf, MAX_CONTENT_BYTES, type Board } from '#src/services/board/board.ts';
 import { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
-import { boardSchema, type BoardMessage, type WireEdit } from '#src/services/board/edit.ts';
+import { boardSchema, type BoardMessage, type WireEdit } from '#src/services/board/messages.ts';
 import type { MergeEngine } from '#src/merge/engine.ts';
 import { OUR_ENGINES, type EngineFactory } from '#src/merge/engines.ts';
-import { MAX_REPLICAS, MAX_WRITING_INCARNATION, type Replica } from '#src/merge/intent.ts';
+import { MAX_REPLICAS, MAX_WRITING_INCARNATION, type Replica } from '#src/merge/edit.ts';
 import { EditStore, FULL_BOARD_BYTES, MAX_BOARD_BYTES } from '#src/services/board/log.ts';
 import { LastWriteWins } from '#src/merge/lww.ts';
 import { BATCH_MS } from '#src/services/board/spreading.ts';
@@ -16,12 +16,12 @@ import { MAX_STORED_BYTES, StableStore } from '#src/runtime/outbox.ts';
 import { Random } from '#src/runtime/random.ts';
 import { encodeBody } from '#src/wire/frame.ts';
 import { MAX_FRAME_BYTES } from '#src/wire/lane.ts';
-import { anyDeed, shown } from '../../../../support/merge/merge-session.ts';
+import { anyAction, shown } from '../../../../support/merge/merge-session.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { RankedClass } from '../../../../support/simulated/ranked-class.ts';
 import { signedRuns } from '../../../../support/merge/signed-runs.ts';
 import { tries } from '../../../../support/tries.ts';
-import { add, erase, set } from '../../../../support/merge/deeds.ts';
+import { add, erase, set } from '../../../../support/merge/actions.ts';
 
 const LWW: EngineFactory = (world) => new LastWriteWins('lww', world);
 const CRDT: EngineFactory = () => new CrdtEngine();
@@ -34,7 +34,7 @@ class BoardClass extends RankedClass<Board> {
       linked: false,
       maxWriteMs,
       ranking: (ids) => ids,
-      protocols: (node, _life, rank) => node.add(boardOf(enginesOf(rank))),
+      protocols: (node, _incarnation, rank) => node.add(boardOf(enginesOf(rank))),
     });
   }
 
@@ -60,7 +60,7 @@ describe('an edit', () => {
   test('BOARD-1 shows at once at its author, and soon at all others, over a chain of links', () => {
     const mesh = new BoardClass(3);
     mesh.chain();
-    const { intent: edit, at } = mesh.board(0).edit(add('a'));
+    const { edit, at } = mesh.board(0).edit(add('a'));
     expect([edit, at]).toEqual([`${mesh.id(0)}/1/1`, mesh.machine(0).wall.now()]);
     expect(mesh.items(0)).toEqual(['a']);
     mesh.runFor(150);
@@ -105,7 +105,7 @@ describe('an edit', () => {
   ])('BOARD-2 that is none is refused with a sentence, and nothing happens: %j', (action, says) => {
     const board = new BoardClass(1).board(0);
     expect(() => board.edit(action)).toThrow(says);
-    expect(board.inspect()).toMatchObject({ intents: 0, storedBytes: 0 });
+    expect(board.inspect()).toMatchObject({ knownEdits: 0, storedBytes: 0 });
   });
 
   test('BOARD-2 has to have room: a full board says what there is too much of', () => {
@@ -127,7 +127,7 @@ describe('an edit', () => {
     const edits = ['a', 'b', 'c'].map((item) => mesh.board(0).edit(add(item), (id) => acknowledged.push(id)));
     expect(acknowledged).toEqual([]);
     mesh.runFor(1_000);
-    expect(acknowledged).toEqual(edits.map(({ intent: edit }) => edit));
+    expect(acknowledged).toEqual(edits.map(({ edit }) => edit));
     mesh.link(0, 1);
     mesh.runFor(5_000);
     // Edits that it received are also on its disk, even if their authors are gone for good.
@@ -137,7 +137,7 @@ describe('an edit', () => {
       expect(mesh.items(rank)).toEqual(['a', 'b', 'c']);
       expect(mesh.board(rank).seen).toEqual(new Map([[`${mesh.id(0)}/1`, 3]]));
     }
-    expect(mesh.board(1).edit(add('d')).intent).toBe(`${mesh.id(1)}/2/1`);
+    expect(mesh.board(1).edit(add('d')).edit).toBe(`${mesh.id(1)}/2/1`);
   });
 
   test('BOARD-4 is back from the others after the disk is lost', () => {
@@ -182,7 +182,7 @@ describe('what was missed', () => {
     mesh.link(0, 1);
     mesh.runFor(5_000);
     // More than fits into one reply.
-    expect(mesh.board(1).inspect().intents).toBe(300);
+    expect(mesh.board(1).inspect().knownEdits).toBe(300);
     expect(mesh.told('repair')).toBeGreaterThan(3);
   });
 
@@ -225,7 +225,7 @@ describe('what was missed', () => {
     mesh.runFor(1_000);
     const told = (has: number) => {
       const before = mesh.told('tell');
-      const log = [{ node: mesh.id(0), life: 1, count: has, hash: new Uint8Array() }];
+      const log = [{ node: mesh.id(0), incarnation: 1, count: has, hash: new Uint8Array() }];
       mesh.step(0, (board) => {
         board.receive(mesh.id(1), { type: 'digest', log, forked: [], answer: true });
         board.edit(add('a'));
@@ -236,7 +236,7 @@ describe('what was missed', () => {
     expect([told(0), told(1), told(3)]).toEqual([1, 1, 0]);
   });
 
-  test('BOARD-6 no intent counts as seen before those that its author had seen, its own and others’', () => {
+  test('BOARD-6 no edit counts as seen before those that its author had seen, its own and others’', () => {
     const mesh = new BoardClass(3);
     mesh.link(0, 1);
     mesh.board(0).edit(add('question'));
@@ -253,7 +253,7 @@ describe('what was missed', () => {
 describe('authors', () => {
   const editOf = (author: Replica, number: number, item: string): WireEdit => {
     const effects = [{ engine: 'crdt' as const, bytes: encodeBody({}), shown: true, took: [] }];
-    return { ...author, number, news: [], wall: 0, deed: add(item), effects };
+    return { ...author, number, news: [], wall: 0, action: add(item), effects };
   };
 
   /** Three linked boards, and a fourth node that says whatever the test wants, and can only sign in its own name. */
@@ -262,7 +262,7 @@ describe('authors', () => {
     mesh.crash(3);
     mesh.link(0, 1);
     mesh.link(1, 2);
-    const liar = { node: mesh.id(3), life: 1 };
+    const liar = { node: mesh.id(3), incarnation: 1 };
     const say = (to: number, message: BoardMessage) => mesh.step(to, (board) => board.receive(liar.node, message));
     const tell = (to: number, ...edits: WireEdit[][]) => say(to, { type: 'tell', runs: signedRuns(edits, liar.node) });
     const everybodysItems = () => [0, 1, 2].map((rank) => mesh.items(rank).join());
@@ -271,7 +271,7 @@ describe('authors', () => {
 
   test('BOARD-12 an edit in another’s name is refused, and doesn’t displace the real one', () => {
     const { mesh, tell, everybodysItems } = withLiar();
-    tell(1, [editOf({ node: mesh.id(0), life: 1 }, 1, 'forged')]);
+    tell(1, [editOf({ node: mesh.id(0), incarnation: 1 }, 1, 'forged')]);
     mesh.board(0).edit(add('real'));
     mesh.runFor(3_000);
     expect(everybodysItems()).toEqual(['real', 'real', 'real']);
@@ -280,7 +280,7 @@ describe('authors', () => {
 
   test('BOARD-12 a node that passes a run on can’t change it', () => {
     const { mesh, say } = withLiar();
-    const author = { node: mesh.id(0), life: 1 };
+    const author = { node: mesh.id(0), incarnation: 1 };
     const [run] = signedRuns([[editOf(author, 1, 'real')]]);
     say(1, { type: 'tell', runs: [{ ...run!, edits: [encodeBody(editOf(author, 1, 'changed'))] }] });
     expect(mesh.items(1)).toEqual([]);
@@ -325,7 +325,7 @@ describe('authors', () => {
     const { mesh, liar, say, everybodysItems } = withLiar();
     mesh.board(0).edit(add('real'));
     mesh.runFor(1_000);
-    const [forged] = signedRuns([[editOf({ node: mesh.id(0), life: 1 }, 1, 'forged')]], liar.node);
+    const [forged] = signedRuns([[editOf({ node: mesh.id(0), incarnation: 1 }, 1, 'forged')]], liar.node);
     say(1, { type: 'evidence', heads: [forged!, { ...forged!, last: 2 }] });
     mesh.runFor(3_000);
     expect(everybodysItems()).toEqual(['real', 'real', 'real']);
@@ -333,10 +333,10 @@ describe('authors', () => {
 
   test('BOARD-14 one node can’t fill the board with incarnations, and its last one is told why it can’t write', () => {
     const { mesh, liar, say, everybodysItems } = withLiar();
-    for (let life = 1; life <= MAX_REPLICAS; life++) {
+    for (let incarnation = 1; incarnation <= MAX_REPLICAS; incarnation++) {
       const message: BoardMessage = {
         type: 'tell',
-        runs: signedRuns([[{ ...editOf({ ...liar, life }, 1, 'x'), effects: [] }]]),
+        runs: signedRuns([[{ ...editOf({ ...liar, incarnation }, 1, 'x'), effects: [] }]]),
       };
       if (v.is(boardSchema, message)) say(0, message);
     }
@@ -435,7 +435,7 @@ describe('a new board', () => {
 
   test('BOARD-17 a run of the old board neither gets onto the new one, nor proves that its author has forked', () => {
     const mesh = written(3);
-    const [{ edit }] = mesh.board(0).records as unknown as [{ edit: WireEdit }];
+    const [{ wireEdit: edit }] = mesh.board(0).records as unknown as [{ wireEdit: WireEdit }];
     const [old] = signedRuns([[edit]]);
     for (const rank of mesh.ranks) mesh.step(rank, (board) => board.turnTo(1));
     const say = (message: BoardMessage) =>
@@ -470,9 +470,9 @@ describe('the disk', () => {
 
   test('BOARD-3 keeps edits in their order and in few entries, however often a tab is reloaded', () => {
     const { disk, open } = stores();
-    const author = { node: testNodeId(0), life: 1 };
+    const author = { node: testNodeId(0), incarnation: 1 };
     const edits = Array.from({ length: 600 }, (_, n): WireEdit => {
-      return { ...author, number: n + 1, news: [], wall: 0, deed: add('a'), effects: [] };
+      return { ...author, number: n + 1, news: [], wall: 0, action: add('a'), effects: [] };
     });
     for (let from = 0; from < edits.length; from += 100) {
       const board = open();
@@ -499,7 +499,7 @@ function lesson(seed: number) {
   const random = new Random(seed);
   const boardNow = () => mesh.machine(0).protocols;
   const picture = () => pictureOf(boardNow().engineNames.map((name) => boardNow().engine(name)!));
-  const pictures = fc.sample(anyDeed(), { numRuns: 40, seed }).map((action, n) => {
+  const pictures = fc.sample(anyAction(), { numRuns: 40, seed }).map((action, n) => {
     if (n === 15) mesh.split([0], { cut: true });
     if (n === 20) mesh.crash(0);
     if (n === 20) mesh.restart(0);
@@ -521,9 +521,9 @@ const pictureOf = (engines: readonly { readonly engine: MergeEngine }[]) =>
 test('BOARD-10 a board that is gone through once more shows what it showed then, and in the end what it is', () => {
   for (let seed = 1; seed <= tries(1, 5); seed++) {
     const { board, pictures, picture } = lesson(seed);
-    const world = { self: { node: testNodeId(9), life: 1 }, wallClock: () => 0 };
+    const world = { self: { node: testNodeId(9), incarnation: 1 }, wallClock: () => 0 };
     const engines = ENGINES.map((make) => ({ engine: make(world) }));
-    const again = board.records.map(({ intent: edit, effects }) => {
+    const again = board.records.map(({ edit, effects }) => {
       for (const { engine } of engines) {
         const { bytes } = effects.find((effect) => effect.engine === engine.name)!;
         if (bytes !== null) expect(engine.receive(edit, bytes)).toBe(true);

@@ -5,7 +5,7 @@ import { ENGINES } from '#src/merge/engine.ts';
 import { plainState } from '#src/merge/plain-state.ts';
 import type { Host } from '#src/runtime/host.ts';
 import { Board } from '#src/services/board/board.ts';
-import type { BoardMessage } from '#src/services/board/edit.ts';
+import type { BoardMessage } from '#src/services/board/messages.ts';
 import type { Json } from '#src/vocabulary.ts';
 import { EVERY_ENGINE } from '../../../../support/merge/every-engine.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
 import { OUR_ENGINES } from '#src/merge/engines.ts';
-import { idOf, type BoardAction } from '#src/merge/intent.ts';
+import { idOf, type BoardAction } from '#src/merge/edit.ts';
 import { replay } from '#src/merge/replay.ts';
 import { NODE_LIMITS, MAX_OFFER_BYTES, OFFER_NOTE } from '#src/services/board/notes.ts';
 import { KEPT_AWAY_MS } from '#src/services/board/watched.ts';
 import type { NoteEvent } from '#src/trace/trace-index.ts';
-import { erase, plus, type } from '../../../../support/merge/deeds.ts';
+import { erase, plus, type } from '../../../../support/merge/actions.ts';
 import { NotingClass } from '../../../../support/simulated/noting-class.ts';
 
 /** 0 and 1 on one side, 2 and 3 on the other. */
@@ -29,7 +29,7 @@ test.each([
   ['backwards, and twice', (notes: NoteEvent[]) => [...notes, ...notes].reverse()],
 ])('WATCHED-1 from notes that come %s, an observer gets the boards that the nodes have', (_, mix) => {
   const { mesh, now } = healed();
-  const edits = mesh.watched(mix(mesh.boardNotes)).edition(0).intents(now);
+  const edits = mesh.watched(mix(mesh.boardNotes)).edition(0).edits(now);
   for (const make of OUR_ENGINES) {
     const { engine } = replay(make, edits).read();
     expect(engine.value()).toEqual(mesh.machine(0).protocols.engine(engine.name)!.engine.value());
@@ -41,7 +41,7 @@ describe('WATCHED-2 a merge', () => {
     const { mesh, whileApart, now } = healed();
     const board = mesh.watched().edition(0);
     expect(board.lastMerge(whileApart)).toBeNull();
-    const played = replay(() => new CrdtEngine(), board.intents(now));
+    const played = replay(() => new CrdtEngine(), board.edits(now));
     const sides = board
       .lastMerge(now)!
       .sides.map(({ nodes, seen }) => [
@@ -74,7 +74,7 @@ test('WATCHED-3 an observer that came late is told of each node’s own edits ag
   mesh.pass(2 * KEPT_AWAY_MS);
   const board = mesh.watched(mesh.boardNotes.slice(before)).edition(0);
   const now = mesh.time.now();
-  expect(board.intents(now).map(idOf)).toEqual([0, 2, 3].map((rank) => `${mesh.id(rank)}/1/1`));
+  expect(board.edits(now).map(idOf)).toEqual([0, 2, 3].map((rank) => `${mesh.id(rank)}/1/1`));
   expect(
     board.untold(
       mesh.ranks.map((rank) => mesh.id(rank)),
@@ -90,24 +90,24 @@ describe('WATCHED-4 a node that lies', () => {
     const [note] = mesh.notes('edit', 3) as [NoteEvent];
     const others = mesh.boardNotes.filter((other) => other !== note);
     const boards = mesh.watched([...others, ...lies.map((lie) => ({ ...note, detail: { ...note.detail, ...lie } }))]);
-    return { mesh, boards, now, intents: boards.edition(0).intents(now) };
+    return { mesh, boards, now, edits: boards.edition(0).edits(now) };
   }
 
   test.each([
-    { deed: '{"do":"fly"}' },
-    { deed: '{' },
+    { action: '{"do":"fly"}' },
+    { action: '{' },
     { seen: '[["x",1,1]]' },
     { number: 0 },
     { wall: 'now' },
     { edition: -1 },
   ])('is ignored if it notes %j', (lie) => {
-    expect(lying(lie).intents).toHaveLength(3);
+    expect(lying(lie).edits).toHaveLength(3);
   });
 
   test('only speaks in its own name, and has only seen edits that exist', () => {
     const honest = healed().mesh;
-    const { mesh, intents: edits } = lying({
-      intent: `${honest.id(0)}/1/9`,
+    const { mesh, edits } = lying({
+      edit: `${honest.id(0)}/1/9`,
       seen: JSON.stringify([[honest.id(2), 1, 99_999]]),
     });
     const { author, seen } = edits.at(-1)!;
@@ -117,9 +117,9 @@ describe('WATCHED-4 a node that lies', () => {
   });
 
   test('can’t make the observer replay more than its share', () => {
-    const flood = (count: number, deedOf: (nth: number) => BoardAction) =>
-      lying(...Array.from({ length: count }, (_, nth) => ({ number: nth + 1, deed: JSON.stringify(deedOf(nth)) })))
-        .intents.length - 3;
+    const flood = (count: number, actionOf: (nth: number) => BoardAction) =>
+      lying(...Array.from({ length: count }, (_, nth) => ({ number: nth + 1, action: JSON.stringify(actionOf(nth)) })))
+        .edits.length - 3;
     expect(flood(50, () => type(0, 'x'.repeat(1_000)))).toBe(NODE_LIMITS.letters / 1_000);
     expect(flood(50, (nth) => ({ ...plus(1), key: `${nth}` }))).toBe(NODE_LIMITS.fields);
     expect(flood(NODE_LIMITS.edits + 1, () => plus(1))).toBe(NODE_LIMITS.edits);

@@ -25,7 +25,8 @@ export function channelsCluster(nodes: number, { seed = 1, among }: Options = {}
   const cluster = new Cluster<Channels | null>({
     nodes,
     seed,
-    protocols: (node, _life, index) => (among === undefined || among.includes(index) ? node.add(channels) : null),
+    protocols: (node, _incarnation, index) =>
+      among === undefined || among.includes(index) ? node.add(channels) : null,
     trace: (event) => {
       events.push(event);
       if (events.length > STORM) throw new Error('a storm of events');

@@ -153,7 +153,7 @@ test('GOSSIP-6 nobody can claim that somebody’s next broadcasts are lost', () 
   cluster.linkAll();
   at(1).broadcast('first');
   run(PERIOD_MS);
-  const lost = [{ origin: id(1), life: 1, upTo: 1_000 }];
+  const lost = [{ origin: id(1), incarnation: 1, upTo: 1_000 }];
   at(0).receive(id(2), { type: 'repair', broadcasts: [], more: false, lost });
   run(GIVEN_UP_AFTER_MS + 2 * SLOWEST_PERIOD_MS);
   at(1).broadcast('second');
@@ -168,5 +168,5 @@ test('GOSSIP-6 what nobody keeps any more is told as missed, and the rest arrive
   run(PERIOD_MS);
   expect([payloads(1).length, notes('missed')]).toEqual([MAX_KEPT, []]);
   run(GIVEN_UP_AFTER_MS + 2 * SLOWEST_PERIOD_MS);
-  expect(notes('missed')).toMatchObject([{ node: 1, detail: { life: 1, count: 10 } }]);
+  expect(notes('missed')).toMatchObject([{ node: 1, detail: { incarnation: 1, count: 10 } }]);
 });

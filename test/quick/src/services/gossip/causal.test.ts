@@ -9,7 +9,7 @@ import { ALONE, gossipCluster, HOPS_MS, LONG_MS, tell } from './gossip-cluster.t
 const CAUSAL: Partial<GossipChoices> = { ...ALONE, causal: true };
 const [a, b, c] = [testNodeId(7), testNodeId(8), testNodeId(9)];
 
-const past = (origin: typeof a, upTo = 1) => ({ origin, life: 1, upTo });
+const past = (origin: typeof a, upTo = 1) => ({ origin, incarnation: 1, upTo });
 
 /** A node that receives broadcasts from strangers. */
 function listening(choices = CAUSAL) {

@@ -45,7 +45,7 @@ export function gossipCluster(nodes: number, { choices, seed = 1, delay }: Optio
     nodes,
     seed,
     ...(delay && { delay: (from, to) => delay(index(from), index(to)) }),
-    protocols: (node, _life, self) => {
+    protocols: (node, _incarnation, self) => {
       const mine: Delivery[] = [];
       delivered[self] = mine;
       const protocol = node.add({
@@ -95,7 +95,16 @@ export const STRANGER = testNodeId(7);
 
 /** A stranger's first broadcast, with these changes, and signed. */
 export function makeBroadcast(change: Partial<SentBroadcast> = {}): SentBroadcast {
-  const said = { origin: STRANGER, life: 1, sequence: 1, payload: 'hi', after: [], hops: 0, told: [], ...change };
+  const said = {
+    origin: STRANGER,
+    incarnation: 1,
+    sequence: 1,
+    payload: 'hi',
+    after: [],
+    hops: 0,
+    told: [],
+    ...change,
+  };
   const proof = simulatedSigner(said.origin).sign(`${ROOM}/gossip ${signedTextOf(said)}`);
   return { ...said, proof, ...change };
 }

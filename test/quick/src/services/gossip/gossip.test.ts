@@ -38,7 +38,7 @@ describe('GOSSIP-1 a delivery', () => {
     expect(at(0).inspect()).toMatchObject({ delivered: 2, duplicates: 5 });
   });
 
-  test('is another one for another life of the origin, which has heard of the first one too (GOSSIP-3)', () => {
+  test('is another one for another incarnation of the origin, which has heard of the first one too (GOSSIP-3)', () => {
     const { at, cluster, run, payloads } = gossipCluster(2);
     cluster.linkAll();
     at(0).broadcast('first life');
@@ -74,9 +74,9 @@ test('GOSSIP-4 a payload is told as it was; what is too large or no plain JSON i
 });
 
 describe('GOSSIP-9 what does not fit', () => {
-  test('a node takes nothing of its own life from others', () => {
+  test('a node takes nothing of its own incarnation from others', () => {
     const { at, id, delivered } = gossipCluster(1);
-    at(0).receive(STRANGER, tell({ origin: id(0) }, { origin: id(0), life: 2 }));
+    at(0).receive(STRANGER, tell({ origin: id(0) }, { origin: id(0), incarnation: 2 }));
     expect([delivered[0], at(0).inspect().refused]).toEqual([[], 2]);
     expect(at(0).broadcast('mine').id).toBe(`${id(0)}.1.1`);
   });

@@ -15,8 +15,8 @@ function storeOf() {
   return { store, take };
 }
 
-const first = (origin: NodeId) => ({ origin, life: 1 });
-const run = (first: number, last: number, origin = a, life = 1) => ({ origin, life, first, last });
+const first = (origin: NodeId) => ({ origin, incarnation: 1 });
+const run = (first: number, last: number, origin = a, incarnation = 1) => ({ origin, incarnation, first, last });
 
 describe('GOSSIP-5 what is kept is bounded, and who takes most of it makes room', () => {
   test('in number', () => {
@@ -39,7 +39,7 @@ describe('GOSSIP-5 what is kept is bounded, and who takes most of it makes room'
   });
 });
 
-describe('GOSSIP-7 of many lives', () => {
+describe('GOSSIP-7 of many incarnations', () => {
   test('the one that was silent longest is forgotten and not taken again, never the own one (GOSSIP-9)', () => {
     const { store, take } = storeOf();
     take(self);

@@ -23,7 +23,7 @@ const [SELF, PEER, OTHER] = [testNodeId(0), testNodeId(1), testNodeId(2)];
 const SIGNED = new Uint8Array(MAX_PROOF_BYTES);
 
 function claim(change: Partial<Claim> = {}): Claim {
-  return { id: PEER, state: 'alive', life: 1, refutation: 0, proof: UNSIGNED, by: [], heardMs: 0, ...change };
+  return { id: PEER, state: 'alive', incarnation: 1, refutations: 0, proof: UNSIGNED, by: [], heardMs: 0, ...change };
 }
 
 /** One node's beliefs, with a clock that the test controls. */
@@ -42,18 +42,18 @@ function believer() {
 }
 
 describe('the order of claims', () => {
-  test('SWIM-5 a later life, then a higher refutation, then the worse news', () => {
+  test('SWIM-5 a later incarnation, then more refutations, then the worse news', () => {
     const rising = [
-      claim({ life: 1, refutation: 0 }),
-      claim({ life: 1, refutation: 0, state: 'suspect' }),
-      claim({ life: 1, refutation: 0, state: 'dead' }),
-      claim({ life: 1, refutation: 0, state: 'left' }),
-      claim({ life: 1, refutation: 1 }),
-      claim({ life: 1, refutation: 1, state: 'dead' }),
-      claim({ life: 2, refutation: 0 }),
-      claim({ life: 1, refutation: 0, proof: SIGNED }),
-      claim({ life: 1, refutation: 0, proof: SIGNED, state: 'dead' }),
-      claim({ life: 1, refutation: 1, proof: SIGNED }),
+      claim({ incarnation: 1, refutations: 0 }),
+      claim({ incarnation: 1, refutations: 0, state: 'suspect' }),
+      claim({ incarnation: 1, refutations: 0, state: 'dead' }),
+      claim({ incarnation: 1, refutations: 0, state: 'left' }),
+      claim({ incarnation: 1, refutations: 1 }),
+      claim({ incarnation: 1, refutations: 1, state: 'dead' }),
+      claim({ incarnation: 2, refutations: 0 }),
+      claim({ incarnation: 1, refutations: 0, proof: SIGNED }),
+      claim({ incarnation: 1, refutations: 0, proof: SIGNED, state: 'dead' }),
+      claim({ incarnation: 1, refutations: 1, proof: SIGNED }),
     ];
     for (const [i, a] of rising.entries()) {
       for (const [j, b] of rising.entries()) expect(outranks(a, b)).toBe(i > j);
@@ -63,8 +63,8 @@ describe('the order of claims', () => {
   test('SWIM-5 whoever has heard the same claims holds the same, in whichever order and how often', () => {
     const anyClaim = fc.record({
       state: fc.constantFrom('alive', 'suspect', 'dead', 'left'),
-      life: fc.integer({ min: 0, max: 3 }),
-      refutation: fc.integer({ min: 0, max: 3 }),
+      incarnation: fc.integer({ min: 0, max: 3 }),
+      refutations: fc.integer({ min: 0, max: 3 }),
     });
     const heardTwice = fc
       .array(anyClaim, { minLength: 1, maxLength: 8 })
@@ -77,8 +77,8 @@ describe('the order of claims', () => {
           const { beliefs } = believer();
           beliefs.linkOpened(PEER);
           for (const each of heard) beliefs.learn(claim(each), OTHER);
-          const { state, life, refutation } = beliefs.roster.get(PEER)!;
-          return { state, life, refutation };
+          const { state, incarnation, refutations } = beliefs.roster.get(PEER)!;
+          return { state, incarnation, refutations };
         });
         expect(one).toEqual(two);
       }),
@@ -86,27 +86,27 @@ describe('the order of claims', () => {
   });
 });
 
-test('SWIM-6 a node contradicts what is bad news of its present life, by a refutation that outranks it', () => {
+test('SWIM-6 a node contradicts what is bad news of its present incarnation, by a refutation that outranks it', () => {
   const own = new OwnStanding(2, () => SIGNED);
-  for (const [refutation, state] of (['suspect', 'dead', 'left'] as const).entries()) {
-    const accusation = claim({ state, life: 2, refutation });
+  for (const [refutations, state] of (['suspect', 'dead', 'left'] as const).entries()) {
+    const accusation = claim({ state, incarnation: 2, refutations });
     expect(own.refute(accusation)).toBe(true);
     expect(outranks(own, accusation)).toBe(true);
     // The same accusation again, from a node that doesn't know about the refutation yet.
     expect(own.refute(accusation)).toBe(false);
   }
-  expect(own.refute(claim({ state: 'dead', life: 1, refutation: 9 }))).toBe(false);
-  expect(own.refute(claim({ state: 'alive', life: 2, refutation: 3 }))).toBe(false);
+  expect(own.refute(claim({ state: 'dead', incarnation: 1, refutations: 9 }))).toBe(false);
+  expect(own.refute(claim({ state: 'alive', incarnation: 2, refutations: 3 }))).toBe(false);
   expect(own.proof).toEqual(UNSIGNED);
   // A forged number doesn't raise its own.
-  const forged = claim({ state: 'dead', life: 2, refutation: MAX_REFUTATIONS });
-  expect([own.refute(forged), outranks(own, forged), own.refutation]).toEqual([true, true, 3]);
+  const forged = claim({ state: 'dead', incarnation: 2, refutations: MAX_REFUTATIONS });
+  expect([own.refute(forged), outranks(own, forged), own.refutations]).toEqual([true, true, 3]);
   own.state = 'left';
-  expect(own.refute(claim({ state: 'dead', life: 2, refutation: 3, proof: SIGNED }))).toBe(false);
+  expect(own.refute(claim({ state: 'dead', incarnation: 2, refutations: 3, proof: SIGNED }))).toBe(false);
 });
 
 describe('what a node makes of a claim', () => {
-  test('SWIM-7 a suspicion of a higher refutation is a new one', () => {
+  test('SWIM-7 a suspicion after more refutations is a new one', () => {
     const { beliefs, clock, state } = believer();
     const at = (now: number) => {
       clock.now = now;
@@ -117,12 +117,12 @@ describe('what a node makes of a claim', () => {
     beliefs.learn(claim({ state: 'suspect', by: [PEER] }), PEER);
     expect(at(MIN_SUSPICION_MS - 1)).toBe('suspect');
     // Its refutation of the first suspicion got lost.
-    beliefs.learn(claim({ state: 'suspect', refutation: 1, by: [PEER] }), PEER);
+    beliefs.learn(claim({ state: 'suspect', refutations: 1, by: [PEER] }), PEER);
     expect(at(2 * MIN_SUSPICION_MS - 2)).toBe('suspect');
     expect(at(2 * MIN_SUSPICION_MS)).toBe('dead');
   });
 
-  test.each([{ refutation: 1 }, { life: 2 }])(
+  test.each([{ refutations: 1 }, { incarnation: 2 }])(
     'MEMBER-8 who said %o since then is not buried by an old word of the server',
     (rise) => {
       const { beliefs, state } = believer();
@@ -186,13 +186,13 @@ describe('news', () => {
 describe('messages', () => {
   const longest = claim({
     state: 'suspect',
-    life: 9_000_000,
-    refutation: MAX_REFUTATIONS,
+    incarnation: 9_000_000,
+    refutations: MAX_REFUTATIONS,
     proof: SIGNED,
     by: [1, 2, 3, 4].map(testNodeId),
     heardMs: 86_399_999.5,
   });
-  const ofItself = { life: 9_000_000, refutation: MAX_REFUTATIONS, proof: SIGNED };
+  const ofItself = { incarnation: 9_000_000, refutations: MAX_REFUTATIONS, proof: SIGNED };
   const roster = (claims: readonly Claim[]) => ({
     type: 'roster',
     answer: true,

@@ -15,11 +15,11 @@ function settled(nodes: number, options?: MembershipClusterOptions) {
 }
 
 describe('coming', () => {
-  test('MEMBER-3 a node to which a link opens is alive, and the first message tells which life it is', () => {
+  test('MEMBER-3 a node to which a link opens is alive, and the first message tells which incarnation it is', () => {
     const { view, run } = membershipCluster(2);
-    expect(view(0, 1)).toMatchObject({ state: 'alive', life: 0, reason: 'its link opened' });
+    expect(view(0, 1)).toMatchObject({ state: 'alive', incarnation: 0, reason: 'its link opened' });
     run(10);
-    expect(view(0, 1)).toMatchObject({ state: 'alive', life: 1, refutation: 0 });
+    expect(view(0, 1)).toMatchObject({ state: 'alive', incarnation: 1, refutations: 0 });
     expect(view(0, 1)!.silentMs).toBeLessThan(10);
   });
 
@@ -29,18 +29,19 @@ describe('coming', () => {
       [0, 3],
       [3, 0],
     ] as const)
-      expect(view(by, of)).toMatchObject({ state: 'alive', life: 1, rttMs: null, silentMs: null });
+      expect(view(by, of)).toMatchObject({ state: 'alive', incarnation: 1, rttMs: null, silentMs: null });
     expect(view(0, 0)).toBeUndefined();
   });
 
-  test('MEMBER-6 a node that comes back in a new life is alive in it, to all', () => {
+  test('MEMBER-6 a node that comes back in a new incarnation is alive in it, to all', () => {
     const { cluster, members, view, states, run, until } = settled(4);
     members[3]!.crash();
     until(() => states(3).every((state) => state === 'dead'));
     cluster.restart(3, false);
     run(200);
     const reason = 'it came back in a new life';
-    for (const by of [0, 1, 2]) expect(view(by, 3)).toMatchObject({ state: 'alive', life: 2, refutation: 0, reason });
+    for (const by of [0, 1, 2])
+      expect(view(by, 3)).toMatchObject({ state: 'alive', incarnation: 2, refutations: 0, reason });
     expect([0, 1, 2].map((of) => view(3, of)!.state)).toEqual(['alive', 'alive', 'alive']);
   });
 });
@@ -72,7 +73,7 @@ describe('going', () => {
     expect(view(0, 1)).toMatchObject({ state: 'suspect', reason: 'its link closed', rttMs: null });
     run(1_000);
     const reason = 'it contradicted its suspicion';
-    expect(view(0, 1)).toMatchObject({ state: 'alive', refutation: 1, reason });
+    expect(view(0, 1)).toMatchObject({ state: 'alive', refutations: 1, reason });
     run(30_000);
     expect(notes(0).filter(({ peer }) => peer === 1)).toHaveLength(3);
   });

@@ -11,17 +11,25 @@ describe.each([
   ['far from the victim', LINE],
 ])('SWIM-10 a rumour %s', (_where, links) => {
   test.each<[string, Partial<Claim>]>([
-    ['of the highest incarnation', { life: MAX_INCARNATION }],
-    ['of the highest refutation', { refutation: MAX_REFUTATIONS }],
-    ['with a forged signature', { life: MAX_INCARNATION, proof: new Uint8Array(16) }],
+    ['of the highest incarnation', { incarnation: MAX_INCARNATION }],
+    ['of the most refutations', { refutations: MAX_REFUTATIONS }],
+    ['with a forged signature', { incarnation: MAX_INCARNATION, proof: new Uint8Array(16) }],
   ])('%s is refuted, and stays so after a reload', (_what, lie) => {
     const { cluster, members, states, run, until } = membershipCluster(5, links && { links });
     run(3_000);
-    const about = { id: members[VICTIM]!.id, life: 1, refutation: 0, proof: UNSIGNED, by: [], heardMs: 0, ...lie };
+    const about = {
+      id: members[VICTIM]!.id,
+      incarnation: 1,
+      refutations: 0,
+      proof: UNSIGNED,
+      by: [],
+      heardMs: 0,
+      ...lie,
+    };
     const claims = (['alive', 'left'] as const).map((state) => ({ ...about, state }));
     for (const { node, protocols } of members.slice(links ? 3 : 1, LIAR))
       node.step(() =>
-        protocols.receive(members[LIAR]!.id, { type: 'news', life: 1, refutation: 0, proof: UNSIGNED, claims }),
+        protocols.receive(members[LIAR]!.id, { type: 'news', incarnation: 1, refutations: 0, proof: UNSIGNED, claims }),
       );
     members[LIAR]!.crash();
     run(10_000);

@@ -67,10 +67,18 @@ describe('a node that doubts itself', () => {
     const doubting = () => {
       const room = settled(2);
       const [{ id: by }, { id, node, protocols }] = [room.members[0]!, room.members[1]!];
-      const ping = { type: 'ping', number: 1, rttMs: null, life: 1 } as const;
-      for (let refutation = 0; refutation < 8; refutation++) {
-        const claim = { id, state: 'suspect' as const, life: 1, refutation, proof: UNSIGNED, by: [by], heardMs: 0 };
-        node.step(() => protocols.receive(by, { ...ping, refutation: 0, proof: UNSIGNED, claims: [claim] }));
+      const ping = { type: 'ping', number: 1, rttMs: null, incarnation: 1 } as const;
+      for (let refutations = 0; refutations < 8; refutations++) {
+        const claim = {
+          id,
+          state: 'suspect' as const,
+          incarnation: 1,
+          refutations,
+          proof: UNSIGNED,
+          by: [by],
+          heardMs: 0,
+        };
+        node.step(() => protocols.receive(by, { ...ping, refutations: 0, proof: UNSIGNED, claims: [claim] }));
       }
       expect(room.health(1)).toBe(8);
       return room;

@@ -47,7 +47,8 @@ describe('suspicion', () => {
       members[3]!.resume();
       // Long enough for its refutation to arrive, which doesn't wait for the next heartbeat.
       run(60);
-      for (const by of [0, 1, 2]) expect(view(by, 3)).toMatchObject({ state: 'alive', life: 1, refutation: i + 1 });
+      for (const by of [0, 1, 2])
+        expect(view(by, 3)).toMatchObject({ state: 'alive', incarnation: 1, refutations: i + 1 });
       run(2_000);
     }
   });

@@ -33,7 +33,7 @@ function classOf(nodes: number) {
     nodes,
     seed: 1,
     delay: () => 5,
-    protocols: (node, _life, _index, links) => {
+    protocols: (node, _incarnation, _index, links) => {
       const program = addNodeProtocols(node, links);
       applyChoices(program, DEFAULT_CHOICES);
       return program;

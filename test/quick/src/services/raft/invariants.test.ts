@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { MAX_CONFIGURATIONS, RaftInvariants } from '#src/services/raft/invariants.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { NodeId } from '#src/vocabulary.ts';
-import { Life } from '../../../../support/traces/incarnation.ts';
+import { TracedIncarnation } from '../../../../support/traces/incarnation.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
 const [A, B, C] = [testNodeId(1), testNodeId(2), testNodeId(3)];
@@ -11,29 +11,29 @@ const nameOf = (id: NodeId) => ({ [A]: 'Ant', [B]: 'Bee', [C]: 'Cat' })[id]!;
 type Detail = Extract<TraceEvent, { type: 'note' }>['detail'];
 
 /** An event of a node: by default in its first incarnation, as the member it became then. */
-type Note = readonly [who: NodeId, kind: string, detail: Detail, life?: number];
+type Note = readonly [who: NodeId, kind: string, detail: Detail, incarnation?: number];
 
-const stands = (who: NodeId, role: string, term: number, life?: number, more?: Detail): Note =>
-  [who, 'role', { algorithm: 'raft', role, term, leader: null, ...more }, life] as Note;
+const stands = (who: NodeId, role: string, term: number, incarnation?: number, more?: Detail): Note =>
+  [who, 'role', { algorithm: 'raft', role, term, leader: null, ...more }, incarnation] as Note;
 const leads = (who: NodeId, term: number, more?: Detail) => stands(who, 'leader', term, 1, more);
-const follows = (who: NodeId, term: number, life?: number) => stands(who, 'follower', term, life);
-const votes = (who: NodeId, term: number, whom: NodeId, life?: number) =>
-  [who, 'vote', { term, for: whom }, life] as Note;
-const logs = (who: NodeId, from: number, to: number, term: number, digest: number, life?: number) =>
-  [who, 'log', { from, to, term, digest }, life] as Note;
-const commits = (who: NodeId, index: number, term: number, digest: number, life?: number) =>
-  [who, 'committed', { index, term, digest }, life] as Note;
+const follows = (who: NodeId, term: number, incarnation?: number) => stands(who, 'follower', term, incarnation);
+const votes = (who: NodeId, term: number, whom: NodeId, incarnation?: number) =>
+  [who, 'vote', { term, for: whom }, incarnation] as Note;
+const logs = (who: NodeId, from: number, to: number, term: number, digest: number, incarnation?: number) =>
+  [who, 'log', { from, to, term, digest }, incarnation] as Note;
+const commits = (who: NodeId, index: number, term: number, digest: number, incarnation?: number) =>
+  [who, 'committed', { index, term, digest }, incarnation] as Note;
 const applies = (who: NodeId, index: number, state: number) => [who, 'applied', { index, state }] as Note;
 
 /** Turns the notes into events. Each node's stay in order. */
 function eventsOf(notes: readonly Note[]): TraceEvent[] {
-  const lives = new Map<string, Life>();
+  const traced = new Map<string, TracedIncarnation>();
   return notes.map(([who, kind, detail, incarnation = 1], at) => {
     const key = `${who} ${incarnation}`;
-    const life = lives.get(key) ?? new Life(who, incarnation);
-    lives.set(key, life);
-    const said = { group: 'g', birth: 1, ...detail };
-    return life.did(at, { type: 'note', protocol: 'election', kind, detail: said });
+    const member = traced.get(key) ?? new TracedIncarnation(who, incarnation);
+    traced.set(key, member);
+    const said = { configuration: 'g', diskIncarnation: 1, ...detail };
+    return member.did(at, { type: 'note', protocol: 'election', kind, detail: said });
   });
 }
 
@@ -48,22 +48,23 @@ test('INV-1 one leader a term', () => {
   const two = 'two leaders in term 4: Ant, Bee';
   expect(wrong(leads(A, 4), stands(B, 'candidate', 4), leads(B, 4), leads(C, 4))).toEqual([two]);
   expect(wrong(leads(A, 4), leads(B, 5), leads(A, 4, { leader: A }))).toEqual([]);
-  expect(wrong(leads(A, 4), leads(B, 4, { group: 'another' }))).toEqual([]);
+  expect(wrong(leads(A, 4), leads(B, 4, { configuration: 'another' }))).toEqual([]);
   // A node that lost its disk is a new member.
-  const reborn = stands(A, 'leader', 4, 2, { birth: 2 });
+  const reborn = stands(A, 'leader', 4, 2, { diskIncarnation: 2 });
   expect(wrong(leads(A, 4), reborn)).toEqual(['two leaders in term 4: Ant, Ant']);
 });
 
-test('INV-2 terms do not fall, in one life or over a restart, unless the disk was lost', () => {
+test('INV-2 terms do not fall, in one incarnation or over a restart, unless the disk was lost', () => {
   const back = ['Ant went back from term 5 to term 4'];
   expect(wrong(follows(A, 5), follows(A, 4))).toEqual(back);
   expect(wrong(follows(A, 5), follows(A, 4, 2))).toEqual(back);
   expect(wrong(follows(A, 5), votes(A, 4, B))).toEqual(back);
-  expect(wrong(follows(A, 5), stands(A, 'learner', 0, 2, { birth: 2 }))).toEqual([]);
+  expect(wrong(follows(A, 5), stands(A, 'learner', 0, 2, { diskIncarnation: 2 }))).toEqual([]);
 });
 
-test('INV-3 one vote a term, in one life or over a restart', () => {
-  for (const life of [1, 2]) expect(wrong(votes(A, 4, B), votes(A, 4, C, life))).toEqual(['Ant voted twice in term 4']);
+test('INV-3 one vote a term, in one incarnation or over a restart', () => {
+  for (const incarnation of [1, 2])
+    expect(wrong(votes(A, 4, B), votes(A, 4, C, incarnation))).toEqual(['Ant voted twice in term 4']);
   expect(wrong(votes(A, 4, B), votes(A, 4, B), votes(A, 5, C))).toEqual([]);
 });
 
@@ -117,7 +118,7 @@ test('INV-7 a contradiction has its witnesses, whatever the order in which sever
 test('INV-7 what is heard late is no step back, and what is no such note is passed over', () => {
   const [early, ...rest] = eventsOf([follows(A, 4), follows(A, 5), follows(A, 6, 2)]);
   expect(foundIn([early!, ...rest, early!])).toEqual([]);
-  for (const detail of [{ group: 7 }, { term: '4' }, { role: null }, { birth: 'x' }])
+  for (const detail of [{ configuration: 7 }, { term: '4' }, { role: null }, { diskIncarnation: 'x' }])
     expect(wrong(leads(A, 4), leads(B, 4, detail))).toEqual([]);
   expect(wrong(leads(A, 4), [B, 'toString', { role: 'leader', term: 4 }])).toEqual([]);
 });
@@ -127,7 +128,7 @@ test('INV-7 memory has an end: the oldest statements and groups are forgotten', 
   const differs = (index: number) =>
     foundIn(eventsOf([...applied, applies(B, index, 2)]), new RaftInvariants(10)).length;
   expect([differs(1), differs(11)]).toEqual([0, 1]);
-  const groups = Array.from({ length: MAX_CONFIGURATIONS + 1 }, (_, i) => leads(A, 1, { group: `g${i}` }));
-  const rivals = (group: string) => wrong(...groups, leads(B, 1, { group })).length;
+  const groups = Array.from({ length: MAX_CONFIGURATIONS + 1 }, (_, i) => leads(A, 1, { configuration: `g${i}` }));
+  const rivals = (configuration: string) => wrong(...groups, leads(B, 1, { configuration })).length;
   expect([rivals('g0'), rivals('g1')]).toEqual([0, 1]);
 });

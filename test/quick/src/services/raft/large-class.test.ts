@@ -10,13 +10,13 @@ import type { NodeId } from '#src/vocabulary.ts';
 
 const NODES = 32;
 
-test('GROUP-8 GROUP-10 in a large class everybody reaches the store, though few are linked to its leader', () => {
+test('CONFIG-8 CONFIG-10 in a large class everybody reaches the store, though few are linked to its leader', () => {
   const cluster = new Cluster<ConsensusProtocols>({
     nodes: NODES,
     seed: 1,
     delay: () => 5,
     maxWriteMs: 5,
-    protocols: (node, _life, _index, links) => {
+    protocols: (node, _incarnation, _index, links) => {
       const program = addNodeProtocols(node, links);
       program.consensus = addConsensus(node, program);
       applyChoices(program, DEFAULT_CHOICES);

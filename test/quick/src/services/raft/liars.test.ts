@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { MAX_TURN } from '#src/room/versioned-choice.ts';
+import { MAX_EPOCH } from '#src/room/versioned-choice.ts';
 import type { Raft } from '#src/services/raft/contract.ts';
 import { withHash } from '#src/services/raft/configuration.ts';
 import { MAX_LOG_LENGTH, MAX_TERM_JUMP } from '#src/services/raft/member.ts';
@@ -22,16 +22,16 @@ function append(room: StoreClass, some: object, to = HONEST): void {
   room.runFor(30);
 }
 
-function groupOfLiar(room: StoreClass, some: object): Configuration {
-  const by = { id: room.id(LIAR), life: 1 };
+function configurationOfLiar(room: StoreClass, some: object): Configuration {
+  const by = { id: room.id(LIAR), incarnation: 1 };
   const members = room.ranks.map((rank) => memberOf(room.id(rank), 1));
-  const usual = { turn: 1, by, line: 'mine', term: 1, entriesBefore: 0, members, pace: 1, state: null };
+  const usual = { epoch: 1, by, lineage: 'mine', term: 1, entriesBefore: 0, members, pace: 1, state: null };
   return withHash({ ...usual, ...some } as Configuration);
 }
 
-/** The liar tells everybody else of the class's first group. */
+/** The liar tells everybody else of the class's first configuration. */
 function begin(room: StoreClass, some: object): void {
-  const next = groupOfLiar(room, some);
+  const next = configurationOfLiar(room, some);
   room.step(LIAR, ({ elections }) => HONEST.forEach((rank) => elections.questions.announce(room.id(rank), next)));
   room.runFor(200);
 }
@@ -52,7 +52,7 @@ function expectWorkingStore(room: StoreClass, ranks = HONEST): void {
   }
 }
 
-describe('GROUP-11 no number from outside uses up a counter', () => {
+describe('CONFIG-11 no number from outside uses up a counter', () => {
   test('the highest term is ignored', () => {
     const room = new StoreClass();
     append(room, { term: Number.MAX_SAFE_INTEGER });
@@ -71,10 +71,10 @@ describe('GROUP-11 no number from outside uses up a counter', () => {
   });
 
   test.each([
-    ['turn', { turn: MAX_TURN }],
+    ['epoch', { epoch: MAX_EPOCH }],
     ['term', { term: MAX_CARRIED_OVER }],
     ['index', { entriesBefore: MAX_CARRIED_OVER }],
-  ])('after a group with the highest %s comes another', (_what, some) => {
+  ])('after a configuration with the highest %s comes another', (_what, some) => {
     const room = new StoreClass({ founded: false });
     begin(room, some);
     expect(room.of(0).elections.configuration).toMatchObject(some);
@@ -86,15 +86,15 @@ describe('GROUP-11 no number from outside uses up a counter', () => {
   });
 });
 
-describe('GROUP-11 what is saved has been checked', () => {
-  test('a group whose state is no tree is refused', () => {
+describe('CONFIG-11 what is saved has been checked', () => {
+  test('a configuration whose state is no tree is refused', () => {
     const room = new StoreClass({ founded: false });
     begin(room, { state: 5 });
     expect(room.of(0).elections.configuration).toBeNull();
     expectWorkingStore(room);
   });
 
-  test('the deepest value that the store takes also fits into the next group', () => {
+  test('the deepest value that the store takes also fits into the next configuration', () => {
     const room = new StoreClass();
     const nested = (depth: number): Json => (depth === 0 ? 1 : [nested(depth - 1)]);
     expect(room.ended(room.put(0, 'deep', nested(MAX_VALUE_DEPTH + 1)))).toMatchObject({ reason: 'bad-value' });
@@ -121,24 +121,26 @@ describe('GROUP-11 what is saved has been checked', () => {
       const room = new StoreClass({ founded: false });
       const clients = [[`${room.id(0)}.1.call`, { number, reply: { ok: true, value: null } }]];
       begin(room, { state: { ...room.of(0).kv.stateMachine.snapshot(), clients } });
-      expect(room.of(0).elections.configuration!.line).toBe('mine');
+      expect(room.of(0).elections.configuration!.lineage).toBe('mine');
       room.runFor(3_000);
       expectWorkingStore(room);
     }
   });
 });
 
-describe('GROUP-12 after a removal, a class that can’t elect anybody founds a new group', () => {
+describe('CONFIG-12 after a removal, a class that can’t elect anybody founds a new configuration', () => {
   const onlyLiar = (room: StoreClass) => [memberOf(room.id(LIAR), 1)];
 
   test.each<[string, (room: StoreClass) => void]>([
-    ['the liar was its only member', (room) => begin(room, { members: onlyLiar(room), turn: MAX_TURN, pace: 3 })],
+    ['the liar was its only member', (room) => begin(room, { members: onlyLiar(room), epoch: MAX_EPOCH, pace: 3 })],
     [
-      'every node is in another group, and each of those is newer than the one before',
+      'every node is in another configuration, and each of those is newer than the one before',
       (room) => {
         for (const rank of HONEST) {
-          const some = { members: onlyLiar(room), line: `line${rank}`, turn: 1 + (rank * MAX_TURN) / 4 };
-          room.step(LIAR, ({ elections }) => elections.questions.announce(room.id(rank), groupOfLiar(room, some)));
+          const some = { members: onlyLiar(room), lineage: `lineage${rank}`, epoch: 1 + (rank * MAX_EPOCH) / 4 };
+          room.step(LIAR, ({ elections }) =>
+            elections.questions.announce(room.id(rank), configurationOfLiar(room, some)),
+          );
         }
         room.runFor(2 * DELAY_MS);
       },
@@ -166,12 +168,12 @@ describe('GROUP-12 after a removal, a class that can’t elect anybody founds a 
     const room = new StoreClass({ nodes: 7 });
     room.split([0, 1], { cut: true });
     room.crash(LIAR);
-    const { line } = room.of(0).elections.configuration!;
+    const { lineage } = room.of(0).elections.configuration!;
     for (const rank of room.living) {
       const others = room.living.filter((other) => other !== rank).map((other) => room.id(other));
       room.step(rank, ({ elections }) => elections.afterRemoval(others));
     }
     room.runFor(40_000);
-    expect(room.living.map((rank) => room.of(rank).elections.configuration!.line)).toEqual(Array(6).fill(line));
+    expect(room.living.map((rank) => room.of(rank).elections.configuration!.lineage)).toEqual(Array(6).fill(lineage));
   });
 });

@@ -8,11 +8,11 @@ import { testNodeId } from '../../../../support/node-ids.ts';
 
 const [self, member, far, other] = [0, 1, 2, 3].map(testNodeId) as [NodeId, NodeId, NodeId, NodeId];
 const WHO: RaftRequest = { what: 'who', applied: 0, wants: 'to know' };
-const SIGNS = { group: null, birth: 1, life: 1, mayStop: false };
+const SIGNS = { configuration: null, diskIncarnation: 1, incarnation: 1, mayStop: false };
 
 type Node = ReturnType<typeof questionsOf>;
 
-/** Of a node whose only neighbour is a member of its group. */
+/** Of a node whose only neighbour is a member of its configuration. */
 function questionsOf(id: NodeId) {
   const sent: Passed[] = [];
   const heard: [NodeId, number][] = [];
@@ -38,7 +38,7 @@ function questionsOf(id: NodeId) {
   return { questions, sent, heard };
 }
 
-test('GROUP-8 a member passes on what was said, word for word, once, and to the right node', () => {
+test('CONFIG-8 a member passes on what was said, word for word, once, and to the right node', () => {
   const [asks, here, elsewhere] = [far, self, other].map(questionsOf) as [Node, Node, Node];
   for (let i = 0; i < 3; i++) asks.questions.ask(self, WHO, () => {});
   const [first, second, third] = asks.sent as [Passed, Passed, Passed];
@@ -65,7 +65,7 @@ test('GROUP-8 a member passes on what was said, word for word, once, and to the 
   expect(elsewhere.heard).toEqual([]);
 });
 
-test('GROUP-8 an answer that is passed on must come from whoever was asked, and only counts once', () => {
+test('CONFIG-8 an answer that is passed on must come from whoever was asked, and only counts once', () => {
   const [asks, answers, liar] = [far, self, other].map(questionsOf) as [Node, Node, Node];
   const leaders: (NodeId | null)[] = [];
   asks.questions.ask(self, WHO, ({ leader }) => leaders.push(leader));

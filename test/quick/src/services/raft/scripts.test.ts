@@ -43,8 +43,8 @@ class ScriptedClass {
       split: () => room.split(ranks),
       heal: () => room.heal(),
       're-elect': () => {
-        const by = { id: room.id(rank), life: room.of(rank).kv.host.incarnation };
-        this.choose({ election: { algorithm: 'raft', turn: (this.choices.election?.turn ?? 0) + 1, by } });
+        const by = { id: room.id(rank), incarnation: room.of(rank).kv.host.incarnation };
+        this.choose({ election: { algorithm: 'raft', epoch: (this.choices.election?.epoch ?? 0) + 1, by } });
       },
       'slow-motion': () => this.choose({ electionSlowness: Number(first) }),
       remove: () => {
@@ -85,7 +85,7 @@ class ScriptedClass {
     if (event.type !== 'note') return null;
     const { kind, detail } = event;
     const nameOf = (id: unknown) => this.nameOf(id as NodeId);
-    if (kind === 'election') return `enters epoch ${detail['turn']}, which ${nameOf(detail['by'])} is to lead`;
+    if (kind === 'election') return `enters epoch ${detail['epoch']}, which ${nameOf(detail['by'])} is to lead`;
     if (kind === 'members')
       return `is one of the members ${String(detail['voters']).split(' ').map(nameOf).sort().join(' ')}`;
     if (kind !== 'role') return null;

@@ -24,14 +24,14 @@ function put(room: StoreClass, key: string, value: Json): void {
   room.step(0, ({ kv }) => kv.stateMachine.apply({ client: 'c', number: (writes += 1), operation }));
 }
 
-test('KV-18 a note says what is held by a key, in which life, and how many keys there are', () => {
+test('KV-18 a note says what is held by a key, in which incarnation, and how many keys there are', () => {
   const room = new StoreClass({ founded: false });
   const told = copyOf(room);
   put(room, 'captain', 'Noor');
   put(room, 'flag', { red: true });
   expect(told()).toMatchObject([
-    { key: 'captain', text: '"Noor"', keys: 2, life: 1 },
-    { key: 'flag', text: '{"red":true}', keys: 2, life: 1 },
+    { key: 'captain', text: '"Noor"', keys: 2, incarnation: 1 },
+    { key: 'flag', text: '{"red":true}', keys: 2, incarnation: 1 },
   ]);
   // A long value is reported as its beginning and a checksum of all of it, and a missing one as null.
   const long = 'x'.repeat(2 * REPORTED_CHARACTERS);

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { RoomChoices } from '../../room/choices.ts';
-import { groupOf, isLaterTurn, nextTurn } from '../../room/versioned-choice.ts';
+import { configurationNameOf, isLaterEpoch, nextEpoch } from '../../room/versioned-choice.ts';
 import type { Cancel, Host } from '../../runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../runtime/protocol.ts';
 import type { Json, Milliseconds, NodeId } from '../../vocabulary.ts';
@@ -31,6 +31,7 @@ import { ANSWER_MS, Questions } from './questions.ts';
 import ourRaft from './raft.ts';
 import { Reconfiguration } from './reconfiguration.ts';
 import { Takeover } from './takeover.ts';
+import { upgradeDisk } from './upgrade-disk.ts';
 
 /**
  * Runs Raft in a class whose nodes come and go. A configuration's members never change. Instead, the last entry of its
@@ -71,7 +72,7 @@ export type ElectionChoices = Pick<RoomChoices, 'election' | 'electionSlowness'>
 type LeftConfigurations = readonly (readonly [lineage: string, epoch: number])[];
 
 /** `RaftContext` explains the fields that it shares with its parts. */
-export class RaftGroup implements Protocol<ElectionMessage>, RaftContext {
+export class ReconfigurableRaft implements Protocol<ElectionMessage>, RaftContext {
   // The node replaces these with what its other services know.
   isDead: RaftContext['isDead'] = () => false;
   isAlive: RaftContext['isAlive'] = (id) => this.host.neighbours().includes(id);
@@ -100,7 +101,7 @@ export class RaftGroup implements Protocol<ElectionMessage>, RaftContext {
   private learner: Learner | null = null;
   private raft: Raft = ourRaft;
   /** The incarnation in which this node's disk was new. It's 0 until the node has started. */
-  private birth = 0;
+  private diskIncarnation = 0;
   private ticks = 0;
 
   constructor(host: Host<ElectionMessage>, tree: Tree) {
@@ -108,13 +109,13 @@ export class RaftGroup implements Protocol<ElectionMessage>, RaftContext {
     this.tree = tree;
     this.notes = new RaftNotes(host, () => ({
       configuration: this.configuration,
-      birth: this.birth,
+      diskIncarnation: this.diskIncarnation,
       state: this.state(),
     }));
     const ownStatus = () => ({
-      group: idOf(this.configuration),
-      birth: this.birth,
-      life: host.incarnation,
+      configuration: idOf(this.configuration),
+      diskIncarnation: this.diskIncarnation,
+      incarnation: host.incarnation,
       mayStop: this.mayStop(),
     });
     const isLivingMember = (id: NodeId) => this.members.includes(id) && !this.isDead(id);
@@ -124,9 +125,10 @@ export class RaftGroup implements Protocol<ElectionMessage>, RaftContext {
 
   start(): void {
     const { disk, incarnation } = this.host;
-    this.birth = (disk.get('birth') as number | undefined) ?? incarnation;
-    if (this.birth === incarnation) disk.put('birth', incarnation);
-    const saved = v.safeParse(configurationSchema, disk.get('group'));
+    upgradeDisk(disk);
+    this.diskIncarnation = (disk.get('diskIncarnation') as number | undefined) ?? incarnation;
+    if (this.diskIncarnation === incarnation) disk.put('diskIncarnation', incarnation);
+    const saved = v.safeParse(configurationSchema, disk.get('configuration'));
     if (saved.success) this.enter(saved.output, false);
     this.tick();
   }
@@ -144,7 +146,7 @@ export class RaftGroup implements Protocol<ElectionMessage>, RaftContext {
     this.slowMotion = electionSlowness;
     // Timers that already run would go on at the old speed.
     if (hasNewSpeed) this.stepDown();
-    if (this.birth > 0) this.takeover.advance();
+    if (this.diskIncarnation > 0) this.takeover.advance();
   }
 
   /** ‘Re-elect’: this node wants to lead the next configuration, or a new one if nobody can be elected any more. */
@@ -152,7 +154,7 @@ export class RaftGroup implements Protocol<ElectionMessage>, RaftContext {
     this.takeover.request();
   }
 
-  /** The teacher has removed a node, and these are the others that are left (GROUP-12). */
+  /** The teacher has removed a node, and these are the others that are left (CONFIG-12). */
   afterRemoval(others: readonly NodeId[]): void {
     this.takeover.afterRemoval(others);
   }
@@ -233,12 +235,12 @@ export class RaftGroup implements Protocol<ElectionMessage>, RaftContext {
     // The lost majority may have committed these.
     for (const command of member?.uncommitted() ?? []) tree.apply(command);
     this.reconfiguration.ledPredecessor = false;
-    const by = { id: host.self, life: host.incarnation };
-    const turn = nextTurn(configuration?.turn ?? 0);
+    const by = { id: host.self, incarnation: host.incarnation };
+    const epoch = nextEpoch(configuration?.epoch ?? 0);
     const next = withHash({
-      turn,
+      epoch,
       by,
-      line: groupOf({ turn, by }),
+      lineage: configurationNameOf({ epoch, by }),
       term: carriedOver(this.state().term + 1),
       entriesBefore: carriedOver((configuration?.entriesBefore ?? 0) + (member?.length ?? 0)),
       members: this.reconfiguration.chooseMembers(maxSilenceMs),
@@ -249,16 +251,16 @@ export class RaftGroup implements Protocol<ElectionMessage>, RaftContext {
   }
 
   /** Every member that applies the stop sign works out the same successor. */
-  private succeed({ next: members, by, pace, newLine }: StopSign, lastTerm: number): void {
+  private succeed({ next: members, by, pace, newLineage }: StopSign, lastTerm: number): void {
     const stopped = this.configuration!;
     const member = this.member!;
     const hasLed = member.role === 'leader';
     this.reconfiguration.ledPredecessor = hasLed;
-    const turn = nextTurn(stopped.turn);
+    const epoch = nextEpoch(stopped.epoch);
     const next = withHash({
-      turn,
+      epoch,
       by,
-      line: newLine ? groupOf({ turn, by }) : stopped.line,
+      lineage: newLineage ? configurationNameOf({ epoch, by }) : stopped.lineage,
       term: carriedOver(lastTerm),
       entriesBefore: carriedOver(stopped.entriesBefore + member.applied),
       members: [...members],
@@ -276,11 +278,11 @@ export class RaftGroup implements Protocol<ElectionMessage>, RaftContext {
     const { disk, self, neighbours } = this.host;
     disk.delete('vote');
     if (this.member !== null) {
-      const { line, turn } = this.configuration!;
-      const others = this.leftConfigurations.filter(([lineage]) => lineage !== line);
-      disk.put('left', [...others.slice(1 - MAX_REMEMBERED_LINEAGES), [line, turn]]);
+      const { lineage, epoch } = this.configuration!;
+      const others = this.leftConfigurations.filter(([other]) => other !== lineage);
+      disk.put('left', [...others.slice(1 - MAX_REMEMBERED_LINEAGES), [lineage, epoch]]);
     }
-    disk.put('group', next as unknown as Json);
+    disk.put('configuration', next as unknown as Json);
     this.enter(next, next.by.id === self);
     if (announces) for (const id of neighbours()) this.questions.announce(id, next);
     this.bootstrap.finish();
@@ -293,7 +295,7 @@ export class RaftGroup implements Protocol<ElectionMessage>, RaftContext {
   /** @param isFirstLeader whether this node is to lead it first, in which case it stands for election at once */
   private enter(configuration: Configuration, isFirstLeader: boolean): void {
     const { host, tree, notes } = this;
-    const { turn, line, by, members, entriesBefore, term } = configuration;
+    const { epoch, lineage, by, members, entriesBefore, term } = configuration;
     this.member?.end();
     this.member = null;
     this.configuration = configuration;
@@ -303,10 +305,12 @@ export class RaftGroup implements Protocol<ElectionMessage>, RaftContext {
     this.catchUp.resetBackoff();
     if (by.id === host.self) this.takeover.state = 'idle';
     tree.restore(configuration.state);
-    host.record('election', { algorithm: 'raft', turn, by: by.id, life: by.life });
+    host.record('election', { algorithm: 'raft', epoch, by: by.id, incarnation: by.incarnation });
     notes.add('snapshot', { index: entriesBefore, term });
-    const hasLeft = this.leftConfigurations.some(([lineage, epoch]) => lineage === line && !isLaterTurn(turn, epoch));
-    if (members.includes(memberOf(host.self, this.birth)) && !hasLeft) {
+    const hasLeft = this.leftConfigurations.some(
+      ([other, lastEpoch]) => other === lineage && !isLaterEpoch(epoch, lastEpoch),
+    );
+    if (members.includes(memberOf(host.self, this.diskIncarnation)) && !hasLeft) {
       notes.add('members', { voters: members.map(nodeOf).join(' '), learners: 0, entriesBefore });
       this.member = new RaftMember(configuration, this.memberOptions(isFirstLeader), isFirstLeader);
     }
@@ -345,7 +349,7 @@ export class RaftGroup implements Protocol<ElectionMessage>, RaftContext {
     if (message.type === 'pass') return this.questions.receiveRelayed(from, message);
     this.questions.noteMessage(from, message);
     if (message.type === 'begin') this.catchUp.consider(from, message.next);
-    else if (!isSame(message.group, this.configuration)) this.catchUp.compareWith(from, message.group);
+    else if (!isSame(message.configuration, this.configuration)) this.catchUp.compareWith(from, message.configuration);
     if (message.type === 'ask') this.answer(from, message);
     this.notes.roleMayHaveChanged();
   }
@@ -358,21 +362,24 @@ export class RaftGroup implements Protocol<ElectionMessage>, RaftContext {
     switch (question.what) {
       case 'vote':
       case 'append':
-        if (isSame(ask.group, configuration) && configuration?.members.includes(memberOf(from, ask.birth)))
+        if (
+          isSame(ask.configuration, configuration) &&
+          configuration?.members.includes(memberOf(from, ask.diskIncarnation))
+        )
           member?.handleRequest(from, question, reply);
         return;
       case 'command':
         return this.requests.handle(from, ask, question);
       case 'who': {
-        if (question.wants === 'a group' && this.founders()?.includes(this.host.self)) this.bootstrap.start();
+        if (question.wants === 'a configuration' && this.founders()?.includes(this.host.self)) this.bootstrap.start();
         const commands = member?.committedAfter(question.applied) ?? [];
         reply({ to: 'who', leader, term: this.state().term, leads: takesCommands, commands });
         if (question.wants === 'to lead' && takesCommands)
-          this.reconfiguration.stopIfNeeded(undefined, { id: from, life: ask.life });
+          this.reconfiguration.stopIfNeeded(undefined, { id: from, incarnation: ask.incarnation });
         return;
       }
-      case 'group':
-        return reply({ to: 'group', group: configuration });
+      case 'configuration':
+        return reply({ to: 'configuration', configuration });
     }
   }
 
@@ -392,7 +399,7 @@ export class RaftGroup implements Protocol<ElectionMessage>, RaftContext {
 
   private wants(): QuestionOf<'who'>['wants'] {
     // There's nothing to lead until the founders have made a configuration, so that request comes first.
-    if (this.bootstrap.isSeeking) return 'a group';
+    if (this.bootstrap.isSeeking) return 'a configuration';
     return this.takeover.state === 'idle' ? 'to know' : 'to lead';
   }
 
@@ -454,10 +461,10 @@ export class RaftGroup implements Protocol<ElectionMessage>, RaftContext {
   }
 }
 
-export const groupOver = (tree: Tree): ProtocolDefinition<ElectionMessage, RaftGroup> => ({
+export const raftOver = (tree: Tree): ProtocolDefinition<ElectionMessage, ReconfigurableRaft> => ({
   name: 'election',
-  version: 10,
+  version: 11,
   lane: 'stream',
   schema: messageSchema,
-  create: (host) => new RaftGroup(host, tree),
+  create: (host) => new ReconfigurableRaft(host, tree),
 });

@@ -46,7 +46,7 @@ function tabWithTeacher(trouble?: DiskProblem) {
   let incarnation = 1;
   let loseDisk: (trouble: DiskProblem) => void = () => {};
   const transport = new RuledTransport(own, time, new Random('a seed'));
-  const lives = new NodeLifecycle<EchoProtocol>({
+  const lifecycle = new NodeLifecycle<EchoProtocol>({
     room: TEST_ROOM,
     transport,
     signer: simulatedSigner(SELF),
@@ -65,7 +65,7 @@ function tabWithTeacher(trouble?: DiskProblem) {
   });
   const teacherOrders = new TeacherOrders({
     transport,
-    lifecycle: lives,
+    lifecycle,
     lesson: null,
     roomConnection: { mesh: { applyRules() {} }, timers: time },
     studentFaults: { applyRoomState() {}, addTo: (faults) => faults },
@@ -73,7 +73,7 @@ function tabWithTeacher(trouble?: DiskProblem) {
     sendNote: () => null,
     updatePlug: () => {},
     choose: () => {},
-    edit: (deeds) => (deeds.length > 0 ? Promise.resolve(null) : 'Nothing to do.'),
+    edit: (actions) => (actions.length > 0 ? Promise.resolve(null) : 'Nothing to do.'),
     nameOf: () => 'Heron',
   });
   const take = (change: Partial<RoomState>) => teacherOrders.applyRoomState({ ...UNTOUCHED, ...change });
@@ -87,7 +87,7 @@ function tabWithTeacher(trouble?: DiskProblem) {
     transport,
     heard,
     disk,
-    lives,
+    lifecycle,
     teacherOrders,
     take,
     act,
@@ -100,82 +100,82 @@ function tabWithTeacher(trouble?: DiskProblem) {
 /** Lets pending promises settle. */
 const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-describe('the lives of a node in a tab', () => {
+describe('the incarnations of a node in a tab', () => {
   test('the first one begins when the disk is open, and hears of links that opened before', async () => {
-    const { lives, told } = tabWithTeacher();
-    const begun = lives.start();
-    expect(lives).toMatchObject({ state: 'starting', node: null, disk: { state: 'opening' } });
+    const { lifecycle, told } = tabWithTeacher();
+    const begun = lifecycle.start();
+    expect(lifecycle).toMatchObject({ state: 'starting', node: null, disk: { state: 'opening' } });
     await begun;
-    expect(lives).toMatchObject({ state: 'up', disk: { state: 'ready' } });
+    expect(lifecycle).toMatchObject({ state: 'up', disk: { state: 'ready' } });
     expect(told()).toEqual(['start', 'up']);
   });
 
-  test('without a disk the node works; a page that goes before it is known begins no life', async () => {
-    const without = tabWithTeacher('refused').lives;
+  test('without a disk the node works; a page that goes before it is known begins no incarnation', async () => {
+    const without = tabWithTeacher('refused').lifecycle;
     await without.start();
     expect(without).toMatchObject({ state: 'up', disk: { state: 'none', trouble: 'refused' } });
-    const { lives, disk } = tabWithTeacher();
-    const begun = lives.start();
-    lives.stop();
+    const { lifecycle, disk } = tabWithTeacher();
+    const begun = lifecycle.start();
+    lifecycle.stop();
     await begun;
-    expect([lives.state, lives.node, disk.closed]).toEqual(['stopped', null, true]);
+    expect([lifecycle.state, lifecycle.node, disk.closed]).toEqual(['stopped', null, true]);
   });
 
-  test('STORE-1 a disk that fails ends the life: what waited for it is never let out, and the next one works without', async () => {
-    const { lives, disk, heard, time, told, loseDisk } = tabWithTeacher();
-    await lives.start();
+  test('STORE-1 a disk that fails ends the incarnation: what waited for it is never let out, and the next one works without', async () => {
+    const { lifecycle, disk, heard, time, told, loseDisk } = tabWithTeacher();
+    await lifecycle.start();
     disk.finishAll();
-    const send = () => lives.protocols!.host.send(OTHER, { text: 'hi' });
-    lives.node!.step(() => {
-      lives.protocols!.host.disk.put('promise', 1);
+    const send = () => lifecycle.protocols!.host.send(OTHER, { text: 'hi' });
+    lifecycle.node!.step(() => {
+      lifecycle.protocols!.host.disk.put('promise', 1);
       send();
     });
     loseDisk('full');
     await settle();
     time.runFor(1_000);
     expect([heard.length, told()]).toEqual([0, ['start', 'up', 'crash', 'start', 'up']]);
-    expect(lives).toMatchObject({ state: 'up', disk: { state: 'none', trouble: 'full' } });
+    expect(lifecycle).toMatchObject({ state: 'up', disk: { state: 'none', trouble: 'full' } });
     send();
     time.runFor(10);
     expect(heard).toHaveLength(1);
   });
 
   test('NODE-10 restart finds what is durable, and nothing of what was still on its way', async () => {
-    const { lives, disk } = tabWithTeacher();
-    await lives.start();
-    lives.protocols!.host.disk.put('kept', 1);
+    const { lifecycle, disk } = tabWithTeacher();
+    await lifecycle.start();
+    lifecycle.protocols!.host.disk.put('kept', 1);
     disk.finishAll();
-    lives.protocols!.host.disk.put('lost', 2);
+    lifecycle.protocols!.host.disk.put('lost', 2);
     // Two calls at once start one new incarnation, with the disk that the first call asked for.
-    await Promise.all([lives.restart(true), lives.restart(false)]);
-    const { host } = lives.protocols!;
+    await Promise.all([lifecycle.restart(true), lifecycle.restart(false)]);
+    const { host } = lifecycle.protocols!;
     expect([host.disk.keys(), host.incarnation]).toEqual([['kept'], 2]);
-    await lives.restart(false);
-    expect(lives.protocols!.host.disk.keys()).toEqual([]);
+    await lifecycle.restart(false);
+    expect(lifecycle.protocols!.host.disk.keys()).toEqual([]);
   });
 
   test('NODE-9 a pause ends by itself, and a second one replaces what was left', async () => {
-    const { lives, time, told } = tabWithTeacher();
-    await lives.start();
-    lives.pause(1_000);
+    const { lifecycle, time, told } = tabWithTeacher();
+    await lifecycle.start();
+    lifecycle.pause(1_000);
     time.runFor(600);
-    lives.pause(1_000);
+    lifecycle.pause(1_000);
     time.runFor(999);
-    expect(lives.state).toBe('paused');
+    expect(lifecycle.state).toBe('paused');
     time.runFor(1);
-    expect(lives.state).toBe('up');
-    lives.pause(1_000);
-    lives.crash();
+    expect(lifecycle.state).toBe('up');
+    lifecycle.pause(1_000);
+    lifecycle.crash();
     time.runFor(5_000);
-    expect([lives.state, lives.resumesAt]).toEqual(['crashed', null]);
+    expect([lifecycle.state, lifecycle.resumesAt]).toEqual(['crashed', null]);
     expect(told()).toEqual(['start', 'up', 'pause', 'resume', 'pause', 'crash']);
   });
 });
 
 describe('a tab under the teacher’s network', () => {
   test('writes each state down, and what befalls its own node only when that changes', async () => {
-    const { lives, take, orders } = tabWithTeacher();
-    await lives.start();
+    const { lifecycle, take, orders } = tabWithTeacher();
+    await lifecycle.start();
     const rules = [{ from: SELF, to: OTHER, latencyMs: 9 }];
     const conditions = [{ id: SELF, slowMs: 5 }];
     take({ version: 1, rules: [{ from: OTHER, to: SELF, loss: 1 }] });
@@ -190,32 +190,32 @@ describe('a tab under the teacher’s network', () => {
     ]);
   });
 
-  test('sets both clocks, by which timers run, and a life that begins later is under the same', async () => {
-    const { time, lives, teacherOrders, take, act, orders } = tabWithTeacher();
-    await lives.start();
+  test('sets both clocks, by which timers run, and an incarnation that begins later is under the same', async () => {
+    const { time, lifecycle, teacherOrders, take, act, orders } = tabWithTeacher();
+    await lifecycle.start();
     const startedAt = time.now();
     let rangAt = 0;
-    lives.protocols!.host.after(1_000, () => (rangAt = time.now()));
+    lifecycle.protocols!.host.after(1_000, () => (rangAt = time.now()));
     const clocks = { wallOffsetMs: 5_000, driftPpm: 100_000 };
     take({ version: 5, conditions: [{ id: SELF, ...clocks }] });
-    expect(lives.wall.error).toBeGreaterThanOrEqual(5_000);
+    expect(lifecycle.wall.error).toBeGreaterThanOrEqual(5_000);
     time.runFor(2_000);
     // A clock that runs 10% too fast shows 1,000 ms after 909.
     expect(rangAt - startedAt).toBeCloseTo(1_000 / 1.1, 3);
-    await lives.restart(true);
+    await lifecycle.restart(true);
     const order = { version: 5, under: { links: [], node: clocks } };
     expect(orders()).toMatchObject([order, order]);
     expect([act({ do: 'jump', byMs: -2_000 }), teacherOrders.jumpedMs]).toEqual([null, -2_000]);
   });
 
   test('does what it is told while it can, each an event before it happens', async () => {
-    const { time, lives, teacherOrders, act, told } = tabWithTeacher();
-    const edit = { do: 'edit', deeds: [{}] };
+    const { time, lifecycle, teacherOrders, act, told } = tabWithTeacher();
+    const edit = { do: 'edit', actions: [{}] };
     expect(act(edit)).toBe('This tab is not a node yet.');
-    await lives.start();
+    await lifecycle.start();
     expect(await act(edit)).toBeNull();
     expect(act({ do: 'pause', ms: 4_000 })).toBeNull();
-    expect([lives.state, teacherOrders.stoppedByTeacher]).toEqual(['paused', true]);
+    expect([lifecycle.state, teacherOrders.stoppedByTeacher]).toEqual(['paused', true]);
     expect(act(edit)).toBe('This node is paused.');
     time.runFor(4_000);
     expect(act({ do: 'crash' })).toBeNull();
@@ -223,7 +223,7 @@ describe('a tab under the teacher’s network', () => {
     expect(refused).toEqual(Array(3).fill('This node has crashed already.'));
     expect(act({ do: 'restart', keepDisk: false })).toBeNull();
     await settle();
-    expect([lives.state, teacherOrders.stoppedByTeacher]).toEqual(['up', false]);
+    expect([lifecycle.state, teacherOrders.stoppedByTeacher]).toEqual(['up', false]);
     expect(told().join(', ')).toBe(
       'start, up, lets Heron edit the board, freezes Heron for 4 s, pause, resume, crashes Heron, crash, start, restart, up, restarts Heron without its disk',
     );

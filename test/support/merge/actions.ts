@@ -1,5 +1,5 @@
 import type { Atom, MergeEngine } from '#src/merge/engine.ts';
-import type { FieldKind, Scalar } from '#src/merge/intent.ts';
+import type { FieldKind, Scalar } from '#src/merge/edit.ts';
 import type { MergeClass } from './merge-class.ts';
 
 /** Short names for edits. All of them are about the field 'k'. */
@@ -24,7 +24,7 @@ export function atoms(engine: MergeEngine, kind: FieldKind): string[] {
   return (field?.atoms ?? []).map(nameOf);
 }
 
-function nameOf({ intent: edit, index }: Atom): string {
+function nameOf({ edit, index }: Atom): string {
   const [node, , number] = edit.split('/');
   return `${Number(node!.slice(1))}.${number}#${index}`;
 }

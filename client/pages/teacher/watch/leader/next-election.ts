@@ -1,5 +1,5 @@
 import type { RoomChoices } from '#src/room/choices.ts';
-import { nextTurn } from '#src/room/versioned-choice.ts';
+import { nextEpoch } from '#src/room/versioned-choice.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';
 import type { Scene, SceneNode } from '../../../../session/scene.ts';
 
@@ -26,13 +26,13 @@ export function needsElection(
   const isKnown =
     2 * watched.length > presentNodes.length && watched.every(({ id }) => traceIndex.stateAt(id, at) !== 'never-seen');
   const isOrdered = presentNodes.some(
-    ({ id, incarnation, state }) => id === order?.by.id && incarnation === order.by.life && state !== 'crashed',
+    ({ id, incarnation, state }) => id === order?.by.id && incarnation === order.by.incarnation && state !== 'crashed',
   );
   return isKnown && !isOrdered && !isElecting(nodes) && presentNodes.some(({ state }) => state === 'joined');
 }
 
 /**
- * The room's next order to elect, or null if nobody is here. Its epoch (`turn`) doesn't depend on what nodes report, so
+ * The room's next order to elect, or null if nobody is here. Its epoch doesn't depend on what nodes report, so
  * none of them can use epochs up. `mostUpToDate` founds the configuration, which keeps that node's log.
  */
 export function nextElectionOrder(
@@ -46,6 +46,6 @@ export function nextElectionOrder(
     presentNodes.find(({ state }) => state === 'joined') ??
     presentNodes[0];
   if (founder === undefined) return null;
-  const by = { id: founder.id, life: founder.incarnation };
-  return { algorithm: 'raft', turn: nextTurn(before?.turn ?? 0), by };
+  const by = { id: founder.id, incarnation: founder.incarnation };
+  return { algorithm: 'raft', epoch: nextEpoch(before?.epoch ?? 0), by };
 }

@@ -6,15 +6,12 @@ import { nodeIdSchema } from '../wire/signaling-messages.ts';
  * An edit is what somebody wanted to do, in terms that favour no merge rule: 'set title to Lab', not 'this cell has
  * this timestamp'. Each engine makes its own operation from it. The ledger compares edits with what an engine shows in
  * the end, to find lost ones.
- *
- * The wire, recordings and students' saved labs fix three older spellings, and this file's name: a field `intent` has
- * an edit or its id, `deed` an action, and `life` an incarnation.
  */
 
 /** One incarnation of a node. Its edits are numbered from 1, so a count says which are known. */
 export interface Replica {
   readonly node: NodeId;
-  readonly life: Incarnation;
+  readonly incarnation: Incarnation;
 }
 
 declare const brand: unique symbol;
@@ -123,11 +120,11 @@ export interface Edit {
   readonly seen: Seen;
   /** The author's wall clock, even if it was wrong. */
   readonly wall: Milliseconds;
-  readonly deed: BoardAction;
+  readonly action: BoardAction;
 }
 
-export function keyOf({ node, life }: Replica): ReplicaKey {
-  return `${node}/${life}` as ReplicaKey;
+export function keyOf({ node, incarnation }: Replica): ReplicaKey {
+  return `${node}/${incarnation}` as ReplicaKey;
 }
 
 export function idOf({ author, number }: Pick<Edit, 'author' | 'number'>): EditId {
@@ -136,7 +133,7 @@ export function idOf({ author, number }: Pick<Edit, 'author' | 'number'>): EditI
 
 export function replicaOf(key: ReplicaKey): Replica {
   const [node, incarnation] = key.split('/');
-  return { node: node as NodeId, life: Number(incarnation) };
+  return { node: node as NodeId, incarnation: Number(incarnation) };
 }
 
 export function knows(seen: Seen, { author, number }: Pick<Edit, 'author' | 'number'>): boolean {
@@ -155,7 +152,7 @@ export function knowsId(seen: Seen, id: EditId): boolean {
 
 export const replicaSchema = v.object({
   node: nodeIdSchema,
-  life: integer(1, MAX_WRITING_INCARNATION),
+  incarnation: integer(1, MAX_WRITING_INCARNATION),
 });
 
 const PARTS = /^([^/]+)\/([1-9]\d{0,15})\/([1-9]\d{0,5})$/;
@@ -163,7 +160,7 @@ const PARTS = /^([^/]+)\/([1-9]\d{0,15})\/([1-9]\d{0,5})$/;
 export const editIdSchema = v.custom<EditId>((text) => {
   const parts = typeof text === 'string' ? PARTS.exec(text) : null;
   return parts !== null && isNodeId(parts[1]) && Number(parts[2]) <= MAX_WRITING_INCARNATION;
-}, 'not an intent id');
+}, 'not an edit id');
 
 /** The message says why, and what to do. */
 export class EditRefused extends Error {

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { turnOf } from '#src/room/versioned-choice.ts';
+import { epochOf } from '#src/room/versioned-choice.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { ElectingTabs } from '../../support/tabs/electing-tabs.ts';
@@ -47,7 +47,7 @@ describe(`${VOTERS} tabs that vote`, () => {
   afterAll(() => classroom?.close());
 
   test(
-    'three die: the teacher is told, and founds a new group that has what was committed',
+    'three die: the teacher is told, and founds a new configuration that has what was committed',
     async () => {
       expect(await put(students[0]!, 'colour', 'green')).toEqual({ ok: true });
       const leader = await new ElectingTabs(students).agree();
@@ -76,10 +76,10 @@ describe(`${VOTERS} tabs that vote`, () => {
 
       // The traces say who founded it, and that the teacher ordered it.
       for (const student of left) {
-        const { algorithm, turn, by } = (await lastNote(student, 'election'))!;
+        const { algorithm, epoch, by } = (await lastNote(student, 'election'))!;
         expect(algorithm).toBe('raft');
         expect(leftIds).toContain(by);
-        expect(turnOf(String((await lastNote(student, 'role'))!['group']))).toBe(turn);
+        expect(epochOf(String((await lastNote(student, 'role'))!['configuration']))).toBe(epoch);
         const orders = (await student.call('trace', { limit: 100_000 })).flatMap((event) =>
           event.type === 'order' ? [event.title] : [],
         );

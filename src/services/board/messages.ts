@@ -18,7 +18,7 @@ import {
   type Edit,
   type Replica,
   type Seen,
-} from '../../merge/intent.ts';
+} from '../../merge/edit.ts';
 
 /** An edit as it's sent and stored, and the messages between neighbours. */
 
@@ -45,7 +45,7 @@ export const editSchema = v.object({
     v.number(),
     v.check((number: number) => Number.isFinite(number)),
   ),
-  deed: actionSchema,
+  action: actionSchema,
   effects: atMost(effectSchema, ENGINES.length),
   /** What its author is called. Only the author's first edit has it, and the first after a change of name. */
   name: v.exactOptional(nameSchema),
@@ -54,13 +54,13 @@ export type WireEdit = v.InferOutput<typeof editSchema>;
 
 /** The action's strings are escaped, so that every node reads exactly what the author's own engines got. */
 export function encodeEdit(wireEdit: WireEdit): Uint8Array {
-  return encodeBody({ ...wireEdit, deed: mapStrings(wireEdit.deed, escaped) });
+  return encodeBody({ ...wireEdit, action: mapStrings(wireEdit.action, escaped) });
 }
 
 export const readEdit = readerOf(
   v.pipe(
-    v.looseObject({ deed: v.looseObject({}) }),
-    v.transform((sent): unknown => ({ ...sent, deed: mapStrings(sent.deed, unescaped) })),
+    v.looseObject({ action: v.looseObject({}) }),
+    v.transform((sent): unknown => ({ ...sent, action: mapStrings(sent.action, unescaped) })),
     editSchema,
   ),
 );
@@ -119,30 +119,26 @@ export type Kind<Type extends BoardMessage['type']> = Extract<BoardMessage, { ty
  * The wire form only lists what the author has seen since its previous edit. Every receiver has that one, and so knows
  * the rest.
  */
-export function toWireEdit(
-  { author, number, seen, wall, deed: action }: Edit,
-  before: Seen,
-  effects: Effect[],
-): WireEdit {
+export function toWireEdit({ author, number, seen, wall, action }: Edit, before: Seen, effects: Effect[]): WireEdit {
   const self = keyOf(author);
   const news = [...seen]
     .filter(([key, count]) => key !== self && count > (before.get(key) ?? 0))
     .map(([key, count]) => ({ ...replicaOf(key), count }));
-  return { ...author, number, news, wall, deed: action, effects };
+  return { ...author, number, news, wall, action, effects };
 }
 
 /** @param before what the author had seen at its previous edit */
-export function fromWireEdit({ node, life, number, news, wall, deed: action }: WireEdit, before: Seen): Edit {
-  const author = { node, life };
+export function fromWireEdit({ node, incarnation, number, news, wall, action }: WireEdit, before: Seen): Edit {
+  const author = { node, incarnation };
   const seen = new Map([...before, ...news.map((other) => [keyOf(other), other.count] as const)]);
-  return { author, number, seen: seen.set(keyOf(author), number), wall, deed: action };
+  return { author, number, seen: seen.set(keyOf(author), number), wall, action };
 }
 
 /** Null unless the run has exactly the edits that its head names. */
-export function editsOf({ node, life, first, last, edits }: SignedRun): WireEdit[] | null {
+export function editsOf({ node, incarnation, first, last, edits }: SignedRun): WireEdit[] | null {
   const read = edits.map(readEdit).filter((wireEdit) => wireEdit !== null);
   const isNamed = read.every(
-    (wireEdit, i) => wireEdit.node === node && wireEdit.life === life && wireEdit.number === first + i,
+    (wireEdit, i) => wireEdit.node === node && wireEdit.incarnation === incarnation && wireEdit.number === first + i,
   );
   return isNamed && read.length > 0 && read.length === edits.length && last === first + read.length - 1 ? read : null;
 }

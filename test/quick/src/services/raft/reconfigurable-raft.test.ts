@@ -15,13 +15,13 @@ const SEEDS = Array.from({ length: tries(3, 10) }, (_, seed) => seed + 1);
 /** Longer than a silent member stays. */
 const SETTLED_MS: Milliseconds = 8_000;
 
-describe('GROUP-1 the last entry of a log names the next group', () => {
+describe('CONFIG-1 the last entry of a log names the next configuration', () => {
   test('which goes on with the same state, if the log is long', () => {
     const room = new StoreClass({ nodes: 3 });
-    const { turn } = room.of(0).elections.configuration!;
+    const { epoch } = room.of(0).elections.configuration!;
     for (let i = 0; i <= LONG_LOG; i++) expect(room.ended(room.put(1, `k${i % 10}`, i))).toEqual(DONE);
     room.runFor(1_000);
-    expect(room.of(0).elections.configuration!.turn).toBeGreaterThan(turn);
+    expect(room.of(0).elections.configuration!.epoch).toBeGreaterThan(epoch);
     expect(room.ended(room.get(2, 'k0'))).toEqual(found(LONG_LOG));
   });
 
@@ -35,7 +35,7 @@ describe('GROUP-1 the last entry of a log names the next group', () => {
   });
 });
 
-describe('GROUP-2 nothing is confirmed that lies on one disk alone', () => {
+describe('CONFIG-2 nothing is confirmed that lies on one disk alone', () => {
   test.each(SEEDS)('the founder closes its tab within a second of its first write (%i)', (seed) => {
     const room = new StoreClass({ seed, founded: false });
     const put = room.put(0, 'x', 'first');
@@ -61,7 +61,7 @@ describe('GROUP-2 nothing is confirmed that lies on one disk alone', () => {
   });
 });
 
-test('GROUP-2 whoever wanted to lead, and did, founds no group of its own when it’s cut off', () => {
+test('CONFIG-2 whoever wanted to lead, and did, founds no configuration of its own when it’s cut off', () => {
   const room = new StoreClass({ nodes: 6, founded: false });
   room.ask(0, () => room.of(0).elections.elect());
   while (room.leader === null) room.runFor(1);
@@ -71,7 +71,7 @@ test('GROUP-2 whoever wanted to lead, and did, founds no group of its own when i
   expect(room.ended(alone)).not.toEqual(DONE);
 });
 
-describe('GROUP-3 everybody is a member, in an odd number', () => {
+describe('CONFIG-3 everybody is a member, in an odd number', () => {
   test.each([
     [1, 1],
     [2, 2],
@@ -90,7 +90,7 @@ describe('GROUP-3 everybody is a member, in an odd number', () => {
   });
 });
 
-describe('GROUP-4 whoever is gone leaves the group', () => {
+describe('CONFIG-4 whoever is gone leaves the configuration', () => {
   test('so five leaders can close their tabs, one after another', () => {
     const room = new StoreClass({ nodes: 10 });
     for (const rank of [5, 6, 7, 8, 9]) room.crash(rank);
@@ -125,11 +125,19 @@ describe('GROUP-4 whoever is gone leaves the group', () => {
   });
 });
 
-describe('GROUP-5 a node follows its own group', () => {
-  const forged = (room: StoreClass, turn: number): Configuration => {
-    const by = { id: room.id(4), life: 1 };
-    const { configuration: group } = room.of(4).elections;
-    return { ...group!, turn, by, line: `${turn}.${by.id}.1`, members: [`${by.id}.1`], state: null, term: 1e6 };
+describe('CONFIG-5 a node follows its own configuration', () => {
+  const forged = (room: StoreClass, epoch: number): Configuration => {
+    const by = { id: room.id(4), incarnation: 1 };
+    const { configuration } = room.of(4).elections;
+    return {
+      ...configuration!,
+      epoch,
+      by,
+      lineage: `${epoch}.${by.id}.1`,
+      members: [`${by.id}.1`],
+      state: null,
+      term: 1e6,
+    };
   };
 
   test('not a tab that invents a newer one', () => {
@@ -140,13 +148,13 @@ describe('GROUP-5 a node follows its own group', () => {
     for (let ms = 0; ms < SETTLED_MS; ms += 50) {
       for (const rank of [0, 1, 2, 3])
         room.step(rank, ({ elections }) => {
-          const signs = { group: next, birth: 1, life: 1, mayStop: false };
+          const signs = { configuration: next, diskIncarnation: 1, incarnation: 1, mayStop: false };
           elections.receive(room.id(4), { type: 'begin', ...signs, next });
         });
       room.runFor(50);
     }
-    expect([0, 1, 2, 3].map((rank) => room.of(rank).elections.configuration!.line)).toEqual(
-      Array(4).fill(before!.line),
+    expect([0, 1, 2, 3].map((rank) => room.of(rank).elections.configuration!.lineage)).toEqual(
+      Array(4).fill(before!.lineage),
     );
     expect(room.ended(room.get(1, 'x'))).toEqual(found('safe'));
   });
@@ -155,8 +163,8 @@ describe('GROUP-5 a node follows its own group', () => {
     const room = new StoreClass();
     room.runFor(SETTLED_MS);
     room.ended(room.put(0, 'x', 'by most'));
-    const group = room.of(4).elections.configuration!;
-    const next = withHash({ ...group, turn: group.turn + ahead, state: null });
+    const configuration = room.of(4).elections.configuration!;
+    const next = withHash({ ...configuration, epoch: configuration.epoch + ahead, state: null });
     room.step(4, ({ elections }) => elections['enter'](next, false));
     room.runFor(SETTLED_MS);
     expect(room.of(4).elections.state().role).toBe('follower');
@@ -177,7 +185,7 @@ describe('GROUP-5 a node follows its own group', () => {
   });
 });
 
-test('GROUP-6 the first call founds a group, though all begin at once', () => {
+test('CONFIG-6 the first call founds a configuration, though all begin at once', () => {
   const room = new StoreClass({ founded: false });
   room.runFor(100);
   const puts = room.ranks.map((rank) => room.put(rank, `k${rank}`, rank));
@@ -186,7 +194,7 @@ test('GROUP-6 the first call founds a group, though all begin at once', () => {
   for (const rank of room.ranks) expect(room.ended(room.get(0, `k${rank}`))).toEqual(found(rank));
 });
 
-test('GROUP-7 elections can run in slow motion', () => {
+test('CONFIG-7 elections can run in slow motion', () => {
   const room = new StoreClass();
   expect(room.notes('waits')).toEqual([]);
   for (const rank of room.ranks)
@@ -203,7 +211,7 @@ test('GROUP-7 elections can run in slow motion', () => {
   expect(room.leader).not.toBeNull();
 });
 
-test('GROUP-9 on a machine that’s far too slow for so many, everybody writes at once', () => {
+test('CONFIG-9 on a machine that’s far too slow for so many, everybody writes at once', () => {
   const room = new StoreClass({ nodes: 24, founded: false, messagesASecond: 1_000 });
   room.ended(room.put(0, 'x', 'begun'));
   const ends: KvOutcome[] = [];

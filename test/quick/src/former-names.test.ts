@@ -1,0 +1,145 @@
+import { readFileSync } from 'node:fs';
+import * as v from 'valibot';
+import { describe, expect, test } from 'vitest';
+import { compileLab } from '#client/sandbox/compile.ts';
+import { sourcesOf } from '#client/sandbox/sources.ts';
+import { upgradeLab } from '#client/sandbox/upgrade-lab.ts';
+import { roomRecordSchema } from '#signaling/rooms/stored-room.ts';
+import { FORMER_RAFT_NAMES, withPresentNames } from '#src/former-names.ts';
+import { startingSettings } from '#src/lab-kit/lab.ts';
+import { plainState } from '#src/merge/plain-state.ts';
+import type { ProtocolDisk } from '#src/runtime/host.ts';
+import { type Board, boardOf } from '#src/services/board/board.ts';
+import { readBoardNote } from '#src/services/board/notes.ts';
+import { hashOf } from '#src/services/raft/configuration.ts';
+import { playRound } from '#src/simulator/rounds/lab-round.ts';
+import { TRACE_FILE_VERSION } from '#src/trace/trace-file.ts';
+import { TraceFileReader } from '#src/trace/trace-reader.ts';
+import type { Json } from '#src/vocabulary.ts';
+import { EVERY_ENGINE } from '../../support/merge/every-engine.ts';
+import { RankedClass } from '../../support/simulated/ranked-class.ts';
+import { StoreClass } from '../../support/simulated/store-class.ts';
+
+/** The files in that folder were written by the last code that had the former names, in classes with the default seed. */
+const oldText = (file: string) => readFileSync(new URL(`before-renaming/${file}`, import.meta.url), 'utf8');
+
+type DiskImage = { readonly [protocolAndKey: string]: Json };
+
+function overwrite(disk: ProtocolDisk, protocol: string, image: DiskImage): void {
+  for (const key of disk.keys()) disk.delete(key);
+  for (const [key, value] of Object.entries(image))
+    if (key.startsWith(`${protocol}/`)) disk.put(key.slice(protocol.length + 1), value);
+}
+
+describe('Raft’s old disks', () => {
+  /** Three members in epoch 3. Two of them have saved a stop sign, which says that the third is to lead next. */
+  function restartedClass(): StoreClass {
+    const room = new StoreClass({ nodes: 3, founded: false });
+    const images = JSON.parse(oldText('raft-disks.json')) as DiskImage[];
+    for (const rank of room.ranks)
+      room.step(rank, ({ elections }) => overwrite(elections.host.disk, 'election', images[rank]!));
+    room.runFor(100);
+    for (const rank of room.ranks) room.crash(rank);
+    for (const rank of room.ranks) room.restart(rank);
+    return room;
+  }
+
+  test('keep their configuration, its hash and its members', () => {
+    const { configuration, member, host } = restartedClass().of(0).elections;
+    expect(configuration).toMatchObject({ epoch: 3, lineage: '1.5v5a998mzk.1', hash: hashOf(configuration!) });
+    expect(member).not.toBeNull();
+    expect(host.disk.keys()).not.toContain('group');
+  });
+
+  test('keep what people have stored, even under the former names', () => {
+    const room = restartedClass();
+    room.runFor(5_000);
+    expect(room.ended(room.get(0, 'words'))).toMatchObject({ value: { life: 1, turn: 2, line: 3, group: 4 } });
+    expect(room.ended(room.get(0, 'later'))).toMatchObject({ value: { birth: 5 } });
+  });
+
+  test('obey the stop sign in their log', () => {
+    const room = restartedClass();
+    room.runFor(5_000);
+    const entered = room.notes('election', 0).map(({ detail }) => detail);
+    expect(entered).toContainEqual({ algorithm: 'raft', epoch: 4, by: room.id(2), incarnation: 1 });
+  });
+});
+
+test('BOARD-18 an old board opens as it was, and a node without it accepts its signed edits', () => {
+  const { disks, shown } = JSON.parse(oldText('board-disks.json')) as { disks: DiskImage[]; shown: object };
+  const room = new RankedClass<Board>({
+    nodes: 2,
+    protocols: (node) => node.add(boardOf([EVERY_ENGINE.lww, EVERY_ENGINE.crdt])),
+  });
+  room.step(0, (board) => overwrite(board['host'].disk, 'board', disks[0]!));
+  room.runFor(100);
+  for (const rank of room.ranks) room.crash(rank);
+  for (const rank of room.ranks) room.restart(rank);
+  room.runFor(10_000);
+  for (const rank of room.ranks) {
+    const shownBy = (name: 'lww' | 'crdt') => plainState(room.machine(rank).protocols.engine(name)!.engine.value());
+    expect({ lww: shownBy('lww'), crdt: shownBy('crdt') }).toEqual(shown);
+  }
+});
+
+// A browser's stored recording gets the present version when it's opened.
+test.each([2, 3, 4, TRACE_FILE_VERSION])(
+  'the old notes of a recording in version %i get the present names',
+  (version) => {
+    const portion = new TraceFileReader().push(
+      oldText('recording.ndjson').replace('"version":4', `"version":${version}`),
+    );
+    const notes = portion.ok ? portion.events.filter((event) => event.type === 'note') : [];
+    const first = (kind: string) => notes.find((note) => note.kind === kind)?.detail;
+    expect(first('election')).toMatchObject({ epoch: 1, incarnation: 1 });
+    expect(first('role')).toMatchObject({ configuration: '1.5v5a998mzk.1', diskIncarnation: 1 });
+    expect(first('holds')).toMatchObject({ incarnation: 1 });
+    const edits = notes.filter(({ kind }) => kind === 'edit').map(readBoardNote);
+    expect(edits.at(-1)).toMatchObject({
+      edit: { author: { incarnation: 1 }, action: { do: 'set', key: 'intent', value: 'deed' } },
+    });
+  },
+);
+
+test('an old stored room keeps its election', () => {
+  const { election } = v.parse(roomRecordSchema, JSON.parse(oldText('room.json'))).network.choices;
+  expect(election).toEqual({ algorithm: 'raft', epoch: 3, by: { id: '5v5a998mzk', incarnation: 2 } });
+});
+
+describe('a lab that a student has saved', () => {
+  const saved = JSON.parse(oldText('saved-labs.json')) as { [lab: string]: { [file: string]: string } };
+
+  test.each(Object.entries(saved))('%s plays as ours does', async (name, files) => {
+    const sources = Object.fromEntries(await sourcesOf(name));
+    const reportsOf = (code: typeof sources) => {
+      const lab = compileLab(name, code);
+      const { stuckAt, groups } = playRound(lab, startingSettings(lab), 1, { nodes: 3, notesLost: 0, isBrief: true });
+      expect(stuckAt).toBeNull();
+      return groups.flat().map(({ reported }) => reported);
+    };
+    expect(reportsOf({ ...sources, ...files })).toEqual(reportsOf(sources));
+  });
+
+  test.each([
+    ['entry.intent?.deed', 'entry.edit?.action'],
+    ["entry['intent'].author.life", "entry['edit'].author.incarnation"],
+    ['const { intent, deed = 1, life: n } = x', 'const { edit: intent, action: deed = 1, incarnation: n } = x'],
+    ['f(({ intent }) => ({ intent, deed: 1 }))', 'f(({ edit: intent }) => ({ edit: intent, action: 1 }))'],
+    ["const deed = 'life'; // a.deed", "const deed = 'life'; // a.deed"],
+  ])('has %s translated to %s', (was, is) => {
+    const code = { 'lab.ts': "import '../../lab-kit/board-round.ts';", 'own.ts': was };
+    expect(upgradeLab(code)['own.ts']).toBe(is);
+  });
+
+  test('is left alone if it isn’t played on the board', () => {
+    expect(upgradeLab({ 'own.ts': 'a.life' })).toEqual({ 'own.ts': 'a.life' });
+  });
+});
+
+test('hostile data neither overflows the stack nor gets a prototype', () => {
+  const deep: unknown = JSON.parse('['.repeat(100_000) + ']'.repeat(100_000));
+  expect(() => withPresentNames(deep, FORMER_RAFT_NAMES)).not.toThrow();
+  const renamed = withPresentNames(JSON.parse('{"__proto__":{"turn":1}}'), FORMER_RAFT_NAMES);
+  expect(Object.getPrototypeOf(renamed)).toBe(Object.prototype);
+});
