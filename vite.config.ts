@@ -31,7 +31,7 @@ const TELEMETRY = 'client/session/student/telemetry.ts';
 const TEACHER_CHANGES = 'client/pages/student/node/TeacherChanges.svelte';
 const OWN_LINKS = 'client/pages/student/links/OwnLinks.svelte';
 const ELECTIONS = 'src/services/consensus.ts';
-const SEALS = 'src/room/seals.ts';
+const MACS = 'src/room/macs.ts';
 const ELECTED = 'client/pages/student/node/election-parts.ts';
 /** As one file, it takes fewer requests while a class waits for a question. */
 const LESSON = 'client/session/student/tab-lesson.ts';
@@ -245,7 +245,7 @@ function sharedHead(): Plugin {
 
 const FOLLOWS = {
   document: 'student.html',
-  modules: [OWN_LINKS, TELEMETRY, HELP, CONSOLE_HELP, TEACHER_CHANGES, ELECTIONS, SEALS, ELECTED, LESSON, OWN_LESSON],
+  modules: [OWN_LINKS, TELEMETRY, HELP, CONSOLE_HELP, TEACHER_CHANGES, ELECTIONS, MACS, ELECTED, LESSON, OWN_LESSON],
 };
 
 /**

@@ -16,6 +16,7 @@ export const FORMER_RAFT_NAMES: FormerNames = new Map([
   ['turn', 'epoch'],
   ['line', 'lineage'],
   ['newLine', 'newLineage'],
+  ['pace', 'slowdown'],
   ['birth', 'diskIncarnation'],
 ]);
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { Admission } from '#src/room/control-plane.ts';
-import type { Seals } from '#src/room/seals.ts';
+import type { Macs } from '#src/room/macs.ts';
 import { TicketSigner } from '#src/room/tickets.ts';
 import type { Signer } from '#src/runtime/environment.ts';
 import { idOfKey, KeyPair, SECRET_KEY_BYTES } from '#src/runtime/key-pair.ts';
@@ -54,8 +54,8 @@ export class IdentityHolder implements Signer {
   #keys: KeyPair | undefined;
   /** Null until the server has admitted this tab. */
   #signer: TicketSigner | null = null;
-  #sealsClass: typeof Seals | null = null;
-  #seals: Seals | undefined;
+  #macsClass: typeof Macs | null = null;
+  #macs: Macs | undefined;
   #instance = randomHex(8);
   #channel = new BroadcastChannel(CHANNEL);
   #onClaimLost: (() => void) | undefined;
@@ -93,9 +93,9 @@ export class IdentityHolder implements Signer {
     return this.#admittedSigner().issuerKey;
   }
 
-  /** Call it before `seal` and `hasSealed`. Their library is too large for a tab's first load. */
-  async loadSeals(): Promise<void> {
-    this.#sealsClass = (await import('#src/room/seals.ts')).Seals;
+  /** Call it before `authenticate` and `hasAuthenticated`. Their library is too large for a tab's first load. */
+  async loadMacs(): Promise<void> {
+    this.#macsClass = (await import('#src/room/macs.ts')).Macs;
   }
 
   /** Whether the server has admitted that member to this room. */
@@ -111,12 +111,12 @@ export class IdentityHolder implements Signer {
     return this.#admittedSigner().hasSigned(id, text, proof);
   }
 
-  seal(to: NodeId, text: string): Uint8Array {
-    return this.#loadedSeals().seal(to, text);
+  authenticate(to: NodeId, text: string): Uint8Array {
+    return this.#loadedMacs().authenticate(to, text);
   }
 
-  hasSealed(id: NodeId, text: string, proof: Uint8Array): boolean {
-    return this.#loadedSeals().hasSealed(id, text, proof);
+  hasAuthenticated(id: NodeId, text: string, proof: Uint8Array): boolean {
+    return this.#loadedMacs().hasAuthenticated(id, text, proof);
   }
 
   setChosenName(chosenName: string): void {
@@ -162,10 +162,10 @@ export class IdentityHolder implements Signer {
     return this.#signer;
   }
 
-  #loadedSeals(): Seals {
-    if (this.#sealsClass === null) throw new Error('this tab has not loaded its seals');
+  #loadedMacs(): Macs {
+    if (this.#macsClass === null) throw new Error('this tab has not loaded the code for MACs');
     const { id, key } = this.#identity;
-    return (this.#seals ??= new this.#sealsClass(id, fromBase64(key)!, this.#admittedSigner()));
+    return (this.#macs ??= new this.#macsClass(id, fromBase64(key)!, this.#admittedSigner()));
   }
 
   #save(identity: Identity): void {

@@ -37,7 +37,7 @@ export function linkLab(name: string, moduleOf: (file: string) => Module | undef
     const cached = loaded.get(address);
     if (cached) return cached;
     const module = address.startsWith(folder) ? moduleOf(address.slice(folder.length)) : undefined;
-    const exports = module ? {} : sharedModule(address);
+    const exports = module ? {} : withFormerExports(sharedModule(address));
     if (!exports) throw new Error(`There’s no ‘${path}’ to import.`);
     loaded.set(address, exports);
     module?.(exports, load);
@@ -64,6 +64,11 @@ const MOVED = [
 function sharedModule(address: string): object | undefined {
   const parts = MOVED.flatMap(([oldPath, newPath]) => SHARED[`../../${address.replace(oldPath, newPath)}`] ?? []);
   return SHARED[`../../${address}`] ?? (parts.length > 0 ? (Object.assign({}, ...parts) as object) : undefined);
+}
+
+/** Such code may also import a function by its former name. */
+function withFormerExports(module: object | undefined): object | undefined {
+  return module && 'areDuplicates' in module ? { ...module, areTwins: module.areDuplicates } : module;
 }
 
 /** The same path without `.` and `..`. QuickJS has no `URL` that could do this. */

@@ -230,7 +230,7 @@ class Memo<State, Action> {
     if (call.operation.outcome === 'unknown') {
       // An operation of unknown outcome can be left out if it changes nothing.
       if (this.stateId(after) === this.stateId(before)) return false;
-      if (call.twin !== undefined && !this.unknown.has(call.twin.index)) return false;
+      if (call.duplicate !== undefined && !this.unknown.has(call.duplicate.index)) return false;
     }
     for (const each of hidden) this.settled.add(each.index);
     this.setOf(call).add(call.index);
@@ -317,12 +317,12 @@ interface Entry<Action> {
    * For a call of unknown outcome: the latest earlier call with the same action. The earlier call can explain whatever
    * this call can, so it's enough to try the earlier call first.
    */
-  readonly twin: Entry<Action> | undefined;
+  readonly duplicate: Entry<Action> | undefined;
   previous: Entry<Action> | undefined;
   next: Entry<Action> | undefined;
 }
 
-const blank = { itsReturn: undefined, twin: undefined, previous: undefined, next: undefined };
+const blank = { itsReturn: undefined, duplicate: undefined, previous: undefined, next: undefined };
 
 /**
  * In time order. An operation is lifted out, and lowered back if that turns out wrong. The last one lifted must be
@@ -337,13 +337,13 @@ class EntryList<Action> {
 
   constructor(history: History<Action>) {
     const entries: Entry<Action>[] = [];
-    const twins = new Map<string, Entry<Action>>();
+    const duplicates = new Map<string, Entry<Action>>();
     for (const operation of [...history].sort((a, b) => a.calledAt - b.calledAt)) {
       if (operation.outcome === 'unknown') {
         const asked = JSON.stringify(operation.action);
-        const twin = twins.get(asked);
-        const call = { ...blank, operation, index: this.unknown++, isCall: true, twin };
-        twins.set(asked, call);
+        const duplicate = duplicates.get(asked);
+        const call = { ...blank, operation, index: this.unknown++, isCall: true, duplicate };
+        duplicates.set(asked, call);
         entries.push(call);
       } else {
         const common = { ...blank, operation, index: this.settled++ };

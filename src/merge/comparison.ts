@@ -2,7 +2,7 @@ import type { NodeId } from '../vocabulary.ts';
 import { atomKey, compareAtoms, type Atom, type Content, type EngineName, type MergeEngine } from './engine.ts';
 import type { EngineFactory } from './engines.ts';
 import { areConcurrent, fieldId, fieldOf, type Edit, type EditId, type FieldKind, type Replica } from './edit.ts';
-import { areTwins, type Mark, type Marks } from './ledger.ts';
+import { areDuplicates, type Mark, type Marks } from './ledger.ts';
 import type { Merged } from './replay.ts';
 
 /**
@@ -328,12 +328,12 @@ export function interleaved(pieces: readonly MarkedAtom[]): MarkedAtom[] {
 
 /** Finds pieces that two authors added by making the same edit. Such pieces end up next to each other. */
 function repeated(pieces: readonly MarkedAtom[]): MarkedAtom[] {
-  const twins = new Set<Edit>();
+  const duplicates = new Set<Edit>();
   for (let at = 1; at < pieces.length; at++) {
     const [each, next] = [pieces[at - 1]!.edit, pieces[at]!.edit];
-    if (!isSameReplica(each.author, next.author) && areTwins(each, next)) twins.add(each).add(next);
+    if (!isSameReplica(each.author, next.author) && areDuplicates(each, next)) duplicates.add(each).add(next);
   }
-  return twins.size === 0 ? [] : pieces.filter(({ edit }) => twins.has(edit));
+  return duplicates.size === 0 ? [] : pieces.filter(({ edit }) => duplicates.has(edit));
 }
 
 function isSameReplica(a: Replica, b: Replica): boolean {

@@ -128,10 +128,10 @@ interface Removal {
 }
 
 /**
- * Two edits are twins if `a` did what `b` wanted. Two increments are never twins: each was meant to count. A value or
- * an item may also be written again later. Edits at a position are only twins if both began with the same board.
+ * Two edits are duplicates if `a` did what `b` wanted. Two increments are never duplicates: each was meant to count. A value or
+ * an item may also be written again later. Edits at a position are only duplicates if both began with the same board.
  */
-export function areTwins(a: Edit, b: Edit): boolean {
+export function areDuplicates(a: Edit, b: Edit): boolean {
   if (a.action.do === 'increment' || knows(b.seen, a) || JSON.stringify(a.action) !== JSON.stringify(b.action))
     return false;
   if (a.action.do === 'set' || a.action.do === 'add') return true;
@@ -142,7 +142,7 @@ export function areTwins(a: Edit, b: Edit): boolean {
 
 /**
  * Keeps one engine's ledger up to date. A write's fate only depends on the atoms that it made and took, so it's only
- * classified again when one of them comes, goes or is removed. Moves and twins are the exceptions: they tie edits
+ * classified again when one of them comes, goes or is removed. Moves and duplicates are the exceptions: they tie edits
  * together, and are looked at every time. It ignores edits whose authors lack this engine.
  */
 export class LedgerKeeper {
@@ -165,8 +165,8 @@ export class LedgerKeeper {
   /** By key: the atoms that are hidden or belong to a moved item, and how often that item is shown in any place. */
   private places = new Map<string, { readonly atom: Atom; readonly item: { shown: number } }>();
   /**
-   * The writes with an atom that is gone although no edit removed it. They're lost, unless a twin did the same
-   * (`areTwins`).
+   * The writes with an atom that is gone although no edit removed it. They're lost, unless a duplicate did the same
+   * (`areDuplicates`).
    */
   private readonly vanished = new Set<Write>();
   /** By `nth`. */
@@ -233,7 +233,7 @@ export class LedgerKeeper {
   ledger(fields: Fields, clockOff: ClockOff = () => null): Ledger {
     this.follow(fields);
     this.classifyStale(Infinity);
-    for (const write of this.vanished) if (write.sameAction.length > 1) this.classifyByTwin(write);
+    for (const write of this.vanished) if (write.sameAction.length > 1) this.classifyByDuplicate(write);
 
     const [writes, fates, replacers] = [this.writes.slice(), this.fates.slice() as Fate[], this.replacers.slice()];
     let entries: readonly LedgerEntry[] | undefined;
@@ -362,19 +362,19 @@ export class LedgerKeeper {
   }
 
   /**
-   * A write isn't lost if its twin did the same. A replaced twin only counts if the person who replaced it had seen
+   * A write isn't lost if its duplicate did the same. A replaced duplicate only counts if the person who replaced it had seen
    * both writes.
    */
-  private classifyByTwin(write: Write): void {
+  private classifyByDuplicate(write: Write): void {
     const { edit, sameAction } = write;
-    // Increments have no twins, and there can be thousands of the same.
+    // Increments have no duplicates, and there can be thousands of the same.
     if (edit.action.do === 'increment') return;
-    const twins = sameAction.filter(
-      (other) => other.made > 0 && !this.vanished.has(other) && areTwins(other.edit, edit),
+    const duplicates = sameAction.filter(
+      (other) => other.made > 0 && !this.vanished.has(other) && areDuplicates(other.edit, edit),
     );
-    for (const twin of twins.sort(byWall)) {
-      const removers = removersOf(twin);
-      const replacers = goneOf(twin).map((index) => removers[index]!.edit);
+    for (const duplicate of duplicates.sort(byWall)) {
+      const removers = removersOf(duplicate);
+      const replacers = goneOf(duplicate).map((index) => removers[index]!.edit);
       if (replacers.every(({ seen }) => knows(seen, edit)))
         return this.setFate(write, replacers.length > 0 ? 'superseded' : 'visible', replacers[0]);
     }

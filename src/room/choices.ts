@@ -140,14 +140,15 @@ export type MeshChoices = Pick<RoomChoices, 'fullMeshUpTo'> & Partial<Pick<RoomC
 
 export const isFullMesh = (nodes: number, { fullMeshUpTo }: MeshChoices): boolean => nodes <= fullMeshUpTo;
 
-/** With a higher pace, a lecture would wait too long for a new leader. */
-export const MAX_PACE = 3;
+/** With a greater slowdown, a lecture would wait too long for a new leader. */
+export const MAX_SLOWDOWN = 3;
 
 /**
  * How many times slower than usual a class does its periodic work: pings, heartbeats and reports. All nodes of a
  * lecture share one network, and when that network is crowded, short timeouts only cause more messages.
  */
-export const paceOf = (nodes: number): number => Math.min(MAX_PACE, Math.max(1, nodes / DEFAULT_CHOICES.fullMeshUpTo));
+export const slowdownOf = (nodes: number): number =>
+  Math.min(MAX_SLOWDOWN, Math.max(1, nodes / DEFAULT_CHOICES.fullMeshUpTo));
 
 export function withChoices(before: RoomChoices, changes: SomeChoices): RoomChoices {
   const defined = Object.entries(changes).filter(([, choice]) => choice !== undefined);

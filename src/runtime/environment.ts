@@ -32,7 +32,7 @@ export interface TransportListener {
 }
 
 /** Signs in this node's name. A signature proves a message's author, whoever forwards it. Checks never throw. */
-export type Signer = Pick<Host<never>, 'sign' | 'hasSigned' | 'seal' | 'hasSealed'>;
+export type Signer = Pick<Host<never>, 'sign' | 'hasSigned' | 'authenticate' | 'hasAuthenticated'>;
 
 /** What a node really signs for a protocol. A signature means nothing to another protocol, or in another room. */
 export const signedText = (room: RoomCode, protocol: string, text: string): string => `${room}/${protocol} ${text}`;

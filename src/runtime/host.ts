@@ -31,11 +31,14 @@ export interface Host<Message> {
   /** Whether that node has signed this, for the same protocol in this room. */
   hasSigned(id: NodeId, text: string, proof: Uint8Array): boolean;
 
-  /** Like a signature that only `to` can check. It takes a hundredth of the time, so it's for frequent messages. */
-  seal(to: NodeId, text: string): Uint8Array;
+  /**
+   * A message authentication code (MAC): like a signature that only `to` can check. It takes a hundredth of the time, so
+   * it's for frequent messages.
+   */
+  authenticate(to: NodeId, text: string): Uint8Array;
 
-  /** Whether that node has sealed this for this one. */
-  hasSealed(id: NodeId, text: string, proof: Uint8Array): boolean;
+  /** Whether that node has made this MAC of this text, for this node. */
+  hasAuthenticated(id: NodeId, text: string, proof: Uint8Array): boolean;
 
   /**
    * Best effort: the message can be lost, late, duplicated or out of order, and is lost without an open link.

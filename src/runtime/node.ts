@@ -231,8 +231,8 @@ export class Node implements TransportListener {
       random: () => environment.random(),
       sign: (text) => signer.sign(inContext(text)),
       hasSigned: (id, text, proof) => signer.hasSigned(id, inContext(text), proof),
-      seal: (to, text) => signer.seal(to, inContext(text)),
-      hasSealed: (id, text, proof) => signer.hasSealed(id, inContext(text), proof),
+      authenticate: (to, text) => signer.authenticate(to, inContext(text)),
+      hasAuthenticated: (id, text, proof) => signer.hasAuthenticated(id, inContext(text), proof),
       send: (to, message, detail) => {
         if (this.alive) this.outbox.send(hosted(), to, message, detail);
       },

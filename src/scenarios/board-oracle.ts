@@ -173,13 +173,13 @@ function fates(cell: readonly RecordedEdit[], { took, board, done }: Outcome): R
   const fateOf = (edit: RecordedEdit): Fate => {
     if (isGoneUnseen(edit)) {
       const wasSeenByTaker = (atom: string) => byWall.find(({ id }) => took.get(id)?.includes(atom))?.knew.has(edit.id);
-      const twin = byWall.find(
+      const duplicate = byWall.find(
         (other) =>
           didTheSame(edit, other) &&
           done.has(other.id) &&
           atomsOf(other).every((atom) => times(atom) > 0 || wasSeenByTaker(atom)),
       );
-      return twin ? fateIfKept(twin) : 'lost';
+      return duplicate ? fateIfKept(duplicate) : 'lost';
     }
     if (atomsOf(edit).some((atom) => times(atom) > 1)) return 'doubled';
     const isBack = (atom: string) =>

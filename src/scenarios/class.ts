@@ -15,7 +15,7 @@ import { maxLinksOf, overlayScenario } from './overlay.ts';
 interface ClassNode extends NodeProtocols {
   readonly choices: GossipChoices;
   readonly delivered: Delivery[];
-  readonly lastStandings: Map<NodeId, { readonly incarnation: number; readonly refutations: number }>;
+  readonly lastStatuses: Map<NodeId, { readonly incarnation: number; readonly refutations: number }>;
   maxLinks: number;
   /** Nodes that it suspected because a link closed, since the network became calm. */
   readonly suspectedByLink: NodeId[];
@@ -64,7 +64,7 @@ export const classScenario: Scenario<ClassNode, BroadcastAction> = {
     });
     applyChoices(program, choices);
     const maxLinks = maxLinksOf(choices);
-    return { ...program, choices, delivered, lastStandings: new Map(), maxLinks, suspectedByLink };
+    return { ...program, choices, delivered, lastStatuses: new Map(), maxLinks, suspectedByLink };
   },
 
   operate(run, index, value) {

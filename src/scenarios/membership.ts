@@ -1,4 +1,4 @@
-import { MAX_NEWS } from '../services/membership/beliefs.ts';
+import { MAX_QUEUED_UPDATES } from '../services/membership/beliefs.ts';
 import { MAX_MEMBERS } from '../services/membership/peer.ts';
 import { membership, type Membership } from '../services/membership/membership.ts';
 import type { NodeId } from '../vocabulary.ts';
@@ -8,11 +8,11 @@ import { reachable, type ScenarioRun, type Scenario, survivors, type Violation }
 interface MembershipNode {
   readonly membership: Membership;
   /** The highest incarnation and count of refutations at which this node has seen each node, itself included. */
-  readonly lastStandings: Map<NodeId, Standing>;
+  readonly lastStatuses: Map<NodeId, MemberStatus>;
 }
 
 /** The two counters that order claims about a node, named as in messages. */
-interface Standing {
+interface MemberStatus {
   /** The node's incarnation, which rises with each restart. */
   readonly incarnation: number;
   /** How many suspicions it has refuted since its restart: SWIM's incarnation number. */
@@ -47,7 +47,7 @@ export const membershipScenario: Scenario<MembershipNode> = {
   safetyMs: 30_000,
   livenessMs: 5_000,
 
-  protocols: (node) => ({ membership: node.add(membership), lastStandings: new Map() }),
+  protocols: (node) => ({ membership: node.add(membership), lastStatuses: new Map() }),
 
   /** The server tells a node that another one has gone. */
   operate({ cluster, dead, random }, index) {
@@ -65,23 +65,23 @@ export const membershipScenario: Scenario<MembershipNode> = {
   healed() {},
 
   safety({ cluster }) {
-    return cluster.members.flatMap(({ id, protocols: { membership, lastStandings } }, index) => {
-      const { self, news: queuedUpdates, probes } = membership.inspect() as unknown as Inspection;
+    return cluster.members.flatMap(({ id, protocols: { membership, lastStatuses } }, index) => {
+      const { self, updates: queuedUpdates, probes } = membership.inspect() as unknown as Inspection;
       const members = membership.members();
       const wrong: Violation[] = [];
       for (const view of [{ ...self, id }, ...members]) {
-        const before = lastStandings.get(view.id);
-        lastStandings.set(view.id, view);
+        const before = lastStatuses.get(view.id);
+        lastStatuses.set(view.id, view);
         if (before === undefined || !hasFallen(before, view)) continue;
-        const text = `node ${index} saw ${view.id} fall from ${formatStanding(before)} to ${formatStanding(view)}`;
+        const text = `node ${index} saw ${view.id} fall from ${formatStatus(before)} to ${formatStatus(view)}`;
         wrong.push({ rule: 'incarnations and refutations only rise', text });
       }
       if (self.state !== 'alive' || members.some((view) => view.id === id)) {
         const rule = 'nobody holds itself for suspect, dead or gone';
         wrong.push({ rule, text: `node ${index} does` });
       }
-      if (queuedUpdates > MAX_NEWS || members.length > MAX_MEMBERS || probes > members.length * 20) {
-        const text = `node ${index} holds ${queuedUpdates} news, ${probes} probes, ${members.length} members`;
+      if (queuedUpdates > MAX_QUEUED_UPDATES || members.length > MAX_MEMBERS || probes > members.length * 20) {
+        const text = `node ${index} holds ${queuedUpdates} updates, ${probes} probes, ${members.length} members`;
         wrong.push({ rule: 'queues stay bounded', text });
       }
       return wrong;
@@ -100,18 +100,18 @@ export const membershipScenario: Scenario<MembershipNode> = {
 };
 
 interface Inspection {
-  readonly self: Standing & { readonly state: string };
+  readonly self: MemberStatus & { readonly state: string };
   /** How many membership updates wait to be piggybacked on messages. */
-  readonly news: number;
+  readonly updates: number;
   readonly probes: number;
 }
 
-function hasFallen(before: Standing, after: Standing): boolean {
+function hasFallen(before: MemberStatus, after: MemberStatus): boolean {
   if (after.incarnation !== before.incarnation) return after.incarnation < before.incarnation;
   return after.refutations < before.refutations;
 }
 
-function formatStanding({ incarnation, refutations }: Standing): string {
+function formatStatus({ incarnation, refutations }: MemberStatus): string {
   return `${incarnation}.${refutations}`;
 }
 

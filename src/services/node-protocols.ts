@@ -25,7 +25,7 @@ export function addNodeProtocols(node: Node, links: Links): NodeProtocols {
     consensus: null,
     timeSync: node.add(timeSync),
   };
-  protocols.timeSync.pace = () => members.pace;
+  protocols.timeSync.slowdown = () => members.slowdown;
   return protocols;
 }
 

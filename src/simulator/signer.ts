@@ -8,8 +8,8 @@ export function simulatedSigner(self: NodeId): Signer {
   return {
     sign: (text) => proofOf(self, text),
     hasSigned,
-    seal: (to, text) => proofOf(self, `to ${to}: ${text}`),
-    hasSealed: (id, text, proof) => hasSigned(id, `to ${self}: ${text}`, proof),
+    authenticate: (to, text) => proofOf(self, `to ${to}: ${text}`),
+    hasAuthenticated: (id, text, proof) => hasSigned(id, `to ${self}: ${text}`, proof),
   };
 }
 

@@ -18,8 +18,8 @@ const pathSchema = v.picklist(['host', 'srflx', 'relay']);
 export type Path = v.InferOutput<typeof pathSchema>;
 
 /** The stages of connecting, in order. */
-export const RUNGS = ['waiting', 'signaled', 'offered', 'candidates', 'channel', 'joined'] as const;
-export type Rung = (typeof RUNGS)[number];
+export const CONNECTION_STAGES = ['waiting', 'signaled', 'offered', 'candidates', 'channel', 'joined'] as const;
+export type ConnectionStage = (typeof CONNECTION_STAGES)[number];
 
 const linkStateSchema = v.picklist(['open', 'connecting', 'cut', 'closed']);
 export type LinkState = v.InferOutput<typeof linkStateSchema>;

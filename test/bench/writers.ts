@@ -87,8 +87,8 @@ export const onBoard: MakeWriter<SignedRun> = (index, wallClock) => {
     random: () => 0,
     sign: () => new Uint8Array(64),
     hasSigned: () => true,
-    seal: () => new Uint8Array(),
-    hasSealed: () => true,
+    authenticate: () => new Uint8Array(),
+    hasAuthenticated: () => true,
     send(_, message) {
       if (message.type === 'tell') own.push(...message.runs.filter(({ node }) => node === self));
     },

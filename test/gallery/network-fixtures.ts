@@ -6,7 +6,7 @@ import { type LinkRule, LinkRules, partition } from '#src/network/link-rule.ts';
 import type { NodeCondition } from '#src/network/node-condition.ts';
 import { DEFAULT_CHOICES } from '#src/room/choices.ts';
 import type { Verdict } from '#src/services/membership/peer.ts';
-import type { RaftRole } from '#src/services/raft/standings.ts';
+import type { RaftRole } from '#src/services/raft/roles.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { NoteDetail } from '#src/trace/state-notes.ts';
 import { TraceIndex } from '#src/trace/trace-index.ts';

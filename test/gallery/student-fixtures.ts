@@ -1,7 +1,7 @@
 import type { ImposedFaultsView, StudentActions, StudentSnapshot } from '#client/session/student/student-snapshot.ts';
 import type { OtherClockView } from '#client/session/student/other-clocks.ts';
 import type { PeerView } from '#client/session/student/peer-view.ts';
-import type { RaftRole } from '#src/services/raft/standings.ts';
+import type { RaftRole } from '#src/services/raft/roles.ts';
 import { NAME_TAKEN_TEXT } from '#src/wire/refusal-texts.ts';
 import { REFUSALS, type RefusalCode } from '#src/wire/refusals.ts';
 import { ANIMALS, idOf, LONG_NAME, ROOM } from './names.ts';
@@ -10,7 +10,7 @@ const NOON = Date.UTC(2026, 2, 2, 10, 42, 7, 310);
 
 const closed = { link: 'closed', path: null, rttMs: null } as const;
 const dead: Partial<PeerView> = { ...closed, verdict: 'dead', silentMs: 9_400 };
-const cut: Partial<PeerView> = { ...dead, link: 'cut', cutBy: 'teacher', rung: 'waiting' };
+const cut: Partial<PeerView> = { ...dead, link: 'cut', cutBy: 'teacher', connectionStage: 'waiting' };
 
 function peer(index: number, change: Partial<PeerView> = {}): PeerView {
   return {
@@ -18,7 +18,7 @@ function peer(index: number, change: Partial<PeerView> = {}): PeerView {
     name: ANIMALS[index] ?? `Node ${index}`,
     cutBy: null,
     link: 'open',
-    rung: 'joined',
+    connectionStage: 'joined',
     path: 'host',
     rttMs: 4 + ((index * 7) % 23),
     verdict: 'alive',
@@ -150,11 +150,11 @@ const under = (orders: Partial<ImposedFaultsView>, change: Partial<StudentSnapsh
 
 const connecting = { ...closed, link: 'connecting' } as const;
 const ladder: PeerView[] = [
-  peer(1, { ...connecting, rung: 'waiting' }),
-  peer(2, { ...connecting, rung: 'offered' }),
+  peer(1, { ...connecting, connectionStage: 'waiting' }),
+  peer(2, { ...connecting, connectionStage: 'offered' }),
   peer(3, {
     ...connecting,
-    rung: 'candidates',
+    connectionStage: 'candidates',
     linkProblem: 'No address of Otter could be reached. The Wi-Fi may keep devices apart. I try again in 4 s.',
   }),
   peer(4, { name: LONG_NAME, verdict: 'suspect', silentMs: 3_400 }),
@@ -165,7 +165,7 @@ const ladder: PeerView[] = [
 ];
 
 /** A large room: it's linked to a few nodes, which tell it about the others. */
-const far = peers(29, { ...closed, rung: 'waiting' }, (place) => place % 4 !== 1).map((one, place) =>
+const far = peers(29, { ...closed, connectionStage: 'waiting' }, (place) => place % 4 !== 1).map((one, place) =>
   place === 6
     ? {
         ...one,

@@ -6,7 +6,7 @@ import {
   LINK_VERSION,
   type LinkMessage,
   type Path,
-  type Rung,
+  type ConnectionStage,
 } from '#src/wire/link-messages.ts';
 import type { Member } from '#src/wire/signaling-messages.ts';
 import type { AttemptSignal, CloseReason, ConnectionLane } from './connection.ts';
@@ -27,7 +27,7 @@ export type ManagementMessage = Exclude<LinkMessage, { type: 'hello' }>;
 
 export interface ConversationListener {
   signal(signal: AttemptSignal): void;
-  reachedRung(rung: Rung): void;
+  reachedStage(connectionStage: ConnectionStage): void;
   /** Both have said hello. */
   joined(hello: Member): void;
   frame(bytes: Uint8Array, lane: Lane): void;
@@ -86,10 +86,10 @@ export class Conversation {
     this.#listener = listener;
     this.#race = new PathRace(options, {
       signal: (signal) => {
-        if (signal.type === 'answer') this.#listener?.reachedRung('offered');
+        if (signal.type === 'answer') this.#listener?.reachedStage('offered');
         this.#listener?.signal(signal);
       },
-      trying: () => this.#listener?.reachedRung('candidates'),
+      trying: () => this.#listener?.reachedStage('candidates'),
       open: () => this.#sayHello(),
       message: (lane, bytes) => {
         if (this.#isFlooded()) return this.#closeForMisbehaviour();
@@ -103,7 +103,7 @@ export class Conversation {
   }
 
   signal(signal: AttemptSignal): void {
-    if (signal.type === 'answer') this.#listener?.reachedRung('offered');
+    if (signal.type === 'answer') this.#listener?.reachedStage('offered');
     this.#race.signal(signal);
   }
 
@@ -139,7 +139,7 @@ export class Conversation {
 
   #sayHello(): void {
     this.#lanesOpen = true;
-    this.#listener?.reachedRung('channel');
+    this.#listener?.reachedStage('channel');
     const { room, self } = this.#options;
     this.#sentMember = self();
     this.sendManagement({ type: 'hello', version: LINK_VERSION, room, member: this.#sentMember });

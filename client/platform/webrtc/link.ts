@@ -1,7 +1,7 @@
 import type { Cancel } from '#src/runtime/host.ts';
 import type { Incarnation, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { Lane, SendOutcome } from '#src/wire/lane.ts';
-import type { ByeReason, LinkMessage, Path, Rung } from '#src/wire/link-messages.ts';
+import type { ByeReason, LinkMessage, Path, ConnectionStage } from '#src/wire/link-messages.ts';
 import type { Member, Signal } from '#src/wire/signaling-messages.ts';
 import type { AttemptSignal, CloseReason } from './connection.ts';
 import { Conversation, type ManagementMessage, type TimeShares, sharesOf } from './conversation.ts';
@@ -33,7 +33,7 @@ export interface LinkOwner {
   /** Calls queue up. Answers don't, because the caller has already waited. */
   readonly callPacer: Pacer;
   /** How many times longer than usual to wait, in a class of this size. */
-  readonly pace: number;
+  readonly slowdown: number;
   selfMember(): Member;
   /** Whether a lost link reconnects. */
   wantsLinkTo(to: NodeId): boolean;
@@ -69,7 +69,7 @@ export class Link {
   readonly id: NodeId;
   readonly isCaller: boolean;
   phase: LinkPhase = 'idle';
-  rung: Rung = 'waiting';
+  connectionStage: ConnectionStage = 'waiting';
   path: Path | null = null;
   /** Failed attempts in a row. */
   failures = 0;
@@ -144,7 +144,7 @@ export class Link {
 
   /** Knocks at once, because the other end believes that the link is still cut, and won't call by itself. */
   mended(): void {
-    if (!this.isCaller && this.phase === 'waiting' && this.rung === 'waiting') this.#knock();
+    if (!this.isCaller && this.phase === 'waiting' && this.connectionStage === 'waiting') this.#knock();
   }
 
   /** The page is closing, so this can't wait. */
@@ -221,7 +221,7 @@ export class Link {
    * then.
    */
   #callSeemsLost(): boolean {
-    if (this.phase !== 'connecting' || this.rung !== 'signaled') return false;
+    if (this.phase !== 'connecting' || this.connectionStage !== 'signaled') return false;
     return this.#mesh.timers.now() - this.#calledAt >= KNOCK_AFTER_MS;
   }
 
@@ -265,7 +265,7 @@ export class Link {
       case 'open':
         this.failures = 0;
         this.lastLostReason = null;
-        this.#reachRung('joined');
+        this.#reachStage('joined');
         void this.#learnPath();
     }
   }
@@ -273,7 +273,7 @@ export class Link {
   /** The caller waits before it calls again. The other gives it time to call, and then knocks. */
   #wait(): void {
     if (!this.isCaller && (this.failures > 0 || this.#mesh.mustKnock(this.id))) this.#knock();
-    const graceMs = this.isCaller ? 0 : KNOCK_AFTER_MS * this.#mesh.pace;
+    const graceMs = this.isCaller ? 0 : KNOCK_AFTER_MS * this.#mesh.slowdown;
     const ignoredMs = this.#ignoredUntil - this.#mesh.timers.now();
     this.#cancelTimer = this.#mesh.timers.after(Math.max(ignoredMs, graceMs + backoffMs(this.failures)), () => {
       if (!this.isCaller) this.failures++;
@@ -284,7 +284,7 @@ export class Link {
   #knock(): void {
     const route = this.#mesh.route(this.id);
     if (!route) return;
-    this.#reachRung('signaled');
+    this.#reachStage('signaled');
     this.#hasRequested = true;
     this.#mesh.sendSignal(route, this.id, this.#makeNonce(), { type: 'knock' });
   }
@@ -321,7 +321,7 @@ export class Link {
     } catch {
       return this.#failSoon('failed');
     }
-    this.#reachRung('signaled');
+    this.#reachStage('signaled');
     this.#expectProgress();
   }
 
@@ -338,7 +338,7 @@ export class Link {
       self: () => this.#mesh.selfMember(),
       ice: this.#mesh.ice,
       timers: this.#mesh.timers,
-      headStartMs: this.#mesh.pace * (this.#mesh.relayMemory.wasNeeded ? SHORT_HEAD_START_MS : HEAD_START_MS),
+      headStartMs: this.#mesh.slowdown * (this.#mesh.relayMemory.wasNeeded ? SHORT_HEAD_START_MS : HEAD_START_MS),
       trustsDirectPath: this.lastLostReason !== 'timeout',
       shares: this.#shares,
     };
@@ -347,7 +347,7 @@ export class Link {
         if (this.isCaller) this.#sentSignals.push(signal);
         this.#mesh.sendSignal(this.#route, this.id, this.#nonce, signal);
       },
-      reachedRung: (rung) => this.#reachRung(rung),
+      reachedStage: (connectionStage) => this.#reachStage(connectionStage),
       joined: (hello) => {
         this.incarnation = hello.incarnation;
         this.#transition('joined', 'unwanted');
@@ -372,12 +372,12 @@ export class Link {
     this.#conversation = null;
     this.#sentSignals = [];
     this.path = null;
-    this.rung = 'waiting';
+    this.connectionStage = 'waiting';
   }
 
-  #reachRung(rung: Rung): void {
-    if (this.rung === rung) return;
-    this.rung = rung;
+  #reachStage(connectionStage: ConnectionStage): void {
+    if (this.connectionStage === connectionStage) return;
+    this.connectionStage = connectionStage;
     this.#expectProgress();
     this.#mesh.changed();
   }
@@ -385,8 +385,8 @@ export class Link {
   #expectProgress(): void {
     if (this.phase !== 'connecting') return;
     this.#cancelTimer?.();
-    this.#cancelTimer = this.#mesh.timers.after(stepTimeoutMs(this.failures, this.#mesh.pace), () =>
-      this.#fail(this.rung === 'signaled' ? 'no-answer' : 'timeout'),
+    this.#cancelTimer = this.#mesh.timers.after(stepTimeoutMs(this.failures, this.#mesh.slowdown), () =>
+      this.#fail(this.connectionStage === 'signaled' ? 'no-answer' : 'timeout'),
     );
   }
 
@@ -479,8 +479,8 @@ const KNOCK_AFTER_MS: Milliseconds = 1_500;
  * How long an attempt may go without progress. On a LAN, all of it takes well under a second. If two dozen tabs start
  * on one old laptop, attempts fail because the machine is slow, so the time doubles with each failure.
  */
-function stepTimeoutMs(failures: number, pace: number): Milliseconds {
-  return Math.min(40_000, 10_000 * pace * 2 ** failures);
+function stepTimeoutMs(failures: number, slowdown: number): Milliseconds {
+  return Math.min(40_000, 10_000 * slowdown * 2 ** failures);
 }
 
 /** Exponential backoff, with jitter so that a class doesn't call all at once. */

@@ -1,7 +1,7 @@
 import type { Links } from '#src/services/membership/overlay.ts';
 import { LinkRules } from '#src/network/link-rule.ts';
 import type { Signer, Transport, TransportListener } from '#src/runtime/environment.ts';
-import { paceOf } from '#src/room/choices.ts';
+import { slowdownOf } from '#src/room/choices.ts';
 import { freeName } from '#src/room/names.ts';
 import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { Lane, SendOutcome } from '#src/wire/lane.ts';
@@ -245,8 +245,8 @@ export class Mesh implements Transport, Links, LinkOwner {
     return [this.#self, ...this.#members.values()].filter(({ role }) => role === 'node').length;
   }
 
-  get pace(): number {
-    return paceOf(this.classSize);
+  get slowdown(): number {
+    return slowdownOf(this.classSize);
   }
 
   member(id: NodeId): Member | undefined {

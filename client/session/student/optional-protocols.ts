@@ -58,7 +58,7 @@ export class OptionalProtocols {
       tab,
       async () => {
         const { identityHolder } = tab.roomConnection;
-        const [consensus] = await Promise.all([import('#src/services/consensus.ts'), identityHolder.loadSeals()]);
+        const [consensus] = await Promise.all([import('#src/services/consensus.ts'), identityHolder.loadMacs()]);
         return consensus.addConsensus;
       },
       (parts, node, protocols) => {

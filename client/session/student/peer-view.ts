@@ -1,5 +1,5 @@
 import type { MemberView, Verdict } from '#src/services/membership/peer.ts';
-import type { LinkState, Path, Rung } from '#src/wire/link-messages.ts';
+import type { LinkState, Path, ConnectionStage } from '#src/wire/link-messages.ts';
 import type { Member } from '#src/wire/signaling-messages.ts';
 import type { NodeId, Milliseconds } from '#src/vocabulary.ts';
 import type { Link } from '../../platform/webrtc/link.ts';
@@ -13,7 +13,7 @@ export interface PeerView {
   readonly link: LinkState;
   /** Null unless the link is cut. */
   readonly cutBy: CutBy | null;
-  readonly rung: Rung;
+  readonly connectionStage: ConnectionStage;
   readonly path: Path | null;
   readonly rttMs: Milliseconds | null;
   readonly verdict: Verdict;
@@ -45,7 +45,7 @@ export function viewPeer(
     name,
     link: cutBy === null ? linkState(link) : 'cut',
     cutBy,
-    rung: link?.rung ?? 'waiting',
+    connectionStage: link?.connectionStage ?? 'waiting',
     path: link?.path ?? null,
     rttMs: link?.open ? (membership?.rttMs ?? null) : null,
     verdict,

@@ -17,15 +17,15 @@ const REPORT_EVERY_MS: Milliseconds = 2_000;
 export class Reporter {
   #timers: Timers;
   #report: () => boolean;
-  #pace: () => number;
+  #slowdown: () => number;
   #cancelDelayed: Cancel | null = null;
   #cancelPeriodic: Cancel | null = null;
 
   /** @param report returns whether anybody gets it */
-  constructor(timers: Timers, report: () => boolean, pace: () => number) {
+  constructor(timers: Timers, report: () => boolean, slowdown: () => number) {
     this.#timers = timers;
     this.#report = report;
-    this.#pace = pace;
+    this.#slowdown = slowdown;
   }
 
   stop(): void {
@@ -34,7 +34,7 @@ export class Reporter {
   }
 
   changed(): void {
-    this.#cancelDelayed ??= this.#timers.after(REPORT_DELAY_MS * this.#pace(), () => {
+    this.#cancelDelayed ??= this.#timers.after(REPORT_DELAY_MS * this.#slowdown(), () => {
       this.#cancelDelayed = null;
       this.#reportNow();
     });
@@ -43,7 +43,7 @@ export class Reporter {
   #reportNow(): void {
     this.#cancelPeriodic?.();
     this.#cancelPeriodic = this.#report()
-      ? this.#timers.after(REPORT_EVERY_MS * this.#pace(), () => this.#reportNow())
+      ? this.#timers.after(REPORT_EVERY_MS * this.#slowdown(), () => this.#reportNow())
       : null;
   }
 }

@@ -108,7 +108,7 @@ export class StudentNode {
     this.#reporter = new Reporter(
       timers,
       () => this.#report(),
-      () => mesh.pace,
+      () => mesh.slowdown,
     );
     this.transport = new RuledTransport(mesh, timers, new Random(randomHex(16)));
     this.lifecycle = new NodeLifecycle<NodeProtocols>({

@@ -15,7 +15,7 @@ import {
 import type { LeftOut } from '#src/trace/metrics.ts';
 import { LABS } from '#src/course/contents.ts';
 import { OWN_QUESTION } from '#src/room/lesson.ts';
-import { DEFAULT_CHOICES, paceOf } from '#src/room/choices.ts';
+import { DEFAULT_CHOICES, slowdownOf } from '#src/room/choices.ts';
 import type { Cancel } from '#src/runtime/host.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { encodeEventBatch } from '#src/wire/event-batch.ts';
@@ -162,7 +162,7 @@ class Subscription {
   isDue(): boolean {
     const { recorder, classSize } = this.#options;
     const isDue =
-      this.#skipped >= Math.floor(2 * (paceOf(classSize()) - 1)) ||
+      this.#skipped >= Math.floor(2 * (slowdownOf(classSize()) - 1)) ||
       !recorder
         .since(this.#position, Infinity)
         .events.every((event) => 'protocol' in event && isRoutine(event.protocol));

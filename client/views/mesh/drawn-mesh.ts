@@ -2,7 +2,7 @@
 // separate.
 
 import type { LinkRule } from '#src/network/link-rule.ts';
-import type { RaftRole } from '#src/services/raft/standings.ts';
+import type { RaftRole } from '#src/services/raft/roles.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
 import type { Scene, SceneLink, SceneNode } from '../../session/scene.ts';
@@ -157,8 +157,8 @@ function drawnNetwork(scene: Pick<Scene, 'nodes' | 'links' | 'partial'>): DrawnM
 function drawnSceneNode(node: SceneNode, color: string | null, names: ReadonlyMap<string, string>): MeshNode {
   const look = lookOfObserved(node);
   const faultWords = conditionWords(node.condition);
-  const { standing } = node;
-  const roleWords = standing === null ? '' : describeRole(standing, (id) => names.get(id) ?? id);
+  const { electionState } = node;
+  const roleWords = electionState === null ? '' : describeRole(electionState, (id) => names.get(id) ?? id);
   const state = look === 'joined' ? '' : LOOK_WORDS[look];
   const unpluggedBy = pullerOf(node);
   return {
@@ -166,7 +166,7 @@ function drawnSceneNode(node: SceneNode, color: string | null, names: ReadonlyMa
     name: node.name,
     color,
     look,
-    role: standing,
+    role: electionState,
     hints: hintsOf(node.condition),
     unpluggedBy,
     caption: [state, faultWords].filter((words) => words !== '').join(', ') || null,

@@ -27,7 +27,9 @@
   );
   const hiddenCount = $derived(Math.max(0, lines.length - MAX_LINES));
   const showsAllClear = $derived(
-    !onlyAlarms && lines.every(({ isAlarm }) => !isAlarm) && scene.nodes.some(({ standing }) => standing !== null),
+    !onlyAlarms &&
+      lines.every(({ isAlarm }) => !isAlarm) &&
+      scene.nodes.some(({ electionState }) => electionState !== null),
   );
 </script>
 

@@ -37,7 +37,7 @@ export function tickerLines(
   nameOf: (id: string) => string,
 ): TickerLine[] {
   const findings = watch.findingsAt(at);
-  const leaders = nodes.filter(({ standing }) => standing?.role === 'leader').map(({ id }) => id);
+  const leaders = nodes.filter(({ electionState }) => electionState?.role === 'leader').map(({ id }) => id);
   const isAlreadyReported = findings.some(
     ({ rule, events }) => rule === 'one leader a term' && leaders.every((id) => events.some(({ node }) => node === id)),
   );
@@ -69,7 +69,7 @@ function competingLeaders(
   nameOf: (id: string) => string,
 ): TickerLine {
   const notes = leaders
-    .map((id) => watch.standingAt(id, at))
+    .map((id) => watch.roleEventAt(id, at))
     .filter((event) => event !== undefined)
     .sort((a, b) => a.at - b.at);
   // The problem began when the second node became leader, so the two earliest events show it.

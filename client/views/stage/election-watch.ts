@@ -31,7 +31,7 @@ export class ElectionWatch {
   private readonly invariants = new RaftInvariants(MAX_WATCHED_STATEMENTS);
   private readonly findings: ElectionFinding[] = [];
   /** Each node's role over time. It's kept here because the trace evicts old events, and a node may lead for hours. */
-  private readonly standings = new Map<NodeId, ValueOverTime<TraceEvent>>();
+  private readonly roleEvents = new Map<NodeId, ValueOverTime<TraceEvent>>();
   private unfollow: () => void = () => {};
   /** Where a student's Raft has stopped, and why. */
   private readonly failures: NoteEvent[] = [];
@@ -72,24 +72,24 @@ export class ElectionWatch {
     return this.failures.filter(({ at }) => at <= time).sort((a, b) => b.at - a.at);
   }
 
-  standingAt(node: NodeId, time: Milliseconds): TraceEvent | undefined {
-    return this.standings.get(node)?.at(time);
+  roleEventAt(node: NodeId, time: Milliseconds): TraceEvent | undefined {
+    return this.roleEvents.get(node)?.at(time);
   }
 
   private check(event: NoteEvent): void {
     if (event.kind === 'gave up' && this.failures.length < MAX_FINDINGS) this.failures.push(event);
-    if (raftNoteOf(event)?.kind === 'role') this.recordStanding(event);
+    if (raftNoteOf(event)?.kind === 'role') this.recordRole(event);
     for (const violation of this.invariants.add(event)) {
       if (this.findings.length >= MAX_FINDINGS) return;
       this.findings.push({ ...violation, since: Math.max(...violation.events.map(({ at }) => at)) });
     }
   }
 
-  private recordStanding(event: NoteEvent): void {
-    const known = this.standings.get(event.node);
-    if (known === undefined && this.standings.size >= MAX_COUNTED_NODES) return;
-    const standings = known ?? new ValueOverTime<TraceEvent>();
-    standings.set(event.at, tickOf(event), event);
-    this.standings.set(event.node, standings);
+  private recordRole(event: NoteEvent): void {
+    const known = this.roleEvents.get(event.node);
+    if (known === undefined && this.roleEvents.size >= MAX_COUNTED_NODES) return;
+    const roleEvents = known ?? new ValueOverTime<TraceEvent>();
+    roleEvents.set(event.at, tickOf(event), event);
+    this.roleEvents.set(event.node, roleEvents);
   }
 }

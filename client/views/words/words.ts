@@ -1,7 +1,7 @@
 import { MS_A_DAY_PER_PPM } from '#src/clocks/clock-sync.ts';
 import { shortened } from '#src/trace/describe-event.ts';
 import type { Json, Milliseconds } from '#src/vocabulary.ts';
-import type { Path, Rung } from '#src/wire/link-messages.ts';
+import type { Path, ConnectionStage } from '#src/wire/link-messages.ts';
 import type { DiskProblem } from '../../platform/storage/disk-problem.ts';
 import type { OtherClockView } from '../../session/student/other-clocks.ts';
 import type { PeerView } from '../../session/student/peer-view.ts';
@@ -35,7 +35,7 @@ export const PATH_WORDS: { readonly [P in Path]: { readonly word: string; readon
 /** The steps of setting up a link. `waiting` comes before them, and isn't drawn. */
 export const LADDER = ['signaled', 'offered', 'candidates', 'channel', 'joined'] as const;
 
-export const RUNG_WORDS: { readonly [R in Rung]: string } = {
+export const CONNECTION_STAGE_WORDS: { readonly [R in ConnectionStage]: string } = {
   waiting: 'It waits for its turn to be called.',
   signaled: 'The server has passed on that we want to talk.',
   offered: 'One has said how it can talk; the other is answering.',

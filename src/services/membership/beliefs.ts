@@ -1,6 +1,6 @@
 import { naturalLog } from '../../network/distribution.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import { Roster, type Peer, type OwnStanding } from './peer.ts';
+import { Roster, type Peer, type OwnStatus } from './peer.ts';
 import { isSigned, MAX_ACCUSERS, MAX_CLAIMS, outranks, type Claim, type MemberState } from './messages.ts';
 
 /**
@@ -32,9 +32,9 @@ const REASONS: { readonly [State in MemberState]: string } = {
  */
 export class Beliefs {
   readonly roster = new Roster();
-  readonly news = new News();
+  readonly updates = new UpdateQueue();
   private readonly self: NodeId;
-  private readonly own: OwnStanding;
+  private readonly own: OwnStatus;
   private readonly now: () => Milliseconds;
   /** A node's state has changed, according to `by`. */
   private readonly onChange: (member: Peer, by: NodeId) => void;
@@ -43,7 +43,7 @@ export class Beliefs {
 
   constructor(
     self: NodeId,
-    own: OwnStanding,
+    own: OwnStatus,
     now: Beliefs['now'],
     onChange: Beliefs['onChange'],
     verifyAccusation: Beliefs['verifyAccusation'],
@@ -107,7 +107,7 @@ export class Beliefs {
     if (member === undefined) return;
     if (claim.incarnation >= member.incarnation) member.freshAt = Math.max(member.freshAt, heardAt);
     if (outranks(claim, member)) {
-      if (!member.linked || member.state !== 'alive' || isGoodNews(claim)) {
+      if (!member.linked || member.state !== 'alive' || saysAlive(claim)) {
         return this.adopt(member, claim, from);
       }
       // This node has a link to the accused, so it probes that node before it believes the accusation.
@@ -147,7 +147,7 @@ export class Beliefs {
   /** Declares suspects dead that didn't refute in time, and suspects nodes of which there's no news. */
   checkTimeouts(): void {
     const now = this.now();
-    const staleAfter = staleAfterMs(this.roster.living) * this.roster.pace;
+    const staleAfter = staleAfterMs(this.roster.living) * this.roster.slowdown;
     for (const member of this.roster) {
       if (member.state === 'suspect' && member.suspectedFor(now) >= this.suspicionTimeoutMs(member)) {
         const waited = inSeconds(member.suspectedFor(now));
@@ -171,16 +171,16 @@ export class Beliefs {
     }
   }
 
-  takeNews(): readonly NodeId[] {
-    return this.news.take(MAX_CLAIMS - 1, this.roster.size + 1);
+  takeUpdates(): readonly NodeId[] {
+    return this.updates.take(MAX_CLAIMS - 1, this.roster.size + 1);
   }
 
-  /** Any accusation of the receiver, and news about others. */
-  claimsFor(to: NodeId, news: readonly NodeId[]): Claim[] {
+  /** Any accusation of the receiver, and updates about others. */
+  claimsFor(to: NodeId, updates: readonly NodeId[]): Claim[] {
     const now = this.now();
     const receiver = this.roster.get(to);
     const accusation = receiver?.state === 'alive' ? receiver.unverifiedClaim?.claim : receiver?.claim(now);
-    const others = news.flatMap((id) => (id === to ? [] : (this.roster.get(id)?.claim(now) ?? [])));
+    const others = updates.flatMap((id) => (id === to ? [] : (this.roster.get(id)?.claim(now) ?? [])));
     return accusation === undefined ? others : [accusation, ...others];
   }
 
@@ -224,7 +224,7 @@ export class Beliefs {
     const all = [...new Set([...member.by, ...accusers])].slice(0, MAX_ACCUSERS);
     if (all.length === member.by.length) return;
     member.by = all;
-    this.news.add(member.id);
+    this.updates.add(member.id);
   }
 
   private conclude(member: Peer, state: 'suspect' | 'dead', reason: string): void {
@@ -241,17 +241,17 @@ export class Beliefs {
   }
 
   private announce(member: Peer, by: NodeId): void {
-    this.news.add(member.id);
+    this.updates.add(member.id);
     this.onChange(member, by);
   }
 
   private suspicionTimeoutMs(member: Peer): Milliseconds {
     const others = [...this.roster].filter((other) => other !== member && !other.gone).length;
-    return suspicionMs(member.by.length - 1, others) * this.roster.pace;
+    return suspicionMs(member.by.length - 1, others) * this.roster.slowdown;
   }
 }
 
-function isGoodNews({ state }: Claim): boolean {
+function saysAlive({ state }: Claim): boolean {
   return state === 'alive' || state === 'left';
 }
 
@@ -288,7 +288,7 @@ export function suspicionMs(confirmations: number, possible: number): Millisecon
 const RETRANSMIT_FACTOR = 3;
 
 /** There's at most one update for each node that a roster can hold. */
-export const MAX_NEWS = 256;
+export const MAX_QUEUED_UPDATES = 256;
 
 export function retransmitLimit(nodes: number): number {
   return RETRANSMIT_FACTOR * (32 - Math.clz32(nodes));
@@ -298,7 +298,7 @@ export function retransmitLimit(nodes: number): number {
  * The nodes whose state is to be piggybacked on messages. Claims are read from the roster when they're sent, so only
  * the newest goes out.
  */
-export class News {
+export class UpdateQueue {
   /** How often each was sent; the newest are at the end. */
   private readonly sendCounts = new Map<NodeId, number>();
 
@@ -309,10 +309,10 @@ export class News {
   add(id: NodeId): void {
     this.sendCounts.delete(id);
     this.sendCounts.set(id, 0);
-    if (this.sendCounts.size > MAX_NEWS) this.sendCounts.delete(this.sendCounts.keys().next().value!);
+    if (this.sendCounts.size > MAX_QUEUED_UPDATES) this.sendCounts.delete(this.sendCounts.keys().next().value!);
   }
 
-  /** The news sent least goes first, and among that the newest. */
+  /** The updates that were sent least go first, and among those the newest. */
   take(maxCount: number, nodes: number): readonly NodeId[] {
     const { sendCounts } = this;
     if (sendCounts.size === 0) return [];

@@ -3,7 +3,7 @@ import type { Cancel, Host } from '../../runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../runtime/protocol.ts';
 import type { Json, Milliseconds, NodeId } from '../../vocabulary.ts';
 import { Beliefs } from './beliefs.ts';
-import { OwnStanding, type Peer, type MemberView } from './peer.ts';
+import { OwnStatus, type Peer, type MemberView } from './peer.ts';
 import { isSigned, membershipSchema, outranks, signedTextOf, type Claim, type MembershipMessage } from './messages.ts';
 import { Health, Probes } from './probes.ts';
 import { Sender } from './sender.ts';
@@ -19,11 +19,11 @@ export const TICK_MS: Milliseconds = 500;
 export const LATE_MS: Milliseconds = 200;
 
 /**
- * The least time between urgent messages. It doubles as long as there is more news, so that a large class isn’t
+ * The least time between urgent messages. It doubles as long as there are more updates, so that a large class isn’t
  * flooded.
  */
-export const MIN_NEWS_GAP_MS: Milliseconds = 50;
-const MAX_NEWS_GAP_MS: Milliseconds = 1_600;
+export const MIN_UPDATE_GAP_MS: Milliseconds = 50;
+const MAX_UPDATE_GAP_MS: Milliseconds = 1_600;
 
 /** A killed node's last messages may arrive this long after the server saw it go. */
 export const WITNESS_GRACE_MS: Milliseconds = 300;
@@ -39,7 +39,7 @@ export const LINK_CLOSED = 'its link closed';
 export class Membership implements Protocol<MembershipMessage> {
   private readonly host: Host<MembershipMessage>;
   private readonly health = new Health();
-  private readonly own: OwnStanding;
+  private readonly own: OwnStatus;
   private readonly beliefs: Beliefs;
   private readonly sender: Sender;
   private readonly probes: Probes;
@@ -47,13 +47,13 @@ export class Membership implements Protocol<MembershipMessage> {
   private onClaims: ((from: NodeId, claims: readonly Claim[]) => void) | null = null;
   private readonly stalls = new GapWatch(LATE_MS);
   private nextTickAt: Milliseconds = Infinity;
-  private newsSentAt: Milliseconds = -Infinity;
-  private newsGapMs = MIN_NEWS_GAP_MS;
-  private cancelNewsTimer: Cancel | null = null;
+  private updatesSentAt: Milliseconds = -Infinity;
+  private updateGapMs = MIN_UPDATE_GAP_MS;
+  private cancelUpdateTimer: Cancel | null = null;
 
   constructor(host: Host<MembershipMessage>) {
     this.host = host;
-    this.own = new OwnStanding(host.incarnation, (standing) => host.sign(signedTextOf(host.self, standing)));
+    this.own = new OwnStatus(host.incarnation, (status) => host.sign(signedTextOf(host.self, status)));
     this.beliefs = new Beliefs(
       host.self,
       this.own,
@@ -99,7 +99,7 @@ export class Membership implements Protocol<MembershipMessage> {
         return this.probes.probeFor(from, message.number, message.target);
       case 'nack':
         return this.probes.nacked(from, message.number);
-      case 'news':
+      case 'updates':
       case 'leave':
         return;
       case 'roster':
@@ -134,8 +134,8 @@ export class Membership implements Protocol<MembershipMessage> {
     this.discountPause(Math.max(gapMs, this.takeStallMs() ?? 0));
   }
 
-  get pace(): number {
-    return this.beliefs.roster.pace;
+  get slowdown(): number {
+    return this.beliefs.roster.slowdown;
   }
 
   /** The dead included. */
@@ -192,7 +192,7 @@ export class Membership implements Protocol<MembershipMessage> {
     return {
       self: { state, incarnation, refutations },
       health: this.health.score,
-      news: this.beliefs.news.size,
+      updates: this.beliefs.updates.size,
       probes: this.probes.size,
       members: this.members().map((view) => ({ ...view, suspectedBy: [...view.suspectedBy] })),
     };
@@ -234,10 +234,10 @@ export class Membership implements Protocol<MembershipMessage> {
     }
     if (this.own.refute(claim)) {
       this.health.worsen();
-      this.spreadNewsSoon();
+      this.spreadUpdatesSoon();
     } else if (this.own.hasRefuted(claim)) {
       // This node has refuted the claim already, but the sender hasn't heard that.
-      this.sender.send(from, { type: 'news' });
+      this.sender.send(from, { type: 'updates' });
     }
   }
 
@@ -247,23 +247,26 @@ export class Membership implements Protocol<MembershipMessage> {
     if (before === verdict) return;
     member.reportedVerdict = verdict;
     // In a full mesh, every node hears of a change directly from the node that detected it.
-    const isNews = before !== null || verdict !== 'alive';
+    const isUpdate = before !== null || verdict !== 'alive';
     const allHearIt = by !== this.host.self && member.linked && this.beliefs.isFullyLinked;
-    if (isNews && !allHearIt) this.spreadNewsSoon();
+    if (isUpdate && !allHearIt) this.spreadUpdatesSoon();
     this.host.record('verdict', { peer, verdict, reason, by });
     const view = member.view(this.host.monotonic());
     for (const listener of this.listeners) listener(view);
   }
 
-  private spreadNewsSoon(): void {
-    const waitMs = Math.max(0, this.newsSentAt + this.newsGapMs * this.beliefs.roster.pace - this.host.monotonic());
-    this.cancelNewsTimer ??= this.host.after(waitMs, () => {
+  private spreadUpdatesSoon(): void {
+    const waitMs = Math.max(
+      0,
+      this.updatesSentAt + this.updateGapMs * this.beliefs.roster.slowdown - this.host.monotonic(),
+    );
+    this.cancelUpdateTimer ??= this.host.after(waitMs, () => {
       const now = this.host.monotonic();
-      const isMore = now - this.newsSentAt < 2 * MAX_NEWS_GAP_MS * this.beliefs.roster.pace;
-      this.newsGapMs = isMore ? Math.min(MAX_NEWS_GAP_MS, 2 * this.newsGapMs) : MIN_NEWS_GAP_MS;
-      this.cancelNewsTimer = null;
-      this.newsSentAt = now;
-      this.sender.spreadNews();
+      const isMore = now - this.updatesSentAt < 2 * MAX_UPDATE_GAP_MS * this.beliefs.roster.slowdown;
+      this.updateGapMs = isMore ? Math.min(MAX_UPDATE_GAP_MS, 2 * this.updateGapMs) : MIN_UPDATE_GAP_MS;
+      this.cancelUpdateTimer = null;
+      this.updatesSentAt = now;
+      this.sender.spreadUpdates();
     });
   }
 

@@ -9,7 +9,7 @@ import { nodeIdSchema } from '../../wire/signaling-messages.ts';
  * so everyone who has heard the same ones believes the same.
  *
  * SWIM's incarnation number is two fields here: `incarnation` rises with each restart, and `refutations` with each refuted
- * suspicion. `news` are SWIM's piggybacked membership updates.
+ * suspicion.
  */
 
 /** The first accuser, and those that can shorten the wait. */
@@ -49,16 +49,16 @@ const claimSchema = v.object({
 export type Claim = v.InferOutput<typeof claimSchema>;
 
 /** The fields that decide between two claims about one node. */
-export type Standing = Pick<Claim, 'incarnation' | 'refutations' | 'proof' | 'state'>;
+export type MemberStatus = Pick<Claim, 'incarnation' | 'refutations' | 'proof' | 'state'>;
 
-export function isSigned({ proof }: Pick<Standing, 'proof'>): boolean {
+export function isSigned({ proof }: Pick<MemberStatus, 'proof'>): boolean {
   return proof.length > 0;
 }
 
 /** The state isn't signed, because others may suspect the node. It can refute that. */
 export function signedTextOf(
   id: NodeId,
-  { incarnation, refutations }: Pick<Standing, 'incarnation' | 'refutations'>,
+  { incarnation, refutations }: Pick<MemberStatus, 'incarnation' | 'refutations'>,
 ): string {
   return `${id} is in incarnation ${incarnation} after ${refutations} refutations`;
 }
@@ -69,7 +69,7 @@ export function signedTextOf(
  *
  * Anybody could invent the highest numbers. So a signed claim wins against all unsigned ones, whatever their numbers.
  */
-export function outranks(a: Standing, b: Standing): boolean {
+export function outranks(a: MemberStatus, b: MemberStatus): boolean {
   if (isSigned(a) !== isSigned(b)) return isSigned(a);
   if (a.incarnation !== b.incarnation) return a.incarnation > b.incarnation;
   if (a.refutations !== b.refutations) return a.refutations > b.refutations;
@@ -109,7 +109,7 @@ export const membershipSchema = v.variant('type', [
   v.object({ type: v.literal('ask'), number, target: nodeIdSchema, ...senderFields, claims }),
   /** Not yet, but I'm alive. */
   v.object({ type: v.literal('nack'), number, ...senderFields, claims }),
-  v.object({ type: v.literal('news'), ...senderFields, claims }),
+  v.object({ type: v.literal('updates'), ...senderFields, claims }),
   /** Part of the sender's whole view. `answer` asks for the receiver's. */
   v.object({
     type: v.literal('roster'),

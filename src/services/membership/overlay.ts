@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { DEFAULT_CHOICES, isFullMesh, paceOf, type MeshChoices, type RoomChoices } from '../../room/choices.ts';
+import { DEFAULT_CHOICES, isFullMesh, slowdownOf, type MeshChoices, type RoomChoices } from '../../room/choices.ts';
 import type { Host } from '../../runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../runtime/protocol.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
@@ -80,7 +80,7 @@ export class Overlay implements Protocol<never> {
     const open = new Set(host.neighbours());
     // In a large class, connecting is slow because many nodes connect at once. Trying further nodes too early would
     // make it worse.
-    const answerMs = ANSWER_MS * paceOf(contacts.length + 1) ** 2;
+    const answerMs = ANSWER_MS * slowdownOf(contacts.length + 1) ** 2;
     const isResponsive = (id: NodeId) =>
       !this.isDead(id) && (open.has(id) || now - (wanted.get(id)?.since ?? now) < answerMs);
     const { groups = [], teams = [] } = choices.lesson ?? {};

@@ -1,6 +1,14 @@
-import { paceOf } from '../../room/choices.ts';
+import { slowdownOf } from '../../room/choices.ts';
 import type { Incarnation, Milliseconds, NodeId } from '../../vocabulary.ts';
-import { isSigned, MAX_HEARD_MS, outranks, UNSIGNED, type Claim, type MemberState, type Standing } from './messages.ts';
+import {
+  isSigned,
+  MAX_HEARD_MS,
+  outranks,
+  UNSIGNED,
+  type Claim,
+  type MemberState,
+  type MemberStatus,
+} from './messages.ts';
 
 export type Verdict = 'alive' | 'suspect' | 'dead';
 
@@ -102,8 +110,8 @@ export class Roster {
   }
 
   /** How many times longer than usual to wait, in a class of this size. */
-  get pace(): number {
-    return paceOf(this.living + 1);
+  get slowdown(): number {
+    return slowdownOf(this.living + 1);
   }
 
   [Symbol.iterator](): IterableIterator<Peer> {
@@ -146,16 +154,16 @@ export class Roster {
 }
 
 /** This node's own incarnation and refutation count. Nobody else can raise either. */
-export class OwnStanding {
+export class OwnStatus {
   readonly incarnation: Incarnation;
   refutations = 0;
   state: 'alive' | 'left' = 'alive';
   /** Signatures cost every receiver milliseconds, so a node only begins to sign once somebody has lied about it. */
   private mustSign = false;
   private signed: { readonly refutations: number; readonly proof: Uint8Array } | null = null;
-  private readonly sign: (standing: Pick<Standing, 'incarnation' | 'refutations'>) => Uint8Array;
+  private readonly sign: (status: Pick<MemberStatus, 'incarnation' | 'refutations'>) => Uint8Array;
 
-  constructor(incarnation: Incarnation, sign: OwnStanding['sign']) {
+  constructor(incarnation: Incarnation, sign: OwnStatus['sign']) {
     this.incarnation = incarnation;
     this.sign = sign;
   }
@@ -168,7 +176,7 @@ export class OwnStanding {
   }
 
   /**
-   * Changes this node's standing so that it outranks a claim about it. False if it does so already.
+   * Changes this node's status so that it outranks a claim about it. False if it does so already.
    *
    * @param claim if it's signed and ahead of this node, its signature has been checked
    */

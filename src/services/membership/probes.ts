@@ -85,7 +85,7 @@ export class Probes {
   /** Probes the neighbour that is most overdue. Dead nodes aren't probed: `Sender` tells them that they're dead. */
   tick(): void {
     const target = this.nextTarget(this.host.monotonic());
-    if (target !== null) this.probe(target, this.health.stretch * this.roster.pace);
+    if (target !== null) this.probe(target, this.health.stretch * this.roster.slowdown);
   }
 
   /**
@@ -102,7 +102,7 @@ export class Probes {
    * with its suspicion.
    */
   verifyAccusation(target: NodeId): void {
-    this.begin(target, DIRECT_MS * this.roster.pace, 0);
+    this.begin(target, DIRECT_MS * this.roster.slowdown, 0);
   }
 
   ping(target: NodeId): number {
@@ -163,7 +163,7 @@ export class Probes {
     const ring = [...living, this.host.self].toSorted();
     const own = ring.indexOf(this.host.self);
     const isCalm = living.every((id) => this.roster.get(id)!.state === 'alive');
-    const { pace } = this.roster;
+    const { slowdown } = this.roster;
     let target: NodeId | null = null;
     let highestUrgency = 0;
     // Each node starts after its own id, so nodes that joined together don't all ping in the same order.
@@ -173,10 +173,10 @@ export class Probes {
       const { lastContactAt, probedAt, rttAt } = this.roster.get(id)!;
       // A probe resets the silence. Otherwise a node with a bad link, which only answers through helpers, would always
       // come first.
-      const silentMs = (now - Math.max(lastContactAt, probedAt)) / pace;
+      const silentMs = (now - Math.max(lastContactAt, probedAt)) / slowdown;
       const waited = Math.max(
         silentMs / (isClose || !isCalm ? QUIET_MS : FAR_QUIET_MS),
-        Math.min(2, (now - Math.max(rttAt, probedAt)) / pace / MEASURED_FOR_MS),
+        Math.min(2, (now - Math.max(rttAt, probedAt)) / slowdown / MEASURED_FOR_MS),
       );
       const urgency = isClose ? 2 * waited : waited;
       if (waited >= 1 && urgency > highestUrgency && !this.open.has(id)) [target, highestUrgency] = [id, urgency];

@@ -2,7 +2,7 @@ import type { Host } from '../../runtime/host.ts';
 import { shuffled } from '../../runtime/shuffled.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { Beliefs } from './beliefs.ts';
-import type { OwnStanding } from './peer.ts';
+import type { OwnStatus } from './peer.ts';
 import { MAX_ROWS, type BareMessage, type MembershipMessage } from './messages.ts';
 
 /** If a node knows of others without a link, it compares views with a neighbour this often. */
@@ -21,40 +21,40 @@ export const REMIND_MS: Milliseconds = 2_000;
 const MIN_FANOUT = 4;
 
 /**
- * Sends the protocol's messages, each with this node's standing and piggybacked news. After leaving, it sends nothing.
+ * Sends the protocol's messages, each with this node's status and piggybacked updates. After leaving, it sends nothing.
  */
 export class Sender {
   private readonly host: Host<MembershipMessage>;
-  private readonly own: OwnStanding;
+  private readonly own: OwnStatus;
   private readonly beliefs: Beliefs;
   private readonly remindedAt = new Map<NodeId, Milliseconds>();
   private exchangedAt: Milliseconds = -Infinity;
   private exchanges = 0;
 
-  constructor(host: Host<MembershipMessage>, own: OwnStanding, beliefs: Beliefs) {
+  constructor(host: Host<MembershipMessage>, own: OwnStatus, beliefs: Beliefs) {
     this.host = host;
     this.own = own;
     this.beliefs = beliefs;
   }
 
-  send(to: NodeId, message: BareMessage, news = this.beliefs.takeNews()): void {
+  send(to: NodeId, message: BareMessage, updates = this.beliefs.takeUpdates()): void {
     if (this.own.state === 'left') return;
     const { incarnation, refutations, proof } = this.own;
-    this.host.send(to, { ...message, incarnation, refutations, proof, claims: this.beliefs.claimsFor(to, news) });
+    this.host.send(to, { ...message, incarnation, refutations, proof, claims: this.beliefs.claimsFor(to, updates) });
   }
 
   sendToAll(message: BareMessage, ids = this.host.neighbours()): void {
-    const news = this.beliefs.takeNews();
-    for (const id of ids) this.send(id, message, news);
+    const updates = this.beliefs.takeUpdates();
+    for (const id of ids) this.send(id, message, updates);
   }
 
   /** In a lecture, only a few neighbours get the updates, and each of them passes them on. */
-  spreadNews(): void {
+  spreadUpdates(): void {
     const { host, beliefs } = this;
     const all = host.neighbours();
-    const count = Math.max(MIN_FANOUT, Math.ceil(all.length / beliefs.roster.pace ** 2));
+    const count = Math.max(MIN_FANOUT, Math.ceil(all.length / beliefs.roster.slowdown ** 2));
     const isForAll = count >= all.length || beliefs.isFullyLinked;
-    this.sendToAll({ type: 'news' }, isForAll ? all : shuffled(all, () => host.random()).slice(0, count));
+    this.sendToAll({ type: 'updates' }, isForAll ? all : shuffled(all, () => host.random()).slice(0, count));
   }
 
   sendRoster(to: NodeId, answer: boolean): void {
@@ -80,9 +80,11 @@ export class Sender {
       const isAlive = this.beliefs.roster.get(id)?.state === 'alive';
       if (isAlive || now - (this.remindedAt.get(id) ?? -Infinity) < REMIND_MS) continue;
       this.remindedAt.set(id, now);
-      this.send(id, { type: 'news' });
+      this.send(id, { type: 'updates' });
     }
-    const everyMs = this.beliefs.isFullyLinked ? FULL_MESH_EXCHANGE_MS : EXCHANGE_MS * this.beliefs.roster.pace ** 2;
+    const everyMs = this.beliefs.isFullyLinked
+      ? FULL_MESH_EXCHANGE_MS
+      : EXCHANGE_MS * this.beliefs.roster.slowdown ** 2;
     if (now - this.exchangedAt < everyMs) return;
     this.exchangedAt = now;
     this.exchanges += 1;

@@ -3,7 +3,7 @@ import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { hashOf, isSame } from './configuration.ts';
 import { type RaftContext, FRESH_MS } from './context.ts';
 import { type Configuration, type ConfigurationId, nodeOf } from './messages.ts';
-import { majorityOf } from './standings.ts';
+import { majorityOf } from './roles.ts';
 import type { Takeover } from './takeover.ts';
 
 /** Without a leader for this long, a node follows anybody who has a newer configuration. */
@@ -45,7 +45,7 @@ export class CatchUp {
     const { configuration, host, questions, answerWithinMs } = this.context;
     const now = host.monotonic();
     const sinceExchangeMs = now - (this.exchangedAt.get(from) ?? -Infinity);
-    if (theirs === null || sinceExchangeMs < EXCHANGE_EVERY_MS * (configuration?.pace ?? 1)) return;
+    if (theirs === null || sinceExchangeMs < EXCHANGE_EVERY_MS * (configuration?.slowdown ?? 1)) return;
     this.exchangedAt.set(from, now);
     if (this.mayFollow(from, theirs))
       questions.ask(

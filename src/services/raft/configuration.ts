@@ -14,8 +14,8 @@ export function isSame(a: ConfigurationId | null, b: ConfigurationId | null): bo
   return a.hash === b.hash && configurationNameOf(a) === configurationNameOf(b);
 }
 
-export function hashOf({ members, pace, term, entriesBefore, state }: Omit<Configuration, 'hash'>): string {
-  return bytesToHex(sha512(utf8ToBytes(JSON.stringify([members, pace, term, entriesBefore, state])))).slice(0, 16);
+export function hashOf({ members, slowdown, term, entriesBefore, state }: Omit<Configuration, 'hash'>): string {
+  return bytesToHex(sha512(utf8ToBytes(JSON.stringify([members, slowdown, term, entriesBefore, state])))).slice(0, 16);
 }
 
 export function withHash(configuration: Omit<Configuration, 'hash'>): Configuration {

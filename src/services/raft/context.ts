@@ -27,7 +27,7 @@ export interface RaftContext {
 
   /** The teacher's choice: how many times slower elections run, so that people can follow them. */
   readonly slowMotion: number;
-  /** Every timeout is multiplied by this: slow motion, times the pace of the configuration. */
+  /** Every timeout is multiplied by this: slow motion, times the slowdown of the configuration. */
   readonly slowness: number;
   /** How much longer this node waits for others, because it runs late itself. */
   readonly graceMs: Milliseconds;
@@ -39,7 +39,7 @@ export interface RaftContext {
   isAlive(id: NodeId): boolean;
   maxMembers(): number;
   /** How many times slower the next configuration should run, for the size of the class. */
-  pace(): number;
+  slowdown(): number;
   /** In a large class, only these nodes may found the first configuration. All nodes find the same, in the same order. */
   founders(): readonly NodeId[] | null;
 

@@ -19,7 +19,7 @@ import {
 } from './messages.ts';
 import type { RaftNotes } from './notes.ts';
 import type { Questions } from './questions.ts';
-import type { RaftRole } from './standings.ts';
+import type { RaftRole } from './roles.ts';
 
 /** After this many elections that nobody has won, timeouts don't double any more. */
 const MAX_DOUBLINGS = 3;
@@ -60,7 +60,7 @@ export const MAX_TERM_JUMP = 1_000_000;
 const stopSignSchema = v.object({
   next: membersSchema,
   by: configurationSchema.entries.by,
-  pace: configurationSchema.entries.pace,
+  slowdown: configurationSchema.entries.slowdown,
   /** The next configuration begins a lineage of its own, which nodes in any other successor of this one can join. */
   newLineage: v.optional(v.boolean(), false),
 });

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { MAX_PACE } from '../../room/choices.ts';
+import { MAX_SLOWDOWN } from '../../room/choices.ts';
 import { versionedChoiceSchema } from '../../room/versioned-choice.ts';
 import { NODE_ID_LENGTH, type Incarnation, type NodeId } from '../../vocabulary.ts';
 import { bytesUpTo, jsonSchema, MAX_PROOF_BYTES } from '../../wire/schema.ts';
@@ -34,7 +34,7 @@ export const membersSchema = v.pipe(
 export const MAX_CARRIED_OVER = 2 ** 40;
 const carriedOver = v.pipe(count, v.maxValue(MAX_CARRIED_OVER));
 
-/** `hash` covers its members, pace, term and first state, so nobody can pass on another state in its name. */
+/** `hash` covers its members, slowdown, term and first state, so nobody can pass on another state in its name. */
 export const configurationIdSchema = v.object({
   ...versionedChoiceSchema.entries,
   /** Its lineage: the epoch and the founder of its first ancestor. `by` is to lead this one first. */
@@ -48,7 +48,7 @@ export const configurationSchema = v.object({
   members: membersSchema,
   state: v.nullable(snapshotSchema),
   /** How many times slower it is for the size of its class. Leases are only safe if all members agree on that. */
-  pace: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_PACE)), 1),
+  slowdown: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_SLOWDOWN)), 1),
   /** The term and the index go on rising from one configuration to the next. */
   term: carriedOver,
   entriesBefore: carriedOver,
@@ -128,7 +128,7 @@ export const messageSchema = v.variant('type', [
     type: v.literal('pass'),
     from: nodeIdSchema,
     to: nodeIdSchema,
-    /** As JSON, word for word what its sender has sealed. */
+    /** As JSON, word for word what its sender has authenticated. */
     said: v.string(),
     proof: bytesUpTo(MAX_PROOF_BYTES),
   }),

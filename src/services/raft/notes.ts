@@ -3,7 +3,7 @@ import type { Cancel, Detail, Host } from '../../runtime/host.ts';
 import { MIN_WAIT_MS } from '../../trace/election-notes.ts';
 import type { Incarnation, Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { ElectionMessage, ConfigurationId } from './messages.ts';
-import type { RaftRole } from './standings.ts';
+import type { RaftRole } from './roles.ts';
 
 export interface ElectionState {
   /** Null while the class has no configuration. */

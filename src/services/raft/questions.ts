@@ -111,7 +111,7 @@ export class Questions {
       return;
     }
     const message = this.isMember(relay) ? parse(said) : null;
-    if (message === null || !this.isNew(from, message) || !host.hasSealed(from, said, proof)) return;
+    if (message === null || !this.isNew(from, message) || !host.hasAuthenticated(from, said, proof)) return;
     const numbers = [...(routes.get(from)?.numbers ?? []), message.number];
     const newest = Math.max(...numbers);
     routes.delete(from);
@@ -138,7 +138,7 @@ export class Questions {
     const by = known !== undefined && members.includes(known) ? known : randomMember;
     if (by === undefined) return;
     const said = JSON.stringify(message);
-    host.send(by, { type: 'pass', from: host.self, to, said, proof: host.seal(to, said) });
+    host.send(by, { type: 'pass', from: host.self, to, said, proof: host.authenticate(to, said) });
   }
 }
 

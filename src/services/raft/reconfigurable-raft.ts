@@ -48,7 +48,7 @@ const TICK_MS: Milliseconds = 150;
 /** How often a node without a configuration asks for one. */
 const SEEK_EVERY_TICKS = 10;
 
-/** How often a learner of a large class asks for new entries, times the pace. The members have many to answer. */
+/** How often a learner of a large class asks for new entries, times the slowdown. The members have many to answer. */
 const LEARN_EVERY_TICKS = 4;
 
 /**
@@ -77,7 +77,7 @@ export class ReconfigurableRaft implements Protocol<ElectionMessage>, RaftContex
   isDead: RaftContext['isDead'] = () => false;
   isAlive: RaftContext['isAlive'] = (id) => this.host.neighbours().includes(id);
   maxMembers = () => MAX_MEMBERS;
-  pace = () => 1;
+  slowdown = () => 1;
   founders: RaftContext['founders'] = () => null;
   /** Whether this node may soon stop, like a phone in a pocket. */
   mayStop = () => false;
@@ -201,11 +201,11 @@ export class ReconfigurableRaft implements Protocol<ElectionMessage>, RaftContex
   }
 
   get slowness(): number {
-    return this.slowMotion * (this.configuration?.pace ?? 1);
+    return this.slowMotion * (this.configuration?.slowdown ?? 1);
   }
 
   get answerWithinMs(): Milliseconds {
-    return ANSWER_MS * (this.configuration?.pace ?? this.pace());
+    return ANSWER_MS * (this.configuration?.slowdown ?? this.slowdown());
   }
 
   state(): ElectionState {
@@ -244,14 +244,14 @@ export class ReconfigurableRaft implements Protocol<ElectionMessage>, RaftContex
       term: carriedOver(this.state().term + 1),
       entriesBefore: carriedOver((configuration?.entriesBefore ?? 0) + (member?.length ?? 0)),
       members: this.reconfiguration.chooseMembers(maxSilenceMs),
-      pace: this.pace(),
+      slowdown: this.slowdown(),
       state: tree.snapshot(),
     });
     this.moveTo(next, { announces: true });
   }
 
   /** Every member that applies the stop sign works out the same successor. */
-  private succeed({ next: members, by, pace, newLineage }: StopSign, lastTerm: number): void {
+  private succeed({ next: members, by, slowdown, newLineage }: StopSign, lastTerm: number): void {
     const stopped = this.configuration!;
     const member = this.member!;
     const hasLed = member.role === 'leader';
@@ -264,7 +264,7 @@ export class ReconfigurableRaft implements Protocol<ElectionMessage>, RaftContex
       term: carriedOver(lastTerm),
       entriesBefore: carriedOver(stopped.entriesBefore + member.applied),
       members: [...members],
-      pace,
+      slowdown,
       state: this.tree.snapshot(),
     });
     this.moveTo(next, { announces: hasLed || by.id === this.host.self });
@@ -441,8 +441,8 @@ export class ReconfigurableRaft implements Protocol<ElectionMessage>, RaftContex
     const { configuration, leader, member } = this;
     if (configuration === null) return SEEK_EVERY_TICKS;
     if (member !== null && leader !== null) return Infinity;
-    if (configuration.pace === 1 || leader === null) return configuration.pace;
-    return (configuration.pace * LEARN_EVERY_TICKS) / (this.hasLease ? 2 : 1);
+    if (configuration.slowdown === 1 || leader === null) return configuration.slowdown;
+    return (configuration.slowdown * LEARN_EVERY_TICKS) / (this.hasLease ? 2 : 1);
   }
 
   /** By asking, learners follow the log and renew their leases. For a lease, the leader itself must hear them. */

@@ -4,10 +4,10 @@ import { isSame } from './configuration.ts';
 import { type RaftContext, SHORT_SILENCE_MS } from './context.ts';
 import { LONG_LOG, MAX_LOG_LENGTH, type RaftMember } from './member.ts';
 import { type Configuration, memberOf, nodeOf } from './messages.ts';
-import { majorityOf } from './standings.ts';
+import { majorityOf } from './roles.ts';
 
 /** A new leader waits this long for the first answers, before it decides who is there. */
-const ROLL_CALL_MS: Milliseconds = 100;
+const PROBE_MS: Milliseconds = 100;
 
 /** A member that is silent for this long is left out, even if the majority isn't at risk. */
 const LONG_SILENCE_MS: Milliseconds = 5_000;
@@ -18,12 +18,12 @@ const GROW_AFTER_MS: Milliseconds = 2_000;
 /**
  * The leader's part: it decides when the next configuration begins, and who is in it (CONFIG-1 to CONFIG-4).
  *
- *     not leading ── elected ──► roll call ── the members are those who are here ──► serving
+ *     not leading ── elected ──► probing ──── the members are those who are here ──► serving
  *                                    │                                                  │
  *                                    └──── something must change ────► stopping ◄───────┘
  *
  * In `stopping`, the stop sign is in the log. Once that's committed, the node enters the next configuration, and is not
- * leading. A node that's named to lead the next one skips the roll call, because its members have only just been chosen.
+ * leading. A node that's named to lead the next one doesn't probe, because its members have only just been chosen.
  *
  * Invariant: commands are only taken while serving. So none follows a stop sign of this leader, and none is confirmed
  * on a single disk while other nodes are there.
@@ -34,7 +34,7 @@ export class Reconfiguration {
   /** Whether this node led when the last configuration stopped. */
   ledPredecessor = false;
   private readonly context: RaftContext;
-  private state: 'not leading' | 'roll call' | 'serving' | 'stopping' = 'not leading';
+  private state: 'not leading' | 'probing' | 'serving' | 'stopping' = 'not leading';
 
   constructor(context: RaftContext) {
     this.context = context;
@@ -60,23 +60,23 @@ export class Reconfiguration {
       this.state = 'serving';
       return;
     }
-    this.state = 'roll call';
+    this.state = 'probing';
     for (const id of host.neighbours()) this.context.askWho(id);
-    this.endRollCallSoon(member);
+    this.endProbingSoon(member);
   }
 
-  private endRollCallSoon(member: RaftMember): void {
+  private endProbingSoon(member: RaftMember): void {
     const { host, slowness } = this.context;
-    host.after(ROLL_CALL_MS * slowness, () => {
+    host.after(PROBE_MS * slowness, () => {
       if (member !== this.context.member || member.role !== 'leader') return;
       // No majority has answered lately, but the members may only be slow.
-      if (!member.isLeader) return this.endRollCallSoon(member);
+      if (!member.isLeader) return this.endProbingSoon(member);
       const waitedMs = (host.monotonic() - this.leadingSince) / slowness;
-      const maxSilenceMs = waitedMs + ROLL_CALL_MS;
+      const maxSilenceMs = waitedMs + PROBE_MS;
       // With two members, losing either one would cost the majority. So the leader waits a little for a third.
       const wanted = Math.min(3, 1 + host.neighbours().length);
       const isTooFew = waitedMs < SHORT_SILENCE_MS && this.chooseMembers(maxSilenceMs).length < wanted;
-      if (isTooFew) return this.endRollCallSoon(member);
+      if (isTooFew) return this.endProbingSoon(member);
       if (this.stopIfNeeded(maxSilenceMs)) return;
       this.state = 'serving';
       // An entry of this term commits those of earlier terms.
@@ -85,9 +85,9 @@ export class Reconfiguration {
   }
 
   /**
-   * Proposes a stop sign if the members, the pace or the leader should change, or if the log is long.
+   * Proposes a stop sign if the members, the slowdown or the leader should change, or if the log is long.
    *
-   * @param maxSilenceMs in a roll call, how long a node may have been silent and still count as being here
+   * @param maxSilenceMs while probing, how long a node may have been silent and still count as being here
    * @param successor a node that has asked to lead
    * @returns whether the configuration is stopping
    */
@@ -95,13 +95,13 @@ export class Reconfiguration {
     const { context } = this;
     const { host } = context;
     const member = context.member!;
-    const { members, pace } = context.configuration!;
+    const { members, slowdown } = context.configuration!;
     const next = this.chooseMembers(maxSilenceMs, successor?.id);
     const isYoung = host.monotonic() - context.enteredAt < GROW_AFTER_MS * context.slowness;
 
     const losesMember = members.some((each) => !next.includes(each));
     const mayGrow = maxSilenceMs !== undefined || members.length < 3 || !isYoung;
-    const grows = mayGrow && (next.length > members.length || pace !== context.pace());
+    const grows = mayGrow && (next.length > members.length || slowdown !== context.slowdown());
     const needsNewLineage = !isYoung && context.members.some((id) => this.isInRivalSuccessor(id));
     if (!losesMember && !grows && !needsNewLineage && successor === undefined && member.length < LONG_LOG) return false;
 
@@ -109,7 +109,7 @@ export class Reconfiguration {
     const by = successor ?? { id: host.self, incarnation: host.incarnation };
     // Only a liar or a wrong Raft leaves a log without room for a stop sign.
     if (member.length >= MAX_LOG_LENGTH) context.found();
-    else member.propose({ next, by, pace: context.pace(), newLineage: needsNewLineage });
+    else member.propose({ next, by, slowdown: context.slowdown(), newLineage: needsNewLineage });
     return true;
   }
 
@@ -176,7 +176,7 @@ export class Reconfiguration {
   private membersWorthWaitingFor(): readonly string[] {
     const { context } = this;
     const { configuration, member, host, slowness, questions } = context;
-    if (!member?.isLeader || configuration!.pace === 1) return [];
+    if (!member?.isLeader || configuration!.slowdown === 1) return [];
     return configuration!.members.filter((each) => {
       const id = nodeOf(each);
       const silentMs = Math.min(questions.silentMs(id), host.monotonic() - this.leadingSince);

@@ -2,7 +2,7 @@ import type { RoomChoices } from '../../room/choices.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { Bootstrap } from './bootstrap.ts';
 import { type RaftContext, FOUNDERS_TURN_MS, STUCK_MS } from './context.ts';
-import { majorityOf } from './standings.ts';
+import { majorityOf } from './roles.ts';
 
 /** After a removal, the class has this long to elect a leader in the usual way. Then one node founds a configuration. */
 const REPAIR_AFTER_MS: Milliseconds = 6_000;
@@ -101,11 +101,11 @@ export class Takeover {
   }
 
   /**
-   * The time since `moment`, scaled by the class's pace. The configuration's pace isn't used, because the removed node
+   * The time since `moment`, scaled by the class's slowdown. The configuration's slowdown isn't used, because the removed node
    * may have chosen it.
    */
   private repairMsSince(moment: Milliseconds): Milliseconds {
     const { context } = this;
-    return (context.host.monotonic() - moment) / (context.slowMotion * context.pace());
+    return (context.host.monotonic() - moment) / (context.slowMotion * context.slowdown());
   }
 }

@@ -56,7 +56,7 @@ const JITTER = 0.1;
 
 export class TimeSync implements Protocol<TimeSyncMessage> {
   /** How many times longer than usual it waits between questions. */
-  pace: () => number = () => 1;
+  slowdown: () => number = () => 1;
   private readonly host: Host<TimeSyncMessage>;
   private readonly peers = new Map<NodeId, PeerClocks>();
   /** Compared with this node's monotonic clock: there's no delay, so no error. */
@@ -127,7 +127,7 @@ export class TimeSync implements Protocol<TimeSyncMessage> {
     const { host } = this;
     const unknown = [...this.peers.keys()].filter((id) => !this.knows(id)).length;
     const gap = unknown === 0 ? KNOWN_EVERY_MS : PERIOD_MS / Math.min(unknown, MAX_ASKS_PER_SECOND);
-    this.cancelAsking = host.after(gap * this.pace() * (1 + JITTER * host.random()), () => {
+    this.cancelAsking = host.after(gap * this.slowdown() * (1 + JITTER * host.random()), () => {
       this.compareOwn();
       this.askNext();
       this.askNextSoon();

@@ -1,6 +1,6 @@
 import type * as claims from '#src/services/membership/messages.ts';
 import type * as membership from '#src/services/membership/membership.ts';
-import type * as ownStanding from '#src/services/membership/peer.ts';
+import type * as ownStatus from '#src/services/membership/peer.ts';
 import { scenario } from './checks.ts';
 import { mutant, type Mutant } from './mutant.ts';
 
@@ -10,16 +10,16 @@ const inScenario = scenario('membership', { seeds: SEEDS });
 
 export const MEMBERSHIP_MUTANTS: readonly Mutant[] = [
   /** A suspected node refutes this, but doesn't raise its refutation number. */
-  mutant<typeof ownStanding>(
+  mutant<typeof ownStatus>(
     {
       name: 'refutation-raises-nothing',
       module: 'services/membership/peer.ts',
       caughtBy: inScenario,
       withFaultsOff: 'caught',
     },
-    ({ OwnStanding }) => ({
-      OwnStanding: class extends OwnStanding {
-        override refute(...[claim]: Parameters<ownStanding.OwnStanding['refute']>) {
+    ({ OwnStatus }) => ({
+      OwnStatus: class extends OwnStatus {
+        override refute(...[claim]: Parameters<ownStatus.OwnStatus['refute']>) {
           const { refutations } = this;
           const contradicted = super.refute(claim);
           this.refutations = refutations;

@@ -32,10 +32,10 @@ function overwrite(disk: ProtocolDisk, protocol: string, image: DiskImage): void
 }
 
 describe('Raft’s old disks', () => {
-  /** Three members in epoch 3. Two of them have saved a stop sign, which says that the third is to lead next. */
-  function restartedClass(): StoreClass {
-    const room = new StoreClass({ nodes: 3, founded: false });
-    const images = JSON.parse(oldText('raft-disks.json')) as DiskImage[];
+  /** By default, three members in epoch 3. Two have saved a stop sign, which says that the third is to lead next. */
+  function restartedClass(file = 'raft-disks.json'): StoreClass {
+    const images = JSON.parse(oldText(file)) as DiskImage[];
+    const room = new StoreClass({ nodes: images.length, founded: false });
     for (const rank of room.ranks)
       room.step(rank, ({ elections }) => overwrite(elections.host.disk, 'election', images[rank]!));
     room.runFor(100);
@@ -49,6 +49,10 @@ describe('Raft’s old disks', () => {
     expect(configuration).toMatchObject({ epoch: 3, lineage: '1.5v5a998mzk.1', hash: hashOf(configuration!) });
     expect(member).not.toBeNull();
     expect(host.disk.keys()).not.toContain('group');
+  });
+
+  test('keep the slowdown of a large class', () => {
+    expect(restartedClass('slow-raft-disks.json').of(0).elections.configuration).toMatchObject({ slowdown: 3 });
   });
 
   test('keep what people have stored, even under the former names', () => {
@@ -130,6 +134,12 @@ describe('a lab that a student has saved', () => {
   ])('has %s translated to %s', (was, is) => {
     const code = { 'lab.ts': "import '../../lab-kit/board-round.ts';", 'own.ts': was };
     expect(upgradeLab(code)['own.ts']).toBe(is);
+  });
+
+  test('can still import areTwins', async () => {
+    const sources = Object.fromEntries(await sourcesOf('one-story'));
+    const uses = "import { areTwins } from '../../merge/ledger.ts'; areTwins.length;\n";
+    expect(() => compileLab('one-story', { ...sources, 'typing.ts': uses + sources['typing.ts']! })).not.toThrow();
   });
 
   test('is left alone if it isn’t played on the board', () => {

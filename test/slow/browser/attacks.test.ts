@@ -68,7 +68,7 @@ describe('a class of four with a teacher, and a student who has the developer to
     expect(await put(victims[0]!, 'x', 'safe')).toEqual({ ok: true });
     const by = { id: hostile.id, incarnation: 1 };
     const begins = { epoch: 999_999, by, lineage: 'invented', term: 1_000_000, entriesBefore: 0 };
-    const next = withHash({ ...begins, members: [`${hostile.id}.1`], pace: 1, state: null });
+    const next = withHash({ ...begins, members: [`${hostile.id}.1`], slowdown: 1, state: null });
     const { hash, epoch, lineage } = next;
     const begin = {
       type: 'begin',

@@ -44,7 +44,7 @@ class BarePeer {
     this.reporter = new Reporter(
       timers,
       () => this.report(),
-      () => mesh.pace,
+      () => mesh.slowdown,
     );
     this.connection.start();
   }

@@ -1,13 +1,13 @@
 <script lang="ts">
-  import type { Rung } from '#src/wire/link-messages.ts';
+  import type { ConnectionStage } from '#src/wire/link-messages.ts';
   import { LADDER } from '../../../views/words/words.ts';
 
   interface Props {
-    rung: Rung;
+    connectionStage: ConnectionStage;
     stuck?: boolean;
   }
-  const { rung, stuck = false }: Props = $props();
-  const reached = $derived(LADDER.findIndex((step) => step === rung));
+  const { connectionStage, stuck = false }: Props = $props();
+  const reached = $derived(LADDER.findIndex((step) => step === connectionStage));
 </script>
 
 <ol class:stuck>

@@ -3,7 +3,7 @@
   import LinkProgress from './LinkProgress.svelte';
   import { lookOfPeer } from '../../../views/marks/node-look.ts';
   import NodeDisc from '../../../views/marks/NodeDisc.svelte';
-  import { describePeer, PATH_WORDS, RUNG_WORDS, explainVerdict } from '../../../views/words/words.ts';
+  import { describePeer, PATH_WORDS, CONNECTION_STAGE_WORDS, explainVerdict } from '../../../views/words/words.ts';
 
   interface Props {
     peers: readonly PeerView[];
@@ -28,9 +28,9 @@
       {#if explanation !== ''}<p class="tiny dim more">{explanation}</p>{/if}
       {#if isConnecting}
         <div class="more">
-          <LinkProgress rung={peer.rung} stuck={peer.linkProblem !== null} />
+          <LinkProgress connectionStage={peer.connectionStage} stuck={peer.linkProblem !== null} />
           {#if peer.linkProblem === null}
-            <p class="tiny dim">{RUNG_WORDS[peer.rung]}</p>
+            <p class="tiny dim">{CONNECTION_STAGE_WORDS[peer.connectionStage]}</p>
           {/if}
         </div>
       {/if}

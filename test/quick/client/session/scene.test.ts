@@ -84,7 +84,8 @@ test.each(['election', 'patience'])(
       [10_000, 0],
     ] as const)
       waits(at, leftMs);
-    const patienceAt = (ms: number) => replayScene(trace.traceIndex(), NAMES, ms).nodes[0]!.standing!.timeoutShareLeft;
+    const patienceAt = (ms: number) =>
+      replayScene(trace.traceIndex(), NAMES, ms).nodes[0]!.electionState!.timeoutShareLeft;
     expect([1_000, 2_999, 4_000, 7_500, 9_500, 10_500].map(patienceAt)).toEqual([
       0.75,
       0.25025,
@@ -125,7 +126,7 @@ describe('this moment', () => {
     past.note(A, 1, 'election', 'role', FOLLOWER);
     const roleOf = (change: Partial<ObservedNode>) => {
       const seen = { nodes: [node(A, change)], links: [] };
-      return liveScene(seen, UNTOUCHED, past.traceIndex(), 60).nodes[0]!.standing?.role;
+      return liveScene(seen, UNTOUCHED, past.traceIndex(), 60).nodes[0]!.electionState?.role;
     };
     // Without a server, it still reports its state.
     expect(roleOf({ present: false, state: 'isolated' })).toBe('follower');

@@ -11,7 +11,7 @@ import {
   type Edit,
 } from '#src/merge/edit.ts';
 import {
-  areTwins,
+  areDuplicates,
   type ClockOff,
   type Fate,
   type EditRecord,
@@ -91,19 +91,21 @@ export function judgeFromScratch(
     return made.some((atom) => times(atom) === 0) ? 'superseded' : 'visible';
   };
   const fates = new Map(writes.map((write) => [write, fateOf(write)]));
-  /** A twin that was replaced only stands for another write if the person who replaced it had seen both. */
-  const standsFor = (twin: Write, { edit }: Write) =>
-    areTwins(twin.edit, edit) && twin.made.every((atom) => times(atom) > 0 || knows(takers.get(atom)!.seen, edit));
-  const twins = twinsOf(writes, (write) => fates.get(write) === 'lost', standsFor);
-  for (const [write, twin] of twins)
-    fates.set(write, twin.made.some((atom) => times(atom) === 0) ? 'superseded' : 'visible');
+  /** A duplicate that was replaced only stands for another write if the person who replaced it had seen both. */
+  const standsFor = (duplicate: Write, { edit }: Write) =>
+    areDuplicates(duplicate.edit, edit) &&
+    duplicate.made.every((atom) => times(atom) > 0 || knows(takers.get(atom)!.seen, edit));
+  const duplicates = duplicatesOf(writes, (write) => fates.get(write) === 'lost', standsFor);
+  for (const [write, duplicate] of duplicates)
+    fates.set(write, duplicate.made.some((atom) => times(atom) === 0) ? 'superseded' : 'visible');
   const isLost = (write: Write) => fates.get(write) === 'lost';
 
   const byOf = (write: Write): Edit | null => {
     const { edit, made, shown } = write;
     const fate = fates.get(write)!;
     if (fate === 'visible' || fate === 'doubled') return null;
-    if (fate === 'superseded') return takers.get((twins.get(write)?.made ?? made).find((atom) => times(atom) === 0)!)!;
+    if (fate === 'superseded')
+      return takers.get((duplicates.get(write)?.made ?? made).find((atom) => times(atom) === 0)!)!;
     const cell = cells.get(cellOf(edit.action))!.filter((other) => other !== write);
     const rivals = cell.filter((other) => areConcurrent(edit, other.edit));
     const rival = nearest(
@@ -167,22 +169,22 @@ function originsOf(writes: readonly Write[]): ReadonlyMap<string, Atom> {
 }
 
 /** For each write that is gone although nobody took it: one that did the same, and stands for it. */
-function twinsOf(
+function duplicatesOf(
   writes: readonly Write[],
   isGone: (write: Write) => boolean,
-  standsFor: (twin: Write, gone: Write) => boolean,
+  standsFor: (duplicate: Write, gone: Write) => boolean,
 ): ReadonlyMap<Write, Write> {
   const gone = writes.filter(isGone);
   const stayed = new Map<string, Write[]>(gone.map(({ edit }) => [JSON.stringify(edit.action), []]));
   if (gone.length > 0)
     for (const write of writes)
       if (!isGone(write) && write.made.length > 0) stayed.get(JSON.stringify(write.edit.action))?.push(write);
-  const twins = new Map<Write, Write>();
+  const duplicates = new Map<Write, Write>();
   for (const write of gone) {
-    const twin = stayed.get(JSON.stringify(write.edit.action))!.find((other) => standsFor(other, write));
-    if (twin) twins.set(write, twin);
+    const duplicate = stayed.get(JSON.stringify(write.edit.action))!.find((other) => standsFor(other, write));
+    if (duplicate) duplicates.set(write, duplicate);
   }
-  return twins;
+  return duplicates;
 }
 
 /** What a write can overwrite as a whole in some engine: a field, or one item of a set. */

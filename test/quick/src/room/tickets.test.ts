@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { nativeEd25519 } from '#signaling/native-ed25519.ts';
-import { Seals } from '#src/room/seals.ts';
+import { Macs } from '#src/room/macs.ts';
 import { issueTicket, TicketSigner } from '#src/room/tickets.ts';
 import { idOfKey, KeyPair } from '#src/runtime/key-pair.ts';
 import { isNodeId } from '#src/vocabulary.ts';
@@ -16,7 +16,7 @@ function admitted(secretKey: Uint8Array = randomBytes(32), issuer = ROOM) {
   const keys = new KeyPair(secretKey);
   const id = idOfKey(keys.publicKey);
   const signer = new TicketSigner(keys, issueTicket(issuer, keys.publicKey), toBase64(issuer.publicKey));
-  return { id, signer, seals: new Seals(id, secretKey, signer) };
+  return { id, signer, macs: new Macs(id, secretKey, signer) };
 }
 
 const [ada, bob] = [admitted(), admitted()];
@@ -35,7 +35,7 @@ test('a key that this room’s server never admitted proves nothing, not even fo
   const proof = invented.signer.sign('hello');
   expect(invented.signer.hasSigned(invented.id, 'hello', proof)).toBe(true);
   expect(bob.signer.hasSigned(invented.id, 'hello', proof)).toBe(false);
-  expect(bob.seals.hasSealed(invented.id, 'hello', invented.seals.seal(bob.id, 'hello'))).toBe(false);
+  expect(bob.macs.hasAuthenticated(invented.id, 'hello', invented.macs.authenticate(bob.id, 'hello'))).toBe(false);
 });
 
 test('any 32 bytes are a key', () => {
@@ -58,22 +58,22 @@ test('no other bytes prove anything, nor do they throw', () => {
   fc.assert(
     fc.property(fc.oneof(changed, fc.uint8Array({ maxLength: 200 })), (bytes) => {
       expect(bob.signer.hasSigned(ada.id, 'hello', bytes)).toBe(false);
-      expect(bob.seals.hasSealed(ada.id, 'hello', bytes)).toBe(false);
+      expect(bob.macs.hasAuthenticated(ada.id, 'hello', bytes)).toBe(false);
     }),
   );
 });
 
-test('a seal convinces its receiver alone, and after the first one it needs no signature', () => {
+test('a MAC convinces its receiver alone, and after the first one it needs no signature', () => {
   const [cleo, dan] = [admitted(), admitted()];
-  const first = cleo.seals.seal(dan.id, 'hello');
-  expect(dan.seals.hasSealed(cleo.id, 'hello', first)).toBe(true);
-  const reply = dan.seals.seal(cleo.id, 'hello');
+  const first = cleo.macs.authenticate(dan.id, 'hello');
+  expect(dan.macs.hasAuthenticated(cleo.id, 'hello', first)).toBe(true);
+  const reply = dan.macs.authenticate(cleo.id, 'hello');
   expect(reply.length).toBeLessThan(first.length);
-  expect(cleo.seals.hasSealed(dan.id, 'hello', reply)).toBe(true);
-  expect(cleo.seals.hasSealed(dan.id, 'goodbye', reply)).toBe(false);
-  expect(cleo.seals.hasSealed(ada.id, 'hello', reply)).toBe(false);
-  expect(ada.seals.hasSealed(cleo.id, 'hello', first)).toBe(false);
-  expect(ada.seals.hasSealed(dan.id, 'hello', reply)).toBe(false);
+  expect(cleo.macs.hasAuthenticated(dan.id, 'hello', reply)).toBe(true);
+  expect(cleo.macs.hasAuthenticated(dan.id, 'goodbye', reply)).toBe(false);
+  expect(cleo.macs.hasAuthenticated(ada.id, 'hello', reply)).toBe(false);
+  expect(ada.macs.hasAuthenticated(cleo.id, 'hello', first)).toBe(false);
+  expect(ada.macs.hasAuthenticated(dan.id, 'hello', reply)).toBe(false);
   const sentBack = Uint8Array.of(...cleo.signer.ticket, ...reply.subarray(dan.signer.ticket.length));
-  expect(dan.seals.hasSealed(cleo.id, 'hello', sentBack)).toBe(false);
+  expect(dan.macs.hasAuthenticated(cleo.id, 'hello', sentBack)).toBe(false);
 });

@@ -96,8 +96,8 @@ type Spoken = Pick<typeof gossip, 'name' | 'version' | 'lane'> & { readonly sche
 
 /** Each with its version, its hash, and the limits that its schema depends on. */
 const protocols: readonly [Spoken, version: number, hash: string, limits?: readonly number[]][] = [
-  [membership, 5, 'ab0e58c92f36e61f'],
-  [elections, 11, '840d7d5c5d2a2320', [MAX_PATH_LENGTH, MAX_VALUE_BYTES]],
+  [membership, 5, 'bf1b92b7b2b999a7'],
+  [elections, 11, 'b5b0f65aa42c450b', [MAX_PATH_LENGTH, MAX_VALUE_BYTES]],
   [epidemic, 1, '96eca2438b6d5654'],
   [gossip, 8, '0c02ea563064e177', [MAX_PAYLOAD_BYTES, MAX_JSON_DEPTH]],
   [overlay, 2, '82c3d6bcb3b252dc'],

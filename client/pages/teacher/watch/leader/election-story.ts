@@ -1,4 +1,4 @@
-import { majorityOf } from '#src/services/raft/standings.ts';
+import { majorityOf } from '#src/services/raft/roles.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { Scene } from '../../../../session/scene.ts';

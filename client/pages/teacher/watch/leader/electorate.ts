@@ -1,5 +1,5 @@
 import { firstIndex, ValueOverTime, type TimedValue } from '#src/trace/by-time.ts';
-import { ROLES, type RaftRole } from '#src/services/raft/standings.ts';
+import { ROLES, type RaftRole } from '#src/services/raft/roles.ts';
 import type { NoteDetail } from '#src/trace/state-notes.ts';
 import { tickOf } from '#src/trace/timeline.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';

@@ -1,5 +1,5 @@
 import { configurationNameOf, epochOf } from '#src/room/versioned-choice.ts';
-import { majorityOf } from '#src/services/raft/standings.ts';
+import { majorityOf } from '#src/services/raft/roles.ts';
 import type { ElectionNotes, LogImage } from '#src/trace/election-notes.ts';
 import type { NoteDetail } from '#src/trace/state-notes.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';
@@ -19,7 +19,7 @@ export interface LogTable {
   readonly isStuck: boolean;
 }
 
-export interface LogRow extends LogStanding {
+export interface LogRow extends LogRole {
   readonly id: NodeId;
   readonly name: string;
   readonly isVoter: boolean;
@@ -64,7 +64,7 @@ export function logTable(
       lastIndex: lastIndexOf(log),
       lastTerm: log.runs.at(-1)?.term ?? log.baseTerm,
       cells: columns.map((index) => cellOf(log, index, commitIndex)),
-      ...standingIn(notes, id, voters.size),
+      ...roleIn(notes, id, voters.size),
     };
   });
   const sorted = [...rows.filter((row) => row.isVoter), ...rows.filter((row) => !row.isVoter)];
@@ -116,7 +116,7 @@ function summaryOf(rows: readonly LogRow[], voters: number): LogSummary {
 }
 
 /** A member's current role. */
-interface LogStanding {
+interface LogRole {
   readonly isLeader: boolean;
   /** Whether the node is running, so that its last report still holds. */
   readonly isUp: boolean;
@@ -126,7 +126,7 @@ interface LogStanding {
   readonly words: string;
 }
 
-function standingIn(notes: ConfigurationNotes, id: NodeId, voters: number): LogStanding {
+function roleIn(notes: ConfigurationNotes, id: NodeId, voters: number): LogRole {
   const runState = notes.stateOf(id);
   if (runState !== 'up') return { isLeader: false, isUp: false, role: runState, words: runState };
   const reported = notes.last('roles', id);

@@ -9,7 +9,7 @@ type ElectionOrder = RoomChoices['election'];
 
 /** Whether any node reports a state in an election. */
 export function isElecting(nodes: Scene['nodes']): boolean {
-  return nodes.some(({ standing }) => standing !== null);
+  return nodes.some(({ electionState }) => electionState !== null);
 }
 
 /**

@@ -168,6 +168,6 @@ test('a recording of an election by another algorithm shows nobody who leads, an
   const watch = new ElectionWatch(told.traceIndex());
   watch.start();
   const { nodes, at } = replayScene(told.traceIndex(), new Map(), 99);
-  expect(nodes.map(({ standing }) => standing)).toEqual([null, null]);
+  expect(nodes.map(({ electionState }) => electionState)).toEqual([null, null]);
   expect(tickerLines({ nodes, at }, watch, String)).toEqual([]);
 });

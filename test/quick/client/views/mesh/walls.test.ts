@@ -52,7 +52,7 @@ test('MESH-3 after a lab, a wall leaves the links on both sides in the picture, 
     watched: true,
   } as const;
   const scene = {
-    nodes: [shop, buyer, other].map((id) => ({ ...node, id, name: id, standing: null, condition: {} })),
+    nodes: [shop, buyer, other].map((id) => ({ ...node, id, name: id, electionState: null, condition: {} })),
     links: [link(shop, buyer, closed), link(shop, other, closed), link(buyer, other, {})],
     partial: false,
   };

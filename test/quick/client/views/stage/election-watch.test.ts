@@ -79,8 +79,8 @@ test('WATCH-1 what was broken stays told from the moment when it was plain, with
   expect(watch.findingsAt(999)).toEqual([]);
   const finding = { rule: 'one leader a term', since: 1_000, events: [first, second] };
   for (const time of [1_000, 1e9]) expect(watch.findingsAt(time)).toMatchObject([finding]);
-  expect(watch.standingAt(second.node, 5_000)).toBe(second);
-  expect(watch.standingAt(second.node, 999)).toBeUndefined();
+  expect(watch.roleEventAt(second.node, 5_000)).toBe(second);
+  expect(watch.roleEventAt(second.node, 999)).toBeUndefined();
 });
 
 test('WATCH-1 nothing is heard after it has stopped; what was there before it began is read', () => {
@@ -106,5 +106,5 @@ test('a leader stays known after the trace has forgotten its election', () => {
   watch.start();
   for (const event of [first, ...later]) traceIndex.add(event);
   expect(traceIndex.size).toBe(2);
-  expect(watch.standingAt(first.node, Infinity)).toBe(first);
+  expect(watch.roleEventAt(first.node, Infinity)).toBe(first);
 });

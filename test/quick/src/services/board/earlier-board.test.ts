@@ -30,8 +30,8 @@ function boardOn(disk: Map<string, Json>, index: number, incarnation: number) {
     random: () => 0,
     sign,
     hasSigned: (_, text, proof) => sign(text).equals(proof),
-    seal: () => new Uint8Array(),
-    hasSealed: () => true,
+    authenticate: () => new Uint8Array(),
+    hasAuthenticated: () => true,
     send: (_, message) => void sent.push(message),
     after: () => () => {},
     disk: {

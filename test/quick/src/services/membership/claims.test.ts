@@ -11,7 +11,7 @@ import {
   membershipSchema,
   UNSIGNED,
 } from '#src/services/membership/messages.ts';
-import { MAX_MEMBERS, OwnStanding } from '#src/services/membership/peer.ts';
+import { MAX_MEMBERS, OwnStatus } from '#src/services/membership/peer.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { MAX_DATAGRAM_BYTES } from '#src/wire/lane.ts';
 import { encodedBytes } from '#src/wire/frame.ts';
@@ -31,7 +31,7 @@ function believer() {
   const clock = { now: 0 };
   const beliefs: Beliefs = new Beliefs(
     SELF,
-    new OwnStanding(1, () => SIGNED),
+    new OwnStatus(1, () => SIGNED),
     () => clock.now,
     () => {},
     // The suspected node never replies.
@@ -87,7 +87,7 @@ describe('the order of claims', () => {
 });
 
 test('SWIM-6 a node contradicts what is bad news of its present incarnation, by a refutation that outranks it', () => {
-  const own = new OwnStanding(2, () => SIGNED);
+  const own = new OwnStatus(2, () => SIGNED);
   for (const [refutations, state] of (['suspect', 'dead', 'left'] as const).entries()) {
     const accusation = claim({ state, incarnation: 2, refutations });
     expect(own.refute(accusation)).toBe(true);
@@ -172,14 +172,15 @@ describe('what a node makes of a claim', () => {
   });
 });
 
-describe('news', () => {
+describe('updates', () => {
   test('SWIM-9 the accused hears of it with every message, the others a few times', () => {
     const { beliefs } = believer();
     beliefs.linkOpened(PEER);
     beliefs.learn(claim({ state: 'suspect', by: [OTHER] }), OTHER);
     for (let i = 0; i < 50; i++) expect(beliefs.claimsFor(PEER, [])[0]).toMatchObject({ id: PEER, state: 'suspect' });
-    for (let i = 0; i < retransmitLimit(2); i++) expect(beliefs.claimsFor(OTHER, beliefs.takeNews())).toHaveLength(1);
-    expect(beliefs.claimsFor(OTHER, beliefs.takeNews())).toEqual([]);
+    for (let i = 0; i < retransmitLimit(2); i++)
+      expect(beliefs.claimsFor(OTHER, beliefs.takeUpdates())).toHaveLength(1);
+    expect(beliefs.claimsFor(OTHER, beliefs.takeUpdates())).toEqual([]);
   });
 });
 

@@ -29,7 +29,13 @@ describe.each([
     const claims = (['alive', 'left'] as const).map((state) => ({ ...about, state }));
     for (const { node, protocols } of members.slice(links ? 3 : 1, LIAR))
       node.step(() =>
-        protocols.receive(members[LIAR]!.id, { type: 'news', incarnation: 1, refutations: 0, proof: UNSIGNED, claims }),
+        protocols.receive(members[LIAR]!.id, {
+          type: 'updates',
+          incarnation: 1,
+          refutations: 0,
+          proof: UNSIGNED,
+          claims,
+        }),
       );
     members[LIAR]!.crash();
     run(10_000);

@@ -12,12 +12,12 @@ function judged() {
   const cluster = new Cluster({ nodes: 1, seed: 1, protocols: (node) => node.add(selfFencing) });
   const [one] = cluster.members;
   const { id, protocols } = one!;
-  const standing = { id, incarnation: 1, refutations: 0, proof: new Uint8Array(), by: [], heardMs: 0 };
+  const status = { id, incarnation: 1, refutations: 0, proof: new Uint8Array(), by: [], heardMs: 0 };
   /** Whether it considers itself declared dead, after this many of the four have said so for this long. */
   const isDead = (accusers: number, forMs: Milliseconds) => {
     for (let passed = 0; passed < forMs; passed += 100) {
       for (let by = 0; by < 4; by++)
-        protocols.receiveClaims(testNodeId(by), by < accusers ? [{ ...standing, state: 'dead' }] : []);
+        protocols.receiveClaims(testNodeId(by), by < accusers ? [{ ...status, state: 'dead' }] : []);
       cluster.time.runFor(100);
     }
     return protocols.declaredDead;

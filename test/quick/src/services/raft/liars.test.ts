@@ -25,7 +25,7 @@ function append(room: StoreClass, some: object, to = HONEST): void {
 function configurationOfLiar(room: StoreClass, some: object): Configuration {
   const by = { id: room.id(LIAR), incarnation: 1 };
   const members = room.ranks.map((rank) => memberOf(room.id(rank), 1));
-  const usual = { epoch: 1, by, lineage: 'mine', term: 1, entriesBefore: 0, members, pace: 1, state: null };
+  const usual = { epoch: 1, by, lineage: 'mine', term: 1, entriesBefore: 0, members, slowdown: 1, state: null };
   return withHash({ ...usual, ...some } as Configuration);
 }
 
@@ -132,7 +132,7 @@ describe('CONFIG-12 after a removal, a class that can’t elect anybody founds a
   const onlyLiar = (room: StoreClass) => [memberOf(room.id(LIAR), 1)];
 
   test.each<[string, (room: StoreClass) => void]>([
-    ['the liar was its only member', (room) => begin(room, { members: onlyLiar(room), epoch: MAX_EPOCH, pace: 3 })],
+    ['the liar was its only member', (room) => begin(room, { members: onlyLiar(room), epoch: MAX_EPOCH, slowdown: 3 })],
     [
       'every node is in another configuration, and each of those is newer than the one before',
       (room) => {

@@ -14,13 +14,13 @@ const MAC_BYTES = 32;
 /** Enough for all nodes of a lecture, and for some that have left. */
 const MAX_SHARED_KEYS = 256;
 
-const KEY_PURPOSE = utf8ToBytes('netsplit seal');
+const KEY_PURPOSE = utf8ToBytes('netsplit mac');
 
 /**
  * Message authentication codes (MACs) between two nodes, as in PBFT. Both derive the same key from their own secret key
  * and the other's public key, with X25519 and HKDF. Only the store needs this, so tabs load it with the store.
  */
-export class Seals implements Pick<Signer, 'seal' | 'hasSealed'> {
+export class Macs implements Pick<Signer, 'authenticate' | 'hasAuthenticated'> {
   readonly #self: NodeId;
   readonly #secretKey: Uint8Array;
   readonly #signer: TicketSigner;
@@ -34,13 +34,13 @@ export class Seals implements Pick<Signer, 'seal' | 'hasSealed'> {
   }
 
   /** Until this node has seen the other's public key, it has to sign. */
-  seal(to: NodeId, text: string): Uint8Array {
+  authenticate(to: NodeId, text: string): Uint8Array {
     const key = this.#sharedKeys.get(to);
     if (key === undefined) return this.#signer.sign(addressed(to, text));
     return concatBytes(this.#signer.ticket, macOf(key, addressed(to, text)));
   }
 
-  hasSealed(id: NodeId, text: string, proof: Uint8Array): boolean {
+  hasAuthenticated(id: NodeId, text: string, proof: Uint8Array): boolean {
     const opened = this.#signer.open(id, proof);
     if (opened === null) return false;
     const key = this.#sharedKeys.get(id) ?? this.#agreeWith(id, opened.publicKey);
