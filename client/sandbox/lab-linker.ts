@@ -13,7 +13,7 @@ const SHARED = import.meta.glob<object>(
     '../../src/network/distribution.ts',
     '../../src/runtime/shuffled.ts',
     '../../src/wire/{frame,signaling-messages}.ts',
-    '../../src/merge/{effect,engine,engines,intent,ledger,lww,sentence,siblings,whole,words}.ts',
+    '../../src/merge/{edit,effect,engine,engines,ledger,lww,sentence,siblings,whole,words}.ts',
     '../../src/merge/{aligned-replay,paragraphs,replay,crdt/crdt-engine}.ts',
     '../../src/services/board/*.ts',
   ],
@@ -37,7 +37,7 @@ export function linkLab(name: string, moduleOf: (file: string) => Module | undef
     const cached = loaded.get(address);
     if (cached) return cached;
     const module = address.startsWith(folder) ? moduleOf(address.slice(folder.length)) : undefined;
-    const exports = module ? {} : sharedModule(address);
+    const exports = module ? {} : withFormerExports(sharedModule(address));
     if (!exports) throw new Error(`There’s no ‘${path}’ to import.`);
     loaded.set(address, exports);
     module?.(exports, load);
@@ -53,6 +53,10 @@ const MOVED = [
   ['src/labs/pick-your-model/assumptions.ts', 'src/lab-kit/system-models.ts'],
   ['src/labs/the-shared-board/board/', 'src/merge/'],
   ['src/labs/the-shared-board/board/', 'src/services/board/'],
+  ['src/labs/the-shared-board/board/intent.ts', 'src/merge/edit.ts'],
+  ['src/labs/the-shared-board/board/edit.ts', 'src/services/board/messages.ts'],
+  ['src/merge/intent.ts', 'src/merge/edit.ts'],
+  ['src/services/board/edit.ts', 'src/services/board/messages.ts'],
   ['src/clocks/logical-clocks.ts', 'src/clocks/lamport-clock.ts'],
   ['src/clocks/logical-clocks.ts', 'src/clocks/vector-clock.ts'],
 ] as const;
@@ -60,6 +64,11 @@ const MOVED = [
 function sharedModule(address: string): object | undefined {
   const parts = MOVED.flatMap(([oldPath, newPath]) => SHARED[`../../${address.replace(oldPath, newPath)}`] ?? []);
   return SHARED[`../../${address}`] ?? (parts.length > 0 ? (Object.assign({}, ...parts) as object) : undefined);
+}
+
+/** Such code may also import a function by its former name. */
+function withFormerExports(module: object | undefined): object | undefined {
+  return module && 'areDuplicates' in module ? { ...module, areTwins: module.areDuplicates } : module;
 }
 
 /** The same path without `.` and `..`. QuickJS has no `URL` that could do this. */

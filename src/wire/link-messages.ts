@@ -11,15 +11,15 @@ import { memberSchema, nodeIdSchema, nonceSchema, roomCodeSchema, signalSchema }
  */
 
 /** Raise it with every change of these messages. */
-export const LINK_VERSION = 14;
+export const LINK_VERSION = 15;
 
 /** By this end's candidate: in the same network, through a NAT, or through a relay. */
 const pathSchema = v.picklist(['host', 'srflx', 'relay']);
 export type Path = v.InferOutput<typeof pathSchema>;
 
 /** The stages of connecting, in order. */
-export const RUNGS = ['waiting', 'signaled', 'offered', 'candidates', 'channel', 'joined'] as const;
-export type Rung = (typeof RUNGS)[number];
+export const CONNECTION_STAGES = ['waiting', 'signaled', 'offered', 'candidates', 'channel', 'joined'] as const;
+export type ConnectionStage = (typeof CONNECTION_STAGES)[number];
 
 const linkStateSchema = v.picklist(['open', 'connecting', 'cut', 'closed']);
 export type LinkState = v.InferOutput<typeof linkStateSchema>;

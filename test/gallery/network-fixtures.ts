@@ -6,7 +6,7 @@ import { type LinkRule, LinkRules, partition } from '#src/network/link-rule.ts';
 import type { NodeCondition } from '#src/network/node-condition.ts';
 import { DEFAULT_CHOICES } from '#src/room/choices.ts';
 import type { Verdict } from '#src/services/membership/peer.ts';
-import type { RaftRole } from '#src/services/raft/standings.ts';
+import type { RaftRole } from '#src/services/raft/roles.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { NoteDetail } from '#src/trace/state-notes.ts';
 import { TraceIndex } from '#src/trace/trace-index.ts';
@@ -170,8 +170,8 @@ function note(node: NodeId, protocol: string, kind: string, detail: NoteDetail):
 const ledBy = (leader: NodeId | null, followers: readonly NodeId[], term: number, role: RaftRole = 'follower') =>
   [...(leader === null ? [] : [leader]), ...followers].map((each) =>
     note(each, 'election', 'role', {
-      group: `1.${heron}.1`,
-      birth: 1,
+      configuration: `1.${heron}.1`,
+      diskIncarnation: 1,
       algorithm: 'raft',
       leader,
       term,

@@ -1,6 +1,14 @@
-import { paceOf } from '../../room/choices.ts';
+import { slowdownOf } from '../../room/choices.ts';
 import type { Incarnation, Milliseconds, NodeId } from '../../vocabulary.ts';
-import { isSigned, MAX_HEARD_MS, outranks, UNSIGNED, type Claim, type MemberState, type Standing } from './messages.ts';
+import {
+  isSigned,
+  MAX_HEARD_MS,
+  outranks,
+  UNSIGNED,
+  type Claim,
+  type MemberState,
+  type MemberStatus,
+} from './messages.ts';
 
 export type Verdict = 'alive' | 'suspect' | 'dead';
 
@@ -11,9 +19,9 @@ export class Peer {
   readonly id: NodeId;
   state: MemberState = 'alive';
   /** Its incarnation. The field is named as in a `Claim`, so that the two can be compared. */
-  life: Incarnation = 0;
+  incarnation: Incarnation = 0;
   /** How often it has refuted a suspicion in this incarnation: SWIM's incarnation number. The higher count wins. */
-  refutation = 0;
+  refutations = 0;
   /** Its signature of these two numbers, which has been checked. */
   proof = UNSIGNED;
   /** The nodes that suspect it, or that declared it dead. */
@@ -64,17 +72,17 @@ export class Peer {
   }
 
   claim(now: Milliseconds): Claim {
-    const { id, state, life, refutation, proof, by, freshAt } = this;
+    const { id, state, incarnation, refutations, proof, by, freshAt } = this;
     const heardMs = Math.min(Math.max(0, now - freshAt), MAX_HEARD_MS);
-    return { id, state, life, refutation, proof, by: [...by], heardMs };
+    return { id, state, incarnation, refutations, proof, by: [...by], heardMs };
   }
 
   view(now: Milliseconds) {
-    const { id, state, verdict, life, refutation, reason, since, by, rttMs, heardAt } = this;
+    const { id, state, verdict, incarnation, refutations, reason, since, by, rttMs, heardAt } = this;
     const suspectedBy: readonly NodeId[] = state === 'suspect' ? by : [];
     /** Null if this node never heard it. */
     const silentMs = heardAt === null ? null : now - heardAt;
-    return { id, state, verdict, life, refutation, reason, since, suspectedBy, rttMs, silentMs } as const;
+    return { id, state, verdict, incarnation, refutations, reason, since, suspectedBy, rttMs, silentMs } as const;
   }
 }
 
@@ -102,8 +110,8 @@ export class Roster {
   }
 
   /** How many times longer than usual to wait, in a class of this size. */
-  get pace(): number {
-    return paceOf(this.living + 1);
+  get slowdown(): number {
+    return slowdownOf(this.living + 1);
   }
 
   [Symbol.iterator](): IterableIterator<Peer> {
@@ -146,48 +154,49 @@ export class Roster {
 }
 
 /** This node's own incarnation and refutation count. Nobody else can raise either. */
-export class OwnStanding {
-  readonly life: Incarnation;
-  refutation = 0;
+export class OwnStatus {
+  readonly incarnation: Incarnation;
+  refutations = 0;
   state: 'alive' | 'left' = 'alive';
   /** Signatures cost every receiver milliseconds, so a node only begins to sign once somebody has lied about it. */
   private mustSign = false;
-  private signed: { readonly refutation: number; readonly proof: Uint8Array } | null = null;
-  private readonly sign: (standing: Pick<Standing, 'life' | 'refutation'>) => Uint8Array;
+  private signed: { readonly refutations: number; readonly proof: Uint8Array } | null = null;
+  private readonly sign: (status: Pick<MemberStatus, 'incarnation' | 'refutations'>) => Uint8Array;
 
-  constructor(life: Incarnation, sign: OwnStanding['sign']) {
-    this.life = life;
+  constructor(incarnation: Incarnation, sign: OwnStatus['sign']) {
+    this.incarnation = incarnation;
     this.sign = sign;
   }
 
   get proof(): Uint8Array {
     if (!this.mustSign) return UNSIGNED;
-    const { refutation } = this;
-    if (this.signed?.refutation !== refutation) this.signed = { refutation, proof: this.sign(this) };
+    const { refutations } = this;
+    if (this.signed?.refutations !== refutations) this.signed = { refutations, proof: this.sign(this) };
     return this.signed.proof;
   }
 
   /**
-   * Changes this node's standing so that it outranks a claim about it. False if it does so already.
+   * Changes this node's status so that it outranks a claim about it. False if it does so already.
    *
    * @param claim if it's signed and ahead of this node, its signature has been checked
    */
   refute(claim: Claim): boolean {
-    const { life, refutation, state } = claim;
+    const { incarnation, refutations, state } = claim;
     if (this.state === 'left' || (this.mustSign && !isSigned(claim))) return false;
-    const isAhead = life > this.life || (life === this.life && refutation > this.refutation);
+    const isAhead =
+      incarnation > this.incarnation || (incarnation === this.incarnation && refutations > this.refutations);
     if (isAhead && !isSigned(claim)) return (this.mustSign = true);
     // An earlier incarnation has signed, so this one can only replace it by signing, too.
     const beginsToSign = isSigned(claim) && !this.mustSign;
     this.mustSign ||= beginsToSign;
-    const isAccused = life === this.life && refutation >= this.refutation && state !== 'alive';
-    if (isAccused) this.refutation = refutation + 1;
+    const isAccused = incarnation === this.incarnation && refutations >= this.refutations && state !== 'alive';
+    if (isAccused) this.refutations = refutations + 1;
     return isAccused || beginsToSign;
   }
 
   /** Whether this node has refuted the claim already. */
   hasRefuted(claim: Claim): boolean {
-    const isAboutThisIncarnation = claim.life === this.life || (this.mustSign && !isSigned(claim));
+    const isAboutThisIncarnation = claim.incarnation === this.incarnation || (this.mustSign && !isSigned(claim));
     return this.state === 'alive' && claim.state !== 'alive' && isAboutThisIncarnation && outranks(this, claim);
   }
 }

@@ -94,8 +94,8 @@ export class Questions {
 
   /** Notes the sender's status. If the message is an answer, the code that asked gets it. */
   noteMessage(from: NodeId, message: DirectMessage): void {
-    const { group, birth, life, mayStop } = message;
-    this.statuses.set(from, { group, birth, life, mayStop, at: this.host.monotonic() });
+    const { configuration, diskIncarnation, incarnation, mayStop } = message;
+    this.statuses.set(from, { configuration, diskIncarnation, incarnation, mayStop, at: this.host.monotonic() });
     if (message.type === 'answer') this.open.receiveReply(from, message.number, message.answer.to, message.answer);
   }
 
@@ -111,7 +111,7 @@ export class Questions {
       return;
     }
     const message = this.isMember(relay) ? parse(said) : null;
-    if (message === null || !this.isNew(from, message) || !host.hasSealed(from, said, proof)) return;
+    if (message === null || !this.isNew(from, message) || !host.hasAuthenticated(from, said, proof)) return;
     const numbers = [...(routes.get(from)?.numbers ?? []), message.number];
     const newest = Math.max(...numbers);
     routes.delete(from);
@@ -138,7 +138,7 @@ export class Questions {
     const by = known !== undefined && members.includes(known) ? known : randomMember;
     if (by === undefined) return;
     const said = JSON.stringify(message);
-    host.send(by, { type: 'pass', from: host.self, to, said, proof: host.seal(to, said) });
+    host.send(by, { type: 'pass', from: host.self, to, said, proof: host.authenticate(to, said) });
   }
 }
 

@@ -2,7 +2,7 @@ import type { RoomChoices } from '../../room/choices.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { Bootstrap } from './bootstrap.ts';
 import { type RaftContext, FOUNDERS_TURN_MS, STUCK_MS } from './context.ts';
-import { majorityOf } from './standings.ts';
+import { majorityOf } from './roles.ts';
 
 /** After a removal, the class has this long to elect a leader in the usual way. Then one node founds a configuration. */
 const REPAIR_AFTER_MS: Milliseconds = 6_000;
@@ -26,7 +26,7 @@ interface Repair {
  *                          └─ there's none ─────► about to found ── still none, so this node founds one ──► idle
  *
  * Invariant: only a person's action leads to `about to found`, because the other members may only be cut off. Removing a
- * node counts as one (GROUP-12).
+ * node counts as one (CONFIG-12).
  */
 export class Takeover {
   state: 'idle' | 'asking the leader' | 'about to found' = 'idle';
@@ -51,9 +51,9 @@ export class Takeover {
   advance(): void {
     const { context, order } = this;
     const { host, leader } = context;
-    if (order !== null && order.turn !== this.handledOrder) {
-      this.handledOrder = order.turn;
-      if (order.by.id === host.self && order.by.life === host.incarnation) return this.request();
+    if (order !== null && order.epoch !== this.handledOrder) {
+      this.handledOrder = order.epoch;
+      if (order.by.id === host.self && order.by.incarnation === host.incarnation) return this.request();
     }
     if (this.state === 'idle') return;
     if (leader !== null) {
@@ -101,11 +101,11 @@ export class Takeover {
   }
 
   /**
-   * The time since `moment`, scaled by the class's pace. The configuration's pace isn't used, because the removed node
+   * The time since `moment`, scaled by the class's slowdown. The configuration's slowdown isn't used, because the removed node
    * may have chosen it.
    */
   private repairMsSince(moment: Milliseconds): Milliseconds {
     const { context } = this;
-    return (context.host.monotonic() - moment) / (context.slowMotion * context.pace());
+    return (context.host.monotonic() - moment) / (context.slowMotion * context.slowdown());
   }
 }
