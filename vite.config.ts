@@ -22,16 +22,16 @@ const PAGE = 'client/pages/student/page.ts';
 const APPS = 'client/apps/apps.ts';
 /** Needed most when something is wrong. */
 const HELP = 'client/views/page/Help.svelte';
-const CONSOLE_HELP = 'client/session/student/console-help.ts';
+const CONSOLE_HELP = 'client/session/student/console/console-help.ts';
 /** A tab can run the shared board without showing it. */
-const BOARD = 'client/session/student/board-parts.ts';
+const BOARD = 'client/session/student/board/board-parts.ts';
 const BOARD_VIEW = 'client/pages/student/board/OwnBoard.svelte';
 const CLASS_BOARD = 'client/views/board/ClassBoard.svelte';
-const TELEMETRY = 'client/session/student/telemetry.ts';
+const TELEMETRY = 'client/session/student/reporting/telemetry.ts';
 const TEACHER_CHANGES = 'client/pages/student/node/TeacherChanges.svelte';
 const OWN_LINKS = 'client/pages/student/links/OwnLinks.svelte';
 const ELECTIONS = 'src/services/consensus.ts';
-const MACS = 'src/room/macs.ts';
+const MACS = 'src/room/identity/macs.ts';
 const ELECTED = 'client/pages/student/node/election-parts.ts';
 /** As one file, it takes fewer requests while a class waits for a question. */
 const LESSON = 'client/session/student/tab-lesson.ts';

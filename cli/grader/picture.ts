@@ -1,5 +1,5 @@
 import { render } from 'svelte/server';
-import type { StoryView } from '#src/room/story.ts';
+import type { StoryView } from '#src/room/lesson/story.ts';
 import StoryPicture from '#client/views/story/StoryPicture.svelte';
 import CrdtStory from '#client/pages/write/crdt/CrdtStory.svelte';
 import base from '#client/ui/base.css?inline';

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { Admission } from '#src/room/control-plane.ts';
-import type { Macs } from '#src/room/macs.ts';
-import { TicketSigner } from '#src/room/tickets.ts';
+import type { Macs } from '#src/room/identity/macs.ts';
+import { TicketSigner } from '#src/room/identity/tickets.ts';
 import type { Signer } from '#src/runtime/environment.ts';
 import { idOfKey, KeyPair, SECRET_KEY_BYTES } from '#src/runtime/key-pair.ts';
 import type { Incarnation, NodeId } from '#src/vocabulary.ts';
@@ -95,7 +95,7 @@ export class IdentityHolder implements Signer {
 
   /** Call it before `authenticate` and `hasAuthenticated`. Their library is too large for a tab's first load. */
   async loadMacs(): Promise<void> {
-    this.#macsClass = (await import('#src/room/macs.ts')).Macs;
+    this.#macsClass = (await import('#src/room/identity/macs.ts')).Macs;
   }
 
   /** Whether the server has admitted that member to this room. */

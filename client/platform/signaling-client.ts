@@ -3,7 +3,7 @@ import { site, type TabLink } from '../route.ts';
 import type { ActAnswer, Admission, ServerToTab, TabToServer } from '#src/room/control-plane.ts';
 import { MAX_CHANGE_CHARACTERS, type NetworkChange, type RoomState } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
-import { challengeOf } from '#src/room/tickets.ts';
+import { challengeOf } from '#src/room/identity/tickets.ts';
 import type { KeyPair } from '#src/runtime/key-pair.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { toBase64 } from '#src/wire/base64.ts';

@@ -7,14 +7,14 @@ import { checkMessage, checkReport } from './check-calls.ts';
 const SHARED = import.meta.glob<object>(
   [
     '../../src/lab-kit/{board-lab,board-round,holdings,lab,label,property,story,system-models}.ts',
-    '../../src/room/diagram.ts',
+    '../../src/room/lesson/diagram.ts',
     '../../src/vocabulary.ts',
     '../../src/clocks/{clock-sync,lamport-clock,vector-clock}.ts',
     '../../src/network/distribution.ts',
     '../../src/runtime/shuffled.ts',
     '../../src/wire/{frame,signaling-messages}.ts',
-    '../../src/merge/{edit,effect,engine,engines,ledger,lww,sentence,siblings,whole,words}.ts',
-    '../../src/merge/{aligned-replay,paragraphs,replay,crdt/crdt-engine}.ts',
+    '../../src/merge/{edit,effect,engine,engines,lww,paragraphs,siblings,whole,words,crdt/crdt-engine}.ts',
+    '../../src/merge/comparison/{aligned-replay,ledger,replay,sentence}.ts',
     '../../src/services/board/*.ts',
   ],
   { eager: true },
@@ -51,7 +51,10 @@ export function linkLab(name: string, moduleOf: (file: string) => Module | undef
 const MOVED = [
   ['src/labs/', 'src/lab-kit/'],
   ['src/labs/pick-your-model/assumptions.ts', 'src/lab-kit/system-models.ts'],
+  ['src/room/', 'src/room/lesson/'],
+  ['src/merge/', 'src/merge/comparison/'],
   ['src/labs/the-shared-board/board/', 'src/merge/'],
+  ['src/labs/the-shared-board/board/', 'src/merge/comparison/'],
   ['src/labs/the-shared-board/board/', 'src/services/board/'],
   ['src/labs/the-shared-board/board/intent.ts', 'src/merge/edit.ts'],
   ['src/labs/the-shared-board/board/edit.ts', 'src/services/board/messages.ts'],

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { storySchema } from '#src/room/story.ts';
+import { storySchema } from '#src/room/lesson/story.ts';
 import type { Finding } from '#src/projects/build-raft/search.ts';
 import type { Counterexample, MeasureVerdict, PropertyVerdict } from '#src/simulator/search/search.ts';
 import type { MessageAction } from '#src/lab-kit/action.ts';

@@ -1,7 +1,7 @@
 import type { AnyLabTypes, LabHost } from '#src/lab-kit/lab.ts';
 import type { AllServices } from '#src/lab-kit/services.ts';
 import { hasSignedInRound, signAsDelegate } from '#src/lab-kit/signatures.ts';
-import { TicketVerifier } from '#src/room/tickets.ts';
+import { TicketVerifier } from '#src/room/identity/tickets.ts';
 import { type Signer, signedText } from '#src/runtime/environment.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { compileLab } from './compile.ts';

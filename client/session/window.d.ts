@@ -1,4 +1,4 @@
-import type { NetsplitConsole } from './student/console.ts';
+import type { NetsplitConsole } from './student/console/console.ts';
 import type { TeacherConsole } from './teacher/console-teacher.ts';
 
 declare global {

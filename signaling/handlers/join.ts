@@ -3,7 +3,7 @@ import { sha512 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import type { Admission } from '#src/room/control-plane.ts';
 import { seenBy } from '#src/room/room-state.ts';
-import { challengeOf, issueTicket } from '#src/room/tickets.ts';
+import { challengeOf, issueTicket } from '#src/room/identity/tickets.ts';
 import { idOfKey, isSignedWith, KeyPair, SECRET_KEY_BYTES } from '#src/runtime/key-pair.ts';
 import { fromBase64, toBase64 } from '#src/wire/base64.ts';
 import type { Answer, Enter, Present } from '#src/wire/signaling-messages.ts';

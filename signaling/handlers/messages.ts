@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { lessonSchema } from '#src/room/lesson-schema.ts';
+import { lessonSchema } from '#src/room/lesson/lesson-schema.ts';
 import { nodeOrderSchema } from '#src/network/node-condition.ts';
 import { networkChangeSchema } from '#src/room/room-state.ts';
 import { refusalOf } from '#src/room/bad-change.ts';

@@ -1,9 +1,9 @@
 import { applyChange, type ChangeResult, withPulls } from '#src/room/change.ts';
 import { type NetworkChange, type RoomState, UNTOUCHED } from '#src/room/room-state.ts';
-import { NO_LESSON } from '#src/room/lesson.ts';
-import { freeName, problemWithName } from '#src/room/names.ts';
+import { NO_LESSON } from '#src/room/lesson/lesson.ts';
+import { freeName, problemWithName } from '#src/room/identity/names.ts';
 import { objectionToPull, PULLS_REMEMBERED_MS } from '#src/room/pull-rules.ts';
-import { type Pull, PULL_MS } from '#src/room/pulls.ts';
+import { type Pull, PULL_MS } from '#src/room/pulled-plugs.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { type RefusalCode, REFUSALS } from '#src/wire/refusals.ts';
 import { MAX_CAPACITY, MAX_ONLOOKERS, MAX_TEACHERS } from '#src/wire/signaling-limits.ts';

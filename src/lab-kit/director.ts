@@ -1,6 +1,6 @@
 import type { LinkRule } from '../network/link-rule.ts';
 import type { NodeOrder } from '../network/node-condition.ts';
-import type { Lesson } from '../room/lesson.ts';
+import type { Lesson } from '../room/lesson/lesson.ts';
 import type { Json } from '../vocabulary.ts';
 import type { AnyLab, AnyLabTypes, Group, Room, Step } from './lab.ts';
 import type { RoundState } from './round.ts';

@@ -1,4 +1,4 @@
-import type { Diagram, HoldingsItem, HoldingsPanel } from '../room/diagram.ts';
+import type { Diagram, HoldingsItem, HoldingsPanel } from '../room/lesson/diagram.ts';
 
 /** Short ways to write the diagram of who holds or has heard what. */
 

@@ -1,8 +1,8 @@
 import type { GenericSchema, InferOutput, ObjectEntries, ObjectSchema } from 'valibot';
-import type { MergeVerdict } from '../merge/comparison.ts';
+import type { MergeVerdict } from '../merge/comparison/comparison.ts';
 import type { EngineName } from '../merge/engine.ts';
 import type { LinkRule } from '../network/link-rule.ts';
-import type { Diagram } from '../room/diagram.ts';
+import type { Diagram } from '../room/lesson/diagram.ts';
 import type { Cancel } from '../runtime/host.ts';
 import type { Json, Milliseconds, NodeId } from '../vocabulary.ts';
 import type { Lane } from '../wire/lane.ts';

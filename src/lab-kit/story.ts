@@ -1,5 +1,5 @@
 import type { LinkRule } from '../network/link-rule.ts';
-import { MAX_ARROWS, MAX_STATES, type StoryView } from '../room/story.ts';
+import { MAX_ARROWS, MAX_STATES, type StoryView } from '../room/lesson/story.ts';
 import type { Flight } from '../trace/messages.ts';
 import type { NoteEvent, TraceIndex } from '../trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
@@ -7,7 +7,7 @@ import type { AnyLab, AnyLabTypes, Group, Message, Past, Report, PlayerView, Sto
 import { CAUSE, causeOf } from './cause.ts';
 import { REPORT_NOTE, reportIn } from './report.ts';
 import { BODY, labelOf, recordedBody } from './label.ts';
-import type { Diagram } from '../room/diagram.ts';
+import type { Diagram } from '../room/lesson/diagram.ts';
 
 /**
  * Explains why a round ended as it did, with a picture: a row for each node that matters, the

@@ -5,7 +5,7 @@ import type { Effect } from './effect.ts';
 import type { EngineName, EngineWorld, MergeEngine } from './engine.ts';
 import { GuardedEngine } from './guarded-engine.ts';
 import type { Edit } from './edit.ts';
-import { effectOf, LedgerKeeper } from './ledger.ts';
+import { effectOf, LedgerKeeper } from './comparison/ledger.ts';
 import { LastWriteWins } from './lww.ts';
 import { Siblings } from './siblings.ts';
 

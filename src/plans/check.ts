@@ -1,7 +1,7 @@
 import { labNamed, LABS } from '../course/contents.ts';
 import type { Setting } from '../lab-kit/lab.ts';
 import { PUZZLES } from '../course/puzzles.ts';
-import { EXAMPLES } from '../merge/examples.ts';
+import { EXAMPLES } from '../merge/comparison/examples.ts';
 import { type Watch, WATCHES } from '../room/choices.ts';
 import { shortened } from '../trace/describe-event.ts';
 import type { Json } from '../vocabulary.ts';

@@ -1,5 +1,5 @@
 import { type Lab, right } from '../lab-kit/lab.ts';
-import { OWN_QUESTION, type Solution } from '../room/lesson.ts';
+import { OWN_QUESTION, type Solution } from '../room/lesson/lesson.ts';
 
 /**
  * A question of the teacher's own is a lab without a round. So it's asked, answered, counted, recorded and saved by the

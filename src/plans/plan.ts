@@ -1,8 +1,8 @@
 import { LABS } from '../course/contents.ts';
 import { PUZZLES } from '../course/puzzles.ts';
-import { EXAMPLES } from '../merge/examples.ts';
+import { EXAMPLES } from '../merge/comparison/examples.ts';
 import { type Watch, WATCH_TITLES } from '../room/choices.ts';
-import type { Lesson } from '../room/lesson.ts';
+import type { Lesson } from '../room/lesson/lesson.ts';
 
 /** A lesson that somebody has prepared: a short list of what the teacher would otherwise pick by hand. */
 export interface Plan {

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { isJson } from '../wire/schema.ts';
 import { MAX_CAPACITY, MAX_NAME_LENGTH } from '../wire/signaling-limits.ts';
-import type { Lesson } from './lesson.ts';
+import type { Lesson } from './lesson/lesson.ts';
 import { whole } from '../network/link-rule.ts';
 import { versionedChoiceSchema } from './versioned-choice.ts';
 

@@ -51,7 +51,7 @@ export interface TabToServer {
   /** Best effort. Refusals come back as `refused`. */
   signal(relay: Relay): void;
   present(present: Present, reply: Reply<object>): void;
-  /** Pulls a classmate's plug, if the teacher allows it (`pulls.ts`). */
+  /** Pulls a classmate's plug, if the teacher allows it (`pulled-plugs.ts`). */
   unplug(unplug: { id: NodeId }, reply: Reply<object>): void;
   leave(): void;
   /** Only for teachers, like everything below. */

@@ -5,7 +5,7 @@ import { versionedChoiceSchema } from './versioned-choice.ts';
 import { linkRuleSchema, MAX_RULES, versionedRulesSchema } from '../network/link-rule.ts';
 import { nodeConditionSchema } from '../network/node-condition.ts';
 import { DEFAULT_CHOICES, roomChoicesSchema, someChoicesSchema } from './choices.ts';
-import { MAX_PULLED_AT_ONCE, pullSchema } from './pulls.ts';
+import { MAX_PULLED_AT_ONCE, pullSchema } from './pulled-plugs.ts';
 
 /** Enough to name a few nodes. Longer lists are counted. */
 export const MAX_TITLE_LENGTH = 200;

@@ -51,7 +51,7 @@ export function isSignedWith(
 }
 
 /**
- * An id has only 50 bits, so a second key for it can be found. `room/tickets.ts` says why an attacker gains nothing.
+ * An id has only 50 bits, so a second key for it can be found. `room/identity/tickets.ts` says why an attacker gains nothing.
  */
 export function idOfKey(publicKey: Uint8Array): NodeId {
   return makeNodeId(sha512(publicKey));

@@ -1,7 +1,7 @@
 import { clientOf } from '../merge/yjs/yjs-engine.ts';
 import type { EngineName } from '../merge/engine.ts';
 import type { BoardAction } from '../merge/edit.ts';
-import type { Fate } from '../merge/ledger.ts';
+import type { Fate } from '../merge/comparison/ledger.ts';
 import type { NodeId } from '../vocabulary.ts';
 
 /**

@@ -1,5 +1,5 @@
 import type { Links } from '../services/membership/overlay.ts';
-import { MemoryNetwork, type Delay, type Steer } from '../network/memory.ts';
+import { MemoryNetwork, type Delay, type Steer } from '../network/memory-network.ts';
 import type { LinkRule } from '../network/link-rule.ts';
 import type { Node } from '../runtime/node.ts';
 import type { TraceEvent } from '../trace/event.ts';

@@ -1,5 +1,5 @@
 import { MonotonicClock, WallClock } from '../clocks/machine-clocks.ts';
-import type { MemoryTransport } from '../network/memory.ts';
+import type { MemoryTransport } from '../network/memory-network.ts';
 import type { Disk, DiskWrite, TransportListener } from '../runtime/environment.ts';
 import type { Cancel } from '../runtime/host.ts';
 import { Node } from '../runtime/node.ts';

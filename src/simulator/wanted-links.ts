@@ -1,5 +1,5 @@
 import type { Links } from '../services/membership/overlay.ts';
-import type { MemoryNetwork } from '../network/memory.ts';
+import type { MemoryNetwork } from '../network/memory-network.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import type { Machine } from './machine.ts';
 import type { Random } from '../runtime/random.ts';

@@ -34,7 +34,7 @@ export function bytesUpTo(limit: number) {
   return v.custom<Uint8Array>((x) => x instanceof Uint8Array && x.length <= limit, `not up to ${limit} bytes`);
 }
 
-/** A node's ticket (`room/tickets.ts`), and its signature. */
+/** A node's ticket (`room/identity/tickets.ts`), and its signature. */
 export const MAX_PROOF_BYTES = 160;
 
 export function copyJson(value: Json): Json {

@@ -78,7 +78,7 @@ export type Role = v.InferOutput<typeof roleSchema>;
 export const enterSchema = v.object({
   room: roomCodeSchema,
   id: nodeIdSchema,
-  /** The key that the id follows from, and its signature of the connection's challenge (`room/tickets.ts`). */
+  /** The key that the id follows from, and its signature of the connection's challenge (`room/identity/tickets.ts`). */
   publicKey: base64Of(32),
   signature: base64Of(64),
   incarnation: incarnationSchema,

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import type { BoardValue, MergeEngine, EngineOperation } from '#src/merge/engine.ts';
 import { fieldOf, idOf, kindOf, MAX_INCREMENT, MAX_POSITION, type BoardAction, type Edit } from '#src/merge/edit.ts';
-import { effectOf } from '#src/merge/ledger.ts';
+import { effectOf } from '#src/merge/comparison/ledger.ts';
 import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
 import { anyWords, KNOWN_WORDS, writingOf } from '../support/merge/any-text.ts';
 import { erase, seen, type } from '../support/merge/actions.ts';

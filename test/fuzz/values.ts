@@ -1,5 +1,5 @@
 import { DEFAULT_CHOICES } from '#src/room/choices.ts';
-import { NO_LESSON } from '#src/room/lesson.ts';
+import { NO_LESSON } from '#src/room/lesson/lesson.ts';
 import type { Random } from '#src/runtime/random.ts';
 import { MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
 

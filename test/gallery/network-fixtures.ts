@@ -1,6 +1,6 @@
-import { liveScene, type Scene } from '#client/session/scene.ts';
-import type { ClassBeliefs } from '#client/session/beliefs.ts';
-import type { ObservedNode } from '#client/session/observed.ts';
+import { liveScene, type Scene } from '#client/session/observing/scene.ts';
+import type { ClassBeliefs } from '#client/session/observing/beliefs.ts';
+import type { ObservedNode } from '#client/session/observing/observed.ts';
 import type { TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.ts';
 import { type LinkRule, LinkRules, partition } from '#src/network/link-rule.ts';
 import type { NodeCondition } from '#src/network/node-condition.ts';

@@ -1,6 +1,10 @@
-import type { ImposedFaultsView, StudentActions, StudentSnapshot } from '#client/session/student/student-snapshot.ts';
-import type { OtherClockView } from '#client/session/student/other-clocks.ts';
-import type { PeerView } from '#client/session/student/peer-view.ts';
+import type {
+  ImposedFaultsView,
+  StudentActions,
+  StudentSnapshot,
+} from '#client/session/student/snapshot/student-snapshot.ts';
+import type { OtherClockView } from '#client/session/student/snapshot/other-clocks.ts';
+import type { PeerView } from '#client/session/student/snapshot/peer-view.ts';
 import type { RaftRole } from '#src/services/raft/roles.ts';
 import { NAME_TAKEN_TEXT } from '#src/wire/refusal-texts.ts';
 import { REFUSALS, type RefusalCode } from '#src/wire/refusals.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { ObservedLink, ObservedNode } from '#client/session/observed.ts';
+import type { ObservedLink, ObservedNode } from '#client/session/observing/observed.ts';
 import type { TeacherActions, TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.ts';
 import { someChoicesSchema } from '#src/room/choices.ts';
 import { UNTOUCHED } from '#src/room/room-state.ts';

@@ -2,7 +2,7 @@
   import { onDestroy, untrack } from 'svelte';
   import { type Plan, titleOf } from '#src/plans/plan.ts';
   import { setAlone } from '../student/learning-alone.ts';
-  import { liveAnimationTime } from '../../session/class-view.svelte.ts';
+  import { liveAnimationTime } from '../../session/observing/class-view.svelte.ts';
   import type { NewRoom } from '../../session/lobby.ts';
   import Stage from '../../views/stage/Stage.svelte';
   import { StageState } from '../../views/stage/stage-state.svelte.ts';

@@ -2,7 +2,7 @@ import type { Plan, PlanStep } from '#src/plans/plan.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import { markDone } from '../../platform/storage/progress.ts';
 import type { NewRoom } from '../../session/lobby.ts';
-import { openConsole } from '../../session/student/console.ts';
+import { openConsole } from '../../session/student/console/console.ts';
 import { StudentNode } from '../../session/student/student-node.ts';
 import { SOLO_CLASSMATES } from '../../session/teacher/classmate-count.ts';
 import { TeacherSession } from '../../session/teacher/teacher.svelte.ts';

@@ -3,7 +3,7 @@
   import type { Plan } from '#src/plans/plan.ts';
   import { site } from '../../route.ts';
   import { lobby } from '../../session/lobby.ts';
-  import { notBegun, saveTaughtPlan } from '../../session/teacher/taught-plans.ts';
+  import { notBegun, saveTaughtPlan } from '../../session/teacher/plan/taught-plans.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
   import PageHeader from '../../views/page/PageHeader.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, type Snippet, untrack } from 'svelte';
   import type { StudentNode } from '../../session/student/student-node.ts';
-  import { StudentSession } from '../../session/student/student.svelte.ts';
+  import { StudentSession } from '../../session/student/snapshot/student.svelte.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import Fetched from '../../ui/Fetched.svelte';
   import StudentPage from './StudentPage.svelte';

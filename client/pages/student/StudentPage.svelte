@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { StudentActions, StudentSnapshot } from '../../session/student/student-snapshot.ts';
+  import type { StudentActions, StudentSnapshot } from '../../session/student/snapshot/student-snapshot.ts';
   import Button from '../../ui/Button.svelte';
   import Fetched from '../../ui/Fetched.svelte';
   import PhaseNotice from '../../views/notices/PhaseNotice.svelte';

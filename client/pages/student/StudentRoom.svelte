@@ -3,7 +3,7 @@
   import { WATCH_TITLES } from '#src/room/choices.ts';
 
   import WriteLink from './lab/WriteLink.svelte';
-  import type { StudentActions, StudentSnapshot } from '../../session/student/student-snapshot.ts';
+  import type { StudentActions, StudentSnapshot } from '../../session/student/snapshot/student-snapshot.ts';
   import Clocks from './node/Clocks.svelte';
   import NodeDisc from '../../views/marks/NodeDisc.svelte';
   import OtherClocks from './node/OtherClocks.svelte';

@@ -1,7 +1,7 @@
 import './arriving.css';
 import { site } from '../../route.ts';
 import { arrive, linkedTo, settled } from '../../session/student/arrival.ts';
-import { openConsole } from '../../session/student/console.ts';
+import { openConsole } from '../../session/student/console/console.ts';
 import { StudentNode } from '../../session/student/student-node.ts';
 
 /**

@@ -1,6 +1,6 @@
 // What a student's page keeps for itself: the part that is shown, the draft of a message, and its keyboard shortcuts.
 
-import type { StudentActions, StudentSnapshot } from '../../session/student/student-snapshot.ts';
+import type { StudentActions, StudentSnapshot } from '../../session/student/snapshot/student-snapshot.ts';
 import { shortcut } from '../../ui/shortcut.ts';
 
 /** A phone shows one part at a time. Larger screens show what the class does together, or everything else. */

@@ -2,9 +2,9 @@
   import { site } from '../../route.ts';
   import { onDestroy, untrack } from 'svelte';
   import { LABS } from '#src/course/contents.ts';
-  import { OWN_QUESTION } from '#src/room/lesson.ts';
+  import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
   import type { Milliseconds } from '#src/vocabulary.ts';
-  import type { ClassSnapshot } from '../../session/class-view.svelte.ts';
+  import type { ClassSnapshot } from '../../session/observing/class-view.svelte.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../session/teacher/teacher-snapshot.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
@@ -28,7 +28,7 @@
   import SelectionPanel from './network/SelectionPanel.svelte';
   import Stage from '../../views/stage/Stage.svelte';
   import { TeacherPageState, VIEWS } from './teacher-page-state.svelte.ts';
-  import StoreRaft from './watch/leader/StoreRaft.svelte';
+  import StudentRaftChooser from './watch/leader/StudentRaftChooser.svelte';
   import ToolBar from './network/ToolBar.svelte';
   import { WATCH_STAGES } from './watch/stages.ts';
 
@@ -168,7 +168,11 @@
     {offline}
     canAim={pageState.view === null}
   />
-  {#if snapshot.network.choices.raft}<StoreRaft raft={snapshot.network.choices.raft} {actions} {offline} />{/if}
+  {#if snapshot.network.choices.raft}<StudentRaftChooser
+      raft={snapshot.network.choices.raft}
+      {actions}
+      {offline}
+    />{/if}
 {/snippet}
 
 {#snippet view()}

@@ -2,7 +2,7 @@ import type { Links } from '#src/services/membership/overlay.ts';
 import { LinkRules } from '#src/network/link-rule.ts';
 import type { Signer, Transport, TransportListener } from '#src/runtime/environment.ts';
 import { slowdownOf } from '#src/room/choices.ts';
-import { freeName } from '#src/room/names.ts';
+import { freeName } from '#src/room/identity/names.ts';
 import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { Lane, SendOutcome } from '#src/wire/lane.ts';
 import type { Introduce, Introduced, LinkMessage, Report, WatchRequest } from '#src/wire/link-messages.ts';

@@ -5,7 +5,7 @@ import { type Portion, TraceFileReader } from '#src/trace/trace-reader.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
 import { nextTask } from '../../platform/timers.ts';
-import { boundedEvent } from '../bounded-event.ts';
+import { boundedEvent } from '../observing/bounded-event.ts';
 
 /** A hundred events or more, which take a few milliseconds. */
 const SLICE_BYTES = 64 * 1024;

@@ -1,18 +1,18 @@
 import * as v from 'valibot';
 import type { AnyLab, Setting } from '#src/lab-kit/lab.ts';
 import { RoundState } from '#src/lab-kit/round.ts';
-import { type Lesson, NO_LESSON } from '#src/room/lesson.ts';
-import { lessonSchema } from '#src/room/lesson-schema.ts';
+import { type Lesson, NO_LESSON } from '#src/room/lesson/lesson.ts';
+import { lessonSchema } from '#src/room/lesson/lesson-schema.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { LessonAt } from '#src/trace/trace-file.ts';
 import { type Json, parseNodeId, type Milliseconds, type NodeId } from '#src/vocabulary.ts';
 import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
 import { nextTask } from '../../platform/timers.ts';
-import { leadView, playedRound } from '../teacher/lead-view.ts';
-import type { TeacherLessonView } from '../teacher/lesson-view.ts';
-import type { PlayedRound } from '../teacher/played-round.ts';
-import { fetchLab } from '../tolerant-lab.ts';
+import { leadView, playedRound } from '../teacher/lesson/lead-view.ts';
+import type { TeacherLessonView } from '../teacher/lesson/lesson-view.ts';
+import type { PlayedRound } from '../teacher/lesson/played-round.ts';
+import { fetchLab } from '../guarded-lab.ts';
 
 /** The note that the teacher's page writes whenever the lesson advances. */
 export interface LessonNote {

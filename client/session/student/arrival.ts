@@ -1,7 +1,7 @@
 import type { Milliseconds } from '#src/vocabulary.ts';
 import type { Cancel } from '#src/runtime/host.ts';
 import type { NodeChange } from './student-node.ts';
-import type { PeerView } from './peer-view.ts';
+import type { PeerView } from './snapshot/peer-view.ts';
 import type { JoinPhase, ServerView } from '../room-connection.ts';
 
 /**

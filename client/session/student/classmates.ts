@@ -1,5 +1,5 @@
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
-import { consoleOf, type NetsplitConsole } from './console.ts';
+import { consoleOf, type NetsplitConsole } from './console/console.ts';
 import { MAX_CLASSMATES } from '../teacher/classmate-count.ts';
 import { StudentNode } from './student-node.ts';
 

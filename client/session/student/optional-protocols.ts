@@ -9,7 +9,7 @@ import type { DownloadProgress } from '../../platform/wasm/fetch-bytes.ts';
 import { mayBeSuspended } from '../../platform/wake-lock.ts';
 import type { ReconfigurableRaft } from '#src/services/raft/reconfigurable-raft.ts';
 import type { CodeProblem } from '../../sandbox/protocol-code.ts';
-import type { BoardParts } from './board-parts.ts';
+import type { BoardParts } from './board/board-parts.ts';
 import type { NodeLifecycle } from './node-lifecycle.ts';
 import type { LessonTab, TabLesson } from './tab-lesson.ts';
 
@@ -161,7 +161,7 @@ export class OptionalProtocols {
     // A board signs its edits.
     await roomConnection.whenAdmitted;
     try {
-      const { fetchEngines } = await import('./board-parts.ts');
+      const { fetchEngines } = await import('./board/board-parts.ts');
       return await fetchEngines(roomConnection.timers, (progress) => {
         this.boardFetch = progress;
         this.#tab.changed();

@@ -22,13 +22,13 @@ import { trueTime } from '../../platform/true-time.ts';
 import { byName } from '../by-name.ts';
 import { NodeLifecycle } from './node-lifecycle.ts';
 import { OptionalProtocols } from './optional-protocols.ts';
-import { viewPeer, type PeerView } from './peer-view.ts';
-import { Reporter, reportOf } from './reporter.ts';
+import { viewPeer, type PeerView } from './snapshot/peer-view.ts';
+import { Reporter, reportOf } from './reporting/reporter.ts';
 import { anotherName, nameOf, nameOfUnknownNode, RoomConnection, type ClassmateOptions } from '../room-connection.ts';
 import { StudentFaults } from './student-faults.ts';
 import type { TabLesson } from './tab-lesson.ts';
 import { TeacherOrders } from './teacher-orders.ts';
-import type { Telemetry } from './telemetry.ts';
+import type { Telemetry } from './reporting/telemetry.ts';
 
 /** How many broadcasts `netsplit.delivered()` keeps. A lesson has far fewer. */
 export const MAX_DELIVERIES = 1_000;
@@ -396,7 +396,7 @@ export class StudentNode {
 
   async #subscribeObserver(observer: NodeId, watch: WatchRequest): Promise<void> {
     if (watch.after !== null && this.roomConnection.mesh.member(observer)?.teaches) this.#optional.watchedByTeacher();
-    this.#telemetry ??= import('./telemetry.ts').then(({ telemetryOf }) =>
+    this.#telemetry ??= import('./reporting/telemetry.ts').then(({ telemetryOf }) =>
       telemetryOf(this.roomConnection, this.recorder),
     );
     try {

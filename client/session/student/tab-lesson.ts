@@ -4,7 +4,7 @@ import { assignmentOf, RoundState } from '#src/lab-kit/round.ts';
 import type { Board } from '#src/services/board/board.ts';
 import type { ConsensusProtocols } from '#src/services/consensus.ts';
 import type { KvOutcome } from '#src/services/store/commands.ts';
-import { type Lesson, OWN_QUESTION } from '#src/room/lesson.ts';
+import { type Lesson, OWN_QUESTION } from '#src/room/lesson/lesson.ts';
 import type { Node } from '#src/runtime/node.ts';
 import type { NodeServices } from '#src/lab-kit/services.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
@@ -14,8 +14,8 @@ import { ownCode } from '../../sandbox/own-code.ts';
 import type { OwnPlayers } from '../../sandbox/own-player.ts';
 import type { ProtocolCode } from '../../sandbox/protocol-code.ts';
 import type { RoomConnection } from '../room-connection.ts';
-import type { LessonView } from './lesson-view.ts';
-import { fetchLab } from '../tolerant-lab.ts';
+import type { LessonView } from './snapshot/lesson-view.ts';
+import { fetchLab } from '../guarded-lab.ts';
 
 export interface LessonTab {
   readonly roomConnection: RoomConnection;
@@ -35,7 +35,7 @@ export class TabLesson {
   #lesson: Lesson | null = null;
   #lab: AnyLab | null = null;
   /** Loaded for the first lab that uses it. */
-  #simulator: typeof import('../simulator.ts') | null = null;
+  #simulator: typeof import('../simulator/simulator.ts') | null = null;
   /** The incarnation that has the protocols in `#played`. */
   #incarnation: Node | null = null;
   /** The protocols that have been added to this incarnation, by the lab's name. */
@@ -240,7 +240,7 @@ export class TabLesson {
   }
 
   async #fetchSimulator(): Promise<void> {
-    this.#simulator = await import('../simulator.ts').catch(() => null);
+    this.#simulator = await import('../simulator/simulator.ts').catch(() => null);
     if (this.#simulator !== null) this.#play();
   }
 

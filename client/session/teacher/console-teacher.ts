@@ -14,12 +14,12 @@ import { assertChanges } from '#src/simulator/what-if/changes.ts';
 import type { MessageAction } from '#src/lab-kit/action.ts';
 import type { Json, NodeId } from '#src/vocabulary.ts';
 import type { Refusal } from '#src/wire/signaling-messages.ts';
-import { classRoundOf } from '../class-round.ts';
-import { playAgain, roundToChange } from '../simulator.ts';
-import { majorityVerdicts, type ClassBeliefs } from '../beliefs.ts';
-import { help } from '../student/console.ts';
+import { classRoundOf } from '../simulator/class-round.ts';
+import { playAgain, roundToChange } from '../simulator/simulator.ts';
+import { majorityVerdicts, type ClassBeliefs } from '../observing/beliefs.ts';
+import { help } from '../student/console/console.ts';
 import type { Observer } from './observer.ts';
-import type { Leads } from './plan-lead.ts';
+import type { Leads } from './plan/plan-lead.ts';
 
 const TRACE_LIMIT = 1_000;
 

@@ -1,4 +1,4 @@
-import type { Lesson } from '#src/room/lesson.ts';
+import type { Lesson } from '#src/room/lesson/lesson.ts';
 import { type NetworkChange, type RoomState, seenBy, UNTOUCHED } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
 import { isFullMesh } from '#src/room/choices.ts';
@@ -10,15 +10,15 @@ import type { Refusal, Settings } from '#src/wire/signaling-messages.ts';
 import { openRecordingStore } from '../../platform/storage/recording-store.ts';
 import { fileName, saveFile } from '../../platform/save-file.ts';
 import { trueTime } from '../../platform/true-time.ts';
-import { beliefsOf, type ClassBeliefs } from '../beliefs.ts';
+import { beliefsOf, type ClassBeliefs } from '../observing/beliefs.ts';
 import { byName } from '../by-name.ts';
 import type { Classmates } from '../student/classmates.ts';
-import type { NetsplitConsole } from '../student/console.ts';
+import type { NetsplitConsole } from '../student/console/console.ts';
 import { saveClassmateCount, loadClassmateCount } from './classmate-count.ts';
 import { Recording } from './recording.ts';
 import { RoomConnection, type TeacherMessage } from '../room-connection.ts';
-import type { Observed } from '../scene.ts';
-import type { ObservedLink, ObservedNode, LinkQueue } from '../observed.ts';
+import type { Observed } from '../observing/scene.ts';
+import type { ObservedLink, ObservedNode, LinkQueue } from '../observing/observed.ts';
 import { EventCollector } from './event-collector.ts';
 import { UnlinkedNodes } from './unlinked-nodes.ts';
 

@@ -1,5 +1,5 @@
 import { MAX_POSITION, type BoardAction } from '#src/merge/edit.ts';
-import { USUAL_KEYS } from '../usual-fields.ts';
+import { USUAL_KEYS } from '../default-board-fields.ts';
 
 const SENTENCES = [
   'The exam is on Monday. ',

@@ -2,13 +2,13 @@ import type { NodeOrder } from '#src/network/node-condition.ts';
 import type { NetworkChange, RoomState } from '#src/room/room-state.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { RoomInfo, Settings } from '#src/wire/signaling-messages.ts';
-import type { ClassBeliefs } from '../beliefs.ts';
-import type { ObservedNode, ObservedLink } from '../observed.ts';
+import type { ClassBeliefs } from '../observing/beliefs.ts';
+import type { ObservedNode, ObservedLink } from '../observing/observed.ts';
 import type { RelayPlace } from '../relay-place.ts';
 import type { ServerView, JoinPhase } from '../room-connection.ts';
-import type { TeacherLessonView, LessonActions } from './lesson-view.ts';
-import type { PlanView, PlanActions } from './plan-view.ts';
-import type { PlayedRound } from './played-round.ts';
+import type { TeacherLessonView, LessonActions } from './lesson/lesson-view.ts';
+import type { PlanView, PlanActions } from './plan/plan-view.ts';
+import type { PlayedRound } from './lesson/played-round.ts';
 import type { RecordingView } from './recording.ts';
 
 /** What the teacher's page draws at one moment, and what it can ask of the room. */

@@ -6,14 +6,14 @@ import type { NetworkChange } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { Refusal, Settings } from '#src/wire/signaling-messages.ts';
-import type { Leads } from './plan-lead.ts';
+import type { Leads } from './plan/plan-lead.ts';
 import { openTeacherConsole } from './console-teacher.ts';
 import { Observer } from './observer.ts';
-import { Publisher } from '../publisher.ts';
+import { Publisher } from '../publishing/publisher.ts';
 import { relayPlaceOf } from '../relay-place.ts';
-import { type ClassSnapshot, classSnapshotOf } from '../class-view.svelte.ts';
-import type { LessonActions } from './lesson-view.ts';
-import type { PlanActions } from './plan-view.ts';
+import { type ClassSnapshot, classSnapshotOf } from '../observing/class-view.svelte.ts';
+import type { LessonActions } from './lesson/lesson-view.ts';
+import type { PlanActions } from './plan/plan-view.ts';
 import type { RecordingView } from './recording.ts';
 import type { TeacherActions, TeacherSnapshot } from './teacher-snapshot.ts';
 
@@ -97,7 +97,7 @@ export class TeacherSession implements TeacherActions {
   readonly retry = () => void this.#observer.roomConnection.enter();
 
   async #loadLeads(): Promise<Leads> {
-    const { startLeads } = await import('./plan-lead.ts');
+    const { startLeads } = await import('./plan/plan-lead.ts');
     this.#leads ??= startLeads(this.#observer, () => this.#publisher.soon());
     this.#publisher.soon();
     return this.#leads;

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import { compare, worstOf, type Comparer } from '#src/merge/comparison.ts';
+  import { compare, worstOf, type Comparer } from '#src/merge/comparison/comparison.ts';
   import type { EngineName } from '#src/merge/engine.ts';
   import type { EngineFactory } from '#src/merge/engines.ts';
   import { knows, type Edit } from '#src/merge/edit.ts';
   import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
   import type { Side } from '#src/services/board/watched.ts';
   import type { NodeId } from '#src/vocabulary.ts';
-  import type { ClassSnapshot } from '../../session/class-view.svelte.ts';
+  import type { ClassSnapshot } from '../../session/observing/class-view.svelte.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import { classAuthors } from './authors.ts';
   import { boardPhaseOf, boardsOf, MAX_SIDES } from './class-board.ts';

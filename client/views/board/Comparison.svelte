@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { BoardFocus } from '#src/lab-kit/lab.ts';
-  import type { Comparer } from '#src/merge/comparison.ts';
+  import type { Comparer } from '#src/merge/comparison/comparison.ts';
   import type { EngineName } from '#src/merge/engine.ts';
   import { ENGINE_WORDS, failureSentence } from '#src/merge/words.ts';
   import Button from '../../ui/Button.svelte';

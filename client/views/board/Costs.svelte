@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { EngineCosts } from '#src/merge/comparison.ts';
+  import type { EngineCosts } from '#src/merge/comparison/comparison.ts';
   import { ENGINE_WORDS } from '#src/merge/words.ts';
 
   /** What each way of merging has cost for the same edits. */

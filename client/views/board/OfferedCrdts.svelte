@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { CompareOptions } from '#src/merge/comparison.ts';
+  import type { CompareOptions } from '#src/merge/comparison/comparison.ts';
   import type { Edit } from '#src/merge/edit.ts';
   import type { NodeId } from '#src/vocabulary.ts';
   import Button from '../../ui/Button.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Fold, ComparedPart } from '#src/merge/comparison.ts';
+  import type { Fold, ComparedPart } from '#src/merge/comparison/comparison.ts';
   import type { FieldKind } from '#src/merge/edit.ts';
   import type { AuthorOf } from './authors.ts';
   import { drawnParts } from './drawn-text.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { FocusRow } from '#src/lab-kit/lab.ts';
-  import type { ComparedField, Comparison } from '#src/merge/comparison.ts';
+  import type { ComparedField, Comparison } from '#src/merge/comparison/comparison.ts';
   import { ENGINE_WORDS } from '#src/merge/words.ts';
   import type { AuthorOf } from './authors.ts';
   import { legible } from './drawn-text.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import type { Comparer } from '#src/merge/comparison.ts';
+  import type { Comparer } from '#src/merge/comparison/comparison.ts';
   import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
   import type { AuthorOf } from './authors.ts';
   import Comparison from './Comparison.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { splitKey } from '#src/lab-kit/board-round.ts';
-  import type { Comparison } from '#src/merge/comparison.ts';
+  import type { Comparison } from '#src/merge/comparison/comparison.ts';
   import { failureSentence } from '#src/merge/words.ts';
   import type { NodeId } from '#src/vocabulary.ts';
   import type { AuthorOf } from './authors.ts';

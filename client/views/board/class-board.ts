@@ -3,7 +3,7 @@ import { componentsOf } from '#src/network/parts.ts';
 import { WatchedBoards, type Side, type WatchedBoard } from '#src/services/board/watched.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';
 import type { NodeId } from '#src/vocabulary.ts';
-import type { Scene, SceneLink } from '../../session/scene.ts';
+import type { Scene, SceneLink } from '../../session/observing/scene.ts';
 
 const BOARDS = new WeakMap<TraceIndex, WatchedBoards>();
 

@@ -1,4 +1,4 @@
-import type { ComparedPart, Fold } from '#src/merge/comparison.ts';
+import type { ComparedPart, Fold } from '#src/merge/comparison/comparison.ts';
 import type { FieldKind } from '#src/merge/edit.ts';
 import { withFewMarks } from '#src/trace/marks.ts';
 

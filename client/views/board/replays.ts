@@ -1,7 +1,7 @@
 import type { EngineName } from '#src/merge/engine.ts';
 import type { EngineFactory } from '#src/merge/engines.ts';
 import type { Edit } from '#src/merge/edit.ts';
-import { Replay, type Merged } from '#src/merge/replay.ts';
+import { Replay, type Merged } from '#src/merge/comparison/replay.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 
 /** How long one redraw may spend on replaying edits. A long board takes several, so the page stays responsive. */

@@ -1,4 +1,4 @@
-import type { ComparedField, ComparedPart, FieldResult, Fold } from '#src/merge/comparison.ts';
+import type { ComparedField, ComparedPart, FieldResult, Fold } from '#src/merge/comparison/comparison.ts';
 import type { FieldKind } from '#src/merge/edit.ts';
 import type { CrdtResult } from '#src/projects/build-crdt/result.ts';
 import type { AuthorOf } from './authors.ts';

@@ -1,12 +1,18 @@
 import { splitKey } from '#src/lab-kit/board-round.ts';
 import type { BoardFocus } from '#src/lab-kit/lab.ts';
-import { AlignedReplay } from '#src/merge/aligned-replay.ts';
-import { compare, type ComparedPart, type Comparison, type CompareOptions, type Fold } from '#src/merge/comparison.ts';
+import { AlignedReplay } from '#src/merge/comparison/aligned-replay.ts';
+import {
+  compare,
+  type ComparedPart,
+  type Comparison,
+  type CompareOptions,
+  type Fold,
+} from '#src/merge/comparison/comparison.ts';
 import type { EngineName, MergeEngine } from '#src/merge/engine.ts';
 import type { EngineFactory } from '#src/merge/engines.ts';
 import { idOf, knows, type Edit } from '#src/merge/edit.ts';
-import { Replay, type Merged } from '#src/merge/replay.ts';
-import { EVERYBODY } from '#src/merge/scene.ts';
+import { Replay, type Merged } from '#src/merge/comparison/replay.ts';
+import { EVERYBODY } from '#src/merge/comparison/scene.ts';
 import type { WatchedBoards } from '#src/services/board/watched.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { AuthorOf } from './authors.ts';

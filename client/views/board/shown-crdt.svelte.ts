@@ -1,4 +1,4 @@
-import type { CompareOptions, ComparedField } from '#src/merge/comparison.ts';
+import type { CompareOptions, ComparedField } from '#src/merge/comparison/comparison.ts';
 import { type Edit, fieldId, fieldOf, kindOf } from '#src/merge/edit.ts';
 import { CRDT_TYPES } from '#src/projects/build-crdt/contract.ts';
 import { KIND_OF_TYPE, resultOf } from '#src/projects/build-crdt/result.ts';

@@ -1,4 +1,4 @@
-import type { FieldResult, MergeVerdict } from '#src/merge/comparison.ts';
+import type { FieldResult, MergeVerdict } from '#src/merge/comparison/comparison.ts';
 import type { EngineName } from '#src/merge/engine.ts';
 import type { FieldKind } from '#src/merge/edit.ts';
 import type { AuthorOf } from './authors.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { DrawnLink } from './drawn.ts';
+  import type { DrawnLink } from './drawn-parts.ts';
   import { addLink, type LinkPaths } from './link-paths.ts';
   import Paths from './LinkPaths.svelte';
   import type { Places } from './ring.ts';

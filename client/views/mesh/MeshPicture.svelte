@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import NodeMark from '../marks/NodeMark.svelte';
-  import type { DrawnLink, DrawnNode } from './drawn.ts';
+  import type { DrawnLink, DrawnNode } from './drawn-parts.ts';
   import { distance } from './geometry.ts';
   import MeshLinks from './MeshLinks.svelte';
-  import { nameAround } from './name.ts';
+  import { nameAround } from './name-position.ts';
   import NodeName from './NodeName.svelte';
   import { type NodePlace, placeAround } from './ring.ts';
 

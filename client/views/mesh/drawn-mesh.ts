@@ -5,14 +5,14 @@ import type { LinkRule } from '#src/network/link-rule.ts';
 import type { RaftRole } from '#src/services/raft/roles.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
-import type { Scene, SceneLink, SceneNode } from '../../session/scene.ts';
-import type { ObservedLink } from '../../session/observed.ts';
-import type { TeacherLessonView } from '../../session/teacher/lesson-view.ts';
+import type { Scene, SceneLink, SceneNode } from '../../session/observing/scene.ts';
+import type { ObservedLink } from '../../session/observing/observed.ts';
+import type { TeacherLessonView } from '../../session/teacher/lesson/lesson-view.ts';
 import { type Hint, hintsOf } from '../marks/hints.ts';
 import { type LinkEnds, LINK_WORDS, lookOfLink } from '../marks/link-look.ts';
 import { LOOK_WORDS, lookOfObserved, type RoleLook } from '../marks/node-look.ts';
 import { conditionWords } from '../words/rule-words.ts';
-import { type DrawnLink, type DrawnNode, linkKey } from './drawn.ts';
+import { type DrawnLink, type DrawnNode, linkKey } from './drawn-parts.ts';
 import { type CombinedLook, combinedLookOf } from './link-paths.ts';
 
 export interface DrawnMesh {

@@ -4,7 +4,7 @@ import { cubicOut } from 'svelte/easing';
 import { prefersReducedMotion, Tween } from 'svelte/motion';
 import type { DrawnMesh } from './drawn-mesh.ts';
 import { type Box, distance, heightOf, type Point, widthOf } from './geometry.ts';
-import { placeNames } from './names.ts';
+import { placeNames } from './name-layout.ts';
 import { placeNodes, withDragged } from './placement.ts';
 import type { Places } from './ring.ts';
 

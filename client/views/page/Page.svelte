@@ -3,7 +3,7 @@
   import type { Component } from 'svelte';
   import Boundary from '../../ui/Boundary.svelte';
   import Failure from '../../ui/Failure.svelte';
-  import { stalledSources } from '../../session/stalled.svelte.ts';
+  import { stalledSources } from '../../session/publishing/stalled.svelte.ts';
 
   const { Content, props }: { Content: Component<Props>; props: Props } = $props();
 </script>

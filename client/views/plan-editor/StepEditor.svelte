@@ -1,7 +1,7 @@
 <script lang="ts">
   import { LABS } from '#src/course/contents.ts';
   import { PUZZLES } from '#src/course/puzzles.ts';
-  import { EXAMPLE_GROUPS, EXAMPLES } from '#src/merge/examples.ts';
+  import { EXAMPLE_GROUPS, EXAMPLES } from '#src/merge/comparison/examples.ts';
   import { MAX_LENGTHS } from '#src/plans/check.ts';
   import type { PlanStep } from '#src/plans/plan.ts';
   import { type Watch, WATCH_TITLES, WATCHES } from '#src/room/choices.ts';

@@ -1,6 +1,6 @@
 import { LABS } from '#src/course/contents.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
-import { EXAMPLES } from '#src/merge/examples.ts';
+import { EXAMPLES } from '#src/merge/comparison/examples.ts';
 import { checkedPlan, MAX_STEPS, PlanProblem } from '#src/plans/check.ts';
 import type { Plan, PlanStep, StepKind } from '#src/plans/plan.ts';
 import { idFor, savedPlans, savePlan } from './saved-plans.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { EXAMPLES } from '#src/merge/examples.ts';
+  import { EXAMPLES } from '#src/merge/comparison/examples.ts';
   import { fieldId, type BoardAction } from '#src/merge/edit.ts';
   import { ENGINE_WORDS } from '#src/merge/words.ts';
   import Comparison from '../board/Comparison.svelte';

@@ -1,11 +1,11 @@
-import { worstOf, type Comparer, type MergeVerdict } from '#src/merge/comparison.ts';
+import { worstOf, type Comparer, type MergeVerdict } from '#src/merge/comparison/comparison.ts';
 import { ALL_ENGINES, type EngineName } from '#src/merge/engine.ts';
-import type { Example } from '#src/merge/examples.ts';
+import type { Example } from '#src/merge/comparison/examples.ts';
 import { EditRefused, type BoardAction } from '#src/merge/edit.ts';
 import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
 import { plainState } from '#src/merge/plain-state.ts';
-import type { Merged } from '#src/merge/replay.ts';
-import { checkedScene, playScene, writerId, type MergeScene } from '#src/merge/scene.ts';
+import type { Merged } from '#src/merge/comparison/replay.ts';
+import { checkedScene, playScene, writerId, type MergeScene } from '#src/merge/comparison/scene.ts';
 import type { Json } from '#src/vocabulary.ts';
 import { nthAuthor, type Author, type AuthorOf } from '../board/authors.ts';
 import { PageEngines } from '../board/engines.svelte.ts';

@@ -1,5 +1,5 @@
 import { sumOf } from '#src/lab-kit/lab.ts';
-import type { StoryView } from '#src/room/story.ts';
+import type { StoryView } from '#src/room/lesson/story.ts';
 import type { PuzzleMessage } from '#src/simulator/what-if/puzzle.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 

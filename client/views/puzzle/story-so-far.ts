@@ -1,4 +1,4 @@
-import type { StoryView } from '#src/room/story.ts';
+import type { StoryView } from '#src/room/lesson/story.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 
 /** A round until the moment when this message leaves: what comes next isn't decided yet. */

@@ -3,8 +3,8 @@
   import { fade } from 'svelte/transition';
   import { whyNoWhatIf } from '#src/course/contents.ts';
   import type { ClassRound } from '#src/simulator/what-if/round-to-change.ts';
-  import type { RoundResult } from '../../session/teacher/played-round.ts';
-  import { usualOutcomes } from '../../session/simulator.ts';
+  import type { RoundResult } from '../../session/teacher/lesson/played-round.ts';
+  import { usualOutcomes } from '../../session/simulator/simulator.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
 

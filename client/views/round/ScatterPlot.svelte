@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Dots } from '../../session/teacher/charts.ts';
+  import type { Dots } from '../../session/teacher/lesson/charts.ts';
 
   /** A trade-off: a dot for each node. */
   const { dots }: { dots: Dots } = $props();

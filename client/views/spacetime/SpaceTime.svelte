@@ -3,7 +3,7 @@
   import { describeEvent } from '#src/trace/describe-event.ts';
   import { MAX_CLOCK_ENTRIES } from '#src/clocks/vector-clock.ts';
   import type { NodeId } from '#src/vocabulary.ts';
-  import type { LinkQueue } from '../../session/observed.ts';
+  import type { LinkQueue } from '../../session/observing/observed.ts';
   import Button from '../../ui/Button.svelte';
   import Choice from '../../ui/Choice.svelte';
   import Traffic from './Traffic.svelte';

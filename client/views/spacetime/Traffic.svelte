@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import type { TraceIndex } from '#src/trace/trace-index.ts';
   import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
-  import type { LinkQueue } from '../../session/observed.ts';
+  import type { LinkQueue } from '../../session/observing/observed.ts';
   import { inSight } from '../../ui/in-sight.ts';
   import { scrollable } from '../../ui/scrollable.ts';
   import { bytes } from '../words/rule-words.ts';

@@ -1,18 +1,18 @@
 <script lang="ts">
   import { onDestroy, type Snippet, untrack } from 'svelte';
   import type { Milliseconds } from '#src/vocabulary.ts';
-  import type { ClassSnapshot } from '../../session/class-view.svelte.ts';
-  import type { TeacherLessonView } from '../../session/teacher/lesson-view.ts';
+  import type { ClassSnapshot } from '../../session/observing/class-view.svelte.ts';
+  import type { TeacherLessonView } from '../../session/teacher/lesson/lesson-view.ts';
   import Boundary from '../../ui/Boundary.svelte';
-  import Later from '../../ui/Later.svelte';
-  import { linkKey } from '../mesh/drawn.ts';
+  import AfterFrames from '../../ui/AfterFrames.svelte';
+  import { linkKey } from '../mesh/drawn-parts.ts';
   import { drawnMesh, NEW_NODES_PER_FRAME, nodesForDiagram } from '../mesh/drawn-mesh.ts';
   import MeshLegend from '../mesh/MeshLegend.svelte';
   import { flightsIn, type MotionCount } from '../mesh/flight-source.ts';
   import SpaceTime from '../spacetime/SpaceTime.svelte';
-  import { setElectionWatch } from './election-context.ts';
-  import { ElectionWatch } from './election-watch.ts';
-  import ElectionProblems from './ElectionProblems.svelte';
+  import { setElectionWatch } from './raft-checks/election-context.ts';
+  import { ElectionWatch } from './raft-checks/election-watch.ts';
+  import ElectionProblems from './raft-checks/ElectionProblems.svelte';
   import MeshArea from './MeshArea.svelte';
   import type { StageTools } from './stage-tools.ts';
   import type { StageState } from './stage-state.svelte.ts';
@@ -94,19 +94,19 @@
       {#if view}
         <div class="view scroll">{@render view()}</div>
       {:else}
-        <Later frames={Math.min(1, framesToFill)}>
+        <AfterFrames frames={Math.min(1, framesToFill)}>
           {@const outlinedNodes = shownInDiagram !== null && playedLab !== null ? shownInDiagram.nodes : []}
           <Boundary what="the mesh">
             <MeshArea {label} {mesh} {motion} {pageState} {tools} {top} {outlinedNodes} {legend} />
           </Boundary>
-        </Later>
+        </AfterFrames>
       {/if}
     </div>
   {/if}
   {@render playback?.()}
   {#if !cover && hasDiagram}
     <div class="time">
-      <Later frames={2 * framesToFill}>
+      <AfterFrames frames={2 * framesToFill}>
         <Boundary what="the space-time diagram">
           <SpaceTime
             {traceIndex}
@@ -122,7 +122,7 @@
             onselectnode={(id) => selection.selectNode(id)}
           />
         </Boundary>
-      </Later>
+      </AfterFrames>
     </div>
   {/if}
 </section>

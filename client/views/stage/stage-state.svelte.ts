@@ -1,7 +1,7 @@
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { NodeId } from '#src/vocabulary.ts';
-import type { TeacherLessonView } from '../../session/teacher/lesson-view.ts';
-import { linkKey } from '../mesh/drawn.ts';
+import type { TeacherLessonView } from '../../session/teacher/lesson/lesson-view.ts';
+import { linkKey } from '../mesh/drawn-parts.ts';
 
 export interface LinkDirection {
   readonly from: NodeId;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { StoryView } from '#src/room/story.ts';
+  import type { StoryView } from '#src/room/lesson/story.ts';
 
   /** A story's sentences, in their order, above a picture that has no place for their marks. */
   const { moments }: { moments: StoryView['moments'] } = $props();

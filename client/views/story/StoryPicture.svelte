@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { StoryView } from '#src/room/story.ts';
+  import type { StoryView } from '#src/room/lesson/story.ts';
   import { ticksOf } from '../spacetime/clock.ts';
   import Diamond from '../what-if/Diamond.svelte';
   import type { Mark } from '../what-if/marks.svelte.ts';

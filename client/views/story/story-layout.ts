@@ -1,4 +1,4 @@
-import type { StoryView } from '#src/room/story.ts';
+import type { StoryView } from '#src/room/lesson/story.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import { arrowsOf, type DiagramLayout } from '../spacetime/arrows.ts';
 import { arrowLabelsOf } from './arrow-labels.ts';

@@ -1,4 +1,4 @@
-import type { StoryView } from '#src/room/story.ts';
+import type { StoryView } from '#src/room/lesson/story.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 
 /** Two endings of one round, on the same scale: the same moment has the same place in both pictures. */

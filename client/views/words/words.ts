@@ -3,8 +3,8 @@ import { shortened } from '#src/trace/describe-event.ts';
 import type { Json, Milliseconds } from '#src/vocabulary.ts';
 import type { Path, ConnectionStage } from '#src/wire/link-messages.ts';
 import type { DiskProblem } from '../../platform/storage/disk-problem.ts';
-import type { OtherClockView } from '../../session/student/other-clocks.ts';
-import type { PeerView } from '../../session/student/peer-view.ts';
+import type { OtherClockView } from '../../session/student/snapshot/other-clocks.ts';
+import type { PeerView } from '../../session/student/snapshot/peer-view.ts';
 import { listOf } from '../../ui/list.ts';
 
 const AMNESIA_TEXT = 'A reload or a crash makes my node forget everything.';

@@ -1,7 +1,7 @@
 import type { Concept, Report, Story, StoryBuilder, Labels, PlayerView } from '../../lab-kit/lab.ts';
 import { PRICE, type LabTypes } from './clerk.ts';
 import { holdings, marked, missing, plain, row, wrong } from '../../lab-kit/holdings.ts';
-import type { Diagram } from '../../room/diagram.ts';
+import type { Diagram } from '../../room/lesson/diagram.ts';
 import type { NodeId } from '../../vocabulary.ts';
 
 export const heardBy = ({ heard = [] }: Report<LabTypes>['reported']) => heard;

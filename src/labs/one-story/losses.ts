@@ -1,9 +1,9 @@
-import { AlignedReplay, lostLetters } from '../../merge/aligned-replay.ts';
+import { AlignedReplay, lostLetters } from '../../merge/comparison/aligned-replay.ts';
 import { CrdtEngine } from '../../merge/crdt/crdt-engine.ts';
 import { fieldOf, type Edit } from '../../merge/edit.ts';
 import { LastWriteWins } from '../../merge/lww.ts';
 import { LastWriteWinsByParagraph } from '../../merge/paragraphs.ts';
-import { Replay } from '../../merge/replay.ts';
+import { Replay } from '../../merge/comparison/replay.ts';
 import { encodedBytes } from '../../wire/frame.ts';
 
 /** What one value can be. */

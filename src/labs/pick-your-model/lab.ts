@@ -11,7 +11,7 @@ import {
 import { concept, story } from './story.ts';
 import { RUNS, trials, type LabTypes } from './trials.ts';
 import { holdings, marked, row, withBar, wrong } from '../../lab-kit/holdings.ts';
-import type { Diagram } from '../../room/diagram.ts';
+import type { Diagram } from '../../room/lesson/diagram.ts';
 
 const WORLDS: { readonly [name in Assumptions['delays']]: string } = {
   bounded: 'Messages always arrive in time.',

@@ -1,7 +1,7 @@
 import type { Concept, Message, Story, StoryBuilder, Labels, PlayerView, Report } from '../../lab-kit/lab.ts';
 import type { LabTypes } from './fencing.ts';
 import { holdings, marked, plain, row, wrong } from '../../lab-kit/holdings.ts';
-import type { Diagram } from '../../room/diagram.ts';
+import type { Diagram } from '../../room/lesson/diagram.ts';
 import type { NodeId } from '../../vocabulary.ts';
 
 /** How many seconds a node can be silent without losing its lock. */

@@ -1,7 +1,7 @@
 import type { Concept, Group, Past, PlayerView, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import { RUSH, type LabTypes, WORKERS, WORK_MS } from './calls.ts';
 import { holdings, marked, plain, row, withBar } from '../../lab-kit/holdings.ts';
-import type { Diagram, HoldingsItem } from '../../room/diagram.ts';
+import type { Diagram, HoldingsItem } from '../../room/lesson/diagram.ts';
 
 type Settings = LabTypes['settings'];
 

@@ -1,4 +1,4 @@
-import { type Diagram, MAX_RING_POINTS } from '../../room/diagram.ts';
+import { type Diagram, MAX_RING_POINTS } from '../../room/lesson/diagram.ts';
 import type { NodeId } from '../../vocabulary.ts';
 import { holdings, marked, plain, row, wrong } from '../../lab-kit/holdings.ts';
 import type { Group, PlayerView } from '../../lab-kit/lab.ts';

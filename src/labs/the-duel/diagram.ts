@@ -1,4 +1,4 @@
-import { type Diagram, MAX_HOLDERS } from '../../room/diagram.ts';
+import { type Diagram, MAX_HOLDERS } from '../../room/lesson/diagram.ts';
 import type { NodeId } from '../../vocabulary.ts';
 import { holdings, marked, missing, plain, row } from '../../lab-kit/holdings.ts';
 import { shortened } from '../../lab-kit/label.ts';

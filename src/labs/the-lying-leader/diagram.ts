@@ -1,4 +1,4 @@
-import type { HoldingsItem, HoldingsPanel } from '../../room/diagram.ts';
+import type { HoldingsItem, HoldingsPanel } from '../../room/lesson/diagram.ts';
 import type { NodeId } from '../../vocabulary.ts';
 import { marked, missing, plain, row, withBar, wrong } from '../../lab-kit/holdings.ts';
 import { shortened } from '../../lab-kit/label.ts';

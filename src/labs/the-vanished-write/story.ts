@@ -1,6 +1,6 @@
 import type { Concept, Report, PlayerView, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import { AHEAD_MS, sideOf, type LabTypes } from './notebook.ts';
-import type { Diagram } from '../../room/diagram.ts';
+import type { Diagram } from '../../room/lesson/diagram.ts';
 import type { NodeId } from '../../vocabulary.ts';
 import { shortened } from '../../lab-kit/label.ts';
 

@@ -1,4 +1,4 @@
-import type { Diagram } from '../../room/diagram.ts';
+import type { Diagram } from '../../room/lesson/diagram.ts';
 import type { NodeId } from '../../vocabulary.ts';
 import { holdings, marked, missing, plain, row, wrong } from '../../lab-kit/holdings.ts';
 import { bodyOf, type Group, type Message, type PlayerView } from '../../lab-kit/lab.ts';

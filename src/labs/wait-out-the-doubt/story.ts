@@ -2,7 +2,7 @@ import type { Milliseconds } from '../../vocabulary.ts';
 import { type Concept, type Story, type StoryBuilder, type Labels, bodyOf } from '../../lab-kit/lab.ts';
 import type { LabTypes } from './commit-wait.ts';
 import { minutesAndSeconds } from '../../lab-kit/label.ts';
-import type { Diagram } from '../../room/diagram.ts';
+import type { Diagram } from '../../room/lesson/diagram.ts';
 
 /** Two writers in turn whose clocks disagreed most, and whether the wait between them was enough. */
 export const story: StoryBuilder<LabTypes> = (

@@ -10,7 +10,7 @@ import {
 } from '../../lab-kit/lab.ts';
 import type { LabTypes } from './stamps.ts';
 import { minutesAndSeconds } from '../../lab-kit/label.ts';
-import type { Diagram } from '../../room/diagram.ts';
+import type { Diagram } from '../../room/lesson/diagram.ts';
 
 /** Devices whose clocks are set automatically agree at least this well. */
 const USUAL_SKEW_MS: Milliseconds = 100;

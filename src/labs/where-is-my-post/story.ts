@@ -2,7 +2,7 @@ import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { Concept, Group, Message, Past, PlayerView, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import { replicasOf, type LabTypes } from './quorum.ts';
 import { holdings, marked, missing, plain, row, wrong } from '../../lab-kit/holdings.ts';
-import type { Diagram } from '../../room/diagram.ts';
+import type { Diagram } from '../../room/lesson/diagram.ts';
 
 /** Nodes whose posts are kept by others that are all still here. */
 export const authorsOf = (all: Group<LabTypes>) =>

@@ -1,7 +1,7 @@
 import type { Concept, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import { ME, type LabTypes, CAKE, CLEANING } from './chat.ts';
 import { holdings, marked, plain, row, wrong } from '../../lab-kit/holdings.ts';
-import type { Diagram, HoldingsItem } from '../../room/diagram.ts';
+import type { Diagram, HoldingsItem } from '../../room/lesson/diagram.ts';
 import type { Milliseconds } from '../../vocabulary.ts';
 
 /** Somebody who wanted cake, and a phone on which that meant something else. */

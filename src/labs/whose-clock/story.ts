@@ -10,7 +10,7 @@ import {
 import { messagesBetween } from '../../lab-kit/story.ts';
 import { SET_BACK_MS, type LabTypes } from './clocks.ts';
 import { minutesAndSeconds } from '../../lab-kit/label.ts';
-import type { Diagram } from '../../room/diagram.ts';
+import type { Diagram } from '../../room/lesson/diagram.ts';
 import type { Milliseconds } from '../../vocabulary.ts';
 
 /** How far the slow reply has misled this node. Undefined until it has measured twice. */

@@ -1,5 +1,5 @@
 import { type BoardAction, type Edit, keyOf } from '../../merge/edit.ts';
-import { writerId } from '../../merge/scene.ts';
+import { writerId } from '../../merge/comparison/scene.ts';
 import { shortened } from './calls.ts';
 import type { CrdtAction, CrdtType } from './contract.ts';
 import type { StoryEdit } from './meanings.ts';

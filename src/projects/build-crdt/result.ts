@@ -5,9 +5,9 @@ import {
   type MarkedAtom,
   partsOf,
   type CompareOptions,
-} from '../../merge/comparison.ts';
+} from '../../merge/comparison/comparison.ts';
 import { type Edit, type FieldKind, idOf, keyOf, knows } from '../../merge/edit.ts';
-import type { Mark } from '../../merge/ledger.ts';
+import type { Mark } from '../../merge/comparison/ledger.ts';
 import type { NodeId } from '../../vocabulary.ts';
 import type { CrdtType, CrdtValue } from './contract.ts';
 

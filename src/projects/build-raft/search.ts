@@ -1,5 +1,5 @@
 import type { Raft } from '../../services/raft/contract.ts';
-import type { StoryView } from '../../room/story.ts';
+import type { StoryView } from '../../room/lesson/story.ts';
 import { play, type PlayOptions, type ProjectRun } from './play.ts';
 import { storyOf } from './story.ts';
 import { STEPS } from './steps.ts';

@@ -1,6 +1,6 @@
 import type { AnyLab, AnyLabTypes, Message, Past, Story, Labels } from '../../lab-kit/lab.ts';
 import { drawStory } from '../../lab-kit/story.ts';
-import { MAX_ARROWS, type StoryView } from '../../room/story.ts';
+import { MAX_ARROWS, type StoryView } from '../../room/lesson/story.ts';
 import type { WhatIf } from '../../simulator/what-if/what-if.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { RaftFact } from './facts.ts';

@@ -40,7 +40,7 @@ import {
 } from '../../merge/edit.ts';
 import { headOf, isFork, isSameHash, RunLog, signedTextOf, type Fork } from './runs.ts';
 import { EditSender } from './spreading.ts';
-import type { ClockOff, EditRecord, Ledger } from '../../merge/ledger.ts';
+import type { ClockOff, EditRecord, Ledger } from '../../merge/comparison/ledger.ts';
 import { EditLog, EditStore, FULL_BOARD_BYTES, MAX_BOARD_BYTES } from './log.ts';
 import { editDetail, hasDetail, NODE_LIMITS, OFFER_NOTE } from './notes.ts';
 

@@ -6,7 +6,7 @@ import type { NodeId } from '../../vocabulary.ts';
 import { headSchema, fromWireEdit, readEdit, type WireEdit, type RunHead } from './messages.ts';
 import { readerOf } from '../../merge/engine.ts';
 import { keyOf, MAX_EDITS, MAX_REPLICAS, type Replica, type ReplicaKey, type Seen } from '../../merge/edit.ts';
-import type { EditRecord } from '../../merge/ledger.ts';
+import type { EditRecord } from '../../merge/comparison/ledger.ts';
 import type { Fork } from './runs.ts';
 
 interface LoggedEdit extends EditRecord {

@@ -6,7 +6,7 @@ import theDuel from '../../labs/the-duel/lab.ts';
 import { PROPOSERS } from '../../labs/the-duel/paxos.ts';
 import twoKings from '../../labs/two-kings/lab.ts';
 import type { LabTypes as Kings } from '../../labs/two-kings/member.ts';
-import { type Lesson, NO_LESSON } from '../../room/lesson.ts';
+import { type Lesson, NO_LESSON } from '../../room/lesson/lesson.ts';
 import type { Json } from '../../vocabulary.ts';
 import type { Trial } from './trial.ts';
 import { BEGINS_AT, MAX_WRITE_MS } from './world.ts';

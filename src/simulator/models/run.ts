@@ -1,5 +1,5 @@
 import type { Algorithm, Assumptions, Ending } from '../../lab-kit/system-models.ts';
-import type { Lesson } from '../../room/lesson.ts';
+import type { Lesson } from '../../room/lesson/lesson.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { Cluster } from '../cluster.ts';

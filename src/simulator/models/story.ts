@@ -2,7 +2,7 @@ import { type Algorithm, type Assumptions, isLive, isSafe, PROMISES } from '../.
 import { PROPOSERS } from '../../labs/the-duel/paxos.ts';
 import type { AnyLabTypes, Message, Report, Story } from '../../lab-kit/lab.ts';
 import { drawStory } from '../../lab-kit/story.ts';
-import { MAX_MOMENTS, type StoryView } from '../../room/story.ts';
+import { MAX_MOMENTS, type StoryView } from '../../room/lesson/story.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { Flight } from '../../trace/messages.ts';
 import { TraceIndex } from '../../trace/trace-index.ts';

@@ -1,4 +1,4 @@
-import type { Lesson } from '../../room/lesson.ts';
+import type { Lesson } from '../../room/lesson/lesson.ts';
 import type { Node } from '../../runtime/node.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { Milliseconds } from '../../vocabulary.ts';

@@ -1,5 +1,5 @@
 import type { Assumptions } from '../../lab-kit/system-models.ts';
-import type { Delay } from '../../network/memory.ts';
+import type { Delay } from '../../network/memory-network.ts';
 import { shuffled } from '../../runtime/shuffled.ts';
 import type { Milliseconds } from '../../vocabulary.ts';
 import type { Fault } from '../fault.ts';

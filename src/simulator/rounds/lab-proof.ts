@@ -8,7 +8,7 @@ import {
   startingSettings,
 } from '../../lab-kit/lab.ts';
 import { measuredForTheory, type Measured } from '../../lab-kit/measure.ts';
-import { storySchema } from '../../room/story.ts';
+import { storySchema } from '../../room/lesson/story.ts';
 import { naturalLog } from '../../network/distribution.ts';
 import { type Conditions, type PlayedRound, playRound, SURPRISES } from './lab-round.ts';
 import { TraceHash } from '../trace-hash.ts';

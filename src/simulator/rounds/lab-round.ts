@@ -13,7 +13,7 @@ import { YjsEngine } from '../../merge/yjs/yjs-engine.ts';
 import { assignmentOf, groupsOf, groupSizes, newRound, RoundState, teamSize, type Round } from '../../lab-kit/round.ts';
 import { type AppliedRules, storyOf } from '../../lab-kit/story.ts';
 import { DEFAULT_CHOICES, isFullMesh } from '../../room/choices.ts';
-import type { StoryView } from '../../room/story.ts';
+import type { StoryView } from '../../room/lesson/story.ts';
 import { shuffled } from '../../runtime/shuffled.ts';
 import type { NodeOrder } from '../../network/node-condition.ts';
 import type { Node } from '../../runtime/node.ts';

@@ -1,4 +1,4 @@
-import type { Lesson } from '../../room/lesson.ts';
+import type { Lesson } from '../../room/lesson/lesson.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { lessonLine, writeTraceFile } from '../../trace/trace-file.ts';
 import type { Milliseconds } from '../../vocabulary.ts';

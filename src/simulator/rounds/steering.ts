@@ -1,6 +1,6 @@
 import { type Action, DELAY_MS, isAtMessage, type MessageAction, PAUSE_MS } from '../../lab-kit/action.ts';
 import type { AnyLab } from '../../lab-kit/lab.ts';
-import type { Departure } from '../../network/memory.ts';
+import type { Departure } from '../../network/memory-network.ts';
 import type { NodeOrder } from '../../network/node-condition.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';

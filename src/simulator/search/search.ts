@@ -11,7 +11,7 @@ import {
 import { measuredForTheory, type Measured } from '../../lab-kit/measure.ts';
 import { brokenProperties, propertiesOf } from '../../lab-kit/property.ts';
 import { smallestGroup } from '../../lab-kit/round.ts';
-import type { StoryView } from '../../room/story.ts';
+import type { StoryView } from '../../room/lesson/story.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { type AimedRun, type AimedRuns, aimedRuns, type CalmRun, fairChoices, fairFaults } from './aimed-runs.ts';

@@ -1,5 +1,5 @@
 import type { AnyLab, AnyLabTypes, Group, Message, Past, Story } from '../../lab-kit/lab.ts';
-import { MAX_ARROWS, MAX_ROWS } from '../../room/story.ts';
+import { MAX_ARROWS, MAX_ROWS } from '../../room/lesson/story.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { MessageAction } from '../../lab-kit/action.ts';
 

@@ -9,7 +9,7 @@ import {
 } from '../../lab-kit/lab.ts';
 import { brokenProperties } from '../../lab-kit/property.ts';
 import type { AnyPuzzle } from '../../lab-kit/puzzle.ts';
-import { MAX_ARROWS, type StoryView } from '../../room/story.ts';
+import { MAX_ARROWS, type StoryView } from '../../room/lesson/story.ts';
 import type { Milliseconds } from '../../vocabulary.ts';
 import { momentOf, spanAround } from './change-story.ts';
 import { type PlayedRound, playRound } from '../rounds/lab-round.ts';

@@ -1,6 +1,6 @@
 import type { AnyLab, AnyLabTypes, Groups, Message, Past } from '../../lab-kit/lab.ts';
 import { drawnIn } from '../../lab-kit/story.ts';
-import type { StoryView } from '../../room/story.ts';
+import type { StoryView } from '../../room/lesson/story.ts';
 import { changeStory, type Reading, readingsOf } from './change-story.ts';
 import { type Conditions, type PlayedRound, playRound } from '../rounds/lab-round.ts';
 import type { RecordedRound } from '../rounds/recorded-round.ts';

@@ -103,7 +103,7 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
   textMutant(
     {
       name: 'ledger-misses-what-was-hidden',
-      module: 'merge/ledger.ts',
+      module: 'merge/comparison/ledger.ts',
       caughtBy: onTheBoard,
       withFaultsOff: 'missed',
     },

@@ -7,7 +7,7 @@ import { MAX_MESSAGE_BYTES } from '#signaling/limits.ts';
 import { Encoder } from '#signaling/transport/packets.ts';
 import { Room } from '#signaling/rooms/room.ts';
 import type { SignalingServer } from '#signaling/server.ts';
-import { NO_LESSON } from '#src/room/lesson.ts';
+import { NO_LESSON } from '#src/room/lesson/lesson.ts';
 import { MAX_SDP_LENGTH } from '#src/wire/signaling-limits.ts';
 import { newIdentity } from '../../support/entering.ts';
 import { frame, OPCODE, type RawTab, repeated, SOCKET_PATH, UPGRADE_HEADERS } from '../../support/server/raw-tab.ts';

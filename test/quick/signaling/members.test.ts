@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { DEFAULT_LIMITS } from '#signaling/limits.ts';
 import { DEFAULT_ROOM_NAME } from '#signaling/rooms/stored-room.ts';
 import { UNTOUCHED } from '#src/room/room-state.ts';
-import { TicketSigner } from '#src/room/tickets.ts';
+import { TicketSigner } from '#src/room/identity/tickets.ts';
 import { fromBase64 } from '#src/wire/base64.ts';
 import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
 import { proofOf } from '../../support/entering.ts';

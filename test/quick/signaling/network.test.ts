@@ -1,7 +1,7 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { MAX_REASON_LENGTH, type ActAnswer } from '#src/room/control-plane.ts';
 import { UNTOUCHED } from '#src/room/room-state.ts';
-import { type Lesson, NO_LESSON } from '#src/room/lesson.ts';
+import { type Lesson, NO_LESSON } from '#src/room/lesson/lesson.ts';
 import type { NetworkChange } from '#src/room/room-state.ts';
 import { DEFAULT_CHOICES } from '#src/room/choices.ts';
 import {

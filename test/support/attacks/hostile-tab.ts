@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { encode } from '@msgpack/msgpack';
 import type { VectorEntries } from '#src/clocks/vector-clock.ts';
-import { issueTicket, TicketSigner } from '#src/room/tickets.ts';
+import { issueTicket, TicketSigner } from '#src/room/identity/tickets.ts';
 import { KeyPair } from '#src/runtime/key-pair.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import { encodeBody, encodeFrame, type FrameHeader } from '#src/wire/frame.ts';

@@ -2,7 +2,7 @@ import * as Automerge from '@automerge/automerge';
 import { LoroDoc } from 'loro-crdt';
 import * as Y from 'yjs';
 import type { BoardAction, FieldKind } from '#src/merge/edit.ts';
-import { EVERYBODY, writerId, type MergeScene } from '#src/merge/scene.ts';
+import { EVERYBODY, writerId, type MergeScene } from '#src/merge/comparison/scene.ts';
 import { clientOf } from '#src/merge/yjs/yjs-engine.ts';
 
 /**

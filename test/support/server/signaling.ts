@@ -5,7 +5,7 @@ import { io, type Socket } from 'socket.io-client';
 import { afterAll, onTestFinished } from 'vitest';
 import type { Admission, ServerToTab } from '#src/room/control-plane.ts';
 import type { RoomState } from '#src/room/room-state.ts';
-import { NO_LESSON } from '#src/room/lesson.ts';
+import { NO_LESSON } from '#src/room/lesson/lesson.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { RefusalCode } from '#src/wire/refusals.ts';
 import type { Answer } from '#src/wire/signaling-messages.ts';

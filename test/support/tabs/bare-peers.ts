@@ -1,6 +1,6 @@
 import { nameOf, RoomConnection } from '#client/session/room-connection.ts';
-import { Reporter } from '#client/session/student/reporter.ts';
-import { type Telemetry, telemetryOf } from '#client/session/student/telemetry.ts';
+import { Reporter } from '#client/session/student/reporting/reporter.ts';
+import { type Telemetry, telemetryOf } from '#client/session/student/reporting/telemetry.ts';
 import { MAX_CLOCK_ENTRIES } from '#src/clocks/vector-clock.ts';
 import { ringSuccessors } from '#src/services/membership/overlay.ts';
 import type { Happening } from '#src/trace/event.ts';

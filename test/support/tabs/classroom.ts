@@ -1,5 +1,5 @@
 import type { Browser, BrowserContext, Page } from 'playwright-core';
-import type { NetsplitConsole } from '#client/session/student/console.ts';
+import type { NetsplitConsole } from '#client/session/student/console/console.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { launchBrowser, NAMING_HELPER, type BrowserOptions } from '../browsers/browser.ts';
 import { rendererOf } from '../browsers/renderer.ts';

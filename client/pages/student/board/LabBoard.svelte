@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { LessonView } from '../../../session/student/lesson-view.ts';
+  import type { LessonView } from '../../../session/student/snapshot/lesson-view.ts';
   import RoundComparison from '../../../views/board/RoundComparison.svelte';
   import Field from './Field.svelte';
   import type { BoardActions, OpenBoard } from './picture.ts';

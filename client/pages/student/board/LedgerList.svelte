@@ -1,7 +1,7 @@
 <script lang="ts">
   import { FATE_WORDS } from './fate-words.ts';
   import { ENGINE_WORDS } from '#src/merge/words.ts';
-  import { FATES, type Fate } from '#src/merge/ledger.ts';
+  import { FATES, type Fate } from '#src/merge/comparison/ledger.ts';
   import Choice from '../../../ui/Choice.svelte';
   import { legible } from '../../../views/board/drawn-text.ts';
   import type { LedgerFocus, LedgerPicture, OpenBoard } from './picture.ts';

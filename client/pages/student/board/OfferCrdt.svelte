@@ -4,7 +4,7 @@
   import { MAX_OFFER_BYTES } from '#src/services/board/notes.ts';
   import { site } from '../../../route.ts';
   import { ownCode } from '../../../sandbox/own-code.ts';
-  import { offeredCrdt, saveOfferedCrdt } from '../../../session/student/crdt-offer.ts';
+  import { offeredCrdt, saveOfferedCrdt } from '../../../session/student/board/crdt-offer.ts';
   import type { StudentNode } from '../../../session/student/student-node.ts';
   import Button from '../../../ui/Button.svelte';
 

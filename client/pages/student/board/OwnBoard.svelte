@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import type { LessonView } from '../../../session/student/lesson-view.ts';
+  import type { LessonView } from '../../../session/student/snapshot/lesson-view.ts';
   import type { StudentNode } from '../../../session/student/student-node.ts';
   import Button from '../../../ui/Button.svelte';
   import { BoardSession } from './board-session.svelte.ts';

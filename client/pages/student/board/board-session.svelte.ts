@@ -1,5 +1,5 @@
 import type { Cancel } from '#src/runtime/host.ts';
-import { NODE_SHARE, Publisher } from '../../../session/publisher.ts';
+import { NODE_SHARE, Publisher } from '../../../session/publishing/publisher.ts';
 import type { StudentNode } from '../../../session/student/student-node.ts';
 import type { Board } from '#src/services/board/board.ts';
 import { type BoardAction, EditRefused, fieldId } from '#src/merge/edit.ts';

@@ -1,11 +1,11 @@
-import { compare, type Comparer } from '#src/merge/comparison.ts';
+import { compare, type Comparer } from '#src/merge/comparison/comparison.ts';
 import type { EngineName } from '#src/merge/engine.ts';
-import { mergedOf } from '#src/merge/replay.ts';
+import { mergedOf } from '#src/merge/comparison/replay.ts';
 import { failureSentence } from '#src/merge/words.ts';
-import { freeName } from '#src/room/names.ts';
+import { freeName } from '#src/room/identity/names.ts';
 import type { Board } from '#src/services/board/board.ts';
 import type { NodeId } from '#src/vocabulary.ts';
-import { authorClockOffsetsOf } from '../../../session/student/clock-notes.ts';
+import { authorClockOffsetsOf } from '../../../session/student/board/clock-notes.ts';
 import { classAuthors } from '../../../views/board/authors.ts';
 import type { Replays } from '../../../views/board/replays.ts';
 import { fieldsOf, ledgerPicture, shownFieldIds, type OpenBoard } from './picture.ts';

@@ -1,4 +1,4 @@
-import type { Comparer } from '#src/merge/comparison.ts';
+import type { Comparer } from '#src/merge/comparison/comparison.ts';
 import type { BoardValue, EngineName } from '#src/merge/engine.ts';
 import {
   fieldId,
@@ -11,13 +11,13 @@ import {
   type FieldKind,
   type Scalar,
 } from '#src/merge/edit.ts';
-import type { EditRecord, Fate, Ledger } from '#src/merge/ledger.ts';
-import { sentence } from '#src/merge/sentence.ts';
+import type { EditRecord, Fate, Ledger } from '#src/merge/comparison/ledger.ts';
+import { sentence } from '#src/merge/comparison/sentence.ts';
 import { NODE_LIMITS } from '#src/services/board/notes.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { AuthorOf } from '../../../views/board/authors.ts';
 import { drawnText } from '../../../views/board/drawn-text.ts';
-import { USUAL_KEYS } from '../../../session/usual-fields.ts';
+import { USUAL_KEYS } from '../../../session/default-board-fields.ts';
 
 /** A node's board at one moment, for the views. */
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { puzzlesOf } from '#src/course/puzzles.ts';
   import { whyNoWhatIf } from '#src/course/contents.ts';
-  import type { LessonView } from '../../../session/student/lesson-view.ts';
+  import type { LessonView } from '../../../session/student/snapshot/lesson-view.ts';
   import Button from '../../../ui/Button.svelte';
   import { isAlone } from '../learning-alone.ts';
   import LabPuzzles from '../../../views/puzzle/LabPuzzles.svelte';

@@ -5,9 +5,9 @@
   import BrokenProperties from '../../../views/round/BrokenProperties.svelte';
   import Diagram from '../../../views/story/diagrams/Diagram.svelte';
   import StoryPicture from '../../../views/story/StoryPicture.svelte';
-  import type { LessonView } from '../../../session/student/lesson-view.ts';
+  import type { LessonView } from '../../../session/student/snapshot/lesson-view.ts';
   import type { ServerView } from '../../../session/room-connection.ts';
-  import type { StudentActions } from '../../../session/student/student-snapshot.ts';
+  import type { StudentActions } from '../../../session/student/snapshot/student-snapshot.ts';
   import WriteLink from './WriteLink.svelte';
 
   /** Any lab on a student's page: the question, their role and choices, and what happened. */

@@ -1,5 +1,5 @@
-import type { StoryView } from '#src/room/story.ts';
-import type { LessonView } from '../../../session/student/lesson-view.ts';
+import type { StoryView } from '#src/room/lesson/story.ts';
+import type { LessonView } from '../../../session/student/snapshot/lesson-view.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 
 /** What students read about their own answer and their own node when the round is over. */

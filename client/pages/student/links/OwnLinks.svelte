@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { PeerView } from '../../../session/student/peer-view.ts';
-  import type { StudentActions, StudentSnapshot } from '../../../session/student/student-snapshot.ts';
+  import type { PeerView } from '../../../session/student/snapshot/peer-view.ts';
+  import type { StudentActions, StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
   import Switch from '../../../ui/Switch.svelte';
-  import { drawnByStudent, type DrawnNode } from '../../../views/mesh/drawn.ts';
+  import { drawnByStudent, type DrawnNode } from '../../../views/mesh/drawn-parts.ts';
   import Legend from '../../../views/mesh/Legend.svelte';
   import MeshPicture from '../../../views/mesh/MeshPicture.svelte';
   import { shortNameList } from '../../../views/words/words.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PeerView } from '../../../session/student/peer-view.ts';
+  import type { PeerView } from '../../../session/student/snapshot/peer-view.ts';
   import LinkProgress from './LinkProgress.svelte';
   import { lookOfPeer } from '../../../views/marks/node-look.ts';
   import NodeDisc from '../../../views/marks/NodeDisc.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { PULL_MS } from '#src/room/pulls.ts';
-  import type { PeerView } from '../../../session/student/peer-view.ts';
-  import type { StudentActions, StudentSnapshot } from '../../../session/student/student-snapshot.ts';
+  import { PULL_MS } from '#src/room/pulled-plugs.ts';
+  import type { PeerView } from '../../../session/student/snapshot/peer-view.ts';
+  import type { StudentActions, StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
   import ClassmateMenu from './ClassmateMenu.svelte';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { scrollable } from '../../../ui/scrollable.ts';
-  import type { ClocksView } from '../../../session/student/student-snapshot.ts';
+  import type { ClocksView } from '../../../session/student/snapshot/student-snapshot.ts';
   import { minuteOfDay, secondOfDay } from '../../../views/words/words.ts';
 
   const { clocks }: { clocks: ClocksView } = $props();

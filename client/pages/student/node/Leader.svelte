@@ -1,6 +1,6 @@
 <script lang="ts">
   import { MIN_WAIT_MS } from '#src/trace/election-notes.ts';
-  import type { StudentSnapshot } from '../../../session/student/student-snapshot.ts';
+  import type { StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
   import { leaderSentence } from './about-me.ts';
 
   const { snapshot }: { snapshot: StudentSnapshot } = $props();

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { OtherClockView } from '../../../session/student/other-clocks.ts';
+  import type { OtherClockView } from '../../../session/student/snapshot/other-clocks.ts';
   import { driftWords, offsetWords } from '../../../views/words/words.ts';
 
   /** Only rendered while open. */

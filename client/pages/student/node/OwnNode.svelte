@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
-  import type { StudentActions, StudentSnapshot } from '../../../session/student/student-snapshot.ts';
+  import type { StudentActions, StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
   import Fetched from '../../../ui/Fetched.svelte';
   import Button from '../../../ui/Button.svelte';
   import EditableText from '../../../ui/EditableText.svelte';

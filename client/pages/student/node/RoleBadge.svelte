@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { StudentSnapshot } from '../../../session/student/student-snapshot.ts';
+  import type { StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
   import RoleMark from '../../../views/marks/RoleMark.svelte';
-  import type { DrawnNode } from '../../../views/mesh/drawn.ts';
+  import type { DrawnNode } from '../../../views/mesh/drawn-parts.ts';
 
   interface Props {
     snapshot: StudentSnapshot;

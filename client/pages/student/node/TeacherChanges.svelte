@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { StudentSnapshot } from '../../../session/student/student-snapshot.ts';
+  import type { StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
   import { teacherChanges } from './about-me.ts';
 
   const { snapshot }: { snapshot: StudentSnapshot } = $props();

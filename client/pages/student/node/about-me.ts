@@ -1,6 +1,6 @@
 import type { Milliseconds } from '#src/vocabulary.ts';
 import { linkedTo } from '../../../session/student/arrival.ts';
-import type { StudentSnapshot } from '../../../session/student/student-snapshot.ts';
+import type { StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
 import { listOf } from '../../../ui/list.ts';
 import { duration, shortNameList } from '../../../views/words/words.ts';
 

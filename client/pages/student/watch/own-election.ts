@@ -1,4 +1,4 @@
-import type { StudentSnapshot } from '../../../session/student/student-snapshot.ts';
+import type { StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
 import { leaderSentence } from '../node/about-me.ts';
 
 interface OwnElection {

@@ -1,4 +1,4 @@
-import type { StudentActions, StudentSnapshot } from '../../../session/student/student-snapshot.ts';
+import type { StudentActions, StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
 
 /** What a phone's part of each demonstration gets. */
 export type OwnWatchProps = {

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { OWN_QUESTION } from '#src/room/lesson.ts';
+  import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
   import Result from '../../../views/round/Result.svelte';
   import TableView from '../../../views/round/Table.svelte';
-  import { classRoundOf } from '../../../session/class-round.ts';
-  import type { ClassSnapshot } from '../../../session/class-view.svelte.ts';
-  import type { TeacherLessonView } from '../../../session/teacher/lesson-view.ts';
+  import { classRoundOf } from '../../../session/simulator/class-round.ts';
+  import type { ClassSnapshot } from '../../../session/observing/class-view.svelte.ts';
+  import type { TeacherLessonView } from '../../../session/teacher/lesson/lesson-view.ts';
   import Fetched from '../../../ui/Fetched.svelte';
 
   interface Props {

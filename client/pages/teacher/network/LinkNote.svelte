@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { LinkState } from '#src/wire/link-messages.ts';
-  import type { ObservedLink } from '../../../session/observed.ts';
+  import type { ObservedLink } from '../../../session/observing/observed.ts';
   import { duration, PATH_WORDS } from '../../../views/words/words.ts';
 
   interface Props {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { NodeOrder } from '#src/network/node-condition.ts';
   import type { NodeId } from '#src/vocabulary.ts';
-  import type { SceneNode } from '../../../session/scene.ts';
+  import type { SceneNode } from '../../../session/observing/scene.ts';
   import Button from '../../../ui/Button.svelte';
   import NumberField from '../../../ui/NumberField.svelte';
   import Switch from '../../../ui/Switch.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { NodeId } from '#src/vocabulary.ts';
   import Code from '../../../views/round/Code.svelte';
-  import type { ClassSnapshot } from '../../../session/class-view.svelte.ts';
-  import type { TeacherLessonView } from '../../../session/teacher/lesson-view.ts';
+  import type { ClassSnapshot } from '../../../session/observing/class-view.svelte.ts';
+  import type { TeacherLessonView } from '../../../session/teacher/lesson/lesson-view.ts';
   import Button from '../../../ui/Button.svelte';
   import Choice from '../../../ui/Choice.svelte';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '#src/vocabulary.ts';
 import type { VersionedRules } from '#src/network/link-rule.ts';
-import { rulesOf } from '../../../session/scene.ts';
+import { rulesOf } from '../../../session/observing/scene.ts';
 import type { PartitionStyle } from '../../../session/teacher/teacher-snapshot.ts';
 import { groupsOf } from '../../../views/mesh/drawn-mesh.ts';
 import type { Box, Point } from '../../../views/mesh/geometry.ts';

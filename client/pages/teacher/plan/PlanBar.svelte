@@ -1,6 +1,6 @@
 <script lang="ts">
   import { titleOf } from '#src/plans/plan.ts';
-  import type { PlanActions, PlanView } from '../../../session/teacher/plan-view.ts';
+  import type { PlanActions, PlanView } from '../../../session/teacher/plan/plan-view.ts';
   import Button from '../../../ui/Button.svelte';
   import { shortcut } from '../../../ui/shortcut.ts';
 

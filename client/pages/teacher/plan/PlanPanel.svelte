@@ -4,7 +4,7 @@
   import PlanChooser from '../../../views/plan-editor/PlanChooser.svelte';
   import PlanEditor from '../../../views/plan-editor/PlanEditor.svelte';
   import { site } from '../../../route.ts';
-  import type { PlanActions, PlanView } from '../../../session/teacher/plan-view.ts';
+  import type { PlanActions, PlanView } from '../../../session/teacher/plan/plan-view.ts';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
 

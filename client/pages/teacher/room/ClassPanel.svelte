@@ -7,7 +7,7 @@
   import { shortNameList } from '../../../views/words/words.ts';
   import RecordingNote from './RecordingNote.svelte';
   import RoomSettings from './RoomSettings.svelte';
-  import StoreRaft from '../watch/leader/StoreRaft.svelte';
+  import StudentRaftChooser from '../watch/leader/StudentRaftChooser.svelte';
   import { countLinks, nodeWords } from './roster.ts';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 
@@ -84,7 +84,7 @@
     {actions}
     {offline}
   />
-  <StoreRaft raft={null} {actions} {offline} />
+  <StudentRaftChooser raft={null} {actions} {offline} />
 {/if}
 
 <style>

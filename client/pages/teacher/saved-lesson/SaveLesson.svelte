@@ -1,8 +1,8 @@
 <script lang="ts">
   import { savedLessonOf } from './saved-lesson.ts';
   import { fileName, saveFile } from '../../../platform/save-file.ts';
-  import type { ClassSnapshot } from '../../../session/class-view.svelte.ts';
-  import type { PlayedRound } from '../../../session/teacher/played-round.ts';
+  import type { ClassSnapshot } from '../../../session/observing/class-view.svelte.ts';
+  import type { PlayedRound } from '../../../session/teacher/lesson/played-round.ts';
   import type { TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
 

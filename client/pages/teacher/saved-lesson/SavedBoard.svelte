@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { PlayedRound } from '../../../session/teacher/played-round.ts';
+  import type { PlayedRound } from '../../../session/teacher/lesson/played-round.ts';
   import { PageEngines } from '../../../views/board/engines.svelte.ts';
 
   const engines = new PageEngines();
@@ -15,8 +15,8 @@
 
 <script lang="ts">
   import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
-  import { replay } from '#src/merge/replay.ts';
-  import type { ClassSnapshot } from '../../../session/class-view.svelte.ts';
+  import { replay } from '#src/merge/comparison/replay.ts';
+  import type { ClassSnapshot } from '../../../session/observing/class-view.svelte.ts';
   import { classAuthors } from '../../../views/board/authors.ts';
   import { boardsOf } from '../../../views/board/class-board.ts';
   import Results from '../../../views/board/Results.svelte';

@@ -1,5 +1,5 @@
 import { mount, type Snippet, tick, unmount } from 'svelte';
-import type { PlayedRound } from '../../../session/teacher/played-round.ts';
+import type { PlayedRound } from '../../../session/teacher/lesson/played-round.ts';
 import SavedLesson from './SavedLesson.svelte';
 
 /** As wide as a sheet of paper; pictures are drawn for it. */

@@ -1,7 +1,7 @@
 import type { Milliseconds } from '#src/vocabulary.ts';
-import type { ClassSnapshot } from '../../../session/class-view.svelte.ts';
+import type { ClassSnapshot } from '../../../session/observing/class-view.svelte.ts';
 import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
-import type { TeacherLessonView } from '../../../session/teacher/lesson-view.ts';
+import type { TeacherLessonView } from '../../../session/teacher/lesson/lesson-view.ts';
 import type { StageState } from '../../../views/stage/stage-state.svelte.ts';
 import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 

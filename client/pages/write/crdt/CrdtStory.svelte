@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { writerId } from '#src/merge/scene.ts';
+  import { writerId } from '#src/merge/comparison/scene.ts';
   import type { CrdtType } from '#src/projects/build-crdt/contract.ts';
   import type { CrdtFinding } from '#src/projects/build-crdt/finding.ts';
   import { NODE_NAMES } from '#src/projects/build-crdt/meanings.ts';

@@ -12,7 +12,7 @@ import {
   type WhatIfRaftOrder,
 } from '../../../sandbox/protocol-code.ts';
 import { Sandbox } from '../../../sandbox/sandbox.ts';
-import type { PlayAgain } from '../../../session/simulator.ts';
+import type { PlayAgain } from '../../../session/simulator/simulator.ts';
 import { PassedSteps } from '../passed-steps.svelte.ts';
 
 export const PROJECT = 'build-raft';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClocksDiagram } from '#src/room/diagram.ts';
+  import type { ClocksDiagram } from '#src/room/lesson/diagram.ts';
   import { clockLayoutOf } from './clock-layout.ts';
 
   /** When things really happened, above what clocks say. Lines that cross are events in the wrong order. */

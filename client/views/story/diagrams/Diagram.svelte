@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Diagram } from '#src/room/diagram.ts';
-  import type { StoryView } from '#src/room/story.ts';
+  import type { Diagram } from '#src/room/lesson/diagram.ts';
+  import type { StoryView } from '#src/room/lesson/story.ts';
   import Moments from '../Moments.svelte';
   import ClockAxes from './ClockAxes.svelte';
   import Holdings from './Holdings.svelte';

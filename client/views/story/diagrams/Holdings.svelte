@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { HoldingsPanel } from '#src/room/diagram.ts';
+  import type { HoldingsPanel } from '#src/room/lesson/diagram.ts';
 
   /** Who holds or has heard what: a row for each, and a column for each question. */
   const { panel }: { panel: HoldingsPanel } = $props();

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RingDiagram } from '#src/room/diagram.ts';
+  import type { RingDiagram } from '#src/room/lesson/diagram.ts';
   import { RADIUS, ringLayoutOf } from './ring-layout.ts';
 
   /** Consistent hashing: the ring before and after a node leaves. Small dots are keys, and large ones are nodes. */

@@ -1,4 +1,4 @@
-import type { ClocksDiagram } from '#src/room/diagram.ts';
+import type { ClocksDiagram } from '#src/room/lesson/diagram.ts';
 
 /** The axes leave this share of the width free at each end. */
 const MARGIN = 0.06;

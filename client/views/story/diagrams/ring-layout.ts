@@ -1,4 +1,4 @@
-import type { RingDiagram } from '#src/room/diagram.ts';
+import type { RingDiagram } from '#src/room/lesson/diagram.ts';
 
 /** In the units of the picture, whose centre is 0, 0. */
 export const RADIUS = 92;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { liveScene, replayScene } from '#client/session/scene.ts';
-import type { ObservedNode } from '#client/session/observed.ts';
+import { liveScene, replayScene } from '#client/session/observing/scene.ts';
+import type { ObservedNode } from '#client/session/observing/observed.ts';
 import { partition } from '#src/network/link-rule.ts';
 import { UNTOUCHED, type RoomState } from '#src/room/room-state.ts';
 import type { AppliedFaults, Happening } from '#src/trace/event.ts';

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { delegate, hasSignedInRound, signAsDelegate, signInRound } from '#src/lab-kit/signatures.ts';
-import { issueTicket, TicketSigner, TicketVerifier } from '#src/room/tickets.ts';
+import { issueTicket, TicketSigner, TicketVerifier } from '#src/room/identity/tickets.ts';
 import { idOfKey, KeyPair } from '#src/runtime/key-pair.ts';
 import { toBase64 } from '#src/wire/base64.ts';
 

@@ -3,7 +3,7 @@ import { labNamed } from '#src/course/contents.ts';
 import { type AnyLab, between, startingSettings } from '#src/lab-kit/lab.ts';
 import sleepingHolder from '#src/labs/sleeping-holder/lab.ts';
 import whatCameFirst from '#src/labs/what-came-first/lab.ts';
-import type { StoryView } from '#src/room/story.ts';
+import type { StoryView } from '#src/room/lesson/story.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 
 async function storyOf(name: string, some: object = {}): Promise<StoryView> {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { AlignedReplay, lostLetters } from '#src/merge/aligned-replay.ts';
+import { AlignedReplay, lostLetters } from '#src/merge/comparison/aligned-replay.ts';
 import type { BoardAction, Edit } from '#src/merge/edit.ts';
 import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
-import { editsOfScene } from '#src/merge/scene.ts';
+import { editsOfScene } from '#src/merge/comparison/scene.ts';
 
 const type = (position: number, text: string): BoardAction => ({ do: 'type', key: 'note', position, text });
 const erase = (position: number, count: number): BoardAction => ({ do: 'erase', key: 'note', position, count });

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { compare, CONTEXT, type FieldResult, type ComparedPart } from '#src/merge/comparison.ts';
+import { compare, CONTEXT, type FieldResult, type ComparedPart } from '#src/merge/comparison/comparison.ts';
 import { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
 import { ALL_ENGINES, type EngineName } from '#src/merge/engine.ts';
 import { fieldId, fieldOf, type Edit } from '#src/merge/edit.ts';
-import { replay } from '#src/merge/replay.ts';
-import { checkedScene, EVERYBODY, playScene, writerId, type MergeScene } from '#src/merge/scene.ts';
+import { replay } from '#src/merge/comparison/replay.ts';
+import { checkedScene, EVERYBODY, playScene, writerId, type MergeScene } from '#src/merge/comparison/scene.ts';
 import { EVERY_ENGINE } from '../../../support/merge/every-engine.ts';
 import { anySession, play, shown } from '../../../support/merge/merge-session.ts';
 import { tries } from '../../../support/tries.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { MergeVerdict } from '#src/merge/comparison.ts';
+import type { MergeVerdict } from '#src/merge/comparison/comparison.ts';
 import type { EngineName } from '#src/merge/engine.ts';
-import { EXAMPLES } from '#src/merge/examples.ts';
+import { EXAMPLES } from '#src/merge/comparison/examples.ts';
 import { kindOf, type BoardAction } from '#src/merge/edit.ts';
-import { playScene, type MergeScene } from '#src/merge/scene.ts';
+import { playScene, type MergeScene } from '#src/merge/comparison/scene.ts';
 import { BARE } from '../../../support/merge/bare-libraries.ts';
 import { EVERY_ENGINE } from '../../../support/merge/every-engine.ts';
 

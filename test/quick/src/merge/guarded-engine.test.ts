@@ -4,7 +4,7 @@ import type { EngineFactory } from '#src/merge/engines.ts';
 import { GuardedEngine } from '#src/merge/guarded-engine.ts';
 import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
 import { LoroEngine, type LoroLibrary } from '#src/merge/loro/loro-engine.ts';
-import { playScene } from '#src/merge/scene.ts';
+import { playScene } from '#src/merge/comparison/scene.ts';
 import { newcomer } from '../../../support/merge/merge-class.ts';
 import { FATAL_KEY, throwingEngine, WAYS_TO_THROW } from '../../../support/merge/throwing-engine.ts';
 import { plus, type } from '../../../support/merge/actions.ts';

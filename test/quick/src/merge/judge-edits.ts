@@ -1,5 +1,5 @@
 import type { Content, EngineName } from '#src/merge/engine.ts';
-import { LedgerKeeper, type ClockOff, type EditRecord, type Ledger } from '#src/merge/ledger.ts';
+import { LedgerKeeper, type ClockOff, type EditRecord, type Ledger } from '#src/merge/comparison/ledger.ts';
 
 /** The ledger of a keeper that gets all edits at once. */
 export function ledgerOf(

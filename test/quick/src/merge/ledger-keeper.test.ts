@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ALL_ENGINES, type Atom, type Content, type EngineName } from '#src/merge/engine.ts';
 import { idOf, type Edit } from '#src/merge/edit.ts';
-import { effectOf, LedgerKeeper, type EditRecord, type Ledger } from '#src/merge/ledger.ts';
+import { effectOf, LedgerKeeper, type EditRecord, type Ledger } from '#src/merge/comparison/ledger.ts';
 import { EVERY_ENGINE } from '../../../support/merge/every-engine.ts';
 import { MergeClass, newcomer } from '../../../support/merge/merge-class.ts';
 import { anySession, play, type Session } from '../../../support/merge/merge-session.ts';

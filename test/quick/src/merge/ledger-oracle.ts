@@ -19,7 +19,7 @@ import {
   type LedgerEntry,
   type Mark,
   type Marks,
-} from '#src/merge/ledger.ts';
+} from '#src/merge/comparison/ledger.ts';
 
 export type OracleMarks = Pick<Marks, 'lostAtoms' | 'markOf' | 'originOf'>;
 

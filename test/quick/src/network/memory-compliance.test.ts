@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { describe, test } from 'vitest';
 import { linkRuleSchema, MAX_QUEUE_BYTES, type LinkRule, type Rule } from '#src/network/link-rule.ts';
-import { MemoryNetwork, type Delay, type MemoryTransport } from '#src/network/memory.ts';
+import { MemoryNetwork, type Delay, type MemoryTransport } from '#src/network/memory-network.ts';
 import { UNTOUCHED } from '#src/room/room-state.ts';
 import { RuledTransport } from '#src/network/ruled-transport.ts';
 import type { Transport } from '#src/runtime/environment.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { MAX_QUEUE_BYTES } from '#src/network/link-rule.ts';
-import type { Delay } from '#src/network/memory.ts';
+import type { Delay } from '#src/network/memory-network.ts';
 import { MAX_FRAME_BYTES } from '#src/wire/lane.ts';
 import { rule } from '../../../support/relative-error.ts';
 import { Rig } from './rig.ts';

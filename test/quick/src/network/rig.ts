@@ -1,5 +1,5 @@
 import type { LinkRule } from '#src/network/link-rule.ts';
-import { MemoryNetwork, type Delay, type MemoryTransport } from '#src/network/memory.ts';
+import { MemoryNetwork, type Delay, type MemoryTransport } from '#src/network/memory-network.ts';
 import { UNTOUCHED, type RoomState } from '#src/room/room-state.ts';
 import { RuledTransport } from '#src/network/ruled-transport.ts';
 import type { TransportListener } from '#src/runtime/environment.ts';

@@ -4,7 +4,7 @@ import { BUNDLED_PLANS, COURSE, LESSONS, TOPIC_OF } from '#src/plans/bundled.ts'
 import { verdictOf } from '#src/plans/own-question.ts';
 import { minutesOf } from '#src/plans/plan.ts';
 import { seenBy, UNTOUCHED } from '#src/room/room-state.ts';
-import { NO_LESSON, OWN_QUESTION } from '#src/room/lesson.ts';
+import { NO_LESSON, OWN_QUESTION } from '#src/room/lesson/lesson.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 
 /** `long/browser/bundled-plans.test.ts` plays each of them to its end in real tabs. */

@@ -3,8 +3,8 @@ import { type ReplayReport, replayReportSchema } from '#client/sandbox/crdt-orde
 import { replayCrdt } from '#client/sandbox/sandboxed-crdt.ts';
 import { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
 import { type BoardAction, type Edit, keyOf, kindOf, type ReplicaKey } from '#src/merge/edit.ts';
-import { replay } from '#src/merge/replay.ts';
-import { editsOfScene, writerId } from '#src/merge/scene.ts';
+import { replay } from '#src/merge/comparison/replay.ts';
+import { editsOfScene, writerId } from '#src/merge/comparison/scene.ts';
 import type { CrdtType } from '#src/projects/build-crdt/contract.ts';
 import { KIND_OF_TYPE, resultOf } from '#src/projects/build-crdt/result.ts';
 import { Random } from '#src/runtime/random.ts';

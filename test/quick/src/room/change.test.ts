@@ -15,7 +15,7 @@ import type { NodeCondition } from '#src/network/node-condition.ts';
 import { DEFAULT_CHOICES, type SomeChoices } from '#src/room/choices.ts';
 import { MAX_RULES } from '#src/network/link-rule.ts';
 import type { NodeId } from '#src/vocabulary.ts';
-import { NO_LESSON } from '#src/room/lesson.ts';
+import { NO_LESSON } from '#src/room/lesson/lesson.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { rule } from '../../../support/relative-error.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { cleanName, freeName, problemWithName } from '#src/room/names.ts';
+import { cleanName, freeName, problemWithName } from '#src/room/identity/names.ts';
 import { MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
 
 test.each(['Ada', 'Zoë', 'Анна', 'سارة', '李', '7', 'Ada 🦊', 'Ann Teacher', 'Thea'])('%s is a name', (name) => {

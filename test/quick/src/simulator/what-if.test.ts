@@ -4,7 +4,7 @@ import { LABS } from '#src/course/contents.ts';
 import didItArrive from '#src/labs/did-it-arrive/lab.ts';
 import rumours from '#src/labs/rumours/lab.ts';
 import { startingSettings } from '#src/lab-kit/lab.ts';
-import { storySchema } from '#src/room/story.ts';
+import { storySchema } from '#src/room/lesson/story.ts';
 import { whatIf } from '#src/simulator/what-if/what-if.ts';
 
 const CALM = { settings: { ...startingSettings(didItArrive), loss: 0 }, nodes: 4, seed: 1, changes: [] };

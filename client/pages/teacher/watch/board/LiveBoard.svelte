@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { EXAMPLE_GROUPS } from '#src/merge/examples.ts';
+  import { EXAMPLE_GROUPS } from '#src/merge/comparison/examples.ts';
   import type { SomeChoices } from '#src/room/choices.ts';
   import ClassBoard from '../../../../views/board/ClassBoard.svelte';
   import { simulatedEdits } from '../../../../session/teacher/simulated-edits.ts';
   import ProjectedExample from '../../../../views/playground/ProjectedExample.svelte';
-  import type { ClassSnapshot } from '../../../../session/class-view.svelte.ts';
+  import type { ClassSnapshot } from '../../../../session/observing/class-view.svelte.ts';
   import Button from '../../../../ui/Button.svelte';
   import ConfirmButton from '../../../../ui/ConfirmButton.svelte';
   import { PRESETS } from '../../network/presets.ts';

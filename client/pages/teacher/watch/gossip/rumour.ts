@@ -1,7 +1,7 @@
 import type { Knower, Spread } from '#src/services/epidemic/spread.ts';
 import type { NoteEvent } from '#src/trace/trace-index.ts';
 import { parseNodeId, type Milliseconds, type NodeId } from '#src/vocabulary.ts';
-import type { Scene, SceneNode } from '../../../../session/scene.ts';
+import type { Scene, SceneNode } from '../../../../session/observing/scene.ts';
 import { listOf } from '../../../../ui/list.ts';
 import type { DrawnMesh } from '../../../../views/mesh/drawn-mesh.ts';
 

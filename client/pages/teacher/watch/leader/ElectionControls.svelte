@@ -1,12 +1,12 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { MAX_SLOWNESS, type RoomChoices } from '#src/room/choices.ts';
-  import type { ClassSnapshot } from '../../../../session/class-view.svelte.ts';
+  import type { ClassSnapshot } from '../../../../session/observing/class-view.svelte.ts';
   import Button from '../../../../ui/Button.svelte';
   import type { NumberFieldSpec } from '../../../../ui/field.ts';
   import NumberField from '../../../../ui/NumberField.svelte';
   import { PendingChanges } from '../../pending-changes.svelte.ts';
-  import StoreRaft from './StoreRaft.svelte';
+  import StudentRaftChooser from './StudentRaftChooser.svelte';
   import type { TeacherControls } from '../watch.ts';
   import { isElecting, needsElection, nextElectionOrder } from './next-election.ts';
   import { logTable, mostUpToDate } from './log-table.ts';
@@ -68,7 +68,7 @@
     onset={(electionSlowness = 1) => void edits.set({ electionSlowness })}
   />
 </div>
-<StoreRaft raft={choices.raft} {actions} {offline} />
+<StudentRaftChooser raft={choices.raft} {actions} {offline} />
 {#if edits.problem}<p class="alarm" role="alert">{edits.problem}</p>{/if}
 {#if logs.isStuck}
   <div class="stuck beside">

@@ -4,8 +4,8 @@
   import Choice from '../../../../ui/Choice.svelte';
   import type { MotionCount } from '../../../../views/mesh/flight-source.ts';
   import MeshLegend from '../../../../views/mesh/MeshLegend.svelte';
-  import { getElectionWatch } from '../../../../views/stage/election-context.ts';
-  import ElectionProblems from '../../../../views/stage/ElectionProblems.svelte';
+  import { getElectionWatch } from '../../../../views/stage/raft-checks/election-context.ts';
+  import ElectionProblems from '../../../../views/stage/raft-checks/ElectionProblems.svelte';
   import Ballot from './Ballot.svelte';
   import { electionMesh } from './election-mesh.ts';
   import { electionStory } from './election-story.ts';

@@ -1,7 +1,7 @@
 import { majorityOf } from '#src/services/raft/roles.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
-import type { Scene } from '../../../../session/scene.ts';
+import type { Scene } from '../../../../session/observing/scene.ts';
 import { listOf } from '../../../../ui/list.ts';
 import { shortNameList } from '../../../../views/words/words.ts';
 import type { ElectionBelief, Electorate } from './electorate.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { beliefsOf } from '#client/session/beliefs.ts';
-import type { ObservedNode } from '#client/session/observed.ts';
+import { beliefsOf } from '#client/session/observing/beliefs.ts';
+import type { ObservedNode } from '#client/session/observing/observed.ts';
 import { beliefTable } from '#client/pages/teacher/lab/who-is-there/belief-table.ts';
 import type { Verdict } from '#src/services/membership/peer.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';

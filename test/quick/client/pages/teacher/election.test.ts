@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { replayScene } from '#client/session/scene.ts';
+import { replayScene } from '#client/session/observing/scene.ts';
 import { nextElectionOrder } from '#client/pages/teacher/watch/leader/next-election.ts';
 import { ballotOf, logTable, mostUpToDate } from '#client/pages/teacher/watch/leader/log-table.ts';
 import { storeTable } from '#client/pages/teacher/watch/leader/store-table.ts';
-import { tickerLines } from '#client/views/stage/election-problems.ts';
+import { tickerLines } from '#client/views/stage/raft-checks/election-problems.ts';
 import { MAX_EPOCH } from '#src/room/versioned-choice.ts';
-import { ElectionWatch } from '#client/views/stage/election-watch.ts';
+import { ElectionWatch } from '#client/views/stage/raft-checks/election-watch.ts';
 import { partition } from '#src/network/link-rule.ts';
 import { addRaftStore } from '#src/services/store/client.ts';
 import { Cluster } from '#src/simulator/cluster.ts';

@@ -3,7 +3,7 @@ import { MAX_FILE_BYTES, MAX_LESSON_CHANGES, MAX_NODES } from '#client/session/r
 import { ReplaySession } from '#client/session/replay/replay.svelte.ts';
 import { labNamed } from '#src/course/contents.ts';
 import { startingSettings } from '#src/lab-kit/lab.ts';
-import { NO_LESSON } from '#src/room/lesson.ts';
+import { NO_LESSON } from '#src/room/lesson/lesson.ts';
 import { Random } from '#src/runtime/random.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import { endLine, eventLine, headLine, lessonLine } from '#src/trace/trace-file.ts';

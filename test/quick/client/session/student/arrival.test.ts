@@ -3,7 +3,7 @@ import { arrive } from '#client/session/student/arrival.ts';
 import { anotherName, type JoinPhase, type ServerView } from '#client/session/room-connection.ts';
 import type { NodeChange } from '#client/session/student/student-node.ts';
 import type { IdentityHolder } from '#client/platform/identity.ts';
-import type { PeerView } from '#client/session/student/peer-view.ts';
+import type { PeerView } from '#client/session/student/snapshot/peer-view.ts';
 import type { Member } from '#src/wire/signaling-messages.ts';
 
 beforeEach(() => void vi.useFakeTimers());

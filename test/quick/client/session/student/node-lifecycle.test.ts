@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { DiskFailure, type DiskProblem } from '#client/platform/storage/disk-problem.ts';
 import { NodeLifecycle, type DurableDisk } from '#client/session/student/node-lifecycle.ts';
 import { TeacherOrders } from '#client/session/student/teacher-orders.ts';
-import { MemoryNetwork } from '#src/network/memory.ts';
+import { MemoryNetwork } from '#src/network/memory-network.ts';
 import { UNTOUCHED, type RoomState } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
 import { RuledTransport } from '#src/network/ruled-transport.ts';

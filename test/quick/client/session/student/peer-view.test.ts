@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { viewPeer } from '#client/session/student/peer-view.ts';
+import { viewPeer } from '#client/session/student/snapshot/peer-view.ts';
 import { Peer } from '#src/services/membership/peer.ts';
 import type { MemberState } from '#src/services/membership/messages.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Reporter } from '#client/session/student/reporter.ts';
+import { Reporter } from '#client/session/student/reporting/reporter.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 
 test('a node reports soon after a change, then regularly, and not at all once nobody gets it', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Absences, GONE_AFTER_MS } from '#client/session/teacher/absences.ts';
+import { Absences, GONE_AFTER_MS } from '#client/session/teacher/lesson/absences.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 
 test('LAB-5 who reloads is waited for, and who stays away has left', () => {

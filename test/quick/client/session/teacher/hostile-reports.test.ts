@@ -1,12 +1,12 @@
 import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
-import { countsOf, resultOf } from '#client/session/teacher/lead-view.ts';
-import { fetchLab } from '#client/session/tolerant-lab.ts';
+import { countsOf, resultOf } from '#client/session/teacher/lesson/lead-view.ts';
+import { fetchLab } from '#client/session/guarded-lab.ts';
 import { LABS } from '#src/course/contents.ts';
 import { type AnyLab, type AnyLabTypes, type Groups, startingSettings, textOf } from '#src/lab-kit/lab.ts';
 import { RoundState } from '#src/lab-kit/round.ts';
-import { lessonSchema } from '#src/room/lesson-schema.ts';
-import { type Lesson, NO_LESSON } from '#src/room/lesson.ts';
+import { lessonSchema } from '#src/room/lesson/lesson-schema.ts';
+import { type Lesson, NO_LESSON } from '#src/room/lesson/lesson.ts';
 import { type Conditions, playRound } from '#src/simulator/rounds/lab-round.ts';
 import { Random } from '#src/runtime/random.ts';
 import { TracedIncarnation } from '../../../../support/traces/incarnation.ts';

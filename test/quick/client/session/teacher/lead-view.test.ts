@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { leadView, resultOf } from '#client/session/teacher/lead-view.ts';
+import { leadView, resultOf } from '#client/session/teacher/lesson/lead-view.ts';
 import { startingSettings } from '#src/lab-kit/lab.ts';
 import { RoundState } from '#src/lab-kit/round.ts';
 import shop from '#src/labs/did-it-arrive/lab.ts';
 import lab from '#src/labs/rumours/lab.ts';
-import { NO_LESSON, type Lesson } from '#src/room/lesson.ts';
+import { NO_LESSON, type Lesson } from '#src/room/lesson/lesson.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 

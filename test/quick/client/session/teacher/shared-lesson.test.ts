@@ -1,9 +1,9 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { SharedLesson } from '#client/session/teacher/shared-lesson.ts';
+import { SharedLesson } from '#client/session/teacher/lesson/shared-lesson.ts';
 import { applyChange } from '#src/room/change.ts';
 import { UNTOUCHED } from '#src/room/room-state.ts';
-import type { Lesson } from '#src/room/lesson.ts';
+import type { Lesson } from '#src/room/lesson/lesson.ts';
 
 /** The server judges a change when it arrives, and the page sees its answer later. */
 class Room {

@@ -14,7 +14,7 @@ import { openBoardOf, type BoardContext } from '#client/pages/student/board/open
 import { MAX_FIELDS_PER_AUTHOR, MAX_FIELDS_SHOWN } from '#client/pages/student/board/picture.ts';
 import { Replays } from '#client/views/board/replays.ts';
 import { MAX_MARKS_SHOWN } from '#src/trace/marks.ts';
-import type { ComparedPart } from '#src/merge/comparison.ts';
+import type { ComparedPart } from '#src/merge/comparison/comparison.ts';
 import { OUR_ENGINES, type EngineFactory } from '#src/merge/engines.ts';
 import { MAX_TYPED_LENGTH, type BoardAction } from '#src/merge/edit.ts';
 import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { boardPhaseOf } from '#client/views/board/class-board.ts';
-import type { Scene } from '#client/session/scene.ts';
+import type { Scene } from '#client/session/observing/scene.ts';
 import { plus } from '../../../../support/merge/actions.ts';
 import { NotingClass } from '../../../../support/simulated/noting-class.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { authorClockOffsetsOf, UPDATE_AFTER_MS, trackAuthorClocks } from '#client/session/student/clock-notes.ts';
+import { authorClockOffsetsOf, UPDATE_AFTER_MS, trackAuthorClocks } from '#client/session/student/board/clock-notes.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { BoardClass } from './board-class.ts';
 

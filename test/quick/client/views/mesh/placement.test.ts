@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { type Box, distance } from '#client/views/mesh/geometry.ts';
-import { fitText, nameAround } from '#client/views/mesh/name.ts';
-import { placeNames } from '#client/views/mesh/names.ts';
+import { fitText, nameAround } from '#client/views/mesh/name-position.ts';
+import { placeNames } from '#client/views/mesh/name-layout.ts';
 import { placeNodes, withDragged } from '#client/views/mesh/placement.ts';
 import { placeAround, type Places } from '#client/views/mesh/ring.ts';
 

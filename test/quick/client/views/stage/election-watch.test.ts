@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ElectionWatch, MAX_FINDINGS } from '#client/views/stage/election-watch.ts';
+import { ElectionWatch, MAX_FINDINGS } from '#client/views/stage/raft-checks/election-watch.ts';
 import { Random } from '#src/runtime/random.ts';
 import { TraceIndex } from '#src/trace/trace-index.ts';
 import type { TraceEvent } from '#src/trace/event.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { alignStories } from '#client/views/what-if/align-stories.ts';
-import type { StoryView } from '#src/room/story.ts';
+import type { StoryView } from '#src/room/lesson/story.ts';
 
 const story = (lastsMs: number, arrows: readonly (readonly [number: number, sentAt: number])[]): StoryView => ({
   lastsMs,

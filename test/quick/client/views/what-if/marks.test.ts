@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { type Mark, Marks } from '#client/views/what-if/marks.svelte.ts';
 import { Experiment } from '#client/views/what-if/what-if.svelte.ts';
-import type { ResultWith } from '#client/session/simulator.ts';
+import type { ResultWith } from '#client/session/simulator/simulator.ts';
 import { AT_A_NODE, type MessageAction, ON_THE_WAY } from '#src/lab-kit/action.ts';
 import { labNamed } from '#src/course/contents.ts';
 import { startingSettings } from '#src/lab-kit/lab.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { OtherClockView } from '#client/session/student/other-clocks.ts';
-import type { PeerView } from '#client/session/student/peer-view.ts';
+import type { OtherClockView } from '#client/session/student/snapshot/other-clocks.ts';
+import type { PeerView } from '#client/session/student/snapshot/peer-view.ts';
 import { lookOfPeer } from '#client/views/marks/node-look.ts';
 import { describePeer, driftWords, offsetWords, explainVerdict } from '#client/views/words/words.ts';
 import { STUDENTS } from '../../../../gallery/student-fixtures.ts';

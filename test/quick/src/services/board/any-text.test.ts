@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ALL_ENGINES, ENGINES } from '#src/merge/engine.ts';
-import { replay } from '#src/merge/replay.ts';
+import { replay } from '#src/merge/comparison/replay.ts';
 import { boardOf, type Board } from '#src/services/board/board.ts';
 import { WatchedBoards } from '#src/services/board/watched.ts';
 import { anyWords, KNOWN_WORDS, writingOf } from '../../../../support/merge/any-text.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
 import { OUR_ENGINES } from '#src/merge/engines.ts';
 import { idOf, type BoardAction } from '#src/merge/edit.ts';
-import { replay } from '#src/merge/replay.ts';
+import { replay } from '#src/merge/comparison/replay.ts';
 import { NODE_LIMITS, MAX_OFFER_BYTES, OFFER_NOTE } from '#src/services/board/notes.ts';
 import { KEPT_AWAY_MS } from '#src/services/board/watched.ts';
 import type { NoteEvent } from '#src/trace/trace-index.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { majorityVerdicts } from '#client/session/beliefs.ts';
+import { majorityVerdicts } from '#client/session/observing/beliefs.ts';
 import { selfFencing } from '#src/services/membership/self-fencing.ts';
 import type { Verdict } from '#src/services/membership/peer.ts';
 import { Cluster } from '#src/simulator/cluster.ts';

@@ -1,0 +1,110 @@
+import type { Milliseconds } from '#src/vocabulary.ts';
+import { randomUnit } from '../../platform/random.ts';
+import { setStalled, stalledSources } from './stalled.svelte.ts';
+
+/** How often to redraw durations that grow without any event, such as a node's silence. */
+export const TICK_MS: Milliseconds = 250;
+
+/** People can't follow more than ten redraws a second. */
+const MIN_GAP_MS: Milliseconds = 100;
+
+/** The largest share of its time that an observer's tab spends drawing. */
+const OBSERVER_SHARE = 1 / 40;
+
+/**
+ * The largest share of its time that a node's tab spends drawing: on a slow or crowded machine, the node comes first.
+ */
+export const NODE_SHARE = 1 / 200;
+
+/** Spreads the pages of one machine, so they don't all draw at the same moment. */
+const JITTER = 0.5;
+
+const MAX_GAP_MS: Milliseconds = 2_000;
+
+export interface PublisherOptions {
+  readonly share?: number;
+  /** How long until the page must be redrawn even if nothing happens. */
+  readonly staleIn?: () => Milliseconds;
+}
+
+/** Redraws after a change, as often as the machine can afford, and never while the page is hidden. */
+export class Publisher {
+  #draw: () => void;
+  #share: number;
+  #staleIn: () => Milliseconds;
+  #drawAgainAt: Milliseconds = -Infinity;
+  #painted = new MessageChannel();
+  #frame: number | null = null;
+  #delayTimer: ReturnType<typeof setTimeout> | null = null;
+  #staleTimer: ReturnType<typeof setTimeout> | null = null;
+
+  constructor(draw: () => void, { share = OBSERVER_SHARE, staleIn = () => TICK_MS }: PublisherOptions = {}) {
+    this.#draw = draw;
+    this.#share = share;
+    this.#staleIn = staleIn;
+  }
+
+  // Uses the browser's timers, which may slow down in the background. The node's timers must not.
+
+  start(): void {
+    this.soon();
+  }
+
+  stop(): void {
+    if (this.#staleTimer !== null) clearTimeout(this.#staleTimer);
+    if (this.#delayTimer !== null) clearTimeout(this.#delayTimer);
+    if (this.#frame !== null) cancelAnimationFrame(this.#frame);
+    this.#staleTimer = null;
+    this.#delayTimer = null;
+    this.#frame = null;
+    setStalled(this, false);
+  }
+
+  soon(minWaitMs: Milliseconds = 0): void {
+    if (this.#delayTimer !== null || this.#frame !== null) return;
+    const wait = Math.max(minWaitMs, this.#drawAgainAt - performance.now());
+    if (wait <= 0) return this.#nextFrame();
+    this.#delayTimer = setTimeout(() => {
+      this.#delayTimer = null;
+      this.#nextFrame();
+    }, wait);
+  }
+
+  /** Redraws in the next frame, to answer something that the user has just done. */
+  atOnce(): void {
+    if (this.#delayTimer !== null) clearTimeout(this.#delayTimer);
+    this.#delayTimer = null;
+    this.#drawAgainAt = -Infinity;
+    this.soon();
+  }
+
+  #nextFrame(): void {
+    this.#frame = requestAnimationFrame(() => {
+      this.#frame = null;
+      const startedAt = performance.now();
+      this.#drawAgainAt = startedAt + MIN_GAP_MS;
+      // A message posted within a frame arrives after it has been painted, and painting costs most.
+      this.#painted.port1.onmessage = () => {
+        const costMs = performance.now() - startedAt;
+        const fairGapMs = Math.min(MAX_GAP_MS, costMs / this.#share);
+        const gapMs = fairGapMs * (1 - JITTER * randomUnit());
+        this.#drawAgainAt = startedAt + Math.max(MIN_GAP_MS, gapMs);
+      };
+      this.#tryToDraw();
+      this.#painted.port2.postMessage(null);
+      if (this.#staleTimer !== null) clearTimeout(this.#staleTimer);
+      this.#staleTimer = setTimeout(() => this.soon(), this.#staleIn());
+    });
+  }
+
+  /** A drawing that throws is repeated like any other, so the page recovers by itself when the cause has gone. */
+  #tryToDraw(): void {
+    try {
+      this.#draw();
+      setStalled(this, false);
+    } catch (error) {
+      if (!stalledSources().includes(this)) reportError(error);
+      setStalled(this, true);
+    }
+  }
+}

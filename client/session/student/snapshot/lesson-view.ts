@@ -1,0 +1,51 @@
+import type { Role } from '#src/lab-kit/lab.ts';
+import type { Json, NodeId } from '#src/vocabulary.ts';
+import type { TeacherLessonView } from '../../teacher/lesson/lesson-view.ts';
+
+/** The open lab, as one student's page shows it. */
+
+export interface LessonView extends Pick<
+  TeacherLessonView,
+  | 'name'
+  | 'shares'
+  | 'focus'
+  | 'round'
+  | 'phase'
+  | 'title'
+  | 'before'
+  | 'ask'
+  | 'result'
+  | 'outcome'
+  | 'broken'
+  | 'story'
+  | 'settings'
+  | 'recorded'
+  | 'concept'
+> {
+  readonly self: NodeId;
+  /** False for a question of the teacher's own. */
+  readonly hasProtocol: boolean;
+  readonly answers: readonly string[];
+  readonly chosen: string | null;
+  /** How many chose each answer. Null until the teacher shows it. */
+  readonly shown: { readonly [text: string]: number } | null;
+  /** Null before the round, and for students who watch. */
+  readonly role: Role | null;
+  readonly choices: readonly {
+    readonly question: string;
+    readonly value: Json;
+    readonly label: string;
+  }[];
+  readonly isInTeam: boolean;
+  /** Of the players that the result is about, group by group. Empty until the round is over. */
+  readonly names: readonly string[];
+  /** The first node of this student's group. Null before the round, and for students who watch. */
+  readonly opener: NodeId | null;
+  /** The result for this student. */
+  readonly own: string | null;
+  /** Empty until the round is over. */
+  readonly right: readonly string[];
+  readonly why: string | null;
+  /** The student's own code runs, and `problem` says why it has stopped. Null if the lab's protocol runs. */
+  readonly ownCode: { readonly problem: string | null } | null;
+}

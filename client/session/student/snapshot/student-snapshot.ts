@@ -1,0 +1,116 @@
+import type { Exercise, Watch } from '#src/room/choices.ts';
+import type { KnownRumour } from '#src/services/epidemic/epidemic.ts';
+import type { Note } from '#src/services/notes/notes.ts';
+import type { ElectionPicture } from '#src/services/raft/notes.ts';
+import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { NodeState } from '#src/wire/link-messages.ts';
+import type { RoomInfo } from '#src/wire/signaling-messages.ts';
+import type { DiskProblem } from '../../../platform/storage/disk-problem.ts';
+import type { RelayPlace } from '../../relay-place.ts';
+import type { ServerView, JoinPhase } from '../../room-connection.ts';
+import type { LessonView } from './lesson-view.ts';
+import type { OtherClockView } from './other-clocks.ts';
+import type { PeerView } from './peer-view.ts';
+
+/** What a student's page draws at one moment, and what it can ask of its node. */
+
+export interface SelfView {
+  readonly id: NodeId;
+  readonly name: string;
+  readonly state: NodeState;
+  /** Whether its plug is in, even if the node is paused or has crashed. */
+  readonly plugged: boolean;
+  /** How much of the pause is left. */
+  readonly pausedForMs: Milliseconds | null;
+  /** A majority has told it that it was declared dead. */
+  readonly declaredDead: boolean;
+}
+
+export interface ClocksView {
+  /** True if nobody is using the page. The clocks are then rarely redrawn, so their seconds are hidden. */
+  readonly isIdle: boolean;
+  readonly wallClockMs: Milliseconds;
+  /** Both logical clocks only count the notes that people write. Null while no node is running in this tab. */
+  readonly lamport: number | null;
+  /** This node's entry first, then the others by name. */
+  readonly vector: readonly {
+    readonly id: NodeId;
+    readonly name: string;
+    readonly count: number;
+  }[];
+}
+
+/** The teacher's actions on this node, as far as its student may know. */
+export interface ImposedFaultsView {
+  /** The teacher or a classmate holds its plug. */
+  readonly unplugged: boolean;
+  /** The name of that classmate. */
+  readonly unpluggedBy: string | null;
+  /** The teacher has paused or crashed it, not its student. */
+  readonly stoppedByTeacher: boolean;
+  readonly clockAheadMs: Milliseconds;
+  readonly driftPpm: number;
+  readonly slowMs: Milliseconds;
+  readonly sendOmission: number;
+  readonly receiveOmission: number;
+}
+
+export interface DeliveryView extends Note {
+  readonly fromName: string;
+  readonly receivedAt: Milliseconds;
+}
+
+export interface StudentSnapshot {
+  readonly phase: JoinPhase;
+  readonly server: ServerView;
+  readonly room: RoomInfo | null;
+  readonly self: SelfView;
+  readonly imposedFaults: ImposedFaultsView;
+  /** The teacher lets students pull each other's plugs, and no lab is open. */
+  readonly mayUnplug: boolean;
+  /** Sorted by name. */
+  readonly peers: readonly PeerView[];
+  readonly partial: boolean;
+  /** Null if it isn't in an election. */
+  readonly election: ElectionPicture | null;
+  readonly clocks: ClocksView;
+  /** Linked nodes only, by name. */
+  readonly otherClocks: readonly OtherClockView[];
+  /** Only the latest ones, the newest last. */
+  readonly deliveries: readonly DeliveryView[];
+  /** True when the server could open no UDP port and no other ICE server is known. */
+  readonly withoutStun: boolean;
+  readonly relayPlace: RelayPlace;
+  /** Why this node's data won't survive a crash. Null if it will. */
+  readonly diskProblem: DiskProblem | null;
+  readonly lesson: LessonView | null;
+  /** The demonstration that the teacher has put on the phones. An open lab hides it. */
+  readonly watching: Watch | null;
+  /** An open lab hides it, too, and it hides the demonstration. */
+  readonly exercise: Exercise | null;
+  readonly rumour: KnownRumour | null;
+}
+
+export interface StudentActions {
+  /** @returns null, or a sentence that says why not */
+  rename(name: string): string | null;
+  unplug(): void;
+  plug(): void;
+  /**
+   * Cuts or mends one of this node's own links. This and `unplugClassmate` return null, or a sentence that says why
+   * not.
+   */
+  setCut(id: NodeId, isCut: boolean): string | null;
+  unplugClassmate(id: NodeId): Promise<string | null>;
+  broadcast(payload: Json): void;
+  /** Both return null, or a sentence that says why not. A note to null is for everybody. */
+  sendNote(text: string, to: NodeId | null): string | null;
+  startRumour(text: string): string | null;
+  restart(keepDisk: boolean): void;
+  answer(text: string): void;
+  decide(question: string, value: Json): void;
+  /** Tries to join again after a refusal. */
+  retry(): void;
+  /** Start over as a new node, after `superseded`. */
+  startAnew(): void;
+}

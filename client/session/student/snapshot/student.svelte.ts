@@ -1,0 +1,287 @@
+// What a student's page reads and calls: turns a `StudentNode` into snapshots, and passes the student's actions on to
+// it.
+
+import type { Cancel } from '#src/runtime/host.ts';
+import { cleanName, problemWithName } from '#src/room/identity/names.ts';
+import { mayPull } from '#src/room/pulled-plugs.ts';
+import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { BAD_NAME_TEXT, NAME_TAKEN_TEXT } from '#src/wire/refusal-texts.ts';
+import { randomUnit } from '../../../platform/random.ts';
+import { byName } from '../../by-name.ts';
+import { otherClocks, type OtherClockView } from './other-clocks.ts';
+import { NODE_SHARE, Publisher, TICK_MS } from '../../publishing/publisher.ts';
+import { relayPlaceOf } from '../../relay-place.ts';
+import type {
+  ClocksView,
+  DeliveryView,
+  ImposedFaultsView,
+  StudentActions,
+  StudentSnapshot,
+} from './student-snapshot.ts';
+import type { PeerView } from './peer-view.ts';
+import type { NodeChange, StudentNode } from '../student-node.ts';
+
+const CLOCKS_EVERY_MS: Milliseconds = 1_000;
+
+/**
+ * A page that nobody has touched for this long only redraws when something happens: while a class joins, its tabs have
+ * better things to do.
+ */
+const IDLE_AFTER_MS: Milliseconds = 15_000;
+
+/** Within this time, a node has measured the round trips of its new links. */
+const MEASURED_AFTER_MS: Milliseconds = 15_000;
+
+const MINUTE_MS: Milliseconds = 60_000;
+
+/** Spreads the redraws of one machine's idle pages, whose clocks all show the next minute at once. */
+const JITTER_MS: Milliseconds = 3_000;
+
+const TOUCHES = ['pointermove', 'pointerdown', 'keydown', 'wheel', 'focus'] as const;
+
+const SHOWN_DELIVERIES = 50;
+
+/**
+ * A broadcast is drawn this much later. Where tabs share a machine, the first ones to get it would otherwise draw while
+ * the others still wait for it.
+ */
+const BROADCAST_DRAW_DELAY_MS: Milliseconds = 30;
+
+export class StudentSession implements StudentActions {
+  snapshot: StudentSnapshot;
+  /** Kept apart from the snapshot, because clocks change when nothing else does. */
+  #clocks: Clocks;
+  /** Also kept apart: while a class chats, little else changes. */
+  #deliveries: readonly DeliveryView[];
+
+  #studentNode: StudentNode;
+  #publisher = new Publisher(
+    () => {
+      this.#deliveries = this.#readDeliveries();
+      if (this.#changed !== 'deliveries' || this.#isAnimating()) this.snapshot = this.#takeSnapshot();
+      this.#isSettled = this.#changed === null;
+      this.#changed = null;
+      // Updated in the same frame, so that the clocks don't need one of their own.
+      this.#updateClocks();
+    },
+    { share: NODE_SHARE, staleIn: () => this.#staleIn() },
+  );
+  /** What has changed since the last drawing. */
+  #changed: NodeChange | null = null;
+  /** The last drawing showed no change. */
+  #isSettled = false;
+  #touchedAt: Milliseconds = -Infinity;
+  #clockTimer: ReturnType<typeof setTimeout> | undefined;
+  #unsubscribe: Cancel | null = null;
+
+  constructor(studentNode: StudentNode) {
+    this.#studentNode = studentNode;
+    this.#clocks = $state.raw(this.#readClocks([], true));
+    this.#deliveries = $state.raw(this.#readDeliveries());
+    this.snapshot = $state.raw(this.#takeSnapshot());
+  }
+
+  start(): void {
+    this.#unsubscribe = this.#studentNode.subscribe((change) => {
+      if (change === 'now') return this.#drawAtOnce();
+      if (this.#changed !== 'all') this.#changed = change;
+      this.#publisher.soon(change === 'deliveries' ? BROADCAST_DRAW_DELAY_MS : 0);
+    });
+    this.#publisher.start();
+    this.#updateClocks();
+    for (const touch of TOUCHES) addEventListener(touch, this.#onTouch, { passive: true });
+  }
+
+  stop(): void {
+    this.#unsubscribe?.();
+    clearTimeout(this.#clockTimer);
+    for (const touch of TOUCHES) removeEventListener(touch, this.#onTouch);
+    this.#publisher.stop();
+  }
+
+  rename(typed: string): string | null {
+    const name = cleanName(typed);
+    const others = this.#studentNode.peers().map((peer) => peer.name);
+    const problem = problemWithName(name, others);
+    if (problem) return problem === 'bad-name' ? BAD_NAME_TEXT : NAME_TAKEN_TEXT;
+    this.#studentNode.rename(name);
+    this.#drawAtOnce();
+    return null;
+  }
+
+  unplug(): void {
+    this.#studentNode.setPlugged(false);
+    this.#drawAtOnce();
+  }
+
+  plug(): void {
+    this.#studentNode.setPlugged(true);
+    this.#drawAtOnce();
+  }
+
+  setCut(id: NodeId, isCut: boolean): string | null {
+    const refusal = this.#studentNode.studentFaults.setCut(id, isCut);
+    this.#drawAtOnce();
+    return refusal;
+  }
+
+  unplugClassmate(id: NodeId): Promise<string | null> {
+    return this.#studentNode.studentFaults.unplug(id);
+  }
+
+  broadcast(payload: Json): void {
+    this.#studentNode.broadcast(payload);
+    this.#publisher.atOnce();
+  }
+
+  sendNote(text: string, to: NodeId | null): string | null {
+    this.#publisher.atOnce();
+    return this.#studentNode.sendNote(text, to);
+  }
+
+  startRumour(text: string): string | null {
+    return this.#studentNode.startRumour(text);
+  }
+
+  answer(text: string): void {
+    this.#studentNode.lesson?.answer(text);
+    this.#drawAtOnce();
+  }
+
+  decide(question: string, value: Json): void {
+    this.#studentNode.lesson?.decide(question, value);
+    this.#drawAtOnce();
+  }
+
+  restart(keepDisk: boolean): void {
+    void this.#studentNode.restart(keepDisk);
+  }
+
+  retry(): void {
+    void this.#studentNode.roomConnection.enter();
+  }
+
+  startAnew(): void {
+    this.#studentNode.roomConnection.startAnew();
+  }
+
+  #drawAtOnce(): void {
+    this.#changed = 'all';
+    this.#publisher.atOnce();
+  }
+
+  #takeSnapshot(): StudentSnapshot {
+    const studentNode = this.#studentNode;
+    const { roomConnection } = studentNode;
+    const { self, admission } = roomConnection;
+    const session = this;
+    const ice = admission?.ice;
+    const peers = studentNode.peers();
+    const { disk } = studentNode.lifecycle;
+    return {
+      phase: roomConnection.phase,
+      server: roomConnection.server,
+      room: roomConnection.roomInfo,
+      self: {
+        id: self.id,
+        name: self.name,
+        plugged: self.plugged,
+        state: studentNode.state(),
+        pausedForMs: studentNode.pausedForMs(),
+        declaredDead: studentNode.loadedConsensus?.fencing.declaredDead ?? false,
+      },
+      imposedFaults: imposedFaultsOf(studentNode),
+      mayUnplug: mayPull(studentNode.choices),
+      peers,
+      partial: studentNode.isPartial,
+      election: studentNode.loadedConsensus?.elections.picture() ?? null,
+      get clocks() {
+        return session.#clocks.own;
+      },
+      get otherClocks() {
+        return session.#clocks.others;
+      },
+      get deliveries() {
+        return session.#deliveries;
+      },
+      withoutStun: ice !== undefined && ice.stunPort === null && ice.servers.length === 0,
+      relayPlace: relayPlaceOf(ice),
+      lesson: studentNode.lesson?.view() ?? null,
+      watching: studentNode.choices.watching,
+      exercise: studentNode.choices.exercise,
+      rumour: studentNode.rumour,
+      diskProblem: disk.state === 'none' ? disk.trouble : null,
+    };
+  }
+
+  #readDeliveries(): readonly DeliveryView[] {
+    const { deliveries, nameOf } = this.#studentNode;
+    return deliveries.slice(-SHOWN_DELIVERIES).map((delivery) => ({ ...delivery, fromName: nameOf(delivery.from) }));
+  }
+
+  /** Whether something on the page changes by itself, such as a timer. */
+  #isAnimating(): boolean {
+    const { self, peers, election, phase } = this.snapshot;
+    return (
+      phase.at !== 'inside' ||
+      self.state !== 'joined' ||
+      (election?.timer ?? null) !== null ||
+      peers.some(({ verdict, link }) => verdict === 'suspect' || link === 'connecting')
+    );
+  }
+
+  /** An idle page shows minutes. With each, it also shows the latest round trips and logical clocks. */
+  #staleIn(): Milliseconds {
+    if (this.#isAnimating()) return TICK_MS;
+    const nextMinuteMs = MINUTE_MS - (this.#clocks.own.wallClockMs % MINUTE_MS);
+    const staleMs = this.#isSettled ? nextMinuteMs : Math.min(nextMinuteMs, MEASURED_AFTER_MS);
+    return staleMs + JITTER_MS * randomUnit();
+  }
+
+  #onTouch = (): void => {
+    this.#touchedAt = performance.now();
+    if (this.#clocks.own.isIdle) this.#updateClocks();
+  };
+
+  /** On an idle page, the clocks are only read when the rest is redrawn. */
+  #updateClocks(): void {
+    const isIdle = performance.now() - this.#touchedAt >= IDLE_AFTER_MS;
+    if (!document.hidden) this.#clocks = this.#readClocks(this.snapshot.peers, isIdle);
+    clearTimeout(this.#clockTimer);
+    if (!isIdle) this.#clockTimer = setTimeout(() => this.#updateClocks(), CLOCKS_EVERY_MS);
+  }
+
+  #readClocks(peers: readonly PeerView[], isIdle: boolean): Clocks {
+    const timeSync = this.#studentNode.lifecycle.protocols?.timeSync ?? null;
+    return {
+      own: { ...this.#ownClocks(), isIdle },
+      others: otherClocks(peers, timeSync),
+    };
+  }
+
+  #ownClocks(): Omit<ClocksView, 'isIdle'> {
+    const { lifecycle, node, noteClocks, nameOf } = this.#studentNode;
+    if (!node || !noteClocks) return { wallClockMs: lifecycle.wall.now(), lamport: null, vector: [] };
+    const own = this.#studentNode.roomConnection.self.id;
+    const vector = Object.entries({ [own]: 0, ...noteClocks.vector })
+      .map(([id, count]) => ({ id: id as NodeId, name: nameOf(id as NodeId), count }))
+      .sort((a, b) => Number(b.id === own) - Number(a.id === own) || byName(a, b));
+    return { wallClockMs: node.clocks().wall, lamport: noteClocks.lamport, vector };
+  }
+}
+
+interface Clocks {
+  readonly own: ClocksView;
+  readonly others: readonly OtherClockView[];
+}
+
+function imposedFaultsOf({ teacherOrders, studentFaults }: StudentNode): ImposedFaultsView {
+  const { condition, stoppedByTeacher, jumpedMs } = teacherOrders;
+  // The teacher holds a plug for longer than a classmate, so that's what the student needs to know.
+  const unpluggedBy = condition.unplugged ? null : (studentFaults.pull?.byName ?? null);
+  const unplugged = condition.unplugged === true || unpluggedBy !== null;
+  const { wallOffsetMs = 0, driftPpm = 0, slowMs = 0 } = condition;
+  const { sendOmission = 0, receiveOmission = 0 } = condition;
+  const clockAheadMs = wallOffsetMs + jumpedMs;
+  return { unplugged, unpluggedBy, stoppedByTeacher, clockAheadMs, driftPpm, slowMs, sendOmission, receiveOmission };
+}

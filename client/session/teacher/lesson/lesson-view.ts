@@ -1,0 +1,112 @@
+import type { Concept, BoardFocus } from '#src/lab-kit/lab.ts';
+import type { Ending, Lesson, Measurement, Phase as LessonPhase } from '#src/room/lesson/lesson.ts';
+import type { StoryView } from '#src/room/lesson/story.ts';
+import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import type { Table, Plot, Dots } from './charts.ts';
+
+/** The open lab, as the teacher's page shows and steers it. `lead-view.ts` works it out. */
+
+export interface TeacherLessonView {
+  /** The name of the lab's folder. */
+  readonly name: string;
+  readonly title: string;
+  /** Whether the lab is played on the shared board. */
+  readonly shares: boolean;
+  /** What its result compares there. Null for the whole board. */
+  readonly focus: BoardFocus | null;
+  /** The nodes of each team, or of the whole class, in their order. */
+  readonly players: Lesson['groups'];
+  /** What's different from the lab's usual settings. Null if nothing is. */
+  readonly variant: string | null;
+  readonly phase: LessonPhase;
+  readonly round: number;
+  readonly settings: Lesson['settings'];
+  /** How many play together, according to the question. */
+  readonly size: number;
+  /** 0 if the class plays as a whole, or in pairs and the like. */
+  readonly teams: number;
+  /** The setup that leads up to the question. */
+  readonly before: string;
+  readonly ask: string;
+  readonly answers: readonly {
+    readonly text: string;
+    readonly count: number;
+    readonly isRight: boolean;
+  }[];
+  readonly answered: number;
+  readonly of: number;
+  readonly simulated: number;
+  readonly missing: readonly string[];
+  /** Names of people who still have to choose something. */
+  readonly waitingFor: readonly string[];
+  readonly steps: readonly {
+    readonly says: string;
+    readonly isDone: boolean;
+    /** Progress from 0 to 1. Null if unknown. */
+    readonly progress: number | null;
+  }[];
+  readonly groups: readonly (readonly {
+    readonly id: NodeId;
+    readonly name: string;
+    readonly isClassmate: boolean;
+    readonly badge: string | null;
+    /** Its role, such as 'The ticket shop'. */
+    readonly part: string;
+    /** Its secret, as the lab reveals it after the round. */
+    readonly revealed: string | null;
+    /** The latest report by this node. */
+    readonly fact: Fact | null;
+  }[])[];
+  /** Links that the lab's rules affect: only these matter. Empty if all do. */
+  readonly pairs: readonly (readonly [NodeId, NodeId])[];
+  /** The teacher changed the network during this round. */
+  readonly isDisturbed: boolean;
+  /** Students whose own code runs. */
+  readonly authors: readonly { readonly id: NodeId; readonly name: string }[];
+  /** The student whose code everybody runs. */
+  readonly sharedBy: string | null;
+  /** False if the round is left out of the plots, because the teacher stepped in or a student's own code ran. */
+  readonly isCounted: boolean;
+  /** False if a round has lost nodes that it needs. It can only be played again. */
+  readonly canEnd: boolean;
+  readonly result: string | null;
+  /** The round's space-time diagram, or a sentence that says why there is none. Null until the round is over. */
+  readonly story: StoryView | string | null;
+  /** Empty unless the class played in teams. */
+  readonly endings: readonly (Ending & { readonly names: readonly string[] })[];
+  /** What ‘What if?’ needs to repeat the round. Without it, a simulated round takes its place. */
+  readonly recorded: RecordedRound | null;
+  /** The answer that this round confirmed. */
+  readonly outcome: string | null;
+  /** The names of the lab's properties that the round broke. Lessons that were saved earlier lack them. */
+  readonly broken?: readonly string[];
+  readonly concept: Concept | null;
+  readonly why: string;
+  readonly again: readonly {
+    readonly says: string;
+    readonly settings: Lesson['settings'];
+  }[];
+  readonly measures: readonly Measurement[];
+  /** The plot, the dots and the table are null until it's over, or if the lab has none. */
+  readonly plot: Plot | null;
+  readonly dots: Dots | null;
+  readonly table: Table | null;
+  /** A simulated run that's worth replaying. */
+  readonly run: { readonly says: string; readonly href: string } | null;
+}
+
+/** The fields of one report by a node. */
+export type Fact = { readonly [field: string]: unknown };
+
+/** Each returns null, or a sentence that says why it failed. */
+export interface LessonActions {
+  open(name: string, settings?: Lesson['settings']): Promise<string | null>;
+  next(): Promise<string | null>;
+  back(): Promise<string | null>;
+  /** Lets nodes choose for the students that the class is waiting for. */
+  chooseForThem(): Promise<string | null>;
+  /** Plays the lab again. Null: with the lab's own protocol. */
+  playCodeOf(id: NodeId | null): Promise<string | null>;
+  close(): Promise<string | null>;
+}

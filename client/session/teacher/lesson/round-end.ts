@@ -1,0 +1,84 @@
+import * as v from 'valibot';
+import { scriptOf } from '#src/lab-kit/director.ts';
+import type { AnyLabTypes, Group, Groups } from '#src/lab-kit/lab.ts';
+import { type TracedRound, storyOf } from '#src/lab-kit/story.ts';
+import { lessonStorySchema } from '#src/room/lesson/lesson-schema.ts';
+import type { Ending, Lesson } from '#src/room/lesson/lesson.ts';
+import type { StoryView } from '#src/room/lesson/story.ts';
+import { resultOf, typicalFirst } from './lead-view.ts';
+
+/** What the teacher's page knows about a round at the moment when it ends. */
+export interface EndedRound extends Pick<TracedRound, 'lab' | 'trace' | 'rules' | 'nameOf'> {
+  readonly lesson: Lesson;
+  readonly groups: Groups<AnyLabTypes>;
+  /** For labs whose story is about a run of the simulator. */
+  readonly storyOfRun: (run: number) => Promise<StoryView>;
+}
+
+export interface RoundEnd {
+  /** What the room's state gets. Every page shows the round from these fields. */
+  readonly shown: Pick<
+    Lesson,
+    'result' | 'outcome' | 'broken' | 'measures' | 'own' | 'isDisturbed' | 'story' | 'endings'
+  >;
+  /** The groups whose ending the class sees. Empty if the round has no result. */
+  readonly typical: readonly Group<AnyLabTypes>[];
+}
+
+const NO_RESULT = 'Ended early, before there was a result.';
+
+export const hasGroups = (groups: readonly Group<AnyLabTypes>[]): groups is Groups<AnyLabTypes> => groups.length > 0;
+
+/**
+ * The teacher can end a round at any moment, but a lab's sentences describe a round that has got far enough. So a group
+ * only counts if it has finished the script, or if the lab says that it has a result already.
+ */
+export async function endRound(round: EndedRound): Promise<RoundEnd> {
+  const { lab, lesson, groups } = round;
+  const stepsLeft = scriptOf(lab, lesson.settings).slice(lesson.step);
+  // One group may be ahead of the others, but not past a step that has yet to act on its nodes.
+  const hasFinished = (group: Group<AnyLabTypes>) =>
+    stepsLeft.every(({ does, until }, ahead) => (ahead === 0 || !does) && until(group));
+  const isEarly = !groups.every(hasFinished);
+  const counted = groups.filter((group) => hasFinished(group) || lab.hasResult?.(group, lesson.settings));
+  const teamOf = ([{ id }]: Group<AnyLabTypes>) => lesson.groups.findIndex((ids) => ids.includes(id));
+  const unfinished = {
+    result: NO_RESULT,
+    outcome: null,
+    broken: [],
+    story: `The step ‘${stepsLeft[0]?.label}’ wasn’t over yet. Play it again to see how the round ends.`,
+  };
+  if (!hasGroups(counted))
+    return { shown: { ...unfinished, endings: [], measures: [], own: {}, isDisturbed: true }, typical: [] };
+
+  // Pairs and the like belong together, but each large group is a class of its own.
+  const teams: readonly Groups<AnyLabTypes>[] = lab.groups ? [counted] : counted.map((group) => [group]);
+  const teamEndings: Ending[] = [];
+  for (const team of teams) {
+    const { outcome, result, broken } = resultOf(lab, lesson, team, isEarly);
+    teamEndings.push({ team: teamOf(team[0]), outcome, result, broken, story: await storyOrNothing(round, team) });
+  }
+  const others = lab.groups ? [] : groups.filter((group) => !counted.includes(group));
+  const endings = [...typicalFirst(teamEndings), ...others.map((group) => ({ team: teamOf(group), ...unfinished }))];
+  const { team: typical, ...ending } = endings[0]!;
+  return {
+    shown: { ...resultOf(lab, lesson, counted, isEarly), ...ending, endings: endings.length > 1 ? endings : [] },
+    typical: teams.find(([first]) => teamOf(first) === typical)!,
+  };
+}
+
+/** A hostile tab can report what no story expects. Then the round still gets its result. */
+async function storyOrNothing(round: EndedRound, groups: Groups<AnyLabTypes>): Promise<Lesson['story']> {
+  const { number, settings } = round.lesson;
+  try {
+    const simulator = round.lab.uses?.simulator;
+    const run = simulator?.runToShow(groups[0]);
+    const story = run
+      ? { ...(await round.storyOfRun(run.number)), diagram: simulator!.summary(groups[0], settings) }
+      : storyOf({ ...round, number, settings }, groups);
+    return v.parse(lessonStorySchema, story);
+  } catch (error) {
+    reportError(error);
+    return null;
+  }
+}

@@ -1,0 +1,232 @@
+import { checkedPlan, PlanProblem } from '#src/plans/check.ts';
+import { kindOf, type PlanStep, titleOf } from '#src/plans/plan.ts';
+import type { Exercise, SomeChoices } from '#src/room/choices.ts';
+import type { NetworkChange } from '#src/room/room-state.ts';
+import type { Lesson } from '#src/room/lesson/lesson.ts';
+import type { PlanView } from './plan-view.ts';
+import { halves } from '../halves.ts';
+import { LessonLead } from '../lesson/lesson-lead.ts';
+import type { Observer } from '../observer.ts';
+import { simulatedEdits } from '../simulated-edits.ts';
+import { loadTaughtPlan, notBegun, saveTaughtPlan, TAUGHT_PLANS_KEY, type TaughtPlan } from './taught-plans.ts';
+
+type Room = Pick<Observer, 'room' | 'network' | 'keepsRecords' | 'nodes' | 'changeNetwork' | 'order'>;
+type Lead = Pick<LessonLead, 'begin' | 'ask' | 'next' | 'back' | 'close' | 'chooseForThem' | 'view'>;
+
+/** Two on each side of a split. With fewer, simulated students join, so that a teacher can rehearse a plan alone. */
+const MIN_NODES_FOR_FREE_PLAY = 4;
+
+/** What ‘Next’ will do. */
+type Move = NonNullable<PlanView['next']> & { readonly make: () => Promise<void> };
+
+/**
+ * Takes a class through a plan, by pressing the buttons that the teacher would press. It only remembers the step, and reads
+ * everything else from the room. So the teacher can step in at any time, even with another lab, and ‘Next’ still does the
+ * sensible thing.
+ */
+export class PlanLead {
+  readonly #room: Room;
+  readonly #lead: Lead;
+  readonly #changed: () => void;
+  #taught: TaughtPlan | null;
+  #isStored = true;
+  /** Moves are made one after the other, because each depends on where the last has led. */
+  #lastMove: Promise<unknown> = Promise.resolve();
+  #movesInProgress = 0;
+
+  constructor(room: Room, lead: Lead, changed: () => void) {
+    this.#room = room;
+    this.#lead = lead;
+    this.#changed = changed;
+    this.#taught = room.keepsRecords ? loadTaughtPlan(room.room) : null;
+  }
+
+  /** Follows the teacher's other tabs, such as one on the laptop's own screen that shows the notes. */
+  start(): void {
+    if (this.#room.keepsRecords) addEventListener('storage', this.#onStorage);
+  }
+
+  stop(): void {
+    removeEventListener('storage', this.#onStorage);
+  }
+
+  readonly #onStorage = ({ key }: StorageEvent): void => {
+    if (key !== TAUGHT_PLANS_KEY) return;
+    this.#taught = loadTaughtPlan(this.#room.room);
+    this.#changed();
+  };
+
+  view(): PlanView | null {
+    if (this.#taught === null) return null;
+    const { plan, at } = this.#taught;
+    const move = this.#nextMove(this.#taught);
+    const next = move && { kind: move.kind, label: move.label };
+    return { plan, at, next, isBusy: this.#movesInProgress > 0, isStored: this.#isStored };
+  }
+
+  /** Nothing happens in the class until `next`. A wrong plan leaves the current one in place, and null puts it away. */
+  async use(input: unknown): Promise<void> {
+    try {
+      this.#remember(input === null ? null : notBegun(await checkedPlan(input)));
+    } catch (error) {
+      throw error instanceof PlanProblem ? new Error(`bad-plan: ${error.sentence}`) : error;
+    }
+  }
+
+  /** Replaces the plan with a changed version of it, and stays at the same step if that's still there. */
+  async revise(input: unknown): Promise<void> {
+    const before = this.#taught;
+    await this.use(input);
+    const { plan } = this.#taught!;
+    if (before === null || before.at < 0 || before.at >= before.plan.steps.length) return;
+    const current = before.plan.steps[before.at]!;
+    const isCurrent = (step: PlanStep) => titleOf(step) === titleOf(current) && kindOf(step) === kindOf(current);
+    const distance = (index: number) => Math.abs(index - before.at);
+    const [nearest] = plan.steps
+      .flatMap((step, index) => (isCurrent(step) ? index : []))
+      .sort((a, b) => distance(a) - distance(b));
+    this.#remember({ ...before, plan, at: nearest ?? Math.min(before.at, plan.steps.length) - 1 });
+  }
+
+  /** Without a plan, it only moves the open lab on. */
+  next(): Promise<void> {
+    if (this.#taught === null) return this.#lead.next();
+    return this.#inTurn(async (taught) => this.#nextMove(taught)?.make());
+  }
+
+  back(): Promise<void> {
+    return this.#inTurn(async (taught) => {
+      if ((this.#openLesson?.phase ?? 'ask') !== 'ask') await this.#lead.back();
+      else if (taught.at >= 0) await this.#enter(taught, taught.at - 1);
+    });
+  }
+
+  goTo(index: number): Promise<void> {
+    return this.#inTurn((taught) => this.#enter(taught, index));
+  }
+
+  #inTurn(move: (taught: TaughtPlan) => Promise<void>): Promise<void> {
+    this.#movesInProgress += 1;
+    this.#changed();
+    const done = this.#lastMove
+      .then(() => (this.#taught ? move(this.#taught) : undefined))
+      .finally(() => {
+        this.#movesInProgress -= 1;
+        this.#changed();
+      });
+    this.#lastMove = done.catch(() => {});
+    return done;
+  }
+
+  get #openLesson(): Lesson | null {
+    const { lesson } = this.#room.network.choices;
+    return lesson?.lab ? lesson : null;
+  }
+
+  /** Null once the plan is over. */
+  #nextMove(taught: TaughtPlan): Move | null {
+    const { plan, at } = taught;
+    const lesson = this.#openLesson;
+    const withinStep = at < 0 ? null : lesson ? this.#moveInLab(lesson) : this.#moveOutsideLabs(taught);
+    if (withinStep !== null || at >= plan.steps.length) return withinStep;
+    return { kind: 'step', label: announcementOf(plan.steps[at + 1]), make: () => this.#enter(taught, at + 1) };
+  }
+
+  #moveInLab({ phase, solution }: Lesson): Move | null {
+    const lead = this.#lead;
+    const make = () => lead.next();
+    if (phase === 'result') return null;
+    if (phase === 'ask') return { kind: 'answers', label: 'Show the answers', make };
+    if (phase === 'answers') return { kind: 'play', label: solution ? 'Show the solution' : 'Play', make };
+    const round = lead.view();
+    if (round?.canEnd === false) return { kind: 'start over', label: 'Start over', make };
+    if (round && round.waitingFor.length > 0)
+      return { kind: 'stop waiting', label: 'Go on without waiting', make: () => lead.chooseForThem() };
+    return { kind: 'end early', label: 'End it now', make };
+  }
+
+  #moveOutsideLabs(taught: TaughtPlan): Move | null {
+    const { rules, choices } = this.#room.network;
+    const { exercise, watching } = choices;
+    if (exercise?.kind === 'example')
+      return {
+        kind: 'merge',
+        label: 'Merge',
+        make: () => this.#choose({ exercise: { ...exercise, kind: 'merged example' } }),
+      };
+    if (exercise !== null || watching !== 'board' || taught.hasMerged) return null;
+    if (rules.length > 0) return { kind: 'heal', label: 'Heal', make: () => this.#healBoard(taught) };
+    return this.#room.nodes().length < 2 ? null : { kind: 'split', label: 'Split in two', make: () => this.#split() };
+  }
+
+  /** A simulated student on each side writes something, so that there's something to merge for somebody who is alone. */
+  async #split(): Promise<void> {
+    const nodes = this.#room.nodes();
+    const sides = halves(nodes);
+    await this.#change({ do: 'partition', groups: sides.map((side) => side.map(({ id }) => id)), style: 'cut' });
+    const writers = sides.flatMap((side) => side.find(({ isClassmate }) => isClassmate) ?? []);
+    for (const [nth, { id }] of writers.entries())
+      await this.#room.order({ do: 'edit', id, actions: simulatedEdits(nth) });
+  }
+
+  async #healBoard(taught: TaughtPlan): Promise<void> {
+    await this.#change({ do: 'heal' });
+    this.#remember({ ...taught, hasMerged: true });
+  }
+
+  /** If the step can't be opened, the plan stays where it was. Before the first step and after the last, nothing is shown. */
+  async #enter({ plan, at }: TaughtPlan, index: number): Promise<void> {
+    const [left, step] = [plan.steps[at], plan.steps[index]];
+    // A wall from free play would spoil the next lab.
+    if (left && 'watch' in left) await this.#change({ do: 'heal' });
+    if (step && 'lab' in step) await this.#lead.begin(step.lab, step.settings);
+    else if (step && 'question' in step) await this.#lead.ask(step);
+    else {
+      await this.#choose({ watching: step && 'watch' in step ? step.watch : null, exercise: exerciseOf(step) });
+      await this.#lead.close(step && 'watch' in step ? MIN_NODES_FOR_FREE_PLAY : 0);
+    }
+    this.#remember({ plan, at: index, hasMerged: false });
+    // The lab hides them, but they would be back if the teacher closed it.
+    const { watching, exercise } = this.#room.network.choices;
+    if (this.#openLesson && (watching || exercise)) await this.#choose({ watching: null, exercise: null });
+  }
+
+  #choose(choices: SomeChoices): Promise<void> {
+    return this.#change({ do: 'choose', choices });
+  }
+
+  async #change(change: NetworkChange): Promise<void> {
+    const refusal = await this.#room.changeNetwork(change);
+    if (refusal) throw new Error(`${refusal.code}: ${refusal.message}`);
+  }
+
+  #remember(taught: TaughtPlan | null): void {
+    this.#taught = taught;
+    this.#isStored = !this.#room.keepsRecords || saveTaughtPlan(this.#room.room, taught);
+    this.#changed();
+  }
+}
+
+export interface Leads {
+  readonly lesson: LessonLead;
+  readonly plan: PlanLead;
+}
+
+export function startLeads(observer: Observer, changed: () => void): Leads {
+  const lesson = new LessonLead(observer, changed);
+  const plan = new PlanLead(observer, lesson, changed);
+  plan.start();
+  return { lesson, plan };
+}
+
+/** The class may read it, so it gives no question away. */
+function announcementOf(step: PlanStep | undefined): string {
+  if (step === undefined) return 'Finish';
+  if ('question' in step) return 'A question';
+  return 'settings' in step ? `${titleOf(step)} (a variant)` : titleOf(step);
+}
+
+function exerciseOf(step: PlanStep | undefined): Exercise | null {
+  if (step && 'puzzle' in step) return { kind: 'puzzle', name: step.puzzle };
+  return step && 'example' in step ? { kind: 'example', name: step.example } : null;
+}

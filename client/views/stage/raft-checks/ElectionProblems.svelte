@@ -1,0 +1,87 @@
+<script lang="ts">
+  import type { TraceEvent } from '#src/trace/event.ts';
+  import type { Scene } from '../../../session/observing/scene.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { secondOfDay } from '../../words/words.ts';
+  import { MAX_LINES, tickerLines } from './election-problems.ts';
+  import type { ElectionWatch } from './election-watch.ts';
+
+  /** Competing leaders and violated rules of Raft, as far as this page has heard. */
+  interface Props {
+    watch: ElectionWatch;
+    /** Increases whenever there's something new. */
+    version: number;
+    scene: Pick<Scene, 'nodes' | 'at'>;
+    /** Oldest first. */
+    onshow: (events: readonly TraceEvent[]) => void;
+    /** For a view that says by itself who leads. */
+    onlyAlarms?: boolean;
+  }
+  const props: Props = $props();
+  const { watch, version, scene, onlyAlarms = false } = $derived(props);
+
+  const names = $derived(new Map<string, string>(scene.nodes.map(({ id, name }) => [id, name])));
+  const nameOf = (id: string): string => names.get(id) ?? 'someone who left';
+  const lines = $derived(
+    version >= 0 ? tickerLines(scene, watch, nameOf).filter(({ isAlarm }) => isAlarm || !onlyAlarms) : [],
+  );
+  const hiddenCount = $derived(Math.max(0, lines.length - MAX_LINES));
+  const showsAllClear = $derived(
+    !onlyAlarms &&
+      lines.every(({ isAlarm }) => !isAlarm) &&
+      scene.nodes.some(({ electionState }) => electionState !== null),
+  );
+</script>
+
+<div class="problems stack" aria-live="polite">
+  {#each lines.slice(0, MAX_LINES) as { key, text, isAlarm, rule, since, events } (key)}
+    <div class="line" class:alarm={isAlarm}>
+      <p class="what">{text}</p>
+      <p class="small why">
+        {#if rule !== null}<span>Must never be: {rule}.</span>{/if}
+        <span class="when beside dim">
+          {#if since !== null}<span>since {secondOfDay(since)}</span>{/if}
+          {#if events.length > 0}
+            <Button look="plain" onclick={() => props.onshow(events)}>Show in time</Button>
+          {/if}
+        </span>
+      </p>
+    </div>
+  {/each}
+  {#if hiddenCount > 0}<p class="small dim">and {hiddenCount} more before</p>{/if}
+  {#if showsAllClear}<p class="small dim">As far as this page has heard, no rule of Raft was broken.</p>{/if}
+</div>
+
+<style>
+  .problems:not(:empty) {
+    padding-block: var(--gap-2);
+  }
+
+  .what {
+    font-weight: 700;
+    line-height: 1.3;
+  }
+
+  .line {
+    padding-inline-start: var(--gap-3);
+    border-inline-start: 3px solid var(--mark);
+  }
+
+  .line.alarm {
+    border-color: var(--alarm);
+    color: inherit;
+  }
+
+  .alarm .what {
+    color: var(--alarm);
+  }
+
+  .why {
+    display: grid;
+  }
+
+  .when :global(button) {
+    text-decoration: underline;
+    text-underline-offset: 3px;
+  }
+</style>

@@ -1,0 +1,87 @@
+import type { RaftRule } from '#src/services/raft/invariants.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Scene } from '../../../session/observing/scene.ts';
+import { asSentence, shortNameList } from '../../words/words.ts';
+import type { ElectionWatch } from './election-watch.ts';
+
+export interface TickerLine {
+  readonly key: string;
+  readonly text: string;
+  /** Competing leaders alone violate no rule of Raft. */
+  readonly isAlarm: boolean;
+  /** The violated rule in words. */
+  readonly rule: string | null;
+  /** When it began or became evident. Null if no event shows it. */
+  readonly since: Milliseconds | null;
+  /** Oldest first. */
+  readonly events: readonly TraceEvent[];
+}
+
+/** More lines would cover the picture, and the newest matter most. */
+export const MAX_LINES = 4;
+
+const RULE_WORDS: { readonly [Rule in RaftRule]: string } = {
+  'one leader a term': 'a term has one leader at most',
+  'terms do not fall': 'terms never go back',
+  'one vote a term': 'everybody has one vote a term',
+  'logs match': 'equal places in two logs mean equal logs up to there',
+  'the committed stays': 'what is committed stays',
+  'state machines agree': 'the same entries make the same store everywhere',
+};
+
+/** Current problems first, then earlier ones, the newest first. */
+export function tickerLines(
+  { nodes, at }: Pick<Scene, 'nodes' | 'at'>,
+  watch: ElectionWatch,
+  nameOf: (id: string) => string,
+): TickerLine[] {
+  const findings = watch.findingsAt(at);
+  const leaders = nodes.filter(({ electionState }) => electionState?.role === 'leader').map(({ id }) => id);
+  const isAlreadyReported = findings.some(
+    ({ rule, events }) => rule === 'one leader a term' && leaders.every((id) => events.some(({ node }) => node === id)),
+  );
+  const violations = findings.map(({ rule, describe: say, since, events }, i) => ({
+    key: `${since} ${i} ${rule}`,
+    text: asSentence(say(nameOf)).slice(0, -1),
+    isAlarm: true,
+    rule: RULE_WORDS[rule],
+    since,
+    events: events.toSorted((a, b) => a.at - b.at),
+  }));
+  const stopped = watch.failuresAt(at).map(({ node, at: since, detail }, i) => ({
+    key: `stopped ${since} ${i}`,
+    text: `The student’s Raft stopped in ${nameOf(node)}’s tab, which runs our own now. ${String(detail['problem'])}`,
+    isAlarm: true,
+    rule: null,
+    since,
+    events: [],
+  }));
+  const all = [...stopped, ...violations];
+  return leaders.length < 2 || isAlreadyReported ? all : [competingLeaders(leaders, watch, at, nameOf), ...all];
+}
+
+/** Several nodes lead, each in its own term. At least one of them hasn't heard yet that it was replaced. */
+function competingLeaders(
+  leaders: readonly NodeId[],
+  watch: ElectionWatch,
+  at: Milliseconds,
+  nameOf: (id: string) => string,
+): TickerLine {
+  const notes = leaders
+    .map((id) => watch.roleEventAt(id, at))
+    .filter((event) => event !== undefined)
+    .sort((a, b) => a.at - b.at);
+  // The problem began when the second node became leader, so the two earliest events show it.
+  const events = notes.slice(0, 2);
+  return {
+    key: `now ${leaders.join()}`,
+    text: `${COUNTS[leaders.length] ?? leaders.length} leaders: ${shortNameList(leaders.map(nameOf))}`,
+    isAlarm: false,
+    rule: null,
+    since: events[1]?.at ?? null,
+    events,
+  };
+}
+
+const COUNTS = ['No', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight'];

@@ -1,0 +1,139 @@
+import type { Milliseconds } from '../../vocabulary.ts';
+import type { MergeEngine } from '../engine.ts';
+import { BoardEngine, type EngineFactory } from '../engines.ts';
+import { keyOf, knows, type Edit, type Replica, type ReplicaKey, type Seen } from '../edit.ts';
+import type { EditRecord, LedgerKeeper } from './ledger.ts';
+
+/** An engine that has got some edits, and what each of them did on its author's board. */
+export interface Merged {
+  readonly engine: MergeEngine;
+  readonly keeper: LedgerKeeper;
+  readonly records: readonly EditRecord[];
+  /** Of all operations, each counted once. */
+  readonly sentBytes: number;
+  readonly storedBytes: number;
+  /** Why the engine was stopped, or null. Reading it can stop it, so ask for this last. */
+  readonly failure: string | null;
+}
+
+/** The replica that only reads. It never writes, so its id never breaks a tie. */
+const READER = { node: 'zzzzzzzzzz', incarnation: 1 } as Replica;
+
+interface ReplayedReplica {
+  readonly replica: BoardEngine;
+  /** The edits that it has received. */
+  readonly records: EditRecord[];
+  /** The edits that it hasn't received yet, in causal order. */
+  unseen: EditRecord[];
+}
+
+/**
+ * Plays edits again through an engine that their authors didn't have, or in a page that has no board. Each author gets a
+ * replica, which receives exactly what the author had seen before each edit. So the result is what the class has got, or
+ * would have got, with this engine.
+ */
+export class Replay {
+  private readonly make: EngineFactory;
+  private readonly records: EditRecord[] = [];
+  private readonly authors = new Map<ReplicaKey, ReplayedReplica>();
+  private readonly readers = new Map<string, ReplayedReplica>();
+  private wall: Milliseconds = 0;
+
+  constructor(make: EngineFactory) {
+    this.make = make;
+  }
+
+  get length(): number {
+    return this.records.length;
+  }
+
+  /** Edits must come in causal order. */
+  add(edit: Edit): void {
+    const author = this.authorOf(edit);
+    const record = { edit, effects: [author.replica.apply(edit)] };
+    this.records.push(record);
+    for (const other of [...this.authors.values(), ...this.readers.values()])
+      if (other !== author) other.unseen.push(record);
+  }
+
+  /** The board of this edit's author: just before `add` is given the edit, or just after. */
+  boardOf(edit: Edit): MergeEngine {
+    return this.authorOf(edit).replica.engine;
+  }
+
+  /**
+   * The board of somebody who has these edits, or all if `seen` is null. It's only valid until the next call.
+   *
+   * @param name names the reader. A reader that is asked again only has to get what is new
+   */
+  read(seen: Seen | null = null, name = ''): Merged {
+    let reader = this.readers.get(name);
+    if (!reader || (seen !== null && reader.records.some(({ edit }) => !knows(seen, edit)))) {
+      reader?.replica.engine.dispose();
+      this.readers.set(name, (reader = this.newFollower(READER)));
+    }
+    for (const record of catchUp(reader, seen)) reader.replica.keeper.add(record);
+    // If one author's replica has stopped, the reader lacks that author's edits.
+    for (const { replica } of this.authors.values())
+      if (replica.engine.failure !== null) reader.replica.engine.stop(replica.engine.failure);
+    return mergedOf(reader.replica, reader.records);
+  }
+
+  dispose(): void {
+    for (const { replica } of [...this.authors.values(), ...this.readers.values()]) replica.engine.dispose();
+  }
+
+  private authorOf(edit: Edit): ReplayedReplica {
+    this.wall = edit.wall;
+    const author = this.authors.get(keyOf(edit.author)) ?? this.newFollower(edit.author);
+    this.authors.set(keyOf(edit.author), author);
+    catchUp(author, edit.seen);
+    return author;
+  }
+
+  private newFollower(self: Replica): ReplayedReplica {
+    const engine = this.make({ self, wallClock: () => this.wall });
+    return { replica: new BoardEngine(engine, () => 0), records: [], unseen: [...this.records] };
+  }
+}
+
+/** Returns the edits that were new to it. */
+function catchUp(follower: ReplayedReplica, seen: Seen | null): readonly EditRecord[] {
+  const isDue = ({ edit }: EditRecord) => seen === null || knows(seen, edit);
+  const fresh = follower.unseen.filter(isDue);
+  follower.replica.inTransaction(() => {
+    for (const record of fresh) {
+      const bytes = record.effects[0]?.bytes;
+      if (bytes) follower.replica.receive(record.edit, bytes);
+      follower.records.push(record);
+    }
+  });
+  follower.unseen = follower.unseen.filter((record) => !isDue(record));
+  return fresh;
+}
+
+/** @param edits in causal order */
+export function replay(make: EngineFactory, edits: readonly Edit[]): Replay {
+  const played = new Replay(make);
+  for (const edit of edits) played.add(edit);
+  return played;
+}
+
+export function mergedOf(replica: BoardEngine, records: readonly EditRecord[]): Merged {
+  return {
+    engine: replica.engine,
+    keeper: replica.keeper,
+    records,
+    // Libraries save their whole document for this, so it's only done if somebody asks.
+    get sentBytes() {
+      const { editBytes, receivedBytes } = replica.costs;
+      return editBytes + receivedBytes;
+    },
+    get storedBytes() {
+      return replica.costs.stateBytes;
+    },
+    get failure() {
+      return replica.engine.failure;
+    },
+  };
+}

@@ -1,0 +1,75 @@
+import { ed25519, x25519 } from '@noble/curves/ed25519.js';
+import { equalBytes } from '@noble/curves/utils.js';
+import { hkdf } from '@noble/hashes/hkdf.js';
+import { hmac } from '@noble/hashes/hmac.js';
+import { sha512 } from '@noble/hashes/sha2.js';
+import { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
+import type { Signer } from '../../runtime/environment.ts';
+import type { NodeId } from '../../vocabulary.ts';
+import type { TicketSigner } from './tickets.ts';
+
+/** A MAC is shorter than a signature, so a proof's length shows which of the two it is. */
+const MAC_BYTES = 32;
+
+/** Enough for all nodes of a lecture, and for some that have left. */
+const MAX_SHARED_KEYS = 256;
+
+const KEY_PURPOSE = utf8ToBytes('netsplit mac');
+
+/**
+ * Message authentication codes (MACs) between two nodes, as in PBFT. Both derive the same key from their own secret key
+ * and the other's public key, with X25519 and HKDF. Only the store needs this, so tabs load it with the store.
+ */
+export class Macs implements Pick<Signer, 'authenticate' | 'hasAuthenticated'> {
+  readonly #self: NodeId;
+  readonly #secretKey: Uint8Array;
+  readonly #signer: TicketSigner;
+  readonly #sharedKeys = new Map<NodeId, Uint8Array>();
+
+  /** @param secretKey the Ed25519 key that `signer` signs with */
+  constructor(self: NodeId, secretKey: Uint8Array, signer: TicketSigner) {
+    this.#self = self;
+    this.#secretKey = ed25519.utils.toMontgomerySecret(secretKey);
+    this.#signer = signer;
+  }
+
+  /** Until this node has seen the other's public key, it has to sign. */
+  authenticate(to: NodeId, text: string): Uint8Array {
+    const key = this.#sharedKeys.get(to);
+    if (key === undefined) return this.#signer.sign(addressed(to, text));
+    return concatBytes(this.#signer.ticket, macOf(key, addressed(to, text)));
+  }
+
+  hasAuthenticated(id: NodeId, text: string, proof: Uint8Array): boolean {
+    const opened = this.#signer.open(id, proof);
+    if (opened === null) return false;
+    const key = this.#sharedKeys.get(id) ?? this.#agreeWith(id, opened.publicKey);
+    if (key === null) return false;
+    const said = addressed(this.#self, text);
+    if (opened.rest.length !== MAC_BYTES) return this.#signer.hasSigned(id, said, proof);
+    return equalBytes(macOf(key, said), opened.rest);
+  }
+
+  /** Null if the library refuses that public key. */
+  #agreeWith(id: NodeId, publicKey: Uint8Array): Uint8Array | null {
+    let secret: Uint8Array;
+    try {
+      secret = x25519.getSharedSecret(this.#secretKey, ed25519.utils.toMontgomery(publicKey));
+    } catch {
+      return null;
+    }
+    const key = hkdf(sha512, secret, undefined, KEY_PURPOSE, MAC_BYTES);
+    const keys = this.#sharedKeys.set(id, key);
+    if (keys.size > MAX_SHARED_KEYS) keys.delete(keys.keys().next().value!);
+    return key;
+  }
+}
+
+/** Both ends have the same key, so without this a message could be sent back to its sender. */
+function addressed(to: NodeId, text: string): string {
+  return `to ${to}: ${text}`;
+}
+
+function macOf(key: Uint8Array, text: string): Uint8Array {
+  return hmac(sha512, key, utf8ToBytes(text)).subarray(0, MAC_BYTES);
+}

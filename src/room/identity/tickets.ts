@@ -1,0 +1,84 @@
+import { concatBytes } from '@noble/hashes/utils.js';
+import type { Signer } from '../../runtime/environment.ts';
+import { idOfKey, isSignedWith, type KeyPair, PUBLIC_KEY_BYTES, SIGNATURE_BYTES } from '../../runtime/key-pair.ts';
+import type { NodeId, RoomCode } from '../../vocabulary.ts';
+import { fromBase64, toBase64 } from '../../wire/base64.ts';
+
+/**
+ * Ties an id to its key, and the key to a room:
+ *
+ * 1. A tab that enters signs a challenge, so the server knows that it has the key of its id.
+ * 2. The server admits only one key for each id, and signs that key. The key with this signature is the tab's ticket.
+ * 3. Everything that a node signs begins with its ticket.
+ *
+ * So any tab can check who has said something, even if that node left long ago and the server is down. A key that the
+ * server has never admitted proves nothing, whether it was made for a new id or for somebody else's.
+ */
+
+const TICKET_BYTES = PUBLIC_KEY_BYTES + SIGNATURE_BYTES;
+
+/** Tickets that needn't be checked again: a lecture, and some who have left. */
+const MAX_CHECKED_TICKETS = 256;
+
+/** The server chooses each socket's id at random, so a signature of this is worthless on any other connection. */
+export function challengeOf(room: RoomCode, socketId: string): string {
+  return `enter ${room} on ${socketId}`;
+}
+
+function admissionOf(publicKey: Uint8Array): string {
+  return `admit ${toBase64(publicKey)}`;
+}
+
+/** @param issuer the room's own keys, which only the server uses */
+export function issueTicket(issuer: KeyPair, publicKey: Uint8Array): string {
+  return toBase64(concatBytes(publicKey, issuer.sign(admissionOf(publicKey))));
+}
+
+/** Checks what the tabs of a room have signed. It knows no secret. */
+export class TicketVerifier implements Pick<Signer, 'hasSigned'> {
+  /** The public key of the room's server, in base64. */
+  readonly issuerKey: string;
+  readonly #issuerKey: Uint8Array;
+  readonly #checked = new Map<NodeId, string>();
+
+  constructor(issuerKey: string) {
+    this.issuerKey = issuerKey;
+    this.#issuerKey = fromBase64(issuerKey)!;
+  }
+
+  hasSigned(id: NodeId, text: string, proof: Uint8Array): boolean {
+    const opened = this.open(id, proof);
+    return opened !== null && isSignedWith(opened.publicKey, text, opened.rest);
+  }
+
+  /** Null unless these bytes begin with that node's ticket. Never throws. */
+  open(id: NodeId, bytes: Uint8Array): { readonly publicKey: Uint8Array; readonly rest: Uint8Array } | null {
+    const ticket = bytes.subarray(0, TICKET_BYTES);
+    const publicKey = ticket.subarray(0, PUBLIC_KEY_BYTES);
+    const text = toBase64(ticket);
+    if (this.#checked.get(id) !== text) {
+      const signature = ticket.subarray(PUBLIC_KEY_BYTES);
+      if (idOfKey(publicKey) !== id || !isSignedWith(this.#issuerKey, admissionOf(publicKey), signature)) return null;
+      this.#checked.set(id, text);
+      if (this.#checked.size > MAX_CHECKED_TICKETS) this.#checked.delete(this.#checked.keys().next().value!);
+    }
+    return { publicKey, rest: bytes.subarray(TICKET_BYTES) };
+  }
+}
+
+/** Also signs, for a tab that the server has admitted. */
+export class TicketSigner extends TicketVerifier implements Pick<Signer, 'sign'> {
+  readonly ticket: Uint8Array;
+  readonly #keys: KeyPair;
+
+  /** The ticket and the issuer's public key are in base64, as the server has sent them. */
+  constructor(keys: KeyPair, ticket: string, issuerKey: string) {
+    super(issuerKey);
+    this.ticket = fromBase64(ticket)!;
+    this.#keys = keys;
+  }
+
+  sign(text: string): Uint8Array {
+    return concatBytes(this.ticket, this.#keys.sign(text));
+  }
+}

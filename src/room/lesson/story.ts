@@ -1,0 +1,68 @@
+import * as v from 'valibot';
+import { MAX_CAPACITY } from '../../wire/signaling-limits.ts';
+import { nodeIdSchema } from '../../wire/signaling-messages.ts';
+import { diagramSchema } from './diagram.ts';
+
+/** As much as a class can take in at a glance. The room's state carries all of it to every tab. */
+export const MAX_ROWS = 7;
+export const MAX_MOMENTS = 3;
+export const MAX_ARROWS = 80;
+export const MAX_STATES = 40;
+const MAX_TEXT = 300;
+
+const text = v.pipe(v.string(), v.maxLength(MAX_TEXT));
+const MAX_LENGTH_MS = 24 * 3_600_000;
+/** From the left edge of the picture, in milliseconds. */
+const time = v.pipe(v.number(), v.minValue(0), v.maxValue(MAX_LENGTH_MS));
+/** Counted from the top. */
+const row = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(MAX_ROWS - 1));
+const intervals = <Is>(is: v.GenericSchema<Is>) =>
+  v.pipe(v.array(v.strictObject({ is, from: time, to: time })), v.maxLength(MAX_STATES));
+
+/** A time diagram that explains how a round ended. `lab-kit/story.ts` makes it. */
+export const storySchema = v.strictObject({
+  lastsMs: time,
+  rows: v.pipe(
+    v.array(
+      v.strictObject({
+        id: nodeIdSchema,
+        name: text,
+        /** Its role, if it has one: 'the ticket shop'. */
+        part: v.nullable(text),
+        /** Its state over time: a belief, or something it had. */
+        states: intervals(text),
+        rests: intervals(v.picklist(['paused', 'down'])),
+      }),
+    ),
+    v.minLength(1),
+    v.maxLength(MAX_ROWS),
+  ),
+  arrows: v.pipe(
+    v.array(
+      v.strictObject({
+        from: row,
+        to: row,
+        says: text,
+        sentAt: time,
+        /** Null if it was lost. */
+        arrivesAt: v.nullable(time),
+        /** A `key` message has decided the story. A `wrong` one is a lie, or has done the harm. */
+        role: v.optional(v.picklist(['key', 'wrong'])),
+        /** The message's number in a simulated round, by which it can be changed. */
+        number: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0))),
+      }),
+    ),
+    v.maxLength(MAX_ARROWS),
+  ),
+  /** Nothing got through between this row and the next one. */
+  splits: intervals(row),
+  moments: v.pipe(v.array(v.strictObject({ row, at: time, says: text })), v.minLength(1), v.maxLength(MAX_MOMENTS)),
+  /** A line through the rows: when each was looked at, or null if it wasn't. */
+  cut: v.optional(v.strictObject({ says: text, at: v.pipe(v.array(v.nullable(time)), v.maxLength(MAX_ROWS)) })),
+  /** If there is one, pages show it first, and the timeline on request. */
+  diagram: v.optional(diagramSchema),
+  /** Nodes of the group that aren't in the picture. */
+  others: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(MAX_CAPACITY)),
+});
+
+export type StoryView = v.InferOutput<typeof storySchema>;
