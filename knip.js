@@ -3,6 +3,9 @@
 /** @type {import('knip').KnipConfig} */
 export default {
   entry: [
+    // The pages' HTML loads these.
+    'client/pages/*/main.ts',
+    'client/public/*.js',
     // Built by their names: what the grader starts, and what students download.
     'cli/grader/{grading,try}.ts',
     'client/pages/write/*/download/*',

@@ -68,7 +68,7 @@ describe.skipIf(firefox === undefined)('a class of both browsers', () => {
 
   step('what a student may open is there though the server has died', async () => {
     // It's fetched once the page has been drawn.
-    await hold(`performance.getEntriesByType('resource').some(({ name }) => name.includes('elected'))`);
+    await hold(`performance.getEntriesByType('resource').some(({ name }) => name.includes('election-parts'))`);
     await classroom.server.kill('SIGKILL');
     await seen('The server is gone');
     const [page] = tabs as [Page];

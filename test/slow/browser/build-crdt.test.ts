@@ -117,7 +117,7 @@ describe('a student builds a CRDT, and the class’s edits go through it', () =>
     await row('note').getByText('No text', { exact: true }).waitFor();
   });
 
-  step('hostile code reaches nothing, endless code is stopped, and their rows say so', async () => {
+  step('VIEW-9 hostile code reaches nothing, endless code is stopped, and their rows say so', async () => {
     const spies = `start() {
       const request = new XMLHttpRequest();
       request.open('GET', '${classroom.server.origin}/health', false);

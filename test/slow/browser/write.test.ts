@@ -3,6 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { launch, type AnyBrowser, type Tab } from '../../support/tabs/both-browsers.ts';
 import { startTestServer, type TestServer } from '../../support/server/server.ts';
+import { tries } from '../../support/tries.ts';
 import { until } from '../../support/until.ts';
 import { ATTACKS, escapes } from '../../support/student-code/hostile-protocols.ts';
 import { changed, EXERCISES } from '../../support/student-code/exercises.ts';
@@ -59,7 +60,8 @@ describe.each(['Chromium', 'Firefox'] as const)('students’ code in %s', (name)
     await server?.stop();
   });
 
-  test.each(EXERCISES)(
+  // `simulation/exercises.test.ts` has all of them, without a browser.
+  test.each(EXERCISES.slice(0, tries(1, Infinity)))(
     'WRITE-3 $lab: a solution passes, and mistakes fail',
     async ({ lab, begin, solution, mistakes }) => {
       await open(lab);
