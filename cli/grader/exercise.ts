@@ -13,14 +13,14 @@ export interface ExerciseOrder {
   readonly runs: number;
 }
 
-/** Plays the classes that ‘Try it’ plays in a browser: first with random faults, then with aimed ones. */
+/** Plays the classes that ‘Try it’ plays in a browser: first with random faults, then with faults at chosen messages. */
 export async function gradeExercise({ exercise, code, runs }: ExerciseOrder, listener: GradingListener): Promise<void> {
-  const usual = await labNamed(exercise);
-  if (usual === null) throw new Error(`There’s no lab ‘${exercise}’.`);
+  const builtIn = await labNamed(exercise);
+  if (builtIn === null) throw new Error(`There’s no lab ‘${exercise}’.`);
   let played = 0;
   try {
-    const { lab, sandbox } = await openLab(usual, code);
-    const search = new Search(lab, usual, () => sandbox.beginRun());
+    const { lab, sandbox } = await openLab(builtIn, code);
+    const search = new Search(lab, builtIn, () => sandbox.beginRun());
     const all = runs + search.aimed.runs.length;
     for (; played < all; played++) {
       if (played < runs) search.playRandom(played);
@@ -29,6 +29,7 @@ export async function gradeExercise({ exercise, code, runs }: ExerciseOrder, lis
     }
     const found = search.shortest(() => null);
     const finding = found && {
+      // If no property was broken, the variant in which it failed takes that place.
       rule: found.property ?? found.variant,
       says: found.says,
       story: found.story,

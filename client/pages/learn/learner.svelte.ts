@@ -82,13 +82,13 @@ export class Learner {
     await this.skip();
   }
 
-  /** After the last step comes the map. */
+  /** After the last step, it goes to the overview of the plan. */
   async skip(): Promise<void> {
     if (this.at + 1 < this.plan.steps.length) await this.#try(this.teacher.plan.goTo(this.at + 1));
     else location.hash = addressOf({ plan: this.plan, step: null });
   }
 
-  /** The plan then finds the round unplayed, and plays it. */
+  /** Goes back to before the round, so that the plan plays it again. */
   async playAgain(): Promise<void> {
     await this.#try(this.teacher.lesson.back());
   }

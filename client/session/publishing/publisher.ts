@@ -71,7 +71,7 @@ export class Publisher {
   }
 
   /** Redraws in the next frame, to answer something that the user has just done. */
-  atOnce(): void {
+  publishNextFrame(): void {
     if (this.#delayTimer !== null) clearTimeout(this.#delayTimer);
     this.#delayTimer = null;
     this.#drawAgainAt = -Infinity;

@@ -5,7 +5,7 @@
 
 interface Source {
   /** Makes another snapshot in the next frame. */
-  atOnce(): void;
+  publishNextFrame(): void;
 }
 
 /** The sources whose latest snapshot has failed. */

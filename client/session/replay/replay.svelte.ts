@@ -123,7 +123,7 @@ export class ReplaySession {
   control(act: (playback: Playback) => void): void {
     if (this.state.at !== 'open') return;
     act(this.state.opened.playback);
-    this.#publisher.atOnce();
+    this.#publisher.publishNextFrame();
   }
 
   #draw(): void {

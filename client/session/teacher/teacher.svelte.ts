@@ -121,7 +121,7 @@ export class TeacherSession implements TeacherActions {
    */
   async #redrawAfter<Answer>(done: Promise<Answer>): Promise<Answer> {
     const answer = await done;
-    this.#publisher.atOnce();
+    this.#publisher.publishNextFrame();
     return answer;
   }
 

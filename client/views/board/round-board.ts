@@ -22,7 +22,7 @@ import type { AuthorOf } from './authors.ts';
 export interface RoundBoard {
   /** Everything that one team has, in causal order. */
   readonly edits: readonly Edit[];
-  /** The team's first node. */
+  /** The team's first node. It makes the opening edits, which every board of the round begins with. */
   readonly opener: NodeId;
   /** Null for all fields. */
   readonly focus: BoardFocus | null;
@@ -37,24 +37,24 @@ export function editsOfTeam(boards: WatchedBoards, team: readonly NodeId[], time
   return board.edits(now).filter((edit) => knows(known, edit));
 }
 
-/** If the last write wins, words would otherwise land where nobody typed them. */
+/** Last write wins drops text, which shifts the positions of later edits. `AlignedReplay` makes up for that. */
 export const roundReplay = (make: EngineFactory, name: EngineName): Replay =>
   name.startsWith('lww') ? new AlignedReplay(make) : new Replay(make);
 
-/** The opening is nobody's. */
+/** Shows the round's opening edits without an author. */
 export const withPlainOpening =
   (authorOf: AuthorOf): AuthorOf =>
   (node) =>
     node === EVERYBODY ? null : authorOf(node);
 
-/** Like `compare`, but only has the round's own fields, under their plain names. */
+/** Like `compare`, but only for this round's fields. Their keys have the round's tag, which is left out. */
 export function compareRound(
   { edits, opener, focus }: RoundBoard,
   merged: readonly Merged[],
-  order: MergeEngine,
+  orderingEngine: MergeEngine,
   options: CompareOptions,
 ): Comparison {
-  if (focus === null) return compare(merged, order, options);
+  if (focus === null) return compare(merged, orderingEngine, options);
   const tagOf = ({ action }: Edit) => splitKey(action.key).tag;
   const latest = edits.findLast((edit) => edit.author.node === opener && tagOf(edit) !== '');
   const tag = latest && tagOf(latest);
@@ -64,7 +64,11 @@ export function compareRound(
       .slice(0, focus.openingEdits)
       .map(idOf),
   );
-  const comparison = compare(merged, order, { ...options, folds: false, wasShared: (edit) => opening.has(idOf(edit)) });
+  const comparison = compare(merged, orderingEngine, {
+    ...options,
+    folds: false,
+    wasShared: (edit) => opening.has(idOf(edit)),
+  });
   const isExcerpt = focus.isBelowDiagram && options.folds !== false;
   const fields = comparison.fields
     .filter(({ key }) => splitKey(key).tag === tag)
@@ -73,7 +77,7 @@ export function compareRound(
         const plain = (parts as readonly ComparedPart[])
           .map((part) => (part.isShared ? { ...part, author: EVERYBODY } : part))
           .filter(({ isShared, text }) => !(isShared && kind === 'counter' && text === '0'));
-        // What still counts comes first, so that the sum can be checked.
+        // Lost increments go last, so that the class can add up the others.
         if (kind === 'counter') return plain.sort((a, b) => Number(a.mark === 'lost') - Number(b.mark === 'lost'));
         return kind === 'text' && isExcerpt ? excerptOf(plain) : plain;
       };

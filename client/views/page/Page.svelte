@@ -11,7 +11,7 @@
 <Boundary what="this page"><Content {...props} /></Boundary>
 {#if stalledSources().length > 0}
   <div>
-    <Failure onretry={() => stalledSources().forEach((source) => source.atOnce())}>
+    <Failure onretry={() => stalledSources().forEach((source) => source.publishNextFrame())}>
       This page couldn’t update, so what you see may be out of date.
     </Failure>
   </div>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Dots } from '../../session/teacher/lesson/charts.ts';
 
-  /** A trade-off: a dot for each node. */
+  /** A trade-off: a dot for each node. Dots that have the same label (`says`) share a colour. */
   const { dots }: { dots: Dots } = $props();
 
   const WIDTH = 340;

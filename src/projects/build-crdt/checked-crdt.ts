@@ -26,7 +26,7 @@ export class FailedCall extends Error {
 /** This many calls are repeated to find hidden state: the first ones at once, and the last ones at the end. */
 const REPEATED_CALLS = 200;
 
-/** For all states of one step together. That's over a thousand for each story. */
+/** The JSON of all states of one step together: over a thousand characters for each tested sequence of events. */
 const MAX_CHARACTERS = 40_000_000;
 
 /** No story types more than 40 letters, so a value with more JSON than this is wrong anyway. */

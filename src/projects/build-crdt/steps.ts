@@ -11,6 +11,7 @@ export interface CrdtStep {
   readonly value: string;
   /** Each gives away more than the one before. */
   readonly hints: readonly string[];
+  /** The specifications that `value` is checked against. */
   readonly meanings: readonly Meaning[];
   /** Every story with up to this many events is played. Each further event means several times as many stories. */
   readonly depth: number;
@@ -98,7 +99,7 @@ export const CRDT_STEPS: readonly CrdtStep[] = [
   },
 ];
 
-/** What a finding can have broken, by name, with what that means. */
+/** The laws that a student's CRDT can break, each with its explanation. */
 export const LAWS = {
   'merging is commutative': 'The order must not matter: `merge(a, b)` has to show the same as `merge(b, a)`.',
   'merging is associative':

@@ -22,7 +22,7 @@ export class BoardSession implements BoardActions {
   #stopFollowing: Cancel = () => {};
   #replays = new Replays(() => {
     this.#isStale = true;
-    this.#publisher.atOnce();
+    this.#publisher.publishNextFrame();
   });
   #isStale = true;
   #problem: string | null = null;
@@ -47,7 +47,7 @@ export class BoardSession implements BoardActions {
   retry(): void {
     this.#problem = null;
     if (!this.#studentNode.board) void this.#open();
-    this.#publisher.atOnce();
+    this.#publisher.publishNextFrame();
   }
 
   edit(actions: readonly BoardAction[], edition: number): string | null {
@@ -62,7 +62,7 @@ export class BoardSession implements BoardActions {
       if (error instanceof EditRefused) return error.message;
       throw error;
     } finally {
-      this.#publisher.atOnce();
+      this.#publisher.publishNextFrame();
     }
   }
 
@@ -81,7 +81,7 @@ export class BoardSession implements BoardActions {
     } catch {
       this.#problem = 'The board could not be fetched. Try again when the server is back.';
     }
-    this.#publisher.atOnce();
+    this.#publisher.publishNextFrame();
   }
 
   #draw(): void {

@@ -131,11 +131,11 @@ export class StudentSession implements StudentActions {
 
   broadcast(payload: Json): void {
     this.#studentNode.broadcast(payload);
-    this.#publisher.atOnce();
+    this.#publisher.publishNextFrame();
   }
 
   sendNote(text: string, to: NodeId | null): string | null {
-    this.#publisher.atOnce();
+    this.#publisher.publishNextFrame();
     return this.#studentNode.sendNote(text, to);
   }
 
@@ -167,7 +167,7 @@ export class StudentSession implements StudentActions {
 
   #drawAtOnce(): void {
     this.#changed = 'all';
-    this.#publisher.atOnce();
+    this.#publisher.publishNextFrame();
   }
 
   #takeSnapshot(): StudentSnapshot {
