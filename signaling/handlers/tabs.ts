@@ -6,7 +6,7 @@ import type { Replica } from '../rooms/rooms.ts';
 import type { Holder } from '../shares.ts';
 import type { Post } from '../rooms/stored-room.ts';
 
-/** Messages are carried by socket.io (`socket-io.ts`), or by the browser itself in the demo (`demo/`). */
+/** Messages are carried by socket.io (`socket-io.ts`), or by the browser itself in a page (`in-page/`). */
 export interface Tabs {
   /** Only finds tabs connected to this server. */
   find(id: string): TabSocket | undefined;
