@@ -1,6 +1,7 @@
 import labText from '#src/lab-kit/lab.ts?raw';
 import treeText from '#src/lab-kit/round-tree.ts?raw';
 import servicesText from '#src/lab-kit/services.ts?raw';
+import modelsText from '#src/lab-kit/system-models.ts?raw';
 import boardText from '#src/services/board/board.ts?raw';
 import { Contract, type Declared, type Member } from './contract.ts';
 import crdtText from '../crdt/download/netsplit.d.ts?raw';
@@ -31,7 +32,7 @@ export function crdtHelp(): EditorHelp {
 
 /** @param ownTexts the files of the lab's protocol as they are now. They declare its settings and its services */
 export function labHelp(ownTexts: () => readonly string[]): EditorHelp {
-  const shared = new Contract([boardText, treeText, servicesText, labText]);
+  const shared = new Contract([boardText, treeText, modelsText, servicesText, labText]);
   const hostMembers = (path: readonly string[]) =>
     new Contract(ownTexts(), shared).membersAt('LabHost<LabTypes>', path);
   const reference = () => {
