@@ -11,7 +11,7 @@ export default {
     'client/pages/write/*/download/*',
     // Loaded by the names of their labs, and as text for the sandbox.
     'src/labs/*/starters.ts',
-    'client/sandbox/worker.ts',
+    'client/sandbox/guest/worker.ts',
     'cli/grader/guest/{raft,crdt,lab}.ts',
     // The build gives them to simple-peer.
     'client/platform/webrtc/simple-peer/*.ts',

@@ -6,9 +6,9 @@ import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig, normalizePath, type Plugin, type Rolldown } from 'vite';
-import { bundleTry } from './cli/grader/bundle.ts';
+import { bundleTry } from './cli/grader/download/bundle.ts';
 import { BROWSERS, sandboxed } from './client/sandbox/vite-plugin.ts';
-import { zipOf } from './cli/grader/zip.ts';
+import { zipOf } from './cli/grader/download/zip.ts';
 import { PAGES, stamp } from './cli/setup/build.js';
 
 /** Builds the pages into `client/dist`. `cli/vite.config.ts` builds the command, and `vite.demo.config.ts` the demo. */
@@ -46,7 +46,7 @@ const FOR_FEW = new RegExp(
     'node_modules/yaml',
     'src/(plans/(?!own-question)|projects|checkers)',
     'client/(pages/plan|pages/learn|views/plan-editor|demo)/',
-    'client/platform/rooms-in-page',
+    'client/platform/signaling/rooms-in-page',
     'signaling/in-page/',
   ].join('|'),
 );

@@ -47,7 +47,7 @@ async function develop() {
     return /** @type {Run} */ (await runner.import(`${root}cli/start.ts`));
   };
 
-  /** @type {import('#signaling/web.ts').PageHandler} */
+  /** @type {import('#signaling/http/web.ts').PageHandler} */
   const pages = (request, response, next) => {
     // This policy would block Vite's inline styles and its socket.
     response.removeHeader('Content-Security-Policy');

@@ -4,16 +4,16 @@ import { availableParallelism } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { parseArgs, styleText } from 'node:util';
 import { csvText } from '#client/platform/save-file.ts';
-import { submissionsIn, uniqueNames } from './grader/handed-in.ts';
-import { similarity, shinglesOf } from './grader/similarity.ts';
-import { pageOf } from './grader/picture.ts';
-import { plainText } from './grader/plain-text.ts';
-import { ProgressBar } from './grader/progress.ts';
+import { submissionsIn, uniqueNames } from './grader/handed-in/handed-in.ts';
+import { similarity, shinglesOf } from './grader/handed-in/similarity.ts';
+import { pageOf } from './grader/report/report-page.ts';
+import { plainText } from './grader/report/plain-text.ts';
+import { ProgressBar } from './grader/report/progress.ts';
 import type { StepResult } from './grader/result.ts';
 import { startGrading } from './grader/submission.ts';
 import { type Assignment, assignmentsOf, MAX_SECONDS, type Task } from './grader/tasks.ts';
 import { commandLine, UsageError } from './usage.ts';
-import { RAFT } from './grader/project-of.ts';
+import { RAFT } from './grader/handed-in/project-of.ts';
 import { CRDT_PROJECT } from '#src/projects/build-crdt/contract.ts';
 
 const USAGE = `${commandLine('grade')} FOLDER

@@ -6,7 +6,7 @@ import { reportToSupervisor } from './supervise.ts';
 import { ListenError, type SignalingServer, startServer } from '#signaling/server.ts';
 import { StoreError } from '#signaling/stores/store.ts';
 import { DEFAULT_STUN_PORT } from '#signaling/stun/stun-server.ts';
-import type { PageHandler } from '#signaling/web.ts';
+import type { PageHandler } from '#signaling/http/web.ts';
 
 /** Starts the server in this process, which it keeps alive until a signal or the supervisor ends it. */
 export async function start(args: readonly string[]): Promise<number> {

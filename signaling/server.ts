@@ -4,7 +4,7 @@ import { createServer, type Server } from 'node:http';
 import { type AddressInfo, isIP } from 'node:net';
 import { hostname, networkInterfaces } from 'node:os';
 import type { Milliseconds } from '#src/vocabulary.ts';
-import { lanAddresses, publicOrigins } from './addresses.ts';
+import { lanAddresses, publicOrigins } from './http/addresses.ts';
 import { Connections } from './transport/connections.ts';
 import { type ServerContext, refusal, connectedTabs } from './handlers/server-context.ts';
 import { type DiskOptions, openDiskStore } from './stores/disk-store.ts';
@@ -16,13 +16,13 @@ import {
   LISTEN_BACKLOG,
   MAX_HEADER_BYTES,
   TokenBucket,
-} from './limits.ts';
-import { type Census, makeMetrics } from './metrics.ts';
+} from './limits/limits.ts';
+import { type Census, makeMetrics } from './http/metrics.ts';
 import { type SiteIceServer, siteServersFor } from './relay/credentials.ts';
 import { Relay } from './relay/relay.ts';
 import { serveTurn } from './relay/tcp.ts';
 import { Rooms } from './rooms/rooms.ts';
-import { SharedRate, Shares } from './shares.ts';
+import { SharedRate, Shares } from './limits/shares.ts';
 import { addressOf, makeSocketServer, serveTabs, tabsOf } from './transport/socket-io.ts';
 import { sweep } from './handlers/sockets.ts';
 import type { Store } from './stores/store.ts';
@@ -31,7 +31,7 @@ import { Counters } from './counters.ts';
 import { FairQueue } from './transport/fair-queue.ts';
 import { nativeEd25519 } from './native-ed25519.ts';
 import { notifyTabs } from './handlers/notify.ts';
-import { builtPages, makeWebHandler, type PageHandler } from './web.ts';
+import { builtPages, makeWebHandler, type PageHandler } from './http/web.ts';
 
 export interface ServerOptions {
   /** Tried in order. 0 means any free port. */

@@ -6,15 +6,15 @@ import { parseArgs, styleText } from 'node:util';
 import { STEPS } from '#src/projects/build-raft/steps.ts';
 import type { CrdtFinding } from '#src/projects/build-crdt/finding.ts';
 import { gradeRaft, type RaftOrder } from './grade-raft.ts';
-import { pageOf, type ReportSection } from './picture.ts';
-import { plainText } from './plain-text.ts';
+import { pageOf, type ReportSection } from './report/report-page.ts';
+import { plainText } from './report/plain-text.ts';
 import type { StepResult } from './result.ts';
 import { isGradingProcess, type Grading, serveGrading, startGrading } from './submission.ts';
 import { CRDT_FILE, CRDT_PROJECT } from '#src/projects/build-crdt/contract.ts';
 import { NODE_NAMES } from '#src/projects/build-crdt/meanings.ts';
 import { CRDT_STEPS, LAWS } from '#src/projects/build-crdt/steps.ts';
 import { type CrdtOrder, gradeCrdt } from './grade-crdt.ts';
-import { projectOf } from './project-of.ts';
+import { projectOf } from './handed-in/project-of.ts';
 
 const USAGE = `node try.mjs [FILE]   looks for what breaks your raft.ts or your crdt.ts
 

@@ -1,7 +1,7 @@
 import { type Addresses, type PageRoute, site } from '../route.ts';
 import { saveClassmateCount, loadClassmateCount } from '../session/teacher/classmate-count.ts';
 import { parseRoomCode, type RoomCode } from '#src/vocabulary.ts';
-import '../platform/rooms-in-page.ts';
+import '../platform/signaling/rooms-in-page.ts';
 
 /**
  * Runs first on every page of the demo. The demo has no server, just files on any web host, so the room's code

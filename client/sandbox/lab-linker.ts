@@ -13,7 +13,7 @@ const SHARED = import.meta.glob<object>(
     '../../src/network/distribution.ts',
     '../../src/runtime/shuffled.ts',
     '../../src/wire/{frame,signaling-messages}.ts',
-    '../../src/merge/{edit,effect,engine,engines,lww,paragraphs,siblings,whole,words,crdt/crdt-engine}.ts',
+    '../../src/merge/{edit,effect,engine,engines,lww,paragraphs,siblings,whole-values,words,crdt/crdt-engine}.ts',
     '../../src/merge/comparison/{aligned-replay,ledger,replay,sentence}.ts',
     '../../src/services/board/*.ts',
   ],

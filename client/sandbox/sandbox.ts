@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { site } from '../route.ts';
 import type { CodeProblem, LoadOrder } from './protocol-code.ts';
-import program from './worker.ts?sandboxed';
+import program from './guest/worker.ts?sandboxed';
 
 /** Code that reports nothing for this long is stopped. */
 const REPORT_TIMEOUT_MS = 8_000;

@@ -10,7 +10,7 @@ export const BROWSERS = ['chrome123', 'edge123', 'firefox121', 'safari17.5'];
 const SANDBOXED = '?sandboxed';
 
 /**
- * A Vite plugin: `import program from './worker.ts?sandboxed'` gives that module, bundled with all its imports, as one
+ * A Vite plugin: `import program from './guest/worker.ts?sandboxed'` gives that module, bundled with all its imports, as one
  * string. Code in the sandbox can't load any files, so it has to arrive in one piece.
  */
 export function sandboxed(): Plugin {

@@ -5,14 +5,14 @@ import type { Cancel } from '#src/runtime/host.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { RefusalCode } from '#src/wire/refusals.ts';
 import type { Member, Present, Refusal, RoomInfo, Signal } from '#src/wire/signaling-messages.ts';
-import { animalName } from '../platform/animal-names.ts';
+import { animalName } from '../platform/identity/animal-names.ts';
 import { webRtcSupported } from '../platform/webrtc/connection.ts';
 import { iceSetupFor, relayMemory, serverAddress } from '../platform/webrtc/ice.ts';
-import { IdentityHolder } from '../platform/identity.ts';
+import { IdentityHolder } from '../platform/identity/identity.ts';
 import { BYE_FLUSH_MS } from '../platform/webrtc/link.ts';
 import { Mesh, type MeshOptions } from '../platform/webrtc/mesh.ts';
-import { SignalingClient, type SignalingListener } from '../platform/signaling-client.ts';
-import { TabTimers } from '../platform/timers.ts';
+import { SignalingClient, type SignalingListener } from '../platform/signaling/signaling-client.ts';
+import { TabTimers } from '../platform/time/timers.ts';
 
 export type ServerView = 'connecting' | 'connected' | 'gone';
 

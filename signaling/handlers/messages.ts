@@ -15,7 +15,7 @@ import {
   unplugSchema,
 } from '#src/wire/signaling-messages.ts';
 import { type AnyReply, contain, mayWork, type ServerContext, refuse } from './server-context.ts';
-import { COSTS, RULES_UNIT, SIGNAL_UNIT, WORK } from '../limits.ts';
+import { COSTS, RULES_UNIT, SIGNAL_UNIT, WORK } from '../limits/limits.ts';
 import { enter, leave, present } from './join.ts';
 import type { Room } from '../rooms/room.ts';
 import type { TabSocket } from './tabs.ts';

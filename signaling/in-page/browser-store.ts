@@ -1,6 +1,6 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 import * as v from 'valibot';
-import type { Limits } from '../limits.ts';
+import type { Limits } from '../limits/limits.ts';
 import type { Room } from '../rooms/room.ts';
 import type { Store } from '../stores/store.ts';
 import { type StoredRoom, storedRoomSchema } from '../rooms/stored-room.ts';

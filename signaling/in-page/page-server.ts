@@ -1,11 +1,11 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { ServerContext } from '../handlers/server-context.ts';
-import { DEFAULT_LIMITS, type Limits } from '../limits.ts';
+import { DEFAULT_LIMITS, type Limits } from '../limits/limits.ts';
 import { receive } from '../handlers/messages.ts';
 import { lose } from '../handlers/join.ts';
 import { Room } from '../rooms/room.ts';
 import { Rooms } from '../rooms/rooms.ts';
-import { SharedRate, Shares } from '../shares.ts';
+import { SharedRate, Shares } from '../limits/shares.ts';
 import { sweep, welcome } from '../handlers/sockets.ts';
 import { newRoom } from '../rooms/stored-room.ts';
 import { Counters } from '../counters.ts';

@@ -1,7 +1,7 @@
 import { createHash, createHmac, randomBytes } from 'node:crypto';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { IceServer } from '#src/wire/signaling-messages.ts';
-import { subscriberOf } from '../addresses.ts';
+import { subscriberOf } from '../http/addresses.ts';
 
 /**
  * Credentials as coturn's `use-auth-secret` has them: the username begins with the time at which it expires, and the

@@ -1,6 +1,6 @@
 import type { Milliseconds } from '#src/vocabulary.ts';
-import { type RelayLimit, TokenBucket } from '../limits.ts';
-import { type Holder, SharedRate, Shares } from '../shares.ts';
+import { type RelayLimit, TokenBucket } from '../limits/limits.ts';
+import { type Holder, SharedRate, Shares } from '../limits/shares.ts';
 
 /** The narrowest first. */
 export const SCOPES = ['tab', 'room', 'address', 'server'] as const;

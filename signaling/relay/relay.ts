@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
-import { type Limits, MAX_CHANNELS, MAX_RELAYED_BYTES, RELAY_COSTS, TokenBucket } from '../limits.ts';
+import { type Limits, MAX_CHANNELS, MAX_RELAYED_BYTES, RELAY_COSTS, TokenBucket } from '../limits/limits.ts';
 import {
   ATTRIBUTE,
   type Attribute,

@@ -1,5 +1,10 @@
 import type { Connection, Connections } from '../transport/connections.ts';
-import { type Limits, MAX_PACKETS_WITHOUT_ALLOCATION, MAX_RELAY_BACKLOG_BYTES, MAX_RELAYED_BYTES } from '../limits.ts';
+import {
+  type Limits,
+  MAX_PACKETS_WITHOUT_ALLOCATION,
+  MAX_RELAY_BACKLOG_BYTES,
+  MAX_RELAYED_BYTES,
+} from '../limits/limits.ts';
 import { HEADER_BYTES, padded } from '../stun/stun-message.ts';
 import { CHANNEL_HEADER_BYTES, type Client, isChannelData, type Relay } from './relay.ts';
 

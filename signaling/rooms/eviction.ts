@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { Milliseconds, RoomCode } from '#src/vocabulary.ts';
-import type { Limits } from '../limits.ts';
+import type { Limits } from '../limits/limits.ts';
 import type { RoomRecord } from './stored-room.ts';
 
 /** A store has space for only so many rooms. This says which one gives way to a new one. */

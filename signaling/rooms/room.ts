@@ -8,7 +8,7 @@ import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { type RefusalCode, REFUSALS } from '#src/wire/refusals.ts';
 import { MAX_CAPACITY, MAX_ONLOOKERS, MAX_TEACHERS } from '#src/wire/signaling-limits.ts';
 import type { Enter, Member, Present, Refusal, RoomInfo, Settings } from '#src/wire/signaling-messages.ts';
-import type { Limits } from '../limits.ts';
+import type { Limits } from '../limits/limits.ts';
 import type { Post, RoomRecord, Seat, Session, StoredRoom } from './stored-room.ts';
 import { memorySizeOf } from './memory-size.ts';
 

@@ -1,8 +1,8 @@
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 import { isIP } from 'node:net';
-import { subscriberOf } from '../addresses.ts';
-import { AddressBuckets, MAX_STUN_BYTES, STUN_RATE, STUN_RATE_PER_ADDRESS, TokenBucket } from '../limits.ts';
+import { subscriberOf } from '../http/addresses.ts';
+import { AddressBuckets, MAX_STUN_BYTES, STUN_RATE, STUN_RATE_PER_ADDRESS, TokenBucket } from '../limits/limits.ts';
 import type { Client, Relay } from '../relay/relay.ts';
 import {
   ATTRIBUTE,

@@ -1,8 +1,8 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket as TcpSocket } from 'node:net';
-import { subscriberOf, visitorAddress } from '../addresses.ts';
-import { type Limits, MAX_REQUEST_BYTES, PIECE_OVERHEAD_BYTES, TokenBucket } from '../limits.ts';
-import { type Holder, Shares } from '../shares.ts';
+import { subscriberOf, visitorAddress } from '../http/addresses.ts';
+import { type Limits, MAX_REQUEST_BYTES, PIECE_OVERHEAD_BYTES, TokenBucket } from '../limits/limits.ts';
+import { type Holder, Shares } from '../limits/shares.ts';
 import type { Counters } from '../counters.ts';
 import type { FairQueue } from './fair-queue.ts';
 

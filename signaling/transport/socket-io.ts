@@ -5,7 +5,7 @@ import { type ServerOptions, type WebSocket, WebSocketServer } from 'ws';
 import type { ServerToTab, TabToServer } from '#src/room/control-plane.ts';
 import type { Connections } from './connections.ts';
 import { contain, type ServerContext } from '../handlers/server-context.ts';
-import { isAllowedHost, sameOrigin, visitorAddress } from '../addresses.ts';
+import { isAllowedHost, sameOrigin, visitorAddress } from '../http/addresses.ts';
 import {
   CLOSE_WITHIN_MS,
   CONTROL_RATE,
@@ -14,7 +14,7 @@ import {
   MAX_TEACHER_MESSAGE_BYTES,
   PIECE_OVERHEAD_BYTES,
   TokenBucket,
-} from '../limits.ts';
+} from '../limits/limits.ts';
 import { receive } from '../handlers/messages.ts';
 import { lose } from '../handlers/join.ts';
 import { Decoder, Encoder } from './packets.ts';

@@ -1,7 +1,7 @@
 import { compareHybrid, HybridClock } from '../clocks/hybrid.ts';
 import type { EngineWorld } from './engine.ts';
 import { kindOf, type BoardAction, type FieldKind } from './edit.ts';
-import { WholeValues, type Version } from './whole.ts';
+import { WholeValues, type Version } from './whole-values.ts';
 
 /**
  * Last write wins: each field keeps the write with the highest timestamp. That's simple, and all

@@ -14,7 +14,7 @@ import {
 import { escaped, unescaped } from './escaping.ts';
 import { fieldOf, idOf, kindOf, type BoardAction, type Edit, type FieldKind } from './edit.ts';
 import { compareStamps, LastWriteWins } from './lww.ts';
-import { carryOut, type Piece } from './whole.ts';
+import { carryOut, type Piece } from './whole-values.ts';
 
 /** Letters that were typed together, and still stand together. Their text is escaped. */
 const runSchema = v.object({ ...atomSchema.entries, text: v.string() });

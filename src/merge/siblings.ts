@@ -1,6 +1,6 @@
 import type { Content } from './engine.ts';
 import { knowsId, type FieldKind } from './edit.ts';
-import { WholeValues, type Version } from './whole.ts';
+import { WholeValues, type Version } from './whole-values.ts';
 
 /**
  * Siblings, as in Dynamo and Riak: concurrent values are all kept until somebody who has read them

@@ -1,6 +1,6 @@
 import { openBoardOf } from '#client/pages/student/board/open-board.ts';
 import type { BoardActions, OpenBoard } from '#client/pages/student/board/picture.ts';
-import { Replays } from '#client/views/board/replays.ts';
+import { Replays } from '#client/views/board/comparison/replays.ts';
 import { boardOf, type Board } from '#src/services/board/board.ts';
 import { OUR_ENGINES } from '#src/merge/engines.ts';
 import type { BoardAction } from '#src/merge/edit.ts';

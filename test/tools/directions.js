@@ -88,7 +88,7 @@ function packages(names) {
 const OVER_THE_WIRE = 'the pages and the server only talk over the wire';
 
 /** The one file that starts a server inside a page. */
-const ROOMS_IN_PAGE = '^client/platform/rooms-in-page\\.ts$';
+const ROOMS_IN_PAGE = '^client/platform/signaling/rooms-in-page\\.ts$';
 
 /** @type {Direction[]} */
 export const DIRECTIONS = [

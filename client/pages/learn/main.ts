@@ -1,5 +1,5 @@
 // A learner's class lives in this page, as in the demo. So a course of hundreds takes no room on the server.
-import '../../platform/rooms-in-page.ts';
+import '../../platform/signaling/rooms-in-page.ts';
 import { showPage } from '../../views/page/show-page.ts';
 import { placeAt } from './address.ts';
 import CourseMap from './CourseMap.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { StudentSnapshot } from '../../session/student/snapshot/student-snapshot.ts';
   import Button from '../../ui/Button.svelte';
-  import { payloadText, timeOfDay } from '../../views/words/words.ts';
+  import { payloadText, timeOfDay } from '../../views/words/peer-words.ts';
   import { MAX_SAY_LENGTH, type StudentPageState } from './student-page-state.svelte.ts';
 
   interface Props {

@@ -1,9 +1,9 @@
 import { type DBSchema, deleteDB, type IDBPDatabase, openDB } from 'idb';
 import type { Disk, DiskWrite } from '#src/runtime/environment.ts';
 import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
-import { IdentityHolder } from '../identity.ts';
-import type { Timers } from '../timers.ts';
-import { trueTime } from '../true-time.ts';
+import { IdentityHolder } from '../identity/identity.ts';
+import type { Timers } from '../time/timers.ts';
+import { trueTime } from '../time/true-time.ts';
 import { DiskFailure, type DiskProblem, diskProblemOf } from './disk-problem.ts';
 
 /** Opening the database usually takes milliseconds, but up to a second while a class starts on one old laptop. */

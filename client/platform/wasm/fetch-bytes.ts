@@ -1,6 +1,6 @@
 import type { Milliseconds } from '#src/vocabulary.ts';
 import { site } from '../../route.ts';
-import type { Timers } from '../timers.ts';
+import type { Timers } from '../time/timers.ts';
 
 /** If no data arrives for this long, the download fails. */
 export const STALL_TIMEOUT_MS: Milliseconds = 15_000;

@@ -1,5 +1,5 @@
 import { fetchBytes, type DownloadProgress } from './fetch-bytes.ts';
-import type { Timers } from '../timers.ts';
+import type { Timers } from '../time/timers.ts';
 
 /**
  * Makes a function that downloads a library's WebAssembly and starts it. All callers share one download, and only the

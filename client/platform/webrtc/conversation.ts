@@ -12,7 +12,7 @@ import type { Member } from '#src/wire/signaling-messages.ts';
 import type { AttemptSignal, CloseReason, ConnectionLane } from './connection.ts';
 import { FairShare } from './fair-share.ts';
 import { PathRace, type PathRaceOptions } from './path-race.ts';
-import type { Timers } from '../timers.ts';
+import type { Timers } from '../time/timers.ts';
 
 /** How much can arrive before the other side's hello, because lanes can overtake each other. */
 const MAX_EARLY_BYTES = 256 * 1024;

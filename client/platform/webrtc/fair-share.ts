@@ -1,5 +1,5 @@
 import type { Milliseconds } from '#src/vocabulary.ts';
-import type { Timers } from '../timers.ts';
+import type { Timers } from '../time/timers.ts';
 
 /** A neighbour may take half of the tab's time. The rest is for other neighbours, and keeps the page responsive. */
 const MAX_TIME_SHARE = 0.5;

@@ -8,7 +8,7 @@ import { Conversation, type ManagementMessage, type TimeShares, sharesOf } from 
 import type { IceSetup, RelayMemory } from './ice.ts';
 import type { Pacer } from './pacer.ts';
 import { randomBytes, randomUnit } from '../random.ts';
-import type { Timers } from '../timers.ts';
+import type { Timers } from '../time/timers.ts';
 
 /** Through the server, or through a tab that's linked to both. */
 export type SignalRoute = 'server' | NodeId;

@@ -13,7 +13,7 @@ import { type IceSetup, type RelayMemory, WITHOUT_SERVERS } from './ice.ts';
 import { Link, type LinkOwner, type LostReason, type SignalRoute } from './link.ts';
 import { callsAtOnce, Pacer } from './pacer.ts';
 import { randomUnit } from '../random.ts';
-import type { Timers } from '../timers.ts';
+import type { Timers } from '../time/timers.ts';
 import { WantedLinks } from './wanted-links.ts';
 
 /**

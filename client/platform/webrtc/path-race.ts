@@ -2,7 +2,7 @@ import type { Cancel } from '#src/runtime/host.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import { type AttemptSignal, type CloseReason, Connection, type ConnectionListener } from './connection.ts';
 import type { IceSetup } from './ice.ts';
-import type { Timers } from '../timers.ts';
+import type { Timers } from '../time/timers.ts';
 
 export interface PathRaceOptions {
   /** Whether this side makes the offers, and decides who wins. */

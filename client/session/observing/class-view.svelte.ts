@@ -1,6 +1,6 @@
 import type { TraceIndex } from '#src/trace/trace-index.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
-import { trueTime } from '../../platform/true-time.ts';
+import { trueTime } from '../../platform/time/true-time.ts';
 import { Observer } from '../teacher/observer.ts';
 import { Publisher } from '../publishing/publisher.ts';
 import { liveScene, type Observed, type Scene } from './scene.ts';

@@ -4,7 +4,7 @@ import { type LessonAt, MAX_FILE_EVENTS, type TraceFileHead } from '#src/trace/t
 import { type Portion, TraceFileReader } from '#src/trace/trace-reader.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
-import { nextTask } from '../../platform/timers.ts';
+import { nextTask } from '../../platform/time/timers.ts';
 import { boundedEvent } from '../observing/bounded-event.ts';
 
 /** A hundred events or more, which take a few milliseconds. */

@@ -8,7 +8,7 @@ import type { TraceEvent } from '#src/trace/event.ts';
 import type { LessonAt } from '#src/trace/trace-file.ts';
 import { type Json, parseNodeId, type Milliseconds, type NodeId } from '#src/vocabulary.ts';
 import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
-import { nextTask } from '../../platform/timers.ts';
+import { nextTask } from '../../platform/time/timers.ts';
 import { leadView, playedRound } from '../teacher/lesson/lead-view.ts';
 import type { TeacherLessonView } from '../teacher/lesson/lesson-view.ts';
 import type { PlayedRound } from '../teacher/lesson/played-round.ts';

@@ -2,7 +2,7 @@ import type { Assumptions, Ending } from '#src/lab-kit/system-models.ts';
 import type { StoryView } from '#src/room/lesson/story.ts';
 import type { Outcomes } from '#src/simulator/rounds/lab-proof.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
-import { trueTime } from '../../platform/true-time.ts';
+import { trueTime } from '../../platform/time/true-time.ts';
 import type { PlayedPuzzle } from '#src/simulator/what-if/puzzle.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { MessageAction } from '#src/lab-kit/action.ts';

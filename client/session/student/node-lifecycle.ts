@@ -6,8 +6,8 @@ import type { TraceEvent } from '#src/trace/event.ts';
 import type { Incarnation, Milliseconds, RoomCode } from '#src/vocabulary.ts';
 import { DiskFailure, type DiskProblem } from '../../platform/storage/disk-problem.ts';
 import { randomUnit } from '../../platform/random.ts';
-import type { Timers } from '../../platform/timers.ts';
-import { trueTime } from '../../platform/true-time.ts';
+import type { Timers } from '../../platform/time/timers.ts';
+import { trueTime } from '../../platform/time/true-time.ts';
 
 export interface DurableDisk extends Disk {
   /** Empties it unless `keep`. Rejects with a DiskFailure. */

@@ -18,7 +18,7 @@ import { clockMemoryOf } from '../../platform/storage/clock-memory.ts';
 import { openNodeDisk, deleteOldDisks } from '../../platform/storage/tab-disk.ts';
 import type { DownloadProgress } from '../../platform/wasm/fetch-bytes.ts';
 import { randomHex } from '../../platform/random.ts';
-import { trueTime } from '../../platform/true-time.ts';
+import { trueTime } from '../../platform/time/true-time.ts';
 import { byName } from '../by-name.ts';
 import { NodeLifecycle } from './node-lifecycle.ts';
 import { OptionalProtocols } from './optional-protocols.ts';

@@ -7,7 +7,7 @@ import type { Node } from '#src/runtime/node.ts';
 import type { ActiveFaults } from '#src/trace/event.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { Mesh } from '../../platform/webrtc/mesh.ts';
-import type { Timers } from '../../platform/timers.ts';
+import type { Timers } from '../../platform/time/timers.ts';
 import type { NodeLifecycle } from './node-lifecycle.ts';
 import type { StudentFaults } from './student-faults.ts';
 import type { TabLesson } from './tab-lesson.ts';

@@ -9,7 +9,7 @@ import type { RefusalCode } from '#src/wire/refusals.ts';
 import type { Refusal, Settings } from '#src/wire/signaling-messages.ts';
 import { openRecordingStore } from '../../platform/storage/recording-store.ts';
 import { fileName, saveFile } from '../../platform/save-file.ts';
-import { trueTime } from '../../platform/true-time.ts';
+import { trueTime } from '../../platform/time/true-time.ts';
 import { beliefsOf, type ClassBeliefs } from '../observing/beliefs.ts';
 import { byName } from '../by-name.ts';
 import type { Classmates } from '../student/classmates.ts';

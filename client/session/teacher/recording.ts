@@ -16,7 +16,7 @@ import {
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { diskProblemOf } from '../../platform/storage/disk-problem.ts';
 import type { Chunk, RecordingInfo, RecordingStore } from '../../platform/storage/recording-store.ts';
-import type { Timers } from '../../platform/timers.ts';
+import type { Timers } from '../../platform/time/timers.ts';
 
 export interface RecordingView {
   readonly events: number;

@@ -1,5 +1,5 @@
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
-import type { Timers } from '../../platform/timers.ts';
+import type { Timers } from '../../platform/time/timers.ts';
 
 /** A node that joins a large class on a slow laptop needs up to half a minute for its first link. */
 const UNLINKED_MS: Milliseconds = 60_000;

@@ -11,11 +11,11 @@
   import Boundary from '../../ui/Boundary.svelte';
   import { classAuthors } from './authors.ts';
   import { boardPhaseOf, boardsOf, MAX_SIDES } from './class-board.ts';
-  import Comparison from './Comparison.svelte';
-  import { PageEngines } from './engines.svelte.ts';
-  import { Replays } from './replays.ts';
+  import Comparison from './comparison/Comparison.svelte';
+  import { PageEngines } from './comparison/engines.svelte.ts';
+  import { Replays } from './comparison/replays.ts';
   import Sides from './Sides.svelte';
-  import type { MoreRows } from './result-row.ts';
+  import type { MoreRows } from './comparison/result-row.ts';
 
   /** The whole class's board, live or in a recording: what each side has, and what became of it when they met. */
   interface Props {
@@ -105,7 +105,7 @@
   );
 
   const offers = $derived(boards.offers.of(scene.nodes.map(({ id }) => id)));
-  const loadOffers = () => import('./OfferedCrdts.svelte');
+  const loadOffers = () => import('./offered-crdts/OfferedCrdts.svelte');
   let crdtRows = $state.raw<((folds: boolean) => MoreRows) | null>(null);
   const comparedEdits = $derived(phase.kind === 'apart' ? [] : edits.filter((edit) => knows(phase.seen, edit)));
   const showsComparison = $derived(hasCollisions || (crdtRows !== null && comparedEdits.length > 0));

@@ -6,7 +6,7 @@
   import { classAuthors } from './authors.ts';
   import { boardsOf } from './class-board.ts';
   import { editsOfTeam } from './round-board.ts';
-  import RoundComparison from './RoundComparison.svelte';
+  import RoundComparison from './comparison/RoundComparison.svelte';
 
   /** One team's board below a lab's headline, live or in a recording. A small class is one team. */
   interface Props {

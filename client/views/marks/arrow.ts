@@ -1,4 +1,4 @@
-import { distance, type Point } from '../mesh/geometry.ts';
+import { distance, type Point } from '../mesh/layout/geometry.ts';
 
 /** SVG paths for a line to stroke, and for a head to fill whose tip is at `to`. */
 export function arrowPaths(from: Point, to: Point, headPx: number): { line: string; head: string } {

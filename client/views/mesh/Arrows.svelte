@@ -1,8 +1,8 @@
 <script lang="ts">
   import { arrowPaths } from '../marks/arrow.ts';
   import type { MeshArrow } from './drawn-mesh.ts';
-  import { lineBetween } from './geometry.ts';
-  import type { Places } from './ring.ts';
+  import { lineBetween } from './layout/geometry.ts';
+  import type { Places } from './layout/ring.ts';
 
   const { arrows, places }: { arrows: readonly MeshArrow[]; places: Places } = $props();
 </script>

@@ -4,8 +4,8 @@
   import RoleMark from '../marks/RoleMark.svelte';
   import { lookOfProtocol } from '../marks/protocol-looks.ts';
   import type { DrawnMesh } from './drawn-mesh.ts';
-  import { SHORTEST_FLIGHT_MS } from './flight-course.ts';
-  import type { MotionCount } from './flight-source.ts';
+  import { SHORTEST_FLIGHT_MS } from './flights/flight-course.ts';
+  import type { MotionCount } from './flights/flight-source.ts';
   import Legend from './Legend.svelte';
 
   interface Props {

@@ -2,7 +2,7 @@
   import type { DrawnLink } from './drawn-parts.ts';
   import { addLink, type LinkPaths } from './link-paths.ts';
   import Paths from './LinkPaths.svelte';
-  import type { Places } from './ring.ts';
+  import type { Places } from './layout/ring.ts';
 
   interface Props {
     links: readonly DrawnLink[];

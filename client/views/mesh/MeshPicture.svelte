@@ -2,11 +2,11 @@
   import type { Snippet } from 'svelte';
   import NodeMark from '../marks/NodeMark.svelte';
   import type { DrawnLink, DrawnNode } from './drawn-parts.ts';
-  import { distance } from './geometry.ts';
+  import { distance } from './layout/geometry.ts';
   import MeshLinks from './MeshLinks.svelte';
-  import { nameAround } from './name-position.ts';
+  import { nameAround } from './layout/name-position.ts';
   import NodeName from './NodeName.svelte';
-  import { type NodePlace, placeAround } from './ring.ts';
+  import { type NodePlace, placeAround } from './layout/ring.ts';
 
   interface Props {
     label: string;

@@ -2,13 +2,13 @@
   import { untrack } from 'svelte';
   import Arrows from './Arrows.svelte';
   import type { DrawnMesh, MeshLink } from './drawn-mesh.ts';
-  import FlightMarks from './FlightMarks.svelte';
-  import type { Box, Point } from './geometry.ts';
+  import FlightMarks from './flights/FlightMarks.svelte';
+  import type { Box, Point } from './layout/geometry.ts';
   import MeshLinks from './MeshLinks.svelte';
   import MeshNodes from './MeshNodes.svelte';
   import { MeshInput, type MeshInputActions } from './mesh-input.ts';
   import { MeshStage } from './mesh-stage.svelte.ts';
-  import type { FlightSource, MotionCount } from './flight-source.ts';
+  import type { FlightSource, MotionCount } from './flights/flight-source.ts';
   import Wall from './Wall.svelte';
   import { smooth } from './wall.ts';
 

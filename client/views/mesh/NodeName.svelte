@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { DrawnNode } from './drawn-parts.ts';
-  import { LINE_PX, type PlacedName } from './name-position.ts';
+  import { LINE_PX, type PlacedName } from './layout/name-position.ts';
 
   /** The origin of its SVG group is the centre of the node's disc. */
   interface Props {

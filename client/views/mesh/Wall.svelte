@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { distance } from './geometry.ts';
+  import { distance } from './layout/geometry.ts';
   import type { MeshStage } from './mesh-stage.svelte.ts';
-  import { nearestIn } from './placement.ts';
-  import type { NodePlace } from './ring.ts';
+  import { nearestIn } from './layout/placement.ts';
+  import type { NodePlace } from './layout/ring.ts';
   import { wallPath } from './wall.ts';
 
   /** Bridges open the wall, and it surrounds nodes that were dragged to another side. */

@@ -8,7 +8,7 @@ import {
   lookOfLink,
   DIRECTION_WORDS,
 } from '../marks/link-look.ts';
-import { type Disc, distance, lineBetween, type Point } from './geometry.ts';
+import { type Disc, distance, lineBetween, type Point } from './layout/geometry.ts';
 
 /**
  * Links that look alike share one SVG path, because a mesh of sixty nodes has 1,770 links. Filled shapes have

@@ -1,5 +1,5 @@
 import { pointOn } from '../../ui/zoom.ts';
-import { distance, type Box, type Point } from './geometry.ts';
+import { distance, type Box, type Point } from './layout/geometry.ts';
 import type { MeshStage } from './mesh-stage.svelte.ts';
 
 /** A press that moves less than this is a click. */

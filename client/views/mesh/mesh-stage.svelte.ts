@@ -3,10 +3,10 @@
 import { cubicOut } from 'svelte/easing';
 import { prefersReducedMotion, Tween } from 'svelte/motion';
 import type { DrawnMesh } from './drawn-mesh.ts';
-import { type Box, distance, heightOf, type Point, widthOf } from './geometry.ts';
-import { placeNames } from './name-layout.ts';
-import { placeNodes, withDragged } from './placement.ts';
-import type { Places } from './ring.ts';
+import { type Box, distance, heightOf, type Point, widthOf } from './layout/geometry.ts';
+import { placeNames } from './layout/name-layout.ts';
+import { placeNodes, withDragged } from './layout/placement.ts';
+import type { Places } from './layout/ring.ts';
 
 const MOVE_MS = 500;
 /** How close to a link the pointer must be. */

@@ -1,5 +1,5 @@
-import { type Box, centreOf, distance, type Point } from './geometry.ts';
-import type { Places } from './ring.ts';
+import { type Box, centreOf, distance, type Point } from './layout/geometry.ts';
+import type { Places } from './layout/ring.ts';
 
 /** Far outside of any picture. */
 const FAR_PX = 5_000;

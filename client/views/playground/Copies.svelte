@@ -3,7 +3,7 @@
   import { EXAMPLES } from '#src/merge/comparison/examples.ts';
   import { fieldId, type BoardAction } from '#src/merge/edit.ts';
   import { ENGINE_WORDS } from '#src/merge/words.ts';
-  import Comparison from '../board/Comparison.svelte';
+  import Comparison from '../board/comparison/Comparison.svelte';
   import { legible } from '../board/drawn-text.ts';
   import Button from '../../ui/Button.svelte';
   import { contentsOf } from './copy.ts';

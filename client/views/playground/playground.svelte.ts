@@ -8,7 +8,7 @@ import type { Merged } from '#src/merge/comparison/replay.ts';
 import { checkedScene, playScene, writerId, type MergeScene } from '#src/merge/comparison/scene.ts';
 import type { Json } from '#src/vocabulary.ts';
 import { nthAuthor, type Author, type AuthorOf } from '../board/authors.ts';
-import { PageEngines } from '../board/engines.svelte.ts';
+import { PageEngines } from '../board/comparison/engines.svelte.ts';
 import { contentsOf, fieldsOf, withEdits } from './copy.ts';
 import { shownAt, type ShownScene } from './playground-address.ts';
 

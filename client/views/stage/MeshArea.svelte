@@ -3,7 +3,7 @@
   import { innerWidth } from 'svelte/reactivity/window';
   import { parseNodeId } from '#src/vocabulary.ts';
   import type { DrawnMesh } from '../mesh/drawn-mesh.ts';
-  import type { FlightSource, MotionCount } from '../mesh/flight-source.ts';
+  import type { FlightSource, MotionCount } from '../mesh/flights/flight-source.ts';
   import MeshView from '../mesh/MeshView.svelte';
   import type { StageTools } from './stage-tools.ts';
   import PulledPlugs from './PulledPlugs.svelte';

@@ -8,7 +8,7 @@
   import { linkKey } from '../mesh/drawn-parts.ts';
   import { drawnMesh, NEW_NODES_PER_FRAME, nodesForDiagram } from '../mesh/drawn-mesh.ts';
   import MeshLegend from '../mesh/MeshLegend.svelte';
-  import { flightsIn, type MotionCount } from '../mesh/flight-source.ts';
+  import { flightsIn, type MotionCount } from '../mesh/flights/flight-source.ts';
   import SpaceTime from '../spacetime/SpaceTime.svelte';
   import { setElectionWatch } from './raft-checks/election-context.ts';
   import { ElectionWatch } from './raft-checks/election-watch.ts';

@@ -11,7 +11,7 @@ import {
   type EditOutcome,
 } from '../engine.ts';
 import { fieldOf, idOf, knowsId, type Edit, type FieldKind, type Seen } from '../edit.ts';
-import type { Piece } from '../whole.ts';
+import type { Piece } from '../whole-values.ts';
 import { Sequence, relocate } from './sequence.ts';
 
 /** Any id will do here, because `perform` only accepts the elements that it has. */

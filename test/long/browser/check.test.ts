@@ -1,7 +1,7 @@
 import { networkInterfaces } from 'node:os';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { lanAddresses } from '#signaling/addresses.ts';
+import { lanAddresses } from '#signaling/http/addresses.ts';
 import { concludes, openCheck } from '../../support/tabs/check-pages.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { startHttpProxy } from '../../support/server/http-proxy.ts';

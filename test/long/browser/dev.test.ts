@@ -46,7 +46,7 @@ test('npm run dev shows a changed page in the open browser, and starts a changed
   await page.getByText('Pull it now').waitFor({ timeout: SEEN_MS });
   expect(await page.evaluate('stays'), 'the page was not loaded again').toBe(true);
 
-  change('signaling/web.ts', 'ok: true', 'isChanged: true');
+  change('signaling/http/web.ts', 'ok: true', 'isChanged: true');
   const health = () => fetch(new URL('/health', joinUrl)).then((response) => response.text());
   const isChanged = async () => (await health().catch(() => '')).includes('isChanged');
   await until(isChanged, { what: 'the new server', deadlineMs: SEEN_MS });

@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { MAX_CHANGE_CHARACTERS, roomStateSchema, UNTOUCHED } from '#src/room/room-state.ts';
 import { MAX_SDP_LENGTH } from '#src/wire/signaling-limits.ts';
 import type { Answer } from '#src/wire/signaling-messages.ts';
-import { MAX_MESSAGE_BYTES, MAX_TEACHER_MESSAGE_BYTES } from '#signaling/limits.ts';
+import { MAX_MESSAGE_BYTES, MAX_TEACHER_MESSAGE_BYTES } from '#signaling/limits/limits.ts';
 import { tries } from '../../support/tries.ts';
 import { anyMessage, anyOrder, argumentsOn } from '../../support/server/any-message.ts';
 import {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { DEFAULT_LIMITS } from '#signaling/limits.ts';
+import { DEFAULT_LIMITS } from '#signaling/limits/limits.ts';
 import { DEFAULT_ROOM_NAME } from '#signaling/rooms/stored-room.ts';
 import { UNTOUCHED } from '#src/room/room-state.ts';
 import { TicketSigner } from '#src/room/identity/tickets.ts';

@@ -3,7 +3,7 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { parseIceServers } from '#cli/start-options.ts';
-import { DEFAULT_LIMITS, MAX_PACKETS_WITHOUT_ALLOCATION } from '#signaling/limits.ts';
+import { DEFAULT_LIMITS, MAX_PACKETS_WITHOUT_ALLOCATION } from '#signaling/limits/limits.ts';
 import { Credentials, CREDENTIALS_LAST_MS } from '#signaling/relay/credentials.ts';
 import { SCOPES, type Scope } from '#signaling/relay/quotas.ts';
 import { channelData, Relay } from '#signaling/relay/relay.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Attempts } from '#signaling/rooms/link-attempts.ts';
-import { DEFAULT_LIMITS } from '#signaling/limits.ts';
+import { DEFAULT_LIMITS } from '#signaling/limits/limits.ts';
 import { type Claim, Room } from '#signaling/rooms/room.ts';
 import { afterRestart, newRoom, type StoredRoom } from '#signaling/rooms/stored-room.ts';
 import type { RoomCode } from '#src/vocabulary.ts';

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { openBrowserStore } from '../../../signaling/in-page/browser-store.ts';
 import { Channel } from '../../../signaling/in-page/channel.ts';
 import { openDiskStore } from '#signaling/stores/disk-store.ts';
-import { DEFAULT_LIMITS, type Limits } from '#signaling/limits.ts';
+import { DEFAULT_LIMITS, type Limits } from '#signaling/limits/limits.ts';
 import { openRedisStore } from '#signaling/stores/redis-store.ts';
 import { Room } from '#signaling/rooms/room.ts';
 import { type Store } from '#signaling/stores/store.ts';

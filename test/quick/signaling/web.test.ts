@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { brotliCompressSync, gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, test } from 'vitest';
-import { lanAddresses, publicOrigins } from '#signaling/addresses.ts';
+import { lanAddresses, publicOrigins } from '#signaling/http/addresses.ts';
 import { DEFAULT_ROOM_NAME } from '#signaling/rooms/stored-room.ts';
 import { makeFolder, openRoom, serve, serveAll, tab, verdict } from '../../support/server/signaling.ts';
 

@@ -16,13 +16,13 @@ async function complaints(file: string, code: string): Promise<string[]> {
 }
 
 test.each([
-  "import { words } from '#client/views/words/words.ts';",
+  "import { words } from '#client/views/words/peer-words.ts';",
   "import type { Words } from '../../client/views/words/words.ts';",
   "import '#src/../client/views/words/words.ts';",
-  "export * from '#client/views/words/words.ts';",
-  "export { words } from '#client/views/words/words.ts';",
-  "await import('#client/views/words/words.ts');",
-  "type Words = import('#client/views/words/words.ts').Words;",
+  "export * from '#client/views/words/peer-words.ts';",
+  "export { words } from '#client/views/words/peer-words.ts';",
+  "await import('#client/views/words/peer-words.ts');",
+  "type Words = import('#client/views/words/peer-words.ts').Words;",
 ])('src/ imports nothing from client/: %s', async (code) => {
   expect(await complaints('src/merge/new.ts', code)).toEqual([
     expect.stringMatching(/^src\/merge\/new.ts may not import client\/views\/words\/words.ts: the core knows neither/),

@@ -1,6 +1,6 @@
 import { diskName, type TabDisk, openNodeDisk, deleteOldDisks } from '#client/platform/storage/tab-disk.ts';
-import { IdentityHolder } from '#client/platform/identity.ts';
-import { TabTimers } from '#client/platform/timers.ts';
+import { IdentityHolder } from '#client/platform/identity/identity.ts';
+import { TabTimers } from '#client/platform/time/timers.ts';
 import type { Json, NodeId } from '#src/vocabulary.ts';
 import { TEST_ROOM } from '../node-ids.ts';
 

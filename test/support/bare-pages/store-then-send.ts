@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { TabDisk } from '#client/platform/storage/tab-disk.ts';
 import { Mesh } from '#client/platform/webrtc/mesh.ts';
-import { TabTimers } from '#client/platform/timers.ts';
+import { TabTimers } from '#client/platform/time/timers.ts';
 import { NodeLifecycle } from '#client/session/student/node-lifecycle.ts';
 import type { Host } from '#src/runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '#src/runtime/protocol.ts';

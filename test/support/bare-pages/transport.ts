@@ -1,5 +1,5 @@
 import { Mesh } from '#client/platform/webrtc/mesh.ts';
-import { TabTimers } from '#client/platform/timers.ts';
+import { TabTimers } from '#client/platform/time/timers.ts';
 import { UNTOUCHED } from '#src/room/room-state.ts';
 import { RuledTransport } from '#src/network/ruled-transport.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import { json } from 'node:stream/consumers';
-import { SignalingClient } from '#client/platform/signaling-client.ts';
+import { SignalingClient } from '#client/platform/signaling/signaling-client.ts';
 import type { Admission } from '#src/room/control-plane.ts';
 import { type RoomState, UNTOUCHED } from '#src/room/room-state.ts';
 import type { NodeId } from '#src/vocabulary.ts';

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { bundleTry } from '#cli/grader/bundle.ts';
+import { bundleTry } from '#cli/grader/download/bundle.ts';
 import { buildIfStale, COMMAND } from '#cli/setup/build.js';
 import { REPOSITORY } from '../repository.ts';
 import { tempFolder } from '../temp-folder.ts';

@@ -3,8 +3,8 @@
   import { fieldId } from '#src/merge/edit.ts';
   import Button from '../../../ui/Button.svelte';
   import { inSight } from '../../../ui/in-sight.ts';
-  import Comparison from '../../../views/board/Comparison.svelte';
-  import { PageEngines } from '../../../views/board/engines.svelte.ts';
+  import Comparison from '../../../views/board/comparison/Comparison.svelte';
+  import { PageEngines } from '../../../views/board/comparison/engines.svelte.ts';
   import EditBar from './EditBar.svelte';
   import Field from './Field.svelte';
   import LedgerList from './LedgerList.svelte';

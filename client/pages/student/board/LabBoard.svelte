@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { LessonView } from '../../../session/student/snapshot/lesson-view.ts';
-  import RoundComparison from '../../../views/board/RoundComparison.svelte';
+  import RoundComparison from '../../../views/board/comparison/RoundComparison.svelte';
   import Field from './Field.svelte';
   import type { BoardActions, OpenBoard } from './picture.ts';
 

@@ -3,7 +3,7 @@ import { NODE_SHARE, Publisher } from '../../../session/publishing/publisher.ts'
 import type { StudentNode } from '../../../session/student/student-node.ts';
 import type { Board } from '#src/services/board/board.ts';
 import { type BoardAction, EditRefused, fieldId } from '#src/merge/edit.ts';
-import { Replays } from '../../../views/board/replays.ts';
+import { Replays } from '../../../views/board/comparison/replays.ts';
 import { openBoardOf } from './open-board.ts';
 import type { BoardActions, BoardState } from './picture.ts';
 

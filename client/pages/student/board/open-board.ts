@@ -7,7 +7,7 @@ import type { Board } from '#src/services/board/board.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { authorClockOffsetsOf } from '../../../session/student/board/clock-notes.ts';
 import { classAuthors } from '../../../views/board/authors.ts';
-import type { Replays } from '../../../views/board/replays.ts';
+import type { Replays } from '../../../views/board/comparison/replays.ts';
 import { fieldsOf, ledgerPicture, shownFieldIds, type OpenBoard } from './picture.ts';
 
 export interface BoardContext {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ConnectionStage } from '#src/wire/link-messages.ts';
-  import { LADDER } from '../../../views/words/words.ts';
+  import { LADDER } from '../../../views/words/peer-words.ts';
 
   interface Props {
     connectionStage: ConnectionStage;

@@ -3,7 +3,7 @@
   import LinkProgress from './LinkProgress.svelte';
   import { lookOfPeer } from '../../../views/marks/node-look.ts';
   import NodeDisc from '../../../views/marks/NodeDisc.svelte';
-  import { describePeer, PATH_WORDS, CONNECTION_STAGE_WORDS, explainVerdict } from '../../../views/words/words.ts';
+  import { describePeer, PATH_WORDS, CONNECTION_STAGE_WORDS, explainVerdict } from '../../../views/words/peer-words.ts';
 
   interface Props {
     peers: readonly PeerView[];

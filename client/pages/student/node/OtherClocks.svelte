@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { OtherClockView } from '../../../session/student/snapshot/other-clocks.ts';
-  import { driftWords, offsetWords } from '../../../views/words/words.ts';
+  import { driftWords, offsetWords } from '../../../views/words/peer-words.ts';
 
   /** Only rendered while open. */
   const { clocks }: { clocks: readonly OtherClockView[] } = $props();

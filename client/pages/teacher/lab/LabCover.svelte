@@ -1,7 +1,7 @@
 <script lang="ts">
   import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
   import Result from '../../../views/round/Result.svelte';
-  import TableView from '../../../views/round/Table.svelte';
+  import SettingsTable from '../../../views/round/SettingsTable.svelte';
   import { classRoundOf } from '../../../session/simulator/class-round.ts';
   import type { ClassSnapshot } from '../../../session/observing/class-view.svelte.ts';
   import type { TeacherLessonView } from '../../../session/teacher/lesson/lesson-view.ts';
@@ -58,7 +58,7 @@
     {#if lesson.table}
       <details>
         <summary>All algorithms, under all assumptions</summary>
-        <TableView table={lesson.table} onopen={open && ((settings) => void open(settings))} />
+        <SettingsTable table={lesson.table} onopen={open && ((settings) => void open(settings))} />
       </details>
     {/if}
   </Result>

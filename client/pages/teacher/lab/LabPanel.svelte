@@ -2,13 +2,13 @@
   import type { Snippet } from 'svelte';
   import { LABS } from '#src/course/contents.ts';
   import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
-  import BarChart from '../../../views/round/BarChart.svelte';
-  import Code from '../../../views/round/Code.svelte';
-  import ScatterPlot from '../../../views/round/ScatterPlot.svelte';
+  import BarChart from '../../../views/round/charts/BarChart.svelte';
+  import Code from '../../../views/code/Code.svelte';
+  import ScatterPlot from '../../../views/round/charts/ScatterPlot.svelte';
   import { figure, rightOf } from '../../../views/round/format-measurement.ts';
   import type { TeacherLessonView, LessonActions } from '../../../session/teacher/lesson/lesson-view.ts';
   import Button from '../../../ui/Button.svelte';
-  import { shortNameList } from '../../../views/words/words.ts';
+  import { shortNameList } from '../../../views/words/peer-words.ts';
   import StepList from '../../../views/round/StepList.svelte';
 
   interface Props {

@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { NodeId } from '#src/vocabulary.ts';
-  import Code from '../../../views/round/Code.svelte';
+  import Code from '../../../views/code/Code.svelte';
   import type { ClassSnapshot } from '../../../session/observing/class-view.svelte.ts';
   import type { TeacherLessonView } from '../../../session/teacher/lesson/lesson-view.ts';
   import Button from '../../../ui/Button.svelte';
   import Choice from '../../../ui/Choice.svelte';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';
-  import { shortNameList } from '../../../views/words/words.ts';
+  import { shortNameList } from '../../../views/words/peer-words.ts';
   import LinkNote from './LinkNote.svelte';
   import NodeNote from './NodeNote.svelte';
   import NodePanel from './NodePanel.svelte';

@@ -5,7 +5,7 @@ import type { VersionedRules } from '#src/network/link-rule.ts';
 import { rulesOf } from '../../../session/observing/scene.ts';
 import type { PartitionStyle } from '../../../session/teacher/teacher-snapshot.ts';
 import { groupsOf } from '../../../views/mesh/drawn-mesh.ts';
-import type { Box, Point } from '../../../views/mesh/geometry.ts';
+import type { Box, Point } from '../../../views/mesh/layout/geometry.ts';
 import { splitByStroke, splitGroups } from '../../../views/mesh/wall.ts';
 import {
   bothDirections,

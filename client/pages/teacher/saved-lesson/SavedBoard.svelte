@@ -1,6 +1,6 @@
 <script lang="ts" module>
   import type { PlayedRound } from '../../../session/teacher/lesson/played-round.ts';
-  import { PageEngines } from '../../../views/board/engines.svelte.ts';
+  import { PageEngines } from '../../../views/board/comparison/engines.svelte.ts';
 
   const engines = new PageEngines();
   const USUAL_ENGINES = ['lww', 'siblings', 'crdt', 'yjs'] as const;
@@ -19,7 +19,7 @@
   import type { ClassSnapshot } from '../../../session/observing/class-view.svelte.ts';
   import { classAuthors } from '../../../views/board/authors.ts';
   import { boardsOf } from '../../../views/board/class-board.ts';
-  import Results from '../../../views/board/Results.svelte';
+  import Results from '../../../views/board/comparison/Results.svelte';
   import { compareRound, editsOfTeam, roundReplay, withPlainOpening } from '../../../views/board/round-board.ts';
 
   /** The comparison at the end of a round, for the saved lesson. It's drawn once, and has nothing to click. */

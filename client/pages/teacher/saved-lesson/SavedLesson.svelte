@@ -2,8 +2,8 @@
   import type { Snippet } from 'svelte';
   import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
   import type { PlayedRound } from '../../../session/teacher/lesson/played-round.ts';
-  import BarChart from '../../../views/round/BarChart.svelte';
-  import ScatterPlot from '../../../views/round/ScatterPlot.svelte';
+  import BarChart from '../../../views/round/charts/BarChart.svelte';
+  import ScatterPlot from '../../../views/round/charts/ScatterPlot.svelte';
   import { figure } from '../../../views/round/format-measurement.ts';
   import Result from '../../../views/round/Result.svelte';
 

@@ -2,8 +2,8 @@
   import type { Snippet } from 'svelte';
   import type { Watch } from '#src/room/choices.ts';
   import type { DrawnMesh } from '../../../views/mesh/drawn-mesh.ts';
-  import { flightsIn } from '../../../views/mesh/flight-source.ts';
-  import type { MotionCount } from '../../../views/mesh/flight-source.ts';
+  import { flightsIn } from '../../../views/mesh/flights/flight-source.ts';
+  import type { MotionCount } from '../../../views/mesh/flights/flight-source.ts';
   import MeshArea from '../../../views/stage/MeshArea.svelte';
   import ToolBar from '../network/ToolBar.svelte';
   import UnplugSwitch from '../network/UnplugSwitch.svelte';

@@ -6,8 +6,8 @@
   import { KIND_OF_TYPE } from '#src/projects/build-crdt/result.ts';
   import { LAWS } from '#src/projects/build-crdt/steps.ts';
   import { type AuthorOf, nthAuthor } from '../../../views/board/authors.ts';
-  import { crdtRow, type ResultRow } from '../../../views/board/result-row.ts';
-  import Results from '../../../views/board/Results.svelte';
+  import { crdtRow, type ResultRow } from '../../../views/board/comparison/result-row.ts';
+  import Results from '../../../views/board/comparison/Results.svelte';
   import WithCode from '../WithCode.svelte';
 
   /** A story that breaks a student's CRDT: its events with every state, what the nodes show in the end, and the law. */

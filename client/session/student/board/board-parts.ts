@@ -15,8 +15,8 @@ import type { TimeSync } from '#src/services/timesync/time-sync.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { DownloadProgress } from '../../../platform/wasm/fetch-bytes.ts';
 import { loadAutomerge } from '../../../platform/wasm/load-automerge.ts';
-import { coalesced, type Timers } from '../../../platform/timers.ts';
-import { trueTime } from '../../../platform/true-time.ts';
+import { coalesced, type Timers } from '../../../platform/time/timers.ts';
+import { trueTime } from '../../../platform/time/true-time.ts';
 import { trackAuthorClocks, offsetsOf } from './clock-notes.ts';
 import { offeredCrdt } from './crdt-offer.ts';
 

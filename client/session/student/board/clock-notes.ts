@@ -3,7 +3,7 @@ import { idOf, type Edit, type EditId } from '#src/merge/edit.ts';
 import type { EditRecord } from '#src/merge/comparison/ledger.ts';
 import type { TimeSync } from '#src/services/timesync/time-sync.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
-import { coalesced, type Timers } from '../../../platform/timers.ts';
+import { coalesced, type Timers } from '../../../platform/time/timers.ts';
 
 /** A median needs three clocks: if only two differ, nobody can say which one is wrong. */
 const MIN_CLOCKS = 3;

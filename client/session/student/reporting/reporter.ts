@@ -5,7 +5,7 @@ import type { RuledTransport } from '#src/network/ruled-transport.ts';
 import type { Cancel } from '#src/runtime/host.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import type { NodeState, Report } from '#src/wire/link-messages.ts';
-import type { Timers } from '../../../platform/timers.ts';
+import type { Timers } from '../../../platform/time/timers.ts';
 import type { PeerView } from '../snapshot/peer-view.ts';
 
 /** One report has everything that changed in this time. */

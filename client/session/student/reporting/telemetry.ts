@@ -20,8 +20,8 @@ import type { Cancel } from '#src/runtime/host.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { encodeEventBatch } from '#src/wire/event-batch.ts';
 import type { WatchRequest } from '#src/wire/link-messages.ts';
-import type { Timers } from '../../../platform/timers.ts';
-import { trueTime } from '../../../platform/true-time.ts';
+import type { Timers } from '../../../platform/time/timers.ts';
+import { trueTime } from '../../../platform/time/true-time.ts';
 import { EventRate } from '../../observing/event-rate.ts';
 import type { RoomConnection } from '../../room-connection.ts';
 

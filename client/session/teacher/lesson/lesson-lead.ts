@@ -22,7 +22,7 @@ import { type RecordedRound, recordedRound } from '#src/simulator/rounds/recorde
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { randomUnit } from '../../../platform/random.ts';
-import { trueTime } from '../../../platform/true-time.ts';
+import { trueTime } from '../../../platform/time/true-time.ts';
 import { Absences } from './absences.ts';
 import { MAX_CLASSMATES } from '../classmate-count.ts';
 import type { AppliedRules } from '#src/lab-kit/story.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Siblings } from '#src/merge/siblings.ts';
-import { MAX_DOUBLED_LENGTH } from '#src/merge/whole.ts';
+import { MAX_DOUBLED_LENGTH } from '#src/merge/whole-values.ts';
 import { MergeClass } from '../../../support/merge/merge-class.ts';
 import {
   add,

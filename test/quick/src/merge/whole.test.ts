@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { idOf, keyOf, MAX_POSITION, type BoardAction, type EditId } from '#src/merge/edit.ts';
-import { carryOut, Versions, type Pieces } from '#src/merge/whole.ts';
+import { carryOut, Versions, type Pieces } from '#src/merge/whole-values.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { insert, move, type } from '../../../support/merge/actions.ts';
 

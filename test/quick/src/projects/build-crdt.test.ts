@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { checkOptionsOf } from '#client/sandbox/sandboxed-crdt.ts';
+import { checkOptionsOf } from '#client/sandbox/guest/sandboxed-crdt.ts';
 import { checkStep } from '#src/projects/build-crdt/search.ts';
 import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
 import { REPOSITORY } from '../../../support/repository.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { gradeCrdt } from '#cli/grader/grade-crdt.ts';
-import { projectOf } from '#cli/grader/project-of.ts';
+import { projectOf } from '#cli/grader/handed-in/project-of.ts';
 import type { StepResult } from '#cli/grader/result.ts';
-import { checkOptionsOf } from '#client/sandbox/sandboxed-crdt.ts';
+import { checkOptionsOf } from '#client/sandbox/guest/sandboxed-crdt.ts';
 import { checkStep } from '#src/projects/build-crdt/search.ts';
 import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
 import { MODEL } from '../../../support/student-code/raft-bugs.ts';

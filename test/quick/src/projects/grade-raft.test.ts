@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { gradeRaft, type RaftOrder } from '#cli/grader/grade-raft.ts';
-import { ProgressBar } from '#cli/grader/progress.ts';
+import { ProgressBar } from '#cli/grader/report/progress.ts';
 import type { StepResult } from '#cli/grader/result.ts';
 import { openRaft } from '#cli/grader/student-raft.ts';
 import { csvText } from '#client/platform/save-file.ts';

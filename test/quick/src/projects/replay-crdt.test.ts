@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { type ReplayReport, replayReportSchema } from '#client/sandbox/crdt-orders.ts';
-import { replayCrdt } from '#client/sandbox/sandboxed-crdt.ts';
+import { replayCrdt } from '#client/sandbox/guest/sandboxed-crdt.ts';
 import { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
 import { type BoardAction, type Edit, keyOf, kindOf, type ReplicaKey } from '#src/merge/edit.ts';
 import { replay } from '#src/merge/comparison/replay.ts';

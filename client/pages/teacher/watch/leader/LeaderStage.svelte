@@ -2,7 +2,7 @@
   import { LABS } from '#src/course/contents.ts';
   import type { TraceEvent } from '#src/trace/event.ts';
   import Choice from '../../../../ui/Choice.svelte';
-  import type { MotionCount } from '../../../../views/mesh/flight-source.ts';
+  import type { MotionCount } from '../../../../views/mesh/flights/flight-source.ts';
   import MeshLegend from '../../../../views/mesh/MeshLegend.svelte';
   import { getElectionWatch } from '../../../../views/stage/raft-checks/election-context.ts';
   import ElectionProblems from '../../../../views/stage/raft-checks/ElectionProblems.svelte';

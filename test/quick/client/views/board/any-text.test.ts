@@ -12,7 +12,7 @@ import {
 import { TextEditor } from '#client/pages/student/board/editing.svelte.ts';
 import { openBoardOf, type BoardContext } from '#client/pages/student/board/open-board.ts';
 import { MAX_FIELDS_PER_AUTHOR, MAX_FIELDS_SHOWN } from '#client/pages/student/board/picture.ts';
-import { Replays } from '#client/views/board/replays.ts';
+import { Replays } from '#client/views/board/comparison/replays.ts';
 import { MAX_MARKS_SHOWN } from '#src/trace/marks.ts';
 import type { ComparedPart } from '#src/merge/comparison/comparison.ts';
 import { OUR_ENGINES, type EngineFactory } from '#src/merge/engines.ts';

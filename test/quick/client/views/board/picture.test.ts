@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { openBoardOf } from '#client/pages/student/board/open-board.ts';
 import { MAX_ITEMS_SHOWN, MAX_LEDGER_LINES } from '#client/pages/student/board/picture.ts';
-import { Replays } from '#client/views/board/replays.ts';
-import { verdictWords } from '#client/views/board/verdicts.ts';
+import { Replays } from '#client/views/board/comparison/replays.ts';
+import { verdictWords } from '#client/views/board/comparison/verdicts.ts';
 import type { BoardAction } from '#src/merge/edit.ts';
 import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
 import { until } from '../../../../support/until.ts';

@@ -5,7 +5,7 @@ import {
   VisibleFlights,
   MAX_FLIGHTS_DRAWN,
   SHORTEST_FLIGHT_MS,
-} from '#client/views/mesh/flight-course.ts';
+} from '#client/views/mesh/flights/flight-course.ts';
 import { addLink, type LinkPaths, type LinkShape, combinedLookOf } from '#client/views/mesh/link-paths.ts';
 import { lookOfProtocol } from '#client/views/marks/protocol-looks.ts';
 import type { Flight, SendEvent } from '#src/trace/messages.ts';

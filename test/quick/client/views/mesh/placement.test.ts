@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { type Box, distance } from '#client/views/mesh/geometry.ts';
-import { fitText, nameAround } from '#client/views/mesh/name-position.ts';
-import { placeNames } from '#client/views/mesh/name-layout.ts';
-import { placeNodes, withDragged } from '#client/views/mesh/placement.ts';
-import { placeAround, type Places } from '#client/views/mesh/ring.ts';
+import { type Box, distance } from '#client/views/mesh/layout/geometry.ts';
+import { fitText, nameAround } from '#client/views/mesh/layout/name-position.ts';
+import { placeNames } from '#client/views/mesh/layout/name-layout.ts';
+import { placeNodes, withDragged } from '#client/views/mesh/layout/placement.ts';
+import { placeAround, type Places } from '#client/views/mesh/layout/ring.ts';
 
 const box = (right: number, bottom: number): Box => ({ left: 0, top: 0, right, bottom });
 const DESK = box(1_076, 560);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { drawnMesh, groupsOf } from '#client/views/mesh/drawn-mesh.ts';
-import type { Point } from '#client/views/mesh/geometry.ts';
-import type { NodePlace } from '#client/views/mesh/ring.ts';
+import type { Point } from '#client/views/mesh/layout/geometry.ts';
+import type { NodePlace } from '#client/views/mesh/layout/ring.ts';
 import { splitByStroke, splitGroups, wallPath } from '#client/views/mesh/wall.ts';
 import { partition } from '#src/network/link-rule.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { OtherClockView } from '#client/session/student/snapshot/other-clocks.ts';
 import type { PeerView } from '#client/session/student/snapshot/peer-view.ts';
 import { lookOfPeer } from '#client/views/marks/node-look.ts';
-import { describePeer, driftWords, offsetWords, explainVerdict } from '#client/views/words/words.ts';
+import { describePeer, driftWords, offsetWords, explainVerdict } from '#client/views/words/peer-words.ts';
 import { STUDENTS } from '../../../../gallery/student-fixtures.ts';
 
 const { peers, otherClocks } = STUDENTS.get('joined')!;

@@ -1,0 +1,78 @@
+import { carryOut, crdtIn, type Exports, type Method } from '#src/projects/build-crdt/calls.ts';
+import type { CodeCopy } from '#src/projects/build-crdt/checked-crdt.ts';
+import type { Crdt, CrdtAction, CrdtType } from '#src/projects/build-crdt/contract.ts';
+import { replayField } from '#src/projects/build-crdt/replay.ts';
+import { type CheckOptions, checkStep } from '#src/projects/build-crdt/search.ts';
+import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
+import { compileCrdt, problemOf } from '../compile.ts';
+import type { CrdtReport, ReplayCrdtOrder, ReplayReport, TryCrdtOrder } from '../crdt-orders.ts';
+import { restartTurns } from '../loop-guard.ts';
+
+/** What the sandbox's worker does with a student's CRDTs. */
+
+const BUSY_EVERY_MS = 1_000;
+
+export function checkOptionsOf(code: string): CheckOptions {
+  const runFile = compileCrdt(code);
+  const load = (): CodeCopy => {
+    const exports = runFile();
+    return (type, method, args) => {
+      restartTurns();
+      return carryOut(exports, type, method, args);
+    };
+  };
+  return { load, problemOf };
+}
+
+export function tryCrdt({ code }: TryCrdtOrder, report: (report: CrdtReport) => void): void {
+  try {
+    const options = checkOptionsOf(code);
+    const passed = new Set<number>();
+    for (const [index, step] of CRDT_STEPS.entries()) {
+      if (step.needs !== undefined && !passed.has(step.needs)) continue;
+      const { stories, finding } = checkStep(step, options);
+      if (finding === null) passed.add(index + 1);
+      report({ step: index + 1, stories, finding });
+    }
+    report({ isOver: true });
+  } catch (error) {
+    report({ problem: problemOf(error) });
+  }
+}
+
+/** Reports once for each field, in their order, unless the file itself can't be run. */
+export function replayCrdt({ code, fields }: ReplayCrdtOrder, report: (report: ReplayReport) => void): void {
+  let reportedAt = performance.now();
+  const beforeCall = () => {
+    // The guard against endless loops counts for each call, because a class makes any number of them.
+    restartTurns();
+    if (performance.now() - reportedAt < BUSY_EVERY_MS) return;
+    reportedAt = performance.now();
+    report({ isBusy: true });
+  };
+  try {
+    const exports = compileCrdt(code)();
+    for (const { type, edits } of fields) {
+      try {
+        report({
+          outcome: exports[type] === undefined ? null : replayField(watched(exports, type, beforeCall), type, edits),
+        });
+      } catch (error) {
+        report({ stopped: problemOf(error) });
+      }
+    }
+  } catch (error) {
+    report({ problem: problemOf(error) });
+  }
+}
+
+function watched(exports: Exports, type: CrdtType, beforeCall: () => void): Crdt<unknown, CrdtAction> {
+  const crdt = crdtIn(exports, type);
+  const callOf =
+    (method: Method) =>
+    (...args: unknown[]): unknown => {
+      beforeCall();
+      return Reflect.apply(crdt[method], crdt, args);
+    };
+  return { start: callOf('start'), edit: callOf('edit'), merge: callOf('merge'), value: callOf('value') };
+}

@@ -1,0 +1,281 @@
+<script lang="ts">
+  import type { FocusRow } from '#src/lab-kit/lab.ts';
+  import type { ComparedField, Comparison } from '#src/merge/comparison/comparison.ts';
+  import { ENGINE_WORDS } from '#src/merge/words.ts';
+  import type { AuthorOf } from '../authors.ts';
+  import { legible } from '../drawn-text.ts';
+  import Parts from '../Parts.svelte';
+  import { isOfInterest, verdictWords } from './verdicts.ts';
+  import type { MoreRows, ResultRow } from './result-row.ts';
+
+  /** A table for each field, with a row for each way of merging. */
+  interface Props {
+    comparison: Comparison;
+    authorOf: AuthorOf;
+    /** Type that can be read from the back of a lecture hall. It only has room for two or three engines. */
+    large: boolean;
+    moreRows?: MoreRows | undefined;
+    /** A lab's own words for some engines. */
+    labRows?: readonly FocusRow[] | undefined;
+  }
+  const { comparison, authorOf, large, moreRows, labRows }: Props = $props();
+  const { engines, fields } = $derived(comparison);
+
+  /** Up to this many letters fill one line in the largest type. */
+  const LINE_LETTERS = 44;
+
+  function rowsOf(field: ComparedField): readonly ResultRow[] {
+    const { kind, results } = field;
+    const rows = results.flatMap((result, nth) => {
+      const engine = engines[nth]!;
+      if (!isOfInterest(engine, kind)) return [];
+      const { versions, total, verdict } = result;
+      const words = verdictWords(engine, kind, result, authorOf);
+      const labRow = labRows?.find((each) => each.engine === engine);
+      const name = labRow?.name ?? ENGINE_WORDS[engine].name;
+      const explanation = labRow?.explains?.[verdict] ?? words.explanation;
+      const ownWord = labRow?.calls?.[verdict];
+      // The lab's own word stands alone. A row without an explanation is narrow, and has no room for names either.
+      const whose = ownWord || (explanation === '' && labRow) ? '' : words.whose;
+      const isKept = verdict === 'kept' && !ownWord;
+      return { ...words, word: ownWord ?? words.word, whose, explanation, name, versions, total, isKept };
+    });
+    return [...rows, ...(moreRows?.(field) ?? [])];
+  }
+
+  /** Longer results get smaller type, so that they cover about the same area. */
+  function scaleOf({ results }: ComparedField): number {
+    const letters = results.map(({ versions }) =>
+      versions.flat().reduce((sum, part) => sum + ('text' in part ? part.text.length : LINE_LETTERS / 4), 0),
+    );
+    return Math.min(1, Math.sqrt(LINE_LETTERS / Math.max(1, ...letters)));
+  }
+</script>
+
+<div
+  class="results"
+  class:large
+  class:lab={labRows !== undefined}
+  class:several={large && fields.length > 1}
+  class:three={large && fields.length === 1 && engines.length + (moreRows ? 1 : 0) > 2}
+>
+  {#each fields as field (`${field.kind} ${field.key}`)}
+    {@const { kind, key } = field}
+    <section aria-label={key} style:--scale={scaleOf(field)}>
+      {#if fields.length > 1}<h3>{legible(key)}</h3>{/if}
+      {#each rowsOf(field) as result (result.name)}
+        {@const { name, word, whose, explanation: why, isHarm, isKept, problem } = result}
+        <article aria-label={name} class:unexplained={why === ''}>
+          <p class="name">{name}</p>
+          <div class="result">
+            {#if problem}<p class="problem">{problem}</p>{/if}
+            {#each result.versions as parts, nth (nth)}
+              <p>
+                {#if result.total !== null}<b class="total">{String(result.total).replace('-', '−')}</b>{/if}
+                {#if result.total === null || parts.length > 0}
+                  {#if result.total !== null}<span class="summands dim">=</span>{/if}
+                  <span class:summands={result.total !== null}>
+                    <Parts {kind} {parts} {authorOf} marksCopies={result.versions.length === 1} />
+                  </span>
+                {/if}
+              </p>
+            {/each}
+          </div>
+          <p class="verdict" class:alarm={isHarm} class:good={isKept}>
+            <b>{word}{whose && ':'}</b>
+            {whose}
+          </p>
+          {#if why}<p class="why dim">{why}</p>{/if}
+        </article>
+      {/each}
+    </section>
+  {/each}
+</div>
+
+<style>
+  .results {
+    container-type: inline-size;
+    display: grid;
+    gap: var(--gap-5);
+  }
+
+  /* A pile of accents stays in its own field and row. */
+  h3,
+  article {
+    overflow-y: clip;
+  }
+
+  h3 {
+    padding-bottom: var(--gap-1);
+    font-size: var(--size-large);
+  }
+
+  article {
+    display: grid;
+    grid-template: 'name verdict' 'result result' 'why why' / auto minmax(0, 1fr);
+    align-items: baseline;
+    gap: 2px var(--gap-4);
+    padding-block: var(--gap-2);
+    border-top: 1px solid var(--line);
+  }
+
+  .name {
+    grid-area: name;
+    font-weight: 650;
+  }
+
+  .result {
+    grid-area: result;
+    font-size: max(var(--size-text), 1.4rem * var(--scale));
+    line-height: 1.45;
+  }
+
+  .result > p + p {
+    margin-top: 0.15em;
+    border-top: 1px dashed var(--line);
+  }
+
+  p:has(> .total) {
+    display: flex;
+    align-items: baseline;
+    gap: 0.3em;
+  }
+
+  .problem {
+    font-size: max(var(--size-text), 0.55em);
+  }
+
+  .summands {
+    font-size: 0.75em;
+  }
+
+  .verdict {
+    grid-area: verdict;
+    text-align: end;
+  }
+
+  .good {
+    color: var(--good);
+  }
+
+  .why {
+    grid-area: why;
+    font-size: var(--size-small);
+  }
+
+  @container (min-width: 800px) {
+    .results:not(.large) article {
+      grid-template: 'name result verdict why' / 10.5rem minmax(0, 4fr) 9rem minmax(0, 3fr);
+      align-items: center;
+      padding-block: 6px;
+    }
+
+    .results.lab:not(.large) article {
+      grid-template-columns: 12rem minmax(0, 4fr) 11rem minmax(0, 3fr);
+      font-size: var(--size-large);
+    }
+
+    .lab:not(.large) .why {
+      font-size: var(--size-text);
+    }
+
+    .results.lab:not(.large) article.unexplained {
+      grid-template: 'name result verdict' / 12rem minmax(0, 1fr) 5rem;
+    }
+
+    .results:not(.large) .verdict {
+      text-align: start;
+    }
+  }
+
+  .large article {
+    padding-block: clamp(var(--gap-2), 1.1cqw, var(--gap-5));
+  }
+
+  .large :is(.name, .verdict) {
+    font-size: clamp(var(--size-text), 2.5cqw, 2rem);
+  }
+
+  .large .result {
+    font-size: max(1.25rem, clamp(1.6rem, 4.3cqw, 3.5rem) * var(--scale));
+  }
+
+  .large .why {
+    font-size: clamp(var(--size-small), 1.8cqw, 1.5rem);
+  }
+
+  @container (min-width: 600px) {
+    .large .verdict {
+      text-align: start;
+    }
+  }
+
+  /* Three rows only fit on one screen if the names stand beside the results. */
+  @container (min-width: 860px) {
+    .three article {
+      grid-template: 'name result' 'verdict result' 'verdict why' / 24cqw minmax(0, 1fr);
+      align-items: start;
+      padding-block: var(--gap-2);
+    }
+
+    .three :is(.name, .verdict) {
+      font-size: min(2.1cqw, 1.7rem);
+    }
+
+    .three .result {
+      font-size: max(1.25rem, min(3.8cqw, 3.2rem) * var(--scale));
+    }
+
+    .three .why {
+      font-size: clamp(var(--size-small), 1.5cqw, 1.3rem);
+    }
+  }
+
+  /* Several fields only fit on one screen as a table: a row for each field, and a column for each engine. */
+  @container (min-width: 860px) {
+    .several section {
+      display: grid;
+      grid-template-columns: 7cqw;
+      grid-auto-flow: column;
+      grid-auto-columns: minmax(0, 1fr);
+      column-gap: var(--gap-6);
+      border-top: 1px solid var(--line);
+    }
+
+    .several section + section {
+      margin-top: calc(-1 * var(--gap-5));
+    }
+
+    .several h3 {
+      align-self: center;
+      color: var(--ink-2);
+      font-weight: 400;
+    }
+
+    .several article {
+      align-content: start;
+      padding-block: 6px;
+      border-top: 0;
+    }
+
+    .several :is(.name, .verdict) {
+      font-size: clamp(var(--size-text), 1.6cqw, 1.4rem);
+    }
+
+    .several .result {
+      font-size: max(1.25rem, min(2.4cqw, 2.2rem) * var(--scale));
+    }
+
+    .several .why {
+      font-size: clamp(var(--size-small), 1.4cqw, 1.2rem);
+    }
+
+    /*
+     * The field with the worst result comes first, and only that result is explained. The other explanations are under
+     * 'All ways of merging'.
+     */
+    .several section + section .why {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,29 @@
+<script lang="ts">
+  import { onDestroy } from 'svelte';
+  import type { Comparer } from '#src/merge/comparison/comparison.ts';
+  import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
+  import type { AuthorOf } from '../authors.ts';
+  import Comparison from './Comparison.svelte';
+  import { PageEngines } from './engines.svelte.ts';
+  import { Replays } from './replays.ts';
+  import { compareRound, roundReplay, withPlainOpening, type RoundBoard } from '../round-board.ts';
+
+  /** What the ways of merging have made of one team's edits in a lab's round. Other edits are replayed from the start. */
+  const { edits, opener, focus, authorOf }: RoundBoard & { authorOf: AuthorOf } = $props();
+
+  const engines = new PageEngines();
+  let replayedSlices = $state(0);
+  const replays = new Replays(() => (replayedSlices += 1), roundReplay);
+  onDestroy(() => replays.stop());
+
+  const comparer: Comparer = (wanted, options) => {
+    void replayedSlices;
+    const all = replays.catchUp(new Map([['crdt', LIGHT_ENGINES.crdt], ...wanted]), edits, (edit) => edit);
+    if (all === null) return null;
+    const order = all.get('crdt')!.read().engine;
+    const merged = Array.from(wanted.keys(), (name) => all.get(name)!.read());
+    return replays.areLedgersReady(merged) ? compareRound({ edits, opener, focus }, merged, order, options) : null;
+  };
+</script>
+
+<Comparison {comparer} {engines} authorOf={withPlainOpening(authorOf)} {focus} />

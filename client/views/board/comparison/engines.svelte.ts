@@ -1,0 +1,76 @@
+import { SvelteMap } from 'svelte/reactivity';
+import type { EngineName } from '#src/merge/engine.ts';
+import type { EngineFactory } from '#src/merge/engines.ts';
+import { LIGHT_ENGINES, type WebAssemblyEngine } from '#src/merge/light-engines.ts';
+import type { DownloadProgress } from '../../../platform/wasm/fetch-bytes.ts';
+import type { Timers } from '../../../platform/time/timers.ts';
+
+const PAGE_TIMERS: Pick<Timers, 'after'> = {
+  after(ms, act) {
+    const timer = setTimeout(act, ms);
+    return () => clearTimeout(timer);
+  },
+};
+
+const LOADERS: {
+  readonly [Name in WebAssemblyEngine]: (onProgress: (fetched: DownloadProgress) => void) => Promise<EngineFactory>;
+} = {
+  async automerge(onProgress) {
+    const [{ loadAutomerge }, { AutomergeEngine }] = await Promise.all([
+      import('../../../platform/wasm/load-automerge.ts'),
+      import('#src/merge/automerge/automerge-engine.ts'),
+    ]);
+    const library = await loadAutomerge(PAGE_TIMERS, onProgress);
+    return (world) => new AutomergeEngine(world, library);
+  },
+  async loro(onProgress) {
+    const [{ loadLoro }, { LoroEngine }] = await Promise.all([
+      import('../../../platform/wasm/load-loro.ts'),
+      import('#src/merge/loro/loro-engine.ts'),
+    ]);
+    const library = await loadLoro(PAGE_TIMERS, onProgress);
+    return (world) => new LoroEngine(world, library);
+  },
+};
+
+/** `share`: of the download, from 0 to 1. */
+export type MissingEngine = { readonly share: number } | { readonly failed: string };
+
+/** The engines that a page can compare. The two in WebAssembly are only downloaded when somebody wants to see them. */
+export class PageEngines {
+  readonly #ready = new SvelteMap(Object.entries(LIGHT_ENGINES) as [EngineName, EngineFactory][]);
+  readonly #missing = new SvelteMap<EngineName, MissingEngine>();
+
+  /** Undefined until it's loaded. */
+  get(name: EngineName): EngineFactory | undefined {
+    return this.#ready.get(name);
+  }
+
+  whyMissing(name: EngineName): MissingEngine {
+    return this.#missing.get(name) ?? { share: 0 };
+  }
+
+  /** Rejects with a short reason. The next call tries again. */
+  async load(name: EngineName): Promise<EngineFactory> {
+    const known = this.#ready.get(name);
+    if (known) return known;
+    this.#missing.delete(name);
+    try {
+      const onProgress = ({ received, total }: DownloadProgress) =>
+        void this.#missing.set(name, { share: received / total });
+      const factory = await LOADERS[name as WebAssemblyEngine](onProgress);
+      this.#ready.set(name, factory);
+      return factory;
+    } catch (error) {
+      // A TypeError is how a browser says that it didn't get a script.
+      const failed = error instanceof TypeError ? 'the server does not answer' : (error as Error).message;
+      this.#missing.set(name, { failed });
+      throw new Error(failed, { cause: error });
+    }
+  }
+
+  /** Doesn't reject: the page shows failures through `whyMissing`. */
+  loadInBackground(names: readonly EngineName[]): void {
+    for (const name of names) this.load(name).catch(() => {});
+  }
+}

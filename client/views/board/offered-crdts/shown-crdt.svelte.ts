@@ -1,0 +1,136 @@
+import type { CompareOptions, ComparedField } from '#src/merge/comparison/comparison.ts';
+import { type Edit, fieldId, fieldOf, kindOf } from '#src/merge/edit.ts';
+import { CRDT_TYPES } from '#src/projects/build-crdt/contract.ts';
+import { KIND_OF_TYPE, resultOf } from '#src/projects/build-crdt/result.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
+import {
+  type FieldReport,
+  type ReplayCrdtOrder,
+  type ReplayReport,
+  replayReportSchema,
+} from '../../../sandbox/crdt-orders.ts';
+import { Sandbox, NO_ANSWER } from '../../../sandbox/sandbox.ts';
+import type { AuthorOf } from '../authors.ts';
+import { crdtRow, emptyRow, type ResultRow } from '../comparison/result-row.ts';
+
+/** Each field may keep the sandbox busy until its watchdog ends it, and a class can invent hundreds. */
+const MAX_FIELDS = 16;
+
+/** Every replay begins at the first edit. While the class writes, this pause leaves time for the rest of the page. */
+const PAUSE_MS: Milliseconds = 1_000;
+
+/** They come once a second, and no class waits for more than half a minute. */
+const MAX_BUSY_REPORTS = 30;
+
+/** The code chooses what its errors say. */
+const MAX_MESSAGE_LENGTH = 160;
+
+const TOO_SLOW = 'It didn’t come back. It never ends, ran out of memory, or is too slow for this many edits.';
+
+type ReplayedField = ReplayCrdtOrder['fields'][number] & { readonly id: string };
+
+/** A student's CRDT on the teacher's page: plays the class's edits through it in a sandbox, and makes its rows. */
+export class ShownCrdt {
+  /** By `fieldId`. */
+  #reports = $state.raw<ReadonlyMap<string, ReplayedField & { readonly report: FieldReport }>>(new Map());
+  /** The fields as the comparison shows them now. Their reports may be about fewer edits. */
+  #fields = $state.raw<readonly ReplayedField[]>([]);
+  readonly #code: string;
+  #sandbox: Sandbox | null = null;
+
+  #isBusy = false;
+  /** Code that has hung once isn't run again, and neither is any after `stop`. */
+  #isOver = $state(false);
+
+  constructor(code: string) {
+    this.#code = code;
+  }
+
+  /** @param edits of the whole board, in causal order */
+  show(edits: readonly Edit[]): void {
+    this.#fields = fieldsOf(edits);
+    if (!this.#isBusy) void this.#replayWhileEditsCome();
+  }
+
+  stop(): void {
+    this.#isOver = true;
+    this.#sandbox?.stop();
+    this.#sandbox?.remove();
+  }
+
+  rowOf(name: string, field: ComparedField, authorOf: AuthorOf, options: CompareOptions): ResultRow {
+    const note = (word: string, explanation: string) => emptyRow(name, { word, explanation, isHarm: false });
+    if (field.kind === 'list') return note('No list', 'Lists aren’t part of ‘Build a CRDT’.');
+    const wanted = this.#fields.find(({ id }) => id === fieldId(field));
+    if (!wanted) return note('Not played', `Only ${MAX_FIELDS} fields go through this code.`);
+    const replayed = this.#reports.get(wanted.id);
+    if (!replayed) return this.#isOver ? note('Not played', 'The code was stopped before.') : note('Merging…', '');
+    const { type, edits, report } = replayed;
+    if ('stopped' in report) {
+      const { line } = report.stopped;
+      const message = report.stopped.message === NO_ANSWER ? TOO_SLOW : report.stopped.message;
+      const problem = `${line === null ? '' : `Line ${line}: `}${message}`.slice(0, MAX_MESSAGE_LENGTH);
+
+      return { ...emptyRow(name, { word: 'Stopped', explanation: '', isHarm: true }), problem };
+    }
+    if (report.outcome === null) return note(`No ${type}`, `This code has no ${type} yet.`);
+    const row = crdtRow(name, field.kind, resultOf(type, edits, report.outcome, options), authorOf);
+    if (!this.#isCurrent(wanted)) {
+      const word = this.#isOver ? 'Out of date' : 'Merging…';
+      return { ...row, word, whose: '', explanation: 'This lacks the latest edits.', isHarm: false, isKept: false };
+    }
+    if (report.outcome.converges) return row;
+    const explanation =
+      'This is one node’s result. A node that merges the same states in another order shows something else.';
+    return { ...row, word: 'Nodes disagree', whose: '', explanation, isHarm: true, isKept: false };
+  }
+
+  #isCurrent({ id, edits }: ReplayedField): boolean {
+    const replayed = this.#reports.get(id)?.edits;
+    return edits.length === replayed?.length && edits.every((edit, nth) => edit === replayed[nth]);
+  }
+
+  async #replayWhileEditsCome(): Promise<void> {
+    this.#isBusy = true;
+    while (!this.#isOver) {
+      const changed = this.#fields.filter((field) => !this.#isCurrent(field));
+      if (changed.length === 0) break;
+      await this.#replay(changed);
+      await new Promise((resume) => setTimeout(resume, PAUSE_MS));
+    }
+    this.#isBusy = false;
+  }
+
+  async #replay(fields: readonly ReplayedField[]): Promise<void> {
+    const waiting = [...fields];
+    const order = { does: 'replay crdt', code: this.#code, fields } satisfies ReplayCrdtOrder;
+    const sandbox = (this.#sandbox ??= new Sandbox());
+    let busyReports = 0;
+    await sandbox.run<ReplayReport>(order, replayReportSchema, (received) => {
+      if ('isBusy' in received && ++busyReports <= MAX_BUSY_REPORTS) return false;
+      const sent = 'isBusy' in received ? { problem: { message: NO_ANSWER, file: null, line: null } } : received;
+      const isFatal = 'problem' in sent;
+      const report = isFatal ? { stopped: sent.problem } : sent;
+      const answered = waiting
+        .splice(0, isFatal ? Infinity : 1)
+        .map((field) => [field.id, { ...field, report }] as const);
+      this.#reports = new Map([...this.#reports, ...answered]);
+      this.#isOver ||= isFatal;
+      return waiting.length === 0;
+    });
+    // The code may have left a timer running.
+    sandbox.stop();
+  }
+}
+
+/** Texts come last, because they take by far the longest. */
+function fieldsOf(edits: readonly Edit[]): ReplayedField[] {
+  const fields = new Map<string, ReplayedField & { readonly edits: Edit[] }>();
+  for (const edit of edits) {
+    const id = fieldOf(edit.action);
+    const type = CRDT_TYPES.find((type) => KIND_OF_TYPE[type] === kindOf(edit.action));
+    if (type && !fields.has(id) && fields.size < MAX_FIELDS) fields.set(id, { id, type, edits: [] });
+    fields.get(id)?.edits.push(edit);
+  }
+  return [...fields.values()].sort((a, b) => CRDT_TYPES.indexOf(a.type) - CRDT_TYPES.indexOf(b.type));
+}

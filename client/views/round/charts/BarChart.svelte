@@ -1,0 +1,122 @@
+<script lang="ts">
+  import type { Plot } from '../../../session/teacher/lesson/charts.ts';
+  import { figure } from '../format-measurement.ts';
+
+  /** For each variant: what theory expects, next to this class's result. */
+  const { plot }: { plot: Plot } = $props();
+
+  const line = $derived(plot.lines[0]!);
+  const columns = $derived(
+    plot.values
+      .map((value, at) => ({
+        value,
+        theory: line.theory[at] ?? null,
+        played: line.dots.findLast((dot) => dot.at === at) ?? null,
+      }))
+      .filter(({ theory, played }) => theory !== null || played !== null),
+  );
+  const most = $derived(Math.max(...columns.flatMap(({ theory, played }) => [theory ?? 0, played?.value ?? 0])) || 1);
+</script>
+
+{#snippet bar(value: number, kind: 'class' | 'theory')}
+  <span class={kind} style:height="{(100 * value) / most}%"><b>{figure(value, plot)}</b></span>
+{/snippet}
+
+<figure>
+  <figcaption><b>{line.label}</b></figcaption>
+  <div class="columns">
+    {#each columns as { value, theory, played } (value)}
+      <div class:now={played?.isNow}>
+        <div class="bars">
+          {#if played}{@render bar(played.value, 'class')}{/if}
+          {#if theory !== null}{@render bar(theory, 'theory')}{/if}
+        </div>
+        <p class="small">{value}</p>
+      </div>
+    {/each}
+  </div>
+  <p class="axis small dim">
+    <span>{plot.axis}</span>
+    <span>
+      {#if columns.some(({ played }) => played)}<i class="class"></i> your class{/if}
+      {#if columns.some(({ theory }) => theory !== null)}<i class="theory"></i> expected{/if}
+    </span>
+  </p>
+</figure>
+
+<style>
+  figure {
+    display: grid;
+    gap: var(--gap-1);
+  }
+
+  .columns {
+    display: flex;
+    gap: var(--gap-3);
+  }
+
+  .columns > div {
+    flex: 1 1 0;
+    min-width: 0;
+    line-height: 1.15;
+    text-align: center;
+  }
+
+  .columns > .now {
+    font-weight: 700;
+  }
+
+  .bars {
+    display: flex;
+    align-items: end;
+    justify-content: center;
+    gap: clamp(4px, 10%, 16px);
+    height: 84px;
+    padding-top: 22px;
+    margin-bottom: 5px;
+    border-bottom: 2px solid var(--ink);
+  }
+
+  .bars span {
+    position: relative;
+    flex: 0 1 40px;
+    min-height: 3px;
+  }
+
+  .bars b {
+    position: absolute;
+    inset: auto -10px calc(100% + 2px);
+    white-space: nowrap;
+  }
+
+  .class {
+    background: var(--hue-blue);
+  }
+
+  .theory {
+    border: 2px solid var(--hue-blue);
+    background: color-mix(in srgb, var(--hue-blue) 14%, var(--surface));
+  }
+
+  .bars .theory {
+    border-bottom: 0;
+  }
+
+  .bars .theory b {
+    font-weight: 400;
+  }
+
+  .axis {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-between;
+    gap: 0 var(--gap-4);
+  }
+
+  i {
+    display: inline-block;
+    width: 0.75em;
+    height: 0.75em;
+    margin-inline-start: var(--gap-2);
+  }
+</style>

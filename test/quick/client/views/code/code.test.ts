@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { codeOf, linesOf } from '#client/views/code/code.ts';
+import { LABS, labNamed } from '#src/course/contents.ts';
+import { startingSettings } from '#src/lab-kit/lab.ts';
+import { playRound } from '#src/simulator/rounds/lab-round.ts';
+
+test.each(LABS)('$name: the lines that report something can be highlighted', async ({ name }) => {
+  const lab = (await labNamed(name))!;
+  const code = await codeOf(name);
+  const conditions = { nodes: 7, notesLost: 0, isBrief: true };
+  const played = playRound(lab, startingSettings(lab), 1, conditions);
+  const reported = played.groups.flat().map(({ reported }) => Object.keys(reported));
+  expect(reported.flat().length).toBeGreaterThan(0);
+  for (const fields of reported)
+    for (const field of fields) {
+      const lines = [...linesOf(code, [field])].map((line) => code[line]!.text);
+      expect(lines.length).toBeGreaterThan(0);
+      for (const line of lines) expect(line).toMatch(new RegExp(`report\\(.*\\b${field}\\b`));
+    }
+});
+
+test('of two lines that report a field, the one with exactly these fields is highlighted', async () => {
+  const code = await codeOf('traitors');
+  const lit = (...fields: string[]) => [...linesOf(code, fields)].map((line) => code[line]!.text.trim());
+  // Commanders do this in both files: the one for a single traitor, and the one for many.
+  expect(lit('attacks')).toEqual(Array(2).fill('host.report({ attacks: attack });'));
+  expect(lit('heard', 'attacks')).toEqual(Array(2).fill(expect.stringMatching(/attacks: .*, heard/)));
+});
