@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { StudentSnapshot } from '../../session/student/snapshot/student-snapshot.ts';
   import Button from '../../ui/Button.svelte';
-  import { payloadText, timeOfDay } from '../../views/words/peer-words.ts';
+  import { payloadText } from '../../views/words/sentences.ts';
+  import { timeOfDay } from '../../views/words/time-words.ts';
   import { MAX_SAY_LENGTH, type StudentPageState } from './student-page-state.svelte.ts';
 
   interface Props {

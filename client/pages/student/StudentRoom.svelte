@@ -15,7 +15,7 @@
   import PeerList from './links/PeerList.svelte';
   import RoomNotices from '../../views/notices/RoomNotices.svelte';
   import Notice from '../../views/notices/Notice.svelte';
-  import { DISK_WORDS } from '../../views/words/peer-words.ts';
+  import { DISK_WORDS } from './disk-words.ts';
   import EmptyRoom from './EmptyRoom.svelte';
   import DeviceNotices from './DeviceNotices.svelte';
   import OwnNode from './node/OwnNode.svelte';

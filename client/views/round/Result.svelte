@@ -9,7 +9,7 @@
   import Button from '../../ui/Button.svelte';
 
   import BrokenProperties from './BrokenProperties.svelte';
-  import { shortNameList } from '../words/peer-words.ts';
+  import { shortNameList } from '../words/sentences.ts';
   import Diagram from '../story/diagrams/Diagram.svelte';
   import Moments from '../story/Moments.svelte';
   import RoundAgain from '../what-if/RoundAgain.svelte';

@@ -3,7 +3,7 @@
   import type { TraceEvent } from '#src/trace/event.ts';
   import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
   import Button from '../../ui/Button.svelte';
-  import { timeOfDay } from '../words/peer-words.ts';
+  import { timeOfDay } from '../words/time-words.ts';
   import { clockLabel } from './clock.ts';
   import { labelOf } from './picture.ts';
 

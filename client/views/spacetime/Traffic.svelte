@@ -14,7 +14,7 @@
     slowestDirection,
     type DirectionLatency,
   } from './traffic.ts';
-  import { duration } from '../words/peer-words.ts';
+  import { duration } from '../words/time-words.ts';
 
   interface Props {
     traceIndex: TraceIndex;

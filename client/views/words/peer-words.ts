@@ -1,20 +1,10 @@
 import { MS_A_DAY_PER_PPM } from '#src/clocks/clock-sync.ts';
-import { shortened } from '#src/trace/describe-event.ts';
-import type { Json, Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 import type { Path, ConnectionStage } from '#src/wire/link-messages.ts';
-import type { DiskProblem } from '../../platform/storage/disk-problem.ts';
 import type { OtherClockView } from '../../session/student/snapshot/other-clocks.ts';
 import type { PeerView } from '../../session/student/snapshot/peer-view.ts';
-import { listOf } from '../../ui/list.ts';
-
-const AMNESIA_TEXT = 'A reload or a crash makes my node forget everything.';
-
-export const DISK_WORDS: { readonly [T in DiskProblem]: string } = {
-  refused: `This browser stores nothing for this page; a private window may be why. ${AMNESIA_TEXT}`,
-  blocked: `This browser did not open its storage in time. ${AMNESIA_TEXT}`,
-  full: `This browser has no room left to store anything. ${AMNESIA_TEXT}`,
-  broken: `This browser’s storage failed. ${AMNESIA_TEXT}`,
-};
+import { asSentence, shortNameList } from './sentences.ts';
+import { duration } from './time-words.ts';
 
 export const PATH_WORDS: { readonly [P in Path]: { readonly word: string; readonly explanation: string } } = {
   host: {
@@ -33,7 +23,7 @@ export const PATH_WORDS: { readonly [P in Path]: { readonly word: string; readon
 };
 
 /** The steps of setting up a link. `waiting` comes before them, and isn't drawn. */
-export const LADDER = ['signaled', 'offered', 'candidates', 'channel', 'joined'] as const;
+export const CONNECTION_STAGES_DRAWN = ['signaled', 'offered', 'candidates', 'channel', 'joined'] as const;
 
 export const CONNECTION_STAGE_WORDS: { readonly [R in ConnectionStage]: string } = {
   waiting: 'It waits for its turn to be called.',
@@ -43,27 +33,6 @@ export const CONNECTION_STAGE_WORDS: { readonly [R in ConnectionStage]: string }
   channel: 'A channel is open. We tell each other our names.',
   joined: 'We are linked.',
 };
-
-/** '8 ms', '0.4 ms', '3.4 s', '2 min'. */
-export function duration(ms: Milliseconds): string {
-  if (ms < 1) return `${ms.toFixed(1)} ms`;
-  if (ms < 1000) return `${Math.round(ms)} ms`;
-  if (ms < 60_000) return `${(ms / 1000).toFixed(1)} s`;
-  return `${Math.floor(ms / 60_000)} min`;
-}
-
-/** '10:42:07.310', in local time. */
-export function timeOfDay(wall: Milliseconds): string {
-  const at = new Date(wall);
-  return `${at.toTimeString().slice(0, 8)}.${String(at.getMilliseconds()).padStart(3, '0')}`;
-}
-
-/** 'Otter', 'Otter and Lynx', 'Otter, Lynx and 3 more'. */
-export function shortNameList(names: readonly string[], maxNames = 3): string {
-  const shown = names.length > maxNames ? names.slice(0, maxNames - 1) : names;
-  const rest = names.length - shown.length;
-  return listOf(rest === 0 ? shown : [...shown, `${rest} more`]);
-}
 
 /** @param partial the node learns about most others from a few neighbours */
 export function describePeer(peer: PeerView, partial: boolean): string {
@@ -96,26 +65,6 @@ export function explainVerdict({ verdict, reason, suspectedBy, plugged }: PeerVi
   const others = suspectedBy.length === 0 ? '' : `Suspected by ${shortNameList(suspectedBy)}.`;
   return [asSentence(reason), others].filter((words) => words !== '').join(' ');
 }
-
-/** Numbers and their units stay on one line. */
-export function asSentence(reason: string): string {
-  if (reason === '') return '';
-  const nonBreaking = reason.replace(/(\d) (?=m?s\b)/g, '$1\u00a0');
-  return `${nonBreaking.charAt(0).toUpperCase()}${nonBreaking.slice(1)}.`;
-}
-
-/** '10:42:07', for a running clock. */
-export function secondOfDay(wall: Milliseconds): string {
-  return timeOfDay(wall).slice(0, -4);
-}
-
-/** '10:42' */
-export function minuteOfDay(wall: Milliseconds): string {
-  return secondOfDay(wall).slice(0, -3);
-}
-
-export const payloadText = (payload: Json): string =>
-  shortened(typeof payload === 'string' ? payload : JSON.stringify(payload));
 
 /** '12 ms ahead, ± 3 ms'. An offset within its error counts as none. */
 export function offsetWords({ offset }: OtherClockView): string {

@@ -1,17 +1,17 @@
 <script lang="ts">
   import type { ConnectionStage } from '#src/wire/link-messages.ts';
-  import { LADDER } from '../../../views/words/peer-words.ts';
+  import { CONNECTION_STAGES_DRAWN } from '../../../views/words/peer-words.ts';
 
   interface Props {
     connectionStage: ConnectionStage;
     stuck?: boolean;
   }
   const { connectionStage, stuck = false }: Props = $props();
-  const reached = $derived(LADDER.findIndex((step) => step === connectionStage));
+  const reached = $derived(CONNECTION_STAGES_DRAWN.findIndex((step) => step === connectionStage));
 </script>
 
 <ol class:stuck>
-  {#each LADDER as step, i (step)}
+  {#each CONNECTION_STAGES_DRAWN as step, i (step)}
     <li class:done={i < reached} class:now={i === reached} aria-current={i === reached ? 'step' : undefined}>
       {step}
     </li>

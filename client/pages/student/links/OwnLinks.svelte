@@ -6,7 +6,7 @@
   import { drawnByStudent, type DrawnNode } from '../../../views/mesh/drawn-parts.ts';
   import Legend from '../../../views/mesh/Legend.svelte';
   import MeshPicture from '../../../views/mesh/MeshPicture.svelte';
-  import { shortNameList } from '../../../views/words/peer-words.ts';
+  import { shortNameList } from '../../../views/words/sentences.ts';
   import RoleBadge from '../node/RoleBadge.svelte';
   import ClassmateMenu from './ClassmateMenu.svelte';
   import PullPlug from './PullPlug.svelte';

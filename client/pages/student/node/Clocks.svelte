@@ -1,7 +1,7 @@
 <script lang="ts">
   import { scrollable } from '../../../ui/scrollable.ts';
   import type { ClocksView } from '../../../session/student/snapshot/student-snapshot.ts';
-  import { minuteOfDay, secondOfDay } from '../../../views/words/peer-words.ts';
+  import { minuteOfDay, secondOfDay } from '../../../views/words/time-words.ts';
 
   const { clocks }: { clocks: ClocksView } = $props();
 </script>

@@ -2,7 +2,8 @@ import type { Milliseconds } from '#src/vocabulary.ts';
 import { linkedTo } from '../../../session/student/arrival.ts';
 import type { StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
 import { listOf } from '../../../ui/list.ts';
-import { duration, shortNameList } from '../../../views/words/peer-words.ts';
+import { duration } from '../../../views/words/time-words.ts';
+import { shortNameList } from '../../../views/words/sentences.ts';
 
 export interface AboutMe {
   readonly plain: string;

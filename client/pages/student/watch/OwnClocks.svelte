@@ -4,7 +4,7 @@
   import type { NodeId } from '#src/vocabulary.ts';
   import Button from '../../../ui/Button.svelte';
   import { NOTES } from '../../../views/words/things-to-say.ts';
-  import { payloadText } from '../../../views/words/peer-words.ts';
+  import { payloadText } from '../../../views/words/sentences.ts';
   import type { OwnWatchProps } from './own-watch.ts';
 
   /** This node's vector clock, a note to send, and the latest notes with their vectors. */

@@ -8,7 +8,7 @@
   import { figure, rightOf } from '../../../views/round/format-measurement.ts';
   import type { TeacherLessonView, LessonActions } from '../../../session/teacher/lesson/lesson-view.ts';
   import Button from '../../../ui/Button.svelte';
-  import { shortNameList } from '../../../views/words/peer-words.ts';
+  import { shortNameList } from '../../../views/words/sentences.ts';
   import StepList from '../../../views/round/StepList.svelte';
 
   interface Props {

@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { LinkState } from '#src/wire/link-messages.ts';
   import type { ObservedLink } from '../../../session/observing/observed.ts';
-  import { duration, PATH_WORDS } from '../../../views/words/peer-words.ts';
+  import { duration } from '../../../views/words/time-words.ts';
+  import { PATH_WORDS } from '../../../views/words/peer-words.ts';
 
   interface Props {
     link: Pick<ObservedLink, 'a' | 'b' | 'fromA' | 'fromB' | 'path' | 'rttMs'>;

@@ -2,7 +2,8 @@
   import type { Scene, SceneNode } from '../../../session/observing/scene.ts';
   import { linkKey } from '../../../views/mesh/drawn-parts.ts';
   import { wordsOfLink } from '../../../views/mesh/drawn-mesh.ts';
-  import { duration, PATH_WORDS } from '../../../views/words/peer-words.ts';
+  import { duration } from '../../../views/words/time-words.ts';
+  import { PATH_WORDS } from '../../../views/words/peer-words.ts';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 
   interface Props {

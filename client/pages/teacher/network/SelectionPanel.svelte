@@ -6,7 +6,7 @@
   import Button from '../../../ui/Button.svelte';
   import Choice from '../../../ui/Choice.svelte';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';
-  import { shortNameList } from '../../../views/words/peer-words.ts';
+  import { shortNameList } from '../../../views/words/sentences.ts';
   import LinkNote from './LinkNote.svelte';
   import NodeNote from './NodeNote.svelte';
   import NodePanel from './NodePanel.svelte';

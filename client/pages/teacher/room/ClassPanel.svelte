@@ -4,7 +4,7 @@
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';
   import { lookOfObserved } from '../../../views/marks/node-look.ts';
   import NodeDisc from '../../../views/marks/NodeDisc.svelte';
-  import { shortNameList } from '../../../views/words/peer-words.ts';
+  import { shortNameList } from '../../../views/words/sentences.ts';
   import RecordingNote from './RecordingNote.svelte';
   import RoomSettings from './RoomSettings.svelte';
   import StudentRaftChooser from '../watch/leader/StudentRaftChooser.svelte';

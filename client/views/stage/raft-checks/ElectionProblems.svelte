@@ -2,7 +2,7 @@
   import type { TraceEvent } from '#src/trace/event.ts';
   import type { Scene } from '../../../session/observing/scene.ts';
   import Button from '../../../ui/Button.svelte';
-  import { secondOfDay } from '../../words/peer-words.ts';
+  import { secondOfDay } from '../../words/time-words.ts';
   import { MAX_LINES, tickerLines } from './election-problems.ts';
   import type { ElectionWatch } from './election-watch.ts';
 

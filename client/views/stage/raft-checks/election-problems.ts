@@ -2,7 +2,7 @@ import type { RaftRule } from '#src/services/raft/invariants.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { Scene } from '../../../session/observing/scene.ts';
-import { asSentence, shortNameList } from '../../words/peer-words.ts';
+import { asSentence, shortNameList } from '../../words/sentences.ts';
 import type { ElectionWatch } from './election-watch.ts';
 
 export interface TickerLine {

@@ -3,7 +3,7 @@ import type { NodeId } from '#src/vocabulary.ts';
 import { type MajorityVerdict, majorityVerdicts, type ClassBeliefs } from '../../../../session/observing/beliefs.ts';
 import type { ObservedNode } from '../../../../session/observing/observed.ts';
 import { LOOK_WORDS, lookOfObserved, type NodeLook } from '../../../../views/marks/node-look.ts';
-import { shortNameList } from '../../../../views/words/peer-words.ts';
+import { shortNameList } from '../../../../views/words/sentences.ts';
 
 /** A table of beliefs. Each row is a believer, each column the node that it's about. */
 interface BeliefTable {

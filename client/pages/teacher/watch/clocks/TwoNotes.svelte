@@ -2,7 +2,7 @@
   import { causalRelation, type WrittenNote } from '#src/services/notes/history.ts';
   import type { NodeId } from '#src/vocabulary.ts';
   import type { Author } from '../../../../views/board/authors.ts';
-  import { timeOfDay } from '../../../../views/words/peer-words.ts';
+  import { timeOfDay } from '../../../../views/words/time-words.ts';
   import { entriesThatMatter, shortText } from './note-diagram.ts';
 
   /** Two vectors, one above the other, compared entry by entry. Beside them is what the other clocks would have said. */

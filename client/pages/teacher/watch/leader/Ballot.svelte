@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Milliseconds } from '#src/vocabulary.ts';
-  import { shortNameList } from '../../../../views/words/peer-words.ts';
+  import { shortNameList } from '../../../../views/words/sentences.ts';
   import type { ElectionStory } from './election-story.ts';
 
   /** The stopwatch, and the votes of each leader and candidate. */

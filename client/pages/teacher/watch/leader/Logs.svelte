@@ -3,7 +3,7 @@
   import type { TraceIndex } from '#src/trace/trace-index.ts';
   import type { Milliseconds } from '#src/vocabulary.ts';
   import Grid from '../../../../ui/Grid.svelte';
-  import { shortNameList } from '../../../../views/words/peer-words.ts';
+  import { shortNameList } from '../../../../views/words/sentences.ts';
   import { ballotOf, type LogCell, logTable, type NamedNode } from './log-table.ts';
   import { storeTable } from './store-table.ts';
 

@@ -3,7 +3,7 @@ import type { TraceIndex } from '#src/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { Scene } from '../../../../session/observing/scene.ts';
 import { listOf } from '../../../../ui/list.ts';
-import { shortNameList } from '../../../../views/words/peer-words.ts';
+import { shortNameList } from '../../../../views/words/sentences.ts';
 import type { ElectionBelief, Electorate } from './electorate.ts';
 import { Leaderships, type OutageCause, type Outage } from './leaderships.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { boundedEvent } from '#client/session/observing/bounded-event.ts';
-import { payloadText } from '#client/views/words/peer-words.ts';
+import { payloadText } from '#client/views/words/sentences.ts';
 import { spreadOf } from '#src/services/epidemic/spread.ts';
 import { historyOf, MAX_NOTES_PER_WRITER } from '#src/services/notes/history.ts';
 import { countsAsText } from '#src/services/notes/notes.ts';

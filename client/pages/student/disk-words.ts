@@ -1,0 +1,10 @@
+import type { DiskProblem } from '../../platform/storage/disk-problem.ts';
+
+const AMNESIA_TEXT = 'A reload or a crash makes my node forget everything.';
+
+export const DISK_WORDS: { readonly [T in DiskProblem]: string } = {
+  refused: `This browser stores nothing for this page; a private window may be why. ${AMNESIA_TEXT}`,
+  blocked: `This browser did not open its storage in time. ${AMNESIA_TEXT}`,
+  full: `This browser has no room left to store anything. ${AMNESIA_TEXT}`,
+  broken: `This browser’s storage failed. ${AMNESIA_TEXT}`,
+};

@@ -1,0 +1,21 @@
+import { shortened } from '#src/trace/describe-event.ts';
+import type { Json } from '#src/vocabulary.ts';
+import { listOf } from '../../ui/list.ts';
+
+/** 'Otter', 'Otter and Lynx', 'Otter, Lynx and 3 more'. */
+export function shortNameList(names: readonly string[], maxNames = 3): string {
+  const shown = names.length > maxNames ? names.slice(0, maxNames - 1) : names;
+  const rest = names.length - shown.length;
+  return listOf(rest === 0 ? shown : [...shown, `${rest} more`]);
+}
+
+/** Numbers and their units stay on one line. */
+export function asSentence(reason: string): string {
+  if (reason === '') return '';
+  const nonBreaking = reason.replace(/(\d) (?=m?s\b)/g, '$1\u00a0');
+  return `${nonBreaking.charAt(0).toUpperCase()}${nonBreaking.slice(1)}.`;
+}
+
+/** What a broadcast or a note carries, short enough to quote. */
+export const payloadText = (payload: Json): string =>
+  shortened(typeof payload === 'string' ? payload : JSON.stringify(payload));
