@@ -15,6 +15,9 @@ const ALL: readonly Assumptions[] = ALGORITHMS.flatMap((algorithm) =>
 const isSeldom = ({ algorithm, failures }: Assumptions) =>
   algorithm === 'Lock with tokens' && failures === 'come back empty';
 
+/** Only a liar that stays silent would block it for ever. Ours changes values, and retries get past it. */
+const needsSilence = ({ algorithm, failures }: Assumptions) => algorithm === 'Two-phase commit' && failures === 'lie';
+
 /** The first run that broke a guarantee or never finished. */
 const firstBad = (assumed: Assumptions, runs: number) =>
   Array.from({ length: runs }, (_, i) => i + 1).find((run) => {
@@ -63,7 +66,8 @@ describe.each(ALGORITHMS)('%s', (algorithm) => {
       };
       if (!isSafe(assumed) && !isSeldom(assumed))
         expect([assumed, shows('unsafeAt', (at) => at !== null)]).toEqual([assumed, true]);
-      if (!isLive(assumed)) expect([assumed, shows('doneAt', (at) => at === null)]).toEqual([assumed, true]);
+      if (!isLive(assumed) && !needsSilence(assumed))
+        expect([assumed, shows('doneAt', (at) => at === null)]).toEqual([assumed, true]);
     }
   });
 });
