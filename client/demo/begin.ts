@@ -16,20 +16,22 @@ for (const name of ['localStorage', 'sessionStorage'] as const)
     Object.defineProperty(window, name, { value: memoryStorage() });
   }
 
+/** As in a real Storage, the items are the object's own properties, so that `Object.keys` lists them. */
 function memoryStorage(): Pick<Storage, 'getItem' | 'setItem' | 'removeItem'> {
-  const kept = new Map<string, string>();
-  return {
-    getItem: (key) => kept.get(key) ?? null,
-    setItem: (key, value) => void kept.set(key, String(value)),
-    removeItem: (key) => void kept.delete(key),
+  const methods: ReturnType<typeof memoryStorage> = {
+    getItem: (key) => (Object.hasOwn(storage, key) ? storage[key] : null),
+    setItem: (key, value) => void (storage[key] = String(value)),
+    removeItem: (key) => void delete storage[key],
   };
+  const storage = Object.create(methods);
+  return storage;
 }
 
 /** `#CODE`, or `#CODE.KEY.COUNT` for a teacher. COUNT is how many simulated students the page starts with. */
-const NAMED = /^#([^.]+)(?:\.([0-9a-f]{32}))?(?:\.(\d+))?$/;
+const ROOM_FRAGMENT = /^#([^.]+)(?:\.([0-9a-f]{32}))?(?:\.(\d+))?$/;
 
 function routeOf({ pathname, hash }: Pick<Location, 'pathname' | 'hash'>): PageRoute {
-  const [, typed = '', key] = NAMED.exec(hash) ?? [];
+  const [, typed = '', key] = ROOM_FRAGMENT.exec(hash) ?? [];
   const code = parseRoomCode(typed);
   if (code === undefined) return { page: 'nowhere' };
   if (!pathname.endsWith('teacher.html')) return { page: 'student', code };
@@ -60,7 +62,7 @@ Object.assign(site, addresses);
 addEventListener('hashchange', () => location.reload());
 
 const route = routeOf(location);
-const [, , , count] = NAMED.exec(location.hash) ?? [];
+const [, , , count] = ROOM_FRAGMENT.exec(location.hash) ?? [];
 if (route.page === 'teacher' && count !== undefined && loadClassmateCount(route.code) === null)
   saveClassmateCount(route.code, Number(count));
 

@@ -187,6 +187,8 @@ describe('in a frame of another site', () => {
     await page.frameLocator('iframe').getByRole('button', { name: 'Start' }).click();
     const frame = { evaluate: (code: string) => page.frames()[1]!.evaluate(code) } as Tab;
     await whole(frame, CLASS);
+    // Saved plans and progress are found by listing the keys.
+    expect(await frame.evaluate(`localStorage.setItem('saved', '1'), Object.keys(localStorage)`)).toContain('saved');
     expect(errors).toEqual([]);
   });
 });
