@@ -3,14 +3,15 @@ import { withHash } from '#src/services/raft/configuration.ts';
 import { raftOver } from '#src/services/raft/reconfigurable-raft.ts';
 import { Tree } from '#src/services/store/tree.ts';
 import type { NodeId } from '#src/vocabulary.ts';
-import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
+import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { get, put } from '../../support/tabs/store-tabs.ts';
 import { story } from '../../support/story.ts';
-import { Teacher } from '../../support/tabs/teacher.ts';
+import type { Teacher } from '../../support/tabs/teacher.ts';
+import { joinAttackedTabs } from '../../support/attacks/attacked-tabs.ts';
 import { HUGE_BROADCAST, sendBombs } from '../../support/attacks/freezes.ts';
-import { HostileTab } from '../../support/attacks/hostile-tab.ts';
+import type { HostileTab } from '../../support/attacks/hostile-tab.ts';
 
-/** `npm run bench -- freezes` measures how long the first two attacks hold up a page. */
+/** `npm run bench -- attacks` measures how long the first two attacks hold up a page. */
 
 /** How long a victim gets to believe a lie. */
 const BELIEVE_MS = 4_000;
@@ -18,21 +19,15 @@ const BELIEVE_MS = 4_000;
 describe('a class of four with a teacher, and a student who has the developer tools open', () => {
   let classroom: Classroom;
   let teacher: Teacher;
-  let victims: Student[];
-  let ids: NodeId[];
+  let victims: readonly Student[];
+  let ids: readonly NodeId[];
   let teacherId: NodeId;
   let hostile: HostileTab;
   const step = story();
 
   beforeAll(async () => {
     classroom = await Classroom.open();
-    teacher = await Teacher.of(classroom);
-    victims = await classroom.join(3);
-    hostile = await HostileTab.join(classroom);
-    await fullMesh(classroom.students);
-    await teacher.watches(4);
-    ids = await idsOf(victims);
-    teacherId = await teacher.page.evaluate('netsplit.self().id');
+    ({ teacher, teacherId, victims, ids, hostile } = await joinAttackedTabs(classroom));
   });
   afterAll(() => classroom?.close());
 

@@ -5,12 +5,14 @@ import type { Extreme } from './extremes.ts';
 interface Campaign {
   /** Each group meets a fresh class. Smaller groups take longer, but one lie can't hide what another does. */
   readonly groupOf: (extreme: Extreme) => string;
-  /** How many of the four honest nodes hear the lies, in one class after the other. */
-  readonly victimCounts: readonly number[];
+  /** How many of the four honest nodes hear the lies. */
+  readonly victims: number;
 }
 
+export const groupByField = ({ type, field }: Extreme): string => `${type}, field ${field}`;
+
 /** Adds a test for every protocol of a tab, and every group of its extreme messages. */
-export function testRecovery({ groupOf, victimCounts }: Campaign): void {
+export function testRecovery({ groupOf, victims }: Campaign): void {
   const sample = new AttackedClass('a follower');
   for (const liar of sample.liars) {
     const protocol = liar.definition.name;
@@ -18,20 +20,18 @@ export function testRecovery({ groupOf, victimCounts }: Campaign): void {
     const positions: readonly Position[] = protocol === 'election' ? POSITIONS : ['a follower'];
     for (const group of new Set(liar.extremes(sample.ids).map(groupOf)))
       test.each(positions)(`a class recovers from ${protocol} (${group}), sent by a node that is %s`, (position) => {
-        for (const victims of victimCounts) {
-          const room = new AttackedClass(position);
-          const extremes = room
-            .liar(protocol)
-            .extremes(room.ids)
-            .filter((extreme) => groupOf(extreme) === group);
-          room.attack(protocol, extremes, victims);
-          expect(room.liar(protocol).sent, 'lies that fitted the schema').toBeGreaterThan(0);
-          room.removeHostile();
-          expect(room.problems(), `with ${victims} victims`).toEqual([]);
-          room.reloadLeader();
-          expect(room.problems(), `with ${victims} victims, after the leader has reloaded`).toEqual([]);
-          expect(room.playsLab(), 'a lab comes to its result').toBe(true);
-        }
+        const room = new AttackedClass(position);
+        const extremes = room
+          .liar(protocol)
+          .extremes(room.ids)
+          .filter((extreme) => groupOf(extreme) === group);
+        room.attack(protocol, extremes, victims);
+        expect(room.liar(protocol).sent, 'lies that fitted the schema').toBeGreaterThan(0);
+        room.removeHostile();
+        expect(room.problems(), 'after the removal').toEqual([]);
+        room.reloadLeader();
+        expect(room.problems(), 'after the leader has reloaded').toEqual([]);
+        expect(room.playsLab(), 'a lab comes to its result').toBe(true);
       });
   }
 }

@@ -1,4 +1,4 @@
 import { testRecovery } from '../../../../support/attacks/recovery.ts';
 
 // `slow/simulation/recovery.test.ts` gives each field a class of its own.
-testRecovery({ groupOf: () => 'every message', victimCounts: [2] });
+testRecovery({ groupOf: () => 'every message', victims: 2 });
