@@ -37,9 +37,9 @@ export function check(args: readonly string[]): number {
 
 /** @param args the command line: a file and its model */
 export function checkFile(args: readonly string[]): Answer {
-  let question;
+  let commandLineParts;
   try {
-    question = parseArgs({
+    commandLineParts = parseArgs({
       args: [...args],
       options: { model: { type: 'string' }, help: { type: 'boolean', short: 'h' } },
       allowPositionals: true,
@@ -47,7 +47,7 @@ export function checkFile(args: readonly string[]): Answer {
   } catch (error) {
     return unreadable(`${(error as Error).message}\n\n${USAGE}`);
   }
-  const { values, positionals } = question;
+  const { values, positionals } = commandLineParts;
   if (values.help) return { exitCode: 0, said: USAGE };
   const [file] = positionals;
   if (file === undefined || positionals.length > 1)

@@ -15,9 +15,9 @@ const options = process.argv.slice(2);
 
 async function develop() {
   // Vite's socket needs a separate server, because ours restarts.
-  const news = createHttpServer().listen(0);
-  await once(news, 'listening');
-  const { port: newsPort } = /** @type {import('node:net').AddressInfo} */ (news.address());
+  const reloadServer = createHttpServer().listen(0);
+  await once(reloadServer, 'listening');
+  const { port: reloadPort } = /** @type {import('node:net').AddressInfo} */ (reloadServer.address());
   let onServerChange = () => {};
   const vite = await createServer({
     configFile: `${root}vite.config.ts`,
@@ -33,9 +33,9 @@ async function develop() {
     ],
     server: {
       middlewareMode: true,
-      // The server itself refuses strange names.
+      // Our own server checks the Host header, so Vite needn't.
       allowedHosts: true,
-      ws: { server: news, clientPort: newsPort },
+      ws: { server: reloadServer, clientPort: reloadPort },
       fs: { allow: [root] },
     },
   });
@@ -59,7 +59,7 @@ async function develop() {
   run.stopOnSignal(async () => {
     await (await server).close();
     await vite.close();
-    news.close();
+    reloadServer.close();
   });
   await run.announce(await server);
 
@@ -75,12 +75,12 @@ async function develop() {
     return server;
   };
 
-  let isWaiting = false;
+  let isRestartQueued = false;
   onServerChange = () => {
-    if (isWaiting) return;
-    isWaiting = true;
+    if (isRestartQueued) return;
+    isRestartQueued = true;
     server = server.then((old) => {
-      isWaiting = false;
+      isRestartQueued = false;
       return startAgain(old);
     });
   };

@@ -28,8 +28,8 @@ The files are Rafts and CRDTs (.ts or .js), or were saved on the page /write/LAB
                  instead of ${MAX_SECONDS.project} for a Raft or a CRDT, and ${MAX_SECONDS.exercise} for an exercise
   --jobs N       how many at the same time`;
 
-/** Below this, it's what all solutions have in common. */
-const ALIKE = 0.5;
+/** The share of code that two files must have in common to be reported. Independent solutions stay below it. */
+const MIN_REPORTED_SIMILARITY = 0.5;
 
 /** Even with four bytes for each character, a page's name fits any file system. */
 const MAX_PAGE_NAME = 56;
@@ -84,8 +84,8 @@ export async function grade(args: string[]): Promise<number> {
   const pages = `${out.replace(/\.csv$/, '')}-pages`;
   mkdirSync(dirname(out), { recursive: true });
   const isAmongSubmissions = realpathSync(dirname(out)) === realpathSync(folder);
-  const isOurs = (name: string) => isAmongSubmissions && [basename(out), basename(pages)].includes(name);
-  const submissions = submissionsIn(folder, isOurs);
+  const isGraderOutput = (name: string) => isAmongSubmissions && [basename(out), basename(pages)].includes(name);
+  const submissions = submissionsIn(folder, isGraderOutput);
   if (submissions.length === 0) throw new UsageError(`${folder} has no files that end with .ts, .js or .json.`);
   if (isAmongSubmissions) [out, pages].forEach(removeLink);
   mkdirSync(pages, { recursive: true });
@@ -105,7 +105,7 @@ function removeLink(path: string): void {
   if (lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink()) unlinkSync(path);
 }
 
-/** @returns them sorted by name */
+/** Grades `jobs` assignments at a time, and returns the results sorted by name. */
 async function gradeAll(all: readonly Assignment[], seconds: number | null, jobs: number): Promise<Graded[]> {
   const bar = new ProgressBar(all.length);
   const graded: Graded[] = [];
@@ -130,7 +130,7 @@ async function gradeOne(
   onProgress: (share: number) => void,
 ): Promise<Graded> {
   if (code === null) {
-    const { message: message = task.missingMessage, isStudentsFault: isStudentsFault = true } = problem ?? {};
+    const { message = task.missingMessage, isStudentsFault = true } = problem ?? {};
     return {
       name,
       task,
@@ -165,7 +165,7 @@ function tableOf(graded: readonly Graded[]): string {
   const columns = tasks.flatMap((task) =>
     task.titles.map((title, i) => ({ task, step: i + 1, title: tasks.length > 1 ? `${task.label} ${title}` : title })),
   );
-  const runs = new Map(graded.map(({ name, text }) => [name, shinglesOf(text)]));
+  const shingles = new Map(graded.map(({ name, text }) => [name, shinglesOf(text)]));
   const rows = graded.map(({ name, task, results, problem, hasMark, seconds }) => {
     const { starterCode, modelSolution } = task;
     const common = shinglesOf(starterCode);
@@ -175,15 +175,15 @@ function tableOf(graded: readonly Graded[]): string {
     const first = results.find((result) => !hasPassed(result));
     const [alike] = graded
       .filter((other) => other.name !== name && other.task === task)
-      .map((other) => ({ name: other.name, share: similarity(runs.get(name)!, runs.get(other.name)!, common) }))
+      .map((other) => ({ name: other.name, share: similarity(shingles.get(name)!, shingles.get(other.name)!, common) }))
       .sort((a, b) => b.share - a.share);
     return [
       name,
       ...[results.filter(hasPassed).length, ...marks].map((mark) => (hasMark ? mark : '')),
       first?.finding?.rule ?? '',
       plainText(problem ?? (first && problemOf(first)) ?? ''),
-      modelSolution === null ? '' : percent(similarity(runs.get(name)!, shinglesOf(modelSolution), common)),
-      alike && alike.share >= ALIKE ? `${alike.name}: ${percent(alike.share)}` : '',
+      modelSolution === null ? '' : percent(similarity(shingles.get(name)!, shinglesOf(modelSolution), common)),
+      alike && alike.share >= MIN_REPORTED_SIMILARITY ? `${alike.name}: ${percent(alike.share)}` : '',
       seconds.toFixed(1),
     ];
   });

@@ -32,10 +32,10 @@ Exit code 0 if all is well, 1 if something failed, 2 for wrong options.
 
 const MAX_NODES = 1_000;
 const MAX_SEEDS = 1_000_000;
-/** Nobody should need more moves for a puzzle. */
+/** The search for the shortest solution of a puzzle gives up beyond this many moves. */
 const MAX_MOVES = 3;
 
-/** When a recording says that it began. It's fixed, so that the same seed gives the same file. */
+/** The start time that is written into recordings. It's fixed, so that the same seed gives the same file. */
 const RECORDED_AT = Date.UTC(2026, 2, 2, 10, 42, 7);
 
 const NAMES = [...SIMULATIONS, WITH_AUTOMERGE].map(({ name }) => name).sort();
@@ -110,6 +110,7 @@ function recordingOfSeed({ run }: Simulation, nodes: number, seed: number, only?
   return recordingOf(untilTheEnd, [], RECORDED_AT);
 }
 
+/** Plays a lab over many seeds, and prints each measure beside what theory expects. Returns the exit code. */
 async function prove(
   { load }: (typeof LABS)[number],
   values: { readonly nodes?: string; readonly seed: string; readonly seeds: string },

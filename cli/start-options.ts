@@ -5,12 +5,14 @@ import { commandLine } from './usage.ts';
 
 export const DEFAULT_PORT = 4000;
 
+/** How many ports are tried, from the default upwards. */
 export const NEXT_PORTS = 10;
 
 export interface Command {
   /** Tried in order. Only one if the user named a port. */
   readonly ports: readonly number[];
   readonly host: string;
+  /** The folder in which rooms are kept. */
   readonly data: string;
   readonly allowedHosts: readonly string[];
 }

@@ -10,7 +10,7 @@ import type { PageHandler } from '#signaling/http/web.ts';
 
 /** Starts the server in this process, which it keeps alive until a signal or the supervisor ends it. */
 export async function start(args: readonly string[]): Promise<number> {
-  // By its subpath, because this code runs from `cli/` in tests, and from `cli/dist/` otherwise.
+  // Found through the package's `#client` import, because this code runs from `cli/` in tests, and from `cli/dist/` otherwise.
   const pages = fileURLToPath(new URL('.', import.meta.resolve('#client/dist/index.html')));
   const server = await startFromOptions(args, pages);
   const stop = stopOnSignal(() => server.close());

@@ -9,8 +9,8 @@ import { once } from 'node:events';
 const HEARTBEAT_MS = 250;
 
 /**
- * Three seconds, which leaves two for the new server to start. Heartbeats are counted instead of time, because this
- * process doesn't count either while the laptop sleeps.
+ * Three seconds. With two more for the new server to start, a class is back within five. Heartbeats are counted instead
+ * of time, so that a laptop that has slept doesn't look like a server that hangs.
  */
 const MAX_MISSED_HEARTBEATS = 12;
 
@@ -63,12 +63,12 @@ export async function supervise(program: string, args: readonly string[]): Promi
 
     const now = performance.now();
     failedAt = [...failedAt.filter((at) => now - at < FAILURES_WITHIN_MS), now];
-    const said = `${new Date().toLocaleTimeString()}: The server ${failure}.`;
+    const notice = `${new Date().toLocaleTimeString()}: The server ${failure}.`;
     if (failedAt.length >= MAX_FAILURES) {
-      console.error(`${said} ${GIVING_UP}`);
+      console.error(`${notice} ${GIVING_UP}`);
       return 1;
     }
-    console.error(`${said} Netsplit starts it again with the same rooms, and tabs reconnect by themselves.`);
+    console.error(`${notice} Netsplit starts it again with the same rooms, and tabs reconnect by themselves.`);
   }
 }
 

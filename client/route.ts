@@ -1,5 +1,8 @@
 import { type Milliseconds, parseRoomCode, type RoomCode } from '#src/vocabulary.ts';
 
+/**
+ * The page that an address leads to. 'keyless' is the teacher's address without its key, and 'nowhere' an unknown one.
+ */
 export type PageRoute =
   | { readonly page: 'lobby' }
   | { readonly page: 'student'; readonly code: RoomCode }
@@ -7,7 +10,7 @@ export type PageRoute =
   | { readonly page: 'keyless'; readonly code: RoomCode }
   | { readonly page: 'nowhere' };
 
-/** 128 bits in hexadecimal, in the fragment, so that they never reach a server's log. */
+/** The teacher's key: 128 bits in hexadecimal. It's in the fragment, so that it never reaches a server's log. */
 const KEY = /^#([0-9a-f]{32})$/;
 
 function routeOf({ pathname, hash }: Pick<Location, 'pathname' | 'hash'>): PageRoute {
@@ -21,7 +24,7 @@ function routeOf({ pathname, hash }: Pick<Location, 'pathname' | 'hash'>): PageR
 }
 
 export interface Addresses {
-  /** Whether other devices can open them, and join. */
+  /** Whether other devices can open these addresses, and join. False in the demo, which has no server. */
   readonly isShared: boolean;
   readonly home: string;
   readonly replay: string;
@@ -42,6 +45,7 @@ export interface Addresses {
   readonly labOf: (address: Pick<Location, 'pathname' | 'hash'>) => string;
 }
 
+/** The part of a socket.io socket that a tab uses, so that a server inside the page can stand in for it. */
 export interface TabLink {
   /** The server's name for this connection. Undefined while there is none. */
   readonly id: string | undefined;
@@ -61,7 +65,7 @@ export interface RoomOptions {
   readonly isKept: boolean;
 }
 
-/** What works differently without a server. Null if a server does it. */
+/** Adds the replacements for the server's work, for pages that run without one. They're null if there's a server. */
 interface Site extends Addresses {
   readonly connect: (() => TabLink) | null;
   readonly createRoom:

@@ -210,6 +210,7 @@ export async function startServer(options: ServerOptions) {
     urls,
     counters,
     census,
+    /** The links of the room that the server prints at its start. */
     async house() {
       const room = await rooms.house(clock());
       // Behind a proxy, nobody can open the server's own addresses.
@@ -217,7 +218,7 @@ export async function startServer(options: ServerOptions) {
       const joinUrls = context.joinUrls(domain && `https://${domain}`, room.code);
       return { joinUrls, teachUrl: `${joinUrls[0]}/teach#${room.key}` };
     },
-    /** Runs every second by itself. */
+    /** Ends what has timed out. It runs every second by itself. */
     sweep: sweepAll,
     /** Tells the tabs, then closes everything. */
     async close() {
@@ -275,11 +276,11 @@ function takeCensus(context: ServerContext, sockets: number): Census {
     attempts: 0,
   };
   for (const { room, attempts } of context.rooms.all()) {
-    const sitting = connectedTabs(context, room);
-    const nodes = sitting.filter(({ data }) => room.seat(data.place!.id)?.post === 'node').length;
-    if (sitting.length > 0) census.rooms++;
+    const connected = connectedTabs(context, room);
+    const nodes = connected.filter(({ data }) => room.seat(data.place!.id)?.post === 'node').length;
+    if (connected.length > 0) census.rooms++;
     census.nodes += nodes;
-    census.observers += sitting.length - nodes;
+    census.observers += connected.length - nodes;
     census.attempts += attempts.size;
   }
   return census;
@@ -305,7 +306,7 @@ async function listen(http: Server, ports: readonly number[], host: string): Pro
   for (const port of ports) {
     const outcome = await tryPort(http, port, host);
     if (typeof outcome !== 'string') return outcome;
-    if (outcome !== 'EADDRINUSE') throw new ListenError(sentence(outcome, port, host));
+    if (outcome !== 'EADDRINUSE') throw new ListenError(explainListenError(outcome, port, host));
   }
   throw new ListenError(
     `Port ${ports.join(', ')} is taken by another program. Stop it, or choose another with --port N.`,
@@ -324,7 +325,7 @@ async function tryPort(http: Server, port: number, host: string): Promise<{ port
   }
 }
 
-function sentence(code: string, port: number, host: string): string {
+function explainListenError(code: string, port: number, host: string): string {
   if (code === 'EACCES')
     return `Port ${port} needs more rights than this program has. Choose one above 1023 with --port N.`;
   return `The server cannot listen at ${host} (${code}). Choose another address with --host H.`;

@@ -21,7 +21,10 @@ export type Incarnation = number;
 /** Anything that survives `JSON.stringify`: what console functions and inspections return. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
-/** 32 letters, none of which is easily taken for another. 10 of them are 50 random bits: two of a thousand nodes collide once in two billion rooms. */
+/**
+ * 32 letters, none of which is easily taken for another. An id has 10 of them, which are 50 random bits: two of a
+ * thousand nodes collide once in two billion rooms.
+ */
 const ID_ALPHABET = '0123456789abcdefghjkmnpqrstvwxyz';
 export const NODE_ID_LENGTH = 10;
 export const NODE_ID_PATTERN = /^[0-9a-hjkmnp-tv-z]{10}$/;

@@ -4,12 +4,13 @@ import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
 import { type GradingListener, stoppedAt } from './result.ts';
 import { openLab } from './student-lab.ts';
 
+/** Which exercise to grade, and how. */
 export interface ExerciseOrder {
   /** The name of a lab. */
   readonly exercise: string;
   /** The files that the student has changed. */
   readonly code: ProtocolCode;
-  /** Classes with random faults. */
+  /** How many simulated classes play with random faults. */
   readonly runs: number;
 }
 
@@ -29,7 +30,7 @@ export async function gradeExercise({ exercise, code, runs }: ExerciseOrder, lis
     }
     const found = search.shortest(() => null);
     const finding = found && {
-      // If no property was broken, the variant in which it failed takes that place.
+      // If no named property was broken, the report names the lab's variant instead.
       rule: found.property ?? found.variant,
       says: found.says,
       story: found.story,

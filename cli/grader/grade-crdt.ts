@@ -13,13 +13,13 @@ import { dependsOnComputer, type Enter, Sandbox } from './sandbox.ts';
 export interface CrdtOrder {
   /** The text of the student's file. */
   readonly crdt: string;
-  /** Their numbers, in order. */
+  /** The numbers of the steps to grade, in order. */
   readonly steps: readonly number[];
-  /** Decides the long stories. */
+  /** Seeds the long random sequences of operations, so that a student can’t know them in advance. */
   readonly secret: string;
 }
 
-/** This many calls count as one run of the sandbox, and share its steps. */
+/** The sandbox limits the work of one run. A new run begins after this many calls of the student's functions. */
 const CALLS_PER_RUN = 500;
 
 /** Pure functions have nothing to keep apart, so all nodes of a story share one engine. */
@@ -57,6 +57,7 @@ export async function gradeCrdt({ crdt: code, steps, secret }: CrdtOrder, listen
   }
 }
 
+/** A copy of the student's CRDTs whose functions are called in the sandbox. */
 function copyIn(sandbox: Sandbox): CodeCopy {
   const beginRun = (): Enter => {
     sandbox.beginRun();

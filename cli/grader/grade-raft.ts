@@ -48,7 +48,7 @@ export async function gradeRaft(order: RaftOrder, listener: GradingListener): Pr
     return play(STEPS[step - 1]!, raft, seed, { secret });
   };
 
-  /** Plays the run again, this time with the lines of its moments and with what it printed. */
+  /** Plays the failed run again with tracing on, to get the source line of each moment and what the code printed. */
   const explain = (step: number, finding: Finding | null): Pick<StepResult, 'finding' | 'printed'> => {
     if (finding === null) return { finding, printed: [] };
     sandbox.isTracing = true;
@@ -60,7 +60,9 @@ export async function gradeRaft(order: RaftOrder, listener: GradingListener): Pr
     return { finding: traced ?? finding, printed: printed.slice(-MAX_PRINTED).map(withNames) };
   };
 
-  /** A call that the host refuses crosses the bridge some time after it was made, so only a trace shows its line. */
+  /**
+   * Calls are batched, so the error of a refused call has no source line. Playing the run again with tracing finds it.
+   */
   const withSourceLine = (error: unknown): unknown => {
     if (!(error instanceof BadCode) || error.problem.line !== null) return error;
     sandbox.isTracing = true;
@@ -72,7 +74,9 @@ export async function gradeRaft(order: RaftOrder, listener: GradingListener): Pr
     return error;
   };
 
-  /** By step. Where a step only adds rules to the one before, that one's runs serve both. */
+  /**
+   * By step. If a step only adds rules to the one before, that step's runs are judged again instead of played again.
+   */
   const outcomes = new Map<number, Outcome[]>();
   const playAll = (step: number, index: number): Outcome[] => {
     const next = STEPS[step];
@@ -107,8 +111,8 @@ export async function gradeRaft(order: RaftOrder, listener: GradingListener): Pr
 }
 
 /**
- * Code that does nothing breaks no safety rule, so the mark multiplies the pass rates of runs with and without a
- * recovery.
+ * Code that does nothing breaks no safety rule. So the mark is the pass rate of the runs that check recovery, times the
+ * pass rate of the other runs.
  */
 function markOf(played: readonly Outcome[]): number {
   const shareOf = (checksRecovery: boolean) => {

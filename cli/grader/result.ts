@@ -16,6 +16,7 @@ export interface StepResult {
   readonly mark: number;
   /** Why the code stopped. Later steps aren't played then. */
   readonly problem: string | null;
+  /** The rule that the code broke, and the run that shows it. */
   readonly finding: Finding | null;
   /** A CRDT's finding has a story of its own kind. */
   readonly crdtStory?: CrdtStoryProps;

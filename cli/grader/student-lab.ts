@@ -18,6 +18,7 @@ const MAX_NODES = 16;
 const names = v.array(v.string());
 const messagesSchema = v.array(v.tuple([v.string(), names, v.nullable(names)]));
 
+/** A callback crosses the bridge as the number under which the guest has registered it. */
 const callback = v.number();
 const fields = v.record(v.string(), v.unknown());
 const namingSchema = v.object({ numbered: v.boolean(), lasting: v.optional(v.boolean()) });
@@ -37,18 +38,18 @@ export interface StudentLab {
  * what nodes do. The script, the faults, the lane, what may be reported and the measures remain the lab's own. Call
  * `sandbox.beginRun()` before each class.
  */
-export async function openLab(usual: AnyLab, changed: ProtocolCode): Promise<StudentLab> {
+export async function openLab(builtIn: AnyLab, changed: ProtocolCode): Promise<StudentLab> {
   const own = Object.entries(changed).filter(([file]) => !DESCRIPTION_FILES.includes(file));
-  const code = Object.fromEntries([...(await sourcesOf(usual.name)), ...own]);
-  const sandbox = await Sandbox.open({ guest, code, load: [usual.name], nodes: MAX_NODES });
+  const code = Object.fromEntries([...(await sourcesOf(builtIn.name)), ...own]);
+  const sandbox = await Sandbox.open({ guest, code, load: [builtIn.name], nodes: MAX_NODES });
   const anyValues = (all: readonly string[]) => Object.fromEntries(all.map((name) => [name, v.optional(v.unknown())]));
   const messages: Schemas = Object.fromEntries(
     v
       .parse(messagesSchema, sandbox.describe())
       .map(([type, body, answer]) => [type, answer ? [anyValues(body), anyValues(answer)] : [anyValues(body)]]),
   );
-  const create = (host: LabHost<AnyLabTypes>) => playerOf(sandbox, usual, Object.keys(messages), host);
-  return { lab: { ...usual, protocol: { ...usual.protocol, messages, create } }, sandbox };
+  const create = (host: LabHost<AnyLabTypes>) => playerOf(sandbox, builtIn, Object.keys(messages), host);
+  return { lab: { ...builtIn, protocol: { ...builtIn.protocol, messages, create } }, sandbox };
 }
 
 function playerOf(
@@ -62,8 +63,8 @@ function playerOf(
   const services = host as unknown as AllServices;
   const [member, type] = [v.picklist(group), v.picklist(types)];
   const cancels = new Map<number, Cancel>();
-  const answers = new Map<number, (said: object) => void>();
-  const back =
+  const answers = new Map<number, (reply: object) => void>();
+  const callBack =
     (number: number) =>
     (...args: readonly unknown[]) =>
       enter(number, ...args);
@@ -72,49 +73,57 @@ function playerOf(
     random: () => host.random(),
     monotonic: () => host.monotonic(),
     wallClock: () => host.wallClock(),
-    after: checkedCall([callback, delaySchema], (then, delay) => void cancels.set(then, host.after(delay, back(then)))),
-    cancel: checkedCall([callback], (then) => cancels.get(then)?.()),
-    persist: checkedCall([fields], (some) => host.persist(some)),
-    report: checkedCall([fields], (some) => {
-      checkReport(lab, some);
-      host.report(v.parse(reportSchemaOf(lab), some));
+    after: checkedCall(
+      [callback, delaySchema],
+      (callbackNumber, delay) => void cancels.set(callbackNumber, host.after(delay, callBack(callbackNumber))),
+    ),
+    cancel: checkedCall([callback], (callbackNumber) => cancels.get(callbackNumber)?.()),
+    persist: checkedCall([fields], (changes) => host.persist(changes)),
+    report: checkedCall([fields], (changes) => {
+      checkReport(lab, changes);
+      host.report(v.parse(reportSchemaOf(lab), changes));
     }),
     send: checkedCall([member, type, fields], (...message) => host.send(...message)),
-    answer: checkedCall([v.number(), fields], (question, said) => answers.get(question)?.(said)),
-    callWithRetry: checkedCall([callback, v.array(member), type, fields], (then, to, type, body) => {
-      cancels.set(then, host.callWithRetry(to, type, body, withAnswers(then)));
+    answer: checkedCall([v.number(), fields], (question, reply) => answers.get(question)?.(reply)),
+    callWithRetry: checkedCall([callback, v.array(member), type, fields], (callbackNumber, to, type, body) => {
+      cancels.set(callbackNumber, host.callWithRetry(to, type, body, withAnswers(callbackNumber)));
     }),
-    callUntil: checkedCall([callback, callback, v.array(member), type, fields], (then, enough, to, type, body) => {
-      const isEnough = (all: ReadonlyMap<NodeId, object>) => withAnswers(enough)(all) === true;
-      cancels.set(then, host.callUntil(isEnough, to, type, body, withAnswers(then)));
-    }),
+    callUntil: checkedCall(
+      [callback, callback, v.array(member), type, fields],
+      (callbackNumber, isEnoughNumber, to, type, body) => {
+        const isEnough = (all: ReadonlyMap<NodeId, object>) => withAnswers(isEnoughNumber)(all) === true;
+        cancels.set(callbackNumber, host.callUntil(isEnough, to, type, body, withAnswers(callbackNumber)));
+      },
+    ),
     choose: checkedCall(
       [callback, v.string(), v.array(v.unknown()), v.nullable(v.tuple([delaySchema, callback]))],
-      (then, question, from, limit) => {
-        const until = limit ? { withinMs: limit[0], otherwise: back(limit[1]) } : undefined;
-        cancels.set(then, host.choose(question, from, back(then), until));
+      (callbackNumber, question, from, limit) => {
+        const until = limit ? { withinMs: limit[0], otherwise: callBack(limit[1]) } : undefined;
+        cancels.set(callbackNumber, host.choose(question, from, callBack(callbackNumber), until));
       },
     ),
     sign: checkedCall([v.string()], (text) => host.sign(text)),
     hasSigned: checkedCall([v.string(), v.string(), v.string()], (id, ...signed) =>
       host.hasSigned(id as NodeId, ...signed),
     ),
-    simulate: checkedCall([callback, assumptionsSchema, v.number()], (then, ...run) =>
-      services.simulate(...run, back(then)),
+    simulate: checkedCall([callback, assumptionsSchema, v.number()], (callbackNumber, ...run) =>
+      services.simulate(...run, callBack(callbackNumber)),
     ),
-    create: checkedCall([callback, v.string(), namingSchema], (then, name, how) =>
-      services.tree.create(name, how, back(then)),
+    create: checkedCall([callback, v.string(), namingSchema], (callbackNumber, name, how) =>
+      services.tree.create(name, how, callBack(callbackNumber)),
     ),
     remove: checkedCall([v.string()], (name) => services.tree.remove(name)),
-    look: checkedCall([callback, v.string()], (then, name) => services.tree.look(name, back(then))),
-    watch: checkedCall([callback, v.string(), v.number()], (then, name, version) =>
-      services.tree.watch(name, version, back(then)),
+    look: checkedCall([callback, v.string()], (callbackNumber, name) =>
+      services.tree.look(name, callBack(callbackNumber)),
+    ),
+    watch: checkedCall([callback, v.string(), v.number()], (callbackNumber, name, version) =>
+      services.tree.watch(name, version, callBack(callbackNumber)),
     ),
     board: checkedCall([v.number()], (known) => boardUpdateOf(services.board, known)),
     edit: checkedCall([v.unknown()], (action) => services.board.edit(action)),
   });
   enter('create', { self, group, others, settings, secret, persisted });
-  const hear = (type: string) => (from: NodeId, body: object, answer: (said: object) => void) => {
+  const hear = (type: string) => (from: NodeId, body: object, answer: (reply: object) => void) => {
     const question = answers.size;
     answers.set(question, answer);
     enter('hear', type, from, body, question);

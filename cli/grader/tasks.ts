@@ -1,10 +1,10 @@
 import { LABS } from '#src/course/contents.ts';
 import { STEPS } from '#src/projects/build-raft/steps.ts';
-import model from '#src/services/raft/raft.ts?raw';
+import modelRaft from '#src/services/raft/raft.ts?raw';
 import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import type { ExerciseOrder } from './exercise.ts';
-import beginning from '#client/pages/write/raft/download/raft.ts?raw';
+import raftStarter from '#client/pages/write/raft/download/raft.ts?raw';
 import crdtStarter from '#client/pages/write/crdt/download/crdt.ts?raw';
 import type { CrdtOrder } from './grade-crdt.ts';
 import { RAFT } from './handed-in/project-of.ts';
@@ -18,7 +18,9 @@ export interface Task {
   readonly name: string;
   /** What a table with several tasks calls it. */
   readonly label: string;
+  /** Of the task's steps. */
   readonly titles: readonly string[];
+  /** What the grading process is asked to do with this code. */
   readonly orderOf: (code: ProtocolCode) => RaftOrder | CrdtOrder | ExerciseOrder;
   /** Of processor time for one submission, unless the teacher says otherwise. */
   readonly maxSeconds: number;
@@ -59,17 +61,17 @@ export async function assignmentsOf(
   const [lab] = LABS.toSorted((a, b) => countOf(b.name) - countOf(a.name));
   const isExercise = lab !== undefined && countOf(lab.name) > countOf(RAFT, CRDT_PROJECT, null);
   const tasks = isExercise ? [await exerciseTask(lab)] : [raftTask(runs, secret), crdtTask(secret)];
-  const usual = tasks.toSorted((a, b) => countOf(b.name) - countOf(a.name))[0]!;
-  const unclear = isExercise ? null : usual.name;
+  const commonest = tasks.toSorted((a, b) => countOf(b.name) - countOf(a.name))[0]!;
+  const taskOfUnclearFiles = isExercise ? null : commonest.name;
   const unique = uniqueNames();
   // A student's second line mustn't take a classmate's name.
   for (const { name } of submissions) unique(name);
   return submissions.flatMap(({ name, works, problem }): Assignment[] => {
     const own = tasks.flatMap((task) => {
-      const work = works.find((one) => (one.task ?? unclear) === task.name);
+      const work = works.find((one) => (one.task ?? taskOfUnclearFiles) === task.name);
       return work ? { task, code: work.code } : [];
     });
-    if (own.length === 0) return [{ name, problem, task: usual, code: null }];
+    if (own.length === 0) return [{ name, problem, task: commonest, code: null }];
     return own.map(({ task, code }, nth) => ({
       name: nth === 0 ? name : unique(`${name} (${task.label})`),
       problem,
@@ -89,8 +91,8 @@ const raftTask = (runs: number, secret: string): Task => ({
   },
   maxSeconds: MAX_SECONDS.project,
   missingMessage: NO_CODE,
-  starterCode: beginning,
-  modelSolution: model,
+  starterCode: raftStarter,
+  modelSolution: modelRaft,
 });
 
 const crdtTask = (secret: string): Task => ({

@@ -33,8 +33,8 @@ export const COMMAND = {
   ingredients: ['cli', 'client', 'signaling', 'src', 'package.json', 'package-lock.json'],
 };
 
-/** `dist`, and `dist.*` in progress. */
-const RESULT = /^dist(\.|$)/;
+/** The names of a finished build, `dist`, and of builds in progress, `dist.*`. */
+const BUILD_OUTPUT = /^dist(\.|$)/;
 
 /** This file has the hash of a build's ingredients, and is replaced with it. */
 const STAMP = '.ingredients';
@@ -85,7 +85,7 @@ function addToHash(hash, root, path) {
     return;
   }
   for (const name of entries.sort()) {
-    if (RESULT.test(name)) continue;
+    if (BUILD_OUTPUT.test(name)) continue;
     addToHash(hash, root, `${path}/${name}`);
   }
 }

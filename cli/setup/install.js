@@ -131,18 +131,18 @@ function npmCi(root, scope) {
 }
 
 /**
- * @param {string} said by npm
+ * @param {string} npmOutput
  */
-export function explainFailure(said) {
+export function explainFailure(npmOutput) {
   // If the lock file is wrong, npm also prints its whole usage.
-  const [tail = ''] = said.trim().split(/\n.*\n.*Clean install a project/);
-  if (/ENOENT.*npm|spawnSync npm/.test(said))
+  const [tail = ''] = npmOutput.trim().split(/\n.*\n.*Clean install a project/);
+  if (/ENOENT.*npm|spawnSync npm/.test(npmOutput))
     return `npm was not found. It comes with Node: install Node from https://nodejs.org.\n${tail}`;
-  if (/ENOTFOUND|EAI_AGAIN|ETIMEDOUT|ECONNREFUSED|ECONNRESET|ENETUNREACH|network/i.test(said))
+  if (/ENOTFOUND|EAI_AGAIN|ETIMEDOUT|ECONNREFUSED|ECONNRESET|ENETUNREACH|network/i.test(npmOutput))
     return `The packages could not be fetched: npm does not reach its registry. Connect this computer to the internet once and start again; afterwards no internet is needed.\n${tail}`;
-  if (/EACCES|EPERM/.test(said))
+  if (/EACCES|EPERM/.test(npmOutput))
     return `The packages could not be written: this user may not write here. Start from a folder of your own.\n${tail}`;
-  if (/ENOSPC/.test(said))
+  if (/ENOSPC/.test(npmOutput))
     return `The packages could not be written: the disk is full. Free 500 MB and start again.\n${tail}`;
   return `npm ci failed. Delete the folder node_modules and start again; if it fails again, npm said why:\n${tail}`;
 }

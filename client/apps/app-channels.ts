@@ -2,7 +2,10 @@ import type { Channel, ChannelListener, Channels } from '#src/services/channels/
 import type { NodeId } from '#src/vocabulary.ts';
 
 export interface ChannelSource {
-  /** Throws an error whose message says what to do. */
+  /**
+   * Opens a named channel. `about` is the app's own greeting, which each peer gets when the channel comes up. If it
+   * fails, the error's message says what to do.
+   */
   open(name: string, about: Uint8Array, listener: ChannelListener): Channel;
 }
 
@@ -21,6 +24,7 @@ export class AppChannels implements ChannelSource {
   #protocol: Channels | null = null;
   #channels = new Map<string, AppChannel>();
 
+  /** Opens all channels on the protocol of a new incarnation. */
   begin(protocol: Channels): void {
     this.end();
     this.#protocol = protocol;
@@ -62,7 +66,7 @@ function guardedListener(listener: ChannelListener): ChannelListener {
   };
 }
 
-/** Reports what it throws as an uncaught error, so the caller can continue. */
+/** Wraps a function so that what it throws is reported as an uncaught error, and its caller can continue. */
 export function guarded<Args extends unknown[]>(call: (...args: Args) => void): (...args: Args) => void {
   return (...args) => {
     try {

@@ -14,12 +14,12 @@ interface Tab {
   subscribe(listener: () => void): Cancel;
 }
 
-const known = new WeakMap<Tab, OfferedApps>();
+const appsByTab = new WeakMap<Tab, OfferedApps>();
 
 /** Lets other software, such as Yjs, use this tab's mesh. */
 export function appsOf(tab: Tab): OfferedApps {
-  const offered = known.get(tab) ?? appsOver(channelsOf(tab));
-  known.set(tab, offered);
+  const offered = appsByTab.get(tab) ?? appsOver(channelsOf(tab));
+  appsByTab.set(tab, offered);
   return offered;
 }
 

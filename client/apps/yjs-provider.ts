@@ -7,7 +7,7 @@ import type { Channel } from '#src/services/channels/channels.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { type ChannelSource, guarded } from './app-channels.ts';
 
-/** Syncing with the next peer costs a few bytes per author, and fetches missing updates. */
+/** How often to sync with one peer, each in turn, to fetch missing updates. A sync costs a few bytes per author. */
 export const RESYNC_MS: Milliseconds = 5_000;
 
 /** Marks awareness states that were removed because a peer has left. Other nodes notice that themselves. */
@@ -17,18 +17,18 @@ type YjsFunctions = Pick<typeof Yjs, 'applyUpdate' | 'encodeStateAsUpdate' | 'en
 
 export interface NetsplitProviderOptions {
   readonly channels: ChannelSource;
-  /** Default: a new one. */
+  /** By default, the provider creates its own. */
   readonly awareness?: Awareness;
   /** If false, nothing happens until `connect()`. */
   readonly connect?: boolean;
-  /** Only the copy of Yjs that made a document can change it. */
+  /** The app's own copy of Yjs, if it has one. Only the copy that made a document can change it. */
   readonly Y?: YjsFunctions;
   readonly resyncMs?: Milliseconds;
 }
 
 interface ProviderEvents {
   status: (event: { readonly status: 'connected' | 'disconnected' }) => void;
-  /** With all peers. */
+  /** Fires when the document becomes synced with all peers, or stops being so. */
   sync: (synced: boolean) => void;
   peers: (event: { readonly peers: readonly NodeId[] }) => void;
   /** A message couldn't be sent, or one that arrived wasn't a Yjs message. */
@@ -147,7 +147,10 @@ export class NetsplitProvider extends ObservableV2<ProviderEvents> {
     this.#peersChanged();
   }
 
-  /** There's no peer left to report on them. If they return, they're accepted even if their state hasn't changed. */
+  /**
+   * Removes all other clients' awareness states, when no peer is left to report on them. Their metadata goes too, so
+   * that a client that returns is accepted even if its state hasn't changed.
+   */
   #forgetOthers(): void {
     const { awareness } = this;
     const others = [...awareness.meta.keys()].filter((client) => client !== awareness.clientID);
@@ -197,7 +200,10 @@ export class NetsplitProvider extends ObservableV2<ProviderEvents> {
 
   readonly #docDestroyed = (): void => this.destroy();
 
-  /** If an app changes the document in reply to a peer's message, that peer has to get the change, too. */
+  /**
+   * Sends to all peers, except the one that the update came from. A change that an app makes in reply to a peer's
+   * message has another origin, so that peer gets it, too.
+   */
   #broadcast(message: YjsMessage, origin: unknown = null): void {
     const bytes = writeMessage(message);
     const cameFrom = origin === this ? this.#from : null;

@@ -3,8 +3,8 @@
 const WARNED_KEY = 'netsplit.screen';
 
 /**
- * Browsers only allow this over https. @returns whether students have to keep the screen on by hand, and haven't been
- * told so in this tab
+ * Requests a wake lock, which browsers only allow over https. Returns whether students have to keep the screen on by
+ * hand, and haven't been told so in this tab.
  */
 export function keepScreenOn(): boolean {
   if (!matchMedia('(pointer: coarse)').matches) return false;
@@ -18,7 +18,7 @@ export function keepScreenOn(): boolean {
   return false;
 }
 
-/** Phones and tablets soon stop tabs that nobody sees. */
+/** Whether this is a hidden tab on a phone or tablet, which the browser will soon suspend. */
 export function mayBeSuspended(): boolean {
   return document.hidden && matchMedia('(pointer: coarse)').matches;
 }

@@ -9,10 +9,10 @@ const STEP_TIMEOUT_MS = 3_000;
 /** An old phone may need this long to load the sandbox. */
 const LOAD_TIMEOUT_MS = 20_000;
 
-/** The busiest built-in protocol makes a tenth as many calls to its host. */
+/** Code that calls its host more often is stopped. The busiest built-in protocol makes a tenth as many calls. */
 const MAX_CALLS_PER_SECOND = 2_000;
 
-/** The code shares the node's timers with all other protocols, and mustn't use them up. */
+/** The most timers and calls that the code may have pending. It shares the node's timers with all other protocols. */
 const MAX_PENDING = 2_000;
 
 /**
@@ -25,7 +25,7 @@ export interface ChannelOptions {
   readonly sandbox: Sandbox;
   /** Makes the first message to the sandbox, which has the code to run. */
   readonly order: () => object | Promise<object>;
-  readonly handlersFor: (line: Channel) => CallHandlers;
+  readonly handlersFor: (channel: Channel) => CallHandlers;
   readonly clocks: () => ToPlayer['clocks'];
   /** Runs something as a step of the node. */
   readonly within: (step: () => void) => void;
@@ -97,7 +97,7 @@ export function openChannel({ sandbox, order, handlersFor, clocks, within, onFai
       if (unfinishedSteps === 1) resetWatchdog();
     });
   };
-  const line: Channel = {
+  const channel: Channel = {
     cancels,
     end,
     callbackFor:
@@ -112,7 +112,7 @@ export function openChannel({ sandbox, order, handlersFor, clocks, within, onFai
     },
   };
   const handlers: CallHandlers = {
-    ...handlersFor(line),
+    ...handlersFor(channel),
     cancel: (callback) => {
       cancels.get(callback)?.();
       cancels.delete(callback);
@@ -137,7 +137,7 @@ export function openChannel({ sandbox, order, handlersFor, clocks, within, onFai
     }
   };
   resetWatchdog(LOAD_TIMEOUT_MS);
-  return line;
+  return channel;
 }
 
 const problem = (message: string): CodeProblem => ({ message, file: null, line: null });

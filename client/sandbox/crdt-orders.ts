@@ -7,7 +7,7 @@ import type { CheckedStep } from '#src/projects/build-crdt/search.ts';
 import { type Law, LAWS } from '#src/projects/build-crdt/steps.ts';
 import { type CodeProblem, problemSchema } from './protocol-code.ts';
 
-/** Like `protocol-code.ts`, for a student's CRDTs. */
+/** The orders that a page gives the sandbox for a student's CRDTs, and the schemas of the reports that come back. */
 
 /** Checks every step of ‘Build a CRDT’. */
 export interface TryCrdtOrder {

@@ -69,7 +69,7 @@ function sharedModule(address: string): object | undefined {
   return SHARED[`../../${address}`] ?? (parts.length > 0 ? (Object.assign({}, ...parts) as object) : undefined);
 }
 
-/** Such code may also import a function by its former name. */
+/** Adds the former name of a function, which code that students have saved may still import. */
 function withFormerExports(module: object | undefined): object | undefined {
   return module && 'areDuplicates' in module ? { ...module, areTwins: module.areDuplicates } : module;
 }

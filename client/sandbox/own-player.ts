@@ -26,10 +26,10 @@ interface OwnPlayerOptions extends Pick<ChannelOptions, 'within' | 'onFailed'> {
 /** Runs a student's own protocol on this node, one round at a time: a new round stops the code of the previous one. */
 export class OwnPlayers {
   readonly #sandbox = new Sandbox();
-  #currentLine: Channel | null = null;
+  #currentChannel: Channel | null = null;
 
   play({ lab, changed, host, round, signer, room, issuerKey, ...rest }: OwnPlayerOptions): Player<AnyLabTypes> {
-    this.#currentLine?.end();
+    this.#currentChannel?.end();
     const delegation = delegate(signer, round, crypto.getRandomValues(new Uint8Array(SECRET_KEY_BYTES)));
     const keys = { delegation, room, issuerKey };
     const order = async (): Promise<PlayOrder> => {
@@ -40,14 +40,14 @@ export class OwnPlayers {
       return { does: 'play', lab: lab.name, code, self, group, settings, secret, persisted: { ...persisted }, keys };
     };
     const clocks = () => [host.monotonic(), host.wallClock()] as const;
-    const handlersFor = (line: Channel) => callHandlersOf(lab, host, line);
-    const line = openChannel({ sandbox: this.#sandbox, order, handlersFor, clocks, ...rest });
-    this.#currentLine = line;
+    const handlersFor = (channel: Channel) => callHandlersOf(lab, host, channel);
+    const channel = openChannel({ sandbox: this.#sandbox, order, handlersFor, clocks, ...rest });
+    this.#currentChannel = channel;
     const receivers = Object.keys(lab.protocol.messages).map((type) => [
       type,
-      (from: NodeId, body: object, answer: (body: object) => void) => line.deliver(type, [from, body], answer),
+      (from: NodeId, body: object, answer: (body: object) => void) => channel.deliver(type, [from, body], answer),
     ]);
-    return { ...Object.fromEntries(receivers), start: () => line.deliver('start', []) };
+    return { ...Object.fromEntries(receivers), start: () => channel.deliver('start', []) };
   }
 }
 

@@ -15,28 +15,28 @@ interface OwnRaftOptions extends Pick<ChannelOptions, 'within' | 'onFailed'> {
 /** @returns a Raft to start in each configuration that this node enters, and a function that removes its sandbox */
 export function ownRaft({ code, ...rest }: OwnRaftOptions): { readonly raft: Raft; readonly end: () => void } {
   const sandbox = new Sandbox();
-  let currentLine: Channel | null = null;
+  let currentChannel: Channel | null = null;
   const raft: Raft = (host) => {
-    currentLine?.end();
+    currentChannel?.end();
     const { self, group, others, persisted } = host;
     const order: RaftPlayOrder = { does: 'play raft', code, self, group, others, persisted: { ...persisted } };
     const clocks = () => [host.monotonic(), 0] as const;
-    const handlersFor = (line: Channel) => callHandlersOf(host, line);
-    const line = openChannel({ sandbox, order: () => order, handlersFor, clocks, ...rest });
-    currentLine = line;
+    const handlersFor = (channel: Channel) => callHandlersOf(host, channel);
+    const channel = openChannel({ sandbox, order: () => order, handlersFor, clocks, ...rest });
+    currentChannel = channel;
     const receiverOf =
       <M extends keyof Messages>(type: M): NonNullable<Player[M]> =>
       (from: NodeId, body: object, answer: (reply: never) => void) =>
-        line.deliver(type, [from, body], (reply) => answer(checkedAnswer(type, reply) as never));
+        channel.deliver(type, [from, body], (reply) => answer(checkedAnswer(type, reply) as never));
     return {
-      start: () => line.deliver('start', []),
+      start: () => channel.deliver('start', []),
       vote: receiverOf('vote'),
       append: receiverOf('append'),
       command: receiverOf('command'),
     };
   };
   const end = () => {
-    currentLine?.end();
+    currentChannel?.end();
     sandbox.remove();
   };
   return { raft, end };

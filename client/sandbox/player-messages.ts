@@ -39,7 +39,7 @@ export interface ToPlayer {
   readonly args: readonly unknown[];
 }
 
-/** What sandboxed code can ask of its node. The handlers are in line.ts, own-player.ts and own-raft.ts. */
+/** What sandboxed code can ask of its node. The handlers are in channel.ts, own-player.ts and own-raft.ts. */
 export type Call =
   | 'ask'
   | 'send'

@@ -7,7 +7,7 @@ const SOURCES = import.meta.glob<string>(['../../src/labs/*/*.ts', '!../../src/l
 /** Files that describe a lab. All others are its protocol. */
 export const DESCRIPTION_FILES = ['lab.ts', 'story.ts', 'diagram.ts'];
 
-/** By name, with the protocol first. `lab` is the name of its folder. */
+/** The text of a lab's files by name, with the protocol first. `lab` is the name of its folder. */
 export async function sourcesOf(lab: string): Promise<ReadonlyMap<string, string>> {
   const paths = Object.keys(SOURCES).filter((path) => path.includes(`/labs/${lab}/`));
   const texts = await Promise.all(paths.map((path) => SOURCES[path]!()));

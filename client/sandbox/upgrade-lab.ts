@@ -8,10 +8,10 @@ import type { ProtocolCode } from './protocol-code.ts';
  */
 export function upgradeLab(code: ProtocolCode): ProtocolCode {
   if (!Object.values(code).some((text) => text.includes('/board-round.ts'))) return code;
-  return Object.fromEntries(Object.entries(code).map(([file, text]) => [file, withPresentProperties(text)]));
+  return Object.fromEntries(Object.entries(code).map(([file, text]) => [file, withCurrentPropertyNames(text)]));
 }
 
-function withPresentProperties(text: string): string {
+function withCurrentPropertyNames(text: string): string {
   let [result, copiedUpTo] = ['', 0];
   parse(text).iterate({
     enter: ({ name: kind, node }) => {

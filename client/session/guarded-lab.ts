@@ -8,16 +8,16 @@ export async function fetchLab(name: string): Promise<AnyLab | null> {
   const lab = await labNamed(name).catch(() => {
     throw new Error('The server doesn’t answer, and this page hasn’t loaded that lab yet. Try it when it’s back.');
   });
-  return lab && tolerant(lab);
+  return lab && withFallbacks(lab);
 }
 
 /**
- * The types of reports are checked, but a hostile tab may still report what a lab can't handle. Then the page shows
- * less, and the lesson goes on.
+ * Wraps a lab's functions so that they return a fallback instead of throwing. The types of reports are checked, but a
+ * hostile tab may still report what a lab can't handle. Then the page shows less, and the lesson goes on.
  */
-function tolerant(lab: AnyLab): AnyLab {
+function withFallbacks(lab: AnyLab): AnyLab {
   // reason: functions of any lab are wrapped alike.
-  const careful =
+  const orFallback =
     <Given extends unknown[], Value>(act: (...given: Given) => Value, otherwise: Value) =>
     (...given: Given): Value => {
       try {
@@ -30,33 +30,33 @@ function tolerant(lab: AnyLab): AnyLab {
   const { badge, links, personalResult: own, chart, choices = {}, measures } = lab;
   return {
     ...lab,
-    role: careful(lab.role, { title: 'A node', text: '' }),
-    result: careful(lab.result, 'Somebody’s node reported what this lab can’t read.'),
-    outcome: careful(lab.outcome, ''),
-    ...(badge && { badge: careful(badge, null) }),
-    ...(links && { links: careful(links, []) }),
-    ...(own && { personalResult: careful(own, null) }),
-    ...(chart?.kind === 'dots' && { chart: { ...chart, of: careful(chart.of, null) } }),
+    role: orFallback(lab.role, { title: 'A node', text: '' }),
+    result: orFallback(lab.result, 'Somebody’s node reported what this lab can’t read.'),
+    outcome: orFallback(lab.outcome, ''),
+    ...(badge && { badge: orFallback(badge, null) }),
+    ...(links && { links: orFallback(links, []) }),
+    ...(own && { personalResult: orFallback(own, null) }),
+    ...(chart?.kind === 'dots' && { chart: { ...chart, of: orFallback(chart.of, null) } }),
     properties: (settings) =>
-      propertiesOf(lab, settings).map((property) => ({ ...property, holds: careful(property.holds, true) })),
+      propertiesOf(lab, settings).map((property) => ({ ...property, holds: orFallback(property.holds, true) })),
     script: (settings) =>
       lab.script(settings).map((step) => ({
         ...step,
-        until: careful(step.until, false),
-        ...(step.howFar && { howFar: careful(step.howFar, 0) }),
+        until: orFallback(step.until, false),
+        ...(step.howFar && { howFar: orFallback(step.howFar, 0) }),
       })),
     choices: Object.fromEntries(
       Object.entries(choices).map(([question, choice]) => [
         question,
-        { ...choice!, label: careful(choice!.label, '?') },
+        { ...choice!, label: orFallback(choice!.label, '?') },
       ]),
     ),
     measures: Object.fromEntries(
       Object.entries(measures).map(([name, measure]) => [
         name,
         'share' in measure
-          ? { ...measure, share: careful(measure.share, undefined) }
-          : { ...measure, mean: careful(measure.mean, undefined) },
+          ? { ...measure, share: orFallback(measure.share, undefined) }
+          : { ...measure, mean: orFallback(measure.mean, undefined) },
       ]),
     ),
   };

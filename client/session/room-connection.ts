@@ -145,7 +145,7 @@ export class RoomConnection implements SignalingListener {
     this.timers.after(2 * BYE_FLUSH_MS, () => this.timers.stop());
   }
 
-  /** Tells peers at once, and the server when it's there. */
+  /** Announces a new name or plug state: to the peers at once, and to the server if it's connected. */
   announce(change: { name?: string; plugged?: boolean }): void {
     this.mesh.setSelf({ ...this.self, ...change });
     if (this.signaling.connected) void this.#sendPresence(change);
@@ -331,7 +331,7 @@ export function anotherName(identityHolder: IdentityHolder, self: Member, others
   return another;
 }
 
-/** Edits of nodes that this page has never met still need an author. */
+/** A name for a node that this page has never met, such as the author of an old edit. */
 export function nameOfUnknownNode(id: NodeId): string {
   return `closed tab ${id.slice(-ID_SUFFIX_LENGTH)}`;
 }

@@ -1,7 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
-  /** Appears some frames after what's around it, so that the page doesn't stand still while it builds both. */
+  /**
+   * Renders its children a few frames after their surroundings, so that the page doesn't freeze while it builds both.
+   */
   const { frames, children }: { frames: number; children: Snippet } = $props();
 
   let passed = $state(0);

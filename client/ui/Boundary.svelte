@@ -4,7 +4,7 @@
   import Failure from './Failure.svelte';
 
   interface Props {
-    /** Within a sentence, such as 'the lesson'. */
+    /** What the part is called within a sentence, such as 'the lesson'. */
     what: string;
     children: Snippet;
   }

@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import Button from './Button.svelte';
 
-  /** Copies a text that stays hidden. */
+  /** A button that copies a text to the clipboard, without showing it. */
   interface Props {
     text: () => string;
     /** What to say when it's copied, and if the browser doesn't allow it. */

@@ -4,7 +4,7 @@
   import Boundary from './Boundary.svelte';
 
   interface Own {
-    /** Within a sentence, such as 'the merge lab'. */
+    /** What the component is called within a sentence, such as 'the merge lab'. */
     what: string;
     from: () => Promise<{ readonly default: Component<Props> }>;
     props: Props;

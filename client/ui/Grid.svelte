@@ -15,7 +15,7 @@
   }
 
   interface Row<Id, Shown> extends Head<Id> {
-    /** Below the name. */
+    /** A second line, below the name. */
     readonly words?: string;
     /** Its values may be out of date. */
     readonly isStale?: boolean;
@@ -41,9 +41,9 @@
     selected?: readonly string[];
     /** With `nodes`, cells are marks with a column for each node, and shrink to fit a whole class. */
     cellKind?: 'words' | 'marks' | 'nodes';
-    /** Null stands for a whole row or column, if its name was clicked. */
+    /** Called for a chosen cell. If a row's name was chosen, `column` is null, and the other way round. */
     onchoose?: (row: Id | null, column: Id | null) => void;
-    /** `isRoomy` if there's room for words. */
+    /** Draws a cell. `isRoomy` is true if there's room for words. */
     mark: Snippet<[cell: Shown, isRoomy: boolean]>;
   }
   const { label, columns, rows, totals = [], selected = [], ...rest }: Props = $props();
@@ -60,11 +60,11 @@
 
   /** The cell that Tab focuses. Names count as row 0 and column 0. */
   let focused = $state({ row: 1, column: 0 });
-  const stop = $derived({
+  const tabStop = $derived({
     row: Math.min(focused.row, rows.length + totals.length),
     column: Math.min(focused.column, columns.length),
   });
-  const tabindex = (row: number, column: number): 0 | -1 => (row === stop.row && column === stop.column ? 0 : -1);
+  const tabindex = (row: number, column: number): 0 | -1 => (row === tabStop.row && column === tabStop.column ? 0 : -1);
 
   const STEPS = new Map([
     ['ArrowLeft', [0, -1]],
@@ -82,7 +82,7 @@
   function onKeydown(event: KeyboardEvent & { currentTarget: HTMLTableElement }): void {
     const [down, right] = STEPS.get(event.key) ?? [];
     if (down !== undefined && right !== undefined)
-      event.currentTarget.rows[stop.row + down]?.cells[stop.column + right]?.focus();
+      event.currentTarget.rows[tabStop.row + down]?.cells[tabStop.column + right]?.focus();
     else if (event.key === 'Enter' || event.key === ' ') choose();
     else return;
     event.preventDefault();
@@ -90,7 +90,7 @@
 
   /** A click has already focused the cell. */
   function choose(): void {
-    onchoose?.(rows[stop.row - 1]?.id ?? null, columns[stop.column - 1]?.id ?? null);
+    onchoose?.(rows[tabStop.row - 1]?.id ?? null, columns[tabStop.column - 1]?.id ?? null);
   }
 </script>
 

@@ -13,6 +13,7 @@ export interface NumberFieldSpec<Name extends string = string> {
   readonly dependsOn?: Name;
 }
 
+/** The index of the slider's stop that is nearest to `value`. */
 export function stopOf(stops: NumberFieldSpec['stops'], value: number | undefined): number {
   const empty = stops.indexOf(undefined);
   if (value === undefined || (value === 0 && !stops.includes(0))) return empty;

@@ -1,4 +1,4 @@
-/** Null if the key belongs to something else: a field, an open dialog, or a browser shortcut. */
+/** The pressed key, as a shortcut of the page. Null if it belongs to a field, an open dialog, or the browser. */
 export function shortcut(event: KeyboardEvent): string | null {
   if (event.defaultPrevented || event.repeat || event.ctrlKey || event.metaKey || event.altKey) return null;
   const target = event.target;

@@ -11,7 +11,7 @@ import { type AnyReply, contain, holderOf, mayWork, type ServerContext, refuse, 
 import type { Claim, Room } from '../rooms/room.ts';
 import type { TabSocket } from './tabs.ts';
 
-/** The tab and the others are only told once the change is durable. */
+/** Gives a tab a seat in a room. The tab and its classmates are only told once the change is stored. */
 export async function enter(context: ServerContext, socket: TabSocket, request: Enter, reply: AnyReply): Promise<void> {
   const now = context.clock();
   if (context.closing) return refuse(context, socket, 'closing', reply);
@@ -35,14 +35,14 @@ export async function enter(context: ServerContext, socket: TabSocket, request: 
   // A duplicated tab has the same key as the original. So has one that reconnects, but its old socket is silent.
   const { publicKey: seatKey, session } = replica.room.seat(id) ?? {};
   const isCopy = session && session.socket !== socket.id && seatKey === claim.publicKey;
-  const there = isCopy ? await context.tabs.ask(session.socket, ['there'], limits.answerWithinMs) : [];
-  if (there.length > 0) return refuse(context, socket, 'id-taken', reply);
+  const repliesOfOriginal = isCopy ? await context.tabs.ask(session.socket, ['there'], limits.answerWithinMs) : [];
+  if (repliesOfOriginal.length > 0) return refuse(context, socket, 'id-taken', reply);
   if (!socket.connected) return;
 
   const admit = (room: Room) => {
-    const sitting = room.seat(id)?.session?.socket ?? socket.id;
+    const seatedSocket = room.seat(id)?.session?.socket ?? socket.id;
     // Another tab has taken the seat since we asked.
-    if (sitting !== socket.id && sitting !== session?.socket) return 'again';
+    if (seatedSocket !== socket.id && seatedSocket !== session?.socket) return 'again';
     return room.admit(claim, { server: context.store.server, socket: socket.id }, now);
   };
   replica.change(admit, {
@@ -98,6 +98,7 @@ function sameInConstantTime(a: string, b: string): boolean {
   return difference === 0;
 }
 
+/** A tab announces its new name or the state of its plug. A teacher's page also reports nodes without links. */
 export function present(context: ServerContext, socket: TabSocket, change: Present, reply: AnyReply): void {
   const place = socket.data.place;
   if (!place) return refuse(context, socket, 'not-entered', reply);

@@ -26,13 +26,13 @@ import { memorySizeOf } from '../rooms/memory-size.ts';
 /**
  * Checks and handles the arguments of one event, or returns what is wrong with them. A reply must be the last argument.
  */
-type Reader = (context: ServerContext, socket: TabSocket, args: readonly unknown[]) => Wrong | undefined;
+type Reader = (context: ServerContext, socket: TabSocket, args: readonly unknown[]) => Rejection | undefined;
 
-interface Wrong {
+interface Rejection {
   readonly code: RefusalCode;
   readonly message?: string;
 }
-const NO_MESSAGE: Wrong = { code: 'bad-message' };
+const MALFORMED: Rejection = { code: 'bad-message' };
 
 /** Tabs trust the lesson, so it's checked here. It goes on as its schema has made it, with all defaults. */
 const checkedChangeSchema = v.pipe(
@@ -53,13 +53,13 @@ const readers = new Map<unknown, Reader>([
   ['unplug', withPayload(unplugSchema, unplug)],
   ['settings', withPayload(settingsSchema, settings)],
   ['remove', withPayload(removeSchema, remove)],
-  ['network', withPayload(checkedChangeSchema, network, wrongWithOrder)],
-  ['act', withPayload(nodeOrderSchema, act, wrongWithOrder)],
+  ['network', withPayload(checkedChangeSchema, network, rejectionOfOrder)],
+  ['act', withPayload(nodeOrderSchema, act, rejectionOfOrder)],
   [
     'end',
     (context, socket, args) => {
       const [reply] = args;
-      if (!isReply(reply)) return NO_MESSAGE;
+      if (!isReply(reply)) return MALFORMED;
       end(context, socket, undefined, reply);
       return undefined;
     },
@@ -67,7 +67,7 @@ const readers = new Map<unknown, Reader>([
   [
     'leave',
     (context, socket, args) => {
-      if (args.length > 0) return NO_MESSAGE;
+      if (args.length > 0) return MALFORMED;
       leave(context, socket);
       return undefined;
     },
@@ -77,11 +77,11 @@ const readers = new Map<unknown, Reader>([
 function withPayload<Payload>(
   schema: v.GenericSchema<unknown, Payload>,
   act: (context: ServerContext, socket: TabSocket, payload: Payload, reply: AnyReply) => void | Promise<void>,
-  wrong: (issue: v.BaseIssue<unknown>) => Wrong = () => NO_MESSAGE,
+  wrong: (issue: v.BaseIssue<unknown>) => Rejection = () => MALFORMED,
 ): Reader {
   return (context, socket, args) => {
     const [payload, reply] = args;
-    if (!isReply(reply)) return NO_MESSAGE;
+    if (!isReply(reply)) return MALFORMED;
     const result = v.safeParse(schema, payload, { abortEarly: true });
     if (!result.success) return wrong(result.issues[0]);
     contain(context, socket, () => act(context, socket, result.output, reply));
@@ -89,8 +89,8 @@ function withPayload<Payload>(
   };
 }
 
-function wrongWithOrder(issue: v.BaseIssue<unknown>): Wrong {
-  return issue.type === 'variant' ? NO_MESSAGE : refusalOf(issue);
+function rejectionOfOrder(issue: v.BaseIssue<unknown>): Rejection {
+  return issue.type === 'variant' ? MALFORMED : refusalOf(issue);
 }
 
 function isReply(value: unknown): value is AnyReply {
@@ -121,23 +121,29 @@ function handle(context: ServerContext, socket: TabSocket, event: unknown, args:
   // Entering pays by itself, once it has found its room. Leaving is never refused.
   if (reader && place && event !== 'enter' && event !== 'leave') {
     const { room } = place.replica;
-    if (!mayWork(context, socket, place.holder, room, moreWorkOf(event, args[0], room)))
+    if (!mayWork(context, socket, place.holder, room, extraWorkOf(event, args[0], room)))
       return refuse(context, socket, 'too-fast', reply);
   }
-  const wrong = reader ? reader(context, socket, args) : NO_MESSAGE;
+  const wrong = reader ? reader(context, socket, args) : MALFORMED;
   if (wrong) refuse(context, socket, wrong.code, reply, wrong.message);
 }
 
-/** Everybody gets the whole state, so thousands of rules cost as much as several messages. */
+/**
+ * How many messages an event counts as. Every tab gets the room's whole state, so thousands of link rules count as
+ * several.
+ */
 function sizeOf(socket: TabSocket, event: unknown, [change]: readonly unknown[]): number {
   if (event !== 'network') return 1;
-  const there = socket.data.place?.replica.room.network.rules.length ?? 0;
+  const ruleCount = socket.data.place?.replica.room.network.rules.length ?? 0;
   const { rules } = (change ?? {}) as { readonly rules?: unknown };
-  return 1 + Math.floor((there + (Array.isArray(rules) ? rules.length : 0)) / RULES_UNIT);
+  return 1 + Math.floor((ruleCount + (Array.isArray(rules) ? rules.length : 0)) / RULES_UNIT);
 }
 
-/** A new state goes to every tab, and so does each removed id. */
-function moreWorkOf(event: unknown, payload: unknown, { seatCount, weight }: Room): number {
+/**
+ * What an event costs beyond a plain change, in the units of WORK. A new state goes to every tab, and so does each
+ * removed id.
+ */
+function extraWorkOf(event: unknown, payload: unknown, { seatCount, weight }: Room): number {
   if (event === 'remove') {
     const { ids } = (payload ?? {}) as { readonly ids?: unknown };
     return Array.isArray(ids) ? ids.length * seatCount * WORK.message : 0;
@@ -172,7 +178,10 @@ function signalCost(signal: Signal): number {
   return COSTS.signal * (1 + Math.floor(signal.sdp.length / SIGNAL_UNIT));
 }
 
-/** This is the server's busiest path. Between two servers, outdated signals pass, and the tabs drop them. */
+/**
+ * Forwards a WebRTC signal, which is the server's busiest path. Signals of outdated attempts are dropped here, unless
+ * the receiver is on another server. Then the tab drops them.
+ */
 function relay(context: ServerContext, socket: TabSocket, { to, nonce, signal, from }: Relay): void {
   const place = socket.data.place;
   if (!place) return refuse(context, socket, 'not-entered');
@@ -182,9 +191,9 @@ function relay(context: ServerContext, socket: TabSocket, { to, nonce, signal, f
   const target = session && context.tabs.find(session.socket);
   if (!session || (session.server === context.store.server && !target)) return refuse(context, socket, 'unknown-node');
   if (replica.isCut(id, to)) return refuse(context, socket, 'link-cut');
-  const said = { from: id, nonce, signal };
-  if (!target) context.tabs.sendToOtherServer(session.socket, ['signal', said]);
-  else if (replica.attempts.isCurrent(id, to, nonce, signal.type)) target.emit('signal', said);
+  const forwarded = { from: id, nonce, signal };
+  if (!target) context.tabs.sendToOtherServer(session.socket, ['signal', forwarded]);
+  else if (replica.attempts.isCurrent(id, to, nonce, signal.type)) target.emit('signal', forwarded);
   else return refuse(context, socket, 'stale-nonce');
   context.counters.signalsRelayed++;
 }

@@ -26,11 +26,14 @@ export function notifyTabs(context: ServerContext, before: Room, after: Room): v
   for (const socket of connectedTabs(context, after)) void socket.join(after.code);
 }
 
-/** The same code made both, so their fields have the same order. */
+/** Compares by JSON. That works because the same code made both objects, so their fields have the same order. */
 const isSame = (one: object, other: object | null | undefined) =>
   one === other || JSON.stringify(one) === JSON.stringify(other);
 
-/** Also tells the page that made the change, because a busy page may have stopped waiting for its reply. */
+/**
+ * Sends the room's state to its tabs. That includes the page that made the change, because a busy page may have stopped
+ * waiting for its reply.
+ */
 function tellNetwork(context: ServerContext, room: Room): void {
   const { code, network } = room;
   // Nobody gets another node's secret. But most states have none, and can be sent to all at once.
@@ -46,7 +49,10 @@ function tellNetwork(context: ServerContext, room: Room): void {
   for (const { roomState, sockets } of audiences.values()) context.tabs.tellEach(sockets, ['network', roomState]);
 }
 
-/** The same for all nodes that see the same state: those of one team that have no secret and no rules of their own. */
+/**
+ * A key that is equal for nodes which see the same state: those of one team that have no secret and no rules of their
+ * own.
+ */
 function audienceOf(id: NodeId, seen: RoomState, whole: RoomState): string {
   const { lesson } = seen.choices;
   if (seen.rules !== whole.rules || lesson?.secrets[id] !== undefined) return id;

@@ -11,6 +11,7 @@ import type { Seat } from '../rooms/stored-room.ts';
 import type { Place, Tabs, TabSocket } from './tabs.ts';
 import type { Counters } from '../counters.ts';
 
+/** What every handler needs. The real server and the server inside a page each make one. */
 export interface ServerContext {
   readonly tabs: Tabs;
   readonly rooms: Rooms;
@@ -19,7 +20,7 @@ export interface ServerContext {
   readonly limits: Limits;
   readonly ed25519: Ed25519;
   readonly clock: () => Milliseconds;
-  /** Each tab's credentials are personal and expire. */
+  /** The STUN and TURN servers for this tab, with credentials that are personal and expire. */
   ice(socket: TabSocket, room: RoomCode, id: NodeId): IceAdvice;
   /** Gets an error that has ended only one connection or one change. */
   readonly caught: (error: unknown) => void;
@@ -33,7 +34,7 @@ export interface ServerContext {
   readonly closing: boolean;
 }
 
-/** The events have the exact types. */
+/** Sends the answer to a tab's request. `src/wire/signaling-messages.ts` has the exact type for each event. */
 export type AnyReply = (answer: object) => void;
 
 const refusals = new Map(
@@ -56,9 +57,9 @@ export function refuse(
   message?: string,
 ): void {
   counters.refuse(code);
-  const said = message === undefined ? refusal(code) : { code, message };
-  if (reply) reply({ ok: false, refusal: said });
-  else socket.emit('refused', said);
+  const sent = message === undefined ? refusal(code) : { code, message };
+  if (reply) reply({ ok: false, refusal: sent });
+  else socket.emit('refused', sent);
 }
 
 /** If the handler throws, now or later, that ends only this tab's connection. */
@@ -74,19 +75,28 @@ export function contain(context: ServerContext, socket: TabSocket, handler: () =
   }
 }
 
-/** A room's teachers are a small group of their own, so they aren't the ones who give way. */
+/**
+ * Under whose fair share a tab counts: its subscriber's, then its room's. A room's teachers count apart from its
+ * students, so they're never the largest holder, who loses connections first.
+ */
 export function holderOf(socket: TabSocket, room: RoomCode, teacher: boolean): Holder {
   return [socket.data.subscriber, teacher ? `${room} teachers` : room];
 }
 
-/** Whether the server has time for a change of this room. If it's short of time, only those within their share get any. */
+/**
+ * Charges the cost of a change of this room, and returns false if the server has no time for it. A busy server only
+ * serves holders that are within their share.
+ */
 export function mayWork(context: ServerContext, socket: TabSocket, holder: Holder, room: Room, more = 0): boolean {
   const { limits, work, clock } = context;
   const cost = WORK.change + room.seatCount * WORK.message + room.weight * WORK.documentByte + more;
   return work.take([...holder, socket.id], Math.min(cost, limits.workRate.burst), clock());
 }
 
-/** A connected socket is either seated or waiting. If too many are seated, the largest holder's newest gives way. */
+/**
+ * Records whether a socket has a seat, or is still waiting to join. If too many have seats, the holder with the most
+ * loses its newest connection.
+ */
 export function setPlace(context: ServerContext, socket: TabSocket, place: Place | undefined): void {
   const { seated, waiting, tabs, counters, limits } = context;
   socket.data.place = place;

@@ -20,14 +20,15 @@ export interface Tabs {
    * Asks a tab on any server. Returns its reply as the only item, or nothing if it didn't reply in time, or has gone.
    */
   ask(id: string, question: Question, withinMs: Milliseconds): Promise<readonly unknown[]>;
-  /** Without sending what still waits. */
+  /** Closes a tab's connection at once, without sending what is still queued for it. */
   cut(socket: TabSocket): void;
-  /** Its place has changed, and with it the limits of its connection. */
+  /** The tab has taken or left a seat, which changes the limits of its connection. */
   moved(socket: TabSocket): void;
   originOf(socket: TabSocket): string | undefined;
 }
 
 export type Message<Event extends keyof ServerToTab> = readonly [Event, ...Parameters<ServerToTab[Event]>];
+/** What the server asks a tab: whether it is still open, or to carry out a teacher’s order. */
 export type Question = readonly ['there'] | readonly ['act', NodeOrder];
 
 export interface TabSocket {
@@ -41,6 +42,7 @@ export interface TabSocket {
   disconnect(close: true): unknown;
 }
 
+/** The seat that a connection has in a room. */
 export interface Place {
   readonly replica: Replica;
   readonly id: NodeId;
@@ -49,8 +51,9 @@ export interface Place {
   readonly holder: Holder;
 }
 
-/** Kept small, because there are thousands. */
+/** What the server knows about one connection. It's kept small, because there are thousands. */
 export class Visitor {
+  /** Its IPv4 address or IPv6 network: see `subscriberOf`. */
   readonly subscriber: string;
   readonly tokens: TokenBucket;
   /** Only `setPlace` changes it. */

@@ -50,6 +50,7 @@ export function end(context: ServerContext, socket: TabSocket, _nothing: undefin
   );
 }
 
+/** Changes the room's state: link rules, faults, or what the class is doing. */
 export function network(context: ServerContext, socket: TabSocket, change: NetworkChange, reply: AnyReply): void {
   const now = context.clock();
   changeRoom(
@@ -57,9 +58,9 @@ export function network(context: ServerContext, socket: TabSocket, change: Netwo
     socket,
     reply,
     (room) => ({ before: room.network, ...room.applyNetworkChange(change, now) }),
-    (laid, room) => {
-      if (!laid.ok) return refuse(context, socket, laid.code, reply, laid.message);
-      if (laid.roomState !== laid.before) context.counters.networkChanges++;
+    (applied, room) => {
+      if (!applied.ok) return refuse(context, socket, applied.code, reply, applied.message);
+      if (applied.roomState !== applied.before) context.counters.networkChanges++;
       reply({ ok: true, roomState: room.network });
     },
   );
@@ -76,6 +77,7 @@ function changeRoom<Result>(
   teachersRoom(context, socket, reply)?.change(act, { done, refused });
 }
 
+/** Passes a teacher's order on to one node, and answers with that node's reply. */
 export async function act(context: ServerContext, socket: TabSocket, order: NodeOrder, reply: AnyReply): Promise<void> {
   const replica = teachersRoom(context, socket, reply);
   if (!replica) return;
@@ -83,9 +85,9 @@ export async function act(context: ServerContext, socket: TabSocket, order: Node
   if (seat?.post !== 'node' || !seat.session)
     return refuse(context, socket, 'unknown-node', reply, `No node ${order.id} is in this room now.`);
   context.counters.actsPassedOn++;
-  const said = await context.tabs.ask(seat.session.socket, ['act', order], context.limits.answerWithinMs);
-  if (said.length === 0) return refuse(context, socket, 'no-answer', reply);
-  const answer = v.safeParse(actAnswerSchema, said[0]);
+  const replies = await context.tabs.ask(seat.session.socket, ['act', order], context.limits.answerWithinMs);
+  if (replies.length === 0) return refuse(context, socket, 'no-answer', reply);
+  const answer = v.safeParse(actAnswerSchema, replies[0]);
   if (!answer.success) return refuse(context, socket, 'not-done', reply);
   if (answer.output.ok) return reply({ ok: true });
   refuse(context, socket, 'not-done', reply, answer.output.message);

@@ -4,21 +4,20 @@ import type { NetworkInterfaceInfo } from 'node:os';
 import { ipv6Bytes } from '../stun/stun-message.ts';
 
 /** Bridges, tunnels and the like. No student's tab is on them. */
-const OWN_NETWORK = /^(docker|br-|veth|virbr|vmnet|vboxnet|vethernet|utun|tun|tap|wg|zt|tailscale)/i;
+const VIRTUAL_INTERFACE = /^(docker|br-|veth|virbr|vmnet|vboxnet|vethernet|utun|tun|tap|wg|zt|tailscale)/i;
 
 /** The most common private addresses in schools first. */
 const PRIVATE = [/^192\.168\./, /^10\./, /^172\.(1[6-9]|2\d|3[01])\./];
 const SELF_ASSIGNED = /^169\.254\./;
-const NO_LAN = 10;
+const RANK_OF_VIRTUAL = 10;
 
-/** As URLs write them. */
+/** An IP address as URLs write it, with IPv6 in brackets. */
 const IP_ADDRESS = /^(\[.+\]|[\d.]+)$/;
-const ONLY_HERE = /^(localhost|127\..*|\[::1\])$/;
+const LOOPBACK = /^(localhost|127\..*|\[::1\])$/;
 
 /**
  * @returns the IPv4 addresses where others can probably reach this machine, the most likely first. Bridges and tunnels
- *   are only
- *   included if there's nothing else.
+ *   are only included if there's nothing else.
  */
 export function lanAddresses(
   interfaces: Readonly<Record<string, readonly NetworkInterfaceInfo[] | undefined>>,
@@ -29,10 +28,10 @@ export function lanAddresses(
       if (internal || family !== 'IPv4' || SELF_ASSIGNED.test(address)) continue;
       const likelihood = PRIVATE.findIndex((range) => range.test(address));
       const rank = likelihood < 0 ? PRIVATE.length : likelihood;
-      candidates.push({ address, rank: OWN_NETWORK.test(name) ? NO_LAN : rank });
+      candidates.push({ address, rank: VIRTUAL_INTERFACE.test(name) ? RANK_OF_VIRTUAL : rank });
     }
   }
-  const likely = candidates.filter(({ rank }) => rank < NO_LAN);
+  const likely = candidates.filter(({ rank }) => rank < RANK_OF_VIRTUAL);
   return (likely.length > 0 ? likely : candidates).sort((a, b) => a.rank - b.rank).map(({ address }) => address);
 }
 
@@ -42,7 +41,7 @@ export function lanAddresses(
  */
 export function publicOrigins(origin: string | undefined, own: readonly string[]): readonly string[] {
   const asked = origin && URL.canParse(origin) ? new URL(origin) : null;
-  if (!asked?.host || ONLY_HERE.test(asked.hostname)) return own;
+  if (!asked?.host || LOOPBACK.test(asked.hostname)) return own;
   return own.includes(asked.origin) ? [asked.origin, ...own.filter((other) => other !== asked.origin)] : [asked.origin];
 }
 

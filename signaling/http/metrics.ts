@@ -6,8 +6,10 @@ import type { Counters } from '../counters.ts';
 /** Paths from outside never become labels in metrics. */
 export type RouteName = 'health' | 'metrics' | 'create-room' | 'room' | 'page' | 'asset' | 'nowhere';
 
+/** What this server holds at the moment. */
 export interface Census {
   readonly rooms: number;
+  /** Attempts of two tabs to connect, whose nonces are remembered. */
   readonly attempts: number;
   readonly sockets: number;
   /** Only those connected to this server. */

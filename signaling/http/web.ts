@@ -35,7 +35,10 @@ type Handler = (request: IncomingMessage, response: ServerResponse, path: string
 const NOT_BUILT = 'The pages of Netsplit have not been built. Start the server with "npm start", which builds them.\n';
 const NOT_FOUND = 'There is nothing here. The lobby is at /\n';
 
-/** For students, and for the person who runs the server. */
+/**
+ * The answer to a request under a host name that is not allowed. It speaks to students, and to the person who runs the
+ * server.
+ */
 const refusedName = (
   host: string,
 ) => `Netsplit can't be used under the name ${host}. Ask your teacher for another address.
@@ -146,8 +149,8 @@ function send(response: ServerResponse, status: number, type: string, body: stri
   response.writeHead(status).end(body);
 }
 
-const HASHED = '/assets/';
-const FOR_GOOD = 'public, max-age=31536000, immutable';
+const HASHED_FILES = '/assets/';
+const CACHE_FOR_EVER = 'public, max-age=31536000, immutable';
 
 const DOCUMENTS: readonly (readonly [RegExp, string])[] = [
   [/^\/$/, '/index.html'],
@@ -174,7 +177,10 @@ const ENCODINGS = [
   ['gzip', '.gz'],
 ] as const;
 
-/** From memory: about 12 MB. A newer build then can't take away the files that open tabs may still need. */
+/**
+ * Serves the built pages from memory, about 12 MB. So a newer build can't take away files that open tabs may still
+ * need.
+ */
 export function builtPages(directory: string): PageHandler {
   const files = readFiles(directory);
   return (request, response, next) => {
@@ -184,7 +190,7 @@ export function builtPages(directory: string): PageHandler {
     const encoding = ENCODINGS.find(([name, suffix]) => accepted.includes(name) && files.has(path + suffix));
     const file = files.get(encoding ? path + encoding[1] : path);
     if (!file) return next();
-    response.setHeader('Cache-Control', path.startsWith(HASHED) ? FOR_GOOD : 'no-cache');
+    response.setHeader('Cache-Control', path.startsWith(HASHED_FILES) ? CACHE_FOR_EVER : 'no-cache');
     response.setHeader('ETag', file.etag);
     response.setHeader('Vary', 'Accept-Encoding');
     if (request.headers['if-none-match'] === file.etag) return void response.writeHead(304).end();
@@ -214,7 +220,7 @@ function readFiles(directory: string): ReadonlyMap<string, PageFile> {
   return files;
 }
 
-/** Nothing in a Host header like this can end a directive. */
+/** A Host header that is safe to copy into the Content-Security-Policy: nothing in it can end a directive. */
 const HOST = /^[\w.-]+(:\d+)?$|^\[[\da-f:]+\](:\d+)?$/i;
 
 /** Students' code runs in this page. Its own policy lets it compile code, but not reach anything. */

@@ -2,6 +2,7 @@ import type { Milliseconds } from '#src/vocabulary.ts';
 
 /** Messages between the tabs of one browser. Servers send each other the same ones through Redis. */
 type ChannelMessage =
+  // `written` has the code of a room that was changed, and `closed` the id of a page that is closing.
   | { readonly written: string }
   | { readonly closed: string }
   /** For a tab's connection, or for a page. It has a number if it needs an answer. */
@@ -43,25 +44,25 @@ export class Channel {
     const number = `${this.page}.${++this.#questions}`;
     return new Promise((resolve) => {
       const settle = (answers: readonly unknown[]) => {
-        clearTimeout(late);
+        clearTimeout(timeout);
         this.#asked.delete(number);
         resolve(answers);
       };
-      const late = setTimeout(() => settle([]), withinMs);
+      const timeout = setTimeout(() => settle([]), withinMs);
       this.#asked.set(number, (answer) => settle([answer]));
       this.#post({ to, message, number });
     });
   }
 
-  #post(letter: ChannelMessage): void {
-    this.#channel.postMessage(letter);
+  #post(message: ChannelMessage): void {
+    this.#channel.postMessage(message);
   }
 
-  #hear(letter: ChannelMessage): void {
-    if ('written' in letter) return this.onWritten(letter.written);
-    if ('closed' in letter) return this.onClosed(letter.closed);
-    if ('answers' in letter) return this.#asked.get(letter.answers)?.(letter.with);
-    const { to, message, number } = letter;
+  #hear(received: ChannelMessage): void {
+    if ('written' in received) return this.onWritten(received.written);
+    if ('closed' in received) return this.onClosed(received.closed);
+    if ('answers' in received) return this.#asked.get(received.answers)?.(received.with);
+    const { to, message, number } = received;
     const reply = (answer: unknown) => this.#post({ answers: number!, with: answer });
     if (to === this.page) reply(true);
     else this.deliver(to, number === undefined ? message : [...message, reply]);

@@ -19,7 +19,10 @@ import { PageTabs } from './tabs.ts';
 /** A browser stores few rooms, and deletes them after a month. */
 const LIMITS: Limits = { ...DEFAULT_LIMITS, rooms: 50, forgetRoomAfterMs: 30 * 24 * 3_600_000 };
 
-/** Includes the path, because another copy of the demo on the same site has its own rooms. */
+/**
+ * Of the database and the broadcast channel. It includes the path, because another copy of the demo on the same site
+ * has its own rooms.
+ */
 const NAME = `netsplit ${new URL('.', location.href).pathname}`;
 
 export interface PageServerOptions {
@@ -41,7 +44,7 @@ export async function startServer({ isKept, taught, joinUrlOf, randomBytes }: Pa
   const store = kept ?? makeMemoryStore(channel.page);
   const counters = new Counters();
   const rooms = new Rooms({
-    // The last changes of a page that closes can't wait.
+    // Changes never wait for their turn here: a page that is closing must still store its last ones.
     takeTurn: async () => {},
     store,
     limits: LIMITS,

@@ -6,24 +6,24 @@ import type { Channel } from './channel.ts';
 /** Connections between tabs and the server in the same page. Other pages are reached through the channel. */
 
 /**
- * A tab in another page answers within this time, unless it's closed. After a reload, a node asks for its own
- * old page, and there may be nobody else to say that it has closed.
+ * How long the server waits for a tab in another page to say that it's still open. After a reload, the node's former
+ * page is asked, and only this timeout may show that it has closed.
  */
-const THERE_MS: Milliseconds = 300;
+const PRESENCE_TIMEOUT_MS: Milliseconds = 300;
 
 type Listener = (...args: unknown[]) => void;
-type Answered = (late: Error | null, answer?: unknown) => void;
+type Answered = (timedOut: Error | null, answer?: unknown) => void;
 
 /** Copies a value, as if it had been sent. Neither end can change the other's. */
-const sent = <Value>(value: Value): Value =>
+const copied = <Value>(value: Value): Value =>
   typeof value === 'function' || value === undefined ? value : (JSON.parse(JSON.stringify(value)) as Value);
 
 /** Adds a reply function as the last argument. If it isn't called in time, `answered` gets an error. */
 function withReply(args: readonly unknown[], ms: Milliseconds, answered: Answered): unknown[] {
-  const late = setTimeout(() => answered(new Error('no answer')), ms);
+  const timeout = setTimeout(() => answered(new Error('no answer')), ms);
   const reply = (answer: unknown) => {
-    clearTimeout(late);
-    queueMicrotask(() => answered(null, sent(answer)));
+    clearTimeout(timeout);
+    queueMicrotask(() => answered(null, copied(answer)));
   };
   return [...args, reply];
 }
@@ -34,7 +34,7 @@ export interface Handlers {
   readonly lost: (socket: PageSocket) => void;
 }
 
-/** The tab's end of a connection. */
+/** The tab's end of a connection. It has the methods of socket.io's client that the pages use. */
 export class PageLink {
   connected = false;
   readonly #server: Promise<PageTabs>;
@@ -123,7 +123,7 @@ class PageSocket implements TabSocket {
   }
 
   pass(message: readonly unknown[]): void {
-    const [event, ...args] = message.map(sent) as [string, ...unknown[]];
+    const [event, ...args] = message.map(copied) as [string, ...unknown[]];
     queueMicrotask(() => this.#link.connected && this.#link.hear(event, ...args));
   }
 
@@ -142,7 +142,7 @@ class PageSocket implements TabSocket {
 
   /** Synchronous, so that the last messages of a closing page still arrive. */
   receive(event: string, args: readonly unknown[]): void {
-    if (this.connected) this.#handlers.received(this, event, args.map(sent));
+    if (this.connected) this.#handlers.received(this, event, args.map(copied));
   }
 
   lose(): void {
@@ -196,9 +196,9 @@ export class PageTabs implements Tabs {
 
   ask(id: string, question: Question, withinMs: Milliseconds): Promise<readonly unknown[]> {
     const socket = this.#sockets.get(id);
-    if (!socket) return this.#channel.ask(id, question, question[0] === 'there' ? THERE_MS : withinMs);
+    if (!socket) return this.#channel.ask(id, question, question[0] === 'there' ? PRESENCE_TIMEOUT_MS : withinMs);
     return new Promise((resolve) =>
-      socket.pass(withReply(question, withinMs, (late, answer) => resolve(late ? [] : [answer]))),
+      socket.pass(withReply(question, withinMs, (timedOut, answer) => resolve(timedOut ? [] : [answer]))),
     );
   }
 

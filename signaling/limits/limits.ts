@@ -2,7 +2,7 @@ import { MAX_CHANGE_CHARACTERS } from '#src/room/room-state.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import { MAX_CAPACITY, MAX_OBSERVERS, MAX_SDP_LENGTH } from '#src/wire/signaling-limits.ts';
 
-/** Tests and benchmarks can replace some. */
+/** The limits of one server. Tests and benchmarks can replace some. */
 export type Limits = Readonly<typeof DEFAULT_LIMITS>;
 
 const SECOND = 1_000;
@@ -11,7 +11,7 @@ const DAY = 24 * HOUR;
 const MB = 1_000_000;
 
 export const DEFAULT_LIMITS = {
-  /** On one disk: more classes than a large school has at once. `room-use.ts` says which room gives way. */
+  /** On one disk: more classes than a large school has at once. `rooms/eviction.ts` says which room gives way. */
   rooms: 500,
 
   /** In a Redis: enough for ten servers. */
@@ -70,10 +70,10 @@ export const DEFAULT_LIMITS = {
   /** A teacher creates a room per lesson. Ten at once is somebody trying out the button. */
   roomsPerAddress: { burst: 10, perSecond: 1 / 10 },
 
-  /** Members whose ids stay with their keys after they have left: four full rooms. */
+  /** How many former members a room remembers, so that their ids stay with their keys: four full rooms. */
   acquaintances: 4 * (MAX_CAPACITY + MAX_OBSERVERS),
 
-  /** Removed ids that stay out. Somebody who is removed more often has found the reload key. */
+  /** Removed ids that stay out. The oldest are forgotten first. */
   removals: 4 * MAX_CAPACITY,
 
   /** Longer than any holiday during a course. */
@@ -119,11 +119,13 @@ export const MAX_CHANNELS = 32;
 /** A browser needs two requests for an allocation, and repeats them if the server is slow. */
 export const MAX_PACKETS_WITHOUT_ALLOCATION = 16;
 
+/** The tokens that a tab's message takes from its `socketRate`. */
 export const COSTS = {
   /** For each SIGNAL_UNIT, so that large descriptions cost more. */
   signal: 1,
   /** For events that reach the whole room: 60 at once, then five a second. */
   told: 20,
+  /** For a malformed message. */
   bad: 10,
 } as const;
 
@@ -189,7 +191,7 @@ export interface Rate {
   readonly perSecond: number;
 }
 
-/** Can go into debt: a debt of a whole bucket is abuse. */
+/** A rate limit. `take` never overdraws it. `charge` does, and calls a debt of a whole bucket abuse. */
 export class TokenBucket {
   #rate: Rate;
   #tokens: number;

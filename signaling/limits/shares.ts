@@ -2,7 +2,7 @@ import type { Milliseconds } from '#src/vocabulary.ts';
 import type { Rate } from './limits.ts';
 
 /**
- * Fair shares of what everybody needs and the server has only so much of. Anybody may use what is free. When nothing
+ * Fair shares of a limited resource, such as connections or memory. Anybody may use what is free. When nothing
  * is, the largest holder gives way (max-min fairness).
  */
 
@@ -111,7 +111,7 @@ const ACTIVE_FOR_MS: Milliseconds = 5_000;
 
 class Spender {
   readonly inner = new Map<string, Spender>();
-  /** Of its own share. It falls at the rate of that share. */
+  /** The tokens it has used of its own share. This falls at the rate at which that share is refilled. */
   spent = 0;
   askedAt: Milliseconds;
 

@@ -46,7 +46,10 @@ export function siteServersFor(servers: readonly SiteIceServer[], id: NodeId): I
 export interface User {
   readonly room: RoomCode;
   readonly id: NodeId;
-  /** Stands for the address from which the tab joined. A proxy only reports that for http. */
+  /**
+   * A keyed hash of the address from which the tab joined. Behind a proxy, TURN connections don't show that address, so
+   * the username carries it.
+   */
   readonly visitor: string;
   readonly expiresAt: Milliseconds;
   readonly key: Buffer;

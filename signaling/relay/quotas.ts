@@ -6,7 +6,10 @@ import { type Holder, SharedRate, Shares } from '../limits/shares.ts';
 export const SCOPES = ['tab', 'room', 'address', 'server'] as const;
 export type Scope = (typeof SCOPES)[number];
 
-/** Any bucket is full again by then, so giving back all allocations for a moment earns nothing. */
+/**
+ * An unused quota is kept this long, until its bucket has refilled. So a tab gains nothing by giving back all its
+ * allocations for a moment.
+ */
 const KEPT_UNUSED_MS: Milliseconds = 10_000;
 
 /** What one tab, room, address or server has used of the relay. All but a tab's are shared fairly by those inside. */

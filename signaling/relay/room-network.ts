@@ -21,7 +21,7 @@ export const isRelayed = ({ address }: Endpoint): boolean => address.startsWith(
  * something in this object. That's why a packet reaches a tab of the same room, or nobody.
  */
 export class RoomNetwork<Allocation> {
-  readonly #hosts = new Map<NodeId, { readonly address: string; turn: number }>();
+  readonly #hosts = new Map<NodeId, { readonly address: string; lastPortIndex: number }>();
   readonly #allocations = new Map<string, Allocation>();
 
   get tabs(): readonly NodeId[] {
@@ -33,8 +33,8 @@ export class RoomNetwork<Allocation> {
     const host = this.#hosts.get(id) ?? this.#addHost(id);
     if (host === undefined) return undefined;
     for (let tried = 0; tried < PORTS; tried++) {
-      host.turn = (host.turn + 1) % PORTS;
-      const endpoint = { address: host.address, port: FIRST_PORT + 2 * host.turn };
+      host.lastPortIndex = (host.lastPortIndex + 1) % PORTS;
+      const endpoint = { address: host.address, port: FIRST_PORT + 2 * host.lastPortIndex };
       if (!this.#allocations.has(nameOf(endpoint))) return endpoint;
     }
     return undefined;
@@ -60,7 +60,7 @@ export class RoomNetwork<Allocation> {
   #addHost(id: NodeId) {
     const taken = new Set([...this.#hosts.values()].map(({ address }) => address));
     for (let number = 1; number <= MAX_HOSTS; number++) {
-      const host = { address: `${NETWORK}${number}`, turn: 0 };
+      const host = { address: `${NETWORK}${number}`, lastPortIndex: 0 };
       if (taken.has(host.address)) continue;
       this.#hosts.set(id, host);
       return host;

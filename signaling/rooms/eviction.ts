@@ -7,8 +7,10 @@ import type { RoomRecord } from './stored-room.ts';
 
 /** What a store knows about each of its rooms without reading it. */
 export const roomUseSchema = v.object({
+  /** Stands for the subscriber who has created it. */
   owner: v.string(),
   ended: v.boolean(),
+  /** Whether it's the room that the server prints at its start. */
   house: v.boolean(),
   hasSeats: v.boolean(),
   /** How many tabs it has let in. */

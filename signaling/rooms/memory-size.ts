@@ -6,18 +6,18 @@ const VALUE_BYTES = 32;
  * its length doesn't: a megabyte of `{},` weighs ten times as much as a megabyte of text. It's safe at any depth.
  */
 export function memorySizeOf(json: unknown): number {
-  let weight = 0;
+  let bytes = 0;
   const waiting = [json];
   while (waiting.length > 0) {
     const value = waiting.pop();
-    weight += VALUE_BYTES;
-    if (typeof value === 'string') weight += value.length;
+    bytes += VALUE_BYTES;
+    if (typeof value === 'string') bytes += value.length;
     else if (Array.isArray(value)) for (const item of value) waiting.push(item);
     else if (typeof value === 'object' && value !== null)
       for (const [name, item] of Object.entries(value)) {
-        weight += name.length;
+        bytes += name.length;
         waiting.push(item);
       }
   }
-  return weight;
+  return bytes;
 }

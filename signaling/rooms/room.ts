@@ -12,7 +12,7 @@ import type { Limits } from '../limits/limits.ts';
 import type { Post, RoomRecord, Seat, Session, StoredRoom } from './stored-room.ts';
 import { memorySizeOf } from './memory-size.ts';
 
-/** The tab's signature and the teacher's key have already been checked. */
+/** A tab's request for a seat. Its signature and the teacher's key have already been checked. */
 export interface Claim extends Pick<Enter, 'id' | 'publicKey' | 'incarnation' | 'name' | 'role' | 'plugged'> {
   readonly ticket: string;
   readonly key: 'none' | 'right' | 'wrong';
@@ -26,12 +26,12 @@ function postOf({ role, key }: Pick<Claim, 'role' | 'key'>): Post {
   return key === 'right' ? 'observer' : 'onlooker';
 }
 
-/** A state is never changed, and many copies of a room share it. */
+/** Caches the size of each state. A state is never changed, and many copies of a room share it. */
 const weights = new WeakMap<RoomState, number>();
 
 /** One class. Changes are made to a copy, which counts once it's written. README.md has the rules. */
 export class Room {
-  /** Since this was copied. A restart may forget who is connected (`presence`). */
+  /** What has changed since this copy was made. `presence` is only who is connected, which a restart may forget. */
   changed: 'nothing' | 'presence' | 'record' = 'nothing';
   #record: RoomRecord;
   #seats: Map<NodeId, Seat>;
@@ -65,6 +65,7 @@ export class Room {
     return this.#record.ended;
   }
 
+  /** The state that every tab gets: link rules, faults, and what the class is doing. */
   get network(): RoomState {
     return this.#record.network;
   }
@@ -73,7 +74,7 @@ export class Room {
     return this.#record.owner ?? this.code;
   }
 
-  /** Of its state. */
+  /** The bytes that its state takes in memory. */
   get weight(): number {
     const weight = weights.get(this.network) ?? memorySizeOf(this.network);
     weights.set(this.network, weight);
@@ -138,16 +139,16 @@ export class Room {
     return this.#record.removed.includes(id);
   }
 
-  /** @returns why it was refused, or null. Then an older tab is no longer connected. */
+  /** Gives the tab its seat, in place of an older connection with the same id. Returns why it was refused, or null. */
   admit(claim: Claim, session: Session, now: Milliseconds): RefusalCode | null {
-    const refusal = this.#objection(claim);
+    const refusal = this.#reasonToRefuse(claim);
     if (refusal) return refusal;
-    this.#makeWay(claim);
+    this.#freeSeatFor(claim);
     const { id, publicKey, ticket, role, incarnation, plugged } = claim;
     const post = postOf(claim);
     const name = post === 'node' ? freeName(claim.name, this.#otherNames(id)) : claim.name;
     if (this.#seats.get(id)?.post !== post) this.#remember({ id, publicKey, seatedAs: post }, now);
-    else if (now - this.#record.lastUsedAt > this.#limits.noteUseEveryMs) this.#keep({ lastUsedAt: now });
+    else if (now - this.#record.lastUsedAt > this.#limits.noteUseEveryMs) this.#updateRecord({ lastUsedAt: now });
     const teaches = post === 'observer' ? { teaches: true } : {};
     const member = { id, name, role, incarnation, plugged, present: true, ticket, ...teaches };
     this.#gone = this.#gone.filter((other) => other !== id);
@@ -155,7 +156,7 @@ export class Room {
     return null;
   }
 
-  #objection(claim: Claim): RefusalCode | null {
+  #reasonToRefuse(claim: Claim): RefusalCode | null {
     const { ended, godView, locked, known, capacity } = this.#record;
     if (ended) return 'room-ended';
     const post = postOf(claim);
@@ -176,7 +177,7 @@ export class Room {
   }
 
   /** If all seats are taken, frees that of a node without links, or of a disconnected observer. */
-  #makeWay(claim: Claim): void {
+  #freeSeatFor(claim: Claim): void {
     const post = postOf(claim);
     if (this.#seats.get(claim.id)?.post === post) return;
     if (this.count(post) < (post === 'node' ? this.#record.capacity : MAX_SEATS[post])) return;
@@ -185,7 +186,7 @@ export class Room {
     if (!id) return;
     this.leave(id);
     const known = this.#record.known.map((person) => (person.id === id ? { ...person, hasYielded: true } : person));
-    this.#keep({ known });
+    this.#updateRecord({ known });
   }
 
   /** Undefined unless all teacher's pages agree. One that was just opened hasn't had the time to link to everybody. */
@@ -201,9 +202,10 @@ export class Room {
     const known = [...this.#record.known.filter(({ id }) => id !== person.id), { ...person, joinedAt, mayReturnAs }];
     const oldest = known.findIndex(({ seatedAs }) => seatedAs === null);
     if (known.length > this.#limits.acquaintances && oldest >= 0) known.splice(oldest, 1);
-    this.#keep({ known, lastUsedAt: now });
+    this.#updateRecord({ known, lastUsedAt: now });
   }
 
+  /** Updates a member's name or plug. Returns why the name was refused, or null. */
   describe(id: NodeId, change: Present): RefusalCode | null {
     const seat = this.#seats.get(id);
     if (!seat?.member) return null;
@@ -223,7 +225,7 @@ export class Room {
   }
 
   leave(id: NodeId): void {
-    if (this.#free(id)) this.#goes(id);
+    if (this.#free(id)) this.#markGone(id);
   }
 
   /** `expire` frees the seats of these nodes. */
@@ -242,7 +244,7 @@ export class Room {
     const was = this.#record;
     const { name = was.name, locked = was.locked } = settings;
     const { capacity = was.capacity, godView = was.godView } = settings;
-    this.#keep({ name, locked, capacity, godView });
+    this.#updateRecord({ name, locked, capacity, godView });
     if (settings.locked) this.closeLock(settings.listed);
     if (this.#record.godView) return;
     for (const { id, post } of [...this.#seats.values()]) if (post === 'onlooker') this.leave(id);
@@ -260,7 +262,7 @@ export class Room {
       const mayReturnAs = person.seatedAs ?? (listed.includes(person.id) ? 'node' : null);
       return { ...person, mayReturnAs };
     });
-    this.#keep({ known });
+    this.#updateRecord({ known });
   }
 
   /**
@@ -271,8 +273,8 @@ export class Room {
   remove(id: NodeId): boolean {
     if (this.isRemoved(id)) return false;
     this.#free(id);
-    this.#goes(id);
-    this.#keep({
+    this.#markGone(id);
+    this.#updateRecord({
       known: this.#record.known.filter((person) => person.id !== id),
       removed: [...this.#record.removed, id].slice(-this.#limits.removals),
     });
@@ -281,12 +283,12 @@ export class Room {
 
   end(): void {
     this.#seats.clear();
-    this.#keep({ ended: true, known: [], removed: [], recentPulls: [], network: UNTOUCHED });
+    this.#updateRecord({ ended: true, known: [], removed: [], recentPulls: [], network: UNTOUCHED });
   }
 
   applyNetworkChange(change: NetworkChange, now: Milliseconds): ChangeResult {
     const changed = applyChange(this.network, change, this.nodes(), now);
-    if (changed.ok && changed.roomState !== this.network) this.#keep({ network: changed.roomState });
+    if (changed.ok && changed.roomState !== this.network) this.#updateRecord({ network: changed.roomState });
     return changed;
   }
 
@@ -297,7 +299,7 @@ export class Room {
     const { turn, number } = network.choices.lesson ?? NO_LESSON;
     const choices = { ...network.choices, lesson: { ...NO_LESSON, turn: turn + 1, number } };
     const title = 'loses the lab and the link rules, because the server is short of memory';
-    this.#keep({ network: { ...network, version, editedIn: version, rules: [], choices, title, at: now } });
+    this.#updateRecord({ network: { ...network, version, editedIn: version, rules: [], choices, title, at: now } });
   }
 
   /** @returns why it was refused, or null */
@@ -320,7 +322,7 @@ export class Room {
     );
     if (refusal) return refusal;
     const pull = { id, by, byName: puller.name, at: now };
-    this.#keep({
+    this.#updateRecord({
       network: withPulls(network, [...network.pulls, pull], `lets ${puller.name} unplug ${victim.name}`, now),
       recentPulls: [...recent, pull],
     });
@@ -336,7 +338,7 @@ export class Room {
     for (const due of this.duePulls(now)) {
       const name = this.#seats.get(due.id)?.member?.name ?? 'a node';
       const rest = this.network.pulls.filter((pull) => pull !== due);
-      this.#keep({ network: withPulls(this.network, rest, `lets ${name}’s plug go back in`, now) });
+      this.#updateRecord({ network: withPulls(this.network, rest, `lets ${name}’s plug go back in`, now) });
     }
   }
 
@@ -348,16 +350,16 @@ export class Room {
   #free(id: NodeId): boolean {
     if (!this.#seats.delete(id)) return false;
     const known = this.#record.known.map((person) => (person.id === id ? { ...person, seatedAs: null } : person));
-    this.#keep({ known });
+    this.#updateRecord({ known });
     return true;
   }
 
   /** Remembers only the latest, because every tab has been told about the others. */
-  #goes(id: NodeId): void {
+  #markGone(id: NodeId): void {
     this.#gone = [...this.#gone.filter((other) => other !== id), id].slice(-MAX_CAPACITY);
   }
 
-  #keep(some: Partial<RoomRecord>): void {
+  #updateRecord(some: Partial<RoomRecord>): void {
     this.#record = { ...this.#record, ...some };
     this.changed = 'record';
   }

@@ -16,14 +16,20 @@ import type { Counters } from '../counters.ts';
 
 const KEY_BYTES = 16;
 
-/** A code may be taken, or the space that was just made. Neither happens this often in a row. */
+/**
+ * A try fails if the random code is taken, or if another new room gets the space that was just freed. Neither happens
+ * this often in a row.
+ */
 const MAX_CREATE_TRIES = 8;
 
-/** Changes are written together, but each one may go to every tab, and the other rooms wait meanwhile. */
+/** How many changes are written together. Each may go to every tab, and the other rooms wait meanwhile. */
 const MAX_BATCH = 32;
 const MAX_BATCH_MS: Milliseconds = 10;
 
-/** A room with a heavier state stays in memory. So the limit for states also holds for what is stored. */
+/**
+ * In bytes. A room with a larger state is never unloaded from memory, so the limit on memory also bounds what is on the
+ * disk.
+ */
 const MAX_UNLOADED_WEIGHT = 64_000;
 
 /** 16 bits of a hash: enough to tell subscribers apart, and too few to say who they are. */
@@ -42,17 +48,18 @@ export interface RoomsOptions {
   readonly report: (problem: string) => void;
   /** Gets what was thrown while a room changed. */
   readonly caught: (error: unknown) => void;
+  /** Tells this server's tabs what has changed. */
   readonly tell: (before: Room, after: Room) => void;
 }
 
-interface Asker<Result> {
+interface ChangeListener<Result> {
   /** The change is durable. Nobody else has been told yet. */
   readonly done?: (result: Result, room: Room) => void;
   /** The store has failed, or the change has thrown. */
   readonly refused?: () => void;
 }
 
-interface Change extends Asker<never> {
+interface Change extends ChangeListener<never> {
   readonly act: (room: Room) => unknown;
 }
 
@@ -73,7 +80,7 @@ export class Replica {
   #rules: { readonly of: RoomState; readonly rules: LinkRules } | null = null;
   #changes: Change[] = [];
   #isOutdated = false;
-  #isRefused = false;
+  #hasReportedFailure = false;
   #isWorking = false;
   #worked = Promise.resolve();
 
@@ -84,8 +91,8 @@ export class Replica {
   }
 
   /** @param act may run again, on a newer copy of the room */
-  change<Result>(act: (room: Room) => Result, asker: Asker<Result> = {}): void {
-    this.#changes.push({ ...asker, act });
+  change<Result>(act: (room: Room) => Result, listener: ChangeListener<Result> = {}): void {
+    this.#changes.push({ ...listener, act });
     this.#work();
   }
 
@@ -108,10 +115,10 @@ export class Replica {
   #work(): void {
     if (this.#isWorking) return;
     this.#isWorking = true;
-    this.#worked = this.#next();
+    this.#worked = this.#drainQueue();
   }
 
-  async #next(): Promise<void> {
+  async #drainQueue(): Promise<void> {
     while (this.#isOutdated || this.#changes.length > 0) {
       await this.#options.takeTurn(this.room.owner);
       const step = this.#isOutdated ? this.#read() : this.#write();
@@ -126,12 +133,12 @@ export class Replica {
     try {
       const found = await store.read(this.room.code);
       const version = found?.version ?? 0;
-      if (found && version > this.#version) this.#take(new Room(found.room, limits), version);
+      if (found && version > this.#version) this.#adopt(new Room(found.room, limits), version);
       // The store has lost its latest writes, so restore them.
       else if (version < this.#version && (await store.write(this.room, this.#version)) === 'written') this.#version++;
     } catch (error) {
-      if (!this.#isRefused) report(`Room ${this.room.code} could not be read: ${(error as Error).message}`);
-      this.#isRefused = true;
+      if (!this.#hasReportedFailure) report(`Room ${this.room.code} could not be read: ${(error as Error).message}`);
+      this.#hasReportedFailure = true;
       for (const change of this.#changes.splice(0)) this.#refuse(change);
     }
   }
@@ -159,9 +166,9 @@ export class Replica {
     const { store, report, takeTurn } = this.#options;
     const draft = this.room.copy();
     const { changes, results } = this.#applyBatch(draft);
-    const isNews = draft.changed !== 'nothing';
+    const hasChanged = draft.changed !== 'nothing';
     try {
-      const outcome = isNews ? await store.write(draft, this.#version) : 'written';
+      const outcome = hasChanged ? await store.write(draft, this.#version) : 'written';
       if (outcome === 'outdated') {
         this.#changes.unshift(...changes);
         this.#isOutdated = true;
@@ -169,19 +176,19 @@ export class Replica {
       }
       if (outcome === 'full') throw new Error(REFUSALS['too-many-rooms']);
     } catch (error) {
-      if (!this.#isRefused) report(`Room ${draft.code} could not be saved: ${(error as Error).message}`);
-      this.#isRefused = true;
+      if (!this.#hasReportedFailure) report(`Room ${draft.code} could not be saved: ${(error as Error).message}`);
+      this.#hasReportedFailure = true;
       for (const change of changes) this.#refuse(change);
       // It may have been written anyway, if only the reply was lost.
       this.#isOutdated = true;
       return;
     }
-    if (isNews) this.#isRefused = false;
+    if (hasChanged) this.#hasReportedFailure = false;
     await takeTurn(draft.owner);
-    this.#take(draft, this.#version + (isNews ? 1 : 0), changes, results);
+    this.#adopt(draft, this.#version + (hasChanged ? 1 : 0), changes, results);
   }
 
-  #take(room: Room, version: number, changes: readonly Change[] = [], results: readonly unknown[] = []): void {
+  #adopt(room: Room, version: number, changes: readonly Change[] = [], results: readonly unknown[] = []): void {
     const before = this.room;
     this.room = room;
     this.#version = version;
@@ -230,12 +237,12 @@ export class Rooms {
 
   /** Rejects if the store can't be read. */
   async find(code: RoomCode, now: Milliseconds): Promise<Replica | undefined> {
-    const replica = this.#replicas.get(code) ?? (await this.#found(code));
+    const replica = this.#replicas.get(code) ?? (await this.#load(code));
     if (replica) replica.idleSince = now;
     return replica;
   }
 
-  #found(code: RoomCode): Promise<Replica | undefined> {
+  #load(code: RoomCode): Promise<Replica | undefined> {
     const { store } = this.#options;
     const finding =
       this.#finding.get(code) ??
@@ -263,7 +270,10 @@ export class Rooms {
     return replica;
   }
 
-  /** If all states together are too heavy, the owner of the most loses the heaviest, first in rooms without a class. */
+  /**
+   * Keeps all rooms' states within their memory limit. The owner who uses the most loses the lesson and the rules of a
+   * room: the largest one without a class in it, or else the largest of all.
+   */
   #weigh(changed: Replica): void {
     const { limits, counters, clock } = this.#options;
     const { owner, weight } = changed.room;
@@ -324,7 +334,7 @@ export class Rooms {
     );
   }
 
-  /** These rooms have no seats and haven't been needed for a while. */
+  /** Unloads the rooms that have no seats and haven't been needed for a while. */
   forgetIdle(now: Milliseconds): void {
     const { awayGraceMs, forgetRoomAfterMs } = this.#options.limits;
     for (const [code, replica] of this.#replicas) {

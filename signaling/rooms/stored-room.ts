@@ -7,7 +7,9 @@ import type { Milliseconds, RoomCode } from '#src/vocabulary.ts';
 import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
 import { memberSchema, nameSchema, nodeIdSchema, roomCodeSchema } from '#src/wire/signaling-messages.ts';
 
-/** An `observer` has the teacher's key, an `onlooker` doesn't. */
+/**
+ * The kind of a seat. An `observer` has the teacher's key, and an `onlooker` is a student who watches the whole class.
+ */
 const postSchema = v.picklist(['node', 'observer', 'onlooker']);
 export type Post = v.InferOutput<typeof postSchema>;
 
@@ -39,7 +41,7 @@ export const roomRecordSchema = v.object({
   key: v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/)),
   name: nameSchema,
   locked: v.boolean(),
-  /** Old records lack the next two. */
+  /** Whether students may watch the whole class. Old records lack this and `network`. */
   godView: v.optional(v.boolean(), false),
   network: v.optional(storedStateSchema, UNTOUCHED),
   capacity: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_CAPACITY)),
@@ -92,6 +94,7 @@ export type Seat = v.InferOutput<typeof seatSchema>;
 export const storedRoomSchema = v.object({
   record: roomRecordSchema,
   seats: v.array(seatSchema),
+  /** Nodes that have left or were removed, the latest last. */
   gone: v.array(nodeIdSchema),
 });
 export type StoredRoom = v.InferOutput<typeof storedRoomSchema>;

@@ -31,7 +31,7 @@ export async function openDiskStore({ directory, limits, clock, report }: DiskOp
 
   for (const name of names) {
     // A crash has interrupted this write, so nobody was told about it.
-    if (name.endsWith(DRAFT)) await rm(join(folder, name));
+    if (name.endsWith(DRAFT_SUFFIX)) await rm(join(folder, name));
     const code = parse(name).name as RoomCode;
     if (name !== `${code}.json` || !ROOM_CODE_PATTERN.test(code)) continue;
     const record = await readRecord(fileOf(code), code).catch(({ message }: Error) => void report(message));
@@ -40,7 +40,7 @@ export async function openDiskStore({ directory, limits, clock, report }: DiskOp
     if (record?.house && !record.ended) house = code;
   }
 
-  /** What is written to each room's file, in order. */
+  /** The last pending write to each room's file. The next one waits for it. */
   const writing = new Map<RoomCode, Promise<void>>();
   async function inTurn(code: RoomCode, act: () => Promise<void>): Promise<void> {
     const turn = (writing.get(code) ?? Promise.resolve()).then(act, act);
@@ -81,8 +81,8 @@ export async function openDiskStore({ directory, limits, clock, report }: DiskOp
       const { record } = room.stored();
       const isNew = !rooms.has(code);
       if (version === 0 && !isNew) return 'outdated';
-      const former = isNew && rooms.size >= limits.rooms ? deletable() : null;
-      if (former === undefined) return 'full';
+      const roomToReplace = isNew && rooms.size >= limits.rooms ? deletable() : null;
+      if (roomToReplace === undefined) return 'full';
       // Somebody may join an expired room that has just been deleted. Then it's back.
       if (isNew) rooms.set(code, useOf(record));
       const writes = inTurn(code, async () => {
@@ -90,7 +90,7 @@ export async function openDiskStore({ directory, limits, clock, report }: DiskOp
         rooms.set(code, useOf(record));
       });
       try {
-        await Promise.all([writes, former && remove(former)]);
+        await Promise.all([writes, roomToReplace && remove(roomToReplace)]);
       } catch (error) {
         if (isNew) rooms.delete(code);
         throw error;
@@ -125,7 +125,7 @@ async function openLocked(directory: string) {
   );
 }
 
-/** Node's own `recursive` never returns under /proc. */
+/** Like `mkdir -p`. Node's own `recursive` option never returns for a path under /proc. */
 async function makeFolder(path: string): Promise<void> {
   const make = () => mkdir(path, { mode: 0o700 });
   try {
@@ -155,11 +155,11 @@ async function readRecord(path: string, code: RoomCode): Promise<RoomRecord> {
   );
 }
 
-const DRAFT = '.new';
+const DRAFT_SUFFIX = '.new';
 
-/** After a crash, the file is either the old one or the new one, and stays that. */
+/** Writes atomically and durably: after a crash, the file has either its old text or its new one. */
 async function replaceFile(path: string, text: string): Promise<void> {
-  const draft = path + DRAFT;
+  const draft = path + DRAFT_SUFFIX;
   await writeFile(draft, text, { flush: true, mode: 0o600 });
   await renameWithRetry(draft, path);
   // Windows can't open a folder, and keeps its names by itself.

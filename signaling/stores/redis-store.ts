@@ -10,18 +10,19 @@ import { storedRoomSchema } from '../rooms/stored-room.ts';
 
 /** A server that is silent for this long counts as crashed. */
 const ALIVE_MS: Milliseconds = 5_000;
-const BEAT_MS: Milliseconds = 1_000;
+const HEARTBEAT_MS: Milliseconds = 1_000;
 
 /** Redis restarts within a second or two, and tabs wait for it. */
 const RECONNECT_MS: Milliseconds = 250;
 const CONNECT_WITHIN_MS: Milliseconds = 5_000;
 const ANSWER_WITHIN_MS: Milliseconds = 2_000;
-/** Longer than any connection attempt. */
+/** How long a message to another server waits while Redis is down: longer than any tab's attempt to connect. */
 const MESSAGE_WAITS_MS: Milliseconds = 60_000;
 
 const WRITTEN = 'netsplit:written';
+/** Has the code of the room that servers print at their start. */
 const HOUSE = 'netsplit:house';
-/** A hash with the use of each room. */
+/** A Redis hash with a `RoomUse` for each room, from which a full store chooses what to delete. */
 const USES = 'netsplit:uses';
 const roomKey = (code: RoomCode): string => `netsplit:room:${code}`;
 const serverKey = (server: string): string => `netsplit:server:${server}`;
@@ -48,7 +49,7 @@ const REFUSALS_OF_REDIS: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Never shows the address's password. */
-function sentence(url: string, { message }: Error): string {
+function explainFailure(url: string, { message }: Error): string {
   const host = URL.canParse(url) ? new URL(url).host : url;
   const [, why = message] = REFUSALS_OF_REDIS.find(([pattern]) => pattern.test(message)) ?? [];
   return `The Redis of REDIS_URL, ${host}, cannot be used: ${why}. Without REDIS_URL rooms are kept on this disk.`;
@@ -89,7 +90,7 @@ export async function openRedisStore({ url, limits, report }: RedisOptions): Pro
     client = await connect(url, report);
     await beat();
   } catch (error) {
-    throw new StoreError(sentence(url, error as Error));
+    throw new StoreError(explainFailure(url, error as Error));
   }
   const subscriber = client.duplicate();
   // While Redis is down, messages wait here instead of getting lost.
@@ -104,11 +105,11 @@ export async function openRedisStore({ url, limits, report }: RedisOptions): Pro
   /** After Redis restarts, the other servers need a moment to report that they're running. */
   let trustedFrom = 0;
   client.on('ready', () => (trustedFrom = performance.now() + ALIVE_MS));
-  const living = new Map<string, Promise<number>>();
+  const aliveChecks = new Map<string, Promise<number>>();
   const beating = setInterval(() => {
-    living.clear();
+    aliveChecks.clear();
     void beat().catch(() => undefined);
-  }, BEAT_MS);
+  }, HEARTBEAT_MS);
 
   async function uses(): Promise<RoomUses> {
     const all = Object.entries(await client.hGetAll(USES));
@@ -127,7 +128,7 @@ export async function openRedisStore({ url, limits, report }: RedisOptions): Pro
   return {
     server,
     uses,
-    adapter: createAdapter(messenger, { streamName: 'netsplit:messages', blockTimeInMs: BEAT_MS }),
+    adapter: createAdapter(messenger, { streamName: 'netsplit:messages', blockTimeInMs: HEARTBEAT_MS }),
     async read(code) {
       const { version, room } = await client.hGetAll(roomKey(code));
       if (version === undefined || room === undefined) return undefined;
@@ -153,8 +154,8 @@ export async function openRedisStore({ url, limits, report }: RedisOptions): Pro
     setHouse: async (code) => void (await client.set(HOUSE, code)),
     async isAlive(other) {
       if (performance.now() < trustedFrom) return true;
-      const exists = living.get(other) ?? client.exists(serverKey(other)).catch(() => 1);
-      living.set(other, exists);
+      const exists = aliveChecks.get(other) ?? client.exists(serverKey(other)).catch(() => 1);
+      aliveChecks.set(other, exists);
       return (await exists) === 1;
     },
     async watch(written) {

@@ -8,6 +8,7 @@ export class StoreError extends Error {
   override readonly name = 'StoreError';
 }
 
+/** Where rooms are kept: on a disk, in a Redis, or in a browser. */
 export interface Store {
   /** This server's id among those that share the store. */
   readonly server: string;
@@ -19,7 +20,7 @@ export interface Store {
    * @param version of the room that this was made from; 0 for a new one
    */
   write(room: Room, version: number): Promise<'written' | 'outdated' | 'full'>;
-  /** Only a store that can be full has this. */
+  /** What is needed to choose a room to end. Only a store that can be full has this. */
   uses?(): Promise<RoomUses>;
   /** The room printed at the start. */
   house(): Promise<RoomCode | undefined>;

@@ -15,8 +15,8 @@ import {
 
 export const DEFAULT_STUN_PORT = 3478;
 
-/** A port that is free for IPv4 can be taken for IPv6. */
-const DRAWS = 4;
+/** A random port that is free for IPv4 can be taken for IPv6, so several are tried. */
+const RANDOM_PORT_TRIES = 4;
 
 export interface StunServer {
   /** The same for IPv4 and IPv6. */
@@ -39,7 +39,7 @@ export interface StunOptions {
 
 /** @returns null if no UDP port could be opened */
 export async function startStun(options: StunOptions): Promise<StunServer | null> {
-  const ports = [options.port, ...Array<number>(DRAWS).fill(0)];
+  const ports = [options.port, ...Array<number>(RANDOM_PORT_TRIES).fill(0)];
   for (const port of ports) {
     const sockets = await bindFamilies(options.host, port);
     if (sockets) return serve(sockets, options);
@@ -49,8 +49,8 @@ export async function startStun(options: StunOptions): Promise<StunServer | null
 
 /** One port for IPv4 and IPv6, or only IPv4 if the machine has nothing else. */
 async function bindFamilies(host: string, port: number): Promise<Socket[] | null> {
-  if (isIP(host) === 4 && host !== '0.0.0.0') return one(await bind('udp4', host, port));
-  if (isIP(host) === 6 && host !== '::') return one(await bind('udp6', host, port));
+  if (isIP(host) === 4 && host !== '0.0.0.0') return listOrNull(await bind('udp4', host, port));
+  if (isIP(host) === 6 && host !== '::') return listOrNull(await bind('udp6', host, port));
 
   const v4 = await bind('udp4', '0.0.0.0', port);
   if (typeof v4 === 'string') return null;
@@ -61,7 +61,7 @@ async function bindFamilies(host: string, port: number): Promise<Socket[] | null
   return null;
 }
 
-function one(socket: Socket | string): Socket[] | null {
+function listOrNull(socket: Socket | string): Socket[] | null {
   return typeof socket === 'string' ? null : [socket];
 }
 

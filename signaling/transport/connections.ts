@@ -16,7 +16,10 @@ import type { FairQueue } from './fair-queue.ts';
  * - Connections, and the bytes that wait in them in both directions, stay within their limits.
  */
 
-/** A usual message fits. At worst, it holds a few hundred frames or requests, which take a millisecond. */
+/**
+ * How much one connection's parser gets in one turn. A usual message fits. At worst, a slice holds a few hundred frames
+ * or requests, which take a millisecond.
+ */
 const SLICE_BYTES = 2_048;
 
 /** The group of all connections that have no seat in a room. */
@@ -33,7 +36,7 @@ export interface ConnectionsOptions {
 
 export class Connection {
   readonly tcp: TcpSocket;
-  /** Its subscriber, and its group. */
+  /** Under whose fair share it counts: its subscriber, and its room or GUESTS. */
   holder: readonly [string, string];
   maxMessageBytes = MAX_REQUEST_BYTES;
   /** Responses of HTTP are the pages' files, which are in memory anyway. So they don't count as waiting. */
@@ -44,6 +47,7 @@ export class Connection {
   readonly unfinished = { bytes: 0, pieces: 0 };
   readonly rate: TokenBucket;
   readonly readSlice: () => void;
+  /** A request of HTTP has arrived, and its response has not been sent yet. */
   isAnswering = false;
 
   constructor(tcp: TcpSocket, { byteRate }: Limits, readSlice: () => void) {

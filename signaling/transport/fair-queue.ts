@@ -1,7 +1,7 @@
 import { setImmediate as nextLoop } from 'node:timers/promises';
 import type { Milliseconds } from '#src/vocabulary.ts';
 
-/** Then the event loop accepts connections, reads, writes and runs its timers. */
+/** After this much work, the event loop gets a turn to accept connections, read, write and run its timers. */
 const WORK_FOR_MS: Milliseconds = 10;
 
 /** Node accepts one connection in each round of its event loop. While more arrive, work waits, but only this long. */
@@ -39,7 +39,7 @@ export class FairQueue {
     if (!this.#isWorking) void this.#work();
   }
 
-  /** What follows the `await` is the task. */
+  /** Resolves when it's this queue's turn. The code that follows the `await` is the task. */
   take(name: string): Promise<void> {
     return new Promise((resolve) => this.add(name, resolve));
   }

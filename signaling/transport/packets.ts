@@ -6,10 +6,16 @@ import { isJson } from '#src/wire/schema.ts';
 
 const CONNECT = /^0(\{\})?$/;
 
-/** A goodbye, an event or a reply: all in the main namespace, and without binary attachments. */
+/**
+ * The first digit is the packet's type: 1 disconnects, 2 is an event and 3 a reply. Only the main namespace is allowed,
+ * and no binary attachments.
+ */
 const AFTER_CONNECT = /^(1$|[23]\d{0,15}\[)/;
 
-/** Our events have one at most. With a few more, they're refused by name. With many, passing them on would throw. */
+/**
+ * Our events have one argument at most. A few more get a named refusal. Thousands would overflow the stack when they're
+ * passed on.
+ */
 const MAX_ARGUMENTS = 8;
 
 /** If it throws, socket.io closes that connection. */

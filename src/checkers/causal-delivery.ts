@@ -59,7 +59,10 @@ export function checkCausalDelivery({ broadcasts, deliveries }: CausalHistory): 
   return violations;
 }
 
-/** A node that knows of an event also knows of all earlier ones there, so one entry is enough. */
+/**
+ * Comparing the entry of the cause's sender is enough: a node that knows of one of the sender's events also knows of
+ * all its earlier ones.
+ */
 function happenedBefore(cause: CheckedBroadcast, message: CheckedBroadcast): boolean {
   const sent = cause.vector.get(cause.from) ?? Infinity;
   return (message.vector.get(cause.from) ?? 0) >= sent && cause.id !== message.id;

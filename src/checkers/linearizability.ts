@@ -9,6 +9,7 @@ export interface Witness<State, Action> {
   readonly breaksAt: Operation<Action>;
   /** An order of this partition's operations that gets as far into the shortest broken prefix as any order can. */
   readonly order: readonly Operation<Action>[];
+  /** The model's state after `order`. */
   readonly state: State;
   /**
    * The operation that fits nowhere in `order`. Usually that's `breaksAt`. But if `breaksAt` failed, it may be another

@@ -5,7 +5,7 @@ interface LockViolation {
   readonly text: string;
 }
 
-/** Checks the events of the protocol `lock`, in order. Some may be missing. */
+/** Checks the events of the protocol `lock`, in order. The trace may lack some events. */
 export class LockInvariants {
   /** The token of each lock’s last holder. */
   private readonly newest = new Map<unknown, number>();

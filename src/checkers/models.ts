@@ -45,7 +45,7 @@ function cellModel(initial: Cell, nameOf: (key: string) => string): Model<Cell, 
     step: (state, operation) => stepCell(initial, state, operation),
     isObservation: ({ action, outcome }) => outcome === 'fail' || action.kind === 'read',
     overwrites: ({ action, outcome }) => outcome !== 'fail' && (action.kind === 'write' || action.kind === 'delete'),
-    // The sign distinguishes nil from the text 'nil'.
+    // The '=' distinguishes nil from the text 'nil'.
     identity: (state) => (state === null ? 'nil' : `=${state}`),
     partition: ({ action }) => action.key,
     describe: (operation) => `${describeAction(operation)} ${nameOf(operation.action.key)}`,

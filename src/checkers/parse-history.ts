@@ -41,6 +41,7 @@ function parseHistory(text: string, vocabulary: Vocabulary): ParsedHistory {
   return { ok: false, line: lines.length, problem: 'The file ends, and no operation was in it.' };
 }
 
+/** A call that has no result yet. `f` is Jepsen's field for the kind of operation, such as `read`. */
 interface Open {
   readonly action: CellAction;
   readonly f: string;
@@ -156,7 +157,7 @@ class Pairing {
   }
 }
 
-/** For example `:timed-out` in place of a value. */
+/** Whether a result gives the reason for a failure, such as `:timed-out`, in place of a value. */
 function isReason(value: Edn): boolean {
   return isKeyword(value);
 }

@@ -9,6 +9,7 @@ export interface DeadEnd<State, Action> {
   readonly state: State;
 }
 
+/** `nothing yet` means that the memory budget ran out before the search ended. */
 export type SearchResult<State, Action> =
   | { readonly found: 'order' }
   | { readonly found: 'dead end'; readonly deadEnd: DeadEnd<State, Action> }
@@ -16,7 +17,7 @@ export type SearchResult<State, Action> =
 
 /**
  * Looks for an order of one partition's operations that explains what every client saw: Wing and Gong's search, with
- * Lowe's memory.
+ * Lowe's memoisation.
  *
  * - Which operation can come next? Any that was called before the first remaining return: walk the list up to there,
  *   and take
@@ -58,7 +59,7 @@ interface Choice<State, Action> {
 
 class Search<State, Action> {
   readonly list: EntryList<Action>;
-  /** Operations of known outcome that aren't in the order yet. */
+  /** The number of operations of known outcome that aren't in the order yet. */
   missing: number;
   deadEnd: DeadEnd<State, Action> | undefined;
   private readonly model: Model<State, Action>;
@@ -186,7 +187,7 @@ function mayObserve<State, Action>(result: State, other: Operation<Action>, mode
   return other.outcome !== 'unknown' || model.identity(after) !== model.identity(result);
 }
 
-/** A hash table entry and a header. */
+/** The estimated overhead of each memoised text: a hash table entry and a string header. */
 const BYTES_PER_ENTRY = 64;
 const BYTES_PER_CHARACTER = 2;
 
@@ -211,7 +212,9 @@ export class MemoryBudget {
 class Memo<State, Action> {
   private readonly model: Model<State, Action>;
   private readonly budget: MemoryBudget;
-  /** Separate, so that one operation that stays open for ever doesn't make every key long. */
+  /**
+   * Known and unknown outcomes have separate sets, so that an operation that stays open doesn't make every key long.
+   */
   private readonly settled: LinearizedSet;
   private readonly unknown: LinearizedSet;
   private readonly seen = new Set<string>();
@@ -325,13 +328,13 @@ interface Entry<Action> {
 const blank = { itsReturn: undefined, duplicate: undefined, previous: undefined, next: undefined };
 
 /**
- * In time order. An operation is lifted out, and lowered back if that turns out wrong. The last one lifted must be
- * lowered first.
+ * A doubly linked list of calls and returns, in time order. `lift` removes an operation, and `lower` puts it back when
+ * the search backtracks. The last one lifted must be lowered first.
  */
 class EntryList<Action> {
-  /** Operations of known outcome, which must be placed. */
+  /** The number of operations of known outcome, which must be placed. */
   readonly settled: number = 0;
-  /** Operations of unknown outcome, which can be left out. */
+  /** The number of operations of unknown outcome, which can be left out. */
   readonly unknown: number = 0;
   first: Entry<Action> | undefined;
 

@@ -31,6 +31,7 @@ class LineWriter {
   private readonly taken: Set<string>;
   /** The process name that each open operation was written under. */
   private readonly open = new Map<Operation<CellAction>, string>();
+  /** For each process, its names that no open operation is using. */
   private readonly free = new Map<string, string[]>();
 
   constructor(vocabulary: Vocabulary, processes: ReadonlySet<string>) {

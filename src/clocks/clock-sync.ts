@@ -17,7 +17,7 @@ export interface Sample {
   readonly at: Milliseconds;
   /** How far the answerer's clock is ahead of the asker's. */
   readonly offset: Milliseconds;
-  /** In both directions together. */
+  /** The time that the request and the reply spent in the network, added up. */
   readonly delay: Milliseconds;
   /** The most by which `offset` can be wrong at `at`. */
   readonly error: Milliseconds;
@@ -46,7 +46,7 @@ export function measure(exchange: Exchange, assumedDriftPpm: number): Sample | n
   return { at: heard, offset: (atMost + atLeast) / 2, delay, error };
 }
 
-/** As in NTP's clock filter (RFC 5905, section 10). */
+/** How many recent samples the filter keeps, as in NTP's clock filter (RFC 5905, section 10). */
 export const WINDOW_SAMPLES = 8;
 
 export interface Estimate {
@@ -56,8 +56,9 @@ export interface Estimate {
 }
 
 /**
- * NTP's clock filter uses the recent sample with the least delay. Queues mostly delay one direction, and half of that
- * is error, which a mean would keep. An older sample must be better by as much as the clocks may have drifted since.
+ * NTP's clock filter picks the recent sample with the least delay. Queues mostly delay one direction only, which shifts
+ * the offset by half the extra delay, so a mean would be biased. An older sample must be better by as much as the
+ * clocks may have drifted since.
  */
 export class SyncFilter {
   private readonly assumedDriftPpm: number;
@@ -118,7 +119,7 @@ export const MAX_DRIFT_SAMPLES = 64;
 /** One sample per slot. Slots double when there are too many samples. */
 const FIRST_SLOT_MS: Milliseconds = 1_000;
 
-/** In a shorter time, a millisecond of jitter looks like 100 ppm. */
+/** The shortest time over which drift is measured. Over this time, a millisecond of jitter looks like 100 ppm. */
 export const MIN_DRIFT_SPAN_MS: Milliseconds = 10_000;
 
 export const MS_A_DAY_PER_PPM = 86_400_000 * PARTS_PER_MILLION;

@@ -1,6 +1,6 @@
 /**
  * The clock jumps to any received time up to this one. A class with a thousand events a second needs 35 years to reach
- * it.
+ * this value.
  */
 export const MAX_LEAP = 2 ** 40;
 

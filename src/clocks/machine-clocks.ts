@@ -5,6 +5,7 @@ import { PARTS_PER_MILLION } from './clock-sync.ts';
 export class WallClock {
   private readonly trueTime: () => Milliseconds;
   private readonly gain: Gain;
+  /** The error that `setOffset` has set. `jumped` is the sum of all jumps. */
   private offset: Milliseconds = 0;
   private jumped: Milliseconds = 0;
 
@@ -97,6 +98,7 @@ export const MAX_RATE_PPM = 500_000;
  * often doesn't add up rounding errors.
  */
 class Gain {
+  /** The time gained up to `since`, which is the true time at which the rate last changed. */
   private settled: Milliseconds = 0;
   private since: Milliseconds;
   ppm = 0;

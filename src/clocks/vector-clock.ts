@@ -1,9 +1,9 @@
 import type { Incarnation, NodeId } from '../vocabulary.ts';
 
 /**
- * One node's entry in a vector clock: its incarnation, and how many events that has had. An entry must rise over
- * restarts, even if the node has lost its memory. It only knows its incarnation for sure, so each one gets a range of
- * its own.
+ * One node's entry in a vector clock: its incarnation, and how many events that incarnation has had. An entry must rise
+ * over restarts, even if the node has lost its memory. A node only knows its incarnation for sure, so each incarnation
+ * gets a range of its own.
  */
 export type Tick = number;
 
@@ -41,7 +41,9 @@ export interface VectorEntries {
 /** How two events are ordered. `concurrent`: neither can have known of the other. */
 export type Order = 'before' | 'after' | 'equal' | 'concurrent';
 
-/** In a frame or an event. Older recordings have whole lectures in one vector. */
+/**
+ * The most entries that a vector in a frame or an event may have. Older recordings have a whole lecture in one vector.
+ */
 export const MAX_VECTOR_ENTRIES = 256;
 
 /**

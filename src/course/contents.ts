@@ -16,7 +16,7 @@ interface Entry {
    * and also works without the lab.
    */
   readonly view?: { readonly title: string; readonly key: string };
-  /** The thing to watch whose picture shows the lab's rounds on the projector. */
+  /** The live view, such as `gossip` or `leader`, that shows the lab's rounds on the projector. */
   readonly watch?: Watch;
   /** If its protocol sends no messages of its own: what pages say instead of offering ‘What if?’. */
   readonly whyNoWhatIf?: string;

@@ -6,15 +6,15 @@ import type { Json, Milliseconds } from '../vocabulary.ts';
  */
 export type Action = MessageAction | ChoiceAction | AbsenceAction;
 
-/** `deliver` undoes a message's loss. The stream loses and repeats nothing. */
+/** What can happen to a message in transit. `deliver` undoes its loss. The stream lane loses and repeats nothing. */
 export const ON_THE_WAY = ['lose', 'deliver', 'delay', 'repeat'] as const;
 
 /** These happen to a message's sender when it has left, or to its receiver when it has arrived. */
 export const AT_A_NODE = ['reload', 'pause'] as const;
 
-/** Longer than labs wait for a reply before they try again. */
+/** How long `delay` holds a message back: longer than labs wait for a reply before they retry. */
 export const DELAY_MS: Milliseconds = 1_500;
-/** The others notice it. */
+/** How long `pause` stops a node: long enough for the others to notice. */
 export const PAUSE_MS: Milliseconds = 3_000;
 
 /** Messages are numbered in the order in which they leave. Players of puzzles only have these actions. */
@@ -26,7 +26,7 @@ export type MessageAction = { readonly message: number } & (
 /** A student gives this answer whenever the page asks this question: at once, or after hesitating for some seconds. */
 export interface ChoiceAction {
   readonly does: 'choose';
-  /** Among all players, from 0. */
+  /** The student's position among all players, from 0. */
   readonly place: number;
   readonly question: string;
   readonly choice: Json;
@@ -36,7 +36,7 @@ export interface ChoiceAction {
 /** Within the first seconds of the round, a student closes the page, or reloads it. The seed says when. */
 export interface AbsenceAction {
   readonly does: 'leave' | 'leave and return';
-  /** In the last group. -1 is its last node, which no script mentions. */
+  /** The student's position in the last group. -1 is its last node, which no script mentions. */
   readonly place: number;
 }
 

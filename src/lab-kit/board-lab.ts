@@ -34,7 +34,10 @@ export const linksWith = (all: Writers, faults: Faults): LinkRule[] =>
 export const whileWriting = (all: Writers, faults: Faults): LinkRule[] =>
   hasBegun(all) && !areDone(all) ? linksWith(all, faults) : [];
 
-/** @param howFar of the writing. By default, it's the share of those who are done */
+/**
+ * The steps of a lab on the board. `writing` and `merging` are the labels of the second and the third step.
+ * @param howFar the progress of the writing step. By default, it's the share of the nodes that are done
+ */
 export const boardScript = <T extends LabTypes>(
   writing: string,
   merging: string,

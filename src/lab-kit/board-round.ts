@@ -8,7 +8,7 @@ import type { WithBoard } from './services.ts';
 
 /**
  * What the protocols of all labs on the shared board have in common. The board spreads edits by itself, so a protocol only
- * says when to write, and counts. `board-lab.ts` has what their descriptions share.
+ * says when to write, and when to count what the board shows. `board-lab.ts` has what their descriptions share.
  *
  *     the first node                            every other node
  *     | makes the opening edits                 |
@@ -26,9 +26,9 @@ export const boardMessages = messagesOf({
 export const boardReports = {
   /** Only the first node reports this. */
   hasBegun: v.boolean(),
-  /** It won't write any more. Report it together with `has`, so that a mark never lacks the last edit. */
+  /** This node won't write any more. Report it together with `has`, so that the fingerprint includes its last edit. */
   isDone: v.boolean(),
-  /** The `mark` of its fields. */
+  /** A fingerprint of the edits that this node has: `RoundFields.mark`. */
   has: v.string(),
 };
 
@@ -56,8 +56,8 @@ export interface BoardPlay {
   readonly count: () => void;
 }
 
-/** By then, the lab's faults apply. */
-const FAULTS_MS: Milliseconds = 2_000;
+/** How long nodes wait before they write, so that the lab's faults have been applied. */
+const WAIT_FOR_FAULTS_MS: Milliseconds = 2_000;
 
 /** Long enough to find a button. After that, the round goes on without this student's edit. */
 export const WRITE_WITHIN_MS: Milliseconds = 15_000;
@@ -82,7 +82,7 @@ export function playOnBoard(host: BoardHost, play: BoardPlay): Required<Player<B
   const writeSoon = (): void => {
     if (isWriting) return;
     isWriting = true;
-    host.after(FAULTS_MS, play.write);
+    host.after(WAIT_FOR_FAULTS_MS, play.write);
   };
 
   return {
@@ -93,7 +93,7 @@ export function playOnBoard(host: BoardHost, play: BoardPlay): Required<Player<B
         writeSoon();
       } else if (self === group[0]) join(play.open());
       if (self !== group[0]) return;
-      // After a restart, it asks again: some may have missed it.
+      // After a restart, the first node sends `begin` again, because some nodes may have missed it.
       host.callWithRetry(others, 'begin', { opening: persisted.opening! }, () =>
         host.callWithRetry(others, 'write', {}, () => {
           play.begun();
@@ -124,7 +124,7 @@ export function splitKey(key: string): { readonly name: string; readonly tag: st
   return { name, tag };
 }
 
-/** Four digits in base 36. */
+/** The number of different tags: four digits in base 36. */
 const TAGS = 36 ** 4;
 
 /**
@@ -139,7 +139,7 @@ export class RoundFields {
     this.host = host;
   }
 
-  /** Returns the id of the last edit. */
+  /** Makes the opening edits under a new tag, and returns the id of the last one. */
   open(...actions: readonly BoardAction[]): string {
     const { board, random } = this.host;
     const tag = ` #${Math.floor(TAGS * random()).toString(36)}`;

@@ -5,9 +5,9 @@ import type { Json } from '../vocabulary.ts';
 import type { AnyLab, AnyLabTypes, Group, Room, Step } from './lab.ts';
 import type { RoundState } from './round.ts';
 
-/** Leads a round from its first step to its last one: of a class, and of the simulator's. */
+/** Leads a round from its first step to its last one, both in a real class and in the simulator. */
 
-/** How far it has got. */
+/** How far a round has got. */
 export type Progress = Pick<Lesson, 'step' | 'links' | 'gone'>;
 
 export interface Advance {
@@ -22,7 +22,7 @@ export interface Advance {
 export function nextMove(lab: AnyLab, settings: object, before: Progress, notes: RoundState): Advance {
   const groups = notes.groups();
   const script = scriptOf(lab, settings);
-  // A page that was reloaded must hear from everybody again, or it takes silence for ‘nothing happened’.
+  // A page that was reloaded must get every node's events again, or it would conclude that nothing has happened.
   const hasEnded = notes.areReady && groups.length > 0 && groups.every(script[before.step]?.until ?? (() => true));
   const isOver = hasEnded && before.step >= script.length - 1;
   if (isOver) return { progress: before, orders: [], isOver };

@@ -52,12 +52,15 @@ const answerTo = (type: string) => `${type}${ANSWER_SUFFIX}`;
 /** A question that this node's student can decide at the moment. */
 export interface Asked {
   readonly question: string;
+  /** The options to choose from. */
   readonly from: readonly Json[];
 }
 
 interface OpenQuestion extends Asked {
   readonly choose: (choice: Json) => void;
-  /** The protocol's own default, as if nobody had chosen in time. Without one, what a simulated student chooses. */
+  /**
+   * The protocol's own default, as if nobody had chosen in time. Without one, what a simulated student would choose.
+   */
   readonly fallback: () => Json;
 }
 
@@ -76,7 +79,7 @@ export interface LabEnvironment {
 
 /** Fixes what chance, people and the device would decide: to repeat a recorded round, or to search for a bad one. */
 export interface Plan {
-  /** Of the protocol's random numbers. */
+  /** The seed of the protocol's random numbers. */
   readonly seed?: string;
   /** Called whenever the protocol asks its student. Undefined leaves the choice to a simulated student. */
   readonly decide?: (question: string, from: readonly Json[]) => Decision | undefined;
@@ -118,7 +121,10 @@ export function definitionOf(lab: AnyLab, environment: LabEnvironment = {}): Pro
   };
 }
 
-/** Everything on the disk belongs to a round. Its reports are under this very key, and what it persists below. */
+/**
+ * Everything on the disk belongs to a round. Its reports are under this very key, and the persisted fields under keys
+ * that start with it.
+ */
 const diskKeyOf = (round: number | undefined) => `${round}/`;
 
 export class LabNode implements Protocol<Envelope> {
@@ -128,6 +134,7 @@ export class LabNode implements Protocol<Envelope> {
   /** Undefined until the node first hears from the room. */
   private assignment: Assignment | null | undefined;
   private round: RunningRound | null = null;
+  /** Messages of rounds that this node hasn't heard of yet. `number` is the sender's own number for the message. */
   private early: { readonly from: NodeId; readonly message: Envelope; readonly number: number }[] = [];
 
   constructor(lab: AnyLab, host: Host<Envelope>, environment: LabEnvironment) {
@@ -220,6 +227,7 @@ class RunningRound {
   private readonly player: Player<LabTypes>;
   private readonly random: () => number;
   private readonly openQuestions = new Set<OpenQuestion>();
+  /** Retries this node's calls, and deduplicates the calls that it receives. */
   private readonly asking: Asking<Pick<Envelope, 'type' | 'body'>, object>;
   /** The message that has led to what the player is doing now. Timers and choices inherit it. */
   private cause: Cause = null;
@@ -282,7 +290,7 @@ class RunningRound {
 
   receive(from: NodeId, message: Envelope, cause: Cause): void {
     // Other teams and those who watch play no part here.
-    if (this.assignment.group?.includes(from)) this.because(cause, () => this.handle(from, message));
+    if (this.assignment.group?.includes(from)) this.withCause(cause, () => this.handle(from, message));
   }
 
   private handle(from: NodeId, { type, id, body }: Envelope): void {
@@ -294,12 +302,12 @@ class RunningRound {
     if (id === null) return player[type]?.(from, body, () => {});
     asking.asked(from, id, (reply) =>
       player[type]?.(from, body, (answer) =>
-        this.because(question, () => reply({ type: answerTo(type), body: answer })),
+        this.withCause(question, () => reply({ type: answerTo(type), body: answer })),
       ),
     );
   }
 
-  private because(cause: Cause, act: () => void): void {
+  private withCause(cause: Cause, act: () => void): void {
     const outer = this.cause;
     this.cause = cause;
     try {
@@ -348,7 +356,7 @@ class RunningRound {
       callUntil: (isEnough, to, type, body, onEnd) =>
         this.asking.askUntil(isEnough as never, to, { type, body }, onEnd as never),
       choose: (question, from, onChoice, until) =>
-        this.letChoose(question, from, onChoice as (choice: Json) => void, until),
+        this.askStudent(question, from, onChoice as (choice: Json) => void, until),
       sign: (text) => signInRound(host, round, text),
       hasSigned: (id, text, signature) => hasSignedInRound(host, round, id, text, signature),
       report: (fields) => {
@@ -362,11 +370,11 @@ class RunningRound {
   private after(delay: Milliseconds, callback: () => void): Cancel {
     const { cause } = this;
     return this.host.after(this.environment.plan?.delayOf?.(delay) ?? delay, () => {
-      if (!this.isOver) this.because(cause, callback);
+      if (!this.isOver) this.withCause(cause, callback);
     });
   }
 
-  private letChoose(
+  private askStudent(
     question: string,
     from: readonly Json[],
     onChoice: (choice: Json) => void,
@@ -385,7 +393,7 @@ class RunningRound {
       return true;
     };
     const choose = (choice: Json): void => {
-      if (close(JSON.stringify(choice))) this.because(cause, () => onChoice(choice));
+      if (close(JSON.stringify(choice))) this.withCause(cause, () => onChoice(choice));
     };
     const fallback = until?.otherwise ?? (() => simulatedChoice() ?? from[0]!);
     const open: OpenQuestion = { question, from, choose, fallback };

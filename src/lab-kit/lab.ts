@@ -157,6 +157,7 @@ export interface LabProtocol<T extends LabTypes> {
 /** A setting with a few fixed values. Pages list them, and the console rejects any other. */
 export interface Setting<Value> {
   readonly label: string;
+  /** The allowed values. `start` is the default. */
   readonly of: readonly Value[];
   readonly start: Value;
 }
@@ -167,7 +168,10 @@ export const isComplete = (all: Group<AnyLabTypes>): boolean => all.length === a
 export const sumOf = (all: readonly number[]): number => all.reduce((sum, one) => sum + one, 0);
 export const meanOf = (all: readonly number[]): number => sumOf(all) / all.length;
 
-/** More events than a measure needs. Nodes may report any number. */
+/**
+ * The most values that `outOf` returns. It needs a limit, because its counts come from nodes, which may report
+ * anything.
+ */
 const MAX_EVENTS = 10_000;
 
 /** For a measure of a share: one value for each of `all` events, true for `count` of them. */
@@ -291,7 +295,7 @@ export interface Message<T extends LabTypes> {
    * choice. Null if the sender acted of its own accord, or if that message wasn't recorded.
    */
   readonly cause?: Message<T> | null;
-  /** In a simulated round, by which it can be changed. */
+  /** Only in a simulated round: the number by which an `Action` refers to this message. */
   readonly number?: number;
   /** What it carried, if its label needs that. Read it with `bodyOf`. */
   readonly body?: object;
@@ -412,7 +416,7 @@ export interface UsedServices<T extends LabTypes> {
   readonly simulator?: {
     /** The simulated class whose story is told instead of the round's. Null if none is worth watching. */
     readonly runToShow: (group: Group<T>) => { readonly label: string; readonly number: number } | null;
-    /** What all runs together have shown. It stands in that story's place. */
+    /** A diagram of what all runs together have shown. Pages show it as the diagram of the story. */
     readonly summary: (group: Group<T>, settings: T['settings']) => Diagram;
   };
 }
@@ -420,7 +424,7 @@ export interface UsedServices<T extends LabTypes> {
 /** The part of the board's comparison that a lab is about. It only has the `RoundFields` of one team. */
 export interface BoardFocus {
   readonly rows: readonly FocusRow[];
-  /** How many edits open a round. What they wrote is drawn as nobody's. */
+  /** How many edits open a round. Their content is drawn without an author. */
   readonly openingEdits: number;
   /** The story has a diagram, so the comparison is smaller, and only has a text's beginning until somebody asks for more. */
   readonly isBelowDiagram?: true;
@@ -501,7 +505,7 @@ export interface Lab<T extends LabTypes> {
   /** Why the round ended as it did, or a sentence that says why this one can't show it. */
   readonly story: StoryBuilder<T>;
   readonly labels?: Labels<T>;
-  /** Only a question of the teacher's own has none. */
+  /** The idea that the lab teaches. Only a question that the teacher has written has none. */
   readonly concept?: (settings: T['settings']) => Concept;
   /** The result for one student. Null if there's nothing to add to what the class sees. */
   readonly personalResult?: (self: PlayerView<T>, group: Group<T>) => string | null;
@@ -509,6 +513,7 @@ export interface Lab<T extends LabTypes> {
   readonly properties?: (settings: T['settings']) => readonly Property<T>[];
   readonly measures: { readonly [name: string]: Measure<T> };
   readonly chart?: Chart<T>;
+  /** The lab's lesson, in a few sentences that go from cause to effect. */
   readonly explanation: string;
 }
 

@@ -8,7 +8,7 @@ import type { AnyLab, AnyLabTypes, Message } from './lab.ts';
 /** The body's key in the detail of a `send` event. */
 export const BODY = 'body';
 
-/** Every recorded body travels to the teacher's page as well. */
+/** Recorded bodies must be short, because each is sent to the teacher's page as well. */
 const MAX_RECORDED_LENGTH = 1_000;
 
 /** Longer labels would cover the picture. Bodies come from other tabs, and may hold any text. */

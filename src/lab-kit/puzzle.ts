@@ -12,7 +12,7 @@ export type Puzzle<T extends LabTypes> = Goal<T> & {
   readonly hint: string;
   /** Why that can happen, for those who have solved it, in whatever way. */
   readonly explanation: string;
-  /** Those that differ from the lab's usual ones. With calm settings, nothing goes wrong by itself. */
+  /** The settings that differ from the lab's defaults. Choose them so that nothing goes wrong without a move. */
   readonly settings: Partial<T['settings']>;
   readonly nodes: number;
   readonly seed: number;
@@ -28,7 +28,7 @@ export type Puzzle<T extends LabTypes> = Goal<T> & {
   readonly solution: readonly MessageAction[];
 };
 
-/** It's only checked if the round has ended, and nobody has left it. */
+/** The goal is only checked if the round has ended, and nobody has left it. */
 type Goal<T extends LabTypes> =
   /** The name of one of the lab's properties. */
   | { readonly breaks: string }

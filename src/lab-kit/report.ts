@@ -18,7 +18,7 @@ export const REPORT_NOTE = 'told';
 /** A note only holds texts, numbers, booleans and null. A list or a record is in it as JSON, under `name:json`. */
 const JSON_SUFFIX = ':json';
 
-/** For one field. It's four times as much as any lab reports in a full class. */
+/** The most characters in one field: four times as many as any lab reports in a full class. */
 const MAX_FIELD_LENGTH = 4_000;
 
 const isStructured = (value: unknown): value is object => typeof value === 'object' && value !== null;

@@ -40,7 +40,7 @@ export class RoundTree implements LabTree {
   create(name: string, how: Naming, onEnd: (name: string | null) => void): void {
     this.tree.create(`${this.root}/${name}`, null, { numbered: how.numbered, ephemeral: !how.lasting }, (outcome) => {
       if (this.isOver) return;
-      if (isRefused(outcome, 'no-place')) return this.begin(() => this.create(name, how, onEnd));
+      if (isRefused(outcome, 'no-place')) return this.createRoot(() => this.create(name, how, onEnd));
       const path = 'ok' in outcome && outcome.ok ? (outcome.value as string) : null;
       onEnd(path?.slice(this.root.length + 1) ?? null);
     });
@@ -72,8 +72,8 @@ export class RoundTree implements LabTree {
     this.tree.remove(this.root, true, () => {});
   }
 
-  /** The first node creates the branch. For the others, this fails because it's there, and that's fine. */
-  private begin(then: () => void): void {
+  /** Creates the round's branch. For all but the first node, this fails because it already exists, and that's fine. */
+  private createRoot(then: () => void): void {
     this.tree.create(this.root, null, {}, () => {
       if (!this.isOver) then();
     });

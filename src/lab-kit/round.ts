@@ -42,14 +42,15 @@ export const smallestGroup = (lab: AnyLab): number => Math.max(2, (lab.reservedR
 
 /**
  * The sizes of the groups for a class of this size. Leftover nodes watch.
- * @param size how many the question was about. If the whole class could be one group, these are its teams
+ * @param size the group size that the lab's question was asked for. A lab without `groups` gets teams of about this
+ * size
  */
 export function groupSizes(lab: AnyLab, settings: object, classSize: number, size: number): readonly number[] {
   const fixed = lab.groups?.(settings);
   if (fixed === undefined) {
     const count = Math.max(1, Math.round(classSize / size));
     const teams = Array.from({ length: count }, (_, i) => Math.floor((classSize + i) / count));
-    // Nobody has to watch, unless the question is about numbers.
+    // Uneven teams let everybody play, but only work if the question is the same for each of their sizes.
     if (teams.every((of) => isSameQuestion(lab, settings, of, size))) return teams;
   }
   const sizes = fixed ?? [size];
@@ -62,7 +63,9 @@ export function groupSizes(lab: AnyLab, settings: object, classSize: number, siz
   return all;
 }
 
-/** Divides nodes into groups. Whoever can stays in the same one as before, since its links are open. */
+/**
+ * Divides nodes into groups. If possible, a node stays in its previous group, since its links to that group are open.
+ */
 export function groupsOf(
   sizes: readonly number[],
   ids: readonly NodeId[],
@@ -94,6 +97,10 @@ export function assignmentOf(round: Round, id: NodeId): Assignment {
   return { number, settings, group, gone, secret: secrets[id] };
 }
 
+/**
+ * The latest value of something that a node has recorded. `tick` is the node's own clock entry, which orders its
+ * events.
+ */
 interface Newest {
   readonly tick: number;
   readonly at: Milliseconds;
@@ -103,8 +110,9 @@ interface Newest {
 /** Everything known about one node. */
 class NodeRecord {
   readonly reported = new Map<string, Newest>();
+  /** For each question, whether it's still open. */
   readonly asked = new Map<string, Newest>();
-  /** Under 'down', 'up', 'answer' and 'own code'. */
+  /** The node's other facts, under the keys 'down', 'up', 'answer' and 'own code'. */
   readonly other = new Map<string, Newest>();
   /** When the node joined this round. Earlier crashes don't count. */
   beganAt: Tick = Infinity;
@@ -200,7 +208,7 @@ export class RoundState {
     this.changeCount += 1;
   }
 
-  /** As long as this stays the same, so does everything else. */
+  /** Rises with every change, so readers can cache what they derive from this state. */
   get revision(): number {
     return this.changeCount;
   }

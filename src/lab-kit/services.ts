@@ -10,7 +10,7 @@ import { type LabTree, RoundTree } from './round-tree.ts';
 
 /** What a tab or the simulator provides. Each service is only needed by the labs that use it. */
 export interface NodeServices {
-  /** Names that all nodes share. They take a leader, so the class elects one if it has none. */
+  /** Names that all nodes share. They need a Raft leader, so the class elects one if it has none. */
   readonly tree?: TreeClient;
   /** The class's board. It's still there when the lab is closed. */
   readonly board?: Board;
@@ -41,7 +41,7 @@ export interface RoundServices {
   end(): void;
 }
 
-/** @param roundName no other round or team of the room has the same */
+/** @param roundName unique among the rounds and teams of the room */
 export function openServices(services: NodeServices, roundName: string, group: readonly NodeId[]): RoundServices {
   const { board, simulator } = services;
   const tree = services.tree && new RoundTree(services.tree, `/${roundName}`);

@@ -15,6 +15,7 @@ import type { Diagram } from '../room/lesson/diagram.ts';
  * ends, and saved with its result.
  */
 
+/** A time span, and what `is` the case during it, such as a node's state. */
 interface Interval<Is> {
   readonly is: Is;
   readonly from: Milliseconds;
@@ -84,7 +85,7 @@ function pastOf(
     // In a class, the next round may follow.
     .flightsDuring(first.at, simulated ? Infinity : events.at(-1)!.at + CLOCK_ERROR_MS)
     .filter(({ protocol, from, to }) => protocol === lab.name && group.includes(from) && group.includes(to));
-  const lateBy = delaysOf(flights);
+  const lateBy = clockCorrectionsOf(flights);
   const timed = flights
     .map((flight) => {
       const { number, arrivesAt } = simulated?.(flight) ?? { arrivesAt: flight.arrivesAt };
@@ -137,7 +138,7 @@ const PASSES = 4;
  * How much later each node's events must have happened than they seem to have. We only know the nodes' clocks
  * to a few milliseconds, so a message can seem to arrive before it was sent.
  */
-function delaysOf(flights: readonly Flight[]): (id: NodeId) => Milliseconds {
+function clockCorrectionsOf(flights: readonly Flight[]): (id: NodeId) => Milliseconds {
   const delays = new Map<NodeId, Milliseconds>();
   const of = (id: NodeId) => delays.get(id) ?? 0;
   for (let pass = 0; pass < PASSES; pass++)
@@ -149,9 +150,10 @@ function delaysOf(flights: readonly Flight[]): (id: NodeId) => Milliseconds {
 }
 
 /** How much is drawn before the first moment and after the last one, as a share of the time between them. */
-const BEFORE = 0.2;
-const AFTER = 0.3;
+const MARGIN_BEFORE = 0.2;
+const MARGIN_AFTER = 0.3;
 
+/** Events this close together count as simultaneous. */
 const AT_ONCE_MS: Milliseconds = 5;
 
 /** The picture covers at least this long, even if its moments are closer together. */
@@ -198,7 +200,7 @@ export function drawStory(
       return again && again.at < state.to ? [before, { ...state, from: again.at }] : before;
     });
     const given = story.who[row]!;
-    // It may have left the class.
+    // The node isn't in `group` if it has left the class.
     const seen = group.find((each) => each.id === id);
     const part = typeof given === 'string' ? ((seen && lab.reveals?.(seen.secret)) ?? null) : given[1];
     return {
@@ -213,10 +215,11 @@ export function drawStory(
   const arrows = story.messages.flatMap((message) => {
     if (!isDrawn(message)) return [];
     const { sentAt, arrivesAt } = message;
-    // If a node lost several messages at the same time, one arrow is enough, except in a simulated round, where a student may select each.
-    const isFirst = ({ from: other, sentAt: then, arrivesAt: never }: Message<AnyLabTypes>) =>
-      never === null && other === message.from && Math.abs(then - sentAt) < AT_ONCE_MS;
-    if (arrivesAt === null && message.number === undefined && story.messages.find(isFirst) !== message) return [];
+    // If a node lost several messages at the same time, one arrow is enough, except in a simulated round, where a
+    // student may select each.
+    const isLostWithIt = ({ from: other, sentAt: then, arrivesAt: arrival }: Message<AnyLabTypes>) =>
+      arrival === null && other === message.from && Math.abs(then - sentAt) < AT_ONCE_MS;
+    if (arrivesAt === null && message.number === undefined && story.messages.find(isLostWithIt) !== message) return [];
     const role = roleOf(story, message);
     return {
       from: who.indexOf(message.from),
@@ -285,8 +288,8 @@ function spanOf({ messages, moments, span }: Story<AnyLabTypes>) {
   const marginFor = (messageMs: Milliseconds | undefined, share: number) =>
     share * length + (messageMs !== undefined && messageMs < length ? messageMs : 0);
   return {
-    from: begins - marginFor(cause && begins - cause.sentAt, BEFORE),
-    to: ends + marginFor(effect && (effect.arrivesAt ?? effect.sentAt) - ends, AFTER),
+    from: begins - marginFor(cause && begins - cause.sentAt, MARGIN_BEFORE),
+    to: ends + marginFor(effect && (effect.arrivesAt ?? effect.sentAt) - ends, MARGIN_AFTER),
   };
 }
 
@@ -312,7 +315,7 @@ function statesOf(
 }
 
 /** Nodes get new link rules from the server within this time, and so does the teacher’s page. */
-const INFORMED_MS: Milliseconds = 600;
+const RULES_ARRIVE_WITHIN_MS: Milliseconds = 600;
 
 /** When the lab's own rules let nothing through between two neighbouring rows. */
 function splitsOf(
@@ -332,8 +335,10 @@ function splitsOf(
       if (!isCut(each) || (i > 0 && isCut(rules[i - 1]!))) return;
       const healed = rules.slice(i).find((later) => !isCut(later))?.at ?? Infinity;
       // Messages show more exactly when the split really began and ended.
-      const lost = crossing.find(({ sentAt, arrivesAt }) => arrivesAt === null && sentAt >= each.at - INFORMED_MS);
-      const from = Math.min(lost?.sentAt ?? Infinity, each.at + INFORMED_MS);
+      const lost = crossing.find(
+        ({ sentAt, arrivesAt }) => arrivesAt === null && sentAt >= each.at - RULES_ARRIVE_WITHIN_MS,
+      );
+      const from = Math.min(lost?.sentAt ?? Infinity, each.at + RULES_ARRIVE_WITHIN_MS);
       // The nodes in the picture may not talk for a while after the split. Others already
       // do, which shows that it's over.
       const through = messages.find(

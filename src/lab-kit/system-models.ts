@@ -31,8 +31,8 @@ const NO_LEADER = ['there is still no leader that all follow', 'never got a last
 const NO_LOCK = ['some are still waiting for the lock', 'never passed the lock to everyone'] as const;
 
 /**
- * For each algorithm: what must never happen, what must happen in the end, and how it looks if it doesn't:
- * at the end of a story, and in the headline.
+ * For each algorithm: what must never happen, what must happen in the end, and two texts for when that doesn't happen:
+ * `never` for the end of a story, and `stuck` for the headline.
  */
 export const PROMISES: {
   readonly [name in Assumptions['algorithm']]: readonly [bad: string, good: string, never: string, stuck: string];
@@ -73,7 +73,7 @@ export interface Ending {
   readonly doneAt: Milliseconds | null;
 }
 
-/** Whether nothing bad can ever happen. */
+/** Whether the algorithm guarantees safety in this model: nothing bad can ever happen. */
 export function isSafe({ algorithm, delays, failures }: Assumptions): boolean {
   switch (algorithm) {
     case 'Naive election':
@@ -91,10 +91,10 @@ export function isSafe({ algorithm, delays, failures }: Assumptions): boolean {
   }
 }
 
-/** Whether something good finally happens, whatever comes before. */
+/** Whether the algorithm guarantees liveness in this model: it reaches its goal in the end, whatever comes before. */
 export function isLive({ algorithm, delays, failures }: Assumptions): boolean {
-  // It only waits for messages, never for a timeout. So delays don't matter,
-  // but crashed nodes have to return.
+  // Two-phase commit only waits for messages, never for a timeout. So delays don't matter, but crashed nodes have to
+  // return.
   if (algorithm === 'Two-phase commit') return failures === 'come back';
   if (delays === 'not bounded' || failures === 'lie') return false;
   const needsDisks = ['Raft', 'Lock without tokens', 'Lock with tokens'].includes(algorithm);

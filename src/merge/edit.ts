@@ -38,9 +38,9 @@ export const MAX_TYPED_LENGTH = 1_000;
 export const MAX_POSITION = 100_000;
 /** Keeps the sum of a full board's increments exact in JavaScript. */
 export const MAX_INCREMENT = 1_000_000_000;
-/** For a whole board. A class of 30 that edits once a second fills it in an hour. */
+/** The most edits on a board. A class of 30 that edits once a second fills it in an hour. */
 export const MAX_EDITS = 100_000;
-/** Incarnations that have edited: a class of 30 that has reloaded each tab thirty times. */
+/** The most incarnations that may edit a board: enough for a class of 30 that has reloaded each tab thirty times. */
 export const MAX_REPLICAS = 1_024;
 /**
  * Later incarnations of a node can't write, so one node takes at most a tenth of the replicas. The limit is on the
@@ -155,14 +155,14 @@ export const replicaSchema = v.object({
   incarnation: integer(1, MAX_WRITING_INCARNATION),
 });
 
-const PARTS = /^([^/]+)\/([1-9]\d{0,15})\/([1-9]\d{0,5})$/;
+const EDIT_ID_PATTERN = /^([^/]+)\/([1-9]\d{0,15})\/([1-9]\d{0,5})$/;
 
 export const editIdSchema = v.custom<EditId>((text) => {
-  const parts = typeof text === 'string' ? PARTS.exec(text) : null;
+  const parts = typeof text === 'string' ? EDIT_ID_PATTERN.exec(text) : null;
   return parts !== null && isNodeId(parts[1]) && Number(parts[2]) <= MAX_WRITING_INCARNATION;
 }, 'not an edit id');
 
-/** The message says why, and what to do. */
+/** Thrown when the board rejects an edit. The message says why, and what to do. */
 export class EditRefused extends Error {
   override readonly name = 'EditRefused';
 }
@@ -181,13 +181,13 @@ const ADVICE = new Map([
 
 export function checkedAction(input: unknown): BoardAction {
   const result = v.safeParse(actionSchema, input);
-  if (!result.success) throw new EditRefused(whyUnfit(input, result.issues[0]));
+  if (!result.success) throw new EditRefused(whyInvalid(input, result.issues[0]));
   const action = result.output;
   if (action.do === 'erase' && action.count > MAX_TAKEN) throw new EditRefused(ADVICE.get('count'));
   return action;
 }
 
-function whyUnfit(input: unknown, issue: v.BaseIssue<unknown>): string {
+function whyInvalid(input: unknown, issue: v.BaseIssue<unknown>): string {
   const field = issue.path?.[0]?.key;
   if (field === undefined || field === 'do') {
     const asked = typeof input === 'object' && input !== null && 'do' in input ? input.do : undefined;

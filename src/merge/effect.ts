@@ -4,10 +4,10 @@ import { editIdSchema, MAX_TAKEN, type EditId } from './edit.ts';
 
 /** What an edit did in one engine of its author. It travels with the edit, so that every ledger knows. */
 
-/** All engines' operations together fit into a frame. */
+/** The size limit for one operation, chosen so that all engines' operations together fit into a frame. */
 export const MAX_OPERATION_BYTES = 64 * 1024;
 
-/** When siblings are united, an edit can remove more atoms than its author erased. */
+/** The most atoms that one edit may remove. When siblings are united, that can be more than its author erased. */
 const MAX_ATOMS = 2 * MAX_TAKEN;
 
 export const atMost = <Item>(item: v.GenericSchema<unknown, Item>, limit: number) =>
@@ -17,6 +17,7 @@ export const atMost = <Item>(item: v.GenericSchema<unknown, Item>, limit: number
 const RUN = /^(\S+) \d{1,3} \d{1,3}$/;
 const isRun = (run: unknown) => typeof run === 'string' && v.is(editIdSchema, RUN.exec(run)?.[1]);
 
+/** Writes atoms as runs in the format of `RUN`. */
 export function packed(atoms: readonly Atom[]): string[] {
   const runs: [edit: EditId, first: number, last: number][] = [];
   for (const { edit, index } of atoms) {
@@ -45,7 +46,7 @@ export const effectSchema = v.object({
    * hidden immediately.
    */
   shown: v.boolean(),
-  /** What it removed from its author's board. */
+  /** The atoms that the edit removed from its author's board, as runs from `packed`. */
   took: v.pipe(
     atMost(v.custom<string>(isRun, 'not a run of atoms'), MAX_ATOMS),
     v.check((runs) => runs.reduce((sum, run) => sum + runOf(run).length, 0) <= MAX_ATOMS, 'too many atoms'),

@@ -121,7 +121,7 @@ export interface EngineWorld {
 
 export abstract class MergeEngine {
   abstract readonly name: EngineName;
-  /** By `fieldOf`. */
+  /** Every field that an edit has changed, keyed by `fieldOf`. */
   private readonly touched = new Map<string, Pick<BoardField, 'kind' | 'key'>>();
 
   /**
@@ -181,7 +181,7 @@ export abstract class MergeEngine {
     return encodedBytes(this.sorted.map(([field, { kind }]) => this.shownAsText(field, kind)).join(''));
   }
 
-  /** Only reads the texts if they are long enough to make a difference. */
+  /** Whether `contentBytes` exceeds `bytes`. It only reads the texts if they're long enough to make a difference. */
   showsMoreThan(bytes: number): boolean {
     const units = this.sorted.reduce(
       (sum, [field, { kind }]) =>
@@ -215,7 +215,7 @@ export abstract class MergeEngine {
   /** Frees what a library holds in WebAssembly's memory. The engine can't be used afterwards. */
   dispose(): void {}
 
-  /** Only for libraries. Our own engines don't save a document, but are rebuilt from edits. */
+  /** The size of the saved document. Only libraries have one: our own engines are rebuilt from edits. */
   savedBytes?(): number;
 
   /** @param field from `fieldOf` */
@@ -247,6 +247,7 @@ export function emptyBoard() {
   return { value: new Map(), counter: new Map(), set: new Map(), text: new Map(), list: new Map() };
 }
 
+/** The value that people see for a field of this kind. */
 function shown(kind: FieldKind, { contents }: Content) {
   switch (kind) {
     case 'value': {
@@ -277,7 +278,10 @@ function isScalar(value: unknown): value is Scalar {
   return value === null || RANKS.includes(typeof value);
 }
 
-/** For libraries that only accept positions that exist. Null if there's nothing to do. */
+/**
+ * Clamps an action's positions to the field, for libraries that only accept positions that exist. Null if there's
+ * nothing to do.
+ */
 export function fitted(action: BoardAction, engine: MergeEngine): BoardAction | null {
   const [field, kind] = [fieldOf(action), kindOf(action)];
   const { contents } = kind === 'set' || kind === 'list' ? engine.read(field, kind) : NOTHING;

@@ -22,7 +22,10 @@ export const OUR_ENGINES: readonly EngineFactory[] = [
 /** An engine with its costs and its ledger. */
 export class BoardEngine {
   readonly engine: GuardedEngine;
-  /** Its owner adds the records, because an edit without an operation never reaches the engine. */
+  /**
+   * The owner of this `BoardEngine` adds the records to the keeper, because an edit without an operation never reaches
+   * the engine.
+   */
   readonly keeper: LedgerKeeper;
   private readonly now: () => Milliseconds;
   private operations = 0;
@@ -42,12 +45,12 @@ export class BoardEngine {
     return this.engine.name;
   }
 
-  /** At this node so far. */
+  /** What the engine has cost at this node so far. */
   get costs() {
     const { edits, editBytes, receivedBytes, contentBytes, engine, operations, totalMs } = this;
     // The whole state. Engines that are rebuilt from edits have to keep them.
     const stateBytes = engine.savedBytes?.() ?? editBytes + receivedBytes;
-    // Null until a browser’s coarse clock has measured any.
+    // Null until a browser’s coarse clock has measured any time.
     const microsPerOperation = totalMs === 0 ? null : (totalMs * 1_000) / operations;
     return { edits, editBytes, receivedBytes, stateBytes, contentBytes, microsPerOperation };
   }

@@ -12,7 +12,7 @@ import {
 } from './engine.ts';
 import type { Edit, FieldKind } from './edit.ts';
 
-/** A library's error can quote a whole document. */
+/** Reasons are cut to this length, because a library's error can quote a whole document. */
 const MAX_REASON_LENGTH = 120;
 
 /**
@@ -54,7 +54,7 @@ export class GuardedEngine extends MergeEngine {
   }
 
   override read(field: string, kind: FieldKind): Content {
-    // Copying it also lists the atoms, which an engine may put off.
+    // Copying the result also lists its atoms inside the guard. An engine may compute them lazily.
     return this.guarded(() => ({ ...this.inner.read(field, kind) })) ?? NOTHING;
   }
 

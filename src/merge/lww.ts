@@ -4,9 +4,9 @@ import { kindOf, type BoardAction, type FieldKind } from './edit.ts';
 import { WholeValues, type Version } from './whole-values.ts';
 
 /**
- * Last write wins: each field keeps the write with the highest timestamp. That's simple, and all
- * replicas agree in the end. Others vanish silently, and they aren't always the earlier ones. `lww`
- * uses the author's wall clock, `lww-hybrid` a hybrid clock. README.md has LWW-1 to LWW-7.
+ * Last write wins: each field keeps the write with the highest timestamp. That's simple, and all replicas agree in the
+ * end. The other writes vanish silently, and they aren't always the earlier ones. `lww` uses the author's wall clock,
+ * `lww-hybrid` a hybrid clock. README.md has LWW-1 to LWW-7.
  */
 export class LastWriteWins extends WholeValues {
   readonly name: 'lww' | 'lww-hybrid';

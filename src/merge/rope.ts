@@ -11,7 +11,7 @@ const MAX_CHUNK_LENGTH = 128;
  * keystroke doesn't copy a whole text, and two versions of a text are compared without reading what they share.
  */
 export class Rope<Item extends Atom> {
-  /** None is empty. */
+  /** No chunk is empty. */
   private readonly chunks: readonly (readonly Item[])[];
   readonly length: number;
   /** If this is false, no atom is in it twice. */
@@ -102,7 +102,7 @@ function inChunks<Item>(items: readonly Item[]): (readonly Item[])[] {
   return Array.from({ length: count }, (_, nth) => items.slice(startOf(nth), startOf(nth + 1)));
 }
 
-/** Many times faster than `flat`. */
+/** Concatenates chunks. This is many times faster than `flat`. */
 function joined<Item>(chunks: readonly (readonly Item[])[]): Item[] {
   return ([] as Item[]).concat(...chunks);
 }

@@ -31,14 +31,14 @@ export type Pieces = readonly Piece[];
 export interface Version {
   readonly id: EditId;
   readonly edit: Edit;
-  /** The hybrid time. The wall clock's time is in the edit. */
+  /** The write's hybrid time. Null in engines without a hybrid clock: the wall clock's time is in the edit. */
   readonly at: HybridTime | null;
   readonly pieces: Rope<Piece>;
 }
 
 const read = readerOf(
   v.object({
-    /** The writes that it has read, and replaces. */
+    /** The writes that this write has read, and replaces. */
     over: v.pipe(v.array(editIdSchema), v.maxLength(MAX_REPLICAS)),
     at: v.nullable(v.object({ physical: integer(0, MAX_PHYSICAL), logical: integer(0, MAX_LOGICAL) })),
   }),
@@ -52,7 +52,7 @@ const read = readerOf(
 export abstract class WholeValues extends MergeEngine {
   private readonly clock: HybridClock | null;
   private readonly versions = new Versions();
-  /** By field. */
+  /** The current versions of each field, as `keep` has chosen them. */
   protected readonly kept = new Map<string, readonly Version[]>();
 
   constructor(clock: HybridClock | null) {
@@ -60,7 +60,7 @@ export abstract class WholeValues extends MergeEngine {
     this.clock = clock;
   }
 
-  /** The versions that stay when another one comes. In the same order everywhere. */
+  /** The versions that stay when `fresh` arrives. Every replica must return them in the same order. */
   protected abstract keep(versions: readonly Version[], fresh: Version): readonly Version[];
 
   /** Whether edits of this kind read the field before they write it. */
@@ -177,7 +177,7 @@ function unite(kind: FieldKind, versions: readonly Rope<Piece>[]): Rope<Piece> {
  * How many versions are cached. Most writes read some replica's newest version, and this leaves one or two for each
  * replica in a class of thirty.
  */
-const MAX_KEPT = 64;
+const MAX_CACHED = 64;
 
 interface Write {
   readonly action: BoardAction;
@@ -191,7 +191,7 @@ interface Write {
  */
 export class Versions {
   private readonly writes = new Map<EditId, Write>();
-  /** The least recently used comes first. */
+  /** The cached versions. The least recently used comes first. */
   private readonly kept = new Map<EditId, Rope<Piece>>();
 
   add(edit: Edit, over: readonly EditId[]): boolean {
@@ -209,7 +209,7 @@ export class Versions {
     const version = this.kept.get(id) ?? this.rebuild(id);
     this.kept.delete(id);
     this.kept.set(id, version);
-    if (this.kept.size > MAX_KEPT) this.kept.delete(this.kept.keys().next().value!);
+    if (this.kept.size > MAX_CACHED) this.kept.delete(this.kept.keys().next().value!);
     return version;
   }
 

@@ -41,13 +41,14 @@ function standardNormal(random: () => number): number {
 }
 
 /**
- * IEEE 754 defines basic arithmetic to the last bit, but `Math.log` and the like differ between engines. Then the same
- * seed would give another run in a browser than in a test. These are exact to 1e-14 within the ranges given.
+ * The functions below stand in for `Math.log`, `Math.exp` and `Math.cos`, whose results differ between engines: the
+ * same seed would give another run in a browser than in a test. They only use basic arithmetic, which IEEE 754 defines
+ * to the last bit, and are exact to 1e-14 within the ranges given.
  */
 
 const LN2 = 0.6931471805599453;
 
-/** Enough for 1e-17 at the end of each series' range. */
+/** The number of terms in each series: enough for an error of 1e-17 at the end of its range. */
 const LOG_TERMS = 12;
 const EXP_TERMS = 16;
 const COS_TERMS = 12;

@@ -26,11 +26,11 @@ export const MAX_LATENCY_MS: Milliseconds = 60_000;
 
 /** How far frames may stray from the mean latency, as a share of it. */
 const MAX_JITTER = {
-  /** Frames would arrive before they were sent. */
+  /** With more, frames would arrive before they were sent. */
   uniform: 1,
   /** Beyond this, too many draws would fall below 0. */
   normal: 1 / 3,
-  /** Three in four frames are faster than the mean. A longer tail shows nothing new. */
+  /** At this limit, three in four frames are faster than the mean. A longer tail shows nothing new. */
   'long-tailed': 3,
 } as const;
 
@@ -38,7 +38,7 @@ const MAX_JITTER = {
 export const MIN_BYTES_PER_SECOND = 100;
 /** Faster than any network in a classroom: the rule would change nothing. */
 export const MAX_BYTES_PER_SECOND = 1_000_000_000;
-/** Frames that one direction of a link can hold: four of the largest. */
+/** How many bytes one direction of a link can hold: four of the largest frames. */
 export const MAX_QUEUE_BYTES = 4 * MAX_FRAME_BYTES;
 /** A full queue empties within this time, so the class soon sees that a rule is gone. */
 export const MAX_QUEUE_MS: Milliseconds = 60_000;
@@ -147,7 +147,7 @@ export function canonicalRules(rules: readonly LinkRule[]): readonly LinkRule[] 
     .map(({ rule }) => rule);
 }
 
-/** Without the fields that change nothing. */
+/** The rule without the fields that change nothing. */
 export function effectiveRule<Fields extends Rule>(rule: Fields): Fields {
   return effectiveFields(rule, (field) => {
     const cause = DETAIL_OF[field as keyof Rule];

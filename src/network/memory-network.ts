@@ -22,7 +22,7 @@ export interface Departure {
   readonly sentAt: Milliseconds;
   /** One time for each copy. None if the rules lose it. */
   readonly arrivals: readonly Milliseconds[];
-  /** When it would arrive if no rule lost it. */
+  /** When the frame would arrive if no rule lost it. */
   readonly unlostAt: Milliseconds;
   readonly isBlackholed: boolean;
 }
@@ -33,8 +33,9 @@ export type Steer = (departure: Departure) => readonly Milliseconds[] | null;
 interface Direction {
   readonly from: MemoryTransport;
   readonly to: MemoryTransport;
-  /** The shaper is null until there has been a rule. */
+  /** Undefined while this direction has no rule. */
   rule: Rule | undefined;
+  /** Null until this direction has had a rule. */
   shaper: Shaper | null;
   inFlightBytes: number;
   /** When the last stream frame arrives: the next one can't be earlier. */
@@ -118,7 +119,10 @@ export class MemoryNetwork {
     return true;
   }
 
-  /** Never within the current call: a `send` doesn't call listeners. */
+  /**
+   * Runs a callback at the current time, but after the current call has returned, so that `send` never calls a
+   * listener.
+   */
   soon(callback: () => void): void {
     this.scheduler.at(this.scheduler.now(), callback);
   }
@@ -188,10 +192,10 @@ export class MemoryTransport implements Transport {
   readonly self: NodeId;
   private readonly network: MemoryNetwork;
   private listener: TransportListener | null = null;
-  /** Whether the listener has heard `up`. */
+  /** The outgoing direction (`way`) of each link, and whether the listener has been told that it's `up`. */
   private readonly links = new Map<NodeId, { readonly way: Direction; up: boolean }>();
 
-  /** Called far more often than links change. */
+  /** The result of `neighbours`, which is called far more often than links change. */
   private cachedNeighbours: readonly NodeId[] | null = null;
 
   constructor(self: NodeId, network: MemoryNetwork) {

@@ -17,7 +17,7 @@ export const MAX_PAUSE_MS: Milliseconds = 600_000;
 
 export const nodeConditionSchema = v.strictObject({
   id: nodeIdSchema,
-  /** By the teacher, whatever its student does. */
+  /** Unplugged by the teacher, whatever its student does with the plug. */
   unplugged: flag('unplugged'),
   wallOffsetMs: numberField('wallOffsetMs', -MAX_WALL_OFFSET_MS, MAX_WALL_OFFSET_MS),
   driftPpm: numberField('driftPpm', -MAX_DRIFT_PPM, MAX_DRIFT_PPM),
@@ -31,34 +31,34 @@ export type NodeCondition = v.InferOutput<typeof nodeConditionSchema>;
 
 const to = { id: nodeIdSchema };
 
-const JUMP = `wallJumpMs must be a number from ${-MAX_WALL_OFFSET_MS} to ${MAX_WALL_OFFSET_MS}`;
-/** Enough for a few sentences. Longer texts take several orders. */
+const JUMP_ERROR = `wallJumpMs must be a number from ${-MAX_WALL_OFFSET_MS} to ${MAX_WALL_OFFSET_MS}`;
+/** The most edits in one order: enough for a few sentences. Longer texts take several orders. */
 export const MAX_ORDERED_ACTIONS = 64;
 
 const ACTIONS_ERROR = `actions must be a list of ${MAX_ORDERED_ACTIONS} edits at most`;
 
 const textSchema = v.pipe(v.string('text must be a text'), v.maxLength(280, 'text is too long'));
 
-const PAUSE = `pauseMs must be a number from 1 to ${MAX_PAUSE_MS}`;
+const PAUSE_ERROR = `pauseMs must be a number from 1 to ${MAX_PAUSE_MS}`;
 
 /** An order that one node carries out once. It isn't part of the room's state. */
 export const nodeOrderSchema = v.variant('do', [
-  /** Backwards if `byMs` is negative. */
+  /** Makes the node's wall clock jump, backwards if `byMs` is negative. */
   v.object({
     ...to,
     do: v.literal('jump'),
-    byMs: within(JUMP, -MAX_WALL_OFFSET_MS, MAX_WALL_OFFSET_MS),
+    byMs: within(JUMP_ERROR, -MAX_WALL_OFFSET_MS, MAX_WALL_OFFSET_MS),
   }),
   v.object({
     ...to,
     do: v.literal('pause'),
-    ms: within(PAUSE, 1, MAX_PAUSE_MS),
+    ms: within(PAUSE_ERROR, 1, MAX_PAUSE_MS),
   }),
   v.object({
     ...to,
     do: v.literal('crash'),
-    /** Without it, somebody has to restart the node. */
-    forMs: v.optional(within(PAUSE, 0, MAX_PAUSE_MS)),
+    /** How long the node stays down. If this is left out, somebody has to restart the node. */
+    forMs: v.optional(within(PAUSE_ERROR, 0, MAX_PAUSE_MS)),
     keepDisk: v.optional(v.boolean('keepDisk must be true or false')),
     /** Only crash once it has sent a message of this kind. */
     onceSent: v.optional(v.string()),
@@ -74,7 +74,7 @@ export const nodeOrderSchema = v.variant('do', [
   /** Starts a rumour, or writes a note to another node, for its student. */
   v.object({ ...to, do: v.literal('rumour'), text: textSchema }),
   v.object({ ...to, do: v.literal('note'), text: textSchema, to: nodeIdSchema }),
-  /** A running node crashes first. */
+  /** Restarts a node. If it's running, it crashes first. */
   v.object({
     ...to,
     do: v.literal('restart'),

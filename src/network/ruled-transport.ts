@@ -94,7 +94,8 @@ export class RuledTransport implements Transport {
   }
 
   /**
-   * Returns false, without any effect, if the rules aren't newer. It keeps links open: the mesh closes those that are cut.
+   * Applies the room's rules. Returns false, without any effect, if they aren't newer. It closes no links: the mesh
+   * closes those that are cut.
    */
   take(roomState: NetworkInForce): boolean {
     const now = this.timing.now();
@@ -140,7 +141,7 @@ export class RuledTransport implements Transport {
 
   private refusalOf({ in: rule, since, takenAt, rateLimit }: Neighbour, bytes: Uint8Array) {
     const label = readLabel(bytes);
-    if (label === null || label > this.version + MAX_AHEAD) return 'unlabelled';
+    if (label === null || label > this.version + MAX_VERSIONS_AHEAD) return 'unlabelled';
     if (rule === undefined) return null;
     if (rule.cut) return 'cut';
     if (rule.blackhole) return 'blackhole';
@@ -200,9 +201,11 @@ interface Neighbour {
   readonly counts: LinkCounts;
   /** Null while the link is closed. */
   departures: Departures | null;
+  /** The rule for frames to this neighbour. */
   out: Rule | undefined;
   /** Null if there was never a rule. */
   shaper: Shaper | null;
+  /** The rule for frames from this neighbour. */
   in: Rule | undefined;
   /** The version that last changed `in`, and when this node applied it. */
   since: number;
@@ -218,15 +221,15 @@ export type LinkCounts = ReturnType<typeof noCounts>;
 
 /** Frames to and from one neighbour, counted by their fate. */
 export const noCounts = () => ({
-  /** By chance, or by a blackhole: the sender doesn't know. */
+  /** Outgoing: dropped by random loss (`lost`), or by a blackhole (`swallowed`). The sending protocol isn't told. */
   lost: 0,
   swallowed: 0,
-  /** By this node's send omissions. */
+  /** Outgoing: dropped by this node's send omissions. */
   unsent: 0,
   duplicated: 0,
   corrupted: 0,
   overflowed: 0,
-  /** Incoming: by this node's receive omissions. */
+  /** Incoming: dropped by this node's receive omissions. */
   unheard: 0,
   /** Incoming: this node is slow, and its queue was full. */
   unread: 0,
@@ -274,7 +277,10 @@ class Departures {
     return dropped === 'overflow' ? 'overflow' : 'sent';
   }
 
-  /** A new blackhole also swallows frames that were already waiting. */
+  /**
+   * Sends a frame now. It checks for a blackhole again, because a new one also swallows frames that were already
+   * waiting.
+   */
   leave(frame: Uint8Array, lane: Lane): SendOutcome {
     if (!this.to.out?.blackhole) return this.send(frame, lane);
     this.to.counts.swallowed++;
@@ -306,7 +312,9 @@ class Departures {
   }
 }
 
-/** About a thousand typical frames, which take minutes at 100 ms each. Any single frame fits. */
+/**
+ * The queue of a slow node: about a thousand typical frames, which take minutes at 100 ms each. Any single frame fits.
+ */
 export const MAX_UNREAD_BYTES = MAX_FRAME_BYTES;
 
 type Arrival = Parameters<TransportListener['receive']>;
@@ -341,7 +349,7 @@ class SlowReader {
     return true;
   }
 
-  /** The current frame takes the new time from now on. */
+  /** Sets how long each frame takes. The frame that is being read starts again with the new time. */
   pace(slowMs: Milliseconds): void {
     if (slowMs === this.slowMs) return;
     this.slowMs = slowMs;
@@ -381,14 +389,16 @@ class SlowReader {
 export const GRACE_MS: Milliseconds = 3_000;
 
 /** No sender's rules are this many versions ahead of this node's. Bytes that claim more aren't a label. */
-const MAX_AHEAD = 1_000_000;
+const MAX_VERSIONS_AHEAD = 1_000_000;
 
-/** Some tolerance, because computers' clocks differ and frames only count as a whole. */
+/**
+ * How far a sender may exceed its bandwidth, as a factor. Computers' clocks differ, and frames only count as a whole.
+ */
 const RATE_SLACK = 1.1;
 
 /**
- * A stricter limit would also hit honest senders: frames that they had accepted earlier can arrive all at once, as can
- * everything sent while this node was frozen.
+ * The receiver's check that a sender keeps to its bandwidth. A stricter limit would also hit honest senders: frames
+ * that they had accepted earlier can arrive all at once, as can everything sent while this node was frozen.
  */
 function rateLimitOf(rule: Rule, now: Milliseconds): TokenBucket | null {
   if (rule.bytesPerSecond === undefined) return null;

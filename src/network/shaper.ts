@@ -19,7 +19,7 @@ export interface RandomSource {
   fork(label: string): RandomSource;
 }
 
-/** Draws only if the fault is in force. */
+/** Whether a fault with this probability happens now. It only draws a random number if the probability is above 0. */
 export function happens(probability: number | undefined, random: RandomSource): boolean {
   return probability !== undefined && probability > 0 && random.next() < probability;
 }
@@ -113,8 +113,8 @@ export class Shaper {
   private isNextLost(): boolean {
     const { loss = 0, lossBurst } = this.rule;
     if (lossBurst === undefined) return happens(loss, this.losses);
-    const turns = this.isInBurst ? 1 / lossBurst : loss / (lossBurst * (1 - loss));
-    if (happens(turns, this.losses)) this.isInBurst = !this.isInBurst;
+    const switchProbability = this.isInBurst ? 1 / lossBurst : loss / (lossBurst * (1 - loss));
+    if (happens(switchProbability, this.losses)) this.isInBurst = !this.isInBurst;
     return this.isInBurst;
   }
 }
@@ -152,13 +152,14 @@ export class Shapers {
   }
 }
 
+/** The random draws for one copy of a frame: its latency, and its damage. */
 interface Journey {
   readonly takesMs: Milliseconds;
   /** The bits that arrive flipped. */
   readonly flips: readonly number[];
 }
 
-/** Each kind of fault has its own generator. */
+/** Draws a `Journey` for each frame. Each kind of fault has its own generator. */
 class Journeys {
   private readonly latency: RandomSource;
   private readonly reorder: RandomSource;
@@ -180,10 +181,10 @@ class Journeys {
   }
 }
 
-/** About one byte's worth, like a short disturbance. */
+/** The most bits that are flipped in a corrupted frame: about one byte's worth, like a short disturbance. */
 export const MAX_FLIPPED_BITS = 8;
 
-/** All different, so that no flip undoes another. */
+/** The positions of the bits to flip. They're all different, so that no flip undoes another. */
 function drawFlips(bytes: number, random: () => number): readonly number[] {
   const bits = bytes * 8;
   const count = Math.min(bits, 1 + Math.floor(random() * MAX_FLIPPED_BITS));
@@ -215,6 +216,7 @@ function bandwidthOf({ bytesPerSecond, queueBytes, burstBytes = 0 }: Rule): Band
   return { bytesPerSecond, queueBytes: queueBytes ?? usualBytes, burstBytes };
 }
 
+/** A debt of tokens below this is a rounding error, and counts as an empty queue. */
 const ROUNDING_BYTES = 1e-6;
 
 /**

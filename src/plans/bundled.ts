@@ -3,10 +3,10 @@ import { PUZZLES } from '../course/puzzles.ts';
 import type { Watch } from '../room/choices.ts';
 import type { Plan, PlanStep } from './plan.ts';
 
-/** The plans that come along. They're the place that says which lab goes with which lecture. */
+/** A lesson plan that ships with Netsplit. These plans say which lab goes with which lecture. */
 
 export interface BundledPlan {
-  /** For addresses. */
+  /** The plan's name in URLs. */
   readonly name: string;
   readonly plan: Plan;
 }
@@ -66,7 +66,7 @@ const MERGING: Plan = {
   ],
 };
 
-/** The sections are those of the first edition. In the second, it's chapter 9. */
+/** The sections are those of the first edition. In the second edition, this is chapter 9. */
 const CHAPTER_8: Plan = {
   title: 'Designing Data-Intensive Applications, chapter 8',
   steps: [

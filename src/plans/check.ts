@@ -12,7 +12,7 @@ import { type LabStep, type Plan, type PlanStep, type QuestionStep, STEP_KINDS, 
  * that says what to do, together with the place where it is.
  */
 
-/** The whole course has fewer. */
+/** Even the plan of the whole course has fewer steps. */
 export const MAX_STEPS = 100;
 
 /** Phones and the projector label answers from A to H. */
@@ -21,7 +21,7 @@ export const MAX_ANSWERS = 8;
 /** In characters. All but the notes have to fit on the projector. */
 export const MAX_LENGTHS = { title: 100, question: 300, answer: 150, why: 500, notes: 2_000 };
 
-/** A problem repeats this much of a wrong name. */
+/** An error message quotes up to this many characters of a wrong name. */
 const MAX_REPEATED_LENGTH = 50;
 
 /** The keys and indices that lead from a plan to one of its values, such as `['steps', 2, 'lab']`. */
@@ -41,7 +41,7 @@ export class PlanProblem extends Error {
     return field === 'steps' && typeof index === 'number' ? index : null;
   }
 
-  /** For somebody who has no file with lines before them. */
+  /** The message with its step's number, for a plan that isn't in a file and so has no line numbers. */
   get sentence(): string {
     return this.step === null ? this.message : `Step ${this.step + 1}: ${this.message}`;
   }
@@ -144,7 +144,7 @@ function onlyFields(fields: Fields, allowed: readonly string[], path: PlanPath):
     );
 }
 
-/** @param what begins a sentence */
+/** @param what the field's name for error messages, capitalised to begin a sentence */
 function text(value: unknown, path: PlanPath, what: string, maxLength: number): string {
   const found = optionalText(value, path, what, maxLength);
   if (found === '') throw new PlanProblem(path, `${what} is missing.`);
@@ -160,7 +160,7 @@ function optionalText(value: unknown, path: PlanPath, what: string, maxLength: n
   return trimmed;
 }
 
-/** A longer list wouldn't be read. */
+/** An error lists up to this many valid names. If there are more, it suggests the most similar one. */
 const MAX_LISTED = 6;
 
 function oneOf(value: unknown, names: readonly string[], path: PlanPath, what: string): string {

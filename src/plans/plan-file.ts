@@ -5,7 +5,7 @@ import { type Flaw, flawInStructure, flawOf } from './yaml-limits.ts';
 
 /** A plan as a YAML file, which people can read, edit and keep under version control. */
 
-/** A hundred steps with the longest notes take less. */
+/** In characters. Even a hundred steps with the longest notes take less. */
 export const MAX_FILE_LENGTH = 1_000_000;
 
 export type OpenedPlan = { readonly plan: Plan } | { readonly problem: string };
@@ -18,7 +18,7 @@ export function fileOf(plan: Plan): string {
   return document.toString({ lineWidth: 100 });
 }
 
-/** A problem names its line, and quotes it. */
+/** Parses and checks a plan's file. A problem names its line, and quotes it. */
 export async function planInFile(text: string): Promise<OpenedPlan> {
   if (text.length > MAX_FILE_LENGTH) return { problem: 'This file is too large to be a plan.' };
   const problemOf = ({ offset, message }: Flaw) => {

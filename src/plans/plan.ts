@@ -17,7 +17,7 @@ export type PlanStep = (LabStep | WatchStep | ExampleStep | PuzzleStep | Questio
 
 export interface LabStep {
   readonly lab: string;
-  /** Those that differ from the lab's usual ones. */
+  /** The settings that differ from the lab's defaults. */
   readonly settings?: Lesson['settings'];
 }
 
@@ -64,7 +64,10 @@ export function titleOf(step: PlanStep): string {
   return LABS.find(({ name }) => name === step.lab)?.title ?? step.lab;
 }
 
-/** Rules of thumb, with time to talk. A lab that follows itself needs no introduction, so it's shorter. */
+/**
+ * Roughly how many minutes each kind of step takes, with time to talk. A lab that is repeated straight away needs no
+ * introduction, so it's shorter.
+ */
 const MINUTES = { lab: 7, 'lab again': 4, watch: 7, example: 3, puzzle: 4, question: 2 };
 
 export function minutesOf({ steps }: Plan): number {

@@ -7,10 +7,15 @@ import { MAX_STEPS } from './check.ts';
  * recurses into every level, and describes every mistake, so a short file can keep a page busy for minutes.
  */
 
-/** Values, punctuation, spaces, line breaks and comments. The longest step has less than half of its share. */
+/**
+ * Tokens are values, punctuation, spaces, line breaks and comments. The longest step needs less than half of its 300.
+ */
 const MAX_TOKENS = 300 * MAX_STEPS;
 
-/** In one list or map. Somebody who has a few steps too many is told exactly that, by `checkedPlan`. */
+/**
+ * The most entries in one list or map. It's above `MAX_STEPS`, so that a plan with a few steps too many gets the
+ * clearer error of `checkedPlan`.
+ */
 const MAX_ENTRIES = 2 * MAX_STEPS;
 
 /** A plan has six levels: the document, the plan, its steps, one step, its answers, and one answer. */

@@ -34,13 +34,13 @@ function lastName(keys: readonly unknown[]): string | undefined {
   return keys.findLast((key) => typeof key === 'string');
 }
 
-/** Our own schemas name their fields. The library's messages begin with this word. */
-const LIBRARY = /^Invalid /;
+/** Matches valibot's default messages, which begin with this word. Our own messages name their fields instead. */
+const LIBRARY_MESSAGE = /^Invalid /;
 
 function describeIssue(issue: v.BaseIssue<unknown>, field: string | undefined): string {
   const { message } = issue;
   if (issue.type === 'strict_object' && issue.expected === 'never') return `there is no field '${field}'`;
   if (field !== undefined && issue.received === 'undefined') return `${field} is missing`;
-  const what = LIBRARY.test(message) ? 'not as it should be' : message;
+  const what = LIBRARY_MESSAGE.test(message) ? 'not as it should be' : message;
   return field !== undefined && what.startsWith('not ') ? `${field} is ${what}` : what;
 }

@@ -7,7 +7,7 @@ import { withChoices, type RoomChoices } from './choices.ts';
 import { mayPull, type Pull } from './pulled-plugs.ts';
 import { titleOfChange } from './titles.ts';
 
-/** The same object if nothing changed. */
+/** If nothing changed, `roomState` is the same object as before. */
 export type ChangeResult =
   | { readonly ok: true; readonly roomState: RoomState }
   | {
@@ -77,7 +77,10 @@ function refuse(code: Extract<ChangeResult, { ok: false }>['code'], message: str
   return { ok: false, code, message };
 }
 
-/** Older rules may name nodes that have left: that's not the teacher's mistake. */
+/**
+ * The nodes that must be in the room for this change. `restore` needs none, because older rules may name nodes that
+ * have left.
+ */
 function idsNamedBy(change: NetworkChange): readonly NodeId[] {
   switch (change.do) {
     case 'links':
@@ -132,7 +135,10 @@ function resultOf(before: RoomState, change: NetworkChange): NetworkSettings {
   }
 }
 
-/** Nodes follow the newest election they know, and neither the lesson nor a wiped board goes back. */
+/**
+ * The choices after an undo. Three keep their current values: nodes follow the newest election they know, and neither
+ * the lesson nor a wiped board goes back.
+ */
 const restoredChoices = ({ election, lesson, boardEdition }: RoomChoices, before: RoomChoices) => ({
   ...before,
   election,

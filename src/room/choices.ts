@@ -10,7 +10,7 @@ import { versionedChoiceSchema } from './versioned-choice.ts';
 /** With more neighbours, a partial view costs as much as a full mesh. */
 export const MAX_ACTIVE_VIEW = 20;
 
-/** Slow enough for a class to say aloud what comes next. */
+/** The highest `electionSlowness`: slow enough for a class to say aloud what comes next. */
 export const MAX_SLOWNESS = 20;
 
 /** The longest code of a student's Raft, in characters. Every tab downloads it. The built-in Raft has about 8,000. */
@@ -19,7 +19,7 @@ export const MAX_RAFT_CODE = 60_000;
 /** How often the board, the rumour or the clocks can be begun again. */
 export const MAX_EDITION = 1_000_000;
 
-/** Of a rumour, or of a note that's typed on a phone. It has to fit on the projector. */
+/** The longest rumour, or note that's typed on a phone. It has to fit on the projector. */
 export const MAX_SHORT_TEXT_LENGTH = 60;
 
 /** In a lecture, a node has no more than this many neighbours to tell. */
@@ -40,15 +40,16 @@ export const WATCH_TITLES: { readonly [Name in Watch]: string } = {
 
 /** A change keeps the choices that it leaves out. */
 const choices = {
+  /** Up to this many nodes, every node is linked to every other. */
   fullMeshUpTo: whole('fullMeshUpTo', 0, MAX_CAPACITY),
-  /** In a larger room, besides its team. */
+  /** In a larger room, how many neighbours each node has besides its team. */
   activeView: whole('activeView', 1, MAX_ACTIVE_VIEW),
   /** Neighbours sync now and then, and exchange what is missing. */
   antiEntropy: v.boolean('antiEntropy must be true or false'),
   /** A broadcast is held back until everything its sender knew has arrived. */
   causal: v.boolean('causal must be true or false'),
   // Older rooms and recordings lack the next three.
-  /** Even if the class is small enough to play as a whole. */
+  /** Labs are played in teams, even if the class is small enough to play as a whole. */
   inTeams: v.optional(v.boolean('inTeams must be true or false'), false),
   /** The node that was last told to lead; null if the class elects nobody. */
   election: v.optional(
@@ -87,7 +88,7 @@ const choices = {
     ),
     null,
   ),
-  /** Within the limits of `pull-rules.ts`. */
+  /** Students may pull each other's plugs, within the limits of `pull-rules.ts`. */
   studentsMayUnplug: v.optional(v.boolean('studentsMayUnplug must be true or false'), false),
   /** How often the board was wiped. It only rises, because no node can get a wiped board back. */
   boardEdition: v.optional(whole('boardEdition', 0, MAX_EDITION), 0),

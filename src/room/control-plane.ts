@@ -31,7 +31,7 @@ export interface Admission {
   readonly network: RoomState;
 }
 
-/** The teacher sees this sentence of a student's tab. */
+/** The longest reason that a student's tab can give for refusing an order. The teacher sees it. */
 export const MAX_REASON_LENGTH = 200;
 
 export const actAnswerSchema = v.variant('ok', [
@@ -45,10 +45,10 @@ export type ActAnswer = v.InferOutput<typeof actAnswerSchema>;
 
 type Reply<Value> = (answer: Answer<Value>) => void;
 
-/** Those that can be refused have a reply. */
+/** The messages from a tab to the server. Those that can be refused have a reply. */
 export interface TabToServer {
   enter(enter: Enter, reply: Reply<Admission>): void;
-  /** Best effort. Refusals come back as `refused`. */
+  /** Passes a WebRTC signal on to another tab, with best effort. Refusals come back as `refused`. */
   signal(relay: Relay): void;
   present(present: Present, reply: Reply<object>): void;
   /** Pulls a classmate's plug, if the teacher allows it (`pulled-plugs.ts`). */

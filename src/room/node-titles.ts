@@ -54,5 +54,5 @@ export function span(ms: Milliseconds): string {
   return ms >= 1_000 ? `${short(ms / 1_000)} s` : `${short(ms)} ms`;
 }
 
-/** Three digits are enough for people. */
+/** Rounds to three significant digits, which are enough for people. */
 export const short = (figure: number) => String(Number(figure.toPrecision(3)));

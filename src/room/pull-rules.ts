@@ -5,13 +5,16 @@ import { isLabOpen, LAB_IS_OPEN_TEXT, MAX_PULLED_AT_ONCE, type Pull, PULL_MS } f
 
 /** When a student may pull a classmate's plug. Only the server decides that. README.md has PULL-1 to PULL-7. */
 
-/** From one pull of a student to their next. It's longer than a pull, so nobody holds two plugs. */
+/** The least time between two pulls by one student. It's longer than a pull, so nobody holds two plugs. */
 export const PULLER_WAITS_MS: Milliseconds = 30_000;
 
-/** From one pull of a node's plug to the next, so it has a minute to catch up and take part. */
+/** The least time between two pulls of one node's plug, so that the node has a minute to catch up and take part. */
 export const VICTIM_RESTS_MS: Milliseconds = PULL_MS + 60_000;
 
-/** However many tabs gang up on a node, it's unplugged for no more than a tenth of the time. */
+/**
+ * The most pulls of one node within `PULLS_REMEMBERED_MS`. So however many tabs gang up on it, it's unplugged for no
+ * more than a tenth of the time.
+ */
 export const MAX_PULLS_OF_A_VICTIM = 3;
 export const PULLS_REMEMBERED_MS: Milliseconds = 600_000;
 

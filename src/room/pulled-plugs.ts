@@ -6,7 +6,7 @@ import type { RoomChoices } from './choices.ts';
 
 /** A plug that a student has pulled, as every tab knows it. `pull-rules.ts` says when they may. */
 
-/** Long enough for the class to notice, and to elect another leader. */
+/** How long a pulled plug stays out: long enough for the class to notice, and to elect another leader. */
 export const PULL_MS: Milliseconds = 20_000;
 
 /** The projector has room to name this many unplugged nodes. */
@@ -22,7 +22,7 @@ export const pullSchema = v.object({
 });
 export type Pull = v.InferOutput<typeof pullSchema>;
 
-/** While a lab is open, students break nothing, because its numbers would say nothing about the lab. */
+/** While a lab is open, students may cause no faults, because those would distort the lab's measurements. */
 export const isLabOpen = ({ lesson }: RoomChoices): boolean => Boolean(lesson?.lab);
 
 export const mayPull = (choices: RoomChoices): boolean => choices.studentsMayUnplug && !isLabOpen(choices);

@@ -7,12 +7,12 @@ import { nodeConditionSchema } from '../network/node-condition.ts';
 import { DEFAULT_CHOICES, roomChoicesSchema, someChoicesSchema } from './choices.ts';
 import { MAX_PULLED_AT_ONCE, pullSchema } from './pulled-plugs.ts';
 
-/** Enough to name a few nodes. Longer lists are counted. */
+/** The longest title of a change: enough to name a few nodes. For more nodes, a title gives their number. */
 export const MAX_TITLE_LENGTH = 200;
 
 /**
- * As JSON. Rules with five numbers for every direction of a full room, plus a partition, take half of it. Undoing a
- * change must fit into one message.
+ * The size limit of a room's state, as JSON. Rules with five numbers for every direction of a full room, plus a
+ * partition, take half of it. Undoing a change must fit into one message.
  */
 export const MAX_ROOM_STATE_CHARACTERS = 1024 * 1024;
 
@@ -33,12 +33,14 @@ export const roomStateSchema = v.object({
   heals: v.optional(versionedRulesSchema.entries.version, 0),
   /** The version of the teacher's last change. Steps of a lab mustn't keep the teacher from undoing something. */
   editedIn: v.optional(versionedRulesSchema.entries.version, 0),
+  /** Describes the change that made this version. */
   title: v.pipe(v.string(), v.maxLength(MAX_TITLE_LENGTH)),
-  /** By the server's clock, since 1970. */
+  /** When this version was made, by the server's clock, in milliseconds since 1970. */
   at: v.number(),
 });
 export type RoomState = v.InferOutput<typeof roomStateSchema>;
 
+/** The state of a new room. */
 export const UNTOUCHED: RoomState = {
   version: 0,
   rules: [],
@@ -97,7 +99,7 @@ export const networkChangeSchema = v.variant('do', [
 ]);
 export type NetworkChange = v.InferOutput<typeof networkChangeSchema>;
 
-/** With the lesson's own link rules, while it's being played. */
+/** Adds the lesson's own link rules to the state, while a round is being played. */
 export function withLessonRules(roomState: RoomState): RoomState {
   const { lesson } = roomState.choices;
   if (lesson?.phase !== 'play' || lesson.links.length === 0) return roomState;

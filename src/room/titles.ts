@@ -8,7 +8,7 @@ import { aheadOrBack, type NameOf, short, span } from './node-titles.ts';
  * Describes the teacher's changes, for pages, traces and recordings. The teacher is the subject.
  */
 
-/** If there are more, they're counted, not listed. */
+/** A title lists the sizes of up to this many groups. If there are more, it only says how many. */
 const MAX_LISTED_GROUPS = 8;
 
 /** @param before the state before the change, which only `restore` needs */
@@ -44,7 +44,7 @@ function titleOfLinks(rules: readonly LinkRule[], nameOf: NameOf): string {
   return `${verb} ${directions.size} directions`;
 }
 
-/** The worst fault of a rule. */
+/** The verb for the worst fault of a rule. */
 function verbOf(rule: LinkRule): string {
   const { cut, blackhole, latencyMs, bytesPerSecond, loss, ...rest } = effectiveRule(rule);
   if (cut) return 'cuts';
@@ -105,7 +105,7 @@ function titleOfChoices(choices: SomeChoices, before: RoomChoices): string {
   return distinct.length === 0 ? 'leaves the protocols as they are' : clip(distinct.join(', '));
 }
 
-/** For the time diagram, which has room for a few words. */
+/** A title for each phase of a lesson. They're short, because the time diagram only has room for a few words. */
 const LESSON_AT = {
   ask: 'asks the question',
   answers: 'shows the answers',
@@ -142,16 +142,18 @@ const CHOICE_TITLES: {
 const TAKES_BACK = 'takes back: ';
 
 /** The title of a second undo in a row. The usual title would only describe the first undo. */
-const ANOTHER = 'takes back one change more';
+const SECOND_UNDO_TITLE = 'takes back one change more';
 
 function titleOfRestore(undone: string): string {
-  if (undone.startsWith(TAKES_BACK) || undone === ANOTHER) return ANOTHER;
+  if (undone.startsWith(TAKES_BACK) || undone === SECOND_UNDO_TITLE) return SECOND_UNDO_TITLE;
   return clip(TAKES_BACK + undone);
 }
 
 const percent = (share: number) => `${short(share * 100)}%`;
 
-/** Never cuts a character in half, because students' names can have any. */
+/**
+ * Shortens a title to its limit. It never cuts a character in half, because students' names can have any characters.
+ */
 function clip(title: string): string {
   if (title.length <= MAX_TITLE_LENGTH) return title;
   let kept = '';

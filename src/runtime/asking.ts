@@ -1,7 +1,9 @@
 import type { Incarnation, Milliseconds, NodeId } from '../vocabulary.ts';
 import type { Cancel } from './host.ts';
 
-/** Longer than any round trip in a classroom, and a class doesn’t notice half a second. */
+/**
+ * The time between retries. It's longer than any round trip in a classroom, and a class doesn’t notice half a second.
+ */
 export const RETRY_MS: Milliseconds = 500;
 
 /**
@@ -66,6 +68,7 @@ export class Asking<Message extends { readonly type: string }, Answer = Message>
   private readonly open = new OpenRequests<string, Answer>();
   /** By sender and request id. Null while the request is still being handled. */
   private readonly rememberedReplies = new Map<string, Message | null>();
+  /** For each running `askUntil`, the function that checks whether it has enough replies. */
   private readonly quorumChecks = new Set<() => void>();
 
   constructor(host: AskingHost<Message>) {

@@ -23,7 +23,10 @@ export interface Transport {
   send(to: NodeId, frame: Uint8Array, lane: Lane): SendOutcome;
 }
 
-/** A `Node` is one. Calls come one at a time, and never from within a call of the node. */
+/**
+ * Gets a transport's frames and link changes. `Node` implements it. Calls come one at a time, and never from within a
+ * call of the node.
+ */
 export interface TransportListener {
   /** The bytes belong to the listener. */
   receive(from: NodeId, frame: Uint8Array, lane: Lane): void;

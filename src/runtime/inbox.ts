@@ -85,7 +85,7 @@ function refused(reason: DropReason, hosted: HostedProtocol | null = null): Inbo
   return { ok: false, hosted, reason };
 }
 
-/** A protocol inside its node, without its message type. */
+/** A protocol as its node holds it, with its message type erased. */
 export interface HostedProtocol {
   readonly name: string;
   readonly version: number;
@@ -96,8 +96,8 @@ export interface HostedProtocol {
 }
 
 /**
- * The inbox only passes what fits the protocol's own schema, so `unknown` is safe. Throws if the definition doesn't
- * fit into a frame.
+ * Wraps a protocol for its node. The inbox only passes what fits the protocol's own schema, so `unknown` is safe.
+ * Throws if the definition doesn't fit into a frame.
  */
 export function hostedOf<Message, P extends Protocol<Message>>(
   { name, version, lane, schema }: ProtocolDefinition<Message, P>,
@@ -118,13 +118,13 @@ export function hostedOf<Message, P extends Protocol<Message>>(
 export const GARBAGE_LIMIT = 50;
 export const GARBAGE_WINDOW_MS = 10_000;
 
-/** Long enough to be noticed in class, short enough that a reloaded tab is soon back. */
+/** How long a quarantine lasts: long enough to be noticed in class, short enough that a reloaded tab is soon back. */
 export const QUARANTINE_MS = 30_000;
 
-/** Far more than a node has links. The oldest is forgotten first. */
+/** For how many peers invalid frames are counted: far more than a node has links. The oldest is forgotten first. */
 const MAX_WATCHED = 256;
 
-/** A correct peer of this version never causes these. */
+/** The drop reasons that count towards a quarantine. A correct peer of this version never causes them. */
 const GARBAGE: ReadonlySet<DropReason> = new Set([
   'too-large',
   'malformed',
@@ -137,6 +137,7 @@ const GARBAGE: ReadonlySet<DropReason> = new Set([
 interface GarbageCount {
   windowStart: Milliseconds;
   garbage: number;
+  /** The peer is ignored until this time. */
   until: Milliseconds;
 }
 

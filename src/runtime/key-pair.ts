@@ -16,7 +16,10 @@ export interface Ed25519 {
   verify(signature: Uint8Array, message: Uint8Array, publicKey: Uint8Array): boolean;
 }
 
-/** For browsers, which have no `crypto.subtle` on plain http. A signature takes a millisecond, and two to check. */
+/**
+ * Ed25519 in plain JavaScript, because browsers have no `crypto.subtle` on plain http. Signing takes a millisecond, and
+ * checking takes two.
+ */
 export const portableEd25519: Ed25519 = { getPublicKey, sign, verify };
 
 export class KeyPair {

@@ -25,6 +25,7 @@ export const MAX_FROZEN_BYTES = 16 * 1024 * 1024;
 export class Node implements TransportListener {
   private readonly environment: Environment;
   private readonly protocols = new Map<string, HostedProtocol>();
+  /** Counts the frames that were dropped before their protocol was known. */
   private readonly unattributed = new Counters();
   private readonly stamper: Stamper;
   private readonly inbox: Inbox;
@@ -35,6 +36,7 @@ export class Node implements TransportListener {
   /** Everything that arrived while the node was paused, in order. */
   private backlog: (() => void)[] = [];
   private backlogBytes = 0;
+  /** How many frames were lost during this pause, because the backlog was full. */
   private backlogLost = 0;
   private pausedAt: Milliseconds = 0;
   private phase: 'new' | 'running' | 'paused' | 'ended' = 'new';
@@ -108,7 +110,7 @@ export class Node implements TransportListener {
     });
   }
 
-  /** A paused node can't send anything while it stops. */
+  /** Stops the node in an orderly way. Its protocols may still send while they stop, unless the node is paused. */
   stop(): void {
     if (!this.alive) return;
     this.outbox.run(() => {

@@ -32,6 +32,7 @@ export class Outbox {
   private readonly environment: Environment;
   private readonly stamper: Stamper;
   private messageCount = 0;
+  /** The outputs of the step that is running. When it ends, they move to `waiting`. */
   private currentOutputs: Output[] = [];
   private readonly waiting: Output[] = [];
   private heldBytes = 0;
@@ -56,7 +57,10 @@ export class Outbox {
     stamper.startAt(this.lamportCeiling);
   }
 
-  /** A nested step is part of the outer one. */
+  /**
+   * Runs `act` as one step: what it stores becomes one write, and its messages wait for that write. A nested step is
+   * part of the outer one.
+   */
   run(act: () => void): void {
     if (this.isRunning) return act();
     this.isRunning = true;

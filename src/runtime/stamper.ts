@@ -45,6 +45,7 @@ export class Stamper {
     };
   }
 
+  /** Sets the Lamport clock after a restart, to the ceiling that the last incarnation had reserved. */
   startAt(lamport: number): void {
     this.lamportClock.now = lamport;
   }
@@ -54,7 +55,7 @@ export class Stamper {
     this.emit(happening);
   }
 
-  /** A message has arrived. `emit` must follow. */
+  /** Advances the clocks for a message that has arrived. `emit` must follow. */
   received(from: NodeId, lamport: number, vector: VectorEntries): void {
     this.lamportClock.receive(lamport);
     this.vectorClock.receive(from, vector);

@@ -3,6 +3,7 @@ import type { Milliseconds } from '../vocabulary.ts';
 export interface Timer {
   readonly deadline: Milliseconds;
   readonly callback: () => void;
+  /** Counts timers in the order in which they were added. It breaks ties between equal deadlines. */
   readonly order: number;
 }
 
@@ -10,7 +11,7 @@ export interface Timer {
 export class TimerQueue {
   /** The wake-up it last requested, or null. */
   requestedWakeAt: Milliseconds | null = null;
-  /** The next one is last, where removing it costs nothing. */
+  /** Sorted with the earliest deadline last, where removing it costs nothing. */
   private readonly timers: Timer[] = [];
   private readonly wakeAt: ((moment: Milliseconds | null) => void) | null;
   private timerCount = 0;

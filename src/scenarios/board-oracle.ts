@@ -28,6 +28,7 @@ type Content = readonly string[];
 export type Oracle = (all: readonly RecordedEdit[]) => ReadonlyMap<string, Fate>;
 
 interface Outcome {
+  /** By edit id: the pieces that the edit removed from its author's board. */
   readonly took: ReadonlyMap<string, Content>;
   readonly board: Content;
   /** Edits that changed something. */
@@ -35,15 +36,16 @@ interface Outcome {
 }
 
 /** Last write wins: sorts the edits by wall clock, and applies each to what its author saw. */
-export const lastWriteWins: Oracle = (all) => new Map(cellsOf(all).flatMap((cell) => [...fates(cell, byStamps(cell))]));
+export const lastWriteWins: Oracle = (all) =>
+  new Map(cellsOf(all).flatMap((cell) => [...fates(cell, outcomeByTimestamp(cell))]));
 
 /**
  * For rules that lose nothing concurrent: only an author who knew of a value, increment or item can remove
  * it.
  */
-const keepsAll = (replacing: readonly BoardAction['do'][]) => ofCells((cell) => byKnowledge(cell, replacing));
+const keepsAll = (replacing: readonly BoardAction['do'][]) => ofCells((cell) => outcomeByKnowledge(cell, replacing));
 
-/** Leaves out texts and lists. */
+/** Makes an oracle from a rule for one cell. It leaves out texts and lists. */
 function ofCells(outcomeOf: (cell: readonly RecordedEdit[]) => Outcome): Oracle {
   return (all) =>
     new Map(
@@ -60,10 +62,13 @@ export const ORACLES: ReadonlyMap<EngineName, Oracle> = new Map([
   // Adding an item again replaces it.
   ['automerge', keepsAll(['set', 'remove', 'add'])],
   // Each client has a sum of its own in a counter, so nothing can replace an increment.
-  ['yjs', ofCells((cell) => (cell[0]!.action.do === 'increment' ? byKnowledge(cell, []) : byClients(cell)))],
+  [
+    'yjs',
+    ofCells((cell) => (cell[0]!.action.do === 'increment' ? outcomeByKnowledge(cell, []) : outcomeByClientId(cell))),
+  ],
 ]);
 
-function byStamps(cell: readonly RecordedEdit[]): Outcome {
+function outcomeByTimestamp(cell: readonly RecordedEdit[]): Outcome {
   const writes: RecordedEdit[] = [];
   const contents = new Map<string, Content>();
   const took = new Map<string, Content>();
@@ -99,7 +104,7 @@ function byStamp(a: RecordedEdit, b: RecordedEdit): number {
   return a.incarnation - b.incarnation || a.number - b.number;
 }
 
-function byKnowledge(cell: readonly RecordedEdit[], replacing: readonly BoardAction['do'][]): Outcome {
+function outcomeByKnowledge(cell: readonly RecordedEdit[], replacing: readonly BoardAction['do'][]): Outcome {
   const stands = (known: readonly RecordedEdit[]) =>
     known
       .filter(({ id, action }) => isMaking(action) && !known.some((other) => replaces(other, id)))
@@ -118,7 +123,7 @@ function byKnowledge(cell: readonly RecordedEdit[], replacing: readonly BoardAct
  * same one, that of the highest client wins, with what follows it. A removal deletes the current value, but
  * later writes still follow it.
  */
-function byClients(cell: readonly RecordedEdit[]): Outcome {
+function outcomeByClientId(cell: readonly RecordedEdit[]): Outcome {
   const upon = new Map<string, RecordedEdit[]>();
   const contents = new Map<string, Content>();
   const removed = new Map<string, string>();
@@ -196,7 +201,7 @@ function didTheSame(a: RecordedEdit, b: RecordedEdit): boolean {
   return isSameAction && a.knew.size === b.knew.size && [...a.knew].every((id) => b.knew.has(id));
 }
 
-/** Null if there's nothing to do. */
+/** The content after applying an edit. Null if there's nothing to do. */
 function carriedOut({ id, action }: RecordedEdit, before: Content): Content | null {
   const rest = [...before];
   switch (action.do) {

@@ -27,19 +27,22 @@ interface Editing {
 interface ScenarioEdit extends ClientAction, RecordedEdit {}
 type BoardRun = ScenarioRun<Editing, ScenarioEdit>;
 
-/** How often another node then edits the same field. It may or may not have received the first edit. */
+/**
+ * The share of edits that another node follows with an edit of the same field. That node may or may not have received
+ * the first edit.
+ */
 const RIVAL_EDIT_SHARE = 0.7;
 const RIVAL_EDIT_WITHIN_MS: Milliseconds = 400;
 /** Equal timestamps would be rare in so few edits, so this share is made at the same moment. */
 const SIMULTANEOUS_SHARE = 0.3;
 
-/** A few syncs along a chain of nodes, with replies that wait for slow disks. */
+/** The time to converge after the faults: a few syncs along a chain of nodes, with replies that wait for slow disks. */
 const CATCHING_UP_MS: Milliseconds = 20_000;
 
 /** How many of a board's newest edits each check looks at. A board receives fewer than this between two checks. */
-const NEWEST = 10;
+const CHECKED_NEWEST_EDITS = 10;
 
-/** In the other engines, an edit is only lost if the oracle says so. */
+/** The engines that may lose any edit. In the others, an edit may only be lost if the oracle says so. */
 const LOSSY: ReadonlySet<EngineName> = new Set(['lww', 'lww-hybrid']);
 
 /**
@@ -96,7 +99,7 @@ function brokenOrder({ records, seen }: Board): string | null {
   for (const count of seen.values()) counted += count;
   if (counted !== records.length) return 'each edit is taken once, in its author’s order';
   const hasPast = records
-    .slice(-NEWEST)
+    .slice(-CHECKED_NEWEST_EDITS)
     .every(({ edit }) => [...edit.seen].every(([key, count]) => count <= (seen.get(key) ?? 0)));
   return hasPast ? null : 'who has an edit has all that its author had seen';
 }

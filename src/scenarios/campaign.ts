@@ -53,7 +53,7 @@ export const SIMULATIONS: readonly Simulation[] = [
   simulation(storeScenario),
 ];
 
-/** Needs a library that isn't part of this program, so its caller loads it. */
+/** The board scenario with Automerge. That library isn't part of this program, so the caller loads it. */
 export const WITH_AUTOMERGE = {
   name: 'board-automerge',
   from: (automerge: AutomergeLibrary) => simulation(automergeBoardScenario(automerge)),
@@ -84,6 +84,7 @@ export interface CampaignOptions {
   readonly onFailure: (failure: Failure) => void;
 }
 
+/** Runs a simulation with many seeds. Returns how many of them failed, and a hash of all their traces. */
 export function campaign(options: CampaignOptions): { failed: number; hash: string } {
   const { simulation, nodes, firstSeed, seeds, only, onFailure } = options;
   const hash = new TraceHash();
@@ -94,7 +95,7 @@ export function campaign(options: CampaignOptions): { failed: number; hash: stri
     const failure =
       verdict.violations.length > 0
         ? { seed, ...shrink(simulation, nodes, seed, verdict) }
-        : repeats(simulation, nodes, seed, firstSeed, verdict, only);
+        : failureIfNotRepeatable(simulation, nodes, seed, firstSeed, verdict, only);
     if (failure === null) continue;
     failed += 1;
     onFailure(failure);
@@ -124,7 +125,7 @@ const UNREPEATED: Violation = {
   text: 'the same seed did not give the same trace twice',
 };
 
-function repeats(
+function failureIfNotRepeatable(
   { run }: Simulation,
   nodes: number,
   seed: number,

@@ -17,6 +17,7 @@ import {
 
 /** Somebody else broadcasts within this time, and may or may not have received the first broadcast. */
 const ANSWERED_WITHIN_MS: Milliseconds = 400;
+/** Added to an operation's value for the broadcast that answers it, so that values stay unique. */
 const FIRST_ANSWER = 10_000;
 
 /** Values from here on are broadcast after the faults. */

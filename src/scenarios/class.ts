@@ -33,9 +33,11 @@ const FIRST_FINAL = 1_000_000;
 const FEWEST_NEIGHBOURS = 2;
 const MAX_NEIGHBOURS = 5;
 
-const CAUSAL = 0.3;
+const CAUSAL_SHARE = 0.3;
 
-/** Shares of the operations: the teacher changes the settings, or the server reports that a node has gone. */
+/**
+ * Cumulative shares of the operations: the teacher changes the settings, or the server reports that a node has gone.
+ */
 const SETTINGS_SHARE = 0.15;
 const WITNESS_SHARE = 0.3;
 
@@ -97,7 +99,7 @@ function drawChoices(random: Random): RoomChoices {
     ...DEFAULT_CHOICES,
     fullMeshUpTo: FULL_MESH_UP_TO,
     activeView: FEWEST_NEIGHBOURS + random.below(1 + MAX_NEIGHBOURS - FEWEST_NEIGHBOURS),
-    causal: random.next() < CAUSAL,
+    causal: random.next() < CAUSAL_SHARE,
   };
 }
 

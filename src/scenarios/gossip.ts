@@ -13,7 +13,7 @@ import { type ClientAction, linksOf, type ScenarioRun, type Scenario, survivors,
 /** How often an operation switches causal order instead, at one node only. */
 const SWITCH_SHARE = 0.2;
 
-/** Some runs have no anti-entropy. Only they show what the trees miss. */
+/** The share of runs with anti-entropy. Only the others show what the trees miss. */
 const ANTI_ENTROPY_SHARE = 0.5;
 const CAUSAL_SHARE = 0.3;
 
@@ -22,7 +22,7 @@ const FIRST_FINAL = 1_000_000;
 
 const SAFETY_MS: Milliseconds = 30_000;
 
-/** A few syncs along a chain of nodes, with replies that wait for slow disks. */
+/** The time to catch up after the faults: a few syncs along a chain of nodes, with replies that wait for slow disks. */
 const CATCHING_UP_MS: Milliseconds = 10_000;
 
 /**

@@ -23,20 +23,20 @@ export interface GuardedWrite {
 
 type LockRun = ScenarioRun<LockMember, GuardedWrite>;
 
-/** Few, so that clients compete. */
+/** The names of the locks. There are few, so that clients compete. */
 const NAMES = ['door', 'window'];
 
 /** From the shortest lease allowed to one that outlasts a short fault. */
 const LEASES_MS: readonly Milliseconds[] = [500, 1_000, 3_000];
 const WAIT_MS: Milliseconds = 10_000;
 
-const CLIENT_ACQUIRES = 0.6;
-const CLIENT_WRITES = 0.3;
+const ACQUIRE_SHARE = 0.6;
+const WRITE_SHARE = 0.3;
 
 /** A holder keeps writing now and then, even after its lease has expired. */
 const WRITES_OF_A_HOLDER = 6;
 
-const FINAL = 'last';
+const FINAL_LOCK = 'last';
 const FINAL_LEASE_MS: Milliseconds = 1_000;
 
 interface LockProgress {
@@ -72,9 +72,9 @@ export const lockScenario: Scenario<LockMember, GuardedWrite> = {
     createGroupIfNone(run.cluster, index);
     const { random } = run;
     const name = NAMES[random.below(NAMES.length)]!;
-    const dice = random.next();
-    if (dice < CLIENT_ACQUIRES) acquire(run, index, name, random);
-    else if (dice < CLIENT_ACQUIRES + CLIENT_WRITES) writeWithAny(run, index, name, random);
+    const draw = random.next();
+    if (draw < ACQUIRE_SHARE) acquire(run, index, name, random);
+    else if (draw < ACQUIRE_SHARE + WRITE_SHARE) writeWithAny(run, index, name, random);
     else release(run, index, name);
   },
 
@@ -153,22 +153,25 @@ function serveFinally(run: LockRun, index: number): void {
   const { node, protocols } = run.cluster.members[index]!;
   const again = () => serveFinally(run, index);
   node.step(() =>
-    protocols.lock.acquire(FINAL, { leaseMs: FINAL_LEASE_MS, waitMs: 0 }, (outcome) => {
+    protocols.lock.acquire(FINAL_LOCK, { leaseMs: FINAL_LEASE_MS, waitMs: 0 }, (outcome) => {
       if (!('ok' in outcome) || !outcome.ok) return again();
       const { token } = outcome;
-      protocols.tokens.set(FINAL, [token]);
-      write(run, index, FINAL, token, (written) => {
+      protocols.tokens.set(FINAL_LOCK, [token]);
+      write(run, index, FINAL_LOCK, token, (written) => {
         if ('ok' in written && written.ok) progressOf(run).served.add(index);
-        release(run, index, FINAL);
+        release(run, index, FINAL_LOCK);
         if (!progressOf(run).served.has(index)) again();
       });
     }),
   );
 }
 
-/** Paused nodes don't count: they check their clocks as soon as they resume. */
+/**
+ * Finds locks that two nodes both believe they hold. Paused nodes don't count: they check their clocks as soon as they
+ * resume.
+ */
 function concurrentHolders({ cluster }: LockRun): readonly Violation[] {
-  return [...NAMES, FINAL].flatMap((name) => {
+  return [...NAMES, FINAL_LOCK].flatMap((name) => {
     const held = cluster.members.flatMap(({ responsive, protocols }, index) =>
       responsive && protocols.lock.state(name).held !== null ? [index] : [],
     );

@@ -5,7 +5,7 @@ import type { Random } from '../runtime/random.ts';
 import { componentsOf } from '../network/parts.ts';
 import { linksOf, type ScenarioRun, type Scenario, type Violation } from './scenario.ts';
 
-interface Linking {
+interface OverlayNode {
   readonly overlay: Overlay;
   /** How many links it may have, once all is calm. */
   maxLinks: number;
@@ -17,7 +17,7 @@ export const maxLinksOf = ({ activeView }: Pick<OverlayChoices, 'activeView'>) =
 const FULL_MESH_UP_TO = 3;
 
 /** After the faults, all survivors are one mesh, and nobody has more links than it should. */
-export const overlayScenario: Scenario<Linking> = {
+export const overlayScenario: Scenario<OverlayNode> = {
   name: 'overlay',
   faults: ALL_FAULTS,
   safetyMs: 30_000,
@@ -52,7 +52,7 @@ export const overlayScenario: Scenario<Linking> = {
   },
 };
 
-function choose({ cluster, random }: ScenarioRun<Linking>): void {
+function choose({ cluster, random }: ScenarioRun<OverlayNode>): void {
   const choices = drawChoices(random);
   for (const { protocols } of cluster.members) {
     protocols.maxLinks = maxLinksOf(choices);

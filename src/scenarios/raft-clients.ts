@@ -9,7 +9,7 @@ import type { ScenarioRun } from './scenario.ts';
 
 export type RaftRun = ScenarioRun<RaftScenarioNode, CellAction>;
 
-/** Few, so that clients compete. */
+/** The keys that clients use. There are few, so that clients compete. */
 const KEYS = ['x', 'y', 'z'];
 
 /** A missing key is null in the store, but an empty text in the model. */
@@ -18,14 +18,17 @@ const NOTHING = '';
 /** No two commands write the same value, so a read shows which one it saw. */
 export function drawAction(random: Random, seen: ReadonlyMap<string, string>, value: string): CellAction {
   const key = KEYS[random.below(KEYS.length)]!;
-  const dice = random.next();
-  if (dice < 0.4) return { kind: 'read', key };
-  if (dice < 0.6) return { kind: 'write', key, value };
-  if (dice < 0.7) return { kind: 'delete', key };
+  const draw = random.next();
+  if (draw < 0.4) return { kind: 'read', key };
+  if (draw < 0.6) return { kind: 'write', key, value };
+  if (draw < 0.7) return { kind: 'delete', key };
   return { kind: 'cas', key, from: seen.get(key) ?? NOTHING, to: value };
 }
 
-/** The outcome stays unknown until the client gets one, or for good if its node crashes first. */
+/**
+ * Sends a command from a node's client, and adds it to the history. The outcome stays unknown until the client gets
+ * one, or for good if its node crashes first.
+ */
 export function ask(
   { history, cluster }: RaftRun,
   index: number,
@@ -87,6 +90,7 @@ function learn({ seen }: RaftScenarioNode, { action, outcome }: Ended): void {
 export interface RaftScenarioNode extends RaftStore {
   /** The client's name in the history. It gets a new one after a command whose outcome stays unknown. */
   readonly clientName: string;
+  /** How many of this client's commands have ended with an unknown outcome. */
   gaveUp: number;
   isWaiting: boolean;
   /** Nodes that its failure detector has declared dead, rightly or not. */

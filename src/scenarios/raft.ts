@@ -53,7 +53,7 @@ export const raftScenario: Scenario<RaftScenarioNode, CellAction> = {
     if (random.next() < WIPE_SHARE) wipeLearner(run);
     if (random.next() < FLIP_VERDICT_SHARE) flipVerdict(run);
     const { protocols, responsive } = run.cluster.members[index]!;
-    if (responsive && !protocols.isWaiting) askOn(run, index, value, COMMANDS_IN_A_ROW);
+    if (responsive && !protocols.isWaiting) askInSequence(run, index, value, COMMANDS_IN_A_ROW);
   },
 
   /** Every client writes one more value, however many tries it takes. The healed cluster must accept them all. */
@@ -108,11 +108,11 @@ function wipeLearner({ cluster, random }: RaftRun): void {
 }
 
 /** Sends commands one after another, each when the last one has ended. */
-function askOn(run: RaftRun, index: number, value: number, remaining: number): void {
+function askInSequence(run: RaftRun, index: number, value: number, remaining: number): void {
   if (remaining === 0) return;
   const { seen } = run.cluster.members[index]!.protocols;
   const action = drawAction(run.random, seen, `${value}-${remaining}`);
-  ask(run, index, action, () => askOn(run, index, value, remaining - 1));
+  ask(run, index, action, () => askInSequence(run, index, value, remaining - 1));
 }
 
 function putFinally(run: RaftRun, index: number, tried: number): void {

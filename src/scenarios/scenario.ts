@@ -9,6 +9,7 @@ import type { Fault, FaultKind } from '../simulator/fault.ts';
 import type { Machine } from '../simulator/machine.ts';
 import type { Random } from '../runtime/random.ts';
 
+/** An operation of the workload. `value` identifies it, and `at` is the node at which it's carried out. */
 export interface ClientAction {
   readonly kind: string;
   readonly value: number;

@@ -10,7 +10,7 @@ import { TraceHash } from '../simulator/trace-hash.ts';
 /** How often safety is checked: a few times during the shortest fault that matters. */
 const CHECK_EVERY_MS = 250;
 
-/** Over one a second, which is more than a class needs. */
+/** The most operations in a run: over one a second, which is more than a class needs. */
 const MAX_OPERATIONS = 40;
 
 /** A good disk, and that of a busy phone. The longer writes take, the more crashes hit them. */
@@ -32,7 +32,10 @@ export interface SimulationResult<Action = unknown> {
   readonly history: History<Action>;
 }
 
-/** Drawn anew for each seed, so that runs differ as much as possible. */
+/**
+ * The network, the disks and the workload of one run. They're drawn anew for each seed, so that runs differ as much as
+ * possible (swarm testing).
+ */
 interface Swarm {
   readonly links: readonly (readonly [number, number])[];
   readonly maxDelayMs: number;

@@ -6,17 +6,17 @@ import type { Protocol, ProtocolDefinition } from '../runtime/protocol.ts';
 import type { NodeId } from '../vocabulary.ts';
 import type { ClientAction, ScenarioRun, Scenario } from './scenario.ts';
 
-interface Keeping {
+interface KeeperNode {
   readonly keeper: Keeper;
   /** Callbacks for values that haven't been acknowledged yet. */
   readonly waiting: Map<string, () => void>;
 }
 
-/** Higher than all values of the workload. */
+/** Values from here on are written after the faults. It's higher than all values of the workload. */
 const FIRST_FINAL = 1_000_000;
 
 /** An acknowledged write survives every crash that leaves the disk intact. */
-export const storeScenario: Scenario<Keeping> = {
+export const storeScenario: Scenario<KeeperNode> = {
   name: 'store',
   faults: ['crash', 'pause', 'cut', 'one-way', 'blackhole', 'swizzle', 'clock-jump', 'drift'],
   safetyMs: 30_000,
@@ -53,7 +53,7 @@ export const storeScenario: Scenario<Keeping> = {
 };
 
 /** The outcome stays unknown until the acknowledgement arrives, or for good if the client crashes. */
-function ask({ cluster, history }: ScenarioRun<Keeping>, index: number, value: number): void {
+function ask({ cluster, history }: ScenarioRun<KeeperNode>, index: number, value: number): void {
   const { id: process, transport, protocols } = cluster.members[index]!;
   for (const at of transport.neighbours()) {
     const asked = { process, action: { kind: 'keep', value, at }, calledAt: cluster.time.now() };
@@ -105,7 +105,7 @@ export class Keeper implements Protocol<KeeperMessage> {
 }
 
 /** @param Kind the correct keeper, or one with a bug */
-export function keeperOf(node: Node, Kind: typeof Keeper): Keeping {
+export function keeperOf(node: Node, Kind: typeof Keeper): KeeperNode {
   const waiting = new Map<string, () => void>();
   const definition: ProtocolDefinition<KeeperMessage, Keeper> = {
     name: 'keeper',

@@ -10,7 +10,7 @@ export interface NodeProtocols {
   readonly membership: Membership;
   readonly gossip: Gossip;
   readonly overlay: Overlay;
-  /** Null until a tab has fetched them. */
+  /** Null until the tab has loaded the code of Raft and the store. */
   consensus: ConsensusProtocols | null;
   readonly timeSync: TimeSync;
 }

@@ -11,14 +11,14 @@ import { WantedLinks, type ConnectingMs } from './wanted-links.ts';
 
 export interface ClusterOptions<Protocols> {
   readonly nodes: number;
-  /** If left out, the seed determines them. */
+  /** The nodes' ids. If left out, the seed determines them. */
   readonly ids?: readonly NodeId[];
   readonly seed: string | number;
   /** The result becomes the member's `protocols`. With `links`, a node can choose its neighbours. */
   readonly protocols: (node: Node, incarnation: Incarnation, index: number, links: Links) => Protocols;
   readonly delay?: Delay;
   readonly steer?: Steer;
-  /** If left out, there are no disks, and a crash forgets everything. */
+  /** The longest that a write to a disk takes. If left out, there are no disks, and a crash forgets everything. */
   readonly maxWriteMs?: number;
   readonly connectingMs?: ConnectingMs;
   readonly trace?: (event: TraceEvent) => void;
@@ -67,7 +67,7 @@ export class Cluster<Protocols> {
     this.network.setRules({ version: this.rulesVersion, rules });
   }
 
-  /** With the links that the crashed node had. */
+  /** Restarts a node, with the links that it had before its crash. */
   restart(index: number, keepDisk: boolean): void {
     if (!this.members[index]!.restart(keepDisk)) return;
     for (const [a, b] of this.links.values()) if (a === index || b === index) this.link(a, b);

@@ -2,7 +2,7 @@ import { shuffled } from '../runtime/shuffled.ts';
 import type { Milliseconds } from '../vocabulary.ts';
 import type { Random } from '../runtime/random.ts';
 
-/** Nodes are given by index. Actions with `forMs` end by themselves. */
+/** Nodes are given by index. Faults with `forMs` end by themselves. */
 export type Fault = { readonly at: Milliseconds } & (
   | { readonly kind: 'kill'; readonly node: number }
   /** Restarts with its disk after `forMs`. */

@@ -20,7 +20,7 @@ const LATE_SHARE = 0.5;
 
 export interface MachineOptions<Protocols> {
   readonly protocols: (node: Node, incarnation: Incarnation) => Protocols;
-  /** Null: no disk, and a crash forgets everything. */
+  /** The longest that a write to the disk takes. Null means that there's no disk, and a crash forgets everything. */
   readonly maxWriteMs: number | null;
   readonly trace: ((event: TraceEvent) => void) | null;
   readonly onLinkDown: (neighbour: NodeId) => void;
@@ -141,7 +141,7 @@ export class Machine<Protocols> {
   }
 }
 
-/** An incarnation doesn't hear of the end of earlier ones' links. */
+/** Connects a transport to one incarnation. It isn't told when a link of an earlier incarnation closes. */
 function listenerOf(node: Node, onLinkDown: (neighbour: NodeId) => void): TransportListener {
   const mine = new Set<NodeId>();
   return {
@@ -163,7 +163,7 @@ interface Pending {
   readonly done: () => void;
 }
 
-/** In a crash, it loses what a real disk may lose. */
+/** A simulated disk. In a crash, it loses what a real disk may lose. */
 export class MemoryDisk implements Disk {
   private readonly time: VirtualTime;
   private readonly random: Random;
@@ -173,7 +173,7 @@ export class MemoryDisk implements Disk {
   /** When the last write will be durable: the next one must not be earlier. */
   private busyUntil: Milliseconds = 0;
 
-  /** @param maxWriteMs each write draws its own time */
+  /** @param maxWriteMs each write takes a random time up to this */
   constructor(time: VirtualTime, random: Random, maxWriteMs: Milliseconds) {
     this.time = time;
     this.random = random;
@@ -198,7 +198,7 @@ export class MemoryDisk implements Disk {
     });
   }
 
-  /** Pending writes survive up to a random one. */
+  /** The oldest pending writes survive, a random number of them. The others are lost. */
   crash(): void {
     const survivors = this.random.below(this.pending.length + 1);
     for (const { batch } of this.pending.slice(0, survivors)) this.apply(batch);

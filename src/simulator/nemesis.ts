@@ -13,7 +13,7 @@ export class Nemesis<Protocols> {
 
   constructor(cluster: Cluster<Protocols>, faults: readonly Fault[]) {
     this.cluster = cluster;
-    for (const fault of faults) this.at(fault.at, () => this.strike(fault));
+    for (const fault of faults) this.at(fault.at, () => this.inject(fault));
   }
 
   /** Ends all faults. Nodes that were killed stay dead. */
@@ -28,7 +28,7 @@ export class Nemesis<Protocols> {
     });
   }
 
-  private strike(fault: Fault): void {
+  private inject(fault: Fault): void {
     switch (fault.kind) {
       case 'kill':
         this.dead.add(fault.node);

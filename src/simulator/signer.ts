@@ -2,7 +2,7 @@ import type { Signer } from '../runtime/environment.ts';
 import type { NodeId } from '../vocabulary.ts';
 import { TraceHash } from './trace-hash.ts';
 
-/** These signatures take no time, since simulations check thousands of them. */
+/** Fake signatures that are only hashes, because simulations check thousands of them. */
 export function simulatedSigner(self: NodeId): Signer {
   const hasSigned: Signer['hasSigned'] = (id, text, proof) => proofOf(id, text).every((byte, i) => byte === proof[i]);
   return {

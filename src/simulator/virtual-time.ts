@@ -5,7 +5,10 @@ import type { Milliseconds } from '../vocabulary.ts';
 /** If more callbacks than this run without time passing, they are scheduling each other in an endless loop. */
 export const MAX_CALLS_AT_ONE_INSTANT = 10_000_000;
 
-/** Callbacks that are due at the same time run in the order in which they were set. */
+/**
+ * The simulator's clock, which jumps from timer to timer. Callbacks that are due at the same time run in the order in
+ * which they were set.
+ */
 export class VirtualTime {
   private readonly queue = new TimerQueue();
   private time: Milliseconds = 0;

@@ -14,7 +14,10 @@ const USUAL_MS: ConnectingMs = [200, 2_000];
 /** If the other end is silent for this long, WebRTC gives up the connection. */
 const GIVEN_UP_MS: Milliseconds = 15_000;
 
-/** A link is there while either end wants it. */
+/**
+ * Opens and closes simulated links as nodes choose them, with WebRTC's delays. A link stays open while either end wants
+ * it.
+ */
 export class WantedLinks {
   private readonly network: MemoryNetwork;
   private readonly time: VirtualTime;
@@ -38,7 +41,7 @@ export class WantedLinks {
     this.made.set(machine.id, new Set());
   }
 
-  /** What an earlier incarnation wanted is forgotten. */
+  /** The `Links` for a node's new incarnation. What an earlier incarnation wanted is forgotten. */
   of(self: NodeId): Links {
     this.wanted.set(self, new Set());
     const contacts = () => [...this.machines.keys()].filter((id) => id !== self);
@@ -56,11 +59,12 @@ export class WantedLinks {
     };
   }
 
+  /** A link has closed. If this node still wants it, it reconnects. */
   broke(self: NodeId, other: NodeId): void {
     if (this.wants(self, other)) this.connectSoon(self, other);
   }
 
-  /** The other ends find out by themselves, each in its time. */
+  /** A node has crashed. Its links only close when the other ends give up, after `GIVEN_UP_MS`. */
   died(self: NodeId): void {
     const machine = this.machines.get(self)!;
     const { incarnation } = machine;

@@ -20,7 +20,7 @@ export interface EventAccount {
   readonly told: number;
   readonly leftOut: number;
   readonly lost: number;
-  /** In the newest batch. */
+  /** The sampling level of the newest batch. */
   readonly level: number;
 }
 
@@ -51,8 +51,8 @@ export class EventAccounts {
   }
 
   /**
-   * `Infinity` if nothing was reported. If no node ever sent a summary, as in a simulator's trace, everything was
-   * reported.
+   * A node's sampling level at a time; `Infinity` if it reported nothing. If no node ever sent a summary, as in a
+   * simulator's trace, everything was reported, and the level is 0.
    */
   levelAt(node: NodeId, time: Milliseconds): number {
     if (this.accounts.size === 0) return 0;

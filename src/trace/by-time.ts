@@ -25,7 +25,7 @@ export class ByTime<T> {
     return this.chunks.at(-1)?.at(-1);
   }
 
-  /** After others of the same time. */
+  /** Inserts an item, after any others with the same time. */
   add(item: T): void {
     const time = this.timeOf(item);
     this.size += 1;
@@ -56,7 +56,7 @@ export class ByTime<T> {
     }
   }
 
-  /** Including `to`, but not `from`. */
+  /** The items after `from`, up to and including `to`. */
   between(from: Milliseconds, to: Milliseconds): T[] {
     const found: T[] = [];
     for (let index = this.chunkOf(from); index < this.chunks.length; index++) {
@@ -109,7 +109,7 @@ export function firstIndex(end: number, predicate: (index: number) => boolean, s
   return start;
 }
 
-/** Many times what happens to one node or link in a lesson of several hours. */
+/** How many changes of a value are kept: many times what happens to one node or link in a lesson of several hours. */
 export const MAX_CHANGES = 1_000;
 
 export interface TimedValue<T> {

@@ -4,7 +4,10 @@ import type { TraceEvent } from './event.ts';
 import { MessageMatcher, type ReceiveEvent, type SendEvent } from './messages.ts';
 import { tickOf, Timeline } from './timeline.ts';
 
-/** Ten full recorders. At about 1 kB per event, that's 100 MB, about the most that a tab should take. */
+/**
+ * As many events as ten full `Recorder`s hold. At about 1 kB per event, that's 100 MB, about the most that a tab should
+ * take.
+ */
 export const MAX_INDEXED_EVENTS = 100_000;
 
 /**
@@ -97,13 +100,13 @@ export class Cone {
     this.reached = reachedFrom(event, timelines);
   }
 
-  /** 0 if nothing of the node is in the past. */
+  /** The last tick of this node that happened before the event; 0 if there's none. */
   pastUpTo(node: NodeId): Tick {
     const known = this.known.get(node) ?? 0;
     return node === this.event.node ? known - 1 : known;
   }
 
-  /** `Infinity` if nothing of the node is in the future. */
+  /** The first tick of this node that happened after the event; `Infinity` if there's none. */
   futureFrom(node: NodeId): Tick {
     return this.reached.get(node) ?? Infinity;
   }

@@ -28,8 +28,9 @@ export interface LogImage {
   readonly runs: readonly LogRun[];
 }
 
+/** Raft's state at each node over time, as an observer knows it from the nodes' notes. */
 export class ElectionNotes {
-  /** {configuration, algorithm, role, term, leader}. */
+  /** Each node's role. The notes have the fields `configuration`, `algorithm`, `role`, `term` and `leader`. */
   readonly roles = new StateNotes(PROTOCOL, 'role');
   readonly votes = new StateNotes(PROTOCOL, 'vote');
   readonly counts = new StateNotes(PROTOCOL, 'count');
@@ -103,7 +104,7 @@ function emptyLog(configuration: string): LogImage {
   return { configuration, baseIndex: 0, baseTerm: 0, runs: [] };
 }
 
-/** Returns null for nonsense. */
+/** The log after a `log` note, which replaces all entries from `from` on. Null if the note is invalid. */
 function withRun(log: LogImage, { from, to, term }: NoteDetail): LogImage | null {
   if (!isCount(from) || !isCount(to) || !isCount(term) || from > to) return null;
   const before = log.runs.filter((run) => run.from < from).map((run) => ({ ...run, to: Math.min(run.to, from - 1) }));

@@ -74,9 +74,9 @@ export type Happening =
   | {
       readonly type: 'order';
       readonly title: string;
-      /** Null if only this node got an order. */
+      /** The version of the room's state that has the change. Null if only this node got an order. */
       readonly version: number | null;
-      /** Null if this node's faults haven't changed. */
+      /** The faults that this node is under from now on. Null if they haven't changed. */
       readonly under: ActiveFaults | null;
     }
   /** The peer kept sending garbage. */

@@ -1,6 +1,9 @@
 /** Browsers stack combining marks without end, so a short text can paint over a whole page, and takes long to lay out. */
 
-/** On one letter. Burmese and Tibetan need nearly this many, and the flag of Scotland exactly as many. */
+/**
+ * The most marks that are shown on one letter. Burmese and Tibetan need nearly this many, and the flag of Scotland
+ * exactly as many.
+ */
 export const MAX_MARKS_SHOWN = 6;
 
 /** Everything that clings to the letter before it: combining marks, joiners, skin tones, and the Thai and Lao vowel am. */

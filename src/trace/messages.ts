@@ -75,7 +75,7 @@ function take<T>(map: Map<string, T[]>, key: string, item: T): void {
   else map.delete(key);
 }
 
-/** On its way, with the true times at both ends. */
+/** A message on its way, with the true times at both ends. */
 export interface Flight {
   readonly key: string;
   readonly send: SendEvent;
@@ -95,33 +95,33 @@ export interface Flight {
   readonly givenUpAt: Milliseconds;
 }
 
-/** The latency of a LAN. Each class takes twice as long as the previous one. */
+/** The longest latency in the first bucket, that of a LAN. Each further bucket doubles it. */
 const SHORTEST_MS: Milliseconds = 16;
 
-/** The last class is for everything over two minutes: a full queue and the largest latency. */
-const CLASSES = 14;
+/** The last bucket is for everything over two minutes: a full queue and the largest latency. */
+const BUCKETS = 14;
 
 /**
  * Finds the messages that were in flight at a given time. Messages of similar latency are grouped, and sorted by when
  * they were sent, so a search looks at few messages besides the ones that it returns.
  */
 export class Flights {
-  private readonly classes: readonly ByTime<Flight>[] = Array.from(
-    { length: CLASSES },
+  private readonly buckets: readonly ByTime<Flight>[] = Array.from(
+    { length: BUCKETS },
     () => new ByTime<Flight>(({ sentAt }) => sentAt),
   );
 
   add(flight: Flight): void {
-    this.classes[classOf(flight)]!.add(flight);
+    this.buckets[bucketOf(flight)]!.add(flight);
   }
 
   remove(flight: Flight): void {
-    this.classes[classOf(flight)]!.remove(flight);
+    this.buckets[bucketOf(flight)]!.remove(flight);
   }
 
-  /** Both included. */
+  /** The messages that were in flight at any time from `from` to `to`, both included. */
   during(from: Milliseconds, to: Milliseconds): Flight[] {
-    return this.classes.flatMap((flights, index) =>
+    return this.buckets.flatMap((flights, index) =>
       flights.between(from - longestOf(index), to).filter((flight) => endOf(flight) >= from),
     );
   }
@@ -131,13 +131,13 @@ function endOf({ arrivesAt, givenUpAt }: Flight): Milliseconds {
   return arrivesAt ?? givenUpAt;
 }
 
-function classOf(flight: Flight): number {
+function bucketOf(flight: Flight): number {
   const lasts = endOf(flight) - flight.sentAt;
   let index = 0;
-  while (index < CLASSES - 1 && lasts > longestOf(index)) index += 1;
+  while (index < BUCKETS - 1 && lasts > longestOf(index)) index += 1;
   return index;
 }
 
 function longestOf(index: number): Milliseconds {
-  return index === CLASSES - 1 ? Infinity : SHORTEST_MS * 2 ** index;
+  return index === BUCKETS - 1 ? Infinity : SHORTEST_MS * 2 ** index;
 }

@@ -2,7 +2,7 @@ import type { DropReason, TraceEvent } from './event.ts';
 
 export type ProtocolMetrics = ReturnType<Counters['snapshot']>;
 
-/** For frames that failed before their protocol was known. */
+/** Stands in for the protocol's name if a frame was dropped before its protocol was known. */
 export const UNATTRIBUTED = '?';
 
 /** Counts whole frames, including headers, of one protocol. */
@@ -35,7 +35,9 @@ export class Counters {
   }
 }
 
-/** As many as a vector clock has: all tabs in a day's lessons. */
+/**
+ * For how many nodes an observer keeps data: as many as a vector clock has, which covers all tabs in a day's lessons.
+ */
 export const MAX_COUNTED_NODES = 256;
 
 /** A node runs about a dozen protocols. More are counted together, as `?`. */

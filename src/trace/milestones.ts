@@ -7,7 +7,7 @@ import { ValueOverTime } from './by-time.ts';
 /** Each link has two ends: a full mesh of the largest room has 3,540. */
 const MAX_LINKS = 4_096;
 
-/** If a node is unplugged, only its links show that. */
+/** Whether a node is running. An unplugged node counts as `up`: only its links show that it's unplugged. */
 export type RunState = 'never-seen' | 'up' | 'paused' | 'crashed' | 'stopped';
 
 export interface RunStateInterval {
@@ -24,7 +24,7 @@ interface NodeStatus {
 interface LinkEnd {
   readonly up: boolean;
   readonly incarnation: Incarnation;
-  /** Empty while it's open. */
+  /** Why the link closed. Empty while it's open. */
   readonly reason: string;
   /** Open through a relay. */
   readonly relayed: boolean;
@@ -90,7 +90,7 @@ export class Milestones {
     return this.ends.get(`${node}>${peer}`)?.at(time)?.relayed === true;
   }
 
-  /** Empty if it's open, null if this end never reported the link. */
+  /** Why a link closed. Empty if it's open, null if this end never reported the link. */
   closeReason(node: NodeId, peer: NodeId, time: Milliseconds): string | null {
     return this.ends.get(`${node}>${peer}`)?.at(time)?.reason ?? null;
   }

@@ -8,6 +8,7 @@ export const MAX_RECORDED_EVENTS = 10_000;
 export class Recorder {
   private readonly ring: TraceEvent[] = [];
   private readonly capacity: number;
+  /** The position of the newest event: how many were ever recorded. */
   end = 0;
   /** Gets each event that has to make room for a newer one. */
   onDrop: (event: TraceEvent) => void = () => {};
@@ -56,6 +57,9 @@ const WINDOW_MS: Milliseconds = 15_000;
  */
 export class ObservedClock {
   private windowEnd: Milliseconds = -Infinity;
+  /**
+   * The least difference between arrival and sending, in the previous window (`before`) and in this one (`current`).
+   */
   private before: Milliseconds = Infinity;
   private current: Milliseconds = Infinity;
   private newest: Milliseconds = -Infinity;

@@ -8,7 +8,7 @@ export interface NoteDetail {
   readonly [key: string]: string | number | boolean | null;
 }
 
-/** In one kind of event. */
+/** The most subjects that are tracked for each node, in one kind of event. */
 const MAX_SUBJECTS = 16;
 
 /** Events that describe a state until the next one about the same subject. They can come in any order. */

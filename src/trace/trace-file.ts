@@ -25,7 +25,7 @@ const READ_VERSIONS = [2, 3, 4, TRACE_FILE_VERSION] as const;
 /** 256 clock entries take 7 kB. The rest is for a protocol's own events. */
 export const MAX_LINE_CHARACTERS = 1024 * 1024;
 
-/** Full recorders in a full room. */
+/** As many events as 60 full `Recorder`s hold. */
 export const MAX_FILE_EVENTS = 600_000;
 
 const MAX_NAME_LENGTH = 200;
@@ -69,7 +69,7 @@ export const summarySchema = v.strictObject({
   }),
 });
 
-/** The trace doesn't interpret the lesson. */
+/** The lesson's state (`is`) from a time on. The trace doesn't interpret it. */
 export interface LessonAt {
   readonly at: Milliseconds;
   readonly is: unknown;

@@ -39,6 +39,7 @@ export class TraceIndex {
   readonly causality: Causality;
   readonly traffic = new Traffic();
   readonly elections = new ElectionNotes();
+  /** Rises with every event and summary that is added, so that views can tell when to recompute. */
   changes = 0;
   private readonly events = new ByTime<TraceEvent>(({ at }) => at);
   private readonly notes = new Map<string, ByTime<NoteEvent>>();
@@ -46,7 +47,7 @@ export class TraceIndex {
   private readonly flightOf = new Map<SendEvent, Flight>();
   private readonly milestones = new Milestones();
   private readonly ordersByKey = new Map<string, TraceOrder>();
-  /** By the node that reported the order first. */
+  /** The keys of `ordersByKey`, by the node that reported the order first. */
   private readonly orderKeys = new Map<NodeId, Set<string>>();
   private readonly eventAccounts = new EventAccounts();
   private labDelays: ReadonlyMap<string, Milliseconds> = new Map();
@@ -107,7 +108,7 @@ export class TraceIndex {
     return this.events.between(from, to);
   }
 
-  /** Sorted by time. A long lesson has few of these. */
+  /** A protocol's notes, sorted by time. Even a long lesson has few of these. */
   notesOf(protocol: string): NoteEvent[] {
     return this.notes.get(protocol)?.between(-Infinity, Infinity) ?? [];
   }
@@ -156,12 +157,12 @@ export class TraceIndex {
     return this.milestones.isRelayed(node, peer, time);
   }
 
-  /** Empty if it hasn't closed, null if this end never had it. */
+  /** Why a link closed. Empty if it hasn't closed, null if this end never had it. */
   linkCloseReason(node: NodeId, peer: NodeId, time: Milliseconds): string | null {
     return this.milestones.closeReason(node, peer, time);
   }
 
-  /** On their way at any time from `from` to `to`, if their fate is known. */
+  /** The messages that were in flight at any time from `from` to `to`, if their fate is known. */
   flightsDuring(from: Milliseconds, to: Milliseconds): Flight[] {
     return this.flights.during(from, to).filter((flight) => this.isFateKnown(flight));
   }
@@ -265,11 +266,11 @@ const firstOf = (receipts: readonly ReceiveEvent[]): Milliseconds | null =>
 type OrderEvent = Extract<TraceEvent, { type: 'order' }>;
 
 /** A long-tailed latency is rarely more than this many standard deviations above its mean. */
-const SPREADS = 4;
+const MAX_DEVIATIONS = 4;
 
 function longestDelayOf(rule: AppliedFaults): Milliseconds {
   const { bytesPerSecond } = rule;
   const figure = (field: string) => (typeof rule[field] === 'number' ? rule[field] : 0);
   const queueMs = typeof bytesPerSecond === 'number' ? (1_000 * figure('queueBytes')) / bytesPerSecond : 0;
-  return figure('latencyMs') + SPREADS * figure('jitterMs') + figure('reorderMs') + queueMs;
+  return figure('latencyMs') + MAX_DEVIATIONS * figure('jitterMs') + figure('reorderMs') + queueMs;
 }

@@ -49,7 +49,7 @@ export class TraceFileReader {
   private rest = '';
   private refused: Refused | null = null;
 
-  /** @returns the complete lines in it */
+  /** Reads the next piece of the file, and returns the entries of the lines that it completes. */
   push(text: string): Portion {
     const lines = (this.rest + text).split('\n');
     this.rest = lines.pop()!;
@@ -209,7 +209,7 @@ function isEnd(value: unknown): value is v.InferOutput<typeof endSchema> {
   return v.is(endSchema, value);
 }
 
-/** As in 'bytes must be a number'. */
+/** A schema's issue in words, such as 'bytes must be a number'. */
 function faultOf(issue: v.BaseIssue<unknown>): string {
   const path = v.getDotPath(issue);
   return path === null ? issue.message : `${path} ${issue.message}`;

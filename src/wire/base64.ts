@@ -2,7 +2,7 @@ const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+
 /** Two characters for each 12 bits. */
 const PAIRS = Array.from(LETTERS).flatMap((a) => Array.from(LETTERS, (b) => a + b));
 const VALUES = new Map(Array.from(LETTERS, (letter, value) => [letter, value]));
-const FITS = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2,3})?$/;
+const BASE64_PATTERN = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2,3})?$/;
 
 /** Bytes as text, for stores that only take JSON: RFC 4648, section 4, without padding. */
 export function toBase64(bytes: Uint8Array): string {
@@ -16,7 +16,7 @@ export function toBase64(bytes: Uint8Array): string {
 
 /** Undefined if `toBase64` can't have written this. */
 export function fromBase64(text: string): Uint8Array | undefined {
-  if (!FITS.test(text)) return undefined;
+  if (!BASE64_PATTERN.test(text)) return undefined;
   const bytes = new Uint8Array(Math.floor((text.length * 3) / 4));
   let bits = 0;
   let at = 0;

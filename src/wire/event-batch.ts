@@ -14,9 +14,9 @@ export interface EventBatch {
   readonly sentAt: Milliseconds;
   /** The batch contains one in 2^level messages. */
   readonly level: number;
-  /** Earlier events that are lost for good. */
+  /** How many earlier events are lost for good. */
   readonly lost: number;
-  /** Since the previous batch, by protocol. */
+  /** The messages that sampling has left out since the previous batch, by protocol. */
   readonly leftOut: ReadonlyMap<string, LeftOut>;
   readonly events: readonly TraceEvent[];
 }
@@ -30,7 +30,7 @@ export const MAX_BATCH_EVENTS = 250;
 /** Leaves room for others in the same batch. */
 export const MAX_EVENT_BYTES = 32 * 1024;
 
-/** In the order they're sent. */
+/** The fields of each type of event, in the order in which they're encoded. */
 const FIELDS = {
   start: [],
   stop: [],
@@ -79,7 +79,7 @@ export function encodeEventBatch({ leftOut, ...head }: Omit<EventBatch, 'events'
   const written: Uint8Array[] = [];
   let freeBytes = MAX_BATCH_BYTES - encodedBytes(rest) - 100;
   let before = beginningOf(0);
-  /** The last events may not fit. */
+  /** How many of the events were consumed. The rest don't fit into this batch. */
   let taken = 0;
   /** How many events fit into no batch, and are missing. */
   let tooLarge = 0;

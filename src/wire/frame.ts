@@ -117,7 +117,7 @@ function dropped(reason: DropReason): Decoded {
 /** Enough for any message, and safe for recursion. */
 export const MAX_BODY_DEPTH = 32;
 
-/** JSON and byte strings are enough. */
+/** Turns MessagePack's extension types off, because JSON values and byte strings are enough. */
 const noExtensions = { tryToEncode: () => null, decode: () => null };
 const encoder = new Encoder({ maxDepth: MAX_BODY_DEPTH, extensionCodec: noExtensions });
 const decoder = new Decoder({
@@ -144,7 +144,7 @@ export function decodeBody(bytes: Uint8Array): { ok: true; value: unknown } | { 
   try {
     return { ok: true, value: decoder.decode(bytes) };
   } catch {
-    // Only keys can still be wrong: not a text, or one that would change a prototype.
+    // After `isComplete`, only a map's key can be wrong: it isn't a string, or it would change a prototype.
     return { ok: false };
   }
 }
@@ -152,7 +152,9 @@ export function decodeBody(bytes: Uint8Array): { ok: true; value: unknown } | { 
 /** How many values are still missing at each depth. */
 const pending = new Float64Array(MAX_BODY_DEPTH + 1);
 
-/** For each head from 0xc0 on, the width of the number after it: the value itself, or a length. */
+/**
+ * For each of MessagePack's first bytes from 0xc0 on, the width of the number after it: the value itself, or a length.
+ */
 const WIDTHS = [0, 0, 0, 0, 1, 2, 4, 0, 0, 0, 4, 8, 1, 2, 4, 8, 1, 2, 4, 8, 0, 0, 0, 0, 0, 1, 2, 4, 2, 4, 2, 4];
 
 /**

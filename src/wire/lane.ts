@@ -45,12 +45,15 @@ export function chunksOf(frame: Uint8Array): Uint8Array[] {
   return chunks;
 }
 
-/** Holds at most one frame's bytes. */
+/** Joins the chunks from `chunksOf` into frames again. It holds at most one frame's bytes. */
 export class Reassembler {
   private pieces: Uint8Array[] = [];
   private bytes = 0;
 
-  /** Never throws. May keep the bytes. */
+  /**
+   * Takes the next chunk, and returns the frame if it's complete. It never throws, and may keep a reference to the
+   * chunk.
+   */
   accept(chunk: Uint8Array): Uint8Array | 'incomplete' | 'garbage' {
     const piece = chunk.subarray(1);
     this.pieces.push(piece);

@@ -13,7 +13,7 @@ import { memberSchema, nodeIdSchema, nonceSchema, roomCodeSchema, signalSchema }
 /** Raise it with every change of these messages. */
 export const LINK_VERSION = 15;
 
-/** By this end's candidate: in the same network, through a NAT, or through a relay. */
+/** A link's path, by the type of this end's ICE candidate: in the same network, through a NAT, or through a relay. */
 const pathSchema = v.picklist(['host', 'srflx', 'relay']);
 export type Path = v.InferOutput<typeof pathSchema>;
 

@@ -34,7 +34,7 @@ export function bytesUpTo(limit: number) {
   return v.custom<Uint8Array>((x) => x instanceof Uint8Array && x.length <= limit, `not up to ${limit} bytes`);
 }
 
-/** A node's ticket (`room/identity/tickets.ts`), and its signature. */
+/** The size of a proof: a node's ticket (`room/identity/tickets.ts`), and its signature. */
 export const MAX_PROOF_BYTES = 160;
 
 export function copyJson(value: Json): Json {
@@ -48,7 +48,7 @@ export function payloadSchema(maxBytes: number) {
   );
 }
 
-/** The message says why it can't be sent. */
+/** Thrown for a payload that can't be sent. The message says why. */
 export class UnfitPayload extends Error {
   override readonly name = 'UnfitPayload';
 }
@@ -69,11 +69,11 @@ export function assertFit(payload: unknown, maxBytes: number, what: string): ass
 }
 
 /** One surrogate without the other would become another character on its way. */
-const HALF_A_LETTER = /\p{Surrogate}/u;
+const LONE_SURROGATE = /\p{Surrogate}/u;
 
 /** Whether every text in it is well-formed UTF-16, and so arrives unchanged. */
 export function isWellFormed(value: Json): boolean {
-  if (typeof value === 'string') return !HALF_A_LETTER.test(value);
+  if (typeof value === 'string') return !LONE_SURROGATE.test(value);
   if (typeof value !== 'object' || value === null) return true;
   return Object.entries(value).every(([key, item]) => isWellFormed(key) && isWellFormed(item as Json));
 }

@@ -16,8 +16,8 @@ export const MAX_CAPACITY = 160;
 export const MAX_TEACHERS = 4;
 
 /**
- * One for each node of an ordinary class. Each costs every node a connection and reports, so a larger class watches in
- * groups.
+ * How many students' pages may watch the whole class: one for each node of an ordinary class. Each costs every node a
+ * connection and reports, so a larger class watches in groups.
  */
 export const MAX_ONLOOKERS = 12;
 

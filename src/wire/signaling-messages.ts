@@ -99,6 +99,7 @@ export const relaySchema = v.object({
 });
 export type Relay = v.InferOutput<typeof relaySchema>;
 
+/** A tab's update of its own name or plug. */
 export const presentSchema = v.object({
   name: v.optional(nameSchema),
   plugged: v.optional(v.boolean()),

@@ -1,13 +1,14 @@
 import { deflateRawSync } from 'node:zlib';
 import { crc32 } from '#src/wire/frame.ts';
 
-/** A fixed date, 1 January 1980, makes builds reproducible. */
+/** 1 January 1980, as a date of MS-DOS. A fixed date makes builds reproducible. */
 const DATE = 0x21;
 
-/** For names in UTF-8. */
+/** The flag which says that file names are in UTF-8. */
 const FLAGS = 0x0800;
 const DEFLATED = 8;
 
+/** A ZIP archive of these text files. */
 export function zipOf(files: { readonly [path: string]: string }): Buffer {
   const contents: Buffer[] = [];
   const directory: Buffer[] = [];

@@ -63,7 +63,10 @@ export const cancelOf =
     if (entryPoints.delete(callback)) post('cancel', callback);
   };
 
-/** Registers the entry points. `load` runs once, before the snapshot. All others run in an incarnation. */
+/**
+ * Registers the functions that the sandbox can call by name. `load` runs once, before the engine's memory is saved. The
+ * others run each time a node starts from that saved memory.
+ */
 export function serve(byName: { readonly load: EntryPoint; readonly [name: string]: EntryPoint }): void {
   for (const [name, entry] of Object.entries(byName)) entryPoints.set(name, entry);
 }

@@ -10,42 +10,44 @@ import { call, cancelOf, registerCallback, modules, registerOnce, serve } from '
 /** Gives a student's protocol for a lab its host. `../student-lab.ts` carries out the calls. */
 
 type Host = LabHost<AnyLabTypes> & AllServices;
-type About = Pick<Host, 'self' | 'group' | 'others' | 'settings' | 'secret' | 'persisted'>;
+type HostFields = Pick<Host, 'self' | 'group' | 'others' | 'settings' | 'secret' | 'persisted'>;
 type Answers = readonly (readonly [NodeId, object])[];
 
 let protocol: AnyLab['protocol'];
 let player: Player<AnyLabTypes>;
 
 /** Makes a call whose first argument is a callback, and returns what cancels it. */
-function begin(name: string, callback: number, ...args: readonly unknown[]) {
+function cancellableCall(name: string, callback: number, ...args: readonly unknown[]) {
   call(name, callback, ...args);
   return cancelOf(callback);
 }
 
+/** Answers cross the bridge as a list of pairs, but the protocol expects a Map. */
 const withMap =
   <Result>(act: (answers: ReadonlyMap<NodeId, object>) => Result) =>
   (answers: Answers) =>
     act(new Map(answers));
 
-const hostOf = (about: About): Host => ({
-  ...about,
+const hostOf = (fields: HostFields): Host => ({
+  ...fields,
   random: () => call('random'),
   monotonic: () => call('monotonic'),
   wallClock: () => call('wallClock'),
-  after: (delay, callback) => begin('after', registerOnce(callback), String(delay)),
-  persist(some) {
-    Object.assign(about.persisted, some);
-    call('persist', some);
+  after: (delay, callback) => cancellableCall('after', registerOnce(callback), String(delay)),
+  persist(changes) {
+    Object.assign(fields.persisted, changes);
+    call('persist', changes);
   },
-  report: (some) => call('report', some),
+  report: (changes) => call('report', changes),
   send: (to, type, body) => call('send', to, type, body),
-  callWithRetry: (to, type, body, onEnd) => begin('callWithRetry', registerOnce(withMap(onEnd)), to, type, body),
+  callWithRetry: (to, type, body, onEnd) =>
+    cancellableCall('callWithRetry', registerOnce(withMap(onEnd)), to, type, body),
   callUntil(isEnough, to, type, body, onEnd) {
     const enough = registerCallback(withMap((answers) => Boolean(isEnough(answers))));
-    return begin('callUntil', registerOnce(withMap(onEnd)), enough, to, type, body);
+    return cancellableCall('callUntil', registerOnce(withMap(onEnd)), enough, to, type, body);
   },
   choose: (question, from, onChoice, until) =>
-    begin(
+    cancellableCall(
       'choose',
       registerOnce(onChoice),
       question,
@@ -78,8 +80,8 @@ serve({
     ]);
   },
 
-  create(about: About) {
-    const host = hostOf(about);
+  create(fields: HostFields) {
+    const host = hostOf(fields);
     // The page ‘Try it’ allows it, so it mustn't cost a mark.
     Math.random = host.random;
     player = protocol.create(host);
@@ -88,9 +90,9 @@ serve({
   start: () => void player.start?.(),
 
   hear(type: string, from: NodeId, body: object, question: number) {
-    const answer = (said: object) => {
+    const answer = (reply: object) => {
       // The schemas are the student's own, so they're checked here. A node drops an answer that doesn't fit.
-      if (v.is(v.object(protocol.messages[type]?.[1] ?? {}), said)) call('answer', question, said);
+      if (v.is(v.object(protocol.messages[type]?.[1] ?? {}), reply)) call('answer', question, reply);
     };
     player[type]?.(from, body, answer);
   },

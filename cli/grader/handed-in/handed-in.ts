@@ -17,6 +17,7 @@ const MAX_CANDIDATES = 20;
 /** These files come with any project, and are nobody's work. */
 const TOOL_FILES = ['package.json', 'package-lock.json', 'tsconfig.json'];
 
+/** The code for one task. */
 export interface Work {
   /** A project, or the name of a lab. Null for code that could be meant for either project. */
   readonly task: string | null;

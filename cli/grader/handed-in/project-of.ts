@@ -7,7 +7,10 @@ export type Project = typeof RAFT | typeof CRDT_PROJECT;
 
 const TYPE = `(${CRDT_TYPES.join('|')})`;
 
-/** Both are for tokens with a space between them. A list of exports has a limit, so a huge file is still quick. */
+/**
+ * These two patterns match code whose tokens are joined by single spaces. The search inside `export { … }` is limited
+ * to 200 characters, so that a huge file is still quick.
+ */
 const EXPORTS_CRDT = new RegExp(`\\bexport ((const|let|var) |\\{[^}]{0,200} )${TYPE} `);
 const EXPORTS_DEFAULT = /\bexport (default|\{[^}]{0,200} default) /;
 

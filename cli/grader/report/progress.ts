@@ -5,6 +5,7 @@ const LOGGED_BARS = 10;
 
 /** One bar for several submissions. In a terminal it stays below the lines that are printed. */
 export class ProgressBar {
+  /** How much of each submission is graded, from 0 to 1. */
   private readonly shares: number[];
   private readonly stream: Pick<NodeJS.WriteStream, 'isTTY' | 'write'>;
   private drawnText = '';

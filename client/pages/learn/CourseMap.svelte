@@ -12,14 +12,14 @@
   import { firstOpenStep, isStepDone } from './achievements.ts';
   import { addressOf } from './address.ts';
 
-  /** What there is to do, and what this browser has done: of the whole course, or of a shorter plan. */
+  /** Lists the steps of the whole course or of a shorter plan, and ticks those that were done in this browser. */
   const { plan, problem }: { plan: Plan; problem: string | null } = $props();
   const isCourse = $derived(plan === COURSE);
   const open = $derived(firstOpenStep(plan));
   const doneIn = ({ steps }: Plan) => steps.filter(isStepDone).length;
 
   const rows = $derived(plan.steps.map((step, index) => ({ step, index })));
-  /** A step belongs to the chapter of its lab. Free play comes before its lab. */
+  /** The title of a step's chapter. A demonstration belongs to the lab after it, and other steps to the lab before. */
   function chapterOf(index: number): string | undefined {
     const step = plan.steps[index]!;
     if ('watch' in step) return chapterOf(index + 1);

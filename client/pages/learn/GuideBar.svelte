@@ -16,7 +16,7 @@
     board: 'The boards have merged. Scroll down to see what last write wins has lost, and a CRDT has kept.',
   };
 
-  const onward = $derived.by(() => {
+  const nextLabel = $derived.by(() => {
     const next = plan.steps[at + 1];
     if (next === undefined) return 'Back to the map';
     if ('puzzle' in next) return 'lab' in step ? 'Next: break it yourself' : 'Next: a puzzle';
@@ -27,7 +27,7 @@
   const roundStep = $derived(lesson?.steps.find(({ isDone }) => !isDone));
   const isMyTurn = $derived(lesson?.waitingFor.includes(learner.node.roomConnection.self.name) ?? false);
 
-  /** Without a button, the learner can only skip the step. */
+  /** What the bar says now, and the label of its button. Without a button, the learner can only skip the step. */
   const guide = $derived.by((): { readonly says: string; readonly button?: string } => {
     if (problem !== null) return { says: problem, button: 'Try again' };
     switch (move?.kind) {
@@ -52,10 +52,10 @@
       case 'heal':
         return { says: 'The class is split. Write some more: the other side does, too.', button: 'Heal the split' };
       case 'merge':
-        return { says: 'Predict the result, and press ‘Merge’.', button: onward };
+        return { says: 'Predict the result, and press ‘Merge’.', button: nextLabel };
       case 'step':
         if ('puzzle' in step && !learner.isStepDone) return { says: 'You are the network. Can you reach the goal?' };
-        return { says: 'watch' in step ? FREE_PLAY[step.watch] : '', button: onward };
+        return { says: 'watch' in step ? FREE_PLAY[step.watch] : '', button: nextLabel };
     }
   });
   const progress = $derived(lesson?.phase === 'play' && !isMyTurn ? roundStep?.progress : null);

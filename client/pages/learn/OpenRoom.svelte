@@ -4,7 +4,7 @@
   import Boundary from '../../ui/Boundary.svelte';
   import Fetched from '../../ui/Fetched.svelte';
 
-  /** Makes a room for a learner, and loads the class only then, so that the map stays light. */
+  /** Creates a room for a learner. The code of the class is only loaded after that, so the course map loads fast. */
   const { plan, step }: { plan: Plan; step: number } = $props();
   const loadClass = () => import('./OwnClass.svelte');
 </script>

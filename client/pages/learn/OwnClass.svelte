@@ -26,7 +26,7 @@
 
   const { lesson } = $derived(teacher.snapshot);
   const { classSnapshot } = $derived(teacher);
-  /** A phone has its own picture of the board. */
+  /** The demonstration to show below the student's page. Never the board, which that page already shows. */
   const watched = $derived('watch' in learner.step && learner.step.watch !== 'board' ? learner.step.watch : null);
   const pageState = new StageState();
   const motion = liveAnimationTime;
@@ -36,7 +36,7 @@
   // The picture rings the learner's own node.
   $effect(() => void (ownId && untrack(() => pageState.selection.selectNode(ownId))));
 
-  /** Each phase begins at the top, also if the learner has scrolled down to the picture. */
+  /** Changes with each step, round and result. The page then scrolls back to the top. */
   const phase = $derived(`${learner.at} ${lesson?.round} ${lesson?.phase === 'result'}`);
   let page: HTMLElement;
   $effect(() => {

@@ -1,7 +1,7 @@
 import type { Plan, PlanStep } from '#src/plans/plan.ts';
 import { type Achievement, isDone } from '../../platform/storage/progress.ts';
 
-/** The same step counts in every plan that has it. A lab's variant is a step of its own. */
+/** The key under which a step is marked as done. It's the same in every plan. A lab's variant has a key of its own. */
 export function achievementOf(step: PlanStep): Achievement {
   if ('lab' in step) return `lab:${step.lab}${step.settings ? ` ${JSON.stringify(step.settings)}` : ''}`;
   if ('puzzle' in step) return `puzzle:${step.puzzle}`;
@@ -11,7 +11,7 @@ export function achievementOf(step: PlanStep): Achievement {
 
 export const isStepDone = (step: PlanStep): boolean => isDone(achievementOf(step));
 
-/** Where a learner goes on. A puzzle that was skipped holds nobody up. Null if everything is done. */
+/** The index of the first step that isn't done. Skipped puzzles come last. Null if everything is done. */
 export function firstOpenStep({ steps }: Plan): number | null {
   const open = steps.flatMap((step, index) => (isStepDone(step) ? [] : [{ step, index }]));
   return (open.find(({ step }) => !('puzzle' in step)) ?? open[0])?.index ?? null;

@@ -22,15 +22,15 @@ export class Learner {
   readonly teacher: TeacherSession;
   problem = $state<string | null>(null);
   /** The index of the current step. */
-  readonly at: number = $derived.by(() => Math.max(this.#view?.at ?? -1, this.#firstStep));
+  readonly at: number = $derived.by(() => Math.max(this.#planView?.at ?? -1, this.#firstStep));
   readonly step: PlanStep = $derived.by(() => this.plan.steps[this.at]!);
-  readonly hasBegun: boolean = $derived.by(() => (this.#view?.at ?? -1) >= 0);
+  readonly hasBegun: boolean = $derived.by(() => (this.#planView?.at ?? -1) >= 0);
   /** What the plan would do next. Null while the class is arriving, or a move is being made. */
-  readonly move = $derived.by(() => (this.hasBegun && !this.#view!.isBusy ? this.#view!.next : null));
-  /** Progress isn't reactive, so it's read again with each snapshot. */
+  readonly move = $derived.by(() => (this.hasBegun && !this.#planView!.isBusy ? this.#planView!.next : null));
+  /** Stored progress isn't reactive, so this reads it again with each snapshot. */
   readonly isStepDone = $derived.by(() => (void this.teacher.snapshot, isStepDone(this.step)));
   readonly #firstStep: number;
-  readonly #view = $derived.by(() => this.teacher.snapshot.plan);
+  readonly #planView = $derived.by(() => this.teacher.snapshot.plan);
 
   constructor(plan: Plan, firstStep: number, { code, key }: NewRoom) {
     this.plan = plan;
@@ -76,38 +76,38 @@ export class Learner {
 
   async next(): Promise<void> {
     const isExample = 'example' in this.step;
-    if (this.move?.kind !== 'step' && !isExample) return this.#try(this.teacher.plan.next());
-    // These two have no end of their own, so the learner says when they're done.
+    if (this.move?.kind !== 'step' && !isExample) return this.#showProblemOf(this.teacher.plan.next());
+    // Demonstrations and examples have no end of their own, so they're done when the learner moves on.
     if ('watch' in this.step || isExample) markDone(achievementOf(this.step));
     await this.skip();
   }
 
   /** After the last step, it goes to the overview of the plan. */
   async skip(): Promise<void> {
-    if (this.at + 1 < this.plan.steps.length) await this.#try(this.teacher.plan.goTo(this.at + 1));
+    if (this.at + 1 < this.plan.steps.length) await this.#showProblemOf(this.teacher.plan.goTo(this.at + 1));
     else location.hash = addressOf({ plan: this.plan, step: null });
   }
 
   /** Goes back to before the round, so that the plan plays it again. */
   async playAgain(): Promise<void> {
-    await this.#try(this.teacher.lesson.back());
+    await this.#showProblemOf(this.teacher.lesson.back());
   }
 
   async playVariant(lab: string, settings: Parameters<TeacherSession['lesson']['open']>[1]): Promise<void> {
-    await this.#try(this.teacher.lesson.open(lab, settings));
+    await this.#showProblemOf(this.teacher.lesson.open(lab, settings));
   }
 
   async #begin(): Promise<void> {
     const { teacher } = this;
     const classmates = teacher.classmates(SOLO_CLASSMATES);
     void teacher.change({ do: 'choose', choices: { studentsMayUnplug: true } });
-    // A lab would add more of them if it didn't see these yet. Other steps needn't wait.
+    // A lab would add more simulated students if it didn't see these yet. Other steps needn't wait.
     if ('lab' in this.step || 'watch' in this.step) await classmates;
-    await this.#try(teacher.plan.use(this.plan));
-    if (this.problem === null) await this.#try(teacher.plan.goTo(this.#firstStep));
+    await this.#showProblemOf(teacher.plan.use(this.plan));
+    if (this.problem === null) await this.#showProblemOf(teacher.plan.goTo(this.#firstStep));
   }
 
-  async #try(done: Promise<string | null>): Promise<void> {
+  async #showProblemOf(done: Promise<string | null>): Promise<void> {
     this.problem = null;
     this.problem = await done;
   }

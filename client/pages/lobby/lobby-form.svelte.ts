@@ -4,6 +4,7 @@ import { site } from '../../route.ts';
 import type { LobbyActions } from '../../session/lobby.ts';
 
 export class LobbyForm {
+  /** The room code, as it was typed. */
   typed = $state('');
   busy = $state<'making' | 'joining' | null>(null);
   makeProblem = $state<string | null>(null);

@@ -13,7 +13,7 @@
   import PlanEditor from '../../views/plan-editor/PlanEditor.svelte';
   import { savePlan } from '../../views/plan-editor/saved-plans.ts';
 
-  /** For the evening before: plans without a room. */
+  /** The page on which a teacher chooses and edits lesson plans, without a room. */
   let draft = $state.raw<Draft | null>(null);
   let problem = $state<string | null>(null);
 
@@ -31,7 +31,7 @@
       return;
     }
     const linked = new Draft(opened.plan);
-    // From now on it's among the plans of every room in this browser, and a reload mustn't bring back the link's version.
+    // Once the plan is saved in this browser, the link is dropped, so that a reload can't bring back its version.
     if (savePlan(linked.id, opened.plan)) history.replaceState(null, '', location.pathname);
     edit(linked);
   }

@@ -9,7 +9,7 @@
 
   const { playground }: { playground: Playground } = $props();
 
-  /** Browsers limit how often a page may change its address. */
+  /** The address is only updated after this pause, because browsers limit how often a page may change it. */
   const ADDRESS_AFTER_MS = 400;
 
   // Keeps the edits in the address, so that a reload loses none.
@@ -23,7 +23,7 @@
 
   function follow(): void {
     playground.open(location.hash);
-    // On a phone, the examples are below.
+    // On a phone, the list of examples is at the bottom, so the chosen one would open out of sight.
     main.scrollTo(0, 0);
     scrollTo(0, 0);
   }

@@ -20,7 +20,7 @@
   const name = $derived(address.hash.slice(1));
   const open = $derived(PUZZLES.get(name));
   const solved = new SvelteSet(names.filter((each) => isDone(`puzzle:${each}`)));
-  /** The next one that isn't solved yet. After the hardest come those that were skipped. */
+  /** The next unsolved puzzle. After the last one, the search wraps around to those that were skipped. */
   const next = $derived.by(() => {
     const place = names.indexOf(name);
     return [...names.slice(place + 1), ...names.slice(0, Math.max(0, place))].find((each) => !solved.has(each));

@@ -7,7 +7,7 @@ showPage(PuzzlesPage, { address });
 
 addEventListener('hashchange', () => {
   address.hash = location.hash;
-  // As if it were a new page.
+  // Resets the focus and the scroll position, as a new page would.
   document.querySelector('main')!.focus({ preventScroll: true });
   scrollTo(0, 0);
 });

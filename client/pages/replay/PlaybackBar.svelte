@@ -17,6 +17,7 @@
   const { order } = $derived(moment.scene);
   const orderText = $derived(order === null ? '' : `The teacher ${order.title}`);
   const labs = $derived(opened.lesson?.labs ?? []);
+  /** Where a time is on the track, as a CSS percentage. */
   const share = (at: number): string => `${(100 * (Math.min(to, Math.max(from, at)) - from)) / (to - from)}%`;
   const elapsedLabel = (at: number): string => clockLabel(at - from, 100);
 </script>

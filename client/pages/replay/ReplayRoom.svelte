@@ -29,7 +29,7 @@
       if (event) seek(event.at);
     }
 
-    /** The last event is when the problem became evident. */
+    /** Also seeks to the last of the events, which is when the problem became evident. */
     override showInTime(events: readonly TraceEvent[]): void {
       super.showInTime(events);
       seek(events.at(-1)?.at ?? moment.at);

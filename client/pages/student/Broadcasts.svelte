@@ -12,7 +12,7 @@
   const { snapshot, pageState }: Props = $props();
   const crashed = $derived(snapshot.self.state === 'crashed');
   const newestFirst = $derived(snapshot.deliveries.toReversed());
-  /** Only as many messages as fit a screen: when they come fast, each one is laid out and painted many times. */
+  /** About a screenful. A longer list is slow to lay out and paint when messages come fast. */
   const INITIALLY_SHOWN = 12;
   let showsAll = $state(false);
   const shown = $derived(showsAll ? newestFirst : newestFirst.slice(0, INITIALLY_SHOWN));

@@ -9,6 +9,7 @@
   }
   const { reachesNobody }: Props = $props();
 
+  /** Whether to warn that this device's screen may go to sleep. */
   let sleeps = $state(keepScreenOn());
 
   function done(): void {

@@ -6,7 +6,7 @@
   const path = $derived(site.student(code));
 </script>
 
-<!-- Without an opener, or the new tab would start with a copy of this one's identity. -->
+<!-- The link has `noopener`, or the new tab would start with a copy of this one's identity. -->
 <div>
   {#if site.isShared}
     <p class="dim">A mesh needs two. On another device, open</p>

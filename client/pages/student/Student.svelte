@@ -8,7 +8,7 @@
 
   interface Props {
     studentNode: StudentNode;
-    /** For somebody who learns alone: in place of the room's header, and below what the class does together. */
+    /** For learning alone: `header` replaces the room's header, and `below` goes under the lab or demonstration. */
     header?: Snippet;
     below?: Snippet;
   }
@@ -22,7 +22,7 @@
   const isAsking = $derived(lesson?.phase === 'ask' || lesson?.phase === 'answers');
   const needsBoard = $derived(lesson ? lesson.shares : watching === 'board');
   const loadBoard = () => import('./board/OwnBoard.svelte');
-  // Loads the view while everybody thinks about the question. Later, the server may be down.
+  // Loads the board's code while everybody thinks about the question. Later, the server may be down.
   $effect(() => void (needsBoard && loadBoard().catch(() => {})));
 
   onMount(() => {
@@ -53,7 +53,7 @@
   {@render props.below?.()}
 {/snippet}
 
-<!-- The session is outside, so it goes on while the page is replaced. -->
+<!-- The session lives outside this boundary, so it goes on if an error replaces the page. -->
 <Boundary what="this page">
   <StudentPage snapshot={session.snapshot} actions={session} {lab} header={props.header} />
 </Boundary>

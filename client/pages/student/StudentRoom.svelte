@@ -26,7 +26,7 @@
     snapshot: StudentSnapshot;
     actions: StudentActions;
     pageState: StudentPageState;
-    /** Replaces all other parts. */
+    /** The lab, exercise or demonstration. While it's shown, it replaces all other parts of the page. */
     lab: Snippet;
     /** Replaces the room's header and notices. */
     header?: Snippet | undefined;

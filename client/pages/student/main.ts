@@ -11,7 +11,7 @@ import { StudentNode } from '../../session/student/student-node.ts';
 
 const RETRY_MS = 2_000;
 
-const TOUCHES = ['pointermove', 'pointerdown', 'keydown'] as const;
+const INPUT_EVENTS = ['pointermove', 'pointerdown', 'keydown'] as const;
 
 function setText(id: 'arriving' | 'links', text: string): void {
   const element = document.getElementById(id);
@@ -74,7 +74,7 @@ if (route.page === 'student') {
   studentNode.start();
   openConsole(studentNode);
   const touched = new Promise((resolve) => {
-    for (const kind of TOUCHES) addEventListener(kind, resolve, { once: true });
+    for (const kind of INPUT_EVENTS) addEventListener(kind, resolve, { once: true });
   });
   await arrive(studentNode, {
     progress: (open, total) => setText('links', `${linkedTo(open, total)}.`),

@@ -20,7 +20,7 @@
   });
 </script>
 
-<!-- The session is outside, so the lesson and its recording go on while the page is replaced. -->
+<!-- The session lives outside this boundary, so the lesson and its recording go on if an error replaces the page. -->
 <Boundary what="this page">
   <TeacherPage
     snapshot={session.snapshot}

@@ -46,7 +46,7 @@
     () => props.snapshot,
   );
   const { lesson, plan } = $derived(snapshot);
-  /** Any other view takes its place on the projector, and leaves it on the phones. */
+  /** The exercise on the projector. A lab or another view hides it here, but it stays on the phones. */
   const exercise = $derived(lesson || pageState.view ? null : snapshot.network.choices.exercise);
   const loadExercise = () => import('../../views/Exercise.svelte');
   const loadPlanPanel = () => import('./plan/PlanPanel.svelte');
@@ -56,7 +56,7 @@
   const { cover } = pageState;
   const hasNodes = $derived(snapshot.nodes.length > 0);
   const watched = $derived(cover.isShown || !hasNodes ? null : pageState.watched);
-  /** The projector follows the room: to a lab's picture, and back to what the phones show. Also after a reload. */
+  /** The demonstration that the projector switches to: the open lab's, or else the one that the phones show. */
   const followed = $derived(
     lesson ? (LABS.find(({ name }) => name === lesson.name)?.watch ?? null) : snapshot.network.choices.watching,
   );
@@ -78,7 +78,10 @@
     if (hasNodes) for (const load of Object.values(WATCH_STAGES)) load().catch(() => {});
   });
 
-  /** At this page's own address, because the browser keeps a plan for one origin. The Teach link may name another. */
+  /**
+   * The teacher's link at this page's own origin, where the browser has stored the plan. The Teach link may name
+   * another origin.
+   */
   const teachUrlHere = () => site.teacher(snapshot.code, new URL(actions.teachUrl()).hash.slice(1));
 
   const PHASES = {

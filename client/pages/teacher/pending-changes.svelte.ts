@@ -8,6 +8,7 @@ export class PendingChanges<Values extends object> {
   readonly #base: () => Values;
   readonly #send: (values: Partial<Values>) => Promise<string | null>;
 
+  /** The server's values, with the unconfirmed changes applied. */
   readonly shown: Values = $derived.by(() => ({ ...this.#base(), ...this.#pending }));
   readonly isSaving = $derived(this.#pending !== null && this.problem === null);
 

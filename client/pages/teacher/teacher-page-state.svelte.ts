@@ -35,7 +35,7 @@ export class TeacherPageState extends StageState {
   readonly #snapshot: () => TeacherSnapshot;
   /** If the teacher picked a tool while the board was shown, the page returns to the board once the wall is drawn. */
   #viewAfterWall: 'board' | null = null;
-  /** What this page has asked the room to watch, oldest first, until the room's state says so. */
+  /** The demonstrations that this page has requested, oldest first, until the room's state confirms them. */
   #requestedWatches: (Watch | null)[] = [];
   #knownNames = new Map<NodeId, string>();
   /** The first roster isn't announced. */
@@ -68,6 +68,7 @@ export class TeacherPageState extends StageState {
     if (this.problem === null) this.selection.clear();
   }
 
+  /** Announces to screen readers which nodes have joined or left, and deselects those that have left. */
   watchRoster(): void {
     const { nodes, phase } = this.#snapshot();
     if (phase.at !== 'inside') return;
@@ -94,8 +95,8 @@ export class TeacherPageState extends StageState {
   }
 
   /**
-   * Shows what the room now watches, unless this page has asked for that itself: then it was shown at the click, and the
-   * teacher may have moved on since.
+   * Shows the room's current demonstration, unless this page has requested it: then it was already shown at the click,
+   * and the teacher may have moved on since.
    */
   follow(watching: Watch | null, isInLab: boolean): void {
     const request = isInLab ? -1 : this.#requestedWatches.indexOf(watching);
@@ -147,7 +148,7 @@ export class TeacherPageState extends StageState {
       if (this.#snapshot().canUndo) void this.networkTools.undo();
       return;
     }
-    // The page's other keys do nothing in a dialog.
+    // Q also closes the QR dialog. That's handled first, because `shortcut` ignores keys in a dialog.
     if (this.qrOpen && event.key.toLowerCase() === 'q') this.qrOpen = false;
     const key = shortcut(event);
     if (key === null) return;

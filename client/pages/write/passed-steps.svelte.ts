@@ -21,7 +21,7 @@ export class PassedSteps {
     if (!this.has(step)) this.#passed = [...this.#passed, step];
   }
 
-  /** Where to go on: the first step that has never passed, or else the last one. */
+  /** The first step that has never passed, or else the last one. */
   get next(): number {
     return this.#all.find((step) => !this.has(step)) ?? this.#count;
   }

@@ -29,19 +29,20 @@ export interface Identity {
 const storageKey = (storageName: string): string => `netsplit.${storageName}`;
 const CHANNEL = 'netsplit.identity';
 
-/** Even a hidden tab answers within a few milliseconds, because messages aren't throttled. */
+/** How long to wait for another tab to say that it has this id. Even a hidden tab answers within milliseconds. */
 const PROBE_MS = 120;
 
-const KEY_LETTERS = Math.ceil((SECRET_KEY_BYTES * 4) / 3);
+const KEY_BASE64_LENGTH = Math.ceil((SECRET_KEY_BYTES * 4) / 3);
 
 const storedSchema = v.object({
   id: nodeIdSchema,
-  key: v.pipe(v.string(), v.length(KEY_LETTERS)),
+  key: v.pipe(v.string(), v.length(KEY_BASE64_LENGTH)),
   incarnation: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
   chosenName: v.optional(nameSchema),
   givenName: v.optional(nameSchema),
 });
 
+/** A message between the tabs of this browser: `ask` whether an id is in use, or answer that it's `held`. */
 type Probe = { readonly ask: NodeId; readonly instance: string } | { readonly held: NodeId };
 
 /** Sorts after every real instance, so a probe with it only asks whether the id is in use, and never wins it. */
@@ -56,6 +57,7 @@ export class IdentityHolder implements Signer {
   #signer: TicketSigner | null = null;
   #macsClass: typeof Macs | null = null;
   #macs: Macs | undefined;
+  /** A random id of this page load. It breaks the tie if two tabs claim the same identity at once. */
   #instance = randomHex(8);
   #channel = new BroadcastChannel(CHANNEL);
   #onClaimLost: (() => void) | undefined;
@@ -83,7 +85,7 @@ export class IdentityHolder implements Signer {
     return (this.#keys ??= new KeyPair(fromBase64(this.#identity.key)!));
   }
 
-  /** Only from now on can this tab sign, and check what others have signed. A tab's ticket never changes. */
+  /** Takes the server's ticket, which this tab needs to sign and to check signatures. A tab's ticket never changes. */
   admitted({ ticket, issuerKey }: Admission): void {
     this.#signer ??= new TicketSigner(this.keys, ticket, issuerKey);
   }
@@ -127,6 +129,7 @@ export class IdentityHolder implements Signer {
     this.#save({ ...this.#identity, givenName });
   }
 
+  /** Begins the next incarnation. */
   renew(): void {
     this.#save({ ...this.#identity, incarnation: this.#identity.incarnation + 1 });
   }

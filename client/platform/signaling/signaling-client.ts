@@ -35,7 +35,7 @@ export interface SignalingListener extends Pick<
   connected(): void;
   disconnected(): void;
   signal(from: NodeId, nonce: string, signal: Signal): void;
-  /** Be quick, because the teacher is waiting. */
+  /** Carries out the teacher's order. It should answer quickly, because the teacher's request waits for it. */
   act(act: NodeOrder): Promise<ActAnswer>;
 }
 
@@ -102,7 +102,7 @@ export class SignalingClient implements SignalSender {
     this.#socket.disconnect();
   }
 
-  /** In the room, so that signals can go through the server. */
+  /** Whether the socket is connected and has entered the room, so that signals can go through the server. */
   get connected(): boolean {
     return this.#entered && this.#socket.connected;
   }

@@ -2,8 +2,8 @@ import type { ClockMemory } from '#src/services/notes/notes.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 
 /**
- * Keeps the notes' logical clocks in sessionStorage. Unlike the disk, that is written at once, so a note never waits
- * for it.
+ * Keeps the notes' logical clocks in sessionStorage. Unlike the node's disk, sessionStorage is synchronous, so a note
+ * never waits for a write.
  */
 export function clockMemoryOf(room: RoomCode, id: NodeId): ClockMemory {
   const key = `netsplit.clocks.${room}.${id}`;

@@ -5,10 +5,10 @@ const PREFIX = 'netsplit.done.';
 /** A step of a project is named like `build-raft.2`. */
 export type Achievement = `${'lab' | 'puzzle' | 'example' | 'watch' | 'question' | 'project'}:${string}`;
 
-/** For a browser that stores nothing: then progress lasts as long as the page. */
+/** The fallback for a browser that stores nothing. Progress then lasts as long as the page. */
 const doneInThisPage = new Set<Achievement>();
 
-/** Each has a key of its own, so two tabs never overwrite each other's progress. */
+/** Each achievement has a key of its own, so two tabs never overwrite each other's progress. */
 export function markDone(achievement: Achievement): void {
   try {
     localStorage.setItem(PREFIX + achievement, 'yes');
@@ -25,7 +25,7 @@ export function isDone(achievement: Achievement): boolean {
   }
 }
 
-/** For the next person on a shared computer. Their code stays. */
+/** Clears all progress, such as for the next person on a shared computer. Code that was written here stays. */
 export function forgetProgress(): void {
   doneInThisPage.clear();
   for (const key of Object.keys(localStorage)) if (key.startsWith(PREFIX)) localStorage.removeItem(key);

@@ -10,6 +10,7 @@ export interface RecordingInfo {
   readonly startedAt: Milliseconds;
   readonly updatedAt: Milliseconds;
   readonly events: number;
+  /** How many summary lines it has. In these, a node counts the events that it left out. */
   readonly told: number;
   /** In characters. Nearly all of them take one byte. */
   readonly bytes: number;
@@ -18,6 +19,7 @@ export interface RecordingInfo {
   /** Its chunks are numbered from `first` up to, but not including, `next`. */
   readonly first: number;
   readonly next: number;
+  /** The tick of each node's latest recorded event. */
   readonly newest: ReadonlyMap<NodeId, Tick>;
   readonly names: ReadonlyMap<NodeId, string>;
 }
@@ -26,10 +28,11 @@ export interface RecordingInfo {
 export interface Chunk {
   readonly text: string;
   readonly events: number;
+  /** How many summary lines it has. In these, a node counts the events that it left out. */
   readonly told: number;
 }
 
-/** Every promise rejects if the browser doesn't allow it. */
+/** Recordings in IndexedDB, in chunks. Every promise rejects if the browser refuses access to its storage. */
 export interface RecordingStore {
   list(): Promise<RecordingInfo[]>;
   /** Saves `info` and chunk `info.next - 1`, and deletes the `evicted` chunks, all in one transaction. */

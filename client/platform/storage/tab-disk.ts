@@ -10,7 +10,7 @@ import { DiskFailure, type DiskProblem, diskProblemOf } from './disk-problem.ts'
 const OPEN_TIMEOUT_MS: Milliseconds = 5_000;
 
 interface Entry {
-  /** The store lists keys in the order in which they were first written, but IndexedDB sorts them. */
+  /** The key's rank by first write. A `Disk` must list keys in that order, but IndexedDB sorts them. */
   readonly order: number;
   readonly value: Json;
 }
@@ -29,8 +29,9 @@ export class TabDisk implements Disk {
   #loaded: [string, Json][] = [];
   #orders = new Map<string, number>();
   #nextOrder = 0;
-  /** Undefined deletes the key. */
+  /** The writes for the next transaction. Undefined deletes the key. */
   #queued = new Map<string, Entry | undefined>();
+  /** The `done` callbacks of the queued writes. */
   #waiting: (() => void)[] = [];
   #writing = false;
   #isClosed = false;

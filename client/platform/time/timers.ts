@@ -100,7 +100,7 @@ const channel = new MessageChannel();
 const waiting: (() => void)[] = [];
 channel.port1.onmessage = () => waiting.shift()?.();
 
-/** Lets the page draw and answer first, sooner than a timer, which browsers hold back. */
+/** Yields to the event loop, so the page can draw and handle input. It's faster than a timer, which browsers delay. */
 export function nextTask(): Promise<void> {
   return new Promise((resolve) => {
     waiting.push(resolve);

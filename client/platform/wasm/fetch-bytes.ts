@@ -12,8 +12,8 @@ export interface DownloadProgress {
 }
 
 /**
- * The caller has to know the size, because the server only gives the compressed one. Rejects with a short reason, such
- * as 'the server does not answer'.
+ * Downloads a file, and reports its progress. The caller passes its size, `total`, because the server only gives the
+ * compressed one. Rejects with a short reason, such as 'the server does not answer'.
  */
 export async function fetchBytes(
   address: string,

@@ -9,7 +9,7 @@ import type { Signal } from '#src/wire/signaling-messages.ts';
  * simple-peer.
  */
 
-/** Extra channels must be negotiated in advance. Otherwise, they would replace simple-peer's own. */
+/** The ids of the extra channels. They must be negotiated in advance, or they would replace simple-peer's own. */
 const DATAGRAM_CHANNEL = 10;
 const MANAGEMENT_CHANNEL = 12;
 
@@ -56,7 +56,7 @@ export interface ConnectionListener {
   close(reason: CloseReason): void;
 }
 
-/** Chrome sometimes never finishes closing a channel. */
+/** A closing connection is destroyed after this long, because Chrome sometimes never finishes closing a channel. */
 const CLOSING_LIMIT_MS: Milliseconds = 5_000;
 
 const COLLECT_EVERY_MS: Milliseconds = 1_000;
@@ -168,11 +168,11 @@ export class Connection {
     return state === 'connected' || state === 'completed';
   }
 
-  /** Null until it's known. */
+  /** The kind of path that ICE has chosen. Null until it's known. */
   async path(): Promise<Path | null> {
     const peerConnection = this.#peer._pc;
     if (!peerConnection) return null;
-    const kinds = selectedKinds(peerConnection) ?? (await selectedKindsFromStats(peerConnection));
+    const kinds = selectedCandidateTypes(peerConnection) ?? (await candidateTypesFromStats(peerConnection));
     if (kinds.length === 0) return null;
     if (kinds.includes('relay')) return 'relay';
     // If only the other side saw an address (prflx), it was discovered from outside, just as with STUN.
@@ -195,7 +195,7 @@ export class Connection {
       if (peerConnection.iceConnectionState === 'checking') this.#listener.trying();
     });
     peer.on('connect', () => {
-      // simple-peer checks every few seconds whether the channel is stuck. Waiting for the event lets idle tabs rest.
+      // simple-peer polls for a channel that is stuck closing. Listening for the event instead lets idle tabs sleep.
       clearInterval(peer._closingInterval);
       this.#stream().addEventListener('closing', () => {
         setTimeout(() => peer.destroy(), CLOSING_LIMIT_MS);
@@ -259,15 +259,15 @@ export class Connection {
 }
 
 /**
- * simple-peer collects statistics for each new connection, to find addresses that we don't need. One candidate pair is
- * enough for it.
+ * A stub for simple-peer's `getStats`. It collects statistics for each new connection, to find addresses that we don't
+ * need. One made-up candidate pair satisfies it.
  */
 function answerWithoutStatistics(answer: (error: null, reports: readonly object[]) => void): void {
   answer(null, [{ id: 'in use', type: 'candidate-pair' }]);
 }
 
 /** Some browsers offer the pair in use directly, which is much cheaper than statistics. */
-function selectedKinds(connection: RTCPeerConnection): string[] | undefined {
+function selectedCandidateTypes(connection: RTCPeerConnection): string[] | undefined {
   const transport = connection.sctp?.transport.iceTransport as Partial<RTCIceTransport> | undefined;
   const pair = transport?.getSelectedCandidatePair?.();
   if (!pair?.local?.type || !pair.remote?.type) return undefined;
@@ -283,7 +283,7 @@ interface Stats {
   readonly candidateType?: string;
 }
 
-async function selectedKindsFromStats(connection: RTCPeerConnection): Promise<string[]> {
+async function candidateTypesFromStats(connection: RTCPeerConnection): Promise<string[]> {
   const report = (await connection.getStats()) as unknown as ReadonlyMap<string, Stats>;
   const stats = [...report.values()];
   const transport = stats.find((each) => each.type === 'transport' && each.selectedCandidatePairId);

@@ -17,7 +17,7 @@ import type { Timers } from '../time/timers.ts';
 /** How much can arrive before the other side's hello, because lanes can overtake each other. */
 const MAX_EARLY_BYTES = 256 * 1024;
 
-/** The busiest lab sends a tenth of this over a link. */
+/** A neighbour that sends more is disconnected. The busiest lab sends a tenth of this over a link. */
 const MAX_MESSAGES_PER_SECOND = 3_000;
 
 /** One unreadable message may be our own bug. This many are the other side's fault. */
@@ -74,6 +74,7 @@ export class Conversation {
   /** This tab's description, as last sent to the other side. */
   #sentMember: Member | null = null;
   #joined = false;
+  /** Data that has arrived before both sides have said hello. */
   #early: { lane: Lane; bytes: Uint8Array }[] = [];
   #earlyBytes = 0;
   #unreadableCount = 0;

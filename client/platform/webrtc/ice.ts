@@ -14,8 +14,8 @@ type Address = Pick<URL, 'protocol' | 'hostname' | 'port'>;
 export const isTurn = ({ urls }: RTCIceServer) => String(urls).startsWith('turn');
 
 /**
- * Our own server, and those that the site adds. No others are contacted: a school may have no internet, and students may
- * want to stay unknown. Each entry of `iceServers` has one URL.
+ * The ICE servers to use: our own, and those that the site adds. No others are contacted: a school may have no
+ * internet, and students may want to stay unknown. Each entry of `iceServers` has one URL.
  */
 export function iceSetupFor({ stunPort, relay, servers }: IceAdvice, server: Address): IceSetup {
   const ofSite = servers.flatMap(({ urls, ...login }) => [urls].flat().map((url) => ({ ...login, urls: url })));
@@ -33,7 +33,7 @@ export function iceSetupFor({ stunPort, relay, servers }: IceAdvice, server: Add
   return { direct, relayed: { iceServers, iceTransportPolicy: 'relay' } };
 }
 
-/** Where the page came from. But WebRTC finds no paths through localhost, so then it's the server's network address. */
+/** The page's own address. For localhost, it's the server's network address, because WebRTC finds no paths there. */
 export function serverAddress(page: Address, joinUrls: readonly string[]): Address {
   const isLoopback = ({ hostname }: Address) => /^(localhost|127\.[\d.]+|\[::1\])$/.test(hostname);
   return (isLoopback(page) && joinUrls.map((url) => new URL(url)).find((url) => !isLoopback(url))) || page;

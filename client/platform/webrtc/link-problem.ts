@@ -1,8 +1,8 @@
 import type { Link, LostReason } from './link.ts';
 
 /**
- * A sentence for students. Null if there's nothing to worry about: the link is open, not wanted, or still on its first
- * attempt.
+ * A sentence that tells students why a link doesn't open. Null if there's nothing to worry about: the link is open, not
+ * wanted, or still on its first attempt.
  */
 export function linkProblemOf(link: Link, name: string): string | null {
   if (link.open || link.phase === 'idle' || link.failures === 0) return null;

@@ -10,7 +10,7 @@ import type { Pacer } from './pacer.ts';
 import { randomBytes, randomUnit } from '../random.ts';
 import type { Timers } from '../time/timers.ts';
 
-/** Through the server, or through a tab that's linked to both. */
+/** How signals reach the other tab: through the server, or through a tab that's linked to both. */
 export type SignalRoute = 'server' | NodeId;
 
 export type LostReason =
@@ -30,7 +30,9 @@ export interface LinkOwner {
   readonly timers: Timers;
   readonly ice: IceSetup;
   readonly relayMemory: RelayMemory;
-  /** Calls queue up. Answers don't, because the caller has already waited. */
+  /**
+   * Limits how many calls (WebRTC offers) run at once. Answers aren't limited, because the caller has already waited.
+   */
   readonly callPacer: Pacer;
   /** How many times longer than usual to wait, in a class of this size. */
   readonly slowdown: number;
@@ -79,12 +81,13 @@ export class Link {
 
   #mesh: LinkOwner;
   #conversation: Conversation | null = null;
+  /** Identifies the current attempt in its signals. */
   #nonce = '';
   /** The other end has received a call or a knock, so it believes that the link is wanted. */
   #hasRequested = false;
   #calledAt: Milliseconds = -Infinity;
   /** The other end has knocked since the last call. */
-  #isAwaited = false;
+  #peerHasKnocked = false;
   /** The newest nonce with which the other end has called, knocked or changed its mind. */
   #newestPeerNonce = '';
   /** When the other end recently asked for an answer or a call, for rate limiting. */
@@ -118,6 +121,7 @@ export class Link {
     this.#transition('want', 'unwanted');
   }
 
+  /** Closes the link, and stops reconnecting. `bye` is the reason to send to the other end, or null to send none. */
   unwant(bye: ByeReason | null, reason: LostReason = 'unwanted'): void {
     const leaving = this.#conversation;
     if (leaving && bye) {
@@ -147,7 +151,7 @@ export class Link {
     if (!this.isCaller && this.phase === 'waiting' && this.connectionStage === 'waiting') this.#knock();
   }
 
-  /** The page is closing, so this can't wait. */
+  /** Says bye and closes at once, because the page is closing. */
   abandon(): void {
     this.#conversation?.sendManagement({ type: 'bye', reason: 'leaving' });
     this.#conversation?.close();
@@ -178,7 +182,7 @@ export class Link {
       if (!this.isCaller || !this.acceptNonce(nonce) || !this.#admitRequest()) return false;
       if (this.#callSeemsLost()) this.#resendCall();
       else {
-        this.#isAwaited = true;
+        this.#peerHasKnocked = true;
         this.#transition('knock', 'replaced');
       }
       return true;
@@ -217,8 +221,8 @@ export class Link {
   }
 
   /**
-   * The other tab asks for a call long after this one has called: the messages crossed, or it wasn't allowed to answer
-   * then.
+   * Whether a knock comes so long after this tab's call that the call must be resent: the messages crossed, or the
+   * other tab wasn't allowed to answer then.
    */
   #callSeemsLost(): boolean {
     if (this.phase !== 'connecting' || this.connectionStage !== 'signaled') return false;
@@ -258,7 +262,7 @@ export class Link {
         if (this.isCaller)
           this.#releasePacerSlot = this.#mesh.callPacer.enter(
             () => this.#call(),
-            () => this.#isAwaited,
+            () => this.#peerHasKnocked,
           );
         else this.#attempt();
         return;
@@ -290,7 +294,7 @@ export class Link {
   }
 
   #call(): void {
-    this.#isAwaited = false;
+    this.#peerHasKnocked = false;
     const route = this.#mesh.route(this.id);
     if (!route) return this.#failSoon('no-route');
     this.#nonce = this.#makeNonce();
@@ -308,7 +312,9 @@ export class Link {
     return order.join('') + Array.from(randomBytes(6), (byte) => (byte % 36).toString(36)).join('');
   }
 
-  /** Each connection costs this page some work. A tab that keeps asking for new ones is broken or hostile. */
+  /**
+   * Rate-limits the other tab's requests to connect. Each costs work, and only a broken or hostile tab keeps asking.
+   */
   #admitRequest(): boolean {
     const now = this.#mesh.timers.now();
     this.#requestTimes = this.#requestTimes.filter((at) => now - at < REQUEST_WINDOW_MS);
@@ -441,8 +447,8 @@ export function nextPhase(isCaller: boolean, phase: LinkPhase, event: LinkEvent)
 }
 
 /**
- * Both tabs get the same answer. Everybody calls about half of the others: if the lower id always called, the lowest
- * would call the whole class.
+ * Whether `self` is the one that calls. Both tabs agree on it. Everybody calls about half of the others: if the lower
+ * id always called, the lowest would call the whole class.
  */
 export function isCallerOf(self: NodeId, other: NodeId): boolean {
   const even = (self.charCodeAt(self.length - 1) + other.charCodeAt(other.length - 1)) % 2 === 0;
@@ -452,6 +458,7 @@ export function isCallerOf(self: NodeId, other: NodeId): boolean {
 /** When the last nonce was made. Each nonce gets a later millisecond than the one before. */
 let lastNonceAt: Milliseconds = 0;
 
+/** How long a connection stays open after a bye, so that the bye gets out. */
 export const BYE_FLUSH_MS: Milliseconds = 40;
 
 /** How long a direct connection looks for a path before the relay is tried, too. On a LAN, it needs a tenth of a second. */
@@ -462,7 +469,7 @@ const HEAD_START_MS: Milliseconds = 1_000;
  */
 const SHORT_HEAD_START_MS: Milliseconds = 250;
 
-/** Browsers may switch from their first path to a better one, or to a relay. */
+/** How often an open link checks its path. Browsers may switch from their first path to a better one, or to a relay. */
 const PATH_CHECK_EVERY_MS: Milliseconds = 10_000;
 
 /** How long to ignore a tab that has sent garbage. A node ignores a neighbour's invalid frames for the same time. */

@@ -52,9 +52,9 @@ export interface MeshOptions {
   /** Whether the member's ticket proves that the server has admitted it. */
   readonly hasTicket: (member: Member) => boolean;
   readonly signaling: SignalSender;
-  /** Called often, so draw at most once per frame. */
+  /** Called whenever a link or a member changes. That's often, so draw at most once per frame. */
   readonly changed: () => void;
-  /** Whether the node will choose its own links. */
+  /** Whether, with this many contacts, the node will choose its own links instead of linking to all of them. */
   readonly willChoose?: (contacts: number) => boolean;
   readonly reported?: (from: NodeId, report: Report) => void;
   readonly telemetry?: TelemetryListener;
@@ -95,14 +95,14 @@ export class Mesh implements Transport, Links, LinkOwner {
   /** The links that this tab's student has cut. They stay cut while the other end reloads. */
   #cutBySelf = new Set<NodeId>();
   /**
-   * The links that the other end has cut, as far as it has said. Forgetting one only costs a call, which it refuses.
+   * The links that the other end has said it has cut. If one is forgotten, that only costs a call, which is refused.
    */
   #cutByPeer = new Set<NodeId>();
   /** Members that the server no longer lists, but that are still linked. */
   #unlisted = new Set<NodeId>();
   /** Members that the teacher has removed: nobody can bring them back. The server limits how many there are. */
   #removed = new Set<NodeId>();
-  /** The names of former nodes, because their edits are still here. */
+  /** The names of former nodes, to show beside the edits that they have left. */
   #formerNames = new Map<NodeId, string>();
   #node: TransportListener | null = null;
   #isNodeUp = true;
@@ -223,7 +223,7 @@ export class Mesh implements Transport, Links, LinkOwner {
     for (const member of this.#members.values()) this.#reconcileLink(member);
   }
 
-  /** Neighbours hear about it even without a server. */
+  /** Changes this tab's own description, and sends it to the neighbours, which needs no server. */
   setSelf(self: Member): void {
     // Nobody calls an unplugged node, so it may have missed that a link was mended.
     if (self.plugged && !this.#self.plugged) this.#cutByPeer.clear();
@@ -253,7 +253,7 @@ export class Mesh implements Transport, Links, LinkOwner {
     return this.#members.get(id);
   }
 
-  /** Also works for former nodes. */
+  /** The name of this tab, of a member, or of a node that has left. */
   nameOf(id: NodeId): string | undefined {
     const member = id === this.self ? this.#self : this.#members.get(id);
     return member?.name ?? this.#formerNames.get(id);
@@ -271,7 +271,7 @@ export class Mesh implements Transport, Links, LinkOwner {
     for (const member of this.#members.values()) this.#reconcileLink(member);
   }
 
-  /** Call `start` before, with the new incarnation's listener. */
+  /** Reopens the links after a crash. Call `start` first, with the new incarnation's listener. */
   revive(self: Member): void {
     this.#isNodeUp = true;
     this.setSelf(self);
@@ -326,7 +326,7 @@ export class Mesh implements Transport, Links, LinkOwner {
     return this.#isNode(id) && this.#rules.isCut(this.self, id);
   }
 
-  /** Messages from that node may still get through. */
+  /** Whether the teacher has cut the direction from this node to that one. The other direction may still work. */
   isSendingCutTo(id: NodeId): boolean {
     return this.#isNode(id) && this.#rules.cutsDirection(this.self, id);
   }
@@ -355,7 +355,7 @@ export class Mesh implements Transport, Links, LinkOwner {
 
   /** Nodes that this one could be linked to now. */
   contacts(): readonly NodeId[] {
-    // Without a server, nobody knows who is there.
+    // Without a server, `present` is out of date, so every member counts as reachable.
     const isReachable = ({ id, present }: Member) =>
       present || !this.#options.signaling.connected || this.#links.get(id)?.open === true;
     return this.members()
@@ -478,11 +478,15 @@ export class Mesh implements Transport, Links, LinkOwner {
     }
   }
 
-  /** A node could say goodbye to the teacher's page alone, so that nobody can remove it. The server knows better. */
+  /**
+   * Whether to keep a member in spite of its bye, because the server still lists it. Otherwise a node could say bye to
+   * the teacher's page alone, and nobody could remove it.
+   */
   #mustStayListed({ present }: Member): boolean {
     return this.#self.role === 'observer' && this.#options.signaling.connected && present;
   }
 
+  /** Forwards a signal between two neighbours that can't use the server. */
   #introduce(from: Link, { to, nonce, signal, proof }: Introduce): void {
     const target = this.#links.get(to);
     const isCut = this.#rules.isCut(from.id, to);

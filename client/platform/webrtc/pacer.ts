@@ -24,6 +24,7 @@ export const SLOW_CALL_MS: Milliseconds = 1_500;
 export class Pacer {
   readonly #maxCalls: () => number;
   readonly #now: () => Milliseconds;
+  /** The adaptive limit on calls at once: it halves after a slow call, and grows after a quick one. */
   #window = Infinity;
   #running = 0;
   #queue: { readonly enter: () => void; readonly isAwaited: () => boolean }[] = [];

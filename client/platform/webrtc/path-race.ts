@@ -67,7 +67,7 @@ export class PathRace {
     });
   }
 
-  /** The listener hears nothing more. */
+  /** Closes all connections, without telling the listener. */
   close(): void {
     this.#keepOnly(null);
   }

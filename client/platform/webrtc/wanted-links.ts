@@ -2,7 +2,7 @@ import type { NodeId } from '#src/vocabulary.ts';
 
 /** A link exists while either end wants it. */
 export class WantedLinks {
-  /** The links that this end wants. Null: all. */
+  /** The links that this end wants. Null if it wants all of them. */
   chosen: ReadonlySet<NodeId> | null = null;
   /** Links that the other end wants. */
   readonly #wantedByPeer = new Set<NodeId>();

@@ -55,7 +55,8 @@ export function replayCrdt({ code, fields }: ReplayCrdtOrder, report: (report: R
     for (const { type, edits } of fields) {
       try {
         report({
-          outcome: exports[type] === undefined ? null : replayField(watched(exports, type, beforeCall), type, edits),
+          outcome:
+            exports[type] === undefined ? null : replayField(instrumented(exports, type, beforeCall), type, edits),
         });
       } catch (error) {
         report({ stopped: problemOf(error) });
@@ -66,7 +67,7 @@ export function replayCrdt({ code, fields }: ReplayCrdtOrder, report: (report: R
   }
 }
 
-function watched(exports: Exports, type: CrdtType, beforeCall: () => void): Crdt<unknown, CrdtAction> {
+function instrumented(exports: Exports, type: CrdtType, beforeCall: () => void): Crdt<unknown, CrdtAction> {
   const crdt = crdtIn(exports, type);
   const callOf =
     (method: Method) =>

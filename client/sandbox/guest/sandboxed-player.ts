@@ -13,8 +13,8 @@ import type { PlayOrder } from '../player-messages.ts';
 type Answers = readonly (readonly [NodeId, object])[];
 
 export function play(order: PlayOrder, port: MessagePort): void {
-  const line = new SandboxedChannel(port);
-  const { call, callWith, monotonic, wallClock } = line;
+  const channel = new SandboxedChannel(port);
+  const { call, callWith, monotonic, wallClock } = channel;
   const { self, group, settings, secret, keys } = order;
   const persisted = { ...order.persisted };
   const others = group.filter((id) => id !== self);
@@ -91,5 +91,5 @@ export function play(order: PlayOrder, port: MessagePort): void {
     board: null as never,
   };
 
-  line.run(() => compileLab(order.lab, order.code).protocol.create(host));
+  channel.run(() => compileLab(order.lab, order.code).protocol.create(host));
 }

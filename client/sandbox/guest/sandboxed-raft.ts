@@ -3,9 +3,9 @@ import { SandboxedChannel } from './sandboxed-channel.ts';
 import type { RaftPlayOrder } from '../player-messages.ts';
 
 export function playRaft({ code, self, group, others, persisted }: RaftPlayOrder, port: MessagePort): void {
-  const line = new SandboxedChannel(port);
-  const { call, callWith, monotonic } = line;
-  line.run(() =>
+  const channel = new SandboxedChannel(port);
+  const { call, callWith, monotonic } = channel;
+  channel.run(() =>
     compileRaft(code)({
       self,
       group,

@@ -44,7 +44,7 @@ export interface NodeElectionState {
   readonly role: RaftRole;
   readonly leader: string | null;
   readonly term: number;
-  /** The rest of its election timeout, from 1 to 0. Null if it isn't waiting, or nobody knows. */
+  /** The share of its election timeout that is left, from 1 to 0. Null if it isn't waiting, or that's unknown. */
   readonly timeoutShareLeft: number | null;
 }
 

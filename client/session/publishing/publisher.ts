@@ -16,12 +16,15 @@ const OBSERVER_SHARE = 1 / 40;
  */
 export const NODE_SHARE = 1 / 200;
 
-/** Spreads the pages of one machine, so they don't all draw at the same moment. */
+/**
+ * A gap between redraws is shortened at random by up to this share, so that a machine's pages don't all draw at once.
+ */
 const JITTER = 0.5;
 
 const MAX_GAP_MS: Milliseconds = 2_000;
 
 export interface PublisherOptions {
+  /** The largest share of the tab's time that drawing may take. */
   readonly share?: number;
   /** How long until the page must be redrawn even if nothing happens. */
   readonly staleIn?: () => Milliseconds;
@@ -33,7 +36,7 @@ export class Publisher {
   #share: number;
   #staleIn: () => Milliseconds;
   #drawAgainAt: Milliseconds = -Infinity;
-  #painted = new MessageChannel();
+  #afterPaint = new MessageChannel();
   #frame: number | null = null;
   #delayTimer: ReturnType<typeof setTimeout> | null = null;
   #staleTimer: ReturnType<typeof setTimeout> | null = null;
@@ -60,6 +63,7 @@ export class Publisher {
     setStalled(this, false);
   }
 
+  /** Requests a redraw, as soon as the time budget allows. */
   soon(minWaitMs: Milliseconds = 0): void {
     if (this.#delayTimer !== null || this.#frame !== null) return;
     const wait = Math.max(minWaitMs, this.#drawAgainAt - performance.now());
@@ -84,14 +88,14 @@ export class Publisher {
       const startedAt = performance.now();
       this.#drawAgainAt = startedAt + MIN_GAP_MS;
       // A message posted within a frame arrives after it has been painted, and painting costs most.
-      this.#painted.port1.onmessage = () => {
+      this.#afterPaint.port1.onmessage = () => {
         const costMs = performance.now() - startedAt;
         const fairGapMs = Math.min(MAX_GAP_MS, costMs / this.#share);
         const gapMs = fairGapMs * (1 - JITTER * randomUnit());
         this.#drawAgainAt = startedAt + Math.max(MIN_GAP_MS, gapMs);
       };
       this.#tryToDraw();
-      this.#painted.port2.postMessage(null);
+      this.#afterPaint.port2.postMessage(null);
       if (this.#staleTimer !== null) clearTimeout(this.#staleTimer);
       this.#staleTimer = setTimeout(() => this.soon(), this.#staleIn());
     });

@@ -1,6 +1,6 @@
 /**
- * Snapshots are made in a timer, where no `Boundary` sees them throw. Without a word, the page would go on showing the
- * last one as if it were the present, so `Page.svelte` says that it's out of date.
+ * Something that makes snapshots for a page. That happens in a timer, where no `Boundary` catches an error. The page
+ * would silently go on showing the last snapshot, so `Page.svelte` warns that it's out of date.
  */
 
 interface Source {

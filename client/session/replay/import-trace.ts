@@ -7,16 +7,16 @@ import { MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
 import { nextTask } from '../../platform/time/timers.ts';
 import { boundedEvent } from '../observing/bounded-event.ts';
 
-/** A hundred events or more, which take a few milliseconds. */
+/** The file is read in slices of this size: a hundred events or more, which take a few milliseconds. */
 const SLICE_BYTES = 64 * 1024;
 
 /** Twice as much as a browser stores of all its recordings. */
 export const MAX_FILE_BYTES = 2 * 1024 * 1024 * 1024;
 
-/** A day has a dozen full lectures at most. To find an event's future, each node is compared with all others. */
+/** Enough for a day of a dozen full lectures. Finding an event's causal future compares each node with all others. */
 export const MAX_NODES = 2_000;
 
-/** A round of a lab has about ten. */
+/** How often the lesson may change in one recording. A round of a lab makes about ten changes. */
 export const MAX_LESSON_CHANGES = 10_000;
 
 /** The year 2286. Much later, numbers are too coarse for a diagram's scale, and then they're no dates at all. */

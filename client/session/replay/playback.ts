@@ -5,6 +5,7 @@ import type { Milliseconds } from '#src/vocabulary.ts';
 export const SPEEDS = [0.25, 1, 4] as const;
 export type Speed = (typeof SPEEDS)[number];
 
+/** The position in a recording, as it's played, paused and moved. All times are those of the trace. */
 export class Playback {
   readonly from: Milliseconds;
   readonly to: Milliseconds;

@@ -30,7 +30,7 @@ const noteSchema = v.pipe(
   })),
 );
 
-/** A plot compares a round with those before it, and each takes a pass over all events. A day's lessons have fewer. */
+/** How many earlier results a plot may compare a round with. Each takes a pass over all events. A day has fewer. */
 const MAX_COMPARED_RESULTS = 200;
 
 interface LessonVersion extends LessonNote {
@@ -129,7 +129,7 @@ export class ReplayedLesson {
   }
 }
 
-/** Labs trust their settings and their groups, because the teacher's page makes them. A file can claim anything. */
+/** Whether a recorded lesson is safe to show. Labs trust their settings and groups, but a file can claim anything. */
 function canShow(lab: AnyLab, lesson: Lesson): boolean {
   const players = lesson.groups.flat();
   if (players.length > MAX_CAPACITY || new Set(players).size < players.length) return false;
@@ -143,7 +143,10 @@ function canShow(lab: AnyLab, lesson: Lesson): boolean {
   }
 }
 
-/** An older recording may lack a setting, or have a value that is no longer on offer. Labs loop up to some numbers. */
+/**
+ * An older recording may lack a setting, or have a value that is no longer on offer, so only its type is checked.
+ * Numbers must also be in the offered range, because labs use some as the bounds of loops.
+ */
 function isPlausible(value: Json | undefined, { of }: Setting<Json>): boolean {
   if (value === undefined) return true;
   if (typeof value !== 'number') return of.some((offered) => typeof offered === typeof value);

@@ -12,6 +12,7 @@ import type { OutcomesRequest, Request, Task } from './simulator-worker.ts';
 
 /** The page's simulator, in a worker. Simulated students share it. */
 
+/** If the worker fails, such as when its script can't be loaded, it's started again after this long. */
 const FETCH_AGAIN_MS: Milliseconds = 2_000;
 
 interface PendingTask {
@@ -32,7 +33,7 @@ class SimulatorWorker {
     else this.#worker.postMessage(task);
   }
 
-  /** Tasks that haven't ended yet never do. */
+  /** Terminates the worker. The callbacks of pending tasks are never called. */
   stop(): void {
     this.#worker?.terminate();
     this.#worker = null;

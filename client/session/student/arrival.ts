@@ -119,7 +119,7 @@ export async function settled(studentNode: Pick<ArrivingNode, 'subscribe'>): Pro
   changes.stop();
 }
 
-/** Broadcasts don't count, because a class may send them all the time. */
+/** Tracks when the node last changed. Broadcasts don't count, because a class may send them all the time. */
 function watchChanges(studentNode: Pick<ArrivingNode, 'subscribe'>, changed = () => {}) {
   let changedAt = performance.now();
   const stop = studentNode.subscribe((change) => {
@@ -130,7 +130,7 @@ function watchChanges(studentNode: Pick<ArrivingNode, 'subscribe'>, changed = ()
   return { lastAt: () => changedAt, stop };
 }
 
-/** If this tab can't join its room, only the whole page can say why. */
+/** Whether this tab can't join its room. Then the whole page is needed at once, to say why. */
 function mustExplain({ roomConnection: { phase, server } }: ArrivingNode): boolean {
   return phase.at === 'entering' ? server === 'gone' : phase.at !== 'inside';
 }

@@ -20,7 +20,7 @@ export interface NodeLifecycleOptions<Protocols> {
   readonly transport: Transport;
   readonly signer: Signer;
   readonly timers: Timers;
-  /** Rejects with a DiskFailure if there is none. */
+  /** Opens the node's disk. Rejects with a DiskFailure if the browser provides no storage. */
   readonly openDisk: (onLost: (trouble: DiskProblem) => void) => Promise<DurableDisk>;
   readonly incarnation: () => Incarnation;
   readonly protocols: (node: Node) => Protocols;
@@ -83,7 +83,7 @@ export class NodeLifecycle<Protocols> {
     this.#disk?.close();
   }
 
-  /** During a pause, this replaces the remaining time. */
+  /** Pauses the node for this long. During a pause, the new time replaces what was left. */
   pause(ms: Milliseconds): void {
     if (this.state !== 'up' && this.state !== 'paused') return;
     this.node?.pause();

@@ -118,6 +118,7 @@ export class OptionalProtocols {
     this.#board?.onWatched();
   }
 
+  /** Loads the protocols that the room's choices need, and applies the choices to those that are running. */
   loadChosen(choices: RoomChoices): void {
     const { election, lesson, raft, watching, boardEdition } = choices;
     if (watching === 'gossip') this.epidemic.loadInBackground();
@@ -175,7 +176,7 @@ export class OptionalProtocols {
 /** How often to retry a download: rarely enough not to flood the server, and soon enough once it's back. */
 export const FETCH_AGAIN_MS: Milliseconds = 10_000;
 
-/** Loaded on first use. Later incarnations start with it. */
+/** A protocol whose code (`parts`) is loaded on first use. Later incarnations start with it. */
 class LazyProtocol<Parts> {
   parts: Parts | null = null;
   readonly load: () => Promise<Parts>;

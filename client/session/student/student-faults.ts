@@ -12,7 +12,7 @@ interface Tab {
   updatePlug(): void;
 }
 
-/** The server puts a plug back within a second of its time. If it has died, the tab does so itself. */
+/** If the server has died, the tab ends a pull itself after this long. A running server is at most a second late. */
 const PULL_FALLBACK_MS: Milliseconds = PULL_MS + 3_000;
 
 const NO_SUCH_CLASSMATE = 'No classmate has this id. netsplit.peers() lists them.';
@@ -25,9 +25,10 @@ export class StudentFaults {
   pull: Pull | null = null;
 
   readonly #tab: Tab;
+  /** The room's count of ‘Heal all’ when it was last seen. If it rises, students' faults are undone. */
   #heals = 0;
   #isLabOpen = false;
-  /** Tells a new pull from one that this tab has already ended. */
+  /** When the latest pull began. It distinguishes a new pull from one that this tab has already ended. */
   #pulledAt: Milliseconds | null = null;
   #cancelTimer: Cancel | null = null;
 
@@ -79,7 +80,7 @@ export class StudentFaults {
     if (isHealed || opensLab) mesh.mendAll();
   }
 
-  /** The teacher's faults and these, as a recording has them. */
+  /** Adds the students' faults to the teacher's, in the form that a recording has. */
   addTo({ links, node }: ActiveFaults): ActiveFaults {
     const cuts = [...this.#tab.roomConnection.mesh.ownCuts].map((to) => ({ to, rule: { cut: true } }));
     return {

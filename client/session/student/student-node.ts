@@ -78,10 +78,11 @@ export class StudentNode {
   #notes: Notes | null = null;
   #listeners = new Set<(change: NodeChange) => void>();
   #reporter: Reporter;
-  /** Loaded when somebody watches. */
+  /** Sends events to observers. It's loaded when the first one subscribes. */
   #telemetry: Promise<Telemetry> | null = null;
   #enteredAt: Milliseconds = Infinity;
   #hasBeenLinked = false;
+  /** The neighbours whose links go through the relay, as the membership protocol was last told. */
   #relayed = new Set<NodeId>();
 
   constructor(room: RoomCode, classmate?: ClassmateOptions) {
@@ -167,7 +168,9 @@ export class StudentNode {
     this.roomConnection.announce({ name });
   }
 
-  /** While the teacher or a classmate holds the plug, this only takes effect later. */
+  /**
+   * Sets the student's own plug. While the teacher or a classmate holds it, this only takes effect once they let go.
+   */
   setPlugged(plugged: boolean): void {
     this.studentFaults.isOwnPlugIn = plugged;
     this.updatePlug();

@@ -30,21 +30,23 @@ export interface LessonTab {
   changed(what?: 'now'): void;
 }
 
+/** The open lab in a student's tab: loads it, runs its protocol on the node, and keeps the student's answer. */
 export class TabLesson {
   readonly #tab: LessonTab;
   #lesson: Lesson | null = null;
   #lab: AnyLab | null = null;
   /** Loaded for the first lab that uses it. */
   #simulator: typeof import('../simulator/simulator.ts') | null = null;
-  /** The incarnation that has the protocols in `#played`. */
+  /** The incarnation that has the protocols in `#labProtocols`. */
   #incarnation: Node | null = null;
   /** The protocols that have been added to this incarnation, by the lab's name. */
-  readonly #played = new Map<string, LabNode>();
+  readonly #labProtocols = new Map<string, LabNode>();
   #ownPlayers: OwnPlayers | null = null;
   #ownCode: LessonView['ownCode'] = null;
   #roundState: RoundState | null = null;
   #chosen: string | null = null;
-  readonly #traps = new Map<string, () => void>();
+  /** By the kind of message: what to do when this node next sends one, such as a crash that the lab has planned. */
+  readonly #onceSentCallbacks = new Map<string, () => void>();
 
   constructor(tab: LessonTab) {
     this.#tab = tab;
@@ -57,13 +59,14 @@ export class TabLesson {
     this.#tab.changed('now');
   }
 
+  /** Applies the lesson of the room's latest state. */
   take(lesson: Lesson | null): void {
     const isNewRound = lesson?.number !== this.#lesson?.number;
     const hasAdvanced = isNewRound || lesson?.phase !== this.#lesson?.phase;
     this.#lesson = lesson;
     if (isNewRound) this.#roundState = null;
     // Crashes that were planned for one phase of a round mustn't happen in a later one.
-    if (hasAdvanced) this.#traps.clear();
+    if (hasAdvanced) this.#onceSentCallbacks.clear();
     if (isNewRound && lesson?.phase === 'ask') this.#chosen = null;
     const name = lesson?.lab ?? null;
     if (name !== null && this.#lab?.name !== name) void this.#fetch(name);
@@ -71,16 +74,16 @@ export class TabLesson {
     if (hasAdvanced) this.#tab.changed('now');
   }
 
-  /** A student's page only knows what its own node reports about the round. */
+  /** Takes each event of this node. They're all that a student's page knows about the round. */
   seen(event: TraceEvent): void {
     this.#roundState?.add(event);
     if (event.type !== 'send') return;
-    this.#traps.get(event.kind)?.();
-    this.#traps.delete(event.kind);
+    this.#onceSentCallbacks.get(event.kind)?.();
+    this.#onceSentCallbacks.delete(event.kind);
   }
 
   onceSent(kind: string, callback: () => void): void {
-    this.#traps.set(kind, callback);
+    this.#onceSentCallbacks.set(kind, callback);
   }
 
   answer(text: string): boolean {
@@ -199,7 +202,9 @@ export class TabLesson {
     this.#play();
   }
 
-  /** Called before each round, because the student may have edited the code. */
+  /**
+   * Returns a function that starts the student's own code. It reads the code for each round, because it may be edited.
+   */
   #ownPlayer(lab: AnyLab, node: Node): NonNullable<LabEnvironment['ownPlayer']> {
     const { code: room, identityHolder } = this.#tab.roomConnection;
     return (host, round, signer) => {
@@ -221,7 +226,7 @@ export class TabLesson {
           this.#ownCode = {
             problem: line === null ? message : `${file}, line ${line}: ${message}`,
           };
-          this.#played.get(lab.name)?.giveUp();
+          this.#labProtocols.get(lab.name)?.giveUp();
         },
       });
       return { player, code: JSON.stringify(changed) };
@@ -256,16 +261,17 @@ export class TabLesson {
 
   get #protocol(): LabNode | undefined {
     const isCurrent = this.#incarnation === this.#tab.node;
-    return isCurrent ? this.#played.get(this.#lesson?.lab ?? '') : undefined;
+    return isCurrent ? this.#labProtocols.get(this.#lesson?.lab ?? '') : undefined;
   }
 
   /** Runs the open lab's protocol, and no other. Anything missing is loaded first. */
   #play(): void {
     const [node, lesson, lab] = [this.#tab.node, this.#lesson, this.#lab];
     if (node === null) return;
-    if (node !== this.#incarnation) this.#played.clear();
+    if (node !== this.#incarnation) this.#labProtocols.clear();
     this.#incarnation = node;
-    for (const [name, protocol] of this.#played) if (name !== lesson?.lab) node.dispatch(() => protocol.use(null));
+    for (const [name, protocol] of this.#labProtocols)
+      if (name !== lesson?.lab) node.dispatch(() => protocol.use(null));
     if (lab === null || lesson?.lab !== lab.name) return;
     let protocol = this.#protocol;
     if (protocol === undefined) {
@@ -276,7 +282,7 @@ export class TabLesson {
         onChange: () => this.#tab.changed('now'),
       };
       protocol = node.extend(() => node.add(definitionOf(lab, environment)));
-      this.#played.set(lab.name, protocol);
+      this.#labProtocols.set(lab.name, protocol);
       this.#recordAnswer();
     }
     if (lesson.groups.length > 0) this.#roundState ??= new RoundState(lab, lesson);

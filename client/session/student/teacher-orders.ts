@@ -34,6 +34,7 @@ const NO_FAULTS = JSON.stringify(faultsOf('' as NodeId, UNTOUCHED));
 /** Carries out the teacher's orders for this tab. Each is an event of the node. */
 export class TeacherOrders {
   roomState: RoomState = UNTOUCHED;
+  /** The sum of all jumps of the wall clock that the teacher has ordered. */
   jumpedMs: Milliseconds = 0;
   stoppedByTeacher = false;
 

@@ -7,7 +7,7 @@ const KEY = 'netsplit.classmates';
 /** How many join if you try it on your own: enough to split them into two halves of three. */
 export const SOLO_CLASSMATES = 6;
 
-/** A dozen are linked after a few seconds. Browsers allow a page 500 connections, and two dozen nodes need more. */
+/** The most simulated students in a page. Browsers allow a page 500 connections, and two dozen nodes need more. */
 export const MAX_CLASSMATES = 12;
 
 export function saveClassmateCount(room: RoomCode, count: number): void {

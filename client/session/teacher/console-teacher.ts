@@ -198,7 +198,7 @@ export function nodeOrders(id: string, fields: NodeFields): readonly ConditionOr
   return checked;
 }
 
-/** A `Map`, because the names are typed into a console. */
+/** The fields that are one-off orders. It's a `Map`, because any name may be typed into the console. */
 const ACTS: ReadonlyMap<string, (value: unknown) => object> = new Map([
   ['pauseMs', (ms: unknown): object => ({ do: 'pause', ms })],
   ['wallJumpMs', (byMs: unknown) => ({ do: 'jump', byMs })],

@@ -30,7 +30,9 @@ const MAX_BURST_EVENTS = 2 * MAX_RECORDED_EVENTS;
  */
 const MAX_AGE_MS: Milliseconds = 12 * 3_600_000;
 
-/** A hostile node may invent ids for its vector clock. */
+/**
+ * Removes unknown ids from a vector clock that has more entries than there are nodes. A hostile node may invent them.
+ */
 function withKnownIds({ vector }: TraceEvent, nodes: number, isKnown: (id: string) => boolean): TraceEvent['vector'] {
   const isTooLong = Object.keys(vector).length > nodes;
   return isTooLong ? Object.fromEntries(Object.entries(vector).filter(([id]) => isKnown(id))) : vector;
@@ -40,6 +42,7 @@ interface ReportingNode {
   readonly clock: ObservedClock;
   readonly allowance: EventRate;
   newest: Tick;
+  /** How many of its batches couldn't be decoded. */
   unreadable: number;
 }
 
@@ -66,7 +69,7 @@ export class EventCollector {
     this.#options = options;
   }
 
-  /** Asks for the events that this page has missed. */
+  /** Called when a link to a node opens. Subscribes to its events, including those that this page has missed. */
   linked(node: NodeId): void {
     this.#divideBudget(node);
   }

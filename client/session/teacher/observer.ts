@@ -36,7 +36,7 @@ const SENT_WITHOUT_SERVER: Refusal = {
 /** After these refusals, this page and the server may have different lessons. */
 const OUT_OF_STEP: ReadonlySet<RefusalCode> = new Set(['changed-meanwhile', 'closing', 'too-fast', 'not-saved']);
 
-/** A newer state that is on its way arrives within this time. */
+/** After such a refusal, the page waits this long for a newer state that may be on its way, and then resyncs. */
 const RESYNC_AFTER_MS: Milliseconds = 1_000;
 
 export interface ObserverOptions {
@@ -146,7 +146,7 @@ export class Observer {
     return this.#undo.next(this.network) !== null;
   }
 
-  /** The recording has every name, also after a reload. The mesh only remembers the latest. */
+  /** The name of a node that may have left. The mesh only remembers recent ones, but the recording has all of them. */
   readonly formerNameOf = (id: NodeId): string | undefined =>
     this.roomConnection.mesh.nameOf(id) ?? this.recording?.nameOf(id);
 
@@ -323,7 +323,7 @@ export class Observer {
     return teams.every((team) => team.every((a) => team.every((b) => isOpen(a, b))));
   }
 
-  /** Replaces any earlier listener. */
+  /** Sets the one listener that gets every event. It replaces any earlier one. */
   listen(listener: (event: TraceEvent) => void): void {
     this.#listener = listener;
   }
@@ -407,7 +407,7 @@ export class Observer {
   }
 }
 
-/** More than a teacher remembers. Each step holds a state, usually a small one, and 1 MB at most. */
+/** More steps than a teacher remembers. Each holds a room's state, usually a small one, and 1 MB at most. */
 export const MAX_UNDO_STEPS = 20;
 
 /** Undoes this page's own changes, newest first, until somebody else changes the network. */

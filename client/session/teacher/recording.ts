@@ -31,7 +31,7 @@ export interface RecordingView {
 /** A page that is closed loses at most this much of its recording. */
 export const SAVE_EVERY_MS: Milliseconds = 2_000;
 
-/** For all recordings on this device. Disks have that much space, and browsers grant it without asking. */
+/** The limit for all recordings on this device together. Disks have that much, and browsers grant it without asking. */
 export const MAX_STORED_BYTES = 1024 * 1024 * 1024;
 
 /** How much can wait while the device is slow or not ready: ten seconds of the busiest class. */
@@ -71,6 +71,7 @@ export class Recording {
   #names = new Map<NodeId, string>();
   #notSaved = 0;
   #problem: string | null = null;
+  /** The size of all other recordings on this device. */
   #otherBytes = 0;
   #saving: Promise<void> = Promise.resolve();
   #timer: Cancel | null = null;
@@ -128,6 +129,7 @@ export class Recording {
     this.#newestTicks.set(event.node, tick);
   }
 
+  /** Records the lesson's current state, a `LessonNote`. */
   lesson(is: unknown): void {
     this.#lines.lesson({ at: this.#options.trueTime(), is });
   }
@@ -194,7 +196,7 @@ export class Recording {
     const chunk = this.#lines.take();
     if (chunk === null) return;
     try {
-      await this.#appendOnFullDisk(chunk);
+      await this.#appendFreeingSpace(chunk);
     } catch {
       this.#notSaved += chunk.events;
       this.#problem =
@@ -206,14 +208,14 @@ export class Recording {
   /**
    * If the device is full before our own limit is reached, deletes other recordings, one at a time, and tries again.
    */
-  async #appendOnFullDisk(chunk: Chunk): Promise<void> {
+  async #appendFreeingSpace(chunk: Chunk): Promise<void> {
     try {
       await this.#append(chunk);
     } catch (error) {
       const [oldest] = diskProblemOf(error, 'broken') === 'full' ? await this.#otherRecordings() : [];
       if (oldest === undefined) throw error;
       await this.#delete(oldest);
-      await this.#appendOnFullDisk(chunk);
+      await this.#appendFreeingSpace(chunk);
     }
   }
 

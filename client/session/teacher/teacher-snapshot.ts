@@ -18,8 +18,9 @@ export interface TeacherSnapshot {
   readonly server: ServerView;
   readonly room: RoomInfo | null;
   readonly code: RoomCode;
-  /** The most likely one first. At least one. */
+  /** The addresses at which students can join, the most likely one first. There's at least one. */
   readonly joinUrls: readonly string[];
+  /** The number of simulated students in this page. */
   readonly classmates: number;
   readonly lesson: TeacherLessonView | null;
   readonly plan: PlanView | null;
@@ -33,6 +34,7 @@ export interface TeacherSnapshot {
   readonly beliefs: ClassBeliefs;
   /** False once somebody else has changed the network. */
   readonly canUndo: boolean;
+  /** True if the server could open no UDP port and no other ICE server is known. */
   readonly withoutStun: boolean;
   readonly relayPlace: RelayPlace;
   readonly recording: RecordingView;

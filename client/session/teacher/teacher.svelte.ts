@@ -42,7 +42,7 @@ export class TeacherSession implements TeacherActions {
     goTo: (index) => this.#withLeads(({ plan }) => plan.goTo(index)),
   };
 
-  /** Loaded separately, because they bring all labs with them. */
+  /** The objects that run labs and plans. They're loaded separately, because they bring all labs with them. */
   #leads: Leads | null = null;
   #code: RoomCode;
   #key: string;
@@ -71,7 +71,7 @@ export class TeacherSession implements TeacherActions {
     this.#observer.roomConnection.start();
     this.#publisher.start();
     const leading = this.#loadLeads();
-    // If somebody calls it from the console, they see the error. The page retries when a lab is opened.
+    // A failure to load is ignored here: console calls get the error, and the page retries when a lab is opened.
     leading.catch(() => {});
     openTeacherConsole(this.#observer, leading);
   }

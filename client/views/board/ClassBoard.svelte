@@ -24,7 +24,7 @@
     edition: number | null;
     /** What to say while the board is empty. */
     hint?: string;
-    /** Below a lab's headline, the comparison stands alone. */
+    /** True below a lab's result. Then only the comparison is shown, without a headline or the sides' boards. */
     isResult?: boolean;
   }
   const props: Props = $props();
@@ -134,7 +134,7 @@
     {/if}
   {/if}
   {#if offers.size > 0}
-    <!-- It stays while the class is split, so that the teacher's choice outlasts the split. -->
+    <!-- While the class is split, this is only hidden, so that the teacher's choice of CRDT outlasts the split. -->
     <div class="offers beside wrap" hidden={!comparer || isEmpty}>
       {#await loadOffers() then { default: OfferedCrdts }}
         <Boundary what="students’ CRDTs">

@@ -15,14 +15,14 @@
   const { kind, parts, authorOf, marksCopies = true }: Props = $props();
   const drawn = $derived(drawnParts(kind, parts));
 
-  /** A lost part is tagged with its author's name instead. 'Twice' would be wrong for an item that is there more often. */
+  /** The tag after a doubled or resurrected part. It's 'copy' instead of 'twice' if the item is there more often. */
   function tagOf({ mark, text }: ComparedPart): string {
     if (mark !== 'doubled') return 'removed, but back';
     const copies = drawn.filter((other) => 'text' in other && other.mark === 'doubled' && other.text === text);
     return copies.length > 2 ? 'copy' : 'twice';
   }
 
-  /** What a counter had before the split. */
+  /** Whether this part is the value that a counter had before the split. */
   const isStart = ({ isShared }: ComparedPart) => kind === 'counter' && isShared;
 
   function textOf(part: ComparedPart): string {

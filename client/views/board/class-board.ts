@@ -39,15 +39,17 @@ export function boardPhaseOf(board: WatchedBoard, scene: Scene): BoardPhase {
   const areFew = away.length <= MAX_AWAY_SHARE * (away.length + main.nodes.length);
   const merge = board.lastMerge(scene.at);
   if (merge && areFew && writtenAwayAt < merge.at)
-    return { kind: 'merged', seen: main.seen, sides: inOrder(merge.sides, scene), away };
-  return others.length > 0 ? { kind: 'apart', sides: inOrder(sides, scene) } : { kind: 'together', seen: main.seen };
+    return { kind: 'merged', seen: main.seen, sides: sortedSides(merge.sides, scene), away };
+  return others.length > 0
+    ? { kind: 'apart', sides: sortedSides(sides, scene) }
+    : { kind: 'together', seen: main.seen };
 }
 
 /**
  * Sorts the sides by name, so that a side stays where it is when the class heals. If there are too many to show, the
  * largest come first.
  */
-function inOrder(sides: readonly Side[], scene: Scene): Side[] {
+function sortedSides(sides: readonly Side[], scene: Scene): Side[] {
   const places = new Map(scene.nodes.map(({ id }, place) => [id, place]));
   const byName = (a: NodeId, b: NodeId) => (places.get(a) ?? places.size) - (places.get(b) ?? places.size);
   return sides
@@ -61,7 +63,7 @@ function inOrder(sides: readonly Side[], scene: Scene): Side[] {
 function groupsOf({ nodes, links }: Scene): readonly NodeId[][] {
   const running = nodes.filter(({ state }) => state !== null && state !== 'crashed' && state !== 'joining');
   const graph = new Map(running.map(({ id }): [NodeId, NodeId[]] => [id, []]));
-  for (const { a, b } of links.filter(carries)) {
+  for (const { a, b } of links.filter(carriesBothWays)) {
     if (!graph.has(a) || !graph.has(b)) continue;
     graph.get(a)!.push(b);
     graph.get(b)!.push(a);
@@ -69,6 +71,6 @@ function groupsOf({ nodes, links }: Scene): readonly NodeId[][] {
   return componentsOf(graph).toSorted((a, b) => b.length - a.length);
 }
 
-function carries({ fromA, fromB, aToB, bToA }: SceneLink): boolean {
+function carriesBothWays({ fromA, fromB, aToB, bToA }: SceneLink): boolean {
   return fromA === 'open' && fromB === 'open' && [aToB, bToA].every(({ cut, blackhole }) => !cut && !blackhole);
 }

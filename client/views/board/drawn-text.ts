@@ -7,13 +7,15 @@ import { withFewMarks } from '#src/trace/marks.ts';
  * VIEW-11.
  */
 
-/** Of one text, in UTF-16 units: about ten pages. */
+/** How much of one text is drawn, in UTF-16 units: about ten pages. */
 export const MAX_LETTERS_SHOWN = 30_000;
 
-/** Of an item or a value: a few lines on a phone. */
+/** How much of an item or a value is drawn: a few lines on a phone. */
 export const MAX_ITEM_LETTERS_SHOWN = 200;
 
-/** Of one result: items, or stretches of one author's letters. Each is several elements of the page. */
+/**
+ * How many parts of a result are drawn: items, or stretches of one author's letters. Each takes several DOM elements.
+ */
 export const MAX_PARTS_SHOWN = 1_000;
 
 /** A browser's time to break a word into lines grows with the square of its length: seconds for 20,000 letters. */
@@ -24,8 +26,8 @@ const WORD = /[^ \n\p{Script=Han}]+/gu;
 const LONGEST_WORD = new RegExp(`([^]{${MAX_WORD_LENGTH}})([^])`, 'gu');
 
 /**
- * Turns the marks that are too many into dots, and some letters of an endless word into spaces. The length stays the
- * same, so a position in an input is still that position on the board.
+ * Turns excess combining marks into dots, and some letters of an endless word into spaces. The length stays the same,
+ * so a position in an input is still that position on the board.
  */
 export function legible(text: string): string {
   const withGaps = (word: string) => word.replace(LONGEST_WORD, (_, kept, next) => kept + ' '.repeat(next.length));
@@ -60,7 +62,7 @@ export function drawnParts(kind: FieldKind, parts: readonly Part[]): Part[] {
   return count > 0 ? [...drawn, { count }] : drawn;
 }
 
-/** A pile of marks or a word can reach across parts, so they're made legible as one text. */
+/** Combining marks and words can reach across parts, so all parts are made legible as one text. */
 function drawnLetters(parts: readonly Part[]): Part[] {
   const whole = drawnText(parts.map((part) => ('text' in part ? part.text : '')).join(''));
   let end = 0;

@@ -13,8 +13,8 @@
     selected: { readonly name: string; readonly fact: Fact | null } | null;
   }
   const { lab, selected }: Props = $props();
-  let isAsked = $state(false);
-  const isOpen = $derived(isAsked || selected !== null);
+  let wasOpenedByHand = $state(false);
+  const isOpen = $derived(wasOpenedByHand || selected !== null);
   const fact = $derived(selected?.fact ?? null);
   const reported = $derived(
     shortened(
@@ -33,7 +33,7 @@
   };
 </script>
 
-<details open={isOpen} ontoggle={({ currentTarget }) => (isAsked = currentTarget.open)}>
+<details open={isOpen} ontoggle={({ currentTarget }) => (wasOpenedByHand = currentTarget.open)}>
   <summary>The code that ran</summary>
   {#if isOpen}
     {#await codeOf(lab)}

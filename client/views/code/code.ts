@@ -31,7 +31,7 @@ export function linesOf(code: readonly CodeLine[], fields: readonly string[]): R
 
 const CALL = 'report({';
 
-/** The call must fit on one line. Commas within brackets don't separate fields. */
+/** The fields of a `report({…})` call, which must fit on one line. Commas within brackets don't separate fields. */
 function reportedIn(text: string): readonly string[] | null {
   const begins = text.indexOf(CALL);
   if (begins < 0) return null;

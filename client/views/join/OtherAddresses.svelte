@@ -1,5 +1,7 @@
 <script lang="ts">
-  /** A computer with Wi-Fi and a cable has two addresses, and students may reach only one of them. */
+  /**
+   * Offers the server's other addresses. A computer with Wi-Fi and a cable has two, and students may only reach one.
+   */
   interface Props {
     joinUrls: readonly string[];
     joinUrl: string;

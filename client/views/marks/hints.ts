@@ -1,5 +1,6 @@
 import type { Condition } from '../words/rule-words.ts';
 
+/** The faults of a node that get a small icon at its disc. `HINT_WORDS` explains each. */
 export const HINTS = ['clock', 'slow', 'mute', 'deaf'] as const;
 export type Hint = (typeof HINTS)[number];
 

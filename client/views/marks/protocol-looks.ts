@@ -22,7 +22,7 @@ const LOOKS: ReadonlyMap<string, ProtocolLook> = new Map([
 /** These protocols run during every lesson and send most of the messages, so views play them down. */
 const BACKGROUND: ReadonlySet<string> = new Set(['membership', 'overlay', 'patience', 'timesync', 'ping']);
 
-/** For labs, which are shown without the others. */
+/** The colour of unlisted protocols. Those are labs, whose messages are shown on their own. */
 const OTHER = 'var(--ink)';
 
 export function lookOfProtocol(protocol: string): ProtocolLook {

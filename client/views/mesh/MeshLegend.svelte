@@ -15,7 +15,7 @@
   }
   const { mesh, count }: Props = $props();
 
-  /** Followers look like any other node. */
+  /** The roles that need an entry. Followers look like any other node. */
   const roles = $derived(
     (['leader', 'candidate'] as const).filter((role) => mesh.nodes.some((node) => node.role?.role === role)),
   );
@@ -24,7 +24,7 @@
   const hints = $derived(HINTS.filter((hint) => mesh.nodes.some((node) => node.hints.includes(hint))));
 </script>
 
-<!-- Most nodes and links are fine, and walls explain the links across them. -->
+<!-- Healthy nodes and links need no entry. Nor do links across a wall, because the wall has its own. -->
 <Legend
   nodes={mesh.nodes.filter(({ look }) => look !== 'joined')}
   links={mesh.links.filter(({ look, walled }) => look !== 'clear' && !walled)}

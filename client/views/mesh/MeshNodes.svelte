@@ -12,7 +12,7 @@
     stage: MeshStage;
     selected: ReadonlySet<string>;
     sides: ReadonlyMap<string, 'one' | 'other'> | null;
-    /** True if the key did something. */
+    /** Handles a key press on a node. Returns true if the key did something. */
     onkey: (event: KeyboardEvent, id: string) => boolean;
     /** A click without a pointer, from a screen reader. */
     onpress: (id: string) => void;
@@ -27,7 +27,7 @@
   });
 
   const SIDE_WORDS = { one: 'on the first side', other: 'on the second side' } as const;
-  /** Clockwise along the ring, from the upper right. */
+  /** The SVG transform of a node's `i`th fault icon. They follow its ring clockwise, from the upper right. */
   function hintAt(i: number, radius: number): string {
     const distancePx = radius + 5;
     const angle = -0.9 + (i * 17) / distancePx;

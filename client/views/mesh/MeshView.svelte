@@ -16,7 +16,7 @@
     label: string;
     mesh: DrawnMesh;
     motion: FlightSource | null;
-    /** In pixels. No node is placed there. */
+    /** Margins in pixels, in which no node is placed. */
     insets: { readonly top: number; readonly bottom: number };
     selectedNodes: ReadonlySet<string>;
     /** The nodes to draw a box around: the team that the space-time diagram shows. */
@@ -48,7 +48,7 @@
   );
   const isHighlighted = ({ key, a, b }: MeshLink): boolean =>
     highlighted.has(key) || highlighted.has(a) || highlighted.has(b);
-  /** With more links, the stubs at a wall only blur the picture, and the wall says the same. */
+  /** With more links than this, those across a wall aren't drawn as stubs. They would only blur the picture. */
   const MAX_WITH_STUBS = 500;
   const unhighlightedLinks = $derived(
     mesh.links.filter((link) => !isHighlighted(link) && (!link.walled || mesh.links.length <= MAX_WITH_STUBS)),

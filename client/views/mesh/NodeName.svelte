@@ -2,7 +2,7 @@
   import type { DrawnNode } from './drawn-parts.ts';
   import { LINE_PX, type PlacedName } from './layout/name-position.ts';
 
-  /** The origin of its SVG group is the centre of the node's disc. */
+  /** A node's name and caption. The origin of the enclosing SVG group is the centre of the node's disc. */
   interface Props {
     node: DrawnNode;
     name: PlacedName;

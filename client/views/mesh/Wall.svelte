@@ -5,10 +5,12 @@
   import type { NodePlace } from './layout/ring.ts';
   import { wallPath } from './wall.ts';
 
-  /** Bridges open the wall, and it surrounds nodes that were dragged to another side. */
+  /**
+   * The wall between groups. It has a gap at each bridge node, and encircles a node that was dragged to another side.
+   */
   const { stage }: { stage: MeshStage } = $props();
 
-  /** Between a disc and the wall, which would cross its name. */
+  /** The gap between a disc and the wall, so that the wall doesn't cross the node's name. */
   const GAP_PX = 24;
   const isStray = (place: NodePlace): boolean =>
     place.area !== null && distance(place, nearestIn(place.area, place)) > 0;

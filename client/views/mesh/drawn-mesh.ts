@@ -35,7 +35,7 @@ export interface MeshArrow {
 
 export interface MeshNode extends DrawnNode {
   readonly id: NodeId;
-  /** As in a stylesheet. Null if there is only one group. */
+  /** The CSS colour of its group. Null if there is only one group. */
   readonly color: string | null;
   /** Null if it runs no election. */
   readonly role: RoleLook | null;
@@ -53,7 +53,7 @@ export interface MeshLink extends DrawnLink {
   readonly look: CombinedLook;
 }
 
-/** 'leader in term 4', 'follows Otter in term 4', 'candidate in term 5' */
+/** A role in words: 'leader in term 4', 'follows Otter in term 4', 'candidate in term 5'. */
 function describeRole(
   { role, leader, term }: { readonly role: RaftRole; readonly leader: string | null; readonly term: number },
   nameOf: (id: string) => string,

@@ -6,6 +6,7 @@ export interface DrawnNode {
   readonly id: string;
   readonly name: string;
   readonly look: NodeLook;
+  /** Its state in words, for its tooltip and for screen readers. */
   readonly words: string;
 }
 
@@ -15,6 +16,7 @@ export interface DrawnLink extends LinkShape {
   readonly b: string;
 }
 
+/** The mesh as one student's node knows it: that node, its peers, and its own links to them. */
 export function drawnByStudent(snapshot: Pick<StudentSnapshot, 'self' | 'peers' | 'partial'>): {
   nodes: readonly DrawnNode[];
   links: readonly DrawnLink[];

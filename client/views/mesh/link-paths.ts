@@ -132,7 +132,7 @@ export function linkSample(shape: LinkShape): LinkPaths {
   return paths;
 }
 
-/** Without the teacher's rules. */
+/** The shape of a link without any of the teacher's rules. */
 export function linkBetween(ends: LinkEnds): LinkShape {
   return { ends, aToB: {}, bToA: {}, walled: false };
 }
@@ -141,6 +141,7 @@ function pathKindOf(look: DirectionLook): PathKind {
   return look === 'slow' || look === 'lossy' || look === 'garbled' ? look : 'open';
 }
 
+/** Makes SVG path data for the marks along a link, from end A to end B. */
 class Line {
   readonly #a: Point;
   readonly #ux: number;

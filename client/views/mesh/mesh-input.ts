@@ -32,6 +32,7 @@ type Press =
   | { readonly on: 'else'; readonly at: Point }
   | { readonly on: 'stroke'; points: Point[] };
 
+/** Turns pointer and key events in the picture of the class into clicks, drags and strokes. */
 export class MeshInput {
   hoveredLink: string | null = null;
   #stage: MeshStage;

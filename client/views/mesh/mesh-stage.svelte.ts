@@ -18,8 +18,8 @@ export class MeshStage {
   readonly #moving = new Tween<Places>(new Map(), { easing: cubicOut, interpolate: interpolatePlaces });
   readonly names = $derived(placeNames(this.#mesh.nodes, this.targets, this.box));
   #layoutKey = '';
-  /** The places of nodes that nobody drags. */
-  #homes: Places = new Map();
+  /** Where the layout puts each node, before any dragging. */
+  #layoutPlaces: Places = new Map();
   #dragged = new Map<string, Point>();
 
   get places(): Places {
@@ -39,15 +39,15 @@ export class MeshStage {
     const isResized = widthOf(box) !== widthOf(this.box) || heightOf(box) !== heightOf(this.box);
     const isStill = this.places === this.targets;
     this.box = box;
-    this.#homes = placeNodes(mesh, box, this.targets);
-    for (const id of this.#dragged.keys()) if (!this.#homes.has(id)) this.#dragged.delete(id);
+    this.#layoutPlaces = placeNodes(mesh, box, this.targets);
+    for (const id of this.#dragged.keys()) if (!this.#layoutPlaces.has(id)) this.#dragged.delete(id);
     this.#move(isResized && isStill ? 0 : MOVE_MS);
   }
 
-  /** The node stays there until it's released. */
+  /** Pins a node at this point, until `release`. */
   drag(id: string, to: Point): void {
     const { left, top } = this.box;
-    // As a share of the picture, so that it moves with it.
+    // The point is stored as shares of the picture, so that it follows a resize.
     this.#dragged.set(id, { x: (to.x - left) / widthOf(this.box), y: (to.y - top) / heightOf(this.box) });
     this.#move(0);
   }
@@ -63,7 +63,7 @@ export class MeshStage {
     );
   }
 
-  /** Links across a wall are only stubs, and can't be selected. */
+  /** The key of the link at this point, or null. Links across a wall are only stubs, and can't be selected. */
   linkAt(point: Point): string | null {
     const links = this.#mesh.links.flatMap(({ key, a, b, walled }): [string, number][] => {
       const [from, to] = [this.places.get(a), this.places.get(b)];
@@ -85,7 +85,7 @@ export class MeshStage {
   }
 
   #move(durationMs: number): void {
-    const places = withDragged(this.#homes, this.#dragged, this.box);
+    const places = withDragged(this.#layoutPlaces, this.#dragged, this.box);
     void this.#moving.set(places, { duration: prefersReducedMotion.current ? 0 : durationMs });
   }
 }

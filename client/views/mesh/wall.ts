@@ -4,7 +4,7 @@ import type { Places } from './layout/ring.ts';
 /** Far outside of any picture. */
 const FAR_PX = 5_000;
 
-/** Borders run from edge to edge of the picture. */
+/** An SVG path along the borders between the groups' areas. They run from edge to edge of the picture. */
 export function wallPath(places: Places, box: Box): string {
   const areas = new Set([...places.values()].flatMap(({ area }) => area ?? []));
   const lines = [...areas].map((area) => {
@@ -109,7 +109,7 @@ export function splitGroups(
   return groups.flatMap((group) => [pick(group, one), pick(group, other)]).filter((group) => group.length > 0);
 }
 
-/** By the even-odd rule. */
+/** Whether the point is inside the polygon, by the even-odd rule. */
 function isInside(point: Point, polygon: readonly Point[]): boolean {
   let inside = false;
   for (let i = 0, j = polygon.length - 1; i < polygon.length; j = i++) {

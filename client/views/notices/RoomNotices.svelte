@@ -11,7 +11,7 @@
     links: readonly { readonly path: Path | null }[];
     /** Some links didn't open, so the missing STUN server matters. */
     linksMissing: boolean;
-    /** The teacher loses more with the server than students do, and can start it again. */
+    /** The teacher gets other notices: they can do less without the server, and can start it again. */
     isTeacher?: boolean;
   }
   const { snapshot, links, linksMissing, isTeacher = false }: Props = $props();

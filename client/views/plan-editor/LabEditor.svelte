@@ -12,7 +12,7 @@
   const name = $derived(step.lab);
   const loading = $derived(labNamed(name));
 
-  /** Some questions name the size of the class. */
+  /** The class size for the preview, because some questions name it. */
   const SAMPLE_CLASS = 12;
   const USUAL = 'The usual settings';
 

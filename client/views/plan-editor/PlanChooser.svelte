@@ -7,7 +7,7 @@
   import { Draft, EMPTY_PLAN } from './draft.svelte.ts';
   import { deletePlan, idFor, newId, savedPlans, savePlan } from './saved-plans.ts';
 
-  /** The teacher's own plans, and those that come along. It never shows notes, because it may be on the projector. */
+  /** Lists the teacher's own plans and the bundled ones. It never shows notes, because it may be on the projector. */
   interface Props {
     onteach: (plan: Plan) => unknown;
     onedit: (draft: Draft) => void;

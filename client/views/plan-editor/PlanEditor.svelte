@@ -49,7 +49,7 @@
     row?.querySelector<HTMLElement>(field)?.focus({ preventScroll: true });
   }
 
-  /** Null if the plan isn't complete. Then the step that isn't comes into view. */
+  /** The checked plan. If it's incomplete, this returns null, and scrolls to the step with the problem. */
   async function checked(): Promise<Plan | null> {
     const plan = await draft.checked();
     const step = draft.problem?.step ?? null;
@@ -62,7 +62,7 @@
     if (plan) await onteach(plan);
   }
 
-  /** The last file, until the plan changes. */
+  /** The name of the file that was saved last, and of which plan. It's shown until the plan changes. */
   let savedAs = $state.raw<{ readonly of: Plan; readonly name: string } | null>(null);
   async function download(): Promise<void> {
     const plan = await checked();

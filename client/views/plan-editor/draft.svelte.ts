@@ -24,7 +24,7 @@ export class Draft {
   storage = $state<'unchanged' | 'saved' | 'failed'>('unchanged');
   readonly plan: Plan = $derived({ title: this.title, steps: this.rows.map(({ step }) => step) });
   readonly isFull = $derived(this.rows.length >= MAX_STEPS);
-  /** A plan that comes along isn't saved under it until its first change, and that makes a copy. */
+  /** The id under which it's saved. A bundled plan is only saved at its first change, as a copy. */
   readonly id: string;
   #nextKey = 0;
 
@@ -66,7 +66,8 @@ export class Draft {
   async checked(): Promise<Plan | null> {
     try {
       const plan = await checkedPlan(this.plan);
-      // Files and rooms get this tidy form. If it's the saved one, too, `idFor` recognises it when it comes back.
+      // Saves the checked form too, which is what files and rooms get, so that `idFor` recognises it when it comes
+      // back.
       if (savedPlans().some(({ id }) => id === this.id)) savePlan(this.id, plan);
       return plan;
     } catch (error) {

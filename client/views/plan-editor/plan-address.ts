@@ -3,14 +3,14 @@ import { checkedPlan, PlanProblem } from '#src/plans/check.ts';
 import type { Plan } from '#src/plans/plan.ts';
 import type { OpenedPlan } from '#src/plans/plan-file.ts';
 
-/** A link names a plan that comes along, or carries a whole one. It's all in the fragment, so no server sees it. */
+/** A link names a bundled plan, or carries a whole one. It's all in the fragment, so no server sees it. */
 
 const WHOLE_PLAN = 'plan=';
 
 /** The largest plan takes about half of this. Unlike YAML, JSON is parsed in linear time, so it needs no other limit. */
 export const MAX_JSON_LENGTH = 1_000_000;
 
-/** Without the `#`. */
+/** The fragment of a link to this plan, without the `#`. */
 export function fragmentOf(plan: Plan): string {
   return (
     BUNDLED_PLANS.find((bundled) => bundled.plan === plan)?.name ??

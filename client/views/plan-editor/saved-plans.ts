@@ -8,7 +8,7 @@ const PREFIX = 'netsplit.plan.';
 export interface SavedPlan {
   readonly id: string;
   readonly plan: Plan;
-  /** Since 1970. */
+  /** In milliseconds since 1970. */
   readonly savedAt: number;
 }
 

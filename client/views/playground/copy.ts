@@ -9,7 +9,7 @@ export interface FieldName {
   readonly key: string;
 }
 
-/** In the order in which they're first edited. */
+/** A scene's fields, in the order in which they're first edited. */
 export function fieldsOf({ before, apart }: MergeScene): FieldName[] {
   const names = [before, ...Object.values(apart)].flat().map((edit) => ({ kind: kindOf(edit), key: edit.key }));
   return [...new Map(names.map((name) => [fieldId(name), name])).values()];
@@ -26,7 +26,7 @@ export function contentsOf(field: FieldName, edits: readonly BoardAction[]): str
   return field.kind === 'set' ? [...new Set(contents)].sort() : contents;
 }
 
-/** The caret tells which of two equal letters was typed. */
+/** The edits that turn `before` into the textarea's text. The caret shows which of two equal letters was typed. */
 export function editsFromTyping(
   key: string,
   before: string,
@@ -36,7 +36,7 @@ export function editsFromTyping(
   return actionsOf(key, simpleDiffStringWithCursor(before, value, Math.max(0, caretBefore)));
 }
 
-/** Typing a value is one write, however many letters it takes. */
+/** Appends edits. Consecutive writes of one value become one, however many letters were typed. */
 export function withEdits(edits: readonly BoardAction[], newEdits: readonly BoardAction[]): BoardAction[] {
   const [last, next] = [edits.at(-1), newEdits[0]];
   const isSameWrite = last?.do === 'set' && next?.do === 'set' && last.key === next.key;

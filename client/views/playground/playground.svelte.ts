@@ -12,7 +12,7 @@ import { PageEngines } from '../board/comparison/engines.svelte.ts';
 import { contentsOf, fieldsOf, withEdits } from './copy.ts';
 import { shownAt, type ShownScene } from './playground-address.ts';
 
-/** Three copies still fit side by side. */
+/** The names of the copies' writers. Three copies still fit side by side. */
 const WRITERS = ['Dove', 'Swift', 'Vole'];
 
 export type PlayResult = {
@@ -50,7 +50,7 @@ export class Playground {
     return (engines, options) => playScene(scene, [...engines.values()], (_, compared) => compared(options));
   });
 
-  /** What the engine in question shows in the first field. Null until it's loaded, and if it throws. */
+  /** What `predictedEngine` shows in the first field. Null until it's loaded, and if it throws. */
   readonly answer: string | null = $derived.by(() => {
     const engine = this.engines.get(this.predictedEngine);
     return engine ? (this.#outcomes([engine])[0] ?? null) : null;

@@ -13,11 +13,11 @@
   const { chosen, isStepping } = $derived(attempt);
   const { messages, moves } = $derived(attempt.round!);
   const unfolded = new SvelteSet<number>();
-  const placeOfMove = (number: number) => moves.findIndex(({ message }) => message === number);
+  const indexOfMove = (number: number) => moves.findIndex(({ message }) => message === number);
   const lines = $derived(
     linesOf(
       isStepping ? messages.filter(({ number }) => number <= chosen!) : messages,
-      (number) => number === chosen || unfolded.has(number) || placeOfMove(number) >= 0,
+      (number) => number === chosen || unfolded.has(number) || indexOfMove(number) >= 0,
     ),
   );
 
@@ -32,7 +32,7 @@
 
   let list: HTMLElement;
 
-  /** The pressed button disappears, so the keyboard goes on from its message. */
+  /** Makes a move. Its button then disappears, so the focus moves to the message first. */
   async function make(move: MessageAction): Promise<void> {
     list.querySelector<HTMLElement>('[aria-expanded="true"]')?.focus({ preventScroll: true });
     await attempt.make(move);
@@ -46,7 +46,7 @@
   {#each lines as line (line[0].number)}
     {@const message = line[0]}
     {@const { number, from, to, says, sentAt, isLost } = message}
-    {@const place = placeOfMove(number)}
+    {@const place = indexOfMove(number)}
     <li class:chosen={number === chosen}>
       {#if line.length > 1}
         <button type="button" class="line dim" onclick={() => line.forEach((one) => unfolded.add(one.number))}>

@@ -25,7 +25,7 @@
   });
 
   let movesHeight = $state(0);
-  /** The list of messages has gone, and with it the button that had the focus. */
+  /** Focuses the success message, because the list of messages has gone, and with it the button that had the focus. */
   function show(element: HTMLElement): void {
     element.focus({ preventScroll: true });
     element.scrollIntoView({ block: 'center' });

@@ -19,11 +19,11 @@ export class Attempt {
   isBusy = $state(false);
   /** Whether the simulator failed at the last round that it was asked for. */
   isBroken = $state(false);
-  /** Whether somebody decides about one message after the other. */
+  /** Whether the player goes through the messages one at a time, without seeing the later ones. */
   isStepping = $state(false);
-  /** How many moves the last change has taken with it, because their messages are no longer sent. */
+  /** How many moves the last change has removed, because their messages are no longer sent. */
   dropped = $state(0);
-  /** A failure is a move that uses up the puzzle's moves in vain, or taking a move back before that. */
+  /** Counts failed attempts: all moves were used without a solution, or a move was taken back before that. */
   private failures = $state(0);
   private readonly playPuzzle: Play;
   private readonly movesNeeded: number;
@@ -75,7 +75,7 @@ export class Attempt {
     this.chosen = this.isStepping ? message : null;
   }
 
-  /** An attempt that has used up its moves has been counted already. */
+  /** Counts taking moves back as a failure, unless all moves were used: that has been counted already. */
   private countGivingUp(): void {
     const made = this.round?.moves.length ?? 0;
     if (made > 0 && made < this.movesNeeded) this.failures += 1;
@@ -123,7 +123,7 @@ export class Attempt {
 const nodeOf = (move: MessageAction) => ('node' in move ? move.node : null);
 const isSameKind = (a: MessageAction, b: MessageAction) => a.does === b.does && nodeOf(a) === nodeOf(b);
 
-/** How a player knows a message: as Ada's second ‘buy’ to Ben, for example. */
+/** Identifies a message even if its number changes: as Ada's second ‘buy’ to Ben, for example. */
 function identityOf(number: number, messages: readonly PuzzleMessage[]): string {
   const { from, to, says } = messages.find((message) => message.number === number)!;
   const before = messages.filter(

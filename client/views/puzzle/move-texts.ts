@@ -13,7 +13,7 @@ const ORDERS = {
   repeat: 'Deliver it twice',
 };
 
-/** For a button below the message. */
+/** A move as the label of a button below its message. */
 export function orderOf(move: MessageAction, { from, to }: PuzzleMessage): string {
   if (!('node' in move)) return ORDERS[move.does];
   const name = move.node === 'sender' ? from : to;
@@ -22,7 +22,7 @@ export function orderOf(move: MessageAction, { from, to }: PuzzleMessage): strin
 
 const FATES = { lose: 'is lost', deliver: 'arrives', delay: 'is late', repeat: 'arrives twice' };
 
-/** For the list of moves. */
+/** A move as a sentence, for the list of moves. */
 export function sentenceOf(move: MessageAction, { from, to, says }: PuzzleMessage): string {
   if (!('node' in move)) return `‘${says}’ from ${from} to ${to} ${FATES[move.does]}.`;
   const [name, did] = move.node === 'sender' ? [from, 'sending'] : [to, 'receiving'];
@@ -38,6 +38,6 @@ const ABILITIES = {
   reload: 'restart nodes',
 };
 
-/** For a puzzle that doesn't allow every kind of move. */
+/** Says which kinds of move a puzzle allows, if it doesn't allow all. */
 export const limitOf = (only: readonly MessageAction['does'][]): string =>
   `This time, you can only ${new Intl.ListFormat('en-GB').format(only.map((does) => ABILITIES[does]))}.`;

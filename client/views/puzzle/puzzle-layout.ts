@@ -3,7 +3,7 @@ import type { StoryView } from '#src/room/lesson/story.ts';
 import type { PuzzleMessage } from '#src/simulator/what-if/puzzle.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 
-/** A round has bursts of messages, long waits, and retries that say nothing new. This gives the room to what is new. */
+/** Lays out a puzzle's list and time axis, so that long waits and repeated retries take little space. */
 
 /** It isn't worth hiding fewer messages than this behind a button. */
 const MIN_FOLDED = 4;
@@ -11,7 +11,9 @@ const MIN_FOLDED = 4;
 /** If there are more than a few messages, the time before a repeat is drawn this much narrower. */
 const REPEAT_SHARE = 0.15;
 const FEW_MESSAGES = 12;
-/** What comes last gets this share of the width on top, so that there is room to write how the nodes have ended. */
+/**
+ * The last interval gets this share of the total width extra, to leave room for the labels of the nodes' final states.
+ */
 const END_SHARE = 0.1;
 
 /** The numbers of messages that say what an earlier one has said, between the same nodes and with the same fate. */

@@ -18,7 +18,7 @@
   /** The round's outcome, its reason, and what it's called: large enough for the last row. */
   interface Props {
     lesson: RoundResult;
-    /** False in a file, where nothing can be pressed or looked up. */
+    /** False in a saved lesson, where nothing can be pressed or looked up. */
     isLive?: boolean;
     /** A team's round, for playing it again with changes. */
     roundOf?: (team: number | undefined) => ClassRound;
@@ -29,12 +29,12 @@
   const { lesson, isLive = true, roundOf, picture, children }: Props = $props();
   const { concept } = $derived(lesson);
 
-  /** Lessons that were saved earlier have no teams. */
+  /** How the round ended in each team. Lessons that were saved by earlier versions lack this. */
   const endings = $derived(lesson.endings ?? []);
-  /** The team whose story was asked for. At first, it's a typical one's. */
-  let asked = $state<number | null>(null);
-  const told = $derived(endings.find(({ team }) => team === asked) ?? endings[0]);
-  const { result, outcome, story, broken = [] } = $derived(told ?? lesson);
+  /** The team that the teacher has chosen. Null at first, and then a typical team's story is shown. */
+  let chosenTeam = $state<number | null>(null);
+  const shownEnding = $derived(endings.find(({ team }) => team === chosenTeam) ?? endings[0]);
+  const { result, outcome, story, broken = [] } = $derived(shownEnding ?? lesson);
   const byOutcome = $derived(
     [...new Set(endings.map((each) => each.outcome))]
       .map((each) => ({ outcome: each, teams: endings.filter((ending) => ending.outcome === each) }))
@@ -45,9 +45,9 @@
   const siteOf = (href: string) => new URL(href).hostname.replace(/^www\./, '');
 
   /** Longer headlines are smaller, so that the picture and what it's called fit below them. */
-  const LONG = 120;
+  const LONG_HEADLINE_LENGTH = 120;
 
-  let plays = $state(0);
+  let replayCount = $state(0);
   const timeline = $derived(typeof story === 'string' ? null : story);
   /** If the lab has a better picture, its timeline is only shown on request. */
   const hasPicture = $derived(picture !== undefined || timeline?.diagram !== undefined);
@@ -56,7 +56,7 @@
   let asksWhatIf = $state(false);
   const whyNot = $derived(whyNoWhatIf(lesson.name));
   const canAsk = $derived(roundOf !== undefined && whyNot === undefined);
-  /** The headline comes first, so that a page with a large class stays responsive. */
+  /** The timeline is drawn a moment after the headline, so that a page with a large class stays responsive. */
   let isDrawn = $state(untrack(() => !isLive));
   onMount(() => {
     const timer = setTimeout(() => (isDrawn = true));
@@ -89,9 +89,9 @@
 <article>
   <header>
     <div>
-      <div role="status"><h2 class:long={(result?.length ?? 0) > LONG}>{result}</h2></div>
+      <div role="status"><h2 class:long={(result?.length ?? 0) > LONG_HEADLINE_LENGTH}>{result}</h2></div>
       <BrokenProperties names={broken} />
-      {#if told}
+      {#if shownEnding}
         <p class="alike">
           <!-- Teams that confirmed no answer, as in a round that ended early, needn't have ended alike. -->
           {#if outcome !== null}
@@ -101,7 +101,7 @@
                 ? `Only in this one of ${endings.length} teams.`
                 : `The same in ${alike} of ${endings.length} teams.`}
           {/if}
-          This is the story of {shortNameList(told.names)}.
+          This is the story of {shortNameList(shownEnding.names)}.
         </p>
         <p class="dim">{lesson.ask}</p>
         <ul class="teams">
@@ -112,11 +112,11 @@
                 {#each teams as { team, names } (team)}
                   <button
                     type="button"
-                    aria-pressed={team === told.team}
+                    aria-pressed={team === shownEnding.team}
                     title="The story of {names.join(', ')}"
                     aria-label="The story of {shortNameList(names)}"
                     disabled={!isLive}
-                    onclick={() => (asked = team)}
+                    onclick={() => (chosenTeam = team)}
                   ></button>
                 {/each}
               </span>
@@ -142,18 +142,18 @@
             >Timeline</Button
           >
         {:else if timeline}
-          <Button look="plain" title="Draw it once more" onclick={() => (plays += 1)}>▶ Replay</Button>
+          <Button look="plain" title="Draw it once more" onclick={() => (replayCount += 1)}>▶ Replay</Button>
         {/if}
       </div>
     {/if}
   </header>
   <Boundary what="the story">
     {#if canAsk && roundOf && asksWhatIf}
-      {#key `${lesson.round} ${told?.team}`}
-        <RoundAgain lab={lesson.name} played={roundOf(told?.team)} headline={result} />
+      {#key `${lesson.round} ${shownEnding?.team}`}
+        <RoundAgain lab={lesson.name} played={roundOf(shownEnding?.team)} headline={result} />
       {/key}
     {:else if timeline && (wantsTimeline || !hasPicture)}
-      {#if isDrawn}{#key `${plays} ${asked}`}<StoryPicture story={timeline} />{/key}{/if}
+      {#if isDrawn}{#key `${replayCount} ${chosenTeam}`}<StoryPicture story={timeline} />{/key}{/if}
     {:else if picture}
       <div class="own-picture">
         {#if timeline?.diagram}
@@ -161,7 +161,7 @@
         {:else if timeline}
           <Moments moments={timeline.moments} />
         {/if}
-        {@render picture(told?.team ?? 0)}
+        {@render picture(shownEnding?.team ?? 0)}
       </div>
     {:else if timeline?.diagram}
       <Diagram diagram={timeline.diagram} moments={timeline.moments} />

@@ -1,6 +1,7 @@
 <script lang="ts">
   interface Props {
     steps: readonly string[];
+    /** The index of the current step. */
     at: number;
     /** From 0 to 1; null if unknown. */
     progress?: number | null;

@@ -47,7 +47,7 @@
   let movedPx = 0;
 
   function onPointerDown(event: PointerEvent): void {
-    // A press on the frame itself is one on its scrollbar.
+    // If the target is the frame itself, the press was on its scrollbar.
     if (event.button !== 0 || event.target === event.currentTarget) return;
     if (pressedXs.size === 0) movedPx = 0;
     pressedXs.set(event.pointerId, pointOf(event).x);

@@ -7,7 +7,7 @@
   import { clockLabel } from './clock.ts';
   import { labelOf } from './picture.ts';
 
-  /** A page at a time: thousands of rows would freeze the tab. */
+  /** Lists events, one page at a time: thousands of rows would freeze the tab. */
   interface Props {
     events: readonly TraceEvent[];
     start: Milliseconds;

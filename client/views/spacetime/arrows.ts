@@ -7,7 +7,7 @@ export interface DiagramPoint {
   readonly y: number;
 }
 
-/** In pixels. Rows are counted from the top. */
+/** Maps times and rows to pixels. Rows are counted from the top. */
 export interface DiagramLayout {
   readonly from: Milliseconds;
   readonly to: Milliseconds;
@@ -23,13 +23,13 @@ export interface DiagramLayout {
 export const WEIGHTS = ['faint', 'quiet', 'plain', 'bold'] as const;
 export type Weight = (typeof WEIGHTS)[number];
 
-/** As SVG paths. */
+/** Something to draw: `line` and `tip` are SVG path data. */
 export interface Stroke {
   readonly line?: string;
-  /** Filled. */
+  /** An arrowhead or a mark, which is filled. */
   readonly tip?: string;
   readonly weight: Weight;
-  /** As in a stylesheet. */
+  /** A CSS colour, such as `var(--ink)`. */
   readonly color: string;
   readonly isDotted?: boolean;
 }
@@ -38,7 +38,7 @@ export interface DiagramMessage extends Pick<Stroke, 'weight' | 'color'> {
   readonly from: number;
   readonly to: number;
   readonly sentAt: Milliseconds;
-  /** Null if it was lost, unless it's still on its way. */
+  /** Null if it was lost, or is still on its way. */
   readonly arrivesAt: Milliseconds | null;
   readonly isOnItsWay?: boolean;
 }
@@ -56,7 +56,7 @@ const LOST_AFTER = 0.55;
 const HEAD_ANGLE = 0.39;
 
 /**
- * Lost messages end in a cross, and are as steep as the others: most would have taken about as long. They go at least
+ * The arrows of these messages. A lost one ends in a cross, with the slope of the median latency, and goes at least
  * `minLostPx` to the right.
  */
 export function arrowsOf<Sent extends DiagramMessage>(
@@ -98,7 +98,7 @@ export function arrowsOf<Sent extends DiagramMessage>(
 
 const coordinates = ({ x, y }: DiagramPoint): string => `${x.toFixed(1)} ${y.toFixed(1)}`;
 
-/** A path from the middle of the cross. */
+/** Relative SVG path data for a cross of this size, centred on the current point. */
 export function cross(px: number): string {
   const thick = px / 5;
   const bar = `l${thick} ${thick}l${-px} ${px}l${-thick} ${-thick}z`;

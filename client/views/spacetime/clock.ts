@@ -11,7 +11,7 @@ const HOUR: Milliseconds = 3_600_000;
 /** The smallest distance between two ticks, so that their labels don't touch. */
 const TICK_PX = 90;
 
-/** `start` is labelled 0. There are no ticks before it. */
+/** The ticks of a time axis. `start` is labelled 0, and there are no ticks before it. */
 export function ticksOf(layout: DiagramLayout, start: Milliseconds) {
   const { from, to } = layout;
   const pxPerMs = (layout.x(to) - layout.x(from)) / (to - from);

@@ -9,7 +9,7 @@ import { type Arrow, arrowsOf, cross, type DiagramLayout, type Stroke, type Weig
 export interface SpaceTimeNode {
   readonly id: NodeId;
   readonly name: string;
-  /** As in a stylesheet. */
+  /** A CSS colour, such as `var(--ink)`. */
   readonly color?: string | null;
 }
 
@@ -42,14 +42,15 @@ export function pictureOf(
 ): DiagramPicture {
   const { from, to } = layout;
   const cone = selected && traceIndex.causality.cone(selected);
-  const memorySizeOf = (event: TraceEvent): Weight => {
+  /** The selected event and its causal past are bold, its future is plain, and concurrent events are faint. */
+  const weightOf = (event: TraceEvent): Weight => {
     const order = cone?.orderOf(event) ?? 'after';
     return order === 'concurrent' ? 'faint' : order === 'after' ? 'plain' : 'bold';
   };
   /** A message is in the past if its receipt is, and in the future if its sending is. */
   const weightOfMessage = (send: SendEvent, receive: ReceiveEvent | null): Weight => {
-    if (receive !== null && memorySizeOf(receive) === 'bold') return 'bold';
-    return send === selected || memorySizeOf(send) === 'plain' ? 'plain' : 'faint';
+    if (receive !== null && weightOf(receive) === 'bold') return 'bold';
+    return send === selected || weightOf(send) === 'plain' ? 'plain' : 'faint';
   };
 
   const rowOf = new Map(nodes.map(({ id }, row) => [id, row]));
@@ -65,7 +66,7 @@ export function pictureOf(
   const flights = traceIndex
     .flightsDuring(from, to)
     .filter((flight) => rowOf.has(flight.from) && rowOf.has(flight.to) && !isBackground(flight.protocol));
-  const messages = thinned(flights).flatMap(({ send, receipts, givenUpAt }) => {
+  const messages = sampled(flights).flatMap(({ send, receipts, givenUpAt }) => {
     const isOnItsWay = receipts.length === 0 && givenUpAt > now;
     const route = { from: rowOf.get(send.node)!, to: rowOf.get(send.to)!, sentAt: send.at, isOnItsWay };
     return (receipts.length > 0 ? receipts : [null]).map((receive) => ({
@@ -82,7 +83,7 @@ export function pictureOf(
     if (row === undefined || event.type === 'send' || event.type === 'receive' || !isShown(event)) return [];
     const [shape, color = 'var(--ink-2)'] = markOf(event);
     const tip = `M${Math.round(layout.x(event.at))} ${layout.y(row)}${shape}`;
-    return [{ tip, weight: memorySizeOf(event), color }];
+    return [{ tip, weight: weightOf(event), color }];
   });
   const rings = [selected, second].flatMap((event): Stroke[] => {
     if (!event || !rowOf.has(event.node)) return [];
@@ -95,7 +96,7 @@ export function pictureOf(
   return { strokes: [...lifelines, ...arrows, ...marks, ...rings], arrows, messages: flights.length, orders };
 }
 
-/** A hundred heartbeats a second would hide the one message that matters. Verdicts are still shown. */
+/** Hides background events except verdicts: a hundred heartbeats a second would hide the one message that matters. */
 export function isShown(event: TraceEvent): boolean {
   if (!('protocol' in event) || !isBackground(event.protocol)) return true;
   return event.type === 'note' && event.kind === 'verdict';
@@ -112,7 +113,7 @@ export const MAX_DRAWN_MESSAGES = 1_000;
 /**
  * Samples messages by hash. It always leaves out the same ones, so that arrows don't flicker while somebody scrolls.
  */
-function thinned(flights: readonly Flight[]): readonly Flight[] {
+function sampled(flights: readonly Flight[]): readonly Flight[] {
   let kept = flights;
   for (let level = 1; kept.length > MAX_DRAWN_MESSAGES; level++)
     kept = kept.filter(({ from, message }) => levelOf(from, message) >= level);

@@ -11,7 +11,7 @@ export interface SpaceTimeProps extends DiagramInput {
   readonly onselectnode?: (node: NodeId) => void;
 }
 
-/** For the seconds above the rows, and for the teacher's actions below them. */
+/** The margin for the time labels above the rows, and for the teacher's actions below them. */
 const MARGIN_PX = 24;
 
 /** The smallest distance between two rows, so that their names don't touch. */
@@ -20,10 +20,10 @@ const MIN_PITCH_PX = 18;
 /** In a tall window, two rows still look like neighbours. */
 const MAX_PITCH_PX = 64;
 
-/** Before the first event, and after the last one. */
+/** The margin before the first event, and after the last one. */
 const LEAD_PX = 10;
 
-/** About seven seconds fit a laptop, and messages over slow links are visibly slanted. */
+/** The initial zoom: about seven seconds fit a laptop, and messages over slow links are visibly slanted. */
 const FIRST_MS_PER_PX = 6;
 
 /** At this zoom, a message over a LAN is as wide as the screen, and no message is faster. */
@@ -66,7 +66,7 @@ export class SpaceTimeView implements DiagramLayout {
     return { from: span?.from ?? now, to: Math.max(now, span?.to ?? now) };
   });
 
-  /** If rows don't fit, the picture is higher than its frame, which scrolls. */
+  /** The distance between rows, in pixels. If they don't fit, the picture is higher than its frame, which scrolls. */
   readonly pitch = $derived.by(() => {
     const pitch = (this.height - 2 * MARGIN_PX) / Math.max(1, this.#props().nodes.length);
     return Math.min(MAX_PITCH_PX, Math.max(MIN_PITCH_PX, pitch));
@@ -78,7 +78,7 @@ export class SpaceTimeView implements DiagramLayout {
     return this.#msPerPx ?? Math.min(FIRST_MS_PER_PX, filled);
   });
 
-  /** A short recording starts at the left edge. */
+  /** The time at the right edge. It's never so early that a short recording wouldn't start at the left edge. */
   readonly to = $derived.by(() => {
     const first = this.recorded.from + (this.width - LEAD_PX) * this.msPerPx;
     return Math.max(this.#to ?? this.#props().now, first);
@@ -155,7 +155,7 @@ export class SpaceTimeView implements DiagramLayout {
     this.select(events[here < 0 ? edge : here + direction]);
   }
 
-  /** Empty rows are skipped. */
+  /** Selects the event that is nearest in time on the row above or below. Empty rows are skipped. */
   stepAcross(direction: 1 | -1): void {
     const { nodes, selected } = this.#props();
     if (selected === null) return;
@@ -171,7 +171,7 @@ export class SpaceTimeView implements DiagramLayout {
     return found && Math.abs(this.x(found.at) - x) <= REACH_PX ? found : null;
   }
 
-  /** Undefined if there is no next event: then the selection stays. */
+  /** Selects an event, or nothing for null. Undefined means that a step found no event, so the selection stays. */
   select(event: TraceEvent | null | undefined): void {
     if (event !== undefined) this.#props().onselect(event);
   }

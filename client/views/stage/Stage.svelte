@@ -53,12 +53,12 @@
   watch.start();
   onDestroy(() => watch.stop());
 
-  /** Long enough that a link with a heartbeat every second stays visible. */
+  /** A link counts as in use for this long after a message, so one with a heartbeat every second stays visible. */
   const ACTIVE_MS = 1_500;
 
   /** The lab that is being played. */
   const playedLab = $derived(lesson !== null && lesson.groups.length > 0 ? lesson.name : null);
-  /** In a class of twenty, only links in use are drawn. All of them would be a tangle. */
+  /** The keys of the links that the lab is using. In a large group only these are drawn, as all would be a tangle. */
   const activeLinks = $derived.by(() => {
     void version;
     if (playedLab === null) return new Set<string>();

@@ -60,7 +60,9 @@
   };
   /** When the animation reaches this x, as a share of its duration. It begins at the first moment. */
   const when = (x: number) => `${Math.max(0, (x - first) / (width - first)).toFixed(3)}`;
-  /** A saved lesson may be wider or narrower than the page that drew it. */
+  /**
+   * Pixels as a percentage of the width, because a saved lesson may be wider or narrower than the page that drew it.
+   */
   const percent = (pixels: number) => `${((100 * pixels) / width).toFixed(2)}%`;
 </script>
 

@@ -1,6 +1,6 @@
 import type { Arrow } from '../spacetime/arrows.ts';
 
-/** Of a label, in pixels. */
+/** The size of a label's letters, in pixels. */
 const LETTER_WIDTH = 8.8;
 const LINE_HEIGHT = 18;
 /** Between an arrow and its label. */
@@ -27,7 +27,7 @@ interface LabelledArrow extends Pick<Arrow, 'begin' | 'end' | 'color'> {
 }
 
 export interface ArrowLabel {
-  /** Of its left end, and of its middle. */
+  /** `x` is the label's left end, and `y` its middle. */
   readonly x: number;
   readonly y: number;
   readonly width: number;
@@ -82,7 +82,7 @@ export function arrowLabelsOf(arrows: readonly LabelledArrow[], frame: Frame): r
 const isAlongside = ({ begin, end }: LabelledArrow, y: number) =>
   y >= Math.min(begin.y, end.y) - LINE_HEIGHT && y <= Math.max(begin.y, end.y) + LINE_HEIGHT;
 
-/** Beyond its ends, an arrow is as far right as that end. */
+/** The arrow's x at this height. Above or below the arrow, it's the x of the nearer end. */
 function xAt({ begin, end }: LabelledArrow, y: number): number {
   const share = Math.min(1, Math.max(0, (y - begin.y) / (end.y - begin.y || 1)));
   return begin.x + share * (end.x - begin.x);

@@ -4,31 +4,31 @@ import { arrowsOf, type DiagramLayout } from '../spacetime/arrows.ts';
 import { arrowLabelsOf } from './arrow-labels.ts';
 
 /** A narrow page has the names above the rows, and the captions below the picture. */
-const NARROW = 600;
-const NAMES = 148;
-const RIGHT = 10;
-const TOP = 26;
-const AXIS = 40;
+const NARROW_WIDTH_PX = 600;
+const NAMES_COLUMN_PX = 148;
+const RIGHT_MARGIN_PX = 10;
+const TOP_MARGIN_PX = 26;
+const AXIS_HEIGHT_PX = 40;
 
 /** How much further apart the rows on either side of a split are, as a share of a step. */
-const SPLIT = 0.45;
-const MAX_STEP = 180;
+const SPLIT_GAP_SHARE = 0.45;
+const MAX_ROW_STEP_PX = 180;
 
-const GAP = 24;
-const MAX_CAPTION = 360;
-const MIN_CAPTION = 170;
-/** Approximate width of a letter. A label may have two lines. */
-const LETTER = 5.4;
+const CAPTION_GAP_PX = 24;
+const MAX_CAPTION_PX = 360;
+const MIN_CAPTION_PX = 170;
+/** The width that a caption needs for each letter, roughly, if it wraps into two lines. */
+const CAPTION_LETTER_PX = 5.4;
 
 /** The width of a letter in a row, as a part of half its height. */
-const LETTERS = 0.55;
+const ROW_LETTER_SHARE = 0.55;
 /** The width of a letter below a row. */
-const SMALL_LETTER = 7.6;
+const SMALL_LETTER_PX = 7.6;
 /** The width of a letter in the name of a cut. */
-const LABEL_LETTER = 9;
+const CUT_LETTER_PX = 9;
 
 /** A narrower box looks like a line, so words below it would seem to belong to its neighbour. */
-const THIN = 8;
+const MIN_LABELLED_BOX_PX = 8;
 
 /** The radius of a moment's mark, and the length of an arrowhead. */
 export const MARK = 13;
@@ -51,18 +51,18 @@ export function layoutOf(
   scale = (at: Milliseconds) => at / story.lastsMs,
 ) {
   const { rows, moments, splits, lastsMs } = story;
-  const isNarrow = width < NARROW;
-  const left = isNarrow ? 0 : NAMES;
+  const isNarrow = width < NARROW_WIDTH_PX;
+  const left = isNarrow ? 0 : NAMES_COLUMN_PX;
 
   const splitRows = [...new Set(splits.map(({ is }) => is))];
-  const stepsTo = (row: number) => row + SPLIT * splitRows.filter((split) => split < row).length;
+  const stepsTo = (row: number) => row + SPLIT_GAP_SHARE * splitRows.filter((split) => split < row).length;
   const steps = stepsTo(rows.length - 1);
-  const step = Math.min(MAX_STEP, (height - TOP - AXIS - 36) / Math.max(1, steps));
-  const top = (height + TOP - AXIS - step * steps) / 2;
+  const step = Math.min(MAX_ROW_STEP_PX, (height - TOP_MARGIN_PX - AXIS_HEIGHT_PX - 36) / Math.max(1, steps));
+  const top = (height + TOP_MARGIN_PX - AXIS_HEIGHT_PX - step * steps) / 2;
   /** Half of a row's height. */
   const half = step > 90 && !isNarrow ? 19 : step > 50 ? 15 : 12;
 
-  const x = (at: Milliseconds) => left + (width - left - RIGHT) * scale(at);
+  const x = (at: Milliseconds) => left + (width - left - RIGHT_MARGIN_PX) * scale(at);
   const y = (row: number) => top + step * stepsTo(row);
   /** The height of a split that's drawn below this row. */
   const splitY = (row: number) => (y(row) + y(row + 1)) / 2;
@@ -97,7 +97,7 @@ export function layoutOf(
     },
   };
 
-  /** Bold arrows have decided the story, or belong to a moment. If there are only a few, all of them do. */
+  /** An arrow is bold if it decided the story, or belongs to a moment. If there are only a few arrows, all are bold. */
   const messages = story.arrows.map((arrow) => {
     const isKey =
       arrow.role !== undefined ||
@@ -114,7 +114,7 @@ export function layoutOf(
     { left, right: width, rows: rows.map((_row, row) => y(row)), half, splits: splitRows.map(splitY) },
   );
 
-  /** From above the first row that it passes, to below the last. */
+  /** The points of the line that shows a cut, from above the first row that it passes to below the last. */
   const cutPoints = (story.cut?.at ?? []).flatMap((at, row) =>
     at === null ? [] : [-1, 1].map((side) => ({ x: x(at), y: y(row) + side * (half + 8) })),
   );
@@ -122,11 +122,11 @@ export function layoutOf(
   /** On a narrow page, the space above the first row is taken by its name. */
   const cutEnd = cutPoints.at(isNarrow ? -1 : 0);
   const cutName = cutEnd && {
-    x: Math.min(cutEnd.x + 8, width - LABEL_LETTER * (story.cut?.says.length ?? 0)),
+    x: Math.min(cutEnd.x + 8, width - CUT_LETTER_PX * (story.cut?.says.length ?? 0)),
     y: cutEnd.y + (isNarrow ? 10 : 0),
   };
 
-  const widthOf = (text: string) => LETTERS * half * text.length;
+  const widthOf = (text: string) => ROW_LETTER_SHARE * half * text.length;
 
   /** Where a text in this row can begin without covering a mark. */
   const textX = (row: number, from: number, text: string) =>
@@ -139,7 +139,7 @@ export function layoutOf(
       );
 
   /** Where small words begin, so that they end within the picture. */
-  const within = (from: number, text: string) => Math.min(from, width - SMALL_LETTER * text.length);
+  const within = (from: number, text: string) => Math.min(from, width - SMALL_LETTER_PX * text.length);
 
   /**
    * What a node's states are called. If a box is too short, the words are below it. If there isn't room for all of
@@ -149,10 +149,10 @@ export function layoutOf(
     const below: { readonly x: number; readonly end: number }[] = [];
     return rows[row]!.states.toSorted((a, b) => b.to - b.from - (a.to - a.from)).flatMap(({ is, from, to }) => {
       const [begin, end] = [x(from), x(to)];
-      if (end - begin < THIN) return [];
+      if (end - begin < MIN_LABELLED_BOX_PX) return [];
       const inside = textX(row, begin, is);
       if (inside + widthOf(is) < end) return { x: inside, is, isInside: true };
-      const wide = SMALL_LETTER * is.length;
+      const wide = SMALL_LETTER_PX * is.length;
       const start = within(begin, is);
       if (below.some((other) => start < other.end && other.x < start + wide)) return [];
       below.push({ x: start, end: start + wide });
@@ -160,16 +160,18 @@ export function layoutOf(
     });
   };
 
-  /** Each is above its moment, as far as its neighbours leave room. */
-  const most = Math.min(MAX_CAPTION, (width - GAP * (moments.length - 1)) / moments.length);
-  const widths = moments.map(({ says }) => Math.min(most, Math.max(MIN_CAPTION, LETTER * says.length + 50)));
+  /** Each caption is above its moment, as far as its neighbours leave room. */
+  const maxCaptionPx = Math.min(MAX_CAPTION_PX, (width - CAPTION_GAP_PX * (moments.length - 1)) / moments.length);
+  const widths = moments.map(({ says }) =>
+    Math.min(maxCaptionPx, Math.max(MIN_CAPTION_PX, CAPTION_LETTER_PX * says.length + 50)),
+  );
   const lefts: number[] = [];
   for (const [i, mark] of marks.entries())
-    lefts.push(Math.max(i === 0 ? 0 : lefts[i - 1]! + widths[i - 1]! + GAP, mark - widths[i]! / 2));
+    lefts.push(Math.max(i === 0 ? 0 : lefts[i - 1]! + widths[i - 1]! + CAPTION_GAP_PX, mark - widths[i]! / 2));
   let end = width;
   for (const [i, wide] of [...widths.entries()].reverse()) {
     lefts[i] = Math.min(lefts[i]!, end - wide);
-    end = lefts[i]! - GAP;
+    end = lefts[i]! - CAPTION_GAP_PX;
   }
   const captions = moments.map(({ row, says }, i) => {
     /** The space before it. */

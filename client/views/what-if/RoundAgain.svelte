@@ -16,7 +16,7 @@
   }
   const { lab, played, headline, hasMarks = true }: Props = $props();
 
-  // Pages get a new view many times a second, but only the recording can be new in it: it follows the result.
+  // `played` is replaced many times a second, but only its recording can change: that arrives after the result.
   const isRecorded = $derived(played.recorded !== null);
   const finding = $derived.by(() => {
     void isRecorded;

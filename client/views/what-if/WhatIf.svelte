@@ -10,7 +10,7 @@
   import type { PlayAgain, ResultWith } from '../../session/simulator/simulator.ts';
   import { Experiment, type Way } from './what-if.svelte.ts';
 
-  /** What if that message had been lost? Both endings, one above the other. */
+  /** Lets somebody change what happened to one message of a round, and shows both endings, one above the other. */
   interface Props {
     play: PlayAgain;
     /** Plays the round in the background. With it, the messages that change the ending are marked. */

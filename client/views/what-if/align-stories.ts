@@ -9,7 +9,7 @@ export function alignStories(one: StoryView, other: StoryView): readonly [StoryV
     return same ? [{ number: number!, gap: sentAt - same.sentAt }] : [];
   });
   const { gap } = gaps.sort((a, b) => a.number - b.number)[0] ?? { gap: 0 };
-  const moved = [later(one, Math.max(0, -gap)), later(other, Math.max(0, gap))] as const;
+  const moved = [shiftedBy(one, Math.max(0, -gap)), shiftedBy(other, Math.max(0, gap))] as const;
   const lastsMs = Math.max(...moved.map((story) => story.lastsMs));
   return [
     { ...moved[0], lastsMs },
@@ -17,7 +17,7 @@ export function alignStories(one: StoryView, other: StoryView): readonly [StoryV
   ];
 }
 
-function later(story: StoryView, ms: Milliseconds): StoryView {
+function shiftedBy(story: StoryView, ms: Milliseconds): StoryView {
   const interval = <Any extends { readonly from: Milliseconds; readonly to: Milliseconds }>(one: Any): Any => ({
     ...one,
     from: one.from + ms,

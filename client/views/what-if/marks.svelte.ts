@@ -6,7 +6,9 @@ import type { Experiment, Way } from './what-if.svelte.ts';
 /** What changes the ending: the fate of the message itself, or only a reload or a pause right after it. */
 export type Mark = 'message' | 'node';
 
-/** A class doesn't look at one picture for longer, and a phone shouldn't compute for longer. */
+/**
+ * The search ends after this long: a class doesn't look at one picture for longer, nor should a phone compute longer.
+ */
 const MAX_MARKING_MS: Milliseconds = 60_000;
 
 interface Try {

@@ -5,10 +5,11 @@ import type { PlayAgain } from '../../session/simulator/simulator.ts';
 
 interface Round {
   readonly changes: readonly MessageAction[];
+  /** The simulator's result for the round with these changes. */
   readonly told: WhatIf & { readonly story: StoryView };
 }
 
-/** Something else that could have happened. */
+/** Something else that could have happened to a message, with the label of its button. */
 export interface Way {
   readonly says: string;
   /** Null undoes what has been changed about this message. */
@@ -27,7 +28,7 @@ const UNDONE: { readonly [Does in MessageAction['does']]: string } = {
 /** A round, and the same round with one change more. */
 export class Experiment {
   round = $state.raw<Round | null>(null);
-  /** Null until something has been changed. */
+  /** The round with one more change, to compare with `round`. Null until something has been changed. */
   other = $state.raw<Round | null>(null);
   /** The number of the selected message. */
   chosen = $state<number | null>(null);

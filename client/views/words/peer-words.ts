@@ -59,7 +59,7 @@ function verdictSuffix({ verdict }: PeerView, before: string): string {
   return `${before}I ${verdict === 'dead' ? 'have declared it dead' : 'suspect it'}`;
 }
 
-/** Empty if there's nothing to explain. */
+/** Says why a peer is suspected or declared dead. Empty if there's nothing to explain. */
 export function explainVerdict({ verdict, reason, suspectedBy, plugged }: PeerView): string {
   if (verdict === 'alive' || !plugged) return '';
   const others = suspectedBy.length === 0 ? '' : `Suspected by ${shortNameList(suspectedBy)}.`;

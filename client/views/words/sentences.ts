@@ -9,7 +9,7 @@ export function shortNameList(names: readonly string[], maxNames = 3): string {
   return listOf(rest === 0 ? shown : [...shown, `${rest} more`]);
 }
 
-/** Numbers and their units stay on one line. */
+/** Adds a capital letter and a full stop, and keeps numbers and their units on one line. */
 export function asSentence(reason: string): string {
   if (reason === '') return '';
   const nonBreaking = reason.replace(/(\d) (?=m?s\b)/g, '$1\u00a0');

@@ -49,12 +49,12 @@ function coordinator(host: Host): Player<LabTypes> {
   const waiting: ((body: { commit: boolean }) => void)[] = [];
   let hasBegun = false;
   let withdrawOffer = () => {};
-  let freeAt = 0;
+  let nextTellAt = 0;
 
   const tell = (answer: (body: { commit: boolean }) => void) => {
     const now = host.monotonic();
-    const at = Math.max(now, freeAt);
-    freeAt = at + EACH_MS;
+    const at = Math.max(now, nextTellAt);
+    nextTellAt = at + EACH_MS;
     host.after(at - now, () => answer({ commit: persisted.commit === true }));
   };
 

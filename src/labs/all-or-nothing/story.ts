@@ -7,7 +7,7 @@ export const story: StoryBuilder<LabTypes> = (
   { messages, reports, nameOf },
   { keepsDisk },
 ): Story<LabTypes> | string => {
-  const [{ id: boss, downAt, upAt }, ...others] = all;
+  const [{ id: coordinator, downAt, upAt }, ...others] = all;
   const ends = reports.filter(({ reported }) => reported.commits !== undefined);
   const paid = ends.find(({ reported }) => reported.commits);
   if (!paid) return 'Not everyone voted yes, so nobody had to pay. Play it again.';
@@ -16,25 +16,33 @@ export const story: StoryBuilder<LabTypes> = (
   if (downAt === null || upAt === null || !last)
     return 'Nobody had to wait for the coordinator this time. Play it again.';
 
-  const [name, lucky] = [nameOf(boss), nameOf(paid.id)];
-  const left = late.find(({ at, reported }) => !reported.commits && at < upAt);
-  const waits = late.find(({ id }) => id !== left?.id) ?? last;
+  const [name, firstPayer] = [nameOf(coordinator), nameOf(paid.id)];
+  const backedOut = late.find(({ at, reported }) => !reported.commits && at < upAt);
+  const waiting = late.find(({ id }) => id !== backedOut?.id) ?? last;
   return {
-    who: [[boss, 'the coordinator'], ...new Set([paid.id, left?.id ?? waits.id, waits.id, last.id])],
+    who: [[coordinator, 'the coordinator'], ...new Set([paid.id, backedOut?.id ?? waiting.id, waiting.id, last.id])],
     messages: messages.filter(({ type }) => type === 'prepare-answer' || type === 'outcome-answer'),
     keyMessages: messages.filter(({ type }) => type === 'outcome-answer'),
     shows: (id, { votes, commits }) => {
       if (commits === undefined) return votes ? 'promised, waiting' : null;
-      return commits ? 'paid' : id === left?.id ? 'backed out' : 'didn’t pay';
+      return commits ? 'paid' : id === backedOut?.id ? 'backed out' : 'didn’t pay';
     },
     moments: [
-      [boss, downAt, `All ${others.length} promised to pay. ${name} told only ${lucky} to do it, then crashed.`],
-      left
-        ? [left.id, left.at, `${nameOf(left.id)} is tired of waiting and backs out. But ${lucky} has paid.`]
+      [
+        coordinator,
+        downAt,
+        `All ${others.length} promised to pay. ${name} told only ${firstPayer} to do it, then crashed.`,
+      ],
+      backedOut
+        ? [
+            backedOut.id,
+            backedOut.at,
+            `${nameOf(backedOut.id)} is tired of waiting and backs out. But ${firstPayer} has paid.`,
+          ]
         : [
-            waits.id,
+            waiting.id,
             (downAt + upAt) / 2,
-            `${nameOf(waits.id)} hears nothing. It can’t pay, as somebody may have said no, or back out, as somebody may have paid.`,
+            `${nameOf(waiting.id)} hears nothing. It can’t pay, as somebody may have said no, or back out, as somebody may have paid.`,
           ],
       [
         last.id,

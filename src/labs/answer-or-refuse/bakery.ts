@@ -15,13 +15,13 @@ export const bakery: LabProtocol<LabTypes> = {
 function baker(host: LabHost<LabTypes>): Player<LabTypes> {
   const { persisted } = host;
   const [first, second, , ...customers] = host.group as [NodeId, NodeId, ...NodeId[]];
-  let areAlone = false;
+  let haveClerksDecided = false;
 
   const open = () => void host.callWithRetry(customers, 'open', {}, () => {});
 
   const raise = (cake: number): void => {
     host.persist({ cake });
-    const [isLast, askedAt] = [areAlone, host.monotonic()];
+    const [isLast, askedAt] = [haveClerksDecided, host.monotonic()];
     host.callWithRetry([first], 'raise', { cake }, (answers) => {
       const waitedMs = host.monotonic() - askedAt;
       if (answers.get(first)?.counts) host.report({ cake, waitedMs });
@@ -34,7 +34,7 @@ function baker(host: LabHost<LabTypes>): Player<LabTypes> {
   return {
     start() {
       if (persisted.isOpen) return open();
-      host.callWithRetry([first, second], 'decided', {}, () => (areAlone = true));
+      host.callWithRetry([first, second], 'decided', {}, () => (haveClerksDecided = true));
       raise(persisted.cake ?? PRICE + 1);
     },
   };
@@ -48,18 +48,18 @@ function customer(host: LabHost<LabTypes>): Player<LabTypes> {
   /** Answers the baker, who opens the shop again after a reload. */
   let answerBaker: (() => void) | null = null;
 
-  const ask = (ware: Ware, left: readonly NodeId[], onEnd: () => void): void => {
-    if (left.length === 0) return onEnd();
+  const ask = (ware: Ware, remaining: readonly NodeId[], onEnd: () => void): void => {
+    if (remaining.length === 0) return onEnd();
     host.report({ wants: ware });
     const go = (clerk: NodeId) =>
       host.callWithRetry([clerk], 'price', { ware }, (answers) => {
         const price = answers.get(clerk)?.price;
         heard.push({ ware, clerk: clerk === clerks[0] ? 0 : 1, price: price ?? null });
         host.report({ heard });
-        ask(ware, price ? [] : left.filter((id) => id !== clerk), onEnd);
+        ask(ware, price ? [] : remaining.filter((id) => id !== clerk), onEnd);
       });
-    const otherwise = () => anyOf(left, () => host.random());
-    host.choose('clerk', left, go, { withinMs: CHOOSE_WITHIN_MS, otherwise });
+    const otherwise = () => anyOf(remaining, () => host.random());
+    host.choose('clerk', remaining, go, { withinMs: CHOOSE_WITHIN_MS, otherwise });
   };
 
   return {

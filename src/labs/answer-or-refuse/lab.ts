@@ -6,7 +6,7 @@ import { concept, heardBy, story, labels } from './story.ts';
 
 /** Latency between the clerks, and between a clerk and anyone else: slow enough for a class to follow. */
 const LINE_MS = 500;
-const RIDE_MS = 250;
+const TO_CLERK_MS = 250;
 
 /** The line is cut when cake costs this much. */
 const CUT_AT = PRICE + 3;
@@ -15,10 +15,12 @@ const WARES: readonly Ware[] = ['cake', 'bread'];
 
 const clerksOf = ([first, second]: Group<LabTypes>) => [first, second];
 const customersOf = (all: Group<LabTypes>) => all.slice(3);
+/** The true price of cake, as the baker has last set it. */
 const newest = (all: Group<LabTypes>) => all[2]!.reported.cake ?? PRICE;
 /** Also true if one clerk was away for so long that the other one believes that the line is cut. */
 const isCut = (all: Group<LabTypes>) => newest(all) >= CUT_AT || clerksOf(all).some(({ reported }) => reported.policy);
 
+/** Which of the two clerks, 0 or 1, have this policy. */
 const placesOf = (all: Group<LabTypes>, policy: Policy) =>
   clerksOf(all).flatMap(({ reported, place }) => (reported.policy === policy ? place : []));
 
@@ -36,8 +38,8 @@ const complaints = (all: Group<LabTypes>, policy: Policy, ware: Ware) => {
 const count = (all: Group<LabTypes>, policy: Policy, ware: Ware) =>
   complaints(all, policy, ware).filter(Boolean).length;
 
-const HELPS = ['Both answer', 'Both refuse', 'One answers, one refuses', 'Nothing helps'];
-const BETTER = ['The one who answers', 'The one who refuses', 'It depends on what you ask'];
+const REMEDY_ANSWERS = ['Both answer', 'Both refuse', 'One answers, one refuses', 'Nothing helps'];
+const BETTER_CLERK_ANSWERS = ['The one who answers', 'The one who refuses', 'It depends on what you ask'];
 const marked = (answers: readonly string[], truth: number) =>
   answers.map((text, i) => (i === truth ? right(text) : text));
 
@@ -54,18 +56,18 @@ export default {
     'Each clerk decides whether to answer': { alone: 'each decides' },
   },
   question: ({ counts, alone }) => {
-    const isLate = counts === 'at once';
-    const before = `Two clerks share a price list. Cake gets dearer, bread doesn’t.${isLate ? '' : ' A new price counts only once both clerks have it.'} Then the line between them is cut.`;
+    const mayBeStale = counts === 'at once';
+    const before = `Two clerks share a price list. Cake gets dearer, bread doesn’t.${mayBeStale ? '' : ' A new price counts only once both clerks have it.'} Then the line between them is cut.`;
     return alone === 'each decides'
       ? {
           setup: `${before} Each can refuse to answer, or use the old list.`,
           question: 'What must they do so that nobody complains?',
-          answers: marked(HELPS, 3),
+          answers: marked(REMEDY_ANSWERS, 3),
         }
       : {
           setup: `${before} One refuses to answer, the other uses the old list.`,
           question: 'Whom would you rather ask?',
-          answers: marked(BETTER, isLate ? 2 : 0),
+          answers: marked(BETTER_CLERK_ANSWERS, mayBeStale ? 2 : 0),
         };
   },
   reservedRoles: 3,
@@ -73,7 +75,7 @@ export default {
     const [first, second, ...others] = all;
     const line = isCut(all) ? { blackhole: true } : { latencyMs: LINE_MS };
     const ways = others.flatMap(({ id }) =>
-      clerksOf(all).flatMap((clerk) => between(clerk.id, id, { latencyMs: RIDE_MS })),
+      clerksOf(all).flatMap((clerk) => between(clerk.id, id, { latencyMs: TO_CLERK_MS })),
     );
     return [...between(first.id, second.id, line), ...ways];
   },
@@ -129,9 +131,9 @@ export default {
     return `Both clerks ${answer ? 'answered' : 'refused'}. Complaints: ${cake} about cake, ${bread} about bread.`;
   },
   outcome: ([all], { alone }) => {
-    if (alone === 'one answers') return BETTER[count(all, 'answer', 'cake') > 0 ? 2 : 0]!;
+    if (alone === 'one answers') return BETTER_CLERK_ANSWERS[count(all, 'answer', 'cake') > 0 ? 2 : 0]!;
     const isFine = WARES.every((ware) => count(all, 'answer', ware) + count(all, 'refuse', ware) === 0);
-    return HELPS[isFine ? [1, 2, 0][placesOf(all, 'answer').length]! : 3]!;
+    return REMEDY_ANSWERS[isFine ? [1, 2, 0][placesOf(all, 'answer').length]! : 3]!;
   },
   story,
   labels,
@@ -172,7 +174,7 @@ export default {
     },
     waited: {
       label: 'Seconds until a new price counted',
-      theory: ({ counts }) => (2 * RIDE_MS + (counts === 'at once' ? 0 : 2 * LINE_MS)) / 1_000,
+      theory: ({ counts }) => (2 * TO_CLERK_MS + (counts === 'at once' ? 0 : 2 * LINE_MS)) / 1_000,
       /**
        * Rounded down to half a second, because the class's own network adds a little. If the first clerk
        * answers on its own, it doesn't ask the other one, so that doesn't count.

@@ -9,14 +9,17 @@ const isNobodyServed = ([, , ...customers]: Group<LabTypes>) =>
   customers.every(({ reported }) => reported.isServed === false);
 const stuckOf = ([shop]: Group<LabTypes>) => shop.reported.stuck ?? 0;
 
-/** Somebody has paid by card since the bank went silent. If anybody has left, fewer customers come. */
-const isCounted = (all: Group<LabTypes>) =>
+/**
+ * Whether nobody has left, and somebody has paid by card since the bank went silent. Only such rounds are compared with
+ * theory.
+ */
+const hasTestedTills = (all: Group<LabTypes>) =>
   isComplete(all) && (all[0].reported.stuck ?? all[0].reported.hasSign) !== undefined;
 
 /** In smaller classes, the shop may close before enough of you have paid by card. */
-const ENOUGH = 6;
+const MIN_CLASS_FOR_THEORY = 6;
 
-const RULES: { readonly [guard in Settings['guard']]: string } = {
+const SETUP_OF_GUARD: { readonly [guard in Settings['guard']]: string } = {
   none: 'Most of you pay cash, and some by card.',
   'a till for cards': 'One is only for cards, and the others are only for cash.',
   'a sign': `If the bank doesn’t answer within ${TILL_WAITS_MS / 1_000} seconds, a till gives up. Then a sign says ‘cash only’ for ${SIGN_MS / 1_000} seconds.`,
@@ -25,7 +28,7 @@ const RULES: { readonly [guard in Settings['guard']]: string } = {
 const NOBODY = 'Soon nobody is served';
 
 const question = ({ guard }: Settings): Question => {
-  const setup = `A shop has ${TILLS} tills. ${RULES[guard]}`;
+  const setup = `A shop has ${TILLS} tills. ${SETUP_OF_GUARD[guard]}`;
   if (guard === 'none')
     return {
       setup: `${setup} Then the bank stops answering.`,
@@ -121,8 +124,8 @@ export default {
   },
   properties: ({ guard }) => [
     guard === 'a sign'
-      ? eventually('No till is stuck', (all) => !isCounted(all) || stuckOf(all) === 0)
-      : eventually('At most one till is stuck', (all) => !isCounted(all) || stuckOf(all) <= 1, {
+      ? eventually('No till is stuck', (all) => !hasTestedTills(all) || stuckOf(all) === 0)
+      : eventually('At most one till is stuck', (all) => !hasTestedTills(all) || stuckOf(all) <= 1, {
           isRequired: guard !== 'none',
         }),
   ],
@@ -130,18 +133,18 @@ export default {
     stuck: {
       label: 'Tills that got stuck',
       theory: ({ guard }, size) => {
-        if (guard === 'none') return size < ENOUGH ? null : TILLS;
+        if (guard === 'none') return size < MIN_CLASS_FOR_THEORY ? null : TILLS;
         return guard === 'a sign' ? 0 : 1;
       },
       limits: ({ guard }) => (guard === 'none' ? {} : { mayBeLower: true }),
-      covers: isCounted,
+      covers: hasTestedTills,
       mean: stuckOf,
     },
     sales: {
       label: 'Cash sales between the first stuck till and the last',
       /** Each customer pays by card with the same probability, and two more have to. */
       theory: ({ guard }, size) =>
-        guard === 'none' && size >= ENOUGH ? ((TILLS - 1) * (1 - BY_CARD)) / BY_CARD : null,
+        guard === 'none' && size >= MIN_CLASS_FOR_THEORY ? ((TILLS - 1) * (1 - BY_CARD)) / BY_CARD : null,
       covers: isComplete,
       mean: (all) => (stuckOf(all) === TILLS ? all[0].reported.sales : undefined),
     },

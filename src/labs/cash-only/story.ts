@@ -3,7 +3,7 @@ import { type Concept, type Story, type StoryBuilder, type Labels, bodyOf } from
 import { TILL_WAITS_MS, TILLS, type LabTypes } from './tills.ts';
 
 /** Events in the same step have almost the same time. */
-const SAME_MS: Milliseconds = 5;
+const SAME_STEP_MS: Milliseconds = 5;
 
 /** A card that the bank never answered, and what became of somebody with cash. */
 export const story: StoryBuilder<LabTypes> = (
@@ -27,12 +27,13 @@ export const story: StoryBuilder<LabTypes> = (
   const wait = messages.find(
     (one) => bodyOf(one, 'buy')?.pays === 'cash' && one.from !== card.id && one.sentAt > stuck.at,
   );
-  const [other, at = 0] = isGuarded ? [sale?.to, sale?.sentAt] : [wait?.from, wait?.sentAt];
+  const [cashPayer, at = 0] = isGuarded ? [sale?.to, sale?.sentAt] : [wait?.from, wait?.sentAt];
   const buy = (id: NodeId | undefined, before: Milliseconds) =>
-    messages.findLast(({ type, from, sentAt }) => type === 'buy' && from === id && sentAt <= before + SAME_MS) ?? [];
+    messages.findLast(({ type, from, sentAt }) => type === 'buy' && from === id && sentAt <= before + SAME_STEP_MS) ??
+    [];
 
-  const [a, b] = [nameOf(card.id), other === undefined ? '' : nameOf(other)];
-  const [then, last] = {
+  const [a, b] = [nameOf(card.id), cashPayer === undefined ? '' : nameOf(cashPayer)];
+  const [whatTillsDid, whatCashDid] = {
     none: [
       `After two more card payments, all ${TILLS} tills were stuck.`,
       `${b} had cash, but every till was waiting for a bank that ${b} didn’t need.`,
@@ -47,8 +48,8 @@ export const story: StoryBuilder<LabTypes> = (
     ],
   }[guard] as [string, string];
   return {
-    who: [[bank.id, 'the bank'], [shop.id, 'the shop'], card.id, ...(other === undefined ? [] : [other])],
-    messages: [buy(card.id, charge.sentAt), charge, buy(other, at), (isGuarded && sale) || []].flat(),
+    who: [[bank.id, 'the bank'], [shop.id, 'the shop'], card.id, ...(cashPayer === undefined ? [] : [cashPayer])],
+    messages: [buy(card.id, charge.sentAt), charge, buy(cashPayer, at), (isGuarded && sale) || []].flat(),
     shows: (id, reported) => {
       if (id === shop.id)
         return reported.hasSign ? 'cash only' : reported.stuck ? `${reported.stuck} of ${TILLS} stuck` : null;
@@ -56,8 +57,8 @@ export const story: StoryBuilder<LabTypes> = (
     },
     moments: [
       [shop.id, charge.sentAt, `${a} paid by card, and the bank didn’t answer.`],
-      [shop.id, stuck.at, then],
-      ...(other === undefined ? [] : [[other, at, last] as const]),
+      [shop.id, stuck.at, whatTillsDid],
+      ...(cashPayer === undefined ? [] : [[cashPayer, at, whatCashDid] as const]),
     ],
   };
 };

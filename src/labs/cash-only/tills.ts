@@ -52,16 +52,16 @@ const OPEN_MS = 30_000;
 export const TILL_WAITS_MS = 2_000;
 export const SIGN_MS = 10_000;
 
-/** At first, everything works. Then somebody pulls the bank's plug. */
+/** For this long, everything works. Then the student who plays the bank may pull its plug. */
 const CALM_MS = 3_000;
 const UNPLUG_WITHIN_MS = 8_000;
 
 const PAY_WITHIN_MS = 4_000;
 
-/** Then a customer leaves, and tries again. */
+/** How long a customer waits to be served, before leaving and trying again. */
 const CUSTOMER_WAITS_MS = 3_000;
 
-/** How many customers pay by card, unless a person decides. */
+/** The share of payments by card, where no person chooses. */
 export const BY_CARD = 0.2;
 export const anyPayment = (random: () => number): Payment => (random() < BY_CARD ? 'card' : 'cash');
 
@@ -82,10 +82,12 @@ export const tills: LabProtocol<LabTypes> = {
 
 function shop(host: LabHost<LabTypes>): Player<LabTypes> {
   const { group, settings } = host;
-  /** In order. Customers who try again keep their place. */
+  /** The customers who wait, in order. Those who try again keep their place. */
   const line = new Map<NodeId, Customer>();
   const free = new Set(Array.from({ length: TILLS }, (_, till) => till));
-  /** Also a till that the bank has answered very late. */
+  /**
+   * The tills that have waited for the bank for longer than TILL_WAITS_MS. They stay in here even if it answers later.
+   */
   const stuck = new Set<number>();
   let [sales, salesBefore] = [0, 0];
   let [isOpen, hasSign] = [true, false];

@@ -11,10 +11,10 @@ import {
 } from '../../lab-kit/lab.ts';
 import type { WithBoard } from '../../lab-kit/services.ts';
 
-/** Of the whole group. */
+/** How many taps the whole group makes together. */
 export const TAPS = 30;
 
-/** Shares the taps as evenly as possible. */
+/** How many of the taps the node at this place makes. They're shared as evenly as possible. */
 export const tapsOf = (place: number, size: number) => Math.floor((TAPS + place) / size);
 
 /** How many goals the sender has counted itself. */
@@ -24,13 +24,19 @@ const messages = messagesOf({ ...boardMessages, goal: [{ count }], total: [{ cou
 
 const reports = {
   ...boardReports,
-  /** For each of its taps, the number that it wrote over the one that it had. */
+  /** The score that it wrote with each of its taps. */
   wrote: v.array(v.number()),
-  /** The taps that its board knows, and what they made: in one number, and in Yjs with an entry for each node. */
+  /**
+   * How many taps its board knows, and the score that they made: in one number where the last write wins, and in Yjs
+   * with an entry for each node.
+   */
   taps: v.number(),
   overwritten: v.number(),
   counter: v.number(),
-  /** From its own taps and the `goal` messages: 1 for each of them, and the sum of the entries. */
+  /**
+   * Two scores from its own taps and the `goal` messages: adding 1 for each of them, and summing each node's highest
+   * count.
+   */
   added: v.number(),
   entries: v.number(),
   /** The first node whose message it got twice. */
@@ -73,7 +79,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     entries[node] = Math.max(entries[node] ?? 0, count);
   };
 
-  /** Counts in both ways. */
+  /** Updates both scores, `added` and `entries`. */
   const learn = (node: string, count: number, newGoals: number): void => {
     mergeEntry(node, count);
     const added = (persisted.added ?? 0) + newGoals;

@@ -8,7 +8,7 @@ type Settings = LabTypes['settings'];
 
 const LATENCY_MS = 1_000;
 /** The share of messages that come twice. */
-const REPEATED = 0.5;
+const DUPLICATE_SHARE = 0.5;
 
 const ANSWERS = { fewer: 'No, fewer', same: 'Yes', more: 'No, more' };
 
@@ -22,7 +22,7 @@ const isUndisturbed = (all: Group<LabTypes>) =>
   all.every(({ downAt }) => downAt === null) &&
   sumOf(all.map(({ reported }) => reported.wrote?.length ?? 0)) === TAPS;
 
-const ENTRIES: BoardFocus['rows'][number] = {
+const COUNTER_ROW: BoardFocus['rows'][number] = {
   engine: 'yjs',
   name: 'An entry for each node',
   explains: { kept: 'Each of you only changes your own entry. The score is their sum, here in Yjs.' },
@@ -35,7 +35,7 @@ export default {
   uses: { board: true },
   focus: (settings) =>
     comeTwice(settings)
-      ? { rows: [ENTRIES], openingEdits: 1, isBelowDiagram: true }
+      ? { rows: [COUNTER_ROW], openingEdits: 1, isBelowDiagram: true }
       : {
           rows: [
             {
@@ -46,25 +46,25 @@ export default {
                 lost: 'Each colour is one person’s taps. Those that are struck out were overwritten by somebody who hadn’t got them yet.',
               },
             },
-            ENTRIES,
+            COUNTER_ROW,
           ],
           openingEdits: 1,
         },
   settings: { messages: oneOf('Messages', ['are slow', 'come twice'], 'are slow') },
   variants: { 'You send ‘add 1’, and messages come twice': { messages: 'come twice' } },
   question: (settings) => {
-    const marked = comeTwice(settings) ? ANSWERS.more : ANSWERS.fewer;
+    const correct = comeTwice(settings) ? ANSWERS.more : ANSWERS.fewer;
     return {
       setup: comeTwice(settings)
         ? `Together, you tap ${TAPS} times. Each tap sends a message to everybody, who adds 1 for it. Half of the messages arrive twice.`
         : `Together, you tap ${TAPS} times. Each tap reads the score on your phone, adds 1, and sends the new score to everybody. Messages take a second, and none is lost.`,
       question: `Will ${TAPS} taps make ${TAPS}?`,
-      answers: [ANSWERS.same, ANSWERS.fewer, ANSWERS.more].map((text) => (text === marked ? right(text) : text)),
+      answers: [ANSWERS.same, ANSWERS.fewer, ANSWERS.more].map((text) => (text === correct ? right(text) : text)),
     };
   },
   links: (all, settings) =>
     comeTwice(settings)
-      ? linksWith(all, () => ({ duplicate: REPEATED }))
+      ? linksWith(all, () => ({ duplicate: DUPLICATE_SHARE }))
       : whileWriting(all, () => ({ latencyMs: LATENCY_MS })),
   choices: { goal: { label: () => 'Goal! +1', classmate: () => true } },
   script: (settings) => [
@@ -115,7 +115,7 @@ export default {
     added: {
       label: 'A phone’s score with ‘add 1’',
       // A node's own taps take no message.
-      theory: (settings, size) => (comeTwice(settings) ? TAPS + REPEATED * (TAPS - TAPS / size) : null),
+      theory: (settings, size) => (comeTwice(settings) ? TAPS + DUPLICATE_SHARE * (TAPS - TAPS / size) : null),
       covers: isUndisturbed,
       mean: (all, settings) => (comeTwice(settings) ? eachOf(all, 'added') : undefined),
     },

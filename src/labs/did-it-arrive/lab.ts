@@ -4,19 +4,20 @@ import { concept, story, labels } from './story.ts';
 import { ATTEMPTS, FATES, ticketShop, type Fate, type LabTypes } from './ticket-shop.ts';
 
 /** How long the shop is down. */
-const FALLEN_MS = 2_500;
+const DOWN_MS = 2_500;
 
 /** Latency of a message: slow enough for a class to follow. */
-const RIDE_MS = 200;
+const LATENCY_MS = 200;
 
 const buyersOf = ([, ...buyers]: Group<LabTypes>) => buyers;
 const soldTo = ([shop]: Group<LabTypes>, { place }: PlayerView<LabTypes>) => shop.reported.sold?.[place] ?? 0;
 const allSold = (all: Group<LabTypes>) => buyersOf(all).reduce((sum, buyer) => sum + soldTo(all, buyer), 0);
 
+/** What really happened to a first request that got no reply. */
 const fateOf = ([shop]: Group<LabTypes>, { place }: PlayerView<LabTypes>) =>
   shop.reported.first?.[place] ? 'answer lost' : 'request lost';
 
-const SAYS: { readonly [fate in Fate]: string } = {
+const FATE_LABELS: { readonly [fate in Fate]: string } = {
   'request lost': 'My request was lost',
   'shop down': 'The shop was down',
   'answer lost': 'The reply was lost',
@@ -28,17 +29,17 @@ const times = (count = 0) => (count === 1 ? 'once' : `${count} times`);
 
 const answersFor = (buyers: number) => [`Fewer than ${buyers}`, `${buyers}`, `More than ${buyers}`];
 
-/** Which answer most rounds show: number 0, 1 or 2. */
-function likely({ loss, remembers, falls }: LabTypes['settings'], buyers: number): number {
-  const happens = (chance: number) => 1 - (1 - chance) ** buyers > 0.5;
+/** The index in `answersFor` of what most rounds show. */
+function likeliestAnswer({ loss, remembers, falls }: LabTypes['settings'], buyers: number): number {
+  const hitsSomebody = (chance: number) => 1 - (1 - chance) ** buyers > 0.5;
   // With a crash, a buyer has one attempt before it, and one or two after it.
-  const never = falls ? loss ** 2 : loss ** ATTEMPTS;
+  const neverBuys = falls ? loss ** 2 : loss ** ATTEMPTS;
   // A lost reply makes a buyer buy twice.
-  if (!remembers && happens(loss) && loss * (1 - loss) > never) return 2;
-  return happens(never) ? 0 : 1;
+  if (!remembers && hitsSomebody(loss) && loss * (1 - loss) > neverBuys) return 2;
+  return hitsSomebody(neverBuys) ? 0 : 1;
 }
 
-/** With a ticket, or after their last attempt. */
+/** Whether every buyer has a ticket, or has made the last attempt. */
 const haveAllEnded = (all: Group<LabTypes>) => buyersOf(all).every(({ reported }) => reported.hasTicket !== undefined);
 
 export default {
@@ -57,17 +58,17 @@ export default {
   },
   question: (settings, size) => {
     const { loss, remembers, falls } = settings;
-    const crash = ` The shop soon crashes, and is back after ${FALLEN_MS / 1_000} seconds.`;
+    const crash = ` The shop soon crashes, and is back after ${DOWN_MS / 1_000} seconds.`;
     return {
       setup: `${size - 1} of you buy one ticket each. ${loss === 0 ? 'No messages' : `${100 * loss}% of messages`} get lost each way. After a second without a reply, you try again, up to ${ATTEMPTS - 1} times.${falls ? crash : ''}${remembers ? ' The shop recognises buyers who try again.' : ''}`,
       question: 'How many tickets will the shop probably sell?',
-      answers: answersFor(size - 1).map((text, i) => (i === likely(settings, size - 1) ? right(text) : text)),
+      answers: answersFor(size - 1).map((text, i) => (i === likeliestAnswer(settings, size - 1) ? right(text) : text)),
     };
   },
   links: ([shop, ...buyers], { loss }) =>
-    buyers.flatMap(({ id }) => between(shop.id, id, { latencyMs: RIDE_MS, loss })),
+    buyers.flatMap(({ id }) => between(shop.id, id, { latencyMs: LATENCY_MS, loss })),
   choices: {
-    fate: { label: (fate) => SAYS[fate], classmate: (_from, random) => anyOf(FATES, random) },
+    fate: { label: (fate) => FATE_LABELS[fate], classmate: (_from, random) => anyOf(FATES, random) },
   },
   script: ({ falls }) => [
     { label: 'Everyone buys a ticket', until: (all) => allSold(all) > 0 || haveAllEnded(all) },
@@ -75,7 +76,7 @@ export default {
       ? [
           {
             label: 'The shop crashes and restarts',
-            does: (room, [shop]) => room.crash(shop.id, FALLEN_MS, { keepDisk: true }),
+            does: (room, [shop]) => room.crash(shop.id, DOWN_MS, { keepDisk: true }),
             until: ([shop]) => shop.upAt !== null && shop.downAt !== null,
           } satisfies ReturnType<Lab<LabTypes>['script']>[number],
         ]

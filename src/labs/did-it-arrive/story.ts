@@ -18,7 +18,7 @@ export const story: StoryBuilder<LabTypes> = (all, past, { remembers }): Story<L
   if (!simplest) return 'Nobody’s request reached the shop twice this time. Play it again.';
   const { id, messages, sale, reply, retry, second } = simplest;
   const name = past.nameOf(id);
-  const then = !reply
+  const whatFollowed = !reply
     ? 'then crashed before it could reply'
     : reply.arrivesAt === null
       ? 'but the reply was lost'
@@ -33,7 +33,7 @@ export const story: StoryBuilder<LabTypes> = (all, past, { remembers }): Story<L
       return count === 0 ? null : `${count} sold to ${past.nameOf(buyer!.id)}`;
     },
     moments: [
-      [shop.id, reply?.sentAt ?? sale.arrivesAt!, `The shop sold ${name} a ticket, ${then}.`],
+      [shop.id, reply?.sentAt ?? sale.arrivesAt!, `The shop sold ${name} a ticket, ${whatFollowed}.`],
       [id, retry.sentAt, `${name} heard nothing, so ${name} ${retry === second ? 'tried again' : 'kept trying'}.`],
       [
         shop.id,

@@ -26,6 +26,7 @@ const reports = {
 };
 
 export type LabTypes = {
+  /** `remembers`: the shop deduplicates requests. `falls`: it crashes and restarts. */
   settings: { loss: number; remembers: boolean; falls: boolean };
   choices: { fate: Fate };
   /** The shop saves for each buyer how many tickets it sold, and whether the first request arrived. */

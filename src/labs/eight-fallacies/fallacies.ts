@@ -36,11 +36,18 @@ export const messages = messagesOf({
 export const reports = {
   /** Reported by the second shop: how many rounds are over. */
   played: v.number(),
+  /**
+   * Reported by a customer: in how many rounds it has guessed, how often rightly, the last round's fallacy, and its
+   * guess in this round.
+   */
   guessed: v.number(),
   named: v.number(),
   was: v.picklist(FALLACIES),
   says: v.nullable(v.picklist(FALLACIES)),
-  /** A customer's view of the list that it's fetching. */
+  /**
+   * A customer's view of the list: different items, repeated ones, the sum of their prices, prices that came as text,
+   * their size, the time for all, and for the slowest in ms.
+   */
   things: v.number(),
   twice: v.number(),
   sum: v.number(),
@@ -48,6 +55,7 @@ export const reports = {
   kB: v.number(),
   seconds: v.number(),
   slowest: v.number(),
+  /** The first shop was silent, so it asked the second. */
   other: v.boolean(),
   /** Seconds for the list with slow messages, for the same in a single call, and with little bandwidth. */
   latency: v.number(),

@@ -4,7 +4,7 @@ import { FALLACIES, SUM, THINGS, type Fallacy, type LabTypes } from './fallacies
 import { shopping } from './shopping.ts';
 import { concept, story, labels } from './story.ts';
 
-const SAYS: { readonly [fallacy in Fallacy]: string } = {
+const FALLACY_LABELS: { readonly [fallacy in Fallacy]: string } = {
   reliable: 'Messages get lost',
   latency: 'Each message takes time',
   bandwidth: 'Large messages take longer',
@@ -25,11 +25,11 @@ const haveGuessed = (all: Group<LabTypes>, rounds: number) =>
 
 const faults = (count: number) => `${count} ${count === 1 ? 'fault' : 'faults'}`;
 
-const words = (all: readonly (string | false)[]) => all.filter((one) => one !== false).join(' ');
+const joinSentences = (all: readonly (string | false)[]) => all.filter((one) => one !== false).join(' ');
 
 /** Everything that a customer can see. */
-const seen = ({ reported, group }: PlayerView<LabTypes>, nameOf: (id: PlayerView<LabTypes>['id']) => string) =>
-  words([
+const symptomsOf = ({ reported, group }: PlayerView<LabTypes>, nameOf: (id: PlayerView<LabTypes>['id']) => string) =>
+  joinSentences([
     `You got ${reported.things} different items in ${reported.seconds!.toFixed(1)} s.`,
     (reported.twice ?? 0) > 0 && `${reported.twice} came twice.`,
     `The slowest reply took ${Math.round(reported.slowest ?? 0)} ms.`,
@@ -78,7 +78,7 @@ export default {
   choices: {
     begin: { label: (round) => `Begin round ${round + 1}` },
     guess: {
-      label: (fallacy) => SAYS[fallacy],
+      label: (fallacy) => FALLACY_LABELS[fallacy],
       classmate: (from, random) => anyOf(from, random),
     },
   },
@@ -92,17 +92,17 @@ export default {
   role: (self, _settings, nameOf) => {
     const { place, reported } = self;
     if (place < 2) return { title: 'A shop', text: `You have a list of ${THINGS} items.` };
-    const before = reported.was !== undefined && `Last time: ${SAYS[reported.was].toLowerCase()}.`;
+    const before = reported.was !== undefined && `Last time: ${FALLACY_LABELS[reported.was].toLowerCase()}.`;
     const lesson = reported.was === 'secure' && END_TO_END;
     const fetches = (reported.guessed ?? 0) < FALLACIES.length && 'You are fetching the list.';
     if (reported.says)
       return {
         title: 'A customer',
-        text: `You said: ${SAYS[reported.says]}. Wait for the others.`,
+        text: `You said: ${FALLACY_LABELS[reported.says]}. Wait for the others.`,
       };
     return {
       title: 'A customer',
-      text: reported.things ? `What’s wrong? ${seen(self, nameOf)}` : words([before, lesson, fetches]),
+      text: reported.things ? `What’s wrong? ${symptomsOf(self, nameOf)}` : joinSentences([before, lesson, fetches]),
     };
   },
   hasResult: (all) => customers(all).some(({ reported }) => reported.guessed),

@@ -11,7 +11,7 @@ const TRAVELS_MS = 400;
 
 /** A link's latency without any rule. */
 const USUAL_MS = 30;
-const SLOW = { latencyMs: TRAVELS_MS - USUAL_MS };
+const SLOW_LINK = { latencyMs: TRAVELS_MS - USUAL_MS };
 
 const ANSWERS = ['No', 'Yes, too low', 'Yes, too high', 'Yes, either way'] as const;
 
@@ -21,14 +21,14 @@ const TRUTH: { readonly [count in Settings['count']]: (typeof ANSWERS)[number] }
   'with marks': 'No',
 };
 
-const BEFORE: { readonly [count in Settings['count']]: string } = {
+const SETUPS: { readonly [count in Settings['count']]: string } = {
   'one by one': 'An inspector asks one of you after the other how much you have, and adds it up.',
   'all at once': 'An inspector asks all of you at the same moment how much you have, and adds it up.',
   'with marks': 'When an inspector counts your money, you send everyone a mark: ‘From now on, my euros don’t count.’',
 };
 
 const question = ({ count }: Settings): Question => ({
-  setup: `You each have €${CASH}, and keep paying each other. ${BEFORE[count]}`,
+  setup: `You each have €${CASH}, and keep paying each other. ${SETUPS[count]}`,
   question: 'Everyone tells the truth. Can the sum be wrong?',
   answers: ANSWERS.map((answer) => (answer === TRUTH[count] ? right(answer) : answer)),
 });
@@ -43,7 +43,7 @@ const twiceBy = (all: Group<LabTypes>) => Math.max(sumOf(all, 'twice'), totalOf(
 const missedBy = (all: Group<LabTypes>) => moneyOf(all) + twiceBy(all) - totalOf(all);
 
 /** Theory is about random payments, not those that the class steers. With marks, they make no difference. */
-const isFair = (all: Group<LabTypes>, { count }: Settings) =>
+const isUnsteered = (all: Group<LabTypes>, { count }: Settings) =>
   count === 'with marks' || all.every(({ reported }) => (reported.pays ?? 'anyone') === 'anyone');
 
 /** How many euros are missed, and how many are counted twice, on average. */
@@ -76,7 +76,7 @@ export default {
     'With marks: try to fool it now': { count: 'with marks' },
   },
   question,
-  links: (all) => all.flatMap((a, i) => all.slice(i + 1).flatMap((b) => between(a.id, b.id, SLOW))),
+  links: (all) => all.flatMap((a, i) => all.slice(i + 1).flatMap((b) => between(a.id, b.id, SLOW_LINK))),
   choices: {
     pays: {
       label: (pays) => `Pay ${pays}`,
@@ -148,7 +148,7 @@ export default {
       label: 'Euros that were missed',
       theory: (settings, size) => expected(settings, size).missed,
       limits: () => ({}),
-      covers: isFair,
+      covers: isUnsteered,
       // Somebody who leaves takes money along.
       mean: (all) => (isComplete(all) ? missedBy(all) : undefined),
     },
@@ -156,7 +156,7 @@ export default {
       label: 'Euros that were counted twice',
       theory: (settings, size) => expected(settings, size).twice,
       limits: () => ({}),
-      covers: isFair,
+      covers: isUnsteered,
       mean: (all) => (isComplete(all) ? twiceBy(all) : undefined),
     },
   },

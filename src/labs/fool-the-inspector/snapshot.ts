@@ -70,7 +70,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   let cash = CASH;
   let payees = others;
   let counted: number | null = null;
-  /** Nodes whose euros still belong to this node's sum when they arrive. */
+  /** The nodes whose marks haven't arrived yet. Their euros still belong to this node's sum. */
   const open = new Set(others);
   let [onTheWay, twice] = [0, 0];
   let [sums, total] = [0, 0];
@@ -85,6 +85,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     if (host.monotonic() < endsAt) host.after(2 * PAYS_EVERY_MS * host.random(), pay);
   };
 
+  /** Limits whom this node pays, as its student has chosen. */
   const steer = (pays: Payees): void => {
     const half = Math.ceil(group.length / 2);
     const some = pays === 'low numbers' ? group.slice(0, half) : group.slice(-half);

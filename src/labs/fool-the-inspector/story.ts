@@ -2,7 +2,7 @@ import type { NodeId } from '../../vocabulary.ts';
 import type { Concept, Story, StoryBuilder, Labels, Message, Report } from '../../lab-kit/lab.ts';
 import type { LabTypes } from './snapshot.ts';
 
-const CUT = 'when each was counted';
+const CUT_LABEL = 'when each was counted';
 
 const shows: NonNullable<Story<LabTypes>['shows']> = (_id, { counted }) => (counted === undefined ? null : 'counted');
 
@@ -18,13 +18,13 @@ export const story: StoryBuilder<LabTypes> = ([{ id: inspector }], past, { count
     const isTwice = payer.at < sentAt && arrivesAt < payee.at;
     const isLate = sentAt < payer.at && payee.at < arrivesAt;
     // It's easiest to see if little time passes, and the euro travels in the middle of it.
-    const isFar = Math.abs(payer.at - payee.at) + Math.abs(payer.at + payee.at - sentAt - arrivesAt);
-    return isTwice || isLate ? [{ euro, arrivesAt, payer, payee, isTwice, isFar }] : [];
+    const spreadMs = Math.abs(payer.at - payee.at) + Math.abs(payer.at + payee.at - sentAt - arrivesAt);
+    return isTwice || isLate ? [{ euro, arrivesAt, payer, payee, isTwice, spreadMs }] : [];
   });
   const both = count === 'one by one' && bothWays(cases, inspector, nameOf);
   if (both) return both;
   const isMostlyTwice = 2 * cases.filter(({ isTwice }) => isTwice).length > cases.length;
-  const [shown] = cases.filter(({ isTwice }) => isTwice === isMostlyTwice).sort((a, b) => a.isFar - b.isFar);
+  const [shown] = cases.filter(({ isTwice }) => isTwice === isMostlyTwice).sort((a, b) => a.spreadMs - b.spreadMs);
   if (!shown) return 'No euro was on its way while you were counted. Play it again.';
 
   const { euro, arrivesAt, payer, payee, isTwice } = shown;
@@ -70,7 +70,7 @@ export const story: StoryBuilder<LabTypes> = ([{ id: inspector }], past, { count
     keyMessages: [euro],
     wrongMessages: hasMarks ? [] : [euro],
     cut: {
-      says: CUT,
+      says: CUT_LABEL,
       at: [
         [from, payer.at],
         [to, payee.at],
@@ -111,7 +111,7 @@ function bothWays(
     who: [early.id, late.id].map((id) => (id === inspector ? [id, 'the inspector'] : id)),
     messages: [twice.euro, missed.euro],
     wrongMessages: [twice.euro, missed.euro],
-    cut: { says: CUT, at: [early, late].map(({ id, at }) => [id, at]) },
+    cut: { says: CUT_LABEL, at: [early, late].map(({ id, at }) => [id, at]) },
     span: { from: early.at - margin, to: late.at + margin },
     shows,
     moments: [

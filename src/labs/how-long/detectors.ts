@@ -38,8 +38,8 @@ export abstract class LearningDetector {
 }
 
 /** Up to the 99th percentile, a gap is normal. Twice that is too long. */
-const SHARE = 0.99;
-const TIMES = 2;
+const NORMAL_PERCENTILE = 0.99;
+const SAFETY_FACTOR = 2;
 
 /**
  * On a calm link, one or two lost heartbeats would be enough for a false alarm, so there's a lower limit.
@@ -54,8 +54,8 @@ export class AdaptiveDetector extends LearningDetector {
 
   get limitMs(): Milliseconds {
     const { gaps, beatMs } = this;
-    const usual = gaps.toSorted((a, b) => a - b)[Math.ceil(SHARE * gaps.length) - 1] ?? beatMs;
-    const atLeast = Math.max(TIMES * usual, MIN_TIMEOUT_BEATS * beatMs);
+    const usual = gaps.toSorted((a, b) => a - b)[Math.ceil(NORMAL_PERCENTILE * gaps.length) - 1] ?? beatMs;
+    const atLeast = Math.max(SAFETY_FACTOR * usual, MIN_TIMEOUT_BEATS * beatMs);
     return Math.min(atLeast, MAX_TIMEOUT_BEATS * beatMs);
   }
 
@@ -97,7 +97,7 @@ export class PhiDetector extends LearningDetector {
 }
 
 /** Beyond this, exp(-x) is so small that adding it to 1 changes nothing. */
-const NOTHING_BEYOND = 40;
+const MAX_EXPONENT = 40;
 
 /**
  * Approximates the normal distribution by a logistic one, like Akka: `-log10(e / (1 + e))` with `e =
@@ -106,7 +106,7 @@ const NOTHING_BEYOND = 40;
 export function phiOf(silenceMs: Milliseconds, meanMs: Milliseconds, deviationMs: Milliseconds): number {
   const y = (silenceMs - meanMs) / deviationMs;
   const x = y * (1.5976 + 0.070566 * y * y);
-  const rest = naturalLog(1 + exponential(-Math.min(Math.abs(x), NOTHING_BEYOND)));
+  const rest = naturalLog(1 + exponential(-Math.min(Math.abs(x), MAX_EXPONENT)));
   return (Math.max(x, 0) + rest) / Math.LN10;
 }
 

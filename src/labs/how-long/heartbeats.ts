@@ -13,6 +13,10 @@ import { AdaptiveDetector, PhiDetector } from './detectors.ts';
 
 const messages = messagesOf({ ready: [{}, {}], beat: [{}] });
 
+/**
+ * The sender reports that its pauses are over (`isSteady`). A watcher reports its timeout or the name of its detector
+ * (`rule`), whether it suspects the sender now, and its false alarms.
+ */
 const reports = { isSteady: v.boolean(), rule: v.string(), suspects: v.boolean(), alarms: v.number() };
 
 export type LabTypes = {
@@ -39,7 +43,7 @@ const CHOOSE_WITHIN_MS = 8_000;
 
 const LOOK_EVERY_MS = 40;
 
-/** How many nodes learn their timeout; students choose the others. Left out: SWIM, which asks other nodes. */
+/** How many watchers learn their timeout from the heartbeats. Students choose the timeouts of the others. */
 export const LEARNING = 2;
 
 /** One node sends heartbeats, and everyone else says when they think it has crashed. */

@@ -13,6 +13,7 @@ const watchers = ([, ...all]: Group<LabTypes>) => all;
 const choosers = (all: Group<LabTypes>) =>
   watchers(all).filter(({ place, reported }) => place > LEARNING && reported.rule !== undefined);
 
+/** For each of these watchers that has detected the crash: after how many seconds. */
 const noticed = (all: Group<LabTypes>, some: readonly PlayerView<LabTypes>[] = watchers(all)) =>
   some.flatMap((self) => noticedAfter(all[0], self) ?? []);
 

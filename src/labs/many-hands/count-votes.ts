@@ -40,9 +40,10 @@ export const BOXES = 3;
 export const VOTES = 10;
 
 const COUNT_MS = 1_000;
+/** How long the slow node needs for a box. */
 export const SLOWLY_MS = 10_000;
 
-/** Long enough to feel what it's like to wait for somebody. */
+/** How long an idle node waits before its student may help: long enough to feel what waiting for somebody is like. */
 const WAITS_MS = 17_000;
 
 /**
@@ -58,6 +59,7 @@ export const countVotes: LabProtocol<LabTypes> = {
 
 function office(host: LabHost<LabTypes>): Player<LabTypes> {
   const { others, settings } = host;
+  /** Boxes that have not been given out yet. */
   const left = new Set(Array.from({ length: BOXES * others.length }, (_, box) => box));
   /** Boxes that somebody is counting. The first has been out longest. */
   const out = new Set<number>();

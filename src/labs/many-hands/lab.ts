@@ -22,18 +22,18 @@ const MAX_SECONDS = { 'equal shares': 31, 'one at a time': 11, 'the last ones tw
 const isUndisturbed = (all: Group<LabTypes>) =>
   isComplete(all) && all.length > 2 && all.every(({ downAt }) => downAt === null);
 
-/** Each up to this many seconds. */
+/** Each answer, and the most seconds for which it is right. */
 const ANSWERS = { 'Less than 6 s': 5, '6 to 9 s': 9, '10 to 20 s': 20, 'More than 20 s': Infinity };
 const answerFor = (seconds: number) => Object.entries(ANSWERS).find(([, most]) => seconds <= most)![0];
 
-const RULES: { readonly [gives in Settings['gives']]: string } = {
+const SETUPS: { readonly [gives in Settings['gives']]: string } = {
   'equal shares': `Each of you gets ${BOXES} boxes.`,
   'one at a time': 'You take one box at a time.',
   'the last ones twice':
     'You take one box at a time. When none is left, you get copies of those that others are still counting.',
 };
 
-const some = (boxes: number) => `${boxes} ${boxes === 1 ? 'box' : 'boxes'}`;
+const boxesText = (boxes: number) => `${boxes} ${boxes === 1 ? 'box' : 'boxes'}`;
 
 export default {
   name: 'many-hands',
@@ -47,7 +47,7 @@ export default {
     'Count the last boxes twice': { gives: 'the last ones twice' },
   },
   question: (settings, size) => ({
-    setup: `It takes you a second to count a box of votes. ${RULES[settings.gives]} One phone, nobody knows whose, is ten times as slow.`,
+    setup: `It takes you a second to count a box of votes. ${SETUPS[settings.gives]} One phone, nobody knows whose, is ten times as slow.`,
     question: `How long do the ${size - 1} of you need for all ${boxesFor(size)} boxes?`,
     answers: Object.keys(ANSWERS).map((text) => (text === answerFor(secondsFor(settings, size)) ? right(text) : text)),
   }),
@@ -74,7 +74,7 @@ export default {
       box === undefined
         ? 'You’ll soon get a box of votes.'
         : box === null
-          ? `You’ve counted ${some(boxes)}, and there’s none left for you.`
+          ? `You’ve counted ${boxesText(boxes)}, and there’s none left for you.`
           : `You’re counting box ${box + 1}.`;
     return { title: 'A counter', text };
   },
@@ -92,9 +92,9 @@ export default {
   concept,
   personalResult: ({ place, secret, reported: { boxes = 0, box }, at }, all) => {
     if (place === 0) return null;
-    if (secret.isSlow) return `Your phone was the slow one. You counted ${some(boxes)}.`;
+    if (secret.isSlow) return `Your phone was the slow one. You counted ${boxesText(boxes)}.`;
     const waited = box === null ? Math.round((all[0].at.boxes! - at.box!) / 1_000) : 0;
-    return `You counted ${some(boxes)}${waited > 1 ? `, and then waited ${waited} seconds` : ''}.`;
+    return `You counted ${boxesText(boxes)}${waited > 1 ? `, and then waited ${waited} seconds` : ''}.`;
   },
   properties: ({ gives }) => [
     always(

@@ -65,8 +65,8 @@ export const story: StoryBuilder<LabTypes> = (
   }
 
   /** People can help after a while. */
-  const until = copy ?? end;
-  const last = others.findLast(({ reported, at }) => reported.box === null && at < until.at - 1_000);
+  const endOfWait = copy ?? end;
+  const last = others.findLast(({ reported, at }) => reported.box === null && at < endOfWait.at - 1_000);
   const first = ofSlow.find(({ reported }) => reported.boxes === 1);
   if (!last) return 'Nobody had to wait this time. Play it again.';
   return {
@@ -87,9 +87,9 @@ export const story: StoryBuilder<LabTypes> = (
           ]
         : []),
       [
-        until.id,
-        until.at,
-        `You all waited ${seconds(until.at - last.at)} for ${name}${copy ? `, until ${nameOf(copy.id)} helped` : ''}.`,
+        endOfWait.id,
+        endOfWait.at,
+        `You all waited ${seconds(endOfWait.at - last.at)} for ${name}${copy ? `, until ${nameOf(copy.id)} helped` : ''}.`,
       ],
     ],
   };

@@ -12,10 +12,10 @@ import type { WithBoard } from '../../lab-kit/services.ts';
 
 const reports = {
   ...boardReports,
-  /** Its own edits, and all that its board knows. */
+  /** How many edits it has made itself, and how many its board knows. */
   made: v.number(),
   edits: v.number(),
-  /** The text in our CRDT, which keeps every edit, and if the last write wins. */
+  /** The text in our CRDT, which keeps every edit, and the text where the last write wins. */
   kept: v.string(),
   latest: v.string(),
   /** The top of the list, in our CRDT. */
@@ -74,6 +74,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     host.report({ pairs: pairs.length, torn: tornIn(inAutomerge), tornInFugue: tornIn(list), top: list.slice(0, 3) });
   };
 
+  /** Reports what the board has now. */
   const count = (): void => {
     if (isTypo) host.report({ kept: textIn('crdt'), latest: textIn('lww') });
     else countPairs();

@@ -28,14 +28,17 @@ const holdersAfterCrash = (all: Group<LabTypes>) =>
     ? holders(all).length
     : undefined;
 
-/** How many notifications there may be: if only the next in line is told, if everybody is, and two wrong guesses. */
+/**
+ * The answers to choose from: the number of notifications if only the next in line is told, if everybody is, and two
+ * wrong ones.
+ */
 const guesses = (size: number) =>
   [...new Set([size - 1, 2 * size, herdSize(size), size * (size - 1)])].sort((a, b) => a - b);
 /** The notifications of a thundering herd: each release wakes all who still wait. */
 const herdSize = (size: number) => (size * (size - 1)) / 2;
 
 /** If somebody has left or restarted, the number of notifications changes, so theory doesn't apply. */
-const isWhole = (all: Group<LabTypes>) => isComplete(all) && all.every(({ reported }) => !reported.cameBack);
+const isUndisturbed = (all: Group<LabTypes>) => isComplete(all) && all.every(({ reported }) => !reported.cameBack);
 
 export default {
   name: 'one-lock-for-all',
@@ -55,20 +58,20 @@ export default {
     const isHerd = watches === 'the lock';
     if (about !== 'one lock') {
       const isLeader = about === 'a leader';
-      const marked = isLeader && !isHerd ? '1' : 'All';
+      const correct = isLeader && !isHerd ? '1' : 'All';
       return {
         setup: isLeader
           ? `You wait in line, and the first one leads. ${isHerd ? 'You all watch the leader' : 'Each of you watches only the one before'}. Then the leader crashes.`
           : `${BARISTAS} of you make coffee. The others are customers, and watch the list of baristas. Then a barista crashes.`,
         question: isLeader ? 'How many of you are notified?' : 'How many customers are notified?',
-        answers: ['1', 'Half', 'All'].map((text) => (text === marked ? right(text) : text)),
+        answers: ['1', 'Half', 'All'].map((text) => (text === correct ? right(text) : text)),
       };
     }
-    const marked = isHerd ? herdSize(size) : size - 1;
+    const correct = isHerd ? herdSize(size) : size - 1;
     return {
       setup: `${size} of you take turns with one lock. Each time it is released, ${isHerd ? 'everyone still waiting' : 'only the next in line'} is notified.`,
       question: 'How many notifications are sent in total?',
-      answers: guesses(size).map((count) => (count === marked ? right(`${count}`) : `${count}`)),
+      answers: guesses(size).map((count) => (count === correct ? right(`${count}`) : `${count}`)),
     };
   },
   script: ({ about }) => {
@@ -144,7 +147,7 @@ export default {
         if (about !== 'one lock') return null;
         return watches === 'the lock' ? (size * (size - 1)) / 2 : size - 1;
       },
-      covers: isWhole,
+      covers: isUndisturbed,
       mean: notifications,
     },
     holders: {

@@ -14,6 +14,7 @@ const reports = {
   serves: v.boolean(),
   /** How many baristas a customer knows of. */
   knows: v.number(),
+  /** It has crashed and restarted. */
   cameBack: v.boolean(),
 };
 
@@ -28,11 +29,14 @@ export type LabTypes = {
 /** How long each node keeps the lock. */
 const HOLD_MS = 600;
 
-/** In a lecture, the list is slow. A node keeps the lock for this many round trips, so the others can watch it again. */
+/**
+ * In a lecture, the shared list answers slowly. A node keeps the lock for this many round trips, so that the others
+ * have time to watch it again.
+ */
 const HOLD_ANSWERS = 4;
 const MAX_HOLD_MS = 8_000;
 
-/** Anyone who isn't here by then won't come. */
+/** How long nodes wait for each other at the start. Anyone who isn't here by then won't come. */
 const GATHERED_MS = 6_000;
 
 /** How many nodes make coffee. */

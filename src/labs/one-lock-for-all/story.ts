@@ -3,7 +3,7 @@ import type { LabTypes } from './queue.ts';
 
 type Settings = LabTypes['settings'];
 
-const GONE = 'Somebody who was next in line has left the class. Play it again.';
+const SOMEBODY_LEFT = 'Somebody who was next in line has left the class. Play it again.';
 
 /** Shows which nodes are notified when a lock is released, or when somebody crashes. */
 export const story: StoryBuilder<LabTypes> = (all, past, settings): Story<LabTypes> | string =>
@@ -18,7 +18,7 @@ function passed({ reports, nameOf }: Past<LabTypes>, { watches }: Settings): Sto
   const isHerd = watches === 'the lock';
   const woken = [...new Set(notified.flatMap(({ id, at }) => (at < after.at ? id : [])))];
   const third = notified.find(({ at }) => isHerd || at > after.at);
-  if (!next || !third) return GONE;
+  if (!next || !third) return SOMEBODY_LEFT;
   const [a, b, c] = [first, next, third].map(({ id }) => nameOf(id));
   return {
     who: [...new Set([first.id, next.id, third.id, ...woken.slice(0, 3)])],
@@ -49,19 +49,19 @@ function crashed(
   { reports, nameOf }: Past<LabTypes>,
   { about }: Settings,
 ): Story<LabTypes> | string {
-  const old = all.find(({ reported, downAt }) => reported.serves && downAt !== null);
+  const crashedNode = all.find(({ reported, downAt }) => reported.serves && downAt !== null);
   const informed = reports.filter(
-    ({ id, at, reported }) => reported.flashes && id !== old?.id && at > (old?.downAt ?? Infinity),
+    ({ id, at, reported }) => reported.flashes && id !== crashedNode?.id && at > (crashedNode?.downAt ?? Infinity),
   );
   const [next] = informed;
-  if (!old || !next) return GONE;
-  const [a, b] = [nameOf(old.id), nameOf(next.id)];
+  if (!crashedNode || !next) return SOMEBODY_LEFT;
+  const [a, b] = [nameOf(crashedNode.id), nameOf(next.id)];
   const woken = [...new Set(informed.map(({ id }) => id))];
-  const others = all.flatMap(({ id }) => (id === old.id || woken.includes(id) ? [] : id));
+  const others = all.flatMap(({ id }) => (id === crashedNode.id || woken.includes(id) ? [] : id));
   const isLeader = about === 'a leader';
   return {
     who: [
-      old.id,
+      crashedNode.id,
       ...(isLeader ? [] : others.slice(0, 1)),
       ...woken.slice(0, 3),
       ...(isLeader ? others.slice(0, 2) : []),
@@ -70,7 +70,7 @@ function crashed(
     shows: (_id, { holds, knows }) =>
       knows ? `${knows} baristas` : holds ? (isLeader ? 'leads' : 'makes coffee') : null,
     moments: [
-      [old.id, old.downAt!, `${a} ${isLeader ? 'leads' : 'makes coffee'}, then crashes.`],
+      [crashedNode.id, crashedNode.downAt!, `${a} ${isLeader ? 'leads' : 'makes coffee'}, then crashes.`],
       [
         next.id,
         next.at,

@@ -47,13 +47,13 @@ export default {
     return `${requestsOf(all)} took a second: ${seen}%${theory}.`;
   },
   outcome: ([all], settings) => {
-    const off = (answer: Question['answers'][number]) =>
+    const distance = (answer: Question['answers'][number]) =>
       Math.abs(parseInt(textOf(answer)) - (100 * all[0].reported.waited!) / TIMES);
     const isWrong = (answer: Question['answers'][number]) => Number(typeof answer === 'string');
     // Halfway between two answers, a round doesn't speak against theory.
     return textOf(
       question(settings, all[0].group.length).answers.toSorted(
-        (a, b) => off(a) - off(b) || isWrong(a) - isWrong(b),
+        (a, b) => distance(a) - distance(b) || isWrong(a) - isWrong(b),
       )[0]!,
     );
   },

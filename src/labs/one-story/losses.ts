@@ -6,17 +6,21 @@ import { LastWriteWinsByParagraph } from '../../merge/paragraphs.ts';
 import { Replay } from '../../merge/comparison/replay.ts';
 import { encodedBytes } from '../../wire/frame.ts';
 
-/** What one value can be. */
+/** How much of the text one write replaces. */
 export const UNITS = ['text', 'paragraph', 'letter'] as const;
 export type Unit = (typeof UNITS)[number];
 
+/** What one unit costs: the letters that were lost, and the bytes of a write. */
 export interface Loss {
   readonly letters: number;
   /** The mean size of a write. */
   readonly bytes: number;
 }
 
-/** Replays the edits of one text with each unit. No node's board has an engine for paragraphs. */
+/**
+ * Replays the edits of one text with each unit. It has engines of its own, because a node’s board has none for
+ * paragraphs.
+ */
 export class Losses {
   private readonly text = new AlignedReplay((world) => new LastWriteWins('lww', world));
   private readonly paragraph = new AlignedReplay((world) => new LastWriteWinsByParagraph(world));

@@ -44,9 +44,10 @@ export type LabTypes = {
   messages: Messages<typeof messages>;
 };
 
+/** How often a node updates its countdown and its losses, in seconds. */
 const TICK_S = 5;
 
-/** Two neighbours share a paragraph. */
+/** The first words of each paragraph. Two nodes that are next to each other in the group share a paragraph. */
 const BEGINNINGS = [
   'At dawn,',
   'In town,',

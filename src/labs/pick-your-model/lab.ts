@@ -13,13 +13,13 @@ import { RUNS, trials, type LabTypes } from './trials.ts';
 import { holdings, marked, row, withBar, wrong } from '../../lab-kit/holdings.ts';
 import type { Diagram } from '../../room/lesson/diagram.ts';
 
-const WORLDS: { readonly [name in Assumptions['delays']]: string } = {
+const DELAY_TEXTS: { readonly [name in Assumptions['delays']]: string } = {
   bounded: 'Messages always arrive in time.',
   'bounded in the end': 'Messages may be late for a while, then always arrive in time.',
   'not bounded': 'Messages may take any time.',
 };
 
-const FAULTS: { readonly [name in Assumptions['failures']]: string } = {
+const FAILURE_TEXTS: { readonly [name in Assumptions['failures']]: string } = {
   stop: 'Fewer than half of the nodes stop for good.',
   'come back': 'Nodes crash, and restart with their disks.',
   'come back empty': 'Nodes crash, and restart with amnesia: their disks are empty.',
@@ -46,7 +46,8 @@ const sum = (all: Group<LabTypes>, field: 'runs' | 'safe' | 'live') =>
 /** One value for each run: whether it was safe, or finished. */
 const share = (field: 'safe' | 'live') => (all: Group<LabTypes>) => outOf(sum(all, field), sum(all, 'runs'));
 
-const shareOf = (place: number, size: number) => Math.max(0, Math.ceil((RUNS - place) / size));
+/** How many of the runs the node at this place plays. */
+const runsOf = (place: number, size: number) => Math.max(0, Math.ceil((RUNS - place) / size));
 
 function runToShow(all: Group<LabTypes>) {
   const [soonest] = all
@@ -71,8 +72,8 @@ function summary(all: Group<LabTypes>, assumed: Assumptions): Diagram {
       row(`Liveness: in the end, ${good}`, keptIn(sum(all, 'live'))),
     ],
     verdict: blamesDelays
-      ? `${WORLDS[assumed.delays]} So nobody can tell a slow node from a dead one.`
-      : `${FAULTS[assumed.failures]} It isn’t made for that.`,
+      ? `${DELAY_TEXTS[assumed.delays]} So nobody can tell a slow node from a dead one.`
+      : `${FAILURE_TEXTS[assumed.failures]} It isn’t made for that.`,
   });
 }
 
@@ -106,7 +107,7 @@ export default {
     const [bad, good] = PROMISES[assumed.algorithm];
     const truth = answerFor(isSafe(assumed), isLive(assumed));
     return {
-      setup: `${assumed.algorithm}. ${WORLDS[assumed.delays]} ${FAULTS[assumed.failures]} Safety: never ${bad}. Liveness: in the end, ${good}.`,
+      setup: `${assumed.algorithm}. ${DELAY_TEXTS[assumed.delays]} ${FAILURE_TEXTS[assumed.failures]} Safety: never ${bad}. Liveness: in the end, ${good}.`,
       question: 'What does the algorithm guarantee?',
       answers: ANSWERS.map((text) => (text === truth ? right(text) : text)),
     };
@@ -115,12 +116,12 @@ export default {
     {
       label: `Your devices simulate ${RUNS} classes`,
       howFar: (all) => sum(all, 'runs') / RUNS,
-      until: (all) => all.every(({ reported, place, group }) => (reported.runs ?? 0) >= shareOf(place, group.length)),
+      until: (all) => all.every(({ reported, place, group }) => (reported.runs ?? 0) >= runsOf(place, group.length)),
     },
   ],
   role: ({ reported, place, group }) => ({
     title: 'A simulator',
-    text: `Your device has simulated ${reported.runs ?? 0} of its ${shareOf(place, group.length)} classes.`,
+    text: `Your device has simulated ${reported.runs ?? 0} of its ${runsOf(place, group.length)} classes.`,
   }),
   badge: ({ runs }) => (runs === undefined ? null : String(runs)),
   hasResult: (all) => sum(all, 'runs') > 0,

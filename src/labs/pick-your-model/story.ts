@@ -2,7 +2,7 @@ import type { Concept, Story, StoryBuilder } from '../../lab-kit/lab.ts';
 import { PROMISES } from '../../lab-kit/system-models.ts';
 import type { LabTypes } from './trials.ts';
 
-/** A run that went wrong tells its own story. */
+/** Only used if every run went well. Otherwise, the story of a run that went wrong is shown in its place. */
 export const story: StoryBuilder<LabTypes> = (_all, _past, { algorithm }): Story<LabTypes> | string =>
   `Every run reached its goal: ${PROMISES[algorithm][1]}.`;
 

@@ -4,6 +4,7 @@ import type { WithSimulator } from '../../lab-kit/services.ts';
 import type { Assumptions, Ending } from '../../lab-kit/system-models.ts';
 
 const reports = {
+  /** How many runs this node has played, how many of them were safe, and how many finished. */
   runs: v.number(),
   safe: v.number(),
   live: v.number(),

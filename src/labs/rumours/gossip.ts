@@ -24,6 +24,7 @@ const reports = {
   from: nodeIdSchema,
   /** The round in which it heard the rumour. The first one has known it since round 0. */
   heardIn: v.nullable(v.number()),
+  /** The current round. */
   now: v.number(),
   /** How often it has called somebody, and in which round it last did. */
   calls: v.number(),
@@ -88,6 +89,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     else host.send(to, 'ask', { number });
   };
 
+  /** Starts counting rounds, and makes a call in each. */
   const count = (): void => {
     const beganAt = host.monotonic() + COUNTDOWN_MS;
     const next = (number: number): void => {

@@ -18,7 +18,7 @@ type Settings = LabTypes['settings'];
 const unaware = (all: Group<LabTypes>) => all.length - knownBy(all, lastHeard(all));
 
 /** If somebody has left or crashed, some calls reached nobody, so theory doesn't apply. */
-const isWhole = (all: Group<LabTypes>) => isComplete(all) && all.every(({ downAt }) => downAt === null);
+const isUndisturbed = (all: Group<LabTypes>) => isComplete(all) && all.every(({ downAt }) => downAt === null);
 
 /** Rounds until everyone knows it, if nobody is told twice: their number doubles each time. */
 const doublings = (size: number) => (size - 1).toString(2).length;
@@ -27,7 +27,7 @@ const doublings = (size: number) => (size - 1).toString(2).length;
  * For each number of nodes, the probability that exactly that number knows the rumour after these calls.
  * `isNew` is the probability that a call reaches somebody new.
  */
-function after(
+function chancesAfter(
   calls: number,
   [known, size]: readonly [number, number],
   isNew: (know: number, call: number) => number,
@@ -42,21 +42,21 @@ function after(
 
 /** The expected cost until everyone knows it, if one round costs `takes(known)`. */
 function untilAllKnow({ way, loss }: Settings, size: number, takes: (known: number) => number) {
-  const rest = Array<number>(size + 1).fill(0);
+  const remainingCost = Array<number>(size + 1).fill(0);
   for (let known = size - 1; known > 0; known--) {
     const asking = way === 'compare' ? size - known : 0;
     const asked = ((1 - loss) ** 2 * known) / (size - 1);
-    const reported = (know: number) => ((1 - loss) * (size - know)) / (size - 1);
-    const chances = after(asking + known, [known, size], (know, call) => (call < asking ? asked : reported(know)));
-    const later = chances.reduce((sum, chance, know) => sum + chance * rest[know]!, 0);
-    rest[known] = (takes(known) + later) / (1 - chances[known]!);
+    const told = (know: number) => ((1 - loss) * (size - know)) / (size - 1);
+    const chances = chancesAfter(asking + known, [known, size], (know, call) => (call < asking ? asked : told(know)));
+    const later = chances.reduce((sum, chance, know) => sum + chance * remainingCost[know]!, 0);
+    remainingCost[known] = (takes(known) + later) / (1 - chances[known]!);
   }
-  return rest[1]!;
+  return remainingCost[1]!;
 }
 
 /** For each number of nodes, the probability that exactly that number knows it in the end, if calls go to anybody. */
-const inTheEnd = ({ way, loss }: Settings, size: number) =>
-  after(CALLS[way] * size, [1, size], (know, call) =>
+const finalChances = ({ way, loss }: Settings, size: number) =>
+  chancesAfter(CALLS[way] * size, [1, size], (know, call) =>
     call < CALLS[way] * know ? ((1 - loss) * (size - know)) / (size - 1) : 0,
   );
 
@@ -64,20 +64,21 @@ const inTheEnd = ({ way, loss }: Settings, size: number) =>
 function reachesAll(settings: Settings, size: number): boolean {
   const { way, loss } = settings;
   if (way === 'tree') return (1 - loss) ** (size - 1) > 0.5;
-  return way === 'compare' || inTheEnd(settings, size)[size]! > 0.5;
+  return way === 'compare' || finalChances(settings, size)[size]! > 0.5;
 }
 
+/** How many nodes never hear the rumour, on average. */
 function leftOut(settings: Settings, size: number): number {
   const { way, loss } = settings;
   if (way === 'compare') return 0;
-  const chances = inTheEnd(settings, size);
+  const chances = finalChances(settings, size);
   if (way !== 'tree') return chances.reduce((sum, chance, know) => sum + chance * (size - know), 0);
   // In binary, a node's place in the group has as many ones as there are calls between it and the first node.
   const ways = Array.from({ length: size }, (_, place) => place.toString(2).split('1').length - 1);
   return ways.reduce((sum, calls) => sum + 1 - (1 - loss) ** calls, 0);
 }
 
-const BEFORE: { readonly [way in Settings['way']]: string } = {
+const SETUPS: { readonly [way in Settings['way']]: string } = {
   tell: 'In each round, everyone who knows it tells one other person at random.',
   'tell twice': 'Everyone who hears it passes it on twice, each time to somebody at random, and then stops.',
   compare: 'In each round, everyone calls one other person at random. If one of the two knows it, both do.',
@@ -86,7 +87,7 @@ const BEFORE: { readonly [way in Settings['way']]: string } = {
 
 function question(settings: Settings, size: number): Question {
   const { way, loss } = settings;
-  const setup = `One of you knows a rumour. ${BEFORE[way]}${loss > 0 ? ` ${100 * loss}% of messages get lost.` : ''}`;
+  const setup = `One of you knows a rumour. ${SETUPS[way]}${loss > 0 ? ` ${100 * loss}% of messages get lost.` : ''}`;
   const mark = (texts: readonly string[], correct: number) =>
     texts.map((text, i) => (i === correct ? right(text) : text));
   if (loss > 0 || way === 'tell twice') {
@@ -100,8 +101,8 @@ function question(settings: Settings, size: number): Question {
 }
 
 /**
- * `quick` is as many rounds as doubling takes, and one more with 'compare'. `slow` is three more than the
- * average with 'tell', so it rarely takes that long.
+ * The limits between the question's answers, in rounds. `quick` is what doubling takes, and one more with 'compare'.
+ * `slow` is three more than the average with 'tell', so it rarely takes that long.
  */
 const boundsOf = ({ way, loss }: Settings, size: number) => ({
   quick: doublings(size) + (way === 'compare' ? 1 : 0),
@@ -170,7 +171,7 @@ export default {
     return `You heard the rumour in round ${heardIn(self)}. ${knownBy(all, heardIn(self) - 1)} of you knew it before you.`;
   },
   properties: ({ way, loss }) => [
-    eventually('Everybody hears the rumour', (all) => !isWhole(all) || unaware(all) === 0, {
+    eventually('Everybody hears the rumour', (all) => !isUndisturbed(all) || unaware(all) === 0, {
       isRequired: loss === 0 && way !== 'tell twice',
     }),
   ],
@@ -182,14 +183,14 @@ export default {
         if (settings.way !== 'tree') return untilAllKnow(settings, size, () => 1);
         return settings.loss > 0 ? null : doublings(size);
       },
-      covers: isWhole,
+      covers: isUndisturbed,
       mean: (all) => (unaware(all) === 0 ? lastHeard(all) : undefined),
     },
     leftOut: {
       label: 'Students who never heard it',
       theory: leftOut,
       limits: () => ({}),
-      covers: isWhole,
+      covers: isUndisturbed,
       mean: unaware,
     },
     calls: {
@@ -201,7 +202,7 @@ export default {
         const takes = (known: number) => (way === 'compare' ? size : known);
         return untilAllKnow(settings, size, takes) / (size - 1);
       },
-      covers: isWhole,
+      covers: isUndisturbed,
       mean: (all) => (unaware(all) === 0 ? callsOf(all) / (all.length - 1) : undefined),
     },
   },

@@ -17,6 +17,7 @@ const reports = {
   token: v.number(),
   holds: v.boolean(),
   hasWritten: v.boolean(),
+  /** It has crashed and restarted. */
   cameBack: v.boolean(),
   /** Reported by the storage, for each file: who wrote last, and how many stale writes were saved. */
   unchecked: nodeIdSchema,
@@ -34,6 +35,7 @@ export type LabTypes = {
 };
 type Host = LabHost<LabTypes>;
 
+/** The token and the author of the last write, and how many writes with an outdated token were saved. */
 interface File {
   readonly token: number;
   readonly by: NodeId | null;

@@ -6,14 +6,18 @@ import { concept, SESSION_S, story, labels } from './story.ts';
 const text = (seconds: number) => (seconds === 1 ? 'a second' : `${seconds} seconds`);
 
 /** If somebody has left or restarted, they may have had the lock, so theory doesn't apply. */
-const isWhole = (all: Group<LabTypes>) => isComplete(all) && all.every(({ reported }) => !reported.cameBack);
+const isUndisturbed = (all: Group<LabTypes>) => isComplete(all) && all.every(({ reported }) => !reported.cameBack);
 
 /** Whether the paused node has written since it woke up. */
 const hasWoken = ([, ...workers]: Group<LabTypes>) =>
   workers.some(({ downAt, upAt, at }) => downAt !== null && upAt !== null && at.hasWritten! >= upAt);
 
-/** The lock may have been changing hands when its holder should have fallen asleep. Other teams mustn't wait then. */
-const isOver = (all: Group<LabTypes>) => !isWhole(all) || all.slice(1).every(({ reported }) => reported.hasWritten);
+/**
+ * Whether nothing more will happen. If the lock was just changing hands, nobody has fallen asleep, and other teams
+ * mustn't wait for this one.
+ */
+const isOver = (all: Group<LabTypes>) =>
+  !isUndisturbed(all) || all.slice(1).every(({ reported }) => reported.hasWritten);
 
 const ANSWERS = { saved: 'It is saved', depends: 'That depends on the storage' };
 
@@ -88,21 +92,21 @@ export default {
   properties: () => [
     always(
       'The file that checks lock numbers accepts no late write',
-      (all) => !isWhole(all) || !all[0].reported.checkedLate,
+      (all) => !isUndisturbed(all) || !all[0].reported.checkedLate,
     ),
   ],
   measures: {
     unchecked: {
       label: 'Late writes saved by the file that ignores lock numbers',
       theory: ({ sleepS }) => (sleepS > SESSION_S ? 1 : 0),
-      covers: isWhole,
+      covers: isUndisturbed,
       share: ([{ reported }]) => (reported.uncheckedLate ?? 0) > 0,
     },
     checked: {
       label: 'Late writes saved by the file that checks them',
       theory: () => 0,
 
-      covers: isWhole,
+      covers: isUndisturbed,
       share: ([{ reported }]) => (reported.checkedLate ?? 0) > 0,
     },
   },

@@ -48,8 +48,8 @@ export const PLACES = 10;
 export const TIMEOUT_MS = 2_000;
 
 /**
- * What callers do then: how often they try in total, the first pause before a retry, and the retry budget,
- * which is how many retries they earn with each new call.
+ * What callers do after a timeout: their attempts in total, the first pause before a retry, and the retry budget
+ * (`allows`), which is how many retries they earn with each new call.
  */
 export const HABITS = {
   wait: { attempts: 1, pauseMs: 0, allows: 0 },
@@ -58,6 +58,7 @@ export const HABITS = {
   'seldom ask again': { attempts: 4, pauseMs: 1_000, allows: 0.1 },
 } as const;
 
+/** How long a round lasts. */
 export const SECONDS = 30;
 
 /** A load spike, unless callers wait for ever: `times` as many calls, from second `from` to second `to`. */

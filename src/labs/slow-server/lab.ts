@@ -23,26 +23,27 @@ const inSeconds = (seconds: number) => `${Number(seconds.toFixed(1))} s`;
 const percent = (share: number) => `${Math.round(100 * share)}%`;
 
 const averageOf = ([server]: Group<LabTypes>) => sumOf(timesOf(server)) / WORKERS;
-const refusedOf = ([{ reported }]: Group<LabTypes>) =>
+const refusedShareOf = ([{ reported }]: Group<LabTypes>) =>
   reported.refused ? reported.refused / (reported.refused + reported.served!) : 0;
-const lateOf = ([{ reported }]: Group<LabTypes>) => (reported.last ? reported.inVain! / reported.last : 0);
+const lateShareOf = ([{ reported }]: Group<LabTypes>) => (reported.last ? reported.inVain! / reported.last : 0);
 /** How likely a call is to find 0, 1, 2 … others in its queue, compared with finding none. */
-const finding = (load: number, most: number) => Array.from({ length: most + 1 }, (_, before) => load ** before);
+const queueLengthWeights = (load: number, most: number) =>
+  Array.from({ length: most + 1 }, (_, before) => load ** before);
 
 /** How long a reply takes in theory: an M/M/1 queue, or M/M/1/K if calls are refused. */
 const secondsFor = ({ load, refuses }: Settings) => {
-  const usual = finding(load, PLACES - 1);
-  const works = sumOf(usual.map((share, before) => share * (before + 1))) / sumOf(usual);
-  return refuses ? WORK_S * works : secondsAt(load);
+  const usual = queueLengthWeights(load, PLACES - 1);
+  const callsToWaitFor = sumOf(usual.map((share, before) => share * (before + 1))) / sumOf(usual);
+  return refuses ? WORK_S * callsToWaitFor : secondsAt(load);
 };
-const refusedAt = (load: number) => load ** PLACES / sumOf(finding(load, PLACES));
+const refusedAt = (load: number) => load ** PLACES / sumOf(queueLengthWeights(load, PLACES));
 
 /** Whether retries alone are enough to keep the server too busy, so that every reply comes too late. */
 const staysBusy = ({ load, callers, refuses }: Settings) => !refuses && (1 + HABITS[callers].allows) * load > 1;
 
 const retries = (callers: Settings['callers']) => `up to ${HABITS[callers].attempts - 1} times`;
 
-const THEN: { readonly [habit in Settings['callers']]: string } = {
+const HABIT_TEXTS: { readonly [habit in Settings['callers']]: string } = {
   wait: 'go on waiting',
   'ask again at once': `call again at once, ${retries('ask again at once')}`,
   'ask again later': `call again ${retries('ask again later')}, and wait longer each time`,
@@ -56,7 +57,7 @@ const question = (settings: Settings): Question => {
     answers.map((text) => (text === correct ? right(text) : text));
   if (callers !== 'wait') {
     const spike = `For ${RUSH.to - RUSH.from} seconds, you all call ${RUSH.times} times as often, and then as before.`;
-    const habit = `If you get no reply within ${TIMEOUT_MS / 1_000} seconds, you ${THEN[callers]}.`;
+    const habit = `If you get no reply within ${TIMEOUT_MS / 1_000} seconds, you ${HABIT_TEXTS[callers]}.`;
     return {
       setup: [`The server is ${percent(load)} busy.`, spike, habit, ...(refuses ? [refusal] : [])].join(' '),
       question: 'When are replies quick again?',
@@ -130,18 +131,18 @@ export default {
   },
   result: ([all]) => {
     if (all[0].reported.last)
-      return `${SECONDS - LAST_SECONDS - RUSH.to} seconds after the load spike, ${lateOf(all) > 0.5 ? `${percent(lateOf(all))} of the replies still came too late` : `${percent(1 - lateOf(all))} of the replies came in time again`}.`;
+      return `${SECONDS - LAST_SECONDS - RUSH.to} seconds after the load spike, ${lateShareOf(all) > 0.5 ? `${percent(lateShareOf(all))} of the replies still came too late` : `${percent(1 - lateShareOf(all))} of the replies came in time again`}.`;
     if (timesOf(all[0]).length === 0) return 'The server was still busy.';
-    const refusals = refusedOf(all) > 0 ? ` The server refused ${percent(refusedOf(all))} of the calls.` : '';
+    const refusals = refusedShareOf(all) > 0 ? ` The server refused ${percent(refusedShareOf(all))} of the calls.` : '';
     return `On average, a reply took ${averageOf(all).toFixed(1)} seconds. Only ${WORK_S} seconds of that was work.${refusals}`;
   },
   outcome: ([all], settings) => {
-    if (settings.callers !== 'wait') return lateOf(all) > 0.5 ? 'Never' : SOON;
-    const seen = settings.refuses ? 100 * refusedOf(all) : averageOf(all);
-    const off = (text: string) => Math.abs(parseFloat(text) - seen);
+    if (settings.callers !== 'wait') return lateShareOf(all) > 0.5 ? 'Never' : SOON;
+    const seen = settings.refuses ? 100 * refusedShareOf(all) : averageOf(all);
+    const distance = (text: string) => Math.abs(parseFloat(text) - seen);
     return question(settings)
       .answers.map(textOf)
-      .sort((a, b) => off(a) - off(b))[0]!;
+      .sort((a, b) => distance(a) - distance(b))[0]!;
   },
   story,
   labels,

@@ -16,6 +16,7 @@ import {
   WORKERS,
 } from './calls.ts';
 
+/** The end of the round, in which the server counts the replies that come too late. */
 export const LAST_SECONDS = 5;
 
 /** Calls come at random moments and take a random time, so each worker has an M/M/1 queue. */
@@ -30,6 +31,7 @@ function server(host: LabHost<LabTypes>): Player<LabTypes> {
   const { load, callers, refuses } = host.settings;
   /** For each worker, when each of its calls will be done. */
   const queues = Array.from({ length: WORKERS }, (): Milliseconds[] => []);
+  /** For each worker, the total time that its calls have taken. */
   const sums = queues.map(() => 0);
   let [second, served, refused, last, inVain] = [0, 0, 0, 0, 0];
 

@@ -12,15 +12,15 @@ export const timesOf = ({ reported }: PlayerView<LabTypes>) => reported.took ?? 
 const LONG_QUEUE = 50;
 
 export const story: StoryBuilder<LabTypes> = (all, past, settings): Story<LabTypes> | string =>
-  (settings.callers === 'wait' ? aReply : aSpike)(all, past, settings);
+  (settings.callers === 'wait' ? replyStory : spikeStory)(all, past, settings);
 
 /** A reply that took about as long as most; with a limit, also a call that was refused. */
-function aReply([server]: Group<LabTypes>, past: Past<LabTypes>, { load, refuses }: Settings) {
+function replyStory([server]: Group<LabTypes>, past: Past<LabTypes>, { load, refuses }: Settings) {
   const { messages, reports, nameOf } = past;
   const times = timesOf(server);
   const meanMs = (1_000 * times.reduce((sum, one) => sum + one, 0)) / times.length;
-  const off = (ms: number | null | undefined) => (ms ? Math.abs(ms - meanMs) : Infinity);
-  const [usual] = reports.toSorted((a, b) => off(a.reported.newestMs) - off(b.reported.newestMs));
+  const distance = (ms: number | null | undefined) => (ms ? Math.abs(ms - meanMs) : Infinity);
+  const [usual] = reports.toSorted((a, b) => distance(a.reported.newestMs) - distance(b.reported.newestMs));
   const reply = messages.findLast(
     ({ type, to, arrivesAt }) => type === 'answer' && to === usual?.id && arrivesAt !== null && arrivesAt <= usual.at,
   );
@@ -53,14 +53,14 @@ function aReply([server]: Group<LabTypes>, past: Past<LabTypes>, { load, refuses
       ],
     ],
   };
-  const no =
+  const refusalMoment =
     refusal &&
     ([
       refusal.to,
       refusal.arrivesAt ?? refusal.sentAt,
       `${nameOf(refusal.to)} met a full queue, so the server refused the call.`,
     ] as const);
-  return no ? { ...shown, moments: [...shown.moments, no] } : shown;
+  return refusalMoment ? { ...shown, moments: [...shown.moments, refusalMoment] } : shown;
 }
 
 export const LOADS = [0.5, 0.8, 0.95] as const;
@@ -89,7 +89,7 @@ function loadsDiagram(load: number, seconds: number): Diagram {
 }
 
 /** A load spike, a caller without a reply, and what became of the queue. */
-function aSpike([server]: Group<LabTypes>, past: Past<LabTypes>, { callers, refuses }: Settings) {
+function spikeStory([server]: Group<LabTypes>, past: Past<LabTypes>, { callers, refuses }: Settings) {
   const { reports, nameOf } = past;
   const ofServer = reports.filter(({ id }) => id === server.id);
   const began = ofServer.find(({ reported }) => reported.second === RUSH.from);

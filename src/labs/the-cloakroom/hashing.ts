@@ -72,7 +72,10 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   let hasSomebodyLeft = false;
   let stopAsking: Cancel = () => {};
 
-  /** If there's no place for it, which takes a lie, the coat stays here. */
+  /**
+   * Who keeps the coat with this ticket. The list of places is only empty if a node has lied, and then the coat stays
+   * here.
+   */
   const keeperOf = (ticket: number): NodeId => {
     if (settings.rule === 'remainder') return places[ticket % places.length]?.id ?? self;
     // After the last place, the clock begins again.

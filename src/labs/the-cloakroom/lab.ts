@@ -41,7 +41,7 @@ function partsOf(all: Group<LabTypes>): readonly number[] {
 function largestPart(size: number, placesEach: number): number {
   const step = 0.5;
   let mean = 0;
-  // By then, nobody is.
+  // After this time, the chance that somebody is still waiting is negligible.
   for (let time = step / 2; time < 60; time += step) {
     let [chance, isWaiting] = [Math.E ** -time, 0];
     for (let events = 1; events <= placesEach; events++) {
@@ -54,9 +54,9 @@ function largestPart(size: number, placesEach: number): number {
 }
 
 /** With 20 places each, hardly anybody has more coats than this, even in a class of 60. */
-const FAIR = 25;
+const MAX_FAIR_COATS = 25;
 
-const ONLY = 'Only that person’s';
+const ONLY_THE_LEAVERS = 'Only that person’s';
 
 function question({ rule }: Settings, size: number): Question {
   const coats = COATS_EACH * size;
@@ -65,7 +65,7 @@ function question({ rule }: Settings, size: number): Question {
     return {
       setup: `${clock} You each stand in ${PLACES_EACH} places, drawn at random.`,
       question: `If an equal share is ${COATS_EACH} coats, how many does the person with the most have?`,
-      answers: [`${COATS_EACH}`, right(`${COATS_EACH + 1}–${FAIR}`), `More than ${FAIR}`],
+      answers: [`${COATS_EACH}`, right(`${COATS_EACH + 1}–${MAX_FAIR_COATS}`), `More than ${MAX_FAIR_COATS}`],
     };
   const most = `About ${coats - COATS_EACH}`;
   const isClock = rule === 'clock';
@@ -74,7 +74,7 @@ function question({ rule }: Settings, size: number): Question {
       ? `${clock} Then one of you goes home.`
       : `You look after ${coats} coats. Divide a coat’s number by ${size}: the remainder says which of you has it. Then one of you goes home, so you divide by ${size - 1}.`,
     question: `How many of the ${coats} coats change hands?`,
-    answers: [isClock ? right(ONLY) : ONLY, `About ${coats / 2}`, isClock ? most : right(most)],
+    answers: [isClock ? right(ONLY_THE_LEAVERS) : ONLY_THE_LEAVERS, `About ${coats / 2}`, isClock ? most : right(most)],
   };
 }
 
@@ -138,7 +138,7 @@ export default {
     const [a, b, c] = question(settings, all[0].group.length).answers.map(textOf);
     if (settings.rule === 'clock, 20 places each') {
       const most = Math.max(...hadBy(all));
-      return most <= COATS_EACH ? a! : most <= FAIR ? b! : c!;
+      return most <= COATS_EACH ? a! : most <= MAX_FAIR_COATS ? b! : c!;
     }
     const [moved, coats] = [movedBy(all), sumOf(hadBy(all))];
     if (moved === hadToMove(all)) return a!;
@@ -188,7 +188,7 @@ export default {
     },
     most: {
       label: 'Largest share, in coats',
-      limits: ({ rule }) => (rule === 'clock' ? {} : { maxMean: FAIR }),
+      limits: ({ rule }) => (rule === 'clock' ? {} : { maxMean: MAX_FAIR_COATS }),
       covers: isComplete,
       mean: (all) => Math.max(...hadBy(all)),
     },

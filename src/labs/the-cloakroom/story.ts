@@ -20,7 +20,7 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { rule 
     others.flatMap(({ id }) => (moves.some(({ from, to }) => from === giver.id && to === id) ? id : []));
   const end = Math.max(began.sentAt + 50, ...moves.map(({ arrivesAt }) => arrivesAt ?? 0));
   const name = nameOf(leaver.id);
-  const tell = (who: readonly NodeId[], ...then: Story<LabTypes>['moments']): Story<LabTypes> => ({
+  const storyWith = (who: readonly NodeId[], ...laterMoments: Story<LabTypes>['moments']): Story<LabTypes> => ({
     who: [leaver.id, ...who],
     messages: moves,
     diagram: (rule === 'remainder' ? remaindersDiagram : ringDiagram)(all, leaver, nameOf),
@@ -30,7 +30,7 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { rule 
       if (rule === 'remainder') return moved === undefined ? coats(had) : `${had - moved || 'none'} kept`;
       return coats(has);
     },
-    moments: [[leaver.id, began.sentAt, `${name} had ${coats(leaver.reported.had)}, and went home.`], ...then],
+    moments: [[leaver.id, began.sentAt, `${name} had ${coats(leaver.reported.had)}, and went home.`], ...laterMoments],
   });
 
   if (rule === 'remainder') {
@@ -38,7 +38,7 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { rule 
     const { had, moved = 0 } = giver.reported;
     const gaveAt = moves.find(({ from }) => from === giver.id)?.sentAt ?? end;
     const total = all.reduce((sum, { reported }) => sum + (reported.moved ?? 0), 0);
-    return tell(
+    return storyWith(
       [giver.id, ...takersFrom(giver).slice(0, 3)],
       [giver.id, gaveAt, `${nameOf(giver.id)} stayed, but gave away ${moved} of ${coats(had)}.`],
       [giver.id, end, `It was the same for all of you: ${total} coats changed hands.`],
@@ -48,12 +48,12 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { rule 
   const takers = takersFrom(leaver);
   const [next] = takers;
   if (!next) return `${name} went home, and no coats changed hands. Play it again.`;
-  const nextWas = `${nameOf(next)} was next on the clock, and got ${leaver.reported.had === 1 ? 'it' : 'them all'}.`;
+  const nextGotThem = `${nameOf(next)} was next on the clock, and got ${leaver.reported.had === 1 ? 'it' : 'them all'}.`;
   if (rule === 'clock') {
     const { id, reported } = mostOf(others, 'had');
-    return tell(
+    return storyWith(
       [...new Set([next, id])],
-      [next, end, `${nextWas} Nobody else’s coats moved.`],
+      [next, end, `${nextGotThem} Nobody else’s coats moved.`],
       [
         id,
         end + 50,
@@ -62,7 +62,7 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { rule 
     );
   }
   const shared = `${takers.length} of you shared ${name}’s coats, because after each of ${name}’s places, somebody else was next.`;
-  return tell(takers.slice(0, 4), [next, end, takers.length === 1 ? nextWas : shared]);
+  return storyWith(takers.slice(0, 4), [next, end, takers.length === 1 ? nextGotThem : shared]);
 };
 
 const READ = {

@@ -5,7 +5,7 @@ import { paxos, PROPOSERS, type LabTypes } from './paxos.ts';
 import { concept, story, labels } from './story.ts';
 
 /** Slow enough for a class to follow, and for two ballots to get in each other's way. */
-const SLOW = { latencyMs: 400, jitterMs: 400 };
+const SLOW_LINK = { latencyMs: 400, jitterMs: 400 };
 
 const DELAYED_MS = 3_000;
 
@@ -13,6 +13,7 @@ const DELAYED_MS = 3_000;
 const CRASHED_MS = 2_000;
 
 const chosen = (all: Group<LabTypes>) => new Set(all.flatMap(({ reported }) => reported.colour ?? []));
+/** How many ballots have failed, of both proposers together. */
 const burned = (all: Group<LabTypes>) => all.reduce((sum, { reported }) => sum + (reported.burned ?? 0), 0);
 const ballots = (count: number) => `${count || 'No'} ${count === 1 ? 'ballot' : 'ballots'}`;
 
@@ -48,13 +49,13 @@ export default {
   reservedRoles: PROPOSERS,
   links: (all, { loss, saboteurs }) => {
     const delayed = all.flatMap(({ reported }) => reported.delays ?? []);
-    const waysOf = (a: NodeId, b: NodeId) => {
+    const linksBetween = (a: NodeId, b: NodeId) => {
       const isDelayed = delayed.includes(a) || delayed.includes(b);
-      return between(a, b, { ...SLOW, loss, ...(isDelayed && { latencyMs: DELAYED_MS }) });
+      return between(a, b, { ...SLOW_LINK, loss, ...(isDelayed && { latencyMs: DELAYED_MS }) });
     };
     const proposers = all.filter(({ place }) => place < PROPOSERS);
     const acceptors = all.filter(({ place }) => place >= PROPOSERS + saboteurs);
-    return proposers.flatMap((one) => acceptors.flatMap(({ id }) => waysOf(one.id, id)));
+    return proposers.flatMap((one) => acceptors.flatMap(({ id }) => linksBetween(one.id, id)));
   },
   choices: {
     colour: { label: (colour) => `Propose ${colour}`, classmate: anyOf },

@@ -27,8 +27,10 @@ const reports = {
   /** The colour that a proposer's student wanted. */
   wants: v.string(),
   colour: v.string(),
+  /** How many of its ballots have failed. */
   burned: v.number(),
   gaveUp: v.literal(true),
+  /** The node whose messages a saboteur delays. */
   delays: nodeIdSchema,
 };
 
@@ -54,6 +56,7 @@ const COLOURS = [
 /** Paxos may go on for ever, but a lesson can't. */
 const END_MS: Milliseconds = 20_000;
 
+/** The longest random wait before a refused proposer tries again. */
 const WHILE_MS: Milliseconds = 5_000;
 
 /** Paxos for a single value. */

@@ -16,7 +16,7 @@ export const story: StoryBuilder<LabTypes> = (all, past, settings): Story<LabTyp
       [rival(id), 'a proposer'],
     ] as const;
   const failures = failuresOf(past);
-  const fails = ({ id, at }: (typeof failures)[number]) =>
+  const failureMoment = ({ id, at }: (typeof failures)[number]) =>
     [
       id,
       at,
@@ -43,7 +43,7 @@ export const story: StoryBuilder<LabTypes> = (all, past, settings): Story<LabTyp
       who: who(one.id, [...new Set(refusals.map(({ from }) => from))]),
       messages: refusals.flatMap((refusal) => [refusal.cause ?? [], refusal].flat()),
       moments: [
-        fails(a),
+        failureMoment(a),
         [b.id, b.at, again],
         [c.id, c.at, 'So it went on until time was up. Two colours can never win, but nor does one have to.'],
       ],
@@ -54,7 +54,7 @@ export const story: StoryBuilder<LabTypes> = (all, past, settings): Story<LabTyp
   const lastTry = failures.findLast((one) => one.id === other)?.at ?? 0;
   // Any two majorities have an acceptor in common. It accepted the colour before
   // it heard of the higher ballot.
-  const [link] = accepts.flatMap((accept) => {
+  const [commonAcceptor] = accepts.flatMap((accept) => {
     const heard = messages.filter(
       ({ type, from, to, sentAt, arrivesAt }) =>
         type === 'prepare' && from === other && to === accept.to && sentAt >= lastTry && arrivesAt !== null,
@@ -67,12 +67,14 @@ export const story: StoryBuilder<LabTypes> = (all, past, settings): Story<LabTyp
         sentAt >= accept.arrivesAt! &&
         arrivesAt !== null,
     );
-    const isLink = accept.arrivesAt !== null && heard.every(({ arrivesAt }) => arrivesAt! > accept.arrivesAt!);
-    return reply && isLink ? [{ accept, reply }] : [];
+    const isInBothMajorities =
+      accept.arrivesAt !== null && heard.every(({ arrivesAt }) => arrivesAt! > accept.arrivesAt!);
+    return reply && isInBothMajorities ? [{ accept, reply }] : [];
   });
-  const acceptor = (link?.accept ?? accepts[0]!).to;
+  const acceptor = (commonAcceptor?.accept ?? accepts[0]!).to;
   const failure =
-    failures.findLast(({ at }) => at < since) ?? failures.find(({ at }) => link && at < link.reply.arrivesAt!);
+    failures.findLast(({ at }) => at < since) ??
+    failures.find(({ at }) => commonAcceptor && at < commonAcceptor.reply.arrivesAt!);
   const wanted = all.find((each) => each.id === other)?.reported.wants;
   const wish =
     wanted === colour ? `happens to want ${colour}, too` : `wants ${shortened(wanted ?? 'a colour of its own')}`;
@@ -80,18 +82,20 @@ export const story: StoryBuilder<LabTypes> = (all, past, settings): Story<LabTyp
   const diagram = majoritiesDiagram(one.group.slice(PROPOSERS + settings.saboteurs), accepts, other, past);
   return {
     who: who(id, [acceptor]),
-    messages: link ? [link.accept, link.reply.cause ?? [], link.reply].flat() : accepts.slice(0, 1),
+    messages: commonAcceptor
+      ? [commonAcceptor.accept, commonAcceptor.reply.cause ?? [], commonAcceptor.reply].flat()
+      : accepts.slice(0, 1),
     diagram,
     shows: (_id, reported) =>
       reported.colour ? `agreed on ${reported.colour}` : reported.has ? `accepted ${reported.has}` : null,
     moments: [
-      ...(failure && !diagram ? [fails(failure)] : []),
+      ...(failure && !diagram ? [failureMoment(failure)] : []),
       [
         id,
-        link?.accept.sentAt ?? since,
+        commonAcceptor?.accept.sentAt ?? since,
         `${nameOf(id)} asks everyone to accept ${colour}. A majority does, so ${colour} is chosen.`,
       ],
-      ...(link ? [[other, link.reply.arrivesAt!, learnt] as const] : []),
+      ...(commonAcceptor ? [[other, commonAcceptor.reply.arrivesAt!, learnt] as const] : []),
     ],
   };
 };

@@ -43,7 +43,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const fields = new RoundFields(host);
   const seatsLeft = () => fields.read('crdt', 'counter', 'seats left') ?? 0;
 
-  /** It checks first, and never takes a seat that it knows to be gone. */
+  /** Takes the seat on this node's own board, unless that board already says that it's gone. */
   const bookOnBoard = (): void => {
     if (seatsLeft() > 0) fields.edit({ do: 'increment', key: 'seats left', by: -1 });
     host.report({ gotFromBoard: fields.ownEdits.length > 0 });
@@ -70,6 +70,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     });
   };
 
+  /** Reports what the board has now. */
   const count = (): void => {
     host.report({ seatsLeft: seatsLeft(), sold: fields.edits.length });
     host.report({ isDone: persisted.isDone ?? false, has: fields.mark });

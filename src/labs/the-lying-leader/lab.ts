@@ -7,12 +7,12 @@ import { concept, story, labels } from './story.ts';
 const SIZE = 4;
 
 /** Everyone but the first leader places an order. */
-const WANTED = SIZE - 1;
+const ORDERS_WANTED = SIZE - 1;
 
 /** The leader tells the others, each of those tells everyone, and then everyone tells everyone. */
 const messagesFor = (size: number) => size - 1 + (size - 1) ** 2 + size * (size - 1);
 
-const SAYS: { readonly [lie in Lie]: string } = {
+const LIE_LABELS: { readonly [lie in Lie]: string } = {
   nothing: 'Say nothing',
   'two stories': 'Tell two stories',
   'old news': 'Repeat old messages',
@@ -58,7 +58,7 @@ export default {
   groups: () => [SIZE],
   choices: {
     order: { label: (dish) => `Order ${dish}`, classmate: (from, random) => anyOf(from, random) },
-    lie: { label: (lie) => SAYS[lie], classmate: (from, random) => anyOf(from, random) },
+    lie: { label: (lie) => LIE_LABELS[lie], classmate: (from, random) => anyOf(from, random) },
   },
   script: ({ leader }) => [
     {
@@ -67,7 +67,7 @@ export default {
     },
     {
       label: leader === 'lies' ? 'The others order, and the leader lies' : 'The others order',
-      until: (all) => honest(all).every((self) => served(all, self) >= WANTED),
+      until: (all) => honest(all).every((self) => served(all, self) >= ORDERS_WANTED),
     },
   ],
   role: (self, { leader }, nameOf) => {
@@ -94,7 +94,7 @@ export default {
   personalResult: (self, all) => {
     const { place, id, reported } = self;
     const end = isSplit(all) ? 'the others’ lists differ' : 'the others’ lists are the same';
-    if (place === 0) return reported.lie ? `You chose ‘${SAYS[reported.lie]}’, and ${end}.` : null;
+    if (place === 0) return reported.lie ? `You chose ‘${LIE_LABELS[reported.lie]}’, and ${end}.` : null;
     const dish = listOf(self).find(({ by }) => by === id)?.dish;
     return dish ? `You ordered ${dish}, and it’s on your list.` : null;
   },

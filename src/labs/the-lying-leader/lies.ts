@@ -2,6 +2,7 @@ import type { Json, Milliseconds } from '../../vocabulary.ts';
 import { anyOf, type LabHost } from '../../lab-kit/lab.ts';
 import { LIES, orderOf, prepareText, type Lie, type Place, type LabTypes } from './messages.ts';
 
+/** How long the lie 'all too late' holds each message back. */
 const LATE_MS: Milliseconds = 4_000;
 
 /** Longer than the others' patience. Until its student chooses a lie, the leader says nothing. */
@@ -10,6 +11,7 @@ const CHOOSE_WITHIN_MS = 15_000;
 /** A leader that's honest until the first order is served. Then it cheats as its student chooses. */
 export function lying(host: LabHost<LabTypes>): LabHost<LabTypes> {
   let lie: Lie | null = null;
+  /** Functions that each send one of its earlier messages again. */
   const old: (() => void)[] = [];
 
   const begin = (): void => {

@@ -68,6 +68,7 @@ function replica(host: LabHost<m.LabTypes>): Player<m.LabTypes> {
     host.choose('order', DISHES, request, { withinMs: ORDER_WITHIN_MS, otherwise });
   };
 
+  /** Notes an order that the leader must serve in time. */
   const expect = (order: string): void => {
     if (waiting.has(order) || list.includes(order) || !m.isOrder(host, order)) return;
     waiting.add(order);
@@ -82,6 +83,7 @@ function replica(host: LabHost<m.LabTypes>): Player<m.LabTypes> {
         phases.accept({ view: phases.view, number: Math.max(list.length, phases.last) + 1, order });
   };
 
+  /** Restarts the timer after which this node gives up on the leader, if an order is waiting. */
   const wait = (): void => {
     stopWaiting();
     const patience = TIMEOUT_MS * 2 ** phases.view;
@@ -143,6 +145,10 @@ function replica(host: LabHost<m.LabTypes>): Player<m.LabTypes> {
     signed.clear();
   };
 
+  /**
+   * Whether this node may accept a proposal: the order that was inherited for that number, or else a new one with a
+   * valid signature.
+   */
   const mayBe = ({ number, order }: m.Place): boolean => {
     const left = stable.orders.get(number);
     if (left !== undefined) return left === order;

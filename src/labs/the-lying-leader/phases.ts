@@ -74,6 +74,7 @@ export class Phases {
       for (const number of map.keys()) if (number <= upTo) map.delete(number);
   }
 
+  /** Moves an order on to prepared, and then to committed, as soon as a quorum has spoken for each. */
   private review(place: Place): void {
     const { number, order, view } = place;
     if (this.isPaused || view !== this.view || this.accepted.get(number) !== order) return;

@@ -4,8 +4,8 @@ import { eventually } from '../../lab-kit/property.ts';
 import { FOLDERS, moves, otherThan, ROOT, SONG, SONGS, type LabTypes } from './moves.ts';
 import { concept, isCycle, PLACES, story } from './story.ts';
 
-const PLAYS = { never: 'Not at all', once: 'Once', often: 'Once for each of you' };
-const FOUND = {
+const SONG_ANSWERS = { never: 'Not at all', once: 'Once', often: 'Once for each of you' };
+const FOLDER_ANSWERS = {
   home: `Both are in ${ROOT}`,
   nested: 'One is inside the other',
   gone: `Neither can be reached from ${ROOT}`,
@@ -56,12 +56,12 @@ export default {
       ? {
           setup: `${SONG} is the last song of your playlist. You’re all cut off from each other, and each of you moves it up. Then Yjs, a popular CRDT library, merges your lists.`,
           question: `How often will ${SONG} play?`,
-          answers: [PLAYS.never, PLAYS.once, right(PLAYS.often)],
+          answers: [SONG_ANSWERS.never, SONG_ANSWERS.once, right(SONG_ANSWERS.often)],
         }
       : {
           setup: `${ROOT} has two folders, Photos and Trips. The class is split. One side moves Photos into Trips, and the other moves Trips into Photos. Then Yjs, a popular CRDT library, merges both moves.`,
           question: 'Where are the two folders then?',
-          answers: [FOUND.home, FOUND.nested, right(FOUND.gone)],
+          answers: [FOLDER_ANSWERS.home, FOLDER_ANSWERS.nested, right(FOLDER_ANSWERS.gone)],
         },
   links: (all, settings) => whileWriting(all, isSong(settings) ? ALL_APART : TWO_SIDES),
   choices: {
@@ -96,8 +96,9 @@ export default {
   },
   outcome: ([all], settings) => {
     const { inYjs = 0 } = all[0].reported;
-    if (isSong(settings)) return inYjs === 0 ? PLAYS.never : inYjs === 1 ? PLAYS.once : PLAYS.often;
-    return isCycle(all) ? FOUND.gone : movedFolder(all) ? FOUND.nested : FOUND.home;
+    if (isSong(settings))
+      return inYjs === 0 ? SONG_ANSWERS.never : inYjs === 1 ? SONG_ANSWERS.once : SONG_ANSWERS.often;
+    return isCycle(all) ? FOLDER_ANSWERS.gone : movedFolder(all) ? FOLDER_ANSWERS.nested : FOLDER_ANSWERS.home;
   },
   story,
   concept,

@@ -78,6 +78,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
       fields.edit({ do: 'set', key: `${folder} is in`, value: otherThan(folder) });
   };
 
+  /** Reports what the board has now. */
   const count = (): void => {
     const timesIn = (engine: 'yjs' | 'crdt') => listIn(engine).filter((song) => song === SONG).length;
     const playlist = listIn('yjs')

@@ -6,7 +6,7 @@ import { sharing, type LabTypes } from './sharing.ts';
 import { concept, story } from './story.ts';
 import { lossWords } from './words.ts';
 
-/** One for a word, one for a list, and one for a counter. */
+/** Each student names a captain, adds a snack, and counts a goal. */
 const EDITS_EACH = 3;
 
 const haveWritten = (all: Group<LabTypes>) => all.every(({ reported }) => reported.written === EDITS_EACH);
@@ -27,7 +27,7 @@ const lostBy = (name: (typeof COMPARED)[number], theory?: 0) => ({
   mean: ([{ reported }]: Group<LabTypes>) => reported[name] ?? undefined,
 });
 
-const LOSES = 'The last write wins';
+const CORRECT_ANSWER = 'The last write wins';
 
 export default {
   name: 'the-shared-board',
@@ -41,7 +41,7 @@ export default {
   question: ({ apart }) => ({
     setup: `You share a board with a captain, a list of snacks and a score. ${apart === 'two sides' ? 'The class is split, and both sides' : 'You’re all cut off from each other, and'} keep writing. Then the boards merge, in several ways at once.`,
     question: 'Which way of merging loses some of your edits?',
-    answers: [right(LOSES), 'Keeping both versions', 'Merging every edit', 'None of them'],
+    answers: [right(CORRECT_ANSWER), 'Keeping both versions', 'Merging every edit', 'None of them'],
   }),
   links: (all, { apart }) =>
     hasBegun(all) && !haveWritten(all) ? linksWith(all, apart === 'everybody' ? ALL_APART : TWO_SIDES) : [],
@@ -74,7 +74,7 @@ export default {
     });
     return lossWords(lost, reported.edits ?? 0);
   },
-  outcome: ([{ 0: first }]) => (first.reported.lww ? LOSES : 'None of them'),
+  outcome: ([{ 0: first }]) => (first.reported.lww ? CORRECT_ANSWER : 'None of them'),
   story,
   concept,
   personalResult: ({ reported: { ownLost } }) => {

@@ -5,7 +5,7 @@ import { type BoardAction, type EditId, knowsId, MAX_POSITION } from '../../merg
 import { stateMark } from '../../services/board/tally.ts';
 import type { WithBoard } from '../../lab-kit/services.ts';
 
-/** Null if this board doesn't have the engine. */
+/** How many edits one engine has lost. Null if this board doesn’t have the engine. */
 const lost = v.nullable(v.number());
 const lostBy = { lww: lost, siblings: lost, crdt: lost, yjs: lost, automerge: lost };
 type LostBy = Reported<typeof lostBy>;

@@ -16,9 +16,9 @@ import { concept, story, labels } from './story.ts';
 const WRITES = 3;
 
 /** Only links with a rule are drawn, so links that work get a short delay. */
-const WORKS = { latencyMs: 50 };
+const WORKING_LINK = { latencyMs: 50 };
 
-const AHEAD = `${AHEAD_MS / 1_000} seconds`;
+const AHEAD_TEXT = `${AHEAD_MS / 1_000} seconds`;
 
 const side = ({ place, group }: PlayerView<LabTypes>) => sideOf(place, group.length);
 
@@ -30,16 +30,16 @@ const haveWritten = (all: Group<LabTypes>) =>
 
 const isOneCaptain = (all: Group<LabTypes>) => all.every(({ reported }) => (reported.captain?.length ?? 0) <= 1);
 
-/** If somebody has left, nobody knows what became of their writes. */
+/** How many writes are lost. Those of nodes that have left aren't counted. */
 const lostOf = (all: Group<LabTypes>) => all.reduce((sum, { reported }) => sum + (reported.lost ?? 0), 0);
 
 /** Whether the writes with the fast clock were kept. Undefined if nothing is lost. */
 const isAheadKept = (all: Group<LabTypes>) =>
   lostOf(all) > 0 ? all.some(({ secret, reported }) => secret.isAhead && reported.lost === 0) : undefined;
 
-const CHOOSE: Step<LabTypes> = { label: 'One of you chooses the captain', until: isOneCaptain };
+const CHOOSING_STEP: Step<LabTypes> = { label: 'One of you chooses the captain', until: isOneCaptain };
 
-const CAPTAINS = ['The last writer’s', 'The first writer’s', 'The fast clock’s', 'Everyone’s'];
+const CAPTAIN_ANSWERS = ['The last writer’s', 'The first writer’s', 'The fast clock’s', 'Everyone’s'];
 
 export default {
   name: 'the-vanished-write',
@@ -63,9 +63,9 @@ export default {
       };
     const isKept = merge === 'keep both';
     return {
-      setup: `${before}${isKept ? ' and keep all versions, until one of you chooses' : ', and the last write wins'}. One clock is ${AHEAD} fast.`,
+      setup: `${before}${isKept ? ' and keep all versions, until one of you chooses' : ', and the last write wins'}. One clock is ${AHEAD_TEXT} fast.`,
       question: 'Whose captain is kept?',
-      answers: CAPTAINS.map((text, i) => (i === (isKept ? 3 : 2) ? right(text) : text)),
+      answers: CAPTAIN_ANSWERS.map((text, i) => (i === (isKept ? 3 : 2) ? right(text) : text)),
     };
   },
   secrets: (group, random) => {
@@ -78,7 +78,7 @@ export default {
     const rule = (from: PlayerView<LabTypes>, to: PlayerView<LabTypes>) => ({
       from: from.id,
       to: to.id,
-      ...(side(from) === side(to) ? WORKS : { blackhole: true }),
+      ...(side(from) === side(to) ? WORKING_LINK : { blackhole: true }),
     });
     return all.flatMap((from) => all.flatMap((to) => (to === from ? [] : rule(from, to))));
   },
@@ -87,7 +87,7 @@ export default {
     { label: 'You each name a captain', until: (all) => all[0].reported.hasBegun === true },
     { label: 'The class is split, and both sides write', until: haveWritten },
     { label: 'The split is over, and the copies merge', until: haveCompared },
-    ...(merge === 'keep both' ? [CHOOSE] : []),
+    ...(merge === 'keep both' ? [CHOOSING_STEP] : []),
   ],
   role: ({ reported: { captain, money, hasPaid } }) => ({
     title: 'One of the team',
@@ -109,7 +109,7 @@ export default {
   },
   outcome: ([all], { merge }) => {
     if (merge === 'a CRDT') return `${lostOf(all)}`;
-    return CAPTAINS[lostOf(all) === 0 ? 3 : isAheadKept(all) ? 2 : 0]!;
+    return CAPTAIN_ANSWERS[lostOf(all) === 0 ? 3 : isAheadKept(all) ? 2 : 0]!;
   },
   story,
   labels,
@@ -118,7 +118,7 @@ export default {
     if (lost === undefined) return null;
     if (!hasPaid) return 'You paid €1, but a write with a later timestamp replaced yours.';
     if (lost > 0) return 'The notebook kept your €1, but another write replaced your captain.';
-    const why = secret.isAhead && lostOf(all) > 0 ? `: your clock was ${AHEAD} fast` : '';
+    const why = secret.isAhead && lostOf(all) > 0 ? `: your clock was ${AHEAD_TEXT} fast` : '';
     return `The notebook kept everything you wrote${why}.`;
   },
   properties: ({ merge }) => [

@@ -21,17 +21,17 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }, { merge 
   // Nobody had seen another's write, so a later one on the same side shows the point as well.
   const isTooEarly = merge === 'the last write wins' && mine && lastOpposite && lastOpposite.at < mine.at;
   const yours = isTooEarly && writes.at(-1) !== mine ? writes.at(-1) : lastOpposite;
-  const [my, your] = [mine, yours].map((write) => reports.filter(({ id }) => id === write?.id));
+  const [myReports, yourReports] = [mine, yours].map((write) => reports.filter(({ id }) => id === write?.id));
   const first = {
     'the last write wins': mine,
     'keep both': mine,
-    'a CRDT': my!.find(({ reported }) => reported.money === all.length - others.length),
+    'a CRDT': myReports!.find(({ reported }) => reported.money === all.length - others.length),
   }[merge];
-  const second = merge === 'a CRDT' ? your!.find(({ reported }) => reported.money === others.length) : yours;
+  const second = merge === 'a CRDT' ? yourReports!.find(({ reported }) => reported.money === others.length) : yours;
   const merged = {
-    'the last write wins': your!.find(({ reported }) => (reported.knows?.[one?.place ?? 0] ?? 0) > 0),
-    'keep both': my![my!.findLastIndex(({ reported }) => namesIn(reported.captain) > 1) + 1],
-    'a CRDT': your!.find(({ reported }) => reported.money === all.length),
+    'the last write wins': yourReports!.find(({ reported }) => (reported.knows?.[one?.place ?? 0] ?? 0) > 0),
+    'keep both': myReports![myReports!.findLastIndex(({ reported }) => namesIn(reported.captain) > 1) + 1],
+    'a CRDT': yourReports!.find(({ reported }) => reported.money === all.length),
   }[merge];
   if (!first || !second || !merged) return 'One of you left before the copies merged. Play it again.';
 

@@ -5,9 +5,9 @@ import { shuffled } from '../../runtime/shuffled.ts';
 import { always } from '../../lab-kit/property.ts';
 import { concept, heardText, story, labels } from './story.ts';
 
-/** A group that stands three traitors, and not four: it takes 3f + 1 members to stand f of them. */
-const TEN = 10;
-const mostIn = (size: number) => Math.floor((size - 1) / 3);
+/** A group of ten tolerates three traitors, but not four: it takes 3f + 1 members to tolerate f of them. */
+const LARGE_GROUP = 10;
+const toleratedIn = (size: number) => Math.floor((size - 1) / 3);
 
 const word = (attack: boolean | undefined) => (attack ? 'attack' : 'stay');
 
@@ -58,7 +58,7 @@ export default {
       return {
         setup: `Groups of ten have ${traitors} traitors, and the commander is one of them. Everyone passes on what they heard, and then what they heard about that.`,
         question: 'Do all loyal members agree in the end?',
-        answers: traitors > mostIn(TEN) ? [yes, right(no)] : [right(yes), no],
+        answers: traitors > toleratedIn(LARGE_GROUP) ? [yes, right(no)] : [right(yes), no],
       };
     }
     const allAgree = (1 - splitShare(settings)) ** threesOf(size) > 1 / 2;
@@ -74,7 +74,7 @@ export default {
       ),
     };
   },
-  groups: ({ traitors }) => (traitors > 1 ? [TEN] : [3, 4]),
+  groups: ({ traitors }) => (traitors > 1 ? [LARGE_GROUP] : [3, 4]),
   secrets: (group, random, { traitors }) => {
     // With many traitors, the worst case is more interesting: the commander is one of them.
     const [commander, ...others] = group;
@@ -136,12 +136,15 @@ export default {
   personalResult: ({ secret, reported }, group) => {
     const split = isSplit(group);
     if (secret.isTraitor)
-      return `You were ${group.length === TEN ? 'a' : 'the'} traitor, and ${split ? 'split your group' : 'couldn’t split your group'}.`;
+      return `You were ${group.length === LARGE_GROUP ? 'a' : 'the'} traitor, and ${split ? 'split your group' : 'couldn’t split your group'}.`;
     return `You ${reported.attacks ? 'attacked' : 'stayed'}, ${split ? 'but not all loyal members of your group did' : 'like all loyal members of your group'}.`;
   },
   properties: ({ signed, traitors }) => {
     const agreeIn = (size: number) => (group: Group<LabTypes>) => group.length !== size || !isSplit(group);
-    if (traitors > 1) return [always('The loyal members agree', agreeIn(TEN), { isRequired: traitors <= mostIn(TEN) })];
+    if (traitors > 1)
+      return [
+        always('The loyal members agree', agreeIn(LARGE_GROUP), { isRequired: traitors <= toleratedIn(LARGE_GROUP) }),
+      ];
     return [
       always('In groups of three, the loyal members agree', agreeIn(3), { isRequired: signed }),
       always('In groups of four, the loyal members agree', agreeIn(4)),
@@ -162,9 +165,9 @@ export default {
     },
     tens: {
       label: 'Groups of ten that disagreed',
-      theory: ({ traitors }) => (traitors > mostIn(TEN) ? 1 : 0),
+      theory: ({ traitors }) => (traitors > toleratedIn(LARGE_GROUP) ? 1 : 0),
       limits: () => ({}),
-      share: (group) => (group.length === TEN ? isSplit(group) : undefined),
+      share: (group) => (group.length === LARGE_GROUP ? isSplit(group) : undefined),
     },
   },
   explanation:

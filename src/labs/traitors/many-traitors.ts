@@ -18,7 +18,7 @@ export function manyTraitors(host: LabHost<LabTypes>): Player<LabTypes> {
   const rounds = Math.min(settings.traitors, MAX_ROUNDS);
   const heard = new Map<string, boolean>();
   const textOf = (path: readonly string[]) => path.join(' ');
-  /** Those who can still pass it on. */
+  /** The other lieutenants that aren't on this path yet. */
   const left = (path: readonly string[]) => lieutenants.filter((id) => id !== self && !path.includes(id));
 
   /** Traitors work together: they tell one half of the loyal members to attack, and the other half to stay. */
@@ -29,7 +29,10 @@ export function manyTraitors(host: LabHost<LabTypes>): Player<LabTypes> {
     }
   };
 
-  /** The order that the last one on this path got, if most of what the others say about it is true. */
+  /**
+   * The recursive majority of OM(m): what the last node on this path was told, going by this node's own copy and what
+   * the others say about it.
+   */
   const decide = (path: readonly string[]): boolean => {
     const own = heard.get(textOf(path)) ?? false;
     if (path.length === rounds) return own;
@@ -37,6 +40,7 @@ export function manyTraitors(host: LabHost<LabTypes>): Player<LabTypes> {
     return 2 * all.filter((attack) => attack).length > all.length;
   };
 
+  /** How many orders this node should get along this path and all longer ones that begin with it. */
   const expected = (path: readonly string[]): number =>
     path.length === rounds ? 1 : 1 + left(path).reduce((sum, id) => sum + expected([...path, id]), 0);
   const needed = self === commander ? 0 : expected([]);

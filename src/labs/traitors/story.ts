@@ -27,7 +27,7 @@ export const story: StoryBuilder<LabTypes> = (
   if (!traitor || group.some(({ reported }) => reported.attacks === undefined))
     return 'The round ended before everybody had decided. Play it again.';
   const loyal = lieutenants.filter((one) => one !== traitor);
-  const [chief, liar] = [nameOf(commander.id), nameOf(traitor.id)];
+  const [commanderName, liar] = [nameOf(commander.id), nameOf(traitor.id)];
   const sent = (from: PlayerView<LabTypes>, to: PlayerView<LabTypes>) =>
     messages.find((one) => one.from === from.id && one.to === to.id);
   const shows: Story<LabTypes>['shows'] = (id, { attacks }) =>
@@ -46,7 +46,11 @@ export const story: StoryBuilder<LabTypes> = (
       messages: orders,
       shows,
       moments: [
-        [commander.id, first.sentAt, `${chief}, a traitor, tells half of them to attack and the others to stay.`],
+        [
+          commander.id,
+          first.sentAt,
+          `${commanderName}, a traitor, tells half of them to attack and the others to stay.`,
+        ],
         [
           a.id,
           a.at.attacks!,
@@ -90,7 +94,7 @@ export const story: StoryBuilder<LabTypes> = (
         [
           commander.id,
           order.sentAt,
-          `${chief}, the traitor, ${isTwoFaced ? 'gave different orders' : 'could have lied, but gave everyone the same order'}.`,
+          `${commanderName}, the traitor, ${isTwoFaced ? 'gave different orders' : 'could have lied, but gave everyone the same order'}.`,
         ],
         ...ends,
       ],
@@ -116,10 +120,10 @@ export const story: StoryBuilder<LabTypes> = (
   const lied = sent(traitor, victim);
   const isAlone = did(victim) !== did(commander);
   const why = signed
-    ? `${name} only believed what ${chief} had signed, and ${did(victim)}.`
+    ? `${name} only believed what ${commanderName} had signed, and ${did(victim)}.`
     : group.length > 3
-      ? `The majority told ${name} to ${truth}. So ${name} ${did(victim)}, like ${chief}.`
-      : `${lied ? `${name} couldn’t tell who was lying` : `One ‘${truth}’ was no majority`}, so ${name} ${ties === 'obey' ? `obeyed ${chief}` : did(victim)}. ${isAlone ? `${chief} ${did(commander)} alone.` : `Both ${did(victim)}.`}`;
+      ? `The majority told ${name} to ${truth}. So ${name} ${did(victim)}, like ${commanderName}.`
+      : `${lied ? `${name} couldn’t tell who was lying` : `One ‘${truth}’ was no majority`}, so ${name} ${ties === 'obey' ? `obeyed ${commanderName}` : did(victim)}. ${isAlone ? `${commanderName} ${did(commander)} alone.` : `Both ${did(victim)}.`}`;
   return {
     who: [
       [commander.id, 'the commander'],
@@ -132,7 +136,7 @@ export const story: StoryBuilder<LabTypes> = (
     diagram,
     shows,
     moments: [
-      ...(group.length > 3 ? [] : [[commander.id, order.sentAt, `${chief} ordered: ${truth}.`] as const]),
+      ...(group.length > 3 ? [] : [[commander.id, order.sentAt, `${commanderName} ordered: ${truth}.`] as const]),
       lied
         ? [traitor.id, lied.sentAt, `${liar}, the traitor, told ${name} the opposite: ${lie}.`]
         : [traitor.id, order.arrivesAt ?? order.sentAt, `${liar}, the traitor, heard it and said nothing.`],

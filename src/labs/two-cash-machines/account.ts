@@ -15,6 +15,10 @@ const messages = messagesOf({
   compare: [{}, { paid: v.number() }],
 });
 
+/**
+ * In euros: what a machine has paid out, the balance that it works out in the end, and what a customer got. `refused`
+ * counts a customer's visits without money.
+ */
 const reports = { paid: v.number(), balance: v.number(), got: v.number(), refused: v.number(), isDone: v.boolean() };
 
 export type LabTypes = {
@@ -35,7 +39,7 @@ export type LabTypes = {
 export const ACCOUNT = 100;
 export const WANTED = 20;
 
-/** At least this many visits. In a small class, some customers come more than once. */
+/** The class makes at least this many visits together. In a small class, some customers come more than once. */
 export const VISITS = 10;
 
 const CHOOSE_WITHIN_MS = 10_000;

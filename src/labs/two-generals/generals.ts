@@ -3,6 +3,7 @@ import { messagesOf, type LabProtocol, type Messages, type Reported } from '../.
 
 const messages = messagesOf({ plan: [{ number: v.number() }] });
 
+/** The numbers of the last message that a general has sent and received (`came`), and its decision. */
 const reports = { sent: v.number(), came: v.number(), attacks: v.boolean() };
 
 export type LabTypes = {
@@ -18,7 +19,7 @@ export const RIDE_MS = 600;
 /** How late a late messenger leaves, which is after dawn. */
 const LATE_MS = 10_000;
 
-/** The partner may hear of the round this much later. */
+/** Extra time before dawn, because the partner's page may start the round this much later. */
 const SPARE_MS = 3_000;
 
 /** The generals have agreed on a number of messages. If you've sent or received the last one, you attack. */

@@ -11,7 +11,7 @@ const HEARTBEAT_MS: Milliseconds = 300;
 /** The election timeout. It's random, so two nodes rarely start an election at the same time. */
 const timeout = ({ random }: Host): Milliseconds => 1_000 + 1_000 * random();
 
-/** Longer than a round trip. */
+/** How long a bully waits for a higher node to reply: longer than a round trip. */
 const ANSWER_MS: Milliseconds = 500;
 
 /** Three ways to elect a leader, from the most obvious one to one that's right. */

@@ -20,13 +20,15 @@ function smallerPart([{ group, reported }]: Group<LabTypes>): readonly NodeId[] 
 /** Nodes that were down have missed something, so they don't count. */
 const stayed = (all: Group<LabTypes>) => all.filter(({ downAt }) => downAt === null);
 const hadLeader = (all: Group<LabTypes>) => all.every(({ reported }) => reported.first !== undefined);
-const haveSeenIt = (all: Group<LabTypes>) => stayed(all).every(({ reported }) => reported.last !== undefined);
+const haveReportedAfterFault = (all: Group<LabTypes>) =>
+  stayed(all).every(({ reported }) => reported.last !== undefined);
 const haveOneLeader = (all: Group<LabTypes>) =>
   all.every(({ reported }) => reported.leader && reported.leader === all[0].reported.leader);
 
 /** If half of the nodes have left, nobody can get a majority any more, so don't wait for one. */
-const isHalf = (all: Group<LabTypes>) => 2 * all.length <= all[0].group.length;
-const orHalf = (until: (all: Group<LabTypes>) => boolean) => (all: Group<LabTypes>) => isHalf(all) || until(all);
+const hasHalfLeft = (all: Group<LabTypes>) => 2 * all.length <= all[0].group.length;
+const orHalfHasLeft = (until: (all: Group<LabTypes>) => boolean) => (all: Group<LabTypes>) =>
+  hasHalfLeft(all) || until(all);
 
 /** The leaders that somebody followed long after the fault. A leader follows itself. */
 const leadersOf = (all: Group<LabTypes>) => [...new Set(stayed(all).flatMap(({ reported }) => reported.last ?? []))];
@@ -34,10 +36,10 @@ const followersOf = (all: Group<LabTypes>, leader: NodeId | null) =>
   stayed(all).filter(({ reported }) => reported.last === leader).length;
 
 /** The leader that crashed, if it was back in time. If it was back very soon, its page was only reloaded. */
-function fallen(all: Group<LabTypes>): PlayerView<LabTypes> | undefined {
+function crashedLeader(all: Group<LabTypes>): PlayerView<LabTypes> | undefined {
   const [old, ...more] = all.filter(({ downAt }) => downAt !== null);
-  const isWhole = more.length === 0 && isComplete(all);
-  if (!old || !isWhole || old.upAt! - old.downAt! < DOWN_MS / 2) return undefined;
+  const isOnlyFault = more.length === 0 && isComplete(all);
+  if (!old || !isOnlyFault || old.upAt! - old.downAt! < DOWN_MS / 2) return undefined;
   return stayed(all).every(({ at }) => at.last! > old.upAt! + DOWN_MS) ? old : undefined;
 }
 
@@ -48,7 +50,7 @@ const takenOver = (all: Group<LabTypes>) => {
 };
 
 function secondsWithout(all: Group<LabTypes>): number | undefined {
-  const downAt = fallen(all)?.downAt ?? Infinity;
+  const downAt = crashedLeader(all)?.downAt ?? Infinity;
   const next = stayed(all).flatMap(({ at }) => (at.hasLed! > downAt ? at.hasLed! : []));
   return next.length === 0 ? undefined : (Math.min(...next) - downAt) / 1_000;
 }
@@ -60,7 +62,7 @@ const canElect = (all: Group<LabTypes>) =>
 const termsLed = (all: Group<LabTypes>) => all.flatMap(({ reported }) => reported.ledIn ?? []);
 const isWonTwice = (all: Group<LabTypes>) => new Set(termsLed(all)).size < termsLed(all).length;
 
-const HOW: { readonly [by in LabTypes['settings']['by']]: string } = {
+const SETUPS: { readonly [by in LabTypes['settings']['by']]: string } = {
   'no heartbeat': 'One of you leads and keeps saying so. A node that hears no leader for a second or two becomes one.',
   'the highest id': 'Each of you has a number, the id. The highest id leads among all nodes that can hear each other.',
   'a majority': 'You vote for a leader. It needs the votes of more than half of the class.',
@@ -99,7 +101,7 @@ export default {
     const larger = size - smaller;
     if (breaks === 'a pause')
       return {
-        setup: `${HOW[by]} The leader falls asleep for ${DOWN_MS / 1_000} seconds, and doesn’t notice.`,
+        setup: `${SETUPS[by]} The leader falls asleep for ${DOWN_MS / 1_000} seconds, and doesn’t notice.`,
         question: 'It wakes up. Who believes that they lead?',
         answers: marked(['Only the old leader', 'Only a new one', 'Both'], 'Both'),
       };
@@ -111,12 +113,12 @@ export default {
       };
     return breaks === 'the class'
       ? {
-          setup: `${HOW[by]} Then ${larger} of you are cut off from the other ${smaller}.`,
+          setup: `${SETUPS[by]} Then ${larger} of you are cut off from the other ${smaller}.`,
           question: `The class is split ${larger}\u00a0|\u2060\u00a0${smaller}. How many leaders are there?`,
           answers: marked(['0', '1', '2'], by === 'a majority' ? '1' : '2'),
         }
       : {
-          setup: `${HOW[by]} The leader crashes and restarts after ${DOWN_MS / 1_000} seconds.`,
+          setup: `${SETUPS[by]} The leader crashes and restarts after ${DOWN_MS / 1_000} seconds.`,
           question: 'Who leads in the end?',
           answers: marked(
             ['The old leader', 'A new one', 'Both'],
@@ -126,7 +128,7 @@ export default {
   },
   reservedRoles: 0,
   links: (all, { breaks }) => {
-    if (breaks !== 'the class' || !hadLeader(all) || haveSeenIt(all)) return [];
+    if (breaks !== 'the class' || !hadLeader(all) || haveReportedAfterFault(all)) return [];
     const smaller = smallerPart(all);
     const isCut = (a: NodeId, b: NodeId) => smaller.includes(a) !== smaller.includes(b);
     // Only links with a rule are drawn, so links that work get a rule that does nothing.
@@ -135,7 +137,7 @@ export default {
     );
   },
   script: ({ breaks }) => [
-    { label: 'You elect a leader', until: orHalf(hadLeader) },
+    { label: 'You elect a leader', until: orHalfHasLeft(hadLeader) },
     {
       label: {
         'the class': 'The class is split',
@@ -148,9 +150,9 @@ export default {
         if (breaks === 'the leader') room.crash(id, DOWN_MS, { keepDisk: true });
         if (breaks === 'a pause') room.pause(id, DOWN_MS);
       },
-      until: orHalf(haveSeenIt),
+      until: orHalfHasLeft(haveReportedAfterFault),
     },
-    { label: 'Everyone follows one leader', until: orHalf(haveOneLeader) },
+    { label: 'Everyone follows one leader', until: orHalfHasLeft(haveOneLeader) },
   ],
   role: ({ id, group, reported: { leader, leads } }, { by }, nameOf) => {
     const number = `Your id is ${group.toSorted().indexOf(id) + 1} of ${group.length}.`;
@@ -168,9 +170,11 @@ export default {
   badge: ({ leader, leads, first = leader }) =>
     leads ? '♚' : leader ? (leader === first ? 'blue' : 'green') : leader === null ? 'red' : null,
   /** Logs only show what was lost once the split is over. */
-  hasResult: (all, { asks }) => asks !== ASKS_LOG && hadLeader(all) && stayed(all).length > 0 && haveSeenIt(all),
+  hasResult: (all, { asks }) =>
+    asks !== ASKS_LOG && hadLeader(all) && stayed(all).length > 0 && haveReportedAfterFault(all),
   result: ([all], { by, breaks, asks }) => {
-    if (!haveSeenIt(all) || (asks === ASKS_LOG && isHalf(all))) return 'Too many of you left to say how it ended.';
+    if (!haveReportedAfterFault(all) || (asks === ASKS_LOG && hasHalfLeft(all)))
+      return 'Too many of you left to say how it ended.';
     if (breaks === 'a pause')
       return takenOver(all)
         ? 'When the old leader woke up, it still believed that it led. By then, the others had a new one.'
@@ -200,7 +204,7 @@ export default {
   labels,
   concept,
   personalResult: ({ id, reported, at }, all) => {
-    const old = fallen(all);
+    const old = crashedLeader(all);
     if (old?.id === id)
       return `You led, and were away for a while. When you were back, you ${reported.leads ? 'took over again' : 'followed the new leader'}.`;
     if (reported.last === undefined) return null;
@@ -218,10 +222,13 @@ export default {
     // `last` is whom a node followed long after the fault, while a split still lasted.
     eventually(
       'No split or crash leaves two leaders',
-      (all) => !canElect(all) || !haveSeenIt(all) || leadersOf(all).length <= 1,
+      (all) => !canElect(all) || !haveReportedAfterFault(all) || leadersOf(all).length <= 1,
     ),
     // Not in every round: even in Raft, split votes can go on for a while.
-    sometimes('Somebody leads after the split or the crash', (all) => haveSeenIt(all) && leadersOf(all).length > 0),
+    sometimes(
+      'Somebody leads after the split or the crash',
+      (all) => haveReportedAfterFault(all) && leadersOf(all).length > 0,
+    ),
   ],
   measures: {
     leaders: {
@@ -229,7 +236,7 @@ export default {
       theory: ({ by, breaks }) => (breaks === 'the class' && by !== 'a majority' ? 2 : 1),
       limits: () => ({ mayBeLower: true }),
       covers: canElect,
-      mean: (all) => (haveSeenIt(all) ? leadersOf(all).length : undefined),
+      mean: (all) => (haveReportedAfterFault(all) ? leadersOf(all).length : undefined),
     },
     terms: {
       label: 'Elections that two nodes won',
@@ -241,14 +248,14 @@ export default {
       theory: ({ by }) => (by === 'the highest id' ? 1 : 0),
       limits: () => ({}),
       share: (all) => {
-        const old = fallen(all);
+        const old = crashedLeader(all);
         return old && leadersOf(all).includes(old.id);
       },
     },
     without: { label: 'Seconds without a leader', mean: secondsWithout },
     lost: {
       label: 'Log entries that the first leader had to give up',
-      mean: (all) => (all[0].reported.newest === undefined || fallen(all) ? undefined : lostBy(all)),
+      mean: (all) => (all[0].reported.newest === undefined || crashedLeader(all) ? undefined : lostBy(all)),
     },
   },
   explanation:

@@ -105,6 +105,7 @@ export class Member {
     this.host.report({ term, votedFor });
   }
 
+  /** Records a new leader, and reports it to the projector. */
   private tell(leader: NodeId | null): void {
     const { host } = this;
     this.leader = leader;

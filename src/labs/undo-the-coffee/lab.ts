@@ -6,7 +6,7 @@ import { concept, story, labels } from './story.ts';
 /** How long the barista is down. */
 const DOWN_MS = 5_000;
 
-const step = (done: string, refused: string): Choice<LabTypes, 'done' | 'refused'> => ({
+const stepChoice = (done: string, refused: string): Choice<LabTypes, 'done' | 'refused'> => ({
   label: (state) => (state === 'done' ? done : refused),
   classmate: () => 'done',
 });
@@ -18,7 +18,7 @@ const STATES = {
   refused: 'You couldn’t do your step, so the earlier ones are undone.',
   undone: 'You’ve undone your step, because a later one failed.',
 };
-const isHalf = (team: Group<LabTypes>) => count(team, 'done') % team.length > 0;
+const isHalfDone = (team: Group<LabTypes>) => count(team, 'done') % team.length > 0;
 
 export default {
   name: 'undo-the-coffee',
@@ -43,10 +43,10 @@ export default {
   }),
   groups: () => [4],
   choices: {
-    order: step('Take the order', 'Refuse the order'),
-    make: step('Make the coffee', 'We’re out of beans'),
-    charge: { ...step('Charge the card', 'The card is refused'), classmate: () => undefined },
-    deliver: step('Deliver the coffee', 'Nobody opens the door'),
+    order: stepChoice('Take the order', 'Refuse the order'),
+    make: stepChoice('Make the coffee', 'We’re out of beans'),
+    charge: { ...stepChoice('Charge the card', 'The card is refused'), classmate: () => undefined },
+    deliver: stepChoice('Deliver the coffee', 'Nobody opens the door'),
     where: { label: () => 'Where is my order?' },
   },
   script: ({ refused }) => [
@@ -73,7 +73,7 @@ export default {
   }),
   badge: ({ state }) => (state === 'done' ? 'cup' : null),
   result: (teams) => {
-    const half = teams.filter(isHalf).length;
+    const half = teams.filter(isHalfDone).length;
     if (half > 0) return `${half} of ${teams.length} orders ended half done.`;
     const completed = teams.filter((team) => count(team, 'done') > 0).length;
     const orders = teams.length === 1 ? 'The order was' : 'Each order was';
@@ -89,7 +89,7 @@ export default {
   labels,
   concept,
   personalResult: ({ reported: { state } }, team) => {
-    if (isHalf(team)) return 'Your order ended half done.';
+    if (isHalfDone(team)) return 'Your order ended half done.';
     if (state === 'done') return 'You did your step, and the order was completed.';
     if (state === 'undone') return 'You did your step, then undid it because a later one failed.';
     return state
@@ -97,7 +97,7 @@ export default {
       : 'An earlier step failed, so your turn never came.';
   },
   properties: () => [
-    always('No order ends half done', (team) => !isHalf(team)),
+    always('No order ends half done', (team) => !isHalfDone(team)),
     always('No step is undone twice', (team) => team.every(({ reported: { undid = 0 } }) => undid <= 1)),
   ],
   measures: {
@@ -116,7 +116,7 @@ export default {
       label: 'Orders that ended half done',
       theory: () => 0,
 
-      share: isHalf,
+      share: isHalfDone,
     },
   },
   explanation:

@@ -13,6 +13,7 @@ const state = v.picklist(['done', 'refused', 'undone']);
 type State = v.InferOutput<typeof state>;
 type Decision = 'done' | 'refused';
 
+/** `asked`: how many nodes it took to find the order. `undid`: how often this node has undone its step. */
 const reports = { state, asked: v.number(), undid: v.number() };
 
 export type LabTypes = {
@@ -22,7 +23,7 @@ export type LabTypes = {
     undoing: 'works' | 'comes twice' | 'fails at first';
   };
   choices: { order: Decision; make: Decision; charge: Decision; deliver: Decision; where: true };
-  /** `asked` is null while the customer waits for an answer. */
+  /** `asked` is null while the customer waits for an answer. `hasFailed`: an attempt to undo has already failed. */
   persisted: { state: State; hasFailed: true; asked: number | null };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;

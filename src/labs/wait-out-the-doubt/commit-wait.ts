@@ -12,11 +12,13 @@ import {
 
 /** The latest write: its time by the writer's clock, and the wait after it, as a multiple of `errorMs`. */
 const write = { at: v.number(), waited: v.number() };
+/** Only the node that has the chalk may write. The message `chalk` passes it on, together with the last write. */
 const messages = messagesOf({ ready: [{}, {}], chalk: [write, {}] });
 
 type Write = Messages<typeof messages>['chalk']['body'];
 
 const reports = {
+  /** How long it waits after writing, as a multiple of `errorMs`, and whether it has the chalk now. */
   wait: v.number(),
   holds: v.boolean(),
   /** How long the previous writer waited, and whether this node's write got a later time. */

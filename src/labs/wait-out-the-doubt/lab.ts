@@ -4,7 +4,7 @@ import { always } from '../../lab-kit/property.ts';
 import { commitWait, WAITS, type LabTypes } from './commit-wait.ts';
 import { concept, story, labels } from './story.ts';
 
-/** How long it takes to pass the chalk to the next writer. */
+/** How long it takes to pass the turn, which the protocol calls the chalk, to the next writer. */
 const HAND_OVER_MS = 45;
 
 const seconds = (ms: Milliseconds) => `${Number((ms / 1_000).toFixed(2))} s`;
@@ -15,7 +15,8 @@ const WAITED: { readonly [wait: number]: string } = {
   2: 'You waited twice as long as a clock can be wrong.',
 };
 
-const followers = (all: Group<LabTypes>) => all.filter(({ reported }) => reported.isLater !== undefined);
+/** All writers but the first: each has compared its time with that of the write before. */
+const laterWriters = (all: Group<LabTypes>) => all.filter(({ reported }) => reported.isLater !== undefined);
 
 /** How far the fastest clock is from the slowest. */
 function apartMs(all: Group<LabTypes>, { errorMs }: LabTypes['settings']): Milliseconds {
@@ -31,7 +32,7 @@ const overtaken = (wait: number, label: string): Measure<LabTypes> => ({
   label,
   theory: ({ errorMs }) => Math.max(0, 2 - wait - HAND_OVER_MS / errorMs) ** 2 / 8,
   limits: () => ({}),
-  share: (all) => followers(all).flatMap(({ reported }) => (reported.waited === wait ? [!reported.isLater] : [])),
+  share: (all) => laterWriters(all).flatMap(({ reported }) => (reported.waited === wait ? [!reported.isLater] : [])),
 });
 
 export default {
@@ -70,8 +71,8 @@ export default {
   badge: ({ holds, isLater }) => (holds ? 'lock' : isLater === undefined ? null : isLater ? 'green' : 'red'),
   result: ([all], settings) => {
     const enough = seconds(2 * settings.errorMs);
-    const patient = followers(all).filter(({ reported }) => reported.waited === 2);
-    const hasty = followers(all).filter((writer) => !patient.includes(writer));
+    const patient = laterWriters(all).filter(({ reported }) => reported.waited === 2);
+    const hasty = laterWriters(all).filter((writer) => !patient.includes(writer));
     const wrongOf = (some: typeof hasty) => some.filter(({ reported }) => !reported.isLater).length;
     if (wrongOf(patient) > 0)
       return `Even after a wait of ${enough}, ${wrongOf(patient)} of ${patient.length} writes got an earlier time than the one before.`;
@@ -93,7 +94,7 @@ export default {
   },
   properties: () => [
     always('After a wait of twice the error, the next write gets a later time', (all) =>
-      followers(all).every(({ reported }) => reported.waited !== 2 || reported.isLater),
+      laterWriters(all).every(({ reported }) => reported.waited !== 2 || reported.isLater),
     ),
   ],
   measures: {

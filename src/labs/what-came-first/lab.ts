@@ -15,7 +15,7 @@ const LABELS: { readonly [order in Order]: string } = {
   'nobody can say': 'Nobody can say',
 };
 
-const CLOCKS: { readonly [clocks in LabTypes['settings']['clocks']]: string } = {
+const CLOCK_TEXTS: { readonly [clocks in LabTypes['settings']['clocks']]: string } = {
   'all right': 'All clocks are right.',
   'one ahead': 'One clock is a second fast.',
   'all off': 'Each clock is up to half a second fast or slow.',
@@ -37,7 +37,7 @@ export default {
   },
   variants: { 'Every clock is up to half a second wrong': { clocks: 'all off' } },
   question: ({ clocks }) => {
-    const setup = `Everyone asks everyone a question. ${CLOCKS[clocks]}`;
+    const setup = `Everyone asks everyone a question. ${CLOCK_TEXTS[clocks]}`;
     if (clocks === 'one ahead')
       return {
         setup,
@@ -109,8 +109,8 @@ export default {
     }
     const answers = reversed(all, 'byWall');
     const share = answers.filter(Boolean).length / answers.length;
-    const farOff = ([, of]: [string, number]) => Math.abs(of - share);
-    return Object.entries(SHARES).sort((a, b) => farOff(a) - farOff(b))[0]![0];
+    const distance = ([, of]: [string, number]) => Math.abs(of - share);
+    return Object.entries(SHARES).sort((a, b) => distance(a) - distance(b))[0]![0];
   },
   story,
   labels,

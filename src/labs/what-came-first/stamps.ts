@@ -62,6 +62,7 @@ const reports = {
   order: v.picklist(ORDERS),
   /** How many events of these two nodes each clock knows: its own clock first, own events first. */
   clocks: v.array(v.number()),
+  /** Whether the Lamport clock gives the two events different times. */
   lamportOrders: v.boolean(),
   guess: v.picklist(ORDERS),
 };
@@ -97,6 +98,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   let earlierMs = 0;
   let misjudged = 0;
 
+  /** Records an event of this node, and returns its time by all three clocks. */
   const happens = (did: Event['did'], whom: NodeId): Stamp => {
     vector = tick(vector, self);
     host.persist({ vector });

@@ -16,8 +16,8 @@ import { authorsOf, concept, story, labels } from './story.ts';
 type Settings = LabTypes['settings'];
 
 /** How many nodes keep each post in a class of this size, and how many of them have it at first. */
-const keepersIn = (size: number) => Math.min(REPLICAS, size - 1);
-const firstIn = ({ has }: Settings, size: number) => Math.min(has, keepersIn(size));
+const replicasIn = (size: number) => Math.min(REPLICAS, size - 1);
+const firstHoldersIn = ({ has }: Settings, size: number) => Math.min(has, replicasIn(size));
 
 const reloadsOf = ({ reported: { found = [] } }: PlayerView<LabTypes>) => found.length;
 const missesOf = ({ reported: { found = [] } }: PlayerView<LabTypes>) => found.filter((count) => count === 0).length;
@@ -38,13 +38,13 @@ function enoughFor(all: Group<LabTypes>): number {
 }
 
 /** The probability that none of those asked has the post, if 'has' of 'of' have it. */
-const missing = (asked: number, has: number, of: number): number =>
-  asked === 0 ? 1 : (Math.max(0, of - has) / of) * missing(asked - 1, has, of - 1);
+const chanceToMiss = (asked: number, has: number, of: number): number =>
+  asked === 0 ? 1 : (Math.max(0, of - has) / of) * chanceToMiss(asked - 1, has, of - 1);
 
 /** With read repair: how many reloads miss the post on average, and how many nodes have it in the end. */
 function repaired(has: number, of: number, reloads = RELOADS): { missed: number; holders: number } {
-  const none = missing(REPAIR_ASKS, has, of);
-  const both = missing(REPAIR_ASKS, of - has, of);
+  const none = chanceToMiss(REPAIR_ASKS, has, of);
+  const both = chanceToMiss(REPAIR_ASKS, of - has, of);
   if (reloads === 1) return { missed: none, holders: has };
   const same = repaired(has, of, reloads - 1);
   const more = has < of ? repaired(has + 1, of, reloads - 1) : same;
@@ -58,9 +58,9 @@ function repaired(has: number, of: number, reloads = RELOADS): { missed: number;
 const missedBy = (count: number): Measure<LabTypes> => ({
   label: `Reloads out of ${RELOADS} that missed the post, asking ${count}`,
   theory: (settings, size) => {
-    const [has, of] = [firstIn(settings, size), keepersIn(size)];
+    const [has, of] = [firstHoldersIn(settings, size), replicasIn(size)];
     if (count > of) return null;
-    return settings.reloads === 'repair' ? repaired(has, of).missed : RELOADS * missing(count, has, of);
+    return settings.reloads === 'repair' ? repaired(has, of).missed : RELOADS * chanceToMiss(count, has, of);
   },
   limits: () => ({}),
   mean: (all) => authorsOf(all).flatMap((one) => (one.reported.count === count ? missesOf(one) : [])),
@@ -80,7 +80,7 @@ export default {
     'If only one has it, you pass it on': { reloads: 'repair' },
   },
   question: (settings, size) => {
-    const [of, has] = [keepersIn(size), firstIn(settings, size)];
+    const [of, has] = [replicasIn(size), firstHoldersIn(settings, size)];
     const before = `You post something. ${of} others will keep it, but so far it has only reached ${has} of them.`;
     const counts = (marked: number) =>
       Array.from({ length: of }, (_, i) => (i + 1 === marked ? right(`${marked}`) : `${i + 1}`));
@@ -118,7 +118,7 @@ export default {
   ],
   role: ({ group, reported: { count, found } }, { has }) => {
     const title = 'The author of a post';
-    const of = keepersIn(group.length);
+    const of = replicasIn(group.length);
     if (count === undefined)
       return {
         title,
@@ -141,7 +141,7 @@ export default {
     if (count === 0) return 'Nobody had reloaded yet.';
     if (authors.length === 0) return `${reloads}.`;
     if (settings.reloads === 'repair')
-      return `After ${RELOADS} reloads, your posts had spread from ${firstIn(settings, all[0].group.length)} to ${Number(meanOf(holdersOf(all)).toFixed(1))} others, on average.`;
+      return `After ${RELOADS} reloads, your posts had spread from ${firstHoldersIn(settings, all[0].group.length)} to ${Number(meanOf(holdersOf(all)).toFixed(1))} others, on average.`;
     if (settings.reloads === 'ask any') {
       const enough = enoughFor(all);
       return `${reloads}. ${authors.some(({ reported }) => reported.count! >= enough) ? `Those who asked ${enough} or more always found theirs` : `Even asking ${enough - 1} wasn’t always enough`}.`;
@@ -191,7 +191,7 @@ export default {
     holders: {
       label: 'Nodes that have the post in the end',
       theory: (settings, size) => {
-        const [has, of] = [firstIn(settings, size), keepersIn(size)];
+        const [has, of] = [firstHoldersIn(settings, size), replicasIn(size)];
         return settings.reloads === 'repair' ? repaired(has, of).holders : has;
       },
       mean: holdersOf,

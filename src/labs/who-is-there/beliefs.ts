@@ -12,6 +12,7 @@ const messages = messagesOf({
 type Belief = { readonly isDead: boolean; readonly isSilent: boolean };
 
 const reports = {
+  /** Reported by a follower: the seconds since the leader's last heartbeat, and the two fields of its `Belief`. */
   silentS: v.number(),
   isDead: v.boolean(),
   isSilent: v.boolean(),

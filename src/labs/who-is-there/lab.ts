@@ -5,7 +5,7 @@ import { concept, story, labels } from './story.ts';
 type Settings = LabTypes['settings'];
 
 /** Latency of a heartbeat: slow enough for a class to follow. */
-const RIDE_MS = 200;
+const LATENCY_MS = 200;
 
 const followersOf = ([, ...followers]: Group<LabTypes>) => followers;
 
@@ -19,6 +19,7 @@ const isDeaf = ({ place, group }: PlayerView<LabTypes>, settings: Settings) =>
 /** Followers say what they believe about the leader, and the leader says what it believes about them. */
 const hasSaid = ({ reported }: PlayerView<LabTypes>) => (reported.isDead ?? reported.believesDead) !== undefined;
 
+/** How many followers have declared the leader dead. */
 const against = (all: Group<LabTypes>) => followersOf(all).filter(({ reported }) => reported.isDead).length;
 const isOutvoted = (all: Group<LabTypes>) => 2 * against(all) > all[0].group.length - 1;
 
@@ -70,8 +71,8 @@ export default {
       const [leader, { id }] = [all[0].id, follower];
       const blackhole = isDeaf(follower, settings);
       return [
-        { from: leader, to: id, latencyMs: RIDE_MS, blackhole },
-        { from: id, to: leader, latencyMs: RIDE_MS, blackhole: blackhole && settings.cut !== 'one way' },
+        { from: leader, to: id, latencyMs: LATENCY_MS, blackhole },
+        { from: id, to: leader, latencyMs: LATENCY_MS, blackhole: blackhole && settings.cut !== 'one way' },
       ];
     }),
   choices: {

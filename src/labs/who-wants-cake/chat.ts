@@ -28,10 +28,11 @@ const reports = {
   chat: v.array(v.object({ by: chatMessage.by, says: chatMessage.says })),
   /** The question about the cake is here. */
   knows: v.literal(true),
+  /** Its student has said ‘Me!’. */
   called: v.literal(true),
   /** Whose ‘Me!’ is first on this phone. */
   first: nodeIdSchema,
-  /** It's under the wrong question. */
+  /** On this phone, the first ‘Me!’ stands under the question about cleaning up. */
   wrong: v.literal(true),
   /** The person that this student sends to clean up. */
   sends: nodeIdSchema,
@@ -52,10 +53,10 @@ const idOf = ({ by, says }: ChatMessage) => `${by} ${says}`;
 /** How many messages are needed to show what the chat is about. */
 const SHOWN = 4;
 
-/** For somebody who has put the phone away. */
+/** After this, a node chooses for a student who has put the phone away. */
 const TAP_WITHIN_MS: Milliseconds = 20_000;
 
-/** By then, a few have called. */
+/** How long a misled phone collects calls of ‘Me!’ before its student chooses who cleans up. */
 const CALLS_MS: Milliseconds = 1_500;
 
 /** Everyone has a copy of the chat. Messages reach them in different orders. */

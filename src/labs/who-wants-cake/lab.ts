@@ -3,23 +3,25 @@ import { always } from '../../lab-kit/property.ts';
 import { CAKE, chat, CLEANING, ME, type LabTypes } from './chat.ts';
 import { concept, story, labels } from './story.ts';
 
-/** Everyone taps within two seconds, so nobody hears of the others in time. */
+/** The usual latency. Everyone taps within two seconds, so nobody hears of the others in time. */
 const SLOW_MS = 2_500;
 /** How long the question takes to the back rows. Replies to it arrive sooner. */
 const VERY_SLOW_MS = 12_000;
 
+/** How many nodes sit in the back rows, which the question about the cake reaches very late. */
 const backRows = (size: number) => Math.floor((size - 1) / 2);
 const isBack = ({ place, group }: PlayerView<LabTypes>) => place >= group.length - backRows(group.length);
 
-const isWhole = (all: Group<LabTypes>) => isComplete(all) && all.every(({ downAt }) => downAt === null);
+const isUndisturbed = (all: Group<LabTypes>) => isComplete(all) && all.every(({ downAt }) => downAt === null);
 
+/** How many different people get the cake on somebody’s phone. */
 const owners = (all: Group<LabTypes>) => new Set(all.map(({ reported }) => reported.first)).size;
 const wrong = (all: Group<LabTypes>) => all.filter(({ reported }) => reported.wrong).length;
 
 const DEPENDS = 'It depends on whose phone you look at';
 const ALL = 'All who called';
 
-const HOW: { readonly [order in LabTypes['settings']['order']]: string } = {
+const SETUPS: { readonly [order in LabTypes['settings']['order']]: string } = {
   'as it comes': 'Some messages are slow.',
   'causes first': 'Some messages are slow, but now each phone shows an answer only after its question.',
   'one list': 'Now one phone sorts all messages, and everyone shows its list.',
@@ -37,7 +39,7 @@ export default {
     'One list for all': { order: 'one list' },
   },
   question: ({ order }) => ({
-    setup: `Your class chat says ‘${CLEANING}’, and then ‘${CAKE}’ You tap ‘${ME}’ ${HOW[order]}`,
+    setup: `Your class chat says ‘${CLEANING}’, and then ‘${CAKE}’ You tap ‘${ME}’ ${SETUPS[order]}`,
     ...(order === 'as it comes'
       ? {
           question: 'What have you agreed to?',
@@ -106,13 +108,13 @@ export default {
       : 'You were first on your phone, so the cake is yours. Others think the same.';
   },
   properties: ({ order }) => [
-    always('No answer is shown before its question', (all) => !isWhole(all) || wrong(all) === 0, {
+    always('No answer is shown before its question', (all) => !isUndisturbed(all) || wrong(all) === 0, {
       isRequired: order !== 'as it comes',
     }),
     ...(order === 'as it comes'
       ? []
       : [
-          always<LabTypes>('Everybody agrees whose cake it is', (all) => !isWhole(all) || owners(all) <= 1, {
+          always<LabTypes>('Everybody agrees whose cake it is', (all) => !isUndisturbed(all) || owners(all) <= 1, {
             isRequired: order === 'one list',
           }),
         ]),
@@ -122,14 +124,14 @@ export default {
       label: 'Phones with ‘Me!’ under the wrong question',
       theory: ({ order }, size) => (order === 'as it comes' ? backRows(size) : 0),
       limits: () => ({}),
-      covers: isWhole,
+      covers: isUndisturbed,
       mean: wrong,
     },
     owners: {
       label: 'People who think that the cake is theirs',
       theory: ({ order }, size) => (order === 'one list' ? 1 : size - 1 - backRows(size)),
       limits: () => ({}),
-      covers: isWhole,
+      covers: isUndisturbed,
       mean: owners,
     },
   },

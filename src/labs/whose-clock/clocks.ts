@@ -18,7 +18,9 @@ const reports = {
   after: v.number(),
   /** Half of the round trip. The result can be off by this much, and nobody can promise less. */
   bound: v.number(),
+  /** Whether its student adjusts the clock by the result. */
   sets: v.boolean(),
+  /** How long a reply took by the wall clock, which was set back meanwhile, and by the monotonic clock. */
   byWall: v.number(),
   byMonotonic: v.number(),
   /** How much faster the other clock runs, how far off that can be, and after how many seconds. */

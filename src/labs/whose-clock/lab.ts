@@ -19,17 +19,18 @@ const haveAll = (all: Group<LabTypes>, field: keyof LabTypes['reported']) =>
   askersOf(all).every(({ reported }) => reported[field] !== undefined);
 
 const errorsOf = (all: Group<LabTypes>) => askersOf(all).flatMap((self) => errorOf(self) ?? []);
+/** How many milliseconds less the wall clock has measured than the monotonic one. */
 const lostOf = ({ reported: { byWall, byMonotonic } }: PlayerView<LabTypes>) =>
   byWall === undefined || byMonotonic === undefined ? undefined : byMonotonic - byWall;
 
 const wallTimesOf = (all: Group<LabTypes>) => askersOf(all).flatMap(({ reported }) => reported.byWall ?? []);
 
-const aDay = (ppm: number) => `${seconds(Math.abs(ppm) * MS_A_DAY_PER_PPM)} seconds a day`;
+const perDayText = (ppm: number) => `${seconds(Math.abs(ppm) * MS_A_DAY_PER_PPM)} seconds a day`;
 const drift = ({ ppm = 0, errorPpm = 0 }: Partial<LabTypes['reported']>) =>
-  `${ppm < 0 ? 'lose' : 'gain'} ${aDay(ppm)}, give or take ${seconds(errorPpm * MS_A_DAY_PER_PPM)}`;
+  `${ppm < 0 ? 'lose' : 'gain'} ${perDayText(ppm)}, give or take ${seconds(errorPpm * MS_A_DAY_PER_PPM)}`;
 
 /** How long a slow reply really takes. */
-const HALF_MS = 500;
+const SLOW_REPLY_MS = 500;
 
 const QUESTIONS: { readonly [asked in Asked]: Question } = {
   'how wrong it is': {
@@ -41,10 +42,10 @@ const QUESTIONS: { readonly [asked in Asked]: Question } = {
     setup: `You ask for the time. The reply comes after about half a second. Meanwhile, somebody sets your clock back by ${SET_BACK_MS / 1_000} second.`,
     question: 'How long did it take, according to your clock?',
     answers: [
-      right(`${seconds(HALF_MS - SET_BACK_MS)} s`),
+      right(`${seconds(SLOW_REPLY_MS - SET_BACK_MS)} s`),
       '0 s',
-      `${seconds(HALF_MS)} s`,
-      `${seconds(HALF_MS + SET_BACK_MS)} s`,
+      `${seconds(SLOW_REPLY_MS)} s`,
+      `${seconds(SLOW_REPLY_MS + SET_BACK_MS)} s`,
     ],
   },
   'how fast it runs': {
@@ -131,7 +132,7 @@ export default {
       const sure = sureOf(all);
       if (sure.length === 0) return `After ${WATCH_SECONDS} seconds, none of you could tell whose clock runs faster.`;
       const most = Math.max(...sure.map(({ reported }) => Math.abs(reported.ppm!)));
-      return `${sure.length} of you could tell whose clock runs faster. The largest difference was ${aDay(most)}.`;
+      return `${sure.length} of you could tell whose clock runs faster. The largest difference was ${perDayText(most)}.`;
     }
 
     return `Replies took ${SLOWER_MS} ms longer than questions, so you misjudged your clocks by ${ms(meanOf(errorsOf(all)))}.`;

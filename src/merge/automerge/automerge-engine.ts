@@ -27,8 +27,8 @@ import {
 } from '../edit.ts';
 
 /**
- * Automerge is a megabyte of WebAssembly, so it's only loaded when a lesson needs it. The engine's
- * constructor gets it ready for use.
+ * Automerge is a megabyte of WebAssembly, so it's only loaded when a lesson needs it. The engine's constructor is given
+ * the library, already initialised.
  */
 export type AutomergeLibrary = typeof Automerge;
 
@@ -63,7 +63,9 @@ export class AutomergeEngine extends MergeEngine {
   readonly name = 'automerge';
   private readonly automerge: AutomergeLibrary;
   private readonly actor: string;
+  /** Null until `doc` is first used. */
   private opened: Automerge.Doc<Draft> | null = null;
+  /** All accepted changes, from which a corrupted document is rebuilt. */
   private readonly changes: Uint8Array[] = [];
   /** The edits that wrote values and items of sets, by Automerge's operation id. */
   private readonly writers = new Map<string, EditId>();
@@ -88,7 +90,10 @@ export class AutomergeEngine extends MergeEngine {
     this.actor = actorOf(keyOf(self));
   }
 
-  /** It's made at its first use, because a broken library can throw here, too, and no guard covers a constructor. */
+  /**
+   * The document is created at its first use, because a broken library can throw here too, and `GuardedEngine` can't
+   * catch errors of a constructor.
+   */
   private get doc(): Automerge.Doc<Draft> {
     return (this.opened ??= this.automerge.init({ actor: this.actor }));
   }
@@ -310,7 +315,10 @@ export class AutomergeEngine extends MergeEngine {
     return atoms;
   }
 
-  /** @param decode is slow, and texts don't need it */
+  /**
+   * Remembers which edit made a change, and the values that it wrote.
+   * @param decode is only called when needed, because it's slow and texts don't need it
+   */
   private recordAuthorship(edit: Edit, hash: string, decode: () => DecodedChange): void {
     const { action } = edit;
     const id = idOf(edit);
@@ -363,7 +371,7 @@ function insertInto<Item>(list: Item[], at: number, count: number, item: Item): 
     list.splice(at, 0, ...new Array<Item>(Math.min(step, count - done)).fill(item));
 }
 
-/** Only for an edit that changes something, at positions that exist. */
+/** Applies an action to a draft. The action must change something, and its positions must exist (see `fitted`). */
 function perform(automerge: AutomergeLibrary, draft: Draft, action: BoardAction): unknown {
   const field = propertyOf(action);
   // Reading a text from a draft would rebuild all of it.
@@ -393,14 +401,14 @@ function perform(automerge: AutomergeLibrary, draft: Draft, action: BoardAction)
   }
 }
 
-/** Automerge refuses the key `__proto__`. */
+/** The map key for an item of a set. It has a prefix, because Automerge refuses the key `__proto__`. */
 function itemKey(item: string): string {
   return `=${item}`;
 }
 
 /**
- * Automerge treats plain strings as shared texts, and large numbers as integers that JavaScript
- * can't read.
+ * Wraps a value, because Automerge would treat plain strings as shared texts, and large numbers as integers that
+ * JavaScript can't read.
  */
 function asValue(automerge: AutomergeLibrary, value: Scalar): unknown {
   if (typeof value === 'string') return new automerge.ImmutableString(value);

@@ -11,7 +11,7 @@ type TextAction = Extract<BoardAction, { do: 'type' | 'erase' }>;
  * that its author meant. It assumes that nobody types again what has vanished. README.md has COMPARE-7.
  */
 export class AlignedReplay extends Replay {
-  /** What the authors saw. */
+  /** The same edits replayed through the CRDT, which gives the text that each author saw. */
   private readonly guide = new Replay(() => new CrdtEngine());
 
   /** Returns the edit as the engine got it. */

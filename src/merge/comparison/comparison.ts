@@ -70,7 +70,7 @@ export interface EngineFailure {
 export interface Comparison {
   /** The engines that have thrown. They have no results and no costs. */
   readonly failures: readonly EngineFailure[];
-  /** All others. */
+  /** The engines that haven't thrown. */
   readonly engines: readonly EngineName[];
   /** Those with the worst verdicts first. */
   readonly fields: readonly ComparedField[];
@@ -91,7 +91,7 @@ export interface CompareOptions {
    * no mark.
    */
   readonly wasShared?: (edit: Edit) => boolean;
-  /** Libraries save their whole document to measure it. */
+  /** Whether to measure the engines' costs. That's slow, because libraries save their whole document for it. */
   readonly costs?: boolean;
   /** The ids of the fields to compare. By default, all. */
   readonly only?: ReadonlySet<string>;
@@ -258,7 +258,7 @@ function inPlace(
   return all.concat(lost.filter((piece) => !placed.has(piece)));
 }
 
-/** `notable`: the pieces that the verdicts are about, which no fold may hide. */
+/** One engine's verdict on a field. `notable` lists the pieces that any verdict is about, which no fold may hide. */
 function verdictOf(
   field: string,
   kind: FieldKind,
@@ -361,7 +361,10 @@ function folded(
   });
 }
 
-/** Longer words are cut, but never between the two UTF-16 units of a character. */
+/**
+ * A fold moves back by less than this to the start of a word. Longer words are cut, but never between the two UTF-16
+ * units of a character.
+ */
 const LONGEST_WORD = 12;
 
 function startOfWord(letters: readonly MarkedAtom[], position: number): number {

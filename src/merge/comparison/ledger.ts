@@ -62,6 +62,7 @@ export interface LedgerEntry {
   readonly clockOffMs: Milliseconds | null;
   /** The edit that erased it, replaced it, or brought back what it removed. */
   readonly by: Edit | null;
+  /** How far ahead the clock of the author of `by` was. Null if that's unknown, or `by` is null. */
   readonly byClockOffMs: Milliseconds | null;
 }
 
@@ -90,7 +91,7 @@ export interface Marks {
   originOf(atom: Atom): Atom;
 }
 
-/** About 5 ms on a laptop. */
+/** How many edits one call of `prepare` handles. That takes about 5 ms on a laptop. */
 const EDITS_PER_SLICE = 500;
 
 type Fields = readonly Pick<Content, 'atoms' | 'hidden'>[];
@@ -102,8 +103,9 @@ interface Write {
   readonly edit: Edit;
   readonly shown: boolean;
   readonly atoms: AtomsOfEdit;
-  /** How many of them it made. */
+  /** How many atoms this edit made. */
   readonly made: number;
+  /** The atoms that this edit removed from its author's board. */
   took: readonly Removal[];
   /** The writes that asked for exactly the same, including this one. */
   sameAction: readonly Write[];
@@ -147,13 +149,13 @@ export function areDuplicates(a: Edit, b: Edit): boolean {
  */
 export class LedgerKeeper {
   private readonly engine: EngineName;
-  /** The edits that it hasn't looked at yet. Most ledgers are never asked for, so they cost nothing. */
+  /** Edits that haven't been processed yet. Most ledgers are never asked for, so the work is put off until one is. */
   private readonly backlog: EditRecord[] = [];
   private readonly edits = new Map<EditId, AtomsOfEdit>();
   /** By the edit's action, as JSON. */
   private readonly bySameAction = new Map<string, Write[]>();
   private readonly writes: Write[] = [];
-  /** Each with the atom at which its item was before. */
+  /** The moves of list items, each with the atom at which its item was before. */
   private readonly moves: { readonly write: Write; readonly from: Atom }[] = [];
   /** The writes whose fates may be out of date. */
   private readonly stale = new Set<Write>();
@@ -169,7 +171,7 @@ export class LedgerKeeper {
    * (`areDuplicates`).
    */
   private readonly vanished = new Set<Write>();
-  /** By `nth`. */
+  /** Each write's fate, by `nth`. Null until the write has been classified. */
   private readonly fates: (Fate | null)[] = [];
   /** By `nth`: who replaced a write that is superseded. */
   private readonly replacers: (Edit | null)[] = [];
@@ -179,7 +181,7 @@ export class LedgerKeeper {
     this.engine = engine;
   }
 
-  /** In any order, each once. */
+  /** Edits may be added in any order, but each only once. */
   add(record: EditRecord): void {
     this.backlog.push(record);
   }
@@ -229,7 +231,7 @@ export class LedgerKeeper {
     }
   }
 
-  /** Edits that are added later don't change the result. */
+  /** Brings the ledger up to date, and returns a snapshot: edits that are added later don't change it. */
   ledger(fields: Fields, clockOff: ClockOff = () => null): Ledger {
     this.follow(fields);
     this.classifyStale(Infinity);
@@ -245,7 +247,7 @@ export class LedgerKeeper {
     };
   }
 
-  /** For the latest ledger, and only valid until the next edit. */
+  /** The marks for the latest result of `ledger`. They're only valid until the next edit. */
   marks(): Marks {
     const itemOf = (atom: Atom) => atomKey(this.originOf(atom));
     const drops = this.writes.filter(({ edit }) => edit.action.do === 'drop').flatMap(({ took }) => took);
@@ -422,7 +424,7 @@ function indexes(first: number, length: number): number[] {
   return new Array<number>(length).fill(first).map((first, nth) => first + nth);
 }
 
-/** The indexes of the atoms that it made and that aren't on the board. */
+/** The indexes of the atoms that this write made and that aren't on the board. */
 function goneOf({ atoms, made }: Write): number[] {
   return indexes(0, made).filter((index) => !atoms.times[index]);
 }

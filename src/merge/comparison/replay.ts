@@ -9,7 +9,7 @@ export interface Merged {
   readonly engine: MergeEngine;
   readonly keeper: LedgerKeeper;
   readonly records: readonly EditRecord[];
-  /** Of all operations, each counted once. */
+  /** The size of all operations on the wire, each counted once. */
   readonly sentBytes: number;
   readonly storedBytes: number;
   /** Why the engine was stopped, or null. Reading it can stop it, so ask for this last. */
@@ -70,7 +70,7 @@ export class Replay {
     let reader = this.readers.get(name);
     if (!reader || (seen !== null && reader.records.some(({ edit }) => !knows(seen, edit)))) {
       reader?.replica.engine.dispose();
-      this.readers.set(name, (reader = this.newFollower(READER)));
+      this.readers.set(name, (reader = this.newReplica(READER)));
     }
     for (const record of catchUp(reader, seen)) reader.replica.keeper.add(record);
     // If one author's replica has stopped, the reader lacks that author's edits.
@@ -85,19 +85,19 @@ export class Replay {
 
   private authorOf(edit: Edit): ReplayedReplica {
     this.wall = edit.wall;
-    const author = this.authors.get(keyOf(edit.author)) ?? this.newFollower(edit.author);
+    const author = this.authors.get(keyOf(edit.author)) ?? this.newReplica(edit.author);
     this.authors.set(keyOf(edit.author), author);
     catchUp(author, edit.seen);
     return author;
   }
 
-  private newFollower(self: Replica): ReplayedReplica {
+  private newReplica(self: Replica): ReplayedReplica {
     const engine = this.make({ self, wallClock: () => this.wall });
     return { replica: new BoardEngine(engine, () => 0), records: [], unseen: [...this.records] };
   }
 }
 
-/** Returns the edits that were new to it. */
+/** Gives a replica the edits in `seen` that it lacks, or all if `seen` is null, and returns them. */
 function catchUp(follower: ReplayedReplica, seen: Seen | null): readonly EditRecord[] {
   const isDue = ({ edit }: EditRecord) => seen === null || knows(seen, edit);
   const fresh = follower.unseen.filter(isDue);

@@ -9,7 +9,7 @@ import { replay, type Merged } from './replay.ts';
 /** A split in its simplest form: all have the same board, each edits a copy of it alone, and then they merge. */
 export interface MergeScene {
   readonly before: readonly BoardAction[];
-  /** By writer. They write one after the other, so the last one's edits are the latest. */
+  /** Each writer's edits during the split. They write one after the other, so the last one's edits are the latest. */
   readonly apart: { readonly [writer: string]: readonly BoardAction[] };
   /** The writer whose clock is `SLOW_MS` behind. */
   readonly slow?: string;
@@ -18,7 +18,7 @@ export interface MergeScene {
 /** Pages have a colour for each of five writers. */
 export const MAX_WRITERS = 5;
 
-/** For all writers together. A page replays this many edits through every engine in about a second. */
+/** The most edits of all writers together. A page replays this many through every engine in about a second. */
 export const MAX_SCENE_EDITS = 500;
 
 /**
@@ -70,7 +70,7 @@ export function writerId(nth: number): NodeId {
 /** The author of what was there before the split. */
 export const EVERYBODY: NodeId = writerId(-1);
 
-/** In causal order. */
+/** Turns a scene's actions into edits, in causal order. */
 export function editsOfScene({ before, apart, slow }: MergeScene): Edit[] {
   const edits: Edit[] = [];
   const write = (

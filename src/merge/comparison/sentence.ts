@@ -5,7 +5,7 @@ import type { LedgerEntry } from './ledger.ts';
 /** Enough to recognise a text. */
 const MAX_QUOTED_LENGTH = 40;
 
-/** The clocks in a class always differ by about this much. */
+/** A smaller skew isn't mentioned, because the clocks in a class always differ by about this much. */
 const MIN_NOTABLE_SKEW_MS: Milliseconds = 500;
 
 const SECONDS_A_DAY = 86_400;

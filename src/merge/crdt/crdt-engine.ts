@@ -14,7 +14,7 @@ import { fieldOf, idOf, knowsId, type Edit, type FieldKind, type Seen } from '..
 import type { Piece } from '../whole-values.ts';
 import { Sequence, relocate } from './sequence.ts';
 
-/** Any id will do here, because `perform` only accepts the elements that it has. */
+/** A reference to an atom. Its id isn't checked here, because `perform` only accepts elements that exist. */
 const referenceSchema = v.custom<Atom>(
   (value) => isObject(value) && typeof value['edit'] === 'string' && Number.isInteger(value['index']),
 );
@@ -119,7 +119,7 @@ export class CrdtEngine extends MergeEngine {
     }
   }
 
-  /** Returns false if it refers to something that its author can't have seen. */
+  /** Applies a change. Returns false if the change refers to something that its author can't have seen. */
   private perform(edit: Edit, { place, from, to }: Change): boolean {
     const { action, seen } = edit;
     const id = idOf(edit);

@@ -19,7 +19,7 @@ export interface Element {
   isVisible: boolean;
   /** The present places of the item, if it has ever moved. All its elements share this. */
   item: { places: readonly Element[] } | null;
-  /** Both sorted by id. */
+  /** The left and the right children, both sorted by id. */
   lefts: readonly Element[];
   rights: readonly Element[];
   block: Block;
@@ -159,7 +159,7 @@ export class Sequence {
     return { block: next.block, index: indexOf(next) };
   }
 
-  /** Without an element, it's the beginning of the sequence. */
+  /** The gap after an element, or the beginning of the sequence if there's no element. */
   private gapAfter(element: Element | undefined): Gap {
     return element ? { block: element.block, index: indexOf(element) + 1 } : { block: this.blocks[0]!, index: 0 };
   }
@@ -180,7 +180,7 @@ interface Gap {
   readonly index: number;
 }
 
-/** In its block. */
+/** The element's index in its block. */
 function indexOf(element: Element): number {
   return element.block.elements.indexOf(element);
 }

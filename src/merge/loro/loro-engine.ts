@@ -22,7 +22,7 @@ import {
   type Replica,
 } from '../edit.ts';
 
-/** Loro is more than a megabyte of WebAssembly. The engine's constructor gets it ready for use. */
+/** Loro is more than a megabyte of WebAssembly. The engine's constructor is given the library, already initialised. */
 export type LoroLibrary = Pick<typeof Loro, 'LoroDoc'>;
 
 /** A value is a map with this one key. A set is a map of its items. */
@@ -59,7 +59,10 @@ export class LoroEngine extends MergeEngine {
     this.peer = peerOf(self);
   }
 
-  /** It's made at its first use, because a broken library can throw here, too, and no guard covers a constructor. */
+  /**
+   * The document is created at its first use, because a broken library can throw here too, and `GuardedEngine` can't
+   * catch errors of a constructor.
+   */
   private get doc(): Loro.LoroDoc {
     if (this.opened) return this.opened;
     this.opened = new this.loro.LoroDoc();
@@ -127,7 +130,7 @@ export class LoroEngine extends MergeEngine {
       this.withAuthorship(edit, () => this.doc.import(update));
       return true;
     } catch {
-      // Its checksum is wrong, and Loro has left the document alone.
+      // The update's checksum is wrong, and Loro has left the document alone.
       return false;
     }
   }
@@ -204,7 +207,10 @@ function writerKey(peer: Loro.PeerID, field: string, key: string): string {
   return JSON.stringify([peer, field, key]);
 }
 
-/** Normally it's random. Here it depends on the replica, so that the same edits always give the same board. */
+/**
+ * A replica's peer id in Loro. Normally it's random. Here it depends on the replica, so that the same edits always give
+ * the same board.
+ */
 function peerOf(replica: Replica): Loro.PeerID {
   return `${crc32(encodeBody(keyOf(replica))) >>> 0}`;
 }

@@ -243,7 +243,10 @@ function deletedFrom(text: Y.Text, transaction: Y.Transaction): Y.Item[] {
   return [...lefts.reverse(), ...rights];
 }
 
-/** Only listens during the change, because Yjs would encode even others' updates for a listener. */
+/**
+ * Runs `act`, and returns the update that it made. It only listens meanwhile, because Yjs would encode even others'
+ * updates for a listener.
+ */
 function updateBy(doc: Y.Doc, act: () => void): Uint8Array | null {
   const updates: Uint8Array[] = [];
   const listener = (update: Uint8Array) => updates.push(update);

@@ -15,7 +15,10 @@ export type Reply = { readonly json: string } | { readonly mistake: string };
 /** The code has broken the contract. The message says how, and what to do. */
 export class Mistake extends Error {}
 
-/** @param args a JSON array. Whatever the student's code throws is thrown on. */
+/**
+ * Calls one function of a student's CRDT. Whatever that code throws is rethrown.
+ * @param args the arguments, as a JSON array
+ */
 export function carryOut(exports: Exports, type: CrdtType, method: Method, args: string): Reply {
   try {
     const given = JSON.parse(args) as unknown[];

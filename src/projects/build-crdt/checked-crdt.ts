@@ -13,7 +13,7 @@ export interface State {
 /** A call of the code has thrown `cause`, or has broken the contract. */
 export class FailedCall extends Error {
   readonly method: Method;
-  /** As a student would write it. */
+  /** The call with its arguments, as a student would write it. */
   readonly call: string;
 
   constructor(method: Method, args: string, cause: unknown) {
@@ -26,7 +26,10 @@ export class FailedCall extends Error {
 /** This many calls are repeated to find hidden state: the first ones at once, and the last ones at the end. */
 const REPEATED_CALLS = 200;
 
-/** The JSON of all states of one step together: over a thousand characters for each tested sequence of events. */
+/**
+ * The most JSON that all states of one step may take together: over a thousand characters for each tested sequence of
+ * events.
+ */
 const MAX_CHARACTERS = 40_000_000;
 
 /** No story types more than 40 letters, so a value with more JSON than this is wrong anyway. */

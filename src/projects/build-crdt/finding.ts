@@ -15,6 +15,7 @@ export interface CrdtFinding {
   readonly says: string;
   /** The calls that show it, in a sentence. It may be empty. */
   readonly evidence: string;
+  /** The line of the student's file at which the code stopped. Null if it didn't stop, or the line is unknown. */
   readonly line: number | null;
   readonly events: readonly ToldEvent[];
   /** False if a shorter story may exist. */
@@ -23,6 +24,7 @@ export interface CrdtFinding {
   readonly results: readonly { readonly node: number; readonly result: CrdtResult }[];
 }
 
+/** An event of a story, put into words. */
 export interface ToldEvent {
   readonly says: string;
   /** The nodes that it has changed, as they are afterwards. */
@@ -75,7 +77,10 @@ function boardActionOf(key: string, action: CrdtAction): BoardAction {
   return { do: 'type', key, position: action.at, text: action.letter };
 }
 
-/** Equal letters can't be told apart, so each one stands for the first of its kind that is still free. */
+/**
+ * Matches a text's letters to the edits that typed them. Equal letters can't be told apart, so each takes the first
+ * such edit that is still unmatched.
+ */
 function traceOf(edits: readonly StoryEdit[], text: string): LetterTrace {
   const typed = edits.flatMap(({ action }) => ('letter' in action ? action.letter : []));
   const taken = new Set<number>();

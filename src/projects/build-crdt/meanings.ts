@@ -19,11 +19,11 @@ export interface StoryEdit<Action = CrdtAction, Value = CrdtValue> {
 }
 
 export interface Meaning<Action = CrdtAction, Value = CrdtValue> {
-  /** What a node can do that shows this value, and has made `count` edits so far. */
+  /** The actions open to a node that shows this value, and has made `count` edits so far. */
   actions(shown: Value, node: number, count: number): readonly Action[];
   /** The rest of a sentence that starts with the node's name. */
   describe(action: Action, shown: Value): string;
-  /** Null if a node with these edits may show this value. Otherwise what follows ‘but’. */
+  /** Null if a node with these edits may show this value. Otherwise the reason, to complete ‘Dove shows …, but …’. */
   objection(shown: Value, edits: readonly StoryEdit<Action, Value>[]): string | null;
 }
 
@@ -32,7 +32,10 @@ type Stamped = Pick<StoryEdit, 'author' | 'vector'>;
 const hadSeen = (later: Stamped, earlier: Stamped) =>
   later !== earlier && later.vector[earlier.author]! >= earlier.vector[earlier.author]!;
 
-/** No two edits use the same letter. Twelve for each node take its counts past 9, where ‘10’ sorts before ‘9’. */
+/**
+ * The letters that each node writes, so that no two edits use the same one. With twelve each, a node's counts pass 9,
+ * which finds code that sorts ‘10’ before ‘9’.
+ */
 const LETTERS = ['abcdefghijkl', 'xyzwvutsrqpo', 'ABCDEFGHIJKL'];
 
 export const counter: Meaning<CounterAction, number> = {

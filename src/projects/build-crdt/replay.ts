@@ -13,7 +13,10 @@ export interface ReplayOutcome extends CrdtOutcome {
   readonly converges: boolean;
 }
 
-/** From here on, Unicode has more than `MAX_LETTERS` ordinary characters of one UTF-16 unit each. */
+/**
+ * The first of the characters that tag letters. From here on, Unicode has more than `MAX_LETTERS` ordinary characters
+ * of one UTF-16 unit each.
+ */
 const FIRST_TAG = 0x4e00;
 export const MAX_LETTERS = 20_000;
 
@@ -59,7 +62,7 @@ function play(crdt: AnyCrdt, type: CrdtType, edits: readonly Edit[], spell: (let
     // Like the names in the checker's stories, this has nothing in it that code might use as a separator.
     const me = `${edit.author.node}${edit.author.incarnation}`;
     for (const action of actionsOf(boardAction, shown, spell)) state = crdt.edit(state, action, me);
-    // The check is slow, so only each author's last state gets it, and the first of all.
+    // Checking for plain JSON is slow, so it's only done for the very first state, and for each author's last one.
     const isChecked = edit === edits[0] || heads.includes(edit);
     states.set(edit, isChecked ? jsonOf('edit', state) : JSON.stringify(state));
     for (const parent of parents.get(edit)!)

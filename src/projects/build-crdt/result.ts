@@ -27,7 +27,7 @@ export const KIND_OF_TYPE = {
 /** Which letters a text has. They're numbered from 0, in the order of the edits that typed them. */
 export interface LetterTrace {
   readonly shown: readonly number[];
-  /** Those that an author has erased. */
+  /** The letters that an author has erased. */
   readonly erased: readonly number[];
 }
 

@@ -31,7 +31,7 @@ export interface CheckOptions {
   readonly load: () => CodeCopy;
   /** Says what the code has thrown, and in which line. */
   readonly problemOf: (error: unknown) => { readonly message: string; readonly line: number | null };
-  /** Decides the long stories. */
+  /** Seeds the random choices of the long stories. */
   readonly secret?: string;
 }
 

@@ -3,7 +3,7 @@ import type { Host, Messages } from '../../services/raft/contract.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 
 /** Long enough for an answer from a busy node. */
-const AGAIN_AFTER_MS: Milliseconds = 500;
+const RETRY_AFTER_MS: Milliseconds = 500;
 
 /** What students get besides the class's own Raft. */
 export interface StudentHost extends Host {
@@ -28,7 +28,7 @@ export const studentHost = (host: Host): StudentHost => ({
       stopWaiting();
     };
     const askAll = () => {
-      stopWaiting = host.after(AGAIN_AFTER_MS, askAll);
+      stopWaiting = host.after(RETRY_AFTER_MS, askAll);
       for (const id of to)
         if (!answers.has(id))
           host.ask(id, type, body, (answer) => {

@@ -3,7 +3,7 @@ import type { Random } from '../../runtime/random.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { SimulatedNode, SimulatedGroup } from './group.ts';
 
-/** Two keys are enough for commands to meet. */
+/** The keys that clients use. With only two, commands often touch the same key. */
 const KEYS = ['x', 'y'];
 const UNREAD_KEY = 'z';
 
@@ -20,11 +20,12 @@ const PAUSE_MS: Milliseconds = 50;
  * its node.
  */
 export class Clients {
-  /** Nobody begins with another command. */
+  /** Once this is true, no client starts another command. */
   areDone = false;
   private readonly group: SimulatedGroup;
   private readonly random: Random;
   private readonly commandCounts = new Map<NodeId, number>();
+  /** How many clients have been created so far. It makes their names unique. */
   private incarnations = 0;
 
   constructor(group: SimulatedGroup, random: Random) {
@@ -53,7 +54,7 @@ export class Clients {
     }
   }
 
-  /** A node has started. */
+  /** Starts the client of a node that has just started or restarted. */
   begin(node: SimulatedNode): void {
     const { group, commandCounts } = this;
     const random = this.random.fork(`${node.id} ${(this.incarnations += 1)}`);

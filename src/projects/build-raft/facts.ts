@@ -17,7 +17,7 @@ type RaftAction =
   | { readonly kind: 'is refused'; readonly by: NodeId; readonly prevIndex: number; readonly askedAt: Milliseconds }
   | { readonly kind: 'applies'; readonly index: number; readonly command: string }
   | { readonly kind: 'saves'; readonly log: readonly Entry[] }
-  /** A client of this node. */
+  /** This node's client issues a command (`asks`), or gets its result (`is answered`). */
   | { readonly kind: 'asks'; readonly command: Command }
   | { readonly kind: 'is answered'; readonly command: Command; readonly value: string }
   | { readonly kind: 'crashes' | 'restarts' | 'pauses' | 'resumes' }
@@ -25,7 +25,7 @@ type RaftAction =
   | { readonly kind: 'calm' }
   /** From now on, no fault begins or ends, and most nodes can talk to each other. */
   | { readonly kind: 'stays so' }
-  /** @property messages how many were sent since it was calm */
+  /** The run is over. `messages` is how many were sent since the faults ended. */
   | { readonly kind: 'end'; readonly messages: number };
 
 export type RaftFact = RaftAction & {

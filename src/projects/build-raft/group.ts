@@ -36,6 +36,7 @@ export interface GroupOptions {
    * How many different values `host.random` returns while faults last. With few values, nodes often time out together.
    */
   readonly diceSides: number;
+  /** Faults that a person has added to single messages of this run. */
   readonly changes: readonly MessageAction[];
   readonly record: RecordFact;
   /**
@@ -187,7 +188,7 @@ export class SimulatedNode {
   private readonly random: Random;
   private incarnation = 0;
   private handlers: Player = {};
-  /** In order. The first one is durable. */
+  /** The disk's states after each recent write, oldest first. The first one is durable. */
   private writes: DiskWrite[] = [{ at: 0, state: {} }];
   /** The callbacks that wait until the node is no longer paused. */
   private backlog: (() => void)[] = [];
@@ -331,7 +332,7 @@ export class SimulatedNode {
       monotonic: time.now,
       after: (ms, callback) => {
         if (!(ms >= 0)) throw new RangeError(`host.after can’t wait for ${ms} ms.`);
-        // A pause may keep it until later. Even then, it can be cancelled.
+        // A pause may hold the callback back after its timer has fired. It can still be cancelled then.
         let isCancelled = false;
         const cancel = time.after(
           ms,
@@ -373,7 +374,7 @@ type Append = Messages['append'][0];
 
 const copyOfEntry = ({ term, command }: Entry): Entry => ({ term, command: { ...command } });
 
-/** Each node may change what it has received. */
+/** Copies a message, because a node may change what it has received. */
 const copyOfBody = <Body extends object>(body: Body): Body =>
   'entries' in body ? { ...body, entries: (body as unknown as Append).entries.map(copyOfEntry) } : { ...body };
 

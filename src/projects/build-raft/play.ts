@@ -13,26 +13,33 @@ import { stormOver } from './storm.ts';
 
 const NAMES = ['Ada', 'Ben', 'Cleo', 'Dan', 'Eva'];
 
+/** How long the faults of a run last. */
 const STORM_MS: Milliseconds = 8_000;
 
 /** A run goes on this long after its faults, so that every node learns what was decided. */
 const SETTLE_MS: Milliseconds = 2_000;
 
-/** Checking that the group recovers takes long, so only every fourth run does. */
+/**
+ * How long a run goes on without faults if it checks that the group recovers. That takes long, so only a share of the
+ * runs, `CALM_SHARE`, do.
+ */
 const CALM_MS: Milliseconds = 9_000;
 const CALM_SHARE = 0.25;
 
 /** Clients start no commands for this long before the end, so that the last ones get their answers. */
 const DRAIN_MS: Milliseconds = 6_000;
 
-/** Some networks are good, and some are terrible. */
+/** Each run draws its shares of lost and of late messages, up to these. */
 const MAX_LOSS_SHARE = 0.3;
 const MAX_LATE_SHARE = 0.3;
 
-/** In small groups, more goes wrong at the same time, and they're easier to read. */
+/**
+ * The group size for a seed. Most runs have three nodes: in small groups, more goes wrong at the same time, and they're
+ * easier to read.
+ */
 const sizeOf = (seed: number) => (seed % 3 === 0 ? 5 : 3);
 
-const LOOK_EVERY_MS: Milliseconds = 100;
+const CHECK_EVERY_MS: Milliseconds = 100;
 
 export interface ProjectRun {
   /** Null if no rule was broken. */
@@ -45,9 +52,9 @@ export interface ProjectRun {
 }
 
 export interface PlayOptions {
-  /** With another one, the same seeds give other runs. */
+  /** Mixed into the seed. With another secret, the same seeds give other runs. */
   readonly secret?: string;
-  /** Faults at single messages, in addition. */
+  /** Extra faults at single messages, on top of the random ones. */
   readonly changes?: readonly MessageAction[];
   readonly lineNow?: GroupOptions['lineNow'];
 }
@@ -63,7 +70,8 @@ export function play(step: ProjectStep, raft: Raft, seed: number, options: PlayO
     severity.next(),
     severity.next(),
   ] as const;
-  // Code that does nothing only fails where it has to recover. So however few runs there are, the first one waits.
+  // Code that does nothing only fails where it has to recover. So the first run always checks recovery, however few
+  // runs there are.
   const mustRecover = seed === 0;
   const facts: RaftFact[] = [];
   let broken: ProjectRun['broken'] = null;
@@ -101,7 +109,7 @@ export function play(step: ProjectStep, raft: Raft, seed: number, options: PlayO
 
   const isOver = () => broken !== null;
   const runUntil = (end: Milliseconds) => {
-    while (!isOver() && group.time.now() < end) group.time.runFor(LOOK_EVERY_MS);
+    while (!isOver() && group.time.now() < end) group.time.runFor(CHECK_EVERY_MS);
   };
   const [first] = group.ids as [NodeId];
   runUntil(STORM_MS);

@@ -17,7 +17,7 @@ export type ProjectRule = (context: {
   readonly nameOf: (id: NodeId) => string;
 }) => (fact: RaftFact) => BrokenRule | null;
 
-/** Time for an election, even if the first one is a draw. */
+/** How long a group without faults may take to elect a leader, even if the first election is a split vote. */
 const ELECTED_MS: Milliseconds = 5_000;
 
 /** A leader that sends nothing for this long no longer counts as leading. */
@@ -31,12 +31,15 @@ const MAX_MESSAGES = 60;
  */
 const MAX_REFUSALS = 20;
 
-/** Room for all orders of a run's commands. */
+/** The memory for the linearizability check: enough to try all orders of a run's commands. */
 const MAX_MEMO_BYTES = 2 ** 26;
 
 const seconds = (ms: Milliseconds) => `${(ms / 1_000).toFixed(1)} s`;
 
-/** From a client, such as `ID.2`, and the number of its command. */
+/**
+ * Puts a command's id into words. The id is `client/number`, and the client is a node's id with a suffix, such as
+ * `ID.2`.
+ */
 const nameOfCommand = (command: string, nameOf: (id: NodeId) => string) => {
   const [client = '', number] = command.split('/');
   return `${nameOf(client.split('.')[0] as NodeId)}’s command ${number}`;

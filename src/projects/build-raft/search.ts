@@ -12,7 +12,7 @@ export interface Finding {
   readonly story: StoryView | null;
   /** For each moment of the story, the line that did it, such as `raft.ts:57`. */
   readonly lines: readonly (string | null)[];
-  /** Plays the same again. */
+  /** The seed that reproduces this run. */
   readonly seed: number;
 }
 
@@ -55,14 +55,14 @@ export function findBroken({ step, raft, secret = '', seeds, lineNow, onRun = ()
   return { rule, says, story: storyOf(run), lines, seed };
 }
 
-/** Most problems show soon, in whatever step. So all of them get a few runs first. */
+/** Every step gets this many runs before any gets more, because most bugs show within a few runs. */
 const FIRST_RUNS = 25;
 
 export interface Attempt extends Omit<Search, 'step' | 'seeds'> {
   readonly steps: readonly number[];
-  /** How many of each. */
+  /** How many runs to play for each step. */
   readonly runs: number;
-  /** What broke it last time. It's played first. */
+  /** The run that broke the code last time. It's played first. */
   readonly again?: { readonly step: number; readonly seed: number } | null;
 }
 
@@ -72,7 +72,7 @@ export interface Tried {
   readonly finding: Finding | null;
 }
 
-/** Tries steps until one breaks. Later ones would find the same. */
+/** Tries steps until one breaks. Later steps would only find the same bug. */
 export function* trySteps({ steps, runs, again = null, ...search }: Attempt): Generator<Tried> {
   let played = 0;
   const tryStep = (step: number, seeds: Iterable<number>): Tried => {

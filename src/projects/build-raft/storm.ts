@@ -36,7 +36,10 @@ const STALE_LEADER_SHARE = 0.12;
 const TAKING_TURNS_SHARE = 0.35;
 const LONG_TAILS_SHARE = 0.15;
 
-/** @param mustEnd rules out the storms after which nobody checks that all recovers */
+/**
+ * Picks one kind of storm at random, and starts it.
+ * @param mustEnd rules out the storms after which nobody checks that the group recovers
+ */
 export function stormOver(
   group: SimulatedGroup,
   clients: Clients | null,
@@ -53,7 +56,7 @@ export function stormOver(
   return aimedFaults(group, faults, random);
 }
 
-/** Up to six faults of each kind, at any time. */
+/** Schedules up to five faults of each kind, at random times. */
 function scheduleRandomFaults(
   group: SimulatedGroup,
   faults: readonly StormFault[],
@@ -76,7 +79,10 @@ function scheduleRandomFaults(
     }
 }
 
-/** Right after a vote, right after an election, and right before a leader's first entry. */
+/**
+ * Aims faults at critical moments: right after a vote, right after an election, and right before a leader's first
+ * entry.
+ */
 function aimedFaults(group: SimulatedGroup, faults: readonly StormFault[], random: Random): Storm {
   const termsWithEntries = new Set<number>();
   let newest = 0;
@@ -107,7 +113,7 @@ function aimedFaults(group: SimulatedGroup, faults: readonly StormFault[], rando
   return { observe, isPermanent: false };
 }
 
-/** Long enough to be replaced by the next one. */
+/** The length of a fault that shouldn't end by itself: it lasts until the next fault replaces it. */
 const UNTIL_NEXT_MS: Milliseconds = 60_000;
 
 /**
@@ -131,6 +137,7 @@ function takingTurns(group: SimulatedGroup, random: Random): Storm {
   return { observe, isPermanent: false };
 }
 
+/** How long `staleLeader` lets a new leader work before it injects the next fault. */
 const LEADS_FOR_MS: Milliseconds = 500;
 
 /**
@@ -171,7 +178,9 @@ function staleLeader(group: SimulatedGroup): Storm {
   return { observe, isPermanent: true };
 }
 
-/** More than most Rafts send in one request, and more than they back up after a refusal. */
+/**
+ * The most commands in one flood: more than most Rafts send in one request, and more than they back up after a refusal.
+ */
 const MAX_FLOOD = 24;
 
 /** Enough for a flood to reach the others, and for them to hear that it's committed. */

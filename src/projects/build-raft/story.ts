@@ -8,8 +8,8 @@ import type { ProjectRun } from './play.ts';
 
 /** Draws a run like any round of the class. */
 
-/** If nothing was broken, the last leader's beginning is as good a moment as any. */
-const AROUND_MS: Milliseconds = 60;
+/** The least time that is drawn before the first moment and after the last one. */
+const MIN_MARGIN_MS: Milliseconds = 60;
 
 /** How much is drawn before the first moment and after the last one, as a share of the time between them. */
 const MARGIN = 0.12;
@@ -25,12 +25,13 @@ const labels: Labels<AnyLabTypes> = {
 };
 
 export function storyOf({ broken, facts, group, nameOf }: ProjectRun): StoryView | null {
+  // If no rule was broken, the picture shows the last moment at which a node led.
   const last = facts.findLast(({ kind }) => kind === 'leads');
   const moments = broken?.moments ?? (last ? [[last, `${nameOf(last.id)} leads.`] as const] : []);
   if (moments.length === 0) return null;
   const times = moments.map(([{ at }]) => at);
   const [begins, ends] = [Math.min(...times), Math.max(...times)];
-  const margin = Math.max(AROUND_MS, MARGIN * (ends - begins));
+  const margin = Math.max(MIN_MARGIN_MS, MARGIN * (ends - begins));
   const span = { from: Math.max(0, begins - margin), to: ends + margin };
   const who = [...group.ids];
   const during = group.messages.filter(

@@ -65,7 +65,10 @@ export class Macs implements Pick<Signer, 'authenticate' | 'hasAuthenticated'> {
   }
 }
 
-/** Both ends have the same key, so without this a message could be sent back to its sender. */
+/**
+ * Adds the receiver's id to a text. Both ends have the same key, so otherwise a message could be sent back to its
+ * sender.
+ */
 function addressed(to: NodeId, text: string): string {
   return `to ${to}: ${text}`;
 }

@@ -5,7 +5,7 @@ import { MAX_NAME_LENGTH } from '../../wire/signaling-limits.ts';
  * The names of nodes. People must be able to tell them apart, in any script, and only the teacher may be called that.
  */
 
-/** For somebody whose name can't be shown. */
+/** The name for somebody whose own name isn't allowed. */
 const FALLBACK = 'Student';
 
 /** Characters that are drawn as nothing. Some of them count as letters. */
@@ -41,11 +41,14 @@ export function freeName(wanted: string, others: readonly string[]): string {
   const problem = problemWithName(wanted, others);
   if (problem === null) return wanted;
   if (problem === 'bad-name') return freeName(FALLBACK, others);
-  // A name that is shortened for its number can become the teacher's.
+  // Shortening a name to fit its number can turn it into ‘teacher’, which isn't allowed.
   return withNumber(wanted, others) ?? withNumber(FALLBACK, others)!;
 }
 
-/** Each of the others takes one number at most, so this only fails if no node may have such a name. */
+/**
+ * The wanted name with the lowest free number. Each of the others takes one number at most, so this only fails if no
+ * node may have such a name.
+ */
 function withNumber(wanted: string, others: readonly string[]): string | undefined {
   const taken = new Set(others.map(comparable));
   const stem = [...wanted.replace(/ \d+$/, '')];

@@ -6,7 +6,7 @@ import * as v from 'valibot';
  * another picture follows.
  */
 
-/** As much as a class can take in at a glance. */
+/** The most rows in a panel. This and the next limits are as much as a class can take in at a glance. */
 export const MAX_HOLDERS = 7;
 const MAX_PANELS = 2;
 const MAX_COLUMNS = 4;

@@ -17,7 +17,7 @@ const MAX_STEPS = 100;
 const MAX_FILES = 20;
 const MAX_CODE = 40_000;
 
-/** In letters. Every tab gets it, so it's no longer than a picture. */
+/** The longest `lesson.recorded`, in characters of JSON. Every tab gets it, so it's no larger than a picture. */
 export const MAX_RECORDED = 200_000;
 
 const count = (name: string, most: number) =>
@@ -30,10 +30,10 @@ const atMost = <Value>(most: number, of: v.GenericSchema<Record<string, Value>>)
   );
 const json = v.custom<Lesson['secrets'][never]>(isJson);
 
-/** The sentence says why a round has no story. */
+/** A round's story, or a sentence that says why it has none. */
 export const lessonStorySchema = v.nullable(v.union([text, storySchema]));
 
-/** Older recordings name no properties. */
+/** The names of the properties that a round broke. Older recordings lack this field. */
 const broken = v.optional(v.pipe(v.array(text), v.maxLength(MAX_SETTINGS)), []);
 
 const groups = v.pipe(v.array(v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_CAPACITY))), v.maxLength(MAX_CAPACITY));

@@ -3,7 +3,9 @@ import type { LinkRule } from '../../network/link-rule.ts';
 import type { StoryView } from './story.ts';
 
 /**
- * It's one of the room's choices, so late or reloaded pages get it immediately, and its changes have one order for all.
+ * The phases of a lesson: the class predicts, sees everybody's answers, plays the round, and sees the result. The
+ * lesson is one of the room's choices, so late or reloaded pages get it immediately, and its changes have one order for
+ * all.
  */
 
 export const PHASES = ['ask', 'answers', 'play', 'result'] as const;
@@ -24,7 +26,7 @@ export const OWN_QUESTION = 'own-question';
 export interface Solution {
   /** The answers that are right. Empty for a poll. */
   readonly right: readonly string[];
-  /** May be empty. */
+  /** The explanation of the right answers. It may be empty. */
   readonly why: string;
 }
 
@@ -56,18 +58,21 @@ export interface Ending {
 export interface Lesson {
   /** Rises by one with each change. If two pages change it at once, one is refused. */
   readonly turn: number;
+  /** The name of the open lab, or null if none is open. */
   readonly lab: string | null;
+  /** The round's number. */
   readonly number: number;
   readonly phase: Phase;
+  /** The current step of the lab's script, from 0. */
   readonly step: number;
-  /** If this step hasn't acted on the class yet, a reloaded page does it. */
+  /** Whether this step's orders have been sent to the nodes. If not, a reloaded teacher's page sends them. */
   readonly hasActed: boolean;
   readonly settings: { readonly [name: string]: Json };
-  /** So that a page can show the question before it has loaded the lab. */
+  /** A copy of the lab's question, so that a page can show it before it has loaded the lab. */
   readonly question: LessonQuestion | null;
-  /** Of a question of the teacher's own. The server sends it to no student. */
+  /** The solution, if this is a question of the teacher's own. The server sends it to no student. */
   readonly solution: Solution | null;
-  /** The number of players when it was asked, because the question may depend on it. */
+  /** The number of players when the question was asked, because the question may depend on it. */
   readonly size: number;
   /** In a large class: the groups of the next round, so that their links are open by then. */
   readonly teams: readonly (readonly NodeId[])[];
@@ -81,27 +86,33 @@ export interface Lesson {
   readonly code: SharedCode | null;
   /** The teacher changed the network during this round, so its numbers say nothing about the lab. */
   readonly isDisturbed: boolean;
-  /** Applied during the round, on top of the room's own rules. So nothing has to be restored. */
+  /**
+   * The lab's link rules. They apply during the round, on top of the room's own rules, so nothing has to be restored.
+   */
   readonly links: readonly LinkRule[];
-  /** How many chose each one, once that's shown. */
+  /** How many students chose each answer. Null until that's shown. */
   readonly answers: { readonly [text: string]: number } | null;
-  /** `own` has a sentence for each node. */
+  /** The round's result for the whole class. */
   readonly result: string | null;
   /** The answer that this round confirmed. */
   readonly outcome: string | null;
   /** The names of the lab's properties that this round broke. */
   readonly broken: readonly string[];
-  /** A page that's opened later doesn't know what nodes have reported. */
+  /**
+   * The round's measurements. They're stored here, because a page that's opened later doesn't know what nodes have
+   * reported.
+   */
   readonly measures: readonly Measurement[] | null;
   readonly story: StoryView | string | null;
-  /** The class sees the first one, which is typical. */
+  /** How the round ended in each team. The class sees the first ending, which is typical. */
   readonly endings: readonly Ending[];
   /** For repeating the round in the simulator. Null if that can't be done faithfully. */
   readonly recorded: Json;
+  /** The personal result of each node that has one. */
   readonly own: { readonly [id: NodeId]: string };
 }
 
-/** A round adds these to its question. */
+/** The fields that playing a round fills in, as they are before the round begins. */
 export const NOT_PLAYED = {
   step: 0,
   hasActed: true,

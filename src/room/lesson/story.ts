@@ -3,7 +3,9 @@ import { MAX_CAPACITY } from '../../wire/signaling-limits.ts';
 import { nodeIdSchema } from '../../wire/signaling-messages.ts';
 import { diagramSchema } from './diagram.ts';
 
-/** As much as a class can take in at a glance. The room's state carries all of it to every tab. */
+/**
+ * The limits of a story: as much as a class can take in at a glance. The room's state carries all of it to every tab.
+ */
 export const MAX_ROWS = 7;
 export const MAX_MOMENTS = 3;
 export const MAX_ARROWS = 80;
@@ -31,6 +33,7 @@ export const storySchema = v.strictObject({
         part: v.nullable(text),
         /** Its state over time: a belief, or something it had. */
         states: intervals(text),
+        /** When the node was paused or down. */
         rests: intervals(v.picklist(['paused', 'down'])),
       }),
     ),
@@ -61,7 +64,7 @@ export const storySchema = v.strictObject({
   cut: v.optional(v.strictObject({ says: text, at: v.pipe(v.array(v.nullable(time)), v.maxLength(MAX_ROWS)) })),
   /** If there is one, pages show it first, and the timeline on request. */
   diagram: v.optional(diagramSchema),
-  /** Nodes of the group that aren't in the picture. */
+  /** How many nodes played, but aren't in the picture. */
   others: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(MAX_CAPACITY)),
 });
 

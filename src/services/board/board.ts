@@ -62,7 +62,10 @@ const FULL_BOARD_EDITS = 0.9 * MAX_EDITS;
 /** The most visible content in any engine: about 40 pages. */
 export const MAX_CONTENT_BYTES = 128 * 1024;
 
-/** Engines keep every letter ever typed, even erased ones. This many take about 40 MB. */
+/**
+ * A node stops writing when this many letters were typed. Engines keep even erased ones, and this many take about 40
+ * MB.
+ */
 const FULL_BOARD_LETTERS = 200_000;
 
 /**
@@ -74,7 +77,7 @@ const MAX_ANSWER_PARTS = 8;
 /** The visible content is only measured after this many changes, because measuring is slow. */
 const MEASURE_EVERY_CHANGES = 16;
 
-/** Between two digests. Lost edits are found within a few periods. */
+/** The time between two digests. Lost edits are found within a few periods. */
 const PERIOD_MS: Milliseconds = 1_000;
 
 /**
@@ -144,7 +147,9 @@ export class Board implements Protocol<BoardMessage> {
     return this.store.edition;
   }
 
-  /** Begins an empty board, unless this node has this edition or a later one already. It may come before `start`. */
+  /**
+   * Begins an empty board, unless this node has this edition or a later one already. It may be called before `start`.
+   */
   turnTo(edition: number): void {
     this.wantedEdition = Math.max(this.wantedEdition, edition);
     if (!this.hasStarted || edition <= this.edition) return;
@@ -157,7 +162,7 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   /**
-   * Throws an `EditRefused` if it's impossible, and then nothing has changed.
+   * Makes an edit at this node. Throws an `EditRefused` if that's impossible, and then nothing has changed.
    *
    * @param acknowledged called once the edit is durable
    */
@@ -218,7 +223,7 @@ export class Board implements Protocol<BoardMessage> {
     return this.engines.map(({ name }) => name);
   }
 
-  /** Without those that have thrown. */
+  /** The names of the engines that haven't thrown. */
   get workingEngineNames(): readonly EngineName[] {
     return this.engines.filter(({ engine }) => engine.failure === null).map(({ name }) => name);
   }
@@ -351,7 +356,10 @@ export class Board implements Protocol<BoardMessage> {
     return run;
   }
 
-  /** A head is on the disk before its run leaves, so no crash makes this node sign an edit twice. */
+  /**
+   * Signs this node's unsigned edits as runs. A head is on the disk before its run leaves, so no crash makes this node
+   * sign an edit twice.
+   */
   private signOwn(): SignedRun[] {
     return [...this.unsigned].flatMap(([key, unsigned]) =>
       inParts(unsigned, ({ length }) => length, MAX_RUN_EDITS).map((edits) => {

@@ -81,7 +81,10 @@ export class EditLog {
  */
 const BLOCK_BYTES = 8 * 1024;
 
-/** A node can store 64 MiB for all its protocols. Base64 adds a third to this. */
+/**
+ * The stored size at which a node accepts no more edits from others. It stops writing its own at `FULL_BOARD_BYTES`. A
+ * node can store 64 MiB for all its protocols, and base64 adds a third to these sizes.
+ */
 export const MAX_BOARD_BYTES = 28 * 1024 * 1024;
 
 export const FULL_BOARD_BYTES = 24 * 1024 * 1024;
@@ -146,7 +149,7 @@ export class EditStore {
     return stored.flatMap(readStored);
   }
 
-  /** @param edits or any other `StoredItem`, encoded by `encodeBody` */
+  /** @param edits encoded edits, or any other `StoredItem`, each encoded by `encodeBody` */
   append(edits: readonly Uint8Array[]): void {
     for (const wireEdit of edits) {
       if (this.openBytes + wireEdit.length > BLOCK_BYTES) {

@@ -109,7 +109,7 @@ export const boardSchema = v.variant('type', [
   }),
   /** Runs that the digest lacked, and whether there are more. */
   v.object({ type: v.literal('repair'), edition, runs, more: v.boolean() }),
-  /** Heads that contradict each other, or one that the digest named. */
+  /** Evidence of a fork: two heads that contradict each other, or one that contradicts the receiver's digest. */
   v.object({ type: v.literal('evidence'), edition, heads: atMost(headSchema, MAX_BATCH_ITEMS) }),
 ]);
 export type BoardMessage = v.InferOutput<typeof boardSchema>;

@@ -18,8 +18,8 @@ export type Fork = readonly [RunHead, RunHead];
 type Digest = Pick<Kind<'digest'>, 'log' | 'forked'>;
 
 /**
- * The text includes the edition. Otherwise a run of a wiped board would prove that its author has forked on the new
- * one.
+ * The text that a run's author signs. It includes the edition. Otherwise a run of a wiped board would prove that its
+ * author has forked on the new one.
  */
 export function signedTextOf(head: Omit<RunHead, 'proof'>, edition = 0): string {
   const board = edition === 0 ? '' : ` on board ${edition}`;
@@ -45,7 +45,7 @@ export function isFork(a: RunHead, b: RunHead): boolean {
 export class RunLog {
   /** In causal order. */
   private readonly runs: SignedRun[] = [];
-  /** Each from its first edit on, without a gap. */
+  /** Each author's runs, from its first edit on, without a gap. */
   private readonly chains = new Map<ReplicaKey, SignedRun[]>();
   private readonly forks: ReadonlyMap<ReplicaKey, Fork>;
 
@@ -53,24 +53,24 @@ export class RunLog {
     this.forks = forks;
   }
 
-  /** How many of its edits are in runs. */
+  /** How many of this author's edits are in runs. */
   countOf(author: Replica): number {
     return this.chains.get(keyOf(author))?.at(-1)?.last ?? 0;
   }
 
-  /** The run that has its edit with this number. */
+  /** The run that has this author's edit with this number. */
   find(author: Replica, number: number): SignedRun | undefined {
     const run = this.chains.get(keyOf(author))?.findLast(({ first }) => first <= number);
     return run !== undefined && number <= run.last ? run : undefined;
   }
 
-  /** The hash of its next run, if that has these edits. */
+  /** The hash that this author's next run must have if it consists of these edits. */
   nextHash(author: Replica, edits: readonly Uint8Array[]): Uint8Array {
     const previous = this.chains.get(keyOf(author))?.at(-1)?.hash ?? null;
     return sha256(encodeBody([previous, edits])).slice(0, HASH_BYTES);
   }
 
-  /** @param run the next one of its author */
+  /** @param run must be its author's next run */
   add(run: SignedRun): void {
     const chain = this.chains.get(keyOf(run)) ?? [];
     this.chains.set(keyOf(run), chain);

@@ -5,7 +5,10 @@ import { encodedBytes } from '../../wire/frame.ts';
 import type { EditCount, Kind, SignedRun } from './messages.ts';
 import { keyOf, type ReplicaKey } from '../../merge/edit.ts';
 
-/** Too short to notice, but a class of thirty that types makes several edits in this time. */
+/**
+ * How long edits are collected into one message. It's too short to notice, but a class of thirty that types makes
+ * several edits in this time.
+ */
 export const BATCH_MS: Milliseconds = 20;
 
 type SenderHost = Pick<Host<Kind<'tell'>>, 'neighbours' | 'after' | 'send'>;

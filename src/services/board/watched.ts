@@ -18,10 +18,10 @@ export const KEPT_AWAY_MS: Milliseconds = 1_500;
 /** After a split, a node may need several steps to get everything, and all nodes get it within this time. */
 const MERGE_TAKES_MS: Milliseconds = 5_000;
 
-/** For each node. Beyond this, an observer forgets the oldest. */
+/** How many `Holding`s an observer keeps for each node. Beyond this, it forgets the oldest. */
 const MAX_HOLDINGS = 20_000;
 
-/** For each node. A lesson has a few dozen boards at most. */
+/** How many editions an observer accepts from each node. A lesson has a few dozen boards at most. */
 const MAX_EDITIONS = 200;
 
 interface NotedEdit {

@@ -24,7 +24,7 @@ export const MAX_WAITING_BYTES = 4 * MAX_MESSAGE_BYTES;
 
 export const RECONNECT_AFTER_MS: Milliseconds = 1_000;
 
-/** The message says why this can't be sent or opened, and what to do. */
+/** Thrown if a channel can't be opened, or a message can't be sent. The error says why, and what to do. */
 export class UnfitForChannel extends Error {
   override readonly name = 'UnfitForChannel';
 }
@@ -189,7 +189,7 @@ export class Channels implements Protocol<ChannelsMessage> {
     if (asks) this.announce(from, false);
   }
 
-  /** The neighbour may have opened, closed or reopened the channel. */
+  /** Connects to a neighbour or disconnects from it, because it may have opened, closed or reopened the channel. */
   private reconcile(opening: OpenChannel, id: NodeId): void {
     const theirs = this.neighbours.get(id)?.channel(opening.name);
     const own = opening.connectionNumbers.get(id);

@@ -95,16 +95,20 @@ export class ChannelConnection {
   }
 }
 
-/** Enough for a document with years of history. Both ends may buffer this much for each neighbour and channel. */
+/**
+ * The largest message: enough for a document with years of history. Both ends may buffer this much for each neighbour
+ * and channel.
+ */
 export const MAX_MESSAGE_BYTES = 8 * 1024 * 1024;
 
+/** The receiving half of a connection. It puts parts in order, and joins them into messages. */
 export class Incoming {
-  /** Messages that were too long. */
+  /** How many messages were dropped for being too long. */
   refused = 0;
   /** All parts up to this number have arrived. */
   private upTo = 0;
   private lastTransmission = 0;
-  /** After a gap, by number. */
+  /** The parts that have arrived after a gap, by number. */
   private readonly outOfOrder = new Map<number, Part>();
   private pieces: Uint8Array[] = [];
   private bytes = 0;
@@ -195,11 +199,11 @@ interface UnackedPart extends Part {
  * window of one, as TCP does: nobody knows which of the rest have arrived.
  */
 export class Outgoing {
-  /** Counts all unacknowledged parts, sent or not. */
+  /** The total size of all unacknowledged parts, sent or not. */
   bytes = 0;
   resendAt: Milliseconds = Infinity;
   private readonly unacked: UnackedPart[] = [];
-  /** How many of these were sent since the last timeout. */
+  /** How many of the `unacked` parts were sent since the last timeout. */
   private sentSinceTimeout = 0;
   private window = WINDOW_PARTS;
   private partCount = 0;
@@ -208,7 +212,7 @@ export class Outgoing {
   private roundTripMs: Milliseconds | null = null;
   private timeoutsInARow = 0;
   private transmissionCount = 0;
-  /** By transmission, until it's answered. */
+  /** When each transmission left, by its number. An entry is removed when it's acknowledged. */
   private readonly sentAt = new Map<number, Milliseconds>();
 
   add(message: Uint8Array): void {

@@ -5,7 +5,7 @@ export const MAX_CHANNELS = 32;
 
 export const MAX_NAME_LENGTH = 64;
 
-/** An id and a few words. */
+/** The size limit for what a node says about itself when it opens a channel: enough for an id and a few words. */
 export const MAX_ABOUT_BYTES = 512;
 
 /** With its header, a part fits into one chunk of the stream, so other protocols get their turn in between. */
@@ -22,7 +22,10 @@ const connection = { channel: name, from: count, to: count };
 const ack = { upTo: count, held: count, heard: count };
 
 export const channelsSchema = v.variant('type', [
-  /** The sender's open channels, in place of its previous list. `asks` requests the receiver's list in return. */
+  /**
+   * The sender's open channels, in place of its previous list. `round` numbers these lists, and `opening` is the
+   * sender's number for the connection. `asks` requests the receiver's list in return.
+   */
   v.object({
     type: v.literal('here'),
     round: count,

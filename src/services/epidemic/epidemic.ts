@@ -11,7 +11,7 @@ import { nodeIdSchema } from '../../wire/signaling-messages.ts';
  * also asks a neighbour for news now and then. README.md has EPIDEMIC-1 to EPIDEMIC-7.
  */
 
-/** A class that starts one every few seconds needs a month for this many. */
+/** The highest number of a rumour. A class that starts one every few seconds needs a month to reach it. */
 export const MAX_RUMOURS = 1_000_000;
 
 const MAX_HOPS = 999;
@@ -31,7 +31,7 @@ const rumour = v.object({ ...rumourName, text: v.pipe(v.string(), v.maxLength(MA
 
 const schema = v.variant('type', [
   v.object({ type: v.literal('tell'), edition, rumour, hops: upTo(MAX_HOPS) }),
-  /** Is there a newer one than this? */
+  /** A pull: asks for a rumour that is newer than the one that the sender `has`. */
   v.object({ type: v.literal('ask'), edition, has: v.nullable(v.object(rumourName)) }),
   v.object({ type: v.literal('answer'), edition, rumour, hops: upTo(MAX_HOPS) }),
 ]);
@@ -48,6 +48,7 @@ export interface KnownRumour {
   /** Null if it has started the rumour itself. */
   readonly from: NodeId | null;
   readonly hops: number;
+  /** Whether the node got the rumour by a pull, and not by a push. */
   readonly hasAsked: boolean;
   /** The neighbours that it has pushed the rumour to. Null until it has. */
   readonly told: readonly NodeId[] | null;
@@ -79,7 +80,7 @@ export class Epidemic implements Protocol<Message> {
     this.pullIn(this.choices.roundMs);
   }
 
-  /** At any time, also before `start`. */
+  /** Applies the teacher's choices. It may be called at any time, also before `start`. */
   use(choices: EpidemicChoices): void {
     const before = this.choices;
     this.choices = choices;
@@ -149,7 +150,10 @@ export class Epidemic implements Protocol<Message> {
     this.pullIn(periodMs * (0.5 + this.host.random()));
   }
 
-  /** @param preferred by default, or if its link has closed again, any neighbour */
+  /**
+   * Schedules the next pull.
+   * @param preferred the neighbour to ask. Without one, or if its link has closed again, a random neighbour is asked
+   */
   private pullIn(delayMs: Milliseconds, preferred?: NodeId): void {
     this.cancelPull?.();
     this.isCatchingUp = false;

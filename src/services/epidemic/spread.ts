@@ -25,6 +25,7 @@ export interface Knower {
   /** Null for the starter. */
   readonly from: NodeId | null;
   readonly hops: number;
+  /** Whether the node got the rumour by a pull, and not by a push. */
   readonly hasAsked: boolean;
   /** Whether it's still going to tell others. */
   readonly isTelling: boolean;
@@ -38,9 +39,9 @@ const toldSchema = v.object({ count: v.pipe(count, v.maxValue(MAX_CAPACITY)) });
 
 export interface SpreadOptions {
   readonly at: Milliseconds;
-  /** From the room's state. Null for that of the latest note, as in a recording. */
+  /** The rumour's edition, from the room's state. Null stands for the edition of the latest note, as in a recording. */
   readonly edition: number | null;
-  /** Of the nodes that are there. A node that has restarted has forgotten what it heard. */
+  /** The current incarnation of each node that is present. A node that has restarted has forgotten what it heard. */
   readonly incarnations: ReadonlyMap<NodeId, number>;
 }
 

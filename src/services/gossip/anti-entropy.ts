@@ -33,7 +33,7 @@ export const SLOWEST_PERIOD_MS: Milliseconds = 4_000;
 /** After a repair, a node compares again this soon, because its neighbours probably lack the same broadcasts. */
 const SOON_MS: Milliseconds = 150;
 
-/** A broadcast that seems to be missing may be on its way over an eager link. */
+/** How long a node waits before it pulls. A broadcast that seems to be missing may be on its way over an eager link. */
 const SETTLE_MS: Milliseconds = 100;
 
 /**
@@ -196,7 +196,10 @@ export class AntiEntropy {
     this.host.send(from, { type: 'want', runs });
   }
 
-  /** The oldest broadcasts are evicted first, so one sequence number says which are gone. */
+  /**
+   * Which broadcasts of this run the node has had, but no longer keeps. The oldest are evicted first, so one sequence
+   * number says which are gone.
+   */
   private noLongerKept({ origin, incarnation, first, last }: SourceRun): Past[] {
     const source = this.store.source({ origin, incarnation });
     if (source === undefined) return [];

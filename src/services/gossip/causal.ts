@@ -34,6 +34,7 @@ interface Held {
   readonly broadcast: Broadcast;
   readonly by: ArrivalPath;
   readonly since: Milliseconds;
+  /** The queue has given up waiting for this broadcast's causes. */
   isForced: boolean;
 }
 
@@ -69,7 +70,7 @@ export class HoldBackQueue {
     this.armTimeout();
   }
 
-  /** Each delivery may free others. */
+  /** Delivers all held broadcasts that no longer wait for anything. Each delivery may unblock others. */
   deliverReady(): void {
     // A listener may broadcast, which must not deliver in the middle of another delivery.
     if (this.isDelivering) return;
@@ -137,7 +138,7 @@ export class HoldBackQueue {
     if (oldest === undefined || this.cancel !== null) return;
     this.cancel = this.host.after(Math.max(0, this.remainingMs(oldest)), () => {
       this.cancel = null;
-      // A timer may be early by a rounding.
+      // A timer may be early by a rounding error.
       for (let [next] = this.held; next && this.remainingMs(next) < 1; [next] = this.held) this.forceOldest();
       this.armTimeout();
     });

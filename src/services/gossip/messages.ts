@@ -4,13 +4,13 @@ import { bytesUpTo, MAX_PROOF_BYTES, payloadSchema } from '../../wire/schema.ts'
 import { MAX_CAPACITY } from '../../wire/signaling-limits.ts';
 import { nodeIdSchema } from '../../wire/signaling-messages.ts';
 
-/** A long text or a small drawing. Every node sends it on, so a class of 12 carries it 11 times. */
+/** Enough for a long text or a small drawing. Every node forwards a payload, so a class of 12 carries it 11 times. */
 export const MAX_PAYLOAD_BYTES = 64 * 1024;
 
-/** A vector clock with an entry for each node of a lecture. */
+/** Enough for a vector clock with an entry for each node of a lecture. */
 export const MAX_STAMP_BYTES = 4 * 1024;
 
-/** Enough for 60 nodes that have each started four times. */
+/** How many sources (incarnations of nodes) a node remembers: enough for 60 nodes that have each started four times. */
 export const MAX_SOURCES = 256;
 
 /** The size of a batch, so that no message blocks a link for long. */
@@ -45,7 +45,7 @@ export function inParts<Item>(
 /** The most runs in one message. A healed room has fewer gaps than this, and further runs go into the next message. */
 export const MAX_RUNS = 256;
 
-/** Runs of each source in a digest. The others follow once these gaps are closed. */
+/** The most runs of each source in a digest. Later runs are listed once the gaps before them are closed. */
 export const MAX_DIGEST_RUNS = 8;
 
 /** How many of its other recipients a push can name. */
@@ -70,6 +70,7 @@ const sourceRun = v.object({ ...source, first: sequence, last: sequence });
 const runs = atMost(sourceRun, MAX_RUNS);
 const past = v.object({ ...source, upTo: sequence });
 const pasts = atMost(past, MAX_SOURCES);
+/** The sequence numbers that a node has of one source: all up to `upTo`, and the runs `beyond` a gap. */
 const heard = v.object({ ...source, upTo: count, beyond: atMost(run, MAX_DIGEST_RUNS) });
 const origins = atMost(nodeIdSchema, MAX_SOURCES);
 
@@ -82,7 +83,7 @@ const broadcastSchema = v.object({
   /** The broadcasts that its origin had delivered before; empty while causal delivery is off. */
   after: pasts,
   proof: bytesUpTo(MAX_PROOF_BYTES),
-  /** Links that the sender's copy came over. */
+  /** How many links the sender's copy came over. */
   hops: v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(MAX_HOPS)),
   /**
    * The sender's recipients of this broadcast, so that they don't send it to each other. Empty if the list hasn't
@@ -106,7 +107,7 @@ export const gossipSchema = v.variant('type', [
   v.object({ type: v.literal('digest'), heard: atMost(heard, MAX_SOURCES), answer: v.boolean() }),
   /** Anti-entropy: send me these. */
   v.object({ type: v.literal('want'), runs }),
-  /** Anti-entropy: some of these, whether there are more, and what is no longer kept. */
+  /** Anti-entropy: some of the wanted broadcasts, whether there are more, and which are no longer kept. */
   v.object({ type: v.literal('repair'), broadcasts, more: v.boolean(), lost: pasts }),
 ]);
 export type GossipMessage = v.InferOutput<typeof gossipSchema>;

@@ -18,7 +18,7 @@ import {
  */
 const MAX_INCARNATIONS_PER_ORIGIN = 8;
 
-/** A quarter of an hour of a lively class, with a few broadcasts a second. */
+/** How many broadcasts a node keeps: a quarter of an hour of a lively class, with a few broadcasts a second. */
 export const MAX_KEPT = 4_096;
 
 /** Enough for 127 of the largest payloads, or for `MAX_KEPT` broadcasts of 2 KiB each. */
@@ -56,7 +56,7 @@ export interface SourceState extends Source {
   /** The broadcasts themselves, by sequence number, the oldest first. */
   readonly kept: Map<number, Broadcast>;
   keptBytes: number;
-  /** The source with the lowest number has been silent longest. */
+  /** A counter's value when this source was last heard, so the source with the lowest value has been silent longest. */
   freshness: number;
   /**
    * The sequence number up to which a neighbour no longer keeps this source's broadcasts, and when a neighbour first
@@ -119,7 +119,9 @@ export class BroadcastStore {
     return this.source(broadcast)?.heard.has(broadcast.sequence) ?? false;
   }
 
-  /** Null if it is not new, of a forgotten incarnation, or would open one gap too many. */
+  /**
+   * Stores a broadcast. Returns null if it isn't new, is from a forgotten incarnation, or would open one gap too many.
+   */
   add(sent: Omit<SentBroadcast, 'told'>, via: NodeId | null, isChecked = true): Broadcast | null {
     const source = this.source(sent) ?? this.addSource(sent);
     if (source?.heard.add(sent.sequence) !== true) return null;
@@ -146,7 +148,7 @@ export class BroadcastStore {
     }
   }
 
-  /** The parts of `run` that others could send. */
+  /** The parts of `run` that this node lacks, and would accept from others. */
   lacking(run: SourceRun): SourceRun[] {
     if (this.isOwn(run)) return [];
     const { origin, incarnation } = run;
@@ -308,7 +310,7 @@ export function idOf(broadcast: BroadcastRef): string {
 /** All numbers from 1 to `upTo`, and the runs beyond it. */
 interface NumberRuns {
   readonly upTo: number;
-  /** Rising, and no two of them meet. */
+  /** In ascending order, with a gap between any two runs. */
   readonly beyond: readonly SequenceRun[];
 }
 

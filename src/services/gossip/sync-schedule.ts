@@ -6,7 +6,7 @@ const JITTER = 0.1;
 
 /** Says when a node syncs next, and with which neighbour. */
 export class SyncSchedule {
-  /** The last partner. */
+  /** The neighbour of the last sync. The caller sets it, and `pickPartner` avoids it. */
   lastPartner: NodeId | null = null;
   private readonly host: Host<never>;
   private readonly sync: () => Milliseconds;

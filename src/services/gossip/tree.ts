@@ -32,12 +32,13 @@ export const HAVE_AFTER_MS: Milliseconds = 500;
  */
 const MAX_UNHINTED = 4_096;
 
-/** An eager copy may still come after the hint. */
+/** How long a node waits after a hint before it grafts, because an eager copy may still arrive. */
 export const GRAFT_AFTER_MS: Milliseconds = 250;
 
 /** If a graft brings nothing for this long, the next neighbour that sent a hint is asked. */
 export const NEXT_GRAFT_AFTER_MS: Milliseconds = 1_000;
 
+/** How many hinted broadcasts a node can wait for at once. */
 const MAX_WANTED = 1_024;
 
 /**
@@ -46,7 +47,10 @@ const MAX_WANTED = 1_024;
  */
 const GRAFTS_FOR_A_LOSS = 2;
 
-/** Copies that were on their way still come after a PRUNE. */
+/**
+ * The least time between two PRUNEs for the same link and origin. Copies that were in flight still arrive after the
+ * first.
+ */
 const PRUNE_AGAIN_AFTER_MS: Milliseconds = 1_000;
 
 /** One origin's spanning tree, as one node sees it. Links are eager unless they are known to be lazy. */
@@ -64,6 +68,7 @@ interface Tree {
 /** A broadcast that a hint has named, and that hasn't arrived. */
 interface Wanted extends BroadcastRef {
   dueAt: Milliseconds;
+  /** The neighbours that have hinted at it, and haven't been asked for it yet. */
   readonly from: NodeId[];
 }
 
@@ -162,7 +167,7 @@ export class Plumtree {
     for (const tree of this.trees.values()) tree.areRecipientsAnnounced = false;
   }
 
-  /** Links that have brought an origin's broadcasts are replaced by others that can. */
+  /** In each tree where this neighbour was the parent, grafts other neighbours to replace it. */
   neighbourDown(id: NodeId): void {
     const { host } = this.context;
     const orphaned = new Map<NodeId, NodeId[]>();
@@ -198,7 +203,10 @@ export class Plumtree {
     return tree;
   }
 
-  /** In this direction only. */
+  /**
+   * Queues a PRUNE, which asks this neighbour to stop pushing the origin's broadcasts here. The other direction is
+   * unaffected.
+   */
   private prune(tree: Tree, origin: NodeId, id: NodeId): void {
     const now = this.context.host.monotonic();
     if (now - (tree.pruned.get(id) ?? -Infinity) < PRUNE_AGAIN_AFTER_MS) return;
@@ -263,7 +271,9 @@ export class Plumtree {
     });
   }
 
-  /** Asks the next neighbour that has sent a hint for each, if its link is open. */
+  /**
+   * For each wanted broadcast that is due, grafts the next neighbour that has hinted at it and still has an open link.
+   */
   private graftWanted(): void {
     const { host } = this.context;
     const now = host.monotonic();

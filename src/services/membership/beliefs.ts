@@ -74,7 +74,7 @@ export class Beliefs {
     return member;
   }
 
-  /** @param why null if there's no suspicion */
+  /** @param why the reason to suspect that node; null if the link was closed on purpose */
   linkClosed(id: NodeId, why: string | null): void {
     const member = this.roster.get(id);
     if (member === undefined) return;
@@ -118,7 +118,7 @@ export class Beliefs {
     else if (!outranks(member, claim)) this.confirm(member, claim.by);
   }
 
-  /** The accused member doesn't answer this node either. */
+  /** Adopts another node's accusation, because the accused member doesn't answer this node either. */
   acceptAccusation(member: Peer): void {
     const { unverifiedClaim } = member;
     member.unverifiedClaim = null;
@@ -218,7 +218,7 @@ export class Beliefs {
     this.announce(member, isItsOwnWord ? member.id : (by[0] ?? from));
   }
 
-  /** Further accusers make the wait shorter. */
+  /** Adds accusers to a suspicion, which shortens its timeout. */
   private confirm(member: Peer, accusers: readonly NodeId[]): void {
     if (member.state !== 'suspect') return;
     const all = [...new Set([...member.by, ...accusers])].slice(0, MAX_ACCUSERS);
@@ -260,12 +260,12 @@ export function inSeconds(ms: Milliseconds): string {
 }
 
 /**
- * A tab that is suspended for 3 s is suspected after the first second. It must have time to run again and refute the
- * suspicion.
+ * The shortest timeout of a suspicion. A tab that is suspended for 3 s is suspected after the first second. It must
+ * have time to run again and refute the suspicion.
  */
 export const MIN_SUSPICION_MS: Milliseconds = 4_000;
 
-/** If only one node suspects it, that node's own link may be bad. */
+/** The timeout of a suspicion that only one node holds. It's longer, because that node's own link may be bad. */
 export const MAX_SUSPICION_MS: Milliseconds = 8_000;
 
 /** With this many further accusers, the wait is as short as it gets. */
@@ -284,7 +284,9 @@ export function suspicionMs(confirmations: number, possible: number): Millisecon
   return MAX_SUSPICION_MS - share * (MAX_SUSPICION_MS - MIN_SUSPICION_MS);
 }
 
-/** Gossip needs log2 N rounds to reach everyone. Three times as many make it sure. */
+/**
+ * Gossip needs log2 N rounds to reach everyone. Each update is sent this many times as often, to be on the safe side.
+ */
 const RETRANSMIT_FACTOR = 3;
 
 /** There's at most one update for each node that a roster can hold. */
@@ -299,7 +301,7 @@ export function retransmitLimit(nodes: number): number {
  * the newest goes out.
  */
 export class UpdateQueue {
-  /** How often each was sent; the newest are at the end. */
+  /** How often each node's update was sent. The newest updates are at the end. */
   private readonly sendCounts = new Map<NodeId, number>();
 
   get size(): number {

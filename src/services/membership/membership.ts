@@ -138,7 +138,7 @@ export class Membership implements Protocol<MembershipMessage> {
     return this.beliefs.roster.slowdown;
   }
 
-  /** The dead included. */
+  /** All other nodes that this one knows, the dead included. */
   members(): readonly MemberView[] {
     const now = this.host.monotonic();
     return [...this.beliefs.roster].map((member) => member.view(now));
@@ -177,7 +177,7 @@ export class Membership implements Protocol<MembershipMessage> {
     else probe();
   }
 
-  /** A link that opens later brings this node back. */
+  /** Tells the neighbours that this node is leaving. A link that opens later makes it a member again. */
   leave(): void {
     this.sender.leave();
   }
@@ -216,7 +216,7 @@ export class Membership implements Protocol<MembershipMessage> {
     });
   }
 
-  /** A signature is only checked if its claim would change something. */
+  /** Whether a claim has a false signature. The signature is only checked if the claim would change something. */
   private isForged(claim: Claim): boolean {
     if (!isSigned(claim)) return false;
     const known = claim.id === this.host.self ? this.own : this.beliefs.roster.get(claim.id);
@@ -228,7 +228,7 @@ export class Membership implements Protocol<MembershipMessage> {
     if (claim.id !== this.host.self) {
       this.beliefs.learn(claim, from);
       const member = this.beliefs.roster.get(claim.id);
-      // This node knows its own neighbours better.
+      // For a neighbour, only a message that this node has heard itself counts against the server's report.
       if (member?.linked === false) clearOutdatedWitness(member);
       return;
     }
@@ -270,7 +270,9 @@ export class Membership implements Protocol<MembershipMessage> {
     });
   }
 
-  /** Called at every event, because a message may come before the late timer. */
+  /**
+   * Checks whether this node was paused. It's called at every event, because a message may come before the late timer.
+   */
   private noticeStall(): void {
     const gapMs = this.takeStallMs();
     if (gapMs !== null) this.discountPause(gapMs);
@@ -281,7 +283,7 @@ export class Membership implements Protocol<MembershipMessage> {
     return this.stalls.take(this.nextTickAt, this.host.monotonic());
   }
 
-  /** A pause of this node is nobody else's fault. */
+  /** Extends all timeouts by the length of this node's own pause, so that it doesn't blame others for it. */
   private discountPause(gapMs: Milliseconds): void {
     this.health.worsen();
     this.probes.discountPause(gapMs);

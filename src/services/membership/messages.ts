@@ -12,7 +12,7 @@ import { nodeIdSchema } from '../../wire/signaling-messages.ts';
  * suspicion.
  */
 
-/** The first accuser, and those that can shorten the wait. */
+/** How many accusers a claim names: the first one, and those whose confirmations can shorten the suspicion. */
 export const MAX_ACCUSERS = 4;
 
 /** A node only ever adds 1 to its own count, so nobody can accuse it often enough to get here. */
@@ -76,7 +76,7 @@ export function outranks(a: MemberStatus, b: MemberStatus): boolean {
   return STATES.indexOf(a.state) > STATES.indexOf(b.state);
 }
 
-/** At most 5 KiB, so that a message fits a datagram with a vector clock. */
+/** The most claims in one message. They take 5 KiB at most, so that the message and its vector clock fit a datagram. */
 export const MAX_CLAIMS = 16;
 
 /** Rows of a roster in one message. With all fields at their longest they still fit a datagram. */
@@ -85,7 +85,7 @@ export const MAX_ROWS = 39;
 /** Far beyond any delay that a teacher can set. */
 const MAX_ROUND_TRIP_MS = 3_600_000;
 
-/** Counted by the node that asks. */
+/** The number of a probe, which matches a reply to its request. The node that asks chooses it. */
 const number = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
 
 const claims = v.pipe(v.array(claimSchema), v.maxLength(MAX_CLAIMS));
@@ -98,16 +98,16 @@ export const membershipSchema = v.variant('type', [
   v.object({
     type: v.literal('ping'),
     number,
-    /** The last round trip, which is the same for both. */
+    /** The last round trip that the sender has measured to the receiver, which the receiver can use too. */
     rttMs: v.nullable(v.pipe(v.number(), v.minValue(0), v.maxValue(MAX_ROUND_TRIP_MS))),
     ...senderFields,
     claims,
   }),
-  /** Yes; or, after an `ask`: yes, the target is. */
+  /** The reply to a `ping`: I'm alive. Or the reply to an `ask`: the target is alive. */
   v.object({ type: v.literal('ack'), number, ...senderFields, claims }),
   /** I get no answer from `target`. Do you? */
   v.object({ type: v.literal('ask'), number, target: nodeIdSchema, ...senderFields, claims }),
-  /** Not yet, but I'm alive. */
+  /** The reply to an `ask`: the target hasn't answered me yet, but I'm alive. */
   v.object({ type: v.literal('nack'), number, ...senderFields, claims }),
   v.object({ type: v.literal('updates'), ...senderFields, claims }),
   /** Part of the sender's whole view. `answer` asks for the receiver's. */

@@ -4,7 +4,7 @@ import type { Host } from '../../runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../runtime/protocol.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 
-/** A link is there while either end wants it. */
+/** Lets a node choose its links. A link stays open while either end wants it. */
 export interface Links {
   /** Nodes that this one could be linked to now. */
   contacts(): readonly NodeId[];
@@ -18,6 +18,7 @@ export type OverlayChoices = MeshChoices & Pick<RoomChoices, 'activeView'>;
 /** How many links to Raft's voters a node keeps that isn't a voter itself. */
 const STORE_LINKS = 2;
 
+/** How often a node chooses its links again. */
 const REVIEW_MS: Milliseconds = 500;
 
 /** A node that hasn't answered by then may be gone, so the next one in its ring is asked, too. */
@@ -30,8 +31,8 @@ export const LINGER_MS: Milliseconds = 15_000;
 const FULL_AGAIN_MS: Milliseconds = 5_000;
 
 /**
- * Chooses a node's links in a large class. Imagine that all stand in a few rings, each in another order, and that
- * everybody holds on to the next in each ring. Such rings hardly ever fall apart, even if half of the class leaves at
+ * Chooses a node's links in a large class. Imagine that all stand in a few rings, each in another order, and that every
+ * node keeps a link to the next in each ring. Such rings hardly ever fall apart, even if half of the class leaves at
  * once (Law and Siu, 2003). OVERLAY-1 to OVERLAY-7 are in README.md.
  */
 export class Overlay implements Protocol<never> {

@@ -30,21 +30,25 @@ export class Peer {
   reason: string;
   /** When it entered this state, by this node's monotonic clock. */
   since: Milliseconds;
+  /** Whether this node has an open link to it. */
   linked = false;
+  /** When this node last got a message from it. Null if it never has. */
   heardAt: Milliseconds | null = null;
   /** When this node last heard it, or when its link opened, if that was later. */
   lastContactAt: Milliseconds = -Infinity;
   /** When anybody last heard it, as far as is known here. */
   freshAt: Milliseconds;
   probedAt: Milliseconds = -Infinity;
+  /** The last round trip to it, as of `rttAt`. Null if none was measured on the current link. */
   rttMs: Milliseconds | null = null;
   rttAt: Milliseconds = -Infinity;
   /** For how much of the suspicion's time this node was paused. */
   pausedMs: Milliseconds = 0;
+  /** When this node last learned that it's alive after all. Null if that has never happened. */
   refutedAt: Milliseconds | null = null;
   /** This node itself has found it silent, and has heard nothing from it since. */
   isSilent = false;
-  /** When the server saw it go. */
+  /** When this node learned that the server had lost its socket. Null if there's no such report, or it's outdated. */
   serverSawGoneAt: Milliseconds | null = null;
   /** Another node's claim about it, while this node checks for itself. */
   unverifiedClaim: { readonly claim: Claim; readonly from: NodeId } | null = null;
@@ -86,7 +90,7 @@ export class Peer {
   }
 }
 
-/** A vector has room for the same number of nodes. */
+/** The most nodes in a roster. A vector clock in a frame has room for the same number. */
 export const MAX_MEMBERS = 256;
 
 /**

@@ -27,13 +27,21 @@ export const FAR_QUIET_MS: Milliseconds = 8_000;
 /** Even a busy link is pinged after this time, because only an answer shows the round trip. */
 const MEASURED_FOR_MS: Milliseconds = 16_000;
 
-/** Enough for 100 ms of latency in each direction, and a page that's busy for as long. */
+/**
+ * How long a node waits for the ack to a ping: enough for 100 ms of latency in each direction, and a page that's busy
+ * for as long.
+ */
 export const DIRECT_MS: Milliseconds = 350;
 
-/** Four messages instead of two, and the helper needs time, too. */
+/**
+ * How long it then waits for the helpers. An indirect probe takes four messages instead of two, and the helper needs
+ * time, too.
+ */
 export const INDIRECT_MS: Milliseconds = 700;
 
-/** SWIM's k. If 2% of messages are lost, all helpers fail once in 2,000 times. */
+/**
+ * How many other nodes are asked to probe: SWIM's k. If 2% of messages are lost, all helpers fail once in 2,000 times.
+ */
 export const HELPERS = 3;
 
 interface Probe {
@@ -41,7 +49,7 @@ interface Probe {
   readonly target: NodeId;
   readonly at: Milliseconds;
   endsAt: Milliseconds;
-  /** For the helpers; 0 if there are none. */
+  /** How long to wait for the helpers; 0 if none are asked. */
   readonly indirectMs: Milliseconds;
   /** Helpers that haven't sent a nack yet. */
   pendingHelpers: Set<NodeId>;
@@ -89,7 +97,7 @@ export class Probes {
   }
 
   /**
-   * A probe that's under way continues, unless this one ends sooner.
+   * Probes a node. If a probe of it is under way already, that one continues, unless the new one would end sooner.
    *
    * @param stretch how many times longer than usual to wait
    */
@@ -263,7 +271,7 @@ const MAX_INDIRECT_PROBES = 64;
 
 interface IndirectProbe {
   readonly asker: NodeId;
-  /** As counted by the asker. */
+  /** The asker's number for its probe. */
   readonly number: number;
   readonly target: NodeId;
   cancel: Cancel;
@@ -304,7 +312,7 @@ class IndirectProbes {
     }
   }
 
-  /** An answer that comes later is still passed on. */
+  /** Tells the asker that the target hasn't answered yet. An answer that comes later is still passed on. */
   private nack(indirectProbe: IndirectProbe): void {
     this.sender.send(indirectProbe.asker, { type: 'nack', number: indirectProbe.number });
     indirectProbe.cancel = this.host.after(DROP_MS - NACK_MS, () => this.open.delete(indirectProbe));
@@ -314,6 +322,7 @@ class IndirectProbes {
 /** As in Lifeguard: waits grow to nine times the usual. */
 export const MAX_SCORE = 8;
 
+/** The score falls by one after this many ticks without a change. */
 const CALM_TICKS = 2;
 
 /**

@@ -4,10 +4,13 @@ import type { Protocol, ProtocolDefinition } from '../../runtime/protocol.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { Claim } from './messages.ts';
 
-/** A node counts as heard for this long. Accusations are repeated every second. */
+/** A neighbour's opinion counts for this long. Accusations are repeated every second. */
 const HEARD_MS: Milliseconds = 3_000;
 
-/** A refutation takes a round trip, if anybody hears it at all. */
+/**
+ * How long a majority must call this node dead before it fences itself. A refutation takes a round trip, if anybody
+ * hears it at all.
+ */
 const REFUTATION_MS: Milliseconds = 2_000;
 
 const CHECK_MS: Milliseconds = 250;
@@ -40,7 +43,7 @@ export class SelfFencing implements Protocol<never> {
 
   receive(): void {}
 
-  /** While it was paused, it couldn't refute anything. */
+  /** Restarts the wait, because this node couldn't refute anything while it was paused. */
   resumed(): void {
     this.accusedAt = null;
   }

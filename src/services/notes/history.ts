@@ -26,7 +26,10 @@ export interface WrittenNote {
   readonly readers: ReadonlyMap<NodeId, { readonly at: Milliseconds; readonly tick: number }>;
 }
 
-/** More than anybody types in a lesson. A page reads them all again whenever a note arrives. */
+/**
+ * How many of each writer's notes are kept: more than anybody types in a lesson. A page reads them all again whenever a
+ * note arrives.
+ */
 export const MAX_NOTES_PER_WRITER = 200;
 
 /** Events come from other tabs, which may report anything. */

@@ -22,7 +22,7 @@ export type Counts = { readonly [node: string]: number };
 /** Only a lying node reaches this count. A Lamport clock stops here, so that its node can still write valid notes. */
 export const MAX_COUNT = 999_999_999;
 
-/** An observer gets this much of a note. */
+/** How many characters of a note are recorded for observers. */
 const NOTED_LENGTH = 60;
 
 const upTo = (limit: number) => v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(limit));
@@ -84,7 +84,10 @@ export class Notes implements Protocol<never> {
     if (edition > this.clocks.edition) this.set({ ...INITIAL_CLOCKS, edition });
   }
 
-  /** Throws `UnfitPayload`, and then the clocks haven't changed. */
+  /**
+   * Writes a note to one node, or to everybody if `to` is null. If it throws `UnfitPayload`, the clocks haven't
+   * changed.
+   */
   write(payload: Json, to: NodeId | null): { readonly id: string } {
     const { self } = this.host;
     const { edition } = this.clocks;
@@ -128,7 +131,7 @@ export class Notes implements Protocol<never> {
   }
 }
 
-/** 'a1b2c3d4e5:2 f6g7h8j9k0:1', because the details of an event are flat. */
+/** A vector as a text such as 'a1b2c3d4e5:2 f6g7h8j9k0:1', because the details of an event are flat. */
 export function countsAsText(counts: Counts): string {
   return Object.entries(counts)
     .map((entry) => entry.join(':'))

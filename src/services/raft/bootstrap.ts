@@ -10,7 +10,7 @@ const MAX_SEEK_MS: Milliseconds = 4_000;
 /** How long the founders of a large class wait until all of them are linked. */
 const GATHER_MS: Milliseconds = 15_000;
 
-/** A limit, in case somebody has typed a loop into the console. */
+/** How many calls may wait for a configuration. It stops a loop that somebody has typed into the console. */
 const MAX_WAITING_CALLS = 256;
 
 interface Seeking {
@@ -55,7 +55,7 @@ export class Bootstrap {
     if (!this.isSeeking) this.whenKnown(() => {});
   }
 
-  /** The node has a configuration now. */
+  /** Runs the waiting calls, because the node has a configuration now. */
   finish(): void {
     const { state } = this;
     this.state = { name: 'idle' };

@@ -5,7 +5,7 @@ import { LONG_LOG } from './member.ts';
 import { type Ask, nodeOf, type QuestionOf } from './messages.ts';
 import type { Reconfiguration } from './reconfiguration.ts';
 
-/** A limit, in case somebody has typed a loop into the console. */
+/** How many watches a leader keeps open. It stops a loop that somebody has typed into the console. */
 const MAX_WATCHES = 4_096;
 
 /** The leader waits this many leases before it ends one, because its clock may be 5% fast and the owner's 5% slow. */
@@ -24,7 +24,7 @@ const LEASES_TO_WAIT = 1.125;
 export class ClientRequests {
   private readonly context: RaftContext;
   private readonly reconfiguration: Reconfiguration;
-  /** Writes, by client and number. */
+  /** The writes that this leader has proposed and not yet answered, by client and number. */
   private readonly proposed = new Set<string>();
   /** The open watches, by node and path. Each callback handles its request again. */
   private readonly watching = new Map<string, () => void>();

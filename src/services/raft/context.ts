@@ -13,15 +13,16 @@ export interface RaftContext {
   readonly questions: Questions;
   readonly notes: RaftNotes;
 
-  /** Null until the node has founded the first one, or heard of one. */
+  /** Null until the node has founded the first configuration, or heard of one. */
   readonly configuration: Configuration | null;
+  /** When this node entered its configuration, by its monotonic clock. */
   readonly enteredAt: Milliseconds;
   readonly members: readonly NodeId[];
   /** This node's Raft. Null unless it's a member of the configuration. */
   readonly member: RaftMember | null;
   /** The leader that this node hears, directly or through others. */
   readonly leader: NodeId | null;
-  /** Already divided by `slowness`. */
+  /** For how long this node has heard of no leader, divided by `slowness`. */
   readonly leaderlessMs: Milliseconds;
   state(): ElectionState;
 
@@ -31,6 +32,7 @@ export interface RaftContext {
   readonly slowness: number;
   /** How much longer this node waits for others, because it runs late itself. */
   readonly graceMs: Milliseconds;
+  /** How long to wait for the answer to a question. */
   readonly answerWithinMs: Milliseconds;
 
   /** What the failure detector says, which may be wrong. */

@@ -5,7 +5,7 @@ import type { NodeId } from '../../vocabulary.ts';
 /** How many configurations are remembered. A lesson has some dozens. */
 export const MAX_CONFIGURATIONS = 64;
 
-/** For each configuration: enough for hours of a busy log. */
+/** How many claims are remembered for each configuration: enough for hours of a busy log. */
 const MAX_CLAIMS = 40_000;
 
 export type RaftRule =
@@ -21,7 +21,7 @@ type NameOf = (node: NodeId) => string;
 export interface RaftViolation {
   readonly rule: RaftRule;
   readonly describe: (nameOf: NameOf) => string;
-  /** The same, with ids for names. */
+  /** The result of `describe`, with node ids in place of names. */
   readonly text: string;
   /** The events that contradict each other, the one that was heard first before the other. */
   readonly events: readonly [TraceEvent, TraceEvent];
@@ -53,7 +53,7 @@ const memberSchema = v.object({
 
 type RaftNote = v.InferOutput<typeof noteSchema> & v.InferOutput<typeof memberSchema> & { readonly event: TraceEvent };
 
-/** Null for any other event, and for invalid ones: other nodes made them. */
+/** Parses a Raft member's note. Null for any other event, and for an invalid note: events come from other nodes. */
 export function raftNoteOf(event: TraceEvent): RaftNote | null {
   if (event.type !== 'note' || event.protocol !== 'election') return null;
   const { kind, detail } = event;

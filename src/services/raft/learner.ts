@@ -45,7 +45,10 @@ export class Learner {
     return term >= this.term || this.silentMs >= STUCK_MS * slowness;
   }
 
-  /** @param appliedWhenAsked the answer has the entries after this one */
+  /**
+   * Takes the leader, the term and the new entries from an answer to `who`.
+   * @param appliedWhenAsked the answer has the entries after this one
+   */
   take({ leader, term, commands }: AnswerTo<'who'>, appliedWhenAsked: number): void {
     const { host, notes, tree } = this.context;
     this.lastKnownLeader = leader;

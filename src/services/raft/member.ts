@@ -36,7 +36,10 @@ const HEARS_LEADER_MS: Milliseconds = 450;
 /** A leader counts as one while a majority has answered within this time. */
 const QUORUM_MS: Milliseconds = 500;
 
-/** On a busy machine or a bad network, answers may take seconds. They still count. */
+/**
+ * How long a member waits for an answer. On a busy machine or a bad network, answers may take seconds, and they still
+ * count.
+ */
 const ANSWER_MS: Milliseconds = 5_000;
 
 /** With this many entries, the leader begins the next configuration, which has a new log. */
@@ -89,6 +92,7 @@ const commandIn = (entry: Entry): StoreCommand | null => {
   return content !== null && 'operation' in content ? content : null;
 };
 
+/** A log entry on the disk. `of` is the key of the configuration that it belongs to. */
 interface StoredEntry {
   readonly of: string;
   readonly entry: Entry;
@@ -138,6 +142,7 @@ export class RaftMember {
   /** The last term that had a leader, as far as this member knows. */
   private lastTermWithLeader = 0;
   private readonly answeredAt = new Map<NodeId, Milliseconds>();
+  /** For each of this node's open proposals, the tree's reply. Null until the entry has been applied. */
   private readonly replies = new Map<string, Reply | null>();
   private proposalCount = 0;
   private votes = 0;
@@ -171,12 +176,12 @@ export class RaftMember {
     return this.persisted.log.length;
   }
 
-  /** Some of these may be committed after all. */
+  /** The commands in the log that this member hasn't applied. Some of them may be committed without its knowledge. */
   uncommitted(): StoreCommand[] {
     return this.persisted.log.slice(this.applied).flatMap((entry) => commandIn(entry) ?? []);
   }
 
-  /** Null stands for an entry that is no command. */
+  /** The applied commands after this index, for a learner. Null stands for an entry that is no command. */
   committedAfter(index: number): (StoreCommand | null)[] {
     return this.persisted.log.slice(index, Math.min(this.applied, index + MAX_ENTRIES)).map(commandIn);
   }

@@ -37,7 +37,10 @@ const carriedOver = v.pipe(count, v.maxValue(MAX_CARRIED_OVER));
 /** `hash` covers its members, slowdown, term and first state, so nobody can pass on another state in its name. */
 export const configurationIdSchema = v.object({
   ...versionedChoiceSchema.entries,
-  /** Its lineage: the epoch and the founder of its first ancestor. `by` is to lead this one first. */
+  /**
+   * The name of its first ancestor: that configuration's epoch and founder. The field `by` is something else: the node
+   * that is to lead this configuration first.
+   */
   lineage: v.pipe(v.string(), v.maxLength(64), v.regex(/^[\w.]*$/)),
   hash: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/)),
 });
@@ -75,7 +78,7 @@ const questionSchema = v.variant('what', [
     entries: v.pipe(v.array(entrySchema), v.maxLength(MAX_ENTRIES)),
     commit: count,
   }),
-  /** The leader adds the client's name. */
+  /** A client's command. It doesn't name its client, because the leader derives that from the sender. */
   v.object({ what: v.literal('command'), number: count, operation: operationSchema }),
   /** Who leads? I'm here, and have followed the log up to this entry. */
   v.object({ what: v.literal('who'), applied: count, wants: v.picklist(['to know', 'to lead', 'a configuration']) }),
@@ -95,7 +98,10 @@ const answerSchema = v.variant('to', [
     leader,
     term: count,
     leads: v.boolean(),
-    /** If it leads: the commands after that entry. Null stands for any other entry. */
+    /**
+     * If the sender is a member: the committed commands after the asker's `applied` entry. Null stands for an entry
+     * that is no command.
+     */
     commands: v.pipe(v.array(v.nullable(storeCommandSchema)), v.maxLength(MAX_ENTRIES)),
   }),
   v.object({ to: v.literal('configuration'), configuration: v.nullable(configurationSchema) }),
@@ -128,7 +134,7 @@ export const messageSchema = v.variant('type', [
     type: v.literal('pass'),
     from: nodeIdSchema,
     to: nodeIdSchema,
-    /** As JSON, word for word what its sender has authenticated. */
+    /** The message as JSON, exactly as its sender has authenticated it. */
     said: v.string(),
     proof: bytesUpTo(MAX_PROOF_BYTES),
   }),

@@ -14,9 +14,9 @@ export interface ElectionState {
 }
 
 export interface ElectionPicture extends Omit<ElectionState, 'algorithm'> {
-  /** In this term. */
+  /** The node that this one has voted for in this term. */
   readonly votedFor: NodeId | null;
-  /** Left of its election timeout, also as a share from 1 to 0. Null while it doesn't run. */
+  /** How much of its election timeout is left, also as a share from 1 to 0. Null while no such timeout runs. */
   readonly timer: { readonly leftMs: Milliseconds; readonly share: number } | null;
 }
 
@@ -32,6 +32,7 @@ export class RaftNotes {
   private readonly context: () => NoteContext;
   private readonly listeners = new Set<() => void>();
   private lastRole = '';
+  /** The current election timeout: its whole length (0 for none), and when it ends. */
   private wait = { ofMs: 0, endsAt: 0 };
 
   constructor(host: Host<ElectionMessage>, context: () => NoteContext) {

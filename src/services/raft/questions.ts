@@ -22,7 +22,10 @@ const QUESTIONS_PER_INCARNATION = 2 ** 24;
 /** How long a node waits for an answer: a few milliseconds for a LAN, plus the time of two writes to a slow disk. */
 export const ANSWER_MS: Milliseconds = 400;
 
-/** Each has a timer, and a student's Raft mustn't use up the node's timers. Further questions are lost. */
+/**
+ * Open questions are limited because each has a timer, and a student's Raft mustn't use up the node's timers. Further
+ * questions are dropped.
+ */
 const MAX_OPEN_QUESTIONS = 5_000;
 
 /** Enough for all nodes of a lecture, and for some that have left. */
@@ -120,7 +123,7 @@ export class Questions {
     this.receive(from, message);
   }
 
-  /** A member that has passed a message on could replay it much later. */
+  /** Whether a relayed message is new. The member that relayed it could replay it much later. */
   private isNew(from: NodeId, { type, number }: Ask | Extract<DirectMessage, { type: 'answer' }>): boolean {
     if (type === 'answer') return this.open.awaits(from, number);
     const numbers = this.routes.get(from)?.numbers ?? [];

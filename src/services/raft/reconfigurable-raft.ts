@@ -97,7 +97,7 @@ export class ReconfigurableRaft implements Protocol<ElectionMessage>, RaftContex
   private readonly catchUp = new CatchUp(this, this.takeover);
   private readonly reconfiguration = new Reconfiguration(this);
   private readonly requests = new ClientRequests(this, this.reconfiguration);
-  /** Null exactly if the configuration is. */
+  /** Null exactly if `configuration` is null. */
   private learner: Learner | null = null;
   private raft: Raft = ourRaft;
   /** The incarnation in which this node's disk was new. It's 0 until the node has started. */
@@ -139,7 +139,7 @@ export class ReconfigurableRaft implements Protocol<ElectionMessage>, RaftContex
 
   // What people and other services ask for
 
-  /** The node that the choices name leads next. */
+  /** Applies the teacher's choices. The node that `election` names is to lead next. */
   use({ election, electionSlowness }: ElectionChoices): void {
     this.takeover.order = election;
     const hasNewSpeed = this.slowMotion !== electionSlowness;
@@ -170,7 +170,7 @@ export class ReconfigurableRaft implements Protocol<ElectionMessage>, RaftContex
     this.stepDown();
   }
 
-  /** A student's Raft has failed. */
+  /** Records that a student's Raft has failed, and goes back to ours. */
   giveUp(problem: string): void {
     this.host.record('gave up', { problem: problem.slice(0, MAX_PROBLEM_LENGTH) });
     this.play();
@@ -232,7 +232,7 @@ export class ReconfigurableRaft implements Protocol<ElectionMessage>, RaftContex
   /** @param maxSilenceMs nodes that have been silent for longer don't become members */
   found(maxSilenceMs = SHORT_SILENCE_MS): void {
     const { host, configuration, tree, member } = this;
-    // The lost majority may have committed these.
+    // Apply the uncommitted commands too, because the lost majority may have committed them.
     for (const command of member?.uncommitted() ?? []) tree.apply(command);
     this.reconfiguration.ledPredecessor = false;
     const by = { id: host.self, incarnation: host.incarnation };
@@ -449,7 +449,7 @@ export class ReconfigurableRaft implements Protocol<ElectionMessage>, RaftContex
   private askSomebodyWho(leader: NodeId | null): void {
     const neighbours = this.host.neighbours();
     if (leader !== null && (neighbours.includes(leader) || this.hasLease)) return this.askWho(leader);
-    // Members know best, unless they've had no leader for a while.
+    // Ask a member, unless this node has heard of no leader for a while. Then any neighbour will do.
     const isLost = this.leaderlessMs >= SHORT_SILENCE_MS;
     const informed = neighbours.filter((id) => isLost || this.members.includes(id));
     const id = informed[Math.floor(this.host.random() * informed.length)];

@@ -34,7 +34,7 @@ export class Takeover {
   order: RoomChoices['election'] = null;
   private readonly context: RaftContext;
   private readonly bootstrap: Bootstrap;
-  /** The number of the last order that this node has acted on. */
+  /** The epoch of the last order that this node has acted on. */
   private handledOrder = 0;
   private repair: Repair | null = null;
 

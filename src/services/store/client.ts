@@ -25,10 +25,10 @@ import { Tree, WRITE_WINDOW, type EntryView } from './tree.ts';
 
 export type OnEnd = (outcome: KvOutcome) => void;
 
-/** Enough for two elections in a row, and for the calls that had to wait for them. */
+/** How long a call may take: enough for two elections in a row, and for the calls that had to wait for them. */
 export const TIMEOUT_MS: Milliseconds = 5_000;
 
-/** Stops a loop that somebody typed into the console. */
+/** How many calls may be open at once. It stops a loop that somebody has typed into the console. */
 export const MAX_OPEN = 256;
 
 /** Without an answer by then, a message was lost or the leader is gone. */
@@ -54,9 +54,11 @@ export interface CreateOptions {
 interface Call {
   readonly operation: StoreOperation;
   readonly onEnd: OnEnd;
-  /** 0 for reads, and for writes that wait for earlier ones. */
+  /**
+   * The write's sequence number, for deduplication. It's 0 for reads, and for writes that still wait for earlier ones.
+   */
   number: number;
-  /** Attempts that may still take effect. */
+  /** How many attempts have had no answer, and so may still take effect. */
   unsettled: number;
   cancel: Cancel;
 }
@@ -99,7 +101,7 @@ export class Kv implements Protocol<never> {
     this.do({ kind: 'put', path: keyPath(key), value }, onEnd);
   }
 
-  /** Only if the key holds `from`. Null is nothing. */
+  /** Compare-and-set: writes `to` only if the key holds `from`. Null stands for a missing key. */
   cas(key: string, from: Json, to: Json, onEnd: OnEnd): void {
     this.do({ kind: 'put', path: keyPath(key), value: to, from }, onEnd);
   }
@@ -110,7 +112,7 @@ export class Kv implements Protocol<never> {
 
   /**
    * @param isPatient retries until it's done, however long that takes
-   * @returns how to forget a read; a write goes on
+   * @returns a function that cancels a read. A write can't be cancelled
    */
   do(operation: StoreOperation, onEnd: OnEnd, isPatient = false): Cancel {
     const refusalReason = this.reasonToRefuse(operation, isPatient);
@@ -196,7 +198,9 @@ const lookSchema = v.nullable(
   }),
 );
 
-/** Callers rely on the kind of value that their operation ends with. An open write is never superseded. */
+/**
+ * Whether a reply fits this operation. Callers rely on the type of its value, and an open write is never superseded.
+ */
 function isReplyTo({ kind }: StoreOperation, reply: Reply): boolean {
   if (!reply.ok) return reply.reason !== 'superseded';
   if (kind === 'look') return v.is(lookSchema, reply.value);
@@ -209,7 +213,7 @@ function outcomeOf(reply: Reply): KvOutcome {
   return reply.value === null ? { ok: true } : reply;
 }
 
-/** Null if there is nothing, or if the call has failed. */
+/** The entry that a `look` has found. Null if there is none, or if the call has failed. */
 export const lookOf = (end: KvOutcome): EntryView | null =>
   isDone(end) ? ((end.value ?? null) as EntryView | null) : null;
 
@@ -217,7 +221,7 @@ export type TreeClient = ReturnType<typeof treeOver>;
 
 function treeOver(kv: Kv, isPatient: boolean) {
   const client = {
-    /** Ends with the path. */
+    /** Creates an entry. The outcome's value is its path, which includes its number if it's `numbered`. */
     create(path: string, value: Json, options: CreateOptions, onEnd: OnEnd): void {
       const { ephemeral = false, numbered = false, leaseMs = LEASE_MS } = options;
       const owner = ephemeral ? `${kv.host.self}.${kv.host.incarnation}` : null;
@@ -229,12 +233,12 @@ function treeOver(kv: Kv, isPatient: boolean) {
     /** @param deep with everything under it */
     remove: (path: string, deep: boolean, onEnd: OnEnd) => kv.do({ kind: 'remove', path, deep }, onEnd, isPatient),
 
-    /** `lookOf` says what it has found. */
+    /** Reads an entry. `lookOf` gets it from the outcome. */
     look: (path: string, onEnd: OnEnd) => kv.do({ kind: 'look', path }, onEnd, isPatient),
 
     get: (path: string, onEnd: OnEnd) => lookUpField(path, ({ value }) => value, onEnd),
 
-    /** Ends with the names. */
+    /** The outcome's value is the names of the entries directly under this one. */
     children: (path: string, onEnd: OnEnd) => lookUpField(path, ({ children }) => [...children], onEnd),
 
     /** Calls back once, as soon as the version differs from this one. A missing place has version 0. */
@@ -248,7 +252,7 @@ function treeOver(kv: Kv, isPatient: boolean) {
       return () => cancel();
     },
 
-    /** Ends once it has changed, or what is under it. */
+    /** Calls `onEnd` once the entry has changed, or the list of entries under it. */
     changed(path: string, onEnd: OnEnd): void {
       const watch = (end: KvOutcome) => client.watch(path, lookOf(end)?.version ?? 0, () => onEnd({ ok: true }));
       kv.do({ kind: 'look', path }, (end) => (isDone(end) ? watch(end) : onEnd(end)), true);
@@ -281,7 +285,7 @@ const kvOver = (tree: Tree, raft: ReconfigurableRaft): ProtocolDefinition<never,
   create: (host) => new Kv(host, tree, raft),
 });
 
-/** The node may already run. */
+/** Adds Raft and the store to a node, which may already be running. */
 export const addRaftStore = (node: Node): RaftStore =>
   node.extend(() => {
     const tree = new Tree();

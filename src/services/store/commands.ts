@@ -69,7 +69,10 @@ export const operationSchema = v.variant('kind', [
     leaseMs: count,
   }),
   v.object({ kind: v.literal('set'), path, value }),
-  /** Null stands for what isn't there. With `from`, it only happens if that's there. */
+  /**
+   * Writes a value, or removes the entry if the value is null. With `from`, it's a compare-and-set, in which null
+   * stands for a missing entry.
+   */
   v.object({ kind: v.literal('put'), path, value, from: v.optional(value) }),
   v.object({ kind: v.literal('remove'), path, deep: v.boolean() }),
   /** Removes the owner's entries whose leases are no longer than its silence. */

@@ -5,7 +5,7 @@ import { digestOf, type Tree } from './tree.ts';
 
 export const MAX_REPORTED_KEYS = 12;
 
-/** A checksum shows whether the rest of a value is the same. */
+/** How much of each value is reported. A checksum shows whether the rest is the same. */
 export const REPORTED_CHARACTERS = 60;
 
 export const REPORT_EVERY_MS: Milliseconds = 100;

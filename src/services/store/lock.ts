@@ -11,7 +11,7 @@ import { isDone, numberedPath, numberIn, refusal } from './commands.ts';
 const MIN_LEASE_MS: Milliseconds = 500;
 const RENEW_EVERY_MS: Milliseconds = 150;
 
-/** Nobody in a lesson waits longer for the lock of a tab that was closed. */
+/** The longest lease, and the longest wait. Nobody in a lesson waits longer for the lock of a tab that was closed. */
 const MAX_MS: Milliseconds = 60_000;
 
 export const MAX_LOCKS = 64;
@@ -27,12 +27,13 @@ export type ReleaseOutcome = { readonly ok: true } | Failed;
 
 interface Answer {
   readonly token: number;
+  /** The highest token that has held the lock. */
   readonly newest: number;
-  /** Where nobody checks tokens, every write is taken. */
+  /** The outcome at a storage that doesn't check tokens, for comparison. It accepts every write. */
   readonly unchecked: { readonly ok: true };
 }
 
-/** A stale token is refused with an answer. */
+/** A write that is refused for its stale token has the fields of `Answer`, too. */
 export type WriteOutcome = ({ readonly ok: true } & Answer) | (Failed & Partial<Answer>);
 
 export interface AcquireOptions {
@@ -57,7 +58,7 @@ export class Lock implements Protocol<never> {
   readonly host: Host<never>;
   private readonly kv: Kv;
   private readonly raft: ReconfigurableRaft;
-  /** Each ends a call that waits for a lock. */
+  /** By the lock's name: the function that ends the `acquire` that is waiting for it. */
   private readonly waiting = new Map<string, (outcome: AcquireOutcome) => void>();
   private readonly locks = new Map<string, HeldLock>();
   /**
@@ -87,7 +88,7 @@ export class Lock implements Protocol<never> {
     const tree = kv.patientTree;
     const path = pathOf(name);
     const lateAt = this.now + waitMs;
-    /** Its number; 0 until it has a place in the queue. */
+    /** The fencing token; 0 until this call has a place in the queue. */
     let token = 0;
     let isOver = false;
     let stopWatching: Cancel = () => {};
@@ -240,7 +241,7 @@ export class Lock implements Protocol<never> {
     this.kv.patientTree.remove(queuePathOf(name, token), false, onEnd);
   }
 
-  /** As far as this node knows. */
+  /** The node that has this token, according to this node's copy of the tree. */
   private holder(name: string, token: number): NodeId | null {
     const owner = this.kv.stateMachine.at(queuePathOf(name, token))?.owner ?? null;
     return owner === null ? null : nodeOf(owner);

@@ -22,7 +22,7 @@ export const MAX_TREE_ENTRIES = 1_000;
 /** A configuration's first state contains the whole tree, and must fit into one message. */
 export const MAX_TREE_BYTES = 512 * 1024;
 
-/** A class of thirty that has opened each tab eight times. */
+/** For how many clients the last reply is kept: enough for a class of thirty that has opened each tab eight times. */
 export const MAX_CLIENTS = 256;
 
 /**
@@ -37,7 +37,7 @@ const MAX_VERSION = 2 ** 48;
 /** Like a znode of ZooKeeper. Snapshots call these `places`. */
 interface TreeEntry {
   readonly value: Json;
-  /** Null if it stays when a node ends. */
+  /** The node and incarnation that an ephemeral entry belongs to. Null for a lasting entry. */
   readonly owner: string | null;
   readonly leaseMs: Milliseconds;
   /** Rises whenever the place changes, or what is directly under it. */
@@ -49,7 +49,7 @@ interface TreeEntry {
 export interface EntryView {
   readonly value: Json;
   readonly version: number;
-  /** Sorted. */
+  /** The names of the entries directly under it, sorted. */
   readonly children: readonly string[];
 }
 
@@ -103,6 +103,7 @@ export class Tree {
   digest = 0;
   private places = new Map<string, TreeEntry>(EMPTY.places);
   private clients = new Map<string, LastReply>();
+  /** Counts all changes. It's the version of the entry that changed last. */
   private changes = 0;
   private bytes = 0;
 
@@ -122,7 +123,7 @@ export class Tree {
     return reply;
   }
 
-  /** For a write that has been executed. Null for any other command. */
+  /** The reply for a write that has been executed already. Null for any other command. */
   replyTo({ client, number, operation }: StoreCommand): Reply | null {
     const newest = operation.kind === 'look' || operation.kind === 'expire' ? undefined : this.clients.get(client);
     if (newest === undefined || number > newest.number || number <= newest.number - WRITE_WINDOW) return null;
@@ -158,7 +159,7 @@ export class Tree {
     return this.places.get(path);
   }
 
-  /** Each incarnation with its shortest lease. */
+  /** The owners of ephemeral entries, each with its shortest lease. */
   owners(): ReadonlyMap<string, Milliseconds> {
     const owners = new Map<string, Milliseconds>();
     for (const { owner, leaseMs } of this.places.values())
@@ -166,7 +167,7 @@ export class Tree {
     return owners;
   }
 
-  /** Directly under it, sorted. */
+  /** The names of the entries directly under this path, sorted. */
   childrenOf(path: string): string[] {
     const start = path === '/' ? path : `${path}/`;
     const below = [...this.places.keys()].filter((each) => each.startsWith(start));

@@ -22,7 +22,7 @@ export const MAX_TIME_MS = 8.64e15;
 
 const time = v.pipe(v.number(), v.minValue(-MAX_TIME_MS), v.maxValue(MAX_TIME_MS));
 
-/** By one of the answering node's clocks. */
+/** When the question arrived and when the answer left, by one of the answering node's clocks. */
 const readings = v.object({ received: time, answered: time });
 
 const number = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
@@ -36,11 +36,12 @@ const timeSyncSchema = v.variant('type', [
 type TimeSyncMessage = v.InferOutput<typeof timeSyncSchema>;
 type TimeSyncAnswer = Extract<TimeSyncMessage, { readonly type: 'answer' }>;
 
-/** After ten minutes, a clock's drift is known to a few ppm over a school's Wi-Fi. */
+/** The time between questions while a neighbour's clocks aren't known yet. */
 export const PERIOD_MS: Milliseconds = 1_000;
 
 /**
- * While a class joins, each tab of a crowded machine is busy with new links, and messages between tabs aren't cheap.
+ * The limit for all neighbours together. While a class joins, each tab of a crowded machine is busy with new links, and
+ * messages between tabs aren't cheap.
  */
 export const MAX_ASKS_PER_SECOND = 2;
 
@@ -59,7 +60,7 @@ export class TimeSync implements Protocol<TimeSyncMessage> {
   slowdown: () => number = () => 1;
   private readonly host: Host<TimeSyncMessage>;
   private readonly peers = new Map<NodeId, PeerClocks>();
-  /** Compared with this node's monotonic clock: there's no delay, so no error. */
+  /** This node's own wall clock, compared with its monotonic clock. There's no delay, so there's no error. */
   private readonly ownWall = new ComparedClock();
   private questions = 0;
   private cancelAsking: Cancel = () => {};
@@ -190,7 +191,7 @@ class PeerClocks {
   askedAt: Milliseconds = -Infinity;
   private open: { readonly number: number; readonly asked: Milliseconds } | null = null;
 
-  /** On a slow link, an answer is worth waiting for. */
+  /** False while a question is open and hasn't timed out, because on a slow link its answer may still come. */
   mayAsk(now: Milliseconds): boolean {
     return this.open === null || now - this.open.asked >= ANSWER_TIMEOUT_MS;
   }
@@ -227,7 +228,7 @@ class PeerClocks {
  */
 export const MAX_CREDIBLE_DRIFT_PPM = 10_000;
 
-/** Measured by this node's monotonic clock. */
+/** Another clock's offset and drift, measured by this node's monotonic clock. */
 class ComparedClock {
   readonly filter = new SyncFilter(ASSUMED_DRIFT_PPM);
   readonly meter = new DriftMeter();

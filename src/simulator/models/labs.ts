@@ -13,6 +13,7 @@ import { BEGINS_AT, MAX_WRITE_MS } from './world.ts';
 
 interface LabSpecification extends Pick<Trial<LabNode>, 'nodes' | 'mayStop' | 'withinMs'> {
   readonly settings: { readonly [name: string]: Json };
+  /** Makes the choice that starts the algorithm, at the first node. */
   readonly choose?: (first: LabNode) => void;
   readonly isBroken: (all: Group<AnyLabTypes>) => boolean;
   readonly isDone: (survivors: Group<AnyLabTypes>) => boolean;
@@ -78,7 +79,7 @@ export const commitTrial = () =>
     isDone: (survivors) =>
       survivors.every(({ reported, at, downAt }) => {
         const sinceVoteMs = (downAt ?? Infinity) - at['votes']!;
-        // A crash takes back what was not on the disk.
+        // A node that crashed just after it voted may have lost the vote, which wasn't on the disk yet.
         const isTakenBack = sinceVoteMs >= 0 && sinceVoteMs <= MAX_WRITE_MS;
         return reported.votes === undefined || reported.commits !== undefined || isTakenBack;
       }),

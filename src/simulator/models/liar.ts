@@ -5,19 +5,22 @@ import type { NodeId } from '../../vocabulary.ts';
 import type { Random } from '../../runtime/random.ts';
 
 /** The share of a liar's messages that are true. If it always lied, it would soon be found out. */
-const TRUE = 0.3;
+const TRUTH_SHARE = 0.3;
 
-/** How it changes one value. It keeps to that, so that its lies are sometimes consistent. */
-const MANNERS = ['honest', 'honest', 'changes', 'repeats'] as const;
+/**
+ * How the liar treats a field: it leaves it alone, alters it, or replays an earlier value. Each field keeps its
+ * strategy, so that the lies are sometimes consistent.
+ */
+const STRATEGIES = ['honest', 'honest', 'changes', 'repeats'] as const;
 
-/** Recent values that are remembered for each field. */
+/** How many recent values are remembered for each field. */
 const MAX_HEARD = 20;
 
-/** Texts within a text have a form, too. */
+/** Only texts of plain words are altered. Others, such as JSON in a string, have a format that a change would break. */
 const WORDS = /^[a-z][\w ]*$/i;
 
 /** If these fields were changed, nobody would accept the message. */
-const ADDRESS = ['type', 'what', 'to', 'number', 'run', 'round', 'id'];
+const ROUTING_FIELDS = ['type', 'what', 'to', 'number', 'run', 'round', 'id'];
 
 /**
  * Makes one node lie. A lie is a valid message with one changed value: an earlier one from the same field, the next
@@ -26,15 +29,18 @@ const ADDRESS = ['type', 'what', 'to', 'number', 'run', 'round', 'id'];
 export class Liar {
   private readonly isLiar: (id: NodeId) => boolean;
   private readonly random: Random;
+  /**
+   * The recent values of each field, by its path: the protocol, the message types and the field names that lead to it.
+   */
   private readonly heard = new Map<string, unknown[]>();
-  private readonly manners = new Map<string, (typeof MANNERS)[number]>();
+  private readonly strategies = new Map<string, (typeof STRATEGIES)[number]>();
 
   constructor(isLiar: (id: NodeId) => boolean, random: Random) {
     this.isLiar = isLiar;
     this.random = random;
   }
 
-  /** From now on, this node receives the lies. */
+  /** Wraps every protocol that this node adds from now on, so that it gets altered messages from the liar. */
   speaksTo(node: Node): void {
     const add = node.add.bind(node) as (definition: AnyDefinition) => unknown;
     const lied = (definition: AnyDefinition): AnyDefinition => ({
@@ -43,15 +49,15 @@ export class Liar {
         const protocol = definition.create(host);
         const receive = protocol.receive.bind(protocol);
         protocol.receive = (from: NodeId, message: unknown) => {
-          this.listen(definition.name, message);
-          const lies = this.isLiar(from) && this.random.next() >= TRUE;
+          this.rememberValues(definition.name, message);
+          const lies = this.isLiar(from) && this.random.next() >= TRUTH_SHARE;
           if (lies && saysNothing(message)) return;
           const said = lies ? this.lieFor(definition.name, message) : message;
           if (!v.is(definition.schema, said)) return;
           try {
             receive(from, said);
           } catch {
-            // It made no sense. An honest node may have forwarded it.
+            // The protocol threw on a lie, which is ignored. An honest node may have forwarded that lie.
           }
         };
         return protocol;
@@ -60,30 +66,30 @@ export class Liar {
     node.add = ((definition: AnyDefinition) => add(lied(definition))) as typeof node.add;
   }
 
-  private listen(place: string, said: unknown): void {
-    const heard = this.heard.get(place) ?? [];
-    this.heard.set(place, [...heard.slice(1 - MAX_HEARD), said]);
-    for (const [field, value] of partsOf(said)) this.listen(`${placeIn(place, said)} ${field}`, value);
+  private rememberValues(path: string, said: unknown): void {
+    const heard = this.heard.get(path) ?? [];
+    this.heard.set(path, [...heard.slice(1 - MAX_HEARD), said]);
+    for (const [field, value] of partsOf(said)) this.rememberValues(`${pathWithType(path, said)} ${field}`, value);
   }
 
-  private mannerAt(place: string): (typeof MANNERS)[number] {
-    const manner = this.manners.get(place) ?? MANNERS[this.random.fork(place).below(MANNERS.length)]!;
-    this.manners.set(place, manner);
-    return manner;
+  private strategyAt(path: string): (typeof STRATEGIES)[number] {
+    const strategy = this.strategies.get(path) ?? STRATEGIES[this.random.fork(path).below(STRATEGIES.length)]!;
+    this.strategies.set(path, strategy);
+    return strategy;
   }
 
-  private lieFor(place: string, said: unknown): unknown {
+  private lieFor(path: string, said: unknown): unknown {
     const parts = partsOf(said);
-    const manner = this.mannerAt(place);
-    if (parts.length > 0 && (manner !== 'repeats' || !place.includes(' '))) {
+    const strategy = this.strategyAt(path);
+    if (parts.length > 0 && (strategy !== 'repeats' || !path.includes(' '))) {
       const lies = Object.fromEntries(
-        parts.map(([part, value]) => [part, this.lieFor(`${placeIn(place, said)} ${part}`, value)]),
+        parts.map(([part, value]) => [part, this.lieFor(`${pathWithType(path, said)} ${part}`, value)]),
       );
       return Array.isArray(said) ? Object.assign([...said], lies) : { ...(said as object), ...lies };
     }
-    if (manner === 'honest') return said;
-    const heard = this.heard.get(place)!;
-    if (manner === 'repeats') return heard[this.random.below(heard.length)];
+    if (strategy === 'honest') return said;
+    const heard = this.heard.get(path)!;
+    if (strategy === 'repeats') return heard[this.random.below(heard.length)];
     if (typeof said === 'boolean') return !said;
     if (typeof said === 'number') return said + 1;
     return typeof said === 'string' && WORDS.test(said) ? `not ${said}` : said;
@@ -93,10 +99,10 @@ export class Liar {
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- reason: whatever is said can be changed
 type AnyDefinition = ProtocolDefinition<any, any>;
 
-/** Messages of two kinds have nothing in common. */
-function placeIn(place: string, said: unknown): string {
+/** Adds a message's type to its path, because fields of different types of message are unrelated. */
+function pathWithType(path: string, said: unknown): string {
   const { type, what, to } = said as { readonly [field: string]: unknown };
-  return `${place} ${type ?? what ?? to ?? ''}`;
+  return `${path} ${type ?? what ?? to ?? ''}`;
 }
 
 const saysNothing = (said: unknown): boolean =>
@@ -104,5 +110,5 @@ const saysNothing = (said: unknown): boolean =>
 
 function partsOf(said: unknown): [string, unknown][] {
   if (typeof said !== 'object' || said === null) return [];
-  return Object.entries(said).filter(([field]) => !ADDRESS.includes(field));
+  return Object.entries(said).filter(([field]) => !ROUTING_FIELDS.includes(field));
 }

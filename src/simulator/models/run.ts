@@ -27,14 +27,16 @@ const TRIALS: { readonly [name in Algorithm]: () => AnyTrial } = {
 
 const LOOK_EVERY_MS: Milliseconds = 250;
 
-/** If something stops being true again within this time, it hasn't been reached. */
+/** The goal only counts as reached if it stays true for this long. */
 const LASTS_MS: Milliseconds = 2_000;
 
 /** By then, everybody knows which nodes have stopped for good. */
 const GONE_AFTER_MS: Milliseconds = 5_000;
 
+/** Caches the results of `endingOf`. */
 const known = new Map<string, Ending>();
 
+/** Callbacks for a caller that watches a run. */
 export interface Witness {
   readonly event?: (event: TraceEvent) => void;
   readonly lesson?: (lesson: Lesson) => void;
@@ -43,7 +45,7 @@ export interface Witness {
   readonly liar?: (id: NodeId) => void;
 }
 
-/** Always the same for one number, so it is worked out once. */
+/** How a run ends. The same assumptions and number always give the same ending, so it's cached. */
 export function endingOf(assumed: Assumptions, number: number): Ending {
   const key = JSON.stringify([assumed, number]);
   const ending = known.get(key) ?? runOf(assumed, number);
@@ -51,7 +53,7 @@ export function endingOf(assumed: Assumptions, number: number): Ending {
   return ending;
 }
 
-/** Assumptions and number decide everything that happens. */
+/** Simulates one run. The assumptions and the run's number determine everything that happens. */
 export function runOf(assumed: Assumptions, number: number, witness: Witness = {}): Ending {
   const trial = TRIALS[assumed.algorithm]();
   const random = new Random(`${assumed.delays} ${assumed.failures} ${number}`);

@@ -13,27 +13,28 @@ import { BEGINS_AT } from './world.ts';
 
 /** Something that a node believes or has, from one of its reports on. */
 interface Belief {
-  /** For the picture. Null if the node has nothing any more. */
+  /** The state's label in the picture. Null if the node has nothing any more. */
   readonly is: string | null;
-  /** For a sentence, after the node's name. */
+  /** The rest of a sentence that begins with the node's name. */
   readonly says: string;
   /** No other node may contradict this value. Null while the node still waits for it. */
   readonly about: unknown;
 }
 
-interface Held extends Belief {
+interface TimedBelief extends Belief {
   readonly node: NodeId;
   readonly at: Milliseconds;
 }
 
-type Reads = (
+/** Turns a node's note into a belief. Null if the note doesn't change what the node believes. */
+type BeliefReader = (
   kind: string,
   reported: { readonly [field: string]: unknown },
   self: NodeId,
   nameOf: (id: NodeId) => string,
 ) => Belief | null;
 
-const following: Reads = (_kind, { leader, term }, self, nameOf) => {
+const following: BeliefReader = (_kind, { leader, term }, self, nameOf) => {
   if (leader === undefined) return null;
   if (leader === null) return { is: 'no leader', says: 'hears no leader in time, and wants a new one', about: null };
   const name = nameOf(leader as NodeId);
@@ -43,14 +44,14 @@ const following: Reads = (_kind, { leader, term }, self, nameOf) => {
     : { is: `follows ${name}`, says: `follows ${name}`, about };
 };
 
-const locking: Reads = (kind, { token }) => {
+const locking: BeliefReader = (kind, { token }) => {
   if (kind === 'held') return { is: `lock, token ${token}`, says: `gets the lock, with token ${token}`, about: token };
   if (kind === 'written') return { is: `writes, token ${token}`, says: `writes with token ${token}`, about: token };
   if (kind === 'released') return { is: 'no lock', says: 'releases the lock', about: null };
   return kind === 'lost' ? { is: 'no lock', says: 'loses the lock', about: null } : null;
 };
 
-const READS: { readonly [algorithm in Algorithm]: Reads } = {
+const BELIEF_READERS: { readonly [algorithm in Algorithm]: BeliefReader } = {
   'Naive election': following,
   'Bully election': following,
   Raft: (kind, ...reported) => (kind === 'role' ? following(kind, ...reported) : null),
@@ -67,22 +68,23 @@ const READS: { readonly [algorithm in Algorithm]: Reads } = {
   'Lock with tokens': locking,
 };
 
-const PARTS: { readonly [algorithm in Algorithm]?: (place: number) => string | undefined } = {
+const ROLES: { readonly [algorithm in Algorithm]?: (place: number) => string | undefined } = {
   Paxos: (place) => (place < PROPOSERS ? 'a proposer' : 'an acceptor'),
   'Two-phase commit': (place) => (place === 0 ? 'the coordinator' : undefined),
 };
 
-/** None is this late without a reason. */
+/** A message that takes longer than this counts as late: its link was held up. */
 const LATE_MS: Milliseconds = 500;
 
 const MAX_ROWS = 5;
 
 const seconds = (ms: Milliseconds) => `${(ms / 1_000).toFixed(1)} seconds`;
 
+/** Simulates one run under a system model, and draws a story of how it broke safety or never reached its goal. */
 export function storyOfRun(assumed: Assumptions, number: number): StoryView {
   const trace = new TraceIndex();
   const ids: NodeId[] = [];
-  const held: Held[] = [];
+  const beliefs: TimedBelief[] = [];
   const nameOf = (id: NodeId) => simulatedName(ids.indexOf(id));
   let broken = null as TraceEvent | null;
   let liar = null as NodeId | null;
@@ -95,20 +97,20 @@ export function storyOfRun(assumed: Assumptions, number: number): StoryView {
       trace.add(event);
       end = at;
       if (event.type !== 'note') return;
-      const belief = READS[assumed.algorithm](event.kind, event.detail, node, nameOf);
-      if (belief) held.push({ ...belief, node, at });
+      const belief = BELIEF_READERS[assumed.algorithm](event.kind, event.detail, node, nameOf);
+      if (belief) beliefs.push({ ...belief, node, at });
     },
     breaks: (event) => (broken = event),
     liar: (id) => (liar = id),
   });
-  return new RunTale({ assumed, trace, ids, held, nameOf, broken, liar, end }).view();
+  return new RunStory({ assumed, trace, ids, beliefs, nameOf, broken, liar, end }).view();
 }
 
 interface Past {
   readonly assumed: Assumptions;
   readonly trace: TraceIndex;
   readonly ids: readonly NodeId[];
-  readonly held: readonly Held[];
+  readonly beliefs: readonly TimedBelief[];
   readonly nameOf: (id: NodeId) => string;
   /** Null if nothing bad happened, but the goal was never reached. */
   readonly broken: TraceEvent | null;
@@ -118,7 +120,7 @@ interface Past {
 
 type Moment = Story<AnyLabTypes>['moments'][number];
 
-class RunTale {
+class RunStory {
   private readonly past: Past;
   private readonly flights: readonly Flight[];
 
@@ -128,9 +130,9 @@ class RunTale {
   }
 
   view(): StoryView {
-    const { assumed, trace, ids, held, nameOf, liar } = this.past;
-    const { moments, late } = this.past.broken ? this.ofBreak(this.past.broken) : this.ofWaiting();
-    const causes = held.flatMap(
+    const { assumed, trace, ids, beliefs, nameOf, liar } = this.past;
+    const { moments, late } = this.past.broken ? this.explainViolation(this.past.broken) : this.explainNoProgress();
+    const causes = beliefs.flatMap(
       (one) => this.flights.find(({ to, arrivesAt }) => to === one.node && arrivesAt === one.at) ?? [],
     );
     const { broken } = this.past;
@@ -148,7 +150,7 @@ class RunTale {
         arrivesAt: arrivesAt ?? Infinity,
       }),
     );
-    const reports = held.map(({ node: id, at, is }): Report<AnyLabTypes> => ({
+    const reports = beliefs.map(({ node: id, at, is }): Report<AnyLabTypes> => ({
       id,
       at,
       reported: { is },
@@ -157,7 +159,7 @@ class RunTale {
       who: ids
         .filter((id) => involved.has(id))
         .map((id) => {
-          const part = id === liar ? 'lies' : PARTS[assumed.algorithm]?.(ids.indexOf(id));
+          const part = id === liar ? 'lies' : ROLES[assumed.algorithm]?.(ids.indexOf(id));
           return part === undefined ? id : [id, part];
         }),
       messages,
@@ -169,18 +171,20 @@ class RunTale {
     return { ...drawStory(round, [], { messages, reports, nameOf }, story), others: 0 };
   }
 
-  private ofBreak({ node, at }: TraceEvent): Told {
-    const { assumed, held, nameOf } = this.past;
+  private explainViolation({ node, at }: TraceEvent): Explanation {
+    const { assumed, beliefs, nameOf } = this.past;
     const [bad] = PROMISES[assumed.algorithm];
-    const own = held.findLast((one) => one.node === node && one.at === at);
+    const own = beliefs.findLast((one) => one.node === node && one.at === at);
     // A node may change its mind, but not write with an old token.
-    const isOwn = (one: Held) => one.node === node && !assumed.algorithm.startsWith('Lock');
-    const other = held.findLast((one) => one !== own && !isOwn(one) && one.about !== null && one.about !== own?.about);
+    const isOwn = (one: TimedBelief) => one.node === node && !assumed.algorithm.startsWith('Lock');
+    const other = beliefs.findLast(
+      (one) => one !== own && !isOwn(one) && one.about !== null && one.about !== own?.about,
+    );
     // Others may have said the same before.
-    const first = other && held.find(({ about }) => about === other.about);
+    const first = other && beliefs.find(({ about }) => about === other.about);
     const { moment, late } = this.cause(isSafe, first?.at ?? BEGINS_AT, at, node);
     // A node that writes with an old token got it from an earlier grant.
-    const grant = held.find((one) => one.node === node && one.at < at && one.about === own?.about);
+    const grant = beliefs.find((one) => one.node === node && one.at < at && one.about === own?.about);
     const before = [
       ...[grant, first].flatMap((one) => (one ? [momentOf(one, nameOf)] : [])),
       ...(moment ? [moment] : []),
@@ -189,15 +193,15 @@ class RunTale {
     return { moments: [...before.slice(0, MAX_MOMENTS - 1), [node, at, says]], late };
   }
 
-  private ofWaiting(): Told {
-    const { assumed, ids, held, nameOf, liar, end } = this.past;
+  private explainNoProgress(): Explanation {
+    const { assumed, ids, beliefs, nameOf, liar, end } = this.past;
     const [, , never] = PROMISES[assumed.algorithm];
     const deaths = this.deaths();
     const left = ids.filter((id) => !deaths.some(({ node }) => node === id));
     const { moment, late } = this.cause(isLive, BEGINS_AT, end, null);
-    const waits = held.filter((one) => one.about === null && one.is !== null && left.includes(one.node));
-    const hasLed = ({ node, at }: Held) =>
-      held.findLast((one) => one.node === node && one.at < at)?.is?.startsWith('leads');
+    const waits = beliefs.filter((one) => one.about === null && one.is !== null && left.includes(one.node));
+    const hasLed = ({ node, at }: TimedBelief) =>
+      beliefs.findLast((one) => one.node === node && one.at < at)?.is?.startsWith('leads');
     const after = waits.filter(({ at }) => at > (moment?.[1] ?? 0));
     const waiting = after.find((one) => !hasLed(one)) ?? after[0] ?? waits.at(-1);
     const overdue = late && liar === null ? this.overdue(waits.filter((one) => !hasLed(one))) : null;
@@ -224,10 +228,10 @@ class RunTale {
   }
 
   /** A node that gave up on its leader while that leader's message was still on its way to it. */
-  private overdue(waits: readonly Held[]): { readonly flight: Flight; readonly misled: Held } | null {
-    const { held, end } = this.past;
+  private overdue(waits: readonly TimedBelief[]): { readonly flight: Flight; readonly misled: TimedBelief } | null {
+    const { beliefs, end } = this.past;
     const leadsAt = (id: NodeId, time: Milliseconds) =>
-      held.findLast(({ node, at }) => node === id && at <= time)?.is?.startsWith('leads');
+      beliefs.findLast(({ node, at }) => node === id && at <= time)?.is?.startsWith('leads');
     for (const misled of waits) {
       const flight = this.flights.find(
         ({ from, to, sentAt, arrivesAt }) =>
@@ -254,10 +258,11 @@ class RunTale {
   }
 
   /**
-   * Late messages got in the way, if all would be well without them, otherwise a node that failed.
+   * Finds the moment to blame: a lie if there's a liar, a late message if bounded delays would have prevented the
+   * problem, and otherwise a crash.
    *
-   * @param keeps whether the algorithm keeps its promise in a world
-   * @param misled a node, if there is one
+   * @param keeps whether the algorithm keeps its promise under some assumptions
+   * @param misled the node that broke safety, or null
    */
   private cause(
     keeps: (assumed: Assumptions) => boolean,
@@ -295,13 +300,13 @@ class RunTale {
   }
 }
 
-const momentOf = ({ node, at, says }: Held, nameOf: (id: NodeId) => string): Moment => [
+const momentOf = ({ node, at, says }: TimedBelief, nameOf: (id: NodeId) => string): Moment => [
   node,
   at,
   `${nameOf(node)} ${says}.`,
 ];
 
-interface Told {
+interface Explanation {
   readonly moments: readonly Moment[];
   readonly late: Flight | null;
 }

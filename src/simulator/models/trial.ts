@@ -7,19 +7,21 @@ import { type Cluster } from '../cluster.ts';
 /** One algorithm in one run. */
 export interface Trial<Protocols> {
   readonly nodes: number;
-  /** Fewer than half of those that decide. */
+  /** How many nodes may stop for good: fewer than half of those that decide. */
   readonly mayStop: number;
-  /** If it ends at all, it has ended by then. */
+  /** How long the run waits for the goal. If the algorithm reaches it at all, it does by then. */
   readonly withinMs: Milliseconds;
+  /** Adds the algorithm's protocols to a node. */
   readonly add: (node: Node) => Protocols;
-  /** All know of each other, and this node has begun an incarnation. */
+  /** Called for each incarnation of each node, once the nodes are linked. */
   readonly begins: (run: Run<Protocols>, index: number) => void;
-  /** If the algorithm is a lab, so that a recording shows it as one. */
+  /** The lesson's state, if the algorithm is a lab, so that a recording shows the run as that lab. */
   readonly lesson?: () => Lesson;
-  /** Somebody has stopped for good, and everybody has been told. */
+  /** Called when the others learn that this node has stopped for good. */
   readonly left?: (run: Run<Protocols>, index: number) => void;
-  /** Whether this should never have happened. No liar is listened to. */
+  /** Whether this event violates safety. It isn't called for a liar's events. */
   readonly breaks: (event: TraceEvent) => boolean;
+  /** Whether the algorithm has reached its goal (liveness). */
   readonly isDone: (run: Run<Protocols>) => boolean;
 }
 

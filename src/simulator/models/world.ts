@@ -5,24 +5,26 @@ import type { Milliseconds } from '../../vocabulary.ts';
 import type { Fault } from '../fault.ts';
 import type { Random } from '../../runtime/random.ts';
 
-/** By then a class has found together. */
+/** When faults begin. By then, the nodes have found each other. */
 export const BEGINS_AT: Milliseconds = 3_000;
 
-/** Nothing fails after that, and delays that are bounded in the end are from now on. */
+/** No fault begins after this time. In a partially synchronous system, delays are bounded from here on. */
 export const CALM_FROM: Milliseconds = 9_000;
 
-/** A tenth of the least time that anybody waits for an answer. */
+/** The longest delay while delays are bounded: a tenth of the least time that any node waits for an answer. */
 const BOUND_MS: Milliseconds = 50;
 
 export const MAX_WRITE_MS: Milliseconds = 20;
 
-/** Without a bound, links are held up again and again: rarely for as long as this, and rarely quick for that long. */
+/** While delays are unbounded, each link is held up and quick in turns, for random times up to these. */
 const MAX_HELD_UP_MS: Milliseconds = 15_000;
 const MAX_QUICK_MS: Milliseconds = 4_000;
 
+/** The delays, the faults and the liar of one run, as its system model allows them. */
 export interface World {
   readonly delayAt: (now: () => Milliseconds) => Delay;
   readonly faults: readonly Fault[];
+  /** The index of the Byzantine node, or null if there's none. */
   readonly liar: number | null;
 }
 

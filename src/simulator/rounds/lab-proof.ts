@@ -13,18 +13,20 @@ import { naturalLog } from '../../network/distribution.ts';
 import { type Conditions, type PlayedRound, playRound, SURPRISES } from './lab-round.ts';
 import { TraceHash } from '../trace-hash.ts';
 
-const ALARM = 1e-6;
+/** How likely it is that chance alone makes a correct measure count as off. */
+const FALSE_ALARM_RATE = 1e-6;
 
-/** So many standard errors are just as unlikely. */
-const ERRORS = 4.9;
+/** A mean is this many standard errors off with a probability of `FALSE_ALARM_RATE`. */
+const MAX_STANDARD_ERRORS = 4.9;
 
-/** Nobody can see a smaller difference from theory than this share of it. */
-const UNSEEN = 1 / 1_000;
+/** A difference from theory is ignored if it's below this share of the predicted value. */
+const NEGLIGIBLE_SHARE = 1 / 1_000;
 
+/** One measure in one variant of a lab. `round` is the variant's name. */
 export interface Line extends Measured {
   readonly round: string;
   readonly measure: string;
-  /** By more than chance would, except once in a million times. */
+  /** Whether it differs from theory by more than chance explains, except once in a million times. */
   readonly isOff: boolean;
 }
 
@@ -48,6 +50,7 @@ function conditionsOf(nodes: number, seed: number): Conditions {
   return { nodes, notesLost: 0.1, ...SURPRISES[seed % SURPRISES.length] };
 }
 
+/** Plays every variant of a lab with many seeds, and compares its measures with theory. */
 export function proveLab(lab: AnyLab, options: ProofOptions) {
   const { nodes, firstSeed, seeds } = options;
   const measures: Line[] = [];
@@ -103,7 +106,7 @@ const CALM = { notesLost: 0 };
 
 export interface Outcomes {
   readonly rounds: number;
-  /** By the text of the answer. */
+  /** How many rounds showed each answer, by its text. */
   readonly outcomes: { readonly [answer: string]: number };
 }
 
@@ -117,6 +120,7 @@ function countOutcomes(lab: AnyLab, settings: object, played: readonly PlayedRou
   return { rounds: ended.length, outcomes };
 }
 
+/** Counts the outcomes of up to `most` rounds, and stops early once `isOver` returns true. */
 export function usualOutcomes(
   lab: AnyLab,
   settings: object,
@@ -132,16 +136,17 @@ export function usualOutcomes(
 export function isOff(measure: Measure<AnyLabTypes>, { values, value, theory }: Measured): boolean {
   if (theory === null) return false;
   // Chernoff's bound holds for every number of trials, and for a theory of 0 or 1.
-  if ('share' in measure) return values.length * divergence(value, theory) > naturalLog(2 / ALARM);
+  if ('share' in measure) return values.length * divergence(value, theory) > naturalLog(2 / FALSE_ALARM_RATE);
   return !(Math.abs(value - theory) <= bound(values, value, theory));
 }
 
+/** How far the mean of these values may be from theory by chance. */
 function bound(values: readonly number[], mean: number, theory: number): number {
   const variance = values.reduce((sum, one) => sum + (one - mean) ** 2, 0) / Math.max(1, values.length - 1);
   // A rare event, one in a thousand, doesn't show in a hundred trials, so they all look the same.
-  const seldom = variance === 0 ? naturalLog(1 / ALARM) / values.length : 0;
-  const errors = ERRORS * Math.sqrt(variance / values.length);
-  return Math.max(errors, seldom, Math.abs(theory) * UNSEEN);
+  const seldom = variance === 0 ? naturalLog(1 / FALSE_ALARM_RATE) / values.length : 0;
+  const errors = MAX_STANDARD_ERRORS * Math.sqrt(variance / values.length);
+  return Math.max(errors, seldom, Math.abs(theory) * NEGLIGIBLE_SHARE);
 }
 
 /** The Kullback-Leibler divergence. Infinite if theory rules the result out. */

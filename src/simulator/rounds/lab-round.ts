@@ -30,7 +30,7 @@ import type { RecordedIncarnation } from './recorded-round.ts';
 import { type SentMessage, Steering, type SteeringOptions } from './steering.ts';
 import { TraceHash } from '../trace-hash.ts';
 
-/** Automerge takes long to load. */
+/** The board's engines. Automerge is left out, because it takes long to load. */
 const ENGINES: readonly EngineFactory[] = [...OUR_ENGINES, (world) => new YjsEngine(world)];
 
 const NAMES =
@@ -50,23 +50,29 @@ const STATE_ARRIVES_MS: Milliseconds = 500;
 const NOTE_MS: Milliseconds = 400;
 const ASK_FOR_NOTES_MS: Milliseconds = 2_000;
 
-/** A tab that dies at once loses what it hasn't sent yet, which can be a lot on a slow link. */
+/**
+ * How long a node runs on after the message that triggers its crash. A tab that died at once would lose what it hasn't
+ * sent yet, which can be a lot on a slow link.
+ */
 const SENT_WITHIN_MS: Milliseconds = 1_000;
 
-/** If the lab uses the tree, the class elects its leader during the question. */
+/** How long the question is shown before a lab that uses the tree. The class elects its leader meanwhile. */
 const ASKED_MS: Milliseconds = 3_000;
 
 /** How much slower links are if they're uneven, and for how long. */
 const SLOWNESS_MS: readonly Milliseconds[] = [0, 0, 100, 400, 1_200];
 const SLOW_FOR_MS: Milliseconds = 3_000;
 
-/** For one run of the simulator within a lab. */
+/** The virtual time that one run of the simulator takes, in a lab that uses it. */
 const SIMULATED_MS: Milliseconds = 50;
 
 /** The room gives up on nodes that have been away for this long. */
 const GONE_AFTER_MS: Milliseconds = 5_000;
 
-/** Raft has two thirds of its usual heartbeats, and runs of the simulator repeat. */
+/**
+ * How `isBrief` saves time: Raft sends two thirds of its usual heartbeats, and a lab that uses the simulator only gets
+ * this many different runs.
+ */
 const BRIEF = { slowness: 1.5, runs: 20 };
 
 /** How long a student takes to press a button. 'Late' is longer than most protocols wait for a reply. */
@@ -85,7 +91,7 @@ export const SURPRISES: readonly Pick<Conditions, 'actions' | 'hasPlayedBefore'>
 
 export interface Conditions extends SteeringOptions {
   readonly nodes: number;
-  /** Of the players, group by group. Those without one get a name from the simulator. */
+  /** The players' names, group by group. Players without one get a name from the simulator. */
   readonly names?: readonly string[];
   readonly inTeams?: boolean;
   /** The share of reports that are lost, and of those that arrive twice. */
@@ -94,7 +100,7 @@ export interface Conditions extends SteeringOptions {
   readonly hasPlayedBefore?: boolean;
   /** Nodes and people go on for a while after the script has ended, as they do in a class. */
   readonly playsOn?: boolean;
-  /** Keeps all events, which takes time. */
+  /** Whether to build the round's story. That keeps all events, which takes time. */
   readonly tellsStory?: boolean;
   /** For playing hundreds of classes while somebody waits: see `BRIEF`. */
   readonly isBrief?: boolean;
@@ -104,7 +110,7 @@ export interface Conditions extends SteeringOptions {
   readonly lies?: (reported: ReportedFields, self: NodeId) => ReportedFields;
   /** Runs during a round before the real one, and returns a node that the teacher then removes. */
   readonly roundBefore?: (cluster: Cluster<LabNode>, round: Round) => NodeId;
-  /** Called during a node's step. */
+  /** Gets every event, during the step of the node that records it. */
   readonly watch?: (event: TraceEvent) => void;
   /** Called whenever the teacher's page has looked at the round. */
   readonly watchProgress?: (round: Round, progress: Progress) => void;
@@ -116,9 +122,9 @@ export interface PlayedRound {
   readonly hash: string;
   /** The text of the step that never ended. Null if all did. */
   readonly stuckAt: string | null;
-  /** Only with `tellsStory`. */
+  /** Null without `tellsStory`. A text says why the round has no story. */
   readonly story: StoryView | string | null;
-  /** In the order in which they left. */
+  /** The lab's messages, in the order in which they left. */
   readonly messages: readonly SentMessage[];
   /** Each question that a student was asked, once. */
   readonly questions: readonly AskedQuestion[];
@@ -128,7 +134,7 @@ export interface PlayedRound {
 }
 
 export interface AskedQuestion {
-  /** Among the `players`. */
+  /** The student's index in `players`. */
   readonly place: number;
   readonly question: string;
   readonly from: readonly Json[];
@@ -144,7 +150,7 @@ class SimulatedLesson {
   private readonly settings: object;
   private readonly conditions: Conditions;
   private readonly random: Random;
-  private readonly reportLuck: RandomByLabel;
+  private readonly reportDraws: RandomByLabel;
   private readonly roomStates: RandomByLabel;
   private readonly steering: Steering;
   private readonly slowness = new Map<string, Milliseconds>();
@@ -152,14 +158,14 @@ class SimulatedLesson {
   private readonly cluster: Cluster<LabNode>;
   private round: Round | null = null;
   private state: RoundState | null = null;
-  /** The first node's, if the lab uses the tree. */
+  /** The first node's Raft, which founds the first configuration. Null unless the lab uses the tree. */
   private founder: ReconfigurableRaft | null = null;
   /** By place and question. */
   private readonly questions = new Map<string, AskedQuestion>();
   /** The newest reports, by node and kind. */
   private readonly newestReports = new Map<string, TraceEvent>();
   /** By node and message type, called as soon as that node sends such a message. */
-  private readonly traps = new Map<string, () => void>();
+  private readonly crashTriggers = new Map<string, () => void>();
   private readonly trace = new TraceIndex();
   private readonly rules: AppliedRules[] = [];
   private progress: Progress = { step: 0, links: [], gone: [] };
@@ -170,7 +176,7 @@ class SimulatedLesson {
     this.settings = conditions.isBrief && !conditions.recorded ? { ...settings, ...lab.briefly } : settings;
     this.conditions = conditions;
     this.random = new Random(`${lab.name} ${JSON.stringify(settings)} ${seed}`);
-    this.reportLuck = new RandomByLabel(this.random.fork('telling'));
+    this.reportDraws = new RandomByLabel(this.random.fork('telling'));
     this.roomStates = new RandomByLabel(this.random.fork('documents'));
     const delays = new RandomByLabel(this.random.fork('delays'));
     this.steering = new Steering(lab, conditions, new RandomByLabel(this.random.fork('luck')));
@@ -305,7 +311,10 @@ class SimulatedLesson {
     this.cluster.time.runFor(0);
   }
 
-  /** Returns the text of the step that never ended. Null if all did, or if everybody has left. */
+  /**
+   * Runs the script to its end. Returns the text of the step that never ended. Null if all did, or if everybody has
+   * left.
+   */
   private lead(): string | null {
     const { time } = this.cluster;
     let end = time.now() + STUCK_AFTER_MS;
@@ -327,7 +336,7 @@ class SimulatedLesson {
       time.runFor(isOver ? Math.min(LOOK_EVERY_MS, lastsUntil - time.now()) : LOOK_EVERY_MS);
       if (time.now() % ASK_FOR_NOTES_MS < LOOK_EVERY_MS)
         for (const event of this.newestReports.values())
-          if (this.reportLuck.next(event.node) >= this.conditions.notesLost) this.state!.add(event);
+          if (this.reportDraws.next(event.node) >= this.conditions.notesLost) this.state!.add(event);
     }
   }
 
@@ -445,16 +454,16 @@ class SimulatedLesson {
     }
     for (const act of this.steering.observe(event)) this.cluster.time.after(0, () => this.order(act));
     const { node, type } = event;
-    if (type === 'send') this.traps.get(`${node} ${event.kind}`)?.();
+    if (type === 'send') this.crashTriggers.get(`${node} ${event.kind}`)?.();
     if (!['note', 'crash', 'start', 'pause', 'resume'].includes(type)) return;
     const about = type === 'note' ? `${event.kind} ${Object.keys(event.detail).join()}` : type;
     this.newestReports.set(`${node} ${about}`, event);
     // The cluster starts its nodes in its constructor, before there is a round.
     const { state } = this;
     if (state === null) return;
-    const arrive = () => this.cluster.time.after(NOTE_MS * this.reportLuck.next(node), () => state.add(event));
-    if (this.reportLuck.next(node) >= this.conditions.notesLost) arrive();
-    if (this.reportLuck.next(node) < this.conditions.notesLost) arrive();
+    const arrive = () => this.cluster.time.after(NOTE_MS * this.reportDraws.next(node), () => state.add(event));
+    if (this.reportDraws.next(node) >= this.conditions.notesLost) arrive();
+    if (this.reportDraws.next(node) < this.conditions.notesLost) arrive();
   }
 
   private order(act: NodeOrder): void {
@@ -462,10 +471,10 @@ class SimulatedLesson {
     const index = this.indexOf(act.id);
     const member = members[index]!;
     const again = () => void time.after(LOOK_EVERY_MS, () => this.order(act));
-    // Its page may still be loading.
+    // The node is down, as if its page were still loading, so the order is retried.
     if (!member.alive) return again();
     if (act.do === 'decide')
-      // It may not know about the round yet.
+      // The node may not know about the round yet. Then the order is retried.
       member.node.dispatch(() => member.protocols.choose(act.question, act.choice as Json) || again());
     if (act.do === 'pause') {
       member.pause();
@@ -477,13 +486,13 @@ class SimulatedLesson {
       member.crash();
       time.after(forMs, () => this.cluster.restart(index, keepDisk));
     } else
-      this.traps.set(`${act.id} ${onceSent}`, () => {
-        this.traps.delete(`${act.id} ${onceSent}`);
+      this.crashTriggers.set(`${act.id} ${onceSent}`, () => {
+        this.crashTriggers.delete(`${act.id} ${onceSent}`);
         time.after(SENT_WITHIN_MS, () => this.order({ ...rest, forMs, keepDisk }));
       });
   }
 
-  /** The script doesn't mention this role. */
+  /** The last node of the last group. No script gives it a special role. */
   private get lastPlayer(): NodeId | undefined {
     return this.round?.groups.flat().at(-1);
   }

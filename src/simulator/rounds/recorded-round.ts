@@ -14,7 +14,10 @@ export interface RecordedRound {
   readonly secrets: Round['secrets'];
   readonly names: { readonly [id: NodeId]: string };
   readonly nodes: { readonly [id: NodeId]: RecordedNode };
-  /** By link and protocol, such as `a b two-generals`, in the order in which they left. */
+  /**
+   * When each message left and arrived. The key is the link and protocol, such as `a b two-generals`, and the messages
+   * are in the order in which they left.
+   */
   readonly journeys: { readonly [link: string]: readonly Journey[] };
   readonly lastsMs: Milliseconds;
   readonly result: string;
@@ -66,7 +69,7 @@ const choiceSchema = v.object({
 });
 const seedSchema = v.pipe(v.string(), v.maxLength(MAX_SEED_TEXT));
 
-/** Null if the round had no result. */
+/** Extracts a round from a class's trace. Null if the round had no result. */
 export function recordedRound(
   lab: AnyLab,
   round: Round,
@@ -124,7 +127,7 @@ export function recordedRound(
   };
 }
 
-/** Some labs send thousands of messages, and every page gets the record. */
+/** Rounds a time to keep the record short: some labs send thousands of messages, and every page gets the record. */
 const rounded = (ms: Milliseconds) => Math.round(100 * ms) / 100;
 
 function choiceOf({ kind, detail }: NoteEvent): RecordedChoice[] {

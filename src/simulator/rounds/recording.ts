@@ -7,10 +7,10 @@ import { ROOM } from '../machine.ts';
 /** Reports a class's events and lessons. Returns the time at which the recording ends. */
 type Runs = (onEvent: (event: TraceEvent) => void, onLesson: (lesson: Lesson) => void) => Milliseconds;
 
-/** Nobody in a class is called that, so nobody takes it for a classmate. */
+/** A simulated node's name. No student is called that, so nobody takes the node for a classmate. */
 export const simulatedName = (index: number) => `Node ${index + 1}`;
 
-/** The same run gives the same file. Without `names`, its nodes are numbered. */
+/** A simulated run as a recording's file. The same run gives the same file. Without `names`, its nodes are numbered. */
 export function recordingOf(runs: Runs, names: readonly string[], beganAt: Milliseconds): string {
   const all: TraceEvent[] = [];
   let lesson: Lesson | null = null;

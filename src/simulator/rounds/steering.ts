@@ -22,7 +22,7 @@ export interface SentMessage {
   readonly to: NodeId;
   readonly type: string;
   readonly sentAt: Milliseconds;
-  /** Null if it was lost. The round may end before that. */
+  /** When it arrives, which may be after the end of the round. Null if it was lost. */
   readonly arrivesAt: Milliseconds | null;
   /** It's `blocked` by a blackhole, or if its receiver is down. */
   readonly lost: 'by chance' | 'blocked' | null;
@@ -52,16 +52,16 @@ export interface SteeringOptions {
  * A message that leaves almost when it did in the recorded round also arrives when it did. So small differences don't
  * add up.
  */
-const SAME_MS: Milliseconds = 100;
+const TOLERANCE_MS: Milliseconds = 100;
 
 /** On a busy device, a message waits this long for the disk. */
 const DISK_MS: Milliseconds = 500;
 
 /** An observer knows the time of an event no better than this. */
-const BLUR_MS: Milliseconds = 2;
+const CLOCK_ERROR_MS: Milliseconds = 2;
 
 const isSoonAfter = (first: Milliseconds, then: Milliseconds, withinMs: Milliseconds) =>
-  first - BLUR_MS < then && then < first + withinMs;
+  first - CLOCK_ERROR_MS < then && then < first + withinMs;
 
 /** A message that came twice in the recorded round does so again. */
 const withCopy = (arrivals: readonly Milliseconds[], { againAfterMs }: Journey): readonly Milliseconds[] =>
@@ -77,7 +77,10 @@ export class Steering {
   private readonly carried = new Map<string, number>();
   beganAt: Milliseconds = 0;
   private readonly sent: Sent[] = [];
-  /** By each sender's own count, which begins again when it restarts. */
+  /**
+   * Each message's number in this round, by its sender and the sender's own number, which begins again when it
+   * restarts.
+   */
   private readonly numbers = new Map<string, number>();
 
   constructor(lab: AnyLab, { actions = [], loss = 0, recorded }: SteeringOptions, luck: RandomByLabel) {
@@ -118,11 +121,14 @@ export class Steering {
   /** Real timers fire a little late, and in a chain that adds up. So a timer waits until its node woke in reality. */
   latenessOf(id: NodeId, dueAt: Milliseconds): Milliseconds {
     const dueMs = dueAt - this.beganAt;
-    const wokeMs = this.recorded?.nodes[id]?.wokeMs?.find((ms) => isSoonAfter(dueMs, ms, SAME_MS));
+    const wokeMs = this.recorded?.nodes[id]?.wokeMs?.find((ms) => isSoonAfter(dueMs, ms, TOLERANCE_MS));
     return Math.max(0, (wokeMs ?? dueMs) - dueMs);
   }
 
-  /** The lab's messages are known by their order. A board syncs with random neighbours, so its messages by their time. */
+  /**
+   * The recorded journey for this frame. The lab's messages are matched by their order. A board syncs with random
+   * neighbours, so its messages are matched by their time.
+   */
   private journeyOf({ from, to, sentAt }: Departure, protocol: string | null): Journey | undefined {
     const link = `${from} ${to} ${protocol}`;
     const journeys = this.recorded?.journeys[link];
@@ -137,17 +143,17 @@ export class Steering {
   private repeated({ sentAt, arrivesAt }: Journey, now: Milliseconds): readonly Milliseconds[] {
     if (arrivesAt === null) return [];
     const earlyMs = this.beganAt + sentAt - now;
-    const isOnTime = -SAME_MS < earlyMs && earlyMs < DISK_MS;
+    const isOnTime = -TOLERANCE_MS < earlyMs && earlyMs < DISK_MS;
     return [Math.max(now, isOnTime ? this.beganAt + arrivesAt : now + arrivesAt - sentAt)];
   }
 
-  /** @returns what happens to nodes now */
+  /** Follows the lab's messages. Returns the pauses and crashes that this event triggers. */
   observe(event: TraceEvent): readonly NodeOrder[] {
     if (event.type !== 'send' && event.type !== 'receive') return [];
     if (event.protocol !== this.lab.name) return [];
     const { type, node, at } = event;
     if (type === 'send') {
-      // The network has just carried it.
+      // `steer` has just been called for this message, so it's the last one in `sent`.
       const message = this.sent.at(-1)!;
       message.key = `${node}.${event.incarnation}.${event.message}`;
       message.type = event.kind;

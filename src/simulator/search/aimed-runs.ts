@@ -20,7 +20,7 @@ function fairKinds({ protocol: { lane, recovers } }: AnyLab): readonly Kind[] {
   ];
 }
 
-/** Those that differ most come first, in case there's no time for the others. */
+/** Every fair fault at these messages. Those that differ most come first, in case there's no time for the others. */
 export function fairFaults(lab: AnyLab, messages: readonly SentMessage[]): readonly MessageAction[] {
   const seen = new Map<string, number>();
   return messages
@@ -58,6 +58,7 @@ export function fairChoices(lab: AnyLab, questions: readonly AskedQuestion[]): r
   );
 }
 
+/** The most faults in one run. */
 const MAX_AT_ONCE = 3;
 
 /** Draws one of these. Each kind is as likely as any other, however many there are of it. */
@@ -91,7 +92,7 @@ function choicesWithFault(calm: CalmRun, random: Random): readonly Action[] {
 
 const RELOAD_SHARE = 2 / 3;
 
-/** Enough for the first answer of each kind. */
+/** `forgottenAnswer` picks among this many of the first answers: enough for the first of each kind. */
 const FIRST_ANSWERS = 4;
 
 /**
@@ -130,14 +131,20 @@ export interface AimedRuns {
   readonly singleFaults: { readonly tried: number; readonly all: number };
 }
 
-/** About ten seconds on one processor. A run costs as much as `RUN_COST` messages, and those that it sends. */
+/**
+ * The budget for all runs, about ten seconds on one processor. Each run costs `RUN_COST`, plus the messages that it
+ * sends.
+ */
 const BUDGET_IN_MESSAGES = 110_000;
 const RUN_COST = 150;
 
 /** The shares of that budget. */
 const SHARES = { singleFaults: 0.5, severalFaults: 0.35, choices: 0.15 };
 
-/** First single faults, in turns for all variants. Then a few at once, on links of different speeds. Then people. */
+/**
+ * First single faults, in turns for all variants. Then a few at once, on links of different speeds. Then students'
+ * choices.
+ */
 export function aimedRuns(calm: readonly CalmRun[]): AimedRuns {
   const withFaults = calm.filter(({ faults }) => faults.length > 0);
   if (withFaults.length === 0) return { runs: [], singleFaults: { tried: 0, all: 0 } };
@@ -174,7 +181,7 @@ export function aimedRuns(calm: readonly CalmRun[]): AimedRuns {
   return { runs: [...singles, ...several, ...people], singleFaults: { tried: singles.length, all: allSingles.length } };
 }
 
-/** For the case that no single fault broke the protocol. */
+/** The sentence to show if no single fault broke the protocol. */
 export function triedText({ singleFaults: { tried, all } }: AimedRuns): string {
   const text = (count: number) => count.toLocaleString('en-GB');
   return tried === all

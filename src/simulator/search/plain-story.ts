@@ -5,11 +5,11 @@ import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 const MAX_ROWS = 5;
 const MAX_MESSAGES = 40;
 
-/** In a sentence. */
+/** The most fields that a sentence names, and the most characters of each value. */
 const MAX_FIELDS = 2;
 const MAX_LETTERS = 24;
 
-/** Only what differs from the node's earlier report. */
+/** A report, with the `fields` that differ from the node's earlier report. */
 interface Change {
   readonly id: NodeId;
   readonly at: Milliseconds;
@@ -18,10 +18,10 @@ interface Change {
 }
 
 /**
- * How a protocol broke that its lab doesn't know: what was lost or down before, and what nodes reported when it went
- * wrong.
+ * A generic story, for a protocol that its lab can't explain: what was lost or down, and what nodes reported when it
+ * went wrong.
  *
- * @param isWrong by what the group's nodes have reported so far
+ * @param isWrong whether what the group's nodes have reported so far shows the problem
  * @param says what went wrong, in a sentence
  */
 export function plainStory(

@@ -92,16 +92,16 @@ interface Run {
 interface Violation {
   readonly variant: string;
   readonly property: string | null;
-  /** Null for a run that doesn't show it. */
+  /** Describes the violation in this run. Null for a run that doesn't show it. */
   readonly sentenceFor: (run: Run) => string | null;
-  /** By what the group's nodes have reported so far. */
+  /** Whether what the group's nodes have reported so far shows the violation. */
   readonly isShownBy: (group: Group<AnyLabTypes>) => boolean;
 }
 
 /** The name of the variant that changes no setting. */
 export const USUAL_VARIANT = 'As it is';
 
-/** Enough for a majority, and few enough to be quick. */
+/** The usual size of a simulated class: enough for a majority, and few enough to be quick. */
 const NODES = 6;
 /** For every this many messages in a class, one node fewer plays, but never fewer than a majority needs. */
 const MESSAGES_PER_NODE_LESS = 1_000;
@@ -115,9 +115,9 @@ const LOSS = 0.05;
 
 /** How many seeds are tried for each smaller class, and with the lab's own protocol. */
 const MAX_TRIES = 12;
-/** Enough to see something that happens in every run. */
+/** How many seeds are enough to see something that happens in every run. */
 const FEW_TRIES = 3;
-/** How many lost messages a counterexample is tried without. */
+/** How many of a counterexample's lost messages are delivered after all, one by one, to see whether they matter. */
 const MAX_UNDONE_LOSSES = 40;
 
 const STUCK = 'stuck';
@@ -348,7 +348,7 @@ export class Search {
     return this.calmRunsOfOriginal(variant, FEW_TRIES).some(({ violations }) => violations.size > 0);
   }
 
-  /** At least `count` of them. */
+  /** At least `count` runs of the lab's own protocol, without added faults. */
   private calmRunsOfOriginal(variant: string, count: number): readonly Run[] {
     const conditions = { ...CALM, nodes: this.nodesIn(variant) };
     const runs = this.originalRuns.get(variant) ?? [];
@@ -530,7 +530,7 @@ function isWorse({ limits }: Measure<AnyLabTypes>, settings: object, { value, th
   return minMean !== undefined && value < theory!;
 }
 
-/** Null for an action at a message that was never sent. */
+/** An action as a sentence. Null for an action at a message that was never sent. */
 function describe(action: Action, lab: AnyLab, { messages, players, nameOf }: PlayedRound): string | null {
   if (isAtMessage(action)) {
     const message = messages[action.message];
@@ -550,7 +550,10 @@ function describe(action: Action, lab: AnyLab, { messages, players, nameOf }: Pl
 const CLOCK_ERROR_MS: Milliseconds = 5;
 const SAME_STEP_MS: Milliseconds = 0.1;
 
-/** Delivering lost messages only shows which losses matter. */
+/**
+ * Whether an action is a fault or a choice. `deliver` is neither: the search only uses it to find out which losses
+ * matter.
+ */
 const isHarmful = ({ does }: Action) => does !== 'deliver';
 
 const isAimed = ({ actions = [], isUneven = false, playsOn = false }: Conditions) =>

@@ -3,14 +3,14 @@ import { MAX_ARROWS, MAX_ROWS } from '../../room/lesson/story.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { MessageAction } from '../../lab-kit/action.ts';
 
-/** A student's text about their node, from a time on. */
+/** The text that a student's page shows about their node, from a time on. */
 export interface Reading {
   readonly id: NodeId;
   readonly at: Milliseconds;
   readonly says: string;
 }
 
-/** The result for each student comes last. */
+/** Everything that the students' pages show during a round. Each student's personal result comes last. */
 export function readingsOf(
   lab: AnyLab,
   settings: object,
@@ -29,11 +29,11 @@ export function readingsOf(
   return [...during, ...results];
 }
 
-/** The first thing that is different now. */
+/** The first fault by which this round differs from the one that it's compared with. */
 export interface Change {
   readonly message: Message<AnyLabTypes>;
   readonly fault: MessageAction;
-  /** It happened before, but doesn't now. */
+  /** The fault was in the other round, and isn't in this one. */
   readonly isUndone: boolean;
 }
 
@@ -66,7 +66,7 @@ export function changeStory(
   if (moments.length === 0) moments.push([first.from, first.sentAt, `${nameOf(first.from)} sent the first message.`]);
 
   const named = [...moments.map(([id]) => id), ...(change ? [change.message.from, change.message.to] : [])];
-  // Beside another ending, only those matter who have to do with the change.
+  // When two rounds are compared, only the nodes that have to do with the change are drawn.
   const who = known && change ? [...new Set(named)] : rowsOf(group, named, messages);
   const between = messages.filter(({ from, to }) => who.includes(from) && who.includes(to));
   const begin = change ? Math.max(0, between.indexOf(change.message) - MAX_ARROWS / 2) : 0;
@@ -123,7 +123,7 @@ export function sentenceOf(fault: MessageAction, message: Named, nameOf: (id: No
   return `${nameOf(id)} ${happened} after ${did} ‘${message.type}’.`;
 }
 
-/** Others are included as long as there's room for all of their messages. */
+/** The rows of the picture: the `named` nodes, and others as long as there's room for all of their messages. */
 function rowsOf(
   group: Group<AnyLabTypes>,
   named: readonly NodeId[],

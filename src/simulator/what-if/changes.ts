@@ -9,7 +9,7 @@ const changesSchema = v.array(
   ]),
 );
 
-/** Throws a `TypeError` that says how to write them. */
+/** Checks the argument of the console's `whatIf`. Throws a `TypeError` that says how to write it. */
 export function assertChanges(changes: unknown): asserts changes is readonly MessageAction[] {
   if (v.is(changesSchema, changes)) return;
   const inQuotes = (all: readonly string[]) => all.map((one) => `'${one}'`).join(', ');

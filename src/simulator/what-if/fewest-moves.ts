@@ -6,8 +6,8 @@ import { movesOf, tryPuzzle } from './puzzle.ts';
 type Tried = ReturnType<typeof tryPuzzle>;
 
 /**
- * A shortest solution of a puzzle, by breadth-first search. Null if it takes more than `most` moves. If a change makes
- * no difference but for the time, it isn't combined with others. If two make the same, only one of them is.
+ * A shortest solution of a puzzle, by breadth-first search. Null if it takes more than `most` moves. A list of moves
+ * isn't extended if another list has led to the same events in the same order, whatever their times.
  */
 export function fewestMoves(puzzle: AnyPuzzle, lab: AnyLab, most: number): readonly MessageAction[] | null {
   const seen = new Set<string>();
@@ -17,7 +17,7 @@ export function fewestMoves(puzzle: AnyPuzzle, lab: AnyLab, most: number): reado
     for (const changes of open) {
       const tried = tryPuzzle(puzzle, lab, changes);
       if (tried.isSolved) return changes;
-      const happened = inOrder(tried);
+      const happened = eventOrderKey(tried);
       if (moves === most || seen.has(happened)) continue;
       seen.add(happened);
       next.push(...movesAfter(changes, tried, puzzle, lab).map((move) => [...changes, move]));
@@ -27,8 +27,8 @@ export function fewestMoves(puzzle: AnyPuzzle, lab: AnyLab, most: number): reado
   return null;
 }
 
-/** Everything that happened, but not when. */
-function inOrder({ messages, groups }: Tried): string {
+/** A key for everything that happened in a round, in order, but without the times. */
+function eventOrderKey({ messages, groups }: Tried): string {
   const events = messages.flatMap(({ number, from, to, type, sentAt, arrivesAt, lost }) => [
     { at: sentAt, says: `${from} ${to} ${type} ${lost}` },
     ...(arrivesAt === null ? [] : [{ at: arrivesAt, says: number }]),

@@ -35,7 +35,7 @@ export interface PlayedPuzzle {
   readonly result: string | null;
   /** Its moments are the moves, in the order of their messages. */
   readonly story: StoryView;
-  /** Those in the picture, in the order in which they left. */
+  /** The messages in the picture, in the order in which they left. */
   readonly messages: readonly PuzzleMessage[];
 }
 
@@ -72,7 +72,7 @@ export function tryPuzzle(
   return { ...played, isSolved: groups !== null && reachesGoal(puzzle, lab, groups, settings) };
 }
 
-/** Players and the search have the same moves. */
+/** The moves that are allowed at a message, both for players and for `fewestMoves`. */
 export function movesOf({ number: message, lost }: SentMessage, { only }: AnyPuzzle, lab: AnyLab): MessageAction[] {
   const { lane, recovers } = lab.protocol;
   const arriving = lane === 'stream' ? (['delay'] as const) : (['lose', 'delay', 'repeat'] as const);

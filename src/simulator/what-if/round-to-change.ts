@@ -7,7 +7,7 @@ import { repetitionOf, type SimulatedRound, type WhatIf, whatIf } from './what-i
 /** What every page knows about a round that a class, or one of its teams, has played. */
 export interface ClassRound {
   readonly settings: { readonly [name: string]: Json };
-  /** Of all players, group by group. The first places have the special roles. */
+  /** The names of all players, group by group. The first places have the special roles. */
   readonly names: readonly string[];
   /** The answer that it showed. Null if it was ended early. */
   readonly outcome: string | null;
@@ -24,8 +24,8 @@ export interface RoundToChange {
 }
 
 /**
- * A larger class plays in teams, unless its teacher has chosen otherwise. With a board or a store below the lab, one
- * round of that many would take up to twenty seconds.
+ * The most nodes of a simulated round. A larger class plays in teams, unless its teacher has chosen otherwise. With a
+ * board or a store below the lab, one round of that many would take up to twenty seconds.
  */
 const MAX_NODES = { plain: 24, withServices: 8 };
 

@@ -37,7 +37,11 @@ export interface WhatIf {
   }[];
 }
 
-/** @param before the story says what has changed since this round. Without it, it shows the first fault */
+/**
+ * Plays a round with its changes, and tells what happened.
+ * @param before the round to compare with: the story says what has changed since. Without it, the story shows the first
+ * fault
+ */
 export function whatIf(lab: AnyLab, round: SimulatedRound, before?: SimulatedRound): WhatIf {
   const known = before && play(lab, before, before.changes, []).readings;
   const isNoFault = ({ does }: MessageAction) => does === 'deliver';

@@ -6,7 +6,7 @@
   import QrCode from '../../../views/join/QrCode.svelte';
   import { linesOf, verdictOf } from './check-words.ts';
 
-  /** For the person who looks after the network, the day before a lesson. */
+  /** Shows the findings of the connection check, for the person who looks after the network. */
   interface Props {
     findings: Findings;
   }

@@ -6,7 +6,7 @@ import { iceSetupFor, isTurn, serverAddress } from '../../../platform/webrtc/ice
 import { lobby } from '../../../session/lobby.ts';
 import { RoomConnection, type ServerView } from '../../../session/room-connection.ts';
 
-/** Null while it's still being tried. */
+/** How this device reaches another one: 'none' if it doesn't, and null while it's still trying. */
 type PathResult = Path | 'none' | null;
 
 /** Missing fields are still being tested. */
@@ -14,7 +14,9 @@ export interface Findings {
   readonly problem?: string | undefined;
   readonly server: ServerView;
   readonly ice?: IceAdvice;
+  /** Whether UDP reaches the server. */
   readonly udp?: boolean;
+  /** How the TURN relay answers. 'silent': it doesn't answer. 'missing': there is none. */
   readonly relay?: 'by-udp' | 'by-tcp' | 'silent' | 'missing';
   readonly paths: readonly PathResult[];
   /** Where other devices can open this check. Empty if only this computer can reach the server. */

@@ -10,7 +10,7 @@
   import LedgerList from './LedgerList.svelte';
   import { MAX_FIELDS_PER_AUTHOR, MAX_FIELDS_SHOWN, type BoardActions, type OpenBoard } from './picture.ts';
 
-  /** A node's own board: the fields to write in, and what the ways of merging have made of all edits that it has. */
+  /** A node's own board: the fields to write in, and how each merge engine has merged the node's edits. */
   interface Props {
     view: OpenBoard;
     actions: BoardActions;
@@ -20,13 +20,14 @@
   const { view, actions, children }: Props = $props();
   const { fields, comparer } = $derived(view);
   const engines = new PageEngines();
+  /** The keys that fields of more than one kind use. */
   const ambiguousKeys = $derived(
     new Set(fields.map(({ key }) => key).filter((key, nth, all) => all.indexOf(key) !== nth)),
   );
   let merged: HTMLElement;
   let isLedgerOpen = $state(false);
   let isMergeInSight = $state(false);
-  /** On a phone, the merge is below the fields. It isn't worked out again while somebody types up there. */
+  /** The board as the comparison shows it. It's only updated while in sight, so typing on a phone stays fast. */
   let shown: OpenBoard | null = $state.raw(null);
   $effect.pre(() => {
     if (isMergeInSight) shown = view;

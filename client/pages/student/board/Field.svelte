@@ -18,7 +18,10 @@
     ambiguous: boolean;
   }
   const { field, edition, actions, ambiguous }: Props = $props();
-  /** An input saves its draft when it loses the focus, even if that's because a new board has replaced it. */
+  /**
+   * The edition that this field was made for. An input saves its draft when it loses the focus, even if a new board has
+   * replaced it, and that edit must not land on the new board.
+   */
   const ownEdition = untrack(() => edition);
   const { kind, key, shown, hidden } = $derived(field);
   const siblings = $derived(kind === 'value' && shown.length > 1);

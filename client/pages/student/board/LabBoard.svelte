@@ -18,7 +18,9 @@
   const key = $derived(phase === 'play' ? lesson.role?.typesIn : undefined);
   const field = $derived(view.fields.find((each) => each.kind === 'text' && each.key === key));
 
-  /** The lesson's view is new several times a second, but its focus stays the same in a round. */
+  /**
+   * `focus` only depends on this, because `lesson` is replaced several times a second but keeps its focus in a round.
+   */
   const round = $derived(lesson.round);
   const focus = $derived.by(() => {
     void round;

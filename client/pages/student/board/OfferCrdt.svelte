@@ -26,7 +26,7 @@
   }
 </script>
 
-<!-- The editor is in another tab. -->
+<!-- The editor is in another tab, so the code is read again when the storage changes or this tab gets the focus. -->
 <svelte:window onstorage={() => (written = readCode())} onfocus={() => (written = readCode())} />
 
 <details open={untrack(() => written !== null)}>

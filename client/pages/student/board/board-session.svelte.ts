@@ -110,7 +110,7 @@ export class BoardSession implements BoardActions {
     return { at: 'fetching', share: boardFetch && boardFetch.received / boardFetch.total };
   }
 
-  /** Each incarnation has a new board. */
+  /** Listens to this board instead of the last one. Each incarnation of the node has a new board. */
   #follow(board: Board | null): void {
     this.#stopFollowing();
     this.#board = board;

@@ -4,13 +4,14 @@ import { type BoardAction, type FieldKind, MAX_POSITION, type Scalar } from '#sr
 import { drawnText } from '../../../views/board/drawn-text.ts';
 import { actionsOf } from '../../../views/board/text-edits.ts';
 
+/** A kind of field, as `EditBar` offers it. */
 interface BarKind {
   readonly value: FieldKind;
   readonly name: string;
   readonly example: string;
   /** The label of its input, or null without one. */
   readonly inputLabel: string | null;
-  /** By their labels. Enter does the first one. */
+  /** The edits that its buttons make, by label. The Enter key makes the first one. */
   readonly actions: { readonly [label: string]: (key: string, input: string) => BoardAction };
 }
 
@@ -51,8 +52,8 @@ export const BAR_KINDS: readonly BarKind[] = [
     example: 'report',
     inputLabel: 'some words',
     actions: {
-      'Type at the end': (key, text) => ({ do: 'type', key, position: END, text: spaced(text) }),
-      'At the start': (key, text) => ({ do: 'type', key, position: 0, text: spaced(text) }),
+      'Type at the end': (key, text) => ({ do: 'type', key, position: END, text: withTrailingSpace(text) }),
+      'At the start': (key, text) => ({ do: 'type', key, position: 0, text: withTrailingSpace(text) }),
     },
   },
   {
@@ -67,12 +68,13 @@ export const BAR_KINDS: readonly BarKind[] = [
   },
 ];
 
-function spaced(text: string): string {
+function withTrailingSpace(text: string): string {
   return text === '' || /\s$/.test(text) ? text : `${text} `;
 }
 
 /** A value that somebody is editing. Others' writes don't change the input. */
 export class ValueEditor {
+  /** The text in the input. Null while the value isn't being edited. */
   draft = $state<string | null>(null);
   /** Why the draft was refused. It's still in the input. */
   refused = $state<string | null>(null);
@@ -208,7 +210,7 @@ export class TextEditor {
     this.#deadlineTimer ??= setTimeout(flush, MAX_WAIT_MS);
   }
 
-  /** Keeps the caret between the same letters. */
+  /** Shows what others have typed, and keeps the caret between the same letters. */
   changedElsewhere(area: Area): void {
     if (this.#isComposing) return;
     this.#rebase();
@@ -236,7 +238,7 @@ export class TextEditor {
     if (this.refused === null) this.#base = this.#draft = this.#read();
   }
 
-  /** The input only holds what is drawn of the text. Its positions are the same as the board's. */
+  /** The board's text, cut to the length that is drawn. Positions in it are the same as on the board. */
   #read(): string {
     return drawnText(this.#source.read());
   }

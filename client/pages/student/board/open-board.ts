@@ -16,12 +16,13 @@ export interface BoardContext {
   readonly names: ReadonlyMap<NodeId, string>;
   /** Names a node that this tab has seen leave. */
   readonly formerNameOf: (node: NodeId) => string | undefined;
-  /** For the engines that the board doesn't have. */
+  /** Replays the edits in those engines that the board itself doesn't run. */
   readonly replays: Replays;
+  /** A sentence that says why an engine is missing, or null. */
   readonly missingEngine: string | null;
 }
 
-/** Ledgers and comparisons take a while, so they're only made if a view asks for them. */
+/** A snapshot of the board for the views. Ledgers and comparisons are slow, so they're only made on demand. */
 export function openBoardOf(board: Board, context: BoardContext): OpenBoard {
   const { self, names, formerNameOf, replays, missingEngine } = context;
   const claimedNameOf = claimedNamesOf(board, [...names.values()]);

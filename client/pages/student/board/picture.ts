@@ -25,7 +25,7 @@ import { USUAL_KEYS } from '../../../session/default-board-fields.ts';
 export const MAX_ITEMS_SHOWN = 100;
 export const MAX_LEDGER_LINES = 100;
 
-/** Beside the usual fields. One author gets as many as on the projector, which leaves most of the room to the others. */
+/** The limit for fields beyond the usual ones. One author only gets a share of them, as on the projector. */
 export const MAX_FIELDS_SHOWN = 64;
 export const MAX_FIELDS_PER_AUTHOR = NODE_LIMITS.fields;
 
@@ -103,7 +103,7 @@ const USUAL_FIELDS = (Object.keys(USUAL_KEYS) as (keyof typeof USUAL_KEYS)[]).ma
 }));
 const USUAL_IDS: ReadonlySet<string> = new Set(USUAL_FIELDS.map(fieldId));
 
-/** The ids of the fields that a page draws. The first to arrive get the room, so no flood pushes a field out. */
+/** The ids of the fields that a page draws. The earliest fields are kept, so a flood of new ones pushes none out. */
 export function shownFieldIds(records: readonly EditRecord[]): ReadonlySet<string> {
   const shown = new Set(USUAL_IDS);
   const added = new Map<NodeId, number>();

@@ -7,11 +7,11 @@
   import LabPuzzles from '../../../views/puzzle/LabPuzzles.svelte';
   import RoundAgain from '../../../views/what-if/RoundAgain.svelte';
 
-  /** For students who have read their result: change this round, or break a small one. */
+  /** Follows a student's result: ‘What if?’ replays the round with changes, and the lab's puzzles let them break it. */
   const { lesson }: { lesson: LessonView } = $props();
   let asksWhatIf = $state(false);
   let breaksIt = $state(false);
-  /** A learner's guide leads to the puzzle. */
+  /** On /learn, the guide leads to the puzzle, so no button for it is shown here. */
   const alone = isAlone();
 </script>
 

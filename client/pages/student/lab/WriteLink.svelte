@@ -2,7 +2,9 @@
   import { site } from '../../../route.ts';
   import type { ServerView } from '../../../session/room-connection.ts';
 
-  /** Leads to the editor for a lab's protocol. The server has that page, so without it, there's no link. */
+  /**
+   * Links to the editor for a lab's protocol. The editor loads from the server, so there's no link while that's down.
+   */
   const { lab, server }: { lab: string; server: ServerView } = $props();
 </script>
 

@@ -3,7 +3,7 @@
 
   /** A menu of classmates, with the button that acts on the chosen one. */
   interface Props {
-    /** A question, without its mark. */
+    /** A question without its question mark, such as 'Whose plug'. */
     label: string;
     classmates: readonly { readonly id: string; readonly name: string }[];
     chosenId: string | undefined;

@@ -15,7 +15,7 @@
   type Props = {
     snapshot: StudentSnapshot;
     actions: StudentActions;
-    /** True below a demonstration, which needs the room, and already says what has happened to this node's plug. */
+    /** True below a demonstration, which needs the space, and already says what has happened to this node's plug. */
     isSmall?: boolean;
   };
   const { snapshot, actions, isSmall = false }: Props = $props();
@@ -34,7 +34,7 @@
       : null,
   );
 
-  /** As many links as in the largest default full mesh. With more, the student chooses from a menu. */
+  /** With more links than this, the student chooses from a menu. It's the size of the largest default full mesh. */
   const MAX_TAPPED_LINKS = 24;
   const hasMenu = $derived(lesson === null && shown.length > MAX_TAPPED_LINKS);
   let chosenId = $state('');

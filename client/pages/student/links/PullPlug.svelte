@@ -5,7 +5,7 @@
   import Button from '../../../ui/Button.svelte';
   import ClassmateMenu from './ClassmateMenu.svelte';
 
-  /** Any classmate can be chosen, also one without a link to this node. Until the student chooses, it's the leader. */
+  /** Lets a student unplug any classmate, also one without a link to this node. The leader is preselected. */
   const { snapshot, actions }: { snapshot: StudentSnapshot; actions: StudentActions } = $props();
   const leader = $derived(snapshot.election?.leader);
   const classmates = $derived(

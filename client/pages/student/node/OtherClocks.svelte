@@ -2,7 +2,7 @@
   import type { OtherClockView } from '../../../session/student/snapshot/other-clocks.ts';
   import { driftWords, offsetWords } from '../../../views/words/peer-words.ts';
 
-  /** Only rendered while open. */
+  /** A collapsible table of the other nodes' clock offsets and drifts. It's only rendered while it's open. */
   const { clocks }: { clocks: readonly OtherClockView[] } = $props();
   let open = $state(false);
 </script>

@@ -5,6 +5,7 @@ import { listOf } from '../../../ui/list.ts';
 import { duration } from '../../../views/words/time-words.ts';
 import { shortNameList } from '../../../views/words/sentences.ts';
 
+/** A node's status in the first person: ordinary text, and a warning to highlight after it, if there is one. */
 export interface AboutMe {
   readonly plain: string;
   readonly alarm: string | null;

@@ -7,7 +7,7 @@
   import OwnGossip from './OwnGossip.svelte';
   import OwnLeader from './OwnLeader.svelte';
 
-  /** What the teacher has put on the phones, below this node's plug. The board itself follows, from `board/own/`. */
+  /** A student's part of the demonstration that the teacher has chosen. `Student.svelte` adds the board itself. */
   const { snapshot, actions }: OwnWatchProps = $props();
   const { self, peers, imposedFaults, watching } = $derived(snapshot);
 
@@ -19,7 +19,7 @@
   };
   const { title, Part } = $derived(PARTS[watching ?? 'board']);
 
-  /** Then the picture of the class follows below, and must be in sight. */
+  /** On /learn, the picture of the class follows below and must be in sight, so the links mostly start folded. */
   const alone = isAlone();
   /** Derived, so that a new snapshot doesn't undo the student's folding. */
   const startsOpen = $derived(alone ? watching === 'leader' : watching !== 'board');
@@ -48,7 +48,7 @@
 </section>
 {#if Part}<Part {snapshot} {actions} />{/if}
 {#if peers.length > 0 && self.state !== 'crashed'}
-  <!-- The board's fields follow, and must be in sight. -->
+  <!-- This starts folded above the board, so that the board's fields are in sight. -->
   <details open={startsOpen}>
     <summary>My links</summary>
     <OwnLinks {snapshot} {actions} isSmall />

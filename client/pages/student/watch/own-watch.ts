@@ -1,6 +1,6 @@
 import type { StudentActions, StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
 
-/** What a phone's part of each demonstration gets. */
+/** The props of each demonstration's component on a student's page. */
 export type OwnWatchProps = {
   readonly snapshot: StudentSnapshot;
   readonly actions: StudentActions;

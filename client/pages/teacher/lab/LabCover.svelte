@@ -10,14 +10,14 @@
   interface Props {
     lesson: TeacherLessonView;
     classSnapshot: ClassSnapshot;
-    /** Null in a recording. */
+    /** Opens this lab with other settings. Null in a recording. */
     open: ((settings: TeacherLessonView['again'][number]['settings']) => unknown) | null;
   }
   const { lesson, classSnapshot, open }: Props = $props();
   const loadBoard = () => import('../../../views/board/ClassBoard.svelte');
   const loadTeamBoard = () => import('../../../views/board/TeamBoard.svelte');
 
-  /** A question of the teacher's own has no round, so its solution stands beside the votes. */
+  /** Whether to show the solution beside the votes. Only for a teacher's own question, which has no round to show. */
   const isSolved = $derived(lesson.name === OWN_QUESTION && lesson.phase === 'result');
   const maxCount = $derived(Math.max(1, ...lesson.answers.map(({ count }) => count)));
 </script>

@@ -17,7 +17,7 @@
     actions: LessonActions | null;
     /** The server is away, so no other lab can be loaded. */
     offline?: boolean;
-    /** Then the plan's own button moves the lesson on. */
+    /** A plan is being taught, so its ‘Next’ button moves the lesson on, and this panel's is left out. */
     isInPlan?: boolean;
     children?: Snippet;
   }

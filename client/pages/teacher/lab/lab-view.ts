@@ -3,12 +3,12 @@ import type { ClassSnapshot } from '../../../session/observing/class-view.svelte
 import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
 import type { Selection } from '../../../views/stage/stage-state.svelte.ts';
 
-/** A lab's own view also works when the lab isn't open. */
+/** The props of a lab's own view on the projector. Such a view also works when its lab isn't open. */
 export type ClassViewProps = {
   readonly classSnapshot: ClassSnapshot;
   readonly snapshot: TeacherSnapshot;
   readonly actions: TeacherActions;
-  /** Shared with the picture. */
+  /** The same selection as in the picture of the mesh. */
   readonly selection: Selection;
 };
 

@@ -38,14 +38,14 @@
 
   function send(changed: Rule): Promise<string | null> {
     const rules = directions.map((direction) => ({
-      ...withoutOrphans({ ...networkTools.ruleOf(direction), ...changed }),
+      ...withoutUnmetDependencies({ ...networkTools.ruleOf(direction), ...changed }),
       ...direction,
     }));
     return networkTools.send([{ do: 'links', rules }]);
   }
 
   /** Drops settings that need another one, such as bursts without loss. The server would reject them. */
-  function withoutOrphans(all: Rule): Rule {
+  function withoutUnmetDependencies(all: Rule): Rule {
     const entries = Object.entries(all).filter(([, value]) => value !== undefined && value !== false);
     const kept = new Map(entries);
     for (const { name, dependsOn } of RULE_FIELDS)
@@ -55,7 +55,7 @@
 
   function copyToReverse(): void {
     if (reverse !== null)
-      void networkTools.perform([{ do: 'links', rules: [{ ...withoutOrphans(rule), ...reverse }] }]);
+      void networkTools.perform([{ do: 'links', rules: [{ ...withoutUnmetDependencies(rule), ...reverse }] }]);
   }
 
   function clear(): void {

@@ -19,6 +19,7 @@
   const { nodes, networkTools, disabled }: Props = $props();
 
   const ids = $derived(nodes.map(({ id }) => id));
+  /** The first node's values. Changes apply to all selected nodes. */
   const base = $derived<Condition>(nodes[0]?.condition ?? {});
   const edits = new PendingChanges<Condition>(() => base, send);
   const directions = $derived(directionsOf(ids, networkTools.ids));

@@ -55,7 +55,7 @@ export class NetworkTools implements StageTools {
   readonly selection: Selection;
   readonly #network: () => VersionedRules;
   readonly #actions: () => NetworkActions;
-  /** The teacher has drawn a wall, and the server has taken it. */
+  /** Called when the server has accepted a wall that the teacher has drawn. */
   readonly #onSplit: () => void;
 
   /** Sorted by name. */
@@ -95,12 +95,12 @@ export class NetworkTools implements StageTools {
     return { ids: this.ids, nodes, direction, ruleOf: this.ruleOf };
   }
 
-  /** The caller has to show why a step was rejected. */
+  /** Sends the steps to the server. Returns why one was rejected, or null. The caller has to show that reason. */
   send(steps: readonly NetworkStep[]): Promise<string | null> {
     return carryOut(steps, this.#actions());
   }
 
-  /** If the server rejects a step, the reason appears next to the tools. */
+  /** Like `send`, but the reason for a rejection appears next to the tools. */
   async perform(steps: readonly NetworkStep[]): Promise<string | null> {
     this.problem = await this.send(steps);
     return this.problem;
@@ -183,7 +183,7 @@ export class NetworkTools implements StageTools {
     if (problem === null) this.#onSplit();
   }
 
-  /** Returns false if the key does nothing there. */
+  /** Handles a key press on a focused node. Returns false if the key does nothing there. */
   nodeKey(key: string, id: NodeId): boolean {
     if (this.tool !== 'wall' && this.tool !== 'lasso') return false;
     if (key === ' ') this.toggle(id);

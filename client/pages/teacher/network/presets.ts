@@ -4,6 +4,7 @@ import { halves } from '../../../session/teacher/halves.ts';
 import { bothDirections, applyRule, directionsOf, type RuleOf, type NetworkStep } from './network-steps.ts';
 import type { LinkDirection } from '../../../views/stage/stage-state.svelte.ts';
 
+/** What a preset is applied to: all nodes (`ids`), and the selected `nodes` or link `direction`. */
 export interface PresetTarget {
   /** Sorted by name. */
   readonly ids: readonly NodeId[];
@@ -16,6 +17,7 @@ export interface Preset {
   readonly id: PresetId;
   readonly name: string;
   readonly description: string;
+  /** What the teacher has to select first. */
   readonly needs: 'nothing' | 'node' | 'nodes' | 'link';
   readonly steps: (target: PresetTarget) => readonly NetworkStep[];
 }
@@ -134,5 +136,3 @@ export function canApply(preset: Preset, { ids, nodes, direction }: PresetTarget
       return direction !== null;
   }
 }
-
-/** If the number is odd, the first half has one more. */

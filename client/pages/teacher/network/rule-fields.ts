@@ -16,6 +16,7 @@ type NumericKey<Of> = {
 export type NumericRuleField = NumericKey<Rule>;
 export type NumericConditionField = NumericKey<Condition>;
 
+/** This list and those below are the values at which the sliders stop. */
 const TIMES_MS = [5, 10, 20, 50, 100, 150, 200, 300, 500, 1_000, 2_000, 5_000, 10_000, 30_000];
 const SHARES = [0.01, 0.02, 0.05, 0.1, 0.15, 0.2, 0.3, 0.4, 0.5, 0.7, 0.9, 1];
 const BURSTS = [2, 3, 4, 5, 8, 10, 20, 50, 100];

@@ -4,13 +4,13 @@
   import Button from '../../../ui/Button.svelte';
   import { shortcut } from '../../../ui/shortcut.ts';
 
-  /** Below whatever the stage shows while a plan is taught: where it is, and the one button that moves it on. */
+  /** The bar below the stage while a plan is taught. It shows the current step, and has the button that moves on. */
   interface Props {
     view: PlanView;
     actions: PlanActions;
     /** Shows all steps beside the stage, or hides them again. */
     onsteps: () => void;
-    /** Of another teacher's page for this room. Null if that would bring simulated students of its own. */
+    /** The URL of a second teacher's page for this room. Null if that page would start its own simulated students. */
     teachUrl: (() => string) | null;
   }
   const { view, actions, onsteps, teachUrl }: Props = $props();
@@ -55,7 +55,10 @@
     if (!isBusy) problem = await actions.back();
   }
 
-  /** Clickers send Page Down and Page Up, or the arrows. Those two keys also work if a switch or a list has the focus. */
+  /**
+   * Presentation clickers send arrows, or Page Up and Down. The page keys also work if a switch or a list has the
+   * focus.
+   */
   function onkeydown(event: KeyboardEvent): void {
     const isPageKey = event.key === 'PageDown' || event.key === 'PageUp';
     const isInText = event.target instanceof Element && event.target.closest('textarea, dialog') !== null;

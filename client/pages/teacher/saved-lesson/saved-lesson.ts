@@ -5,7 +5,7 @@ import SavedLesson from './SavedLesson.svelte';
 /** As wide as a sheet of paper; pictures are drawn for it. */
 const WIDTH = '60rem';
 
-/** One file that any browser opens, without a network. It looks like the page that made it. */
+/** Renders the rounds into one HTML file that needs no network, with the styles of the current page. */
 export async function savedLessonOf(
   title: string,
   rounds: readonly PlayedRound[],
@@ -14,7 +14,7 @@ export async function savedLessonOf(
   const target = document.createElement('main');
   Object.assign(target.style, { position: 'absolute', left: '-200rem', width: WIDTH });
   document.body.append(target);
-  const book = mount(SavedLesson, { target, props: { title, rounds, boards } });
+  const component = mount(SavedLesson, { target, props: { title, rounds, boards } });
   await tick();
   // Pictures are measured in one frame, and drawn in the next.
   for (const _frame of ['laid out', 'drawn']) await new Promise(requestAnimationFrame);
@@ -22,7 +22,7 @@ export async function savedLessonOf(
   head.textContent = title;
   const styles = `${stylesOf(target)} body { max-width: ${WIDTH}; margin: 0 auto; padding: 2rem 1.25rem } `;
   const html = `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">${head.outerHTML}<style>${styles}</style><body><main>${target.innerHTML}</main></body></html>`;
-  await unmount(book);
+  await unmount(component);
   target.remove();
   return new Blob([html], { type: 'text/html' });
 }

@@ -3,7 +3,7 @@
   import Button from '../../../ui/Button.svelte';
   import type { TeacherControls } from './watch.ts';
 
-  /** Takes what the projector shows off the phones, or puts it there. During a lab, the phones belong to the lab. */
+  /** A button that puts this demonstration on the students' phones, or takes it away. It's hidden during a lab. */
   const { name, teacher }: { name: Watch; teacher: TeacherControls } = $props();
   const { snapshot, pageState } = $derived(teacher);
   const offline = $derived(snapshot.server !== 'connected');

@@ -10,7 +10,7 @@
   import OnPhones from './OnPhones.svelte';
   import type { WatchProps } from './watch.ts';
 
-  /** One large sentence, the class with the messages of one protocol, and a picture of that protocol's own beside it. */
+  /** The layout of a demonstration: a headline, the mesh with one protocol's messages, and `children` beside it. */
   interface Props {
     name: Watch;
     watch: WatchProps;

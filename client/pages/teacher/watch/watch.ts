@@ -5,7 +5,7 @@ import type { TeacherLessonView } from '../../../session/teacher/lesson/lesson-v
 import type { StageState } from '../../../views/stage/stage-state.svelte.ts';
 import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 
-/** What each of the four demonstrations (gossip, clocks, leader, board) gets, live or in a recording. */
+/** The props of each of the four demonstrations (gossip, clocks, leader, board), live or in a recording. */
 export type WatchProps = {
   readonly classSnapshot: ClassSnapshot;
   /** The moment at which moving messages are drawn. Null if none are. */

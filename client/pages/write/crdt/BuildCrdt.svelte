@@ -15,13 +15,13 @@
   const bench = new CrdtWorkbench();
   /** The number of the step that the page shows. ‘Try it’ checks all of them. */
   let current = $state(bench.everPassed.next);
-  /** By the step's number. */
+  /** How many hints are shown, by the step's number. */
   const hintsShown = $state<Record<number, number>>({});
   const { checked, problem, isTrying, passed, triedCode } = $derived(bench);
   const step = $derived(CRDT_STEPS[current - 1]!);
   const result = $derived(checked.get(current));
   const hints = $derived(step.hints.slice(0, hintsShown[current] ?? 0));
-  const isOld = $derived(triedCode !== null && triedCode !== bench.code);
+  const isResultStale = $derived(triedCode !== null && triedCode !== bench.code);
 
   const help = crdtHelp();
   const editor = new ProjectEditor({ file: CRDT_FILE, help, bench, ontried: markLine, verdict });
@@ -32,12 +32,12 @@
   }
 
   function markLine(): void {
-    if (isOld) return;
+    if (isResultStale) return;
     if (problem) editor.show(problem.line, problem.message);
     else editor.show(result?.finding?.line ?? null, result?.finding?.says ?? null);
   }
 
-  function turnTo(number: number): void {
+  function showStep(number: number): void {
     current = number;
     const from = bench.code.search(new RegExp(`^export const ${step.type}\\b`, 'm'));
     if (from >= 0) editor.scrollTo(from);
@@ -59,9 +59,9 @@
 
 {#snippet actions()}
   <Button look="main" title="Ctrl+Enter" onclick={editor.attempt} disabled={isTrying}>Try it</Button>
-  <p role="status" class={passed === CRDT_STEPS.length && !isOld ? 'good' : 'dim'}>
+  <p role="status" class={passed === CRDT_STEPS.length && !isResultStale ? 'good' : 'dim'}>
     {#if isTrying}Playing stories…
-    {:else if isOld}You have changed the code since.
+    {:else if isResultStale}You have changed the code since.
     {:else if triedCode !== null}{passed} of {CRDT_STEPS.length} steps passed.{/if}
   </p>
 {/snippet}
@@ -77,7 +77,7 @@
   <div class="steps" role="group" aria-label="Steps">
     {#each CRDT_STEPS as { title }, index (title)}
       {@const state = stateOf(index + 1)}
-      <button type="button" aria-pressed={current === index + 1} onclick={() => turnTo(index + 1)}>
+      <button type="button" aria-pressed={current === index + 1} onclick={() => showStep(index + 1)}>
         <b class={{ good: state === 'passed', alarm: state === 'broken' }}>{SIGNS[state] || index + 1}</b>
         {title}
         {#if state === 'open' && bench.everPassed.has(index + 1)}<span class="small">(passed before)</span>{/if}
@@ -101,13 +101,13 @@
       on three nodes, and some longer ones.
     </p>
     {#if current < CRDT_STEPS.length}
-      <p><Button onclick={() => turnTo(current + 1)}>Go on to step {current + 1}</Button></p>
+      <p><Button onclick={() => showStep(current + 1)}>Go on to step {current + 1}</Button></p>
     {/if}
   {:else if step.needs !== undefined && triedCode !== null && !isTrying}
     <p class="dim">This step is checked once step {step.needs} is passed.</p>
   {/if}
 
-  <!-- They stay when a step is passed: they may describe a smaller state than the student's. -->
+  <!-- Hints stay when a step is passed, because they may describe a smaller state than the student's. -->
   <section class="stack" aria-label="Hints">
     {#each hints as hint, nth (hint)}<p><b>Hint {nth + 1}.</b> <WithCode text={hint} /></p>{/each}
     {#if hints.length < step.hints.length}

@@ -13,7 +13,7 @@ export class CrdtWorkbench {
   code = $state(ownCode(CRDT_PROJECT)?.changed[CRDT_FILE] ?? starter);
   /** By the step's number. A step that hasn't been checked is missing. */
   checked = $state.raw<ReadonlyMap<number, CheckedStep>>(new Map());
-  /** Why the file as a whole has stopped. */
+  /** An error that stopped the whole file from running, or null. */
   problem = $state.raw<CodeProblem | null>(null);
   isTrying = $state(false);
   /** False if the browser couldn't store the code. */
@@ -37,7 +37,7 @@ export class CrdtWorkbench {
   async try(): Promise<void> {
     const attempt = (this.lastAttempt += 1);
     const { code } = this;
-    // Code that runs out of memory takes its frame with it.
+    // Code that runs out of memory kills the sandbox's iframe, so a sandbox that didn't answer is replaced.
     if (this.problem?.message === NO_ANSWER) {
       this.sandbox.remove();
       this.sandbox = new Sandbox();

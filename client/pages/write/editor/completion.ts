@@ -6,16 +6,16 @@ import type { EditorHelp } from './contracts.ts';
 /** `host`, `this.host` or `this.#host`, then the members that lead on from it, a dot, and what has been typed since. */
 const AFTER_HOST = /(?:^|[^\w$.#]|\.\.\.)(?:this\.#?)?host((?:\s*[?!]?\.[\w$]+)*)\s*[?!]?\.([\w$]*)$/;
 
-/** No chain of members is longer. */
+/** How far back from the cursor to look for a chain such as `host.tree.`. */
 const MAX_CHAIN_LETTERS = 200;
 
-const NO_CODE = ['LineComment', 'BlockComment', 'String', 'TemplateString'];
+const NON_CODE_NODES = ['LineComment', 'BlockComment', 'String', 'TemplateString'];
 
 /** Completes the members of `host`. The language's own sources add keywords and local names. */
 export const hostCompletion =
   (hostMembers: EditorHelp['hostMembers']): CompletionSource =>
   ({ state, pos }) => {
-    if (NO_CODE.includes(syntaxTree(state).resolveInner(pos, -1).name)) return null;
+    if (NON_CODE_NODES.includes(syntaxTree(state).resolveInner(pos, -1).name)) return null;
     const [, chain, typed] = AFTER_HOST.exec(state.sliceDoc(Math.max(0, pos - MAX_CHAIN_LETTERS), pos)) ?? [];
     if (chain === undefined || typed === undefined) return null;
     const options = hostMembers(chain.match(/[\w$]+/g) ?? []).map(completionOf);

@@ -41,7 +41,7 @@ const WRAPPERS = ['AmbientDeclaration', 'NamespaceDeclaration', 'Block', 'Export
 const DECLARATIONS = ['InterfaceDeclaration', 'TypeAliasDeclaration', 'ClassDeclaration', 'AmbientFunctionDeclaration'];
 const MEMBERS = ['PropertyType', 'MethodType', 'PropertyDeclaration', 'MethodDeclaration'];
 
-/** Students can edit their lab's types, and these may refer to themselves. */
+/** Limits how many types one query follows. Students can edit their lab's types, and make them recursive. */
 const MAX_LOOKUPS = 200;
 
 export class Contract {
@@ -57,7 +57,7 @@ export class Contract {
     for (const text of texts) this.#collect({ node: typescript.parse(text).topNode, text, scope: new Map() });
   }
 
-  /** Of all declarations, in their order. */
+  /** The names of all declarations, in source order. */
   get names(): readonly string[] {
     return [...this.#declarations.keys()];
   }
@@ -108,7 +108,7 @@ export class Contract {
       case 'TypeName':
         return this.#membersOf(type.scope.get(textOf(type)) ?? this.#declarations.get(textOf(type)));
       case 'ParameterizedType':
-        return this.#membersOf(this.#applied(type));
+        return this.#membersOf(this.#instantiate(type));
       case 'IndexedType': {
         const key = parts[1] && textOf(parts[1]).slice(1, -1);
         return this.#membersOf(this.#membersOf(parts[0]).find(({ name }) => name === key)?.type);
@@ -127,7 +127,7 @@ export class Contract {
   }
 
   /** The declaration of `Name<A, B>`, with its parameters bound to `A` and `B`. */
-  #applied(type: Syntax): Syntax | undefined {
+  #instantiate(type: Syntax): Syntax | undefined {
     const name = textOf(typesIn(type)[0] ?? type);
     const given = typesIn(childOf(type, 'TypeArgList'));
     if (name === 'Partial' || name === 'Readonly') return given[0];
@@ -183,7 +183,7 @@ function docOf({ prevSibling: comment }: SyntaxNode, text: string): string {
     .trim();
 }
 
-/** Takes back the line breaks of a formatter, and the commas that come with them. */
+/** Joins formatted code into one line, without its trailing commas. */
 const oneLine = (code: string): string =>
   code
     .replace(/([([])\n\s*/g, '$1')

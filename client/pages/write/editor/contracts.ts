@@ -11,7 +11,7 @@ import raftText from '../raft/download/netsplit.d.ts?raw';
 export interface EditorHelp {
   /** The members of `host`, or of what this path leads to from there. */
   readonly hostMembers: (path: readonly string[]) => readonly Member[];
-  /** To be read beside the code, the most important first. */
+  /** The declarations to show beside the code, the most important first. */
   readonly reference: () => readonly Declared[];
 }
 

@@ -50,13 +50,13 @@ const theme = EditorView.theme({
   '.cm-tooltip.cm-completionInfo': { padding: '8px 12px', whiteSpace: 'normal' },
   '.cm-completionInfo code': { fontFamily: 'var(--font-mono)', fontSize: '0.9em' },
   '.cm-completionInfo p': { margin: '0 0 6px' },
-  // Without room beside the list, it would cover the list. CodeMirror places it with inline styles.
+  // If a completion's info has no room beside the list, it goes below it. This overrides CodeMirror's inline styles.
   '.cm-tooltip.cm-completionInfo:is(.cm-completionInfo-left-narrow, .cm-completionInfo-right-narrow)': {
     inset: '100% -1px auto !important',
     width: 'auto',
     maxWidth: 'none !important',
   },
-  // Below a list that is above the cursor, it would cover what is being typed.
+  // If the list is above the cursor, the info goes above the list, so that it doesn't cover what is being typed.
   '.cm-tooltip-above .cm-tooltip.cm-completionInfo:is(.cm-completionInfo-left-narrow, .cm-completionInfo-right-narrow)':
     { inset: 'auto -1px 100% !important' },
 });
@@ -140,7 +140,8 @@ export class Editor {
         javascript({ typescript: true }),
         javascriptLanguage.data.of({ autocomplete: hostCompletion(this.#help.hostMembers) }),
         autocompletion({ icons: false }),
-        // Large windows zoom the page, and CodeMirror only allows for that in this mode. It cuts off what sticks out.
+        // Large windows zoom the page, which CodeMirror only handles with absolute tooltips. Those are clipped at the
+        // editor's edge, so they must stay inside it.
         tooltips({ position: 'absolute', tooltipSpace: ({ scrollDOM }) => scrollDOM.getBoundingClientRect() }),
         syntaxHighlighting(colours),
         theme,

@@ -57,8 +57,11 @@ export class Workbench {
   trial = $state.raw<Trial | null>(null);
   /** The student's own code that a starter has replaced. It can be restored until the next edit. */
   replaced = $state.raw<ProtocolCode | null>(null);
+  /** Whether the student began with the starter that has a planted bug. */
   hadBug = $state(false);
+  /** Whether the student's node runs this code in class. */
   isUsed = $state(false);
+  /** False if the browser couldn't store the code. */
   isSaved = $state(true);
   private builtIn: ReadonlyMap<string, string> = new Map();
   /** Two classes run in parallel, because every device has at least two cores. */
@@ -142,7 +145,7 @@ export class Workbench {
     const play = async (sandbox: Sandbox, i: number) => {
       const show = (fields: Partial<Trial>) => {
         parts[i] = { ...parts[i]!, ...fields };
-        if (trialNumber === this.lastTrial) this.trial = sumOf(parts);
+        if (trialNumber === this.lastTrial) this.trial = mergeTrials(parts);
       };
       const first = i * runsPerSandbox;
       const count = Math.max(0, Math.min(runsPerSandbox, totalRuns - first));
@@ -158,10 +161,10 @@ export class Workbench {
       });
     };
     await Promise.all(this.sandboxes.map(play));
-    return sumOf(parts);
+    return mergeTrials(parts);
   }
 
-  /** Null if the code fails, or takes too long. */
+  /** Replays `round` with changes to its messages, for ‘What if?’. Null if the code fails, or takes too long. */
   async playAgain(changes: readonly MessageAction[], before: readonly MessageAction[] | null): Promise<WhatIf | null> {
     const { lab, code, round } = this;
     const order = { does: 'what if', lab, code, round, changes, before } satisfies WhatIfOrder;
@@ -188,7 +191,7 @@ function combined<Verdict extends MeasureVerdict | PropertyVerdict>(
   return [...byKey.values()];
 }
 
-function sumOf(parts: readonly Trial[]): Trial {
+function mergeTrials(parts: readonly Trial[]): Trial {
   const measures = combined(
     parts.flatMap((part) => part.measures),
     (a, b) => ({

@@ -33,6 +33,7 @@ export class RaftWorkbench {
   steps = $state.raw(UNTRIED_STEPS);
   /** The step that failed, with the run that shows it. */
   broken = $state.raw<{ readonly step: number; readonly finding: Finding } | null>(null);
+  /** An error that stopped the whole file from running, or null. */
   problem = $state.raw<CodeProblem | null>(null);
   isTrying = $state(false);
   /** Whether `steps` and `broken` are about the code as it is now. */

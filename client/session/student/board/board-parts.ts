@@ -66,7 +66,7 @@ function partsOf(engines: readonly EngineFactory[], missingEngine: string | null
   };
 }
 
-/** Returns a function to call when a teacher's page begins to watch. */
+/** Starts tracking clocks and reporting edits. Returns a function to call when a teacher's page begins to watch. */
 function startBackgroundTasks(board: Board, { node, timeSync, self, ownName, timers }: BoardHost): () => void {
   board.ownName = ownName;
   trackAuthorClocks(board, () => offsetsOf(self, timeSync), timers);
@@ -159,6 +159,7 @@ type LedgerView = Readonly<Record<Fate, number>> & { readonly entries: readonly 
 
 type LedgerViews = { [engine: string]: LedgerView };
 
+/** With more edits than this, `ledger()` works in slices, and returns a promise. */
 const MAX_EDITS_AT_ONCE = 500;
 
 /** After this long, the tab's other tasks get their turn. */

@@ -7,7 +7,7 @@ import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { BoardConsole } from '../board/board-parts.ts';
 import type { BoardCalls, StudentNode } from '../student-node.ts';
 
-/** Until this tab takes part in an election. */
+/** What `election.state()` returns until this tab takes part in an election. */
 const NOBODY_ELECTED: ElectionState = { algorithm: null, role: 'follower', leader: null, term: 0 };
 
 const TRACE_LIMIT = 1_000;

@@ -8,7 +8,7 @@ import type { NodeState, Report } from '#src/wire/link-messages.ts';
 import type { Timers } from '../../../platform/time/timers.ts';
 import type { PeerView } from '../snapshot/peer-view.ts';
 
-/** One report has everything that changed in this time. */
+/** A report waits this long after a change, so that it includes the changes that follow. */
 const REPORT_DELAY_MS: Milliseconds = 200;
 
 /** How often to report even without a change, because round trips vary all the time. */

@@ -28,7 +28,7 @@ import type { RoomConnection } from '../../room-connection.ts';
 /** Often enough for a live view, and rarely enough to batch events. */
 export const SEND_EVERY_MS: Milliseconds = 200;
 
-/** If a burst lasts longer, messages are sampled. */
+/** A burst may use this many seconds of the budget at once. Beyond that, messages are sampled. */
 const BURST_SECONDS = 1;
 
 /** How many notes are kept after the recorder has evicted them: far more than a node writes in one round. */
@@ -71,7 +71,7 @@ export class Telemetry {
   #options: TelemetryOptions;
   #subscriptions = new Map<NodeId, Subscription>();
   #timer: Cancel | null = null;
-  /** A round can outlast the recorder, and a teacher's page that is reloaded needs all of its notes. */
+  /** Lab notes that the recorder has evicted. A teacher's page that is reloaded needs all notes of a long round. */
   #oldNotes: readonly NoteEvent[] = [];
 
   constructor(options: TelemetryOptions) {
@@ -112,17 +112,17 @@ export class Telemetry {
 
 const isLabNote = (event: TraceEvent): event is NoteEvent => event.type === 'note' && LAB_NAMES.has(event.protocol);
 
-/** What a lab notes is for the teacher alone: answers, choices and roles. So is students' code, also on the board. */
+/** Whether only the teacher may see an event: a lab's notes (answers, choices and roles), and students' code. */
 const isSecret = (event: TraceEvent) => (event.type === 'note' && event.kind === 'own code') || isLabNote(event);
 
-/** The detail of a lab's message is for the teacher alone, too: it may show who lies. */
+/** Removes a sent message's detail, which only the teacher may see: it may reveal which node is Byzantine. */
 function withoutDetail(event: TraceEvent): TraceEvent {
   if (event.type !== 'send') return event;
   const { detail: _detail, ...rest } = event;
   return rest;
 }
 
-/** Only the newest round is kept. */
+/** Appends a note, and drops those of other rounds. */
 function withNote(notes: readonly NoteEvent[], note: NoteEvent): readonly NoteEvent[] {
   return [...notes.filter(({ detail }) => detail['round'] === note.detail['round']), note].slice(-MAX_OLD_NOTES);
 }
@@ -135,13 +135,16 @@ const minSamplingLevel = (nodes: number) => Math.max(0, Math.ceil(2 * Math.log2(
 class Subscription {
   eventsPerSecond: number;
   #options: TelemetryOptions;
+  /** The recorder's position of the next event to send. */
   #position: number;
   /** Messages before this position aren't reported: nobody was watching when they were sent. */
   #watchedFrom: number;
   /** Notes that are older than anything in the recorder. The first batch begins with them. */
   readonly #oldNotes: TraceEvent[];
   readonly #allowance: EventRate;
+  /** The sampling level: one in 2^level messages is reported. */
   #level = 0;
+  /** Events that were dropped before they could be sent. The next batch reports their number. */
   #lost = 0;
   /** How many sending intervals have passed without a batch. */
   #skipped = 0;
@@ -158,7 +161,7 @@ class Subscription {
     this.#watchedFrom = after === 0 ? recorder.end : this.#position;
   }
 
-  /** In a large class, heartbeats and the like wait for up to a second. */
+  /** Whether to send a batch now. In a large class, routine events such as heartbeats wait for up to a second. */
   isDue(): boolean {
     const { recorder, classSize } = this.#options;
     const isDue =

@@ -26,10 +26,11 @@ export interface LessonView extends Pick<
   /** False for a question of the teacher's own. */
   readonly hasProtocol: boolean;
   readonly answers: readonly string[];
+  /** This student's answer, or null. */
   readonly chosen: string | null;
   /** How many chose each answer. Null until the teacher shows it. */
   readonly shown: { readonly [text: string]: number } | null;
-  /** Null before the round, and for students who watch. */
+  /** This student's role. Null before the round, and for students who watch. */
   readonly role: Role | null;
   readonly choices: readonly {
     readonly question: string;
@@ -37,14 +38,15 @@ export interface LessonView extends Pick<
     readonly label: string;
   }[];
   readonly isInTeam: boolean;
-  /** Of the players that the result is about, group by group. Empty until the round is over. */
+  /** The names of the players that the result is about, group by group. Empty until the round is over. */
   readonly names: readonly string[];
   /** The first node of this student's group. Null before the round, and for students who watch. */
   readonly opener: NodeId | null;
   /** The result for this student. */
   readonly own: string | null;
-  /** Empty until the round is over. */
+  /** The right answers. Empty until the round is over. */
   readonly right: readonly string[];
+  /** The lab's explanation. Null until the round is over. */
   readonly why: string | null;
   /** The student's own code runs, and `problem` says why it has stopped. Null if the lab's protocol runs. */
   readonly ownCode: { readonly problem: string | null } | null;

@@ -51,6 +51,7 @@ export interface ImposedFaultsView {
   readonly clockAheadMs: Milliseconds;
   readonly driftPpm: number;
   readonly slowMs: Milliseconds;
+  /** The shares of outgoing and of incoming messages that are lost, from 0 to 1. */
   readonly sendOmission: number;
   readonly receiveOmission: number;
 }
@@ -70,6 +71,7 @@ export interface StudentSnapshot {
   readonly mayUnplug: boolean;
   /** Sorted by name. */
   readonly peers: readonly PeerView[];
+  /** Whether this node keeps only a few neighbours, as in a large class. */
   readonly partial: boolean;
   /** Null if it isn't in an election. */
   readonly election: ElectionPicture | null;
@@ -86,7 +88,7 @@ export interface StudentSnapshot {
   readonly lesson: LessonView | null;
   /** The demonstration that the teacher has put on the phones. An open lab hides it. */
   readonly watching: Watch | null;
-  /** An open lab hides it, too, and it hides the demonstration. */
+  /** The puzzle or example on the phones. An open lab hides the exercise, and the exercise hides the demonstration. */
   readonly exercise: Exercise | null;
   readonly rumour: KnownRumour | null;
 }

@@ -37,7 +37,7 @@ const MINUTE_MS: Milliseconds = 60_000;
 /** Spreads the redraws of one machine's idle pages, whose clocks all show the next minute at once. */
 const JITTER_MS: Milliseconds = 3_000;
 
-const TOUCHES = ['pointermove', 'pointerdown', 'keydown', 'wheel', 'focus'] as const;
+const INPUT_EVENTS = ['pointermove', 'pointerdown', 'keydown', 'wheel', 'focus'] as const;
 
 const SHOWN_DELIVERIES = 50;
 
@@ -89,13 +89,13 @@ export class StudentSession implements StudentActions {
     });
     this.#publisher.start();
     this.#updateClocks();
-    for (const touch of TOUCHES) addEventListener(touch, this.#onTouch, { passive: true });
+    for (const touch of INPUT_EVENTS) addEventListener(touch, this.#onTouch, { passive: true });
   }
 
   stop(): void {
     this.#unsubscribe?.();
     clearTimeout(this.#clockTimer);
-    for (const touch of TOUCHES) removeEventListener(touch, this.#onTouch);
+    for (const touch of INPUT_EVENTS) removeEventListener(touch, this.#onTouch);
     this.#publisher.stop();
   }
 
@@ -230,7 +230,10 @@ export class StudentSession implements StudentActions {
     );
   }
 
-  /** An idle page shows minutes. With each, it also shows the latest round trips and logical clocks. */
+  /**
+   * How long until the page must be redrawn without a change. An idle page only does so when the minute changes, and
+   * then also shows the latest round trips and logical clocks.
+   */
   #staleIn(): Milliseconds {
     if (this.#isAnimating()) return TICK_MS;
     const nextMinuteMs = MINUTE_MS - (this.#clocks.own.wallClockMs % MINUTE_MS);

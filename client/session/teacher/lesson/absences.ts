@@ -9,8 +9,8 @@ export class Absences {
   #since = new Map<NodeId, Milliseconds>();
 
   /**
-   * A tab that died without a goodbye stays listed for minutes, so what counts is who is connected to it. Without the
-   * server, only this page can tell.
+   * Which of `ids` have been disconnected for `GONE_AFTER_MS`. A tab that died without a goodbye stays in the roster
+   * for minutes, so only its connection to the server or to this page counts.
    */
   gone(
     ids: readonly NodeId[],

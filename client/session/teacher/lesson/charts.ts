@@ -21,6 +21,7 @@ export interface Cell {
   readonly settings: Lesson['settings'];
   /** Null if the class hasn't played it. */
   readonly measures: readonly Measurement[] | null;
+  /** Whether these are the settings of the current round. */
   readonly isNow: boolean;
 }
 
@@ -34,6 +35,7 @@ export interface Plot {
     /** One for each value. */
     readonly theory: readonly (number | null)[];
     readonly dots: readonly {
+      /** An index into `values`. */
       readonly at: number;
       readonly value: number;
       readonly isNow: boolean;
@@ -41,6 +43,7 @@ export interface Plot {
   }[];
 }
 
+/** A scatter plot. `x` and `y` are the labels of its axes. */
 export interface Dots {
   readonly x: string;
   readonly y: string;

@@ -32,6 +32,7 @@ export interface LessonNow {
   readonly rounds: readonly PlayedRound[];
 }
 
+/** Works out the teacher's view of the open lab, from the lesson's state and what the nodes have reported. */
 export function leadView({ lab, lesson, notes, nodes, rounds }: LessonNow): TeacherLessonView {
   const people = nodes.filter(({ isClassmate }) => !isClassmate);
   const counts = lesson.answers ?? countsOf(notes, lesson);
@@ -149,7 +150,10 @@ function factOf({ reported, at }: PlayerView<AnyLabTypes>): Fact | null {
   return fields.length === 0 ? null : Object.fromEntries(fields.map((field) => [field, reported[field]]));
 }
 
-/** `isEarly`: the teacher didn't wait for the last step. So the round confirms no answer, and isn't in the plots. */
+/**
+ * A round's result. If `isEarly`, the teacher didn't wait for the last step, so the round confirms no answer, and isn't
+ * in the plots.
+ */
 export function resultOf(
   lab: AnyLab,
   lesson: Pick<Lesson, 'settings' | 'question' | 'isDisturbed'>,
@@ -166,11 +170,11 @@ export function resultOf(
   );
   const shown = lab.outcome(groups, settings);
   return {
-    // The room's state takes no long texts, and nodes can cause them.
+    // The room's state rejects long texts, and a node's report could make this one long.
     result: shortened(isEarly ? `Ended early. ${result}` : result, MAX_LESSON_TEXT),
     // If somebody has left, the outcome may not be one of the answers.
     outcome: !isEarly && question?.answers.includes(shown) ? shown : null,
-    // What only has to hold in the end isn't broken by a round that didn't get there.
+    // A round that ended early can only have broken an ‘always’ property.
     broken: brokenProperties(lab, settings, groups).flatMap(({ kind, name }) =>
       isEarly && kind !== 'always' ? [] : name,
     ),
@@ -180,11 +184,12 @@ export function resultOf(
   };
 }
 
-/** The first one ended like most others, and has as much to tell as possible. */
+/** Sorts the teams' endings: the most common outcome first and, among those, the longest story. */
 export function typicalFirst(endings: readonly Ending[]): readonly Ending[] {
-  const alike = (one: Ending) => endings.filter(({ outcome }) => outcome === one.outcome).length;
-  const told = ({ story }: Ending) => (story === null ? 0 : typeof story === 'string' ? 1 : 1 + story.moments.length);
-  return endings.toSorted((a, b) => alike(b) - alike(a) || told(b) - told(a));
+  const sameOutcomeCount = (one: Ending) => endings.filter(({ outcome }) => outcome === one.outcome).length;
+  const storyLength = ({ story }: Ending) =>
+    story === null ? 0 : typeof story === 'string' ? 1 : 1 + story.moments.length;
+  return endings.toSorted((a, b) => sameOutcomeCount(b) - sameOutcomeCount(a) || storyLength(b) - storyLength(a));
 }
 
 function measurementsOf(
@@ -238,7 +243,7 @@ function tableOf(
   };
 }
 
-/** The address has everything that determines the run. */
+/** A link to the replay of a simulated run. Its address has everything that determines the run. */
 function runOf(lab: AnyLab, { settings }: Lesson, [all]: readonly Group<AnyLabTypes>[]): TeacherLessonView['run'] {
   const run = all ? (lab.uses?.simulator?.runToShow(all) ?? null) : null;
   if (run === null) return null;

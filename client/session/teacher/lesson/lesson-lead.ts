@@ -35,7 +35,7 @@ import type { TeacherLessonView } from './lesson-view.ts';
 import type { PlayedRound } from './played-round.ts';
 import { fetchLab } from '../../guarded-lab.ts';
 
-const LOOK_EVERY_MS: Milliseconds = 200;
+const POLL_EVERY_MS: Milliseconds = 200;
 
 /** How long to wait for the nodes' last reports of a round before the result is shown without them. */
 const LAST_REPORTS_TIMEOUT_MS: Milliseconds = 5_000;
@@ -55,7 +55,9 @@ const TEAM_LINKS_TIMEOUT_MS: Milliseconds = 20_000;
  */
 const TAKE_OVER_MS: Milliseconds = 3_000;
 
-/** Enough for a group of three and one of four, and for a majority even if a few nodes fail. */
+/**
+ * Simulated students fill a class up to this size: groups of three and four, and a majority even if a few nodes fail.
+ */
 const MIN_NODES = 7;
 
 /** Leads a class through a lab. Its state is only in the room's state, so a reloaded page can continue. */
@@ -65,7 +67,7 @@ export class LessonLead {
   readonly #shared: SharedLesson;
   #lab: AnyLab | null = null;
   #notes: { readonly round: string; readonly notes: RoundState } | null = null;
-  #isActing = false;
+  #isSendingOrders = false;
   /** The number of simulated students before a lab added more. Closing the lab restores it. */
   #classmatesBefore: number | null = null;
   /** Which reports must arrive before the result is shown. Null while the round is running. */
@@ -105,7 +107,7 @@ export class LessonLead {
 
   /** Resolves once the question is asked, and the simulated students that the lab needs are here. */
   async open(name: string, overrides: Lesson['settings'] = {}): Promise<void> {
-    await this.#addClassmates(await this.#askAbout(name, overrides)).catch((error: unknown) => {
+    await this.#addClassmates(await this.#askLabQuestion(name, overrides)).catch((error: unknown) => {
       // Closing the lab sends simulated students away, even those who are still joining.
       if (this.#lesson.lab !== null) throw error;
     });
@@ -113,11 +115,11 @@ export class LessonLead {
 
   /** Like `open`, but resolves as soon as the question is asked. If simulated students can't join, playing says so. */
   async begin(name: string, overrides: Lesson['settings'] = {}): Promise<void> {
-    this.#addClassmates(await this.#askAbout(name, overrides)).catch(() => {});
+    this.#addClassmates(await this.#askLabQuestion(name, overrides)).catch(() => {});
   }
 
   /** @returns how many more nodes the lab needs */
-  async #askAbout(name: string, overrides: Lesson['settings']): Promise<number> {
+  async #askLabQuestion(name: string, overrides: Lesson['settings']): Promise<number> {
     const lab = await fetchLab(name);
     if (lab === null || lab === ownQuestion) throw new Error(`unknown-lab: There is no lab ‘${name}’.`);
     for (const [setting, value] of Object.entries(overrides))
@@ -171,7 +173,7 @@ export class LessonLead {
     return { ...NO_LESSON, turn, number: number + 1, lab: lab.name, settings, question, size, teams } satisfies Lesson;
   }
 
-  /** Without the server, nobody can join. */
+  /** Adds simulated students. It does nothing while the server is away, because nobody can join then. */
   async #addClassmates(count: number): Promise<void> {
     const { classmateCount: classmatesHere, roomConnection } = this.#observer;
     if (count <= 0 || !roomConnection.signaling.connected) return;
@@ -183,7 +185,7 @@ export class LessonLead {
     return this.#observer.nodes().flatMap(({ id, present }) => (present ? [id] : []));
   }
 
-  /** After the result, closes the lab. A round that can't end is played again. */
+  /** Moves on to the next phase. After the result, it closes the lab. A round that can't end is played again. */
   async next(): Promise<void> {
     const lesson = this.#lesson;
     const lab = await this.#labOf(lesson);
@@ -245,10 +247,10 @@ export class LessonLead {
     const before = this.#classmatesBefore ?? classmateCount;
     const people = this.#observer.nodes().filter(({ present, isClassmate }) => present && !isClassmate);
     const wanted = Math.max(before, minNodes - people.length);
-    // Those that a lab has only just called may not be counted yet.
-    const haveBeenCalled = this.#classmatesBefore !== null;
+    // Simulated students that a lab has only just added may not be in `classmateCount` yet.
+    const hasLabAddedSome = this.#classmatesBefore !== null;
     this.#classmatesBefore = wanted > before ? before : null;
-    if (haveBeenCalled || wanted !== classmateCount) await this.#observer.classmates(wanted);
+    if (hasLabAddedSome || wanted !== classmateCount) await this.#observer.classmates(wanted);
   }
 
   /** The rounds that this class has played, as far as this page has seen them. */
@@ -290,7 +292,7 @@ export class LessonLead {
     this.#ending = null;
     this.#rules = [];
     const isStillDue = isAt(lesson);
-    const readyNodes = await this.#gather(lab, lesson);
+    const readyNodes = await this.#waitForPlayers(lab, lesson);
     if (!isStillDue(this.#lesson)) return;
     const sizes = sizesFor(lab, lesson, readyNodes.length);
     if (sizes.length === 0) return this.#askAgain(lab, lesson, readyNodes);
@@ -321,7 +323,7 @@ export class LessonLead {
   }
 
   /** Waits for the nodes that are on their way, and returns those that can play. */
-  async #gather(lab: AnyLab, lesson: Lesson): Promise<readonly NodeId[]> {
+  async #waitForPlayers(lab: AnyLab, lesson: Lesson): Promise<readonly NodeId[]> {
     const observer = this.#observer;
     const joined = () =>
       observer.nodes().flatMap(({ id, present, state }) => (present && state === 'joined' ? id : []));
@@ -353,7 +355,7 @@ export class LessonLead {
     const { timers } = this.#observer.roomConnection;
     const deadline = timers.now() + withinMs;
     const isStillDue = isAt(this.#lesson);
-    while (!isDone() && isStillDue(this.#lesson) && timers.now() < deadline) await this.#sleep(LOOK_EVERY_MS);
+    while (!isDone() && isStillDue(this.#lesson) && timers.now() < deadline) await this.#sleep(POLL_EVERY_MS);
   }
 
   /** If not everybody fits into the groups, simulated students watch rather than real ones. */
@@ -409,10 +411,13 @@ export class LessonLead {
     return (id) => names.get(id) ?? '';
   }
 
-  /** The teacher has cut a link, paused a node or the like. The lab's own steps don't count. */
+  /**
+   * Marks the round as disturbed, because the teacher has cut a link, paused a node or the like. The lab's own steps
+   * don't count.
+   */
   async disturb(): Promise<void> {
     while (this.#lesson.phase === 'play' && !this.#lesson.isDisturbed)
-      await this.#shared.update({ isDisturbed: true }).catch(() => this.#sleep(LOOK_EVERY_MS));
+      await this.#shared.update({ isDisturbed: true }).catch(() => this.#sleep(POLL_EVERY_MS));
   }
 
   #sleep(ms: Milliseconds): Promise<void> {
@@ -434,7 +439,7 @@ export class LessonLead {
   /** Runs on a timer, because a hidden page isn't drawn but still has to lead its class. */
   #schedulePoll(): void {
     const { timers } = this.#observer.roomConnection;
-    this.#timer = timers.after(LOOK_EVERY_MS, () => {
+    this.#timer = timers.after(POLL_EVERY_MS, () => {
       this.#schedulePoll();
       const lesson = this.#lesson;
       const lab = this.#lab;
@@ -467,7 +472,10 @@ export class LessonLead {
     this.#changed();
   }
 
-  /** Records in the state when a step begins and when its orders are sent, so no other page repeats it. */
+  /**
+   * Runs the lab's script. The room's state records when a step begins and when its orders are sent, so that no other
+   * teacher's page repeats it.
+   */
   async #advanceScript(lab: AnyLab, lesson: Lesson): Promise<void> {
     const notes = this.#roundStateOf(lab, lesson);
     const nodes = this.#observer.nodes();
@@ -478,9 +486,9 @@ export class LessonLead {
     if (isOver) await this.#endSoon(lab, lesson);
     else if (progress !== lesson) {
       const changes = { ...progress, ...(progress.step > lesson.step && { hasActed: orders.length === 0 }) };
-      if (await this.#shared.supplement(changes, ({ turn }) => turn === lesson.turn)) await this.#act(orders);
-    } else if (!lesson.hasActed && !this.#isActing && this.#isOverdue(lesson, timers.now()))
-      await this.#act(ordersOf(scriptOf(lab, lesson.settings)[lesson.step]!, notes.groups()));
+      if (await this.#shared.supplement(changes, ({ turn }) => turn === lesson.turn)) await this.#sendOrders(orders);
+    } else if (!lesson.hasActed && !this.#isSendingOrders && this.#isOverdue(lesson, timers.now()))
+      await this.#sendOrders(ordersOf(scriptOf(lab, lesson.settings)[lesson.step]!, notes.groups()));
   }
 
   #isOverdue({ turn }: Lesson, now: Milliseconds): boolean {
@@ -488,32 +496,34 @@ export class LessonLead {
     return now - this.#overdue.since > TAKE_OVER_MS;
   }
 
-  async #act(orders: readonly NodeOrder[]): Promise<void> {
+  async #sendOrders(orders: readonly NodeOrder[]): Promise<void> {
     if (orders.length === 0) return;
     const { number, step } = this.#lesson;
-    this.#isActing = true;
+    this.#isSendingOrders = true;
     try {
-      await Promise.all(orders.map((act) => this.#order(act)));
+      await Promise.all(orders.map((act) => this.#sendOrder(act)));
     } finally {
-      this.#isActing = false;
+      this.#isSendingOrders = false;
     }
     const isStill = (now: Lesson) => now.number === number && now.step === step && !now.hasActed;
     // This page may be changing something else at the moment.
     while (isStill(this.#lesson) && this.#lesson.phase === 'play')
-      await this.#shared.supplement({ hasActed: true }, isStill).catch(() => this.#sleep(LOOK_EVERY_MS));
+      await this.#shared.supplement({ hasActed: true }, isStill).catch(() => this.#sleep(POLL_EVERY_MS));
   }
 
   /** Retries, because the node's page may still be loading, or may not know the round yet. */
-  async #order(act: NodeOrder): Promise<void> {
+  async #sendOrder(act: NodeOrder): Promise<void> {
     for (let tries = 0; tries < MAX_TRIES && this.#lesson.phase === 'play'; tries++) {
       const refusal = await this.#observer.order(act);
       // While the server is away, no reply arrives. Only a decision can be retried: a node mustn't crash twice.
       if (refusal === null || (refusal.code === 'closing' && act.do !== 'decide')) return;
-      await this.#sleep(LOOK_EVERY_MS);
+      await this.#sleep(POLL_EVERY_MS);
     }
   }
 
-  /** Includes earlier events, because this page may have been reloaded. */
+  /**
+   * What the nodes have reported in this round. It includes earlier events, because this page may have been reloaded.
+   */
   #roundStateOf(lab: AnyLab, lesson: Lesson): RoundState {
     const round = `${lesson.number} ${lesson.groups.length}`;
     if (this.#notes?.round !== round) {

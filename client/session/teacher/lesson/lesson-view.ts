@@ -13,7 +13,7 @@ export interface TeacherLessonView {
   readonly title: string;
   /** Whether the lab is played on the shared board. */
   readonly shares: boolean;
-  /** What its result compares there. Null for the whole board. */
+  /** The part of the board that the lab's result compares. Null for the whole board. */
   readonly focus: BoardFocus | null;
   /** The nodes of each team, or of the whole class, in their order. */
   readonly players: Lesson['groups'];
@@ -24,19 +24,24 @@ export interface TeacherLessonView {
   readonly settings: Lesson['settings'];
   /** How many play together, according to the question. */
   readonly size: number;
-  /** 0 if the class plays as a whole, or in pairs and the like. */
+  /** The number of teams. 0 if the class plays as a whole, or in pairs and the like. */
   readonly teams: number;
   /** The setup that leads up to the question. */
   readonly before: string;
+  /** The question. */
   readonly ask: string;
   readonly answers: readonly {
     readonly text: string;
     readonly count: number;
     readonly isRight: boolean;
   }[];
+  /** How many students have answered. */
   readonly answered: number;
+  /** How many real students there are. */
   readonly of: number;
+  /** How many simulated students there are. They don't answer. */
   readonly simulated: number;
+  /** The names of the students who haven't answered yet. */
   readonly missing: readonly string[];
   /** Names of people who still have to choose something. */
   readonly waitingFor: readonly string[];
@@ -82,7 +87,9 @@ export interface TeacherLessonView {
   /** The names of the lab's properties that the round broke. Lessons that were saved earlier lack them. */
   readonly broken?: readonly string[];
   readonly concept: Concept | null;
+  /** The lab's explanation. */
   readonly why: string;
+  /** The lab's variants, each with its label. */
   readonly again: readonly {
     readonly says: string;
     readonly settings: Lesson['settings'];
@@ -106,7 +113,7 @@ export interface LessonActions {
   back(): Promise<string | null>;
   /** Lets nodes choose for the students that the class is waiting for. */
   chooseForThem(): Promise<string | null>;
-  /** Plays the lab again. Null: with the lab's own protocol. */
+  /** Plays the lab again, with that student's code on every node. With null, it plays the lab's own protocol. */
   playCodeOf(id: NodeId | null): Promise<string | null>;
   close(): Promise<string | null>;
 }

@@ -30,8 +30,8 @@ const NO_RESULT = 'Ended early, before there was a result.';
 export const hasGroups = (groups: readonly Group<AnyLabTypes>[]): groups is Groups<AnyLabTypes> => groups.length > 0;
 
 /**
- * The teacher can end a round at any moment, but a lab's sentences describe a round that has got far enough. So a group
- * only counts if it has finished the script, or if the lab says that it has a result already.
+ * Works out a round's result and story. The teacher can end a round at any moment, but a lab's sentences assume that it
+ * got far enough. So a group only counts if it has finished the script, or the lab says that it has a result.
  */
 export async function endRound(round: EndedRound): Promise<RoundEnd> {
   const { lab, lesson, groups } = round;

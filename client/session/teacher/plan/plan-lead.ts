@@ -64,7 +64,9 @@ export class PlanLead {
     return { plan, at, next, isBusy: this.#movesInProgress > 0, isStored: this.#isStored };
   }
 
-  /** Nothing happens in the class until `next`. A wrong plan leaves the current one in place, and null puts it away. */
+  /**
+   * Chooses the plan to teach, which begins with `next`. An invalid plan leaves the current one, and null puts it away.
+   */
   async use(input: unknown): Promise<void> {
     try {
       this.#remember(input === null ? null : notBegun(await checkedPlan(input)));
@@ -91,21 +93,21 @@ export class PlanLead {
   /** Without a plan, it only moves the open lab on. */
   next(): Promise<void> {
     if (this.#taught === null) return this.#lead.next();
-    return this.#inTurn(async (taught) => this.#nextMove(taught)?.make());
+    return this.#enqueueMove(async (taught) => this.#nextMove(taught)?.make());
   }
 
   back(): Promise<void> {
-    return this.#inTurn(async (taught) => {
+    return this.#enqueueMove(async (taught) => {
       if ((this.#openLesson?.phase ?? 'ask') !== 'ask') await this.#lead.back();
       else if (taught.at >= 0) await this.#enter(taught, taught.at - 1);
     });
   }
 
   goTo(index: number): Promise<void> {
-    return this.#inTurn((taught) => this.#enter(taught, index));
+    return this.#enqueueMove((taught) => this.#enter(taught, index));
   }
 
-  #inTurn(move: (taught: TaughtPlan) => Promise<void>): Promise<void> {
+  #enqueueMove(move: (taught: TaughtPlan) => Promise<void>): Promise<void> {
     this.#movesInProgress += 1;
     this.#changed();
     const done = this.#lastMove
@@ -174,7 +176,10 @@ export class PlanLead {
     this.#remember({ ...taught, hasMerged: true });
   }
 
-  /** If the step can't be opened, the plan stays where it was. Before the first step and after the last, nothing is shown. */
+  /**
+   * Opens a step. If that fails, the plan stays where it was. Before the first step and after the last, nothing is
+   * shown.
+   */
   async #enter({ plan, at }: TaughtPlan, index: number): Promise<void> {
     const [left, step] = [plan.steps[at], plan.steps[index]];
     // A wall from free play would spoil the next lab.
@@ -186,7 +191,7 @@ export class PlanLead {
       await this.#lead.close(step && 'watch' in step ? MIN_NODES_FOR_FREE_PLAY : 0);
     }
     this.#remember({ plan, at: index, hasMerged: false });
-    // The lab hides them, but they would be back if the teacher closed it.
+    // Clears the demonstration and the exercise. The lab hides them, but they would be back if the teacher closed it.
     const { watching, exercise } = this.#room.network.choices;
     if (this.#openLesson && (watching || exercise)) await this.#choose({ watching: null, exercise: null });
   }
@@ -219,7 +224,7 @@ export function startLeads(observer: Observer, changed: () => void): Leads {
   return { lesson, plan };
 }
 
-/** The class may read it, so it gives no question away. */
+/** The label of ‘Next’ for a step. The class may read it, so it gives no question away. */
 function announcementOf(step: PlanStep | undefined): string {
   if (step === undefined) return 'Finish';
   if ('question' in step) return 'A question';

@@ -15,7 +15,7 @@ export interface TaughtPlan {
 
 export const TAUGHT_PLANS_KEY = 'netsplit.taught-plans';
 
-/** More rooms than a teacher uses side by side. */
+/** The plans of this many rooms are kept: more than a teacher uses side by side. */
 const MAX_ROOMS = 10;
 
 type Entry = readonly [room: RoomCode, taught: TaughtPlan];

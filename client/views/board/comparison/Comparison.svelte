@@ -34,6 +34,7 @@
     { value: 'costs', name: 'Costs' },
   ] as const;
   let view = $state<(typeof VIEWS)[number]['value']>('few');
+  /** Whether long stretches without differences are collapsed. */
   let folds = $state(true);
 
   const rows = $derived(view === 'few' ? focus?.rows : undefined);

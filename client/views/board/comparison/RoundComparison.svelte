@@ -8,7 +8,10 @@
   import { Replays } from './replays.ts';
   import { compareRound, roundReplay, withPlainOpening, type RoundBoard } from '../round-board.ts';
 
-  /** What the ways of merging have made of one team's edits in a lab's round. Other edits are replayed from the start. */
+  /**
+   * Compares how the engines have merged one team's edits in a lab's round. A new `edits` array is replayed from the
+   * start.
+   */
   const { edits, opener, focus, authorOf }: RoundBoard & { authorOf: AuthorOf } = $props();
 
   const engines = new PageEngines();

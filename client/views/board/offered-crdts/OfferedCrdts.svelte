@@ -12,7 +12,7 @@
   interface Props {
     /** The code by its author. */
     offers: ReadonlyMap<NodeId, string>;
-    /** Those that the comparison shows, in causal order. */
+    /** The edits that the comparison shows, in causal order. */
     edits: readonly Edit[];
     wasShared: CompareOptions['wasShared'];
     authorOf: AuthorOf;

@@ -13,16 +13,18 @@ import { Sandbox, NO_ANSWER } from '../../../sandbox/sandbox.ts';
 import type { AuthorOf } from '../authors.ts';
 import { crdtRow, emptyRow, type ResultRow } from '../comparison/result-row.ts';
 
-/** Each field may keep the sandbox busy until its watchdog ends it, and a class can invent hundreds. */
+/**
+ * How many fields are replayed. Each may keep the sandbox busy until its watchdog fires, and a class can add hundreds.
+ */
 const MAX_FIELDS = 16;
 
 /** Every replay begins at the first edit. While the class writes, this pause leaves time for the rest of the page. */
 const PAUSE_MS: Milliseconds = 1_000;
 
-/** They come once a second, and no class waits for more than half a minute. */
+/** The sandbox reports once a second that it's busy. After this many reports, the code counts as too slow. */
 const MAX_BUSY_REPORTS = 30;
 
-/** The code chooses what its errors say. */
+/** Error messages are cut to this length, because the student's code can put anything in them. */
 const MAX_MESSAGE_LENGTH = 160;
 
 const TOO_SLOW = 'It didn’t come back. It never ends, ran out of memory, or is too slow for this many edits.';

@@ -2,6 +2,7 @@ import type { Flight } from '#src/trace/messages.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 
+/** How many messages are in flight (`all`), and how many of them are drawn. */
 export interface MotionCount {
   readonly drawn: number;
   readonly all: number;

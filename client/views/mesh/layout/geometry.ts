@@ -34,7 +34,7 @@ export function middleOf(points: readonly Point[]): Point {
   return { x, y };
 }
 
-/** From edge to edge. */
+/** The line between two discs, from edge to edge, leaving `gap` pixels at each end. */
 export function lineBetween(a: Disc, b: Disc, gap = 0): readonly [Point, Point] {
   const length = distance(a, b) || 1;
   const at = (away: number): Point => ({

@@ -21,7 +21,7 @@ export interface PlacedName extends Point {
 
 /** Sides of a disc, in radians clockwise from the right. */
 export const [RIGHT, BELOW, LEFT, ABOVE] = [0, Math.PI / 2, Math.PI, -Math.PI / 2];
-/** Longer names are cut; most have six letters. */
+/** Wider names are cut. Most have six letters. */
 const MAX_WIDTH_PX = 150;
 const RAY_WIDTH_PX = 100;
 const GAP_PX = 8;
@@ -30,7 +30,7 @@ const CROWN_PX = 12;
 /** From a name to the line below it. */
 export const LINE_PX = 18;
 
-/** Keeps names off the links to the node in the middle. */
+/** Places a name in a student's picture: on the outer side of its disc, off the link to the node in the middle. */
 export function nameAround(node: LabelledNode, place: NodePlace, box: Box): PlacedName {
   const side = place.ray ?? (place.y < centreOf(box).y ? ABOVE : BELOW);
   return nameAt(side, node, place, box, Math.min(MAX_WIDTH_PX, place.spacing - GAP_PX));
@@ -58,7 +58,7 @@ export function nameAt(
     y: away * dy,
     fontPx,
     anchor: isCentred ? 'middle' : isLeft ? 'end' : 'start',
-    // Never upside down.
+    // Names on the left are turned around, so that they aren't upside down.
     rotation: ray === null ? 0 : (side * 180) / Math.PI + (isLeft ? 180 : 0),
     text: fitText(name, widthPx, fontPx),
     caption: isCentred && dy > 0 && caption ? fitText(caption, widthPx, fontPx) : null,

@@ -2,10 +2,10 @@ import { type DrawnMesh, sidesOf } from '../drawn-mesh.ts';
 import { type Box, centreOf, distance, heightOf, middleOf, type Point, widthOf } from './geometry.ts';
 import { MAX_WITH_RAYS, type GroupArea, placeGroups, type Places } from './ring.ts';
 
-/** Between a group and the wall, and for bridges on the wall. */
+/** The margin between a group and the wall, and the extra margin if there are bridge nodes on the wall. */
 const WALL_PX = 14;
 const BRIDGE_PX = 40;
-/** From one bridge to the next, and from the middle of a border, where the links of other nodes are. */
+/** The distance between two bridges, and their offset from the middle of a border, where other nodes' links run. */
 const BRIDGE_SPACING_PX = 108;
 const ASIDE_PX = 46;
 
@@ -100,7 +100,7 @@ function divide(groups: readonly (readonly string[])[], box: Box, previous: Read
   ];
 }
 
-/** Width by height. Names below the discs take up width. */
+/** A tile's width divided by its height. Tiles are wide, because the names below the discs take up width. */
 const TILE_ASPECT_RATIO = 1.5;
 /** Enough for two discs with their names. */
 const MIN_TILE_WIDTH_PX = 180;

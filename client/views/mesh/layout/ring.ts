@@ -26,7 +26,7 @@ const MIN_RADIUS = 9;
 const CENTRE_RADIUS = 30;
 /** If neighbours are closer than this, their names overlap. */
 const UPRIGHT_SPACING_PX = 66;
-/** In a narrow area, there's no room next to the oval either. */
+/** In an area narrower than this, upright names need `NARROW_SPACING_PX`, because there's no room beside the oval. */
 const NARROW_PX = 720;
 const NARROW_SPACING_PX = 80;
 /** From a group's oval to the edge of its area: half a name, a crown above, a name and a line below. */
@@ -41,12 +41,13 @@ const RAY_PX = 120;
 const CROWDED_RADIUS_SHARE = 0.34;
 /** The largest radius of a disc, as a share of the spacing. With more, discs would cover each other. */
 const MAX_RADIUS_SHARE = 0.42;
-/** An oval flatter or taller than this no longer looks like a ring. Two nodes always fit side by side. */
+/** An oval flatter or taller than this no longer looks like a ring. */
 const MAX_ASPECT_RATIO = 2;
 /** A large class gets a flatter oval, because it needs the whole edge of the picture for its nodes. */
 const MAX_CROWDED_ASPECT_RATIO = 4;
+/** An oval is never squeezed below this diameter by its aspect ratio, so that two nodes fit side by side. */
 const PAIR_PX = 130;
-/** Names that point outwards are this high. */
+/** The least distance between nodes whose names point outwards: the height of such a name. */
 const RAY_SPACING_PX = 10.5;
 /** With more nodes, and in more groups, names that point outwards would reach into other groups. */
 export const MAX_WITH_RAYS = { nodes: 24, groups: 4 };
@@ -97,6 +98,7 @@ function rayOf({ x, y }: Point, ring: Oval, names: Ring['names']): number | null
   return names === 'rays' ? Math.atan2((y - ring.y) / ring.ry ** 2, (x - ring.x) / ring.rx ** 2) : null;
 }
 
+/** Places one node in the middle, and the others on an oval around it. */
 export function placeAround(centreId: string, ids: readonly string[], box: Box): Places {
   const others = ids.filter((id) => id !== centreId);
   const around = others.length > 1 ? others : ids;
@@ -184,7 +186,7 @@ function ovalIn(
   };
 }
 
-/** Two nodes are at the ends of the oval, not along its edge. */
+/** The distance between neighbours on the oval. If there are only two nodes, they're at its ends. */
 function spacingOf({ rx, ry }: Oval, count: number): number {
   if (count === 1) return Infinity;
   return count === 2 ? 2 * Math.max(rx, ry) : (Math.PI * (rx + ry)) / count;
@@ -218,7 +220,7 @@ function edgeOf({ rx, ry }: Oval) {
   };
 }
 
-/** Clockwise. Nodes keep their order, and newcomers enter at the top. */
+/** Places nodes clockwise on the oval. They keep their order, and newcomers enter at the top. */
 function around(ring: Oval, ids: readonly string[], previous: ReadonlyMap<string, Point>): [string, Point][] {
   const { x, y, rx, ry } = ring;
   if (ids.length === 1) return [[ids[0]!, { x, y }]];
@@ -240,7 +242,7 @@ function around(ring: Oval, ids: readonly string[], previous: ReadonlyMap<string
   });
 }
 
-/** Row by row. If the number is odd, the last row has a gap. */
+/** Places nodes in two columns, row by row. If their number is odd, the last row has a gap. */
 function inColumns({ x, y, rx, ry }: Oval, ids: readonly string[]): [string, Point][] {
   const rows = Math.ceil(ids.length / 2);
   return ids.toSorted().map((id, i) => {

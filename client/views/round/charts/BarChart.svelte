@@ -15,11 +15,13 @@
       }))
       .filter(({ theory, played }) => theory !== null || played !== null),
   );
-  const most = $derived(Math.max(...columns.flatMap(({ theory, played }) => [theory ?? 0, played?.value ?? 0])) || 1);
+  const maxValue = $derived(
+    Math.max(...columns.flatMap(({ theory, played }) => [theory ?? 0, played?.value ?? 0])) || 1,
+  );
 </script>
 
 {#snippet bar(value: number, kind: 'class' | 'theory')}
-  <span class={kind} style:height="{(100 * value) / most}%"><b>{figure(value, plot)}</b></span>
+  <span class={kind} style:height="{(100 * value) / maxValue}%"><b>{figure(value, plot)}</b></span>
 {/snippet}
 
 <figure>

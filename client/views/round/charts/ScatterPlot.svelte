@@ -11,9 +11,9 @@
 
   const kinds = $derived([...new Set(dots.all.map(({ says }) => says))].sort());
   const hue = (says: string) => `var(${HUES[kinds.indexOf(says) % HUES.length]!})`;
-  const most = (values: readonly number[]) => Math.max(1, Math.ceil(Math.max(...values)));
-  const right = $derived(most(dots.all.map(({ x }) => x)));
-  const top = $derived(most(dots.all.map(({ y }) => y)));
+  const axisMax = (values: readonly number[]) => Math.max(1, Math.ceil(Math.max(...values)));
+  const right = $derived(axisMax(dots.all.map(({ x }) => x)));
+  const top = $derived(axisMax(dots.all.map(({ y }) => y)));
   const x = (value: number) => LEFT + ((WIDTH - LEFT - RIGHT) * value) / right;
   const y = (value: number) => TOP + (HEIGHT - TOP - BOTTOM) * (1 - value / top);
 </script>

@@ -12,9 +12,9 @@
     /** Increases whenever there's something new. */
     version: number;
     scene: Pick<Scene, 'nodes' | 'at'>;
-    /** Oldest first. */
+    /** Shows these events, oldest first, in the space-time diagram. */
     onshow: (events: readonly TraceEvent[]) => void;
-    /** For a view that says by itself who leads. */
+    /** Only shows violations. It's for a view that already says who leads. */
     onlyAlarms?: boolean;
   }
   const props: Props = $props();

@@ -8,7 +8,7 @@ import type { ElectionWatch } from './election-watch.ts';
 export interface TickerLine {
   readonly key: string;
   readonly text: string;
-  /** Competing leaders alone violate no rule of Raft. */
+  /** False for competing leaders, which alone violate no rule of Raft. */
   readonly isAlarm: boolean;
   /** The violated rule in words. */
   readonly rule: string | null;

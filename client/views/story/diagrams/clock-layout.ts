@@ -3,7 +3,7 @@ import type { ClocksDiagram } from '#src/room/lesson/diagram.ts';
 /** The axes leave this share of the width free at each end. */
 const MARGIN = 0.06;
 
-/** Events that are only milliseconds apart are drawn this far apart, so that their order can be seen. */
+/** The least distance between two events, as a share of the width, so that their order can be seen. */
 const MIN_GAP = 0.028;
 
 const TIME_OF_DAY = new Intl.DateTimeFormat('en-GB', {

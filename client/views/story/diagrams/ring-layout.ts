@@ -19,11 +19,12 @@ export function ringLayoutOf({ names, leaver, places, keys }: RingDiagram, hasLe
   const ownerOf = (key: number, among: typeof places) => (among.find(([at]) => at >= key) ?? among[0])?.[1];
   const remaining = places.filter(([, owner]) => owner !== leaver);
   const movedKeys = keys.filter((key) => ownerOf(key, places) === leaver);
-  const heirs = new Set(movedKeys.map((key) => ownerOf(key, remaining)));
+  const successors = new Set(movedKeys.map((key) => ownerOf(key, remaining)));
   const present = hasLeft ? remaining : places;
   const isNamed = ([, owner]: (typeof places)[number]) =>
-    places.length <= MAX_NAMES || (places.length <= names.length && (owner === leaver || heirs.has(owner)));
-  const isMarked = (owner: number) => (hasLeft ? places.length <= names.length && heirs.has(owner) : owner === leaver);
+    places.length <= MAX_NAMES || (places.length <= names.length && (owner === leaver || successors.has(owner)));
+  const isMarked = (owner: number) =>
+    hasLeft ? places.length <= names.length && successors.has(owner) : owner === leaver;
 
   const arcs = places.flatMap(([at, owner], nth) => {
     if (owner !== leaver) return [];

@@ -65,7 +65,7 @@ export function beliefTable(
     const cells = columns.map((column): BeliefCell | null => {
       if (column.id === id) return null;
       const verdict = verdicts?.get(column.id) ?? null;
-      return { verdict, label: cellWords(name, column.name, verdict), isHighlighted: isFalse(verdict, column.isAlive) };
+      return { verdict, label: cellWords(name, column.name, verdict), isHighlighted: isWrong(verdict, column.isAlive) };
     });
     return { id, name, isStale: verdicts === undefined, startsGroup, cells };
   });
@@ -88,11 +88,11 @@ export function beliefTable(
 function columnOf(node: ObservedNode, majority: MajorityVerdict | null): BeliefColumn {
   const isAlive = isAliveOf(node);
   const { id, name } = node;
-  const mistaken = isFalse(majority?.verdict ?? null, isAlive);
+  const mistaken = isWrong(majority?.verdict ?? null, isAlive);
   return { id, name, majority, look: lookOfObserved(node), isAlive, mistaken };
 }
 
-const isFalse = (verdict: Verdict | null, isAlive: boolean | null): boolean =>
+const isWrong = (verdict: Verdict | null, isAlive: boolean | null): boolean =>
   (isAlive === true && verdict === 'dead') || (isAlive === false && verdict === 'alive');
 
 /** Null for a node that doesn't report: it may be dead, or only unreachable. */
@@ -102,12 +102,12 @@ function isAliveOf({ state, watched, present }: ObservedNode): boolean | null {
   return watched || present ? null : false;
 }
 
-/** Nobody reads more sentences than this, and the table has the rest. */
+/** The summary describes this many cases. The table has the rest. */
 const MAX_SENTENCES = 2;
 
 const NUMBERS = 'none one two three four five six seven eight nine ten eleven twelve'.split(' ');
 
-/** 'seven', '13' */
+/** Spells out small numbers: 'seven', but '13'. */
 function numberWord(count: number): string {
   return NUMBERS[count] ?? String(count);
 }

@@ -26,7 +26,9 @@
   });
   const eventCount = $derived(events.length);
   const labRound = $derived(lab?.round ?? null);
-  /** In a lecture, the team of the selected node. */
+  /**
+   * The ids of the selected node's team, or else the first team's. Joined, so that it only changes if the team does.
+   */
   const team = $derived.by(() => {
     const group = lab?.groups.find((players) => players.some(({ id }) => id === pageState.selection.nodes[0]));
     return (group ?? lab?.groups[0] ?? []).map(({ id }) => id).join();
@@ -50,7 +52,7 @@
   const diagram = $derived(noteDiagram(history, end, order));
   const classAuthorOf = $derived(classAuthors(new Map(scene.nodes.map(({ id, name }) => [id, name]))));
 
-  /** Here, a colour stands for an entry, so the lines of the diagram must all have different ones. */
+  /** Colours a node by its row, not as elsewhere: each entry of a vector needs a colour of its own. */
   function authorOf(id: NodeId): Author {
     const { name } = classAuthorOf(id)!;
     const row = diagram.rows.findIndex((row) => row.id === id);

@@ -9,6 +9,7 @@ import type { NodeId } from '#src/vocabulary.ts';
 /** More rows and columns can't be read from the back of the room. */
 export const MAX_ROWS = 4;
 export const MAX_COLUMNS = 5;
+/** How many entries of two vectors are compared side by side. */
 const MAX_COMPARED_ENTRIES = 6;
 
 export interface NoteDiagram {

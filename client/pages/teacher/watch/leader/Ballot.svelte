@@ -7,7 +7,7 @@
   interface Props {
     story: ElectionStory;
     at: Milliseconds;
-    /** Lets the stopwatch run between two drawings of the page. */
+    /** Returns the current time, so that the stopwatch runs between two updates of `at`. */
     motion: (() => Milliseconds) | null;
     /** Stands in for the stopwatch until a leader is lost. */
     hint: string;

@@ -39,6 +39,7 @@ export interface VoteTally {
   readonly voters: number;
 }
 
+/** The words for each cause: while the outage lasts, and looking back. */
 const CAUSES: { readonly [Why in OutageCause]: readonly [now: string, then: string] } = {
   unplugged: ['is unplugged', 'was unplugged'],
   crashed: ['has crashed', 'crashed'],

@@ -37,6 +37,7 @@ export interface Electorate {
   unheardSince(leader: NodeId, time: Milliseconds): ReadonlyMap<NodeId, Milliseconds>;
 }
 
+/** The last change at or before `time`. */
 export function latest<Value>(
   changes: readonly TimedValue<Value>[],
   time: Milliseconds,
@@ -97,7 +98,7 @@ export interface LabRound {
   readonly needsMajority: boolean;
 }
 
-/** Longer than the lab's nodes take to notice that their leader is gone. */
+/** How far back to look for lost heartbeats: longer than the lab's nodes take to notice that their leader is gone. */
 const LOOK_BACK_MS: Milliseconds = 20_000;
 
 /** A message that has arrived is reported by its receiver within this time. */

@@ -19,6 +19,7 @@ export type OutageCause =
 
 /** A time without a leader that reached a majority. */
 export interface Outage {
+  /** The leader whose loss began the outage. */
   readonly lost: NodeId;
   readonly cause: OutageCause;
   readonly from: Milliseconds;
@@ -32,10 +33,10 @@ const CLOSED_WITHIN_MS: Milliseconds = 200;
 /** An outage is forgotten after so many newer terms with a leader. */
 const MAX_LEADERSHIPS = 100;
 
-/** Events have times in fractions of a millisecond. */
+/** A step back to just before an event. It's this small because events have times in fractions of a millisecond. */
 const INSTANT_MS: Milliseconds = 0.01;
 
-/** Null if the node isn't running, or hasn't said anything since it started. */
+/** What a node believed at that time. Null if it wasn't running, or hadn't reported anything since it started. */
 export function beliefAt(
   electorate: Electorate,
   traceIndex: TraceIndex,
@@ -128,7 +129,10 @@ export class Leaderships {
     return Math.min(late, this.#lastSeen(leader, end) ?? late);
   }
 
-  /** A killed tab reports nothing, so its last event says best when it died. */
+  /**
+   * The time of a node's last event up to `time`. A killed tab reports nothing, so this is the best guess of when it
+   * died.
+   */
   #lastSeen(node: NodeId, time: Milliseconds): Milliseconds | undefined {
     const events = this.#traceIndex.causality.eventsOf(node);
     return events[firstIndex(events.length, (i) => events[i]!.at > time) - 1]?.at;

@@ -211,7 +211,8 @@ class ConfigurationNotes {
   }
 
   /**
-   * `up`, or why the node isn't. A closed tab can't report that it's gone, and a node without a server still reports.
+   * `up`, or why the node isn't. It's only `gone` if neither the server nor this page hears from it: a closed tab can't
+   * report that it's gone, but a node that has only lost the server still reports.
    */
   stateOf(id: NodeId): string {
     const node = this.nodes.find((each) => each.id === id);
@@ -274,7 +275,7 @@ export interface BallotLine {
   readonly isElected: boolean;
 }
 
-/** @param rows the nodes, as the table of their logs has them. Null before the first vote */
+/** Null before the first vote. `rows` are the rows of the table of logs. */
 export function ballotOf(rows: readonly LogRow[], elections: ElectionNotes, time: Milliseconds): Ballot | null {
   const votes = rows.flatMap((row) => {
     const [vote] = elections.votes.datedAt(row.id, time);

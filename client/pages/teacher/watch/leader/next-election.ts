@@ -13,8 +13,8 @@ export function isElecting(nodes: Scene['nodes']): boolean {
 }
 
 /**
- * Whether the class elects nobody, and no node that is here has been told to begin. A page that was just reloaded first
- * waits for the events of the nodes that it watches, which may already have a leader.
+ * Whether no election is running, and no node that is here has been told to begin one. A page that was just reloaded
+ * first waits for the events of the nodes that it watches, which may already have a leader.
  */
 export function needsElection(
   { nodes, at }: Pick<Scene, 'nodes' | 'at'>,

@@ -70,7 +70,7 @@ function checksumOf(note: NoteDetail | undefined): string {
   return hasValue(note) ? String(note!['sum']) : NOTHING;
 }
 
-/** The value of more than half of them, or null. */
+/** The checksum that a majority of the copies have, or null. */
 function majorityValue(checksums: readonly string[]): string | null {
   const counts = new Map<string, number>();
   for (const checksum of checksums) counts.set(checksum, (counts.get(checksum) ?? 0) + 1);
