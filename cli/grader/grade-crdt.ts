@@ -7,7 +7,7 @@ import type { NodeId } from '#src/vocabulary.ts';
 import { BadCode } from '#client/sandbox/script.ts';
 import guest from './guest/crdt.ts?sandboxed';
 import { type GradingListener, stoppedAt } from './result.ts';
-import { dependsOnComputer, type Enter, Sandbox } from './sandbox.ts';
+import { dependsOnComputer, type Enter, Sandbox } from './sandbox/sandbox.ts';
 
 /** Which CRDTs to grade, and how. */
 export interface CrdtOrder {

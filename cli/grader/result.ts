@@ -1,6 +1,6 @@
 import type { Finding } from '#src/projects/build-raft/search.ts';
 import { BadCode } from '#client/sandbox/script.ts';
-import { dependsOnComputer } from './sandbox.ts';
+import { dependsOnComputer } from './sandbox/sandbox.ts';
 import type { CrdtType } from '#src/projects/build-crdt/contract.ts';
 import type { CrdtFinding } from '#src/projects/build-crdt/finding.ts';
 

@@ -10,7 +10,7 @@ import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
 import { DESCRIPTION_FILES, sourcesOf } from '#client/sandbox/sources.ts';
 import { boardUpdateOf } from './board-copy.ts';
 import guest from './guest/lab.ts?sandboxed';
-import { delaySchema, Sandbox, checkedCall } from './sandbox.ts';
+import { delaySchema, Sandbox, checkedCall } from './sandbox/sandbox.ts';
 
 /** More than the largest class that ‘Try it’ plays in any lab. */
 const MAX_NODES = 16;

@@ -3,7 +3,7 @@ import type { Cancel } from '#src/runtime/host.ts';
 import type { Entry, Raft } from '#src/services/raft/contract.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import guest from './guest/raft.ts?sandboxed';
-import { delaySchema, Sandbox, checkedCall } from './sandbox.ts';
+import { delaySchema, Sandbox, checkedCall } from './sandbox/sandbox.ts';
 
 /** The largest group that a run has. */
 const MAX_NODES = 5;

@@ -2,7 +2,7 @@
   import { PUZZLES } from '#src/course/puzzles.ts';
   import { EXAMPLES } from '#src/merge/comparison/examples.ts';
   import type { Exercise } from '#src/room/choices.ts';
-  import Fetched from '../ui/Fetched.svelte';
+  import LazyComponent from '../ui/LazyComponent.svelte';
 
   /** The puzzle or the example that a plan has come to, on the projector or on a phone. Each page has its own copy. */
   const { exercise }: { exercise: Exercise } = $props();
@@ -13,9 +13,9 @@
 
 <div class:puzzle={kind === 'puzzle'}>
   {#if kind === 'puzzle' && PUZZLES.has(name)}
-    <Fetched what="the puzzle" from={loadPuzzle} props={{ name }} />
+    <LazyComponent what="the puzzle" from={loadPuzzle} props={{ name }} />
   {:else if kind !== 'puzzle' && EXAMPLES.some((example) => example.name === name)}
-    <Fetched what="the example" from={loadExample} props={{ name, isMerged: kind === 'merged example' }} />
+    <LazyComponent what="the example" from={loadExample} props={{ name, isMerged: kind === 'merged example' }} />
   {:else}
     <p>This page doesn’t know ‘{name}’. Reload it to get the newest version.</p>
   {/if}

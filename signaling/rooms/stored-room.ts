@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { FORMER_RAFT_NAMES, withPresentNames } from '#src/former-names.ts';
 import { roomStateSchema, UNTOUCHED } from '#src/room/room-state.ts';
 import { lessonSchema } from '#src/room/lesson/lesson-schema.ts';
-import { pullSchema } from '#src/room/pulled-plugs.ts';
+import { pullSchema } from '#src/room/plugs/pulled-plugs.ts';
 import type { Milliseconds, RoomCode } from '#src/vocabulary.ts';
 import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
 import { memberSchema, nameSchema, nodeIdSchema, roomCodeSchema } from '#src/wire/signaling-messages.ts';

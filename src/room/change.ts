@@ -4,8 +4,8 @@ import { canonicalRules, type LinkRule, MAX_RULES, partition, effectiveFields } 
 import { MAX_ROOM_STATE_CHARACTERS, type NetworkChange, type RoomState } from './room-state.ts';
 import type { NodeCondition } from '../network/node-condition.ts';
 import { withChoices, type RoomChoices } from './choices.ts';
-import { mayPull, type Pull } from './pulled-plugs.ts';
-import { titleOfChange } from './titles.ts';
+import { mayPull, type Pull } from './plugs/pulled-plugs.ts';
+import { titleOfChange } from './titles/titles.ts';
 
 /** If nothing changed, `roomState` is the same object as before. */
 export type ChangeResult =

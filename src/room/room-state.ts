@@ -5,7 +5,7 @@ import { versionedChoiceSchema } from './versioned-choice.ts';
 import { linkRuleSchema, MAX_RULES, versionedRulesSchema } from '../network/link-rule.ts';
 import { nodeConditionSchema } from '../network/node-condition.ts';
 import { DEFAULT_CHOICES, roomChoicesSchema, someChoicesSchema } from './choices.ts';
-import { MAX_PULLED_AT_ONCE, pullSchema } from './pulled-plugs.ts';
+import { MAX_PULLED_AT_ONCE, pullSchema } from './plugs/pulled-plugs.ts';
 
 /** The longest title of a change: enough to name a few nodes. For more nodes, a title gives their number. */
 export const MAX_TITLE_LENGTH = 200;

@@ -2,7 +2,7 @@
   import type { Plan } from '#src/plans/plan.ts';
   import { lobby } from '../../session/lobby.ts';
   import Boundary from '../../ui/Boundary.svelte';
-  import Fetched from '../../ui/Fetched.svelte';
+  import LazyComponent from '../../ui/LazyComponent.svelte';
 
   /** Creates a room for a learner. The code of the class is only loaded after that, so the course map loads fast. */
   const { plan, step }: { plan: Plan; step: number } = $props();
@@ -14,7 +14,7 @@
 {:then room}
   <Boundary what="your class">
     {#if room.ok}
-      <Fetched what="your class" from={loadClass} props={{ plan, step, room: room.value }} />
+      <LazyComponent what="your class" from={loadClass} props={{ plan, step, room: room.value }} />
     {:else}
       <p class="alarm" role="alert">{room.problem}</p>
     {/if}

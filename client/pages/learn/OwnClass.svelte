@@ -10,7 +10,7 @@
   import Student from '../student/Student.svelte';
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
-  import Fetched from '../../ui/Fetched.svelte';
+  import LazyComponent from '../../ui/LazyComponent.svelte';
   import ThemeMenu from '../../ui/ThemeMenu.svelte';
   import { addressOf } from './address.ts';
   import GuideBar from './GuideBar.svelte';
@@ -59,7 +59,7 @@
 
 {#snippet watch()}
   {#if watched}
-    <Fetched
+    <LazyComponent
       what="this view"
       from={WATCH_STAGES[watched]}
       props={{ classSnapshot, motion, pageState, lesson: null, teacher: null }}

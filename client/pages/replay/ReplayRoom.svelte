@@ -7,8 +7,8 @@
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
   import Choice from '../../ui/Choice.svelte';
-  import Fetched from '../../ui/Fetched.svelte';
-  import { shortcut } from '../../ui/shortcut.ts';
+  import LazyComponent from '../../ui/LazyComponent.svelte';
+  import { shortcut } from '../../ui/dom/shortcut.ts';
   import LabPanel from '../teacher/lab/LabPanel.svelte';
   import LabCover from '../teacher/lab/LabCover.svelte';
   import { Cover, StageState } from '../../views/stage/stage-state.svelte.ts';
@@ -85,7 +85,7 @@
 {/snippet}
 {#snippet watch()}
   {#if shown !== 'picture'}
-    <Fetched
+    <LazyComponent
       what="this view"
       from={WATCH_STAGES[shown]}
       props={{ classSnapshot, motion, pageState, lesson, teacher: null }}

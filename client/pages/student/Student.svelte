@@ -3,7 +3,7 @@
   import type { StudentNode } from '../../session/student/student-node.ts';
   import { StudentSession } from '../../session/student/snapshot/student.svelte.ts';
   import Boundary from '../../ui/Boundary.svelte';
-  import Fetched from '../../ui/Fetched.svelte';
+  import LazyComponent from '../../ui/LazyComponent.svelte';
   import StudentPage from './StudentPage.svelte';
 
   interface Props {
@@ -33,22 +33,22 @@
 
 {#snippet lab()}
   {#if lesson}
-    <Fetched
+    <LazyComponent
       what="the lesson"
       from={() => import('./lab/OwnLesson.svelte')}
       props={{ lesson, actions: session, server: session.snapshot.server }}
     />
   {:else if exercise}
-    <Fetched what="the exercise" from={() => import('../../views/Exercise.svelte')} props={{ exercise }} />
+    <LazyComponent what="the exercise" from={() => import('../../views/Exercise.svelte')} props={{ exercise }} />
   {:else if watching}
-    <Fetched
+    <LazyComponent
       what="this view"
       from={() => import('./watch/OwnWatch.svelte')}
       props={{ snapshot: session.snapshot, actions: session }}
     />
   {/if}
   {#if needsBoard && !isAsking}
-    <Fetched what="the board" from={loadBoard} props={{ studentNode: props.studentNode, lesson }} />
+    <LazyComponent what="the board" from={loadBoard} props={{ studentNode: props.studentNode, lesson }} />
   {/if}
   {@render props.below?.()}
 {/snippet}

@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import type { StudentActions, StudentSnapshot } from '../../session/student/snapshot/student-snapshot.ts';
   import Button from '../../ui/Button.svelte';
-  import Fetched from '../../ui/Fetched.svelte';
+  import LazyComponent from '../../ui/LazyComponent.svelte';
   import PhaseNotice from '../../views/notices/PhaseNotice.svelte';
   import { StudentPageState } from './student-page-state.svelte.ts';
   import StudentRoom from './StudentRoom.svelte';
@@ -39,7 +39,7 @@
 {#if snapshot.phase.at === 'inside'}
   <StudentRoom {snapshot} {actions} {pageState} lab={props.lab} header={props.header} />
   {#if pageState.helpOpen}
-    <Fetched
+    <LazyComponent
       what="the help"
       from={() => import('../../views/page/Help.svelte')}
       props={{

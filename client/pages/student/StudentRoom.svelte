@@ -10,7 +10,7 @@
   import PageHeader from '../../views/page/PageHeader.svelte';
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
-  import Fetched from '../../ui/Fetched.svelte';
+  import LazyComponent from '../../ui/LazyComponent.svelte';
   import Switch from '../../ui/Switch.svelte';
   import PeerList from './links/PeerList.svelte';
   import RoomNotices from '../../views/notices/RoomNotices.svelte';
@@ -153,7 +153,7 @@
         {/if}
       </header>
       {#if showsWholeClass && snapshot.room}
-        <Fetched
+        <LazyComponent
           what="the view from above"
           from={() => import('./WholeClass.svelte')}
           props={{
@@ -175,7 +175,7 @@
           <EmptyRoom {code} />
         </div>
       {:else}
-        <Fetched what="my links" from={() => import('./links/OwnLinks.svelte')} props={{ snapshot, actions }} />
+        <LazyComponent what="my links" from={() => import('./links/OwnLinks.svelte')} props={{ snapshot, actions }} />
       {/if}
     </section>
     <div class="say part"><Boundary what="the messages"><Broadcasts {snapshot} {pageState} /></Boundary></div>

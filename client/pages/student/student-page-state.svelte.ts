@@ -1,7 +1,7 @@
 // What a student's page keeps for itself: the part that is shown, the draft of a message, and its keyboard shortcuts.
 
 import type { StudentActions, StudentSnapshot } from '../../session/student/snapshot/student-snapshot.ts';
-import { shortcut } from '../../ui/shortcut.ts';
+import { shortcut } from '../../ui/dom/shortcut.ts';
 
 /** A phone shows one part at a time. Larger screens show what the class does together, or everything else. */
 export const PARTS = [

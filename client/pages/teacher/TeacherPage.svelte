@@ -9,7 +9,7 @@
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
   import Choice from '../../ui/Choice.svelte';
-  import Fetched from '../../ui/Fetched.svelte';
+  import LazyComponent from '../../ui/LazyComponent.svelte';
   import Help from '../../views/page/Help.svelte';
   import PageHeader from '../../views/page/PageHeader.svelte';
   import PhaseNotice from '../../views/notices/PhaseNotice.svelte';
@@ -151,12 +151,12 @@
 {/snippet}
 
 {#snippet exercising()}
-  {#if exercise}<Fetched what="this step" from={loadExercise} props={{ exercise }} />{/if}
+  {#if exercise}<LazyComponent what="this step" from={loadExercise} props={{ exercise }} />{/if}
 {/snippet}
 
 {#snippet watch()}
   {#if watched}
-    <Fetched
+    <LazyComponent
       what="this view"
       from={WATCH_STAGES[watched]}
       props={{ classSnapshot, motion, pageState, lesson, teacher: { snapshot, actions, pageState } }}
@@ -185,7 +185,7 @@
     </Boundary>
   {:else if pageState.view !== null && pageState.watched === null}
     {#key pageState.view}
-      <Fetched
+      <LazyComponent
         what="this view"
         from={() => loadView(pageState.view!)}
         props={{ classSnapshot, snapshot, actions, selection: pageState.selection }}
@@ -261,7 +261,7 @@
                 <ClassPanel {snapshot} {actions} {pageState} {offline} now={classSnapshot.scene.at} />
               </Boundary>
             {:else if pageState.panel === 'plan'}
-              <Fetched what="the plans" from={loadPlanPanel} props={{ view: plan, actions: actions.plan }} />
+              <LazyComponent what="the plans" from={loadPlanPanel} props={{ view: plan, actions: actions.plan }} />
             {:else if lesson}
               <Boundary what="the lab’s controls">
                 <LabPanel {lesson} actions={actions.lesson} {offline} isInPlan={Boolean(plan?.next) && plan!.at >= 0}>

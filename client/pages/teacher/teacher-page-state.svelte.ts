@@ -6,7 +6,7 @@ import { WATCH_TITLES, WATCHES, type Watch } from '#src/room/choices.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import type { TeacherActions, TeacherSnapshot } from '../../session/teacher/teacher-snapshot.ts';
 import { Announcer } from '../../ui/announcer.svelte.ts';
-import { shortcut } from '../../ui/shortcut.ts';
+import { shortcut } from '../../ui/dom/shortcut.ts';
 import { NetworkTools, type Tool, TOOLS } from './network/network-tools.svelte.ts';
 import { Cover, StageState } from '../../views/stage/stage-state.svelte.ts';
 

@@ -5,7 +5,7 @@ import { replayField } from '#src/projects/build-crdt/replay.ts';
 import { type CheckOptions, checkStep } from '#src/projects/build-crdt/search.ts';
 import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
 import { compileCrdt, problemOf } from '../compile.ts';
-import type { CrdtReport, ReplayCrdtOrder, ReplayReport, TryCrdtOrder } from '../crdt-orders.ts';
+import type { CrdtReport, ReplayCrdtOrder, ReplayReport, TryCrdtOrder } from '../crdt-requests.ts';
 import { restartTurns } from '../loop-guard.ts';
 
 /** What the sandbox's worker does with a student's CRDTs. */

@@ -20,7 +20,7 @@ import type {
   WhatIfRaftOrder,
 } from '../protocol-code.ts';
 import { replayCrdt, tryCrdt } from './sandboxed-crdt.ts';
-import type { ReplayCrdtOrder, TryCrdtOrder } from '../crdt-orders.ts';
+import type { ReplayCrdtOrder, TryCrdtOrder } from '../crdt-requests.ts';
 
 /** Runs students' code. Its port is its only connection to anything else. */
 

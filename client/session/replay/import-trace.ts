@@ -1,7 +1,7 @@
 import { shortened } from '#src/trace/describe-event.ts';
 import { TraceIndex } from '#src/trace/trace-index.ts';
-import { type LessonAt, MAX_FILE_EVENTS, type TraceFileHead } from '#src/trace/trace-file.ts';
-import { type Portion, TraceFileReader } from '#src/trace/trace-reader.ts';
+import { type LessonAt, MAX_FILE_EVENTS, type TraceFileHead } from '#src/trace/file/trace-file.ts';
+import { type Portion, TraceFileReader } from '#src/trace/file/trace-reader.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
 import { nextTask } from '../../platform/time/timers.ts';

@@ -1,5 +1,5 @@
 import { assumedIn } from '#src/lab-kit/system-models.ts';
-import type { TraceFileHead } from '#src/trace/trace-file.ts';
+import type { TraceFileHead } from '#src/trace/file/trace-file.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { type Imported, importTrace } from './import-trace.ts';

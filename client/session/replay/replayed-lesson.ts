@@ -5,7 +5,7 @@ import { type Lesson, NO_LESSON } from '#src/room/lesson/lesson.ts';
 import { lessonSchema } from '#src/room/lesson/lesson-schema.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
-import type { LessonAt } from '#src/trace/trace-file.ts';
+import type { LessonAt } from '#src/trace/file/trace-file.ts';
 import { type Json, parseNodeId, type Milliseconds, type NodeId } from '#src/vocabulary.ts';
 import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
 import { nextTask } from '../../platform/time/timers.ts';

@@ -1,5 +1,5 @@
 import type { RoomState } from '#src/room/room-state.ts';
-import { isLabOpen, LAB_IS_OPEN_TEXT, mayPull, type Pull, PULL_MS } from '#src/room/pulled-plugs.ts';
+import { isLabOpen, LAB_IS_OPEN_TEXT, mayPull, type Pull, PULL_MS } from '#src/room/plugs/pulled-plugs.ts';
 import type { Cancel } from '#src/runtime/host.ts';
 import type { ActiveFaults } from '#src/trace/event.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';

@@ -2,7 +2,7 @@ import { type RoomState, withLessonRules, UNTOUCHED } from '#src/room/room-state
 import type { NodeOrder, NodeCondition } from '#src/network/node-condition.ts';
 import type { RoomChoices } from '#src/room/choices.ts';
 import type { RuledTransport } from '#src/network/ruled-transport.ts';
-import { faultsOf, titleOfAct } from '#src/room/node-titles.ts';
+import { faultsOf, titleOfAct } from '#src/room/titles/node-titles.ts';
 import type { Node } from '#src/runtime/node.ts';
 import type { ActiveFaults } from '#src/trace/event.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';

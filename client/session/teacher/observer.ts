@@ -15,11 +15,11 @@ import { byName } from '../by-name.ts';
 import type { Classmates } from '../student/classmates.ts';
 import type { NetsplitConsole } from '../student/console/console.ts';
 import { saveClassmateCount, loadClassmateCount } from './classmate-count.ts';
-import { Recording } from './recording.ts';
+import { Recording } from './trace/recording.ts';
 import { RoomConnection, type TeacherMessage } from '../room-connection.ts';
 import type { Observed } from '../observing/scene.ts';
 import type { ObservedLink, ObservedNode, LinkQueue } from '../observing/observed.ts';
-import { EventCollector } from './event-collector.ts';
+import { EventCollector } from './trace/event-collector.ts';
 import { UnlinkedNodes } from './unlinked-nodes.ts';
 
 const NOTHING_TO_UNDO: Refusal = {

@@ -9,7 +9,7 @@ import type { ServerView, JoinPhase } from '../room-connection.ts';
 import type { TeacherLessonView, LessonActions } from './lesson/lesson-view.ts';
 import type { PlanView, PlanActions } from './plan/plan-view.ts';
 import type { PlayedRound } from './lesson/played-round.ts';
-import type { RecordingView } from './recording.ts';
+import type { RecordingView } from './trace/recording.ts';
 
 /** What the teacher's page draws at one moment, and what it can ask of the room. */
 

@@ -14,7 +14,7 @@ import { relayPlaceOf } from '../relay-place.ts';
 import { type ClassSnapshot, classSnapshotOf } from '../observing/class-view.svelte.ts';
 import type { LessonActions } from './lesson/lesson-view.ts';
 import type { PlanActions } from './plan/plan-view.ts';
-import type { RecordingView } from './recording.ts';
+import type { RecordingView } from './trace/recording.ts';
 import type { TeacherActions, TeacherSnapshot } from './teacher-snapshot.ts';
 
 const messageOf = (error: unknown) => (error instanceof Error ? error.message : String(error));

@@ -3,7 +3,7 @@
   import { site } from '../../route.ts';
   import type { Fact } from '../../session/teacher/lesson/lesson-view.ts';
   import Boundary from '../../ui/Boundary.svelte';
-  import { scrollable } from '../../ui/scrollable.ts';
+  import { scrollable } from '../../ui/dom/scrollable.ts';
   import { codeOf, linesOf } from './code.ts';
 
   /** The source of the protocol that has just run. Highlights the line that reported the selected fact. */

@@ -1,4 +1,4 @@
-import { pointOn } from '../../ui/zoom.ts';
+import { pointOn } from '../../ui/dom/zoom.ts';
 import { distance, type Box, type Point } from './layout/geometry.ts';
 import type { MeshStage } from './mesh-stage.svelte.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { inSight } from '../../ui/in-sight.ts';
-  import { pointOn } from '../../ui/zoom.ts';
-  import { CanvasColors } from '../../ui/canvas.ts';
+  import { inSight } from '../../ui/dom/in-sight.ts';
+  import { pointOn } from '../../ui/dom/zoom.ts';
+  import { CanvasColors } from '../../ui/dom/canvas.ts';
   import { ticksOf } from './clock.ts';
   import { handleKey } from './keys.ts';
   import type { SpaceTimeProps, SpaceTimeView } from './space-time.svelte.ts';

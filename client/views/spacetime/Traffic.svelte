@@ -3,8 +3,8 @@
   import type { TraceIndex } from '#src/trace/trace-index.ts';
   import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
   import type { LinkQueue } from '../../session/observing/observed.ts';
-  import { inSight } from '../../ui/in-sight.ts';
-  import { scrollable } from '../../ui/scrollable.ts';
+  import { inSight } from '../../ui/dom/in-sight.ts';
+  import { scrollable } from '../../ui/dom/scrollable.ts';
   import { bytes } from '../words/rule-words.ts';
   import {
     minuteBefore,

@@ -1,4 +1,4 @@
-import { type CanvasColors, clearCanvas } from '../../ui/canvas.ts';
+import { type CanvasColors, clearCanvas } from '../../ui/dom/canvas.ts';
 import { type Stroke, WEIGHTS } from './arrows.ts';
 
 const WIDTHS = { faint: 1, quiet: 1, plain: 1.5, bold: 2.4 };

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { MAX_PULLED_AT_ONCE } from '#src/room/pulled-plugs.ts';
+  import { MAX_PULLED_AT_ONCE } from '#src/room/plugs/pulled-plugs.ts';
   import NodeDisc from '../marks/NodeDisc.svelte';
   import type { MeshNode } from '../mesh/drawn-mesh.ts';
 

@@ -1,6 +1,6 @@
 import type { Lesson } from '../../room/lesson/lesson.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { lessonLine, writeTraceFile } from '../../trace/trace-file.ts';
+import { lessonLine, writeTraceFile } from '../../trace/file/trace-file.ts';
 import type { Milliseconds } from '../../vocabulary.ts';
 import { ROOM } from '../machine.ts';
 

@@ -1,8 +1,13 @@
 import { expect, test } from 'vitest';
 import type { RoomState } from '#src/room/room-state.ts';
 import { NO_LESSON } from '#src/room/lesson/lesson.ts';
-import { MAX_PULLS_OF_A_VICTIM, PULLER_WAITS_MS, PULLS_REMEMBERED_MS, VICTIM_RESTS_MS } from '#src/room/pull-rules.ts';
-import { MAX_PULLED_AT_ONCE, PULL_MS } from '#src/room/pulled-plugs.ts';
+import {
+  MAX_PULLS_OF_A_VICTIM,
+  PULLER_WAITS_MS,
+  PULLS_REMEMBERED_MS,
+  VICTIM_RESTS_MS,
+} from '#src/room/plugs/pull-rules.ts';
+import { MAX_PULLED_AT_ONCE, PULL_MS } from '#src/room/plugs/pulled-plugs.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import { makeFolder, openRoom, serve, settled, tab, type Tab, verdict } from '../../support/server/signaling.ts';
 

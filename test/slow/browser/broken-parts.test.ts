@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { epidemic, MAX_RUMOURS } from '#src/services/epidemic/epidemic.ts';
-import { writeTraceFile } from '#src/trace/trace-file.ts';
+import { writeTraceFile } from '#src/trace/file/trace-file.ts';
 import { HostileTab } from '../../support/attacks/hostile-tab.ts';
 import { TraceBuilder } from '../../support/traces/trace-builder.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';

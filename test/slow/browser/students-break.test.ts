@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { UNTOUCHED } from '#src/room/room-state.ts';
-import { LAB_IS_OPEN_TEXT } from '#src/room/pulled-plugs.ts';
+import { LAB_IS_OPEN_TEXT } from '#src/room/plugs/pulled-plugs.ts';
 import { type NodeId, parseRoomCode } from '#src/vocabulary.ts';
 import { HostileTab } from '../../support/attacks/hostile-tab.ts';
 import { tab, verdict } from '../../support/server/signaling.ts';

@@ -2,7 +2,7 @@
   import { tick, type Snippet } from 'svelte';
   import { fieldId } from '#src/merge/edit.ts';
   import Button from '../../../ui/Button.svelte';
-  import { inSight } from '../../../ui/in-sight.ts';
+  import { inSight } from '../../../ui/dom/in-sight.ts';
   import Comparison from '../../../views/board/comparison/Comparison.svelte';
   import { PageEngines } from '../../../views/board/comparison/engines.svelte.ts';
   import EditBar from './EditBar.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { PULL_MS } from '#src/room/pulled-plugs.ts';
+  import { PULL_MS } from '#src/room/plugs/pulled-plugs.ts';
   import type { PeerView } from '../../../session/student/snapshot/peer-view.ts';
   import type { StudentActions, StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
   import Button from '../../../ui/Button.svelte';

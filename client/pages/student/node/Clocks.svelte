@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { scrollable } from '../../../ui/scrollable.ts';
+  import { scrollable } from '../../../ui/dom/scrollable.ts';
   import type { ClocksView } from '../../../session/student/snapshot/student-snapshot.ts';
   import { minuteOfDay, secondOfDay } from '../../../views/words/time-words.ts';
 

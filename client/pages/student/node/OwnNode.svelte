@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import { MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
   import type { StudentActions, StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
-  import Fetched from '../../../ui/Fetched.svelte';
+  import LazyComponent from '../../../ui/LazyComponent.svelte';
   import Button from '../../../ui/Button.svelte';
   import EditableText from '../../../ui/EditableText.svelte';
   import NodeDisc from '../../../views/marks/NodeDisc.svelte';
@@ -62,7 +62,7 @@
     />
   {/if}
   {#if hasTeacherChanges}
-    <Fetched what="your teacher’s changes" from={() => import('./TeacherChanges.svelte')} props={{ snapshot }} />
+    <LazyComponent what="your teacher’s changes" from={() => import('./TeacherChanges.svelte')} props={{ snapshot }} />
   {/if}
 </section>
 

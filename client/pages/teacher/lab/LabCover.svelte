@@ -5,7 +5,7 @@
   import { classRoundOf } from '../../../session/simulator/class-round.ts';
   import type { ClassSnapshot } from '../../../session/observing/class-view.svelte.ts';
   import type { TeacherLessonView } from '../../../session/teacher/lesson/lesson-view.ts';
-  import Fetched from '../../../ui/Fetched.svelte';
+  import LazyComponent from '../../../ui/LazyComponent.svelte';
 
   interface Props {
     lesson: TeacherLessonView;
@@ -24,13 +24,13 @@
 
 {#snippet boards(team: number)}
   {#if lesson.focus || lesson.players.length > 1}
-    <Fetched
+    <LazyComponent
       what="the boards"
       from={loadTeamBoard}
       props={{ classSnapshot, team: lesson.players[team] ?? [], focus: lesson.focus }}
     />
   {:else}
-    <Fetched what="the boards" from={loadBoard} props={{ classSnapshot, edition: null, isResult: true }} />
+    <LazyComponent what="the boards" from={loadBoard} props={{ classSnapshot, edition: null, isResult: true }} />
   {/if}
 {/snippet}
 

@@ -2,7 +2,7 @@
   import { titleOf } from '#src/plans/plan.ts';
   import type { PlanActions, PlanView } from '../../../session/teacher/plan/plan-view.ts';
   import Button from '../../../ui/Button.svelte';
-  import { shortcut } from '../../../ui/shortcut.ts';
+  import { shortcut } from '../../../ui/dom/shortcut.ts';
 
   /** The bar below the stage while a plan is taught. It shows the current step, and has the button that moves on. */
   interface Props {

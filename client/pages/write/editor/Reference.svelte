@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { scrollable } from '../../../ui/scrollable.ts';
+  import { scrollable } from '../../../ui/dom/scrollable.ts';
   import type { EditorHelp } from './contracts.ts';
   import WithCode from '../WithCode.svelte';
 

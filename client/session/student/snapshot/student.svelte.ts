@@ -3,7 +3,7 @@
 
 import type { Cancel } from '#src/runtime/host.ts';
 import { cleanName, problemWithName } from '#src/room/identity/names.ts';
-import { mayPull } from '#src/room/pulled-plugs.ts';
+import { mayPull } from '#src/room/plugs/pulled-plugs.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { BAD_NAME_TEXT, NAME_TAKEN_TEXT } from '#src/wire/refusal-texts.ts';
 import { randomUnit } from '../../../platform/random.ts';

@@ -8,7 +8,7 @@ import {
   type ReplayCrdtOrder,
   type ReplayReport,
   replayReportSchema,
-} from '../../../sandbox/crdt-orders.ts';
+} from '../../../sandbox/crdt-requests.ts';
 import { Sandbox, NO_ANSWER } from '../../../sandbox/sandbox.ts';
 import type { AuthorOf } from '../authors.ts';
 import { crdtRow, emptyRow, type ResultRow } from '../comparison/result-row.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { prefersReducedMotion } from 'svelte/motion';
-  import { CanvasColors } from '../../../ui/canvas.ts';
+  import { CanvasColors } from '../../../ui/dom/canvas.ts';
   import { inOrder } from '../../marks/protocol-looks.ts';
   import { FlightPainter, VisibleFlights } from './flight-course.ts';
   import type { MeshStage } from '../mesh-stage.svelte.ts';

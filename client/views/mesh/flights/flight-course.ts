@@ -1,6 +1,6 @@
 import type { Flight } from '#src/trace/messages.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
-import { type CanvasColors, clearCanvas } from '../../../ui/canvas.ts';
+import { type CanvasColors, clearCanvas } from '../../../ui/dom/canvas.ts';
 import { isBackground, isReply, lookOfProtocol } from '../../marks/protocol-looks.ts';
 import { type Disc, lineBetween, type Point } from '../layout/geometry.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type ReplayReport, replayReportSchema } from '#client/sandbox/crdt-orders.ts';
+import { type ReplayReport, replayReportSchema } from '#client/sandbox/crdt-requests.ts';
 import { replayCrdt } from '#client/sandbox/guest/sandboxed-crdt.ts';
 import { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
 import { type BoardAction, type Edit, keyOf, kindOf, type ReplicaKey } from '#src/merge/edit.ts';

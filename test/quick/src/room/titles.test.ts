@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { MAX_TITLE_LENGTH, type NetworkChange, networkChangeSchema, UNTOUCHED } from '#src/room/room-state.ts';
 import { nodeOrderSchema } from '#src/network/node-condition.ts';
 import { whatIsWrong } from '#src/room/bad-change.ts';
-import { titleOfChange } from '#src/room/titles.ts';
+import { titleOfChange } from '#src/room/titles/titles.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { rule } from '../../../support/relative-error.ts';

@@ -9,8 +9,8 @@ import {
   writeTraceFile,
   type NodeSummary,
   type TraceFileHead,
-} from '#src/trace/trace-file.ts';
-import { TraceFileReader } from '#src/trace/trace-reader.ts';
+} from '#src/trace/file/trace-file.ts';
+import { TraceFileReader } from '#src/trace/file/trace-reader.ts';
 import { readTraceFile } from '../../../support/traces/read-trace-file.ts';
 import { TracedIncarnation } from '../../../support/traces/incarnation.ts';
 import { TEST_ROOM, testNodeId } from '../../../support/node-ids.ts';

@@ -4,7 +4,7 @@ import { Random } from '#src/runtime/random.ts';
 import { eventSchema } from '#src/trace/event-schema.ts';
 import type { Happening, TraceEvent } from '#src/trace/event.ts';
 import { tickOf } from '#src/trace/timeline.ts';
-import { writeTraceFile } from '#src/trace/trace-file.ts';
+import { writeTraceFile } from '#src/trace/file/trace-file.ts';
 import {
   decodeEventBatch,
   encodeEventBatch,

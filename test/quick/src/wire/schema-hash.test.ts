@@ -18,7 +18,13 @@ import { Tree } from '#src/services/store/tree.ts';
 import { timeSync } from '#src/services/timesync/time-sync.ts';
 import { eventSchema } from '#src/trace/event-schema.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
-import { endSchema, headSchema, lessonAtSchema, summarySchema, TRACE_FILE_VERSION } from '#src/trace/trace-file.ts';
+import {
+  endSchema,
+  headSchema,
+  lessonAtSchema,
+  summarySchema,
+  TRACE_FILE_VERSION,
+} from '#src/trace/file/trace-file.ts';
 import { NODE_ID_LENGTH, NODE_ID_PATTERN, ROOM_CODE_LENGTH, ROOM_CODE_PATTERN } from '#src/vocabulary.ts';
 import { encodeBody, encodeFrame, FRAME_VERSION, MAX_BODY_DEPTH, PROTOCOL_NAME_PATTERN } from '#src/wire/frame.ts';
 import { encodeEventBatch } from '#src/wire/event-batch.ts';

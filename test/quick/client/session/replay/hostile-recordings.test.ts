@@ -6,7 +6,7 @@ import { startingSettings } from '#src/lab-kit/lab.ts';
 import { NO_LESSON } from '#src/room/lesson/lesson.ts';
 import { Random } from '#src/runtime/random.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
-import { endLine, eventLine, headLine, lessonLine } from '#src/trace/trace-file.ts';
+import { endLine, eventLine, headLine, lessonLine } from '#src/trace/file/trace-file.ts';
 import { mutate } from '../../../../support/attacks/mutations.ts';
 import { TEST_ROOM, testNodeId } from '../../../../support/node-ids.ts';
 import { tries } from '../../../../support/tries.ts';

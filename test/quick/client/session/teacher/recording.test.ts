@@ -1,10 +1,15 @@
 import { readFile } from 'node:fs/promises';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { importTrace } from '#client/session/replay/import-trace.ts';
-import { MemoryStore, Recording, type RecordingOptions, SAME_LESSON_MS } from '#client/session/teacher/recording.ts';
+import {
+  MemoryStore,
+  Recording,
+  type RecordingOptions,
+  SAME_LESSON_MS,
+} from '#client/session/teacher/trace/recording.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
-import { writeTraceFile } from '#src/trace/trace-file.ts';
+import { writeTraceFile } from '#src/trace/file/trace-file.ts';
 import { readTraceFile } from '../../../../support/traces/read-trace-file.ts';
 import type { RoomCode } from '#src/vocabulary.ts';
 import { TEST_ROOM, testNodeId } from '../../../../support/node-ids.ts';

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { NODE_ID_PATTERN, ROOM_CODE_PATTERN, type Milliseconds, type NodeId, type RoomCode } from '../vocabulary.ts';
-import type { TraceEvent } from './event.ts';
-import { MAX_SAMPLING_LEVEL, type BatchSummary } from './batch-summary.ts';
-import { MAX_COUNTED_PROTOCOLS } from './metrics.ts';
+import { NODE_ID_PATTERN, ROOM_CODE_PATTERN, type Milliseconds, type NodeId, type RoomCode } from '../../vocabulary.ts';
+import type { TraceEvent } from '../event.ts';
+import { MAX_SAMPLING_LEVEL, type BatchSummary } from '../batch-summary.ts';
+import { MAX_COUNTED_PROTOCOLS } from '../metrics.ts';
 
 /**
  * A trace as a file with one JSON value per line: a header, the events, and their number, so that a

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { eventSchema } from './event-schema.ts';
-import type { TraceEvent } from './event.ts';
-import { FORMER_BOARD_NAMES, FORMER_NODE_NAMES, FORMER_RAFT_NAMES, withPresentNames } from '../former-names.ts';
-import type { NodeId } from '../vocabulary.ts';
+import { eventSchema } from '../event-schema.ts';
+import type { TraceEvent } from '../event.ts';
+import { FORMER_BOARD_NAMES, FORMER_NODE_NAMES, FORMER_RAFT_NAMES, withPresentNames } from '../../former-names.ts';
+import type { NodeId } from '../../vocabulary.ts';
 import {
   endSchema,
   headSchema,

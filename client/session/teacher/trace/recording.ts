@@ -12,11 +12,11 @@ import {
   lessonLine,
   MAX_FILE_EVENTS,
   summaryLine,
-} from '#src/trace/trace-file.ts';
+} from '#src/trace/file/trace-file.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
-import { diskProblemOf } from '../../platform/storage/disk-problem.ts';
-import type { Chunk, RecordingInfo, RecordingStore } from '../../platform/storage/recording-store.ts';
-import type { Timers } from '../../platform/time/timers.ts';
+import { diskProblemOf } from '../../../platform/storage/disk-problem.ts';
+import type { Chunk, RecordingInfo, RecordingStore } from '../../../platform/storage/recording-store.ts';
+import type { Timers } from '../../../platform/time/timers.ts';
 
 export interface RecordingView {
   readonly events: number;

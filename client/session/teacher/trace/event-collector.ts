@@ -10,8 +10,8 @@ import { TraceIndex } from '#src/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { decodeEventBatch } from '#src/wire/event-batch.ts';
 import type { WatchRequest } from '#src/wire/link-messages.ts';
-import { EventRate } from '../observing/event-rate.ts';
-import { boundedEvent } from '../observing/bounded-event.ts';
+import { EventRate } from '../../observing/event-rate.ts';
+import { boundedEvent } from '../../observing/bounded-event.ts';
 
 /** Enough for 24 nodes that send 500 messages a second, plus pings. */
 export const TOTAL_EVENTS_PER_SECOND = 4_000;

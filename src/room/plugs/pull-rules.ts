@@ -1,6 +1,6 @@
-import type { Milliseconds, NodeId } from '../vocabulary.ts';
-import type { Refusal } from '../wire/signaling-messages.ts';
-import type { RoomChoices } from './choices.ts';
+import type { Milliseconds, NodeId } from '../../vocabulary.ts';
+import type { Refusal } from '../../wire/signaling-messages.ts';
+import type { RoomChoices } from '../choices.ts';
 import { isLabOpen, LAB_IS_OPEN_TEXT, MAX_PULLED_AT_ONCE, type Pull, PULL_MS } from './pulled-plugs.ts';
 
 /** When a student may pull a classmate's plug. Only the server decides that. README.md has PULL-1 to PULL-7. */
