@@ -5,7 +5,7 @@ import { type GradingListener, stoppedAt } from './result.ts';
 import { openLab } from './student-lab.ts';
 
 /** Which exercise to grade, and how. */
-export interface ExerciseOrder {
+export interface ExerciseRequest {
   /** The name of a lab. */
   readonly exercise: string;
   /** The files that the student has changed. */
@@ -15,7 +15,10 @@ export interface ExerciseOrder {
 }
 
 /** Plays the classes that ‘Try it’ plays in a browser: first with random faults, then with faults at chosen messages. */
-export async function gradeExercise({ exercise, code, runs }: ExerciseOrder, listener: GradingListener): Promise<void> {
+export async function gradeExercise(
+  { exercise, code, runs }: ExerciseRequest,
+  listener: GradingListener,
+): Promise<void> {
   const builtIn = await labNamed(exercise);
   if (builtIn === null) throw new Error(`There’s no lab ‘${exercise}’.`);
   let played = 0;

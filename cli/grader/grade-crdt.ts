@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { CodeCopy } from '#src/projects/build-crdt/checked-crdt.ts';
+import type { CrdtCaller } from '#src/projects/build-crdt/checked-crdt.ts';
 import { CRDT_FILE } from '#src/projects/build-crdt/contract.ts';
 import { type CheckOptions, checkStep } from '#src/projects/build-crdt/search.ts';
 import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
@@ -10,7 +10,7 @@ import { type GradingListener, stoppedAt } from './result.ts';
 import { dependsOnComputer, type Enter, Sandbox } from './sandbox/sandbox.ts';
 
 /** Which CRDTs to grade, and how. */
-export interface CrdtOrder {
+export interface CrdtRequest {
   /** The text of the student's file. */
   readonly crdt: string;
   /** The numbers of the steps to grade, in order. */
@@ -28,7 +28,7 @@ const ONLY_NODE = 'crdt' as NodeId;
 const replySchema = v.union([v.strictObject({ json: v.string() }), v.strictObject({ mistake: v.string() })]);
 
 /** Plays the stories that the page plays, and reports the result of each step to the listener. */
-export async function gradeCrdt({ crdt: code, steps, secret }: CrdtOrder, listener: GradingListener): Promise<void> {
+export async function gradeCrdt({ crdt: code, steps, secret }: CrdtRequest, listener: GradingListener): Promise<void> {
   const passed = new Set<number>();
   for (const [index, number] of steps.entries()) {
     listener.onProgress(index / steps.length);
@@ -58,7 +58,7 @@ export async function gradeCrdt({ crdt: code, steps, secret }: CrdtOrder, listen
 }
 
 /** A copy of the student's CRDTs whose functions are called in the sandbox. */
-function copyIn(sandbox: Sandbox): CodeCopy {
+function copyIn(sandbox: Sandbox): CrdtCaller {
   const beginRun = (): Enter => {
     sandbox.beginRun();
     return sandbox.incarnate(ONLY_NODE, {});

@@ -1,11 +1,11 @@
 import { fileURLToPath } from 'node:url';
-import { type ExerciseOrder, gradeExercise } from './exercise.ts';
-import { gradeRaft, type RaftOrder } from './grade-raft.ts';
+import { type ExerciseRequest, gradeExercise } from './exercise.ts';
+import { gradeRaft, type RaftRequest } from './grade-raft.ts';
 import { serveGrading } from './submission.ts';
-import { type CrdtOrder, gradeCrdt } from './grade-crdt.ts';
+import { type CrdtRequest, gradeCrdt } from './grade-crdt.ts';
 
 /** The program that `netsplit grade` starts once for each submission. */
-await serveGrading<RaftOrder | CrdtOrder | ExerciseOrder>(fileURLToPath(import.meta.url), (order, listener) => {
+await serveGrading<RaftRequest | CrdtRequest | ExerciseRequest>(fileURLToPath(import.meta.url), (order, listener) => {
   if ('exercise' in order) return gradeExercise(order, listener);
   return 'crdt' in order ? gradeCrdt(order, listener) : gradeRaft(order, listener);
 });

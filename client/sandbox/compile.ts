@@ -1,7 +1,7 @@
 import type { AnyLab } from '#src/lab-kit/lab.ts';
 import { type StudentHost, studentHost } from '#src/projects/build-raft/ask-until.ts';
 import type { Player, Raft } from '#src/services/raft/contract.ts';
-import { countTurn, EndlessLoop, restartTurns, insertTurnCounters } from './loop-guard.ts';
+import { countTurn, EndlessLoop, resetLoopGuard, insertTurnCounters } from './loop-guard.ts';
 import { linkLab } from './lab-linker.ts';
 import { type CodeProblem, type ProtocolCode, RAFT_FILE } from './protocol-code.ts';
 import { BadCode, FILE_AND_LINE, STUDENTS_FOLDER, toScript } from './script.ts';
@@ -20,7 +20,7 @@ export function compileLab(name: string, code: ProtocolCode): AnyLab {
   });
   const create: AnyLab['protocol']['create'] = (host) => {
     // A simulated class begins or a node restarts, so the guard against endless loops counts from 0 again.
-    restartTurns();
+    resetLoopGuard();
     return lab.protocol.create(host);
   };
   return { ...lab, protocol: { ...lab.protocol, create } };
@@ -30,7 +30,7 @@ export function compileLab(name: string, code: ProtocolCode): AnyLab {
 export function compileRaft(text: string): Raft {
   const load = functionOf(RAFT_FILE, text, ['exports', 'countTurn']);
   return (host) => {
-    restartTurns();
+    resetLoopGuard();
     const exports: { default?: (host: StudentHost) => Player } = {};
     load(exports, countTurn);
     if (typeof exports.default !== 'function')
@@ -43,7 +43,7 @@ export function compileRaft(text: string): Raft {
 export function compileCrdt(text: string): () => Exports {
   const load = functionOf(CRDT_FILE, text, ['exports', 'countTurn', ...Object.keys(CRDT_GLOBALS)]);
   return () => {
-    restartTurns();
+    resetLoopGuard();
     const exports = {};
     load(exports, countTurn, ...Object.values(CRDT_GLOBALS));
     return exports;

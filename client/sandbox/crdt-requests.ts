@@ -10,7 +10,7 @@ import { type CodeProblem, problemSchema } from './protocol-code.ts';
 /** The orders that a page gives the sandbox for a student's CRDTs, and the schemas of the reports that come back. */
 
 /** Checks every step of ‘Build a CRDT’. */
-export interface TryCrdtOrder {
+export interface TryCrdtRequest {
   readonly does: 'try crdt';
   readonly code: string;
 }
@@ -58,7 +58,7 @@ export const crdtReportSchema = v.union([
 ]);
 
 /** Plays a class's edits through the code, one field after another. */
-export interface ReplayCrdtOrder {
+export interface ReplayCrdtRequest {
   readonly does: 'replay crdt';
   readonly code: string;
   readonly fields: readonly { readonly type: CrdtType; readonly edits: readonly Edit[] }[];

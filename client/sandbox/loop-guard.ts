@@ -20,7 +20,7 @@ const MAX_TURNS = 3_000_000;
 let turns = 0;
 
 /** Resets the count. Call this before each simulated class, or before each step of a node in a real class. */
-export function restartTurns(): void {
+export function resetLoopGuard(): void {
   turns = 0;
 }
 

@@ -6,7 +6,7 @@ import { SECRET_KEY_BYTES } from '#src/runtime/key-pair.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import { checkMessage, checkReport } from './check-calls.ts';
 import { type CallHandlers, type Channel, type ChannelOptions, openChannel } from './channel.ts';
-import type { Call, PlayOrder } from './player-messages.ts';
+import type { Call, PlayRequest } from './player-messages.ts';
 import type { ProtocolCode } from './protocol-code.ts';
 import { Sandbox } from './sandbox.ts';
 
@@ -32,7 +32,7 @@ export class OwnPlayers {
     this.#currentChannel?.end();
     const delegation = delegate(signer, round, crypto.getRandomValues(new Uint8Array(SECRET_KEY_BYTES)));
     const keys = { delegation, room, issuerKey };
-    const order = async (): Promise<PlayOrder> => {
+    const order = async (): Promise<PlayRequest> => {
       // Loaded separately, because pages that only show code need nothing else from here.
       const { sourcesOf } = await import('./sources.ts');
       const { self, group, settings, secret, persisted } = host;

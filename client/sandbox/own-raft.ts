@@ -3,7 +3,7 @@ import { checkedAnswer, checkedLog, checkedQuestion } from '#src/projects/build-
 import type { Host, Messages, Persisted, Player, Raft } from '#src/services/raft/contract.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { type CallHandlers, type Channel, type ChannelOptions, openChannel } from './channel.ts';
-import type { RaftPlayOrder } from './player-messages.ts';
+import type { RaftPlayRequest } from './player-messages.ts';
 import { Sandbox } from './sandbox.ts';
 
 /** A student's Raft plays in a sandbox in everybody's tab, since nobody else has checked it. */
@@ -19,7 +19,7 @@ export function ownRaft({ code, ...rest }: OwnRaftOptions): { readonly raft: Raf
   const raft: Raft = (host) => {
     currentChannel?.end();
     const { self, group, others, persisted } = host;
-    const order: RaftPlayOrder = { does: 'play raft', code, self, group, others, persisted: { ...persisted } };
+    const order: RaftPlayRequest = { does: 'play raft', code, self, group, others, persisted: { ...persisted } };
     const clocks = () => [host.monotonic(), 0] as const;
     const handlersFor = (channel: Channel) => callHandlersOf(host, channel);
     const channel = openChannel({ sandbox, order: () => order, handlersFor, clocks, ...rest });

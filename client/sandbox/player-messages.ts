@@ -5,7 +5,7 @@ import type { ProtocolCode } from './protocol-code.ts';
 
 /** Messages between a node and the student's code in its sandbox. */
 
-export interface PlayOrder {
+export interface PlayRequest {
   readonly does: 'play';
   readonly lab: string;
   readonly code: ProtocolCode;
@@ -25,7 +25,7 @@ export interface SigningKeys {
   readonly issuerKey: string;
 }
 
-export interface RaftPlayOrder extends Pick<RaftHost, 'self' | 'group' | 'others' | 'persisted'> {
+export interface RaftPlayRequest extends Pick<RaftHost, 'self' | 'group' | 'others' | 'persisted'> {
   readonly does: 'play raft';
   readonly code: string;
 }

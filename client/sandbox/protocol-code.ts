@@ -22,12 +22,12 @@ export const problemSchema = v.object({
 export type CodeProblem = Readonly<v.InferOutput<typeof problemSchema>>;
 
 /** Answered as soon as the worker can take other orders. */
-export interface LoadOrder {
+export interface LoadRequest {
   readonly does: 'load';
 }
 
 /** Plays `runs` small classes with random faults. `code` includes `lab.ts` and `story.ts`. */
-export interface TryOrder {
+export interface TryRequest {
   readonly does: 'try';
   readonly lab: string;
   readonly code: ProtocolCode;
@@ -43,7 +43,7 @@ export interface TryOrder {
 }
 
 /** Plays one round again, with `changes` applied to its messages. */
-export interface WhatIfOrder {
+export interface WhatIfRequest {
   readonly does: 'what if';
   readonly lab: string;
   readonly code: ProtocolCode;
@@ -56,7 +56,7 @@ export interface WhatIfOrder {
 
 export const RAFT_FILE = 'raft.ts';
 
-export interface TryRaftOrder {
+export interface TryRaftRequest {
   readonly does: 'try raft';
   readonly code: string;
   /** How many runs to play for each step of the project. */
@@ -65,7 +65,7 @@ export interface TryRaftOrder {
   readonly again: { readonly step: number; readonly seed: number } | null;
 }
 
-export interface WhatIfRaftOrder {
+export interface WhatIfRaftRequest {
   readonly does: 'what if raft';
   readonly code: string;
   readonly step: number;

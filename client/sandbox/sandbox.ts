@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { site } from '../route.ts';
-import type { CodeProblem, LoadOrder } from './protocol-code.ts';
+import type { CodeProblem, LoadRequest } from './protocol-code.ts';
 import program from './guest/worker.ts?sandboxed';
 
 /** Code that reports nothing for this long is stopped. */
@@ -36,7 +36,7 @@ export class Sandbox {
     await new Promise((resolve) => {
       this.#stopWaiting = resolve;
       port1.onmessage = resolve;
-      port1.postMessage({ does: 'load' } satisfies LoadOrder);
+      port1.postMessage({ does: 'load' } satisfies LoadRequest);
       setTimeout(resolve, LOAD_TIMEOUT_MS);
     });
     return port1;

@@ -1,6 +1,6 @@
 import type { Cancel } from '#src/runtime/host.ts';
 import { problemOf } from '../compile.ts';
-import { restartTurns } from '../loop-guard.ts';
+import { resetLoopGuard } from '../loop-guard.ts';
 import type { Call, FromPlayer, ToPlayer } from '../player-messages.ts';
 
 /** The sandbox's end of the message channel in `channel.ts`: sends the code's calls to the node, and runs its handlers. */
@@ -38,7 +38,7 @@ export class SandboxedChannel {
     const { port, callbacks, call } = this;
     let player: { readonly [event: string]: ((...args: never[]) => void) | undefined } = {};
     const runStep = (step: () => void) => {
-      restartTurns();
+      resetLoopGuard();
       try {
         step();
       } catch (error) {

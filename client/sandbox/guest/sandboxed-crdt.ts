@@ -1,12 +1,12 @@
 import { carryOut, crdtIn, type Exports, type Method } from '#src/projects/build-crdt/calls.ts';
-import type { CodeCopy } from '#src/projects/build-crdt/checked-crdt.ts';
+import type { CrdtCaller } from '#src/projects/build-crdt/checked-crdt.ts';
 import type { Crdt, CrdtAction, CrdtType } from '#src/projects/build-crdt/contract.ts';
 import { replayField } from '#src/projects/build-crdt/replay.ts';
 import { type CheckOptions, checkStep } from '#src/projects/build-crdt/search.ts';
 import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
 import { compileCrdt, problemOf } from '../compile.ts';
-import type { CrdtReport, ReplayCrdtOrder, ReplayReport, TryCrdtOrder } from '../crdt-requests.ts';
-import { restartTurns } from '../loop-guard.ts';
+import type { CrdtReport, ReplayCrdtRequest, ReplayReport, TryCrdtRequest } from '../crdt-requests.ts';
+import { resetLoopGuard } from '../loop-guard.ts';
 
 /** What the sandbox's worker does with a student's CRDTs. */
 
@@ -14,17 +14,17 @@ const BUSY_EVERY_MS = 1_000;
 
 export function checkOptionsOf(code: string): CheckOptions {
   const runFile = compileCrdt(code);
-  const load = (): CodeCopy => {
+  const load = (): CrdtCaller => {
     const exports = runFile();
     return (type, method, args) => {
-      restartTurns();
+      resetLoopGuard();
       return carryOut(exports, type, method, args);
     };
   };
   return { load, problemOf };
 }
 
-export function tryCrdt({ code }: TryCrdtOrder, report: (report: CrdtReport) => void): void {
+export function tryCrdt({ code }: TryCrdtRequest, report: (report: CrdtReport) => void): void {
   try {
     const options = checkOptionsOf(code);
     const passed = new Set<number>();
@@ -40,12 +40,12 @@ export function tryCrdt({ code }: TryCrdtOrder, report: (report: CrdtReport) => 
   }
 }
 
-/** Reports once for each field, in their order, unless the file itself can't be run. */
-export function replayCrdt({ code, fields }: ReplayCrdtOrder, report: (report: ReplayReport) => void): void {
+/** Reports once for each field of the shared board, in their order, unless the file itself can't be run. */
+export function replayCrdt({ code, fields }: ReplayCrdtRequest, report: (report: ReplayReport) => void): void {
   let reportedAt = performance.now();
   const beforeCall = () => {
-    // The guard against endless loops counts for each call, because a class makes any number of them.
-    restartTurns();
+    // Each call gets a fresh budget of steps, because the board may have any number of edits to replay.
+    resetLoopGuard();
     if (performance.now() - reportedAt < BUSY_EVERY_MS) return;
     reportedAt = performance.now();
     report({ isBusy: true });

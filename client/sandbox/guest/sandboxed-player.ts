@@ -6,13 +6,13 @@ import { type Signer, signedText } from '#src/runtime/environment.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { compileLab } from '../compile.ts';
 import { SandboxedChannel } from './sandboxed-channel.ts';
-import type { PlayOrder } from '../player-messages.ts';
+import type { PlayRequest } from '../player-messages.ts';
 
 /** The host that a student's protocol gets inside the sandbox. It forwards calls to the real node through the port. */
 
 type Answers = readonly (readonly [NodeId, object])[];
 
-export function play(order: PlayOrder, port: MessagePort): void {
+export function play(order: PlayRequest, port: MessagePort): void {
   const channel = new SandboxedChannel(port);
   const { call, callWith, monotonic, wallClock } = channel;
   const { self, group, settings, secret, keys } = order;

@@ -1,8 +1,8 @@
 import { compileRaft } from '../compile.ts';
 import { SandboxedChannel } from './sandboxed-channel.ts';
-import type { RaftPlayOrder } from '../player-messages.ts';
+import type { RaftPlayRequest } from '../player-messages.ts';
 
-export function playRaft({ code, self, group, others, persisted }: RaftPlayOrder, port: MessagePort): void {
+export function playRaft({ code, self, group, others, persisted }: RaftPlayRequest, port: MessagePort): void {
   const channel = new SandboxedChannel(port);
   const { call, callWith, monotonic } = channel;
   channel.run(() =>

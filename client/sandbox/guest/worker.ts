@@ -8,19 +8,19 @@ import { STEPS } from '#src/projects/build-raft/steps.ts';
 import { whatIfOf } from '#src/projects/build-raft/story.ts';
 import { compileLab, compileRaft, lineNow, problemOf } from '../compile.ts';
 import { play } from './sandboxed-player.ts';
-import type { PlayOrder, RaftPlayOrder } from '../player-messages.ts';
+import type { PlayRequest, RaftPlayRequest } from '../player-messages.ts';
 import { playRaft } from './sandboxed-raft.ts';
 import type {
-  LoadOrder,
+  LoadRequest,
   RaftReport,
-  TryOrder,
-  TryRaftOrder,
+  TryRequest,
+  TryRaftRequest,
   TryReport,
-  WhatIfOrder,
-  WhatIfRaftOrder,
+  WhatIfRequest,
+  WhatIfRaftRequest,
 } from '../protocol-code.ts';
 import { replayCrdt, tryCrdt } from './sandboxed-crdt.ts';
-import type { ReplayCrdtOrder, TryCrdtOrder } from '../crdt-requests.ts';
+import type { ReplayCrdtRequest, TryCrdtRequest } from '../crdt-requests.ts';
 
 /** Runs students' code. Its port is its only connection to anything else. */
 
@@ -32,7 +32,7 @@ const REPORT_EVERY_MS = 150;
 /** The sandbox's policy allows workers. If code could start its own, they might outlive this one. */
 Reflect.deleteProperty(globalThis, 'Worker');
 
-function search({ lab, code, builtIn, runs, firstRun, aimed }: TryOrder, report: (report: TryReport) => void): void {
+function search({ lab, code, builtIn, runs, firstRun, aimed }: TryRequest, report: (report: TryReport) => void): void {
   try {
     const searching = new Search(compileLab(lab, code), compileLab(lab, builtIn));
     let [totalRuns, done, reportedAt] = [runs, 0, performance.now()];
@@ -59,7 +59,7 @@ function search({ lab, code, builtIn, runs, firstRun, aimed }: TryOrder, report:
   }
 }
 
-function tryRaft({ code, runs, again }: TryRaftOrder, report: (report: RaftReport) => void): void {
+function tryRaft({ code, runs, again }: TryRaftRequest, report: (report: RaftReport) => void): void {
   try {
     const runsByStep = new Map<number, number>();
     let reportedAt = performance.now();
@@ -77,7 +77,7 @@ function tryRaft({ code, runs, again }: TryRaftOrder, report: (report: RaftRepor
   }
 }
 
-function playRaftAgain({ code, step, seed, changes }: WhatIfRaftOrder): WhatIf | null {
+function playRaftAgain({ code, step, seed, changes }: WhatIfRaftRequest): WhatIf | null {
   try {
     return whatIfOf(playRun(STEPS[step - 1]!, compileRaft(code), seed, { changes }));
   } catch {
@@ -98,7 +98,7 @@ function smallestRound(lab: AnyLab): SimulatedRound {
 }
 
 /** Null if the protocol throws. The student sees the error by pressing ‘Try it’. */
-function playAgain({ lab, code, round, changes, before }: WhatIfOrder) {
+function playAgain({ lab, code, round, changes, before }: WhatIfRequest) {
   try {
     const compiled = compileLab(lab, code);
     const baseRound = round ?? smallestRound(compiled);
@@ -114,15 +114,15 @@ self.addEventListener(
     port!.onmessage = ({
       data: order,
     }: MessageEvent<
-      | LoadOrder
-      | TryOrder
-      | PlayOrder
-      | RaftPlayOrder
-      | WhatIfOrder
-      | TryRaftOrder
-      | WhatIfRaftOrder
-      | TryCrdtOrder
-      | ReplayCrdtOrder
+      | LoadRequest
+      | TryRequest
+      | PlayRequest
+      | RaftPlayRequest
+      | WhatIfRequest
+      | TryRaftRequest
+      | WhatIfRaftRequest
+      | TryCrdtRequest
+      | ReplayCrdtRequest
     >) => {
       if (order.does === 'load') port!.postMessage('loaded');
       else if (order.does === 'play') play(order, port!);

@@ -160,7 +160,7 @@ function drawnSceneNode(node: SceneNode, color: string | null, names: ReadonlyMa
   const { electionState } = node;
   const roleWords = electionState === null ? '' : describeRole(electionState, (id) => names.get(id) ?? id);
   const state = look === 'joined' ? '' : LOOK_WORDS[look];
-  const unpluggedBy = pullerOf(node);
+  const unpluggedBy = unpluggerOf(node);
   return {
     id: node.id,
     name: node.name,
@@ -180,7 +180,7 @@ function drawnSceneNode(node: SceneNode, color: string | null, names: ReadonlyMa
  * The name of the classmate who has pulled this node's plug. In a recording, it comes from that node, which may report
  * anything.
  */
-export function pullerOf({ condition: { unpluggedBy } }: SceneNode): string | null {
+export function unpluggerOf({ condition: { unpluggedBy } }: SceneNode): string | null {
   return typeof unpluggedBy === 'string' ? unpluggedBy.slice(0, MAX_NAME_LENGTH) : null;
 }
 

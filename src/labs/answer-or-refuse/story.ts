@@ -11,6 +11,7 @@ type Heard = ReturnType<typeof heardBy>[number];
 /** A customer who was told an old price by one clerk, and turned away by the other. */
 export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }): Story<LabTypes> | string => {
   const [one, other, baker, ...customers] = all;
+  // A clerk only reports a policy once it has noticed that the line is cut.
   const cut = reports.findLast(({ id, reported }) => reported.policy && (id === one.id || id === other.id));
   const newest = baker!.reported.cake ?? PRICE;
   const isOld = ({ ware, price }: Heard) => ware === 'cake' && price !== null && price < newest;
@@ -21,9 +22,9 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }): Story<L
       const [answered, refused] = [heard.find(({ price }) => price), heard.findLast(({ price }) => !price)];
       const shown = answered && refused ? [answered, refused] : heard.slice(0, 2);
       const complaints = shown.filter((each) => isOld(each) || !each.price).length;
-      return { id, reported, shown, complaints, all: heard.length };
+      return { id, reported, shown, complaints, answerCount: heard.length };
     })
-    .sort((a, b) => b.complaints - a.complaints || a.all - b.all);
+    .sort((a, b) => b.complaints - a.complaints || a.answerCount - b.answerCount);
   if (!cut) return 'The line between the clerks was never cut. Play it again.';
   if (!best) return 'No customer had finished asking. Play it again.';
 

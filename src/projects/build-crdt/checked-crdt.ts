@@ -2,7 +2,7 @@ import { checkedValue, type Method, Mistake, type Reply, shortened } from './cal
 import type { CrdtAction, CrdtType, CrdtValue } from './contract.ts';
 
 /** One copy of a student's file, wherever it runs. It throws if the code throws, or never ends. */
-export type CodeCopy = (type: CrdtType, method: Method, args: string) => Reply;
+export type CrdtCaller = (type: CrdtType, method: Method, args: string) => Reply;
 
 /** States with the same JSON are the same object. */
 export interface State {
@@ -41,8 +41,8 @@ const MAX_VALUE_LENGTH = 1_000;
  */
 export class CheckedCrdt {
   private readonly type: CrdtType;
-  private readonly load: () => CodeCopy;
-  private readonly code: CodeCopy;
+  private readonly load: () => CrdtCaller;
+  private readonly code: CrdtCaller;
   private readonly states = new Map<string, State>();
   private readonly results = new Map<string, State>();
   private readonly values = new Map<State, CrdtValue>();
@@ -50,7 +50,7 @@ export class CheckedCrdt {
   private characters = 0;
 
   /** @param load makes a fresh copy of the file, and may end the copies before it */
-  constructor(type: CrdtType, load: () => CodeCopy) {
+  constructor(type: CrdtType, load: () => CrdtCaller) {
     this.type = type;
     this.load = load;
     this.code = load();
@@ -113,7 +113,7 @@ export class CheckedCrdt {
     return state;
   }
 
-  private call(code: CodeCopy, method: Method, args: string): string {
+  private call(code: CrdtCaller, method: Method, args: string): string {
     try {
       const reply = code(this.type, method, args);
       if ('mistake' in reply) throw new Mistake(reply.mistake);
@@ -123,7 +123,7 @@ export class CheckedCrdt {
     }
   }
 
-  private assertSameResult(code: CodeCopy, method: Method, args: string, json: string): void {
+  private assertSameResult(code: CrdtCaller, method: Method, args: string, json: string): void {
     if (this.call(code, method, args) === json) return;
     const message = `Your ${method} returned two different results for the same arguments. Is there a variable outside the state? Other nodes never get that, so keep everything in the state.`;
     throw new FailedCall(method, args, new Mistake(message));

@@ -1,6 +1,6 @@
 import { Random } from '../../runtime/random.ts';
 import { Mistake } from './calls.ts';
-import { CheckedCrdt, type CodeCopy, FailedCall } from './checked-crdt.ts';
+import { CheckedCrdt, type CrdtCaller, FailedCall } from './checked-crdt.ts';
 import { type CrdtFinding, findingOf, toldEvents } from './finding.ts';
 import { type Meaning, NODE_NAMES } from './meanings.ts';
 import type { CrdtStep } from './steps.ts';
@@ -28,7 +28,7 @@ const LONG_STORY_EVENTS = 40;
 
 export interface CheckOptions {
   /** Makes a fresh copy of the student's file. If the first one can't be made, `checkStep` throws that error. */
-  readonly load: () => CodeCopy;
+  readonly load: () => CrdtCaller;
   /** Says what the code has thrown, and in which line. */
   readonly problemOf: (error: unknown) => { readonly message: string; readonly line: number | null };
   /** Seeds the random choices of the long stories. */

@@ -41,7 +41,7 @@ import {
 import { headOf, isFork, isSameHash, RunLog, signedTextOf, type Fork } from './runs.ts';
 import { EditSender } from './spreading.ts';
 import type { ClockOff, EditRecord, Ledger } from '../../merge/comparison/ledger.ts';
-import { EditLog, EditStore, FULL_BOARD_BYTES, MAX_BOARD_BYTES } from './log.ts';
+import { EditLog, EditStore, MAX_BYTES_FOR_OWN_EDITS, MAX_BOARD_BYTES } from './log.ts';
 import { editDetail, hasDetail, NODE_LIMITS, OFFER_NOTE } from './notes.ts';
 
 /**
@@ -390,9 +390,9 @@ export class Board implements Protocol<BoardMessage> {
     const full = (why: string) => new EditRefused(`This board is full: ${why}. Ask your teacher for a new board.`);
     if (records.length >= FULL_BOARD_EDITS)
       throw full(`it has had ${count(FULL_BOARD_EDITS)} edits, and keeps them all to count what was lost`);
-    if (this.store.bytes >= FULL_BOARD_BYTES)
+    if (this.store.bytes >= MAX_BYTES_FOR_OWN_EDITS)
       throw full(
-        `its edits take ${FULL_BOARD_BYTES / 1024 ** 2} MiB, and each tab keeps them all to count what was lost`,
+        `its edits take ${MAX_BYTES_FOR_OWN_EDITS / 1024 ** 2} MiB, and each tab keeps them all to count what was lost`,
       );
     if (letters >= FULL_BOARD_LETTERS)
       throw full(`${count(FULL_BOARD_LETTERS)} letters were typed on it, and it keeps what was erased, too`);

@@ -15,7 +15,7 @@ interface LoggedEdit extends EditRecord {
 
 /**
  * All edits that a node knows, each once, in causal order. So one count per author says which they
- * are, and engines never have to wait.
+ * are, and no merge engine ever gets an edit before those that it depends on.
  */
 export class EditLog {
   /** In order of arrival. */
@@ -47,7 +47,10 @@ export class EditLog {
     return this.newest.get(keyOf(author)) ?? new Map();
   }
 
-  /** `gap`: something that its author had seen is still missing. `full`: there's no room for it. */
+  /**
+   * `gap`: something that its author had seen is still missing. `full`: there's no room for it. An edit's `news` are
+   * the entries of its version vector that have changed since its author's previous edit.
+   */
   classify(wireEdit: Replica & Pick<WireEdit, 'number' | 'news'>): 'new' | 'known' | 'gap' | 'full' {
     const { number, news } = wireEdit;
     const count = this.countOf(wireEdit);
@@ -82,17 +85,18 @@ export class EditLog {
 const BLOCK_BYTES = 8 * 1024;
 
 /**
- * The stored size at which a node accepts no more edits from others. It stops writing its own at `FULL_BOARD_BYTES`. A
+ * The stored size at which a node accepts no more edits from others. It stops writing its own at `MAX_BYTES_FOR_OWN_EDITS`. A
  * node can store 64 MiB for all its protocols, and base64 adds a third to these sizes.
  */
 export const MAX_BOARD_BYTES = 28 * 1024 * 1024;
 
-export const FULL_BOARD_BYTES = 24 * 1024 * 1024;
+/** Lower than the limit for others' edits, so that edits which are on their way still fit. */
+export const MAX_BYTES_FOR_OWN_EDITS = 24 * 1024 * 1024;
 
 const readList = readerOf(v.array(v.instance(Uint8Array)));
 const readSigned = readerOf(v.union([headSchema, v.tuple([headSchema, headSchema])]));
 
-const KEY = 'runs ';
+const BLOCK_KEY_PREFIX = 'runs ';
 const EDITION_KEY = 'edition';
 
 /** An edit, the head of the run that its author's latest edits form, or the proof of a fork. */
@@ -123,7 +127,7 @@ export class EditStore {
     return this.totalBytes;
   }
 
-  /** Which board is stored. */
+  /** Which board is stored: the number goes up each time the teacher clears the board. */
   get edition(): number {
     return Number(this.store.get(EDITION_KEY) ?? 0);
   }
@@ -137,9 +141,11 @@ export class EditStore {
   /** Loads everything, in the order in which it was stored. Call it before `append`. */
   load(): StoredItem[] {
     // An earlier version used another format. Then this node's board starts empty.
-    for (const key of this.store.keys()) if (!key.startsWith(KEY) && key !== EDITION_KEY) this.store.delete(key);
-    const keys = this.store.keys().filter((key) => key.startsWith(KEY));
-    this.blockNumber = keys.reduce((highest, key) => Math.max(highest, Number(key.slice(KEY.length))), 0) + 1;
+    for (const key of this.store.keys())
+      if (!key.startsWith(BLOCK_KEY_PREFIX) && key !== EDITION_KEY) this.store.delete(key);
+    const keys = this.store.keys().filter((key) => key.startsWith(BLOCK_KEY_PREFIX));
+    this.blockNumber =
+      keys.reduce((highest, key) => Math.max(highest, Number(key.slice(BLOCK_KEY_PREFIX.length))), 0) + 1;
     this.openBlock = '';
     this.openBytes = 0;
     const stored = keys
@@ -166,6 +172,6 @@ export class EditStore {
   }
 
   private write(): void {
-    if (this.openBlock !== '') this.store.put(`${KEY}${this.blockNumber}`, this.openBlock);
+    if (this.openBlock !== '') this.store.put(`${BLOCK_KEY_PREFIX}${this.blockNumber}`, this.openBlock);
   }
 }

@@ -87,7 +87,7 @@ export class SelfFencing implements Protocol<never> {
 export const selfFencing: ProtocolDefinition<never, SelfFencing> = {
   name: 'self-fencing',
   version: 1,
-  schema: v.custom<never>(() => false, 'says nothing'),
+  schema: v.custom<never>(() => false, 'This protocol has no messages.'),
   lane: 'datagram',
   create: (host) => new SelfFencing(host),
 };

@@ -1,7 +1,7 @@
 import { CRDT_FILE, CRDT_PROJECT } from '#src/projects/build-crdt/contract.ts';
 import type { CheckedStep } from '#src/projects/build-crdt/search.ts';
 import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
-import { type CrdtReport, crdtReportSchema, type TryCrdtOrder } from '../../../sandbox/crdt-requests.ts';
+import { type CrdtReport, crdtReportSchema, type TryCrdtRequest } from '../../../sandbox/crdt-requests.ts';
 import { ownCode, saveOwnCode } from '../../../sandbox/own-code.ts';
 import type { CodeProblem } from '../../../sandbox/protocol-code.ts';
 import { Sandbox, NO_ANSWER } from '../../../sandbox/sandbox.ts';
@@ -43,7 +43,7 @@ export class CrdtWorkbench {
       this.sandbox = new Sandbox();
     }
     [this.checked, this.problem, this.isTrying, this.triedCode] = [new Map(), null, true, code];
-    const order = { does: 'try crdt', code } satisfies TryCrdtOrder;
+    const order = { does: 'try crdt', code } satisfies TryCrdtRequest;
     const isLatestAttempt = () => attempt === this.lastAttempt;
     await this.sandbox.run<CrdtReport>(
       order,

@@ -8,9 +8,9 @@ import {
   type CodeProblem,
   type ProtocolCode,
   reportSchema,
-  type TryOrder,
+  type TryRequest,
   type TryReport,
-  type WhatIfOrder,
+  type WhatIfRequest,
   whatIfSchema,
 } from '../../../sandbox/protocol-code.ts';
 import { Sandbox } from '../../../sandbox/sandbox.ts';
@@ -153,7 +153,7 @@ export class Workbench {
       if (count === 0) return;
       const aimed = runs === undefined ? { first: i, step: parts.length } : null;
       const classes = { runs: count, firstRun: firstRun + first, aimed };
-      const order = { does: 'try', lab, code, builtIn, ...classes } satisfies TryOrder;
+      const order = { does: 'try', lab, code, builtIn, ...classes } satisfies TryRequest;
       await sandbox.run<TryReport>(order, reportSchema, (report) => {
         const isOver = !('done' in report);
         show({ ...report, isOver });
@@ -167,7 +167,7 @@ export class Workbench {
   /** Replays `round` with changes to its messages, for ‘What if?’. Null if the code fails, or takes too long. */
   async playAgain(changes: readonly MessageAction[], before: readonly MessageAction[] | null): Promise<WhatIf | null> {
     const { lab, code, round } = this;
-    const order = { does: 'what if', lab, code, round, changes, before } satisfies WhatIfOrder;
+    const order = { does: 'what if', lab, code, round, changes, before } satisfies WhatIfRequest;
     return (this.whatIfSandbox ??= new Sandbox()).ask(order, whatIfSchema);
   }
 

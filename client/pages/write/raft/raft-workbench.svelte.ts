@@ -7,9 +7,9 @@ import {
   RAFT_FILE,
   type RaftReport,
   raftReportSchema,
-  type TryRaftOrder,
+  type TryRaftRequest,
   whatIfSchema,
-  type WhatIfRaftOrder,
+  type WhatIfRaftRequest,
 } from '../../../sandbox/protocol-code.ts';
 import { Sandbox } from '../../../sandbox/sandbox.ts';
 import type { PlayAgain } from '../../../session/simulator/simulator.ts';
@@ -66,7 +66,7 @@ export class RaftWorkbench {
     const { code, broken } = this;
     const again = broken && { step: broken.step, seed: broken.finding.seed };
     [this.steps, this.broken, this.problem, this.isTrying, this.isCurrent] = [UNTRIED_STEPS, null, null, true, true];
-    const order = { does: 'try raft', code, runs: RUNS_PER_STEP, again } satisfies TryRaftOrder;
+    const order = { does: 'try raft', code, runs: RUNS_PER_STEP, again } satisfies TryRaftRequest;
     const isLatestAttempt = () => attempt === this.lastAttempt;
     await this.sandbox.run<RaftReport>(
       order,
@@ -99,7 +99,7 @@ export class RaftWorkbench {
     const { code, broken } = this;
     if (broken === null) return null;
     const { step, finding } = broken;
-    const order = { does: 'what if raft', code, step, seed: finding.seed, changes } satisfies WhatIfRaftOrder;
+    const order = { does: 'what if raft', code, step, seed: finding.seed, changes } satisfies WhatIfRaftRequest;
     return (this.whatIfSandbox ??= new Sandbox()).ask(order, whatIfSchema);
   };
 

@@ -5,7 +5,7 @@ import { KIND_OF_TYPE, resultOf } from '#src/projects/build-crdt/result.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import {
   type FieldReport,
-  type ReplayCrdtOrder,
+  type ReplayCrdtRequest,
   type ReplayReport,
   replayReportSchema,
 } from '../../../sandbox/crdt-requests.ts';
@@ -29,7 +29,7 @@ const MAX_MESSAGE_LENGTH = 160;
 
 const TOO_SLOW = 'It didn’t come back. It never ends, ran out of memory, or is too slow for this many edits.';
 
-type ReplayedField = ReplayCrdtOrder['fields'][number] & { readonly id: string };
+type ReplayedField = ReplayCrdtRequest['fields'][number] & { readonly id: string };
 
 /** A student's CRDT on the teacher's page: plays the class's edits through it in a sandbox, and makes its rows. */
 export class ShownCrdt {
@@ -105,7 +105,7 @@ export class ShownCrdt {
 
   async #replay(fields: readonly ReplayedField[]): Promise<void> {
     const waiting = [...fields];
-    const order = { does: 'replay crdt', code: this.#code, fields } satisfies ReplayCrdtOrder;
+    const order = { does: 'replay crdt', code: this.#code, fields } satisfies ReplayCrdtRequest;
     const sandbox = (this.#sandbox ??= new Sandbox());
     let busyReports = 0;
     await sandbox.run<ReplayReport>(order, replayReportSchema, (received) => {

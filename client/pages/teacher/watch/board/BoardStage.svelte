@@ -1,13 +1,13 @@
 <script lang="ts">
   import ClassBoard from '../../../../views/board/ClassBoard.svelte';
-  import { pullerOf } from '../../../../views/mesh/drawn-mesh.ts';
+  import { unpluggerOf } from '../../../../views/mesh/drawn-mesh.ts';
   import PulledPlugs from '../../../../views/stage/PulledPlugs.svelte';
   import LiveBoard from './LiveBoard.svelte';
   import type { WatchProps } from '../watch.ts';
 
   const { classSnapshot, teacher }: WatchProps = $props();
   const nodes = $derived(
-    classSnapshot.scene.nodes.map((node) => ({ id: node.id, name: node.name, unpluggedBy: pullerOf(node) })),
+    classSnapshot.scene.nodes.map((node) => ({ id: node.id, name: node.name, unpluggedBy: unpluggerOf(node) })),
   );
 </script>
 

@@ -7,7 +7,7 @@ import { boardSchema, type BoardMessage, type WireEdit } from '#src/services/boa
 import type { MergeEngine } from '#src/merge/engine.ts';
 import { OUR_ENGINES, type EngineFactory } from '#src/merge/engines.ts';
 import { MAX_REPLICAS, MAX_WRITING_INCARNATION, type Replica } from '#src/merge/edit.ts';
-import { EditStore, FULL_BOARD_BYTES, MAX_BOARD_BYTES } from '#src/services/board/log.ts';
+import { EditStore, MAX_BYTES_FOR_OWN_EDITS, MAX_BOARD_BYTES } from '#src/services/board/log.ts';
 import { LastWriteWins } from '#src/merge/lww.ts';
 import { BATCH_MS } from '#src/services/board/spreading.ts';
 import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
@@ -116,7 +116,7 @@ describe('an edit', () => {
     };
     expect(fill).toThrow('There is no more room on this board: it shows 128 KiB (by lww)');
     board.edit(erase(0, 1));
-    const full = vi.spyOn(EditStore.prototype, 'bytes', 'get').mockReturnValue(FULL_BOARD_BYTES);
+    const full = vi.spyOn(EditStore.prototype, 'bytes', 'get').mockReturnValue(MAX_BYTES_FOR_OWN_EDITS);
     expect(() => board.edit(erase(0, 1))).toThrow('full: its edits take 24 MiB');
     full.mockRestore();
   });
