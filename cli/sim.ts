@@ -117,7 +117,7 @@ async function prove(
 ): Promise<number> {
   const seeds = wholeNumber('seeds', values.seeds, 1, MAX_SEEDS);
   const options = {
-    // With groups of three and four, some nodes are left over.
+    // By default, groups of three and four in turn leave some nodes over, as in a real class.
     nodes: wholeNumber('nodes', values.nodes ?? '12', 4, MAX_NODES),
     firstSeed: wholeNumber('seed', values.seed, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS),
     seeds,

@@ -5,7 +5,7 @@ import { type GradingListener, stoppedAt } from './result.ts';
 import { openLab } from './student-lab.ts';
 
 /** Which exercise to grade, and how. */
-export interface ExerciseRequest {
+export interface GradeExerciseRequest {
   /** The name of a lab. */
   readonly exercise: string;
   /** The files that the student has changed. */
@@ -16,7 +16,7 @@ export interface ExerciseRequest {
 
 /** Plays the classes that ‘Try it’ plays in a browser: first with random faults, then with faults at chosen messages. */
 export async function gradeExercise(
-  { exercise, code, runs }: ExerciseRequest,
+  { exercise, code, runs }: GradeExerciseRequest,
   listener: GradingListener,
 ): Promise<void> {
   const builtIn = await labNamed(exercise);

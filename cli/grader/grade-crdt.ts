@@ -10,7 +10,7 @@ import { type GradingListener, stoppedAt } from './result.ts';
 import { dependsOnComputer, type Enter, Sandbox } from './sandbox/sandbox.ts';
 
 /** Which CRDTs to grade, and how. */
-export interface CrdtRequest {
+export interface GradeCrdtRequest {
   /** The text of the student's file. */
   readonly crdt: string;
   /** The numbers of the steps to grade, in order. */
@@ -28,7 +28,10 @@ const ONLY_NODE = 'crdt' as NodeId;
 const replySchema = v.union([v.strictObject({ json: v.string() }), v.strictObject({ mistake: v.string() })]);
 
 /** Plays the stories that the page plays, and reports the result of each step to the listener. */
-export async function gradeCrdt({ crdt: code, steps, secret }: CrdtRequest, listener: GradingListener): Promise<void> {
+export async function gradeCrdt(
+  { crdt: code, steps, secret }: GradeCrdtRequest,
+  listener: GradingListener,
+): Promise<void> {
   const passed = new Set<number>();
   for (const [index, number] of steps.entries()) {
     listener.onProgress(index / steps.length);

@@ -7,7 +7,7 @@ import { type GradingListener, type StepResult, stoppedAt } from './result.ts';
 import { openRaft, type StudentRaft } from './student-raft.ts';
 
 /** Which Raft to grade, and how. */
-export interface RaftRequest extends Required<Pick<Attempt, 'steps' | 'runs' | 'secret' | 'again'>> {
+export interface GradeRaftRequest extends Required<Pick<Attempt, 'steps' | 'runs' | 'secret' | 'again'>> {
   readonly file: string;
   readonly code: string;
   /** For marks, all runs of all steps count. Otherwise, the first problem ends it. */
@@ -24,7 +24,7 @@ interface Outcome {
 const MAX_PRINTED = 30;
 
 /** Grades one Raft, and reports the result of each step to the listener. */
-export async function gradeRaft(order: RaftRequest, listener: GradingListener): Promise<void> {
+export async function gradeRaft(order: GradeRaftRequest, listener: GradingListener): Promise<void> {
   let student: StudentRaft;
   const printed: (readonly [id: NodeId, line: string])[] = [];
   try {

@@ -3,13 +3,13 @@ import { STEPS } from '#src/projects/build-raft/steps.ts';
 import modelRaft from '#src/services/raft/raft.ts?raw';
 import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import type { ExerciseRequest } from './exercise.ts';
+import type { GradeExerciseRequest } from './exercise.ts';
 import raftStarter from '#client/pages/write/raft/download/raft.ts?raw';
 import crdtStarter from '#client/pages/write/crdt/download/crdt.ts?raw';
-import type { CrdtRequest } from './grade-crdt.ts';
+import type { GradeCrdtRequest } from './grade-crdt.ts';
 import { RAFT } from './handed-in/project-of.ts';
 import { type Submission, uniqueNames } from './handed-in/handed-in.ts';
-import type { RaftRequest } from './grade-raft.ts';
+import type { GradeRaftRequest } from './grade-raft.ts';
 import { CRDT_PROJECT } from '#src/projects/build-crdt/contract.ts';
 import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
 
@@ -21,7 +21,7 @@ export interface Task {
   /** Of the task's steps. */
   readonly titles: readonly string[];
   /** What the grading process is asked to do with this code. */
-  readonly orderOf: (code: ProtocolCode) => RaftRequest | CrdtRequest | ExerciseRequest;
+  readonly orderOf: (code: ProtocolCode) => GradeRaftRequest | GradeCrdtRequest | GradeExerciseRequest;
   /** Of processor time for one submission, unless the teacher says otherwise. */
   readonly maxSeconds: number;
   /** What the table says about a student who has handed in nothing for this task. */

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs, styleText } from 'node:util';
 import { STEPS } from '#src/projects/build-raft/steps.ts';
 import type { CrdtFinding } from '#src/projects/build-crdt/finding.ts';
-import { gradeRaft, type RaftRequest } from './grade-raft.ts';
+import { gradeRaft, type GradeRaftRequest } from './grade-raft.ts';
 import { pageOf, type ReportSection } from './report/report-page.ts';
 import { plainText } from './report/plain-text.ts';
 import type { StepResult } from './result.ts';
@@ -13,7 +13,7 @@ import { isGradingProcess, type Grading, serveGrading, startGrading } from './su
 import { CRDT_FILE, CRDT_PROJECT } from '#src/projects/build-crdt/contract.ts';
 import { NODE_NAMES } from '#src/projects/build-crdt/meanings.ts';
 import { CRDT_STEPS, LAWS } from '#src/projects/build-crdt/steps.ts';
-import { type CrdtRequest, gradeCrdt } from './grade-crdt.ts';
+import { type GradeCrdtRequest, gradeCrdt } from './grade-crdt.ts';
 import { projectOf } from './handed-in/project-of.ts';
 
 const USAGE = `node try.mjs [FILE]   looks for what breaks your raft.ts or your crdt.ts
@@ -49,7 +49,7 @@ function main(): void {
     return console.log(USAGE);
   if (values.hints !== undefined) return console.log(CRDT_STEPS[Number(values.hints) - 1]?.hints.join('\n\n') ?? USAGE);
   const steps = titles.map((_, i) => i + 1).slice(0, upTo);
-  let lastFailure: RaftRequest['again'] = null;
+  let lastFailure: GradeRaftRequest['again'] = null;
   let grading: Grading | null = null;
 
   const tryFile = async (): Promise<boolean> => {
@@ -58,7 +58,7 @@ function main(): void {
     const again = lastFailure;
     lastFailure = null;
     const code = readFileSync(file, 'utf8');
-    const order: RaftRequest | CrdtRequest = isCrdt
+    const order: GradeRaftRequest | GradeCrdtRequest = isCrdt
       ? { crdt: code, steps, secret: '' }
       : { file: basename(file), code, steps, runs, secret: '', again, isGraded: false };
     const onResult = (result: StepResult, seconds: number) => {
@@ -137,7 +137,7 @@ function savePicture(file: string, says: string, section: ReportSection, opensBr
 }
 
 if (isGradingProcess())
-  await serveGrading<RaftRequest | CrdtRequest>(program, (order, listener) =>
+  await serveGrading<GradeRaftRequest | GradeCrdtRequest>(program, (order, listener) =>
     'crdt' in order ? gradeCrdt(order, listener) : gradeRaft(order, listener),
   );
 else main();

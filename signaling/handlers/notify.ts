@@ -59,7 +59,7 @@ function audienceOf(id: NodeId, seen: RoomState, whole: RoomState): string {
   return `teams ${lesson?.endings.map(({ team }) => team).join()}`;
 }
 
-/** Removed tabs get a reason. A tab that lost its seat while this server was cut off joins again by itself. */
+/** Removed tabs get a reason. A tab that lost its seat while this server couldn't reach Redis joins again by itself. */
 function dismissUnlessSeated(context: ServerContext, was: Seat, room: Room): void {
   const { id, post, session } = was;
   const seat = room.seat(id);

@@ -11,7 +11,7 @@ const DAY = 24 * HOUR;
 const MB = 1_000_000;
 
 export const DEFAULT_LIMITS = {
-  /** On one disk: more classes than a large school has at once. `rooms/eviction.ts` says which room gives way. */
+  /** For a single server that keeps them in files: more classes than a large school has at once. `rooms/eviction.ts` says which room gives way. */
   rooms: 500,
 
   /** In a Redis: enough for ten servers. */
@@ -50,9 +50,13 @@ export const DEFAULT_LIMITS = {
   /** Enough for the slowest Wi-Fi: a tab joins as soon as its socket opens. */
   enterWithinMs: 10 * SECOND,
 
-  /** A tab replies within milliseconds, even if it's hidden. A frozen one doesn't reply at all. */
+  /**
+   * How long the server waits for a tab to answer a question or an order. Even a hidden tab takes milliseconds, and a
+   * frozen one never answers.
+   */
   answerWithinMs: 2 * SECOND,
 
+  /** How often the server ends what has timed out, such as the seats of absent tabs. */
   sweepEveryMs: SECOND,
 
   /**
@@ -63,7 +67,7 @@ export const DEFAULT_LIMITS = {
 
   /**
    * The changes of all rooms together, in the units of WORK: about one processor core. The burst is 2,000 tabs that
-   * return at once after a power cut. The others are asked to try again, and do.
+   * return at once after a power cut. Tabs beyond that are asked to try again.
    */
   workRate: { burst: 120_000, perSecond: 40_000 },
 
@@ -90,12 +94,13 @@ export const DEFAULT_LIMITS = {
     /** The teacher's page is linked to every node, and may be replacing its links. The burst is four large frames. */
     tab: { allocations: 4 * MAX_CAPACITY, rate: { burst: 4 * MB, perSecond: MB } },
     room: { allocations: 3_000, rate: { burst: 12 * MB, perSecond: 3 * MB } },
-    /** A whole school may have one address. That's a quarter of the allocations, and half of the rate. */
+    /** A whole school may have one address. It gets a quarter of the server's allocations, and half of its rate. */
     address: { allocations: 4_000, rate: { burst: 16 * MB, perSecond: 4 * MB } },
     /** About 27,000 small packets a second. One processor core can do 31,000, so some time is left for the pages. */
     server: { allocations: 16_000, rate: { burst: 32 * MB, perSecond: 8 * MB } },
   },
 
+  /** How long connections get to close by themselves when the server stops. */
   shutdownMs: 500,
 };
 
@@ -104,7 +109,10 @@ export interface RelayLimit {
   readonly rate: Rate;
 }
 
-/** On top of the bytes, because a small packet is as much work as a large one. */
+/**
+ * What a packet of data, a request of TURN, and a new allocation cost on top of their bytes. A small packet is as much
+ * work as a large one.
+ */
 export const RELAY_COSTS = { channelData: 200, message: 500, allocation: 2_000 } as const;
 
 /** Browsers send about 1,200 bytes at most. */
@@ -113,7 +121,7 @@ export const MAX_RELAYED_BYTES = 2_048;
 /** For one connection, beyond what the system holds. Then packets are dropped, and their sender slows down. */
 export const MAX_RELAY_BACKLOG_BYTES = 16 * 1024;
 
-/** The other end of a link has an allocation for each network card and transport. */
+/** TURN's channels for one allocation. It needs one for each network card and transport of the link's other end. */
 export const MAX_CHANNELS = 32;
 
 /** A browser needs two requests for an allocation, and repeats them if the server is slow. */
@@ -123,7 +131,10 @@ export const MAX_PACKETS_WITHOUT_ALLOCATION = 16;
 export const COSTS = {
   /** For each SIGNAL_UNIT, so that large descriptions cost more. */
   signal: 1,
-  /** For events that reach the whole room: 60 at once, then five a second. */
+  /**
+   * For every event but a signal, because most of them change the room and reach all its tabs: 60 at once, then five a
+   * second.
+   */
   told: 20,
   /** For a malformed message. */
   bad: 10,
@@ -134,9 +145,9 @@ export const WORK = {
   change: 20,
   /** For each message to a tab. */
   message: 0.5,
-  /** For each byte of a state's weight, because it's checked, compared and stored. */
+  /** For each byte that the room's state takes in memory, because it's checked, compared and stored. */
   documentByte: 1 / 1_000,
-  /** For each byte of a state's weight and each tab that gets it. */
+  /** For each byte of the room's state and each tab that gets it. */
   sentByte: 1 / 40_000,
 } as const;
 
@@ -149,7 +160,7 @@ export const PIECE_OVERHEAD_BYTES = 256;
 /** For the other end to read the last messages and agree to close. */
 export const CLOSE_WITHIN_MS = 5 * SECOND;
 
-/** A change costs as much again for each 1,000 rules in it and in the state. */
+/** A change of the room's state costs `COSTS.told` once more for each 1,000 link rules in it and in the state. */
 export const RULES_UNIT = 1_000;
 
 /** In characters. A description for data channels only fits into one unit. */
@@ -157,11 +168,11 @@ export const SIGNAL_UNIT = 2_048;
 
 /**
  * Fits two of the largest descriptions with every character escaped. Descriptions that are too large, but below this,
- * are refused by name. Beyond it, the connection closes.
+ * get a refusal that says so. Beyond it, the connection closes.
  */
 export const MAX_MESSAGE_BYTES = 4 * MAX_SDP_LENGTH;
 
-/** For a teacher's page. Undoing a change sends the whole state before it. Larger changes are refused by name. */
+/** For a teacher's page. Undoing a change sends the whole state before it. Larger changes get a refusal that says so. */
 export const MAX_TEACHER_MESSAGE_BYTES = MAX_CHANGE_CHARACTERS + MAX_MESSAGE_BYTES;
 
 /** A connection that keeps causing errors mustn't fill the log. */

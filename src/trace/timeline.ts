@@ -42,7 +42,10 @@ export class Timeline {
     }
   }
 
-  /** The first event where `predicate` is true. Within an incarnation, it must stay true after that. */
+  /**
+   * The first event where `predicate` is true. The search is binary, so a predicate that is true for an event must also
+   * be true for all later ones of that incarnation.
+   */
   firstWhere(predicate: (event: TraceEvent) => boolean): TraceEvent | undefined {
     const { events } = this;
     for (let start = 0; start < events.length;) {

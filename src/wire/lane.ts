@@ -7,7 +7,10 @@
  */
 export type Lane = 'stream' | 'datagram';
 
-/** Every browser delivers data channel messages of this size whole, and lanes can take turns. */
+/**
+ * Every browser delivers data channel messages of this size whole. And in chunks, a large frame doesn't hold up other
+ * lanes.
+ */
 export const CHUNK_BYTES = 16 * 1024;
 
 /** No lab needs more, so a sender that claims more is wrong or hostile. */
@@ -16,7 +19,7 @@ export const MAX_FRAME_BYTES = 1024 * 1024;
 /** A datagram is one chunk. Larger frames take the stream, whatever their lane. */
 export const MAX_DATAGRAM_BYTES = CHUNK_BYTES;
 
-/** Under a teacher's rules, each frame starts with the version that its sender follows. */
+/** Each frame starts with a label of this size: the version of the teacher's link rules that its sender follows. */
 export const LABEL_BYTES = 4;
 
 /** The most that a transport carries in one piece. */

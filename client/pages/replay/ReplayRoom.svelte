@@ -29,7 +29,7 @@
       if (event) seek(event.at);
     }
 
-    /** Also seeks to the last of the events, which is when the problem became evident. */
+    /** Shows the evidence of a broken rule in the space-time diagram, and seeks to its last event. */
     override showInTime(events: readonly TraceEvent[]): void {
       super.showInTime(events);
       seek(events.at(-1)?.at ?? moment.at);

@@ -52,7 +52,7 @@ interface ResultRequest {
   readonly resultOf: SimulatedRound;
 }
 
-/** A round with other messages lost than before. */
+/** A round played again, with some of its messages lost, delayed or otherwise changed. */
 interface WhatIfRequest {
   readonly lab: string;
   readonly round: SimulatedRound;

@@ -30,11 +30,11 @@ export function fewestMoves(puzzle: AnyPuzzle, lab: AnyLab, most: number): reado
 /** A key for everything that happened in a round, in order, but without the times. */
 function eventOrderKey({ messages, groups }: Tried): string {
   const events = messages.flatMap(({ number, from, to, type, sentAt, arrivesAt, lost }) => [
-    { at: sentAt, says: `${from} ${to} ${type} ${lost}` },
-    ...(arrivesAt === null ? [] : [{ at: arrivesAt, says: number }]),
+    { at: sentAt, key: `${from} ${to} ${type} ${lost}` },
+    ...(arrivesAt === null ? [] : [{ at: arrivesAt, key: number }]),
   ]);
   events.sort((a, b) => a.at - b.at);
-  return JSON.stringify([events.map(({ says }) => says), groups.map((group) => group.map(({ reported }) => reported))]);
+  return JSON.stringify([events.map(({ key }) => key), groups.map((group) => group.map(({ reported }) => reported))]);
 }
 
 /** A change gives later messages other numbers, so the earliest message is changed first. */

@@ -11,6 +11,7 @@ type PathResult = Path | 'none' | null;
 
 /** Missing fields are still being tested. */
 export interface Findings {
+  /** Why the check can't go on. Missing unless something has gone wrong. */
   readonly problem?: string | undefined;
   readonly server: ServerView;
   readonly ice?: IceAdvice;

@@ -27,7 +27,7 @@
   <div class="stack">
     {#if board.at === 'fetching'}
       <p role="status">Fetching the board…</p>
-      <progress value={board.share} max="1" aria-label="LazyComponent so far"></progress>
+      <progress value={board.share} max="1" aria-label="Fetched so far"></progress>
     {:else}
       <p role="status">{board.sentence}</p>
     {/if}

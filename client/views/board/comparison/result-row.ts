@@ -9,7 +9,7 @@ export interface ResultRow extends VerdictWords, Pick<FieldResult, 'total'> {
   readonly name: string;
   readonly versions: readonly (readonly (ComparedPart | Fold)[])[];
   readonly isKept: boolean;
-  /** Stands in place of the result, if code has stopped. */
+  /** Stands in place of the result, if a student's code has thrown or run out of time. */
   readonly problem?: string;
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { gradeRaft, type RaftRequest } from '#cli/grader/grade-raft.ts';
+import { gradeRaft, type GradeRaftRequest } from '#cli/grader/grade-raft.ts';
 import { ProgressBar } from '#cli/grader/report/progress.ts';
 import type { StepResult } from '#cli/grader/result.ts';
 import { openRaft } from '#cli/grader/student-raft.ts';
@@ -11,7 +11,7 @@ import { MODEL, ONLY_ELECTS, withBug } from '../../../support/student-code/raft-
 import { also, SUBMISSIONS } from '../../../support/student-code/submissions.ts';
 
 /** What `node try.mjs` is told. `slow/simulation/grade.test.ts` starts the real programs. */
-async function tried(code: string, some: Partial<RaftRequest> = {}): Promise<StepResult[]> {
+async function tried(code: string, some: Partial<GradeRaftRequest> = {}): Promise<StepResult[]> {
   const results: StepResult[] = [];
   const order = { file: 'raft.ts', code, steps: [1], runs: 1, secret: 'test', again: null, isGraded: false, ...some };
   await gradeRaft(order, { onResult: (result) => void results.push(result), onProgress: () => {} });
