@@ -17,15 +17,17 @@ async function complaints(file: string, code: string): Promise<string[]> {
 
 test.each([
   "import { words } from '#client/views/words/peer-words.ts';",
-  "import type { Words } from '../../client/views/words/words.ts';",
-  "import '#src/../client/views/words/words.ts';",
+  "import type { Words } from '../../client/views/words/peer-words.ts';",
+  "import '#src/../client/views/words/peer-words.ts';",
   "export * from '#client/views/words/peer-words.ts';",
   "export { words } from '#client/views/words/peer-words.ts';",
   "await import('#client/views/words/peer-words.ts');",
   "type Words = import('#client/views/words/peer-words.ts').Words;",
 ])('src/ imports nothing from client/: %s', async (code) => {
   expect(await complaints('src/merge/new.ts', code)).toEqual([
-    expect.stringMatching(/^src\/merge\/new.ts may not import client\/views\/words\/words.ts: the core knows neither/),
+    expect.stringMatching(
+      /^src\/merge\/new.ts may not import client\/views\/words\/peer-words.ts: the core knows neither/,
+    ),
   ]);
 });
 
