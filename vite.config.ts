@@ -266,8 +266,11 @@ function namesWhatFollows(): Plugin {
       const filesOf = (module: string): string[] => {
         const part = chunks.find(({ facadeModuleId }) => facadeModuleId?.replaceAll('\\', '/').endsWith(module));
         if (!part) throw new Error(`the build lacks ${module}`);
-        const parts = [part, ...chunks.filter((chunk) => part.imports.includes(chunk.fileName))];
-        return parts.flatMap((each) => [each.fileName, ...(each.viteMetadata?.importedCss ?? [])]);
+        // A Set also visits what is added to it meanwhile, so this finds the imports of imports.
+        const parts = new Set([part]);
+        for (const { imports } of parts)
+          for (const chunk of chunks) if (imports.includes(chunk.fileName)) parts.add(chunk);
+        return [...parts].flatMap((each) => [each.fileName, ...(each.viteMetadata?.importedCss ?? [])]);
       };
       const source = String(html.source);
       const named = new Set<string>();

@@ -67,8 +67,9 @@ describe.skipIf(firefox === undefined)('a class of both browsers', () => {
   });
 
   step('what a student may open is there though the server has died', async () => {
-    // It's fetched once the page has been drawn.
-    await hold(`performance.getEntriesByType('resource').some(({ name }) => name.includes('election-parts'))`);
+    // The tab fetches these one after the other, once its page has been drawn.
+    const lastFile = `document.querySelector('meta[name=follows]').content.split(' ').at(-1)`;
+    await hold(`performance.getEntriesByType('resource').some(({ name }) => name.endsWith(${lastFile}))`);
     await classroom.server.kill('SIGKILL');
     await seen('The server is gone');
     const [page] = tabs as [Page];
