@@ -82,14 +82,21 @@ export class Sender {
       this.remindedAt.set(id, now);
       this.send(id, { type: 'updates' });
     }
-    const everyMs = this.beliefs.isFullyLinked
-      ? FULL_MESH_EXCHANGE_MS
-      : EXCHANGE_MS * this.beliefs.roster.slowdown ** 2;
-    if (now - this.exchangedAt < everyMs) return;
+    if (now - this.exchangedAt < this.exchangeEveryMs(neighbours.length)) return;
     this.exchangedAt = now;
     this.exchanges += 1;
     const partner = neighbours[this.exchanges % neighbours.length];
     if (partner !== undefined) this.sendRoster(partner, true);
+  }
+
+  /**
+   * A lecture exchanges rosters much less often, since its overlay has short paths. A node with two neighbours at most
+   * may be part of a long line instead. It only slows down as much as the timeouts do, or the far end would go stale.
+   */
+  private exchangeEveryMs(neighbours: number): Milliseconds {
+    const { isFullyLinked, roster } = this.beliefs;
+    if (isFullyLinked) return FULL_MESH_EXCHANGE_MS;
+    return EXCHANGE_MS * (neighbours <= 2 ? roster.slowdown : roster.slowdown ** 2);
   }
 
   forget(id: NodeId): void {
