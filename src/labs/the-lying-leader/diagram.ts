@@ -12,11 +12,16 @@ export const dishOf = (order: string) => shortened(dishesOf([order])[0]?.dish ||
 
 /** The messages for the first order, which is agreed while everybody is still honest. */
 export function phasesOf(messages: Messages): Phases {
+  const order = bodyOf(
+    messages.find(({ type }) => type === 'propose'),
+    'propose',
+  )?.order;
   const ofFirstOrder = (phase: 'propose' | 'prepare' | 'commit') => {
-    const all = messages.filter(
-      (message) => bodyOf(message, phase)?.view === 0 && bodyOf(message, phase)?.number === 1,
-    );
-    // A liar may repeat them later.
+    // Later, a liar may send nonsense with the same view and number, or repeat these messages.
+    const all = messages.filter((message) => {
+      const body = bodyOf(message, phase);
+      return body?.view === 0 && body.number === 1 && body.order === order;
+    });
     return all.filter((message) => message === all.find(({ from, to }) => from === message.from && to === message.to));
   };
   return [ofFirstOrder('propose'), ofFirstOrder('prepare'), ofFirstOrder('commit')];
