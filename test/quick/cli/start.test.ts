@@ -78,7 +78,8 @@ test('SIG-60 killed in the middle of changes, it comes back with every one that 
     expect(verdict(await teacher.ask('remove', { ids: [b.id] }))).toBe('ok');
     // The server is killed before it answers the last ones.
     for (let i = 0; i < UNANSWERED; i++) change().catch(() => undefined);
-    while (a.heard.network.length < 7 * incarnation) await a.next('network');
+    // It counts changes, not messages: one message may bring ten, and a tab may only make 60 in a burst.
+    while ((a.heard.network.at(-1)?.version ?? 0) < 15 + 5 * incarnation) await a.next('network');
     await server.restart();
 
     const entered = await tab(at).enter(code, { role: 'observer', key });
