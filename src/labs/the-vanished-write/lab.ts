@@ -105,7 +105,10 @@ export default {
       return `${lost} of ${written} writes are lost, all of them captains. You paid €${paid}, and the notebook says €${all[0].reported.money ?? 0}.`;
     const captain = all[0].reported.captain?.join(' or ') ?? 'nobody';
     const writer = isAheadKept(all) ? 'the fast clock' : 'one writer';
-    return `The captain is ${captain}, named by ${writer}. What the other ${paid - 1} of you wrote has vanished.`;
+    // If the round was ended early, some copies may not have merged yet.
+    const losers = all.filter(({ reported }) => reported.lost).length;
+    const vanished = losers < paid - 1 ? `So far, what another ${losers}` : `What the other ${paid - 1}`;
+    return `The captain is ${captain}, named by ${writer}. ${vanished} of you wrote has vanished.`;
   },
   outcome: ([all], { merge }) => {
     if (merge === 'a CRDT') return `${lostOf(all)}`;

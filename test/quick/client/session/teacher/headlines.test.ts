@@ -109,7 +109,7 @@ const HEADLINES: { readonly [lab: string]: readonly (readonly [sentence: RegExp,
   'the-vanished-write': [
     [/(\d+) of \d+ writes are lost/, ([lost]) => ({ lost: lost! })],
     [/^None of your/, () => ({ lost: 0 })],
-    [/named by the fast clock.* other (\d+)/, ([others]) => ({ ahead: 1, lost: 3 * others! })],
+    [/named by the fast clock.*other (\d+)/, ([others]) => ({ ahead: 1, lost: 3 * others! })],
   ],
   traitors: [
     [/in (\d+) of (\d+) groups? of three/, ([split, groups]) => ({ threes: split! / groups! })],
