@@ -10,9 +10,6 @@ import { Teacher } from '../../support/tabs/teacher.ts';
 /** Together with two students, they fill groups of two, three and four. */
 const CLASSMATES = 10;
 
-/** Several lessons' worth. */
-const MIN_RECORDED_ROUNDS = 15;
-
 const PHONE = { width: 390, height: 844 };
 
 describe('every lab, from the question to the result', () => {
@@ -28,15 +25,14 @@ describe('every lab, from the question to the result', () => {
   }, 120_000);
   afterAll(() => classroom?.close());
 
-  const results: { readonly text: string; readonly startedAt: number; readonly at: number }[] = [];
+  const results: { readonly text: string; readonly at: number }[] = [];
 
   async function play(name: string): Promise<void> {
-    const startedAt = Date.now();
     const { result, steps } = await playLab(teacher, students, name);
     expect(result).toMatch(/\.$/);
     expect(steps.every(({ done }) => done)).toBe(true);
     for (const student of students) await student.until('the result', (net) => net.lab.state()?.result);
-    results.push({ text: result!, startedAt, at: Date.now() });
+    results.push({ text: result!, at: Date.now() });
     expect((await teacher.observe()).rules).toEqual([]);
     await teacher.callConsole('close', []);
     for (const { page } of students) await page.getByRole('heading', { name: 'My clocks' }).waitFor();
@@ -98,12 +94,7 @@ describe('every lab, from the question to the result', () => {
   test('REC-2 the recording goes on after that reload, and shows each lab again', async () => {
     const replay = await classroom.replay(teacher.page);
     const moment = replay.getByLabel('The moment that is shown');
-    // Seventy rounds have more events than a recording keeps (REC-3), so the first ones may be gone.
-    const beginsAt = Number(await moment.getAttribute('min'));
-    const recorded = results.filter(({ startedAt }) => startedAt > beginsAt);
-    console.log(`The recording has ${recorded.length} of ${results.length} rounds.`);
-    expect(recorded.length).toBeGreaterThanOrEqual(Math.min(results.length, MIN_RECORDED_ROUNDS));
-    for (const { text, at } of recorded) {
+    for (const { text, at } of results) {
       await moment.evaluate((slider: HTMLInputElement, value) => {
         slider.value = String(value);
         slider.dispatchEvent(new Event('input', { bubbles: true }));
