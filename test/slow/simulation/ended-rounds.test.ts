@@ -1,7 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
 import { endEverywhere, type Plan } from '../../support/simulated/ended-rounds.ts';
-import { tries } from '../../support/tries.ts';
 
 /** `test/quick/client/views/round/ended-rounds.test.ts` has a sample of these. */
 const CLASSES: readonly Omit<Plan, 'variant'>[] = [
@@ -15,9 +14,6 @@ const CLASSES: readonly Omit<Plan, 'variant'>[] = [
   { nodes: 12, seed: 7, inTeams: true, endsPerStep: 1 },
 ];
 
-/** The usual settings meet every class. So does each variant in `npm run test:all`; otherwise variants take turns. */
-const classesFor = (nth: number) => CLASSES.filter((_plan, i) => nth === 0 || (i + nth) % tries(4, 1) === 0);
-
 const total = { endings: 0, pictures: 0 };
 afterAll(() => console.table(total));
 
@@ -27,8 +23,8 @@ test.for(LABS)(
   async ({ name, load }) => {
     const { default: lab } = await load();
     const problems: string[] = [];
-    for (const [nth, variant] of ['As it is', ...Object.keys(lab.variants)].entries())
-      for (const plan of classesFor(nth)) {
+    for (const variant of ['As it is', ...Object.keys(lab.variants)])
+      for (const plan of CLASSES) {
         const found = await endEverywhere(name, { ...plan, variant });
         problems.push(...found.problems);
         total.endings += found.endings;
