@@ -172,6 +172,18 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
     },
   },
   {
+    title: 'MERGE-3 bytes that decode to no change at all are refused, and the real operation still applies',
+    run(make) {
+      const author = new MergeClass({ make, replicas: 1 }).at(0);
+      const applied = author.edit(type(0, 'x'));
+      const late = newcomer(make);
+      for (const bytes of EMPTY_UPDATES) expect(late.engine.receive(applied.edit, Uint8Array.from(bytes))).toBe(false);
+      expect(late.engine.fields()).toEqual([]);
+      late.take(applied);
+      expect(shown(late.engine)).toEqual(shown(author.engine));
+    },
+  },
+  {
     title: 'MERGE-4 the same edits and clocks give the same bytes',
     run(make) {
       always((session) => {
@@ -279,6 +291,16 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
       );
     },
   },
+];
+
+/** Yjs reads each of these as an update without insertions or deletions, and ignores the bytes after it. */
+const EMPTY_UPDATES = [
+  // Random noise, from the seed -2031565023.
+  [0, 0, 5, 228, 252, 29, 109, 5, 189, 232, 37, 18, 10],
+  [0, 0],
+  // These name client 7, with no insertions and with no deletions.
+  [1, 0, 7, 0, 0],
+  [0, 1, 7, 0],
 ];
 
 /** Two people type backwards into one text. One erases a letter that siblings show twice, and then all the rest. */

@@ -265,6 +265,8 @@ function isNextUpdate(doc: Y.Doc, client: number, update: Uint8Array, wasSeen: (
   const isKnown = (id: Y.ID) => (id.client === client ? id.clock < next : wasSeen(id));
   try {
     const { structs, ds } = Y.decodeUpdate(update);
+    // An edit that changes nothing has no update. But Yjs reads any bytes that begin with two zeros as an empty one.
+    if (structs.length === 0 && ds.clients.size === 0) return false;
     for (const struct of structs) {
       const { id, length } = struct;
       if (id.client !== client || id.clock !== next || length < 1 || struct instanceof Y.Skip) return false;
