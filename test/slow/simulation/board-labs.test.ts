@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { LoroDoc } from 'loro-crdt';
 import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
@@ -12,7 +13,7 @@ import seat from '#src/labs/the-last-seat/lab.ts';
 import { isCutOff } from '#src/labs/the-last-seat/story.ts';
 import playlist from '#src/labs/the-playlist/lab.ts';
 import type { ComparedPart } from '#src/merge/comparison/comparison.ts';
-import { knows, type Edit } from '#src/merge/edit.ts';
+import { idOf, knows, type Edit } from '#src/merge/edit.ts';
 import { replay } from '#src/merge/comparison/replay.ts';
 import type { MergeScene } from '#src/merge/comparison/scene.ts';
 import { WatchedBoards } from '#src/services/board/watched.ts';
@@ -23,7 +24,9 @@ import { tries } from '../../support/tries.ts';
 
 /** What a lab on the board reports, beside what its picture shows, and what theory or the bare libraries say. */
 
-const SEEDS = Array.from({ length: tries(8, 60) }, (_, nth) => nth + 1);
+/** In ‘One story’, two students type the same words at once. The whole text keeps one edit with 41, and none with 60. */
+const PINNED_SEEDS = [41, 60];
+const SEEDS = [...new Set([...Array.from({ length: tries(8, 60) }, (_, nth) => nth + 1), ...PINNED_SEEDS])];
 
 /** Returns the round of each team. */
 function play(lab: AnyLab, variant: object, seed: number, conditions: Partial<Conditions> = {}) {
@@ -77,6 +80,14 @@ function survivors(writes: readonly Edit[]): Edit[] {
   return latest ? [latest, ...survivors(earlier.filter((write) => knows(latest.seen, write)))] : [];
 }
 
+/** LEDGER-8: an overwritten write isn't lost if one that stays typed the same at the same place of the same text. */
+function lostWrites(writes: readonly Edit[], all: readonly Edit[]): Edit[] {
+  const kept = survivors(writes);
+  const pastOf = (write: Edit) => all.filter((other) => other !== write && knows(write.seen, other)).map(idOf);
+  const isSame = (a: Edit, b: Edit) => isDeepStrictEqual([a.action, pastOf(a)], [b.action, pastOf(b)]);
+  return writes.filter((write) => !kept.some((survivor) => isSame(survivor, write)));
+}
+
 const lettersOf = (edits: readonly Edit[]) =>
   sumOf(edits.map(({ action }) => ('text' in action ? action.text.length : 0)));
 const timesIn = (list: unknown, item: string) => (list as string[]).filter((each) => each === item).length;
@@ -94,7 +105,7 @@ describe.each(SEEDS)('LAB-23 with seed %i', (seed) => {
 
   test('a story keeps one chain of writes for each value', () => {
     const { all, reported, picture, edits } = play(oneStory, {}, seed, { isBrief: false })[0]!;
-    const lostOf = (writes: readonly Edit[]) => lettersOf(writes) - lettersOf(survivors(writes));
+    const lostOf = (writes: readonly Edit[]) => lettersOf(lostWrites(writes, edits));
     const paragraphOf = ({ author }: Edit) => all[0].group.indexOf(author.node) >> 1;
     const paragraphs = [...new Set(edits.map(paragraphOf))].map((nth) =>
       edits.filter((edit) => paragraphOf(edit) === nth),
