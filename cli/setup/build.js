@@ -22,7 +22,8 @@ export const PAGES = {
   config: 'vite.config.ts',
   folder: 'client',
   // Students download a part of the grader, and a learner's page runs the server's rooms as the demo does.
-  ingredients: ['client', 'src', 'cli/grader', 'signaling', 'vite.config.ts', 'package-lock.json'],
+  // The console shows its guide as its help.
+  ingredients: ['client', 'src', 'cli/grader', 'signaling', 'docs/console.md', 'vite.config.ts', 'package-lock.json'],
 };
 
 /** @type {Build} */

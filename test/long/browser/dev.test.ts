@@ -11,6 +11,7 @@ import { REPOSITORY } from '../../support/repository.ts';
 const INGREDIENTS = [
   'cli',
   'client',
+  'docs',
   'signaling',
   'src',
   'package.json',

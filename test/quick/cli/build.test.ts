@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { hashIngredients, isFresh, PAGES, takePlace } from '#cli/setup/build.js';
+import { COMMAND, hashIngredients, isFresh, PAGES, takePlace } from '#cli/setup/build.js';
+import { REPOSITORY } from '../../support/repository.ts';
 import { addFiles, tempFolder } from '../../support/temp-folder.ts';
 
 const SOURCE = {
@@ -11,6 +12,7 @@ const SOURCE = {
   'cli/grader/try.ts': 'try',
   'signaling/in-page/page-server.ts': 'server',
   'signaling/rooms/room.ts': 'room',
+  'docs/console.md': 'help',
   'vite.config.ts': 'settings',
   'package-lock.json': '{}',
 };
@@ -28,6 +30,7 @@ test.each([
   ['a new file', { 'src/wire/frame.ts': '' }],
   ['a change of what students download', { 'cli/grader/try.ts': 'Try' }],
   ['a change of the rooms that a learner’s page runs', { 'signaling/rooms/room.ts': 'Room' }],
+  ['a change of the console’s help', { 'docs/console.md': 'Help' }],
   ['other settings', { 'vite.config.ts': 'Settings' }],
   ['another version of a package', { 'package-lock.json': '{ }' }],
 ])('%s makes another hash', (_, change) => {
@@ -35,6 +38,12 @@ test.each([
   const before = hashIngredients(root, PAGES);
   addFiles(root, change);
   expect(hashIngredients(root, PAGES)).not.toBe(before);
+});
+
+test('every ingredient of a build is let into the Docker image', () => {
+  const allowed = readFileSync(join(REPOSITORY, '.dockerignore'), 'utf8').match(/(?<=^!).+/gm) ?? [];
+  const isAllowed = (path: string) => allowed.some((each) => `${path}/`.startsWith(`${each}/`));
+  expect([...PAGES.ingredients, ...COMMAND.ingredients].filter((path) => !isAllowed(path))).toEqual([]);
 });
 
 test('what a build has written does not make it stale', () => {
