@@ -297,7 +297,8 @@ function precompress(): Plugin {
     configResolved(config) {
       outDir = resolve(config.root, config.build.outDir);
     },
-    async closeBundle() {
+    // Not `closeBundle`: that also runs after a failed build, and its error about the missing folder hides the real one.
+    async writeBundle() {
       const files = await readdir(outDir, { recursive: true });
       await Promise.all(files.filter((file) => COMPRESSIBLE.test(file)).map((file) => compress(join(outDir, file))));
     },
