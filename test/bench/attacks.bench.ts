@@ -10,6 +10,7 @@ import {
   untilClassWorks,
 } from '../support/attacks/extremes-in-tabs.ts';
 import { HUGE_BROADCAST, longestFreeze, sendBombs, watchFreezes } from '../support/attacks/freezes.ts';
+import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { Classroom } from '../support/tabs/classroom.ts';
 import { compare, type Row } from './section.ts';
 
@@ -22,6 +23,7 @@ const RUNS = 3;
 const MAX_FREEZE_MS = 1_500;
 
 export async function run(): Promise<Row[]> {
+  prepareTabs();
   const runs = await inFreshClasses(measureFreezes);
   const baseline = runs.map(({ ordinary }) => ordinary);
   const row = (figure: string, ours: number[]) => compare(figure, 'ms', { ours, baseline }, { under: MAX_FREEZE_MS });

@@ -4,6 +4,7 @@ import { MAX_CLASSMATES, SOLO_CLASSMATES } from '#client/session/teacher/classma
 import { LABS } from '#src/course/contents.ts';
 import { Classroom, withoutFrames } from '../support/tabs/classroom.ts';
 import { launchBrowser } from '../support/browsers/browser.ts';
+import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { playLab } from '../support/tabs/played-lab.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
 import { compare, median, type Row } from './section.ts';
@@ -20,6 +21,7 @@ const PROJECTED = { width: 1440, height: 900 };
 const SETTLED_MS = 8_000;
 
 export async function run(tell: (line: string) => void): Promise<Row[]> {
+  prepareTabs();
   const classroom = await Classroom.open();
   try {
     return [await alone(classroom), await question(classroom), await tasks(tell)];
