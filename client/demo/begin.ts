@@ -1,5 +1,5 @@
 import { type Addresses, type PageRoute, site } from '../route.ts';
-import { saveClassmateCount, loadClassmateCount } from '../session/teacher/classmate-count.ts';
+import { loadClassmates, MAX_CLASSMATES, saveClassmates } from '../session/classmates/settings.ts';
 import { parseRoomCode, type RoomCode } from '#src/vocabulary.ts';
 import '../platform/signaling/rooms-in-page.ts';
 
@@ -49,7 +49,7 @@ const addresses: Addresses = {
   puzzles: './puzzles.html',
   sandbox: './sandbox.html',
   student: (code) => `./student.html#${code}`,
-  teacher: (code, key) => `./teacher.html#${code}.${key}.${loadClassmateCount(code as RoomCode) ?? 0}`,
+  teacher: (code, key) => `./teacher.html#${code}.${key}.${loadClassmates(code as RoomCode)?.count ?? 0}`,
   write: (lab) => `./write.html#${lab}`,
   folder: (project) => `./${project}.zip`,
   routeOf,
@@ -63,8 +63,8 @@ addEventListener('hashchange', () => location.reload());
 
 const route = routeOf(location);
 const [, , , count] = ROOM_FRAGMENT.exec(location.hash) ?? [];
-if (route.page === 'teacher' && count !== undefined && loadClassmateCount(route.code) === null)
-  saveClassmateCount(route.code, Number(count));
+if (route.page === 'teacher' && count !== undefined && loadClassmates(route.code) === null)
+  saveClassmates(route.code, { count: Math.min(Number(count), MAX_CLASSMATES), alive: true });
 
 if (route.page === 'teacher' || location.pathname.endsWith('learn.html'))
   // Service workers need https or localhost, and some frames forbid them.

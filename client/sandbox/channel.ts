@@ -21,8 +21,11 @@ const MAX_PENDING = 2_000;
  */
 export type CallHandlers = { readonly [call: string]: (callback: number, ...args: never[]) => unknown };
 
+/** As much of a sandbox as a node needs. A simulated student's is on another thread. */
+export type CodeRunner = Pick<Sandbox, 'start' | 'stop' | 'remove'>;
+
 export interface ChannelOptions {
-  readonly sandbox: Sandbox;
+  readonly sandbox: CodeRunner;
   /** Makes the first message to the sandbox, which has the code to run. */
   readonly order: () => object | Promise<object>;
   readonly handlersFor: (channel: Channel) => CallHandlers;
@@ -53,7 +56,7 @@ export function openChannel({ sandbox, order, handlersFor, clocks, within, onFai
   let callsThisSecond = { since: 0, count: 0 };
   /** Steps that the code hasn't finished. The first one is loading. */
   let unfinishedSteps = 1;
-  let watchdog = 0;
+  let watchdog: ReturnType<typeof setTimeout> | undefined;
   let isOver = false;
 
   const end = () => {
@@ -70,10 +73,7 @@ export function openChannel({ sandbox, order, handlersFor, clocks, within, onFai
   const resetWatchdog = (withinMs = STEP_TIMEOUT_MS) => {
     clearTimeout(watchdog);
     if (unfinishedSteps > 0)
-      watchdog = window.setTimeout(
-        () => fail(problem('It didn’t come back. Is there something that never ends?')),
-        withinMs,
-      );
+      watchdog = setTimeout(() => fail(problem('It didn’t come back. Is there something that never ends?')), withinMs);
   };
   const started = Promise.all([sandbox.start(), order()]).then(([port, firstOrder]) => {
     port.postMessage(firstOrder);

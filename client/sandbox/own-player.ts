@@ -5,10 +5,9 @@ import type { Signer } from '#src/runtime/environment.ts';
 import { SECRET_KEY_BYTES } from '#src/runtime/key-pair.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import { checkMessage, checkReport } from './check-calls.ts';
-import { type CallHandlers, type Channel, type ChannelOptions, openChannel } from './channel.ts';
+import { type CallHandlers, type Channel, type ChannelOptions, type CodeRunner, openChannel } from './channel.ts';
 import type { Call, PlayRequest } from './player-messages.ts';
 import type { ProtocolCode } from './protocol-code.ts';
-import { Sandbox } from './sandbox.ts';
 
 /** A student's own protocol runs in a sandbox, because the code may be wrong or hostile. */
 
@@ -25,8 +24,12 @@ interface OwnPlayerOptions extends Pick<ChannelOptions, 'within' | 'onFailed'> {
 
 /** Runs a student's own protocol on this node, one round at a time: a new round stops the code of the previous one. */
 export class OwnPlayers {
-  readonly #sandbox = new Sandbox();
+  readonly #sandbox: CodeRunner;
   #currentChannel: Channel | null = null;
+
+  constructor(sandbox: CodeRunner) {
+    this.#sandbox = sandbox;
+  }
 
   play({ lab, changed, host, round, signer, room, issuerKey, ...rest }: OwnPlayerOptions): Player<AnyLabTypes> {
     this.#currentChannel?.end();

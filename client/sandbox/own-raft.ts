@@ -4,17 +4,15 @@ import type { Host, Messages, Persisted, Player, Raft } from '#src/services/raft
 import type { NodeId } from '#src/vocabulary.ts';
 import { type CallHandlers, type Channel, type ChannelOptions, openChannel } from './channel.ts';
 import type { RaftPlayRequest } from './player-messages.ts';
-import { Sandbox } from './sandbox.ts';
 
 /** A student's Raft plays in a sandbox in everybody's tab, since nobody else has checked it. */
 
-interface OwnRaftOptions extends Pick<ChannelOptions, 'within' | 'onFailed'> {
+interface OwnRaftOptions extends Pick<ChannelOptions, 'sandbox' | 'within' | 'onFailed'> {
   readonly code: string;
 }
 
 /** @returns a Raft to start in each configuration that this node enters, and a function that removes its sandbox */
-export function ownRaft({ code, ...rest }: OwnRaftOptions): { readonly raft: Raft; readonly end: () => void } {
-  const sandbox = new Sandbox();
+export function ownRaft({ code, sandbox, ...rest }: OwnRaftOptions): { readonly raft: Raft; readonly end: () => void } {
   let currentChannel: Channel | null = null;
   const raft: Raft = (host) => {
     currentChannel?.end();

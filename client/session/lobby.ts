@@ -1,11 +1,11 @@
 import { type LobbyOutcome, type RoomOptions, site } from '../route.ts';
 import * as v from 'valibot';
 import { roomCodeSchema } from '#src/wire/signaling-messages.ts';
-import { saveClassmateCount } from './teacher/classmate-count.ts';
+import { type ClassmateSettings, saveClassmates } from './classmates/settings.ts';
 import type { RoomCode } from '#src/vocabulary.ts';
 
 export interface LobbyActions {
-  setClassmateCount(room: RoomCode, classmates: number): void;
+  bringClassmates(room: RoomCode, settings: Partial<ClassmateSettings>): void;
   createRoom(options?: RoomOptions): Promise<LobbyOutcome<NewRoom>>;
   findRoom(code: RoomCode): Promise<LobbyOutcome<FoundRoom>>;
 }
@@ -34,7 +34,7 @@ const NO_ANSWER = 'The server does not answer. Check that it runs and that this 
 const NOT_UNDERSTOOD = 'The server answered something else than expected. Reload this page.';
 
 export const lobby: LobbyActions = {
-  setClassmateCount: saveClassmateCount,
+  bringClassmates: saveClassmates,
   createRoom: (options = { isKept: true }) =>
     site.createRoom?.(options) ?? fetchJson('/rooms', { method: 'POST' }, newRoomSchema),
   findRoom: (code) => fetchJson(`/rooms/${code}`, {}, foundRoomSchema),

@@ -6,13 +6,12 @@ import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { RefusalCode } from '#src/wire/refusals.ts';
 import type { Member, Present, Refusal, RoomInfo, Signal } from '#src/wire/signaling-messages.ts';
 import { animalName } from '../platform/identity/animal-names.ts';
-import { webRtcSupported } from '../platform/webrtc/connection.ts';
 import { iceSetupFor, relayMemory, serverAddress } from '../platform/webrtc/ice.ts';
 import { IdentityHolder } from '../platform/identity/identity.ts';
 import { BYE_FLUSH_MS } from '../platform/webrtc/link.ts';
 import { Mesh, type MeshOptions } from '../platform/webrtc/mesh.ts';
 import { SignalingClient, type SignalingListener } from '../platform/signaling/signaling-client.ts';
-import { TabTimers } from '../platform/time/timers.ts';
+import type { Device } from './device.ts';
 
 export type ServerView = 'connecting' | 'connected' | 'gone';
 
@@ -37,14 +36,6 @@ const FINAL_REFUSALS: ReadonlySet<RefusalCode> = new Set(['removed', 'superseded
 const SILENT_REFUSALS: ReadonlySet<RefusalCode> = new Set(['too-fast', 'closing']);
 const TRANSIENT_REFUSALS: ReadonlySet<RefusalCode> = new Set([...SILENT_REFUSALS, 'not-saved', 'server-full']);
 
-/** What a simulated student needs, because it shares its page with other nodes. */
-export interface ClassmateOptions {
-  /** The key under which the page stores its identity. */
-  readonly storageName: string;
-  /** Called when another tab has taken that identity. */
-  readonly rejoinAsNewNode: () => void;
-}
-
 /** A message from a teacher's page to a node while the server is away. */
 export interface TeacherMessage {
   readonly roomState?: RoomState;
@@ -56,7 +47,7 @@ export interface RoomConnectionOptions extends Pick<
   'room' | 'changed' | 'reported' | 'telemetry' | 'willChoose'
 > {
   readonly kind: 'node' | 'observer';
-  readonly classmate?: ClassmateOptions | undefined;
+  readonly device: Device;
   /** The teacher's key. An observer without it can only watch. */
   readonly key?: string;
   readonly name: (identityHolder: IdentityHolder) => string;
@@ -78,7 +69,7 @@ export interface RoomConnectionOptions extends Pick<
 /** A tab's presence in a room: claims an identity, joins, and rejoins whenever the server returns. */
 export class RoomConnection implements SignalingListener {
   readonly code: RoomCode;
-  readonly timers = new TabTimers();
+  readonly timers: Device['timers'];
   readonly signaling: SignalingClient;
   readonly identityHolder: IdentityHolder;
   readonly mesh: Mesh;
@@ -92,22 +83,25 @@ export class RoomConnection implements SignalingListener {
   /** No other tab has this one's identity. */
   #hasClaimedIdentity = false;
   #cancelRetry: Cancel | null = null;
+  #detach: Cancel | undefined;
   #stopped = false;
   #onAdmitted!: () => void;
   /** Resolves once the tab has its ticket, and can sign. */
   readonly whenAdmitted = new Promise<void>((resolve) => (this.#onAdmitted = resolve));
 
   constructor(options: RoomConnectionOptions) {
-    const { room, kind, classmate, changed, reported, telemetry, willChoose } = options;
+    const { room, kind, device, changed, reported, telemetry, willChoose } = options;
     this.#options = options;
     this.code = room;
-    this.signaling = new SignalingClient(this, room);
-    this.identityHolder = new IdentityHolder(classmate?.storageName ?? kind);
+    this.timers = device.timers;
+    this.signaling = new SignalingClient(this, device.server);
+    this.identityHolder = new IdentityHolder(device.storageName);
     const { id, incarnation } = this.identityHolder.identity;
     this.mesh = new Mesh({
       self: { id, incarnation, name: '', role: kind, plugged: true, present: true },
       room,
       timers: this.timers,
+      network: device.network,
       signer: this.identityHolder,
       signaling: this.signaling,
       changed,
@@ -125,7 +119,7 @@ export class RoomConnection implements SignalingListener {
   }
 
   start(): void {
-    if (!webRtcSupported()) return this.#setPhase({ at: 'no-webrtc' });
+    if (!this.mesh.network.isAvailable) return this.#setPhase({ at: 'no-webrtc' });
     this.timers.start();
     this.signaling.start();
     addEventListener('pagehide', this.#onPageHide);
@@ -138,6 +132,7 @@ export class RoomConnection implements SignalingListener {
     removeEventListener('pagehide', this.#onPageHide);
     removeEventListener('pageshow', this.#onPageShow);
     this.#cancelRetry?.();
+    this.#detach?.();
     this.mesh.stop();
     this.signaling.leave();
     this.identityHolder.release();
@@ -256,12 +251,10 @@ export class RoomConnection implements SignalingListener {
     this.#setPhase({ at: 'out', ...refusal });
   }
 
-  /** Joins as a new node. A page with a single node reloads for that, so that nothing of the old one stays. */
+  /** Joins as a new node. The device reloads for that, so that nothing of the old one stays. */
   startAnew(): void {
     this.identityHolder.forget();
-    const { classmate } = this.#options;
-    if (classmate) classmate.rejoinAsNewNode();
-    else location.reload();
+    this.#options.device.startAnew();
   }
 
   async #identify(): Promise<void> {
@@ -270,6 +263,7 @@ export class RoomConnection implements SignalingListener {
     const { id, incarnation } = this.identityHolder.identity;
     this.mesh.setSelf({ ...this.self, id, incarnation, name: this.#options.name(this.identityHolder) });
     this.#hasClaimedIdentity = true;
+    this.#detach = this.mesh.network.attach(id);
     this.#options.ready?.();
     void this.enter();
   }

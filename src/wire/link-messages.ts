@@ -11,10 +11,10 @@ import { memberSchema, nodeIdSchema, nonceSchema, roomCodeSchema, signalSchema }
  */
 
 /** Raise it with every change of these messages. */
-export const LINK_VERSION = 15;
+export const LINK_VERSION = 16;
 
 /** A link's path, by the type of this end's ICE candidate: in the same network, through a NAT, or through a relay. */
-const pathSchema = v.picklist(['host', 'srflx', 'relay']);
+const pathSchema = v.picklist(['host', 'srflx', 'relay', 'memory']);
 export type Path = v.InferOutput<typeof pathSchema>;
 
 /** The stages of connecting, in order. */

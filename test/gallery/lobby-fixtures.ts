@@ -4,7 +4,7 @@ import { REFUSALS } from '#src/wire/refusals.ts';
 
 const unknown = { ok: false, problem: REFUSALS['unknown-room'] } as const;
 const actions: LobbyActions = {
-  setClassmateCount: () => {},
+  bringClassmates: () => {},
   createRoom: () => Promise.resolve(unknown),
   findRoom: () => Promise.resolve(unknown),
 };

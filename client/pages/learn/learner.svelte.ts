@@ -1,10 +1,12 @@
 import type { Plan, PlanStep } from '#src/plans/plan.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
+import { pageNetwork } from '../../platform/in-page/page-network.ts';
 import { markDone } from '../../platform/storage/progress.ts';
+import { CLASS_SIZES } from '../../session/classmates/settings.ts';
+import { tabDevice } from '../../session/device.ts';
 import type { NewRoom } from '../../session/lobby.ts';
 import { openConsole } from '../../session/student/console/console.ts';
 import { StudentNode } from '../../session/student/student-node.ts';
-import { SOLO_CLASSMATES } from '../../session/teacher/classmate-count.ts';
 import { TeacherSession } from '../../session/teacher/teacher.svelte.ts';
 import { achievementOf, isStepDone } from './achievements.ts';
 import { addressOf } from './address.ts';
@@ -35,7 +37,7 @@ export class Learner {
   constructor(plan: Plan, firstStep: number, { code, key }: NewRoom) {
     this.plan = plan;
     this.#firstStep = firstStep;
-    this.node = new StudentNode(code);
+    this.node = new StudentNode(code, tabDevice(code, 'node', pageNetwork()));
     this.teacher = new TeacherSession(code, key, { keepsRecords: false });
   }
 
@@ -99,7 +101,8 @@ export class Learner {
 
   async #begin(): Promise<void> {
     const { teacher } = this;
-    const classmates = teacher.classmates(SOLO_CLASSMATES);
+    // They aren't alive, because every turn is the learner's.
+    const classmates = teacher.classmates({ count: CLASS_SIZES.seminar });
     void teacher.change({ do: 'choose', choices: { studentsMayUnplug: true } });
     // A lab would add more simulated students if it didn't see these yet. Other steps needn't wait.
     if ('lab' in this.step || 'watch' in this.step) await classmates;

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { site } from '../../route.ts';
-  import { SOLO_CLASSMATES } from '../../session/teacher/classmate-count.ts';
   import Button from '../../ui/Button.svelte';
   import ThemeMenu from '../../ui/ThemeMenu.svelte';
   import JoinHere from '../../views/join/JoinHere.svelte';
+  import TryItAlone from '../../views/join/TryItAlone.svelte';
   import Wordmark from '../../views/page/Wordmark.svelte';
   import type { LobbyForm } from './lobby-form.svelte.ts';
   import SplitMesh from './SplitMesh.svelte';
@@ -88,24 +88,26 @@
             <Button disabled={form.busy !== null} onclick={() => void form.createRoom()}>
               {form.busy === 'making' ? 'Making a room…' : 'Make a room'}
             </Button>
-            <Button look="plain" disabled={form.busy !== null} onclick={() => void form.createRoom(SOLO_CLASSMATES)}>
-              Try it alone
-            </Button>
           </div>
           <p class="alarm" role="alert">{form.makeProblem ?? ''}</p>
           {@render forTeachers()}
+        </section>
+        <section aria-labelledby="rehearse">
+          <h2 id="rehearse">Rehearse with simulated students</h2>
+          <TryItAlone disabled={form.busy !== null} onstart={(classmates) => void form.createRoom(classmates)} />
         </section>
       {:else}
         <section class="first" aria-labelledby="make">
           <h2 id="make">Teach a class</h2>
           <p class="dim small">
-            Six simulated students come and live in this page. They are real nodes, and you teach them.
+            Simulated students come and live in this page. They are real nodes, and you teach them.
           </p>
-          <div class="row">
-            <Button look="main" disabled={form.busy !== null} onclick={() => void form.createRoom(SOLO_CLASSMATES)}>
-              {form.busy === 'making' ? 'They are coming…' : 'Start'}
-            </Button>
-          </div>
+          <TryItAlone
+            label={form.busy === 'making' ? 'They are coming…' : 'Start'}
+            isMain
+            disabled={form.busy !== null}
+            onstart={(classmates) => void form.createRoom(classmates)}
+          />
           <p class="alarm" role="alert">{form.makeProblem ?? ''}</p>
           {@render forTeachers()}
         </section>

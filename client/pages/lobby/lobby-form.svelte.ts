@@ -1,6 +1,7 @@
 import { ROOM_ENDED_TEXT, ROOM_FULL_TEXT, ROOM_LOCKED_TEXT } from '#src/wire/refusal-texts.ts';
 import { parseRoomCode } from '#src/vocabulary.ts';
 import { site } from '../../route.ts';
+import type { ClassmateSettings } from '../../session/classmates/settings.ts';
 import type { LobbyActions } from '../../session/lobby.ts';
 
 export class LobbyForm {
@@ -17,7 +18,7 @@ export class LobbyForm {
     this.#navigate = navigate;
   }
 
-  async createRoom(classmates = 0): Promise<void> {
+  async createRoom(classmates?: Partial<ClassmateSettings>): Promise<void> {
     if (this.busy !== null) return;
     this.busy = 'making';
     this.makeProblem = null;
@@ -28,7 +29,7 @@ export class LobbyForm {
       return;
     }
     const { code, key } = created.value;
-    if (classmates > 0) this.#actions.setClassmateCount(code, classmates);
+    if (classmates) this.#actions.bringClassmates(code, classmates);
     this.#navigate(site.teacher(code, key));
   }
 

@@ -2,6 +2,7 @@ import './arriving.css';
 import { site } from '../../route.ts';
 import { arrive, linkedTo, settled } from '../../session/student/arrival.ts';
 import { openConsole } from '../../session/student/console/console.ts';
+import { tabDevice } from '../../session/device.ts';
 import { StudentNode } from '../../session/student/student-node.ts';
 
 /**
@@ -70,7 +71,7 @@ async function showPage(studentNode: StudentNode): Promise<void> {
 
 const route = site.routeOf(location);
 if (route.page === 'student') {
-  const studentNode = new StudentNode(route.code);
+  const studentNode = new StudentNode(route.code, tabDevice(route.code, 'node'));
   studentNode.start();
   openConsole(studentNode);
   const touched = new Promise((resolve) => {

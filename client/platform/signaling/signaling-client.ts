@@ -51,24 +51,32 @@ const TOO_LARGE = {
 
 type ServerSocket = Pick<Socket<ServerToTab, TabToServer>, keyof TabLink>;
 
+/**
+ * A link that isn't connected yet.
+ *
+ * @param room lets a load balancer choose among several servers
+ */
+export function linkToServer(room: RoomCode): TabLink {
+  return (
+    site.connect?.() ??
+    io({
+      query: { room },
+      transports: ['websocket'],
+      autoConnect: false,
+      reconnectionDelay: RECONNECT_MS,
+      reconnectionDelayMax: MAX_RECONNECT_MS,
+      randomizationFactor: 0.5,
+    })
+  );
+}
+
 /** The tab's end of the control plane. It reconnects for as long as it runs. */
 export class SignalingClient implements SignalSender {
   #socket: ServerSocket;
   #entered = false;
 
-  /** @param room lets a load balancer choose among several servers */
-  constructor(listener: SignalingListener, room: RoomCode) {
-    const link = site.connect?.() as ServerSocket | undefined;
-    this.#socket =
-      link ??
-      io({
-        query: { room },
-        transports: ['websocket'],
-        autoConnect: false,
-        reconnectionDelay: RECONNECT_MS,
-        reconnectionDelayMax: MAX_RECONNECT_MS,
-        randomizationFactor: 0.5,
-      });
+  constructor(listener: SignalingListener, link: TabLink) {
+    this.#socket = link as ServerSocket;
     this.#socket.on('connect', () => listener.connected());
     this.#socket.on('disconnect', (reason) => {
       this.#entered = false;

@@ -186,13 +186,17 @@ export async function openNodeDisk(
   onLost: (problem: DiskProblem) => void,
 ): Promise<TabDisk> {
   const disk = await TabDisk.open(diskName(room, id), timers, onLost);
+  noteDiskInUse(room, id);
+  return disk;
+}
+
+export function noteDiskInUse(room: RoomCode, id: NodeId): void {
   try {
     // One entry per disk, so that tabs never overwrite each other's.
     localStorage.setItem(`${LAST_USED_PREFIX}${room}.${id}`, String(Math.round(trueTime())));
   } catch {
     // Storage is full. Then nobody will delete this disk, which does no harm.
   }
-  return disk;
 }
 
 /**

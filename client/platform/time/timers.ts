@@ -23,14 +23,16 @@ export class TabTimers implements Timers {
   #worker: Worker | undefined;
   #pending = new Map<number, Pending>();
   #lastId = 0;
+  #stopWatching: Cancel | undefined;
 
   start(): void {
     document.addEventListener('visibilitychange', this.#onVisibility);
+    this.#stopWatching = () => document.removeEventListener('visibilitychange', this.#onVisibility);
     this.#onVisibility();
   }
 
   stop(): void {
-    document.removeEventListener('visibilitychange', this.#onVisibility);
+    this.#stopWatching?.();
     this.#worker?.terminate();
     this.#worker = undefined;
     for (const { pageTimer } of this.#pending.values()) clearTimeout(pageTimer);

@@ -3,7 +3,7 @@ import type { Incarnation, Milliseconds, NodeId, RoomCode } from '#src/vocabular
 import type { Lane, SendOutcome } from '#src/wire/lane.ts';
 import type { ByeReason, LinkMessage, Path, ConnectionStage } from '#src/wire/link-messages.ts';
 import type { Member, Signal } from '#src/wire/signaling-messages.ts';
-import type { AttemptSignal, CloseReason } from './connection.ts';
+import type { AttemptSignal, CloseReason, PeerNetwork } from './connection.ts';
 import { Conversation, type ManagementMessage, type TimeShares, sharesOf } from './conversation.ts';
 import type { IceSetup, RelayMemory } from './ice.ts';
 import type { Pacer } from './pacer.ts';
@@ -28,6 +28,7 @@ export type LostReason =
 export interface LinkOwner {
   readonly room: RoomCode;
   readonly timers: Timers;
+  readonly network: PeerNetwork;
   readonly ice: IceSetup;
   readonly relayMemory: RelayMemory;
   /**
@@ -342,6 +343,7 @@ export class Link {
       peerId: this.id,
       room: this.#mesh.room,
       self: () => this.#mesh.selfMember(),
+      connect: this.#mesh.network.connectTo(this.id),
       ice: this.#mesh.ice,
       timers: this.#mesh.timers,
       headStartMs: this.#mesh.slowdown * (this.#mesh.relayMemory.wasNeeded ? SHORT_HEAD_START_MS : HEAD_START_MS),

@@ -8,6 +8,7 @@ import type { Lane, SendOutcome } from '#src/wire/lane.ts';
 import type { Introduce, Introduced, LinkMessage, Report, WatchRequest } from '#src/wire/link-messages.ts';
 import { MAX_CAPACITY, MAX_OBSERVERS } from '#src/wire/signaling-limits.ts';
 import type { Member, Relay, Signal } from '#src/wire/signaling-messages.ts';
+import type { PeerNetwork } from './connection.ts';
 import type { ManagementMessage } from './conversation.ts';
 import { type IceSetup, type RelayMemory, WITHOUT_SERVERS } from './ice.ts';
 import { Link, type LinkOwner, type LostReason, type SignalRoute } from './link.ts';
@@ -48,6 +49,7 @@ export interface MeshOptions {
   readonly self: Member;
   readonly room: RoomCode;
   readonly timers: Timers;
+  readonly network: PeerNetwork;
   readonly signer: Signer;
   /** Whether the member's ticket proves that the server has admitted it. */
   readonly hasTicket: (member: Member) => boolean;
@@ -68,6 +70,7 @@ export interface MeshOptions {
 export class Mesh implements Transport, Links, LinkOwner {
   readonly room: RoomCode;
   readonly timers: Timers;
+  readonly network: PeerNetwork;
   ice: IceSetup = WITHOUT_SERVERS;
   relayMemory: RelayMemory = { wasNeeded: false, remember() {} };
   readonly callPacer = new Pacer(
@@ -113,6 +116,7 @@ export class Mesh implements Transport, Links, LinkOwner {
     this.#self = options.self;
     this.room = options.room;
     this.timers = options.timers;
+    this.network = options.network;
   }
 
   setRoster(members: readonly Member[]): void {

@@ -1,12 +1,13 @@
 import type { Cancel } from '#src/runtime/host.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
-import { type AttemptSignal, type CloseReason, Connection, type ConnectionListener } from './connection.ts';
+import type { AttemptSignal, CloseReason, Connect, Connection, ConnectionListener } from './connection.ts';
 import type { IceSetup } from './ice.ts';
 import type { Timers } from '../time/timers.ts';
 
 export interface PathRaceOptions {
   /** Whether this side makes the offers, and decides who wins. */
   readonly isCaller: boolean;
+  readonly connect: Connect;
   readonly ice: IceSetup;
   readonly timers: Pick<Timers, 'after' | 'now'>;
   /**
@@ -89,7 +90,7 @@ export class PathRace {
   #start(kind: PathKind, configuration: RTCConfiguration): void {
     const listener = this.#listener;
     const isInRace = () => this.#connections.has(kind);
-    const connection = new Connection(this.#options.isCaller, configuration, {
+    const connection = this.#options.connect(this.#options.isCaller, configuration, {
       signal: (signal) => {
         if (isInRace()) listener.signal(kind === 'relayed' ? { ...signal, viaRelay: true } : signal);
       },

@@ -1,5 +1,6 @@
 import type { Incarnation, Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { LinkState, NodeState, Path } from '#src/wire/link-messages.ts';
+import type { Habit } from '../classmates/habits.ts';
 
 /** The class's nodes and links as an observer knows them, live or from a recording. */
 
@@ -9,6 +10,7 @@ export interface ObservedNode {
   readonly incarnation: Incarnation;
   /** A simulated student, in this page. */
   readonly isClassmate: boolean;
+  readonly habit?: Habit;
   readonly plugged: boolean;
   /** Whether the node is connected to the server. Always true in a replay, which can't know. */
   readonly present: boolean;

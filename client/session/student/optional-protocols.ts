@@ -6,7 +6,6 @@ import type { Epidemic, epidemic } from '#src/services/epidemic/epidemic.ts';
 import type { Node } from '#src/runtime/node.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import type { DownloadProgress } from '../../platform/wasm/fetch-bytes.ts';
-import { mayBeSuspended } from '../../platform/wake-lock.ts';
 import type { ReconfigurableRaft } from '#src/services/raft/reconfigurable-raft.ts';
 import type { CodeProblem } from '../../sandbox/protocol-code.ts';
 import type { BoardParts } from './board/board-parts.ts';
@@ -63,7 +62,7 @@ export class OptionalProtocols {
       },
       (parts, node, protocols) => {
         const { elections, fencing } = (protocols.consensus = parts(node, protocols));
-        elections.mayStop = mayBeSuspended;
+        elections.mayStop = tab.device.mayBeSuspended;
         // The elections were loaded after the room's choices had arrived, so they have to catch up.
         tab.lifecycle.node?.dispatch(() => elections.use(tab.choices));
         for (const part of [elections, fencing]) part.onChange(changed);
@@ -149,9 +148,10 @@ export class OptionalProtocols {
     const within = (act: () => void) => void (this.#raft === current && node.dispatch(act));
     const onFailed = ({ message, line }: CodeProblem) =>
       elections.giveUp(line === null ? message : `Line ${line}: ${message}`);
-    void import('../../sandbox/own-raft.ts').then(({ ownRaft }) => {
+    const loading = Promise.all([import('../../sandbox/own-raft.ts'), this.#tab.device.loadSandbox()]);
+    void loading.then(([{ ownRaft }, newSandbox]) => {
       if (this.#raft !== current) return;
-      const { raft, end } = ownRaft({ code: chosen.code, within, onFailed });
+      const { raft, end } = ownRaft({ code: chosen.code, sandbox: newSandbox(), within, onFailed });
       current.end = end;
       node.dispatch(() => elections.play(raft));
     });

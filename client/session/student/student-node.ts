@@ -15,16 +15,16 @@ import { Recorder } from '#src/trace/recorder.ts';
 import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { NodeState, WatchRequest } from '#src/wire/link-messages.ts';
 import { clockMemoryOf } from '../../platform/storage/clock-memory.ts';
-import { openNodeDisk, deleteOldDisks } from '../../platform/storage/tab-disk.ts';
 import type { DownloadProgress } from '../../platform/wasm/fetch-bytes.ts';
 import { randomHex } from '../../platform/random.ts';
 import { trueTime } from '../../platform/time/true-time.ts';
 import { byName } from '../by-name.ts';
+import type { Device } from '../device.ts';
 import { NodeLifecycle } from './node-lifecycle.ts';
 import { OptionalProtocols } from './optional-protocols.ts';
 import { viewPeer, type PeerView } from './snapshot/peer-view.ts';
 import { Reporter, reportOf } from './reporting/reporter.ts';
-import { anotherName, nameOf, nameOfUnknownNode, RoomConnection, type ClassmateOptions } from '../room-connection.ts';
+import { anotherName, nameOf, nameOfUnknownNode, RoomConnection } from '../room-connection.ts';
 import { StudentFaults } from './student-faults.ts';
 import type { TabLesson } from './tab-lesson.ts';
 import { TeacherOrders } from './teacher-orders.ts';
@@ -38,9 +38,6 @@ const MAX_BROADCASTS_PER_SECOND = 200;
 
 /** A node that still has no link after this long is shown as isolated instead of joining. */
 const MAX_JOINING_MS: Milliseconds = 10_000;
-
-/** Deleting the disks of closed tabs waits this long, so that it doesn't slow down joining. */
-const DELETE_OLD_DISKS_AFTER_MS: Milliseconds = 15_000;
 
 const NOT_A_NODE_YET = 'This tab is not a node yet. Wait until it has joined.';
 
@@ -70,7 +67,7 @@ export class StudentNode {
   readonly transport: RuledTransport;
   readonly teacherOrders: TeacherOrders;
   readonly studentFaults = new StudentFaults(this);
-  readonly isSimulated: boolean;
+  readonly device: Device;
 
   readonly #room: RoomCode;
   #optional: OptionalProtocols;
@@ -85,14 +82,15 @@ export class StudentNode {
   /** The neighbours whose links go through the relay, as the membership protocol was last told. */
   #relayed = new Set<NodeId>();
 
-  constructor(room: RoomCode, classmate?: ClassmateOptions) {
+  constructor(room: RoomCode, device: Device) {
+    this.device = device;
     this.#room = room;
     this.roomConnection = new RoomConnection({
       room,
       kind: 'node',
-      classmate,
+      device,
       name: nameOf,
-      ready: () => this.#startLifecycle(),
+      ready: () => void this.lifecycle.start(),
       admitted: () => this.#admitted(),
       network: (roomState) => this.applyNetwork(roomState),
       memberDisconnected: (id) => this.#dispatch(({ membership }) => membership.witnessedGone(id)),
@@ -104,7 +102,6 @@ export class StudentNode {
       telemetry: { subscribed: (observer, watch) => void this.#subscribeObserver(observer, watch) },
       willChoose: (contacts) => !isFullMesh(contacts + 1, this.choices),
     });
-    this.isSimulated = classmate !== undefined;
     const { timers, mesh, identityHolder } = this.roomConnection;
     this.#reporter = new Reporter(
       timers,
@@ -117,7 +114,7 @@ export class StudentNode {
       transport: this.transport,
       signer: identityHolder,
       timers,
-      openDisk: (lost) => openNodeDisk(room, mesh.self, timers, lost),
+      openDisk: (lost) => device.openDisk(mesh.self, lost),
       incarnation: () => identityHolder.identity.incarnation,
       protocols: (node) => this.#addProtocols(node),
       onMissingProtocol: (protocol) => this.#optional.loadMissing(protocol),
@@ -360,12 +357,6 @@ export class StudentNode {
   #requireStarted(): NodeLifecycle<NodeProtocols> {
     if (this.lifecycle.state === 'starting') throw new Error(NOT_A_NODE_YET);
     return this.lifecycle;
-  }
-
-  #startLifecycle(): void {
-    const { timers } = this.roomConnection;
-    void this.lifecycle.start();
-    timers.after(DELETE_OLD_DISKS_AFTER_MS, () => void deleteOldDisks(timers));
   }
 
   #addProtocols(node: Node): NodeProtocols {

@@ -13,6 +13,7 @@ import type { Json, NodeId } from '#src/vocabulary.ts';
 import { ownCode } from '../../sandbox/own-code.ts';
 import type { OwnPlayers } from '../../sandbox/own-player.ts';
 import type { ProtocolCode } from '../../sandbox/protocol-code.ts';
+import type { Device } from '../device.ts';
 import type { RoomConnection } from '../room-connection.ts';
 import type { LessonView } from './snapshot/lesson-view.ts';
 import { fetchLab } from '../guarded-lab.ts';
@@ -24,7 +25,7 @@ export interface LessonTab {
   readonly nameOf: (id: NodeId) => string;
   readonly loadedConsensus: ConsensusProtocols | null;
   readonly board: Board | null;
-  readonly isSimulated: boolean;
+  readonly device: Device;
   consensus(): Promise<ConsensusProtocols>;
   openBoard(): Promise<Board>;
   changed(what?: 'now'): void;
@@ -95,6 +96,13 @@ export class TabLesson {
     return true;
   }
 
+  /** For a simulated student. Null unless a question is waiting for answers, and its lab has loaded. */
+  openQuestion() {
+    const [lesson, lab] = [this.#lesson, this.#lab];
+    if (lesson?.phase !== 'ask' || lesson.question === null || lab?.name !== lesson.lab) return null;
+    return { round: lesson.number, answers: lesson.question.answers, right: rightAnswers(lab, lesson) };
+  }
+
   #recordAnswer(): void {
     const [lesson, text] = [this.#lesson, this.#chosen];
     if (lesson?.phase !== 'ask' || text === null) return;
@@ -147,12 +155,7 @@ export class TabLesson {
       ),
       own: lesson.own[self] ?? null,
       isInTeam: lesson.endings.length > 0,
-      right:
-        phase === 'result' && lab
-          ? lab
-              .question(settings, lesson.size)
-              .answers.flatMap((answer) => (typeof answer === 'string' ? [] : answer.right))
-          : [],
+      right: phase === 'result' && lab ? rightAnswers(lab, lesson) : [],
       outcome: ending.outcome,
       broken: ending.broken,
       story: ending.story,
@@ -191,14 +194,16 @@ export class TabLesson {
   #codeFor(lab: string): ProtocolCode | null {
     const shared = this.#lesson?.code;
     if (shared) return shared.changed;
-    const own = this.#tab.isSimulated ? null : ownCode(lab);
+    const own = this.#tab.device.isSimulated ? null : ownCode(lab);
     return own?.isUsed ? own.changed : null;
   }
 
   async #fetchOwn(): Promise<void> {
-    const own = await import('../../sandbox/own-player.ts').catch(() => null);
-    if (own === null) return;
-    this.#ownPlayers = new own.OwnPlayers();
+    const loading = Promise.all([import('../../sandbox/own-player.ts'), this.#tab.device.loadSandbox()]);
+    const loaded = await loading.catch(() => null);
+    if (loaded === null) return;
+    const [{ OwnPlayers }, newSandbox] = loaded;
+    this.#ownPlayers ??= new OwnPlayers(newSandbox());
     this.#play();
   }
 
@@ -275,8 +280,11 @@ export class TabLesson {
     if (lab === null || lesson?.lab !== lab.name) return;
     let protocol = this.#protocol;
     if (protocol === undefined) {
+      const { device } = this.#tab;
       const environment: LabEnvironment = {
-        isSimulated: this.#tab.isSimulated,
+        get isSimulated() {
+          return device.choosesByItself();
+        },
         services: () => this.#servicesFor(lab, node),
         ownPlayer: this.#ownPlayer(lab, node),
         onChange: () => this.#tab.changed('now'),
@@ -295,3 +303,6 @@ export class TabLesson {
     node.dispatch(() => protocol.use(part));
   }
 }
+
+const rightAnswers = (lab: AnyLab, { settings, size }: Lesson): readonly string[] =>
+  lab.question(settings, size).answers.flatMap((answer) => (typeof answer === 'string' ? [] : answer.right));

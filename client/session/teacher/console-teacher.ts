@@ -14,6 +14,7 @@ import { assertChanges } from '#src/simulator/what-if/changes.ts';
 import type { MessageAction } from '#src/lab-kit/action.ts';
 import type { Json, NodeId } from '#src/vocabulary.ts';
 import type { Refusal } from '#src/wire/signaling-messages.ts';
+import { type ClassmateSettings, NO_CLASSMATES } from '../classmates/settings.ts';
 import { classRoundOf } from '../simulator/class-round.ts';
 import { playAgain, roundToChange } from '../simulator/simulator.ts';
 import { majorityVerdicts, type ClassBeliefs } from '../observing/beliefs.ts';
@@ -74,7 +75,8 @@ function consoleOf(observer: Observer, leading: Promise<Leads>) {
       told: () => Object.fromEntries(observer.collector.traceIndex.accounts()),
       recording: () => observer.recording?.view() ?? null,
       exportRecording: () => observer.exportRecording(),
-      classmates: (count: number) => observer.classmates(count),
+      classmates: (count: number, options: Partial<Omit<ClassmateSettings, 'count'>> = {}) =>
+        observer.classmates.set({ ...NO_CLASSMATES, ...options, count }),
       labs: () =>
         CHAPTERS.flatMap(({ title: chapter, labs }) =>
           labs.filter((lab) => 'load' in lab).map(({ name, title }) => ({ name, chapter, title })),

@@ -7,14 +7,14 @@ import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { Report } from '#src/wire/link-messages.ts';
 import type { RefusalCode } from '#src/wire/refusals.ts';
 import type { Refusal, Settings } from '#src/wire/signaling-messages.ts';
+import { pageNetwork } from '../../platform/in-page/page-network.ts';
 import { openRecordingStore } from '../../platform/storage/recording-store.ts';
 import { fileName, saveFile } from '../../platform/save-file.ts';
 import { trueTime } from '../../platform/time/true-time.ts';
 import { beliefsOf, type ClassBeliefs } from '../observing/beliefs.ts';
 import { byName } from '../by-name.ts';
-import type { Classmates } from '../student/classmates.ts';
-import type { NetsplitConsole } from '../student/console/console.ts';
-import { saveClassmateCount, loadClassmateCount } from './classmate-count.ts';
+import { Classmates } from '../classmates/classmates.ts';
+import { tabDevice } from '../device.ts';
 import { Recording } from './trace/recording.ts';
 import { RoomConnection, type TeacherMessage } from '../room-connection.ts';
 import type { Observed } from '../observing/scene.ts';
@@ -69,13 +69,10 @@ export class Observer {
   /** What each node has reported about its link to each other one. */
   #linkReports = new Map<NodeId, ReadonlyMap<NodeId, Report['links'][number]>>();
   readonly room: RoomCode;
-  #classmates: Promise<Classmates> | null = null;
-  #loadedClassmates: Classmates | null = null;
+  readonly classmates: Classmates;
   #listener: ((event: TraceEvent) => void) | null = null;
   /** Called when the teacher has changed the network or told a node to do something. */
   onChange: () => void = () => {};
-  /** The number of simulated students in this page, including those that are about to join. */
-  classmateCount = 0;
   #undo = new UndoStack();
   /** The newest state, and the last one before the teacher's latest change. Steps of a lab don't count as changes. */
   #roomStates = { newest: UNTOUCHED, beforeEdit: UNTOUCHED };
@@ -89,11 +86,12 @@ export class Observer {
       room,
       ...(key === undefined ? {} : { key }),
       kind: 'observer',
+      device: tabDevice(room, 'observer', pageNetwork()),
       name: () => name,
       ready: () => {
         void this.recording?.start(room, this.roomConnection.mesh.self);
         if (key === undefined) return;
-        this.#restoreClassmates();
+        this.classmates.restore();
         this.unlinked.start();
       },
       changed: () => {
@@ -126,7 +124,8 @@ export class Observer {
       // The link to a killed tab looks open for another 15 seconds. A living node reports again.
       memberDisconnected: (id) => this.#reports.delete(id),
     });
-    const { timers } = this.roomConnection;
+    const { timers, mesh } = this.roomConnection;
+    this.classmates = new Classmates({ room, owner: () => mesh.self, changed });
     this.recording = keepsRecords ? new Recording({ timers, trueTime, openStore: openRecordingStore, changed }) : null;
     this.unlinked = new UnlinkedNodes({
       timers,
@@ -170,8 +169,9 @@ export class Observer {
         const isReported =
           !signaling.connected && (state === 'unplugged' || state === 'joined' || state === 'isolated');
         const plugged = isReported ? state !== 'unplugged' : wasPlugged;
-        const isClassmate = this.#loadedClassmates?.ids.includes(id) ?? false;
-        return { id, name, incarnation, isClassmate, plugged, present, watched, state };
+        const classmate = this.classmates.viewOf(id);
+        const [isClassmate, habit] = [classmate !== undefined, classmate?.habit];
+        return { id, name, incarnation, isClassmate, ...(habit && { habit }), plugged, present, watched, state };
       })
       .sort(byName);
   }
@@ -355,36 +355,10 @@ export class Observer {
     return answer.ok ? null : answer.refusal;
   }
 
-  async classmates(count: number): Promise<NetsplitConsole[]> {
-    this.#classmates ??= import('../student/classmates.ts').then(({ Classmates }) => new Classmates(this.room));
-    const classmates = this.#loadedClassmates ?? (await this.#classmates);
-    this.#loadedClassmates = classmates;
-    const coming = classmates.setCount(count);
-    this.#countClassmates(classmates);
-    try {
-      return await coming;
-    } finally {
-      this.#countClassmates(classmates);
-    }
-  }
-
   /** Whether some of this page's simulated students are still loading, joining, or linking to this page. */
   get areClassmatesArriving(): boolean {
-    if (this.#loadedClassmates === null) return this.#classmates !== null;
     const arrived = this.nodes().filter(({ state }) => state !== null && state !== 'joining');
-    return this.#loadedClassmates.expected.some((id) => !arrived.some((node) => node.id === id));
-  }
-
-  #countClassmates({ count }: Classmates): void {
-    this.classmateCount = count;
-    saveClassmateCount(this.room, count);
-  }
-
-  /** Starts the simulated students that ran here before a reload, or that the lobby asked for. */
-  #restoreClassmates(): void {
-    const count = loadClassmateCount(this.room) ?? 0;
-    // If the room rejects them, the teacher can try again, and then sees why.
-    if (count > 0 && this.#classmates === null) void this.classmates(count).catch(() => {});
+    return this.classmates.areArriving(arrived.map(({ id }) => id));
   }
 
   #linkedNodes(): NodeId[] {

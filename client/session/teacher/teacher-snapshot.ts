@@ -6,6 +6,7 @@ import type { ClassBeliefs } from '../observing/beliefs.ts';
 import type { ObservedNode, ObservedLink } from '../observing/observed.ts';
 import type { RelayPlace } from '../relay-place.ts';
 import type { ServerView, JoinPhase } from '../room-connection.ts';
+import type { ClassmateSettings } from '../classmates/settings.ts';
 import type { TeacherLessonView, LessonActions } from './lesson/lesson-view.ts';
 import type { PlanView, PlanActions } from './plan/plan-view.ts';
 import type { PlayedRound } from './lesson/played-round.ts';
@@ -20,8 +21,8 @@ export interface TeacherSnapshot {
   readonly code: RoomCode;
   /** The addresses at which students can join, the most likely one first. There's at least one. */
   readonly joinUrls: readonly string[];
-  /** The number of simulated students in this page. */
-  readonly classmates: number;
+  /** The simulated students in this page. */
+  readonly classmates: ClassmateSettings;
   readonly lesson: TeacherLessonView | null;
   readonly plan: PlanView | null;
   readonly rounds: readonly PlayedRound[];
@@ -47,7 +48,7 @@ export interface TeacherActions {
   readonly lesson: LessonActions;
   readonly plan: PlanActions;
   setRoom(settings: Settings): Promise<string | null>;
-  classmates(count: number): Promise<string | null>;
+  classmates(changes: Partial<ClassmateSettings>): Promise<string | null>;
   remove(ids: readonly NodeId[]): Promise<string | null>;
   change(change: NetworkChange): Promise<string | null>;
   act(act: NodeOrder): Promise<string | null>;

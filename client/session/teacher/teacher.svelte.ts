@@ -6,6 +6,7 @@ import type { NetworkChange } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { Refusal, Settings } from '#src/wire/signaling-messages.ts';
+import type { ClassmateSettings } from '../classmates/settings.ts';
 import type { Leads } from './plan/plan-lead.ts';
 import { openTeacherConsole } from './console-teacher.ts';
 import { Observer } from './observer.ts';
@@ -81,12 +82,13 @@ export class TeacherSession implements TeacherActions {
     this.#leads?.lesson.stop();
     this.#leads?.plan.stop();
     void this.#observer.recording?.stop();
+    this.#observer.classmates.stop();
     this.#observer.roomConnection.stop();
   }
 
   readonly setRoom = (settings: Settings) => this.#redrawAfter(this.#observer.changeRoom(settings));
-  readonly classmates = (count: number) =>
-    this.#redrawAfter(this.#observer.classmates(count).then(() => null, messageOf));
+  readonly classmates = (changes: Partial<ClassmateSettings>) =>
+    this.#redrawAfter(this.#observer.classmates.set(changes).then(() => null, messageOf));
   readonly change = (change: NetworkChange) => this.#refusalText(this.#observer.changeNetwork(change));
   readonly act = (act: NodeOrder) => this.#refusalText(this.#observer.act(act));
   readonly undo = () => this.#refusalText(this.#observer.undo());
@@ -135,7 +137,7 @@ export class TeacherSession implements TeacherActions {
       room: roomConnection.roomInfo,
       code: this.#code,
       joinUrls: roomConnection.admission?.joinUrls ?? [new URL(site.student(this.#code), location.href).href],
-      classmates: this.#observer.classmateCount,
+      classmates: this.#observer.classmates.settings,
       lesson: this.#leads?.lesson.view() ?? null,
       plan: this.#leads?.plan.view() ?? null,
       rounds: this.#leads?.lesson.rounds ?? [],

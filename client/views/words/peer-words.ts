@@ -11,6 +11,10 @@ export const PATH_WORDS: { readonly [P in Path]: { readonly word: string; readon
     word: 'direct',
     explanation: 'Straight from one device to the other, inside the same network.',
   },
+  memory: {
+    word: 'in this page',
+    explanation: 'Both nodes live in the same page, so their link is in its memory. Faults act on it as on any other.',
+  },
   srflx: {
     word: 'direct, by STUN',
     explanation: 'Straight from one device to the other. A STUN server told them the addresses to use.',

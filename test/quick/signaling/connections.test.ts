@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { SignalingClient } from '#client/platform/signaling/signaling-client.ts';
+import { linkToServer, SignalingClient } from '#client/platform/signaling/signaling-client.ts';
 import { MAX_MESSAGE_BYTES } from '#signaling/limits/limits.ts';
 import { Encoder } from '#signaling/transport/packets.ts';
 import { Room } from '#signaling/rooms/room.ts';
@@ -285,7 +285,7 @@ test('SIG-33 a tab that was dropped comes back by itself', async () => {
   const connected = async () => entries.push(verdict(await client.enter(claim, keys)));
   const client = new SignalingClient(
     new Proxy({ connected }, { get: (known, name) => Reflect.get(known, name) ?? (() => {}) }) as never,
-    code,
+    linkToServer(code),
   );
   client.start();
   onTestFinished(() => client.stop());

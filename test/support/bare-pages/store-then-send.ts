@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { TabDisk } from '#client/platform/storage/tab-disk.ts';
+import { webRtc } from '#client/platform/webrtc/data-channels.ts';
 import { Mesh } from '#client/platform/webrtc/mesh.ts';
 import { TabTimers } from '#client/platform/time/timers.ts';
 import { NodeLifecycle } from '#client/session/student/node-lifecycle.ts';
@@ -67,6 +68,7 @@ class Keeper {
     const timers = new TabTimers();
     timers.start();
     this.mesh = new Mesh({
+      network: webRtc,
       hasTicket: () => false,
       self,
       room: TEST_ROOM,

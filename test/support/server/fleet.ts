@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import { json } from 'node:stream/consumers';
-import { SignalingClient } from '#client/platform/signaling/signaling-client.ts';
+import { linkToServer, SignalingClient } from '#client/platform/signaling/signaling-client.ts';
 import type { Admission } from '#src/room/control-plane.ts';
 import { type RoomState, UNTOUCHED } from '#src/room/room-state.ts';
 import type { NodeId } from '#src/vocabulary.ts';
@@ -51,7 +51,7 @@ export class Tab {
         refused: (refusal) => void this.refusals.push(refusal),
         out: (refusal) => void (this.out = refusal),
       },
-      room.code,
+      linkToServer(room.code),
     );
     this.client.start();
   }

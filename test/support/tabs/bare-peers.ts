@@ -1,3 +1,4 @@
+import { tabDevice } from '#client/session/device.ts';
 import { nameOf, RoomConnection } from '#client/session/room-connection.ts';
 import { Reporter } from '#client/session/student/reporting/reporter.ts';
 import { type Telemetry, telemetryOf } from '#client/session/student/reporting/telemetry.ts';
@@ -33,7 +34,7 @@ class BarePeer {
       kind: 'node',
       name: nameOf,
       changed: () => this.reporter.changed(),
-      classmate: { storageName: `bare.${seat}`, rejoinAsNewNode: () => {} },
+      device: { ...tabDevice(room, `bare.${seat}`), startAnew() {} },
       network: () => this.reporter.changed(),
       // It chooses no neighbours, so only observers want a link.
       willChoose: () => true,

@@ -1,4 +1,4 @@
-import type { Browser, BrowserContext, Page } from 'playwright-core';
+import type { Browser, BrowserContext, Page, Worker } from 'playwright-core';
 import type { NetsplitConsole } from '#client/session/student/console/console.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { launchBrowser, NAMING_HELPER, type BrowserOptions } from '../browsers/browser.ts';
@@ -203,30 +203,32 @@ export class Student {
   /** The page's errors. Tests assert that there are none. */
   readonly errors: string[] = [];
   readonly #console: string;
+  readonly #thread: Pick<Worker, 'evaluate'>;
 
-  /** @param console an expression for the node's console in the page; by default that of the tab's own node */
-  constructor(page: Page, console = 'window.netsplit') {
+  /** @param simulated where a simulated student lives; by default, it's the tab's own node */
+  constructor(page: Page, simulated?: { readonly worker: Worker; readonly seat: number }) {
     this.page = page;
-    this.#console = console;
+    this.#thread = simulated?.worker ?? page;
+    this.#console = simulated ? `classmates[${simulated.seat}]` : 'window.netsplit';
     page.on('pageerror', (error) => this.errors.push(String(error)));
     page.on('console', (message) => {
       if (message.type() === 'error') this.errors.push(message.text());
     });
   }
 
-  /** Runs in the page, so `act` can only use the node's console and `arg`, which must be JSON. */
+  /** Runs on the node's thread, so `act` can only use the node's console and `arg`, which must be JSON. */
   run<Answer, Arg = undefined>(
     act: (netsplit: NetsplitConsole, arg: Arg) => Answer | Promise<Answer>,
     arg?: Arg,
   ): Promise<Answer> {
-    return this.page.evaluate(`(${act})(${this.#console}, ${JSON.stringify(arg)})`);
+    return this.#thread.evaluate(`(${act})(${this.#console}, ${JSON.stringify(arg)})`);
   }
 
   async call<Name extends Call>(
     name: Name,
     ...args: Parameters<NetsplitConsole[Name]>
   ): Promise<Awaited<ReturnType<NetsplitConsole[Name]>>> {
-    const answer: unknown = await this.page.evaluate(`${this.#console}.${name}(...${JSON.stringify(args)})`);
+    const answer: unknown = await this.#thread.evaluate(`${this.#console}.${name}(...${JSON.stringify(args)})`);
     return answer as Awaited<ReturnType<NetsplitConsole[Name]>>;
   }
 

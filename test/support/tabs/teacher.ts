@@ -1,9 +1,11 @@
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import type { TeacherConsole } from '#client/session/teacher/console-teacher.ts';
 import { Student, type Classroom } from './classroom.ts';
+import { NAMING_HELPER } from '../browsers/browser.ts';
 import { until } from '../until.ts';
 
 type Orders = TeacherConsole['teacher'];
+export type ClassmateOptions = NonNullable<Parameters<Orders['classmates']>[1]>;
 export type Observed = ReturnType<Orders['observe']>;
 
 /** The teacher's page, used through its console. */
@@ -55,10 +57,10 @@ export class Teacher {
     await this.#until(`${count} nodes that are watched`, `${watched} === ${count}`);
   }
 
-  /** Starts simulated students: real nodes in this very page. */
-  async classmates(count: number): Promise<Student[]> {
-    await this.page.evaluate(`netsplit.teacher.classmates(${count}).then((all) => { window.testClassmates = all; })`);
-    return Array.from({ length: count }, (_, place) => new Student(this.page, `window.testClassmates[${place}]`));
+  /** Starts simulated students: real nodes in this page's worker. Unless the options say so, they only act in labs. */
+  async classmates(count: number, options: ClassmateOptions = {}): Promise<Student[]> {
+    await this.page.evaluate(`netsplit.teacher.classmates(${count}, ${JSON.stringify(options)}).then(() => {})`);
+    return classmatesIn(this.page, count);
   }
 
   /** Whether this many nodes have reported to this page that they apply this version of the network. */
@@ -75,6 +77,16 @@ export class Teacher {
   async #until(what: string, condition: string): Promise<void> {
     await until(() => this.page.evaluate(condition), { what, everyMs: 100 });
   }
+}
+
+/** The first `count` simulated students of a page. */
+export async function classmatesIn(page: Page, count: number): Promise<Student[]> {
+  if (count === 0) return [];
+  const worker = await until(() => page.workers().find((each) => each.url().includes('classmates-worker')), {
+    what: 'the worker of the simulated students',
+  });
+  await worker.evaluate(NAMING_HELPER);
+  return Array.from({ length: count }, (_, seat) => new Student(page, { worker, seat }));
 }
 
 /** Waits until each of them applies this version of the network. */

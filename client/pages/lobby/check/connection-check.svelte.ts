@@ -4,6 +4,7 @@ import type { IceAdvice } from '#src/wire/signaling-messages.ts';
 import { findsAddress } from '../../../platform/webrtc/find-address.ts';
 import { iceSetupFor, isTurn, serverAddress } from '../../../platform/webrtc/ice.ts';
 import { lobby } from '../../../session/lobby.ts';
+import { tabDevice } from '../../../session/device.ts';
 import { RoomConnection, type ServerView } from '../../../session/room-connection.ts';
 
 /** How this device reaches another one: 'none' if it doesn't, and null while it's still trying. */
@@ -44,6 +45,7 @@ export class ConnectionCheck {
     const connection = new RoomConnection({
       room: room.value.code,
       kind: 'node',
+      device: tabDevice(room.value.code, 'node'),
       ...(key && { key }),
       name: () => ROOM_NAME,
       changed: () => this.#updatePaths(connection),

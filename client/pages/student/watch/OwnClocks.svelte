@@ -3,7 +3,7 @@
   import type { Counts } from '#src/services/notes/notes.ts';
   import type { NodeId } from '#src/vocabulary.ts';
   import Button from '../../../ui/Button.svelte';
-  import { NOTES } from '../../../views/words/things-to-say.ts';
+  import { NOTES } from '../../../session/things-to-say.ts';
   import { payloadText } from '../../../views/words/sentences.ts';
   import type { OwnWatchProps } from './own-watch.ts';
 

@@ -3,7 +3,7 @@
   import { shortened } from '#src/trace/describe-event.ts';
   import Button from '../../../ui/Button.svelte';
   import { listOf } from '../../../ui/list.ts';
-  import { RUMOURS } from '../../../views/words/things-to-say.ts';
+  import { RUMOURS } from '../../../session/things-to-say.ts';
   import type { OwnWatchProps } from './own-watch.ts';
 
   /** The rumour that this node has heard, from whom, and a way to start one. */

@@ -1,11 +1,10 @@
 <script lang="ts">
-  import { SOLO_CLASSMATES } from '../../../session/teacher/classmate-count.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
-  import Button from '../../../ui/Button.svelte';
   import { site } from '../../../route.ts';
   import JoinHere from '../../../views/join/JoinHere.svelte';
   import OtherAddresses from '../../../views/join/OtherAddresses.svelte';
   import QrCode from '../../../views/join/QrCode.svelte';
+  import TryItAlone from '../../../views/join/TryItAlone.svelte';
   import { PendingChanges } from '../pending-changes.svelte.ts';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 
@@ -17,9 +16,10 @@
   const { snapshot, actions, pageState }: Props = $props();
 
   const classmates = new PendingChanges(
-    () => ({ count: 0 }),
-    ({ count = 0 }) => actions.classmates(count),
+    () => snapshot.classmates,
+    (changes) => actions.classmates(changes),
   );
+  const isComing = $derived(classmates.isSaving);
 </script>
 
 <div class="empty beside wrap">
@@ -42,11 +42,13 @@
     {:else}
       <JoinHere code={snapshot.code} />
     {/if}
-    <p>
-      <Button disabled={classmates.isSaving} onclick={() => void classmates.set({ count: SOLO_CLASSMATES })}>
-        {classmates.isSaving ? 'They are coming…' : `Try it alone, with ${SOLO_CLASSMATES} nodes in this page`}
-      </Button>
-    </p>
+    <div class="alone">
+      <TryItAlone
+        label={isComing ? 'They are coming…' : 'Try it alone'}
+        disabled={isComing}
+        onstart={(settings) => void classmates.set(settings)}
+      />
+    </div>
     {#if classmates.problem}<p class="alarm small" role="alert">{classmates.problem}</p>{/if}
   </div>
 </div>
@@ -72,9 +74,10 @@
     min-width: 0;
   }
 
-  .words :global(button) {
-    white-space: normal;
-    text-align: start;
+  .alone {
+    margin-top: var(--gap-4);
+    padding-top: var(--gap-3);
+    border-top: 1px solid var(--line);
   }
 
   h2 {

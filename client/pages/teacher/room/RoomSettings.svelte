@@ -1,7 +1,7 @@
 <script lang="ts">
   import { MAX_CAPACITY, MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
   import type { RoomInfo, Settings } from '#src/wire/signaling-messages.ts';
-  import { MAX_CLASSMATES } from '../../../session/teacher/classmate-count.ts';
+  import { type ClassmateSettings, MAX_CLASSMATES } from '../../../session/classmates/settings.ts';
   import type { TeacherActions } from '../../../session/teacher/teacher-snapshot.ts';
   import { site } from '../../../route.ts';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';
@@ -13,7 +13,7 @@
 
   interface Props {
     room: RoomInfo;
-    classmates: number;
+    classmates: ClassmateSettings;
     /** Whether labs are played in teams even if the class is small. */
     inTeams: boolean;
     actions: TeacherActions;
@@ -25,9 +25,9 @@
     () => room,
     (settings) => actions.setRoom(settings),
   );
-  const classmateEdits = new PendingChanges<{ count: number }>(
-    () => ({ count: classmates }),
-    ({ count = 0 }) => actions.classmates(count),
+  const classmateEdits = new PendingChanges(
+    () => classmates,
+    (changes) => actions.classmates(changes),
   );
   const choices = new PendingChanges<{ inTeams: boolean }>(
     () => ({ inTeams }),
@@ -40,7 +40,7 @@
   const CLASSMATES = {
     ...countField,
     name: 'here',
-    label: 'In this page, to try things alone',
+    label: 'Simulated students',
     min: 0,
     max: MAX_CLASSMATES,
   };
@@ -69,8 +69,21 @@
     field={CLASSMATES}
     value={classmateEdits.shown.count}
     disabled={offline}
-    onset={(count = 0) => void classmateEdits.set({ count })}
+    onset={(count = 0) => void classmateEdits.set({ count, ...(classmates.count === 0 && { alive: true }) })}
   />
+  {#if classmateEdits.shown.count > 0}
+    {@const { alive, habits } = classmateEdits.shown}
+    <Switch
+      on={alive}
+      label="They answer and write by themselves"
+      onchange={(alive) => void classmateEdits.set({ alive })}
+    />
+    <Switch
+      on={alive && habits}
+      label="Behave like a real class"
+      onchange={(habits) => void classmateEdits.set({ habits, ...(habits && { alive: true }) })}
+    />
+  {/if}
   <Switch
     on={locked}
     label={locked ? 'Locked: nobody new can join' : 'Lock: nobody new can join'}

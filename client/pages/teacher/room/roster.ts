@@ -13,7 +13,7 @@ export function countLinks(links: readonly ObservedLink[]): ReadonlyMap<string, 
 }
 
 export const nodeWords = (node: ObservedNode): string =>
-  node.isClassmate ? `simulated, ${stateWords(node)}` : stateWords(node);
+  node.isClassmate ? ['simulated', node.habit, stateWords(node)].filter(Boolean).join(', ') : stateWords(node);
 
 function stateWords(node: ObservedNode): string {
   if (!node.plugged) return 'unplugged';

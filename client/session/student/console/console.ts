@@ -18,13 +18,7 @@ const TRACE_LIMIT = 1_000;
  */
 export function consoleOf(studentNode: StudentNode) {
   const { roomConnection, studentFaults } = studentNode;
-  const self = () => ({
-    id: roomConnection.self.id,
-    name: roomConnection.self.name,
-    room: roomConnection.roomInfo?.code ?? null,
-    incarnation: roomConnection.self.incarnation,
-    state: studentNode.state(),
-  });
+  const self = () => selfOf(studentNode);
   /** Calls the store or a lock, which are loaded together with the elections. */
   const callConsensus = async <End = KvOutcome>(
     act: (consensus: ConsensusProtocols, onEnd: (end: End) => void) => void,
@@ -118,6 +112,12 @@ export function consoleOf(studentNode: StudentNode) {
     }),
     signals: () => ({ ...roomConnection.mesh.counters }),
   };
+}
+
+export function selfOf(studentNode: StudentNode) {
+  const { self, roomInfo } = studentNode.roomConnection;
+  const { id, name, incarnation } = self;
+  return { id, name, room: roomInfo?.code ?? null, incarnation, state: studentNode.state() };
 }
 
 function throwIfRefused(sentence: string | null): void {

@@ -29,12 +29,21 @@ export interface LessonNow {
   readonly lesson: Lesson;
   readonly notes: RoundState;
   readonly nodes: readonly Pick<ObservedNode, 'id' | 'name' | 'isClassmate'>[];
+  /** Whether the class waits for the answers of simulated students, too. */
+  readonly doClassmatesAnswer?: boolean;
   readonly rounds: readonly PlayedRound[];
 }
 
 /** Works out the teacher's view of the open lab, from the lesson's state and what the nodes have reported. */
-export function leadView({ lab, lesson, notes, nodes, rounds }: LessonNow): TeacherLessonView {
-  const people = nodes.filter(({ isClassmate }) => !isClassmate);
+export function leadView({
+  lab,
+  lesson,
+  notes,
+  nodes,
+  doClassmatesAnswer = false,
+  rounds,
+}: LessonNow): TeacherLessonView {
+  const people = nodes.filter(({ isClassmate }) => doClassmatesAnswer || !isClassmate);
   const counts = lesson.answers ?? countsOf(notes, lesson);
   const { before = '', ask = '' } = lesson.question ?? {};
   const nodeOf = (id: NodeId) => nodes.find((node) => node.id === id);

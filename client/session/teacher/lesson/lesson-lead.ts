@@ -24,7 +24,7 @@ import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { randomUnit } from '../../../platform/random.ts';
 import { trueTime } from '../../../platform/time/true-time.ts';
 import { Absences } from './absences.ts';
-import { MAX_CLASSMATES } from '../classmate-count.ts';
+import { MAX_CLASSMATES } from '../../classmates/settings.ts';
 import type { AppliedRules } from '#src/lab-kit/story.ts';
 import { countsOf, leadView, playedRound, variantOf } from './lead-view.ts';
 import type { Observer } from '../observer.ts';
@@ -43,7 +43,7 @@ const LAST_REPORTS_TIMEOUT_MS: Milliseconds = 5_000;
 /** How often to send an order to a node that isn't ready. The tries add up to ten seconds. */
 const MAX_TRIES = 50;
 
-/** A dozen simulated students are linked after a few seconds, but take much longer on a busy machine. */
+/** Simulated students are linked after a few seconds, but take much longer on a busy machine. */
 const CLASSMATES_TIMEOUT_MS: Milliseconds = 30_000;
 
 /** How long a large class waits for its teams' links. After that, the round begins even if some are missing. */
@@ -175,10 +175,11 @@ export class LessonLead {
 
   /** Adds simulated students. It does nothing while the server is away, because nobody can join then. */
   async #addClassmates(count: number): Promise<void> {
-    const { classmateCount: classmatesHere, roomConnection } = this.#observer;
+    const { classmates, roomConnection } = this.#observer;
+    const classmatesHere = classmates.settings.count;
     if (count <= 0 || !roomConnection.signaling.connected) return;
     this.#classmatesBefore ??= classmatesHere;
-    await this.#observer.classmates(Math.min(MAX_CLASSMATES, classmatesHere + count));
+    await classmates.set({ count: Math.min(MAX_CLASSMATES, classmatesHere + count) });
   }
 
   #present(): NodeId[] {
@@ -243,14 +244,12 @@ export class LessonLead {
   async close(minNodes = 0): Promise<void> {
     const { turn, number, lab } = this.#lesson;
     if (lab !== null) await this.#shared.update({ ...NO_LESSON, turn, number });
-    const { classmateCount } = this.#observer;
+    const classmateCount = this.#observer.classmates.settings.count;
     const before = this.#classmatesBefore ?? classmateCount;
     const people = this.#observer.nodes().filter(({ present, isClassmate }) => present && !isClassmate);
     const wanted = Math.max(before, minNodes - people.length);
-    // Simulated students that a lab has only just added may not be in `classmateCount` yet.
-    const hasLabAddedSome = this.#classmatesBefore !== null;
     this.#classmatesBefore = wanted > before ? before : null;
-    if (hasLabAddedSome || wanted !== classmateCount) await this.#observer.classmates(wanted);
+    if (wanted !== classmateCount) await this.#observer.classmates.set({ count: wanted });
   }
 
   /** The rounds that this class has played, as far as this page has seen them. */
@@ -277,6 +276,7 @@ export class LessonLead {
       notes: this.#roundStateOf(lab, lesson),
       rounds: this.#played.all,
       nodes: this.#observer.nodes(),
+      doClassmatesAnswer: this.#observer.classmates.settings.alive,
     });
   }
 

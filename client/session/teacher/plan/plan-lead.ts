@@ -10,7 +10,7 @@ import type { Observer } from '../observer.ts';
 import { simulatedEdits } from '../simulated-edits.ts';
 import { loadTaughtPlan, notBegun, saveTaughtPlan, TAUGHT_PLANS_KEY, type TaughtPlan } from './taught-plans.ts';
 
-type Room = Pick<Observer, 'room' | 'network' | 'keepsRecords' | 'nodes' | 'changeNetwork' | 'order'>;
+type Room = Pick<Observer, 'room' | 'network' | 'keepsRecords' | 'classmates' | 'nodes' | 'changeNetwork' | 'order'>;
 type Lead = Pick<LessonLead, 'begin' | 'ask' | 'next' | 'back' | 'close' | 'chooseForThem' | 'view'>;
 
 /** Two on each side of a split. With fewer, simulated students join, so that a teacher can rehearse a plan alone. */
@@ -161,11 +161,12 @@ export class PlanLead {
     return this.#room.nodes().length < 2 ? null : { kind: 'split', label: 'Split in two', make: () => this.#split() };
   }
 
-  /** A simulated student on each side writes something, so that there's something to merge for somebody who is alone. */
+  /** Unless they write by themselves, a simulated student on each side is told to, so that there's something to merge. */
   async #split(): Promise<void> {
     const nodes = this.#room.nodes();
     const sides = halves(nodes);
     await this.#change({ do: 'partition', groups: sides.map((side) => side.map(({ id }) => id)), style: 'cut' });
+    if (this.#room.classmates.settings.alive) return;
     const writers = sides.flatMap((side) => side.find(({ isClassmate }) => isClassmate) ?? []);
     for (const [nth, { id }] of writers.entries())
       await this.#room.order({ do: 'edit', id, actions: simulatedEdits(nth) });

@@ -72,7 +72,9 @@
         title="Heal all links, and undo what students broke (H)"
         onclick={() => void networkTools.heal()}>Heal</Button
       >
-      {#if classmates.length > 0}<Button onclick={simulateEdits}>Let simulated students write</Button>{/if}
+      {#if classmates.length > 0 && !snapshot.classmates.alive}<Button onclick={simulateEdits}
+          >Let simulated students write</Button
+        >{/if}
       {#if !isInLab}
         <ConfirmButton
           label="New board"

@@ -5,7 +5,7 @@
   import { classAuthors, nthAuthor, type Author } from '../../../../views/board/authors.ts';
   import Button from '../../../../ui/Button.svelte';
   import { drawnMesh } from '../../../../views/mesh/drawn-mesh.ts';
-  import { NOTES } from '../../../../views/words/things-to-say.ts';
+  import { NOTES } from '../../../../session/things-to-say.ts';
   import { eventsInLab, noteDiagram, notesSentence } from './note-diagram.ts';
   import NoteTimeline from './NoteTimeline.svelte';
   import TwoNotes from './TwoNotes.svelte';

@@ -9,7 +9,7 @@
   import Switch from '../../../../ui/Switch.svelte';
   import { drawnMesh } from '../../../../views/mesh/drawn-mesh.ts';
   import Legend from '../../../../views/mesh/Legend.svelte';
-  import { RUMOURS } from '../../../../views/words/things-to-say.ts';
+  import { RUMOURS } from '../../../../session/things-to-say.ts';
   import { PendingChanges } from '../../pending-changes.svelte.ts';
   import { rumourSentence, spreadInLab, withRumour } from './rumour.ts';
   import SpreadCurve from './SpreadCurve.svelte';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { WaitingDatagrams } from '#client/platform/webrtc/connection.ts';
+import { WaitingDatagrams } from '#client/platform/webrtc/data-channels.ts';
 import { SLOW_CALL_MS, Pacer } from '#client/platform/webrtc/pacer.ts';
 
 test('a few calls are made at a time, in their order; whoever has left the queue never begins', () => {

@@ -1,0 +1,80 @@
+import type { DiskWrite } from '#src/runtime/environment.ts';
+import type { Json, NodeId } from '#src/vocabulary.ts';
+import type { Timers } from '../time/timers.ts';
+import { DiskFailure, type DiskProblem } from './disk-problem.ts';
+import { TabDisk } from './tab-disk.ts';
+
+export type DiskPart = Pick<TabDisk, 'load' | 'write' | 'reset' | 'close'>;
+
+/**
+ * One database with a disk for each of many nodes. Their writes share its transactions, so a hundred nodes wait for
+ * the device's drive no more often than one.
+ */
+export class SharedDisk {
+  readonly #opened: Promise<TabDisk>;
+  /** By node: its entries, as they will be once all writes are durable. */
+  readonly #entries = new Map<NodeId, Map<string, Json>>();
+  readonly #lossListeners = new Set<(problem: DiskProblem) => void>();
+  #problem: DiskProblem | null = null;
+
+  constructor(name: string, timers: Timers) {
+    this.#opened = TabDisk.open(name, timers, (problem) => {
+      this.#problem = problem;
+      for (const listener of [...this.#lossListeners]) listener(problem);
+    }).then((disk) => {
+      for (const [key, value] of disk.load()) {
+        const space = key.indexOf(' ');
+        this.#entriesOf(key.slice(0, space) as NodeId).set(key.slice(space + 1), value);
+      }
+      return disk;
+    });
+    // Each node that asks for its part gets the failure.
+    this.#opened.catch(() => {});
+  }
+
+  /** Like `TabDisk.open`. */
+  async partOf(id: NodeId, onLost: (problem: DiskProblem) => void): Promise<DiskPart> {
+    const disk = await this.#opened;
+    const entries = this.#entriesOf(id);
+    /** Rises with each crash. Writes of an earlier life may become durable, but nobody is told. */
+    let life = 0;
+
+    const write = (batch: readonly DiskWrite[], done: () => void): void => {
+      for (const { key, value } of batch)
+        if (value === undefined) entries.delete(key);
+        else entries.set(key, value);
+      const writtenIn = life;
+      disk.write(
+        batch.map(({ key, value }) => ({ key: `${id} ${key}`, value })),
+        () => writtenIn === life && done(),
+      );
+    };
+
+    // A new life begins with what is durable, so it waits for the writes of the last one.
+    const reset = (keep: boolean): Promise<void> =>
+      new Promise((resolve, reject) => {
+        life += 1;
+        const fail = (problem: DiskProblem) => reject(new DiskFailure(problem));
+        if (this.#problem !== null) return fail(this.#problem);
+        this.#lossListeners.add(fail);
+        write(keep ? [] : [...entries.keys()].map((key) => ({ key, value: undefined })), () => {
+          this.#lossListeners.delete(fail);
+          resolve();
+        });
+      });
+
+    await reset(true);
+    this.#lossListeners.add(onLost);
+    const close = (): void => {
+      life += 1;
+      this.#lossListeners.delete(onLost);
+    };
+    return { load: () => structuredClone([...entries]), write, reset, close };
+  }
+
+  #entriesOf(id: NodeId): Map<string, Json> {
+    const entries = this.#entries.get(id) ?? new Map<string, Json>();
+    this.#entries.set(id, entries);
+    return entries;
+  }
+}

@@ -1,0 +1,75 @@
+import type { Cancel } from '#src/runtime/host.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Timers } from '../../platform/time/timers.ts';
+import type { PeerNetwork } from '../../platform/webrtc/connection.ts';
+import type { TabLink } from '../../route.ts';
+
+/** Far more than arrives during one sleep. Beyond it the tab wakes up, because dropping events would break its links. */
+export const MAX_FROZEN_EVENTS = 100_000;
+
+/**
+ * Freezes a simulated student's tab, as a phone does when its screen locks. No code runs, and its connections stay
+ * open. Timers and messages wait, and come in order when it thaws.
+ */
+export class Freezer {
+  /** Null unless it's frozen. */
+  #waiting: (() => void)[] | null = null;
+
+  get isFrozen(): boolean {
+    return this.#waiting !== null;
+  }
+
+  freeze(): void {
+    this.#waiting ??= [];
+  }
+
+  thaw(): void {
+    const waiting = this.#waiting ?? [];
+    this.#waiting = null;
+    for (const event of waiting)
+      try {
+        event();
+      } catch (error) {
+        reportError(error);
+      }
+  }
+
+  /** Returns a function whose calls wait while the tab is frozen. */
+  gated<Args extends unknown[]>(listener: (...args: Args) => void): (...args: Args) => void {
+    return (...args) => {
+      if (this.#waiting === null) listener(...args);
+      else if (this.#waiting.push(() => listener(...args)) >= MAX_FROZEN_EVENTS) this.thaw();
+    };
+  }
+
+  after(timers: Timers, delayMs: Milliseconds, callback: () => void): Cancel {
+    let isCancelled = false;
+    const cancel = timers.after(
+      delayMs,
+      this.gated(() => isCancelled || callback()),
+    );
+    return () => {
+      isCancelled = true;
+      cancel();
+    };
+  }
+
+  gateNetwork(network: PeerNetwork): PeerNetwork {
+    return {
+      ...network,
+      connectTo: (peer) => (isCaller, configuration, listener) =>
+        network.connectTo(peer)(isCaller, configuration, {
+          signal: this.gated(listener.signal),
+          trying: this.gated(listener.trying),
+          open: this.gated(listener.open),
+          message: this.gated(listener.message),
+          close: this.gated(listener.close),
+        }),
+    };
+  }
+
+  gateServer(link: TabLink): TabLink {
+    const on = link.on.bind(link);
+    return Object.assign(link, { on: (event, listener) => on(event, this.gated(listener)) } satisfies Partial<TabLink>);
+  }
+}
