@@ -2,19 +2,22 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import type { TraceEvent } from '#src/trace/event.ts';
-import { Classroom, fullMesh, openLinks, waitForShownState, Student } from '../../support/tabs/classroom.ts';
+import {
+  Classroom,
+  fullMesh,
+  INSECURE_HOST,
+  openLinks,
+  waitForShownState,
+  Student,
+} from '../../support/tabs/classroom.ts';
 import { story } from '../../support/story.ts';
 import { until } from '../../support/until.ts';
-
-/** Over http, any name but localhost is like a school's address: not a secure context. */
-const HOST = 'class.test';
 
 /** The script that draws a student's page. */
 const PAGE = '**/assets/page-*';
 
 describe('a node in a tab, over plain http', () => {
   let classroom: Classroom;
-  let url: string;
   let teacher: Page;
   let first: Student;
   let others: Student[];
@@ -23,16 +26,13 @@ describe('a node in a tab, over plain http', () => {
   const step = story();
 
   beforeAll(async () => {
-    const args = [`--host-resolver-rules=MAP ${HOST} 127.0.0.1`];
-    classroom = await Classroom.open({ browser: { args }, server: { args: ['--allowed-hosts', HOST] } });
-    url = named(classroom.server.joinUrl);
-    teacher = await classroom.teach(named(classroom.server.teachUrl));
-    [first, ...others] = (await classroom.join(3, url)) as [Student, ...Student[]];
+    classroom = await Classroom.open({ isInsecure: true });
+    teacher = await classroom.teach();
+    [first, ...others] = (await classroom.join(3)) as [Student, ...Student[]];
     await fullMesh(classroom.students);
   });
   afterAll(() => classroom?.close());
 
-  const named = (address: string) => address.replace('127.0.0.1', HOST);
   const all = () => [first, ...others];
   const eventsOf = (node: Student, type: TraceEvent['type']) =>
     node.run((net, wanted) => net.trace({ limit: 100_000 }).filter((event) => event.type === wanted), type);
@@ -46,7 +46,7 @@ describe('a node in a tab, over plain http', () => {
     const hosts = await first.page.evaluate(() =>
       performance.getEntriesByType('resource').map(({ name }) => new URL(name).hostname),
     );
-    expect(new Set(hosts)).toEqual(new Set([HOST]));
+    expect(new Set(hosts)).toEqual(new Set([INSECURE_HOST]));
     await waitForShownState(teacher, first, 'in the mesh');
   });
 
@@ -98,7 +98,7 @@ describe('a node in a tab, over plain http', () => {
         [session, isMute] as const,
       );
       const duplicate = new Student(page);
-      await page.goto(url);
+      await page.goto(classroom.joinUrl);
       await duplicate.is('joined');
       await fullMesh([...all(), duplicate]);
       expect((await duplicate.call('self')).id).not.toBe(before.id);
@@ -180,7 +180,7 @@ describe('a node in a tab, over plain http', () => {
   });
 
   step('the server is killed: the class goes on, and finds a lost link again through a third tab', async () => {
-    late = await classroom.enter(url, (page) => page.route(PAGE, (route) => route.abort()));
+    late = await classroom.enter(classroom.joinUrl, (page) => page.route(PAGE, (route) => route.abort()));
     others.push(late);
     await fullMesh(all());
     // Otherwise the teacher's page could introduce them.
@@ -215,9 +215,9 @@ describe('a node in a tab, over plain http', () => {
     expect(classroom.server).toMatchObject({ code, key });
     await late.page.unroute(PAGE);
     for (const { page } of all()) await page.getByText('The server is gone').first().waitFor({ state: 'hidden' });
-    const newcomer = await classroom.enter(url);
+    const newcomer = await classroom.enter();
     await fullMesh([...all(), newcomer]);
-    teacher = await classroom.teach(named(classroom.server.teachUrl));
+    teacher = await classroom.teach();
     expect(await incarnations()).toEqual(before);
     expect(await openLinks(newcomer)).toEqual(before.map(([id]) => id).sort());
     for (const node of [...all(), newcomer]) await waitForShownState(teacher, node, 'in the mesh');

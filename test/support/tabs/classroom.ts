@@ -13,11 +13,16 @@ const STEP_MS = 60_000;
 /** Polling many tabs on every animation frame would keep them from linking. */
 const POLL_MS = 100;
 
+/** Over http, any name but localhost is like a school's address: not a secure context. */
+export const INSECURE_HOST = 'class.test';
+
 export interface ClassroomOptions {
   readonly browser?: BrowserOptions;
   readonly server?: ServerOptions;
   /** Each student gets a whole browser, which costs a dozen processes. */
   readonly ownLaptops?: boolean;
+  /** The pages come from `INSECURE_HOST`, which only the shared browser can find. */
+  readonly isInsecure?: boolean;
 }
 
 /** Prepares a page before it loads. */
@@ -41,15 +46,26 @@ export class Classroom {
   readonly students: Student[] = [];
   /** By the page that runs there; null if the students share one browser. */
   readonly #laptops: Map<Page, Laptop> | null;
+  readonly #isInsecure: boolean;
 
-  private constructor(server: TestServer, browser: Browser, ownLaptops: boolean) {
+  private constructor(server: TestServer, browser: Browser, { ownLaptops, isInsecure = false }: ClassroomOptions) {
     this.server = server;
     this.browser = browser;
     this.#laptops = ownLaptops ? new Map() : null;
+    this.#isInsecure = isInsecure;
   }
 
-  static async open({ browser, server, ownLaptops = false }: ClassroomOptions = {}): Promise<Classroom> {
-    return new Classroom(await startTestServer(server), await launchBrowser(browser), ownLaptops);
+  static async open(options: ClassroomOptions = {}): Promise<Classroom> {
+    const { browser, server } = options.isInsecure ? withInsecureHost(options) : options;
+    return new Classroom(await startTestServer(server), await launchBrowser(browser), options);
+  }
+
+  get joinUrl(): string {
+    return this.#named(this.server.joinUrl);
+  }
+
+  get teachUrl(): string {
+    return this.#named(this.server.teachUrl);
   }
 
   async close(): Promise<void> {
@@ -59,7 +75,7 @@ export class Classroom {
   }
 
   /** Opens the link for `count` students at once, and waits until each of them is a node. */
-  async join(count: number, url = this.server.joinUrl, prepare?: Prepare): Promise<Student[]> {
+  async join(count: number, url = this.joinUrl, prepare?: Prepare): Promise<Student[]> {
     const joined = await Promise.all(Array.from({ length: count }, () => this.enter(url, prepare)));
     await Promise.all(joined.map((student) => student.is('joined')));
     return joined;
@@ -69,7 +85,7 @@ export class Classroom {
    * Opens the link for one student, and doesn't wait until it has joined. @param prepare runs before the page
    * loads
    */
-  async enter(url = this.server.joinUrl, prepare: Prepare = async () => {}): Promise<Student> {
+  async enter(url = this.joinUrl, prepare: Prepare = async () => {}): Promise<Student> {
     const page = this.#laptops
       ? await this.#start(await Laptop.buy())
       : await newPage(await this.browser.newContext(CALM));
@@ -100,7 +116,7 @@ export class Classroom {
     return student;
   }
 
-  async teach(url = this.server.teachUrl): Promise<Page> {
+  async teach(url = this.teachUrl): Promise<Page> {
     const context = await this.browser.newContext(CALM);
     await context.addInitScript((everyMs) => {
       window.requestAnimationFrame = (draw) => window.setTimeout(() => draw(performance.now()), everyMs);
@@ -126,6 +142,10 @@ export class Classroom {
     return replay;
   }
 
+  #named(url: string): string {
+    return this.#isInsecure ? Object.assign(new URL(url), { hostname: INSECURE_HOST }).href : url;
+  }
+
   async #start(laptop: Laptop): Promise<Page> {
     const page = await newPage(await laptop.start());
     this.#laptops!.set(page, laptop);
@@ -138,6 +158,13 @@ export class Classroom {
     await page.goto(url);
     return student;
   }
+}
+
+function withInsecureHost({ browser, server }: ClassroomOptions): ClassroomOptions {
+  return {
+    browser: { ...browser, args: [...(browser?.args ?? []), `--host-resolver-rules=MAP ${INSECURE_HOST} 127.0.0.1`] },
+    server: { ...server, args: [...(server?.args ?? []), '--allowed-hosts', INSECURE_HOST] },
+  };
 }
 
 async function newPage(context: BrowserContext): Promise<Page> {
