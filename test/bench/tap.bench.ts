@@ -5,6 +5,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
 import { MAX_CLASSMATES } from '#client/session/teacher/classmate-count.ts';
 import { GIVE_WAY, launchBrowser, writeWrapper, NAMING_HELPER } from '../support/browsers/browser.ts';
+import { PHONE_SCREEN } from '../support/phones/phone.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { percentile } from '../support/percentile.ts';
 import { startTestServer } from '../support/server/server.ts';
@@ -20,8 +21,6 @@ const JOINING = 2 * MAX_CLASSMATES;
 
 /** An old phone is about four times slower than this machine. */
 const SLOWER = 4;
-
-const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 
 /** What's tapped in turn: each draws another part of the page. */
 const PARTS = ['Mesh', 'Say', 'Me'];
@@ -76,7 +75,7 @@ async function joinInTurn(crowds: readonly Teacher[]): Promise<void> {
 }
 
 async function openPhone(browser: Browser, url: string): Promise<Page> {
-  const page = await (await browser.newContext(PHONE)).newPage();
+  const page = await (await browser.newContext(PHONE_SCREEN)).newPage();
   await page.addInitScript(NAMING_HELPER);
   await page.addInitScript(noteTaps);
   const session = await page.context().newCDPSession(page);

@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { PUZZLES } from '#src/course/puzzles.ts';
 import { launchBrowser } from '../../support/browsers/browser.ts';
+import { PHONE_SCREEN } from '../../support/phones/phone.ts';
 import { startTestServer } from '../../support/server/server.ts';
 import { listenForErrors } from '../../gallery/faults.ts';
 
@@ -9,7 +10,7 @@ test('PUZZLE-4 on a phone, two failures bring a hint, two moves solve a puzzle, 
   onTestFinished(() => server.stop());
   const browser = await launchBrowser();
   onTestFinished(() => browser.close());
-  const phone = await browser.newContext({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  const phone = await browser.newContext(PHONE_SCREEN);
   const page = await phone.newPage();
   const errors = listenForErrors(page);
   const tap = (name: string | RegExp) => page.getByRole('button', { name }).first().tap();

@@ -3,7 +3,7 @@ import { existsSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { delimiter, join } from 'node:path';
 
-/** Finds the Chromium or Chrome for the browser tests, and can fetch one. */
+/** Finds the browsers for the tests, and can fetch them. */
 
 /** Its command names on Linux. */
 const COMMANDS = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
@@ -63,14 +63,25 @@ function inPath(commands, environment) {
  * @returns {string | undefined} the path of a program
  */
 export function findOrInstallFirefox() {
-  const find = () => inPath(FIREFOX_COMMANDS, process.env).find(isFile);
-  return find() ?? (installOfDebian('firefox-esr') ? find() : undefined);
+  return findOrInstall(FIREFOX_COMMANDS, 'firefox-esr');
+}
+
+/**
+ * Finds a program. If it's missing and this is Debian's root, installs it first.
+ *
+ * @param {readonly string[]} commands the names that it may have
+ * @param {string} debianPackage
+ * @returns {string | undefined} its path
+ */
+export function findOrInstall(commands, debianPackage) {
+  const find = () => inPath(commands, process.env).find(isFile);
+  return find() ?? (installOfDebian(debianPackage) ? find() : undefined);
 }
 
 /** @param {string} name of a package */
 function installOfDebian(name) {
   if (!existsSync('/etc/debian_version') || process.getuid?.() !== 0) return false;
-  console.log(`No browser found: installing Debian’s ${name} (apt-get install ${name}) …`);
+  console.log(`The tests need Debian’s ${name}: installing it (apt-get install ${name}) …`);
   const options = { env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } };
   const install = ['install', '-y', '-qq', '--no-install-recommends', name];
   return run('apt-get', ['update', '-qq'], options) && run('apt-get', install, options);

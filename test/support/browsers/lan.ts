@@ -7,13 +7,27 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Browser } from 'playwright-core';
 import { firefox, launchFirefox } from '../tabs/both-browsers.ts';
-import { launchBrowser, writeWrapper } from './browser.ts';
+import { type BrowserOptions, launchBrowser, writeWrapper } from './browser.ts';
 
 /** Nobody's real network: it exists only between the namespaces of one test. */
 const NETWORK = '10.77.0';
 
-function ip(...args: string[]): void {
-  execFileSync('ip', args, { stdio: ['ignore', 'ignore', 'pipe'] });
+/** Hosts are numbered from 1. The addresses that they get later are numbered from here. */
+const FIRST_SPARE_ADDRESS = 100;
+
+/** What a host with a limited rate may send or receive at once: a few packets. */
+export const BURST_BYTES = 16 * 1024;
+
+/** A packet that would have to wait longer for a limited link is dropped, as an access point does. */
+const MAX_QUEUE_MS = 300;
+
+function ip(...args: string[]): string {
+  return execFileSync('ip', args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
+}
+
+/** The port of the switch that a host is plugged into. */
+function portOf(within: readonly string[]): string {
+  return `port${within.at(-1)!.split('-').at(-1)}`;
 }
 
 /** Null if this machine can create network namespaces, else the reason why not. */
@@ -30,6 +44,11 @@ export function whyNoLan(): string | null {
 }
 
 export const WITHOUT_RELAY = { NO_RELAY: '1' };
+
+export interface Traffic {
+  readonly receivedBytes: number;
+  readonly sentBytes: number;
+}
 
 export interface Capture {
   /** @returns each address that a packet was sent to */
@@ -48,6 +67,7 @@ socket.on('close', () => process.exit());`;
 export class Lan {
   readonly #name = `netsplit${process.pid}`;
   #hosts = 0;
+  #spareAddress = FIRST_SPARE_ADDRESS;
   #folder = '';
   /** Browsers and other programs. */
   readonly #running: { close(): unknown }[] = [];
@@ -83,6 +103,8 @@ export class Lan {
     const address = `${NETWORK}.${number}`;
     ip('netns', 'add', host);
     ip('-n', this.#switch(), 'link', 'add', port, 'type', 'veth', 'peer', 'name', 'eth0', 'netns', host);
+    // With an address, the port would send packets of its own, even to a host that is disconnected.
+    ip('-n', this.#switch(), 'link', 'set', port, 'addrgenmode', 'none');
     ip('-n', this.#switch(), 'link', 'set', port, 'master', 'bridge', 'up');
     ip('-n', host, 'link', 'set', 'lo', 'up');
     // The kernel's own IPv6 address would appear a second or two later, and Chromium aborts its requests when an
@@ -96,8 +118,7 @@ export class Lan {
 
   /** Client isolation, as on many access points: isolated hosts can't reach each other. */
   isolate(within: readonly string[]): void {
-    const port = `port${within.at(-1)!.split('-').at(-1)}`;
-    ip('-n', this.#switch(), 'link', 'set', port, 'type', 'bridge_slave', 'isolated', 'on');
+    ip('-n', this.#switch(), 'link', 'set', portOf(within), 'type', 'bridge_slave', 'isolated', 'on');
   }
 
   /** Like a school's filter: web pages load, but the host can't send UDP. */
@@ -115,6 +136,60 @@ export class Lan {
       }
     }`;
     execFileSync(within[0]!, [...within.slice(1), 'nft', '-f', '-'], { input });
+  }
+
+  /** No packet passes to or from the host until `reconnect`. Its own interface stays up, so it isn't told. */
+  disconnect(within: readonly string[]): void {
+    ip('-n', this.#switch(), 'link', 'set', portOf(within), 'nomaster');
+  }
+
+  reconnect(within: readonly string[]): void {
+    ip('-n', this.#switch(), 'link', 'set', portOf(within), 'master', 'bridge');
+  }
+
+  /** The host's open TCP connections to other hosts. */
+  connectionsOf(within: readonly string[]): { localPort: number; remoteAddress: string }[] {
+    const table = ip(...within.slice(1), 'ss', '-Htn', 'state', 'established', 'dst', `${NETWORK}.0/24`);
+    return [...table.matchAll(/:(\d+)\s+([\d.]+):\d+/g)].map(([, port, address]) => ({
+      localPort: Number(port),
+      remoteAddress: address!,
+    }));
+  }
+
+  /** The host's open TCP connections never carry a packet again, and neither end is told. New ones work. */
+  blackholeConnections(within: readonly string[]): void {
+    const ports = this.connectionsOf(within).map(({ localPort }) => localPort);
+    if (ports.length === 0) return;
+    const input = `table bridge dead {
+      chain forward {
+        type filter hook forward priority 0;
+        iifname ${portOf(within)} tcp sport { ${ports.join(', ')} } drop
+        oifname ${portOf(within)} tcp dport { ${ports.join(', ')} } drop
+      }
+    }`;
+    execFileSync('ip', ['netns', 'exec', this.#switch(), 'nft', '-f', '-'], { input });
+  }
+
+  /** The host loses its address, and gets one that nobody has had. */
+  changeAddress(within: readonly string[]): void {
+    ip('-4', '-n', within.at(-1)!, 'addr', 'flush', 'dev', 'eth0');
+    ip('-n', within.at(-1)!, 'addr', 'add', `${NETWORK}.${this.#spareAddress++}/24`, 'dev', 'eth0');
+  }
+
+  /** Limits what the host receives, and what it sends, to this rate each. */
+  limitRate(within: readonly string[], bitsPerSecond: number): void {
+    const bucket = ['tbf', 'rate', `${bitsPerSecond}bit`, 'burst', `${BURST_BYTES}`, 'latency', `${MAX_QUEUE_MS}ms`];
+    const limit = (namespace: string, device: string) =>
+      ip('netns', 'exec', namespace, 'tc', 'qdisc', 'replace', 'dev', device, 'root', ...bucket);
+    limit(this.#switch(), portOf(within));
+    limit(within.at(-1)!, 'eth0');
+  }
+
+  /** All that the host has received and sent so far, with the packets' headers. */
+  trafficOf(within: readonly string[]): Traffic {
+    const read = (counter: string) =>
+      Number(ip(...within.slice(1), 'cat', `/sys/class/net/eth0/statistics/${counter}`));
+    return { receivedBytes: read('rx_bytes'), sentBytes: read('tx_bytes') };
   }
 
   /** It leads to a router that doesn't exist, so packets for other networks get as far as the switch. */
@@ -145,8 +220,8 @@ export class Lan {
   }
 
   /** A Chromium on that host. */
-  async launch(within: readonly string[]): Promise<Browser> {
-    const browser = await launchBrowser({ wrap: (program) => this.#wrap(within, program) });
+  async launch(within: readonly string[], options: Pick<BrowserOptions, 'args'> = {}): Promise<Browser> {
+    const browser = await launchBrowser({ ...options, wrap: (program) => this.#wrap(within, program) });
     this.#running.push(browser);
     return browser;
   }

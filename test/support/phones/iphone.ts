@@ -1,0 +1,85 @@
+import type { BrowserContext } from 'playwright-core';
+import { BrowserProcesses } from '../browsers/browser-processes.ts';
+import { findOrInstall } from '../browsers/find-browser.js';
+import { type Lan, type Traffic, whyNoLan } from '../browsers/lan.ts';
+import { whyWithout } from '../server/programs.ts';
+import { Phone, PHONE_SCREEN } from './phone.ts';
+
+/** Null if this machine can have an `IPhone`, else the reason to skip a test. Installs Debian's nftables if need be. */
+export function whyNoIPhone(): string | null {
+  findOrInstall(['ip'], 'iproute2');
+  findOrInstall(['nft'], 'nftables');
+  return whyNoLan() ?? whyWithout('nft', 'ss', 'tc');
+}
+
+/** Gives pages `chrome.benchmarking`. */
+const NETWORK_CONTROLS = '--enable-net-benchmarking';
+
+interface Hardware {
+  readonly lan: Lan;
+  readonly within: readonly string[];
+  readonly processes: BrowserProcesses;
+}
+
+/**
+ * A phone with a browser and a host of its own, which sleeps as an iPhone does. It needs root, and ends with its LAN.
+ * Its engine is still Chromium: for Safari's, see `WebKit`.
+ */
+export class IPhone extends Phone {
+  readonly #lan: Lan;
+  readonly #within: readonly string[];
+  readonly #processes: BrowserProcesses;
+  #isLocked = false;
+
+  private constructor(context: BrowserContext, { lan, within, processes }: Hardware) {
+    super(context);
+    this.#lan = lan;
+    this.#within = within;
+    this.#processes = processes;
+  }
+
+  static async on(lan: Lan): Promise<IPhone> {
+    const { within } = lan.addHost();
+    const processes = new BrowserProcesses();
+    const browser = await lan.launch(within, { args: [processes.mark, NETWORK_CONTROLS] });
+    const context = await browser.newContext(PHONE_SCREEN);
+    const phone = new IPhone(context, { lan, within, processes });
+    // A stopped browser can't close.
+    lan.closeWith({ close: () => phone.#isLocked && processes.thaw() });
+    return phone.switchOn();
+  }
+
+  /**
+   * The page is hidden, and has a moment to say so. Then no code runs and no packet passes, and its sockets are dead
+   * for good, although neither end is told. Don't use `page` until `unlock`: it wouldn't answer.
+   */
+  async lock(): Promise<void> {
+    await this.hide();
+    // The moment lasts for one round trip to the server.
+    await this.page.evaluate(async () => void (await (await fetch('/health')).text()));
+    // Otherwise a later download would hang on a dead connection that Chromium has kept for reuse.
+    await this.page.evaluate('chrome.benchmarking.closeConnections()');
+    this.#isLocked = true;
+    this.#processes.freeze();
+    this.#lan.disconnect(this.#within);
+    this.#lan.blackholeConnections(this.#within);
+  }
+
+  /** @param hasNewAddress the Wi-Fi has given it another address meanwhile */
+  async unlock({ hasNewAddress = false } = {}): Promise<void> {
+    if (hasNewAddress) this.#lan.changeAddress(this.#within);
+    this.#lan.reconnect(this.#within);
+    this.#processes.thaw();
+    this.#isLocked = false;
+    await this.show();
+  }
+
+  /** Limits everything, WebRTC included, in each direction. With 30 phones on 20 Mbit/s, each has about 667,000. */
+  limitRadio(bitsPerSecond: number): void {
+    this.#lan.limitRate(this.#within, bitsPerSecond);
+  }
+
+  traffic(): Traffic {
+    return this.#lan.trafficOf(this.#within);
+  }
+}
