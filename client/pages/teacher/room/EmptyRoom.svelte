@@ -56,6 +56,7 @@
 <style>
   .empty {
     height: 100%;
+    padding-inline: var(--gap-4);
     overflow: auto;
     align-content: center;
     justify-content: center;
