@@ -46,6 +46,8 @@ jobs:
         run: |
           sudo apt-get update
           sudo apt-get install --yes --no-install-recommends redis-server nginx
+      - name: Install WebKit, and a display for it
+        run: sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb
       - run: npm ci
       - run: npm test
       - run: npm run test:more
