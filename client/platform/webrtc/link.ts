@@ -142,6 +142,11 @@ export class Link {
     if (route) this.#mesh.sendSignal(route, this.id, this.#makeNonce(), { type: 'never-mind' });
   }
 
+  /** The other end has changed its mind. Unless it knows that this end wants the link, it has dropped the attempt. */
+  requestWithdrawn(): void {
+    if (this.phase === 'connecting' && !this.#hasRequested) this.renew();
+  }
+
   /** Answers a call by saying that this end's student has cut the link. A flood of calls gets few answers. */
   refuse(route: SignalRoute): void {
     if (this.#admitRequest()) this.#mesh.sendSignal(route, this.id, this.#makeNonce(), { type: 'cut' });
@@ -158,7 +163,7 @@ export class Link {
     this.#conversation?.close();
   }
 
-  /** Starts over, because the other tab has restarted. */
+  /** Starts over, because the other tab has restarted or has dropped the attempt. */
   renew(): void {
     if (this.phase === 'idle') return;
     this.#transition('unwant', 'replaced');

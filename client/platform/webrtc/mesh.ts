@@ -174,8 +174,10 @@ export class Mesh implements Transport, Links, LinkOwner {
       return;
     }
     if (signal.type === 'never-mind') {
-      if (this.#linkTo(from).acceptNonce(nonce)) this.#onPeerWant(from, false);
-      return;
+      const link = this.#linkTo(from);
+      if (!link.acceptNonce(nonce)) return;
+      this.#onPeerWant(from, false);
+      return link.requestWithdrawn();
     }
     if (signal.type === 'cut') {
       if (this.#linkTo(from).acceptNonce(nonce)) this.#onPeerCut(member);
