@@ -37,6 +37,7 @@ const ELECTED = 'client/pages/student/node/election-parts.ts';
 const LESSON = 'client/session/student/tab-lesson.ts';
 const OWN_LESSON = 'client/pages/student/lab/OwnLesson.svelte';
 const OWN_PLAYER = 'client/sandbox/own-player.ts';
+const SANDBOX = 'client/sandbox/sandbox.ts';
 /** Names every file of every lab, for pages that show code. */
 const SOURCES = 'client/sandbox/sources.ts';
 
@@ -97,6 +98,7 @@ export default defineConfig({
     precompress(),
     stamp(PAGES),
   ],
+  worker: { rolldownOptions: { checks: { pluginTimings: false } } },
   build: {
     outDir: 'dist',
     emptyOutDir: true,
@@ -108,8 +110,8 @@ export default defineConfig({
     // The pages' Content-Security-Policy allows no data: addresses.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
-    // The editor and the simulator are large, and only loaded by those who open them. `.size-limit.js` guards the rest.
-    chunkSizeWarningLimit: 1_000,
+    // The labs, the editor and the simulated students are large, and only loaded when needed. `.size-limit.js` guards the rest.
+    chunkSizeWarningLimit: 2_000,
     rolldownOptions: {
       // Compressing takes most of a build's time, and that's as it should be.
       checks: { pluginTimings: false },
@@ -136,10 +138,11 @@ export default defineConfig({
 export function shareOf(id: string, modules: Pick<Rolldown.PluginContext, 'getModuleInfo'>): string | null {
   if (isNeededBy(NODE, id, modules)) return 'node';
   if (isNeededBy(PAGE, id, modules)) return 'views';
+  if (isNeededBy(TELEMETRY, id, modules)) return 'events';
   // Before the board, because both need Yjs.
   if (isNeededBy(APPS, id, modules)) return 'documents';
   if (isNeededBy(BOARD, id, modules)) return 'board';
-  if (isNeededBy(OWN_PLAYER, id, modules)) return 'sandbox';
+  if ([OWN_PLAYER, SANDBOX].some((root) => isNeededBy(root, id, modules))) return 'sandbox';
   if (id.replaceAll('\\', '/').endsWith(SOURCES)) return 'sources';
   if (FOR_FEW.test(id.replaceAll('\\', '/'))) return null;
   return [BOARD_VIEW, CLASS_BOARD, HELP, OWN_LINKS].some((root) => isNeededBy(root, id, modules)) ? null : 'sight';

@@ -7,6 +7,7 @@ import { tickOf } from '../trace/timeline.ts';
 import { MAX_SAMPLING_LEVEL } from '../trace/batch-summary.ts';
 import { type Milliseconds, NODE_ID_LENGTH, type NodeId } from '../vocabulary.ts';
 import { decodeBody, encodeBody, encodedBytes } from './frame.ts';
+import { MAX_BATCH_BYTES } from './link-messages.ts';
 
 /** Events of one node on their way to an observer. */
 export interface EventBatch {
@@ -20,9 +21,6 @@ export interface EventBatch {
   readonly leftOut: ReadonlyMap<string, LeftOut>;
   readonly events: readonly TraceEvent[];
 }
-
-/** The space in a management message, without its own fields. */
-export const MAX_BATCH_BYTES = 63 * 1024;
 
 /** An observer handles a whole batch at once, and a larger one would block its page. */
 export const MAX_BATCH_EVENTS = 250;

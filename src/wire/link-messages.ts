@@ -1,5 +1,4 @@
 import * as v from 'valibot';
-import { MAX_BATCH_BYTES } from './event-batch.ts';
 import { decodeBody, encodeBody } from './frame.ts';
 import { bytesUpTo, jsonSchema, MAX_PROOF_BYTES } from './schema.ts';
 import { MAX_CAPACITY, MAX_OBSERVERS } from './signaling-limits.ts';
@@ -12,6 +11,9 @@ import { memberSchema, nodeIdSchema, nonceSchema, roomCodeSchema, signalSchema }
 
 /** Raise it with every change of these messages. */
 export const LINK_VERSION = 16;
+
+/** The space for a batch of events in a management message, without the message's own fields. */
+export const MAX_BATCH_BYTES = 63 * 1024;
 
 /** A link's path, by the type of this end's ICE candidate: in the same network, through a NAT, or through a relay. */
 const pathSchema = v.picklist(['host', 'srflx', 'relay', 'memory']);

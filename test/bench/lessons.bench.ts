@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
-import { MAX_CLASSMATES, SOLO_CLASSMATES } from '#client/session/teacher/classmate-count.ts';
+import { CLASS_SIZES } from '#client/session/classmates/settings.ts';
 import { LABS } from '#src/course/contents.ts';
 import { Classroom, withoutFrames } from '../support/tabs/classroom.ts';
 import { launchBrowser } from '../support/browsers/browser.ts';
@@ -37,9 +37,9 @@ async function tasks(tell: (line: string) => void): Promise<Row> {
   const browser = await launchBrowser();
   try {
     const teacher = await Teacher.in(browser, classroom.server.teachUrl, { viewport: PROJECTED });
-    await teacher.classmates(MAX_CLASSMATES);
+    await teacher.classmates(CLASS_SIZES.class);
     const students = await classroom.join(2);
-    await teacher.watches(MAX_CLASSMATES + students.length);
+    await teacher.watches(CLASS_SIZES.class + students.length);
     await delay(SETTLED_MS);
     const all: { ours: number; baseline: number }[] = [];
     for (const { name } of LABS) {
@@ -55,7 +55,7 @@ async function tasks(tell: (line: string) => void): Promise<Row> {
       ours: [Math.max(...all.map(({ ours }) => ours))],
       baseline: [median(all.map(({ baseline }) => baseline))],
     };
-    const what = `longest task of the teacher’s page in any lab, with ${MAX_CLASSMATES} classmates`;
+    const what = `longest task of the teacher’s page in any lab, with ${CLASS_SIZES.class} classmates`;
     return compare(what, 'ms', figures, { under: 100 });
   } finally {
     await browser.close();
@@ -69,7 +69,7 @@ async function alone({ browser, server }: Classroom): Promise<Row> {
   for (let i = 0; i < RUNS; i++)
     for (const [figure, button, nodes] of [
       ['baseline', 'Make a room', 0],
-      ['ours', 'Try it alone', SOLO_CLASSMATES],
+      ['ours', 'Try it alone', CLASS_SIZES.seminar],
     ] as const) {
       const context = await browser.newContext();
       const page = await context.newPage();
@@ -81,7 +81,7 @@ async function alone({ browser, server }: Classroom): Promise<Row> {
       figures[figure].push(performance.now() - since);
       await context.close();
     }
-  const what = `from ‘Try it alone’ to ${SOLO_CLASSMATES} linked nodes`;
+  const what = `from ‘Try it alone’ to ${CLASS_SIZES.seminar} linked nodes`;
   return compare(what, 'ms', figures, { under: 4_000 });
 }
 
@@ -103,8 +103,8 @@ async function question(classroom: Classroom): Promise<Row> {
   const { page } = teacher;
   const [phone] = await classroom.join(1);
   await classroom.join(TABS - 1, undefined, withoutFrames);
-  await teacher.classmates(SOLO_CLASSMATES);
-  await teacher.watches(TABS + SOLO_CLASSMATES);
+  await teacher.classmates(CLASS_SIZES.seminar);
+  await teacher.watches(TABS + CLASS_SIZES.seminar);
   await delay(SETTLED_MS);
   const figures: { ours: number[]; baseline: number[] } = { ours: [], baseline: [] };
   for (const { title } of LABS.slice(0, RUNS)) {

@@ -3,35 +3,28 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
-import { MAX_CLASSMATES } from '#client/session/teacher/classmate-count.ts';
+import { MAX_CLASSMATES_ON_WEBRTC } from '#client/session/classmates/settings.ts';
 import { GIVE_WAY, launchBrowser, writeWrapper, NAMING_HELPER } from '../support/browsers/browser.ts';
 import { PHONE_SCREEN } from '../support/phones/phone.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { percentile } from '../support/percentile.ts';
 import { startTestServer } from '../support/server/server.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
+import { timeClicks } from './clicks.ts';
 import { compare, type Row } from './section.ts';
 
 /** How fast a student's page on an old phone answers a tap while the rest of the class joins. */
 
 const RUNS = 3;
 
-/** They run in two pages. */
-const JOINING = 2 * MAX_CLASSMATES;
+/** They run in two pages, and link by WebRTC. */
+const JOINING = 2 * MAX_CLASSMATES_ON_WEBRTC;
 
 /** An old phone is about four times slower than this machine. */
 const SLOWER = 4;
 
 /** What's tapped in turn: each draws another part of the page. */
 const PARTS = ['Mesh', 'Say', 'Me'];
-
-const TAP_EVERY_MS = 250;
-
-declare global {
-  interface Window {
-    tapsMs?: number[];
-  }
-}
 
 export async function run(tell: (line: string) => void): Promise<Row[]> {
   prepareTabs();
@@ -71,13 +64,13 @@ async function measure() {
 }
 
 async function joinInTurn(crowds: readonly Teacher[]): Promise<void> {
-  for (let count = 1; count <= MAX_CLASSMATES; count++) for (const crowd of crowds) await crowd.classmates(count);
+  for (let count = 1; count <= MAX_CLASSMATES_ON_WEBRTC; count++)
+    for (const crowd of crowds) await crowd.classmates(count, { webrtc: true });
 }
 
 async function openPhone(browser: Browser, url: string): Promise<Page> {
   const page = await (await browser.newContext(PHONE_SCREEN)).newPage();
   await page.addInitScript(NAMING_HELPER);
-  await page.addInitScript(noteTaps);
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setCPUThrottlingRate', { rate: SLOWER });
   await page.goto(url);
@@ -85,27 +78,7 @@ async function openPhone(browser: Browser, url: string): Promise<Page> {
   return page;
 }
 
-async function tapsDuring(page: Page, until: Promise<unknown>): Promise<number[]> {
-  const over = until.then(() => true);
-  const boxes = await Promise.all(PARTS.map((name) => page.getByRole('button', { name, exact: true }).boundingBox()));
-  await page.evaluate(() => void (window.tapsMs = []));
-  for (let i = 0; !(await Promise.race([over, delay(TAP_EVERY_MS, false)])); i++) {
-    const { x, y, width, height } = boxes[i % boxes.length]!;
-    await page.touchscreen.tap(x + width / 2, y + height / 2);
-  }
-  return page.evaluate(() => window.tapsMs!);
-}
-
-/** Runs in the page. A message that's posted in a frame arrives after that frame was painted. */
-function noteTaps(): void {
-  addEventListener(
-    'click',
-    ({ timeStamp }) =>
-      requestAnimationFrame(() => {
-        const { port1, port2 } = new MessageChannel();
-        port1.onmessage = () => window.tapsMs?.push(performance.now() - timeStamp);
-        port2.postMessage(null);
-      }),
-    { capture: true },
-  );
+function tapsDuring(page: Page, until: Promise<unknown>): Promise<number[]> {
+  const buttons = PARTS.map((name) => page.getByRole('button', { name, exact: true }));
+  return timeClicks(page, buttons, until, (x, y) => page.touchscreen.tap(x, y));
 }

@@ -68,7 +68,7 @@ async function measure(typists: number, slower: number, say: (line: string) => v
       const timers = await Promise.all(typing.map(keepsTyping));
       const { keystrokeMs, longestTaskMs } = await typeOn(phone.page, slower);
       const words = (await noteOn(phone.page).inputValue()).split(WORD).length - 1;
-      await teacher.page.evaluate((all) => all.forEach((timer) => clearInterval(timer)), timers);
+      await author.run((_net, all) => all.forEach((timer) => clearInterval(timer)), timers);
       say(
         `${LETTERS[which]} letters: ${keystrokeMs.toFixed(1)} ms a keystroke, longest task ${longestTaskMs} ms, ${words} words of others`,
       );
@@ -110,7 +110,7 @@ const noteOn = (page: Page) => page.getByRole('textbox', { name: USUAL_KEYS.text
 function keepsTyping(student: Student): Promise<number> {
   return student.run(
     ({ board }, { key, word, everyMs }) =>
-      window.setInterval(() => void board.type(key, Math.floor(500 * Math.random()), word), everyMs),
+      self.setInterval(() => void board.type(key, Math.floor(500 * Math.random()), word), everyMs),
     { key: USUAL_KEYS.text, word: WORD, everyMs: WORD_EVERY_MS },
   );
 }

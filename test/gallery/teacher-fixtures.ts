@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { NO_CLASSMATES } from '#client/session/classmates/settings.ts';
 import type { ObservedLink, ObservedNode } from '#client/session/observing/observed.ts';
 import type { TeacherActions, TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.ts';
 import { someChoicesSchema } from '#src/room/choices.ts';
@@ -45,7 +46,7 @@ export function snapshot(count: number, change: Partial<TeacherSnapshot> = {}): 
     room: { ...ROOM, capacity: Math.max(12, count) },
     code: CODE,
     joinUrls: [`http://192.168.1.20:4000/r/${CODE}`, `http://10.0.7.31:4000/r/${CODE}`],
-    classmates: 0,
+    classmates: NO_CLASSMATES,
     lesson: null,
     plan: null,
     rounds: [],

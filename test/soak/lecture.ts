@@ -21,7 +21,7 @@ const LINKED_WITHIN_MS: Milliseconds = 30_000;
 /** Asking sixty nodes keeps them busy. The longest lab takes three minutes. */
 const SLOWLY = { deadlineMs: 300_000, everyMs: 1_000 };
 
-/** A large class uses its store, plays one lab after the other in teams, and uses the store again. Each trial is a lab. */
+/** A large class, linked by WebRTC, uses its store, plays one lab after the other in teams, and uses the store again. Each trial is a lab. */
 export const lecture: Soak = async ({ trials, first, tell }) => {
   const classroom = await Classroom.open();
   try {

@@ -305,7 +305,6 @@ export class Link {
     if (!route) return this.#failSoon('no-route');
     this.#nonce = this.#makeNonce();
     this.#calledAt = this.#mesh.timers.now();
-    this.#hasRequested = true;
     this.#route = route;
     this.#attempt();
   }
@@ -357,6 +356,8 @@ export class Link {
     };
     return new Conversation(options, {
       signal: (signal) => {
+        // Not sooner: a never-mind that overtook the offer would make the other end ignore it as stale.
+        if (signal.type === 'offer') this.#hasRequested = true;
         if (this.isCaller) this.#sentSignals.push(signal);
         this.#mesh.sendSignal(this.#route, this.id, this.#nonce, signal);
       },

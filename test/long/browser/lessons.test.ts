@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { SOLO_CLASSMATES } from '#client/session/teacher/classmate-count.ts';
+import { CLASS_SIZES } from '#client/session/classmates/settings.ts';
 import { LABS } from '#src/course/contents.ts';
 import { LESSONS } from '#src/plans/bundled.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
@@ -20,8 +20,8 @@ describe('every lab, from the question to the result', () => {
   beforeAll(async () => {
     classroom = await Classroom.open();
     teacher = await Teacher.of(classroom);
-    await teacher.classmates(SOLO_CLASSMATES);
-    await teacher.watches(SOLO_CLASSMATES);
+    await teacher.classmates(CLASS_SIZES.seminar);
+    await teacher.watches(CLASS_SIZES.seminar);
   }, 120_000);
   afterAll(() => classroom?.close());
 

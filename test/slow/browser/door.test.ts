@@ -101,7 +101,7 @@ describe('the door of a room', () => {
     await outside.page.getByRole('button', { name: 'Try again' }).click();
     await seen(outside.page, 'The room is full');
     await expect(new Teacher(teacher).classmates(1)).rejects.toThrow('room-full: ');
-    await expect(new Teacher(teacher).classmates(13)).rejects.toThrow('A page can hold 0 to 12');
+    await expect(new Teacher(teacher).classmates(101)).rejects.toThrow('A page can hold 0 to 100');
     await resize(teacher, 12);
     await teacher.getByText('1 of 12').first().waitFor();
     await outside.page.getByRole('button', { name: 'Try again' }).click();

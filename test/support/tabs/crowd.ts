@@ -1,30 +1,30 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { Student, type Classroom } from './classroom.ts';
+import { NO_CLASSMATES } from '#client/session/classmates/settings.ts';
+import type { startWorker } from '#client/session/classmates/worker-host.ts';
+import type { NodeId, RoomCode } from '#src/vocabulary.ts';
+import type { Classroom, Student } from './classroom.ts';
+import { classmatesIn } from './teacher.ts';
 
 const ASSETS = join(import.meta.dirname, '../../../client/dist/assets');
 
-interface Host {
-  testCrowd?: readonly unknown[];
-}
-
-/** Real nodes with real links, without pages of their own: two cores can’t draw sixty. */
+/** Real nodes whose links are all WebRTC, without pages of their own: two cores can’t draw sixty. */
 export async function hostNodes(classroom: Classroom, count: number): Promise<Student[]> {
-  const script = readdirSync(ASSETS).find((file) => /^classmates-.*\.js$/.test(file));
+  const script = readdirSync(ASSETS).find((file) => /^worker-host-.*\.js$/.test(file));
   if (script === undefined) throw new Error('The build has no classmates.');
   const page = await (await classroom.browser.newContext()).newPage();
-  const { pathname } = new URL(classroom.server.joinUrl);
+  const room = new URL(classroom.server.joinUrl).pathname.split('/').at(-1) as RoomCode;
   // Any address of the class’s server will do, if no node lives there.
   await page.goto(new URL(`/assets/${script}`, classroom.server.joinUrl).href);
   await page.evaluate(
-    async ([path, room, seats]) => {
-      const parts = (await import(path)) as {
-        [name: string]: new (room: string) => { setCount(count: number): Promise<unknown[]> };
-      };
-      const [Classmates] = Object.values(parts).filter((part) => 'setCount' in (part.prototype as object));
-      (window as Host).testCrowd = await new Classmates!(room).setCount(seats);
+    async ({ room, settings }) => {
+      const host = (await import(location.href)) as { startWorker: typeof startWorker };
+      const worker = await host.startWorker(room, 'crowd' as NodeId, () => {});
+      await new Promise((resolve, reject) =>
+        worker.call('set', settings, (outcome) => ('error' in outcome ? reject(outcome.error) : resolve(null))),
+      );
     },
-    [`/assets/${script}`, pathname.split('/').at(-1)!, count] as const,
+    { room, settings: { ...NO_CLASSMATES, count, webrtc: true } },
   );
-  return Array.from({ length: count }, (_, place) => new Student(page, `window.testCrowd[${place}]`));
+  return classmatesIn(page, count);
 }

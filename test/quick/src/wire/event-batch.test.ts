@@ -5,15 +5,9 @@ import { eventSchema } from '#src/trace/event-schema.ts';
 import type { Happening, TraceEvent } from '#src/trace/event.ts';
 import { tickOf } from '#src/trace/timeline.ts';
 import { writeTraceFile } from '#src/trace/file/trace-file.ts';
-import {
-  decodeEventBatch,
-  encodeEventBatch,
-  MAX_BATCH_BYTES,
-  MAX_BATCH_EVENTS,
-  MAX_EVENT_BYTES,
-} from '#src/wire/event-batch.ts';
+import { decodeEventBatch, encodeEventBatch, MAX_BATCH_EVENTS, MAX_EVENT_BYTES } from '#src/wire/event-batch.ts';
 import { decodeBody, encodeBody } from '#src/wire/frame.ts';
-import { decodeLinkMessage, encodeLinkMessage } from '#src/wire/link-messages.ts';
+import { decodeLinkMessage, encodeLinkMessage, MAX_BATCH_BYTES } from '#src/wire/link-messages.ts';
 import { TEST_ROOM, testNodeId } from '../../../support/node-ids.ts';
 import { ONE_OF_EACH } from '../../../support/traces/one-of-each.ts';
 import { randomExecution } from '../../../support/simulated/random-execution.ts';

@@ -23,9 +23,9 @@ test.each([
 function lobby(room: Partial<FoundRoom> = {}) {
   const gone: string[] = [];
   const found = { code: CODE, name: 'Class', locked: false, full: false, ended: false, ...room };
-  const brought: [RoomCode, number][] = [];
+  const brought: [RoomCode, object][] = [];
   const actions = {
-    setClassmateCount: (room: RoomCode, classmates: number) => void brought.push([room, classmates]),
+    bringClassmates: (room: RoomCode, classmates: object) => void brought.push([room, classmates]),
     createRoom: () => Promise.resolve({ ok: true as const, value: { code: CODE, key: KEY } }),
     findRoom: () => Promise.resolve({ ok: true as const, value: found }),
   };
@@ -54,8 +54,8 @@ test.each([
   expect([gone, form.joinProblem]).toEqual([[], sentence]);
 });
 
-test('whoever tries it alone finds six nodes in the new room', async () => {
+test('whoever tries it alone finds the class that they chose in the new room', async () => {
   const { form, gone, brought } = lobby();
-  await form.createRoom(6);
-  expect([gone, brought]).toEqual([[`/r/${CODE}/teach#${KEY}`], [[CODE, 6]]]);
+  await form.createRoom({ count: 28, habits: true });
+  expect([gone, brought]).toEqual([[`/r/${CODE}/teach#${KEY}`], [[CODE, { count: 28, habits: true }]]]);
 });
