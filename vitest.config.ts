@@ -49,17 +49,14 @@ function projectsOf(tier: Tier): TestProjectInlineConfiguration[] {
   const inTurn = (turn: number) => ({ sequence: { groupOrder: 3 * TIERS.indexOf(tier) + turn } });
   // Quick tests share their modules, which halves their time. A mutant is put in its place for each file anew.
   const isolate = tier !== 'quick' || WITH_MUTANT;
-  const webrtc = 'client/platform/webrtc';
   return [
     project('node', '', { ...inTurn(0), isolate, exclude: ['client', 'browser', 'server'].map(testsIn) }),
     {
       // Compiled as for a browser, so that runes react.
-      ...project('client', 'client', { ...inTurn(0), isolate, exclude: [testsIn(webrtc)] }),
+      ...project('client', 'client', { ...inTurn(0), isolate }),
       plugins: [svelte({ configFile: false })],
       resolve: { conditions: ['browser'] },
     },
-    // They replace WebRTC with `vi.mock`, which only works if no other test has loaded that module.
-    project('webrtc', webrtc, inTurn(0)),
     // Real tabs get the pages of this very source. Dozens of them need the machine for themselves.
     project('browser', 'browser', {
       ...inTurn(1),

@@ -39,7 +39,7 @@ interface OtherThread {
 /**
  * Connects the tabs that live in one page, such as simulated students, without WebRTC. The page and its worker each
  * have one of these, joined by a port. Tabs signal, say hello and obey the teacher's faults as on any other connection.
- * README.md has MEMORY-1 to MEMORY-4.
+ * INPAGE-1 to INPAGE-4 are in the platform's README.md.
  */
 export class MemoryNetwork {
   readonly #prefix = `memory ${randomHex(4)} `;
@@ -60,12 +60,14 @@ export class MemoryNetwork {
     this.#nextTask = nextTask;
   }
 
-  /** @param port its other end goes to the other thread's network */
+  /** @param port its other end goes to the other thread's network, which replaces any earlier one */
   join(port: MessagePort): void {
+    this.#tabsThere.clear();
     this.#otherThread = callerOf<OtherThread>(port);
     handleCalls<OtherThread>(port, {
       attached: (id, isAttached) => (isAttached ? this.#tabsThere.add(id) : this.#tabsThere.delete(id)),
-      packets: (packets) => packets.forEach((packet) => this.#send(packet)),
+      // A packet for an earlier thread belongs to neither side, and would go back and forth for ever.
+      packets: (packets) => packets.forEach((packet) => this.#isHere(packet.to) && this.#send(packet)),
     });
     for (const id of this.#tabsHere) this.#otherThread('attached', id, true);
   }
@@ -102,12 +104,16 @@ export class MemoryNetwork {
     });
     this.#ends.set(address, (packet) => connection.receive(packet));
     // The caller of `connect` must have its connection before it hears from it.
-    if (isCaller) queueMicrotask(() => listener.signal({ type: 'offer', sdp: address }));
+    if (isCaller) queueMicrotask(() => this.#ends.has(address) && listener.signal({ type: 'offer', sdp: address }));
     return connection;
   }
 
+  #isHere(address: Address): boolean {
+    return address.startsWith(this.#prefix);
+  }
+
   #send(packet: Packet): void {
-    if (!packet.to.startsWith(this.#prefix)) this.#outgoing.push(packet);
+    if (!this.#isHere(packet.to)) this.#outgoing.push(packet);
     else if (packet.type === 'taken') return this.#ends.get(packet.to)?.(packet);
     else (isUrgent(packet) ? this.#urgent : this.#inOrder).push(packet);
     this.#deliverSoon();

@@ -9,11 +9,12 @@ describe('WebRTC in Chromium', () => {
   beforeAll(async () => void (page = await open()));
 
   describe.each([
-    { name: 'bare', ruled: false },
-    { name: 'under rules that keep the contract', ruled: true },
-  ])('$name', ({ ruled }) => {
+    { name: 'bare', isRuled: false, isThroughPorts: false },
+    { name: 'under rules that keep the contract', isRuled: true, isThroughPorts: false },
+    { name: 'through ports, as from a worker', isRuled: false, isThroughPorts: true },
+  ])('$name', (variant) => {
     test.each(transportCompliance)('$title', async ({ title }) => {
-      const wrong = await page.evaluate(([name, under]) => window.runCase!(name, under), [title, ruled] as const);
+      const wrong = await page.evaluate((given) => window.runCase!(given.title, given.variant), { title, variant });
       expect(wrong).toBeNull();
     });
   });

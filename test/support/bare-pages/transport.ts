@@ -1,23 +1,11 @@
-import { Mesh } from '#client/platform/webrtc/mesh.ts';
 import { TabTimers } from '#client/platform/time/timers.ts';
-import { UNTOUCHED } from '#src/room/room-state.ts';
-import { RuledTransport } from '#src/network/ruled-transport.ts';
-import { simulatedSigner } from '#src/simulator/signer.ts';
-import { Random } from '#src/runtime/random.ts';
-import type { Transport } from '#src/runtime/environment.ts';
-import type { Relay } from '#src/wire/signaling-messages.ts';
-import type { NodeId, RoomCode } from '#src/vocabulary.ts';
-import { testNodeId } from '../node-ids.ts';
+import type { PeerNetwork } from '#client/platform/webrtc/connection.ts';
+import { DataChannels, webRtc } from '#client/platform/webrtc/data-channels.ts';
+import { RemoteConnection, serveConnection } from '#client/platform/worker/remote-connection.ts';
 import { transportCompliance, type TransportHarness } from '../../compliance/transport.ts';
+import { meshHarness } from '../meshes.ts';
 
-/**
- * The transport suite over real data channels: several meshes in one page, each with its own connections to
- * the others. Only the signalling between them is replaced.
- */
-
-const DEADLINE_MS = 20_000;
-const QUIET_MS = 300;
-const ROOM = 'TETHER' as RoomCode;
+/** The transport suite over real data channels: several meshes in one page, each with its own connections to the others. */
 
 const stunPort = new URLSearchParams(location.search).get('stun');
 const timers = new TabTimers();
@@ -36,100 +24,51 @@ window.clearInterval = (id) => {
   clearInterval(id);
 };
 
-const meshes = new Map<NodeId, Mesh>();
-let made = 0;
-
-function addMesh(): Mesh {
-  const id = testNodeId(made++);
-  const post = {
-    connected: true,
-    signal: ({ to, nonce, signal }: Relay) =>
-      queueMicrotask(() => meshes.get(to)?.receiveSignal('server', id, nonce, signal)),
-  };
-  const self = {
-    id,
-    name: id,
-    role: 'node',
-    incarnation: 1,
-    plugged: true,
-    present: true,
-  } as const;
-  const mesh = new Mesh({
-    hasTicket: () => false,
-    self,
-    room: ROOM,
-    timers,
-    signer: simulatedSigner(id),
-    signaling: post,
-    changed: () => {},
-  });
-  mesh.ice = { direct: { iceServers: [{ urls: `stun:${location.hostname}:${stunPort}` }] }, relayed: null };
-  meshes.set(id, mesh);
-  return mesh;
-}
-
-function want(a: Transport, b: Transport, plugged: boolean): void {
-  for (const [mesh, other] of [
-    [meshes.get(a.self)!, b.self],
-    [meshes.get(b.self)!, a.self],
-  ] as const)
-    mesh.updateMember({
-      id: other,
-      name: other,
-      role: 'node',
-      incarnation: 1,
-      plugged,
-      present: true,
-    });
-}
-
-async function until(what: string, condition: () => boolean): Promise<void> {
-  const end = performance.now() + DEADLINE_MS;
-  while (!condition()) {
-    if (performance.now() > end) throw new Error(`waited ${DEADLINE_MS} ms for ${what}`);
-    await new Promise((resolve) => setTimeout(resolve, 5));
-  }
-}
-
-/** Adds rules in all directions, which keep a transport's guarantees. */
-function underRules(mesh: Mesh, others: readonly Mesh[]): RuledTransport {
-  const ruled = new RuledTransport(mesh, timers, new Random(mesh.self));
-  const pairs = others.flatMap((from) => others.map((to) => ({ from: from.self, to: to.self })));
-  const rules = pairs
-    .filter(({ from, to }) => from !== to)
-    .map((direction) => ({ ...direction, latencyMs: 20, jitterMs: 20, reorder: 0.1 }));
-  ruled.take({ ...UNTOUCHED, version: 1, rules });
-  return ruled;
-}
-
-const harnessOf = (ruled: boolean): TransportHarness => ({
-  async mesh(listeners) {
-    const bare = listeners.map(() => addMesh());
-    const all = bare.map((mesh) => (ruled ? underRules(mesh, bare) : mesh));
-    all.forEach((transport, index) => transport.start(listeners[index]!));
-    all.forEach((a, index) => all.slice(index + 1).forEach((b) => want(a, b, true)));
-    await until('all links', () => all.every((transport) => transport.neighbours().length === listeners.length - 1));
-    if (repeating.size > 0) throw new Error(`open links keep ${repeating.size} timers running`);
-    return all;
+/** Data channels as a worker uses them. */
+const webRtcThroughPorts: PeerNetwork = {
+  ...webRtc,
+  connectTo: () => (isCaller, configuration, listener) => {
+    const { port1, port2 } = new MessageChannel();
+    serveConnection(port1, timers, (pageListener) => new DataChannels(isCaller, configuration, pageListener));
+    return new RemoteConnection(port2, listener);
   },
-  drop: (a, b) => want(a, b, false),
-  relink: (a, b) => want(a, b, true),
-  until,
-  quiet: () => new Promise((resolve) => setTimeout(resolve, QUIET_MS)),
-});
+};
+
+export interface Variant {
+  readonly isRuled: boolean;
+  readonly isThroughPorts: boolean;
+}
+
+function harnessOf({ isRuled, isThroughPorts }: Variant): TransportHarness {
+  const harness = meshHarness({
+    timers,
+    pass: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
+    networkOf: () => (isThroughPorts ? webRtcThroughPorts : webRtc),
+    ice: { direct: { iceServers: [{ urls: `stun:${location.hostname}:${stunPort}` }] }, relayed: null },
+    isRuled,
+  });
+  return {
+    ...harness,
+    async mesh(listeners) {
+      const transports = await harness.mesh(listeners);
+      if (repeating.size > 0) throw new Error(`open links keep ${repeating.size} timers running`);
+      return transports;
+    },
+  };
+}
 
 declare global {
   interface Window {
     /** Runs one case of the suite. Returns null, or what went wrong. */
-    runCase?: (title: string, ruled: boolean) => Promise<string | null>;
+    runCase?: (title: string, variant: Variant) => Promise<string | null>;
   }
 }
 
-window.runCase = async (title, ruled) => {
+window.runCase = async (title, variant) => {
   const found = transportCompliance.find((each) => each.title === title);
   if (!found) return `no case of this title: ${title}`;
   try {
-    await found.run(harnessOf(ruled));
+    await found.run(harnessOf(variant));
     return null;
   } catch (error) {
     return String(error);

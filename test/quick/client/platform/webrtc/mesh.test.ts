@@ -1,4 +1,5 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { MemoryNetwork } from '#client/platform/in-page/memory-network.ts';
 import { MAX_NAMES_KEPT, Mesh, type MeshOptions } from '#client/platform/webrtc/mesh.ts';
 import { LinkRules } from '#src/network/link-rule.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';
@@ -6,9 +7,7 @@ import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import type { Member, Relay, Signal } from '#src/wire/signaling-messages.ts';
 import { TEST_ROOM, testNodeId } from '../../../../support/node-ids.ts';
-import { browser } from './memory-connection.ts';
-
-vi.mock('#client/platform/webrtc/connection.ts', async () => await import('./memory-connection.ts'));
+import { NO_WEBRTC } from '../../../../support/meshes.ts';
 
 /** Longer than any node waits for a call. */
 const LONG_MS = 10_000;
@@ -20,10 +19,14 @@ function member(index: number, change: Partial<Member> = {}): Member {
 
 const ticketOf = (id: NodeId) => id.padEnd(128, 'A');
 
+/** While it's full, the browser makes no more connections. */
+const browser = { isFull: false };
+
 /** Tabs in one room. The server between them can be away, or hold signals back. */
 class Room {
   readonly time = new VirtualTime();
   readonly server = { connected: true };
+  readonly network = new MemoryNetwork(() => Promise.resolve()).before(NO_WEBRTC);
   readonly meshes: Mesh[] = [];
   /** What each node has been notified of. */
   readonly heard: string[][] = [];
@@ -66,7 +69,8 @@ class Room {
   }
 
   #enter(self: Member, willChoose: MeshOptions['willChoose'] & {}): void {
-    const { server, time } = this;
+    const { server, time, network } = this;
+    network.attach(self.id);
     const post = {
       get connected() {
         return server.connected;
@@ -84,6 +88,7 @@ class Room {
       self,
       room: TEST_ROOM,
       timers: time,
+      network: { ...network, connectTo: (peer) => (browser.isFull ? NO_WEBRTC : network).connectTo(peer) },
       signaling: post,
       changed() {},
       willChoose,
@@ -129,7 +134,10 @@ test('LINKS-12 only whom the server calls a teacher is obeyed, whatever others s
 test('LINKS-18 calls to a hundred who never answer don’t keep a tab waiting that asks for one', async () => {
   const room = new Room(2);
   room.obey(cut(0, 1));
-  for (const mesh of room.meshes) for (let i = 2; i < 102; i++) mesh.updateMember(member(i));
+  for (let i = 2; i < 102; i++) {
+    room.network.attach(testNodeId(i));
+    for (const mesh of room.meshes) mesh.updateMember(member(i));
+  }
   room.obey(HEALED);
   await room.runFor(60_000);
   expect(room.links()).toEqual([[1], [0]]);

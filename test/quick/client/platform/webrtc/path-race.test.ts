@@ -1,37 +1,16 @@
-import { beforeEach, expect, test, vi } from 'vitest';
-import type { AttemptSignal, ConnectionListener } from '#client/platform/webrtc/connection.ts';
+import { beforeEach, expect, test } from 'vitest';
+import type { Connect } from '#client/platform/webrtc/connection.ts';
 import { iceSetupFor, serverAddress } from '#client/platform/webrtc/ice.ts';
 import { PathRace } from '#client/platform/webrtc/path-race.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
+import { FakeConnection } from '../../../../support/fake-connection.ts';
 
 /** A test plays the browser's part in each of them. The direct one comes first. */
-const { made, Connection } = vi.hoisted(() => {
-  class Connection {
-    hasPath = false;
-    isClosed = false;
-    readonly signals: string[] = [];
-    readonly configuration: RTCConfiguration;
-    readonly listener: ConnectionListener;
-
-    constructor(_calls: boolean, configuration: RTCConfiguration, listener: ConnectionListener) {
-      this.configuration = configuration;
-      this.listener = listener;
-      made.push(this);
-    }
-
-    signal({ type }: AttemptSignal): void {
-      this.signals.push(type);
-    }
-
-    close(): void {
-      this.isClosed = true;
-      this.listener.close('closed-here');
-    }
-  }
-  const made: Connection[] = [];
-  return { made, Connection };
-});
-vi.mock('#client/platform/webrtc/connection.ts', () => ({ Connection }));
+const made: FakeConnection[] = [];
+const connect: Connect = (_isCaller, configuration, listener) => {
+  made.push(new FakeConnection(listener, configuration));
+  return made.at(-1)!;
+};
 beforeEach(() => void (made.length = 0));
 
 const HEAD_START_MS = 1_000;
@@ -44,7 +23,7 @@ function start(calls: boolean, trustsDirectPath = true) {
   const time = new VirtualTime();
   const heard: string[] = [];
   const race = new PathRace(
-    { isCaller: calls, ice: ICE, timers: time, headStartMs: HEAD_START_MS, trustsDirectPath },
+    { isCaller: calls, connect, ice: ICE, timers: time, headStartMs: HEAD_START_MS, trustsDirectPath },
     {
       signal: ({ type, viaRelay }) => heard.push(viaRelay ? `${type} via relay` : type),
       trying() {},
