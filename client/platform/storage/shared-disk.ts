@@ -36,24 +36,33 @@ export class SharedDisk {
   async partOf(id: NodeId, onLost: (problem: DiskProblem) => void): Promise<DiskPart> {
     const disk = await this.#opened;
     const entries = this.#entriesOf(id);
-    /** Rises with each crash. Writes of an earlier life may become durable, but nobody is told. */
-    let life = 0;
+    /** Rises with each crash. Writes of an earlier incarnation may become durable, but nobody is told. */
+    let incarnation = 0;
+    let isClosed = false;
 
     const write = (batch: readonly DiskWrite[], done: () => void): void => {
+      if (isClosed) return;
       for (const { key, value } of batch)
         if (value === undefined) entries.delete(key);
         else entries.set(key, value);
-      const writtenIn = life;
+      const writtenIn = incarnation;
       disk.write(
         batch.map(({ key, value }) => ({ key: `${id} ${key}`, value })),
-        () => writtenIn === life && done(),
+        () => {
+          try {
+            if (writtenIn === incarnation) done();
+          } catch (error) {
+            // Other nodes wait for the same transaction.
+            reportError(error);
+          }
+        },
       );
     };
 
-    // A new life begins with what is durable, so it waits for the writes of the last one.
+    // A new incarnation begins with what is durable, so it waits for the writes of the last one.
     const reset = (keep: boolean): Promise<void> =>
       new Promise((resolve, reject) => {
-        life += 1;
+        incarnation += 1;
         const fail = (problem: DiskProblem) => reject(new DiskFailure(problem));
         if (this.#problem !== null) return fail(this.#problem);
         this.#lossListeners.add(fail);
@@ -66,7 +75,8 @@ export class SharedDisk {
     await reset(true);
     this.#lossListeners.add(onLost);
     const close = (): void => {
-      life += 1;
+      isClosed = true;
+      incarnation += 1;
       this.#lossListeners.delete(onLost);
     };
     return { load: () => structuredClone([...entries]), write, reset, close };
