@@ -156,21 +156,25 @@ interface Writer {
 function* writing(person: Person, { seat, classSize, deck }: Writer, random: Random): Activity {
   let last: Pick<Screen, 'boardEdition' | 'isSplit'> | null = null;
   for (let written = 0; ; written++) {
-    const { boardEdition } = yield* until(() => {
+    yield* until(() => {
       const screen = boardOn(person);
       if (screen === null) return null;
       const isDue = screen.boardEdition !== last?.boardEdition || (screen.isSplit && !last.isSplit);
       last = screen;
-      return isDue && screen;
+      return isDue;
     });
     const oneIn = Math.ceil(Math.max(1, classSize() / ALL_WRITE_UP_TO) ** 1.5);
     const isSilly = person.habit === 'is silly';
     if (!isSilly && (seat + written) % oneIn !== 0) continue;
     const writers = Math.ceil(classSize() / oneIn);
-    yield pause(PAUSES.beforeWriting, random) + random.next() * writers * oneIn ** 0.5 * WRITERS_BEGIN_EVERY_MS;
+    // The teacher may split the class or begin a new board during the pause. The sentence is for what is there then.
+    do {
+      yield* until(() => boardOn(person));
+      yield pause(PAUSES.beforeWriting, random) + random.next() * writers * oneIn ** 0.5 * WRITERS_BEGIN_EVERY_MS;
+      last = boardOn(person);
+    } while (last === null);
 
-    // The teacher may have split the class meanwhile. Then this is the sentence for the split.
-    last = boardOn(person) ?? last;
+    const { boardEdition } = last;
     const turn = Math.floor(seat / oneIn) + written * writers;
     const sentence = isSilly ? SILLY_SENTENCES[written % SILLY_SENTENCES.length]! : deck[turn % deck.length]!;
     const isSameBoard = () => boardOn(person)?.boardEdition === boardEdition;
