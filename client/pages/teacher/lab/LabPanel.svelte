@@ -62,13 +62,13 @@
     {/if}
     <p class="dim">
       {lesson.of === 0
-        ? 'Only simulated students are here. Let real ones join, or just go on.'
+        ? 'Only simulated students are here, and they keep quiet. Let real ones join, or just go on.'
         : lesson.phase === 'answers'
           ? `Let neighbours argue. Then ask again, or ${isQuestion ? 'show the solution' : 'play'}.`
           : lesson.missing.length === 0
             ? 'All have answered.'
             : `Still thinking: ${missingNames}`}
-      {lesson.of > 0 && lesson.simulated > 0 ? 'Simulated students don’t answer.' : ''}
+      {lesson.of > 0 && lesson.simulated > 0 ? 'The simulated students keep quiet.' : ''}
     </p>
     {#if lesson.teams > 1}
       <p class="dim" role="status">

@@ -37,9 +37,9 @@ export interface TeacherLessonView {
   }[];
   /** How many students have answered. */
   readonly answered: number;
-  /** How many real students there are. */
+  /** How many students are expected to answer: the real ones, and simulated ones that are alive. */
   readonly of: number;
-  /** How many simulated students there are. They don't answer. */
+  /** How many simulated students keep quiet, and so won't answer. */
   readonly simulated: number;
   /** The names of the students who haven't answered yet. */
   readonly missing: readonly string[];
