@@ -1,6 +1,6 @@
 import type { Plan, PlanStep } from '#src/plans/plan.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
-import { pageNetwork } from '../../platform/in-page/page-network.ts';
+import { pageNetwork } from '../../platform/in-page/this-page.ts';
 import { markDone } from '../../platform/storage/progress.ts';
 import { CLASS_SIZES } from '../../session/classmates/settings.ts';
 import { tabDevice } from '../../session/device.ts';

@@ -1,6 +1,6 @@
 import { portableEd25519 } from '#src/runtime/key-pair.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
-import { MemoryNetwork } from '../../platform/in-page/memory-network.ts';
+import { InPageNetwork } from '../../platform/in-page/in-page-network.ts';
 import { linkToServer } from '../../platform/signaling/signaling-client.ts';
 import { SharedDisk } from '../../platform/storage/shared-disk.ts';
 import { diskName } from '../../platform/storage/tab-disk.ts';
@@ -49,7 +49,7 @@ handleCalls<WorkerCalls>(self, {
 });
 
 function classIn({ room, owner, isServerInPage }: WorkerSetup, memoryPort: MessagePort): SimulatedClass {
-  const memory = new MemoryNetwork(nextTask);
+  const memory = new InPageNetwork(nextTask);
   memory.join(memoryPort);
   const disk = new SharedDisk(diskName(room, owner), timers);
   return new SimulatedClass(({ webrtc }) => ({

@@ -1,5 +1,5 @@
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
-import { memoryOfPage } from '../../platform/in-page/page-network.ts';
+import { memoryOfPage } from '../../platform/in-page/this-page.ts';
 import { deleteOldDisks, noteDiskInUse } from '../../platform/storage/tab-disk.ts';
 import { TabTimers } from '../../platform/time/timers.ts';
 import { DataChannels } from '../../platform/webrtc/data-channels.ts';
@@ -9,6 +9,7 @@ import { serveServerLink } from '../../platform/worker/remote-server.ts';
 import { site } from '../../route.ts';
 import { DELETE_OLD_DISKS_AFTER_MS } from '../device.ts';
 import type { PageCalls, SandboxCalls, WorkerCalls } from './calls.ts';
+import workerUrl from './classmates-worker.ts?worker&url';
 
 export interface ClassmateWorker {
   readonly call: Caller<WorkerCalls>;
@@ -21,7 +22,7 @@ export async function startWorker(
   owner: NodeId,
   changed: PageCalls['changed'],
 ): Promise<ClassmateWorker> {
-  const worker = new Worker(new URL('./classmates-worker.ts', import.meta.url), { type: 'module', name: 'classmates' });
+  const worker = new Worker(scriptOfWorker(), { type: 'module', name: 'classmates' });
   const timers = new TabTimers();
   handleCalls<PageCalls>(worker, {
     changed,
@@ -48,6 +49,12 @@ export async function startWorker(
   noteDiskInUse(room, owner);
   timers.after(DELETE_OLD_DISKS_AFTER_MS, () => void deleteOldDisks(timers));
   return { call, stop: () => worker.terminate() };
+}
+
+/** In another site's frame, the demo may have no origin. Then it can't start a worker from a file, but may import one. */
+function scriptOfWorker(): string {
+  if (origin !== 'null') return workerUrl;
+  return `data:text/javascript,import ${JSON.stringify(encodeURI(new URL(workerUrl, location.href).href))}`;
 }
 
 /** Calls wait in the port until the sandbox's code has loaded. */

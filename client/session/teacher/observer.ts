@@ -7,7 +7,7 @@ import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { Report } from '#src/wire/link-messages.ts';
 import type { RefusalCode } from '#src/wire/refusals.ts';
 import type { Refusal, Settings } from '#src/wire/signaling-messages.ts';
-import { pageNetwork } from '../../platform/in-page/page-network.ts';
+import { pageNetwork } from '../../platform/in-page/this-page.ts';
 import { openRecordingStore } from '../../platform/storage/recording-store.ts';
 import { fileName, saveFile } from '../../platform/save-file.ts';
 import { trueTime } from '../../platform/time/true-time.ts';

@@ -1,11 +1,14 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { CLASS_SIZES } from '#client/session/classmates/settings.ts';
-import { LABS } from '#src/course/contents.ts';
+import { labNamed, LABS } from '#src/course/contents.ts';
 import { Classroom, type Student, withoutFrames } from '../../support/tabs/classroom.ts';
-import { playLab } from '../../support/tabs/played-lab.ts';
+import { playToTheEnd, startLab } from '../../support/tabs/played-lab.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 
 const CLASS = CLASS_SIZES.class;
+
+/** Each step waits for the slowest of four teams, so ‘Eight fallacies’ can take two minutes. */
+const HANGS_MS = 300_000;
 
 describe('every lab comes to its result, in teams, with a real tab among simulated students', () => {
   let classroom: Classroom;
@@ -22,8 +25,10 @@ describe('every lab comes to its result, in teams, with a real tab among simulat
   afterAll(() => classroom?.close());
 
   test.each(LABS)('$name', async ({ name }) => {
-    const { result, steps, teams } = await playLab(teacher, [student], name);
-    console.log('TEAMS', name, teams.map(({ members }) => members.length).join(), result);
+    await startLab(teacher, [student], name);
+    const { result, steps, teams } = await playToTheEnd(teacher, [student], { deadlineMs: HANGS_MS });
+    // A lab with groups of its own, such as pairs, counts the whole class as one team.
+    expect(teams.length > 1).toBe((await labNamed(name))!.groups === undefined);
     expect(result).toMatch(/\.$/);
     expect(steps.every(({ done }) => done)).toBe(true);
     await student.until('the result', (net) => net.lab.state()?.result);

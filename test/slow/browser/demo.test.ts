@@ -70,7 +70,7 @@ const isWhole = async (tab: Tab, nodes: number) => {
 };
 const whole = (tab: Tab, nodes: number) => until(() => isWhole(tab, nodes), { what: `${nodes} linked nodes` });
 
-const start = `document.querySelector('button.main, main button').click()`;
+const start = `document.querySelector('button.main').click()`;
 
 describe.each(['Chromium', 'Firefox'] as const)('a class without a server in %s', (name) => {
   let browser: AnyBrowser;

@@ -212,13 +212,13 @@ steps:
 });
 
 // A long plan sends them away and calls them back many times, and a page can only have 500 connections.
-test('simulated students close all their connections when they leave', async () => {
+test('simulated students close all their WebRTC connections when they leave', async () => {
   const classroom = await Classroom.open();
   onTestFinished(() => classroom.close());
   const teacher = new Teacher((await classroom.enter(classroom.server.teachUrl)).page);
   const unclosed = () => teacher.page.evaluate(() => window.testConnections!.unclosed());
   await teacher.watches(0);
-  await teacher.classmates(3);
+  await teacher.classmates(3, { webrtc: true });
   expect(await unclosed()).toBeGreaterThan(0);
   await teacher.classmates(0);
   await until(async () => (await unclosed()) === 0, { what: 'no connection left' }, unclosed);

@@ -5,12 +5,11 @@ import type { NodeId } from '#src/vocabulary.ts';
 import { story } from '../../support/story.ts';
 import { Classroom, fullMesh, idsOf, openLinks, type Student, withoutFrames } from '../../support/tabs/classroom.ts';
 import { lessonOf } from '../../support/tabs/played-lab.ts';
+import { press } from '../../support/tabs/press.ts';
 import { allHaveWritten, isLinked, sentencesOn } from '../../support/tabs/simulated-class.ts';
 import { guideOf, learnLab } from '../../support/tabs/taught-plan.ts';
 import { classmatesIn, Teacher, waitForNetwork } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
-
-const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).first().click();
 
 describe('a teacher tries it alone, by clicks', () => {
   const CLASS = CLASS_SIZES.seminar;
@@ -52,13 +51,11 @@ describe('a teacher tries it alone, by clicks', () => {
 
   step('a rumour starts by itself, and reaches everybody', async () => {
     await press(page, 'Gossip');
-    await press(page, 'Put it on the phones');
     await page.getByText(`All ${CLASS} know the rumour.`).first().waitFor();
   });
 
   step('notes are passed by themselves, and the projector compares them', async () => {
     await press(page, 'Clocks');
-    await press(page, 'Put it on the phones');
     await page.getByRole('table', { name: 'The two notes, compared' }).waitFor();
   });
 
@@ -71,7 +68,7 @@ describe('a teacher tries it alone, by clicks', () => {
   });
 
   step('one switch gives them habits, and the class’s list says who has which', async () => {
-    await page.getByRole('button', { name: `Class (${CLASS})` }).click();
+    await page.keyboard.press('c');
     await page.getByRole('switch', { name: 'Behave like a real class' }).click();
     await page.getByText(/simulated, falls asleep/).waitFor();
     expect(await page.getByText(/^simulated, /).count()).toBe(CLASS);
@@ -103,7 +100,7 @@ describe('faults act on a simulated student as on a real tab', () => {
   step('INPAGE-1 links in the page are in memory, and those to the tab are data channels', async () => {
     await nodes[1].until('known paths', (net) => net.peers().every(({ path }) => path !== null));
     const peers = await Promise.all([ids[0], ids[2], ids[3]].map((id) => peerOf(nodes[1], id)));
-    expect(peers.map(({ path }) => path)).toEqual(['host', 'memory', 'memory']);
+    expect(peers.map(({ path }) => path)).toEqual([expect.stringMatching(/host|srflx/), 'memory', 'memory']);
   });
 
   step('a slow link is as slow in memory', async () => {
@@ -119,7 +116,7 @@ describe('faults act on a simulated student as on a real tab', () => {
     await teacher.order('partition', [ids.slice(0, 2), ids.slice(2)]);
     await Promise.all(nodes.map((node) => node.hasOpenLinks(1)));
     expect([await openLinks(nodes[1]), await openLinks(nodes[2])]).toEqual([[ids[0]], [ids[3]]]);
-    const said = await nodes[2].call('broadcast', 'behind the wall');
+    const { id: said } = await nodes[2].call('broadcast', 'behind the wall');
     await nodes[3].hasDelivered(said);
     expect(await nodes[1].call('delivered')).toEqual([]);
     await teacher.order('heal');

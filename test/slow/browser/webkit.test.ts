@@ -31,6 +31,7 @@ const VISITS: readonly Visit[] = [
   { folder: 'lobby', path: site.home, shows: 'Your class becomes a distributed system.' },
   { folder: 'lobby', path: site.check, shows: 'The connection to the server holds.' },
   { folder: 'teacher', path: site.home, shows: 'Teach a class', clicks: [['Make a room', 'Nobody is here yet.']] },
+  { folder: 'teacher', path: site.home, shows: 'Teach a class', clicks: [['Try it alone', 'Class (6)']] },
   { folder: 'replay', path: site.replay, shows: 'Open a recording' },
   { folder: 'plan', path: site.plan, shows: 'A first lesson' },
   { folder: 'learn', path: site.learn, shows: 'Learn distributed systems by breaking them' },

@@ -51,7 +51,7 @@
         >
           <NodeDisc look={lookOfObserved(node)} />
           <b class="clip">{node.name}</b>
-          <span class="clip dim">{nodeWords(node)}</span>
+          <span class="clip small dim">{nodeWords(node)}</span>
           <span class="small mono dim links">
             {#if others > 0}
               <span aria-hidden="true">{open}/{others}</span>
@@ -113,7 +113,7 @@
   }
 
   b {
-    flex: 0 1 auto;
+    flex: none;
     max-width: 60%;
   }
 

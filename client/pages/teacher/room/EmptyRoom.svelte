@@ -43,6 +43,7 @@
       <JoinHere code={snapshot.code} />
     {/if}
     <div class="alone">
+      <p class="dim">Or rehearse with simulated students:</p>
       <TryItAlone
         label={isComing ? 'They are coming…' : 'Try it alone'}
         disabled={isComing}
@@ -56,9 +57,9 @@
 <style>
   .empty {
     height: 100%;
-    padding-inline: var(--gap-4);
+    padding: var(--gap-4);
     overflow: auto;
-    align-content: center;
+    align-content: safe center;
     justify-content: center;
     gap: var(--gap-5) 56px;
   }
@@ -77,7 +78,6 @@
 
   .alone {
     margin-top: var(--gap-4);
-    padding-top: var(--gap-3);
     border-top: 1px solid var(--line);
   }
 

@@ -12,8 +12,12 @@ export function countLinks(links: readonly ObservedLink[]): ReadonlyMap<string, 
   return open;
 }
 
-export const nodeWords = (node: ObservedNode): string =>
-  node.isClassmate ? ['simulated', node.habit, stateWords(node)].filter(Boolean).join(', ') : stateWords(node);
+/** A line has little room, so a simulated student's habit takes the place of the usual state. */
+export function nodeWords(node: ObservedNode): string {
+  const state = stateWords(node);
+  if (!node.isClassmate) return state;
+  return `simulated, ${state === LOOK_WORDS.joined ? (node.habit ?? state) : state}`;
+}
 
 function stateWords(node: ObservedNode): string {
   if (!node.plugged) return 'unplugged';

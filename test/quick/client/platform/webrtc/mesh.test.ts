@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { MemoryNetwork } from '#client/platform/in-page/memory-network.ts';
+import { InPageNetwork } from '#client/platform/in-page/in-page-network.ts';
 import { MAX_NAMES_KEPT, Mesh, type MeshOptions } from '#client/platform/webrtc/mesh.ts';
 import { LinkRules } from '#src/network/link-rule.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';
@@ -26,7 +26,7 @@ const browser = { isFull: false };
 class Room {
   readonly time = new VirtualTime();
   readonly server = { connected: true };
-  readonly network = new MemoryNetwork(() => Promise.resolve()).before(NO_WEBRTC);
+  readonly network = new InPageNetwork(() => Promise.resolve()).before(NO_WEBRTC);
   readonly meshes: Mesh[] = [];
   /** What each node has been notified of. */
   readonly heard: string[][] = [];
@@ -323,9 +323,9 @@ describe('links that nodes choose', () => {
   });
 
   test.each([
-    ['knocked', 1, 0, false],
-    ['called', 0, 1, false],
-    ['knocked', 1, 0, true],
+    ['called', 1, 0, false],
+    ['knocked', 0, 1, false],
+    ['called', 1, 0, true],
   ])(
     'LINKS-11 who has %s and wants it no longer says so; it is made only if the other wants it',
     async (_how, one, other, isWanted) => {
@@ -347,6 +347,45 @@ describe('links that nodes choose', () => {
       expect(room.heard.flat()).toHaveLength(isWanted ? 2 : 0);
     },
   );
+
+  /** Two tabs that want no link. The second would call. */
+  async function unlinked(): Promise<Room> {
+    const room = new Room(2);
+    for (const index of [0, 1]) room.choose(index, []);
+    await room.runFor(200);
+    return room;
+  }
+
+  test('LINKS-11 if the caller gives up just as the other begins to want the link, nobody waits for a timeout', async () => {
+    const room = await unlinked();
+    room.held = [];
+    room.choose(1, [0]);
+    await room.runFor(50);
+    room.choose(1, []);
+    await room.runFor(50);
+    const [offer, neverMind] = room.held;
+    room.held = null;
+    offer!();
+    room.choose(0, [1]);
+    await room.runFor(50);
+    neverMind!();
+    await room.runFor(200);
+    expect(room.links()).toEqual([[1], [0]]);
+  });
+
+  test('LINKS-11 a never-mind doesn’t overtake the offer that answers a knock', async () => {
+    const room = await unlinked();
+    room.held = [];
+    room.choose(0, [1]);
+    await room.runFor(50);
+    const [knock] = room.held;
+    room.held = null;
+    // The node chooses anew while its tab is still making the offer.
+    room.meshes[1]!.choose(new Set([testNodeId(9)]));
+    knock!();
+    await room.runFor(200);
+    expect(room.links()).toEqual([[1], [0]]);
+  });
 });
 
 describe('what a tab believes of the others', () => {

@@ -2,9 +2,9 @@ import { site } from '../../route.ts';
 import { nextTask } from '../time/timers.ts';
 import type { PeerNetwork } from '../webrtc/connection.ts';
 import { webRtc } from '../webrtc/data-channels.ts';
-import { MemoryNetwork } from './memory-network.ts';
+import { InPageNetwork } from './in-page-network.ts';
 
-export const memoryOfPage = new MemoryNetwork(nextTask);
+export const memoryOfPage = new InPageNetwork(nextTask);
 
 /** For a page with simulated students. If its room is in the page too, it works without WebRTC. */
 export function pageNetwork(): PeerNetwork {

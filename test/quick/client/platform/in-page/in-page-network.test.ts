@@ -1,6 +1,6 @@
 import { setImmediate as nextTask } from 'node:timers/promises';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { MemoryNetwork } from '#client/platform/in-page/memory-network.ts';
+import { InPageNetwork } from '#client/platform/in-page/in-page-network.ts';
 import {
   type Connection,
   MAX_DATAGRAM_BACKLOG_BYTES,
@@ -21,7 +21,7 @@ async function settle(): Promise<void> {
 }
 
 /** Returns the port of the second. */
-function join(page: MemoryNetwork, worker: MemoryNetwork): MessagePort {
+function join(page: InPageNetwork, worker: InPageNetwork): MessagePort {
   const { port1, port2 } = new MessageChannel();
   page.join(port1);
   worker.join(port2);
@@ -31,8 +31,8 @@ function join(page: MemoryNetwork, worker: MemoryNetwork): MessagePort {
 
 /** The networks of two tabs. */
 function networksOn(threads: number): [PeerNetwork, PeerNetwork] {
-  const page = new MemoryNetwork(nextTask);
-  const worker = threads === 1 ? page : new MemoryNetwork(nextTask);
+  const page = new InPageNetwork(nextTask);
+  const worker = threads === 1 ? page : new InPageNetwork(nextTask);
   if (worker !== page) join(page, worker);
   return [page.before(NO_WEBRTC), worker.before(NO_WEBRTC)];
 }
@@ -122,7 +122,7 @@ describe.each([1, 2])('on %i threads', (threads) => {
 });
 
 test('INPAGE-1 a worker learns of the tabs that were in the page before it started', async () => {
-  const [page, worker] = [new MemoryNetwork(nextTask), new MemoryNetwork(nextTask)];
+  const [page, worker] = [new InPageNetwork(nextTask), new InPageNetwork(nextTask)];
   page.before(NO_WEBRTC).attach(B);
   join(page, worker);
   await settle();
@@ -130,10 +130,10 @@ test('INPAGE-1 a worker learns of the tabs that were in the page before it start
 });
 
 test('INPAGE-1 a new worker replaces the last one: its tabs are forgotten, and packets for them are dropped', async () => {
-  const [page, first] = [new MemoryNetwork(nextTask), new MemoryNetwork(nextTask)];
+  const [page, first] = [new InPageNetwork(nextTask), new InPageNetwork(nextTask)];
   join(page, first);
   const { caller } = await connected([page.before(NO_WEBRTC), first.before(NO_WEBRTC)]);
-  const posted = vi.spyOn(join(page, new MemoryNetwork(nextTask)), 'postMessage');
+  const posted = vi.spyOn(join(page, new InPageNetwork(nextTask)), 'postMessage');
   caller.close();
   await settle();
   expect([posted.mock.calls.length, isInMemory(page.before(NO_WEBRTC))]).toEqual([0, false]);

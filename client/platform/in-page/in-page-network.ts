@@ -41,7 +41,7 @@ interface OtherThread {
  * have one of these, joined by a port. Tabs signal, say hello and obey the teacher's faults as on any other connection.
  * INPAGE-1 to INPAGE-4 are in the platform's README.md.
  */
-export class MemoryNetwork {
+export class InPageNetwork {
   readonly #prefix = `memory ${randomHex(4)} `;
   readonly #nextTask: () => Promise<void>;
   readonly #tabsHere = new Set<NodeId>();
