@@ -7,6 +7,7 @@ import { lessons } from '../soak/lessons.ts';
 import { leader, voters } from '../soak/leader.ts';
 import { lock } from '../soak/lock.ts';
 import { quiet } from '../soak/quiet.ts';
+import { rehearsal } from '../soak/rehearsal/rehearsal.ts';
 import { relay } from '../soak/relay.ts';
 import { reload } from '../soak/reload.ts';
 import { server, servers } from '../soak/server.ts';
@@ -20,6 +21,7 @@ import { writes } from '../soak/writes.ts';
 import { runCommand, UsageError, wholeNumber } from '#cli/usage.ts';
 
 const USAGE = `npm run soak -- NAME [--trials N]
+npm run soak -- rehearsal [PLAN]
 
 Tests that take too long for npm test. Exit code 0 if all promises hold,
 1 if not, 2 for wrong options.
@@ -46,6 +48,10 @@ Tests that take too long for npm test. Exit code 0 if all promises hold,
   server    a fuzzer sends the server random TCP events, frames and packets (--minutes N,
             --first SEED), as a stranger, a student and a teacher, beside an honest class
   servers   the same with two servers and a Redis
+  rehearsal a plan is taught with one key to 28 students with habits, three of them on
+            phones. Pictures of every step, and what went wrong, go to rehearsals/.
+            PLAN is a bundled plan's name or a plan's file (first-lesson by default).
+            Its only promise is that the plan gets to its end
 
 kill, suspend and quiet also run in a class in two halves, and after they have
 healed: --split cut|blackhole`;
@@ -70,6 +76,7 @@ const SOAKS: { readonly [name: string]: readonly [Soak, ...SoakOption[]] } = {
   server: [server, 'minutes', 'first'],
   servers: [servers, 'minutes', 'first'],
   watch: [watch],
+  rehearsal: [rehearsal, 'plan'],
 };
 
 const MAX_TRIALS = 10_000;
@@ -91,16 +98,18 @@ async function main(): Promise<number> {
     return 0;
   }
   const [name = '', ...further] = positionals;
-  if (!Object.hasOwn(SOAKS, name) || further.length > 0)
-    throw new UsageError(`Say which: ${Object.keys(SOAKS).join(', ')}`);
+  if (!Object.hasOwn(SOAKS, name)) throw new UsageError(`Say which: ${Object.keys(SOAKS).join(', ')}`);
   const [soak, ...taken] = SOAKS[name]!;
+  const plan = taken.includes('plan') ? (further.shift() ?? null) : null;
+  if (further.length > 0) throw new UsageError(`${name} can't use '${further.join(' ')}'. See --help.`);
   const ignored = Object.keys(values).find((option) => !taken.includes(option as SoakOption));
-  if (ignored !== undefined) throw new UsageError(`${name} takes no --${ignored}, only --${taken.join(' and --')}`);
+  if (ignored !== undefined) throw new UsageError(`${name} takes no --${ignored}. See --help.`);
   const options: SoakOptions = {
     trials: wholeNumber('trials', values.trials ?? '20', 1, MAX_TRIALS),
     minutes: wholeNumber('minutes', values.minutes ?? '10', 1, MAX_MINUTES),
     first: wholeNumber('first', values.first ?? '0', 0, MAX_TRIALS),
     split: splitOf(values.split),
+    plan,
     tell: (line) => console.log(line),
   };
   prepareTabs();

@@ -17,6 +17,8 @@ export interface SoakOptions {
   readonly first: number;
   /** How the class is split into halves; null for a whole class. */
   readonly split: 'cut' | 'blackhole' | null;
+  /** A bundled plan's name, or a plan's file. It follows the soak's name; null if nothing does. */
+  readonly plan: string | null;
   tell(line: string): void;
 }
 
@@ -36,7 +38,7 @@ export const told = (figure: string, value: number, unit = ''): Finding => ({ fi
 export type Soak = (options: SoakOptions) => Promise<Finding[]>;
 
 /** The options that a soak may accept. */
-export type SoakOption = 'trials' | 'minutes' | 'first' | 'split';
+export type SoakOption = 'trials' | 'minutes' | 'first' | 'split' | 'plan';
 
 export function keeps({ value, atMost }: Finding): boolean {
   return atMost === null || value <= atMost;

@@ -26,7 +26,7 @@ export interface ClassroomOptions {
 }
 
 /** Prepares a page before it loads. */
-type Prepare = (page: Page) => Promise<unknown>;
+export type Prepare = (page: Page) => Promise<unknown>;
 
 /** The page never draws a frame, like a hidden tab, which leaves the processor to others. */
 export const withoutFrames: Prepare = (page) =>
@@ -116,13 +116,15 @@ export class Classroom {
     return student;
   }
 
-  async teach(url = this.teachUrl): Promise<Page> {
+  /** @param prepare runs before the page loads */
+  async teach(url = this.teachUrl, prepare?: Prepare): Promise<Page> {
     const context = await this.browser.newContext(CALM);
     await context.addInitScript((everyMs) => {
       window.requestAnimationFrame = (draw) => window.setTimeout(() => draw(performance.now()), everyMs);
       window.cancelAnimationFrame = (frame) => window.clearTimeout(frame);
     }, 1_000 / FRAMES_A_SECOND);
     const page = await context.newPage();
+    await prepare?.(page);
     await page.goto(url);
     return page;
   }

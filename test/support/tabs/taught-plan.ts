@@ -4,7 +4,7 @@ import type { Teacher } from './teacher.ts';
 /** Teaches a plan as a teacher with a clicker does. */
 
 /** The longest lab takes a little more than a minute. */
-const ROUND_MS = 150_000;
+export const ROUND_MS = 150_000;
 
 interface PlanState {
   readonly at: number;

@@ -1,6 +1,6 @@
-import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
+import type { Browser, BrowserContextOptions, Page, Worker } from 'playwright-core';
 import type { TeacherConsole } from '#client/session/teacher/console-teacher.ts';
-import { Student, type Classroom } from './classroom.ts';
+import { Student, type Classroom, type Prepare } from './classroom.ts';
 import { NAMING_HELPER } from '../browsers/browser.ts';
 import { until } from '../until.ts';
 
@@ -17,8 +17,8 @@ export class Teacher {
   }
 
   /** Resolves when the page has joined the room. */
-  static async of(classroom: Classroom): Promise<Teacher> {
-    return new Teacher(await classroom.teach()).#joined();
+  static async of(classroom: Classroom, prepare?: Prepare): Promise<Teacher> {
+    return new Teacher(await classroom.teach(classroom.teachUrl, prepare)).#joined();
   }
 
   /** The same with a page that draws every frame, as on a teacher's own computer. */
@@ -79,12 +79,16 @@ export class Teacher {
   }
 }
 
+export function classmatesWorkerOf(page: Page): Promise<Worker> {
+  return until(() => page.workers().find((each) => each.url().includes('classmates-worker')), {
+    what: 'the worker of the simulated students',
+  });
+}
+
 /** The first `count` simulated students of a page. */
 export async function classmatesIn(page: Page, count: number): Promise<Student[]> {
   if (count === 0) return [];
-  const worker = await until(() => page.workers().find((each) => each.url().includes('classmates-worker')), {
-    what: 'the worker of the simulated students',
-  });
+  const worker = await classmatesWorkerOf(page);
   await worker.evaluate(NAMING_HELPER);
   return Array.from({ length: count }, (_, seat) => new Student(page, { worker, seat }));
 }

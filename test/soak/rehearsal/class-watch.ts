@@ -1,0 +1,112 @@
+import type { JSHandle } from 'playwright-core';
+import { fetchLab } from '#client/session/guarded-lab.ts';
+import { scriptOf } from '#src/lab-kit/director.ts';
+import type { Lesson } from '#src/room/lesson/lesson.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import { classmatesWorkerOf, type Teacher } from '../../support/tabs/teacher.ts';
+import { awaitedInRound, roundStateOf, type Wait } from './waits.ts';
+
+/** The class at one moment. */
+export interface Glance {
+  /** The index of the plan's step. */
+  readonly at: number;
+  /** What the key will do. Null once the plan is over. */
+  readonly next: string | null;
+  /** The page is still carrying out the last key. */
+  readonly isBusy: boolean;
+  readonly lesson: Lesson | null;
+  /** The class writes on the board, passes notes or the like. */
+  readonly isFreePlay: boolean;
+  /** How many answers the projector is still waiting for. */
+  readonly missingAnswers: number;
+  readonly wait: Wait | null;
+}
+
+/** Sees what the teacher's page knows, and also what it can't know: who is asleep. */
+export class ClassWatch {
+  readonly #teacher: Teacher;
+  readonly #sleepingPhones: () => readonly NodeId[];
+  /** The page's events that have been fetched. */
+  #fetched: Promise<JSHandle<WeakSet<TraceEvent>>> | null = null;
+  /** Those that a `RoundState` reads. A plan has few enough to keep them all. */
+  readonly #events: TraceEvent[] = [];
+  /** It also keeps the names of those who have left. */
+  readonly #names = new Map<NodeId, string>();
+
+  constructor(teacher: Teacher, sleepingPhones: () => readonly NodeId[]) {
+    this.#teacher = teacher;
+    this.#sleepingPhones = sleepingPhones;
+  }
+
+  /** Whether the teacher's page had such a note from this node at the last glance. */
+  hasNote(node: NodeId, kind: string, fields: object, since: number): boolean {
+    return this.#events.some(
+      (event) =>
+        event.type === 'note' &&
+        event.node === node &&
+        event.kind === kind &&
+        event.at >= since &&
+        Object.entries(fields).every(([field, value]) => event.detail[field] === value),
+    );
+  }
+
+  async glance(): Promise<Glance> {
+    const { page } = this.#teacher;
+    const fetched = await (this.#fetched ??= page.evaluateHandle(() => new WeakSet<TraceEvent>()));
+    const { nodes, news, ...shown } = await page.evaluate(readTeachersPage, fetched);
+    const { next, lesson, isBusy, missingAnswers } = shown;
+    this.#events.push(...news);
+    const sleepers = [...this.#sleepingPhones(), ...(await this.#sleepingClassmates())];
+    for (const { id, name } of nodes) this.#names.set(id, name);
+
+    const absences = new Map<NodeId, string>();
+    for (const id of new Set([...nodes.map((node) => node.id), ...(lesson?.groups.flat() ?? [])])) {
+      const node = nodes.find((each) => each.id === id);
+      if (sleepers.includes(id)) absences.set(id, 'asleep');
+      else if (!node?.present) absences.set(id, 'gone');
+      else if (node.state === 'joining') absences.set(id, 'still arriving');
+    }
+    const absent = [...absences.keys()];
+    const waitOf = (what: string, awaited: readonly NodeId[]): Wait | null =>
+      awaited.length === 0 ? null : { what, whom: awaited.map((id) => `${this.#names.get(id)} (${absences.get(id)})`) };
+
+    const lab = lesson?.lab ? await fetchLab(lesson.lab) : null;
+    let wait: Wait | null = null;
+    if (lab && lesson?.phase === 'play') {
+      const isQuiet = !news.some(({ type }) => type === 'note');
+      const { label } = scriptOf(lab, lesson.settings)[lesson.step]!;
+      wait = waitOf(`The round, at ‘${label}’,`, awaitedInRound(lab, lesson, this.#events, absent, isQuiet));
+    } else if (isBusy) wait = waitOf(`‘${next}’`, absent);
+    else if (lab && lesson?.phase === 'ask') {
+      const answers = roundStateOf(lab, lesson, this.#events).answers(lesson.question?.answers ?? []);
+      const silent = nodes.map(({ id }) => id).filter((id) => !answers.has(id));
+      const awaited = silent.filter((id) => absences.has(id));
+      // A projector that leaves the absent out of its count isn't waiting for them.
+      if (missingAnswers > silent.length - awaited.length) wait = waitOf('The question', awaited);
+    }
+    return { ...shown, wait };
+  }
+
+  async #sleepingClassmates(): Promise<NodeId[]> {
+    return (await classmatesWorkerOf(this.#teacher.page)).evaluate<NodeId[]>('sleepers');
+  }
+}
+
+/** Runs in the teacher's page, and reads everything at the same moment. */
+async function readTeachersPage(fetched: WeakSet<TraceEvent>) {
+  const { teacher, trace } = window.netsplit!;
+  const { at, next } = (await teacher!.plan())!;
+  const { nodes, choices } = teacher!.observe();
+  const lesson = choices.lesson?.lab ? choices.lesson : null;
+  const news = trace({ limit: Infinity }).filter(
+    (event) =>
+      (event.type === 'note' ? event.protocol === lesson?.lab : /^(start|crash|pause|resume)$/.test(event.type)) &&
+      !fetched.has(event),
+  );
+  for (const event of news) fetched.add(event);
+  const [, answered = 0, of = 0] = document.querySelector('p.count')?.textContent?.match(/(\d+)\s+of (\d+)/) ?? [];
+  const isBusy = document.querySelector('[aria-label="The plan"] [aria-busy="true"]') !== null;
+  const isFreePlay = lesson === null && choices.watching !== null;
+  return { at, next, lesson, nodes, news, isBusy, isFreePlay, missingAnswers: Number(of) - Number(answered) };
+}

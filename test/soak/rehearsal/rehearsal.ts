@@ -1,0 +1,50 @@
+import { readFile } from 'node:fs/promises';
+import { join, parse } from 'node:path';
+import { UsageError } from '#cli/usage.ts';
+import { CLASS_SIZES } from '#client/session/classmates/settings.ts';
+import { BUNDLED_PLANS, type BundledPlan } from '#src/plans/bundled.ts';
+import { planInFile } from '#src/plans/plan-file.ts';
+import { REPOSITORY } from '../../support/repository.ts';
+import { Classroom } from '../../support/tabs/classroom.ts';
+import { none, type Soak, told } from '../soak.ts';
+import { saveContactSheet } from './contact-sheet.ts';
+import { RehearsedClass } from './rehearsed-class.ts';
+import { countsOf, type Report } from './report.ts';
+
+const DEFAULT_PLAN = 'first-lesson';
+
+/** A plan is taught with one key to a class that behaves like a real one. What would the teacher have to put up with? */
+export const rehearsal: Soak = async ({ plan: wanted, tell }) => {
+  const { name, plan } = await planNamed(wanted ?? DEFAULT_PLAN);
+  tell(`Rehearsing ‘${plan.title}’ with ${CLASS_SIZES.class} students.`);
+  const classroom = await Classroom.open({ isInsecure: true });
+  let report: Report;
+  try {
+    const rehearsed = await RehearsedClass.gather(classroom, CLASS_SIZES.class);
+    report = await rehearsed.teach(plan, (step) => tell(`\n${step}`));
+  } finally {
+    await classroom.close();
+  }
+  if (report.failure !== null) tell(`\n${report.failure}`);
+  const folder = join(REPOSITORY, 'rehearsals', name);
+  await saveContactSheet(report, folder);
+  tell(`\nThe contact sheet is ${join(folder, 'index.html')}. Its pictures and report.txt are beside it.\n`);
+  return [
+    ...countsOf(report).map(({ title, count }) => told(title, count)),
+    none('stopped before the end of the plan', Number(report.failure !== null)),
+  ];
+};
+
+/** @param wanted the name of a bundled plan, or the path of a plan's file */
+export async function planNamed(wanted: string): Promise<BundledPlan> {
+  const bundled = BUNDLED_PLANS.find(({ name }) => name === wanted);
+  if (bundled) return bundled;
+  const text = await readFile(wanted, 'utf8').catch(() => {
+    const names = BUNDLED_PLANS.map(({ name }) => name).join(', ');
+    throw new UsageError(`'${wanted}' is neither a file nor a bundled plan. These are bundled: ${names}`);
+  });
+  const opened = await planInFile(text);
+  if ('problem' in opened) throw new UsageError(`${wanted}: ${opened.problem}`);
+  // The prefix keeps its pictures apart from those of a bundled plan with the same name.
+  return { name: `file-${parse(wanted).name}`, plan: opened.plan };
+}

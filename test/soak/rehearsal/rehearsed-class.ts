@@ -1,0 +1,278 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Page } from 'playwright-core';
+import { PAUSES } from '#client/session/classmates/behaviour.ts';
+import { type Plan, titleOf } from '#src/plans/plan.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
+import { Phone } from '../../support/phones/phone.ts';
+import { type Classroom, Student } from '../../support/tabs/classroom.ts';
+import { press } from '../../support/tabs/press.ts';
+import { ROUND_MS } from '../../support/tabs/taught-plan.ts';
+import { Teacher } from '../../support/tabs/teacher.ts';
+import { shoot } from './camera.ts';
+import { ClassWatch, type Glance } from './class-watch.ts';
+import { type Naps, PHONE_KINDS, PhoneStudent } from './phone-student.ts';
+import { inSeconds, type Report, StepReport } from './report.ts';
+import { MAX_WAIT_MS, WaitTimer } from './waits.ts';
+
+/** How long the teacher and the sleepy phone take for things. */
+export interface Pace extends Naps {
+  /** For a screen that is only read. */
+  readonly readMs: Milliseconds;
+  /** For the class to write, or to pass notes. */
+  readonly freePlayMs: Milliseconds;
+  /** For missing answers and choices. Then the teacher goes on without them. */
+  readonly patienceMs: Milliseconds;
+  /** Then the teacher ends a round. */
+  readonly roundMs: Milliseconds;
+}
+
+/** Brisker than a real lesson, in which the teacher also talks. */
+export const USUAL_PACE: Pace = {
+  readMs: 4_000,
+  freePlayMs: PAUSES.beforeErasing[0],
+  patienceMs: 2 * MAX_WAIT_MS,
+  roundMs: ROUND_MS,
+  awakeMs: 60_000,
+  asleepMs: 20_000,
+};
+
+const PROJECTOR = { width: 1280, height: 720 };
+
+const GLANCE_EVERY_MS: Milliseconds = 500;
+
+/** By then, a round has usually got beyond its first step. */
+const ROUND_PICTURE_AFTER_MS: Milliseconds = 10_000;
+
+/** A key that has had no effect by then, on a page that isn't busy, is pressed again. */
+const KEY_COUNTS_WITHIN_MS: Milliseconds = 5_000;
+
+/** After this many new starts of a round that can't finish, the teacher closes the lab. */
+const MAX_STARTS_OVER = 2;
+
+/** Enough for a round and its new starts. A step that takes longer ends the rehearsal, whatever hangs. */
+const MAX_STEP_MS: Milliseconds = (MAX_STARTS_OVER + 2) * ROUND_MS;
+
+/** What the key says while a round runs. */
+const KEY = { endEarly: 'End it now', stopWaiting: 'Go on without waiting', startOver: 'Start over' } as const;
+
+const isRunning = ({ next }: Glance) => next === KEY.endEarly || next === KEY.stopWaiting;
+
+/** Differs whenever the lesson has moved on. */
+const sceneOf = (glance: Glance) =>
+  [glance.at, glance.lesson?.number, glance.lesson?.phase, isRunning(glance) || glance.next].join();
+
+/** A teacher with a clicker, three students on phones, and simulated ones with habits. */
+export class RehearsedClass {
+  readonly teacher: Teacher;
+  readonly students: readonly PhoneStudent[];
+  readonly #pace: Pace;
+  /** Those of the teacher's page include its worker's. */
+  readonly #errors: readonly { readonly page: string; readonly all: () => readonly string[]; reported: number }[];
+  readonly #watch: ClassWatch;
+  readonly #waits = new WaitTimer();
+  readonly #steps = [new StepReport(0, 'The class arrives')];
+  readonly #ending = new AbortController();
+  #latest: Glance | null = null;
+  /** The last step in which the teacher has healed a split. */
+  #healedStep: number | null = null;
+
+  private constructor(teacher: Teacher, teachersErrors: string[], students: readonly PhoneStudent[], pace: Pace) {
+    this.teacher = teacher;
+    this.students = students;
+    this.#pace = pace;
+    this.#errors = [
+      { page: 'The teacher’s page', all: () => teachersErrors, reported: 0 },
+      ...students.map(({ kind, phone }) => ({ page: `The ${kind} phone`, all: () => phone.errors, reported: 0 })),
+    ];
+    this.#watch = new ClassWatch(teacher, () => students.filter(({ isAsleep }) => isAsleep).map(({ id }) => id));
+  }
+
+  /** Resolves once all but the latecomers are there. @param size counts the three on phones */
+  static async gather(classroom: Classroom, size: number, pace = USUAL_PACE): Promise<RehearsedClass> {
+    let errors: string[] = [];
+    const teacher = await Teacher.of(classroom, (page: Page) => {
+      ({ errors } = new Student(page));
+      return page.setViewportSize(PROJECTOR);
+    });
+    const students: PhoneStudent[] = [];
+    for (const kind of PHONE_KINDS)
+      students.push(await PhoneStudent.join(kind, await Phone.in(classroom.browser), classroom.joinUrl));
+    const joining = teacher.classmates(size - students.length, { alive: true, habits: true });
+    await withinStepLimit(joining, 'The simulated students didn’t join');
+    return new RehearsedClass(teacher, errors, students, pace);
+  }
+
+  /** It never rejects: if the plan can't be taught to its end, the report has the steps until then, and says why. */
+  async teach(plan: Plan, onStep: (step: StepReport) => void = () => {}): Promise<Report> {
+    const titles = [...plan.steps.map(titleOf), 'The plan is over'];
+    let failure: string | null = null;
+    const endStep = () => {
+      this.#noteWait(this.#waits.end());
+      this.#noteErrors();
+      this.#step.end();
+      onStep(this.#step);
+    };
+    try {
+      await this.teacher.callConsole('plan', [plan]);
+      this.#latest = await this.#watch.glance();
+      const background = Promise.race([this.#keepWatching(), ...this.students.map((each) => this.#attend(each))]);
+      for (const [index, title] of [...titles, null].entries()) {
+        await withinStepLimit(Promise.race([this.#teachStep(index - 1), background]), 'It didn’t end');
+        if (title === null) break;
+        endStep();
+        this.#steps.push(new StepReport(index + 1, title));
+      }
+    } catch (error) {
+      failure = `The rehearsal stopped in step ${this.#step.number}. ${String(error)}`;
+    }
+    this.#ending.abort();
+    endStep();
+    return { title: plan.title, steps: this.#steps, failure };
+  }
+
+  get #step(): StepReport {
+    return this.#steps.at(-1)!;
+  }
+
+  get #now(): Glance {
+    return this.#latest!;
+  }
+
+  #attend(student: PhoneStudent): Promise<never> {
+    const surroundings = {
+      watch: this.#watch,
+      scene: () => (this.#isTimeToWrite ? sceneOf(this.#now) : null),
+      reportLostTap: (sentence: string) => this.#step.add('tap', sentence),
+    };
+    return student.attend(surroundings, this.#pace, this.#ending.signal);
+  }
+
+  /** After a heal, the class reads what has become of its words. */
+  get #isTimeToWrite(): boolean {
+    const { at, isFreePlay, lesson } = this.#now;
+    return isFreePlay ? at !== this.#healedStep : lesson?.phase === 'play';
+  }
+
+  async #keepWatching(): Promise<never> {
+    for (;;) {
+      await delay(GLANCE_EVERY_MS, null, { signal: this.#ending.signal });
+      this.#latest = await this.#watch.glance();
+      this.#noteWait(this.#waits.see(this.#latest.wait, performance.now()));
+      this.#noteErrors();
+    }
+  }
+
+  #noteWait(sentence: string | null): void {
+    if (sentence !== null) this.#step.add('wait', sentence);
+  }
+
+  #noteErrors(): void {
+    for (const source of this.#errors)
+      for (const error of source.all().slice(source.reported)) {
+        this.#step.add('error', `${source.page}: ${error}`);
+        source.reported += 1;
+      }
+  }
+
+  /** Resolves once the plan has left this step, or is over. */
+  async #teachStep(index: number): Promise<void> {
+    let startsOver = 0;
+    while (this.#now.at === index) {
+      const glance = this.#now;
+      if (isRunning(glance)) await this.#watchRound();
+      else if (glance.next === KEY.startOver) {
+        const givesUp = ++startsOver > MAX_STARTS_OVER;
+        const remedy = givesUp ? 'closed the lab, which the key can’t do' : 'started over';
+        this.#step.add('stuck', `The round couldn’t finish without somebody who had left. The teacher ${remedy}.`);
+        await this.#takePicture('The round can’t finish');
+        await this.#moveOn(glance, givesUp ? () => press(this.teacher.page, 'Close the lab') : undefined);
+      } else {
+        await this.#letClassWork(glance);
+        await this.#takePicture(glance.next === null ? 'The end' : `Before ‘${glance.next}’`);
+        if (glance.next === null) return;
+        await this.#moveOn(glance);
+      }
+    }
+  }
+
+  async #letClassWork({ lesson, isFreePlay }: Glance): Promise<void> {
+    const { readMs, freePlayMs, patienceMs } = this.#pace;
+    await delay(isFreePlay ? freePlayMs : readMs, null, { signal: this.#ending.signal });
+    if (lesson?.phase === 'ask') await this.#waitUntil(() => this.#now.missingAnswers === 0, patienceMs - readMs);
+  }
+
+  /** Resolves once the round has ended, in whatever way. */
+  async #watchRound(): Promise<void> {
+    const { patienceMs, roundMs } = this.#pace;
+    const round = this.#now;
+    const hasEnded = () => sceneOf(this.#now) !== sceneOf(round);
+    const offersToGoOn = () => this.#now.next === KEY.stopWaiting;
+    const endAt = performance.now() + roundMs;
+    const timeLeftMs = () => endAt - performance.now();
+
+    if (await this.#waitUntil(hasEnded, ROUND_PICTURE_AFTER_MS)) return;
+    await this.#takePicture('The round runs');
+    while (timeLeftMs() > 0 && !hasEnded()) {
+      await this.#waitUntil(() => hasEnded() || offersToGoOn(), timeLeftMs());
+      if (await this.#waitUntil(() => !offersToGoOn(), Math.min(patienceMs, timeLeftMs()))) continue;
+      await this.#takePicture(`Before ‘${KEY.stopWaiting}’`);
+      if (offersToGoOn()) await this.#pressKey();
+      await this.#waitUntil(() => !offersToGoOn(), KEY_COUNTS_WITHIN_MS);
+    }
+    if (hasEnded()) return;
+
+    this.#step.add('stuck', `The round was still running after ${inSeconds(roundMs)}, so the teacher ended it.`);
+    await this.#takePicture('The round doesn’t end');
+    // The first press only asks whether the teacher means it. If somebody has to choose, it doesn't even do that.
+    await this.#moveOn(round, async () => {
+      await (offersToGoOn() ? press(this.teacher.page, KEY.endEarly) : this.#pressKey().then(() => this.#pressKey()));
+    });
+  }
+
+  /** Presses the key until the lesson has moved on from this scene. */
+  async #moveOn(from: Glance, act = () => this.#pressKey()): Promise<void> {
+    const hasMoved = () => sceneOf(this.#now) !== sceneOf(from);
+    while (!hasMoved()) {
+      if (from.next === 'Heal') this.#healedStep = from.at;
+      await act();
+      await this.#waitUntil(hasMoved, KEY_COUNTS_WITHIN_MS);
+      await this.#waitUntil(() => !this.#now.isBusy, Infinity);
+      // The page may learn of its own change a moment after it has stopped being busy.
+      if (!(await this.#waitUntil(hasMoved, KEY_COUNTS_WITHIN_MS)))
+        this.#step.add('tap', `The teacher pressed the key for ‘${from.next}’, and nothing happened.`);
+    }
+  }
+
+  #pressKey(): Promise<void> {
+    return this.teacher.page.keyboard.press('PageDown');
+  }
+
+  /** @returns whether it came true in time */
+  async #waitUntil(isTrue: () => boolean, withinMs: Milliseconds): Promise<boolean> {
+    const giveUpAt = performance.now() + withinMs;
+    while (!isTrue() && performance.now() < giveUpAt)
+      await delay(GLANCE_EVERY_MS, null, { signal: this.#ending.signal });
+    return isTrue();
+  }
+
+  /** Of the first phone, which never sleeps. */
+  async #takePicture(caption: string): Promise<void> {
+    const step = this.#step;
+    const at = inSeconds(step.elapsedMs);
+    const [projector, phone] = await Promise.all([
+      shoot(this.teacher.page, 'projector'),
+      shoot(this.students[0]!.phone.page, 'phone'),
+    ]);
+    const picture = { caption: `${caption}, at ${at}`, projector: projector.png, phone: phone.png };
+    step.addPicture(picture, [...projector.faults, ...phone.faults]);
+  }
+}
+
+/** A page that hangs never answers Playwright, so only a timer out here can end the wait. */
+async function withinStepLimit<Result>(work: Promise<Result>, otherwise: string): Promise<Result> {
+  const done = new AbortController();
+  const limit = delay(MAX_STEP_MS, null, { signal: done.signal }).then(() => {
+    throw new Error(`${otherwise} within ${inSeconds(MAX_STEP_MS)}.`);
+  });
+  return Promise.race([work, limit]).finally(() => done.abort());
+}

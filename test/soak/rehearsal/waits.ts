@@ -1,0 +1,91 @@
+import { nextMove } from '#src/lab-kit/director.ts';
+import type { AnyLab } from '#src/lab-kit/lab.ts';
+import { RoundState } from '#src/lab-kit/round.ts';
+import type { Lesson } from '#src/room/lesson/lesson.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { inSeconds } from './report.ts';
+
+/** A class notices a longer wait, and begins to talk. */
+export const MAX_WAIT_MS: Milliseconds = 10_000;
+
+/** The class is held up by people who aren't there. */
+export interface Wait {
+  /** Such as 'The question'. */
+  readonly what: string;
+  /** Such as 'Otter (asleep)'. */
+  readonly whom: readonly string[];
+}
+
+/** A late report from somebody else interrupts a wait for a moment. A shorter gap than this doesn't end it. */
+const MAX_GAP_MS: Milliseconds = 2_000;
+
+interface RunningWait {
+  readonly what: string;
+  readonly since: Milliseconds;
+  lastSeenAt: Milliseconds;
+  /** How long it has waited for each. */
+  readonly shares: Map<string, Milliseconds>;
+}
+
+/** Times one wait after the other. A wait lasts for as long as the same thing waits, whoever it's waiting for. */
+export class WaitTimer {
+  #current: RunningWait | null = null;
+
+  /**
+   * @param wait null if nothing waits now
+   * @returns a sentence if this ends a wait that was too long
+   */
+  see(wait: Wait | null, now: Milliseconds): string | null {
+    if (wait === null) return this.#current && now - this.#current.lastSeenAt > MAX_GAP_MS ? this.end() : null;
+    const sentence = this.#current?.what === wait.what ? null : this.end();
+    const current = (this.#current ??= { what: wait.what, since: now, lastSeenAt: now, shares: new Map() });
+    for (const name of wait.whom) current.shares.set(name, (current.shares.get(name) ?? 0) + now - current.lastSeenAt);
+    current.lastSeenAt = now;
+    return sentence;
+  }
+
+  /** @returns a sentence if the wait was too long */
+  end(): string | null {
+    const ended = this.#current;
+    this.#current = null;
+    if (ended === null || ended.lastSeenAt - ended.since <= MAX_WAIT_MS) return null;
+    const shares = [...ended.shares].sort(([, a], [, b]) => b - a).map(([name, ms]) => `${inSeconds(ms)} for ${name}`);
+    return `${ended.what} waited ${inSeconds(ended.lastSeenAt - ended.since)}: ${shares.join(', ')}.`;
+  }
+}
+
+export function roundStateOf(lab: AnyLab, lesson: Lesson, events: readonly TraceEvent[]): RoundState {
+  const state = new RoundState(lab, lesson);
+  for (const event of events) state.add(event);
+  return state;
+}
+
+/**
+ * Which of the `absent` hold up a round. A player who sleeps while the others are busy holds up nobody.
+ *
+ * @param isQuiet nobody has reported anything since the last look
+ */
+export function awaitedInRound(
+  lab: AnyLab,
+  lesson: Lesson,
+  events: readonly TraceEvent[],
+  absent: readonly NodeId[],
+  isQuiet: boolean,
+): readonly NodeId[] {
+  const state = roundStateOf(lab, lesson, events);
+  const players = absent.filter((id) => lesson.groups.flat().includes(id) && !state.gone.includes(id));
+  if (players.length === 0) return [];
+
+  const choosers = state.open.map(({ id }) => id);
+  if (choosers.length > 0 && choosers.every((id) => players.includes(id))) return [...new Set(choosers)];
+
+  const goesOn = () => {
+    const { isOver, progress } = nextMove(lab, lesson.settings, lesson, state);
+    return isOver || progress.step > lesson.step;
+  };
+  if (goesOn()) return [];
+  for (const id of players) state.leave(id);
+  // Those who wait for a sleeper's message haven't finished either. They only show it by having nothing to report.
+  return goesOn() || (isQuiet && choosers.length === 0) ? players : [];
+}
