@@ -75,8 +75,9 @@ async function measure({ count, webrtc, writes }: (typeof CLASSES)[Kind]): Promi
       'the first words',
       async ({ board }) => Object.values(await board.state('crdt')).length > 0,
     );
-    const panels = await page.getByRole('group', { name: 'Beside the stage' }).getByRole('button').all();
-    return { linkedMs, clicksMs: await timeClicks(page, panels, allHaveWritten(classmates[0]!, count)) };
+    // It stays in its place, and leaves the board in sight.
+    const control = page.getByRole('switch', { name: 'Students may unplug each other' });
+    return { linkedMs, clicksMs: await timeClicks(page, [control], allHaveWritten(classmates[0]!, count)) };
   } finally {
     await classroom.close();
   }
