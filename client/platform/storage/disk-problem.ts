@@ -4,7 +4,7 @@ export type DiskProblem =
   /** The database didn't open in time. */
   | 'blocked'
   | 'full'
-  /** A read or write failed, or the browser closed the database. */
+  /** A read or write failed, and opening the database again didn't help. */
   | 'broken';
 
 export class DiskFailure extends Error {

@@ -19,12 +19,18 @@ interface Schema extends DBSchema {
   entries: { key: string; value: Entry };
 }
 
+type Database = IDBPDatabase<Schema>;
+
 /**
  * A node's disk in IndexedDB. Only one transaction runs at a time; everything written during it goes into the next one.
- * So batches become durable in order, each as a whole, and a slow disk gets fewer, larger ones.
+ * So batches become durable in order, each as a whole, and a slow disk gets fewer, larger ones. README.md has DISK-1
+ * and DISK-2.
  */
 export class TabDisk implements Disk {
-  #database: IDBPDatabase<Schema>;
+  #database: Database;
+  /** Settles once the last read or write has ended, including its second try. */
+  #lastUse: Promise<unknown> = Promise.resolve();
+  readonly #timers: Timers;
   #onLost: (problem: DiskProblem) => void;
   #loaded: [string, Json][] = [];
   #orders = new Map<string, number>();
@@ -36,8 +42,9 @@ export class TabDisk implements Disk {
   #writing = false;
   #isClosed = false;
 
-  private constructor(database: IDBPDatabase<Schema>, onLost: (problem: DiskProblem) => void) {
+  private constructor(database: Database, timers: Timers, onLost: (problem: DiskProblem) => void) {
     this.#database = database;
+    this.#timers = timers;
     this.#onLost = onLost;
   }
 
@@ -47,12 +54,9 @@ export class TabDisk implements Disk {
    */
   static async open(name: string, timers: Timers, onLost: (problem: DiskProblem) => void): Promise<TabDisk> {
     const database = await openWithTimeout(timers, () =>
-      openDB<Schema>(name, 1, {
-        upgrade: (created) => void created.createObjectStore('entries'),
-        terminated: () => disk.#fail('broken'),
-      }),
+      openDB<Schema>(name, 1, { upgrade: (created) => void created.createObjectStore('entries') }),
     );
-    const disk = new TabDisk(database, onLost);
+    const disk = new TabDisk(database, timers, onLost);
     await disk.reset(true);
     return disk;
   }
@@ -72,10 +76,11 @@ export class TabDisk implements Disk {
     this.#queued.clear();
     this.#waiting = [];
     try {
-      // IndexedDB runs transactions in order, so this waits for a write in progress.
-      if (!keep) await this.#database.clear('entries');
-      const { store, done } = this.#database.transaction('entries');
-      const [keys, entries] = await Promise.all([store.getAllKeys(), store.getAll(), done]);
+      const [keys, entries] = await this.#use(async (database) => {
+        if (!keep) await database.clear('entries');
+        const { store, done } = database.transaction('entries');
+        return Promise.all([store.getAllKeys(), store.getAll(), done]);
+      });
       this.#adoptEntries(keys, entries);
     } catch (error) {
       this.close();
@@ -113,7 +118,7 @@ export class TabDisk implements Disk {
     this.#queued = new Map();
     this.#waiting = [];
     this.#writing = true;
-    this.#commit(writes).then(
+    this.#use((database) => commit(database, writes)).then(
       () => {
         this.#writing = false;
         try {
@@ -126,13 +131,37 @@ export class TabDisk implements Disk {
     );
   }
 
-  async #commit(writes: ReadonlyMap<string, Entry | undefined>): Promise<void> {
-    const transaction = this.#database.transaction('entries', 'readwrite', { durability: 'strict' });
-    const requests = [...writes].map(([key, entry]) =>
-      entry === undefined ? transaction.store.delete(key) : transaction.store.put(entry, key),
-    );
-    transaction.commit();
-    await Promise.all([...requests, transaction.done]);
+  /**
+   * Uses the database once all earlier uses have ended. Safari closes the databases of a tab in the background, so after
+   * a failure it's opened again, and `act` runs a second time. That must do no harm.
+   */
+  #use<Result>(act: (database: Database) => Promise<Result>): Promise<Result> {
+    const use = this.#lastUse.then(async () => {
+      try {
+        return await act(this.#database);
+      } catch (error) {
+        if (this.#isClosed || diskProblemOf(error) !== 'broken') throw error;
+        await this.#reopen();
+        return act(this.#database);
+      }
+    });
+    this.#lastUse = use.catch(() => {});
+    return use;
+  }
+
+  async #reopen(): Promise<void> {
+    const { name } = this.#database;
+    this.#database.close();
+    this.#database = await openWithTimeout(this.#timers, () =>
+      // If it has to be created, it was deleted. A new one would pretend that the node had never written anything.
+      openDB<Schema>(name, 1, {
+        upgrade(_created, _from, _to, creation) {
+          creation.done.catch(() => {});
+          creation.abort();
+        },
+      }),
+    ).catch(() => Promise.reject(new DiskFailure('broken')));
+    if (this.#isClosed) this.#database.close();
   }
 
   #fail(problem: DiskProblem): void {
@@ -142,10 +171,16 @@ export class TabDisk implements Disk {
   }
 }
 
-async function openWithTimeout(
-  timers: Timers,
-  open: () => Promise<IDBPDatabase<Schema>>,
-): Promise<IDBPDatabase<Schema>> {
+async function commit(database: Database, writes: ReadonlyMap<string, Entry | undefined>): Promise<void> {
+  const transaction = database.transaction('entries', 'readwrite', { durability: 'strict' });
+  const requests = [...writes].map(([key, entry]) =>
+    entry === undefined ? transaction.store.delete(key) : transaction.store.put(entry, key),
+  );
+  transaction.commit();
+  await Promise.all([...requests, transaction.done]);
+}
+
+async function openWithTimeout(timers: Timers, open: () => Promise<Database>): Promise<Database> {
   let late = false;
   return new Promise((resolve, reject) => {
     const cancel = timers.after(OPEN_TIMEOUT_MS, () => {

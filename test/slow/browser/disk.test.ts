@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { MAX_KEPT_DISKS } from '#client/platform/storage/tab-disk.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
 import { testNodeId } from '../../support/node-ids.ts';
+import { Phone } from '../../support/phones/phone.ts';
 import { holds } from '../../support/until.ts';
 import { served } from '../../support/bare-pages/serve.ts';
 
@@ -46,6 +47,25 @@ describe('a node whose browser keeps nothing', () => {
     );
     await student.is('joined');
     expect(await student.call('disk')).toEqual({ state: 'none', trouble: 'blocked' });
+    await student.page.context().close();
+  });
+
+  test('DISK-1 that closes its database in the background: the node goes on, and what it writes is kept', async () => {
+    const phone = await Phone.in(classroom.browser);
+    await phone.scan(classroom.joinUrl);
+    const { student } = phone;
+    await student.is('joined');
+    await student.run(({ board }) => board.set('colour', 'red'));
+    await phone.loseDatabases();
+    await student.run(({ board }) => board.set('colour', 'green'));
+    // An edit only leaves its node once it's on the disk.
+    await witness.until('the edit', async ({ board }) => (await board.state('crdt'))['colour'] === 'green');
+    expect([await student.call('disk'), (await student.call('self')).incarnation]).toEqual([{ state: 'ready' }, 1]);
+
+    await student.call('unplug');
+    await student.call('restart');
+    expect(await student.run(({ board }) => board.state('crdt'))).toMatchObject({ colour: 'green' });
+    expect(await student.call('disk')).toEqual({ state: 'ready' });
     await student.page.context().close();
   });
 
