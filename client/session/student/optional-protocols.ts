@@ -142,7 +142,13 @@ export class OptionalProtocols {
     const isFirst = this.#raft?.node !== node;
     this.#raft = current;
     if (chosen === null) {
-      if (!isFirst) node.dispatch(() => elections.play());
+      if (isFirst) return;
+      const others = this.#tab.roomConnection.mesh.members().filter(({ role }) => role === 'node');
+      node.dispatch(() => {
+        elections.play();
+        // Like a hostile node, a wrong Raft may have left the members unable to elect anybody.
+        elections.afterRemoval(others.map(({ id }) => id));
+      });
       return;
     }
     const within = (act: () => void) => void (this.#raft === current && node.dispatch(act));

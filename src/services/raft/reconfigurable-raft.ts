@@ -154,7 +154,7 @@ export class ReconfigurableRaft implements Protocol<ElectionMessage>, RaftContex
     this.takeover.request();
   }
 
-  /** The teacher has removed a node, and these are the others that are left (CONFIG-12). */
+  /** The teacher has removed a node or a student's Raft, and these are the other nodes (CONFIG-12). */
   afterRemoval(others: readonly NodeId[]): void {
     this.takeover.afterRemoval(others);
   }
