@@ -7,7 +7,7 @@
 type Calls<Handlers> = { readonly [Name in keyof Handlers]: (...args: never[]) => void };
 
 type Port = Pick<MessagePort, 'addEventListener'> & {
-  postMessage(message: unknown, transfer: Transferable[]): void;
+  postMessage(message: unknown, options: StructuredSerializeOptions): void;
   start?(): void;
 };
 
@@ -29,7 +29,7 @@ export function callerOf<Handlers extends Calls<Handlers>>(port: Port): Caller<H
     const last: unknown = given.at(-1);
     const replyTo = typeof last === 'function' ? replyPortFor(last as (...answer: unknown[]) => void) : null;
     const args: unknown[] = replyTo ? given.slice(0, -1) : given;
-    port.postMessage({ name, args, replyTo } satisfies Call, [...args, replyTo].filter(isPort));
+    port.postMessage({ name, args, replyTo } satisfies Call, { transfer: [...args, replyTo].filter(isPort) });
   };
 }
 

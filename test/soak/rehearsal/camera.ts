@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { build, type Rolldown } from 'vite';
-import type { Fault, Screen } from '../../gallery/inspect-page.ts';
+import type { inspectScreen, Fault, Screen } from '../../gallery/inspect-page.ts';
 
 /** A page on a busy machine takes seconds to draw a frame. After this long it hangs. */
 const SHOT_LIMIT_MS = 60_000;
@@ -18,7 +18,9 @@ let inspector: Promise<string> | undefined;
 export async function shoot(page: Page, screen: Screen): Promise<Shot> {
   const script = await (inspector ??= bundledInspector());
   const png = await page.screenshot({ timeout: SHOT_LIMIT_MS, caret: 'initial' });
-  const faults = await page.evaluate<Fault[]>(`(() => { ${script}; return inspector.inspectScreen('${screen}'); })()`);
+  const faults = await page.evaluate<ReturnType<typeof inspectScreen>>(
+    `(() => { ${script}; return inspector.inspectScreen('${screen}'); })()`,
+  );
   return { png, faults: faults.map(({ kind, text }) => ({ kind, text: `${screen}: ${text}` })) };
 }
 
