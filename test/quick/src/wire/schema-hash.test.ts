@@ -77,7 +77,7 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     ],
   ],
   [
-    ...(['links', 15, LINK_VERSION, 'a841222e13807a62'] as const),
+    ...(['links', 16, LINK_VERSION, '6867c0d4f742030d'] as const),
     [linkMessageSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
