@@ -53,7 +53,10 @@
 </div>
 
 <style>
+  /* The lines lie over the picture. Any higher, they would leave no room for its nodes on a small projector. */
   .problems:not(:empty) {
+    max-height: calc(18 * var(--vh));
+    overflow-y: auto;
     padding-block: var(--gap-2);
   }
 
