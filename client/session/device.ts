@@ -1,3 +1,4 @@
+import type { Cancel } from '#src/runtime/host.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { linkToServer } from '../platform/signaling/signaling-client.ts';
 import type { DiskProblem } from '../platform/storage/disk-problem.ts';
@@ -27,7 +28,9 @@ export interface Device {
   openDisk(id: NodeId, onLost: (problem: DiskProblem) => void): Promise<DurableDisk>;
   /** Resolves to a function that makes a sandbox for a student's code. */
   loadSandbox(): Promise<() => CodeRunner>;
+  /** Whether it's a phone or tablet on which the page is hidden. A laptop's tab in the background plays on. */
   readonly mayBeSuspended: () => boolean;
+  onVisibilityChange(listener: () => void): Cancel;
   /** Starts again from nothing, after the identity has been forgotten. */
   startAnew(): void;
 }
@@ -50,6 +53,10 @@ export function tabDevice(room: RoomCode, storageName: string, network = webRtc)
       return () => new Sandbox();
     },
     mayBeSuspended,
+    onVisibilityChange(listener) {
+      document.addEventListener('visibilitychange', listener);
+      return () => document.removeEventListener('visibilitychange', listener);
+    },
     startAnew: () => location.reload(),
   };
 }

@@ -102,7 +102,7 @@ function sameInConstantTime(a: string, b: string): boolean {
 export function present(context: ServerContext, socket: TabSocket, change: Present, reply: AnyReply): void {
   const place = socket.data.place;
   if (!place) return refuse(context, socket, 'not-entered', reply);
-  if (change.unlinked && !place.teacher) return refuse(context, socket, 'not-teacher', reply);
+  if ((change.unlinked || change.asleep) && !place.teacher) return refuse(context, socket, 'not-teacher', reply);
   place.replica.change((room) => room.describe(place.id, change), {
     done: (refusal) => (refusal ? refuse(context, socket, refusal, reply) : reply({ ok: true })),
     refused: () => refuse(context, socket, 'not-saved', reply),

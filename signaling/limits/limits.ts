@@ -47,6 +47,9 @@ export const DEFAULT_LIMITS = {
   /** Enough for a laptop to change its access point, or a phone its network. */
   awayGraceMs: 60 * SECOND,
 
+  /** A phone may stay locked for as long as the teacher talks. */
+  sleepGraceMs: 30 * 60 * SECOND,
+
   /** Enough for the slowest Wi-Fi: a tab joins as soon as its socket opens. */
   enterWithinMs: 10 * SECOND,
 

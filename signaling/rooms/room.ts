@@ -209,10 +209,12 @@ export class Room {
   describe(id: NodeId, change: Present): RefusalCode | null {
     const seat = this.#seats.get(id);
     if (!seat?.member) return null;
-    const { name = seat.member.name, plugged = seat.member.plugged, unlinked = seat.unlinked } = change;
-    if (name === seat.member.name && plugged === seat.member.plugged && unlinked === seat.unlinked) return null;
+    const { name = seat.member.name, plugged = seat.member.plugged } = change;
+    const { unlinked = seat.unlinked, asleep = seat.asleep } = change;
+    const isSameMember = name === seat.member.name && plugged === seat.member.plugged;
+    if (isSameMember && unlinked === seat.unlinked && asleep === seat.asleep) return null;
     const problem = seat.post === 'node' ? problemWithName(name, this.#otherNames(id)) : null;
-    if (problem === null) this.#seat({ ...seat, member: { ...seat.member, name, plugged }, unlinked });
+    if (problem === null) this.#seat({ ...seat, member: { ...seat.member, name, plugged }, unlinked, asleep });
     return problem;
   }
 
@@ -230,8 +232,15 @@ export class Room {
 
   /** `expire` frees the seats of these nodes. */
   expired(now: Milliseconds): NodeId[] {
-    return [...this.#seats.values()]
-      .filter((seat) => !seat.session && now - seat.awaySince >= this.#limits.awayGraceMs)
+    const { awayGraceMs, sleepGraceMs } = this.#limits;
+    const seats = [...this.#seats.values()];
+    // In a full room, somebody who is awake may be waiting for the seat.
+    const hasSpace = this.count('node') < this.#record.capacity;
+    const sleepers = new Set(hasSpace ? seats.flatMap(({ session, asleep = [] }) => (session ? asleep : [])) : []);
+    return seats
+      .filter(
+        ({ id, session, awaySince }) => !session && now - awaySince >= (sleepers.has(id) ? sleepGraceMs : awayGraceMs),
+      )
       .map(({ id }) => id);
   }
 

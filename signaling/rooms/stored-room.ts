@@ -88,6 +88,7 @@ const seatSchema = v.object({
   awaySince: v.number(),
   /** Only a teacher's page has these: the nodes that it has long had no link to, the longest first. */
   unlinked: v.optional(v.array(nodeIdSchema)),
+  asleep: v.optional(v.array(nodeIdSchema)),
 });
 export type Seat = v.InferOutput<typeof seatSchema>;
 

@@ -2,8 +2,8 @@ import type { LinkRule } from '../network/link-rule.ts';
 import type { NodeOrder } from '../network/node-condition.ts';
 import type { Lesson } from '../room/lesson/lesson.ts';
 import type { Json } from '../vocabulary.ts';
-import type { AnyLab, AnyLabTypes, Group, Room, Step } from './lab.ts';
-import type { RoundState } from './round.ts';
+import { type AnyLab, type AnyLabTypes, type Group, isComplete, type Room, type Step } from './lab.ts';
+import type { RoundReports } from './round.ts';
 
 /** Leads a round from its first step to its last one, both in a real class and in the simulator. */
 
@@ -19,7 +19,7 @@ export interface Advance {
   readonly isOver: boolean;
 }
 
-export function nextMove(lab: AnyLab, settings: object, before: Progress, notes: RoundState): Advance {
+export function nextMove(lab: AnyLab, settings: object, before: Progress, notes: RoundReports): Advance {
   const groups = notes.groups();
   const script = scriptOf(lab, settings);
   // A page that was reloaded must get every node's events again, or it would conclude that nothing has happened.
@@ -41,6 +41,21 @@ export const scriptOf = (lab: AnyLab, settings: object): readonly Step<AnyLabTyp
   { label: 'Everybody is here', until: () => true },
   ...lab.script(settings),
 ];
+
+/** Whether a group has nothing left to do. It may be ahead of the others, but not past a step that has yet to act. */
+export const hasFinished = (lab: AnyLab, settings: object, step: number, group: Group<AnyLabTypes>): boolean =>
+  scriptOf(lab, settings)
+    .slice(step)
+    .every(({ does, until }, ahead) => (ahead === 0 || !does) && until(group));
+
+/**
+ * Whether the groups that are left still show what the lab is about. A lab with groups of several sizes compares them,
+ * so it needs one of each.
+ */
+export function canMakeItsPoint(lab: AnyLab, cast: Lesson['groups'], left: readonly Group<AnyLabTypes>[]): boolean {
+  if (lab.groups) return cast.every(({ length }) => left.some((group) => group.length === length));
+  return left.some((group) => !lab.needsEverybody || isComplete(group));
+}
 
 export const linksOf = (lab: AnyLab, groups: readonly Group<AnyLabTypes>[], settings: object): readonly LinkRule[] =>
   groups.flatMap((group) => lab.links?.(group, settings) ?? []);

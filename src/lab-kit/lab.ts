@@ -479,6 +479,11 @@ export interface Lab<T extends LabTypes> {
    * leaves, the round has no result. The default is 1. Use 0 if all are equal.
    */
   readonly reservedRoles?: number;
+  /**
+   * If the whole class is one group: a round that has lost any player would teach something else, so it starts over.
+   * The lab must still have a result without them, because a round doesn't start over for ever.
+   */
+  readonly needsEverybody?: true;
   /** One secret for each node of the group. It must depend on `random`, or anyone could work it out. */
   readonly secrets?: (
     group: readonly NodeId[],

@@ -122,6 +122,9 @@ class NodeRecord {
   cachedView: PlayerView<AnyLabTypes> | null = null;
 }
 
+/** A `RoundState` for those who only read it. */
+export type RoundReports = Pick<RoundState, 'answers' | 'open' | 'of' | 'gone' | 'areReady' | 'groups'>;
+
 /**
  * What is known about a round: the newest value of everything that its nodes have reported. Events may arrive
  * late, twice and in any order. To show any moment, a replay adds the events before it.
@@ -204,6 +207,7 @@ export class RoundState {
 
   /** The room has given up on this node. */
   leave(id: NodeId): void {
+    if (this.goneNodes.has(id)) return;
     this.goneNodes.add(id);
     this.changeCount += 1;
   }
@@ -213,8 +217,9 @@ export class RoundState {
     return this.changeCount;
   }
 
+  /** Sorted, so that two pages that have heard the same agree. */
   get gone(): readonly NodeId[] {
-    return [...this.goneNodes];
+    return [...this.goneNodes].sort();
   }
 
   /** Whether everyone who is still here has started the round. */

@@ -56,7 +56,9 @@ export function applyChange(
   if (isSame && !isHealing) return { ok: true, roomState: before };
 
   const title = titleOfChange(change, before, (id) => nodes.get(id) ?? id);
-  const isOfLesson = change.do === 'choose' && Object.keys(change.choices).join() === 'lesson';
+  // A round on the board begins with a new one.
+  const isOfLesson =
+    change.do === 'choose' && /^(boardEdition,)?lesson$/.test(Object.keys(change.choices).sort().join());
   const since = change.do === 'choose' ? (change.since ?? 0) : 0;
   const version = Math.max(before.version, since) + 1;
   const editedIn = isOfLesson || isSame ? before.editedIn : version;

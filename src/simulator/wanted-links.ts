@@ -46,6 +46,7 @@ export class WantedLinks {
     this.wanted.set(self, new Set());
     const contacts = () => [...this.machines.keys()].filter((id) => id !== self);
     return {
+      classSize: () => this.machines.size,
       contacts,
       choose: (ids) => {
         const before = this.wanted.get(self)!;

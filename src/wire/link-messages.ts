@@ -10,7 +10,7 @@ import { memberSchema, nodeIdSchema, nonceSchema, roomCodeSchema, signalSchema }
  */
 
 /** Raise it with every change of these messages. */
-export const LINK_VERSION = 16;
+export const LINK_VERSION = 17;
 
 /** The space for a batch of events in a management message, without the message's own fields. */
 export const MAX_BATCH_BYTES = 63 * 1024;
@@ -44,6 +44,23 @@ const verdictSchema = v.picklist(['alive', 'suspect', 'dead']);
 const countSchema = v.pipe(v.number(), v.minValue(0));
 
 export const MAX_EVENTS_PER_SECOND = 100_000;
+
+/** The same in a class of any size: a heartbeat is a few bytes, and only goes to observers. */
+export const HEARTBEAT_EVERY_MS = 1_500;
+
+const BROWSERS = [
+  ...(['Safari', 'Chrome', 'Firefox', 'Edge', 'Samsung Internet'] as const),
+  ...(['an app’s own browser', 'another browser'] as const),
+];
+const SYSTEMS = ['iOS', 'Android', 'ChromeOS', 'Windows', 'macOS', 'Linux', 'another system'] as const;
+
+/** Why a link has failed, or the name of an error that the page didn't catch. */
+export const PROBLEM_KINDS = [
+  ...(['unreachable', 'failed', 'no-answer', 'timeout', 'no-route', 'garbage'] as const),
+  ...(['TypeError', 'ReferenceError', 'SyntaxError', 'RangeError', 'QuotaExceededError', 'Error'] as const),
+];
+
+const wholeUpTo = (max: number) => v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(max));
 
 export const linkMessageSchema = v.variant('type', [
   /** The first message in each direction. Frames can only follow it. */
@@ -92,6 +109,21 @@ export const linkMessageSchema = v.variant('type', [
     /** Its verdicts, also on nodes it only knows through others. */
     beliefs: v.pipe(v.array(v.object({ id: nodeIdSchema, verdict: verdictSchema })), v.maxLength(MAX_CAPACITY)),
   }),
+  /** From a node to each observer. `isHidden`: it's on a phone or tablet, and its student can't see it. */
+  v.object({ type: v.literal('heartbeat'), isHidden: v.boolean() }),
+  /** From a node to the teacher's pages: what it runs on, and what has gone wrong there. */
+  v.object({
+    type: v.literal('device'),
+    browser: v.picklist(BROWSERS),
+    /** The browser's major version. 0 if it's unknown. */
+    version: wholeUpTo(999),
+    system: v.picklist(SYSTEMS),
+    linkedAfterMs: wholeUpTo(Number.MAX_SAFE_INTEGER),
+    problems: v.pipe(
+      v.array(v.object({ kind: v.picklist(PROBLEM_KINDS), count: wholeUpTo(Number.MAX_SAFE_INTEGER) })),
+      v.maxLength(PROBLEM_KINDS.length),
+    ),
+  }),
   /** An observer's request for events, at most this many a second. */
   v.object({
     type: v.literal('watch'),
@@ -111,6 +143,10 @@ export type LinkMessage = v.InferOutput<typeof linkMessageSchema>;
 export type Introduce = Extract<LinkMessage, { type: 'introduce' }>;
 export type Introduced = Extract<LinkMessage, { type: 'introduced' }>;
 export type Report = Extract<LinkMessage, { type: 'report' }>;
+export type Heartbeat = Extract<LinkMessage, { type: 'heartbeat' }>;
+export type DeviceReport = Extract<LinkMessage, { type: 'device' }>;
+/** What a node tells observers about itself. */
+export type SelfReport = Report | Heartbeat | DeviceReport;
 export type WatchRequest = Extract<LinkMessage, { type: 'watch' }>;
 
 /** Well above a full room's list of members, or a description with many candidates. */

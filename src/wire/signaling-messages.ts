@@ -17,7 +17,7 @@ import type { RefusalCode } from './refusals.ts';
  */
 
 /** Raise it with every change of these messages. */
-export const SIGNALING_VERSION = 33;
+export const SIGNALING_VERSION = 34;
 
 export const nodeIdSchema = v.custom<NodeId>(isNodeId, 'not a node id');
 export const roomCodeSchema = v.custom<RoomCode>(
@@ -108,6 +108,8 @@ export const presentSchema = v.object({
    * make way for newcomers.
    */
   unlinked: v.optional(v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_CAPACITY))),
+  /** From a teacher's page: the nodes that are asleep. They keep their seats longer. */
+  asleep: v.optional(v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_CAPACITY))),
 });
 export type Present = v.InferOutput<typeof presentSchema>;
 

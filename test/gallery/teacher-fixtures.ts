@@ -157,6 +157,8 @@ export const teacherActions: TeacherActions = {
   remove: agreed,
   end: agreed,
   exportRecording: agreed,
+  fieldReport: () => 'A report.',
   teachUrl: () => 'http://192.168.1.20:4000/r/K7MHTA/teach#0123456789abcdef0123456789abcdef',
+  fieldReport: () => '',
   retry: () => {},
 };

@@ -124,7 +124,9 @@
     ...SPACE_TIME_KEYS.map(({ key, does }) => ({ key, does: `in the picture of time: ${does}` })),
     { key: '?', does: 'this help' },
   ];
-  const LOOKS = ['joined', 'joining', 'isolated', 'unplugged', 'paused', 'crashed', 'unknown'] as const;
+  const LOOKS = ['joined', 'joining', 'isolated', 'unplugged', 'paused', 'asleep', 'crashed', 'unknown'] as const;
+
+  const asleep = $derived(snapshot.nodes.filter(({ state }) => state === 'asleep').length);
 
   // An effect, because it announces changes to screen readers.
   $effect(() => pageState.watchRoster());
@@ -209,6 +211,7 @@
       <Button title="How to join (Q)" onclick={() => (pageState.qrOpen = true)}>
         {site.isShared ? 'Show QR' : 'Join in a second tab'}
       </Button>
+      {#if asleep > 0}<span class="sleepers">{snapshot.nodes.length - asleep} here, {asleep} asleep</span>{/if}
       {#snippet navigation()}
         {#if snapshot.nodes.length > 0}
           <Choice
@@ -333,6 +336,11 @@
 {/if}
 
 <style>
+  .sleepers {
+    font-weight: 700;
+    white-space: nowrap;
+  }
+
   @media (max-width: 599px) {
     .host {
       display: none;

@@ -5,7 +5,7 @@ import { slowdownOf } from '#src/room/choices.ts';
 import { freeName } from '#src/room/identity/names.ts';
 import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { Lane, SendOutcome } from '#src/wire/lane.ts';
-import type { Introduce, Introduced, LinkMessage, Report, WatchRequest } from '#src/wire/link-messages.ts';
+import type { Introduce, Introduced, LinkMessage, SelfReport, WatchRequest } from '#src/wire/link-messages.ts';
 import { MAX_CAPACITY, MAX_OBSERVERS } from '#src/wire/signaling-limits.ts';
 import type { Member, Relay, Signal } from '#src/wire/signaling-messages.ts';
 import type { PeerNetwork } from './connection.ts';
@@ -37,7 +37,7 @@ export interface SignalSender {
   signal(relay: Relay): void;
 }
 
-/** Carries events from nodes to observers. A node is only called with `subscribed`, an observer with the other two. */
+/** Carries events from nodes to observers. Only a node is called with `subscribed`, and only an observer with `eventsReceived`. */
 export interface TelemetryListener {
   linked?(to: NodeId): void;
   subscribed?(via: NodeId, watch: WatchRequest): void;
@@ -56,9 +56,9 @@ export interface MeshOptions {
   readonly signaling: SignalSender;
   /** Called whenever a link or a member changes. That's often, so draw at most once per frame. */
   readonly changed: () => void;
-  /** Whether, with this many contacts, the node will choose its own links instead of linking to all of them. */
-  readonly willChoose?: (contacts: number) => boolean;
-  readonly reported?: (from: NodeId, report: Report) => void;
+  /** Whether, in a class of this size, the node will choose its own links instead of linking to everybody. */
+  readonly willChoose?: (classSize: number) => boolean;
+  readonly reported?: (from: NodeId, report: SelfReport) => void;
   readonly telemetry?: TelemetryListener;
   readonly teacherMessage?: (what: Json) => void;
 }
@@ -124,7 +124,7 @@ export class Mesh implements Transport, Links, LinkOwner {
     for (const id of this.#members.keys()) if (!listed.has(id)) this.markUnlisted(id);
     const updated = members.filter((member) => this.#storeMember(member));
     const { willChoose } = this.#options;
-    if (this.#wanted.chosen === null && this.neighbours().length === 0 && willChoose?.(this.contacts().length))
+    if (this.#wanted.chosen === null && this.neighbours().length === 0 && willChoose?.(this.classSize()))
       this.#wanted.chosen = new Set();
     for (const member of updated) this.#reconcileLink(member);
   }
@@ -239,7 +239,7 @@ export class Mesh implements Transport, Links, LinkOwner {
     this.changed();
   }
 
-  report(report: Report): void {
+  report(report: SelfReport): void {
     this.#sendToAll(report, 'observer');
   }
 
@@ -247,12 +247,12 @@ export class Mesh implements Transport, Links, LinkOwner {
     return [...this.#members.values()];
   }
 
-  get classSize(): number {
+  classSize(): number {
     return [this.#self, ...this.#members.values()].filter(({ role }) => role === 'node').length;
   }
 
   get slowdown(): number {
-    return slowdownOf(this.classSize);
+    return slowdownOf(this.classSize());
   }
 
   member(id: NodeId): Member | undefined {
@@ -472,6 +472,8 @@ export class Mesh implements Transport, Links, LinkOwner {
       case 'roster':
         return this.#onPeerRoster(link.id, message.members);
       case 'report':
+      case 'heartbeat':
+      case 'device':
         return reported?.(link.id, message);
       case 'watch':
         if (member?.role === 'observer') telemetry?.subscribed?.(link.id, message);

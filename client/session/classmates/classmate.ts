@@ -32,6 +32,7 @@ export class Classmate implements Person {
   /** Each seat has a stored identity, so a node that is started again in a seat is the next incarnation. */
   readonly #seat: number;
   readonly #freezer = new Freezer();
+  readonly #visibilityListeners = new Set<() => void>();
 
   constructor(seat: number, surroundings: Surroundings) {
     this.#seat = seat;
@@ -65,10 +66,18 @@ export class Classmate implements Person {
 
   sleep(): void {
     this.#freezer.freeze();
+    this.#announceVisibility();
   }
 
   wake(): void {
+    if (!this.isAsleep) return;
     this.#freezer.thaw();
+    this.#announceVisibility();
+  }
+
+  /** As on a phone, the page hears of it just before it stops, and just after it runs again. */
+  #announceVisibility(): void {
+    for (const listener of this.#visibilityListeners) listener();
   }
 
   screen(): Screen | null {
@@ -145,7 +154,11 @@ export class Classmate implements Person {
       server: freezer.gateServer(linkToServer()),
       openDisk: (id, onLost) => disk.partOf(id, onLost),
       loadSandbox: async () => newSandbox,
-      mayBeSuspended: () => false,
+      mayBeSuspended: () => this.isAsleep,
+      onVisibilityChange: (listener) => {
+        this.#visibilityListeners.add(listener);
+        return () => void this.#visibilityListeners.delete(listener);
+      },
       startAnew: () => this.reload(),
     };
     return new StudentNode(room, device);

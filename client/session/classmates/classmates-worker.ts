@@ -37,10 +37,6 @@ handleCalls<WorkerCalls>(self, {
     Object.defineProperty(self, 'classmates', {
       get: () => simulatedClass.classmates.map(({ node }) => consoleOf(node)),
     });
-    // A sleeper can't say that it sleeps, so a rehearsal looks here.
-    Object.defineProperty(self, 'sleepers', {
-      get: () => simulatedClass.classmates.filter(({ isAsleep }) => isAsleep).map(({ id }) => id),
-    });
     setInterval(publish, PUBLISH_EVERY_MS);
     started();
   },

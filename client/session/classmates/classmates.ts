@@ -38,10 +38,10 @@ export class Classmates {
     return this.#viewsById.get(id);
   }
 
-  /** Whether some are still on their way, and not among the nodes that have `arrived`. Latecomers don't count. */
-  areArriving(arrived: readonly NodeId[]): boolean {
-    const isMissing = ({ self, isExpected }: ClassmateView) => isExpected && !arrived.includes(self.id);
-    return (this.#changesUnderWay > 0 && this.#views.length < this.settings.count) || this.#views.some(isMissing);
+  /** How many are on their way, and not yet among the room's `nodes`. Latecomers don't count. */
+  countMissing(nodes: readonly NodeId[]): number {
+    const unseated = this.#changesUnderWay > 0 ? Math.max(0, this.settings.count - this.#views.length) : 0;
+    return unseated + this.#views.filter(({ self, isExpected }) => isExpected && !nodes.includes(self.id)).length;
   }
 
   /** Starts those that ran here before a reload, or that the lobby asked for. */

@@ -1,6 +1,6 @@
 import type { Cancel } from '#src/runtime/host.ts';
 import { Random } from '#src/runtime/random.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { animalName } from '../../platform/identity/animal-names.ts';
 import { TabTimers } from '../../platform/time/timers.ts';
 import { enliven, enlivenClass, pause } from './behaviour.ts';
@@ -16,10 +16,15 @@ const MAX_ENTERING = 6;
 /** How late a latecomer is. */
 const LATENESS_MS = [20_000, 90_000] as const;
 
+/** A link to a real phone takes well under a second, unless that phone is asleep. Then it's never made. */
+const LINKS_WITHIN_MS: Milliseconds = 5_000;
+
 interface Seat {
   readonly classmate: Classmate;
   /** When a latecomer arrives. Null for those who are on time. */
   lateUntil: Milliseconds | null;
+  /** When it had its first link. */
+  firstLinkedAt: Milliseconds | null;
   hasJoined: boolean;
   endLife: Cancel | null;
 }
@@ -62,6 +67,7 @@ export class SimulatedClass {
       if (roomConnection.phase.at !== 'out') continue;
       // A node that was removed from the room can never return, but a new one can join.
       roomConnection.startAnew();
+      seat.firstLinkedAt = null;
       seat.hasJoined = false;
     }
     // Those who fill up a class are needed now, so only the first can be late.
@@ -91,6 +97,7 @@ export class SimulatedClass {
     this.#seats.push({
       classmate,
       lateUntil: isLate ? this.#timers.now() + lateness : null,
+      firstLinkedAt: null,
       hasJoined: false,
       endLife: null,
     });
@@ -147,7 +154,7 @@ export class SimulatedClass {
     const outside = due.filter(({ classmate }) => !classmate.hasScanned);
     for (const { classmate } of outside.slice(0, Math.max(0, MAX_ENTERING - entering.length))) classmate.scan();
 
-    for (const seat of due) seat.hasJoined ||= this.#isLinked(seat.classmate);
+    for (const seat of due) seat.hasJoined ||= this.#isLinked(seat, now);
     if (due.every(({ hasJoined }) => hasJoined)) for (const { resolve } of this.#waiting.splice(0)) resolve();
     if (this.#seats.some(({ hasJoined }) => !hasJoined))
       this.#cancelReview = this.#timers.after(REVIEW_EVERY_MS, () => this.#review());
@@ -159,10 +166,14 @@ export class SimulatedClass {
     this.#review();
   }
 
-  /** A sleeper answers no call, so nobody waits for a link to one. */
-  #isLinked({ node }: Classmate): boolean {
+  /** A sleeper answers no call, so nobody waits for a link to one. Whether a real phone sleeps isn't known here. */
+  #isLinked(seat: Seat, now: Milliseconds): boolean {
+    const { node } = seat.classmate;
     if (node.state() === 'joining') return false;
-    const sleepers = this.classmates.filter(({ isAsleep }) => isAsleep).map(({ id }) => id);
-    return node.peers().every(({ id, link }) => link !== 'connecting' || sleepers.includes(id));
+    seat.firstLinkedAt ??= now;
+    const isPatient = now - seat.firstLinkedAt < LINKS_WITHIN_MS * node.roomConnection.mesh.slowdown;
+    const simulated = new Map(this.classmates.map((classmate) => [classmate.id, classmate]));
+    const isAwaited = (id: NodeId) => (simulated.has(id) ? !simulated.get(id)!.isAsleep : isPatient);
+    return !node.peers().some(({ id, link }) => link === 'connecting' && isAwaited(id));
   }
 }

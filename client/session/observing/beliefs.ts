@@ -11,14 +11,14 @@ const verdictsById = memoized(
   (beliefs: Report['beliefs']) => new Map(beliefs.map(({ id, verdict }) => [id, verdict] as const)),
 );
 
-/** Each node's failure detector's verdicts on the others. Crashed and unreachable nodes are left out. */
+/** Each node's failure detector's verdicts on the others. Crashed, sleeping and unreachable nodes are left out. */
 export function beliefsOf(
   nodes: readonly ObservedNode[],
   reports: ReadonlyMap<NodeId, Pick<Report, 'beliefs'>>,
 ): ClassBeliefs {
   return new Map(
     nodes.flatMap(({ id, watched, state }) => {
-      const verdicts = watched && state !== 'crashed' ? reports.get(id)?.beliefs : undefined;
+      const verdicts = watched && state !== 'crashed' && state !== 'asleep' ? reports.get(id)?.beliefs : undefined;
       return verdicts ? [[id, verdictsById(verdicts)] as const] : [];
     }),
   );

@@ -4,6 +4,9 @@ import type { Habit } from '../classmates/habits.ts';
 
 /** The class's nodes and links as an observer knows them, live or from a recording. */
 
+/** A node can't know that it's `asleep`. An observer can, from the management plane. */
+export type ObservedState = NodeState | 'asleep';
+
 export interface ObservedNode {
   readonly id: NodeId;
   readonly name: string;
@@ -17,8 +20,12 @@ export interface ObservedNode {
   /** Whether this page has a link to the node. In a replay: whether the recording has events of it by then. */
   readonly watched: boolean;
   /** Null if unknown. In a replay, a node that its student has unplugged looks `isolated` or `joined`. */
-  readonly state: NodeState | null;
+  readonly state: ObservedState | null;
 }
+
+/** Whether what a node has last reported can be taken for what it believes now. */
+export const isRunning = ({ state }: Pick<ObservedNode, 'state'>): boolean =>
+  state !== null && state !== 'crashed' && state !== 'asleep';
 
 /** `a` is the lower id. Null: that end hasn't reported. */
 export interface ObservedLink {

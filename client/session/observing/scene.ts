@@ -12,7 +12,7 @@ import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { LinkState, NodeState } from '#src/wire/link-messages.ts';
 import { byName } from '../by-name.ts';
 import { memoized } from './memoized.ts';
-import type { ObservedLink, ObservedNode } from './observed.ts';
+import { isRunning, type ObservedLink, type ObservedNode } from './observed.ts';
 
 /** What a view of the mesh draws for one moment, live or replayed. */
 export interface Scene {
@@ -71,8 +71,8 @@ export function liveScene(
     at: now,
     nodes: nodes.map((node) => ({
       ...node,
-      // A killed tab can't report that it no longer leads.
-      electionState: node.state === null || node.state === 'crashed' ? null : electionStateAt(traceIndex, node.id, now),
+      // A killed or sleeping tab can't report that it no longer leads.
+      electionState: isRunning(node) ? electionStateAt(traceIndex, node.id, now) : null,
       condition: liveCondition(node, network),
     })),
     links: links.map((link) => ({
@@ -80,7 +80,7 @@ export function liveScene(
       aToB: rules.rule(link.a, link.b) ?? {},
       bToA: rules.rule(link.b, link.a) ?? {},
     })),
-    partial: isPartial(nodes, network),
+    partial: !isFullMesh(nodes.length, network.choices),
     order: version === 0 ? null : { title, version },
   };
 }
@@ -247,11 +247,4 @@ function faultsOf(condition: NodeCondition | undefined): AppliedFaults {
       value === undefined || value === 0 || value === false ? [] : [[field, value]],
     ),
   );
-}
-
-/** Whether some node has too many others on its side of a wall to link to all. Counted like `Mesh.contacts`. */
-function isPartial(nodes: readonly ObservedNode[], network: RoomState): boolean {
-  const rules = rulesOf(network);
-  const reachable = nodes.filter(({ plugged, present, watched }) => plugged && (present || watched));
-  return reachable.some((a) => !isFullMesh(reachable.filter((b) => !rules.isCut(a.id, b.id)).length, network.choices));
 }

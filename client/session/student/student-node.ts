@@ -23,6 +23,7 @@ import type { Device } from '../device.ts';
 import { NodeLifecycle } from './node-lifecycle.ts';
 import { OptionalProtocols } from './optional-protocols.ts';
 import { viewPeer, type PeerView } from './snapshot/peer-view.ts';
+import { Heartbeats } from './reporting/heartbeat.ts';
 import { Reporter, reportOf } from './reporting/reporter.ts';
 import { anotherName, nameOf, nameOfUnknownNode, RoomConnection } from '../room-connection.ts';
 import { StudentFaults } from './student-faults.ts';
@@ -75,10 +76,12 @@ export class StudentNode {
   #notes: Notes | null = null;
   #listeners = new Set<(change: NodeChange) => void>();
   #reporter: Reporter;
+  #heartbeats: Heartbeats;
   /** Sends events to observers. It's loaded when the first one subscribes. */
   #telemetry: Promise<Telemetry> | null = null;
   #enteredAt: Milliseconds = Infinity;
   #hasBeenLinked = false;
+  #isReportingDevice = false;
   /** The neighbours whose links go through the relay, as the membership protocol was last told. */
   #relayed = new Set<NodeId>();
 
@@ -99,8 +102,11 @@ export class StudentNode {
       leaving: () => this.#dispatch(({ membership }) => membership.leave()),
       act: (act) => this.teacherOrders.act(act),
       changed: () => this.#somethingChanged(),
-      telemetry: { subscribed: (observer, watch) => void this.#subscribeObserver(observer, watch) },
-      willChoose: (contacts) => !isFullMesh(contacts + 1, this.choices),
+      telemetry: {
+        linked: (to) => this.#linked(to),
+        subscribed: (observer, watch) => void this.#subscribeObserver(observer, watch),
+      },
+      willChoose: (classSize) => !isFullMesh(classSize, this.choices),
     });
     const { timers, mesh, identityHolder } = this.roomConnection;
     this.#reporter = new Reporter(
@@ -108,6 +114,7 @@ export class StudentNode {
       () => this.#report(),
       () => mesh.slowdown,
     );
+    this.#heartbeats = new Heartbeats(device, (heartbeat) => mesh.report(heartbeat));
     this.transport = new RuledTransport(mesh, timers, new Random(randomHex(16)));
     this.lifecycle = new NodeLifecycle<NodeProtocols>({
       room,
@@ -146,11 +153,13 @@ export class StudentNode {
 
   start(): void {
     this.roomConnection.start();
+    this.#heartbeats.start();
   }
 
   stop(): void {
     this.lifecycle.stop();
     this.#reporter.stop();
+    this.#heartbeats.stop();
     void this.#telemetry?.then((telemetry) => telemetry.stop());
     this.roomConnection.stop();
   }
@@ -386,6 +395,19 @@ export class StudentNode {
   get isWatched(): boolean {
     const { mesh } = this.roomConnection;
     return mesh.members().some(({ id, role }) => role === 'observer' && mesh.link(id)?.open);
+  }
+
+  #linked(to: NodeId): void {
+    const { mesh, timers } = this.roomConnection;
+    if (mesh.member(to)?.role === 'observer') this.#heartbeats.sendNow();
+    if (this.#isReportingDevice || this.device.isSimulated) return;
+    this.#isReportingDevice = true;
+    const linkedAfterMs = Math.round(timers.now());
+    // The report is only for finding bugs, so a page that can't load it does without.
+    import('./reporting/device-report.ts').then(
+      ({ startDeviceReports }) => startDeviceReports(this.roomConnection, linkedAfterMs),
+      () => {},
+    );
   }
 
   async #subscribeObserver(observer: NodeId, watch: WatchRequest): Promise<void> {

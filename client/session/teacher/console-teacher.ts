@@ -19,7 +19,7 @@ import { classRoundOf } from '../simulator/class-round.ts';
 import { playAgain, roundToChange } from '../simulator/simulator.ts';
 import { majorityVerdicts, type ClassBeliefs } from '../observing/beliefs.ts';
 import { help } from '../student/console/console.ts';
-import type { Observer } from './observer.ts';
+import type { TaughtRoom } from './taught-room.ts';
 import type { Leads } from './plan/plan-lead.ts';
 
 const TRACE_LIMIT = 1_000;
@@ -27,7 +27,7 @@ const TRACE_LIMIT = 1_000;
 type Partition = Extract<NetworkChange, { do: 'partition' }>;
 
 /** `window.netsplit` on the teacher's page: see docs/console.md. Errors begin with the code of the server's reason. */
-function consoleOf(observer: Observer, leading: Promise<Leads>) {
+function consoleOf({ observer, commands, classmates }: TaughtRoom, leading: Promise<Leads>) {
   const { roomConnection } = observer;
 
   async function versionOrThrow(refusal: Promise<Refusal | null>): Promise<{ version: number }> {
@@ -50,19 +50,19 @@ function consoleOf(observer: Observer, leading: Promise<Leads>) {
     metrics: () => observer.collector.traceIndex.traffic.all(),
     teacher: {
       links: (rules: readonly LinkRule[]) =>
-        versionOrThrow(observer.changeNetwork({ do: 'links', rules: rules as LinkRule[] })),
+        versionOrThrow(commands.changeNetwork({ do: 'links', rules: rules as LinkRule[] })),
       partition: (groups: readonly (readonly NodeId[])[], { style = 'cut' }: { style?: Partition['style'] } = {}) =>
-        versionOrThrow(observer.changeNetwork({ do: 'partition', groups: groups as NodeId[][], style })),
-      heal: () => versionOrThrow(observer.changeNetwork({ do: 'heal' })),
-      choose: (choices: SomeChoices) => versionOrThrow(observer.changeNetwork({ do: 'choose', choices })),
+        versionOrThrow(commands.changeNetwork({ do: 'partition', groups: groups as NodeId[][], style })),
+      heal: () => versionOrThrow(commands.changeNetwork({ do: 'heal' })),
+      choose: (choices: SomeChoices) => versionOrThrow(commands.changeNetwork({ do: 'choose', choices })),
       node: async (id: NodeId, fields: NodeFields) => {
         const orders = nodeOrders(id, fields);
         if ('code' in orders) return versionOrThrow(Promise.resolve(orders));
         for (const order of orders)
           await versionOrThrow(
             'act' in order
-              ? observer.act(order.act)
-              : observer.changeNetwork({ do: 'node', condition: order.condition }),
+              ? commands.act(order.act)
+              : commands.changeNetwork({ do: 'node', condition: order.condition }),
           );
         return { version: roomConnection.roomState.version };
       },
@@ -76,7 +76,7 @@ function consoleOf(observer: Observer, leading: Promise<Leads>) {
       recording: () => observer.recording?.view() ?? null,
       exportRecording: () => observer.exportRecording(),
       classmates: (count: number, options: Partial<Omit<ClassmateSettings, 'count'>> = {}) =>
-        observer.classmates.set({ ...NO_CLASSMATES, ...options, count }),
+        classmates.set({ ...NO_CLASSMATES, ...options, count }),
       labs: () =>
         CHAPTERS.flatMap(({ title: chapter, labs }) =>
           labs.filter((lab) => 'load' in lab).map(({ name, title }) => ({ name, chapter, title })),
@@ -155,9 +155,9 @@ function beliefsAsJson(beliefs: ClassBeliefs) {
 
 export type TeacherConsole = ReturnType<typeof consoleOf>;
 
-export function openTeacherConsole(observer: Observer, leading: Promise<Leads>): void {
+export function openTeacherConsole(room: TaughtRoom, leading: Promise<Leads>): void {
   // `window.netsplit` has the type of the student's console, so it can't be assigned directly.
-  Object.assign(window, { netsplit: consoleOf(observer, leading) });
+  Object.assign(window, { netsplit: consoleOf(room, leading) });
 }
 
 /** Faults for a node. Some last until they're cleared, others happen once. */

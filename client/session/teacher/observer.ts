@@ -1,59 +1,45 @@
-import type { Lesson } from '#src/room/lesson/lesson.ts';
-import { type NetworkChange, type RoomState, seenBy, UNTOUCHED } from '#src/room/room-state.ts';
-import type { NodeOrder } from '#src/network/node-condition.ts';
 import { isFullMesh } from '#src/room/choices.ts';
+import type { RoomState } from '#src/room/room-state.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
-import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
-import type { Report } from '#src/wire/link-messages.ts';
-import type { RefusalCode } from '#src/wire/refusals.ts';
-import type { Refusal, Settings } from '#src/wire/signaling-messages.ts';
+import type { NodeId, RoomCode } from '#src/vocabulary.ts';
+import type { DeviceReport, Report } from '#src/wire/link-messages.ts';
 import { pageNetwork } from '../../platform/in-page/this-page.ts';
 import { openRecordingStore } from '../../platform/storage/recording-store.ts';
 import { fileName, saveFile } from '../../platform/save-file.ts';
 import { trueTime } from '../../platform/time/true-time.ts';
 import { beliefsOf, type ClassBeliefs } from '../observing/beliefs.ts';
 import { byName } from '../by-name.ts';
-import { Classmates } from '../classmates/classmates.ts';
+import type { ClassmateView } from '../classmates/calls.ts';
 import { tabDevice } from '../device.ts';
 import { Recording } from './trace/recording.ts';
-import { RoomConnection, type TeacherMessage } from '../room-connection.ts';
+import { RoomConnection, type RoomConnectionOptions } from '../room-connection.ts';
 import type { Observed } from '../observing/scene.ts';
 import type { ObservedLink, ObservedNode, LinkQueue } from '../observing/observed.ts';
+import { Sleepers } from '../observing/sleepers.ts';
 import { EventCollector } from './trace/event-collector.ts';
-import { UnlinkedNodes } from './unlinked-nodes.ts';
 
-const NOTHING_TO_UNDO: Refusal = {
-  code: 'changed-meanwhile',
-  message: 'There is nothing that this page could take back.',
-};
+/** More devices than a room sees in a day. Later ones are left out of the report. */
+const MAX_DEVICES = 1_000;
 
-/** The server is away, so the page has sent the command itself, and can't know whether it worked. */
-const SENT_WITHOUT_SERVER: Refusal = {
-  code: 'closing',
-  message: 'The server does not answer. The node was told by this page.',
-};
-
-/** After these refusals, this page and the server may have different lessons. */
-const OUT_OF_STEP: ReadonlySet<RefusalCode> = new Set(['changed-meanwhile', 'closing', 'too-fast', 'not-saved']);
-
-/** After such a refusal, the page waits this long for a newer state that may be on its way, and then resyncs. */
-const RESYNC_AFTER_MS: Milliseconds = 1_000;
-
-export interface ObserverOptions {
+export interface ObserverOptions extends Pick<RoomConnectionOptions, 'ready' | 'admitted' | 'network'> {
   readonly room: RoomCode;
   readonly key?: string;
   readonly name: string;
-  /** False for a class that only lasts as long as this page. Then nothing about it is stored. */
+  /** Whether it keeps a recording. */
   readonly keepsRecords?: boolean;
   readonly changed: () => void;
+  /** Called when a link to a node has opened. */
+  readonly linked?: (id: NodeId) => void;
+  /** Undefined unless that node is a simulated student of this page. */
+  readonly classmateOf?: (id: NodeId) => Pick<ClassmateView, 'habit'> | undefined;
 }
 
-/** Watches the whole mesh from outside. It's linked to every node, but isn't one itself. */
+/** Watches the whole mesh from outside. It's linked to every node, but isn't one itself, and changes nothing. */
 export class Observer {
   readonly roomConnection: RoomConnection;
   readonly collector = new EventCollector({
     trueTime,
-    linked: () => this.#linkedNodes(),
+    linked: () => this.linkedNodes(),
     subscribe: (node, watch) => this.roomConnection.mesh.link(node)?.sendManagement(watch),
     onEvent: (event) => {
       this.recording?.event(event);
@@ -61,27 +47,22 @@ export class Observer {
     },
     onSummary: (node, summary) => this.recording?.account(node, summary),
   });
-  readonly unlinked: UnlinkedNodes;
-  readonly keepsRecords: boolean;
+  readonly sleepers: Sleepers;
+  /** The latest that each real device has said about itself, also after it has left. */
+  readonly devices = new Map<NodeId, DeviceReport>();
   /** Null if the page only watches, or keeps no records. */
   readonly recording: Recording | null;
   #reports = new Map<NodeId, Report>();
   /** What each node has reported about its link to each other one. */
   #linkReports = new Map<NodeId, ReadonlyMap<NodeId, Report['links'][number]>>();
   readonly room: RoomCode;
-  readonly classmates: Classmates;
+  readonly #classmateOf: NonNullable<ObserverOptions['classmateOf']>;
   #listener: ((event: TraceEvent) => void) | null = null;
-  /** Called when the teacher has changed the network or told a node to do something. */
-  onChange: () => void = () => {};
-  #undo = new UndoStack();
-  /** The newest state, and the last one before the teacher's latest change. Steps of a lab don't count as changes. */
-  #roomStates = { newest: UNTOUCHED, beforeEdit: UNTOUCHED };
-  /** The state that this page had when the server last refused its lesson. Null if no resync is due. */
-  #stateAtRefusal: RoomState | null = null;
 
-  constructor({ room, key, name, keepsRecords = key !== undefined, changed }: ObserverOptions) {
+  constructor(options: ObserverOptions) {
+    const { room, key, name, keepsRecords = false, changed } = options;
     this.room = room;
-    this.keepsRecords = keepsRecords;
+    this.#classmateOf = options.classmateOf ?? (() => undefined);
     this.roomConnection = new RoomConnection({
       room,
       ...(key === undefined ? {} : { key }),
@@ -90,59 +71,54 @@ export class Observer {
       name: () => name,
       ready: () => {
         void this.recording?.start(room, this.roomConnection.mesh.self);
-        if (key === undefined) return;
-        this.classmates.restore();
-        this.unlinked.start();
+        this.sleepers.start();
+        options.ready?.();
       },
       changed: () => {
         this.collector.rebalance();
         changed();
       },
-      network: (roomState) => {
-        const { newest, beforeEdit } = this.#roomStates;
-        this.#roomStates = {
-          newest: roomState,
-          beforeEdit: roomState.editedIn === newest.editedIn ? beforeEdit : newest,
-        };
-      },
-      admitted: () => {
-        this.#reportUnlinked();
-        void this.#catchUp();
-      },
+      network: (roomState) => options.network?.(roomState),
+      admitted: () => options.admitted?.(),
       telemetry: {
         linked: (to) => {
           this.collector.linked(to);
-          this.#sendStateDirectly(to);
+          options.linked?.(to);
         },
-        eventsReceived: (node, batch) => this.collector.receiveBatch(node, batch),
+        eventsReceived: (node, batch) => {
+          this.#heard(node);
+          this.collector.receiveBatch(node, batch);
+        },
       },
       reported: (from, report) => {
+        this.#heard(from, report.type === 'heartbeat' ? report.isHidden : undefined);
+        if (report.type === 'device' && (this.devices.has(from) || this.devices.size < MAX_DEVICES))
+          this.devices.set(from, report);
+        if (report.type !== 'report') return;
         this.#reports.set(from, report);
         this.#linkReports.set(from, new Map(report.links.map((link) => [link.id, link])));
         changed();
       },
       // The link to a killed tab looks open for another 15 seconds. A living node reports again.
-      memberDisconnected: (id) => this.#reports.delete(id),
-    });
-    const { timers, mesh } = this.roomConnection;
-    this.classmates = new Classmates({ room, owner: () => mesh.self, changed });
-    this.recording = keepsRecords ? new Recording({ timers, trueTime, openStore: openRecordingStore, changed }) : null;
-    this.unlinked = new UnlinkedNodes({
-      timers,
-      unlinkedNow: () => this.#unlinkedNodes(),
-      changed: () => {
-        this.#reportUnlinked();
-        changed();
+      memberDisconnected: (id) => {
+        this.#reports.delete(id);
+        this.sleepers.disconnected(id);
       },
     });
+    const { timers, mesh } = this.roomConnection;
+    this.recording = keepsRecords ? new Recording({ timers, trueTime, openStore: openRecordingStore, changed }) : null;
+    const nodes = () =>
+      mesh.members().map(({ id, incarnation }) => ({ id, incarnation, isLinked: mesh.link(id)?.open ?? false }));
+    this.sleepers = new Sleepers({ timers, nodes, changed });
+  }
+
+  #heard(id: NodeId, isHidden?: boolean): void {
+    const member = this.roomConnection.mesh.member(id);
+    if (member?.role === 'node') this.sleepers.heard(id, member.incarnation, isHidden);
   }
 
   get network(): RoomState {
     return this.roomConnection.roomState;
-  }
-
-  get canUndo(): boolean {
-    return this.#undo.next(this.network) !== null;
   }
 
   /** The name of a node that may have left. The mesh only remembers recent ones, but the recording has all of them. */
@@ -164,12 +140,13 @@ export class Observer {
     return members
       .map(({ id, name, incarnation, plugged: wasPlugged, present }) => {
         const watched = mesh.link(id)?.open ?? false;
-        const state = watched ? (this.#reports.get(id)?.state ?? null) : null;
+        const reported = watched ? (this.#reports.get(id)?.state ?? null) : null;
+        const state = this.sleepers.depthOf(id) === null ? reported : ('asleep' as const);
         // Without the server, only a node's report says that its plug has come out or gone back in.
         const isReported =
-          !signaling.connected && (state === 'unplugged' || state === 'joined' || state === 'isolated');
-        const plugged = isReported ? state !== 'unplugged' : wasPlugged;
-        const classmate = this.classmates.viewOf(id);
+          !signaling.connected && (reported === 'unplugged' || reported === 'joined' || reported === 'isolated');
+        const plugged = isReported ? reported !== 'unplugged' : wasPlugged;
+        const classmate = this.#classmateOf(id);
         const [isClassmate, habit] = [classmate !== undefined, classmate?.habit];
         return { id, name, incarnation, isClassmate, ...(habit && { habit }), plugged, present, watched, state };
       })
@@ -214,33 +191,6 @@ export class Observer {
     );
   }
 
-  /** Tells the server which nodes have no links, so that it knows who can make way when the room is full. */
-  #reportUnlinked(): void {
-    const { signaling } = this.roomConnection;
-    if (signaling.connected) void signaling.present({ unlinked: [...this.unlinked.ids] });
-  }
-
-  async changeRoom(settings: Settings): Promise<string | null> {
-    const answer = await this.roomConnection.signaling.settings({ ...settings, listed: this.#listed() });
-    if (answer.ok) this.roomConnection.room(answer.room);
-    return answer.ok ? null : answer.refusal.message;
-  }
-
-  async remove(ids: readonly NodeId[]): Promise<string | null> {
-    const answer = await this.roomConnection.signaling.remove(ids, this.#listed());
-    return answer.ok ? null : answer.refusal.message;
-  }
-
-  /** The nodes that the teacher can see. A locked room lets no others return. */
-  #listed(): NodeId[] {
-    return this.roomConnection.mesh.members().flatMap(({ id, role }) => (role === 'node' ? id : []));
-  }
-
-  async end(): Promise<string | null> {
-    const answer = await this.roomConnection.signaling.end();
-    return answer.ok ? null : answer.refusal.message;
-  }
-
   async exportRecording(): Promise<string | null> {
     if (!this.recording) return 'Only the teacher’s page records.';
     try {
@@ -250,72 +200,6 @@ export class Observer {
     } catch (error) {
       return error instanceof Error ? error.message : String(error);
     }
-  }
-
-  async changeNetwork(change: NetworkChange): Promise<Refusal | null> {
-    // From a console, `rules` may not be a list. The server rejects that.
-    if (change.do === 'links' && Array.isArray(change.rules) && change.rules.length === 0) return null;
-    const { editedIn } = this.network;
-    const answer = await this.roomConnection.signaling.network(change);
-    if (!answer.ok) return answer.refusal;
-    // The server also tells this page like any other, so the state may be here already.
-    this.roomConnection.network(answer.roomState);
-    if (answer.roomState.editedIn === editedIn) return null;
-    this.#undo.push(this.#roomStates.beforeEdit, answer.roomState);
-    this.onChange();
-    return null;
-  }
-
-  /** Advances the lesson, which can't be undone. While the server is away, this page tells all nodes itself. */
-  async advanceLesson(lesson: Lesson): Promise<Refusal | null> {
-    const { roomConnection, network } = this;
-    if (!roomConnection.signaling.connected) {
-      const choices = { ...network.choices, lesson };
-      roomConnection.network({ ...network, version: network.version + 1, choices, at: trueTime() });
-      for (const id of this.#linkedNodes()) this.#sendStateDirectly(id);
-      return null;
-    }
-    return this.#sendLesson({ do: 'choose', choices: { lesson } });
-  }
-
-  async #sendLesson(change: NetworkChange): Promise<Refusal | null> {
-    const { roomConnection, network } = this;
-    const answer = await roomConnection.signaling.network(change);
-    if (answer.ok) roomConnection.network(answer.roomState);
-    else if (OUT_OF_STEP.has(answer.refusal.code)) this.#resyncUnlessReplaced(network);
-    return answer.ok ? null : answer.refusal;
-  }
-
-  /** Entering the room again brings the server's state, and `#catchUp` sends this page's if that one is newer. */
-  #resyncUnlessReplaced(roomState: RoomState): void {
-    const isDue = this.#stateAtRefusal !== null;
-    this.#stateAtRefusal = roomState;
-    if (isDue) return;
-    this.roomConnection.timers.after(RESYNC_AFTER_MS, () => {
-      if (this.network === this.#stateAtRefusal) void this.roomConnection.enter();
-      this.#stateAtRefusal = null;
-    });
-  }
-
-  #sendStateDirectly(id: NodeId): void {
-    if (this.roomConnection.signaling.connected) return;
-    this.#sendDirectly(id, { roomState: seenBy(id, this.network) });
-  }
-
-  #sendDirectly(id: NodeId, message: TeacherMessage): void {
-    this.roomConnection.mesh.link(id)?.sendManagement({ type: 'teach', what: message as Json });
-  }
-
-  /**
-   * After an outage, brings the server up to date if the class has advanced without it. Both may have counted up to the
-   * same version with different lessons, so it's the lessons that are compared.
-   */
-  async #catchUp(): Promise<void> {
-    const { network, roomConnection } = this;
-    const [own, onServer] = [network.choices.lesson, roomConnection.admission?.network.choices.lesson];
-    if (own === null || JSON.stringify(own) === JSON.stringify(onServer)) return;
-    const lesson = { ...own, turn: Math.max(own.turn, (onServer?.turn ?? 0) + 1) };
-    await this.#sendLesson({ do: 'choose', choices: { lesson }, since: network.version });
   }
 
   areLinked(teams: readonly (readonly NodeId[])[]): boolean {
@@ -328,48 +212,15 @@ export class Observer {
     this.#listener = listener;
   }
 
-  async undo(): Promise<Refusal | null> {
-    const change = this.#undo.next(this.network);
-    if (!change) return NOTHING_TO_UNDO;
-    const answer = await this.roomConnection.signaling.network(change);
-    if (!answer.ok) return answer.refusal;
-    this.#undo.pop(answer.roomState);
-    this.roomConnection.network(answer.roomState);
-    this.onChange();
-    return null;
-  }
-
-  async act(act: NodeOrder): Promise<Refusal | null> {
-    const refusal = await this.order(act);
-    if (refusal === null) this.onChange();
-    return refusal;
-  }
-
-  /** Sends a command that's a step of a lab, so it doesn't count as the teacher's own change. */
-  async order(act: NodeOrder): Promise<Refusal | null> {
-    if (!this.roomConnection.signaling.connected) {
-      this.#sendDirectly(act.id, { act });
-      return SENT_WITHOUT_SERVER;
-    }
-    const answer = await this.roomConnection.signaling.act(act);
-    return answer.ok ? null : answer.refusal;
-  }
-
-  /** Whether some of this page's simulated students are still loading, joining, or linking to this page. */
-  get areClassmatesArriving(): boolean {
-    const arrived = this.nodes().filter(({ state }) => state !== null && state !== 'joining');
-    return this.classmates.areArriving(arrived.map(({ id }) => id));
-  }
-
-  #linkedNodes(): NodeId[] {
+  linkedNodes(): NodeId[] {
     const { mesh } = this.roomConnection;
     const members = mesh.members().filter((member) => member.role === 'node');
     return members.flatMap(({ id }) => (mesh.link(id)?.open ? [id] : []));
   }
 
   /** Neither this page nor any node that it's linked to has a link to these. */
-  #unlinkedNodes(): NodeId[] {
-    const linked = this.#linkedNodes();
+  unlinkedNodes(): NodeId[] {
+    const linked = this.linkedNodes();
     const reported = linked.flatMap((id) => this.#reports.get(id)?.links ?? []).filter(({ link }) => link === 'open');
     const known = new Set([...linked, ...reported.map(({ id }) => id)]);
     const members = this.roomConnection.mesh.members();
@@ -378,36 +229,5 @@ export class Observer {
 
   #linkReport(at: NodeId, other: NodeId): Report['links'][number] | undefined {
     return this.#linkReports.get(at)?.get(other);
-  }
-}
-
-/** More steps than a teacher remembers. Each holds a room's state, usually a small one, and 1 MB at most. */
-export const MAX_UNDO_STEPS = 20;
-
-/** Undoes this page's own changes, newest first, until somebody else changes the network. */
-export class UndoStack {
-  #before: RoomState[] = [];
-  /** `editedIn` of the state after the last step. */
-  #editedIn = 0;
-
-  push(before: RoomState, after: RoomState): void {
-    if (after.editedIn === before.editedIn || after.editedIn === this.#editedIn) return;
-    if (before.editedIn !== this.#editedIn) this.#before = [];
-    this.#editedIn = after.editedIn;
-    this.#before.push(before);
-    if (this.#before.length > MAX_UNDO_STEPS) this.#before.shift();
-  }
-
-  /** Null if there's nothing to undo, or somebody has changed the network since. */
-  next(now: RoomState): NetworkChange | null {
-    const before = this.#before.at(-1);
-    if (!before || now.editedIn !== this.#editedIn) return null;
-    const { rules, conditions, choices } = before;
-    return { do: 'restore', editedIn: now.editedIn, rules, conditions, choices };
-  }
-
-  pop(after: RoomState): void {
-    this.#before.pop();
-    this.#editedIn = after.editedIn;
   }
 }

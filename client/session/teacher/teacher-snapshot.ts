@@ -57,5 +57,7 @@ export interface TeacherActions {
   /** The address that makes any tab a teacher's page of this room. */
   teachUrl(): string;
   exportRecording(): Promise<string | null>;
+  /** A text about the class's devices and what went wrong on them, without names or addresses. */
+  fieldReport(): string;
   retry(): void;
 }

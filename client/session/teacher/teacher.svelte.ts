@@ -9,7 +9,9 @@ import type { Refusal, Settings } from '#src/wire/signaling-messages.ts';
 import type { ClassmateSettings } from '../classmates/settings.ts';
 import type { Leads } from './plan/plan-lead.ts';
 import { openTeacherConsole } from './console-teacher.ts';
-import { Observer } from './observer.ts';
+import type { Observer } from './observer.ts';
+import { TaughtRoom } from './taught-room.ts';
+import { fieldReport } from './field-report.ts';
 import { Publisher } from '../publishing/publisher.ts';
 import { relayPlaceOf } from '../relay-place.ts';
 import { type ClassSnapshot, classSnapshotOf } from '../observing/class-view.svelte.ts';
@@ -47,6 +49,7 @@ export class TeacherSession implements TeacherActions {
   #leads: Leads | null = null;
   #code: RoomCode;
   #key: string;
+  #room: TaughtRoom;
   #observer: Observer;
   #publisher = new Publisher(() => {
     this.snapshot = this.#takeSnapshot();
@@ -56,51 +59,45 @@ export class TeacherSession implements TeacherActions {
   constructor(code: RoomCode, key: string, { keepsRecords = true } = {}) {
     this.#code = code;
     this.#key = key;
-    this.#observer = new Observer({
-      room: code,
-      key,
-      name: 'Teacher',
-      keepsRecords,
-      changed: () => this.#publisher.soon(),
-    });
+    this.#room = new TaughtRoom({ code, key, keepsRecords, changed: () => this.#publisher.soon() });
+    this.#observer = this.#room.observer;
     const first = this.#takeSnapshot();
     this.snapshot = $state.raw(first);
     this.classSnapshot = $state.raw(classSnapshotOf(this.#observer, first));
   }
 
   start(): void {
-    this.#observer.roomConnection.start();
+    this.#room.start();
     this.#publisher.start();
     const leading = this.#loadLeads();
     // A failure to load is ignored here: console calls get the error, and the page retries when a lab is opened.
     leading.catch(() => {});
-    openTeacherConsole(this.#observer, leading);
+    openTeacherConsole(this.#room, leading);
   }
 
   stop(): void {
     this.#publisher.stop();
     this.#leads?.lesson.stop();
     this.#leads?.plan.stop();
-    void this.#observer.recording?.stop();
-    this.#observer.classmates.stop();
-    this.#observer.roomConnection.stop();
+    this.#room.stop();
   }
 
-  readonly setRoom = (settings: Settings) => this.#redrawAfter(this.#observer.changeRoom(settings));
+  readonly setRoom = (settings: Settings) => this.#redrawAfter(this.#room.commands.changeRoom(settings));
   readonly classmates = (changes: Partial<ClassmateSettings>) =>
-    this.#redrawAfter(this.#observer.classmates.set(changes).then(() => null, messageOf));
-  readonly change = (change: NetworkChange) => this.#refusalText(this.#observer.changeNetwork(change));
-  readonly act = (act: NodeOrder) => this.#refusalText(this.#observer.act(act));
-  readonly undo = () => this.#refusalText(this.#observer.undo());
-  readonly remove = (ids: readonly NodeId[]) => this.#observer.remove(ids);
-  readonly end = () => this.#observer.end();
+    this.#redrawAfter(this.#room.classmates.set(changes).then(() => null, messageOf));
+  readonly change = (change: NetworkChange) => this.#refusalText(this.#room.commands.changeNetwork(change));
+  readonly act = (act: NodeOrder) => this.#refusalText(this.#room.commands.act(act));
+  readonly undo = () => this.#refusalText(this.#room.commands.undo());
+  readonly remove = (ids: readonly NodeId[]) => this.#room.commands.remove(ids);
+  readonly end = () => this.#room.commands.end();
   readonly teachUrl = () => new URL(site.teacher(this.#code, this.#key), this.snapshot.joinUrls[0]).href;
   readonly exportRecording = () => this.#observer.exportRecording();
+  readonly fieldReport = () => fieldReport(this.#room.fieldNotes());
   readonly retry = () => void this.#observer.roomConnection.enter();
 
   async #loadLeads(): Promise<Leads> {
     const { startLeads } = await import('./plan/plan-lead.ts');
-    this.#leads ??= startLeads(this.#observer, () => this.#publisher.soon());
+    this.#leads ??= startLeads(this.#room, () => this.#publisher.soon());
     this.#publisher.soon();
     return this.#leads;
   }
@@ -137,15 +134,15 @@ export class TeacherSession implements TeacherActions {
       room: roomConnection.roomInfo,
       code: this.#code,
       joinUrls: roomConnection.admission?.joinUrls ?? [new URL(site.student(this.#code), location.href).href],
-      classmates: this.#observer.classmates.settings,
+      classmates: this.#room.classmates.settings,
       lesson: this.#leads?.lesson.view() ?? null,
       plan: this.#leads?.plan.view() ?? null,
       rounds: this.#leads?.lesson.rounds ?? [],
       ...observed,
       network: this.#observer.network,
-      unlinked: this.#observer.unlinked.ids,
+      unlinked: this.#room.unlinked.ids,
       beliefs: this.#observer.beliefs(observed.nodes),
-      canUndo: this.#observer.canUndo,
+      canUndo: this.#room.commands.canUndo,
       withoutStun: ice !== undefined && ice.stunPort === null && ice.servers.length === 0,
       relayPlace: relayPlaceOf(ice),
       recording: this.#observer.recording?.view() ?? NO_RECORDING,

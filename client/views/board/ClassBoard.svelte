@@ -114,8 +114,9 @@
   const headline = $derived.by(() => {
     if (phase.kind === 'merged') return 'What each side had when they met';
     if (phase.kind === 'apart') return 'The class is split. Each side has a board of its own.';
-    if (hasCollisions) return 'Everybody has the same edits, and some of them collided.';
-    return isEmpty ? 'The board is empty.' : 'Everybody has the same board.';
+    const who = scene.nodes.some(({ state }) => state === 'asleep') ? 'Everybody who is awake' : 'Everybody';
+    if (hasCollisions) return `${who} has the same edits, and some of them collided.`;
+    return isEmpty ? 'The board is empty.' : `${who} has the same board.`;
   });
 </script>
 

@@ -3,6 +3,7 @@ import { componentsOf } from '#src/network/parts.ts';
 import { WatchedBoards, type Side, type WatchedBoard } from '#src/services/board/watched.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';
 import type { NodeId } from '#src/vocabulary.ts';
+import { isRunning } from '../../session/observing/observed.ts';
 import type { Scene, SceneLink } from '../../session/observing/scene.ts';
 
 const BOARDS = new WeakMap<TraceIndex, WatchedBoards>();
@@ -61,7 +62,8 @@ function sortedSides(sides: readonly Side[], scene: Scene): Side[] {
 
 /** Nodes that can reach each other, also through others. The largest group first. */
 function groupsOf({ nodes, links }: Scene): readonly NodeId[][] {
-  const running = nodes.filter(({ state }) => state !== null && state !== 'crashed' && state !== 'joining');
+  // A sleeper is no side of its own, and carries nothing from one side to the other.
+  const running = nodes.filter((node) => isRunning(node) && node.state !== 'joining');
   const graph = new Map(running.map(({ id }): [NodeId, NodeId[]] => [id, []]));
   for (const { a, b } of links.filter(carriesBothWays)) {
     if (!graph.has(a) || !graph.has(b)) continue;

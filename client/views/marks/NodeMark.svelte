@@ -10,7 +10,7 @@
   const { look, radius: r, selected = false }: Props = $props();
 
   const CRESTS = 9;
-  const quiet = $derived(look === 'unplugged' || look === 'dead' || look === 'unknown' || look === 'crashed');
+  const quiet = $derived(['unplugged', 'dead', 'unknown', 'crashed', 'asleep'].includes(look));
   const stroke = $derived(r < 12 ? 1.8 : r > 28 ? 2.5 : 2);
   /** Most nodes have no glyph, and a page may draw hundreds, so the empty group is left out. */
   const isPlain = $derived(look === 'joined' || look === 'suspected' || look === 'dead');
@@ -36,6 +36,8 @@
   <g class="glyph" transform="scale({r / 24})">
     {#if look === 'paused'}
       <path class="solid" d="M-7-9h5v18h-5zM2-9h5v18h-5z" />
+    {:else if look === 'asleep'}
+      <path class="solid" d="M-1-12a12 12 0 1 0 13 13a10 10 0 0 1-13-13z" />
     {:else if look === 'crashed'}
       <path d="M-8-8l16 16M8-8l-16 16" />
     {:else if look === 'unplugged'}

@@ -80,8 +80,11 @@ export function drawnMesh(
   lab: LabGroups | null = null,
   active: ReadonlySet<string> = new Set(),
 ): DrawnMesh {
-  const network = drawnNetwork(scene);
-  return lab === null || lab.groups.length === 0 ? network : withLabGroups(network, lab, active);
+  if (lab === null || lab.groups.length === 0) return drawnNetwork(scene);
+  // Sleepers without a role would take the players' room, and stand on their wall. The page's head counts them.
+  const players = new Set(lab.groups.flat().map(({ id }) => id));
+  const nodes = scene.nodes.filter(({ id, state }) => lab.phase !== 'play' || state !== 'asleep' || players.has(id));
+  return withLabGroups(drawnNetwork({ ...scene, nodes }), lab, active);
 }
 
 type LabGroups = Pick<TeacherLessonView, 'groups' | 'pairs' | 'phase'>;
@@ -118,7 +121,8 @@ function withLabGroups(
         .join(', ');
       return {
         ...node,
-        badge,
+        // It would cover the moon.
+        badge: node.look === 'asleep' ? null : badge,
         caption: revealed ?? node.caption ?? part,
         color: null,
         role: null,

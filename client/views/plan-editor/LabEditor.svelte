@@ -4,7 +4,7 @@
   import { TOPIC_OF } from '#src/plans/bundled.ts';
   import type { LabStep } from '#src/plans/plan.ts';
   import type { Json } from '#src/vocabulary.ts';
-  import { valueText, variantOf } from '../../session/teacher/lesson/lead-view.ts';
+  import { valueText, variantOf } from '#src/lesson/question.ts';
   import Boundary from '../../ui/Boundary.svelte';
 
   /** Chooses a lab and its settings, and shows the question that the class will get. */

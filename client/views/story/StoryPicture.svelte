@@ -87,7 +87,7 @@
   {#if hasCaptions && !isNarrow}{@render texts()}{/if}
   <div class="picture" bind:clientWidth={width} bind:clientHeight={height}>
     <svg {viewBox} aria-hidden="true">
-      {#each ticksOf(layout, 0) as { x, label } (label)}
+      {#each ticksOf(layout, 0) as { x, label }, i (i)}
         <path class="tick" d="M{x} 8V{height - 20}" />
         <text class="time" x={Math.max(isNarrow ? 16 : 0, Math.min(width - 4 * label.length, x))} y={height - 4}
           >{label}</text
@@ -98,7 +98,7 @@
       {/each}
     </svg>
     <svg {viewBox} class="drawn" aria-hidden="true" style:--size="{half * 1.1}px" style:--shown={percent(first + MARK)}>
-      {#each story.splits as { is, from, to } (`${is} ${from}`)}
+      {#each story.splits as { is, from, to }, i (i)}
         {@const y = layout.splitY(is)}
         <path class="split" d="M{layout.x(from)} {y}H{layout.x(to)}" />
         <text class="cut" text-anchor="end" x={Math.max(36, layout.x(from) - 14)} y={y + 5}>split</text>
@@ -124,7 +124,7 @@
       {/each}
       {#each story.rows as { id, states, rests }, row (id)}
         {@const y = layout.y(row)}
-        {#each states as { is, from, to } (from)}
+        {#each states as { is, from, to }, i (i)}
           {@const x = layout.x(from)}
           <rect
             style:color={hueOf(is)}
@@ -135,7 +135,7 @@
             rx="4"
           />
         {/each}
-        {#each layout.labels(row) as { x, is, isInside } (x)}
+        {#each layout.labels(row) as { x, is, isInside }, i (i)}
           <text
             class={['label', isInside ? 'inside' : 'beside']}
             style:color={hueOf(is)}
@@ -143,7 +143,7 @@
             y={y + (isInside ? half * 0.4 : half + 14)}>{is}</text
           >
         {/each}
-        {#each rests as { is, from, to } (from)}
+        {#each rests as { is, from, to }, i (i)}
           {@const [begin, end] = [layout.x(from), layout.x(to)]}
           {#if is === 'down'}
             <path class="gone" d="M{begin} {y}H{end}" />

@@ -84,6 +84,7 @@ export default {
     },
     count: { label: () => 'Count the money', classmate: () => true },
   },
+  needsEverybody: true,
   script: () => [
     {
       label: 'Can you make money appear? Choose who gets your money',

@@ -57,6 +57,7 @@ export default {
   },
   reveals: ({ isSlow }) => (isSlow ? 'the slow phone' : null),
   choices: { help: { label: () => 'Help with the last boxes' } },
+  needsEverybody: true,
   script: () => [
     {
       label: 'Everyone counts votes',

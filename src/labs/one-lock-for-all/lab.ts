@@ -74,6 +74,7 @@ export default {
       answers: guesses(size).map((count) => (count === correct ? right(`${count}`) : `${count}`)),
     };
   },
+  needsEverybody: true,
   script: ({ about }) => {
     if (about === 'one lock')
       return [

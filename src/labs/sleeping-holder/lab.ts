@@ -37,6 +37,7 @@ export default {
       answers: [keepsIt ? right(saved) : saved, 'It is rejected', keepsIt ? depends : right(depends)],
     };
   },
+  needsEverybody: true,
   script: ({ sleepS }) => [
     { label: 'Somebody gets the lock', until: (all) => all.some(({ reported }) => reported.token) },
     {

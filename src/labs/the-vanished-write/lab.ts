@@ -83,6 +83,7 @@ export default {
     return all.flatMap((from) => all.flatMap((to) => (to === from ? [] : rule(from, to))));
   },
   choices: { captain: { label: (name) => `${name} is captain`, classmate: anyOf } },
+  needsEverybody: true,
   script: ({ merge }) => [
     { label: 'You each name a captain', until: (all) => all[0].reported.hasBegun === true },
     { label: 'The class is split, and both sides write', until: haveWritten },

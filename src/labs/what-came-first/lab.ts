@@ -61,6 +61,7 @@ export default {
   choices: {
     order: { label: (order) => LABELS[order], classmate: (from, random) => anyOf(from, random) },
   },
+  needsEverybody: true,
   script: () => [
     {
       label: 'Everyone asks everyone',

@@ -105,6 +105,7 @@ export default {
   },
   reservedRoles: 0,
   choices: { count: { label: (count) => `Ask ${count}`, classmate: anyOf } },
+  needsEverybody: true,
   script: ({ reloads }) => [
     {
       label: reloads === 'repair' ? 'You post something' : 'You post something. How many do you ask for it?',

@@ -81,6 +81,7 @@ export default {
       classmate: (from) => from.find(({ isDead, isSilent }) => isDead === isSilent),
     },
   },
+  needsEverybody: true,
   script: (settings) => [
     {
       label: 'Everyone says ‘I’m here’ every second',

@@ -78,7 +78,10 @@ export interface Lesson {
   readonly teams: readonly (readonly NodeId[])[];
   /** Empty until the round begins. */
   readonly groups: readonly (readonly NodeId[])[];
-  /** Nobody waits for nodes that have left this round. If they return, they watch. */
+  /**
+   * Nobody waits for nodes that have left this round. If they return, they watch. If the round had to start over, they
+   * stay here until the next one begins.
+   */
   readonly gone: readonly NodeId[];
   /** The server sends each secret only to its node. */
   readonly secrets: { readonly [id: NodeId]: Json };

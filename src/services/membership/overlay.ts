@@ -6,6 +6,9 @@ import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 
 /** Lets a node choose its links. A link stays open while either end wants it. */
 export interface Links {
+  /** How many nodes the room has, with this one, and with those that are asleep, unplugged or behind a wall. */
+  classSize(): number;
+
   /** Nodes that this one could be linked to now. */
   contacts(): readonly NodeId[];
 
@@ -75,7 +78,7 @@ export class Overlay implements Protocol<never> {
     const { host, links, choices, wanted } = this;
     const now = host.monotonic();
     const contacts = links.contacts();
-    if (!isFullMesh(contacts.length + 1, choices)) this.lastLargeAt = now;
+    if (!isFullMesh(links.classSize(), choices)) this.lastLargeAt = now;
     this.isPartial = now - this.lastLargeAt < FULL_AGAIN_MS;
     if (!this.isPartial) return links.choose(null);
     const open = new Set(host.neighbours());

@@ -114,6 +114,25 @@ describe('who comes in', () => {
     expect([room.gone, enter(2)]).toEqual([[], 'ok']);
   });
 
+  test('SIG-5 a sleeper keeps its seat for half an hour, unless the room is full or the teacher’s page has gone', () => {
+    const { room, enter, lose } = makeRoom();
+    for (const index of [1, 2, 3]) enter(index);
+    enter(50, teacher);
+    room.describe(testNodeId(50), { asleep: [testNodeId(1)] });
+    for (const index of [1, 2]) lose(index);
+    const [both, awake] = [[1, 2].map(testNodeId), [testNodeId(2)]];
+    expect([GRACE, limits.sleepGraceMs - 1, limits.sleepGraceMs].map((at) => room.expired(at))).toEqual([
+      awake,
+      awake,
+      both,
+    ]);
+    room.set({ capacity: 3 });
+    expect(room.expired(GRACE)).toEqual(both);
+    room.set({ capacity: 4 });
+    lose(50, GRACE);
+    expect(room.expired(GRACE)).toEqual(both);
+  });
+
   test('SIG-16 a node that no teacher’s page is linked to makes way for a newcomer, and nobody makes way for it', () => {
     const { room, enter, lose } = makeRoom();
     const say = (page: number, ...unlinked: number[]) =>

@@ -94,6 +94,19 @@ test('LEAD-2 a round doesn’t begin if the lab was closed while the page waited
   expect(await sharedLesson()).toMatchObject({ lab: null, phase: 'ask', groups: [] });
 });
 
+test('PLAN-5 a page that is reloaded while it opens a step isn’t one step behind its class', async () => {
+  const steps = ['First?', 'Second?'].map((question) => ({ question, answers: ['Yes', 'No'] }));
+  await teacher.callConsole('plan', [{ title: 'Two questions', steps }]);
+  for (const _press of ['the question', 'its answers', 'its solution']) await next();
+  line.hold();
+  next().catch(() => {});
+  await student.until('the second question', (net) => net.lab.state()?.question === 'Second?');
+  await teacher.page.reload();
+  const plan = () => teacher.callConsole('plan', []) as Promise<{ at: number }>;
+  await until(async () => (await plan()).at === 1, { what: 'the second step' }, plan);
+  expect(await lessonOf(teacher)).toMatchObject({ question: 'Second?', phase: 'ask' });
+});
+
 describe('LEAD-3 as many play as the question says', () => {
   test('if simulated students are slow to join, the round waits for them', async () => {
     await teacher.classmates(3);

@@ -178,11 +178,8 @@ steps:
     await until(async () => (await lessonOf(teacher))?.phase === 'play', { what: 'the round' });
     await teacher.page.reload();
     await teacher.page.getByText('3 of 4').waitFor();
-    // The simulated students were reloaded with the page, so the round may have lost those that it needs.
-    const [again, onward] = [nextButton(teacher.page, 'Start over'), nextButton(teacher.page, 'Board')];
-    await again.or(onward).waitFor({ timeout: 100_000 });
-    if (await again.isVisible()) await click(teacher, 'Start over');
-    await onward.waitFor({ timeout: 100_000 }).finally(stop);
+    // The simulated students were reloaded with the page, so the round may have to start over. It does that by itself.
+    await nextButton(teacher.page, 'Board').waitFor({ timeout: 100_000 }).finally(stop);
     expect(await lessonOf(teacher)).toMatchObject({ name: 'two-generals', phase: 'result' });
   });
 

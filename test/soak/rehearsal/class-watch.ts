@@ -4,7 +4,7 @@ import { scriptOf } from '#src/lab-kit/director.ts';
 import type { Lesson } from '#src/room/lesson/lesson.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { NodeId } from '#src/vocabulary.ts';
-import { classmatesWorkerOf, type Teacher } from '../../support/tabs/teacher.ts';
+import type { Teacher } from '../../support/tabs/teacher.ts';
 import { awaitedInRound, roundStateOf, type Wait } from './waits.ts';
 
 /** The class at one moment. */
@@ -23,7 +23,7 @@ export interface Glance {
   readonly wait: Wait | null;
 }
 
-/** Sees what the teacher's page knows, and also what it can't know: who is asleep. */
+/** Sees what the teacher's page knows, and also which phones the rehearsal has put to sleep. */
 export class ClassWatch {
   readonly #teacher: Teacher;
   readonly #sleepingPhones: () => readonly NodeId[];
@@ -57,13 +57,13 @@ export class ClassWatch {
     const { nodes, news, ...shown } = await page.evaluate(readTeachersPage, fetched);
     const { next, lesson, isBusy, missingAnswers } = shown;
     this.#events.push(...news);
-    const sleepers = [...this.#sleepingPhones(), ...(await this.#sleepingClassmates())];
+    const sleepers = this.#sleepingPhones();
     for (const { id, name } of nodes) this.#names.set(id, name);
 
     const absences = new Map<NodeId, string>();
     for (const id of new Set([...nodes.map((node) => node.id), ...(lesson?.groups.flat() ?? [])])) {
       const node = nodes.find((each) => each.id === id);
-      if (sleepers.includes(id)) absences.set(id, 'asleep');
+      if (sleepers.includes(id) || node?.state === 'asleep') absences.set(id, 'asleep');
       else if (!node?.present) absences.set(id, 'gone');
       else if (node.state === 'joining') absences.set(id, 'still arriving');
     }
@@ -86,10 +86,6 @@ export class ClassWatch {
       if (missingAnswers > silent.length - awaited.length) wait = waitOf('The question', awaited);
     }
     return { ...shown, wait };
-  }
-
-  async #sleepingClassmates(): Promise<NodeId[]> {
-    return (await classmatesWorkerOf(this.#teacher.page)).evaluate<NodeId[]>('sleepers');
   }
 }
 

@@ -65,7 +65,7 @@ export class AttackedClass {
       trace: (event) => this.#observe(event),
       protocols: (node, _incarnation, index) => {
         if (index === 0) this.liars = Liar.of(node);
-        const protocols = addNodeProtocols(node, { contacts: () => [], choose() {} });
+        const protocols = addNodeProtocols(node, { classSize: () => 1, contacts: () => [], choose() {} });
         const consensus = addConsensus(node, protocols);
         const board = node.add(boardOf([...OUR_ENGINES, (world) => new YjsEngine(world)]));
         node.add(channels);

@@ -4,6 +4,7 @@ import { Cluster } from '#src/simulator/cluster.ts';
 import { componentsOf } from '#src/network/parts.ts';
 import { linksOf } from '#src/scenarios/scenario.ts';
 import type { ConnectingMs } from '#src/simulator/wanted-links.ts';
+import type { NodeId } from '#src/vocabulary.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 
 export interface OverlayClassOptions extends OverlayChoices {
@@ -19,6 +20,8 @@ export interface OverlayClassOptions extends OverlayChoices {
 export class OverlayClass {
   readonly cluster: Cluster<Overlay>;
   readonly dead = new Set<number>();
+  /** Nodes that are still in the room, but that nobody can link to. */
+  readonly unplugged = new Set<NodeId>();
 
   constructor({ nodes, seed = 1, knows, trace, connectingMs, ...choices }: OverlayClassOptions) {
     this.cluster = new Cluster<Overlay>({
@@ -27,10 +30,12 @@ export class OverlayClass {
       delay: () => 5,
       protocols: (node, _incarnation, self, links) => {
         // They're in the order of the nodes, without this one.
-        const contacts = () => links.contacts().filter((_, at) => knows?.(self, at < self ? at : at + 1) ?? true);
+        const known = () => links.contacts().filter((_, at) => knows?.(self, at < self ? at : at + 1) ?? true);
+        const contacts = () => known().filter((id) => !this.unplugged.has(id));
         const members = node.add(membership);
         const isDead: Parameters<typeof overlayOver>[1] = (id) => members.view(id)?.verdict === 'dead';
-        const overlay = node.add(overlayOver({ ...links, contacts }, isDead));
+        const classSize = () => known().length + 1;
+        const overlay = node.add(overlayOver({ ...links, classSize, contacts }, isDead));
         overlay.use(choices);
         return overlay;
       },

@@ -8,7 +8,7 @@
 
 {#if sentences.length > 0}
   <ul class="stack" aria-label="What the teacher has done to me">
-    {#each sentences as sentence (sentence)}<li>{sentence}</li>{/each}
+    {#each sentences as sentence, i (i)}<li>{sentence}</li>{/each}
   </ul>
 {/if}
 

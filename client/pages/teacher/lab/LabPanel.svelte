@@ -53,6 +53,18 @@
   );
 </script>
 
+{#snippet startedOver()}
+  {#if lesson.startedOverWithout.length > 0}
+    <p role="status">The round needed {shortNameList(lesson.startedOverWithout)}, so it has started over.</p>
+  {/if}
+{/snippet}
+
+{#snippet dropouts()}
+  {#if lesson.dropouts.length > 0}
+    <p class="dim">The round went on without {shortNameList(lesson.dropouts)}.</p>
+  {/if}
+{/snippet}
+
 <section class="stack">
   <h2>{lesson.title}</h2>
   {#if lesson.variant}<p>{lesson.variant}</p>{/if}
@@ -62,14 +74,17 @@
     {/if}
     <p class="dim">
       {lesson.of === 0
-        ? 'Only simulated students are here, and they keep quiet. Let real ones join, or just go on.'
+        ? lesson.away > 0
+          ? 'Nobody is here to answer. Ask the class to wake their phones, or just go on.'
+          : 'Only simulated students are here, and they keep quiet. Let real ones join, or just go on.'
         : lesson.phase === 'answers'
           ? `Let neighbours argue. Then ask again, or ${isQuestion ? 'show the solution' : 'play'}.`
           : lesson.missing.length === 0
-            ? 'All have answered.'
+            ? `All ${lesson.away > 0 ? 'who are here ' : ''}have answered.`
             : `Still thinking: ${missingNames}`}
       {lesson.of > 0 && lesson.simulated > 0 ? 'The simulated students keep quiet.' : ''}
     </p>
+    {@render startedOver()}
     {#if lesson.teams > 1}
       <p class="dim" role="status">
         {isBusy && lesson.phase === 'answers'
@@ -85,13 +100,21 @@
     {/if}
   {:else if !lesson.canEnd}
     <p class="result" role="status">This round can’t finish</p>
-    <p>Somebody it needs has left or reloaded their page. Start over with everybody who is here.</p>
+    <p>Somebody it needs has left, fallen asleep or reloaded their page. Start over with everybody who is here.</p>
   {:else if lesson.phase === 'play'}
     <StepList
       steps={lesson.steps.map(({ says }) => says)}
       at={currentStep}
       progress={lesson.steps[currentStep]?.progress ?? null}
     />
+    {#if lesson.sleepers.length > 0}
+      <p role="status">
+        <b>{shortNameList(lesson.sleepers)} {lesson.sleepers.length === 1 ? 'has' : 'have'} fallen asleep.</b>
+        The round waits for ten seconds at most.
+      </p>
+    {/if}
+    {@render dropouts()}
+    {@render startedOver()}
     {#if lesson.isDisturbed}
       <p class="dim">You changed the network, so this round won’t count in the plots.</p>
     {/if}
@@ -115,6 +138,7 @@
       <p class="dim">{favourite.count} of {lesson.answered} said ‘{favourite.text}’.</p>
     {/if}
   {:else}
+    {@render dropouts()}
     {#if lesson.isDisturbed}
       <p class="dim">You changed the network or ended this round early, so it isn’t in the plots.</p>
     {/if}

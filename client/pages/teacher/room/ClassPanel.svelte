@@ -5,6 +5,7 @@
   import { lookOfObserved } from '../../../views/marks/node-look.ts';
   import NodeDisc from '../../../views/marks/NodeDisc.svelte';
   import { shortNameList } from '../../../views/words/sentences.ts';
+  import FieldReport from './FieldReport.svelte';
   import RecordingNote from './RecordingNote.svelte';
   import RoomSettings from './RoomSettings.svelte';
   import StudentRaftChooser from '../watch/leader/StudentRaftChooser.svelte';
@@ -76,6 +77,7 @@
   </div>
 </section>
 <RecordingNote recording={snapshot.recording} {now} onexport={() => actions.exportRecording()} />
+<FieldReport report={() => actions.fieldReport()} />
 {#if snapshot.room}
   <RoomSettings
     room={snapshot.room}

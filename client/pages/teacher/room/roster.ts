@@ -20,6 +20,7 @@ export function nodeWords(node: ObservedNode): string {
 }
 
 function stateWords(node: ObservedNode): string {
+  if (node.state === 'asleep') return LOOK_WORDS.asleep;
   if (!node.plugged) return 'unplugged';
   if (node.state === null && !node.present) return 'gone, perhaps to return';
   if (node.state === null) return node.watched ? 'has not reported yet' : 'being connected';

@@ -24,5 +24,7 @@ export interface TeacherControls {
 
 /** The simulated students that can do something now. */
 export function simulatedStudents({ nodes }: TeacherSnapshot): TeacherSnapshot['nodes'] {
-  return nodes.filter(({ isClassmate, state }) => isClassmate && state !== 'crashed' && state !== 'paused');
+  return nodes.filter(
+    ({ isClassmate, state }) => isClassmate && state !== 'crashed' && state !== 'paused' && state !== 'asleep',
+  );
 }

@@ -56,7 +56,7 @@ export function telemetryOf(roomConnection: RoomConnection, recorder: Recorder):
     timers: roomConnection.timers,
     recorder,
     trueTime,
-    classSize: () => roomConnection.mesh.classSize,
+    classSize: () => roomConnection.mesh.classSize(),
     load: (to) => {
       const link = roomConnection.mesh.link(to);
       if (!link?.open) return 'gone';

@@ -7,18 +7,17 @@ import {
   type Group,
   type Groups,
   type PlayerView,
-  type Setting,
-  startingSettings,
 } from '#src/lab-kit/lab.ts';
 import { scriptOf } from '#src/lab-kit/director.ts';
 import { brokenProperties } from '#src/lab-kit/property.ts';
 import { measured } from '#src/lab-kit/measure.ts';
 import type { RoundState } from '#src/lab-kit/round.ts';
+import { answersOf, countsOf, type Settings, valueText, variantOf } from '#src/lesson/question.ts';
 import type { Ending, Lesson, Measurement } from '#src/room/lesson/lesson.ts';
 import { MAX_LESSON_TEXT } from '#src/room/lesson/lesson-schema.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import { shortened } from '#src/trace/describe-event.ts';
-import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { Cell, Dots, Plot, Table } from './charts.ts';
 import type { Fact, TeacherLessonView } from './lesson-view.ts';
 import type { ObservedNode } from '../../observing/observed.ts';
@@ -28,7 +27,10 @@ export interface LessonNow {
   readonly lab: AnyLab;
   readonly lesson: Lesson;
   readonly notes: RoundState;
-  readonly nodes: readonly Pick<ObservedNode, 'id' | 'name' | 'isClassmate'>[];
+  readonly nodes: readonly (Pick<ObservedNode, 'id' | 'name' | 'isClassmate'> & Partial<Pick<ObservedNode, 'state'>>)[];
+  readonly formerNameOf?: (id: NodeId) => string | undefined;
+  /** The players without whom an earlier round of this question couldn't go on. */
+  readonly lost?: readonly NodeId[];
   /** Whether the class waits for the answers of simulated students, too. */
   readonly doClassmatesAnswer?: boolean;
   readonly rounds: readonly PlayedRound[];
@@ -40,17 +42,27 @@ export function leadView({
   lesson,
   notes,
   nodes,
+  formerNameOf,
+  lost = [],
   doClassmatesAnswer = false,
   rounds,
 }: LessonNow): TeacherLessonView {
-  const people = nodes.filter(({ isClassmate }) => doClassmatesAnswer || !isClassmate);
+  const given = answersOf(notes, lesson);
+  const students = nodes.filter(({ isClassmate }) => doClassmatesAnswer || !isClassmate);
+  // Nobody waits for the answer of a page that is asleep, or that isn't linked.
+  const people = students.filter(
+    ({ id, state }) => given.has(id) || (state !== 'asleep' && state !== 'joining' && state !== null),
+  );
   const counts = lesson.answers ?? countsOf(notes, lesson);
   const { before = '', ask = '' } = lesson.question ?? {};
   const nodeOf = (id: NodeId) => nodes.find((node) => node.id === id);
   const nameOf = (id: NodeId) => nodeOf(id)?.name ?? '';
   const groups = notes.groups();
   const isOver = lesson.phase === 'result';
-  const given = answersOf(notes, lesson);
+  const isAsleep = (id: NodeId) => nodeOf(id)?.state === 'asleep';
+  const namesOf = (ids: readonly NodeId[]) => ids.map((id) => nodeOf(id)?.name ?? formerNameOf?.(id) ?? 'Somebody');
+  const players = lesson.phase === 'play' ? groups.flat().map(({ id }) => id) : [];
+  const choosers = lesson.phase === 'play' ? notes.open.filter(({ id }) => !isAsleep(id)) : [];
   const open = lesson.phase === 'ask' ? people.filter(({ id }) => !given.has(id)) : [];
   const authors = groups.flat().filter(({ ownCode }) => ownCode !== null);
   const measures = isOver ? (lesson.measures ?? measurementsOf(lab, lesson, groups)) : [];
@@ -76,9 +88,13 @@ export function leadView({
     }),
     answered: Object.values(counts).reduce((sum, count) => sum + count, 0),
     of: people.length,
-    simulated: nodes.length - people.length,
+    simulated: nodes.length - students.length,
+    away: students.length - people.length,
     missing: open.map(({ name }) => name),
-    waitingFor: [...new Set(lesson.phase === 'play' ? notes.open.map(({ id }) => nameOf(id)) : [])],
+    waitingFor: [...new Set(choosers.map(({ id }) => nameOf(id)))],
+    sleepers: namesOf(players.filter(isAsleep)),
+    dropouts: namesOf(lesson.gone),
+    startedOverWithout: namesOf(lost),
     // A run in the simulator has no question and no script.
     steps: (lesson.question ? scriptOf(lab, lesson.settings) : []).map(({ label: says, howFar }, index) => ({
       says,
@@ -121,34 +137,12 @@ export function leadView({
   };
 }
 
-export function variantOf(lab: AnyLab, settings: Lesson['settings']): string | null {
-  const usual = startingSettings(lab);
-  const changed = Object.keys(usual).filter((name) => settings[name] !== usual[name]);
-  if (changed.length === 0) return null;
-  const isThis = (some: object) =>
-    Object.entries({ ...usual, ...some }).every(([name, value]) => settings[name] === value);
-  const named = Object.entries(lab.variants).find(([, some]) => isThis(some));
-  const inWords = (name: string) => {
-    const { label, of } = (lab.settings as Settings)[name]!;
-    return `${label}: ${valueText(settings[name]!, of)}`;
-  };
-  return named?.[0] ?? changed.map(inWords).join(', ');
-}
-
 export function playedRound(view: TeacherLessonView, lab: AnyLab, at: Milliseconds): PlayedRound {
   const kept = Object.fromEntries(ROUND_FIELDS.map((field) => [field, view[field]])) as unknown as RoundResult;
   const about = Object.entries(lab.settings as Settings).map(
     ([setting, { label, of }]) => [label, valueText(view.settings[setting]!, of)] as const,
   );
   return { ...kept, at, about };
-}
-
-const answersOf = (notes: RoundState, { question }: Lesson) => notes.answers(question?.answers ?? []);
-
-export function countsOf(notes: RoundState, lesson: Lesson): { readonly [text: string]: number } {
-  const counts = new Map<string, number>();
-  for (const text of answersOf(notes, lesson).values()) counts.set(text, (counts.get(text) ?? 0) + 1);
-  return Object.fromEntries(counts);
 }
 
 /** The newest report: everything that was reported at the same time. */
@@ -260,8 +254,6 @@ function runOf(lab: AnyLab, { settings }: Lesson, [all]: readonly Group<AnyLabTy
   return { says: run.label, href: `${site.replay}#${address}` };
 }
 
-type Settings = { readonly [name: string]: Setting<Json> };
-
 /**
  * Plots the measures that have a theory and are of the first one's kind (shares or numbers). The x-axis is the only
  * setting that has changed since an earlier round, or else the first.
@@ -320,11 +312,4 @@ function barsOf(
   const dots = found.map(({ value }, at) => ({ at, value, isNow: true }));
   const line = { label, theory: found.map(({ theory }) => theory), dots };
   return { isShare: found[0]!.isShare, axis: '', values: found.map(({ name }) => of[name]!), lines: [line] };
-}
-
-/** @param of all possible values. Fractions among them mean that the setting is a share */
-export function valueText(value: Json, of: readonly Json[]): string {
-  if (typeof value === 'boolean') return value ? 'yes' : 'no';
-  const areShares = of.some((each) => typeof each === 'number' && !Number.isInteger(each));
-  return areShares ? `${Math.round(100 * (value as number))}%` : String(value);
 }

@@ -37,14 +37,22 @@ export interface TeacherLessonView {
   }[];
   /** How many students have answered. */
   readonly answered: number;
-  /** How many students are expected to answer: the real ones, and simulated ones that are alive. */
+  /** How many students are expected to answer: the real ones that are here, and simulated ones that are alive. */
   readonly of: number;
   /** How many simulated students keep quiet, and so won't answer. */
   readonly simulated: number;
+  /** How many students can't answer, because they're asleep or not linked. */
+  readonly away: number;
   /** The names of the students who haven't answered yet. */
   readonly missing: readonly string[];
   /** Names of people who still have to choose something. */
   readonly waitingFor: readonly string[];
+  /** The names of the players who have fallen asleep, and whom the round hasn't given up yet. */
+  readonly sleepers: readonly string[];
+  /** The names of the players that the round has gone on without. */
+  readonly dropouts: readonly string[];
+  /** The names of the players whose loss made the round start over. */
+  readonly startedOverWithout: readonly string[];
   readonly steps: readonly {
     readonly says: string;
     readonly isDone: boolean;

@@ -1,7 +1,8 @@
 import * as v from 'valibot';
-import { scriptOf } from '#src/lab-kit/director.ts';
+import { canMakeItsPoint, hasFinished, scriptOf } from '#src/lab-kit/director.ts';
 import type { AnyLabTypes, Group, Groups } from '#src/lab-kit/lab.ts';
 import { type TracedRound, storyOf } from '#src/lab-kit/story.ts';
+import type { RoundOutcome } from '#src/lesson/state.ts';
 import { lessonStorySchema } from '#src/room/lesson/lesson-schema.ts';
 import type { Ending, Lesson } from '#src/room/lesson/lesson.ts';
 import type { StoryView } from '#src/room/lesson/story.ts';
@@ -16,11 +17,7 @@ export interface EndedRound extends Pick<TracedRound, 'lab' | 'trace' | 'rules' 
 }
 
 export interface RoundEnd {
-  /** What the room's state gets. Every page shows the round from these fields. */
-  readonly shown: Pick<
-    Lesson,
-    'result' | 'outcome' | 'broken' | 'measures' | 'own' | 'isDisturbed' | 'story' | 'endings'
-  >;
+  readonly shown: RoundOutcome;
   /** The groups whose ending the class sees. Empty if the round has no result. */
   readonly typical: readonly Group<AnyLabTypes>[];
 }
@@ -35,18 +32,16 @@ export const hasGroups = (groups: readonly Group<AnyLabTypes>[]): groups is Grou
  */
 export async function endRound(round: EndedRound): Promise<RoundEnd> {
   const { lab, lesson, groups } = round;
-  const stepsLeft = scriptOf(lab, lesson.settings).slice(lesson.step);
-  // One group may be ahead of the others, but not past a step that has yet to act on its nodes.
-  const hasFinished = (group: Group<AnyLabTypes>) =>
-    stepsLeft.every(({ does, until }, ahead) => (ahead === 0 || !does) && until(group));
-  const isEarly = !groups.every(hasFinished);
-  const counted = groups.filter((group) => hasFinished(group) || lab.hasResult?.(group, lesson.settings));
+  const currentStep = scriptOf(lab, lesson.settings)[lesson.step];
+  const isFinished = (group: Group<AnyLabTypes>) => hasFinished(lab, lesson.settings, lesson.step, group);
+  const isEarly = !groups.every(isFinished);
+  const counted = groups.filter((group) => isFinished(group) || lab.hasResult?.(group, lesson.settings));
   const teamOf = ([{ id }]: Group<AnyLabTypes>) => lesson.groups.findIndex((ids) => ids.includes(id));
   const unfinished = {
     result: NO_RESULT,
     outcome: null,
     broken: [],
-    story: `The step ‘${stepsLeft[0]?.label}’ wasn’t over yet. Play it again to see how the round ends.`,
+    story: `The step ‘${currentStep?.label}’ wasn’t over yet. Play it again to see how the round ends.`,
   };
   if (!hasGroups(counted))
     return { shown: { ...unfinished, endings: [], measures: [], own: {}, isDisturbed: true }, typical: [] };
@@ -59,7 +54,19 @@ export async function endRound(round: EndedRound): Promise<RoundEnd> {
     teamEndings.push({ team: teamOf(team[0]), outcome, result, broken, story: await storyOrNothing(round, team) });
   }
   const others = lab.groups ? [] : groups.filter((group) => !counted.includes(group));
-  const endings = [...typicalFirst(teamEndings), ...others.map((group) => ({ team: teamOf(group), ...unfinished }))];
+  // A team that has lost somebody that it needed is no example for the class.
+  const isExample = ({ team }: Ending) =>
+    canMakeItsPoint(
+      lab,
+      lesson.groups,
+      teams.find(([first]) => teamOf(first) === team)!,
+    );
+  const [examples, spoilt] = [teamEndings.filter(isExample), teamEndings.filter((ending) => !isExample(ending))];
+  const endings = [
+    ...typicalFirst(examples),
+    ...typicalFirst(spoilt),
+    ...others.map((group) => ({ team: teamOf(group), ...unfinished })),
+  ];
   const { team: typical, ...ending } = endings[0]!;
   return {
     shown: { ...resultOf(lab, lesson, counted, isEarly), ...ending, endings: endings.length > 1 ? endings : [] },

@@ -6,11 +6,10 @@ import type { Lesson } from '#src/room/lesson/lesson.ts';
 import type { PlanView } from './plan-view.ts';
 import { halves } from '../halves.ts';
 import { LessonLead } from '../lesson/lesson-lead.ts';
-import type { Observer } from '../observer.ts';
 import { simulatedEdits } from '../simulated-edits.ts';
+import type { TaughtRoom } from '../taught-room.ts';
 import { loadTaughtPlan, notBegun, saveTaughtPlan, TAUGHT_PLANS_KEY, type TaughtPlan } from './taught-plans.ts';
 
-type Room = Pick<Observer, 'room' | 'network' | 'keepsRecords' | 'classmates' | 'nodes' | 'changeNetwork' | 'order'>;
 type Lead = Pick<LessonLead, 'begin' | 'ask' | 'next' | 'back' | 'close' | 'chooseForThem' | 'view'>;
 
 /** Two on each side of a split. With fewer, simulated students join, so that a teacher can rehearse a plan alone. */
@@ -25,7 +24,7 @@ type Move = NonNullable<PlanView['next']> & { readonly make: () => Promise<void>
  * sensible thing.
  */
 export class PlanLead {
-  readonly #room: Room;
+  readonly #room: TaughtRoom;
   readonly #lead: Lead;
   readonly #changed: () => void;
   #taught: TaughtPlan | null;
@@ -34,16 +33,26 @@ export class PlanLead {
   #lastMove: Promise<unknown> = Promise.resolve();
   #movesInProgress = 0;
 
-  constructor(room: Room, lead: Lead, changed: () => void) {
+  constructor(room: TaughtRoom, lead: Lead, changed: () => void) {
     this.#room = room;
     this.#lead = lead;
     this.#changed = changed;
-    this.#taught = room.keepsRecords ? loadTaughtPlan(room.room) : null;
+    this.#taught = room.keepsRecords ? loadTaughtPlan(room.code) : null;
   }
 
   /** Follows the teacher's other tabs, such as one on the laptop's own screen that shows the notes. */
   start(): void {
     if (this.#room.keepsRecords) addEventListener('storage', this.#onStorage);
+    if (this.#taught?.entering !== undefined) this.#finishEntering().catch(reportError);
+  }
+
+  /** The page was reloaded while it opened a step. Opening it again is right, however far the page had got. */
+  #finishEntering(): Promise<void> {
+    return this.#enqueueMove(async () => {
+      await this.#room.observer.roomConnection.whenAdmitted;
+      const taught = this.#taught;
+      if (taught?.entering !== undefined) await this.#enter(taught, taught.entering);
+    });
   }
 
   stop(): void {
@@ -52,7 +61,7 @@ export class PlanLead {
 
   readonly #onStorage = ({ key }: StorageEvent): void => {
     if (key !== TAUGHT_PLANS_KEY) return;
-    this.#taught = loadTaughtPlan(this.#room.room);
+    this.#taught = loadTaughtPlan(this.#room.code);
     this.#changed();
   };
 
@@ -121,7 +130,7 @@ export class PlanLead {
   }
 
   get #openLesson(): Lesson | null {
-    const { lesson } = this.#room.network.choices;
+    const { lesson } = this.#room.observer.network.choices;
     return lesson?.lab ? lesson : null;
   }
 
@@ -148,7 +157,7 @@ export class PlanLead {
   }
 
   #moveOutsideLabs(taught: TaughtPlan): Move | null {
-    const { rules, choices } = this.#room.network;
+    const { rules, choices } = this.#room.observer.network;
     const { exercise, watching } = choices;
     if (exercise?.kind === 'example')
       return {
@@ -158,18 +167,20 @@ export class PlanLead {
       };
     if (exercise !== null || watching !== 'board' || taught.hasMerged) return null;
     if (rules.length > 0) return { kind: 'heal', label: 'Heal', make: () => this.#healBoard(taught) };
-    return this.#room.nodes().length < 2 ? null : { kind: 'split', label: 'Split in two', make: () => this.#split() };
+    return this.#room.observer.nodes().length < 2
+      ? null
+      : { kind: 'split', label: 'Split in two', make: () => this.#split() };
   }
 
   /** Unless they write by themselves, a simulated student on each side is told to, so that there's something to merge. */
   async #split(): Promise<void> {
-    const nodes = this.#room.nodes();
+    const nodes = this.#room.observer.nodes();
     const sides = halves(nodes);
     await this.#change({ do: 'partition', groups: sides.map((side) => side.map(({ id }) => id)), style: 'cut' });
     if (this.#room.classmates.settings.alive) return;
     const writers = sides.flatMap((side) => side.find(({ isClassmate }) => isClassmate) ?? []);
     for (const [nth, { id }] of writers.entries())
-      await this.#room.order({ do: 'edit', id, actions: simulatedEdits(nth) });
+      await this.#room.commands.order({ do: 'edit', id, actions: simulatedEdits(nth) });
   }
 
   async #healBoard(taught: TaughtPlan): Promise<void> {
@@ -181,8 +192,24 @@ export class PlanLead {
    * Opens a step. If that fails, the plan stays where it was. Before the first step and after the last, nothing is
    * shown.
    */
-  async #enter({ plan, at }: TaughtPlan, index: number): Promise<void> {
-    const [left, step] = [plan.steps[at], plan.steps[index]];
+  async #enter({ plan, at, hasMerged }: TaughtPlan, index: number): Promise<void> {
+    // The intention is stored first, as in a write-ahead log, so that a reload can't leave the plan behind the class.
+    this.#remember({ plan, at, hasMerged, entering: index });
+    try {
+      await this.#open(plan.steps[index], plan.steps[at]);
+    } catch (error) {
+      // A reload also makes the step fail, by closing the socket. But then the page doesn't live to its next timer.
+      await new Promise<void>((resolve) => this.#room.observer.roomConnection.timers.after(0, resolve));
+      this.#remember({ plan, at, hasMerged });
+      throw error;
+    }
+    this.#remember({ plan, at: index, hasMerged: false });
+    // Clears the demonstration and the exercise. The lab hides them, but they would be back if the teacher closed it.
+    const { watching, exercise } = this.#room.observer.network.choices;
+    if (this.#openLesson && (watching || exercise)) await this.#choose({ watching: null, exercise: null });
+  }
+
+  async #open(step: PlanStep | undefined, left: PlanStep | undefined): Promise<void> {
     // A wall from free play would spoil the next lab.
     if (left && 'watch' in left) await this.#change({ do: 'heal' });
     if (step && 'lab' in step) await this.#lead.begin(step.lab, step.settings);
@@ -191,10 +218,6 @@ export class PlanLead {
       await this.#choose({ watching: step && 'watch' in step ? step.watch : null, exercise: exerciseOf(step) });
       await this.#lead.close(step && 'watch' in step ? MIN_NODES_FOR_FREE_PLAY : 0);
     }
-    this.#remember({ plan, at: index, hasMerged: false });
-    // Clears the demonstration and the exercise. The lab hides them, but they would be back if the teacher closed it.
-    const { watching, exercise } = this.#room.network.choices;
-    if (this.#openLesson && (watching || exercise)) await this.#choose({ watching: null, exercise: null });
   }
 
   #choose(choices: SomeChoices): Promise<void> {
@@ -202,13 +225,13 @@ export class PlanLead {
   }
 
   async #change(change: NetworkChange): Promise<void> {
-    const refusal = await this.#room.changeNetwork(change);
+    const refusal = await this.#room.commands.changeNetwork(change);
     if (refusal) throw new Error(`${refusal.code}: ${refusal.message}`);
   }
 
   #remember(taught: TaughtPlan | null): void {
     this.#taught = taught;
-    this.#isStored = !this.#room.keepsRecords || saveTaughtPlan(this.#room.room, taught);
+    this.#isStored = !this.#room.keepsRecords || saveTaughtPlan(this.#room.code, taught);
     this.#changed();
   }
 }
@@ -218,9 +241,10 @@ export interface Leads {
   readonly plan: PlanLead;
 }
 
-export function startLeads(observer: Observer, changed: () => void): Leads {
-  const lesson = new LessonLead(observer, changed);
-  const plan = new PlanLead(observer, lesson, changed);
+export function startLeads(room: TaughtRoom, changed: () => void): Leads {
+  const lesson = new LessonLead(room, changed);
+  const plan = new PlanLead(room, lesson, changed);
+  lesson.start();
   plan.start();
   return { lesson, plan };
 }

@@ -9,6 +9,8 @@ export interface TaughtPlan {
   readonly plan: Plan;
   /** The index of the current step: -1 before the first, and the number of steps after the last. */
   readonly at: number;
+  /** The index of the step that is being opened, if one is. */
+  readonly entering?: number;
   /** On the board: whether the class has been split and healed. */
   readonly hasMerged: boolean;
 }

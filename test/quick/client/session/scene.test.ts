@@ -133,7 +133,7 @@ describe('this moment', () => {
     expect([roleOf({ state: null }), roleOf({ state: 'crashed' })]).toEqual([undefined, undefined]);
   });
 
-  test('SCENE-3 OVERLAY-1 nodes keep a few neighbours where the largest side of the class is too large for a full mesh', () => {
+  test('SCENE-3 OVERLAY-1 nodes keep a few neighbours where the class, with all who are away or behind a wall, is too large for a full mesh', () => {
     const ids = Array.from({ length: 8 }, (_, index) => testNodeId(index));
     /** The smallest limit with which all nodes are linked to each other. */
     const sizeOf = (nodes: readonly ObservedNode[], rules: RoomState['rules'] = []) => {
@@ -147,9 +147,9 @@ describe('this moment', () => {
     };
     const all = ids.map((id) => node(id));
     const gone = [{ plugged: false }, { present: false, watched: false }, { present: false }];
-    expect(sizeOf(ids.map((id, index) => node(id, gone[index])))).toBe(6);
+    expect(sizeOf(ids.map((id, index) => node(id, gone[index])))).toBe(8);
     const sides = [ids.slice(0, 3), ids.slice(3)];
-    expect(sizeOf(all, [...partition(sides, 'cut')])).toBe(5);
+    expect(sizeOf(all, [...partition(sides, 'cut')])).toBe(8);
     expect(sizeOf(all, [...partition(sides, 'blackhole')])).toBe(8);
   });
 });

@@ -77,11 +77,11 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     ],
   ],
   [
-    ...(['links', 16, LINK_VERSION, '6867c0d4f742030d'] as const),
+    ...(['links', 17, LINK_VERSION, '3ca2ddd67befa04b'] as const),
     [linkMessageSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
-    ...(['signaling', 33, signaling.SIGNALING_VERSION, '763d1a526d8660a5'] as const),
+    ...(['signaling', 34, signaling.SIGNALING_VERSION, '49697ad9cadee58e'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
       [roomStateSchema, networkChangeSchema, nodeOrderSchema, actAnswerSchema],
@@ -95,7 +95,7 @@ const formats: readonly [name: string, version: number, of: number, hash: string
 
 // The messages of a protocol don't depend on what it's built on.
 const elections = raftOver(new Tree());
-const overlay = overlayOver({ contacts: () => [], choose() {} }, () => false);
+const overlay = overlayOver({ classSize: () => 1, contacts: () => [], choose() {} }, () => false);
 const board = boardOf([]);
 
 type Spoken = Pick<typeof gossip, 'name' | 'version' | 'lane'> & { readonly schema: unknown };

@@ -98,7 +98,7 @@ const isWrong = (verdict: Verdict | null, isAlive: boolean | null): boolean =>
 /** Null for a node that doesn't report: it may be dead, or only unreachable. */
 function isAliveOf({ state, watched, present }: ObservedNode): boolean | null {
   if (state === 'crashed') return false;
-  if (watched && state !== null) return true;
+  if (state === 'asleep' || (watched && state !== null)) return true;
   return watched || present ? null : false;
 }
 

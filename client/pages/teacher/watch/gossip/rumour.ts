@@ -38,7 +38,9 @@ export function rumourSentence(spread: Spread, { nodes, at }: Pick<Scene, 'nodes
 
 function unawareWords(unaware: readonly SceneNode[]): string {
   if (unaware.length > MAX_NAMED) return `${unaware.length} haven’t heard it`;
-  const names = listOf(unaware.map(({ name, state }) => (state === 'unplugged' ? `${name} (unplugged)` : name)));
+  const names = listOf(
+    unaware.map(({ name, state }) => (state === 'unplugged' || state === 'asleep' ? `${name} (${state})` : name)),
+  );
   return `${names} ${unaware.length === 1 ? 'hasn’t' : 'haven’t'} heard it`;
 }
 

@@ -38,7 +38,7 @@ export function electionMesh(
   );
   const nodes = mesh.nodes.map((node): MeshNode => {
     const nodeBelief = beliefs.get(node.id);
-    if (nodeBelief === undefined || node.look === 'unknown') return { ...node, badge: null };
+    if (nodeBelief === undefined || node.look === 'unknown' || node.look === 'asleep') return { ...node, badge: null };
     const { role, term, leader, votedFor } = nodeBelief;
     const [leaderName, votedName] = [leader, votedFor].map((id) => (id === node.id ? undefined : names.get(id ?? '')));
     const follows = leaderName ? `follows ${leaderName}` : votedName ? `voted for ${votedName}` : 'no leader';
@@ -62,5 +62,6 @@ export function electionMesh(
     (isLeaderOrCandidate(a) || isLeaderOrCandidate(b) || (!walled && (look === 'cut' || look === 'one-way')));
   // Without any links, a class that waits for an election would look as if it had fallen apart.
   const isWaiting = !nodes.some(({ id, look }) => look === 'joined' && isLeaderOrCandidate(id)) && isSmall;
-  return { ...mesh, nodes, links: withAllLinks || isWaiting ? fullMesh.links : fullMesh.links.filter(isRelevant) };
+  const links = fullMesh.links.filter(({ a, b }) => names.has(a) && names.has(b));
+  return { ...mesh, nodes, links: withAllLinks || isWaiting ? links : links.filter(isRelevant) };
 }

@@ -44,6 +44,8 @@ const CAUSES: { readonly [Why in OutageCause]: readonly [now: string, then: stri
   unplugged: ['is unplugged', 'was unplugged'],
   crashed: ['has crashed', 'crashed'],
   paused: ['is paused', 'was paused'],
+  asleep: ['is asleep', 'fell asleep'],
+  silent: ['has gone silent', 'went silent'],
   left: ['has left', 'left'],
   'cut off': ['is cut off', 'was cut off'],
   'lost its majority': ['has lost its majority', 'lost its majority'],
@@ -84,14 +86,16 @@ class ElectionNarrator {
     const leaderships = new Leaderships(electorate, traceIndex, scene.at);
     for (const id of electorate.nodes) {
       const belief = leaderships.beliefOf(id);
-      // A killed tab can't report that it no longer leads.
+      // A killed or sleeping tab can't report that it no longer leads.
       if (belief !== null && this.#isPresent(id)) this.#beliefs.set(id, belief);
     }
     const inPower = leaderships.inPower().map(({ leader }) => leader);
     this.#leaders = this.withRole('leader').filter((id) =>
       electorate.needsMajority ? inPower.includes(id) : this.#nodes.get(id)?.state !== 'paused',
     );
-    this.#outage = leaderships.latestOutage();
+    const outage = leaderships.latestOutage();
+    const isAsleep = outage?.cause === 'silent' && this.#nodes.get(outage.lost)?.state === 'asleep';
+    this.#outage = isAsleep ? { ...outage, cause: 'asleep' } : outage;
     // An unplugged node stands for election again and again, but nobody hears it.
     const candidates = this.withRole('candidate').filter((id) => this.#nodes.get(id)?.state !== 'unplugged');
     const tallies = (ids: readonly NodeId[]) =>
@@ -102,7 +106,8 @@ class ElectionNarrator {
   readonly nameOf = (id: string): string => this.#nodes.get(id)?.name ?? 'A node that has left';
 
   #isPresent(id: NodeId): boolean {
-    return (this.#nodes.get(id)?.state ?? null) !== null;
+    const state = this.#nodes.get(id)?.state ?? null;
+    return state !== null && state !== 'asleep';
   }
 
   withRole(role: ElectionBelief['role']): NodeId[] {

@@ -15,7 +15,7 @@ export interface Leadership {
 }
 
 export type OutageCause =
-  'unplugged' | 'crashed' | 'paused' | 'left' | 'cut off' | 'lost its majority' | 'stepped down';
+  'unplugged' | 'crashed' | 'paused' | 'asleep' | 'silent' | 'left' | 'cut off' | 'lost its majority' | 'stepped down';
 
 /** A time without a leader that reached a majority. */
 export interface Outage {
@@ -193,7 +193,8 @@ export class Leaderships {
     if (traceIndex.faultsAt(leader, time).node['unplugged'] === true) return 'unplugged';
     if (to <= lostAt + 1) return 'stepped down';
     const isSilent = until - lostAt > CLOSED_WITHIN_MS && this.#lastSeen(leader, until)! <= lostAt;
-    if (isSilent) return 'crashed';
+    // It may have been killed, or have fallen asleep. Its events can't say which.
+    if (isSilent) return 'silent';
     const remaining = others.filter((id) => traceIndex.stateAt(id, time) === 'up' && !isUnplugged(leader, id));
     return remaining.length + 1 < majorityOf(others.length + 1) ? 'lost its majority' : 'cut off';
   }

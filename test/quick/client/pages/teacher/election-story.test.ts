@@ -165,7 +165,7 @@ describe('the election of a class', () => {
     const next = room.runUntilAnotherLeads(0);
     room.cluster.time.runFor(2_000);
     const { stopwatch } = room.story();
-    expect(stopwatch!.caption).toBe(`passed without a leader: N0 crashed, then N${next.leader} took over`);
+    expect(stopwatch!.caption).toBe(`passed without a leader: N0 went silent, then N${next.leader} took over`);
     expectNear(stopwatch!.from, killedAt, 150);
   });
 

@@ -314,7 +314,7 @@ describe('links that nodes choose', () => {
   });
 
   test('LINKS-10 whose node will choose calls nobody before it has, and answers who calls', async () => {
-    const room = new Room(4, 0, (contacts) => contacts === 3);
+    const room = new Room(4, 0, (classSize) => classSize === 4);
     await room.runFor(LONG_MS);
     expect(room.links()).toEqual([[], [], [], []]);
     room.meshes[0]!.choose(new Set([testNodeId(1)]));

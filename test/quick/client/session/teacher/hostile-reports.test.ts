@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
-import { countsOf, resultOf } from '#client/session/teacher/lesson/lead-view.ts';
+import { countsOf } from '#src/lesson/question.ts';
+import { resultOf } from '#client/session/teacher/lesson/lead-view.ts';
 import { fetchLab } from '#client/session/guarded-lab.ts';
 import { LABS } from '#src/course/contents.ts';
 import { type AnyLab, type AnyLabTypes, type Groups, startingSettings, textOf } from '#src/lab-kit/lab.ts';

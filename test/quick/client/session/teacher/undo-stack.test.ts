@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { MAX_UNDO_STEPS, UndoStack } from '#client/session/teacher/observer.ts';
+import { MAX_UNDO_STEPS, UndoStack } from '#client/session/teacher/undo-stack.ts';
 import { applyChange } from '#src/room/change.ts';
 import { type NetworkChange, UNTOUCHED } from '#src/room/room-state.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';

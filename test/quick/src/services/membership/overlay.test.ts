@@ -32,6 +32,16 @@ describe('OVERLAY-1 a small class is a full mesh', () => {
     expect(settled({ nodes: 6, fullMeshUpTo: 6 }).degrees()).toEqual([5, 5, 5, 5, 5, 5]);
   });
 
+  test('a class of 28 isn’t one, also while four of them are unplugged', () => {
+    const room = settled({ nodes: 28, fullMeshUpTo: 24, activeView: 8 });
+    for (const index of [0, 1, 2, 3]) {
+      room.unplugged.add(room.cluster.members[index]!.id);
+      room.kill(index);
+    }
+    room.runFor(2 * SETTLED_MS);
+    expect(Math.max(...room.degrees())).toBeLessThanOrEqual(8);
+  });
+
   test('with one node more it is not, and who comes and goes does not make it full again', () => {
     let present = 7;
     const knows = (self: number, other: number) => Math.max(self, other) < present;

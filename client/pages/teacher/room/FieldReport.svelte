@@ -1,0 +1,21 @@
+<script lang="ts">
+  import { saveFile } from '../../../platform/save-file.ts';
+  import Button from '../../../ui/Button.svelte';
+
+  interface Props {
+    report: () => string;
+  }
+  const { report }: Props = $props();
+
+  // The file's name doesn't have the room's code, because it's meant to be posted in public.
+  const save = () => saveFile(new Blob([report()], { type: 'text/plain;charset=utf-8' }), 'netsplit-report.txt');
+</script>
+
+<section class="stack" aria-labelledby="field-report">
+  <h2 id="field-report">Trouble with phones?</h2>
+  <p class="dim">
+    A report lists the class’s browsers, links, sleeps and errors, without names or addresses. Attach it when you tell
+    us of a bug.
+  </p>
+  <p><Button onclick={save}>Save a report</Button></p>
+</section>

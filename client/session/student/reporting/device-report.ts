@@ -1,0 +1,59 @@
+// Tells the teacher's page what kind of device this is and what has gone wrong on it, for ‘Save a report’. It's all
+// words from fixed lists and numbers, so nothing personal can get into it.
+
+import type { Milliseconds } from '#src/vocabulary.ts';
+import { type DeviceReport, PROBLEM_KINDS } from '#src/wire/link-messages.ts';
+import type { RoomConnection } from '../../room-connection.ts';
+
+/** So a teacher's page that was opened later, or reloaded, soon has it too. */
+const SEND_EVERY_MS: Milliseconds = 5_000;
+
+/** The first match counts: every browser also names those that it descends from. */
+const BROWSER_PATTERNS: readonly (readonly [DeviceReport['browser'], RegExp])[] = [
+  ['Samsung Internet', /SamsungBrowser\/(\d{1,3})/],
+  ['Edge', /Edg(?:A|iOS)?\/(\d{1,3})/],
+  ['Firefox', /(?:Firefox|FxiOS)\/(\d{1,3})/],
+  ['an app’s own browser', /; wv\).*Chrome\/(\d{1,3})/],
+  ['Chrome', /(?:Chrome|CriOS)\/(\d{1,3})/],
+  ['Safari', /Version\/(\d{1,3}).*Safari/],
+  ['an app’s own browser', /(?:iPhone|CPU) OS (\d{1,3})/],
+];
+
+const SYSTEM_PATTERNS: readonly (readonly [DeviceReport['system'], RegExp])[] = [
+  ['iOS', /iPhone|iPad/],
+  ['Android', /Android/],
+  ['ChromeOS', /CrOS/],
+  ['Windows', /Windows/],
+  ['macOS', /Macintosh/],
+  ['Linux', /Linux/],
+];
+
+export function kindOfBrowser(userAgent: string): Pick<DeviceReport, 'browser' | 'version' | 'system'> {
+  const [browser = 'another browser', pattern] = BROWSER_PATTERNS.find(([, each]) => each.test(userAgent)) ?? [];
+  const [system = 'another system'] = SYSTEM_PATTERNS.find(([, each]) => each.test(userAgent)) ?? [];
+  return { browser, version: Number(pattern?.exec(userAgent)?.[1] ?? 0), system };
+}
+
+/**
+ * Reports for as long as the tab's timers run.
+ * @param linkedAfterMs from opening the page to its first link
+ */
+export function startDeviceReports({ mesh, timers }: RoomConnection, linkedAfterMs: Milliseconds): void {
+  const errors = new Map<string, number>();
+  const count = (error: unknown) => {
+    const kind = PROBLEM_KINDS.find((each) => error instanceof Error && error.name === each) ?? 'Error';
+    errors.set(kind, (errors.get(kind) ?? 0) + 1);
+  };
+  addEventListener('error', ({ error }) => count(error));
+  addEventListener('unhandledrejection', ({ reason }) => count(reason));
+
+  const send = () => {
+    const counts = new Map([...Object.entries(mesh.counters.lost), ...errors]);
+    const problems = PROBLEM_KINDS.flatMap((kind) => (counts.has(kind) ? { kind, count: counts.get(kind)! } : []));
+    const teachers = mesh.members().flatMap(({ id, teaches }) => (teaches ? id : []));
+    const report: DeviceReport = { type: 'device', ...kindOfBrowser(navigator.userAgent), linkedAfterMs, problems };
+    for (const id of teachers) mesh.link(id)?.sendManagement(report);
+    timers.after(SEND_EVERY_MS, send);
+  };
+  send();
+}

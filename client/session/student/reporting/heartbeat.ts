@@ -1,0 +1,38 @@
+import type { Cancel } from '#src/runtime/host.ts';
+import { HEARTBEAT_EVERY_MS, type Heartbeat } from '#src/wire/link-messages.ts';
+import type { Device } from '../../device.ts';
+
+/**
+ * Tells observers that this page runs, and whether its student can see it. A phone that locks gets a moment to say
+ * that it's hidden. If it doesn't, the missing heartbeats say so.
+ */
+export class Heartbeats {
+  readonly #device: Pick<Device, 'timers' | 'mayBeSuspended' | 'onVisibilityChange'>;
+  readonly #send: (heartbeat: Heartbeat) => void;
+  #cancelNext: Cancel | undefined;
+  #stopListening: Cancel | undefined;
+
+  constructor(
+    device: Pick<Device, 'timers' | 'mayBeSuspended' | 'onVisibilityChange'>,
+    send: (heartbeat: Heartbeat) => void,
+  ) {
+    this.#device = device;
+    this.#send = send;
+  }
+
+  start(): void {
+    this.#stopListening = this.#device.onVisibilityChange(() => this.sendNow());
+    this.sendNow();
+  }
+
+  stop(): void {
+    this.#stopListening?.();
+    this.#cancelNext?.();
+  }
+
+  sendNow(): void {
+    this.#cancelNext?.();
+    this.#cancelNext = this.#device.timers.after(HEARTBEAT_EVERY_MS, () => this.sendNow());
+    this.#send({ type: 'heartbeat', isHidden: this.#device.mayBeSuspended() });
+  }
+}

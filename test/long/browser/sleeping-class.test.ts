@@ -1,0 +1,76 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { LABS } from '#src/course/contents.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import { Phone } from '../../support/phones/phone.ts';
+import { Classroom } from '../../support/tabs/classroom.ts';
+import { lessonOf, playToTheEnd } from '../../support/tabs/played-lab.ts';
+import { Teacher } from '../../support/tabs/teacher.ts';
+import { until } from '../../support/until.ts';
+
+/** Every lab in a class of nine: four emulated phones, and five simulated students. */
+
+const [PHONES, SIMULATED] = [4, 5];
+
+/** The longest lab takes over a minute, and may have to start over. */
+const LAB_MS = 300_000;
+
+describe('LEAD-4, LEAD-5 with a third of the class asleep at ‘Play’, and one who falls asleep in the middle', () => {
+  let classroom: Classroom;
+  let teacher: Teacher;
+  const phones = new Map<NodeId, Phone>();
+
+  const sharedLesson = async () => (await teacher.observe()).choices.lesson!;
+  const untilAsleep = (count: number) =>
+    until(
+      async () => {
+        const { nodes } = await teacher.observe();
+        const states = nodes.filter(({ id }) => phones.has(id)).map(({ state }) => state);
+        const countOf = (wanted: string) => states.filter((state) => state === wanted).length;
+        return countOf('asleep') === count && countOf('joined') === PHONES - count;
+      },
+      { what: `${count} sleepers`, deadlineMs: 60_000 },
+    );
+
+  beforeAll(async () => {
+    classroom = await Classroom.open({ isInsecure: true });
+    teacher = new Teacher(await classroom.teach());
+    for (let i = 0; i < PHONES; i++) {
+      const phone = await Phone.in(classroom.browser);
+      await phone.scan(classroom.joinUrl);
+      await phone.student.is('joined');
+      phones.set((await phone.student.call('self')).id!, phone);
+    }
+    await teacher.classmates(SIMULATED);
+  });
+  afterAll(() => classroom?.close());
+
+  test.each(LABS.map(({ name }) => name))('%s comes to a result', { timeout: LAB_MS + 60_000 }, async (name) => {
+    const [[lastId, last], ...sleepers] = [...phones] as [[NodeId, Phone], ...[NodeId, Phone][]];
+    await teacher.callConsole('close', []);
+    for (const phone of phones.values()) await phone.thaw();
+    await untilAsleep(0);
+    await teacher.callConsole('open', [name]);
+    await teacher.callConsole('next', []);
+    for (const [, phone] of sleepers) await phone.freeze();
+    await untilAsleep(sleepers.length);
+    await teacher.callConsole('next', []);
+
+    const { groups } = await sharedLesson();
+    expect(groups.flat().filter((id) => phones.has(id))).toEqual([lastId]);
+    await until(async () => (await lessonOf(teacher))!.steps[0]!.done, { what: 'the first step', everyMs: 50 });
+    await last.freeze();
+
+    const { result } = await playToTheEnd(teacher, [], { deadlineMs: LAB_MS });
+    expect(result).not.toMatch(/Ended early|can’t read|undefined|NaN/);
+    console.log('ERR', JSON.stringify([...phones.values()].flatMap(({ errors }) => errors)));
+    const { number, gone, outcome } = await sharedLesson();
+    console.log(
+      'SLEPT',
+      name,
+      number,
+      gone.length,
+      JSON.stringify([outcome, ((await lessonOf(teacher)) as never as { right: string[] }).right]),
+      result,
+    );
+  });
+});

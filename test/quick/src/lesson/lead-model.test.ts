@@ -1,0 +1,134 @@
+import { expect, test } from 'vitest';
+import { hasFinished } from '#src/lab-kit/director.ts';
+import { anyOf } from '#src/lab-kit/lab.ts';
+import { MAX_ARRIVING_MS } from '#src/lesson/presence.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
+import { labNamed, LedClass, MODEL_LABS, type ModelStudent } from '../../../support/simulated/led-class.ts';
+import { NOTICED_AFTER_MS } from '../../../support/simulated/led-class.ts';
+
+/** Lessons in which phones sleep, pages reload, students come late and the server dies, all by chance. */
+
+const BATCHES = 8;
+const LESSONS_PER_BATCH = 250;
+
+/** What the class is promised, from the moment when the teacher's page can know. */
+const MAX_WAIT_MS: Milliseconds = 10_000;
+
+/** The model's changes take up to 300 ms each, and one whose answer is lost holds up the next for a second. */
+const SLACK_MS: Milliseconds = 2_000;
+
+/** A round takes under ten seconds, and a few new starts take a minute or two. */
+const MAX_LAB_MS: Milliseconds = 300_000;
+
+/** What happened at least once. A campaign in which something never happens shows nothing about it. */
+type Seen = Set<string>;
+
+function makeTrouble(room: LedClass, seen: Seen): void {
+  const { time, random, pages } = room;
+  const student = room.people[random.below(room.people.length)]!;
+  const away = (status: ModelStudent['status'], forMs: Milliseconds, isAnnounced = true) => {
+    if (student.status !== 'awake') return;
+    room.put(student, status, { isAnnounced });
+    time.after(forMs, () => room.put(student, 'awake'));
+  };
+  const sleep = () => room.between(2_000, 60_000);
+  const troubles: { readonly [what: string]: () => void } = {
+    'a lock': () => away('suspended', sleep()),
+    'a lock without a word': () => away('suspended', sleep(), false),
+    'another app': () => away('hidden', sleep()),
+    'a student’s reload': () => away('closed', room.between(200, 3_000)),
+    'a closed tab': () => away('closed', sleep()),
+    'a latecomer': () => void room.join(room.between(200, 4_000)),
+    'a teacher’s reload': () => void (room.isServerUp && random.next() < 0.4 && room.reload(pages.at(-1)!)),
+    'a lost server': () => {
+      // Without a server, nothing keeps two pages in step.
+      if (pages.length > 1 || !room.isServerUp || random.next() > 0.4) return;
+      room.isServerUp = false;
+      time.after(room.between(1_000, 30_000), () => room.restartServer());
+    },
+  };
+  const [what, cause] = Object.entries(troubles)[random.below(Object.keys(troubles).length)]!;
+  cause();
+  if (room.lesson.phase === 'play') seen.add(what);
+  time.after(room.between(200, 8_000), () => makeTrouble(room, seen));
+}
+
+/** LEAD-5: a player who isn't there, and whom the round has waited for longer than it may. */
+function overdueIn(room: LedClass, roundBeganAt: Milliseconds): string | null {
+  const { lesson, pages, time } = room;
+  const page = pages[0]!;
+  if (lesson.phase !== 'play' || page.state.lesson.turn !== lesson.turn || page.state.task !== null) return null;
+  const reports = room.reportsOf(page)!;
+  for (const group of reports.groups()) {
+    if (reports.areReady && hasFinished(labNamed(lesson.lab)!, lesson.settings, lesson.step, group)) continue;
+    for (const { id } of group) {
+      const student = room.student(id);
+      if (!student || student.status === 'awake') continue;
+      if (student.status === 'hidden' && student.part?.choosesAt === null) continue;
+      const noticedAt = Math.max(student.since, student.unnoticedUntil, roundBeganAt, page.loadedAt);
+      const isUnknown = page.load > 0 && student.since < page.loadedAt + NOTICED_AFTER_MS;
+      const allowedMs = (isUnknown ? MAX_ARRIVING_MS : MAX_WAIT_MS) + (room.answersLost > 0 ? SLACK_MS : 0);
+      if (time.now() - noticedAt > allowedMs + (isUnknown ? SLACK_MS : 0)) return `${id} is ${student.status}`;
+    }
+  }
+  return null;
+}
+
+/** A teacher who presses ‘Next’ when there's something to press, and now and then when there isn't. */
+function teachLab(room: LedClass, seen: Seen): void {
+  const { random, time } = room;
+  const page = room.pages[0]!;
+  const lab = anyOf(Object.values(MODEL_LABS), random.next);
+  const { number: before } = room.lesson;
+  const deadline = time.now() + MAX_LAB_MS;
+  while (room.lesson.number === before || room.lesson.phase !== 'result') {
+    const { number, phase } = room.lesson;
+    const isStuck = phase === 'play' && room.reportsOf(page)?.groups().length === 0;
+    if (page.waiting.size === 0) {
+      if (number === before) room.press({ do: 'open', lab, settings: {} });
+      else if (random.next() < (phase !== 'play' ? 0.2 : isStuck ? 0.05 : 0.002)) room.press({ do: 'next' });
+      else if (random.next() < 0.001) room.press({ do: 'back' });
+    } else if (number !== before && random.next() < 0.02) room.press({ do: 'next' }, room.pages.at(-1));
+    time.runFor(200);
+
+    const began = room.history.find(({ lesson }) => lesson.number === room.lesson.number && lesson.phase === 'play');
+    const overdue = overdueIn(room, began?.at ?? 0);
+    if (overdue !== null) throw new Error(`The round still waits, and ${overdue}.`);
+    if (time.now() > deadline) throw new Error(`The lab never ends: it's at ‘${phase}’.`);
+    // A second press has closed the lab right after its result.
+    if (room.lesson.lab === null && room.lesson.number !== before) return;
+  }
+  if (room.lesson.gone.length > 0) seen.add('a result without somebody');
+}
+
+function teach(seed: number, seen: Seen): void {
+  const people = [2, 4, 9, 9, 14, 28][seed % 6]!;
+  const room = new LedClass(seed, { people, pages: seed % 5 === 0 ? 2 : 1 });
+  room.answersLost = seed % 7 === 0 ? 0.1 : 0;
+  makeTrouble(room, seen);
+  for (let lab = 0; lab < 2; lab++) teachLab(room, seen);
+
+  expect(room.violations).toEqual([]);
+  const lessons = room.history.map(({ lesson }) => lesson);
+  const ends = lessons.filter(({ phase }, i) => phase === 'result' && lessons[i - 1]?.phase !== 'result');
+  expect(ends.map(({ number }) => number)).toEqual([...new Set(ends.map(({ number }) => number))]);
+  if (room.pages.every(({ load }) => load === 0)) expect(room.carriedOut).toEqual([...new Set(room.carriedOut)]);
+  expect(room.runUntil(() => room.pages.every(({ waiting }) => waiting.size === 0))).not.toBeNull();
+  if (lessons.some(({ phase }, i) => phase === 'answers' && lessons[i - 1]!.gone.length > 0)) seen.add('a new start');
+}
+
+const batches = Array.from({ length: BATCHES }, (_, batch) => batch * LESSONS_PER_BATCH);
+
+test.each(batches)(
+  'LEAD-3 to 8 each round ends, once, and none waits long for somebody absent (from seed %i)',
+  (from) => {
+    const seen: Seen = new Set();
+    for (let seed = from; seed < from + LESSONS_PER_BATCH; seed++)
+      try {
+        teach(seed, seen);
+      } catch (cause) {
+        throw new Error(`Seed ${seed}: ${(cause as Error).message}`, { cause });
+      }
+    expect(seen.size, [...seen].join(', ')).toBe(10);
+  },
+);
