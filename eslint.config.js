@@ -1,3 +1,4 @@
+import compat from 'eslint-plugin-compat';
 import svelte from 'eslint-plugin-svelte';
 import { defineConfig, globalIgnores } from 'eslint/config';
 import ts from 'typescript-eslint';
@@ -41,6 +42,27 @@ const UNGUARDED_THEN = {
   selector: 'SvelteAwaitThenBlock:not(:has(> SvelteElement[name.name="Boundary"]))',
   message: 'Put a <Boundary> inside this branch, or load the component with <Fetched>.',
 };
+
+/** The build rewrites most new CSS for the `browserslist` in package.json. It can't rewrite these. */
+const TOO_NEW_CSS = [
+  ['[value=/\\dr?lh\\b/]', 'The unit lh needs iOS 16.4: use em.'],
+  ['[value=/: subgrid/]', 'subgrid needs Chrome 117: use display: contents.'],
+  ['[value=/(float|clear): inline-/]', 'This value needs Chrome 118: use left or right.'],
+  [
+    '[value=/(?<!background): [^;{]*color-mix\\(/]:not([value=/@supports/])',
+    'color-mix() needs iOS 16.2: put it in @supports, unless it only tints a background.',
+  ],
+].map(([pattern, message]) => ({ selector: `SvelteStyleElement > SvelteText${pattern}`, message }));
+
+/** eslint-plugin-compat overlooks the static methods of the web's classes. */
+const TOO_NEW_STATICS = [
+  ['AbortSignal', 'any', '17.4'],
+  ['Response', 'json', '17'],
+  ['URL', 'canParse', '17'],
+  ['URL', 'parse', '18'],
+].map(([object, property, version]) => ({ object, property, message: `It needs iOS ${version}.` }));
+
+const LOOKBEHIND = { selector: 'Literal[regex.pattern=/\\(\\?<[=!]/]', message: 'A lookbehind needs iOS 16.4.' };
 
 export default defineConfig(
   // The last one is what students begin with.
@@ -109,7 +131,20 @@ export default defineConfig(
   },
   {
     files: ['client/**/*.svelte'],
-    rules: { 'no-restricted-syntax': ['error', SPREAD_LITERAL, UNGUARDED_THEN] },
+    rules: { 'no-restricted-syntax': ['error', SPREAD_LITERAL, UNGUARDED_THEN, ...TOO_NEW_CSS] },
+  },
+  {
+    // What runs in a browser uses nothing that one in the `browserslist` lacks. This plugin can't see methods, such as a
+    // Set's `union`: `lib` in tsconfig.json keeps those out. It also keeps the web's classes out of src/.
+    files: ['{client,signaling/in-page}/**/*.{ts,js,svelte}'],
+    extends: [compat.configs['flat/recommended']],
+    // The plugin would take our own type `Report` for the browsers' class.
+    settings: { lintAllEsApis: true, polyfills: ['Report'] },
+    rules: { 'no-restricted-properties': ['error', ...TOO_NEW_STATICS] },
+  },
+  {
+    files: ['src/**/*.ts'],
+    rules: { 'no-restricted-syntax': ['error', SPREAD_LITERAL, LOOKBEHIND] },
   },
   {
     // A seed must give the same run everywhere, so the core knows neither the time nor the machine.
@@ -130,6 +165,7 @@ export default defineConfig(
       'no-restricted-syntax': [
         'error',
         SPREAD_LITERAL,
+        LOOKBEHIND,
         {
           selector: 'VariableDeclarator[id.name="story"] > ArrowFunctionExpression:not([returnType])',
           message: 'Write its return type: without it, the compiler accepts fields that nobody reads.',

@@ -1,6 +1,6 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig, type InlineConfig, mergeConfig } from 'vite';
-import { sandboxed } from '#client/sandbox/vite-plugin.ts';
+import { BROWSERS, sandboxed } from '#client/sandbox/vite-plugin.ts';
 import { COMMAND, stamp } from './setup/build.js';
 
 /** What programs for Node.js have in common. Their libraries are bundled, so that they start quickly and from anywhere. */
@@ -14,6 +14,8 @@ export function nodeProgram(): InlineConfig {
     build: {
       ssr: true,
       target: 'node20',
+      // The grader's report is a page.
+      cssTarget: BROWSERS,
       reportCompressedSize: false,
       rolldownOptions: { checks: { pluginTimings: false } },
     },

@@ -23,7 +23,16 @@ export const PAGES = {
   folder: 'client',
   // Students download a part of the grader, and a learner's page runs the server's rooms as the demo does.
   // The console shows its guide as its help.
-  ingredients: ['client', 'src', 'cli/grader', 'signaling', 'docs/console.md', 'vite.config.ts', 'package-lock.json'],
+  ingredients: [
+    'client',
+    'src',
+    'cli/grader',
+    'signaling',
+    'docs/console.md',
+    'vite.config.ts',
+    'package.json',
+    'package-lock.json',
+  ],
 };
 
 /** @type {Build} */

@@ -29,13 +29,14 @@ export function csvText(rows: CsvRows): string {
 
 /**
  * A sign that starts a formula, wherever a cell could begin. That's not only at the start of the text: a spreadsheet
- * may split lines at semicolons, tabs, spaces or whatever else it's told to.
+ * may split lines at semicolons, tabs, spaces or whatever else it's told to. After a letter or a digit, it's harmless.
+ * A lookbehind would say that directly, but needs iOS 16.4.
  */
-const FORMULA = /(?<![\p{L}\p{N}])[=+\-@＝＋－＠]/gu;
+const FORMULA = /([\p{L}\p{N}]?)[=+\-@＝＋－＠]/gu;
 
 /** Quotes commas and quotation marks, and puts an apostrophe before anything that could become a formula. */
 function cell(content: string | number): string {
   if (typeof content === 'number') return String(content);
-  const text = content.replace(FORMULA, "'$&");
+  const text = content.replace(FORMULA, (sign, before) => (before ? sign : `'${sign}`));
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

@@ -1,11 +1,9 @@
 import { dirname, join, resolve } from 'node:path';
 import { build, type Plugin, type Rolldown } from 'vite';
+import manifest from '../../package.json' with { type: 'json' };
 
-/**
- * The oldest browsers that support CSS `light-dark()`. For older ones, the build would replace that function with code
- * that ignores the chosen theme.
- */
-export const BROWSERS = ['chrome123', 'edge123', 'firefox121', 'safari17.5'];
+/** The oldest browsers that the pages work in, as Vite spells them: `ios >= 16` becomes `ios16`. */
+export const BROWSERS = manifest.browserslist.map((query) => query.replace(' >= ', ''));
 
 const SANDBOXED = '?sandboxed';
 

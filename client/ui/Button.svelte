@@ -43,7 +43,7 @@
   }
 
   .main:hover:not(:disabled) {
-    background: color-mix(in srgb, var(--ink) 85%, var(--surface));
+    background: var(--ink-2);
   }
 
   .plain {

@@ -41,7 +41,7 @@
   }
 
   dialog::backdrop {
-    background: color-mix(in srgb, var(--print) 45%, transparent);
+    background: var(--veil);
   }
 
   .inside {

@@ -244,6 +244,8 @@
   [data-part='lab'] > .part:not(.lab) {
     visibility: hidden;
     content-visibility: hidden;
+    /* Before iOS 18, they would otherwise take the lab's height. */
+    contain: strict;
   }
 
   .lone {

@@ -11,6 +11,11 @@ export interface DownloadProgress {
   readonly total: number;
 }
 
+/** The demo's files have to be unpacked, which needs iOS 16.4. */
+export function canFetchBytes(): boolean {
+  return site.isShared || typeof DecompressionStream !== 'undefined';
+}
+
 /**
  * Downloads a file, and reports its progress. The caller passes its size, `total`, because the server only gives the
  * compressed one. Rejects with a short reason, such as 'the server does not answer'.
@@ -53,6 +58,7 @@ async function read(address: string, signal: AbortSignal, onChunk: (chunk: Uint8
   const response = await fetch(address, { signal });
   if (!response.ok || !response.body) throw new Error(`the server says ${response.status}`);
   // The demo's files are stored compressed, because its host may not compress them.
+  // eslint-disable-next-line compat/compat -- reason: callers ask `canFetchBytes` first
   const body = site.isShared ? response.body : response.body.pipeThrough(new DecompressionStream('gzip'));
   const reader = body.getReader();
   for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) onChunk(chunk.value);

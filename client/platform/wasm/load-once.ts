@@ -1,5 +1,12 @@
-import { fetchBytes, type DownloadProgress } from './fetch-bytes.ts';
+import { canFetchBytes, fetchBytes, type DownloadProgress } from './fetch-bytes.ts';
 import type { Timers } from '../time/timers.ts';
+
+/** Trying again won't help. Apple's Lockdown Mode, for one, switches WebAssembly off. */
+export class CannotRunHere extends Error {
+  constructor() {
+    super('this browser can’t run it');
+  }
+}
 
 /**
  * Makes a function that downloads a library's WebAssembly and starts it. All callers share one download, and only the
@@ -11,11 +18,13 @@ export function loadOnce<Library>(
   start: (bytes: Uint8Array<ArrayBuffer>) => Promise<Library>,
 ) {
   let ready: Promise<Library> | null = null;
-  return (timers: Pick<Timers, 'after'>, onProgress: (progress: DownloadProgress) => void): Promise<Library> =>
-    (ready ??= fetchBytes(address, size, timers, onProgress)
+  return async (timers: Pick<Timers, 'after'>, onProgress: (progress: DownloadProgress) => void): Promise<Library> => {
+    if (typeof WebAssembly === 'undefined' || !canFetchBytes()) throw new CannotRunHere();
+    return (ready ??= fetchBytes(address, size, timers, onProgress)
       .then(start)
       .catch((error: unknown) => {
         ready = null;
-        throw error;
+        throw error instanceof WebAssembly.CompileError ? new CannotRunHere() : error;
       }));
+  };
 }

@@ -86,7 +86,7 @@
     display: block;
     width: max-content;
     min-width: 100%;
-    min-height: 1lh;
+    min-height: 1.5em;
     padding-inline-start: 6px;
   }
 

@@ -5,6 +5,7 @@
   import Button from '../../ui/Button.svelte';
   import FullPageNotice from '../page/FullPageNotice.svelte';
   import NodeDisc from '../marks/NodeDisc.svelte';
+  import { NO_WEBRTC_ADVICE } from '../words/browser-words.ts';
   import { isPermanent, refusalTitle } from './refusal-titles.ts';
 
   interface Props {
@@ -22,7 +23,7 @@
 {#if phase.at === 'no-webrtc'}
   <FullPageNotice
     title="This browser has no WebRTC"
-    explanation="Nodes talk to each other straight from browser to browser, and this browser cannot or may not. Open this page in a current Chrome, Edge, Firefox or Safari."
+    explanation="Nodes need it to talk to each other. {NO_WEBRTC_ADVICE}"
   />
 {:else if phase.at === 'entering' && server === 'gone'}
   <FullPageNotice

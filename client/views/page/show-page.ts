@@ -5,6 +5,9 @@ import Page from './Page.svelte';
 import '../../ui/tokens.css';
 import '../../ui/base.css';
 
+// Menus are popovers, which need iOS 17 or Chrome 114. If this download fails, they stay closed.
+if (!('popover' in HTMLElement.prototype)) import('@oddbird/popover-polyfill').catch(() => {});
+
 export function showPage<Props extends Record<string, unknown>>(page: Component<Props>, props: Props): void {
   const target = document.getElementById('app');
   if (target === null) throw new Error('the document has no #app');

@@ -209,7 +209,7 @@
   }
 
   summary {
-    float: inline-start;
+    float: left;
     min-height: 0;
     margin: -10px var(--gap-2) -10px 0;
     padding-block: 10px;

@@ -228,15 +228,13 @@
   .teams {
     display: grid;
     grid-template-columns: repeat(3, max-content);
+    align-items: center;
     gap: 2px var(--gap-3);
     margin-top: var(--gap-2);
   }
 
   .teams li {
-    display: grid;
-    grid-template-columns: subgrid;
-    grid-column: 1 / -1;
-    align-items: center;
+    display: contents;
   }
 
   .teams .wrap {

@@ -327,7 +327,8 @@
 
   .chosen .touch,
   .select.chosen:hover .touch {
-    stroke: color-mix(in srgb, var(--hue-amber) 40%, var(--surface));
+    stroke: var(--hue-amber);
+    stroke-opacity: 0.4;
   }
 
   .tick {
@@ -377,9 +378,15 @@
   }
 
   rect {
-    fill: color-mix(in srgb, currentcolor 18%, var(--surface));
+    fill: var(--surface);
     stroke: currentcolor;
     stroke-width: 1.5;
+  }
+
+  @supports (color: color-mix(in srgb, red, red)) {
+    rect {
+      fill: color-mix(in srgb, currentcolor 18%, var(--surface));
+    }
   }
 
   .inside {

@@ -5,6 +5,7 @@
   import OtherAddresses from '../../../views/join/OtherAddresses.svelte';
   import QrCode from '../../../views/join/QrCode.svelte';
   import { linesOf, verdictOf } from './check-words.ts';
+  import OddDevices from './OddDevices.svelte';
 
   /** Shows the findings of the connection check, for the person who looks after the network. */
   interface Props {
@@ -48,6 +49,7 @@
     </ul>
     <Button onclick={() => location.reload()}>Check again</Button>
   {/if}
+  <OddDevices />
 </FullPageNotice>
 
 <style>

@@ -6,6 +6,7 @@ import { iceSetupFor, isTurn, serverAddress } from '../../../platform/webrtc/ice
 import { lobby } from '../../../session/lobby.ts';
 import { tabDevice } from '../../../session/device.ts';
 import { RoomConnection, type ServerView } from '../../../session/room-connection.ts';
+import { NO_WEBRTC_ADVICE } from '../../../views/words/browser-words.ts';
 
 /** How this device reaches another one: 'none' if it doesn't, and null while it's still trying. */
 type PathResult = Path | 'none' | null;
@@ -65,7 +66,7 @@ export class ConnectionCheck {
     // When the last device has left, the results stay on the page.
     this.#paths = new Map(paths.length > 0 ? paths : [...this.#paths].filter(([, result]) => result));
     const refusal = 'message' in phase ? phase.message : undefined;
-    const problem = phase.at === 'no-webrtc' ? 'This browser has no WebRTC.' : refusal;
+    const problem = phase.at === 'no-webrtc' ? `This browser has no WebRTC. ${NO_WEBRTC_ADVICE}` : refusal;
     this.#update({ problem, server, paths: [...this.#paths.values()] });
   }
 

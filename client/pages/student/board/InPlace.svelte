@@ -65,7 +65,7 @@
   button,
   input {
     min-height: 28px;
-    max-height: 6.2lh;
+    max-height: 8.7em;
   }
 
   @media (pointer: coarse) {

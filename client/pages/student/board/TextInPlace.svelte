@@ -49,8 +49,8 @@
 
 <style>
   textarea {
-    min-height: calc(3lh + 18px);
-    max-height: 10lh;
+    min-height: calc(4.2em + 18px);
+    max-height: 14em;
     font: inherit;
     color: inherit;
     resize: vertical;

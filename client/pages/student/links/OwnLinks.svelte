@@ -113,7 +113,7 @@
 
   /* The picture mustn't move under a finger when the sentence changes. */
   p {
-    min-height: 2lh;
+    min-height: 2.8em;
   }
 
   /* The picture mustn't move either when a cut adds a row to the legend. */

@@ -53,7 +53,7 @@
 
 <style>
   p {
-    min-height: 2lh;
+    min-height: 2.8em;
     margin-top: var(--gap-1);
   }
 </style>

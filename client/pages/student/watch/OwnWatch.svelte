@@ -82,7 +82,7 @@
   /* The fields below mustn't move under somebody's finger when the sentence changes. */
   @media (max-width: 599px) {
     .tall {
-      min-height: 3lh;
+      min-height: 4.2em;
     }
   }
 </style>

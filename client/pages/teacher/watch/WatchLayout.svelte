@@ -96,7 +96,7 @@
     grid-area: says;
     display: grid;
     align-content: center;
-    min-height: 2lh;
+    min-height: 2.24em;
     color: var(--ink);
     font-size: clamp(1.3rem, 3.1cqw, 2.7rem);
     font-weight: 700;

@@ -14,6 +14,7 @@ import {
   tooltips,
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
+import { copyBlockedStyles } from './blocked-styles.ts';
 import { hostCompletion } from './completion.ts';
 import type { EditorHelp } from './contracts.ts';
 
@@ -35,7 +36,7 @@ const theme = EditorView.theme({
   '.cm-activeLine': { background: 'var(--sunk)' },
   '.cm-cursor': { borderLeftColor: 'var(--ink)', borderLeftWidth: '2px' },
   '&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground': {
-    background: 'color-mix(in srgb, var(--accent) 26%, transparent)',
+    background: 'var(--selection)',
   },
   '.cm-lit': {
     background: 'color-mix(in srgb, var(--accent) 22%, transparent)',
@@ -88,6 +89,7 @@ export class Editor {
     this.#onChange = onChange;
     this.#onTry = onTry;
     this.#view = new EditorView({ root, parent: root, state: this.#stateOf('') });
+    copyBlockedStyles(root);
   }
 
   /** Scrolls to position `from`. A different text starts a new undo history. */

@@ -15,6 +15,7 @@ import type { TimeSync } from '#src/services/timesync/time-sync.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { DownloadProgress } from '../../../platform/wasm/fetch-bytes.ts';
 import { loadAutomerge } from '../../../platform/wasm/load-automerge.ts';
+import { CannotRunHere } from '../../../platform/wasm/load-once.ts';
 import { coalesced, type Timers } from '../../../platform/time/timers.ts';
 import { trueTime } from '../../../platform/time/true-time.ts';
 import { trackAuthorClocks, offsetsOf } from './clock-notes.ts';
@@ -48,6 +49,8 @@ export async function fetchEngines(
     const automerge = await loadAutomerge(timers, onProgress);
     return partsOf([...SMALL_ENGINES, (world) => new AutomergeEngine(world, automerge)], null);
   } catch (error) {
+    if (error instanceof CannotRunHere)
+      return partsOf(SMALL_ENGINES, 'This browser can’t run Automerge, so your board uses the other ways of merging.');
     const reason = error instanceof Error ? error.message : String(error);
     return partsOf(
       SMALL_ENGINES,

@@ -1,0 +1,48 @@
+<!-- @component What can keep one device out of a class that works. A page can't detect these settings. -->
+
+<details>
+  <summary>If only some devices have trouble</summary>
+  <dl>
+    <dt>‘HTTPS only’</dt>
+    <dd>
+      The browser warns that this page isn’t secure. Choose to continue, and check that the address starts with http://.
+    </dd>
+    <dt>A scanner’s own browser</dt>
+    <dd>
+      Some apps open the page themselves, and may lack WebRTC or forget the node. Scan with the camera, or choose ‘Open
+      in browser’.
+    </dd>
+    <dt>Lockdown Mode</dt>
+    <dd>
+      It switches WebRTC off on an iPhone, an iPad or a Mac. Use another device, or exclude this site in Safari’s
+      website settings.
+    </dd>
+    <dt>iCloud Private Relay</dt>
+    <dd>
+      It leaves local addresses alone. If a server with a public name doesn’t open, or links are only relayed, choose
+      ‘Show IP Address’ in Safari’s menu for this page.
+    </dd>
+    <dt>Chrome or Firefox on a Mac</dt>
+    <dd>
+      They ask whether they may find devices on the local network. Allow it, or use Safari, which doesn’t have to ask.
+    </dd>
+    <dt>An old browser</dt>
+    <dd>Netsplit needs iOS 16, Chrome 110 or Firefox 121. An older browser says so.</dd>
+  </dl>
+</details>
+
+<style>
+  details {
+    flex: 1 0 100%;
+    margin-top: var(--gap-3);
+  }
+
+  dt {
+    margin-top: var(--gap-3);
+    font-weight: 700;
+  }
+
+  dd {
+    color: var(--ink-2);
+  }
+</style>

@@ -1,0 +1,9 @@
+// The oldest browsers that we support were the first with these two. An older one must be able to read this file.
+if (![].toSorted || !CSS.supports('selector(:has(a))')) {
+  const notice =
+    '<h1>This browser is too old</h1><p>Netsplit needs iOS 16, Chrome 110 or Firefox 121. Open this page in a newer browser or on another device, or work with a classmate.</p>';
+  // The open template swallows the rest of the document, whose script would join the class and then fail.
+  document.write(notice + '<template>');
+  document.body.style.cssText =
+    'font: 1.1rem/1.4 system-ui, sans-serif; max-width: 30rem; margin: 20vh auto; padding: 20px';
+}

@@ -1,0 +1,196 @@
+import type { BrowserContext, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { Phone } from '../../support/phones/phone.ts';
+import { Classroom } from '../../support/tabs/classroom.ts';
+import { press } from '../../support/tabs/press.ts';
+import { Teacher } from '../../support/tabs/teacher.ts';
+
+/** No old browser takes part: a current Chromium has things taken away from its pages, though not from their workers. */
+
+const PATIENT = { timeout: 60_000 };
+
+/** What iOS 16.0 or Chrome 110 lacks, of the things that pages and libraries like to use. */
+const NEWER = [
+  'AbortSignal.any',
+  ...['popover', 'popoverTargetElement', 'popoverTargetAction'].map((name) => `HTMLButtonElement.prototype.${name}`),
+  ...['popover', 'showPopover', 'hidePopover', 'togglePopover'].map((name) => `HTMLElement.prototype.${name}`),
+  ...['union', 'intersection', 'difference', 'isSubsetOf', 'isDisjointFrom'].map((name) => `Set.prototype.${name}`),
+  ...['map', 'filter', 'find', 'some', 'every', 'take', 'toArray'].map((name) => `Iterator.prototype.${name}`),
+  'Array.fromAsync',
+  'CompressionStream',
+  'DecompressionStream',
+  'Element.prototype.checkVisibility',
+  'Iterator',
+  'Map.groupBy',
+  'Object.groupBy',
+  'OffscreenCanvas',
+  'Promise.try',
+  'Promise.withResolvers',
+  'RegExp.escape',
+  'requestIdleCallback',
+  'scheduler',
+  'ShadowRoot.prototype.adoptedStyleSheets',
+  'String.prototype.toWellFormed',
+  'Uint8Array.fromHex',
+  'Uint8Array.prototype.toHex',
+  'URL.canParse',
+  'URL.parse',
+];
+
+const LIGHT = 'rgb(251, 250, 247)';
+const DARK = 'rgb(21, 23, 26)';
+
+let classroom: Classroom;
+let teacher: Teacher;
+
+beforeAll(async () => {
+  classroom = await Classroom.open({ isInsecure: true });
+  teacher = await Teacher.of(classroom);
+  await classroom.join(1);
+  await press(teacher.page, 'Open the board');
+});
+afterAll(() => classroom?.close());
+
+async function phoneWithout(features: readonly string[]): Promise<Phone> {
+  const phone = await Phone.in(classroom.browser);
+  const context = phone.page.context();
+  onTestFinished(() => context.close());
+  await context.addInitScript(features.map((feature) => `delete globalThis.${feature};`).join(''));
+  return phone;
+}
+
+async function oldestPhone(): Promise<Phone> {
+  const phone = await phoneWithout(NEWER);
+  await phone.page.context().addInitScript(refuseLookbehind);
+  await hideNewerCss(phone.page.context());
+  return phone;
+}
+
+/** Runs in the page. The build turns a literal with a lookbehind into a call of `RegExp`, which throws on iOS 16.0. */
+function refuseLookbehind(): void {
+  const create = (Real: RegExpConstructor, [pattern, flags]: [string, string]) => {
+    if (/\(\?<[=!]/.test(String(pattern))) throw new SyntaxError('Invalid regular expression');
+    return new Real(pattern, flags);
+  };
+  globalThis.RegExp = new Proxy(RegExp, {
+    construct: create,
+    apply: (Real, _this, given) => create(Real, given as [string, string]),
+  });
+}
+
+/** Undoes Chromium's own style for popovers. */
+const UNKNOWN_POPOVER = '@layer unknown { [popover] { display: block; position: static } }';
+
+/** Misspells it, so that Chromium doesn't know it either. */
+async function hideNewerCss(context: BrowserContext): Promise<void> {
+  await context.route('**/*.css', async (route) => {
+    const response = await fetch(new URL(new URL(route.request().url()).pathname, classroom.server.origin));
+    const body = (await response.text()).replace(
+      /light-dark\(|color-mix\(|subgrid|content-visibility|field-sizing|(?<!\\:)(?<=:)popover-open/g,
+      'x$&',
+    );
+    await route.fulfill({ contentType: 'text/css', body: UNKNOWN_POPOVER + body });
+  });
+}
+
+const at = (path: string) => new URL(path, classroom.joinUrl).href;
+const backgroundOf = (page: Page) => page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);
+
+/** The policy refuses the `<style>` that libraries fall back on. */
+const errorsOf = (phone: Phone) => phone.errors.filter((error) => !/inline style/i.test(error));
+
+/** Resolves once a classmate's page has it. */
+async function write({ page }: Phone, word: string): Promise<void> {
+  await page.getByRole('textbox', { name: 'note' }).pressSequentially(word);
+  const note = classroom.students[0]!.page.getByRole('textbox', { name: 'note' });
+  await expect.poll(() => note.inputValue(), PATIENT).toContain(word);
+}
+
+test('BROWSER-1 the oldest phone joins, and writes on a board that has its borders', async () => {
+  const phone = await oldestPhone();
+  await phone.scan(classroom.joinUrl);
+  await write(phone, 'old');
+  const note = phone.page.getByRole('textbox', { name: 'note' });
+  expect(await note.evaluate((area) => getComputedStyle(area).borderStyle)).toBe('solid');
+  expect(await phone.student.run(({ board }) => board.engines())).toContain('automerge');
+  expect(errorsOf(phone)).toEqual([]);
+});
+
+test('BROWSER-1 on a tablet that is as old, the board has the height of the page', async () => {
+  const phone = await oldestPhone();
+  await phone.page.setViewportSize({ width: 1366, height: 700 });
+  await phone.scan(classroom.joinUrl);
+  await phone.page.getByRole('textbox', { name: 'note' }).waitFor();
+  expect((await phone.page.locator('.lab.part').boundingBox())!.height).toBeGreaterThan(550);
+});
+
+test('BROWSER-1 an old phone’s colours follow the device, unless a theme is chosen in a menu that opens and closes', async () => {
+  const phone = await oldestPhone();
+  const { page } = phone;
+  await phone.scan(at('/merge'));
+  const opener = page.getByRole('button', { name: 'Light or dark' });
+  await page.waitForFunction(() => 'popover' in HTMLElement.prototype);
+  await opener.waitFor();
+  expect(await page.getByRole('radio', { name: 'Dark' }).isVisible()).toBe(false);
+
+  await opener.tap();
+  const seen: string[] = [];
+  for (const colorScheme of ['light', 'dark'] as const) {
+    await page.emulateMedia({ colorScheme });
+    for (const name of ['As this device', 'Light', 'Dark']) {
+      await page.getByRole('radio', { name }).tap();
+      seen.push(await backgroundOf(page));
+    }
+  }
+  expect(seen).toEqual([LIGHT, LIGHT, DARK, DARK, LIGHT, DARK]);
+
+  await opener.tap();
+  await page.getByRole('radio', { name: 'Dark' }).waitFor({ state: 'hidden' });
+  expect(errorsOf(phone)).toEqual([]);
+});
+
+test('BROWSER-1 an old phone’s editor has its styles', async () => {
+  const phone = await oldestPhone();
+  await phone.scan(at('/write/two-generals'));
+  const scroller = phone.page.locator('.cm-scroller');
+  await expect.poll(() => scroller.evaluate((element) => getComputedStyle(element).display), PATIENT).toBe('flex');
+  expect(errorsOf(phone)).toEqual([]);
+});
+
+test.each(['the room', '/', '/check'])(
+  'BROWSER-2 an older browser is told what to do at %s, and runs nothing else',
+  async (place) => {
+    const phone = await phoneWithout(
+      ['toSorted', 'toReversed', 'toSpliced', 'with'].map((name) => `Array.prototype.${name}`),
+    );
+    await phone.scan(place === 'the room' ? classroom.joinUrl : at(place));
+    await phone.page.getByText('Open this page in a newer browser').waitFor();
+    await phone.page.waitForFunction(() => performance.getEntriesByName('first-contentful-paint').length > 0);
+    expect(await phone.page.locator('script[type=module]').count()).toBe(0);
+    expect(phone.errors).toEqual([]);
+  },
+);
+
+test.each(['the room', '/check'])('BROWSER-2 a phone in Lockdown Mode is told what to do at %s', async (place) => {
+  const phone = await phoneWithout([
+    'RTCPeerConnection',
+    'webkitRTCPeerConnection',
+    'WebAssembly',
+    'indexedDB',
+    'FileReader',
+  ]);
+  await phone.scan(place === 'the room' ? classroom.joinUrl : at(place));
+  await phone.page.getByText('If this device is in Lockdown Mode, use another one.').waitFor();
+  expect(phone.errors).toEqual([]);
+});
+
+test('BROWSER-3 without WebAssembly, the board works without Automerge, says so, and doesn’t download it', async () => {
+  const phone = await phoneWithout(['WebAssembly']);
+  const downloads: string[] = [];
+  phone.page.on('request', (request) => downloads.push(request.url()));
+  await phone.scan(classroom.joinUrl);
+  await write(phone, 'odd');
+  await phone.page.getByText('This browser can’t run Automerge').waitFor();
+  expect(downloads.filter((url) => url.endsWith('.wasm'))).toEqual([]);
+  expect(phone.errors).toEqual([]);
+});
