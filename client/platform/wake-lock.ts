@@ -1,33 +1,38 @@
 /** Phones and tablets turn off a screen that nobody touches, and that stops their tabs. */
 
-const WARNED_KEY = 'netsplit.screen';
+/** A way to keep the screen on. Both calls may be repeated. A browser may refuse to start, or stop it at any time. */
+export interface ScreenKeeper {
+  start(): void;
+  stop(): void;
+}
 
-/**
- * Requests a wake lock, which browsers only allow over https. Returns whether students have to keep the screen on by
- * hand, and haven't been told so in this tab.
- */
-export function keepScreenOn(): boolean {
-  if (!matchMedia('(pointer: coarse)').matches) return false;
-  const { wakeLock } = navigator as { wakeLock?: WakeLock };
-  if (!wakeLock) return sessionStorage.getItem(WARNED_KEY) === null;
-  const requestLock = (): void => {
-    if (!document.hidden) void wakeLock.request('screen').catch(() => {});
+/** Null without a wake lock: it needs https, and iOS 16.4. */
+export function wakeLock(onchange: (isOn: boolean) => void): ScreenKeeper | null {
+  if (!('wakeLock' in navigator)) return null;
+  /** From the request until the release. */
+  let lock: Promise<WakeLockSentinel | void> | null = null;
+  const onEnd = (): void => {
+    lock = null;
+    onchange(false);
   };
-  document.addEventListener('visibilitychange', requestLock);
-  requestLock();
-  return false;
+  return {
+    start() {
+      // eslint-disable-next-line compat/compat -- reason: checked above
+      lock ??= navigator.wakeLock.request('screen').then((granted) => {
+        granted.onrelease = onEnd;
+        onchange(true);
+        return granted;
+      }, onEnd);
+    },
+    stop: () => void lock?.then((granted) => granted?.release()),
+  };
+}
+
+export function isPhoneOrTablet(): boolean {
+  return matchMedia('(pointer: coarse)').matches;
 }
 
 /** Whether this is a hidden tab on a phone or tablet, which the browser will soon suspend. */
 export function mayBeSuspended(): boolean {
-  return document.hidden && matchMedia('(pointer: coarse)').matches;
-}
-
-export function rememberSleepWarning(): void {
-  sessionStorage.setItem(WARNED_KEY, 'yes');
-}
-
-/** Macs, iPhones and iPads ask once whether the browser may find devices on the local network. */
-export function asksForLocalNetwork(): boolean {
-  return /Mac|iPhone|iPad/.test(navigator.userAgent);
+  return document.hidden && isPhoneOrTablet();
 }

@@ -242,6 +242,8 @@ function setSecurityHeaders({ headers, url }: IncomingMessage, response: ServerR
       "style-src 'self'",
       "img-src 'self' data:",
       "font-src 'self'",
+      // The silent video that keeps a phone's screen on.
+      'media-src data:',
       `connect-src 'self'${sockets}`,
       "worker-src 'self'",
       "frame-src 'self'",

@@ -3,7 +3,8 @@ import { defineConfig } from 'vite';
 import { BROWSERS, sandboxed } from '#client/sandbox/vite-plugin.ts';
 
 /** The server sends this with every page. A page that breaks it logs an error, and the gallery's test fails. */
-const CONTENT_SECURITY_POLICY = "default-src 'self'; script-src 'self'; style-src 'self'; img-src 'self'";
+const CONTENT_SECURITY_POLICY =
+  "default-src 'self'; script-src 'self'; style-src 'self'; img-src 'self'; media-src data:";
 
 export default defineConfig({
   root: import.meta.dirname,

@@ -1,6 +1,4 @@
 <script lang="ts">
-  import { asksForLocalNetwork, rememberSleepWarning, keepScreenOn } from '../../platform/wake-lock.ts';
-  import Button from '../../ui/Button.svelte';
   import Notice from '../../views/notices/Notice.svelte';
 
   interface Props {
@@ -9,24 +7,13 @@
   }
   const { reachesNobody }: Props = $props();
 
-  /** Whether to warn that this device's screen may go to sleep. */
-  let sleeps = $state(keepScreenOn());
-
-  function done(): void {
-    rememberSleepWarning();
-    sleeps = false;
-  }
+  /** Apple exempts Safari from this permission, and with it the browsers of iPhones and iPads, which are built on it. */
+  const needsLocalNetwork = /Macintosh.*(Chrome|Firefox)\//.test(navigator.userAgent);
 </script>
 
-{#if sleeps}
+{#if reachesNobody && needsLocalNetwork}
   <Notice>
-    Please set your screen to stay on for this lesson. While this device sleeps, your node does not answer.
-    {#snippet action()}<Button onclick={done}>Done</Button>{/snippet}
-  </Notice>
-{/if}
-{#if reachesNobody && asksForLocalNetwork()}
-  <Notice>
-    Your browser may not be allowed to find devices on this network. Open the settings, then Privacy &amp; Security,
-    then Local Network. Switch your browser on, and reload this page.
+    Your browser may not be allowed to find devices on this network. Open this page in Safari, or allow it in System
+    Settings, Privacy &amp; Security, Local Network.
   </Notice>
 {/if}

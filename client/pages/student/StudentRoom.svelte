@@ -4,6 +4,7 @@
 
   import WriteLink from './lab/WriteLink.svelte';
   import type { StudentActions, StudentSnapshot } from '../../session/student/snapshot/student-snapshot.ts';
+  import { isPhoneOrTablet } from '../../platform/wake-lock.ts';
   import Clocks from './node/Clocks.svelte';
   import NodeDisc from '../../views/marks/NodeDisc.svelte';
   import OtherClocks from './node/OtherClocks.svelte';
@@ -111,6 +112,11 @@
       <Boundary what="your node">
         <OwnNode {snapshot} {actions} {pageState} {role} />
       </Boundary>
+      {#if !header && isPhoneOrTablet()}
+        <div class="screen">
+          <LazyComponent what="the screen’s switch" from={() => import('./KeepScreenOn.svelte')} props={{}} />
+        </div>
+      {/if}
       <Boundary what="the election">
         {#if electionViews}<electionViews.Leader {snapshot} />{/if}
       </Boundary>
@@ -220,6 +226,18 @@
 
   .me :global(section:not(:last-child)) {
     border-bottom: 1px solid var(--line);
+  }
+
+  /* Its room is kept free while it loads, so that nothing moves under a finger. */
+  .screen {
+    min-height: calc(var(--touch) + 4.25rem);
+    display: grid;
+    align-content: center;
+    border-bottom: 1px solid var(--line);
+  }
+
+  .screen > :global(section) {
+    padding-block: 0 var(--gap-2);
   }
 
   .me h2 {

@@ -1,0 +1,43 @@
+import type { ScreenKeeper } from '../wake-lock.ts';
+import silence from './silence.mp4?inline';
+
+/** Half of the video's length, so that a busy page still rewinds it in time. */
+const REWIND_AFTER_SECONDS = 2;
+
+/**
+ * Browsers keep the screen on while a video plays, unless it's muted or, in WebKit, has `loop`. It counts as sound, so
+ * the first `start` only works during a tap.
+ */
+export function silentVideo(onchange: (isOn: boolean) => void): ScreenKeeper {
+  const video = document.createElement('video');
+  video.className = 'unseen';
+  video.style.top = '0';
+  video.setAttribute('aria-hidden', 'true');
+  // Otherwise an iPhone fills its screen with it.
+  video.playsInline = true;
+  video.onplaying = () => onchange(true);
+  video.onpause = () => onchange(false);
+  video.ontimeupdate = () => {
+    if (video.currentTime > REWIND_AFTER_SECONDS) video.currentTime = 0;
+  };
+  video.onended = start;
+
+  function start(): void {
+    if (!video.isConnected) {
+      video.src = silence;
+      document.body.append(video);
+    }
+    video.play().catch(() => onchange(false));
+  }
+
+  return {
+    start,
+    stop() {
+      // WebKit keeps the screen on for a video that is only paused and removed.
+      video.removeAttribute('src');
+      video.load();
+      video.remove();
+      onchange(false);
+    },
+  };
+}
