@@ -12,6 +12,7 @@ import {
   type PeerNetwork,
   totalBytes,
 } from './connection.ts';
+import { gatherInTurn, withoutTransports } from './webkit.ts';
 
 /** A connection over WebRTC, with a data channel for each lane. No other file knows simple-peer. */
 
@@ -74,14 +75,15 @@ export class DataChannels implements Connection {
   /** Starts connecting at once. */
   constructor(isCaller: boolean, config: RTCConfiguration, listener: ConnectionListener) {
     this.#listener = listener;
-    this.#peer = new SimplePeer({ initiator: isCaller, config, objectMode: true });
+    this.#peer = newPeer(isCaller, config);
+    if (!this.#peer._pc) this.#peer = newPeer(isCaller, withoutTransports(config));
     this.#peer.getStats = answerWithoutStatistics;
     const peerConnection = this.#peer._pc;
     if (!peerConnection) {
-      this.#peer.on('error', () => {});
       forceGarbageCollection();
       throw new Error('this browser makes no more connections');
     }
+    if (navigator.vendor?.startsWith('Apple')) gatherInTurn(peerConnection);
     this.#datagram = peerConnection.createDataChannel('datagram', {
       negotiated: true,
       id: DATAGRAM_CHANNEL,
@@ -233,6 +235,13 @@ export class DataChannels implements Connection {
     if (!stream) throw new Error('an open connection has a stream');
     return stream;
   }
+}
+
+/** If the browser refuses to make a connection, the peer has no `_pc`, and reports an error later. */
+function newPeer(isCaller: boolean, config: RTCConfiguration): SimplePeer {
+  const peer = new SimplePeer({ initiator: isCaller, config, objectMode: true });
+  peer.on('error', () => {});
+  return peer;
 }
 
 /**

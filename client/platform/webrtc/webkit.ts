@@ -1,0 +1,35 @@
+import type { Milliseconds } from '#src/vocabulary.ts';
+
+/** Ways around two faults in Safari's WebRTC. Both are known from its bug reports, and were never seen on a device here. */
+
+/** The first candidate comes within milliseconds. A connection that finds none mustn't hold up the others for long. */
+export const MAX_TURN_MS: Milliseconds = 100;
+
+let lastTurn: Promise<unknown> = Promise.resolve();
+
+/**
+ * If n connections begin to gather candidates at once, WebKit opens n² sockets (its bug 321225). Gathering begins with
+ * the local description, so that waits until the connection before has its first candidate. It's the same for answers,
+ * which no `Pacer` holds back.
+ */
+export function gatherInTurn(connection: RTCPeerConnection): void {
+  const setLocalDescription = connection.setLocalDescription.bind(connection);
+  connection.setLocalDescription = (description?: RTCLocalSessionDescriptionInit) => {
+    const turn = lastTurn;
+    lastTurn = turn.then(
+      () =>
+        new Promise((resolve) => {
+          connection.addEventListener('icecandidate', resolve);
+          setTimeout(resolve, MAX_TURN_MS);
+        }),
+    );
+    return turn.then(() => setLocalDescription(description));
+  };
+}
+
+/** Some builds throw on `?transport=` in a TURN address. Without it, `turn:` means UDP, and `turns:` means TCP. */
+export function withoutTransports(configuration: RTCConfiguration): RTCConfiguration {
+  const { iceServers = [] } = configuration;
+  const plain = iceServers.map((server) => ({ ...server, urls: String(server.urls).split('?')[0]! }));
+  return { ...configuration, iceServers: plain };
+}
