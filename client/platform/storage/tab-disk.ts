@@ -16,18 +16,24 @@ interface Entry {
 }
 
 interface Schema extends DBSchema {
-  entries: { key: string; value: Entry };
+  /** The node's keys are strings. Numbers are for fencing. */
+  entries: { key: string | number; value: Entry };
 }
+
+const FENCE: Entry = { order: 0, value: null };
+const nodeKeys = () => IDBKeyRange.lowerBound('');
 
 type Database = IDBPDatabase<Schema>;
 
 /**
  * A node's disk in IndexedDB. Only one transaction runs at a time; everything written during it goes into the next one.
  * So batches become durable in order, each as a whole, and a slow disk gets fewer, larger ones. README.md has DISK-1
- * and DISK-2.
+ * to DISK-3.
  */
 export class TabDisk implements Disk {
   #database: Database;
+  /** A fencing token: how often the database has been opened. */
+  #token = 0;
   /** Settles once the last read or write has ended, including its second try. */
   #lastUse: Promise<unknown> = Promise.resolve();
   readonly #timers: Timers;
@@ -57,7 +63,7 @@ export class TabDisk implements Disk {
       openDB<Schema>(name, 1, { upgrade: (created) => void created.createObjectStore('entries') }),
     );
     const disk = new TabDisk(database, timers, onLost);
-    await disk.reset(true);
+    await disk.reset(true, true);
     return disk;
   }
 
@@ -72,16 +78,17 @@ export class TabDisk implements Disk {
   }
 
   /** Writes that haven't started are lost. `load` then returns what is durable, or nothing if `keep` is false. */
-  async reset(keep: boolean): Promise<void> {
+  async reset(keep: boolean, isOpening = false): Promise<void> {
     this.#queued.clear();
     this.#waiting = [];
     try {
       const [keys, entries] = await this.#use(async (database) => {
-        if (!keep) await database.clear('entries');
+        if (isOpening) this.#token = await fenceOthers(database);
+        if (!keep) await commit(database, this.#token, [[nodeKeys(), undefined]]);
         const { store, done } = database.transaction('entries');
-        return Promise.all([store.getAllKeys(), store.getAll(), done]);
+        return Promise.all([store.getAllKeys(nodeKeys()), store.getAll(nodeKeys()), done]);
       });
-      this.#adoptEntries(keys, entries);
+      this.#adoptEntries(keys as string[], entries);
     } catch (error) {
       this.close();
       throw new DiskFailure(diskProblemOf(error));
@@ -118,7 +125,7 @@ export class TabDisk implements Disk {
     this.#queued = new Map();
     this.#waiting = [];
     this.#writing = true;
-    this.#use((database) => commit(database, writes)).then(
+    this.#use((database) => commit(database, this.#token, [...writes])).then(
       () => {
         this.#writing = false;
         try {
@@ -171,11 +178,29 @@ export class TabDisk implements Disk {
   }
 }
 
-async function commit(database: Database, writes: ReadonlyMap<string, Entry | undefined>): Promise<void> {
+/** Each tab that opens the database stores the token of the one before as a key. @returns this tab's token */
+async function fenceOthers(database: Database): Promise<number> {
+  const previous = await database.count('entries', IDBKeyRange.upperBound(Infinity));
+  await database.add('entries', FENCE, previous);
+  return previous + 1;
+}
+
+/**
+ * If the token has been fenced, adding it fails, and the whole transaction with it. Reading it first wouldn't do: a tab
+ * that is frozen between the read and the write would block all others.
+ */
+async function commit(
+  database: Database,
+  token: number,
+  writes: readonly (readonly [string | IDBKeyRange, Entry | undefined])[],
+): Promise<void> {
   const transaction = database.transaction('entries', 'readwrite', { durability: 'strict' });
-  const requests = [...writes].map(([key, entry]) =>
-    entry === undefined ? transaction.store.delete(key) : transaction.store.put(entry, key),
-  );
+  const { store } = transaction;
+  const requests = [
+    store.add(FENCE, token),
+    store.delete(token),
+    ...writes.map(([key, entry]) => (entry === undefined ? store.delete(key) : store.put(entry, key))),
+  ];
   transaction.commit();
   await Promise.all([...requests, transaction.done]);
 }

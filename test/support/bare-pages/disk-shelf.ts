@@ -30,6 +30,19 @@ const shelf = {
 
   nameOf: (id: NodeId) => diskName(TEST_ROOM, id),
 
+  /** Opens a disk twice, and writes through the older one. Returns what became of that, and what is found afterwards. */
+  async writeLate(id: NodeId) {
+    let resolve: (fate: string) => void = () => {};
+    const fate = new Promise<string>((settle) => (resolve = settle));
+    const older = await openNodeDisk(TEST_ROOM, id, timers, resolve);
+    const newer = await open(id);
+    older.write([{ key: 'vote', value: 'stale' }], () => resolve('durable'));
+    await fate;
+    await newer.reset(true);
+    newer.close();
+    return { fate: await fate, found: [...newer.load()] };
+  },
+
   /** Writes the batches. Returns the order in which they were durable, and what the next incarnation finds. */
   async write(id: NodeId, batches: readonly (readonly [string, Json | null])[][]) {
     const disk = await open(id);

@@ -66,3 +66,19 @@ test('DISK-2 there is only one second try', async () => {
   await expect.poll(() => lost).toEqual(['broken']);
   expect(transactions).toHaveBeenCalledTimes(2);
 });
+
+test('DISK-3 once a newer tab has opened the disk, the older one can neither write nor empty it', async () => {
+  const { disk: writer, lost } = await openWithEntry();
+  const emptier = await TabDisk.open(nameOfDatabase(), new VirtualTime(), () => {});
+  const newest = await TabDisk.open(nameOfDatabase(), new VirtualTime(), () => {});
+  await write(newest, 'term', 2);
+
+  const done = vi.fn();
+  writer.write([{ key: 'vote', value: 'Heron' }], done);
+  await expect.poll(() => lost).toEqual(['broken']);
+  await expect(emptier.reset(false)).rejects.toThrow('broken');
+
+  await newest.reset(true);
+  expect(Object.fromEntries(newest.load())).toEqual({ vote: 'Otter', term: 2 });
+  expect(done).not.toHaveBeenCalled();
+});

@@ -227,3 +227,25 @@ test('CONFIG-9 on a machine that’s far too slow for so many, everybody writes 
   expect(ends.filter((end) => !isDone(end))).toEqual([]);
   expect(ends.length).toBeGreaterThan(200);
 });
+
+describe('RAFT-2 a node never votes twice because it forgot', () => {
+  test.each([
+    ['with its disk, it votes again', true],
+    ['without its disk, it has no vote in that configuration, even if nobody can be elected then', false],
+  ])('%s', (_what, keepsDisk) => {
+    const room = new StoreClass({ nodes: 3 });
+    const leader = room.leader!;
+    const [forgetful, other] = room.ranks.filter((rank) => rank !== leader) as [number, number];
+    room.crash(leader);
+    room.crash(forgetful);
+    room.restart(forgetful, keepsDisk);
+    room.runFor(SETTLED_MS);
+
+    const { elections } = room.of(forgetful);
+    expect(elections.configuration).toEqual(room.of(other).elections.configuration);
+    expect({ hasVote: elections.member !== null, hasLeader: room.leader !== null }).toEqual({
+      hasVote: keepsDisk,
+      hasLeader: keepsDisk,
+    });
+  });
+});
