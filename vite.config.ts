@@ -90,6 +90,7 @@ export default defineConfig({
   plugins: [
     svelte({ configFile: false, compilerOptions: { runes: true } }),
     websocketOnly(),
+    downloadsBeforeImports(),
     sandboxed(),
     documentsAtTheTop(),
     sharedHead(),
@@ -109,7 +110,11 @@ export default defineConfig({
     cssTarget: BROWSERS,
     // The pages' Content-Security-Policy allows no data: addresses.
     assetsInlineLimit: 0,
-    modulePreload: { polyfill: false },
+    modulePreload: {
+      polyfill: false,
+      // Vite lists no files for a module that has just one.
+      resolveDependencies: (file, files, { hostType }) => (hostType === 'js' && files.length === 0 ? [file] : files),
+    },
     // The labs, the editor and the simulated students are large, and only loaded when needed. `.size-limit.js` guards the rest.
     chunkSizeWarningLimit: 2_000,
     rolldownOptions: {
@@ -176,6 +181,20 @@ function websocketOnly(): Plugin {
               map: null,
             }
           : { code, map: null, moduleSideEffects: false },
+    },
+  };
+}
+
+/** Vite wraps each `import()` in a helper that preloads its files. This replaces it with one that can't hang. */
+function downloadsBeforeImports(): Plugin {
+  const helper = normalizePath(join(CLIENT, 'platform/download.ts'));
+  return {
+    name: 'downloads-before-imports',
+    apply: 'build',
+    enforce: 'pre',
+    load: {
+      filter: { id: /^\0vite\/preload-helper\.js$/ },
+      handler: () => `export { importWhenDownloaded as __vitePreload } from ${JSON.stringify(helper)};`,
     },
   };
 }

@@ -5,11 +5,12 @@ import type { Board } from '#src/services/board/board.ts';
 import type { ConsensusProtocols } from '#src/services/consensus.ts';
 import type { KvOutcome } from '#src/services/store/commands.ts';
 import { type Lesson, OWN_QUESTION } from '#src/room/lesson/lesson.ts';
+import type { Cancel } from '#src/runtime/host.ts';
 import type { Node } from '#src/runtime/node.ts';
 import type { NodeServices } from '#src/lab-kit/services.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
-import type { Json, NodeId } from '#src/vocabulary.ts';
+import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { ownCode } from '../../sandbox/own-code.ts';
 import type { OwnPlayers } from '../../sandbox/own-player.ts';
 import type { ProtocolCode } from '../../sandbox/protocol-code.ts';
@@ -31,6 +32,9 @@ export interface LessonTab {
   changed(what?: 'now'): void;
 }
 
+/** Soon, because the class is waiting. A lab is a small file. */
+const FETCH_LAB_AGAIN_MS: Milliseconds = 2_000;
+
 /** The open lab in a student's tab: loads it, runs its protocol on the node, and keeps the student's answer. */
 export class TabLesson {
   readonly #tab: LessonTab;
@@ -46,6 +50,7 @@ export class TabLesson {
   #ownCode: LessonView['ownCode'] = null;
   #roundState: RoundState | null = null;
   #chosen: string | null = null;
+  #cancelFetch: Cancel | null = null;
   /** By the kind of message: what to do when this node next sends one, such as a crash that the lab has planned. */
   readonly #onceSentCallbacks = new Map<string, () => void>();
 
@@ -183,11 +188,20 @@ export class TabLesson {
   }
 
   async #fetch(name: string): Promise<void> {
-    const lab = await fetchLab(name).catch(() => null);
+    const lab = await fetchLab(name).catch(() => this.#fetchLater(name));
     if (lab === null || this.#lesson?.lab !== name) return;
     this.#lab = lab;
     this.#play();
     this.#tab.changed('now');
+  }
+
+  /** The student's answer only counts once the lab has loaded, so it's asked for again while it's open. */
+  #fetchLater(name: string): null {
+    this.#cancelFetch?.();
+    this.#cancelFetch = this.#tab.roomConnection.timers.after(FETCH_LAB_AGAIN_MS, () => {
+      if (this.#lesson?.lab === name) void this.#fetch(name);
+    });
+    return null;
   }
 
   /** The student's changed files for this lab. Null if the node runs the built-in protocol. */

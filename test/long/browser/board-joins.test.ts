@@ -1,6 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { FETCH_AGAIN_MS } from '#client/session/student/optional-protocols.ts';
+import { STALL_TIMEOUTS_MS } from '#client/platform/download.ts';
 import { ENGINES } from '#src/merge/engine.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
 import { holds } from '../../support/until.ts';
@@ -81,7 +82,7 @@ describe('a board that one tab opens', () => {
     const before = failures;
     await opener.page.evaluate(() => window.netsplit!.board.set('title', 'Lab 2'));
     await hasTitle(hearer, 'Lab 2');
-    expect(failures - before).toBeLessThan(2);
+    expect(failures - before).toBeLessThanOrEqual(STALL_TIMEOUTS_MS.length);
     expect(await unlucky.page.evaluate(() => 'board' in window.netsplit!.metrics())).toBe(false);
     await unlucky.page.unroute(BOARD);
     await takesPart(unlucky);
