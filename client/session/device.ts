@@ -1,5 +1,6 @@
 import type { Cancel } from '#src/runtime/host.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
+import type { PhoneStorage } from '../platform/identity/phone-storage.ts';
 import { linkToServer } from '../platform/signaling/signaling-client.ts';
 import type { DiskProblem } from '../platform/storage/disk-problem.ts';
 import { deleteOldDisks, openNodeDisk } from '../platform/storage/tab-disk.ts';
@@ -18,6 +19,8 @@ export const DELETE_OLD_DISKS_AFTER_MS: Milliseconds = 15_000;
 export interface Device {
   /** The key under which its identity is stored. Each device of a page has its own. */
   readonly storageName: string;
+  /** Only if all its tabs are one node. Otherwise each tab has an identity of its own. */
+  readonly phone?: PhoneStorage;
   readonly isSimulated: boolean;
   /** Whether it makes a lab's choices without being asked. */
   choosesByItself(): boolean;
@@ -28,6 +31,8 @@ export interface Device {
   openDisk(id: NodeId, onLost: (problem: DiskProblem) => void): Promise<DurableDisk>;
   /** Resolves to a function that makes a sandbox for a student's code. */
   loadSandbox(): Promise<() => CodeRunner>;
+  /** Only a page can tell when it wakes up. */
+  loadWaking?(): Promise<typeof import('./waking.ts')>;
   /** Whether it's a phone or tablet on which the page is hidden. A laptop's tab in the background plays on. */
   readonly mayBeSuspended: () => boolean;
   onVisibilityChange(listener: () => void): Cancel;
@@ -52,6 +57,7 @@ export function tabDevice(room: RoomCode, storageName: string, network = webRtc)
       const { Sandbox } = await import('../sandbox/sandbox.ts');
       return () => new Sandbox();
     },
+    loadWaking: () => import('./waking.ts'),
     mayBeSuspended,
     onVisibilityChange(listener) {
       document.addEventListener('visibilitychange', listener);

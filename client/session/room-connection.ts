@@ -3,6 +3,7 @@ import { type RoomState, UNTOUCHED } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
 import type { Cancel } from '#src/runtime/host.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
+import { SUPERSEDED_TEXT } from '#src/wire/refusal-texts.ts';
 import type { RefusalCode } from '#src/wire/refusals.ts';
 import type { Member, Present, Refusal, RoomInfo, Signal } from '#src/wire/signaling-messages.ts';
 import { animalName } from '../platform/identity/animal-names.ts';
@@ -12,6 +13,7 @@ import { BYE_FLUSH_MS } from '../platform/webrtc/link.ts';
 import { Mesh, type MeshOptions } from '../platform/webrtc/mesh.ts';
 import { SignalingClient, type SignalingListener } from '../platform/signaling/signaling-client.ts';
 import type { Device } from './device.ts';
+import type { Waking } from './waking.ts';
 
 export type ServerView = 'connecting' | 'connected' | 'gone';
 
@@ -35,6 +37,8 @@ const FINAL_REFUSALS: ReadonlySet<RefusalCode> = new Set(['removed', 'superseded
  */
 const SILENT_REFUSALS: ReadonlySet<RefusalCode> = new Set(['too-fast', 'closing']);
 const TRANSIENT_REFUSALS: ReadonlySet<RefusalCode> = new Set([...SILENT_REFUSALS, 'not-saved', 'server-full']);
+
+const SUPERSEDED: Refusal = { code: 'superseded', message: SUPERSEDED_TEXT };
 
 /** A message from a teacher's page to a node while the server is away. */
 export interface TeacherMessage {
@@ -64,6 +68,8 @@ export interface RoomConnectionOptions extends Pick<
   readonly removed?: () => void;
   /** The page is closing. Messages sent now may still arrive. */
   readonly leaving?: () => void;
+  /** Another tab continues this node. */
+  readonly superseded?: () => void;
 }
 
 /** A tab's presence in a room: claims an identity, joins, and rejoins whenever the server returns. */
@@ -78,6 +84,8 @@ export class RoomConnection implements SignalingListener {
   roomInfo: RoomInfo | null = null;
   admission: Admission | null = null;
   roomState: RoomState = UNTOUCHED;
+  /** It's loaded once the tab has been admitted. */
+  waking: Waking | undefined;
 
   #options: RoomConnectionOptions;
   /** No other tab has this one's identity. */
@@ -95,7 +103,7 @@ export class RoomConnection implements SignalingListener {
     this.code = room;
     this.timers = device.timers;
     this.signaling = new SignalingClient(this, device.server);
-    this.identityHolder = new IdentityHolder(device.storageName);
+    this.identityHolder = new IdentityHolder(device.storageName, device.phone);
     const { id, incarnation } = this.identityHolder.identity;
     this.mesh = new Mesh({
       self: { id, incarnation, name: '', role: kind, plugged: true, present: true },
@@ -124,6 +132,7 @@ export class RoomConnection implements SignalingListener {
     this.signaling.start();
     addEventListener('pagehide', this.#onPageHide);
     addEventListener('pageshow', this.#onPageShow);
+    addEventListener('storage', this.stepBackIfSuperseded);
     void this.#identify();
   }
 
@@ -131,6 +140,8 @@ export class RoomConnection implements SignalingListener {
     this.#stopped = true;
     removeEventListener('pagehide', this.#onPageHide);
     removeEventListener('pageshow', this.#onPageShow);
+    removeEventListener('storage', this.stepBackIfSuperseded);
+    this.waking?.stop();
     this.#cancelRetry?.();
     this.#detach?.();
     this.mesh.stop();
@@ -162,13 +173,28 @@ export class RoomConnection implements SignalingListener {
     this.#options.changed();
   }
 
+  /** Replaces a socket that may be dead. That doesn't mean that the server is gone. */
+  reconnect(): void {
+    this.signaling.stop();
+    this.server = 'connecting';
+    this.signaling.start();
+  }
+
+  /** On a phone, only the newest tab is the node. */
+  readonly stepBackIfSuperseded = (): void => {
+    if (this.#options.device.phone?.isSuperseded && this.#hasClaimedIdentity && this.phase.at !== 'out')
+      this.out(SUPERSEDED);
+  };
+
   async enter(): Promise<void> {
+    this.stepBackIfSuperseded();
     if (!this.#hasClaimedIdentity || this.server !== 'connected' || this.phase.at === 'out') return;
-    const { room, key } = this.#options;
+    const { room, key, device } = this.#options;
+    const takesOver = this.admission !== null || device.phone !== undefined;
     const { id, incarnation, name, role, plugged } = this.self;
-    const request = { room, id, incarnation, name, role, plugged, ...(key !== undefined && { key }) };
+    const request = { room, id, incarnation, name, role, plugged, takesOver, ...(key !== undefined && { key }) };
     const answer = await this.signaling.enter(request, this.identityHolder.keys);
-    if (this.#stopped) return;
+    if (this.#stopped || (this.phase as JoinPhase).at === 'out') return;
     if (answer.ok) this.#admit(answer, name);
     else this.refused(answer.refusal);
   }
@@ -248,10 +274,15 @@ export class RoomConnection implements SignalingListener {
   out(refusal: Refusal): void {
     this.mesh.stop();
     this.signaling.stop();
+    if (refusal.code === 'removed') this.identityHolder.leaveToThisTab();
+    if (refusal.code === 'superseded') this.#options.superseded?.();
     this.#setPhase({ at: 'out', ...refusal });
   }
 
-  /** Joins as a new node. The device reloads for that, so that nothing of the old one stays. */
+  /**
+   * Joins as a new node. The device reloads for that, so that nothing of the old one stays. A phone's tab that has
+   * stepped back can't make the phone forget its node, and so takes it back.
+   */
   startAnew(): void {
     this.identityHolder.forget();
     this.#options.device.startAnew();
@@ -281,10 +312,21 @@ export class RoomConnection implements SignalingListener {
     if (relayBefore && relayBefore.instance !== admission.ice.relay?.instance) this.mesh.renewRelayedLinks();
     this.#setPhase({ at: 'inside' });
     this.#options.admitted?.();
+    if (this.waking) this.waking.admitted();
+    else void this.#watchWaking();
     // The tab takes the name that the server assigned, unless its student has just chosen another.
     const assignedName = admission.members.find(({ id }) => id === this.self.id)?.name;
     if (assignedName && assignedName !== requestedName && this.self.name === requestedName)
       this.mesh.setSelf({ ...this.self, name: assignedName });
+  }
+
+  async #watchWaking(): Promise<void> {
+    const { device, changed } = this.#options;
+    // If it can't be loaded, the next admission tries again.
+    const loaded = await device.loadWaking?.().catch(() => {});
+    if (!loaded || this.waking || this.#stopped) return;
+    this.waking = new loaded.Waking(this, changed);
+    this.waking.start();
   }
 
   #setPhase(phase: JoinPhase): void {

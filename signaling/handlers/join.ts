@@ -32,9 +32,10 @@ export async function enter(context: ServerContext, socket: TabSocket, request: 
   const issuer = (replica.issuer ??= issuerOf(context, replica.room));
   const ticket = issueTicket(issuer, publicKey);
   const claim: Claim = { ...request, ticket, key };
-  // A duplicated tab has the same key as the original. So has one that reconnects, but its old socket is silent.
-  const { publicKey: seatKey, session } = replica.room.seat(id) ?? {};
-  const isCopy = session && session.socket !== socket.id && seatKey === claim.publicKey;
+  // A duplicated tab has the same key as the original. So has one that was reloaded, but its old socket is silent.
+  const { publicKey: seatKey, session, member } = replica.room.seat(id) ?? {};
+  const isSuccessor = request.takesOver === true && request.incarnation >= (member?.incarnation ?? 0);
+  const isCopy = session && session.socket !== socket.id && seatKey === claim.publicKey && !isSuccessor;
   const repliesOfOriginal = isCopy ? await context.tabs.ask(session.socket, ['there'], limits.answerWithinMs) : [];
   if (repliesOfOriginal.length > 0) return refuse(context, socket, 'id-taken', reply);
   if (!socket.connected) return;

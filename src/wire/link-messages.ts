@@ -73,6 +73,9 @@ export const linkMessageSchema = v.variant('type', [
   v.object({ type: v.literal('bye'), reason: byeReasonSchema }),
   /** Whether this end needs the link. If neither does, the link closes. */
   v.object({ type: v.literal('want'), wanted: v.boolean() }),
+  /** From a tab that has woken up, and doubts that the link still works. The other end answers with `pong`. */
+  v.object({ type: v.literal('ping') }),
+  v.object({ type: v.literal('pong') }),
   /** 'Please pass this on to `to`.' One hop only. */
   v.object({ type: v.literal('introduce'), to: nodeIdSchema, ...passed }),
   v.object({ type: v.literal('introduced'), from: nodeIdSchema, ...passed }),

@@ -7,3 +7,5 @@ export const NAME_TAKEN_TEXT = 'Somebody in this room has that name. Choose anot
 export const BAD_NAME_TEXT =
   'A name needs a letter or a digit, and only the teacher may be called Teacher. Choose another.';
 export const TOO_LARGE_TEXT = 'This message is too large for the server.';
+
+export const SUPERSEDED_TEXT = 'This node now runs in another tab, so you can close this one.';

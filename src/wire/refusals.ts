@@ -4,6 +4,7 @@ import {
   ROOM_ENDED_TEXT,
   ROOM_FULL_TEXT,
   ROOM_LOCKED_TEXT,
+  SUPERSEDED_TEXT,
   TOO_LARGE_TEXT,
 } from './refusal-texts.ts';
 
@@ -21,7 +22,7 @@ export const REFUSALS = {
     'Your teacher does not allow this room to be seen from above now. Reload this page when it is allowed.',
   'bad-signature': 'This tab could not prove that its id is its own. Open the room in a new tab.',
   'id-taken': 'Another tab holds this node’s id. This tab takes a new one.',
-  superseded: 'This node is now open in another tab. Close this one, or start here as a new node.',
+  superseded: SUPERSEDED_TEXT,
   removed: 'Your teacher removed this node from the room.',
   'name-taken': NAME_TAKEN_TEXT,
   'bad-name': BAD_NAME_TEXT,

@@ -60,7 +60,11 @@ export const signalSchema = v.variant('type', [
     }),
   }),
   /** 'Please call me.' Only one of two tabs makes the call, so the other one knocks. */
-  v.object({ type: v.literal('knock') }),
+  v.object({
+    type: v.literal('knock'),
+    /** The tab has woken up, so earlier calls are lost, and its student is waiting. */
+    isUrgent: v.optional(v.boolean()),
+  }),
   /** The tab that knocked or called no longer wants the link. */
   v.object({ type: v.literal('never-mind') }),
   /** The reply to a call or a knock: this tab's student has cut the link. */
@@ -87,6 +91,8 @@ export const enterSchema = v.object({
   /** The teacher's key. Observers need it, unless everybody may watch the whole class. */
   key: v.optional(secretSchema),
   plugged: v.boolean(),
+  /** The tab knows that it's no duplicate: it has had this seat before, or it's the newest tab of a phone. */
+  takesOver: v.optional(v.boolean()),
 });
 export type Enter = v.InferOutput<typeof enterSchema>;
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { isOneNode } from '../../platform/identity/phone-storage.ts';
   import { site } from '../../route.ts';
   import JoinHere from '../../views/join/JoinHere.svelte';
 
@@ -13,7 +14,7 @@
     <p class="mono address">{location.host}{path}</p>
     <p class="dim">or type the code</p>
     <p class="code big">{code}</p>
-    <p><a href={path} target="_blank" rel="noopener">Open a second tab here</a></p>
+    {#if !isOneNode()}<p><a href={path} target="_blank" rel="noopener">Open a second tab here</a></p>{/if}
   {:else}
     <p>A mesh needs two.</p>
     <JoinHere {code} />

@@ -57,3 +57,6 @@
 <Boundary what="this page">
   <StudentPage snapshot={session.snapshot} actions={session} {lab} header={props.header} />
 </Boundary>
+{#await import('./PauseNotice.svelte').catch(() => null) then loaded}
+  {#if loaded}<loaded.default studentNode={props.studentNode} />{/if}
+{/await}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { isOneNode } from '../../platform/identity/phone-storage.ts';
   import type { StudentActions, StudentSnapshot } from '../../session/student/snapshot/student-snapshot.ts';
   import Button from '../../ui/Button.svelte';
   import LazyComponent from '../../ui/LazyComponent.svelte';
@@ -33,7 +34,9 @@
 <svelte:window onkeydown={(event) => pageState.onKeydown(event)} />
 
 {#snippet anew()}
-  <Button look="main" onclick={() => actions.startAnew()}>Start as a new node</Button>
+  <Button look="main" onclick={() => actions.startAnew()}
+    >{isOneNode() ? 'Continue here' : 'Start as a new node'}</Button
+  >
 {/snippet}
 
 {#if snapshot.phase.at === 'inside'}

@@ -1,4 +1,6 @@
 import './arriving.css';
+import { download } from '../../platform/download.ts';
+import { isOneNode, PhoneStorage } from '../../platform/identity/phone-storage.ts';
 import { site } from '../../route.ts';
 import { arrive, linkedTo, settled } from '../../session/student/arrival.ts';
 import { openConsole } from '../../session/student/console/console.ts';
@@ -25,33 +27,9 @@ function setText(id: 'arriving' | 'links', text: string): void {
  */
 async function fetchAhead(fileList: 'page' | 'follows'): Promise<boolean> {
   const files = document.querySelector<HTMLMetaElement>(`meta[name="${fileList}"]`);
-  const load = fileList === 'page' ? preload : isFetched;
-  for (const path of files?.content.split(' ') ?? []) if (!(await load(path))) return false;
-  return true;
-}
-
-/** The browser keeps the file until the page asks for it. If this fails, `import()` may still succeed later. */
-function preload(path: string): Promise<boolean> {
-  return new Promise((resolve) => {
-    const link = document.createElement('link');
-    link.rel = 'preload';
-    link.as = path.endsWith('.css') ? 'style' : 'script';
-    link.crossOrigin = '';
-    link.href = path;
-    link.onload = () => resolve(true);
-    link.onerror = () => {
-      link.remove();
-      resolve(false);
-    };
-    document.head.append(link);
-  });
-}
-
-async function isFetched(path: string): Promise<boolean> {
   try {
-    const answer = await fetch(path);
-    await answer.arrayBuffer();
-    return answer.ok;
+    for (const path of files?.content.split(' ') ?? []) await download(path);
+    return true;
   } catch {
     return false;
   }
@@ -71,7 +49,8 @@ async function showPage(studentNode: StudentNode): Promise<void> {
 
 const route = site.routeOf(location);
 if (route.page === 'student') {
-  const studentNode = new StudentNode(route.code, tabDevice(route.code, 'node'));
+  const device = { ...tabDevice(route.code, 'node'), ...(isOneNode() && { phone: new PhoneStorage(route.code) }) };
+  const studentNode = new StudentNode(route.code, device);
   studentNode.start();
   openConsole(studentNode);
   const touched = new Promise((resolve) => {

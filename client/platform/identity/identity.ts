@@ -9,14 +9,15 @@ import { fromBase64, toBase64 } from '#src/wire/base64.ts';
 import { type Member, nameSchema, nodeIdSchema } from '#src/wire/signaling-messages.ts';
 import type { Timers } from '../time/timers.ts';
 import { randomBytes, randomHex } from '../random.ts';
+import type { NodeStorage, PhoneStorage } from './phone-storage.ts';
 
 /**
  * Who this tab is. A reload keeps it, so it counts as a crash and restart of the same node. A duplicated tab replaces
- * its copy with a new one.
+ * its copy with a new one, except on a phone, where the newest tab continues the node.
  */
 export interface Identity {
   readonly id: NodeId;
-  /** The secret key that its id follows from, in base64. It never leaves this tab. */
+  /** The secret key that its id follows from, in base64. It never leaves this browser. */
   readonly key: string;
   readonly incarnation: Incarnation;
   /** The name that the student has typed. Undefined until they do. */
@@ -50,6 +51,8 @@ const NO_INSTANCE = 'z';
 
 /** Holds an identity while the page is open, signs with its key, and tells duplicated tabs that it's in use. */
 export class IdentityHolder implements Signer {
+  readonly storage: NodeStorage;
+  readonly #phone: PhoneStorage | undefined;
   #storageName: string;
   #identity: Identity;
   #keys: KeyPair | undefined;
@@ -63,16 +66,19 @@ export class IdentityHolder implements Signer {
   #onClaimLost: (() => void) | undefined;
 
   /** The next incarnation of the stored identity, or a new one. Call `claim` before anybody else hears of it. */
-  constructor(storageName: string) {
-    const stored = load(storageName);
+  constructor(storageName: string, phone?: PhoneStorage) {
+    this.#phone = phone;
+    this.storage = phone ?? sessionStorage;
+    const stored = load(this.storage, storageName);
     this.#storageName = storageName;
     this.#identity = stored ? { ...stored, incarnation: stored.incarnation + 1 } : newIdentity();
     this.#channel.onmessage = (event: MessageEvent<Probe>) => this.#onProbe(event.data);
   }
 
-  /** If another tab has the stored identity, this one gets a new one. */
+  /** If another tab has the stored identity, this one gets a new one. On a phone, the other tab steps back instead. */
   async claim(timers: Timers): Promise<void> {
-    const isHeld = this.#identity.incarnation > 1 && (await this.#probe(timers));
+    this.#phone?.takeOver();
+    const isHeld = !this.#phone && this.#identity.incarnation > 1 && (await this.#probe(timers));
     if (isHeld) this.#keys = undefined;
     this.#save(isHeld ? newIdentity() : this.#identity);
   }
@@ -157,7 +163,12 @@ export class IdentityHolder implements Signer {
   }
 
   forget(): void {
-    sessionStorage.removeItem(storageKey(this.#storageName));
+    this.storage.removeItem(storageKey(this.#storageName));
+  }
+
+  /** Only a reload continues this node from now on. A phone's next scan makes a new one. */
+  leaveToThisTab(): void {
+    this.#phone?.leaveToThisTab(storageKey(this.#storageName));
   }
 
   #admittedSigner(): TicketSigner {
@@ -173,7 +184,7 @@ export class IdentityHolder implements Signer {
 
   #save(identity: Identity): void {
     this.#identity = identity;
-    sessionStorage.setItem(storageKey(this.#storageName), JSON.stringify(identity));
+    this.storage.setItem(storageKey(this.#storageName), JSON.stringify(identity));
   }
 
   #probe(timers: Timers): Promise<boolean> {
@@ -214,8 +225,8 @@ function newIdentity(): Identity {
   };
 }
 
-function load(storageName: string): Identity | undefined {
-  const text = sessionStorage.getItem(storageKey(storageName));
+function load(storage: NodeStorage, storageName: string): Identity | undefined {
+  const text = storage.getItem(storageKey(storageName));
   if (text === null) return undefined;
   let value: unknown;
   try {

@@ -79,6 +79,8 @@ export class Link {
   lastLostReason: LostReason | null = null;
   /** The other node's incarnation when this link was joined. */
   incarnation: Incarnation = 0;
+  /** The link looks open, but hasn't answered a probe yet. */
+  isInDoubt = false;
 
   #mesh: LinkOwner;
   #conversation: Conversation | null = null;
@@ -89,6 +91,9 @@ export class Link {
   #calledAt: Milliseconds = -Infinity;
   /** The other end has knocked since the last call. */
   #peerHasKnocked = false;
+  /** The next call doesn't wait for its turn, because calls to sleeping phones can hold up the others for long. */
+  #isUrgent = false;
+  #answeredPingAt: Milliseconds = -Infinity;
   /** The newest nonce with which the other end has called, knocked or changed its mind. */
   #newestPeerNonce = '';
   /** When the other end recently asked for an answer or a call, for rate limiting. */
@@ -171,6 +176,20 @@ export class Link {
     this.#transition('want', 'replaced');
   }
 
+  /** Asks the other end for a sign of life. */
+  probe(): void {
+    this.isInDoubt = this.open;
+    this.sendManagement({ type: 'ping' });
+  }
+
+  /** Starts over, and tells the other end, which may believe that the link works. */
+  replace(isUrgent: boolean): void {
+    this.#isUrgent = isUrgent;
+    this.renew();
+    this.#isUrgent = false;
+    if (!this.isCaller && this.phase === 'waiting') this.#knock(true);
+  }
+
   /**
    * Accepts a nonce only if it's newer than all before. A neighbour that has forwarded a signal could replay it later,
    * which would close a link that works.
@@ -186,7 +205,8 @@ export class Link {
     if (this.#mesh.timers.now() < this.#ignoredUntil) return false;
     if (signal.type === 'knock') {
       if (!this.isCaller || !this.acceptNonce(nonce) || !this.#admitRequest()) return false;
-      if (this.#callSeemsLost()) this.#resendCall();
+      if (signal.isUrgent) this.#callAtOnce();
+      else if (this.#callSeemsLost()) this.#resendCall();
       else {
         this.#peerHasKnocked = true;
         this.#transition('knock', 'replaced');
@@ -224,6 +244,14 @@ export class Link {
 
   sendManagement(message: LinkMessage): void {
     if (this.open) this.#conversation?.sendManagement(message);
+  }
+
+  /** Gives up whatever there is, even an attempt that is under way. */
+  #callAtOnce(): void {
+    this.#isUrgent = true;
+    this.#transition('lost', 'replaced');
+    this.#transition('knock', 'replaced');
+    this.#isUrgent = false;
   }
 
   /**
@@ -265,12 +293,13 @@ export class Link {
       case 'waiting':
         return this.#wait();
       case 'connecting':
-        if (this.isCaller)
+        if (!this.isCaller) this.#attempt();
+        else if (this.#isUrgent) this.#call();
+        else
           this.#releasePacerSlot = this.#mesh.callPacer.enter(
             () => this.#call(),
             () => this.#peerHasKnocked,
           );
-        else this.#attempt();
         return;
       case 'open':
         this.failures = 0;
@@ -291,12 +320,12 @@ export class Link {
     });
   }
 
-  #knock(): void {
+  #knock(isUrgent = false): void {
     const route = this.#mesh.route(this.id);
     if (!route) return;
     this.#reachStage('signaled');
     this.#hasRequested = true;
-    this.#mesh.sendSignal(route, this.id, this.#makeNonce(), { type: 'knock' });
+    this.#mesh.sendSignal(route, this.id, this.#makeNonce(), { type: 'knock', ...(isUrgent && { isUrgent }) });
   }
 
   #call(): void {
@@ -368,9 +397,22 @@ export class Link {
         this.#mesh.joined(this, hello);
       },
       frame: (bytes, lane) => this.#mesh.frame(this, bytes, lane),
-      management: (message) => this.#mesh.management(this, message),
+      management: (message) => this.#onManagement(message),
       ended: (reason) => this.#fail(reason),
     });
+  }
+
+  #onManagement(message: ManagementMessage): void {
+    if (message.type === 'ping') {
+      const now = this.#mesh.timers.now();
+      if (now - this.#answeredPingAt < MIN_PING_GAP_MS) return;
+      this.#answeredPingAt = now;
+      this.sendManagement({ type: 'pong' });
+    } else if (message.type !== 'pong') this.#mesh.management(this, message);
+    else if (this.isInDoubt) {
+      this.isInDoubt = false;
+      this.#mesh.changed();
+    }
   }
 
   #fail(reason: LostReason): void {
@@ -386,6 +428,7 @@ export class Link {
     this.#conversation = null;
     this.#sentSignals = [];
     this.path = null;
+    this.isInDoubt = false;
     this.connectionStage = 'waiting';
   }
 
@@ -486,6 +529,9 @@ const IGNORE_MS: Milliseconds = 30_000;
 /** An honest tab backs off, so it makes about six requests in six seconds. More than this many are ignored. */
 const MAX_REQUESTS = 10;
 const REQUEST_WINDOW_MS: Milliseconds = 10_000;
+
+/** Pings that follow each other more closely get one answer. A tab that wakes up repeats its ping until it has one. */
+const MIN_PING_GAP_MS: Milliseconds = 100;
 
 /** The caller normally calls without being asked. If no call has come after this long, the other tab knocks. */
 const KNOCK_AFTER_MS: Milliseconds = 1_500;

@@ -5,6 +5,7 @@ import { RuledTransport } from '#src/network/ruled-transport.ts';
 import type { Cancel } from '#src/runtime/host.ts';
 import type { Node } from '#src/runtime/node.ts';
 import type { ConsensusProtocols } from '#src/services/consensus.ts';
+import type { MemberState } from '#src/services/membership/messages.ts';
 import type { MemberView } from '#src/services/membership/peer.ts';
 import type { Board } from '#src/services/board/board.ts';
 import type { KnownRumour } from '#src/services/epidemic/epidemic.ts';
@@ -69,6 +70,8 @@ export class StudentNode {
   readonly teacherOrders: TeacherOrders;
   readonly studentFaults = new StudentFaults(this);
   readonly device: Device;
+  /** When a neighbour last told this node that it's suspected or dead, by the wall clock that no fault changes. */
+  readonly accusedAt: { [state in MemberState]?: Milliseconds } = {};
 
   readonly #room: RoomCode;
   #optional: OptionalProtocols;
@@ -100,6 +103,7 @@ export class StudentNode {
       removed: () =>
         this.#dispatch(({ consensus }) => consensus?.elections.afterRemoval(this.#otherNodes().map(({ id }) => id))),
       leaving: () => this.#dispatch(({ membership }) => membership.leave()),
+      superseded: () => this.lifecycle.stop(),
       act: (act) => this.teacherOrders.act(act),
       changed: () => this.#somethingChanged(),
       telemetry: {
@@ -295,6 +299,7 @@ export class StudentNode {
     const expected = this.#otherNodes().filter((member) => member.plugged);
     if (expected.length === 0 || mesh.neighbours().length > 0) return 'joined';
     if (expected.every(({ id }) => mesh.isCutByAnybody(id))) return 'isolated';
+    if (this.roomConnection.waking?.hasJustWoken) return 'joining';
     const waited = this.roomConnection.timers.now() - this.#enteredAt;
     return this.#hasBeenLinked || waited > MAX_JOINING_MS ? 'isolated' : 'joining';
   }
@@ -372,7 +377,8 @@ export class StudentNode {
     const protocols = addNodeProtocols(node, this.roomConnection.mesh);
     this.#optional.addTo(node, protocols);
     applyChoices(protocols, this.choices);
-    this.#notes = node.add(notesOver(protocols.gossip, clockMemoryOf(this.#room, this.roomConnection.mesh.self)));
+    const { identityHolder, mesh } = this.roomConnection;
+    this.#notes = node.add(notesOver(protocols.gossip, clockMemoryOf(identityHolder.storage, this.#room, mesh.self)));
     this.#notes.turnTo(this.choices.notesEdition);
     this.#notes.onNote = ({ id, from, to, payload, vector }) => {
       this.deliveries.push({ id, from, to, payload, vector, receivedAt: trueTime() });
@@ -380,6 +386,10 @@ export class StudentNode {
       this.changed('deliveries');
     };
     protocols.membership.onVerdict(() => this.#somethingChanged());
+    protocols.membership.onAccused = (state) => {
+      this.accusedAt[state] = Date.now();
+      this.changed();
+    };
     return protocols;
   }
 

@@ -4,7 +4,15 @@ import type { Protocol, ProtocolDefinition } from '../../runtime/protocol.ts';
 import type { Json, Milliseconds, NodeId } from '../../vocabulary.ts';
 import { Beliefs } from './beliefs.ts';
 import { OwnStatus, type Peer, type MemberView } from './peer.ts';
-import { isSigned, membershipSchema, outranks, signedTextOf, type Claim, type MembershipMessage } from './messages.ts';
+import {
+  isSigned,
+  membershipSchema,
+  outranks,
+  signedTextOf,
+  type Claim,
+  type MemberState,
+  type MembershipMessage,
+} from './messages.ts';
 import { Health, Probes } from './probes.ts';
 import { Sender } from './sender.ts';
 
@@ -37,6 +45,8 @@ const WITNESSED_STRETCH = 2 / 3;
 export const LINK_CLOSED = 'its link closed';
 
 export class Membership implements Protocol<MembershipMessage> {
+  /** Called for each claim that this node is suspected or dead, once it has refuted it. */
+  onAccused: (state: MemberState) => void = () => {};
   private readonly host: Host<MembershipMessage>;
   private readonly health = new Health();
   private readonly own: OwnStatus;
@@ -239,6 +249,7 @@ export class Membership implements Protocol<MembershipMessage> {
       // This node has refuted the claim already, but the sender hasn't heard that.
       this.sender.send(from, { type: 'updates' });
     }
+    if (this.own.hasRefuted(claim)) this.onAccused(claim.state);
   }
 
   private publishVerdict(member: Peer, by: NodeId): void {

@@ -117,6 +117,17 @@ test('SIG-4 a copy of a tab that lives is refused, and nobody hears of it', asyn
   expect([a.heard.out, b.heard.member, b.heard.gone]).toEqual([[], [], []]);
 });
 
+test.each([
+  ['its own', 2, 'ok'],
+  ['a later', 3, 'ok'],
+  ['an earlier', 1, 'id-taken'],
+])('SIG-4 a tab that takes over in %s incarnation', async (_which, incarnation, expected) => {
+  const { code, a } = await classroom(server);
+  await a.enter(code, { incarnation: 2 });
+  a.socket.on('there', (reply: () => void) => reply());
+  expect(verdict(await tab(server, a).enter(code, { incarnation, takesOver: true }))).toBe(expected);
+});
+
 test('SIG-4 whoever is asked for its seat and goes has left it', async () => {
   const own = await serve({ limits: { answerWithinMs: 60_000 } });
   const { code, a } = await classroom(own);

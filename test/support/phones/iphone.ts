@@ -15,6 +15,9 @@ export function whyNoIPhone(): string | null {
 /** Gives pages `chrome.benchmarking`. */
 const NETWORK_CONTROLS = '--enable-net-benchmarking';
 
+/** Twice as many requests at once as a browser has connections to one server. */
+const USE_ALL_CONNECTIONS = `Promise.all(Array.from({ length: 12 }, async (_, i) => (await fetch('/health?' + i)).text()))`;
+
 interface Hardware {
   readonly lan: Lan;
   readonly within: readonly string[];
@@ -52,13 +55,15 @@ export class IPhone extends Phone {
   /**
    * The page is hidden, and has a moment to say so. Then no code runs and no packet passes, and its sockets are dead
    * for good, although neither end is told. Don't use `page` until `unlock`: it wouldn't answer.
+   *
+   * @param keepsConnections the browser has all the idle connections that it may, and will try them for later downloads
    */
-  async lock(): Promise<void> {
+  async lock({ keepsConnections = false } = {}): Promise<void> {
     await this.hide();
     // The moment lasts for one round trip to the server.
     await this.page.evaluate(async () => void (await (await fetch('/health')).text()));
     // Otherwise a later download would hang on a dead connection that Chromium has kept for reuse.
-    await this.page.evaluate('chrome.benchmarking.closeConnections()');
+    await this.page.evaluate(keepsConnections ? USE_ALL_CONNECTIONS : 'chrome.benchmarking.closeConnections()');
     this.#isLocked = true;
     this.#processes.freeze();
     this.#lan.disconnect(this.#within);

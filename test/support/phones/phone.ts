@@ -116,6 +116,13 @@ export class Phone {
     await this.show();
   }
 
+  /** The tab of the first scan runs and is seen again. `page` stays that of the latest scan. */
+  async thawFirstTab(): Promise<void> {
+    const { student, devtools } = this.#tabs[0]!;
+    await devtools.send('Page.setWebLifecycleState', { state: 'active' });
+    await this.#setVisibility('visible', { student, devtools });
+  }
+
   /** Closes the page's IndexedDB connections, as Safari does in the background. The data stays, and can be reopened. */
   async loseDatabases(): Promise<void> {
     await this.page.evaluate(() => window.testLoseDatabases!());
@@ -149,12 +156,12 @@ export class Phone {
     return this.#tabs.at(-1)!;
   }
 
-  async #setVisibility(state: DocumentVisibilityState): Promise<void> {
-    await keepVisible(this.page, state === 'visible');
-    const { windowId } = await this.#devtools.send('Browser.getWindowForTarget');
+  async #setVisibility(state: DocumentVisibilityState, { student, devtools } = this.#front()): Promise<void> {
+    await keepVisible(student.page, state === 'visible');
+    const { windowId } = await devtools.send('Browser.getWindowForTarget');
     const windowState = state === 'visible' ? 'normal' : 'minimized';
-    await this.#devtools.send('Browser.setWindowBounds', { windowId, bounds: { windowState } });
-    const read = () => this.page.evaluate(() => document.visibilityState);
+    await devtools.send('Browser.setWindowBounds', { windowId, bounds: { windowState } });
+    const read = () => student.page.evaluate(() => document.visibilityState);
     await until(async () => (await read()) === state, { what: `a page that is ${state}` }, read);
   }
 }

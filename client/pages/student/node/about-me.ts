@@ -43,7 +43,7 @@ export function aboutMe(snapshot: StudentSnapshot): AboutMe {
   if (peers.length === 0) {
     const share = room === null ? 'the code' : `the code ${room.code}`;
     return {
-      plain: `Nobody else is here yet: open a second tab or share ${share}.`,
+      plain: `Nobody else is here yet: share ${share}.`,
       alarm: null,
     };
   }

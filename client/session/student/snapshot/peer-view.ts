@@ -60,6 +60,7 @@ export function viewPeer(
 
 function linkState(link: Link | undefined): LinkState {
   if (link === undefined || link.phase === 'idle') return 'closed';
+  if (link.isInDoubt) return 'connecting';
   if (link.phase !== 'waiting') return link.phase;
   return link.failures === 0 ? 'connecting' : 'closed';
 }

@@ -77,11 +77,11 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     ],
   ],
   [
-    ...(['links', 17, LINK_VERSION, '3ca2ddd67befa04b'] as const),
+    ...(['links', 17, LINK_VERSION, 'd78783286779e02c'] as const),
     [linkMessageSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
-    ...(['signaling', 34, signaling.SIGNALING_VERSION, '49697ad9cadee58e'] as const),
+    ...(['signaling', 34, signaling.SIGNALING_VERSION, 'd9e5c00f9db9e52f'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
       [roomStateSchema, networkChangeSchema, nodeOrderSchema, actAnswerSchema],

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { InPageNetwork } from '#client/platform/in-page/in-page-network.ts';
 import { MAX_NAMES_KEPT, Mesh, type MeshOptions } from '#client/platform/webrtc/mesh.ts';
 import { LinkRules } from '#src/network/link-rule.ts';
@@ -572,4 +572,37 @@ describe.each([
     expect(replies).toBeGreaterThan(0);
     expect(replies).toBeLessThanOrEqual(10);
   });
+});
+
+describe('LINKS-26 a probe', () => {
+  test('leaves a link in doubt until the other end has answered', async () => {
+    const room = new Room(2);
+    await room.runFor(200);
+    const link = room.meshes[0]!.link(testNodeId(1))!;
+    link.probe();
+    expect(link.isInDoubt).toBe(true);
+    await room.runFor(50);
+    expect([link.isInDoubt, room.heard[0]]).toEqual([false, ['up 1']]);
+  });
+
+  test('that is repeated without end gets few answers', async () => {
+    const room = new Room(2);
+    await room.runFor(200);
+    const answers = vi.spyOn(room.meshes[1]!.link(testNodeId(0))!, 'sendManagement');
+    for (let i = 0; i < 500; i++) room.meshes[0]!.link(testNodeId(1))!.probe();
+    await room.runFor(50);
+    expect(answers.mock.calls).toEqual([[{ type: 'pong' }]]);
+  });
+});
+
+test.each([0, 1])('LINKS-27 end %i replaces a link at once, although calls to sleepers are under way', async (end) => {
+  const room = new Room(2);
+  await room.runFor(200);
+  for (let i = 2; i < 42; i++) {
+    room.network.attach(testNodeId(i));
+    for (const mesh of room.meshes) mesh.updateMember(member(i));
+  }
+  room.meshes[end]!.link(testNodeId(1 - end))!.replace(true);
+  await room.runFor(200);
+  expect(room.heard[end]).toEqual([`up ${1 - end}`, `down ${1 - end} replaced`, `up ${1 - end}`]);
 });

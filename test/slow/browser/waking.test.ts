@@ -1,0 +1,196 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { whyNoIPhone } from '../../support/phones/iphone.ts';
+import { Phone } from '../../support/phones/phone.ts';
+import { WifiClass } from '../../support/phones/wifi-class.ts';
+import { story } from '../../support/story.ts';
+import { Classroom, Student } from '../../support/tabs/classroom.ts';
+import { Teacher } from '../../support/tabs/teacher.ts';
+import { until } from '../../support/until.ts';
+
+/** The phones are emulated in Chromium. How long waking takes is measured by `npm run bench -- waking`. */
+
+const excuse = whyNoIPhone();
+
+/** Runs in the page. Notes the state of its links at the moment when it's seen again, and all that it shows. */
+function watchWaking() {
+  const seen = { linksOnWaking: [] as string[], texts: '' };
+  document.addEventListener('visibilitychange', () => {
+    if (!document.hidden) seen.linksOnWaking = window.netsplit!.peers().map(({ link }) => link);
+  });
+  const note = () => (seen.texts += document.body.innerText);
+  new MutationObserver(note).observe(document.body, { subtree: true, childList: true, characterData: true });
+  return seen;
+}
+
+describe.skipIf(excuse !== null)(`an iPhone that was locked${excuse ? ` (skipped: ${excuse})` : ''}`, () => {
+  const room = new WifiClass();
+  let maxPausedSeconds = 0;
+  const step = story();
+
+  beforeAll(() => room.open());
+  afterAll(() => room.close());
+
+  /** Locks the phone until both laptops have declared it dead. */
+  async function lockUntilDead(options?: { keepsConnections: boolean }): Promise<void> {
+    const { id } = await room.phone.student.call('self');
+    await room.phone.lock(options);
+    for (const laptop of room.laptops)
+      await laptop.until('a death', (net, who) => net.peers().find(({ id }) => id === who)?.verdict === 'dead', id);
+  }
+
+  step('WAKE-1 WAKE-3 it shows the question that it has missed, and claims no link before it has one', async () => {
+    const { page } = room.phone;
+    const seen = await page.evaluateHandle(watchWaking);
+    const lockingAt = Date.now();
+    await lockUntilDead();
+    const question = await room.ask();
+
+    await room.phone.unlock();
+    maxPausedSeconds = Math.ceil((Date.now() - lockingAt) / 1_000);
+    await page.getByText(question).waitFor();
+    await room.tapAnswer();
+    await room.hasCountedTap();
+    await room.isWhole();
+
+    const { linksOnWaking, texts } = await seen.jsonValue();
+    expect(linksOnWaking).toHaveLength(2);
+    expect(linksOnWaking).not.toContain('open');
+    // That's what the page says if it's the socket's own heartbeat that finds out.
+    expect(texts).not.toContain('The server is gone');
+  });
+
+  step('WAKE-5 it says how long it was paused, and what the others made of that', async () => {
+    const told = /^You were paused for (\d+) seconds\. The others declared you dead, and you’ve told them otherwise\.$/;
+    const [, seconds] = told.exec(await room.phone.page.getByText(told).innerText())!;
+    expect(Number(seconds)).toBeLessThanOrEqual(maxPausedSeconds);
+    for (const laptop of room.laptops)
+      await laptop.until('no death', (net) => net.peers().every(({ verdict }) => verdict === 'alive'));
+  });
+
+  step('WAKE-4 with a new address, a tap counts that was made before it had any link', async () => {
+    const question = await room.ask();
+    const { page } = room.phone;
+    await page.getByText(question).waitFor();
+    await page.evaluate(() => {
+      const tap = () => document.hidden || document.querySelector<HTMLElement>('.answers button')!.click();
+      document.onvisibilitychange = tap;
+    });
+    await lockUntilDead();
+
+    await room.phone.unlock({ hasNewAddress: true });
+    await room.hasCountedTap();
+    await room.isWhole();
+    await page.evaluate(() => (document.onvisibilitychange = null));
+  });
+
+  step('DOWNLOAD-1 it loads a lab, although all connections that the browser has kept are dead', async () => {
+    await lockUntilDead({ keepsConnections: true });
+    const question = await room.openLab('two-generals');
+
+    await room.phone.unlock();
+    await room.phone.page.getByText(question).waitFor();
+    await room.tapAnswer();
+    await room.hasCountedTap();
+  });
+});
+
+describe('a phone in an ordinary classroom', () => {
+  let classroom: Classroom;
+  let teacher: Teacher;
+  let laptop: Student;
+  let phone: Phone;
+  let first: Student;
+  const step = story();
+
+  beforeAll(async () => {
+    classroom = await Classroom.open({ isInsecure: true });
+    teacher = await Teacher.of(classroom);
+    [laptop] = (await classroom.join(1)) as [Student];
+    phone = await Phone.in(classroom.browser);
+    await phone.scan(classroom.joinUrl);
+    first = phone.student;
+    await first.hasOpenLinks(1);
+  });
+  afterAll(() => classroom?.close());
+
+  const nodeIds = async () => (await teacher.observe()).nodes.map(({ id }) => id).sort();
+  const stepsBack = ({ page }: Student) => page.getByText('Open in another tab').waitFor();
+
+  step('WAKE-2 a page that was only hidden keeps the links that answer', async () => {
+    await phone.page.getByRole('navigation').waitFor();
+    await phone.hide();
+    await phone.show();
+    await first.hasOpenLinks(1);
+    const events = await first.call('trace', { limit: 100_000 });
+    expect(events.filter(({ type }) => type === 'down')).toEqual([]);
+    expect(await phone.page.getByText('You were paused').count()).toBe(0);
+  });
+
+  step('DOWNLOAD-1 a file that never comes is asked for again', async () => {
+    await phone.page.route('**/assets/lab-*.js', () => {}, { times: 1 });
+    await teacher.callConsole('open', ['rumours']);
+    await phone.page.locator('.answers button').first().tap();
+    const answered = async () => ((await teacher.callConsole('lesson', [])) as { answered: number }).answered;
+    await until(async () => (await answered()) === 1, { what: 'the answer' });
+    await teacher.callConsole('close', []);
+  });
+
+  step('PHONE-1 a second scan continues the node, with its name, its disk and its clocks', async () => {
+    await first.call('broadcast', 'before');
+    await first.run(({ board }) => board.set('title', 'Mine'));
+    const before = { self: await first.call('self'), ids: await nodeIds() };
+
+    await phone.scan(classroom.joinUrl);
+    await phone.student.hasOpenLinks(1);
+    const { id } = await phone.student.call('broadcast', 'after');
+    await laptop.hasDelivered(id);
+
+    const { id: self, name } = before.self;
+    expect(await phone.student.call('self')).toMatchObject({ id: self, name, incarnation: 2 });
+    expect(await nodeIds()).toEqual(before.ids);
+    expect((await laptop.call('delivered')).map(({ vector }) => vector[self!])).toEqual([1, 2]);
+    const restart = (await phone.student.call('trace', { limit: 100_000 })).find((event) => event.type === 'restart');
+    expect(restart?.entries).toBeGreaterThan(0);
+  });
+
+  step('PHONE-2 the old tab steps back when it’s seen again, and leaves the node alone', async () => {
+    await phone.thawFirstTab();
+    await stepsBack(first);
+    await expect(first.call('broadcast', 'from the old tab')).rejects.toThrow('not a node');
+    await laptop.hasDelivered((await phone.student.call('broadcast', 'still here')).id);
+    expect(await phone.student.call('disk')).toEqual({ state: 'ready' });
+  });
+
+  step('PHONE-2 it can take the node back, and a tab that still runs steps back, too', async () => {
+    const ids = await nodeIds();
+    await first.page.getByRole('button', { name: 'Continue here' }).click();
+    await stepsBack(phone.student);
+    await first.hasOpenLinks(1);
+    expect(await first.call('self')).toMatchObject({ incarnation: 3 });
+    expect(await nodeIds()).toEqual(ids);
+  });
+
+  step('PHONE-3 after the teacher has removed its node, the next scan makes a new one', async () => {
+    const { id, name } = await first.call('self');
+    const panels = teacher.page.getByRole('group', { name: 'Beside the stage' });
+    await panels.getByRole('button', { name: /^Class/ }).click();
+    await teacher.page
+      .getByRole('button', { name: new RegExp(`^${name}`) })
+      .first()
+      .click();
+    await teacher.page.getByRole('button', { name: `Remove ${name}` }).click();
+    await teacher.page.getByRole('button', { name: 'Yes, remove it' }).click();
+    await first.page.getByText('Out of the room').waitFor();
+
+    await phone.scan(classroom.joinUrl);
+    await phone.student.hasOpenLinks(1);
+    expect((await phone.student.call('self')).id).not.toBe(id);
+  });
+
+  test('PHONE-1 on a computer, a second tab is a second node', async () => {
+    const second = new Student(await laptop.page.context().newPage());
+    await second.page.goto(classroom.joinUrl);
+    await second.hasOpenLinks(2);
+    await laptop.hasOpenLinks(2);
+  });
+});
