@@ -51,7 +51,7 @@ export function tabDevice(room: RoomCode, storageName: string, network = webRtc)
     server: linkToServer(room),
     openDisk(id, onLost) {
       timers.after(DELETE_OLD_DISKS_AFTER_MS, () => void deleteOldDisks(timers));
-      return openNodeDisk(room, id, timers, onLost);
+      return openNodeDisk(room, id, timers, onLost, this.phone !== undefined);
     },
     async loadSandbox() {
       const { Sandbox } = await import('../sandbox/sandbox.ts');

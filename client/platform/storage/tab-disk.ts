@@ -32,7 +32,7 @@ type Database = IDBPDatabase<Schema>;
  */
 export class TabDisk implements Disk {
   #database: Database;
-  /** A fencing token: how often the database has been opened. */
+  /** A fencing token: how often the database had been taken over when this tab opened it. */
   #token = 0;
   /** Settles once the last read or write has ended, including its second try. */
   #lastUse: Promise<unknown> = Promise.resolve();
@@ -57,13 +57,20 @@ export class TabDisk implements Disk {
   /**
    * Rejects with a DiskFailure if the browser provides no storage. `onLost` is called at most once, if the disk fails
    * later.
+   *
+   * @param takesOver tabs that have opened it before can no longer write to it
    */
-  static async open(name: string, timers: Timers, onLost: (problem: DiskProblem) => void): Promise<TabDisk> {
+  static async open(
+    name: string,
+    timers: Timers,
+    onLost: (problem: DiskProblem) => void,
+    takesOver = false,
+  ): Promise<TabDisk> {
     const database = await openWithTimeout(timers, () =>
       openDB<Schema>(name, 1, { upgrade: (created) => void created.createObjectStore('entries') }),
     );
     const disk = new TabDisk(database, timers, onLost);
-    await disk.reset(true, true);
+    await disk.#read(async (opened) => void (disk.#token = await takeToken(opened, takesOver)));
     return disk;
   }
 
@@ -78,13 +85,18 @@ export class TabDisk implements Disk {
   }
 
   /** Writes that haven't started are lost. `load` then returns what is durable, or nothing if `keep` is false. */
-  async reset(keep: boolean, isOpening = false): Promise<void> {
+  reset(keep: boolean): Promise<void> {
     this.#queued.clear();
     this.#waiting = [];
+    return this.#read(async (database) => {
+      if (!keep) await commit(database, this.#token, [[nodeKeys(), undefined]]);
+    });
+  }
+
+  async #read(prepare: (database: Database) => Promise<void>): Promise<void> {
     try {
       const [keys, entries] = await this.#use(async (database) => {
-        if (isOpening) this.#token = await fenceOthers(database);
-        if (!keep) await commit(database, this.#token, [[nodeKeys(), undefined]]);
+        await prepare(database);
         const { store, done } = database.transaction('entries');
         return Promise.all([store.getAllKeys(nodeKeys()), store.getAll(nodeKeys()), done]);
       });
@@ -178,9 +190,10 @@ export class TabDisk implements Disk {
   }
 }
 
-/** Each tab that opens the database stores the token of the one before as a key. @returns this tab's token */
-async function fenceOthers(database: Database): Promise<number> {
+/** A tab that takes over fences the token of those before, by storing it as a key. @returns this tab's token */
+async function takeToken(database: Database, takesOver: boolean): Promise<number> {
   const previous = await database.count('entries', IDBKeyRange.upperBound(Infinity));
+  if (!takesOver) return previous;
   await database.add('entries', FENCE, previous);
   return previous + 1;
 }
@@ -244,8 +257,9 @@ export async function openNodeDisk(
   id: NodeId,
   timers: Timers,
   onLost: (problem: DiskProblem) => void,
+  takesOver = false,
 ): Promise<TabDisk> {
-  const disk = await TabDisk.open(diskName(room, id), timers, onLost);
+  const disk = await TabDisk.open(diskName(room, id), timers, onLost, takesOver);
   noteDiskInUse(room, id);
   return disk;
 }

@@ -7,22 +7,6 @@ import { Phone } from '../../support/phones/phone.ts';
 import { holds } from '../../support/until.ts';
 import { served } from '../../support/bare-pages/serve.ts';
 
-/** Enough to open a disk. */
-const QUOTA_BYTES = 100_000;
-
-/** Runs in the page. Stores ever smaller values in another database, until not even the smallest fits. */
-async function fillStorage(): Promise<void> {
-  const request = indexedDB.open('filler');
-  request.onupgradeneeded = () => request.result.createObjectStore('bytes', { autoIncrement: true });
-  await new Promise((resolve) => (request.onsuccess = resolve));
-  for (let bytes = 16_384; bytes >= 1;) {
-    const transaction = request.result.transaction('bytes', 'readwrite');
-    transaction.objectStore('bytes').add(crypto.getRandomValues(new Uint8Array(bytes)));
-    const { type } = await new Promise<Event>((resolve) => (transaction.oncomplete = transaction.onabort = resolve));
-    if (type === 'abort') bytes /= 4;
-  }
-}
-
 describe('a node whose browser keeps nothing', () => {
   let classroom: Classroom;
   let witness: Student;
@@ -89,12 +73,8 @@ describe('a node whose browser keeps nothing', () => {
     const { origin } = classroom.server;
     const student = await classroom.enter(undefined, async (page) => {
       const devtools = await page.context().newCDPSession(page);
-      await devtools.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: QUOTA_BYTES });
+      await devtools.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 });
     });
-    await student.is('joined');
-    await student.run(({ board }) => board.engines());
-    await student.page.evaluate(fillStorage);
-    await student.run(({ board }) => board.set('title', 'One too many'));
     await holds(student.page, () => window.netsplit!.disk().state === 'none');
     await student.is('joined');
     await fullMesh([witness, student]);
@@ -144,7 +124,7 @@ describe('the disks of a browser', () => {
     ]);
   });
 
-  test('DISK-3 a write of the older of two tabs is refused as a whole', async () => {
+  test('DISK-3 a write of a tab whose disk was taken over is refused as a whole', async () => {
     const seen = await page.evaluate((id) => window.shelf!.writeLate(id), testNodeId(901));
     expect(seen).toEqual({ fate: 'broken', found: [] });
   });

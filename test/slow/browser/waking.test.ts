@@ -94,6 +94,15 @@ describe.skipIf(excuse !== null)(`an iPhone that was locked${excuse ? ` (skipped
   });
 });
 
+/** Runs in the page. How often its only disk has been taken over. */
+async function countFences(): Promise<number> {
+  const resultOf = <Value>(request: IDBRequest<Value>): Promise<Value> =>
+    new Promise<Value>((resolve) => (request.onsuccess = () => resolve(request.result)));
+  const { room, id } = window.netsplit!.self();
+  const database = await resultOf(indexedDB.open(`netsplit.node.${room}.${id}`));
+  return resultOf(database.transaction('entries').objectStore('entries').count(IDBKeyRange.upperBound(Infinity)));
+}
+
 describe('a phone in an ordinary classroom', () => {
   let classroom: Classroom;
   let teacher: Teacher;
@@ -151,6 +160,7 @@ describe('a phone in an ordinary classroom', () => {
     expect((await laptop.call('delivered')).map(({ vector }) => vector[self!])).toEqual([1, 2]);
     const restart = (await phone.student.call('trace', { limit: 100_000 })).find((event) => event.type === 'restart');
     expect(restart?.entries).toBeGreaterThan(0);
+    expect(await phone.page.evaluate(countFences), 'DISK-3').toBe(2);
   });
 
   step('PHONE-2 the old tab steps back when it’s seen again, and leaves the node alone', async () => {

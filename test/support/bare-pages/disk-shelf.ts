@@ -35,7 +35,7 @@ const shelf = {
     let resolve: (fate: string) => void = () => {};
     const fate = new Promise<string>((settle) => (resolve = settle));
     const older = await openNodeDisk(TEST_ROOM, id, timers, resolve);
-    const newer = await open(id);
+    const newer = await openNodeDisk(TEST_ROOM, id, timers, () => {}, true);
     older.write([{ key: 'vote', value: 'stale' }], () => resolve('durable'));
     await fate;
     await newer.reset(true);

@@ -67,10 +67,10 @@ test('DISK-2 there is only one second try', async () => {
   expect(transactions).toHaveBeenCalledTimes(2);
 });
 
-test('DISK-3 once a newer tab has opened the disk, the older one can neither write nor empty it', async () => {
+test('DISK-3 once a newer tab has taken over the disk, older ones can neither write nor empty it', async () => {
   const { disk: writer, lost } = await openWithEntry();
   const emptier = await TabDisk.open(nameOfDatabase(), new VirtualTime(), () => {});
-  const newest = await TabDisk.open(nameOfDatabase(), new VirtualTime(), () => {});
+  const newest = await TabDisk.open(nameOfDatabase(), new VirtualTime(), () => {}, true);
   await write(newest, 'term', 2);
 
   const done = vi.fn();
@@ -81,4 +81,11 @@ test('DISK-3 once a newer tab has opened the disk, the older one can neither wri
   await newest.reset(true);
   expect(Object.fromEntries(newest.load())).toEqual({ vote: 'Otter', term: 2 });
   expect(done).not.toHaveBeenCalled();
+});
+
+test('DISK-3 a duplicated tab that only opens the disk takes nothing from the original', async () => {
+  const { disk, lost } = await openWithEntry();
+  await TabDisk.open(nameOfDatabase(), new VirtualTime(), () => {});
+  await disk.reset(false);
+  expect(lost).toEqual([]);
 });
