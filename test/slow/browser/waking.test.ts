@@ -75,7 +75,9 @@ describe.skipIf(excuse !== null)(`an iPhone that was locked${excuse ? ` (skipped
       const tap = () => document.hidden || document.querySelector<HTMLElement>('.answers button')!.click();
       document.onvisibilitychange = tap;
     });
-    await lockUntilDead();
+    await room.phone.lock();
+    // A link survives a short lock, even with a new address.
+    await room.teacher.watches(room.laptops.length);
 
     await room.phone.unlock({ hasNewAddress: true });
     await room.hasCountedTap();
