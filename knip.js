@@ -15,6 +15,8 @@ export default {
     'cli/grader/guest/{raft,crdt,lab}.ts',
     // The build gives them to simple-peer.
     'client/platform/webrtc/simple-peer/*.ts',
+    // The build wraps each `import()` in it.
+    'client/platform/download.ts',
     // Written into each page of the demo.
     'client/demo/begin.ts',
     'client/demo/offline.js',

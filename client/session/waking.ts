@@ -1,7 +1,9 @@
 import type { Cancel } from '#src/runtime/host.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
+import type { SignalingClient } from '../platform/signaling/signaling-client.ts';
+import type { Timers } from '../platform/time/timers.ts';
 import type { Link } from '../platform/webrtc/link.ts';
-import type { RoomConnection } from './room-connection.ts';
+import type { Mesh } from '../platform/webrtc/mesh.ts';
 
 /**
  * After a phone has slept, its socket and its links may look open and be dead. Their own timeouts would take up to half
@@ -12,6 +14,16 @@ import type { RoomConnection } from './room-connection.ts';
 export interface Pause {
   readonly from: Milliseconds;
   readonly to: Milliseconds;
+}
+
+/** What `Waking` needs of a `RoomConnection`. */
+interface WatchedConnection {
+  readonly timers: Timers;
+  readonly signaling: SignalingClient;
+  readonly mesh: Mesh;
+  readonly phase: { readonly at: string };
+  reconnect(): void;
+  stepBackIfSuperseded(): void;
 }
 
 /** How often a hidden page notes that it still runs. */
@@ -42,7 +54,7 @@ const HTTP_CONNECTIONS = 6;
 export class Waking {
   /** The latest one. */
   pause: Pause | null = null;
-  readonly #connection: RoomConnection;
+  readonly #connection: WatchedConnection;
   readonly #changed: () => void;
   #ranAt: Milliseconds = Date.now();
   #cancelTick: Cancel | null = null;
@@ -53,7 +65,7 @@ export class Waking {
   #awaitsServer = false;
   readonly #listening = new AbortController();
 
-  constructor(connection: RoomConnection, changed: () => void) {
+  constructor(connection: WatchedConnection, changed: () => void) {
     this.#connection = connection;
     this.#changed = changed;
   }

@@ -58,5 +58,7 @@
   <StudentPage snapshot={session.snapshot} actions={session} {lab} header={props.header} />
 </Boundary>
 {#await import('./PauseNotice.svelte').catch(() => null) then loaded}
-  {#if loaded}<loaded.default studentNode={props.studentNode} />{/if}
+  <Boundary what="the notice of a pause"
+    >{#if loaded}<loaded.default studentNode={props.studentNode} />{/if}</Boundary
+  >
 {/await}

@@ -51,9 +51,12 @@ export interface LinkOwner {
   /** An attempt has failed, or an open link has closed. The link then checks whether to retry. */
   failed(link: Link, reason: LostReason): void;
   frame(link: Link, bytes: Uint8Array, lane: Lane): void;
-  management(link: Link, message: ManagementMessage): void;
+  management(link: Link, message: MeshMessage): void;
   changed(): void;
 }
+
+/** A link deals with probes by itself. */
+export type MeshMessage = Exclude<ManagementMessage, { type: 'ping' | 'pong' }>;
 
 type Knock = Extract<Signal, { type: 'knock' }>;
 

@@ -9,9 +9,8 @@ import type { Introduce, Introduced, LinkMessage, SelfReport, WatchRequest } fro
 import { MAX_CAPACITY, MAX_OBSERVERS } from '#src/wire/signaling-limits.ts';
 import type { Member, Relay, Signal } from '#src/wire/signaling-messages.ts';
 import type { PeerNetwork } from './connection.ts';
-import type { ManagementMessage } from './conversation.ts';
 import { type IceSetup, type RelayMemory, WITHOUT_SERVERS } from './ice.ts';
-import { Link, type LinkOwner, type LostReason, type SignalRoute } from './link.ts';
+import { Link, type LinkOwner, type LostReason, type MeshMessage, type SignalRoute } from './link.ts';
 import { callsAtOnce, Pacer } from './pacer.ts';
 import { randomUnit } from '../random.ts';
 import type { Timers } from '../time/timers.ts';
@@ -449,7 +448,7 @@ export class Mesh implements Transport, Links, LinkOwner {
   }
 
   /** Handles a management message. This is where it's decided how far the other tab is trusted. */
-  management(link: Link, message: ManagementMessage): void {
+  management(link: Link, message: MeshMessage): void {
     const { telemetry, reported, teacherMessage } = this.#options;
     const member = this.#members.get(link.id);
     switch (message.type) {
