@@ -16,7 +16,7 @@ export const reply = (state: LeadState, request: RequestId, problem: string | nu
 
 /** @param at where the lesson was when the teacher pressed the button */
 export function carryOut(state: LeadState, request: RequestId, command: Command, at: Position): Transition {
-  const { lesson, open } = state;
+  const { lesson } = state;
   switch (command.do) {
     case 'open':
       return ask(state, request, command.lab, command.settings);
@@ -31,9 +31,19 @@ export function carryOut(state: LeadState, request: RequestId, command: Command,
     case 'offer':
       if (lesson.number !== command.round || lesson.phase !== 'result') return reply(state, request);
       return write(state, { recorded: command.recorded }, { by: request });
+    case 'next':
+    case 'back':
+    case 'choose for them':
+    case 'play code':
+      // These mean something else in each phase. ‘End it now’ mustn't close a lab that has just ended.
+      return isAt(lesson, at) ? carryOutInLab(state, request, command) : reply(state, request);
   }
-  // The other buttons mean something else in each phase. ‘End it now’ mustn't close a lab that has just ended.
-  if (!isAt(lesson, at)) return reply(state, request);
+}
+
+type LabCommand = Extract<Command, { do: 'next' | 'back' | 'choose for them' | 'play code' }>;
+
+function carryOutInLab(state: LeadState, request: RequestId, command: LabCommand): Transition {
+  const { open } = state;
   if (open === null) {
     const needsLab = command.do === 'next' || command.do === 'play code';
     return reply(state, request, needsLab ? 'no-lab: No lab is open.' : null);

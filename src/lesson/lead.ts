@@ -25,7 +25,7 @@ export function step(state: LeadState, event: LeadEvent): Transition {
     case 'ordered':
       return only(orderAnswered(state, event.key, event.refusal));
     case 'time':
-      return andThen(decide({ ...state, now: event.now }), sendOrders);
+      return andThen(andThen(decide({ ...state, now: event.now }), runScript), sendOrders);
     case 'command': {
       const { request, command } = event;
       return decide({ ...state, commands: [...state.commands, { request, command, at: positionOf(lesson) }] });
@@ -50,9 +50,9 @@ function withRoom(state: LeadState, choices: RoomChoices, open: OpenLab | null):
   return followRound({ ...state, choices, lesson, open, setback });
 }
 
-/** The teacher's commands come first, then the task, and then the script. */
+/** The teacher's commands come first, and then the task. */
 function decide(state: LeadState): Transition {
-  const { lesson, open, task, playing } = state;
+  const { lesson, open, task } = state;
   if (state.write !== null) return only(state);
   if (task !== null && !isAt(lesson, task.at)) return andThen(finishTask(state, null), decide);
 
@@ -66,7 +66,14 @@ function decide(state: LeadState): Transition {
     const followUp = { do: 'announce', round: lesson.number } as const;
     return write(state, { ...task.outcome, phase: 'result', links: [] }, { by: 'task', followUp });
   }
-  return playing === null ? only(state) : continuePlaying(state, playing, open);
+  return only(state);
+}
+
+/** Only time moves the script on. So whatever nodes report, the lead never changes the lesson more often than it ticks. */
+function runScript(state: LeadState): Transition {
+  const { open, playing } = state;
+  const isIdle = state.write === null && state.task === null;
+  return isIdle && playing && open ? continuePlaying(state, playing, open) : only(state);
 }
 
 function accepted(state: LeadState, { by, followUp }: Write): Transition {

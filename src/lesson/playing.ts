@@ -1,4 +1,5 @@
-import { canMakeItsPoint, hasFinished, nextMove, ordersOf, scriptOf } from '../lab-kit/director.ts';
+import { canMakeItsPoint, hasFinished, nextMove, ordersOf, type Progress, scriptOf } from '../lab-kit/director.ts';
+import { canonicalRules } from '../network/link-rule.ts';
 import type { NodeOrder } from '../network/node-condition.ts';
 import { NOT_PLAYED } from '../room/lesson/lesson.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
@@ -63,7 +64,7 @@ export function continuePlaying(state: LeadState, playing: Playing, open: OpenLa
       { ...progress, hasActed: orders.length === 0 },
       { by: 'lead', followUp: { do: 'order', step: progress.step, orders } },
     );
-  if (progress !== lesson) return write(state, progress, { by: 'lead' });
+  if (progress !== lesson && textOf(progress) !== textOf(lesson)) return write(state, progress, { by: 'lead' });
 
   if (!lesson.hasActed && playing.isOrdering && playing.orders.length === 0)
     return write(state, { hasActed: true }, { by: 'lead' });
@@ -71,6 +72,9 @@ export function continuePlaying(state: LeadState, playing: Playing, open: OpenLa
     return only(withStepOrders(state, ordersOf(scriptOf(lab, lesson.settings)[lesson.step]!, reports.groups())));
   return only(withDefaultChoices(state, hiddenChoosers(state, open)));
 }
+
+/** The server sends rules back with their fields in its own order, which is no reason to write them again. */
+const textOf = ({ links, gone }: Progress): string => JSON.stringify([canonicalRules(links), gone]);
 
 /** Those whose pages haven't run for too long. If their group has finished, they've done their part, and it counts. */
 function playersToGiveUp({ lesson, attendance, now }: LeadState, { lab, reports }: OpenLab): readonly NodeId[] {

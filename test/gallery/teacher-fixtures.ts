@@ -159,6 +159,5 @@ export const teacherActions: TeacherActions = {
   exportRecording: agreed,
   fieldReport: () => 'A report.',
   teachUrl: () => 'http://192.168.1.20:4000/r/K7MHTA/teach#0123456789abcdef0123456789abcdef',
-  fieldReport: () => '',
   retry: () => {},
 };

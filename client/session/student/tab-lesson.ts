@@ -1,4 +1,4 @@
-import { definitionOf, type LabEnvironment, type LabNode } from '#src/lab-kit/lab-node.ts';
+import { type Asked, definitionOf, type LabEnvironment, type LabNode } from '#src/lab-kit/lab-node.ts';
 import type { AnyLab, AnyLabTypes, PlayerView } from '#src/lab-kit/lab.ts';
 import { assignmentOf, RoundState } from '#src/lab-kit/round.ts';
 import type { Board } from '#src/services/board/board.ts';
@@ -130,6 +130,7 @@ export class TabLesson {
     const { self } = this.#tab.roomConnection.mesh;
     const own = this.#roundState?.of(self) as PlayerView<AnyLabTypes> | null | undefined;
     const { nameOf } = this.#tab;
+    const asked = lab ? (this.#protocol?.asked() ?? []) : [];
     // The server only sends a student the ending of their own team.
     const [ending = lesson] = lesson.endings;
     const team = lesson.endings[0] && lesson.groups[lesson.endings[0].team];
@@ -151,7 +152,7 @@ export class TabLesson {
       shown,
       chosen: this.#chosen,
       role: own && lab ? lab.role(own, settings, nameOf) : null,
-      choices: (lab ? (this.#protocol?.asked() ?? []) : []).flatMap(({ question, from }) =>
+      choices: firstOfEach(asked).flatMap(({ question, from }) =>
         from.map((value) => ({
           question,
           value,
@@ -317,6 +318,10 @@ export class TabLesson {
     node.dispatch(() => protocol.use(part));
   }
 }
+
+/** A node that gets two messages at once, as after a sleep, may ask the same question twice. They take turns. */
+const firstOfEach = (asked: readonly Asked[]): readonly Asked[] =>
+  asked.filter(({ question }, i) => asked.findIndex((each) => each.question === question) === i);
 
 const rightAnswers = (lab: AnyLab, { settings, size }: Lesson): readonly string[] =>
   lab.question(settings, size).answers.flatMap((answer) => (typeof answer === 'string' ? [] : answer.right));

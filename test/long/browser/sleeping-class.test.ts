@@ -62,15 +62,6 @@ describe('LEAD-4, LEAD-5 with a third of the class asleep at ‘Play’, and one
 
     const { result } = await playToTheEnd(teacher, [], { deadlineMs: LAB_MS });
     expect(result).not.toMatch(/Ended early|can’t read|undefined|NaN/);
-    console.log('ERR', JSON.stringify([...phones.values()].flatMap(({ errors }) => errors)));
-    const { number, gone, outcome } = await sharedLesson();
-    console.log(
-      'SLEPT',
-      name,
-      number,
-      gone.length,
-      JSON.stringify([outcome, ((await lessonOf(teacher)) as never as { right: string[] }).right]),
-      result,
-    );
+    expect([...phones.values()].flatMap(({ errors }) => errors)).toEqual([]);
   });
 });

@@ -6,8 +6,11 @@ import { until } from '../until.ts';
 /** The screen of an iPhone 12 to 14. */
 export const PHONE_SCREEN = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 
-/** Chromium logs this when it closes the WebSocket of a page that it freezes. It's no fault of the page. */
-const CLOSED_BY_FREEZING = 'failed: Page entered Back-Forward Cache';
+/**
+ * Chromium logs the first when it closes the WebSocket of a page that it freezes, and the second if the page sends
+ * before it has been told. Neither is a fault of the page.
+ */
+const CLOSED_BY_FREEZING = /failed: Page entered Back-Forward Cache|WebSocket is already in CLOSING or CLOSED state/;
 
 interface PhoneTab {
   readonly student: Student;
@@ -47,7 +50,7 @@ export class Phone {
 
   /** The errors of all tabs that it has had. */
   get errors(): string[] {
-    return this.#tabs.flatMap(({ student }) => student.errors).filter((error) => !error.includes(CLOSED_BY_FREEZING));
+    return this.#tabs.flatMap(({ student }) => student.errors).filter((error) => !CLOSED_BY_FREEZING.test(error));
   }
 
   /**

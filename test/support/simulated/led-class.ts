@@ -5,6 +5,7 @@ import { RoundState } from '#src/lab-kit/round.ts';
 import { step } from '#src/lesson/lead.ts';
 import type { Attendee, Availability } from '#src/lesson/presence.ts';
 import { type Command, type Effect, type LeadEvent, type LeadState, newLead } from '#src/lesson/state.ts';
+import { linkRuleSchema } from '#src/network/link-rule.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
 import { ownQuestion } from '#src/plans/own-question.ts';
 import { applyChange } from '#src/room/change.ts';
@@ -38,6 +39,7 @@ function modelLab(name: string, fields: Partial<AnyLab>): AnyLab {
     name,
     protocol: { ...ownQuestion.protocol, reports: { hasChosen: v.boolean(), hasHeard: v.boolean() } },
     question: () => ({ setup: '', question: 'Will it work?', answers: ['Yes', 'No'] }),
+    links: ([first, second]) => [{ from: first.id, to: second.id, loss: 0.1, latencyMs: 200 }],
     choices: { side: { label: String, classmate: () => 'left' } },
     script: () => [
       { label: 'Everybody chooses', until: allHave('hasChosen') },
@@ -234,8 +236,9 @@ export class LedClass {
 
   #note({ id, part }: ModelStudent, kind: string, detail: object = {}): void {
     const stamp = { node: id, incarnation: 1, sequence: this.#events.length + 1, at: this.time.now() };
-    const note = { type: 'note', protocol: this.lesson.lab, kind, detail: { round: part!.round, ...detail } };
-    this.#events.push({ ...stamp, ...note } as TraceEvent);
+    const clocks = { lamport: 0, vector: {}, wall: 0, monotonic: 0 };
+    const note = { type: 'note', protocol: this.lesson.lab!, kind, detail: { round: part!.round, ...detail } } as const;
+    this.#events.push({ ...stamp, ...clocks, ...note });
   }
 
   #availabilityOf(student: ModelStudent, page: ModelPage): Availability {
@@ -303,7 +306,7 @@ export class LedClass {
       case 'reply':
         if (!page.waiting.delete(effect.request)) this.violations.push(`Request ${effect.request} got two replies.`);
         if (effect.problem !== null) this.problems.push(effect.problem);
-        return;
+        break;
       case 'shown':
     }
   }
@@ -331,7 +334,14 @@ export class LedClass {
     }
     this.time.after(this.between(5, 150), () => {
       if (!this.isServerUp) return answer(0, NO_ANSWER);
-      const changed = applyChange(this.#server, { do: 'choose', choices: { lesson } }, new Map(), this.time.now());
+      // The server's schema puts the fields of a rule in its own order.
+      const checked = { ...lesson, links: lesson.links.map((rule) => v.parse(linkRuleSchema, rule)) };
+      const changed = applyChange(
+        this.#server,
+        { do: 'choose', choices: { lesson: checked } },
+        new Map(),
+        this.time.now(),
+      );
       if (!changed.ok) return answer(this.between(5, 150), { code: changed.code, message: changed.message });
       const { roomState } = changed;
       this.#server = roomState;

@@ -177,3 +177,12 @@ test('LEAD-8 so does a page that has begun a step, and never heard that it had',
   expect(room.runUntil(() => room.lesson.phase === 'result')).toBeLessThan(TEN_SECONDS);
   expect(room.carriedOut).toHaveLength(1);
 });
+
+test('LEAD-7 the lesson isn’t changed while nothing happens', () => {
+  const room = play(ask(new LedClass(1), MODEL_LABS.anySize));
+  room.put(players(room)[0]!, 'hidden');
+  room.runUntil(() => room.lesson.step === 1);
+  const { turn } = room.lesson;
+  room.time.runFor(5_000);
+  expect(room.lesson.turn).toBe(turn);
+});
