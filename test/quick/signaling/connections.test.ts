@@ -6,6 +6,7 @@ import { linkToServer, SignalingClient } from '#client/platform/signaling/signal
 import { MAX_MESSAGE_BYTES } from '#signaling/limits/limits.ts';
 import { Encoder } from '#signaling/transport/packets.ts';
 import { Room } from '#signaling/rooms/room.ts';
+import { Rooms } from '#signaling/rooms/rooms.ts';
 import type { SignalingServer } from '#signaling/server.ts';
 import { NO_LESSON } from '#src/room/lesson/lesson.ts';
 import { MAX_SDP_LENGTH } from '#src/wire/signaling-limits.ts';
@@ -123,8 +124,10 @@ describe('SIG-35 a connection ends, and nothing else does,', () => {
     const own = await serve();
     const { code, a, b } = await classroom(own);
     const closed = a.closed();
+    // The sweep of idle rooms also reads the weight, and would get the bug if it came first.
+    const sweep = vi.spyOn(Rooms.prototype, 'forgetIdle').mockImplementation(() => {});
     const weight = vi.spyOn(Room.prototype, 'weight', 'get').mockImplementationOnce(() => expect.fail('a bug'));
-    onTestFinished(() => weight.mockRestore());
+    onTestFinished(() => [sweep, weight].forEach((spy) => spy.mockRestore()));
     void (event === 'enter' ? a.enter(code) : a.ask('present', {}));
     await closed;
     await until(() => b.heard.member.length > 0, { what: 'news of the lost tab' });
