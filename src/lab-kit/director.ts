@@ -38,7 +38,7 @@ export function nextMove(lab: AnyLab, settings: object, before: Progress, notes:
 
 /** `nextMove` ends no step until everybody is ready, so the first one waits for nothing else. */
 export const scriptOf = (lab: AnyLab, settings: object): readonly Step<AnyLabTypes>[] => [
-  { label: 'Everybody is here', until: () => true },
+  { label: 'All players are here', until: () => true },
   ...lab.script(settings),
 ];
 

@@ -64,7 +64,7 @@
     align-items: center;
     gap: var(--gap-3);
     min-height: 56px;
-    padding: 0 var(--gap-3) 0 var(--gap-5);
+    padding: var(--gap-1) var(--gap-3) var(--gap-1) var(--gap-5);
     border-bottom: 1px solid var(--line);
     background: var(--sunk);
   }

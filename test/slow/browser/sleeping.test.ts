@@ -99,6 +99,7 @@ describe('a class of four phones and a laptop', () => {
     await areAsleep(...sleepers);
     const thinking = await teacher.page.getByText('Still thinking').textContent();
     expect(ids().filter((id) => thinking!.split(/[:,\s]+/).includes(nameOf(id)))).toEqual(ids().slice(0, 2));
+    await shows(`Asleep: ${sleepers.map(nameOf).toSorted().join(' and ')}.`);
     await next();
     await next();
     const players = (await sharedLesson()).groups.flat();

@@ -59,6 +59,16 @@
   {/if}
 {/snippet}
 
+{#snippet otherSleepers()}
+  {#if lesson.otherSleepers.length > 0}
+    <p class="dim">
+      Asleep: {shortNameList(lesson.otherSleepers)}. Wake your phone to {lesson.phase === 'play'
+        ? 'play the next round'
+        : 'take part'}.
+    </p>
+  {/if}
+{/snippet}
+
 {#snippet dropouts()}
   {#if lesson.dropouts.length > 0}
     <p class="dim">The round went on without {shortNameList(lesson.dropouts)}.</p>
@@ -84,6 +94,7 @@
             : `Still thinking: ${missingNames}`}
       {lesson.of > 0 && lesson.simulated > 0 ? 'The simulated students keep quiet.' : ''}
     </p>
+    {@render otherSleepers()}
     {@render startedOver()}
     {#if lesson.teams > 1}
       <p class="dim" role="status">
@@ -110,11 +121,12 @@
     {#if lesson.sleepers.length > 0}
       <p role="status">
         <b>{shortNameList(lesson.sleepers)} {lesson.sleepers.length === 1 ? 'has' : 'have'} fallen asleep.</b>
-        The round waits for ten seconds at most.
+        Wake your phone, or the round goes on without you in ten seconds.
       </p>
     {/if}
     {@render dropouts()}
     {@render startedOver()}
+    {@render otherSleepers()}
     {#if lesson.isDisturbed}
       <p class="dim">You changed the network, so this round won’t count in the plots.</p>
     {/if}

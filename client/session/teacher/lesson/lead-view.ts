@@ -62,6 +62,7 @@ export function leadView({
   const isAsleep = (id: NodeId) => nodeOf(id)?.state === 'asleep';
   const namesOf = (ids: readonly NodeId[]) => ids.map((id) => nodeOf(id)?.name ?? formerNameOf?.(id) ?? 'Somebody');
   const players = lesson.phase === 'play' ? groups.flat().map(({ id }) => id) : [];
+  const cast = new Set(lesson.groups.flat());
   const choosers = lesson.phase === 'play' ? notes.open.filter(({ id }) => !isAsleep(id)) : [];
   const open = lesson.phase === 'ask' ? people.filter(({ id }) => !given.has(id)) : [];
   const authors = groups.flat().filter(({ ownCode }) => ownCode !== null);
@@ -93,6 +94,7 @@ export function leadView({
     missing: open.map(({ name }) => name),
     waitingFor: [...new Set(choosers.map(({ id }) => nameOf(id)))],
     sleepers: namesOf(players.filter(isAsleep)),
+    otherSleepers: nodes.flatMap(({ id, name, state }) => (state === 'asleep' && !cast.has(id) ? name : [])),
     dropouts: namesOf(lesson.gone),
     startedOverWithout: namesOf(lost),
     // A run in the simulator has no question and no script.

@@ -49,6 +49,8 @@ export interface TeacherLessonView {
   readonly waitingFor: readonly string[];
   /** The names of the players who have fallen asleep, and whom the round hasn't given up yet. */
   readonly sleepers: readonly string[];
+  /** The names of the sleepers who have no role. */
+  readonly otherSleepers: readonly string[];
   /** The names of the players that the round has gone on without. */
   readonly dropouts: readonly string[];
   /** The names of the players whose loss made the round start over. */

@@ -55,7 +55,9 @@ export function electionMesh(
       caption: node.look !== 'joined' ? node.caption : isSmall || role === 'leader' ? words : null,
     };
   });
-  const isLeaderOrCandidate = (id: string) => ['leader', 'candidate'].includes(beliefs.get(id as NodeId)?.role ?? '');
+  const asleep = new Set<string>(nodes.flatMap(({ id, look }) => (look === 'asleep' ? id : [])));
+  const isLeaderOrCandidate = (id: string) =>
+    !asleep.has(id) && ['leader', 'candidate'].includes(beliefs.get(id as NodeId)?.role ?? '');
   const teamOf = new Map<string, number>(electorates.flatMap(({ nodes }, team) => nodes.map((id) => [id, team])));
   const isRelevant = ({ a, b, look, walled }: MeshLink) =>
     teamOf.get(a) === teamOf.get(b) &&
