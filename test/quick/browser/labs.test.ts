@@ -128,7 +128,7 @@ describe('labs with two tabs, three classmates and a teacher', () => {
   step('a student changes a protocol, tries it, and wants to play it', async () => {
     const editor = await nodes[0]!.page.context().newPage();
     await editor.goto(new URL('/write/two-generals', classroom.server.joinUrl).href);
-    await editor.waitForFunction('window.netsplit?.write');
+    await editor.waitForFunction(() => 'write' in (window.netsplit ?? {}));
     const found = await editor.evaluate(`(async () => {
       const { write } = netsplit;
       write.source('// mine\\n' + write.source());

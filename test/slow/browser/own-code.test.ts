@@ -17,7 +17,7 @@ describe('students’ own code in a class', () => {
   const write = async ({ page }: Student, lab: string, change: readonly [was: string, is: string]) => {
     const editor = await page.context().newPage();
     await editor.goto(new URL(`/write/${lab}`, classroom.server.joinUrl).href);
-    await editor.waitForFunction('window.netsplit?.write');
+    await editor.waitForFunction(() => 'write' in (window.netsplit ?? {}));
     const isUsed = await editor.evaluate(`(() => {
       const { write } = netsplit;
       write.source(write.source().replace(${JSON.stringify(change[0])}, ${JSON.stringify(change[1])}));

@@ -25,14 +25,17 @@ interface Diary {
   /** When its timer fired. All pages share this machine's clock. */
   readonly ticks: number[];
   readonly lifecycle: string[];
+  /** 0 unless it has been frozen. */
+  frozenAt: number;
 }
 
 /** Runs in the page. */
 function keepDiary(tickMs: number): Diary {
-  const diary: Diary = { ticks: [], lifecycle: [] };
+  const diary: Diary = { ticks: [], lifecycle: [], frozenAt: 0 };
   setInterval(() => diary.ticks.push(Date.now()), tickMs);
   document.addEventListener('visibilitychange', () => diary.lifecycle.push(document.visibilityState));
   for (const type of ['freeze', 'resume']) document.addEventListener(type, () => diary.lifecycle.push(type));
+  document.addEventListener('freeze', () => (diary.frozenAt = Date.now()));
   return diary;
 }
 
@@ -46,8 +49,10 @@ async function observeSleep(phone: Phone, awake: Page, sleep: () => Promise<void
   const wokenAt = Date.now();
   await wake();
   await until(async () => (await diary.jsonValue()).ticks.some((at) => at > wokenAt), { what: 'a tick after waking' });
-  const { ticks, lifecycle } = await diary.jsonValue();
-  return { ticksAsleep: ticks.filter((at) => at > asleepAt && at < wokenAt).length, lifecycle };
+  const { ticks, lifecycle, frozenAt } = await diary.jsonValue();
+  // Chromium confirms a freeze a moment before the page has stopped.
+  const from = Math.max(asleepAt, frozenAt);
+  return { ticksAsleep: ticks.filter((at) => at > from && at < wokenAt).length, lifecycle };
 }
 
 describe('a phone in an ordinary classroom', () => {

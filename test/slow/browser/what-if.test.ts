@@ -22,7 +22,7 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 test('WHATIF-8 after a round with a student’s own code, every page offers a simulated one, says so, and marks it', async () => {
   const editor = await student.page.context().newPage();
   await editor.goto(new URL('/write/did-it-arrive', classroom.server.joinUrl).href);
-  await editor.waitForFunction('window.netsplit?.write');
+  await editor.waitForFunction(() => 'write' in (window.netsplit ?? {}));
   await editor.evaluate(`netsplit.write.source('// mine\\n' + netsplit.write.source()), netsplit.write.use()`);
   await editor.close();
   const { authors } = await playLab(teacher, [student], 'did-it-arrive');
