@@ -69,7 +69,7 @@ export function continuePlaying(state: LeadState, playing: Playing, open: OpenLa
   if (!lesson.hasActed && playing.isOrdering && playing.orders.length === 0)
     return write(state, { hasActed: true }, { by: 'lead' });
   if (!lesson.hasActed && !playing.isOrdering && now >= playing.takeOverAt)
-    return only(withStepOrders(state, ordersOf(scriptOf(lab, lesson.settings)[lesson.step]!, reports.groups())));
+    return only(withStepOrders(state, ordersOf(scriptOf(lab, lesson.settings)[lesson.step]!, groups)));
   return only(withDefaultChoices(state, hiddenChoosers(state, open)));
 }
 

@@ -1,13 +1,14 @@
 import type { RoomCode } from '#src/vocabulary.ts';
 import { site } from '../../route.ts';
 import { randomHex } from '../random.ts';
+import { isPhoneOrTablet } from '../wake-lock.ts';
 
 /** Where a node keeps what must outlive a reload, and can't wait for its disk: its identity and its logical clocks. */
 export type NodeStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
 
 /** Whether all tabs of this device are one node. In the demo, tabs are the only way to have several. */
 export function isOneNode(): boolean {
-  return site.isShared && matchMedia('(pointer: coarse)').matches;
+  return site.isShared && isPhoneOrTablet();
 }
 
 const PREFIX = 'netsplit.phone.';
