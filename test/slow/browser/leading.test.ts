@@ -162,22 +162,34 @@ describe('LEAD-3 as many play as the question says', () => {
   });
 });
 
-test('LAB-14 no real page throws if a round is ended as soon as it has begun', { timeout: 600_000 }, async () => {
-  const [phone] = (await classroom.join(1)) as [Student];
-  const errors: string[] = [];
-  teacher.page.on('pageerror', ({ message }) => errors.push(message));
-  for (const { name } of LABS) {
-    await open(name);
-    for (const _phase of ['ask', 'answers', 'play']) await next();
-    const { result } = (await lessonOf(teacher))!;
-    expect(result, name).toMatch('Ended early');
-    for (const page of [teacher.page, phone.page]) await page.getByText(result!).first().waitFor();
-  }
-  const download = teacher.page.waitForEvent('download');
-  await teacher.page.getByRole('button', { name: 'Save the lesson' }).click();
-  await download;
-  expect([...errors, ...phone.errors, ...student.errors]).toEqual([]);
-});
+/** The server takes 60 changes at once from one page, and a lab takes four. On an idle machine, this test is that fast. */
+const LABS_AT_ONCE = 12;
+
+const LAB_BATCHES = Array.from({ length: Math.ceil(LABS.length / LABS_AT_ONCE) }, (_, nth) => ({
+  from: nth * LABS_AT_ONCE + 1,
+  labs: LABS.slice(nth * LABS_AT_ONCE, (nth + 1) * LABS_AT_ONCE),
+}));
+
+test.each(LAB_BATCHES)(
+  'LAB-14 no real page throws if a round is ended as soon as it has begun (from lab $from)',
+  { timeout: 300_000 },
+  async ({ labs }) => {
+    const [phone] = (await classroom.join(1)) as [Student];
+    const errors: string[] = [];
+    teacher.page.on('pageerror', ({ message }) => errors.push(message));
+    for (const { name } of labs) {
+      await open(name);
+      for (const _phase of ['ask', 'answers', 'play']) await next();
+      const { result } = (await lessonOf(teacher))!;
+      expect(result, name).toMatch('Ended early');
+      for (const page of [teacher.page, phone.page]) await page.getByText(result!).first().waitFor();
+    }
+    const download = teacher.page.waitForEvent('download');
+    await teacher.page.getByRole('button', { name: 'Save the lesson' }).click();
+    await download;
+    expect([...errors, ...phone.errors, ...student.errors]).toEqual([]);
+  },
+);
 
 test('without the server, the page says what can’t be done, and the open lab and its variants can be played', async () => {
   const { page } = teacher;
