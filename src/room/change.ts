@@ -61,7 +61,9 @@ export function applyChange(
     change.do === 'choose' && /^(boardEdition,)?lesson$/.test(Object.keys(change.choices).sort().join());
   const since = change.do === 'choose' ? (change.since ?? 0) : 0;
   const version = Math.max(before.version, since) + 1;
-  const editedIn = isOfLesson || isSame ? before.editedIn : version;
+  // Hiding has its own way back, so that undoing a wall never shows an insult again.
+  const isHiding = change.do === 'choose' && Object.keys(change.choices).join() === 'hidden';
+  const editedIn = isOfLesson || isHiding || isSame ? before.editedIn : version;
   const pulls = isHealing || !mayPull(settings.choices) ? [] : before.pulls;
   const heals = before.heals + (isHealing ? 1 : 0);
   return { ok: true, roomState: { version, ...settings, pulls, heals, editedIn, title, at } };
@@ -138,14 +140,15 @@ function resultOf(before: RoomState, change: NetworkChange): NetworkSettings {
 }
 
 /**
- * The choices after an undo. Three keep their current values: nodes follow the newest election they know, and neither
- * the lesson nor a wiped board goes back.
+ * The choices after an undo. Some keep their current values: nodes follow the newest election they know, neither
+ * the lesson nor a wiped board goes back, and hidden words stay hidden.
  */
-const restoredChoices = ({ election, lesson, boardEdition }: RoomChoices, before: RoomChoices) => ({
+const restoredChoices = ({ election, lesson, boardEdition, hidden }: RoomChoices, before: RoomChoices) => ({
   ...before,
   election,
   lesson,
   boardEdition,
+  hidden,
 });
 
 const directionOf = ({ from, to }: LinkRule) => `${from}${to}`;

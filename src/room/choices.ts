@@ -1,6 +1,8 @@
 import * as v from 'valibot';
 import { isJson } from '../wire/schema.ts';
 import { MAX_CAPACITY, MAX_NAME_LENGTH } from '../wire/signaling-limits.ts';
+import { nodeIdSchema } from '../wire/signaling-messages.ts';
+import type { Hidden } from './hidden.ts';
 import type { Lesson } from './lesson/lesson.ts';
 import { whole } from '../network/link-rule.ts';
 import { versionedChoiceSchema } from './versioned-choice.ts';
@@ -26,6 +28,25 @@ export const MAX_SHORT_TEXT_LENGTH = 60;
 export const MAX_FANOUT = 8;
 
 export const ROUND_MS = { min: 100, max: 10_000 };
+
+/** How many students, and how many of their phrases, can be hidden. Every tab gets the list with each state. */
+export const MAX_HIDDEN = 200;
+
+/** The longest hidden phrase. A longer one is hidden in pieces. */
+export const MAX_HIDDEN_LENGTH = 200;
+
+export const NOTHING_HIDDEN: Hidden = { authors: [], names: [], words: [] };
+
+const hiddenList = <Item extends v.GenericSchema>(item: Item) =>
+  v.pipe(v.array(item), v.maxLength(MAX_HIDDEN, `a room hides ${MAX_HIDDEN} phrases or students at most`));
+
+const hiddenSchema: v.GenericSchema<Hidden> = v.strictObject({
+  authors: hiddenList(nodeIdSchema),
+  names: hiddenList(nodeIdSchema),
+  words: hiddenList(
+    v.strictObject({ by: nodeIdSchema, text: v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_HIDDEN_LENGTH)) }),
+  ),
+});
 
 /** What a class can watch and play with, without a lab. */
 export const WATCHES = ['gossip', 'clocks', 'leader', 'board'] as const;
@@ -92,6 +113,8 @@ const choices = {
   studentsMayUnplug: v.optional(v.boolean('studentsMayUnplug must be true or false'), false),
   /** How often the board was wiped. It only rises, because no node can get a wiped board back. */
   boardEdition: v.optional(whole('boardEdition', 0, MAX_EDITION), 0),
+  /** The students' words that no page draws. */
+  hidden: v.optional(hiddenSchema, NOTHING_HIDDEN),
   /** How many neighbours a node tells a rumour, and how long it waits before it does. */
   fanout: v.optional(whole('fanout', 1, MAX_FANOUT), 2),
   roundMs: v.optional(whole('roundMs', ROUND_MS.min, ROUND_MS.max), 1_500),
@@ -130,6 +153,7 @@ export const DEFAULT_CHOICES: RoomChoices = {
   exercise: null,
   studentsMayUnplug: false,
   boardEdition: 0,
+  hidden: NOTHING_HIDDEN,
   fanout: 2,
   roundMs: 1_500,
   rumourEdition: 0,

@@ -122,6 +122,7 @@ const CHOICE_TITLES: {
   studentsMayUnplug: ({ studentsMayUnplug }) =>
     studentsMayUnplug ? 'lets students unplug each other' : 'stops students unplugging each other',
   boardEdition: () => 'begins a new board',
+  hidden: () => 'changes which words are hidden',
   fanout: ({ fanout }) => `lets each node tell a rumour to ${fanout}`,
   roundMs: ({ roundMs }) => `lets a rumour take ${span(roundMs)} for a hop`,
   rumourEdition: () => 'makes everybody forget the rumour',
