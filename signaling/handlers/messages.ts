@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { boardSceneSchema } from '#src/room/board-scene-schema.ts';
 import { lessonSchema } from '#src/room/lesson/lesson-schema.ts';
 import { nodeOrderSchema } from '#src/network/node-condition.ts';
 import { networkChangeSchema } from '#src/room/room-state.ts';
@@ -34,13 +35,18 @@ interface Rejection {
 }
 const MALFORMED: Rejection = { code: 'bad-message' };
 
-/** Tabs trust the lesson, so it's checked here. It goes on as its schema has made it, with all defaults. */
+const trustedChoicesSchema = v.looseObject({
+  lesson: v.nullish(lessonSchema),
+  boardScene: v.nullish(boardSceneSchema),
+});
+
+/** Tabs trust the lesson and the board's scene, so they're checked here. They go on with all their defaults. */
 const checkedChangeSchema = v.pipe(
   networkChangeSchema,
   v.rawTransform(({ dataset: { value: change }, addIssue, NEVER }) => {
-    if (change.do !== 'choose' || change.choices.lesson === undefined || change.choices.lesson === null) return change;
-    const result = v.safeParse(lessonSchema, change.choices.lesson, { abortEarly: true });
-    if (result.success) return { ...change, choices: { ...change.choices, lesson: result.output } };
+    if (change.do !== 'choose') return change;
+    const result = v.safeParse(trustedChoicesSchema, change.choices, { abortEarly: true });
+    if (result.success) return { ...change, choices: { ...change.choices, ...result.output } };
     addIssue({ message: result.issues[0].message });
     return NEVER;
   }),

@@ -1,5 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { shownScene } from '#src/room/board-scene.ts';
 import { type RoomState, withLessonRules } from '#src/room/room-state.ts';
 import { LinkRules } from '#src/network/link-rule.ts';
 import type { KeyPair } from '#src/runtime/key-pair.ts';
@@ -109,7 +110,7 @@ export class Replica {
   isCut(a: NodeId, b: NodeId): boolean {
     const { network } = this.room;
     if (this.#rules?.of !== network) this.#rules = { of: network, rules: new LinkRules(withLessonRules(network)) };
-    return this.#rules.rules.isCut(a, b);
+    return this.#rules.rules.isCut(a, b) || isBetweenSides(network, a, b);
   }
 
   #work(): void {
@@ -349,4 +350,11 @@ export class Rooms {
   async settle(): Promise<void> {
     await Promise.all([...this.all()].map((replica) => replica.settled()));
   }
+}
+
+function isBetweenSides({ choices }: RoomState, a: NodeId, b: NodeId): boolean {
+  const scene = shownScene(choices);
+  if (!scene?.wall) return false;
+  const { blue, pink } = scene.sides;
+  return (blue.includes(a) && pink.includes(b)) || (pink.includes(a) && blue.includes(b));
 }

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { FORMER_RAFT_NAMES, withPresentNames } from '#src/former-names.ts';
 import { roomStateSchema, UNTOUCHED } from '#src/room/room-state.ts';
+import { boardSceneSchema } from '#src/room/board-scene-schema.ts';
 import { lessonSchema } from '#src/room/lesson/lesson-schema.ts';
 import { pullSchema } from '#src/room/plugs/pulled-plugs.ts';
 import type { Milliseconds, RoomCode } from '#src/vocabulary.ts';
@@ -31,7 +32,8 @@ const storedStateSchema = v.pipe(
   roomStateSchema,
   v.transform((roomState) => {
     const lesson = v.parse(v.fallback(v.nullable(lessonSchema), null), roomState.choices.lesson);
-    return { ...roomState, choices: { ...roomState.choices, lesson } };
+    const boardScene = v.parse(v.fallback(v.nullable(boardSceneSchema), null), roomState.choices.boardScene);
+    return { ...roomState, choices: { ...roomState.choices, lesson, boardScene } };
   }),
 );
 

@@ -16,3 +16,17 @@ export function componentsOf<Id extends number | string>(graph: ReadonlyMap<Id, 
   }
   return parts;
 }
+
+/** The sides of a class in which all can reach each other but these pairs. The order of the nodes stays. */
+export function sidesOf<Id>(nodes: readonly Id[], isCut: (a: Id, b: Id) => boolean): Id[][] {
+  const unvisited = new Set(nodes);
+  const sides: Id[][] = [];
+  for (const first of unvisited) {
+    unvisited.delete(first);
+    const side = reachableFrom(first, (id) =>
+      [...unvisited].filter((other) => !isCut(id, other) && unvisited.delete(other)),
+    );
+    sides.push(nodes.filter((id) => side.has(id)));
+  }
+  return sides;
+}

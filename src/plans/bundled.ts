@@ -20,7 +20,7 @@ const FIRST_LESSON: Plan = {
     {
       watch: 'board',
       notes:
-        'Let everybody write a sentence. After the split, both sides go on writing. Before you heal, ask what will happen to their words.',
+        'Wait until most have written before you go on. After each result, ask somebody to read out what their phone says.',
     },
     {
       question: 'You sent a request, and no reply has come. What do you know?',
@@ -44,7 +44,11 @@ const FIRST_LESSON: Plan = {
 const MERGING: Plan = {
   title: 'Merging in 45 minutes',
   steps: [
-    { watch: 'board', notes: 'Write, split, write, heal. Last write wins throws one side’s words away.' },
+    {
+      watch: 'board',
+      notes:
+        'Last write wins throws one side’s things away. A CRDT keeps them, but has to decide if the sides disagree.',
+    },
     { lab: 'count-the-goals', notes: 'A CRDT is a small idea: everybody has an entry of their own.' },
     { lab: 'count-the-goals', settings: { messages: 'come twice' }, notes: '‘Add 1’ isn’t idempotent. Merging is.' },
     { lab: 'mend-the-typo', notes: 'Keeping every edit can be wrong.' },

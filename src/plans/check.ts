@@ -2,10 +2,19 @@ import { labNamed, LABS } from '../course/contents.ts';
 import type { Setting } from '../lab-kit/lab.ts';
 import { PUZZLES } from '../course/puzzles.ts';
 import { EXAMPLES } from '../merge/comparison/examples.ts';
+import { MAX_TASK_LENGTH } from '../room/board-scene.ts';
 import { type Watch, WATCHES } from '../room/choices.ts';
 import { shortened } from '../trace/describe-event.ts';
 import type { Json } from '../vocabulary.ts';
-import { type LabStep, type Plan, type PlanStep, type QuestionStep, STEP_KINDS, type StepKind } from './plan.ts';
+import {
+  type LabStep,
+  type Plan,
+  type PlanStep,
+  type QuestionStep,
+  STEP_KINDS,
+  type StepKind,
+  type WatchStep,
+} from './plan.ts';
 
 /**
  * Checks a plan that comes from a file, a link or the console. People write these by hand, so each problem is a sentence
@@ -19,7 +28,7 @@ export const MAX_STEPS = 100;
 export const MAX_ANSWERS = 8;
 
 /** In characters. All but the notes have to fit on the projector. */
-export const MAX_LENGTHS = { title: 100, question: 300, answer: 150, why: 500, notes: 2_000 };
+export const MAX_LENGTHS = { title: 100, task: MAX_TASK_LENGTH, question: 300, answer: 150, why: 500, notes: 2_000 };
 
 /** An error message quotes up to this many characters of a wrong name. */
 const MAX_REPEATED_LENGTH = 50;
@@ -51,7 +60,7 @@ type Fields = { readonly [name: string]: unknown };
 
 const FIELDS: { readonly [Kind in StepKind]: readonly string[] } = {
   lab: ['lab', 'settings', 'notes'],
-  watch: ['watch', 'notes'],
+  watch: ['watch', 'task', 'notes'],
   example: ['example', 'notes'],
   puzzle: ['puzzle', 'notes'],
   question: ['question', 'answers', 'right', 'why', 'notes'],
@@ -86,7 +95,7 @@ async function contentOf(kind: StepKind, step: Fields, path: PlanPath): Promise<
     case 'lab':
       return labStep(nameAmong(namesOf(LABS), 'lab'), step['settings'], [...path, 'settings']);
     case 'watch':
-      return { watch: nameAmong(WATCHES, 'thing to watch') as Watch };
+      return watchStep(nameAmong(WATCHES, 'thing to watch') as Watch, step['task'], [...path, 'task']);
     case 'example':
       return { example: nameAmong(namesOf(EXAMPLES), 'example') };
     case 'puzzle':
@@ -94,6 +103,12 @@ async function contentOf(kind: StepKind, step: Fields, path: PlanPath): Promise<
     case 'question':
       return questionStep(step, path);
   }
+}
+
+function watchStep(watch: Watch, given: unknown, path: PlanPath): WatchStep {
+  const task = optionalText(given, path, 'The task', MAX_LENGTHS.task);
+  if (task !== '' && watch !== 'board') throw new PlanProblem(path, 'Only the board has a ‘task’.');
+  return { watch, ...(task && { task }) };
 }
 
 async function labStep(lab: string, settings: unknown, path: PlanPath): Promise<LabStep> {

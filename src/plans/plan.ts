@@ -23,6 +23,8 @@ export interface LabStep {
 
 export interface WatchStep {
   readonly watch: Watch;
+  /** Only for the board: what the class is asked to add, instead of the usual task. */
+  readonly task?: string;
 }
 
 export interface ExampleStep {

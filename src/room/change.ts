@@ -41,6 +41,10 @@ export function applyChange(
       return refuse('changed-meanwhile', 'The lesson has moved on since. Nothing was changed.');
   }
 
+  const scene = change.do === 'choose' ? change.choices.boardScene : null;
+  if (scene && scene.turn !== (before.choices.boardScene?.turn ?? 0) + 1)
+    return refuse('changed-meanwhile', 'The board has moved on since. Nothing was changed.');
+
   const settings = tidy(resultOf(before, change), nodes);
   if (settings.rules.length > MAX_RULES)
     return refuse(
@@ -56,9 +60,9 @@ export function applyChange(
   if (isSame && !isHealing) return { ok: true, roomState: before };
 
   const title = titleOfChange(change, before, (id) => nodes.get(id) ?? id);
-  // A round on the board begins with a new one.
+  // A round on the board begins with a new one, and so may the board's scene.
   const isOfLesson =
-    change.do === 'choose' && /^(boardEdition,)?lesson$/.test(Object.keys(change.choices).sort().join());
+    change.do === 'choose' && /^(boardEdition,)?(lesson|boardScene)$/.test(Object.keys(change.choices).sort().join());
   const since = change.do === 'choose' ? (change.since ?? 0) : 0;
   const version = Math.max(before.version, since) + 1;
   // Hiding has its own way back, so that undoing a wall never shows an insult again.
@@ -141,13 +145,14 @@ function resultOf(before: RoomState, change: NetworkChange): NetworkSettings {
 
 /**
  * The choices after an undo. Some keep their current values: nodes follow the newest election they know, neither
- * the lesson nor a wiped board goes back, and hidden words stay hidden.
+ * the lesson nor the board goes back, and hidden words stay hidden.
  */
-const restoredChoices = ({ election, lesson, boardEdition, hidden }: RoomChoices, before: RoomChoices) => ({
+const restoredChoices = ({ election, lesson, boardEdition, boardScene, hidden }: RoomChoices, before: RoomChoices) => ({
   ...before,
   election,
   lesson,
   boardEdition,
+  boardScene,
   hidden,
 });
 

@@ -3,6 +3,7 @@ import { isJson } from '../wire/schema.ts';
 import { MAX_CAPACITY, MAX_NAME_LENGTH } from '../wire/signaling-limits.ts';
 import { nodeIdSchema } from '../wire/signaling-messages.ts';
 import type { Hidden } from './hidden.ts';
+import type { BoardScene } from './board-scene.ts';
 import type { Lesson } from './lesson/lesson.ts';
 import { whole } from '../network/link-rule.ts';
 import { versionedChoiceSchema } from './versioned-choice.ts';
@@ -115,6 +116,8 @@ const choices = {
   boardEdition: v.optional(whole('boardEdition', 0, MAX_EDITION), 0),
   /** The students' words that no page draws. */
   hidden: v.optional(hiddenSchema, NOTHING_HIDDEN),
+  /** Null before the first. The server checks it (`board-scene-schema.ts`). */
+  boardScene: v.optional(v.custom<BoardScene | null>(isJson), null),
   /** How many neighbours a node tells a rumour, and how long it waits before it does. */
   fanout: v.optional(whole('fanout', 1, MAX_FANOUT), 2),
   roundMs: v.optional(whole('roundMs', ROUND_MS.min, ROUND_MS.max), 1_500),
@@ -153,6 +156,7 @@ export const DEFAULT_CHOICES: RoomChoices = {
   exercise: null,
   studentsMayUnplug: false,
   boardEdition: 0,
+  boardScene: null,
   hidden: NOTHING_HIDDEN,
   fanout: 2,
   roundMs: 1_500,

@@ -4,6 +4,7 @@ import { NAMING_HELPER } from '../support/browsers/browser.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { percentile } from '../support/percentile.ts';
 import { Classroom } from '../support/tabs/classroom.ts';
+import { openFreeBoard } from '../support/tabs/press.ts';
 import { allHaveWritten, isLinked } from '../support/tabs/simulated-class.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
 import { until } from '../support/until.ts';
@@ -70,7 +71,7 @@ async function measure({ count, webrtc, writes }: (typeof CLASSES)[Kind]): Promi
     const linkedMs = performance.now() - since;
     if (!writes) return { linkedMs, clicksMs: [] };
 
-    await page.getByRole('button', { name: 'Open the board' }).first().click();
+    await openFreeBoard(page);
     await classmates[0]!.until(
       'the first words',
       async ({ board }) => Object.values(await board.state('crdt')).length > 0,

@@ -101,6 +101,7 @@ function snapshot(change: Partial<StudentSnapshot> = {}): StudentSnapshot {
     imposedFaults: NO_ORDERS,
     watching: null,
     exercise: null,
+    scene: null,
     rumour: null,
     peers: others,
     partial: false,

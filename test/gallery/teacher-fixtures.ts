@@ -141,6 +141,7 @@ export const teacherActions: TeacherActions = {
     chooseForThem: agreed,
     playCodeOf: agreed,
   },
+  scene: { open: agreed, next: agreed, back: agreed, setTask: agreed, restart: agreed, showFreeBoard: agreed },
   plan: { use: agreed, revise: agreed, next: agreed, back: agreed, goTo: agreed },
   change: (change) => {
     if (change.do === 'links') return Promise.resolve(REFUSED);

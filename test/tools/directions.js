@@ -20,7 +20,7 @@ const CORE_LAYERS = [
   ['network', 'merge'],
   ['room'],
   ['services'],
-  ['lab-kit'],
+  ['lab-kit', 'board-scene'],
   ['labs'],
   ['course'],
   ['simulator', 'checkers', 'plans'],

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { type StepName, stepOf } from '#src/board-scene/steps.ts';
   import { titleOf } from '#src/plans/plan.ts';
   import type { Watch } from '#src/room/choices.ts';
   import Button from '../../ui/Button.svelte';
@@ -13,7 +14,22 @@
     gossip: 'Start a rumour, and watch below how it spreads. Does everybody hear it?',
     clocks: 'Send a few notes, and watch your vector clock. Then unplug yourself, and send another.',
     leader: 'Wait until there’s a leader, and pull its plug. Who takes over?',
-    board: 'The boards have merged. Scroll down to see what last write wins has lost, and a CRDT has kept.',
+    board: 'Last write wins is only as right as the clocks are.',
+  };
+
+  const scene = $derived(learner.teacher.snapshot.network.choices.boardScene);
+  const IN_SCENE: { readonly [Name in StepName]: string } = {
+    together: 'Add a thing, and watch the others come.',
+    split: 'The class is split. Add another thing: the other side does, too.',
+    predict: 'What do you expect? Choose an answer.',
+    'last write wins': 'The sides have met.',
+    crdt: 'That’s half of the truth about CRDTs.',
+    disagree: 'Be quick, or a classmate does it for your side.',
+    'predict again': 'What do you expect? Choose an answer.',
+    decided: 'Real libraries decide by different rules.',
+    'blue first': 'The blue side writes now.',
+    'pink last': 'The pink side writes now.',
+    'clock wins': '',
   };
 
   const nextLabel = $derived.by(() => {
@@ -47,10 +63,8 @@
         };
       case 'start over':
         return { says: 'This round has lost a node that it needs.', button: 'Start over' };
-      case 'split':
-        return { says: 'Write a few words on the board. Then split the class.', button: 'Split the class' };
-      case 'heal':
-        return { says: 'The class is split. Write some more: the other side does, too.', button: 'Heal the split' };
+      case 'scene':
+        return { says: IN_SCENE[stepOf(scene!).name], button: move.label };
       case 'merge':
         return { says: 'Predict the result, and press ‘Merge’.', button: nextLabel };
       case 'step':

@@ -40,7 +40,7 @@
     />
   {:else if exercise}
     <LazyComponent what="the exercise" from={() => import('../../views/Exercise.svelte')} props={{ exercise }} />
-  {:else if watching}
+  {:else if watching && !session.snapshot.scene}
     <LazyComponent
       what="this view"
       from={() => import('./watch/OwnWatch.svelte')}
@@ -48,7 +48,11 @@
     />
   {/if}
   {#if needsBoard && !isAsking}
-    <LazyComponent what="the board" from={loadBoard} props={{ studentNode: props.studentNode, lesson }} />
+    <LazyComponent
+      what="the board"
+      from={loadBoard}
+      props={{ studentNode: props.studentNode, snapshot: session.snapshot, actions: session }}
+    />
   {/if}
   {@render props.below?.()}
 {/snippet}

@@ -100,7 +100,7 @@
     })),
   ];
   const KEYS = [
-    { key: '→ or Page Down', does: 'in a plan: next; ← or Page Up goes back' },
+    { key: '→ or Page Down', does: 'in a plan or on the board: next; ← or Page Up goes back' },
     { key: 'N', does: 'in a plan: your notes' },
     { key: 'Q', does: 'show the QR code to the class' },
     { key: 'C', does: 'the class and its settings, next to the picture' },

@@ -89,7 +89,10 @@ export class TeacherPageState extends StageState {
     const expected = [choices.watching, ...this.#requestedWatches].at(-1);
     if (expected === watching && !choices.exercise) return;
     this.#requestedWatches.push(watching);
-    const problem = await this.#actions().change({ do: 'choose', choices: { watching, exercise: null } });
+    const actions = this.#actions();
+    const problem = await (watching === 'board'
+      ? actions.scene.open()
+      : actions.change({ do: 'choose', choices: { watching, exercise: null } }));
     this.networkTools.problem = problem;
     if (problem !== null) this.#requestedWatches = [];
   }

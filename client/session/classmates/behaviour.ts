@@ -1,3 +1,4 @@
+import { ANSWERS, type Offers } from '#src/board-scene/edits.ts';
 import { type BoardAction, MAX_TAKEN } from '#src/merge/edit.ts';
 import type { Watch } from '#src/room/choices.ts';
 import type { Cancel } from '#src/runtime/host.ts';
@@ -8,7 +9,7 @@ import type { Timers } from '../../platform/time/timers.ts';
 import { USUAL_KEYS } from '../default-board-fields.ts';
 import { NOTES, RUMOURS } from '../things-to-say.ts';
 import type { Habit } from './habits.ts';
-import { SENTENCES, SILLY_SENTENCES, SNACKS } from './words.ts';
+import { SENTENCES, SILLY_SENTENCES, SILLY_THINGS, SNACKS, THINGS } from './words.ts';
 
 /**
  * What simulated students do without being asked. They only see what a student's page shows, and only do what it
@@ -25,8 +26,10 @@ export interface Screen {
     readonly answers: readonly string[];
     readonly right: readonly string[];
   } | null;
-  /** Null until the board has loaded. */
+  /** Of the free board. Null until the board has loaded, and during its scene. */
   readonly boardEdition: number | null;
+  /** The board's scene. `moment` differs whenever there may be something new to do. */
+  readonly scene: { readonly moment: string; offers(): Offers } | null;
   readonly isSplit: boolean;
   /** Differs for each rumour. Null if this node knows none. */
   readonly rumour: string | null;
@@ -93,6 +96,9 @@ const WRITERS_BEGIN_EVERY_MS: Milliseconds = 400;
  */
 const ALL_WRITE_UP_TO = 28;
 
+/** In the board's scene, each makes far fewer edits. In a lecture of 100, every second takes part. */
+const ALL_ADD_UP_TO = 56;
+
 const WORDS_AT_ONCE = 2;
 
 /** The share of students who know the answer. The others guess among the wrong ones. */
@@ -113,6 +119,7 @@ export function enliven(person: Person, seat: number, classSize: () => number, r
       answering(person, own.fork('answers')),
       writing(person, { seat, classSize, deck: shuffled(SENTENCES, random.fork('sentences').next) }, own.fork('board')),
       erasing(person, own.fork('erase')),
+      playingScene(person, { seat, classSize, deck: shuffled(THINGS, random.fork('things').next) }, own.fork('scene')),
     );
   const cancels = activities.map((activity) => run(activity, timers));
   return () => {
@@ -197,6 +204,31 @@ function* typing(person: Person, sentence: string, mayGoOn: () => boolean, rando
     person.edit({ do: 'type', key: USUAL_KEYS.text, position, text: next });
     typed += next;
     yield pause(PAUSES.betweenWords, random);
+  }
+}
+
+/** Does once what each step of the board's scene offers. */
+function* playingScene(person: Person, { seat, classSize, deck }: Writer, random: Random): Activity {
+  let done: string | null = null;
+  for (let added = 0; ;) {
+    const { moment } = yield* until(() => {
+      const scene = person.screen()?.scene;
+      return scene?.moment !== done && scene;
+    });
+    const oneIn = Math.ceil(classSize() / ALL_ADD_UP_TO);
+    const writers = Math.ceil(classSize() / oneIn);
+    yield pause(PAUSES.beforeWriting, random) + random.next() * writers * WRITERS_BEGIN_EVERY_MS;
+    const scene = person.screen()?.scene;
+    if (scene?.moment !== moment) continue;
+    done = moment;
+    const isSilly = person.habit === 'is silly';
+    if (!isSilly && seat % oneIn !== 0) continue;
+    const { add, guess, disagree, lead } = scene.offers();
+    const turn = Math.floor(seat / oneIn) + added * writers;
+    const thing = isSilly ? SILLY_THINGS[added % SILLY_THINGS.length]! : deck[turn % deck.length]!;
+    const answer = guess?.choose(random.below(ANSWERS[guess.act].length));
+    for (const action of add?.(thing) ?? answer ?? disagree ?? lead ?? []) person.edit(action);
+    if (add) added += 1;
   }
 }
 

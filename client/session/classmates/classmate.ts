@@ -1,4 +1,7 @@
+import { offersFor } from '#src/board-scene/edits.ts';
+import { sideOf } from '#src/board-scene/steps.ts';
 import { type BoardAction, EditRefused } from '#src/merge/edit.ts';
+import { shownScene } from '#src/room/board-scene.ts';
 import { isLabOpen, mayPull } from '#src/room/plugs/pulled-plugs.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { SharedDisk } from '../../platform/storage/shared-disk.ts';
@@ -85,10 +88,24 @@ export class Classmate implements Person {
     if (this.isAsleep || roomConnection.phase.at !== 'inside' || lifecycle.state !== 'up') return null;
     const { roomState, mesh } = roomConnection;
     const others = () => mesh.members().filter(({ role }) => role === 'node');
+    const scene = shownScene(choices);
     return {
       watching: isLabOpen(choices) || choices.exercise !== null ? null : choices.watching,
       question: lesson?.openQuestion() ?? null,
-      boardEdition: board?.edition ?? null,
+      boardEdition: scene ? null : (board?.edition ?? null),
+      scene:
+        scene && board?.edition === scene.edition
+          ? {
+              moment: `${scene.edition} ${scene.step} ${sideOf(scene, mesh.self)}`,
+              offers: () =>
+                offersFor(scene, {
+                  id: mesh.self,
+                  edits: board.records.map(({ edit }) => edit),
+                  isPlugged: roomConnection.self.plugged,
+                  classSize: mesh.classSize(),
+                }),
+            }
+          : null,
       rumour: rumour && `${rumour.rumour.number} ${rumour.rumour.origin}`,
       mayPullPlugs: mayPull(choices),
       isPlugOut: roomState.pulls.length > 0,

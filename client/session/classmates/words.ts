@@ -25,3 +25,18 @@ export const SILLY_SENTENCES = [
 ];
 
 export const SNACKS = ['popcorn', 'grapes', 'biscuits', 'carrots', 'waffles', 'peanuts', 'melon', 'toffee'];
+
+/** For the board's scene: enough for a class of 28 to add three each, and none twice. */
+export const THINGS = `
+  tent | map | sun cream | guitar | matches | cards | coffee | rope | socks | plasters | a ball | tea | soap | a kite
+  bread | pillow | stove | water | charger | compass | cheese | towel | a book | boots | apples | knife | hammock
+  camera | torch | raincoat | chocolate | spoons | blanket | hat | pasta | radio | frisbee | salt | gloves | mugs
+  bin bags | whistle | pencils | honey | dice | scarf | kettle | nuts | batteries | a saw | lemons | tape | sandals
+  toothpaste | rice | candles | a comb | jam | swimsuit | tickets | soup | a mat | keys | oranges | pegs | a net
+  cocoa | shorts | a pan | string | biscuits | a drum | plates | wool | eggs | a bucket | stamps | beans | a flag
+  cushions | pepper | a spade | milk | crayons | oats | a mirror | jumpers | carrots | a tarp | tissues | flour
+`
+  .trim()
+  .split(/\s*[|\n]\s*/);
+
+export const SILLY_THINGS = ['our smelly teacher', 'WWWWWWWWWWWWWWWWWWWWWWWW', 'BORING!!!'];

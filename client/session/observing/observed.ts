@@ -19,7 +19,7 @@ export interface ObservedNode {
   readonly present: boolean;
   /** Whether this page has a link to the node. In a replay: whether the recording has events of it by then. */
   readonly watched: boolean;
-  /** Null if unknown. In a replay, a node that its student has unplugged looks `isolated` or `joined`. */
+  /** Null if unknown. */
   readonly state: ObservedState | null;
 }
 

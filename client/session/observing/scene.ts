@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { type LinkRule, LinkRules, type Rule, type VersionedRules } from '#src/network/link-rule.ts';
-import type { Lesson } from '#src/room/lesson/lesson.ts';
+import { type LinkRule, LinkRules, partition, type Rule, type VersionedRules } from '#src/network/link-rule.ts';
+import { shownScene } from '#src/room/board-scene.ts';
 import type { RoomState } from '#src/room/room-state.ts';
 import type { NodeCondition } from '#src/network/node-condition.ts';
-import { isFullMesh } from '#src/room/choices.ts';
+import { isFullMesh, type RoomChoices } from '#src/room/choices.ts';
 import { type RaftRole, ROLES } from '#src/services/raft/roles.ts';
 import type { ActiveFaults, AppliedFaults } from '#src/trace/event.ts';
 import type { RunState } from '#src/trace/milestones.ts';
@@ -96,15 +96,22 @@ function liveCondition(node: ObservedNode, { conditions, pulls }: RoomState): Ap
 export const rulesOf = memoized((network: VersionedRules) => new LinkRules(network));
 
 const rulesInLesson = memoized((network: RoomState) => {
-  const ofLesson = cutByLesson(network.choices.lesson);
+  const ofLesson = cutByLesson(network.choices);
   return ofLesson.length === 0
     ? rulesOf(network)
     : new LinkRules({ ...network, rules: [...network.rules, ...ofLesson] });
 });
 
-/** The walls that a lab builds. Its other rules would clutter the picture. */
-function cutByLesson(lesson: Lesson | null): readonly LinkRule[] {
-  if (lesson?.phase !== 'play') return [];
+/** The wall of the board's scene, if it's up. */
+export const cutByScene = memoized((choices: RoomChoices): readonly LinkRule[] => {
+  const scene = shownScene(choices);
+  return scene?.wall ? partition(Object.values(scene.sides), 'cut') : [];
+});
+
+/** The walls that a lab or the board's scene builds. A lab's other rules would clutter the picture. */
+function cutByLesson(choices: RoomChoices): readonly LinkRule[] {
+  const { lesson } = choices;
+  if (lesson?.phase !== 'play') return cutByScene(choices);
   return lesson.links.filter(({ cut, blackhole }) => cut === true || blackhole === true);
 }
 

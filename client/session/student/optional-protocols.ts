@@ -123,7 +123,11 @@ export class OptionalProtocols {
     if (watching === 'gossip') this.epidemic.loadInBackground();
     const epidemic = this.currentEpidemic;
     if (epidemic) this.#tab.node?.dispatch(() => epidemic.use(choices));
-    if (watching === 'board') this.board.loadInBackground();
+    if (watching === 'board') {
+      this.board.loadInBackground();
+      // The class waits for each step of its scene.
+      this.#tab.changed('now');
+    }
     // The board comes before the lesson, whose round may need the new edition.
     const board = this.currentBoard;
     if (board && board.edition < boardEdition) this.#tab.node?.dispatch(() => board.turnTo(boardEdition));

@@ -36,6 +36,15 @@ export class StudentFaults {
     this.#tab = tab;
   }
 
+  /** While the teacher or a classmate holds the plug, this only takes effect once they let go. */
+  setOwnPlug(isIn: boolean): void {
+    const { roomConnection, teacherOrders, nameOf } = this.#tab;
+    if (isIn === this.isOwnPlugIn) return;
+    this.isOwnPlugIn = isIn;
+    this.#tab.updatePlug();
+    teacherOrders.record(`${nameOf(roomConnection.mesh.self)} ${isIn ? 'plugs in again' : 'unplugs'}`);
+  }
+
   /** Cuts or mends one of this node's own links. Returns null, or a sentence that says why not. */
   setCut(id: NodeId, isCut: boolean): string | null {
     const { roomConnection, teacherOrders, nameOf } = this.#tab;
@@ -83,9 +92,10 @@ export class StudentFaults {
   /** Adds the students' faults to the teacher's, in the form that a recording has. */
   addTo({ links, node }: ActiveFaults): ActiveFaults {
     const cuts = [...this.#tab.roomConnection.mesh.ownCuts].map((to) => ({ to, rule: { cut: true } }));
+    const withPlug = this.isOwnPlugIn ? node : { ...node, unplugged: true };
     return {
       links: [...links, ...cuts],
-      node: this.pull ? { ...node, unplugged: true, unpluggedBy: this.pull.byName } : node,
+      node: this.pull ? { ...node, unplugged: true, unpluggedBy: this.pull.byName } : withPlug,
     };
   }
 

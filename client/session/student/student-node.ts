@@ -178,12 +178,8 @@ export class StudentNode {
     this.roomConnection.announce({ name });
   }
 
-  /**
-   * Sets the student's own plug. While the teacher or a classmate holds it, this only takes effect once they let go.
-   */
   setPlugged(plugged: boolean): void {
-    this.studentFaults.isOwnPlugIn = plugged;
-    this.updatePlug();
+    this.studentFaults.setOwnPlug(plugged);
   }
 
   applyNetwork(roomState: RoomState): void {

@@ -1,3 +1,4 @@
+import { withSceneFaults } from '#src/room/board-scene.ts';
 import { type RoomState, withLessonRules, UNTOUCHED } from '#src/room/room-state.ts';
 import type { NodeOrder, NodeCondition } from '#src/network/node-condition.ts';
 import type { RoomChoices } from '#src/room/choices.ts';
@@ -51,8 +52,9 @@ export class TeacherOrders {
     return this.roomState.conditions.find(({ id }) => id === self) ?? {};
   }
 
-  applyRoomState(roomState: RoomState): void {
+  applyRoomState(ofRoom: RoomState): void {
     const { transport, lifecycle } = this.#tab;
+    const roomState = withSceneFaults(ofRoom, transport.self);
     if (!transport.take(withLessonRules(roomState))) return;
     this.roomState = roomState;
     const { wallOffsetMs = 0, driftPpm = 0 } = this.condition;
@@ -71,7 +73,7 @@ export class TeacherOrders {
     this.#recordedFaults = NO_FAULTS;
     const { title, version } = this.roomState;
     if (version > 0) this.#record(node, title, version);
-    else if (this.#faults().links.length > 0) this.#record(node, 'its own cuts stay', null);
+    else if (JSON.stringify(this.#faults()) !== NO_FAULTS) this.#record(node, 'its own faults stay', null);
   }
 
   /** Records what a student has changed at this node alone. */

@@ -13,7 +13,7 @@ import type { ClassmateView } from '../classmates/calls.ts';
 import { tabDevice } from '../device.ts';
 import { Recording } from './trace/recording.ts';
 import { RoomConnection, type RoomConnectionOptions } from '../room-connection.ts';
-import type { Observed } from '../observing/scene.ts';
+import { cutByScene, type Observed } from '../observing/scene.ts';
 import type { ObservedLink, ObservedNode, LinkQueue } from '../observing/observed.ts';
 import { Sleepers } from '../observing/sleepers.ts';
 import { EventCollector } from './trace/event-collector.ts';
@@ -177,7 +177,7 @@ export class Observer {
     const later = new Map(ids.map((id) => [id, new Set<NodeId>()]));
     const add = (a: NodeId, b: NodeId) => later.has(a) && later.has(b) && later.get(a < b ? a : b)!.add(a < b ? b : a);
     for (const from of ids) for (const to of this.#linkReports.get(from)?.keys() ?? []) add(from, to);
-    for (const { from, to } of [...rules, ...(choices.lesson?.links ?? [])]) add(from, to);
+    for (const { from, to } of [...rules, ...(choices.lesson?.links ?? []), ...cutByScene(choices)]) add(from, to);
     return [...later].flatMap(([a, others]) => [...others].map((b) => [a, b] as const));
   }
 

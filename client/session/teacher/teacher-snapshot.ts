@@ -44,7 +44,20 @@ export interface TeacherSnapshot {
 export type PartitionStyle = Extract<NetworkChange, { do: 'partition' }>['style'];
 
 /** Each returns null, or a sentence that says why it failed. */
+export interface SceneActions {
+  /** Puts the board's scene on the phones, where it was left. One that is over begins again. */
+  open(): Promise<string | null>;
+  next(): Promise<string | null>;
+  back(): Promise<string | null>;
+  setTask(task: string): Promise<string | null>;
+  /** Begins the same task on a new board. */
+  restart(): Promise<string | null>;
+  showFreeBoard(): Promise<string | null>;
+}
+
+/** Each returns null, or a sentence that says why it failed. */
 export interface TeacherActions {
+  readonly scene: SceneActions;
   readonly lesson: LessonActions;
   readonly plan: PlanActions;
   setRoom(settings: Settings): Promise<string | null>;

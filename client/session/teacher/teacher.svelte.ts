@@ -18,7 +18,7 @@ import { type ClassSnapshot, classSnapshotOf } from '../observing/class-view.sve
 import type { LessonActions } from './lesson/lesson-view.ts';
 import type { PlanActions } from './plan/plan-view.ts';
 import type { RecordingView } from './trace/recording.ts';
-import type { TeacherActions, TeacherSnapshot } from './teacher-snapshot.ts';
+import type { SceneActions, TeacherActions, TeacherSnapshot } from './teacher-snapshot.ts';
 
 const messageOf = (error: unknown) => (error instanceof Error ? error.message : String(error));
 
@@ -35,6 +35,15 @@ export class TeacherSession implements TeacherActions {
     chooseForThem: () => this.#withLeads(({ lesson }) => lesson.chooseForThem()),
     playCodeOf: (id) => this.#withLeads(({ lesson }) => lesson.playCodeOf(id)),
     close: () => this.#withLeads(({ lesson }) => lesson.close()),
+  };
+
+  readonly scene: SceneActions = {
+    open: () => this.#withLeads(({ scene }) => scene.open()),
+    next: () => this.#withLeads(({ scene }) => scene.next()),
+    back: () => this.#withLeads(({ scene }) => scene.back()),
+    setTask: (task) => this.#withLeads(({ scene }) => scene.setTask(task)),
+    restart: () => this.#withLeads(({ scene }) => scene.restart()),
+    showFreeBoard: () => this.#withLeads(({ scene }) => scene.showFreeBoard()),
   };
 
   readonly plan: PlanActions = {
@@ -78,6 +87,7 @@ export class TeacherSession implements TeacherActions {
   stop(): void {
     this.#publisher.stop();
     this.#leads?.lesson.stop();
+    this.#leads?.scene.stop();
     this.#leads?.plan.stop();
     this.#room.stop();
   }

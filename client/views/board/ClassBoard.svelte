@@ -1,63 +1,98 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import { compare, worstOf, type Comparer } from '#src/merge/comparison/comparison.ts';
+  import { isSceneKey } from '#src/board-scene/edits.ts';
+  import { compare, type Comparer } from '#src/merge/comparison/comparison.ts';
   import type { EngineName } from '#src/merge/engine.ts';
   import type { EngineFactory } from '#src/merge/engines.ts';
-  import { knows, type Edit } from '#src/merge/edit.ts';
+  import { fieldOf, idOf, knows, type Edit } from '#src/merge/edit.ts';
   import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
-  import type { Side } from '#src/services/board/watched.ts';
+  import { DEFAULT_CHOICES } from '#src/room/choices.ts';
+  import type { Hidden } from '#src/room/hidden.ts';
   import type { NodeId } from '#src/vocabulary.ts';
+  import { boardsOf } from '../../session/observing/class-boards.ts';
   import type { ClassSnapshot } from '../../session/observing/class-view.svelte.ts';
   import Boundary from '../../ui/Boundary.svelte';
-  import { classAuthors } from './authors.ts';
-  import { boardPhaseOf, boardsOf, MAX_SIDES } from './class-board.ts';
+  import Button from '../../ui/Button.svelte';
+  import { absenceRow, type Losses } from './absence-rows.ts';
+  import { classAuthors, colouredBySide } from './authors.ts';
+  import { absencesOf, hasMet, MAX_SIDES, sidesNow } from './class-board.ts';
   import Comparison from './comparison/Comparison.svelte';
   import { PageEngines } from './comparison/engines.svelte.ts';
   import { Replays } from './comparison/replays.ts';
+  import AwayRows from './scene/AwayRows.svelte';
   import Sides from './Sides.svelte';
   import type { MoreRows } from './comparison/result-row.ts';
 
-  /** The whole class's board, live or in a recording: what each side has, and what became of it when they met. */
+  /** The whole class's free board, live or in a recording: what each side has, and what became of it when they met. */
   interface Props {
     classSnapshot: ClassSnapshot;
     /** From the room's state. Null for the edition that most nodes have, as in a recording. */
     edition: number | null;
     /** What to say while the board is empty. */
     hint?: string;
+    hidden?: Hidden;
     /** True below a lab's result. Then only the comparison is shown, without a headline or the sides' boards. */
     isResult?: boolean;
   }
   const props: Props = $props();
-  const { scene, formerNameOf } = $derived(props.classSnapshot);
+  const { scene, formerNameOf, traceIndex } = $derived(props.classSnapshot);
 
-  const boards = boardsOf(untrack(() => props.classSnapshot.traceIndex));
+  const boards = boardsOf(untrack(() => traceIndex));
   const engines = new PageEngines();
   let replayedSlices = $state(0);
   const replays = new Replays(() => (replayedSlices += 1));
   onDestroy(() => replays.stop());
 
   const board = $derived(boards.edition(props.edition ?? boards.editionAt(scene.at) ?? 0));
+  /** The board's scene has a picture of its own. A recording lacks its steps, so there its lists are shown here. */
+  const isShown = ({ action }: Edit) => !isSceneKey(action.key) || (props.edition === null && action.do === 'insert');
+
   /**
    * A new scene arrives four times a second, but the boards are only drawn again when `text`, their fingerprint,
    * changes.
    */
   const latest = $derived.by(() => {
-    const phase = boardPhaseOf(board, scene);
+    const sides = sidesNow(board, scene);
     const edits = board.edits(scene.at);
-    const text = JSON.stringify([phase, edits.length], (_, value: unknown) =>
-      value instanceof Map ? [...value] : value,
+    const made = edits.filter((edit) => board.madeAt(edit) <= scene.at && isShown(edit));
+    const absences = absencesOf(board, made, traceIndex, scene.nodes.length);
+    const text = JSON.stringify(
+      [sides, edits.length, absences.map((absence) => absence.edits.length)],
+      (_, value: unknown) => (value instanceof Map ? [...value] : value),
     );
-    return { phase, edits, text };
+    return { sides, absences, edits, text };
   });
   const text = $derived(latest.text);
   const edits = $derived(latest.edits);
   const phase = $derived.by(() => {
     void text;
-    return untrack(() => latest.phase);
+    const { sides, absences, edits: all } = untrack(() => latest);
+    const isApart = sides.length > 1;
+    const met = isApart ? [] : absences.filter((absence) => hasMet(absence, sides));
+    return {
+      sides,
+      absences,
+      isApart,
+      met,
+      seen: sides[0]!.seen,
+      only: new Set(all.filter(isShown).map(({ action }) => fieldOf(action))),
+    };
   });
 
   const names = $derived(JSON.stringify(scene.nodes.map(({ id, name }) => [id, name])));
-  const authorOf = $derived(classAuthors(new Map(JSON.parse(names) as [NodeId, string][]), formerNameOf));
+  /** The authors of each side of the wall that is up, or else of those that have been. */
+  const walled = $derived(
+    phase.isApart
+      ? phase.sides.map(({ nodes }) => nodes)
+      : phase.absences
+          .flatMap(({ isUnplugged, authors }) => (isUnplugged ? [] : [authors]))
+          .sort((a, b) => placeOf(a) - placeOf(b)),
+  );
+  const placeOf = (side: readonly NodeId[]) => untrack(() => scene.nodes.findIndex(({ id }) => side.includes(id)));
+  const authorOf = $derived.by(() => {
+    const byId = new Map(JSON.parse(names) as [NodeId, string][]);
+    return colouredBySide(classAuthors(byId, formerNameOf), walled, byId.size);
+  });
   const missingEdits = $derived(
     board.untold(
       scene.nodes.map(({ id }) => id),
@@ -70,67 +105,107 @@
     return replays.catchUp(new Map([['crdt', LIGHT_ENGINES.crdt], ...wanted]), edits, (edit) => edit);
   }
 
-  const split = $derived.by(() => {
-    if (phase.kind === 'together') return {};
-    const { sides } = phase;
-    return { wasShared: (edit: Edit) => sides.every(({ seen }) => knows(seen, edit)) };
+  const split = $derived.by((): { readonly wasShared?: (edit: Edit) => boolean } => {
+    const { isApart, sides, met } = phase;
+    if (isApart) return { wasShared: (edit) => sides.every(({ seen }) => knows(seen, edit)) };
+    const firsts = met.map((absence) => absence.edits[0]!);
+    return met.length > 0
+      ? { wasShared: (edit) => firsts.every((first) => first !== edit && knows(first.seen, edit)) }
+      : {};
   });
 
   const sides = $derived.by(() => {
-    const all: readonly Side[] = phase.kind === 'together' ? [{ nodes: [], seen: phase.seen }] : phase.sides;
     const crdt = replayed(new Map())?.get('crdt');
     if (!crdt) return null;
-    return all.slice(0, MAX_SIDES).map(({ nodes, seen }, nth) => {
+    return phase.sides.slice(0, MAX_SIDES).map(({ nodes, seen }, nth) => {
       const merged = crdt.read(seen, `side ${nth}`);
-      return { nodes, board: compare([merged], merged.engine, split) };
+      return {
+        nodes: phase.isApart ? nodes : [],
+        board: compare([merged], merged.engine, { ...split, only: phase.only }),
+      };
     });
   });
   const isEmpty = $derived(sides?.every(({ board }) => board.fields.length + board.failures.length === 0) === true);
 
+  /** The engines with all edits that the class has. Null while they're being replayed. */
+  function merge(wanted: ReadonlyMap<EngineName, EngineFactory>) {
+    const all = replayed(wanted);
+    if (all === null) return null;
+    const order = all.get('crdt')!.read(phase.seen).engine;
+    const merged = Array.from(wanted.keys(), (name) => all.get(name)!.read(phase.seen));
+    return replays.areLedgersReady(merged) ? { merged, order } : null;
+  }
+
   const comparer: Comparer | null = $derived.by(() => {
-    if (phase.kind === 'apart') return null;
-    const { seen } = phase;
+    if (phase.isApart) return null;
+    const { only } = phase;
     return (wanted, options) => {
-      const all = replayed(wanted);
-      if (all === null) return null;
-      const order = all.get('crdt')!.read(seen).engine;
-      const merged = Array.from(wanted.keys(), (name) => all.get(name)!.read(seen));
-      return replays.areLedgersReady(merged) ? compare(merged, order, { ...options, ...split }) : null;
+      const found = merge(wanted);
+      return found && compare(found.merged, found.order, { ...options, ...split, only });
     };
   });
-  /** Edits also collide without a split: if two type at once, or if a clock is wrong. */
-  const hasCollisions = $derived(
-    phase.kind === 'merged' ||
-      comparer?.(new Map([['lww', LIGHT_ENGINES.lww]]), {})?.fields.some(({ results }) => worstOf(results) !== 'kept'),
+
+  const losses: Losses = $derived.by(() => {
+    const found =
+      phase.met.length > 0 && merge(new Map((['lww', 'crdt'] as const).map((name) => [name, LIGHT_ENGINES[name]])));
+    if (!found) return null;
+    const [lww, crdt] = found.merged.map(({ engine, keeper }) => {
+      const { entries } = keeper.ledger(engine.fields());
+      return new Set(entries.flatMap(({ edit, fate }) => (fate === 'lost' ? idOf(edit) : [])));
+    });
+    return { lww: lww!, crdt: crdt! };
+  });
+  /** While a wall is up, its sides have their boards instead of rows. */
+  const rows = $derived(
+    phase.absences
+      .filter(({ isUnplugged }) => isUnplugged || !phase.isApart)
+      .map((absence) =>
+        absenceRow(absence, phase.met.includes(absence) ? losses : null, {
+          side: (['blue', 'pink'] as const)[walled.indexOf(absence.authors)] ?? null,
+          hidden: props.hidden ?? DEFAULT_CHOICES.hidden,
+          nameOf: (id) => authorOf(id)!.name,
+        }),
+      ),
   );
 
   const offers = $derived(boards.offers.of(scene.nodes.map(({ id }) => id)));
   const loadOffers = () => import('./offered-crdts/OfferedCrdts.svelte');
   let crdtRows = $state.raw<((folds: boolean) => MoreRows) | null>(null);
-  const comparedEdits = $derived(phase.kind === 'apart' ? [] : edits.filter((edit) => knows(phase.seen, edit)));
-  const showsComparison = $derived(hasCollisions || (crdtRows !== null && comparedEdits.length > 0));
+  const comparedEdits = $derived(phase.isApart ? [] : edits.filter((edit) => knows(phase.seen, edit) && isShown(edit)));
+  /** Edits also collide without a split, if two type at once or a clock is wrong. That's only shown on request. */
+  let isAskedFor = $state(false);
+  const showsComparison = $derived(
+    !phase.isApart && !isEmpty && (props.isResult === true || isAskedFor || phase.met.length > 0 || crdtRows !== null),
+  );
 
-  const LIST = new Intl.ListFormat('en-GB');
   const headline = $derived.by(() => {
-    if (phase.kind === 'merged') return 'What each side had when they met';
-    if (phase.kind === 'apart') return 'The class is split. Each side has a board of its own.';
-    const who = scene.nodes.some(({ state }) => state === 'asleep') ? 'Everybody who is awake' : 'Everybody';
-    if (hasCollisions) return `${who} has the same edits, and some of them collided.`;
+    if (phase.isApart) return 'The class is split. Each side has a board of its own.';
+    if (phase.met.length > 0) return 'What was written apart has been merged.';
+    const isAnyAway = scene.nodes.some(({ plugged }) => !plugged);
+    const isAnyAsleep = scene.nodes.some(({ state }) => state === 'asleep');
+    const who = isAnyAway ? 'Everybody who is plugged in' : isAnyAsleep ? 'Everybody who is awake' : 'Everybody';
     return isEmpty ? 'The board is empty.' : `${who} has the same board.`;
   });
 </script>
 
 <section class="board" aria-label="The class’s board">
   {#if !(props.isResult && showsComparison)}
-    <h2 class:small-print={phase.kind === 'merged'} aria-live="polite">{headline}</h2>
-    {#if phase.kind === 'together' && isEmpty}
+    <div class="beside wrap">
+      <h2 aria-live="polite">{headline}</h2>
+      {#if !phase.isApart && !isEmpty && phase.met.length === 0}
+        <Button aria-pressed={isAskedFor} onclick={() => (isAskedFor = !isAskedFor)}>Compare the ways of merging</Button
+        >
+      {/if}
+    </div>
+    {#if rows.length > 0}<div class="rows"><AwayRows title="Written while cut off" {rows} /></div>{/if}
+    {#if !phase.isApart && isEmpty}
       <p class="hint dim">{props.hint}</p>
     {:else if sides === null}
       <p class="hint dim">Reading the edits…</p>
-    {:else if phase.kind !== 'together' || !showsComparison}
-      <Sides {sides} {authorOf} large={phase.kind !== 'merged'} />
+    {:else if !showsComparison}
+      <Sides {sides} {authorOf} />
     {/if}
-    {#if phase.kind !== 'together' && phase.sides.length > MAX_SIDES}
+    {#if phase.sides.length > MAX_SIDES}
       <p class="dim">{phase.sides.length - MAX_SIDES} more sides don’t fit here.</p>
     {/if}
   {/if}
@@ -155,9 +230,6 @@
     </div>
   {/if}
   {#if comparer && showsComparison}<Comparison {comparer} {engines} {authorOf} moreRows={crdtRows} />{/if}
-  {#if phase.kind === 'merged' && phase.away.length > 0}
-    <p class="dim">Still cut off: {LIST.format(phase.away.map((id) => authorOf(id)!.name))}.</p>
-  {/if}
   {#if missingEdits > 0}
     <p class="alarm">
       This page lacks {missingEdits} of the edits, so phones may show something else. Their authors left before it began to
@@ -180,10 +252,12 @@
     font-weight: 700;
   }
 
-  .small-print {
-    color: var(--ink-2);
-    font-size: clamp(var(--size-text), 1.4 * var(--vw), 1.3rem);
-    font-weight: 400;
+  .beside:has(> h2) {
+    justify-content: space-between;
+  }
+
+  .rows {
+    font-size: clamp(var(--size-text), 1.5 * var(--vw), 1.4rem);
   }
 
   .offers[hidden] {

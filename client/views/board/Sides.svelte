@@ -11,10 +11,8 @@
   interface Props {
     sides: readonly { readonly nodes: readonly NodeId[]; readonly board: Comparison }[];
     authorOf: AuthorOf;
-    /** Whether the sides are all that the page shows. */
-    large: boolean;
   }
-  const { sides, authorOf, large }: Props = $props();
+  const { sides, authorOf }: Props = $props();
 
   /** With more nodes on a side, the rest is given as a number. */
   const MAX_NAMES = 8;
@@ -34,7 +32,7 @@
   );
 </script>
 
-<div class="sides" class:large style:--scale={scale}>
+<div class="sides" style:--scale={scale}>
   {#each sides as { nodes, board }, nth (nth)}
     <section aria-label="Side {nth + 1}">
       <h3>
@@ -68,6 +66,7 @@
 
 <style>
   .sides {
+    flex: 1;
     container-type: inline-size;
     display: flex;
     flex-wrap: wrap;
@@ -89,7 +88,8 @@
     display: flex;
     flex-wrap: wrap;
     gap: 0 0.6em;
-    font-size: clamp(var(--size-text), 1.6cqw, 1.4rem);
+    margin-bottom: var(--gap-3);
+    font-size: clamp(var(--size-text), 2cqw, 1.8rem);
   }
 
   .name {
@@ -97,10 +97,9 @@
   }
 
   .fields {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 1em;
-    font-size: max(var(--size-text), min(1.9cqw, 1.6rem) * var(--scale));
+    display: grid;
+    gap: 0.3em;
+    font-size: max(1.2rem, min(3.6cqw, 3.2rem) * var(--scale));
   }
 
   /* A pile of accents stays in its own field. */
@@ -111,20 +110,5 @@
   .key {
     margin-inline-end: 0.4em;
     font-size: max(var(--size-small), 0.55em);
-  }
-
-  .large {
-    flex: 1;
-  }
-
-  .large h3 {
-    margin-bottom: var(--gap-3);
-    font-size: clamp(var(--size-text), 2cqw, 1.8rem);
-  }
-
-  .large .fields {
-    display: grid;
-    gap: 0.3em;
-    font-size: max(1.2rem, min(3.6cqw, 3.2rem) * var(--scale));
   }
 </style>

@@ -2,9 +2,9 @@
   import { untrack } from 'svelte';
   import type { BoardFocus } from '#src/lab-kit/lab.ts';
   import type { NodeId } from '#src/vocabulary.ts';
+  import { boardsOf } from '../../session/observing/class-boards.ts';
   import type { ClassSnapshot } from '../../session/observing/class-view.svelte.ts';
   import { classAuthors } from './authors.ts';
-  import { boardsOf } from './class-board.ts';
   import { editsOfTeam } from './round-board.ts';
   import RoundComparison from './comparison/RoundComparison.svelte';
 

@@ -34,3 +34,15 @@ export function classAuthors(
   return (node) =>
     authors.get(node) ?? { name: formerNameOf?.(node) ?? 'somebody', colour: 'var(--ink-2)', line: 'solid' };
 }
+
+/**
+ * Once there's a wall, colour means the side. Without one, it can only tell as many people apart as there are colours.
+ */
+export function colouredBySide(authorOf: AuthorOf, sides: readonly (readonly NodeId[])[], classSize: number): AuthorOf {
+  if (sides.length === 0 && classSize <= COLOURS.length) return authorOf;
+  return (node) => {
+    const author = authorOf(node);
+    const colour = COLOURS[sides.findIndex((side) => side.includes(node))] ?? 'var(--ink)';
+    return author && { ...author, colour, line: 'solid' };
+  };
+}

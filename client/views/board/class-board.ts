@@ -1,78 +1,80 @@
-import type { Seen } from '#src/merge/edit.ts';
-import { componentsOf } from '#src/network/parts.ts';
-import { WatchedBoards, type Side, type WatchedBoard } from '#src/services/board/watched.ts';
+import { type Edit, knows, type Seen } from '#src/merge/edit.ts';
+import { sidesOf } from '#src/network/parts.ts';
+import type { WatchedBoard } from '#src/services/board/watched.ts';
+import type { ActiveFaults } from '#src/trace/event.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';
 import type { NodeId } from '#src/vocabulary.ts';
+import { memoized } from '../../session/observing/memoized.ts';
 import { isRunning } from '../../session/observing/observed.ts';
 import type { Scene, SceneLink } from '../../session/observing/scene.ts';
 
-const BOARDS = new WeakMap<TraceIndex, WatchedBoards>();
+/** Who is, and who was, cut off on the free board. Only faults decide that, never lag. README.md has VIEW-8. */
 
-/** The boards of a trace. From the first call on, they follow the index, so they keep edits that the index evicts. */
-export function boardsOf(traceIndex: TraceIndex): WatchedBoards {
-  const known = BOARDS.get(traceIndex);
-  if (known) return known;
-  const boards = new WatchedBoards();
-  for (const note of traceIndex.notesOf('board')) boards.add(note);
-  traceIndex.follow((event) => void (event.type === 'note' && boards.add(event)));
-  BOARDS.set(traceIndex, boards);
-  return boards;
+/** Nodes that can reach each other, and the edits that they have. */
+export interface BoardSide {
+  readonly nodes: readonly NodeId[];
+  readonly seen: Seen;
 }
 
-/** Whether the class writes together, is split, or has merged after a split. */
-export type BoardPhase =
-  | { readonly kind: 'together'; readonly seen: Seen }
-  | { readonly kind: 'apart'; readonly sides: readonly Side[] }
-  /** `away`: nodes that are still cut off. */
-  | { readonly kind: 'merged'; readonly seen: Seen; readonly sides: readonly Side[]; readonly away: readonly NodeId[] };
+/** What one side of a wall, or one unplugged student, wrote while cut off. */
+export interface Absence {
+  readonly isUnplugged: boolean;
+  readonly authors: readonly NodeId[];
+  /** In causal order. */
+  readonly edits: readonly Edit[];
+}
 
 /** The boards of more sides than this don't fit next to each other. */
 export const MAX_SIDES = 4;
 
-/** The class counts as merged while at most this share is cut off, so that a few pulled plugs don't hide a merge. */
-const MAX_AWAY_SHARE = 1 / 3;
+/** A node that is cut off from less of the class than this has lost some links, but isn't behind a wall. */
+const WALL_SHARE = 1 / 3;
 
-export function boardPhaseOf(board: WatchedBoard, scene: Scene): BoardPhase {
-  const sides = groupsOf(scene).map((nodes) => ({ nodes, seen: board.seenBy(nodes, scene.at) }));
-  const [main = { nodes: [], seen: new Map() }, ...others] = sides;
-  const away = others.flatMap(({ nodes }) => nodes);
-  const writtenAwayAt = Math.max(...others.map(({ seen }) => board.latestBeyond(seen, main.seen)));
-  const areFew = away.length <= MAX_AWAY_SHARE * (away.length + main.nodes.length);
-  const merge = board.lastMerge(scene.at);
-  if (merge && areFew && writtenAwayAt < merge.at)
-    return { kind: 'merged', seen: main.seen, sides: sortedSides(merge.sides, scene), away };
-  return others.length > 0
-    ? { kind: 'apart', sides: sortedSides(sides, scene) }
-    : { kind: 'together', seen: main.seen };
+/** One side, unless a wall is up. The unplugged and the sleepers are on none. By name, so a side keeps its place. */
+export function sidesNow(board: WatchedBoard, { nodes, links, at }: Scene): BoardSide[] {
+  const present = nodes.filter((node) => isRunning(node) && node.plugged && node.state !== 'joining');
+  const cuts = new Set(links.filter(isCut).flatMap(({ a, b }) => [a + b, b + a]));
+  const sides = sidesOf(
+    present.map(({ id }) => id),
+    (a, b) => cuts.has(a + b),
+  );
+  if (sides.length > MAX_SIDES) sides.sort((a, b) => b.length - a.length);
+  return (sides.length > 0 ? sides : [[]]).map((side) => ({ nodes: side, seen: board.seenBy(side, at) }));
 }
 
-/**
- * Sorts the sides by name, so that a side stays where it is when the class heals. If there are too many to show, the
- * largest come first.
- */
-function sortedSides(sides: readonly Side[], scene: Scene): Side[] {
-  const places = new Map(scene.nodes.map(({ id }, place) => [id, place]));
-  const byName = (a: NodeId, b: NodeId) => (places.get(a) ?? places.size) - (places.get(b) ?? places.size);
-  return sides
-    .map(({ nodes, seen }) => ({ nodes: nodes.toSorted(byName), seen }))
-    .sort(
-      (a, b) => (sides.length > MAX_SIDES ? b.nodes.length - a.nodes.length : 0) || byName(a.nodes[0]!, b.nodes[0]!),
-    );
-}
-
-/** Nodes that can reach each other, also through others. The largest group first. */
-function groupsOf({ nodes, links }: Scene): readonly NodeId[][] {
-  // A sleeper is no side of its own, and carries nothing from one side to the other.
-  const running = nodes.filter((node) => isRunning(node) && node.state !== 'joining');
-  const graph = new Map(running.map(({ id }): [NodeId, NodeId[]] => [id, []]));
-  for (const { a, b } of links.filter(carriesBothWays)) {
-    if (!graph.has(a) || !graph.has(b)) continue;
-    graph.get(a)!.push(b);
-    graph.get(b)!.push(a);
+/** Sorts edits by the faults that their authors' nodes had when they were made. The oldest absence comes first. */
+export function absencesOf(
+  board: WatchedBoard,
+  edits: readonly Edit[],
+  traceIndex: Pick<TraceIndex, 'faultsAt'>,
+  classSize: number,
+): Absence[] {
+  const groups = new Map<string, { readonly isUnplugged: boolean; readonly edits: Edit[] }>();
+  for (const edit of edits) {
+    const faults = traceIndex.faultsAt(edit.author.node, board.madeAt(edit));
+    const isUnplugged = faults.node['unplugged'] === true;
+    const beyond = beyondWall(faults);
+    if (!isUnplugged && beyond.count < Math.max(1, WALL_SHARE * classSize)) continue;
+    const key = isUnplugged ? `plug ${edit.author.node}` : beyond.key;
+    if (!groups.has(key)) groups.set(key, { isUnplugged, edits: [] });
+    groups.get(key)!.edits.push(edit);
   }
-  return componentsOf(graph).toSorted((a, b) => b.length - a.length);
+  return Array.from(groups.values(), (group) => ({
+    ...group,
+    authors: [...new Set(group.edits.map(({ author }) => author.node))],
+  }));
 }
 
-function carriesBothWays({ fromA, fromB, aToB, bToA }: SceneLink): boolean {
-  return fromA === 'open' && fromB === 'open' && [aToB, bToA].every(({ cut, blackhole }) => !cut && !blackhole);
+/** Whether the class has got all that was written there. */
+export const hasMet = ({ edits }: Absence, sides: readonly BoardSide[]): boolean =>
+  sides.every(({ seen }) => edits.every((edit) => knows(seen, edit)));
+
+/** Nodes are on the same side if they're cut off from the same others. */
+const beyondWall = memoized(({ links }: ActiveFaults) => {
+  const ids = new Set(links.flatMap(({ to, rule }) => (rule['cut'] === true || rule['blackhole'] === true ? to : [])));
+  return { count: ids.size, key: [...ids].sort().join() };
+});
+
+function isCut({ fromA, fromB, aToB, bToA }: SceneLink): boolean {
+  return fromA === 'cut' || fromB === 'cut' || [aToB, bToA].some(({ cut, blackhole }) => cut || blackhole);
 }

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { DEFAULT_TASK } from '#src/board-scene/steps.ts';
   import { LABS } from '#src/course/contents.ts';
   import { PUZZLES } from '#src/course/puzzles.ts';
   import { EXAMPLE_GROUPS, EXAMPLES } from '#src/merge/comparison/examples.ts';
@@ -16,7 +17,8 @@
   const replace = (content: PlanStep) => onchange({ ...content, ...(step.notes && { notes: step.notes }) });
 
   const WHAT_HAPPENS: { readonly [Name in Watch]: string } = {
-    board: 'Everybody writes on a shared board. ‘Next’ splits the class, and then heals it and shows what was lost.',
+    board:
+      'Everybody adds a thing to a list. ‘Next’ splits the class, heals it, and shows what was lost. Then the sides disagree, and a clock goes wrong.',
     gossip: 'A student starts a rumour, and the class watches it spread.',
     clocks: 'Students pass notes, and the class compares their vector clocks.',
     leader: 'The class elects a leader with Raft, and students pull its plug.',
@@ -38,6 +40,16 @@
       {#each WATCHES as name (name)}<option value={name}>{WATCH_TITLES[name]}</option>{/each}
     </select>
     <p class="dim">{WHAT_HAPPENS[step.watch]}</p>
+    {#if step.watch === 'board'}
+      <label
+        ><span class="small dim">The task, if you want another one</span><input
+          maxlength={MAX_LENGTHS.task}
+          placeholder={DEFAULT_TASK}
+          value={step.task ?? ''}
+          oninput={({ currentTarget: { value } }) => replace({ watch: 'board', ...(value && { task: value }) })}
+        /></label
+      >
+    {/if}
   {:else if 'example' in step}
     <select
       aria-label="Example"

@@ -123,6 +123,7 @@ const CHOICE_TITLES: {
     studentsMayUnplug ? 'lets students unplug each other' : 'stops students unplugging each other',
   boardEdition: () => 'begins a new board',
   hidden: () => 'changes which words are hidden',
+  boardScene: ({ boardScene }) => (boardScene?.wall ? 'keeps the sides apart' : 'next step on the board'),
   fanout: ({ fanout }) => `lets each node tell a rumour to ${fanout}`,
   roundMs: ({ roundMs }) => `lets a rumour take ${span(roundMs)} for a hop`,
   rumourEdition: () => 'makes everybody forget the rumour',

@@ -9,14 +9,8 @@ import { CrdtOffers } from './offers.ts';
  * order, twice, or not at all. README.md has WATCHED-1 to WATCHED-5.
  */
 
-/**
- * An edit that hasn't reached a node after this long counts as blocked by the network. This includes the delay of
- * notes.
- */
-export const KEPT_AWAY_MS: Milliseconds = 1_500;
-
-/** After a split, a node may need several steps to get everything, and all nodes get it within this time. */
-const MERGE_TAKES_MS: Milliseconds = 5_000;
+/** Notes of different nodes overtake each other by no more than this. An edit waits so long for those that it builds on. */
+export const NOTE_DELAY_MS: Milliseconds = 1_500;
 
 /** How many `Holding`s an observer keeps for each node. Beyond this, it forgets the oldest. */
 const MAX_HOLDINGS = 20_000;
@@ -33,18 +27,6 @@ interface NotedEdit {
 interface Holding {
   readonly at: Milliseconds;
   readonly seen: Seen;
-}
-
-/** Nodes that could reach each other, and the edits that they had. */
-export interface Side {
-  readonly nodes: readonly NodeId[];
-  readonly seen: Seen;
-}
-
-export interface BoardMerge {
-  readonly at: Milliseconds;
-  /** At least two, just before they met. Each had edits that another lacked. */
-  readonly sides: readonly Side[];
 }
 
 export class WatchedBoards {
@@ -106,6 +88,16 @@ export class WatchedBoard {
     return this.order.settle(now);
   }
 
+  /** Whether this node has said that it has this board. */
+  hasHeardFrom(node: NodeId): boolean {
+    return this.holdings.has(node);
+  }
+
+  /** True time. */
+  madeAt(edit: Edit): Milliseconds {
+    return this.noted.get(idOf(edit))!.madeAt;
+  }
+
   /** The edits that any of these nodes had by then. */
   seenBy(nodes: readonly NodeId[], time: Milliseconds): Seen {
     const seen = new Map<ReplicaKey, number>();
@@ -120,52 +112,10 @@ export class WatchedBoard {
   /** How many edits most of these nodes have had for a while, but that were never reported to this observer. */
   untold(nodes: readonly NodeId[], time: Milliseconds): number {
     const counts = nodes.map((node) => {
-      const seen = this.seenBy([node], time - KEPT_AWAY_MS);
+      const seen = this.seenBy([node], time - NOTE_DELAY_MS);
       return sizeOf(seen) - [...this.noted.values()].filter(({ edit }) => knows(seen, edit)).length;
     });
     return counts.sort((a, b) => a - b)[(counts.length - 1) >> 1] ?? 0;
-  }
-
-  /** When the latest edit was made that `seen` has and `other` lacks. */
-  latestBeyond(seen: Seen, other: Seen): Milliseconds {
-    let latest = -Infinity;
-    for (const { edit, madeAt } of this.noted.values())
-      if (knows(seen, edit) && !knows(other, edit)) latest = Math.max(latest, madeAt);
-    return latest;
-  }
-
-  /**
-   * The latest time that nodes got edits which had been kept from them, in both directions. It needs no knowledge of
-   * links, so it finds a wall, a pulled plug and a very slow link alike.
-   */
-  lastMerge(time: Milliseconds): BoardMerge | null {
-    const catchUps = [...this.holdings].flatMap(([node, holdings]) =>
-      holdings.flatMap(({ at, seen }, nth) => {
-        // A node that has only just joined lacked edits, but not because the network blocked them.
-        const before = holdings[nth - 1]?.seen;
-        const authors = before && at <= time ? this.authorsKeptAway(before, seen, at) : [];
-        return authors.length > 0 ? [{ node, at, authors, before: before! }] : [];
-      }),
-    );
-    catchUps.sort((a, b) => a.at - b.at);
-    while (catchUps.length > 0) {
-      const first = catchUps.findLastIndex(({ at }, nth) => nth === 0 || at - catchUps[nth - 1]!.at > MERGE_TAKES_MS);
-      const together = catchUps.splice(first);
-      const sides = sidesOf(together);
-      const isBehind = (one: Side, other: Side) =>
-        [...other.seen].some(([key, count]) => count > (one.seen.get(key) ?? 0));
-      const writers = sides.filter((one) => sides.some((other) => isBehind(one, other) && isBehind(other, one)));
-      if (writers.length > 1) return { at: together.at(-1)!.at, sides: writers };
-    }
-    return null;
-  }
-
-  private authorsKeptAway(before: Seen, after: Seen, at: Milliseconds): NodeId[] {
-    return [...after].flatMap(([key, count]) => {
-      const had = before.get(key) ?? 0;
-      const oldest = count > had ? this.noted.get(`${key}/${had + 1}` as EditId) : undefined;
-      return oldest && at - oldest.madeAt > KEPT_AWAY_MS ? oldest.edit.author.node : [];
-    });
   }
 
   private admitWithinLimits(node: NodeId, notedEdit: NotedEdit): boolean {
@@ -180,30 +130,6 @@ export class WatchedBoard {
     this.written.set(node, written);
     return true;
   }
-}
-
-interface CatchUp {
-  readonly node: NodeId;
-  /** Whose edits it got. */
-  readonly authors: readonly NodeId[];
-  readonly before: Seen;
-}
-
-/**
- * Nodes were on the same side of a split if they lacked the edits of the same authors.
- * @param catchUps sorted by time
- */
-function sidesOf(catchUps: readonly CatchUp[]): Side[] {
-  const sides = new Map<string, { nodes: NodeId[]; seen: Map<ReplicaKey, number> }>();
-  for (const node of new Set(catchUps.map((each) => each.node))) {
-    const own = catchUps.filter((each) => each.node === node);
-    const authors = [...new Set(own.flatMap((each) => each.authors))].sort().join();
-    const side = sides.get(authors) ?? { nodes: [], seen: new Map<ReplicaKey, number>() };
-    side.nodes.push(node);
-    mergeSeen(side.seen, own[0]!.before);
-    sides.set(authors, side);
-  }
-  return [...sides.values()];
 }
 
 /**
@@ -225,7 +151,7 @@ class CausalOrder {
   add(notedEdit: NotedEdit): boolean {
     // Nobody can have seen an edit before it was made, whatever they claim.
     const wasSeenBy = ({ edit, madeAt }: NotedEdit) =>
-      knows(edit.seen, notedEdit.edit) && notedEdit.madeAt < madeAt + KEPT_AWAY_MS;
+      knows(edit.seen, notedEdit.edit) && notedEdit.madeAt < madeAt + NOTE_DELAY_MS;
     if (this.placedEarly.some(wasSeenBy)) return false;
     this.waiting.push(notedEdit);
     return true;
@@ -237,7 +163,7 @@ class CausalOrder {
     this.waiting = this.waiting.filter((notedEdit) => {
       const { author, seen } = notedEdit.edit;
       const isReady = [...seen].every(([key, count]) => count - Number(key === keyOf(author)) <= this.countOf(key));
-      if (!isReady && now < notedEdit.madeAt + KEPT_AWAY_MS) return true;
+      if (!isReady && now < notedEdit.madeAt + NOTE_DELAY_MS) return true;
       if (!isReady) this.placedEarly.push(notedEdit);
       this.append(notedEdit.edit);
       return false;

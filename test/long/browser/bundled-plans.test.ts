@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { DEFAULT_TASK, STEPS } from '#src/board-scene/steps.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
 import { COURSE, LESSONS, TOPICS } from '#src/plans/bundled.ts';
 import { type PlanStep, titleOf } from '#src/plans/plan.ts';
@@ -44,9 +45,11 @@ describe('a teacher takes a class to the end with one key', () => {
       await click(teacher, 'Merge');
       await bothShow('The term for it is');
     } else if ('watch' in step) {
-      const title = step.watch === 'board' ? 'The class’s board' : WATCH_TITLES[step.watch];
+      const title = step.watch === 'board' ? DEFAULT_TASK : WATCH_TITLES[step.watch];
       await student.page.getByRole('heading', { name: title }).first().waitFor();
-      if (step.watch === 'board') for (const move of ['Split in two', 'Heal']) await click(teacher, move);
+      if (step.watch !== 'board') return;
+      await teacher.page.getByText(/[1-9] of \d+ ha(s|ve) written/).waitFor();
+      for (const { label } of STEPS.slice(1)) await click(teacher, label);
     } else {
       await student.page.locator('.answers button').first().click();
       await teacher.page.getByText('All have answered.').waitFor();
@@ -87,8 +90,10 @@ test('a learner on a phone takes the whole course', { timeout: 45 * MINUTE_MS },
     await page.getByText(`Step ${index + 1} of`).waitFor();
     if ('puzzle' in step) await page.getByText(await goalOf(step.puzzle)).waitFor();
     if ('lab' in step) await learnLab(page);
-    if ('watch' in step && step.watch === 'board')
-      for (const move of ['Split the class', 'Heal the split']) await press(move);
+    if ('watch' in step && step.watch === 'board') {
+      await page.locator('[data-words]').first().waitFor();
+      for (const { label } of STEPS.slice(1)) await press(label);
+    }
     await press('puzzle' in step ? 'Skip' : /^(Next|Back to the map)/);
   }
   const done = COURSE.steps.filter((step) => !('puzzle' in step)).length;

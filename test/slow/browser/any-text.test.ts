@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
-import { press } from '../../support/tabs/press.ts';
+import { openFreeBoard, press } from '../../support/tabs/press.ts';
 import { story } from '../../support/story.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
@@ -38,7 +38,7 @@ describe('any text on the board is only text', () => {
     [writer, reader] = (await classroom.join(2)) as [Student, Student];
     await fullMesh([writer, reader]);
     await teacher.watches(2);
-    await press(projector, 'Open the board');
+    await openFreeBoard(projector);
     await note(reader).fill('Hello');
     await until(async () => (await note(writer).inputValue()) === 'Hello', { what: 'the first word' });
   });

@@ -1,8 +1,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { KEPT_AWAY_MS } from '#src/services/board/watched.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
-import { press } from '../../support/tabs/press.ts';
+import { openFreeBoard, press } from '../../support/tabs/press.ts';
 import { story } from '../../support/story.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 
@@ -10,6 +9,8 @@ const PATIENT = { timeout: 60_000 };
 
 const note = ({ page }: Student) => page.getByRole('textbox', { name: 'note' });
 const row = (page: Page, engine: string) => page.getByRole('article', { name: engine, exact: true });
+const absence = (page: Page, words: string) =>
+  page.getByRole('table', { name: 'Written while cut off' }).getByRole('row').filter({ hasText: words });
 const struckOut = (within: Locator) => within.locator('del').allTextContents();
 
 async function append(student: Student, text: string): Promise<void> {
@@ -39,14 +40,8 @@ describe('the board as free play, by clicks alone', () => {
 
   const sides = () => projector.getByRole('region', { name: /^Side \d/ });
 
-  /** What counts as a split on the projector lasts a moment. */
-  async function staysApart(): Promise<void> {
-    const since = await first.run(() => Date.now());
-    await first.until('a split that has lasted', (_, end) => Date.now() > end, since + KEPT_AWAY_MS);
-  }
-
-  step('one click puts it on every phone, and what one writes reaches the other and the projector', async () => {
-    await press(projector, 'Open the board');
+  step('two clicks put it on every phone, and what one writes reaches the other and the projector', async () => {
+    await openFreeBoard(projector);
     await projector.getByText('The board is empty.').waitFor();
     await append(first, 'The exam is');
     await expect.poll(() => note(second).inputValue(), PATIENT).toBe('The exam is');
@@ -65,7 +60,6 @@ describe('the board as free play, by clicks alone', () => {
     await append(second, ' hard');
     await sides().getByText('hard').waitFor();
     expect(await sides().filter({ hasText: 'on Monday' }).filter({ hasText: 'hard' }).count()).toBe(0);
-    await staysApart();
   });
 
   step('healed, the projector and the phones show what last write wins lost, and whose it was', async () => {
@@ -75,8 +69,8 @@ describe('the board as free play, by clicks alone', () => {
       expect(await struckOut(row(page, 'Last write wins'))).toEqual([' on Monday']);
       await row(page, 'Our CRDTs').getByText('All kept').waitFor();
     }
-    await projector.getByText('What each side had when they met').waitFor();
-    expect(await sides().count()).toBe(2);
+    await absence(projector, 'on Monday').getByText('Last write wins lost it. The CRDT kept it.').waitFor();
+    await absence(projector, 'hard').getByText('Last write wins kept it.').waitFor();
     // The projector replays the edits, and must get what the nodes have.
     const { note: merged } = await first.run(({ board }) => board.state('crdt'));
     expect(await row(projector, 'Our CRDTs').locator('.parts').textContent()).toBe(merged);
@@ -117,11 +111,11 @@ describe('the board as free play, by clicks alone', () => {
 
   step('that student writes alone, and comes back', async () => {
     await append(second, 'Alone');
-    await sides().getByText('Alone').waitFor();
+    await absence(projector, 'Alone').getByText('Not merged yet.').waitFor();
     await append(first, 'Here');
     await sides().getByText('Here').waitFor();
-    await staysApart();
     await press(second.page, 'Plug me in');
+    await absence(projector, 'Alone').getByText('Last write wins lost it.').waitFor();
     await expect.poll(() => struckOut(row(projector, 'Last write wins')), PATIENT).toEqual(['Alone']);
   });
 

@@ -5,7 +5,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { ALL_FIVE_STEPS, COUNTER_AND_SET, fileOf, withFunctions, WRONG } from '../../support/student-code/crdts.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
-import { press } from '../../support/tabs/press.ts';
+import { openFreeBoard, press } from '../../support/tabs/press.ts';
 import { story } from '../../support/story.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { tempFolder } from '../../support/temp-folder.ts';
@@ -30,7 +30,7 @@ describe('a student builds a CRDT, and the class’s edits go through it', () =>
     await fullMesh([author, other]);
     await teacher.watches(2);
     title = `${(await author.call('self')).name}’s CRDT`;
-    await press(projector, 'Open the board');
+    await openFreeBoard(projector);
   });
   afterAll(() => classroom?.close());
 

@@ -2,7 +2,7 @@ import type { BrowserContext, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { Phone } from '../../support/phones/phone.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
-import { press } from '../../support/tabs/press.ts';
+import { openFreeBoard } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 
 /** No old browser takes part: a current Chromium has things taken away from its pages, though not from their workers. */
@@ -47,7 +47,7 @@ beforeAll(async () => {
   classroom = await Classroom.open({ isInsecure: true });
   teacher = await Teacher.of(classroom);
   await classroom.join(1);
-  await press(teacher.page, 'Open the board');
+  await openFreeBoard(teacher.page);
 });
 afterAll(() => classroom?.close());
 

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { DEFAULT_TASK, STEPS } from '#src/board-scene/steps.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { lessonOf } from '../../support/tabs/played-lab.ts';
 import { story } from '../../support/story.ts';
@@ -183,16 +184,18 @@ steps:
     expect(await lessonOf(teacher)).toMatchObject({ name: 'two-generals', phase: 'result' });
   });
 
-  step('the same key splits the board, heals it, and ends the plan', async () => {
+  step('the same key goes through the board’s scene, and ends the plan', async () => {
     await click(teacher, 'Board');
-    await student.page.getByRole('heading', { name: 'The class’s board' }).waitFor();
+    await student.page.getByRole('heading', { name: DEFAULT_TASK }).waitFor();
+    await teacher.page.getByText(/[1-9] of \d ha(s|ve) written/).waitFor();
     await click(teacher, 'Split in two');
     await student.page.getByText(/You only reach/).waitFor();
-    await click(teacher, 'Heal');
-    await student.until('both sides’ words', async (net) => {
-      const board = JSON.stringify(await net.board.state('crdt'));
-      return board.includes('The exam is on Monday') && board.includes('Bring a pencil');
-    });
+    // The plan tells the simulated students to write.
+    for (const name of ['Blue side', 'Pink side'])
+      await teacher.page.getByRole('group', { name }).getByRole('listitem').first().waitFor();
+    for (const label of ['What will be left?', 'Heal']) await click(teacher, label);
+    await student.page.getByText('Last write wins kept one list.').waitFor();
+    for (const { label } of STEPS.slice(4)) await click(teacher, label);
     await click(teacher, 'Finish');
     await student.page.getByRole('heading', { name: 'My clocks' }).waitFor();
     await teacher.page.getByText('is over.').waitFor();

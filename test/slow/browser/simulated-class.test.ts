@@ -31,9 +31,11 @@ describe('a teacher tries it alone, by clicks', () => {
     await until(async () => isLinked(await teacher.observe(), CLASS), { what: 'a linked class' });
   });
 
-  step('after ‘Open the board’, ‘Split in two’ and ‘Heal’, last write wins has lost what the CRDT keeps', async () => {
+  step('on the free board, after ‘Split in two’ and ‘Heal’, last write wins has lost what the CRDT keeps', async () => {
     const [reader] = classmates as [Student];
     await press(page, 'Open the board');
+    await page.getByText(`${CLASS} of ${CLASS} have written`).waitFor();
+    await press(page, 'Free board');
     await allHaveWritten(reader, CLASS);
     const before = await sentencesOn(reader, 'crdt');
     await press(page, 'Split in two');

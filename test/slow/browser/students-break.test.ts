@@ -144,7 +144,7 @@ describe('students break the network', () => {
     await seen(ada.page, `${await nameOf(ben)} has pulled your plug. It goes back in by itself.`);
     for (const view of ['Board', 'Picture']) {
       await projector.getByRole('group', { name: 'What the stage shows' }).getByRole('button', { name: view }).click();
-      await projector.getByRole('button', { name: view === 'Board' ? 'Split in two' : 'Heal all' }).waitFor();
+      await projector.getByRole('button', { name: view === 'Board' ? 'Next: Split in two' : 'Heal all' }).waitFor();
       await seen(projector, `${await nameOf(ben)} unplugged ${await nameOf(ada)}`);
     }
     await press(projector, 'Heal all');

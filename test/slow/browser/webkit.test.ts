@@ -9,7 +9,7 @@ import { REPOSITORY } from '../../support/repository.ts';
 import { story } from '../../support/story.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { lessonOf } from '../../support/tabs/played-lab.ts';
-import { press } from '../../support/tabs/press.ts';
+import { openFreeBoard, press } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 
@@ -124,7 +124,7 @@ describe.skipIf(excuse !== null)(`WebKit, over plain http${excuse ? ` (skipped: 
     });
 
     step('it writes on the board, and reads what a classmate writes', async () => {
-      await press(teacher.page, 'Open the board');
+      await openFreeBoard(teacher.page);
       await webkit.type('textarea', 'Hello from WebKit');
       await teacher.page.getByText('Hello from WebKit').first().waitFor(PATIENT);
       const note = classmate.page.getByRole('textbox', { name: 'note' });

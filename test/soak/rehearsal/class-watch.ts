@@ -103,6 +103,8 @@ async function readTeachersPage(fetched: WeakSet<TraceEvent>) {
   for (const event of news) fetched.add(event);
   const [, answered = 0, of = 0] = document.querySelector('p.count')?.textContent?.match(/(\d+)\s+of (\d+)/) ?? [];
   const isBusy = document.querySelector('[aria-label="The plan"] [aria-busy="true"]') !== null;
-  const isFreePlay = lesson === null && choices.watching !== null;
+  const { boardScene, watching } = choices;
+  const showsResult = watching === 'board' && boardScene !== null && boardScene.step > 0 && boardScene.wall === null;
+  const isFreePlay = lesson === null && watching !== null && !showsResult;
   return { at, next, lesson, nodes, news, isBusy, isFreePlay, missingAnswers: Number(of) - Number(answered) };
 }

@@ -123,6 +123,14 @@ export class PhoneStudent {
     const area = page.locator('.board textarea:visible').first();
     const send = page.getByRole('button', { name: /^(Start a rumour|Send the note)$/, disabled: false });
     if (now !== null && now !== this.#lastScene) {
+      const add = page.locator('form:has(#thing)').getByRole('button', { name: 'Add', disabled: false });
+      const offers = await page.locator('.own .answers button:enabled').all();
+      if (offers.length > 0 || (await add.isVisible())) {
+        this.#lastScene = now;
+        if (offers.length === 0) return this.#addThing(add);
+        const offer = this.#oneOf(offers);
+        return this.#tap(offer, await offer.innerText());
+      }
       const mayWrite = await area.isVisible();
       if (mayWrite || (await send.isVisible())) {
         this.#lastScene = now;
@@ -162,6 +170,16 @@ export class PhoneStudent {
     }
     const lost = () => `typed ‘${words.join(' ')}’, and ‘${[...missing].join('’, ‘')}’ didn’t reach the board whole.`;
     await counts(areAllSeen, lost).finally(() => this.phone.commit());
+  }
+
+  /** In the board's scene. The last word is still being composed when the finger comes down on ‘Add’. */
+  async #addThing(add: Locator): Promise<void> {
+    const thing = WORDS[this.kind][this.#sentences++ % WORDS[this.kind].length]!;
+    await this.#tap(this.phone.page.locator('#thing'), 'the input');
+    await this.#type(thing);
+    await this.#tap(add, 'Add');
+    await this.phone.commit();
+    await counts(async () => (await this.#wordsOnBoard()).includes(thing), `added ‘${thing}’, and the list lacks it.`);
   }
 
   async #addSnack(form: Locator): Promise<void> {

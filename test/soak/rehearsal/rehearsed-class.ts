@@ -8,7 +8,7 @@ import { type Classroom, Student } from '../../support/tabs/classroom.ts';
 import { press } from '../../support/tabs/press.ts';
 import { ROUND_MS } from '../../support/tabs/taught-plan.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
-import { shoot } from './camera.ts';
+import { shoot } from '../../support/tabs/camera.ts';
 import { ClassWatch, type Glance } from './class-watch.ts';
 import { type Naps, PHONE_KINDS, PhoneStudent } from './phone-student.ts';
 import { inSeconds, type Report, StepReport } from './report.ts';
@@ -73,8 +73,6 @@ export class RehearsedClass {
   readonly #steps = [new StepReport(0, 'The class arrives')];
   readonly #ending = new AbortController();
   #latest: Glance | null = null;
-  /** The last step in which the teacher has healed a split. */
-  #healedStep: number | null = null;
 
   private constructor(teacher: Teacher, teachersErrors: string[], students: readonly PhoneStudent[], pace: Pace) {
     this.teacher = teacher;
@@ -147,10 +145,9 @@ export class RehearsedClass {
     return student.attend(surroundings, this.#pace, this.#ending.signal);
   }
 
-  /** After a heal, the class reads what has become of its words. */
   get #isTimeToWrite(): boolean {
-    const { at, isFreePlay, lesson } = this.#now;
-    return isFreePlay ? at !== this.#healedStep : lesson?.phase === 'play';
+    const { isFreePlay, lesson } = this.#now;
+    return isFreePlay || lesson?.phase === 'play';
   }
 
   async #keepWatching(): Promise<never> {
@@ -233,7 +230,6 @@ export class RehearsedClass {
   async #moveOn(from: Glance, act = () => this.#pressKey()): Promise<void> {
     const hasMoved = () => sceneOf(this.#now) !== sceneOf(from);
     while (!hasMoved()) {
-      if (from.next === 'Heal') this.#healedStep = from.at;
       await act();
       await this.#waitUntil(hasMoved, KEY_COUNTS_WITHIN_MS);
       await this.#waitUntil(() => !this.#now.isBusy, Infinity);

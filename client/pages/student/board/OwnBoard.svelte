@@ -1,17 +1,20 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import type { LessonView } from '../../../session/student/snapshot/lesson-view.ts';
+  import type { StudentActions, StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
   import type { StudentNode } from '../../../session/student/student-node.ts';
   import Button from '../../../ui/Button.svelte';
   import { BoardSession } from './board-session.svelte.ts';
   import BoardView from './BoardView.svelte';
   import LabBoard from './LabBoard.svelte';
   import OfferCrdt from './OfferCrdt.svelte';
+  import OwnScene from './scene/OwnScene.svelte';
 
   /** The board on a student's page. Its node keeps the board while this isn't shown. */
-  const props: { studentNode: StudentNode; lesson: LessonView | null } = $props();
+  const props: { studentNode: StudentNode; snapshot: StudentSnapshot; actions: StudentActions } = $props();
   const session = untrack(() => new BoardSession(props.studentNode));
   const { state: board } = $derived(session);
+  const { snapshot, actions } = $derived(props);
+  const { lesson, scene } = $derived(snapshot);
 
   onMount(() => {
     session.start();
@@ -19,11 +22,15 @@
   });
 </script>
 
-{#if board.at === 'open' && props.lesson?.focus}
-  <LabBoard view={board} actions={session} lesson={props.lesson} />
+{#if scene}
+  {@const view = board.at === 'open' && board.edition === scene.edition ? board : null}
+  <OwnScene {scene} hidden={(snapshot, props.studentNode.choices.hidden)} {snapshot} {actions} {view} board={session} />
+{:else if board.at === 'open' && lesson?.focus}
+  <LabBoard view={board} actions={session} {lesson} />
 {:else if board.at === 'open'}
   <BoardView view={board} actions={session}><OfferCrdt studentNode={props.studentNode} /></BoardView>
-{:else}
+{/if}
+{#if board.at !== 'open'}
   <div class="stack">
     {#if board.at === 'fetching'}
       <p role="status">Fetching the board…</p>

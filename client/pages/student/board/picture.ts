@@ -1,3 +1,4 @@
+import { isSceneKey } from '#src/board-scene/edits.ts';
 import type { Comparer } from '#src/merge/comparison/comparison.ts';
 import type { BoardValue, EngineName } from '#src/merge/engine.ts';
 import {
@@ -110,7 +111,7 @@ export function shownFieldIds(records: readonly EditRecord[]): ReadonlySet<strin
   for (const { edit } of records) {
     if (shown.size === USUAL_IDS.size + MAX_FIELDS_SHOWN) break;
     const count = added.get(edit.author.node) ?? 0;
-    if (count === MAX_FIELDS_PER_AUTHOR || shown.has(fieldOf(edit.action))) continue;
+    if (count === MAX_FIELDS_PER_AUTHOR || shown.has(fieldOf(edit.action)) || isSceneKey(edit.action.key)) continue;
     added.set(edit.author.node, count + 1);
     shown.add(fieldOf(edit.action));
   }
@@ -120,7 +121,7 @@ export function shownFieldIds(records: readonly EditRecord[]): ReadonlySet<strin
 /** The usual fields first, also if they're empty, and then the others by kind and by name. */
 export function fieldsOf(board: BoardValue, shownIds: ReadonlySet<string>): Pick<OpenBoard, 'fields' | 'hiddenFields'> {
   const others = KINDS.flatMap((kind) => Array.from(board[kind].keys(), (key) => ({ kind, key }))).filter(
-    (field) => !USUAL_IDS.has(fieldId(field)),
+    (field) => !USUAL_IDS.has(fieldId(field)) && !isSceneKey(field.key),
   );
   const shown = others.filter((field) => shownIds.has(fieldId(field)));
   const fields = [...USUAL_FIELDS, ...shown].map(({ kind, key }) =>

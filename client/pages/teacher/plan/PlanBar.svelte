@@ -2,6 +2,7 @@
   import { titleOf } from '#src/plans/plan.ts';
   import type { PlanActions, PlanView } from '../../../session/teacher/plan/plan-view.ts';
   import Button from '../../../ui/Button.svelte';
+  import { clickerKey } from '../../../ui/dom/clicker.ts';
   import { shortcut } from '../../../ui/dom/shortcut.ts';
 
   /** The bar below the stage while a plan is taught. It shows the current step, and has the button that moves on. */
@@ -55,17 +56,11 @@
     if (!isBusy) problem = await actions.back();
   }
 
-  /**
-   * Presentation clickers send arrows, or Page Up and Down. The page keys also work if a switch or a list has the
-   * focus.
-   */
   function onkeydown(event: KeyboardEvent): void {
-    const isPageKey = event.key === 'PageDown' || event.key === 'PageUp';
-    const isInText = event.target instanceof Element && event.target.closest('textarea, dialog') !== null;
-    const key = isPageKey && !isInText && !event.repeat && !event.ctrlKey ? event.key : shortcut(event);
-    if (key === 'PageDown' || key === 'ArrowRight') void goOn();
-    else if (key === 'PageUp' || key === 'ArrowLeft') void goBack();
-    else if (key === 'n') showsNotes = !showsNotes;
+    const clicked = clickerKey(event);
+    if (clicked === 'next') void goOn();
+    else if (clicked === 'back') void goBack();
+    else if (shortcut(event) === 'n') showsNotes = !showsNotes;
     else return;
     event.preventDefault();
   }

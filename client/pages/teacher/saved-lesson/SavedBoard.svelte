@@ -18,7 +18,7 @@
   import { replay } from '#src/merge/comparison/replay.ts';
   import type { ClassSnapshot } from '../../../session/observing/class-view.svelte.ts';
   import { classAuthors } from '../../../views/board/authors.ts';
-  import { boardsOf } from '../../../views/board/class-board.ts';
+  import { boardsOf } from '../../../session/observing/class-boards.ts';
   import Results from '../../../views/board/comparison/Results.svelte';
   import { compareRound, editsOfTeam, roundReplay, withPlainOpening } from '../../../views/board/round-board.ts';
 

@@ -18,6 +18,7 @@ import { loadAutomerge } from '../../../platform/wasm/load-automerge.ts';
 import { CannotRunHere } from '../../../platform/wasm/load-once.ts';
 import { coalesced, type Timers } from '../../../platform/time/timers.ts';
 import { trueTime } from '../../../platform/time/true-time.ts';
+import { runInSlices } from '../../slices.ts';
 import { trackAuthorClocks, offsetsOf } from './clock-notes.ts';
 import { offeredCrdt } from './crdt-offer.ts';
 
@@ -117,7 +118,7 @@ function deferred(): { readonly promise: Promise<void>; readonly resolve: () => 
   return { promise, resolve };
 }
 
-/** Well below `KEPT_AWAY_MS`, so that an observer never mistakes a late report for a late edit. */
+/** Often enough for the projector to follow the class's typing. */
 export const REPORT_EDITS_EVERY_MS: Milliseconds = 400;
 
 /** Tells observers which edits this node has. Returns a function to call when a teacher's page begins to watch. */
@@ -165,23 +166,10 @@ type LedgerViews = { [engine: string]: LedgerView };
 /** With more edits than this, `ledger()` works in slices, and returns a promise. */
 const MAX_EDITS_AT_ONCE = 500;
 
-/** After this long, the tab's other tasks get their turn. */
-const SLICE_MS: Milliseconds = 15;
-
 function runToEnd<Result>(steps: Generator<void, Result>): Result {
   for (;;) {
     const step = steps.next();
     if (step.done) return step.value;
-  }
-}
-
-async function runInSlices<Result>(steps: Generator<void, Result>): Promise<Result> {
-  for (;;) {
-    await new Promise((resume) => setTimeout(resume));
-    for (const until = performance.now() + SLICE_MS; performance.now() < until;) {
-      const step = steps.next();
-      if (step.done) return step.value;
-    }
   }
 }
 

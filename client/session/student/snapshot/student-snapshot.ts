@@ -1,3 +1,4 @@
+import type { BoardScene } from '#src/room/board-scene.ts';
 import type { Exercise, Watch } from '#src/room/choices.ts';
 import type { KnownRumour } from '#src/services/epidemic/epidemic.ts';
 import type { Note } from '#src/services/notes/notes.ts';
@@ -90,6 +91,8 @@ export interface StudentSnapshot {
   readonly watching: Watch | null;
   /** The puzzle or example on the phones. An open lab hides the exercise, and the exercise hides the demonstration. */
   readonly exercise: Exercise | null;
+  /** Null unless the class is in the board's scene. */
+  readonly scene: BoardScene | null;
   readonly rumour: KnownRumour | null;
 }
 

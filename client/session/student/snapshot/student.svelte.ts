@@ -2,6 +2,7 @@
 // it.
 
 import type { Cancel } from '#src/runtime/host.ts';
+import { shownScene } from '#src/room/board-scene.ts';
 import { cleanName, problemWithName } from '#src/room/identity/names.ts';
 import { mayPull } from '#src/room/plugs/pulled-plugs.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
@@ -209,6 +210,7 @@ export class StudentSession implements StudentActions {
       lesson: studentNode.lesson?.view() ?? null,
       watching: studentNode.choices.watching,
       exercise: studentNode.choices.exercise,
+      scene: shownScene(studentNode.choices),
       rumour: studentNode.rumour,
       diskProblem: disk.state === 'none' ? disk.trouble : null,
     };

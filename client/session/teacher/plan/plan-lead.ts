@@ -1,12 +1,12 @@
+import { DEFAULT_TASK, nextLabel } from '#src/board-scene/steps.ts';
 import { checkedPlan, PlanProblem } from '#src/plans/check.ts';
 import { kindOf, type PlanStep, titleOf } from '#src/plans/plan.ts';
 import type { Exercise, SomeChoices } from '#src/room/choices.ts';
 import type { NetworkChange } from '#src/room/room-state.ts';
 import type { Lesson } from '#src/room/lesson/lesson.ts';
 import type { PlanView } from './plan-view.ts';
-import { halves } from '../halves.ts';
 import { LessonLead } from '../lesson/lesson-lead.ts';
-import { simulatedEdits } from '../simulated-edits.ts';
+import { SceneLead } from '../scene/scene-lead.ts';
 import type { TaughtRoom } from '../taught-room.ts';
 import { loadTaughtPlan, notBegun, saveTaughtPlan, TAUGHT_PLANS_KEY, type TaughtPlan } from './taught-plans.ts';
 
@@ -26,6 +26,7 @@ type Move = NonNullable<PlanView['next']> & { readonly make: () => Promise<void>
 export class PlanLead {
   readonly #room: TaughtRoom;
   readonly #lead: Lead;
+  readonly #scene: SceneLead;
   readonly #changed: () => void;
   #taught: TaughtPlan | null;
   #isStored = true;
@@ -33,9 +34,10 @@ export class PlanLead {
   #lastMove: Promise<unknown> = Promise.resolve();
   #movesInProgress = 0;
 
-  constructor(room: TaughtRoom, lead: Lead, changed: () => void) {
+  constructor(room: TaughtRoom, lead: Lead, scene: SceneLead, changed: () => void) {
     this.#room = room;
     this.#lead = lead;
+    this.#scene = scene;
     this.#changed = changed;
     this.#taught = room.keepsRecords ? loadTaughtPlan(room.code) : null;
   }
@@ -64,6 +66,10 @@ export class PlanLead {
     this.#taught = loadTaughtPlan(this.#room.code);
     this.#changed();
   };
+
+  get isTeaching(): boolean {
+    return this.#taught !== null;
+  }
 
   view(): PlanView | null {
     if (this.#taught === null) return null;
@@ -99,15 +105,17 @@ export class PlanLead {
     this.#remember({ ...before, plan, at: nearest ?? Math.min(before.at, plan.steps.length) - 1 });
   }
 
-  /** Without a plan, it only moves the open lab on. */
+  /** Without a plan, it only moves the open lab or the board on. */
   next(): Promise<void> {
-    if (this.#taught === null) return this.#lead.next();
+    const isOnBoard = this.#openLesson === null && this.#room.observer.network.choices.watching === 'board';
+    if (this.#taught === null) return isOnBoard ? this.#scene.next() : this.#lead.next();
     return this.#enqueueMove(async (taught) => this.#nextMove(taught)?.make());
   }
 
   back(): Promise<void> {
     return this.#enqueueMove(async (taught) => {
       if ((this.#openLesson?.phase ?? 'ask') !== 'ask') await this.#lead.back();
+      else if ((this.#scene.shown?.step ?? 0) > 0) await this.#scene.back();
       else if (taught.at >= 0) await this.#enter(taught, taught.at - 1);
     });
   }
@@ -138,7 +146,7 @@ export class PlanLead {
   #nextMove(taught: TaughtPlan): Move | null {
     const { plan, at } = taught;
     const lesson = this.#openLesson;
-    const withinStep = at < 0 ? null : lesson ? this.#moveInLab(lesson) : this.#moveOutsideLabs(taught);
+    const withinStep = at < 0 ? null : lesson ? this.#moveInLab(lesson) : this.#moveOutsideLabs();
     if (withinStep !== null || at >= plan.steps.length) return withinStep;
     return { kind: 'step', label: announcementOf(plan.steps[at + 1]), make: () => this.#enter(taught, at + 1) };
   }
@@ -156,67 +164,49 @@ export class PlanLead {
     return { kind: 'end early', label: 'End it now', make };
   }
 
-  #moveOutsideLabs(taught: TaughtPlan): Move | null {
-    const { rules, choices } = this.#room.observer.network;
-    const { exercise, watching } = choices;
+  #moveOutsideLabs(): Move | null {
+    const { exercise } = this.#room.observer.network.choices;
     if (exercise?.kind === 'example')
       return {
         kind: 'merge',
         label: 'Merge',
         make: () => this.#choose({ exercise: { ...exercise, kind: 'merged example' } }),
       };
-    if (exercise !== null || watching !== 'board' || taught.hasMerged) return null;
-    if (rules.length > 0) return { kind: 'heal', label: 'Heal', make: () => this.#healBoard(taught) };
-    return this.#room.observer.nodes().length < 2
-      ? null
-      : { kind: 'split', label: 'Split in two', make: () => this.#split() };
-  }
-
-  /** Unless they write by themselves, a simulated student on each side is told to, so that there's something to merge. */
-  async #split(): Promise<void> {
-    const nodes = this.#room.observer.nodes();
-    const sides = halves(nodes);
-    await this.#change({ do: 'partition', groups: sides.map((side) => side.map(({ id }) => id)), style: 'cut' });
-    if (this.#room.classmates.settings.alive) return;
-    const writers = sides.flatMap((side) => side.find(({ isClassmate }) => isClassmate) ?? []);
-    for (const [nth, { id }] of writers.entries())
-      await this.#room.commands.order({ do: 'edit', id, actions: simulatedEdits(nth) });
-  }
-
-  async #healBoard(taught: TaughtPlan): Promise<void> {
-    await this.#change({ do: 'heal' });
-    this.#remember({ ...taught, hasMerged: true });
+    const label = this.#scene.shown && nextLabel(this.#scene.shown);
+    return label === null ? null : { kind: 'scene', label, make: () => this.#scene.next() };
   }
 
   /**
    * Opens a step. If that fails, the plan stays where it was. Before the first step and after the last, nothing is
    * shown.
    */
-  async #enter({ plan, at, hasMerged }: TaughtPlan, index: number): Promise<void> {
+  async #enter({ plan, at }: TaughtPlan, index: number): Promise<void> {
     // The intention is stored first, as in a write-ahead log, so that a reload can't leave the plan behind the class.
-    this.#remember({ plan, at, hasMerged, entering: index });
+    this.#remember({ plan, at, entering: index });
     try {
-      await this.#open(plan.steps[index], plan.steps[at]);
+      await this.#open(plan.steps[index], plan.steps[at], index < at);
     } catch (error) {
       // A reload also makes the step fail, by closing the socket. But then the page doesn't live to its next timer.
       await new Promise<void>((resolve) => this.#room.observer.roomConnection.timers.after(0, resolve));
-      this.#remember({ plan, at, hasMerged });
+      this.#remember({ plan, at });
       throw error;
     }
-    this.#remember({ plan, at: index, hasMerged: false });
+    this.#remember({ plan, at: index });
     // Clears the demonstration and the exercise. The lab hides them, but they would be back if the teacher closed it.
     const { watching, exercise } = this.#room.observer.network.choices;
     if (this.#openLesson && (watching || exercise)) await this.#choose({ watching: null, exercise: null });
   }
 
-  async #open(step: PlanStep | undefined, left: PlanStep | undefined): Promise<void> {
+  async #open(step: PlanStep | undefined, left: PlanStep | undefined, isBack: boolean): Promise<void> {
     // A wall from free play would spoil the next lab.
     if (left && 'watch' in left) await this.#change({ do: 'heal' });
     if (step && 'lab' in step) await this.#lead.begin(step.lab, step.settings);
     else if (step && 'question' in step) await this.#lead.ask(step);
     else {
-      await this.#choose({ watching: step && 'watch' in step ? step.watch : null, exercise: exerciseOf(step) });
-      await this.#lead.close(step && 'watch' in step ? MIN_NODES_FOR_FREE_PLAY : 0);
+      const watched = step && 'watch' in step ? step : null;
+      if (watched?.watch === 'board') await this.#scene.open({ task: watched.task ?? DEFAULT_TASK, isBack });
+      else await this.#choose({ watching: watched?.watch ?? null, exercise: exerciseOf(step) });
+      await this.#lead.close(watched ? MIN_NODES_FOR_FREE_PLAY : 0);
     }
   }
 
@@ -238,15 +228,18 @@ export class PlanLead {
 
 export interface Leads {
   readonly lesson: LessonLead;
+  readonly scene: SceneLead;
   readonly plan: PlanLead;
 }
 
 export function startLeads(room: TaughtRoom, changed: () => void): Leads {
   const lesson = new LessonLead(room, changed);
-  const plan = new PlanLead(room, lesson, changed);
+  const scene = new SceneLead(room, changed, () => plan.isTeaching);
+  const plan: PlanLead = new PlanLead(room, lesson, scene, changed);
   lesson.start();
+  scene.start();
   plan.start();
-  return { lesson, plan };
+  return { lesson, scene, plan };
 }
 
 /** The label of ‘Next’ for a step. The class may read it, so it gives no question away. */

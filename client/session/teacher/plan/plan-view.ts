@@ -8,8 +8,7 @@ export interface PlanView {
   readonly at: number;
   /** What ‘Next’ will do. Null once the plan is over. */
   readonly next: {
-    readonly kind:
-      'step' | 'answers' | 'play' | 'stop waiting' | 'end early' | 'start over' | 'split' | 'heal' | 'merge';
+    readonly kind: 'step' | 'answers' | 'play' | 'stop waiting' | 'end early' | 'start over' | 'scene' | 'merge';
     readonly label: string;
   } | null;
   /** The last move hasn't been completed yet. */

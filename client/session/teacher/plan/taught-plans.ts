@@ -11,8 +11,6 @@ export interface TaughtPlan {
   readonly at: number;
   /** The index of the step that is being opened, if one is. */
   readonly entering?: number;
-  /** On the board: whether the class has been split and healed. */
-  readonly hasMerged: boolean;
 }
 
 export const TAUGHT_PLANS_KEY = 'netsplit.taught-plans';
@@ -22,7 +20,7 @@ const MAX_ROOMS = 10;
 
 type Entry = readonly [room: RoomCode, taught: TaughtPlan];
 
-export const notBegun = (plan: Plan): TaughtPlan => ({ plan, at: -1, hasMerged: false });
+export const notBegun = (plan: Plan): TaughtPlan => ({ plan, at: -1 });
 
 export function loadTaughtPlan(room: RoomCode): TaughtPlan | null {
   return entries().find(([code]) => code === room)?.[1] ?? null;

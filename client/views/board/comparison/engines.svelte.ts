@@ -3,35 +3,7 @@ import type { EngineName } from '#src/merge/engine.ts';
 import type { EngineFactory } from '#src/merge/engines.ts';
 import { LIGHT_ENGINES, type WebAssemblyEngine } from '#src/merge/light-engines.ts';
 import type { DownloadProgress } from '../../../platform/wasm/fetch-bytes.ts';
-import type { Timers } from '../../../platform/time/timers.ts';
-
-const PAGE_TIMERS: Pick<Timers, 'after'> = {
-  after(ms, act) {
-    const timer = setTimeout(act, ms);
-    return () => clearTimeout(timer);
-  },
-};
-
-const LOADERS: {
-  readonly [Name in WebAssemblyEngine]: (onProgress: (fetched: DownloadProgress) => void) => Promise<EngineFactory>;
-} = {
-  async automerge(onProgress) {
-    const [{ loadAutomerge }, { AutomergeEngine }] = await Promise.all([
-      import('../../../platform/wasm/load-automerge.ts'),
-      import('#src/merge/automerge/automerge-engine.ts'),
-    ]);
-    const library = await loadAutomerge(PAGE_TIMERS, onProgress);
-    return (world) => new AutomergeEngine(world, library);
-  },
-  async loro(onProgress) {
-    const [{ loadLoro }, { LoroEngine }] = await Promise.all([
-      import('../../../platform/wasm/load-loro.ts'),
-      import('#src/merge/loro/loro-engine.ts'),
-    ]);
-    const library = await loadLoro(PAGE_TIMERS, onProgress);
-    return (world) => new LoroEngine(world, library);
-  },
-};
+import { loadEngine } from '../../../session/load-engine.ts';
 
 /** `share`: of the download, from 0 to 1. */
 export type MissingEngine = { readonly share: number } | { readonly failed: string };
@@ -58,7 +30,7 @@ export class PageEngines {
     try {
       const onProgress = ({ received, total }: DownloadProgress) =>
         void this.#missing.set(name, { share: received / total });
-      const factory = await LOADERS[name as WebAssemblyEngine](onProgress);
+      const factory = await loadEngine(name as WebAssemblyEngine, onProgress);
       this.#ready.set(name, factory);
       return factory;
     } catch (error) {

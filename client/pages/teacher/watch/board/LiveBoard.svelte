@@ -84,6 +84,11 @@
           onconfirm={() => void choose({ boardEdition: boardEdition + 1 })}
         />
       {/if}
+      {#if !isInLab && watching === 'board'}
+        <Button disabled={offline} onclick={async () => (networkTools.problem = await actions.scene.open())}
+          >The task</Button
+        >
+      {/if}
       <OnPhones name="board" {teacher} />
       <UnplugSwitch {snapshot} {actions} />
     {/if}
@@ -98,7 +103,7 @@
   </div>
   {#if networkTools.problem}<p class="alarm" role="alert">{networkTools.problem}</p>{/if}
   {#if example === ''}
-    <ClassBoard {classSnapshot} edition={boardEdition} {hint} />
+    <ClassBoard {classSnapshot} edition={boardEdition} {hint} hidden={snapshot.network.choices.hidden} />
   {:else}
     <ProjectedExample name={example} onnext={(next) => (example = next)} />
   {/if}

@@ -33,6 +33,7 @@ class Class {
       watching: null,
       question: null,
       boardEdition: null,
+      scene: null,
       isSplit: false,
       rumour: null,
       leader: null,
@@ -152,6 +153,17 @@ describe('ALIVE-3 a question', () => {
     students.run(1_000);
     expect(students.run(MINUTE_MS, { question: null })).toEqual([]);
   });
+});
+
+test('ALIVE-4 in the board’s scene, each does once what a step offers, and no two add the same thing', () => {
+  const students = new Class(28, { watching: 'board' });
+  const added: string[] = [];
+  const add = (item: string) => [{ do: 'insert', key: 'things', position: added.push(item), item } as const];
+  for (const moment of ['together', 'split', 'clock']) {
+    const offers = () => ({ add, guess: null, disagree: null, lead: null });
+    expect(seatsOf(only('insert', students.run(MINUTE_MS, { scene: { moment, offers } })))).toHaveLength(28);
+  }
+  expect([added.length, new Set(added).size]).toEqual([3 * 28, 3 * 28]);
 });
 
 describe('ALIVE-4 on the board', () => {

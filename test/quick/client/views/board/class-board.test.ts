@@ -1,39 +1,83 @@
-import { expect, test } from 'vitest';
-import { boardPhaseOf } from '#client/views/board/class-board.ts';
+import { describe, expect, test } from 'vitest';
 import type { Scene } from '#client/session/observing/scene.ts';
+import { absencesOf, hasMet, sidesNow } from '#client/views/board/class-board.ts';
+import type { ActiveFaults } from '#src/trace/event.ts';
 import { plus } from '../../../../support/merge/actions.ts';
 import { NotingClass } from '../../../../support/simulated/noting-class.ts';
 
-/** What the projector shows now, if links are open within these groups of ranks. */
-function shown(mesh: NotingClass, ...groups: number[][]) {
-  const links = groups.flatMap((group) =>
-    group
-      .slice(1)
-      .map((rank) => ({ a: mesh.id(group[0]!), b: mesh.id(rank), fromA: 'open', fromB: 'open', aToB: {}, bToA: {} })),
-  );
-  const nodes = mesh.ranks.map((rank) => ({ id: mesh.id(rank), state: 'joined' }));
-  const act = boardPhaseOf(mesh.watched().edition(0), { at: mesh.time.now(), nodes, links } as unknown as Scene);
-  return [
-    act.kind,
-    ...(act.kind === 'together' ? [] : act.sides.map((side) => side.nodes.map((id) => mesh.rankOf(id)))),
-  ];
+/** A class whose nodes report the faults that the test says. */
+class FaultyClass extends NotingClass {
+  readonly #faults: { readonly rank: number; readonly at: number; readonly faults: ActiveFaults }[] = [];
+
+  report(rank: number, { cut = [] as number[], unplugged = false }): void {
+    const links = cut.map((other) => ({ to: this.id(other), rule: { cut: true } }));
+    this.#faults.push({ rank, at: this.time.now(), faults: { links, node: unplugged ? { unplugged } : {} } });
+  }
+
+  sides({ cuts = [] as number[][], unplugged = [] as number[] } = {}) {
+    const links = cuts.map(([a, b]) => ({ a: this.id(a!), b: this.id(b!), aToB: { cut: true }, bToA: { cut: true } }));
+    const nodes = this.ranks.map((rank) => ({
+      id: this.id(rank),
+      state: 'joined',
+      plugged: !unplugged.includes(rank),
+    }));
+    return sidesNow(this.watched().edition(0), { at: this.time.now(), nodes, links } as unknown as Scene);
+  }
+
+  absences() {
+    const board = this.watched().edition(0);
+    const faultsAt = (node: string, time: number) =>
+      this.#faults.findLast(({ rank, at }) => this.id(rank) === node && at <= time)?.faults ?? { links: [], node: {} };
+    return absencesOf(board, board.edits(this.time.now()), { faultsAt }, this.ranks.length);
+  }
+
+  ranksOf(ids: readonly Parameters<NotingClass['rankOf']>[0][]) {
+    return ids.map((id) => this.rankOf(id));
+  }
 }
 
-test('VIEW-8 the projector follows a class through a split, and each side keeps its place', () => {
-  const mesh = new NotingClass(5);
-  expect(shown(mesh, [0, 1, 2, 3, 4])).toEqual(['together']);
-  mesh.split([0, 1]);
-  expect(shown(mesh, [2, 3, 4], [0, 1])).toEqual(['apart', [0, 1], [2, 3, 4]]);
-  for (const rank of [4, 1]) mesh.write(rank, plus(1));
-  mesh.pass(3_000);
-  mesh.heal();
-  mesh.pass(6_000);
-  const merged = ['merged', [0, 1], [2, 3, 4]];
-  expect(shown(mesh, [0, 1, 2, 3, 4])).toEqual(merged);
+describe('VIEW-8 sides come from faults', () => {
+  test('a wall makes sides, but a cut link or a pulled plug doesn’t', () => {
+    const mesh = new FaultyClass(4);
+    const sides = (faults: Parameters<FaultyClass['sides']>[0]) =>
+      mesh.sides(faults).map(({ nodes }) => mesh.ranksOf(nodes));
+    const wall = [0, 3].flatMap((a) => [1, 2].map((b) => [a, b]));
+    expect(sides({ cuts: wall })).toEqual([
+      [0, 3],
+      [1, 2],
+    ]);
+    expect(sides({ cuts: wall.slice(1) })).toEqual([[0, 1, 2, 3]]);
+    expect(sides({ unplugged: [1] })).toEqual([[0, 2, 3]]);
+  });
 
-  // One student's plug is out. That's only news once they write.
-  mesh.split([4]);
-  expect(shown(mesh, [0, 1, 2, 3], [4])).toEqual(merged);
-  mesh.write(4, plus(1));
-  expect(shown(mesh, [0, 1, 2, 3], [4])).toEqual(['apart', [0, 1, 2, 3], [4]]);
+  test('edits that were only late make none, however late they were', () => {
+    const mesh = new FaultyClass(4);
+    mesh.split([0, 1]);
+    for (const rank of [0, 2]) mesh.write(rank, plus(1));
+    mesh.pass(10_000);
+    mesh.heal();
+    mesh.pass(6_000);
+    expect(mesh.absences()).toEqual([]);
+  });
+
+  test('each side of a wall and each unplugged student has what they wrote meanwhile, until it has met the others', () => {
+    const mesh = new FaultyClass(5);
+    mesh.write(0, plus(1));
+    mesh.split([0, 1]);
+    mesh.split([4]);
+    for (const rank of [0, 1]) mesh.report(rank, { cut: [2, 3, 4] });
+    for (const rank of [2, 3]) mesh.report(rank, { cut: [0, 1] });
+    mesh.report(4, { cut: [0, 1], unplugged: true });
+    for (const rank of mesh.ranks) mesh.write(rank, plus(1));
+    mesh.heal();
+    mesh.split([4]);
+    mesh.pass(6_000);
+    const sides = mesh.sides({ unplugged: [4] });
+    const rows = mesh.absences().map((each) => [mesh.ranksOf(each.authors), each.edits.length, hasMet(each, sides)]);
+    expect(rows.sort()).toEqual([
+      [[0, 1], 2, true],
+      [[2, 3], 2, true],
+      [[4], 1, false],
+    ]);
+  });
 });

@@ -4,7 +4,7 @@ import { OUR_ENGINES } from '#src/merge/engines.ts';
 import { idOf, type BoardAction } from '#src/merge/edit.ts';
 import { replay } from '#src/merge/comparison/replay.ts';
 import { NODE_LIMITS, MAX_OFFER_BYTES, OFFER_NOTE } from '#src/services/board/notes.ts';
-import { KEPT_AWAY_MS } from '#src/services/board/watched.ts';
+import { NOTE_DELAY_MS } from '#src/services/board/watched.ts';
 import type { NoteEvent } from '#src/trace/trace-index.ts';
 import { erase, plus, type } from '../../../../support/merge/actions.ts';
 import { NotingClass } from '../../../../support/simulated/noting-class.ts';
@@ -36,42 +36,23 @@ test.each([
   }
 });
 
-describe('WATCHED-2 a merge', () => {
-  test('is found with its sides, and with what each of them had', () => {
-    const { mesh, whileApart, now } = healed();
-    const board = mesh.watched().edition(0);
-    expect(board.lastMerge(whileApart)).toBeNull();
-    const played = replay(() => new CrdtEngine(), board.edits(now));
-    const sides = board
-      .lastMerge(now)!
-      .sides.map(({ nodes, seen }) => [
-        nodes.map((id) => mesh.rankOf(id)).sort(),
-        played.read(seen).engine.value().text.get('k'),
-      ]);
-    expect(sides.sort()).toEqual([
-      [[0, 1], 'Exam: Monday'],
-      [[2, 3], 'xam: Friday'],
-    ]);
-  });
-
-  test('stays the latest one when a node that wrote nothing catches up afterwards', () => {
-    const { mesh, now } = healed();
-    const merge = mesh.watched().edition(0).lastMerge(now);
-    mesh.pass(6_000);
-    mesh.split([3]);
-    mesh.write(0, plus(1));
-    mesh.pass(3_000);
-    mesh.heal();
-    mesh.pass(6_000);
-    expect(mesh.watched().edition(0).lastMerge(mesh.time.now())).toEqual(merge);
-  });
+test('WATCHED-2 it knows what any nodes had at any time', () => {
+  const { mesh, whileApart, now } = healed();
+  const board = mesh.watched().edition(0);
+  const played = replay(() => new CrdtEngine(), board.edits(now));
+  const textOf = (ranks: number[], time: number) => {
+    const nodes = ranks.map((rank) => mesh.id(rank));
+    return played.read(board.seenBy(nodes, time)).engine.value().text.get('k');
+  };
+  expect([textOf([0, 1], whileApart), textOf([2], whileApart)]).toEqual(['Exam: Monday', 'xam: Friday']);
+  expect(textOf([2], now)).toBe(textOf([0, 1, 2, 3], whileApart));
 });
 
 test('WATCHED-3 an observer that came late is told of each node’s own edits again, and counts the others', () => {
   const { mesh } = healed();
   const before = mesh.boardNotes.length;
   for (const rank of [0, 2, 3]) mesh.step(rank, (board) => board.noteOwnEditsAgain());
-  mesh.pass(2 * KEPT_AWAY_MS);
+  mesh.pass(2 * NOTE_DELAY_MS);
   const board = mesh.watched(mesh.boardNotes.slice(before)).edition(0);
   const now = mesh.time.now();
   expect(board.edits(now).map(idOf)).toEqual([0, 2, 3].map((rank) => `${mesh.id(rank)}/1/1`));

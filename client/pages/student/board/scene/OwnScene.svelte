@@ -1,0 +1,235 @@
+<script lang="ts">
+  import { ANSWERS, disputeOf, guessesOf, offersFor, thingEdits, wordsOf } from '#src/board-scene/edits.ts';
+  import { ownStoryOf } from '#src/board-scene/own-story.ts';
+  import { chipOf, resultPictureOf } from '#src/board-scene/picture.ts';
+  import { CLOCK_AHEAD_MS, isOpen, sideOf, stepOf } from '#src/board-scene/steps.ts';
+  import { listed, questionOf, quoted } from '#src/board-scene/words.ts';
+  import type { BoardAction } from '#src/merge/edit.ts';
+  import { type BoardScene, MAX_THING_LENGTH } from '#src/room/board-scene.ts';
+  import type { Hidden } from '#src/room/hidden.ts';
+  import type { NodeId } from '#src/vocabulary.ts';
+  import type { StudentActions, StudentSnapshot } from '../../../../session/student/snapshot/student-snapshot.ts';
+  import Button from '../../../../ui/Button.svelte';
+  import SceneView from '../../../../views/board/scene/SceneView.svelte';
+  import Things from '../../../../views/board/scene/Things.svelte';
+  import { wordingOf } from '../../../../views/board/scene/wording.ts';
+  import type { BoardActions, OpenBoard } from '../picture.ts';
+  import AfterPlug from './AfterPlug.svelte';
+
+  /** A student's part in the board's scene. What can be touched comes first, so that nothing above it ever grows. */
+  interface Props {
+    scene: BoardScene;
+    hidden: Hidden;
+    snapshot: StudentSnapshot;
+    actions: Pick<StudentActions, 'plug' | 'unplug'>;
+    /** Null until this node has the scene's board. */
+    view: OpenBoard | null;
+    board: Pick<BoardActions, 'edit'>;
+  }
+  const { scene, hidden, snapshot, actions, view, board }: Props = $props();
+  const { self, peers, imposedFaults } = $derived(snapshot);
+  const { name: step, act, isApart } = $derived(stepOf(scene));
+  const side = $derived(sideOf(scene, self.id));
+  const edits = $derived(view?.edits() ?? []);
+  const wording = $derived(wordingOf(hidden, (id) => view?.authorOf(id)?.name));
+  const offers = $derived(
+    offersFor(scene, { id: self.id, edits, isPlugged: self.plugged, classSize: peers.length + 1 }),
+  );
+  const disputed = $derived(scene.disputed ? quoted(scene.disputed, wording) : '');
+  const result = $derived(resultPictureOf(scene, wording));
+  const isListStep = $derived(step === 'together' || step === 'split' || step === 'blue first' || step === 'pink last');
+
+  let input: HTMLInputElement;
+  /** Why the last edit was refused, and in which step. */
+  let refusal = $state<{ readonly step: string; readonly sentence: string | null } | null>(null);
+
+  function edit(all: readonly BoardAction[]): boolean {
+    refusal = { step, sentence: board.edit(all, scene.edition) };
+    return refusal.sentence === null;
+  }
+
+  function add(event: SubmitEvent): void {
+    event.preventDefault();
+    if (view === null || offers.add === null) return;
+    // This ends a word that the keyboard is still composing. Before that, the input mustn't be written to.
+    input.blur();
+    const text = input.value.trim();
+    if (text === '') input.focus();
+    else if (edit(offers.add(text))) input.value = '';
+  }
+
+  const chips = $derived(
+    act === 'dispute'
+      ? []
+      : thingEdits(edits, act).map((each) => {
+          const place = act === 'together' ? null : sideOf(scene, each.author.node);
+          return chipOf({ ...wordsOf(each), place: place ?? 'together' }, wording);
+        }),
+  );
+
+  const listStatus = $derived.by(() => {
+    if (!isOpen(scene)) return 'This step is over.';
+    if (isApart && side === null) return 'The class is split. You get a side in a moment.';
+    if (imposedFaults.unpluggedBy !== null) return `${imposedFaults.unpluggedBy} has pulled your plug. Write anyway.`;
+    if (!self.plugged) return 'You’re unplugged. Write anyway: it’s merged when you come back.';
+    if (act === 'clock' && !step.startsWith(side!))
+      return side === 'pink' ? 'Wait: the blue side writes first.' : 'Now it’s the pink side’s turn.';
+    if (act === 'clock' && side === 'blue')
+      return `Your clock is ${CLOCK_AHEAD_MS / 60_000} minutes ahead. Your side’s new list:`;
+    const thanks = offers.add === null && view !== null ? 'Yours is in. ' : '';
+    return isApart ? `${thanks}You only reach the ${side} side. It has added:` : `${thanks}The class’s list:`;
+  });
+
+  const namesOf = (ids: readonly NodeId[]) => listed(ids.map((id) => (id === self.id ? 'you' : wording.nameOf(id))));
+</script>
+
+<div class="own">
+  <header class="beside">
+    <p class="clip">
+      <b>{self.name}</b>{#if side && scene.step > 0}{' · '}<b class={side}>{side} side</b>{/if}
+    </p>
+    <Button disabled={imposedFaults.unplugged} onclick={() => (self.plugged ? actions.unplug() : actions.plug())}>
+      {self.plugged ? 'Unplug me' : 'Plug me in'}
+    </Button>
+  </header>
+
+  <!-- It's only hidden in other steps, so that a half-typed word is still there at the next chance. -->
+  <form hidden={!isListStep} onsubmit={add}>
+    <h2><label for="thing">{scene.task}</label></h2>
+    <div class="beside">
+      <input id="thing" bind:this={input} maxlength={MAX_THING_LENGTH} autocomplete="off" enterkeyhint="send" />
+      <Button look="main" type="submit" disabled={view === null || offers.add === null}>Add</Button>
+    </div>
+  </form>
+
+  {#if isListStep}
+    <p role="status">{listStatus}</p>
+    <Things {chips} self={self.id} />
+  {:else if step === 'predict' || step === 'predict again'}
+    {@const { headline, why } = questionOf(act, disputed)}
+    {@const chosen = guessesOf(edits, act).get(self.id)}
+    <h2>{headline}</h2>
+    <p>{why}</p>
+    <div class="answers">
+      {#each ANSWERS[act] as answer, nth (answer)}
+        <Button
+          aria-pressed={nth === chosen}
+          disabled={view === null || offers.guess === null}
+          onclick={() => nth === chosen || edit(offers.guess!.choose(nth))}>{answer}</Button
+        >
+      {/each}
+    </div>
+    <p class="dim" role="status">
+      {chosen === undefined ? 'Choose one.' : isOpen(scene) ? 'You can change it until the sides meet.' : ''}
+    </p>
+  {:else if step === 'disagree'}
+    {@const { removers, adders, captains } = disputeOf(edits, scene.disputed!.text)}
+    {@const doers = side === 'blue' ? removers : adders}
+    {@const named = captains.filter((id) => sideOf(scene, id) === side)}
+    <h2>You are split again, and the sides disagree.</h2>
+    <div class="answers">
+      <Button disabled={offers.disagree === null} onclick={() => edit(offers.disagree!)}
+        >{side === 'blue' ? `Remove ${disputed}` : `Add ${disputed} again`}</Button
+      >
+      <Button disabled={view === null || offers.lead === null} onclick={() => edit(offers.lead!)}
+        >Make me captain</Button
+      >
+    </div>
+    <div role="status">
+      <p>
+        {doers.length === 0
+          ? 'One of you can do it for your side.'
+          : `It was ${side === 'blue' ? 'removed' : 'added again'} by ${namesOf(doers)}.`}
+      </p>
+      {#if named.length > 0}<p>Your side’s captain: {namesOf(named)}.</p>{/if}
+    </div>
+  {:else if result === null}
+    <h2 role="status">The wall is down, and the two sides are meeting again…</h2>
+  {:else}
+    {#each ownStoryOf(scene, self.id, edits, wording) as { headline, why }, nth (nth)}
+      <div class="stack">
+        {#if headline}<h2>{headline}</h2>{/if}
+        {#if why}<p>{why}</p>{/if}
+      </div>
+    {/each}
+    <div class="class"><SceneView picture={result} self={self.id} /></div>
+  {/if}
+  {#if view}
+    {#key scene.edition}<AfterPlug {view} {self} {wording} isShown={step === 'together'} />{/key}
+  {/if}
+  {#if refusal?.step === step && refusal.sentence}<p class="alarm" role="alert">{refusal.sentence}</p>{/if}
+</div>
+
+<style>
+  .own {
+    display: flex;
+    flex-direction: column;
+    gap: var(--gap-3);
+    max-width: 40rem;
+    margin-inline: auto;
+    padding: 0 var(--gap-5) var(--gap-5);
+    font-size: var(--size-large);
+  }
+
+  header {
+    position: sticky;
+    top: 0;
+    z-index: 1;
+    justify-content: space-between;
+    padding-block: var(--gap-2);
+    border-bottom: 1px solid var(--line);
+    background: var(--surface);
+  }
+
+  header :global(button) {
+    min-width: 7.2em;
+    font-size: var(--size-text);
+  }
+
+  .blue {
+    color: var(--hue-blue);
+  }
+
+  .pink {
+    color: var(--hue-pink);
+  }
+
+  h2 {
+    color: var(--ink);
+    font-size: 1.55rem;
+    font-weight: 700;
+    letter-spacing: -0.01em;
+  }
+
+  form h2 {
+    margin-bottom: var(--gap-3);
+  }
+
+  input {
+    flex: 1;
+    min-width: 0;
+    min-height: var(--touch);
+    padding-inline: var(--gap-3);
+    border: 1px solid var(--mark);
+    border-radius: var(--radius);
+    background: var(--raised);
+  }
+
+  .answers {
+    display: grid;
+    gap: var(--gap-3);
+  }
+
+  .answers :global(button) {
+    min-height: 58px;
+    text-align: start;
+    white-space: normal;
+  }
+
+  .class {
+    margin-top: var(--gap-2);
+    padding-top: var(--gap-4);
+    border-top: 1px solid var(--line);
+    font-size: var(--size-text);
+  }
+</style>

@@ -1,0 +1,177 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { pictureOf } from '#src/board-scene/picture.ts';
+  import { actToJudge, isOver, nextLabel } from '#src/board-scene/steps.ts';
+  import { type BoardScene, MAX_TASK_LENGTH } from '#src/room/board-scene.ts';
+  import type { NodeId } from '#src/vocabulary.ts';
+  import { liveClassOf } from '../../../../session/observing/class-boards.ts';
+  import type { ClassSnapshot } from '../../../../session/observing/class-view.svelte.ts';
+  import Button from '../../../../ui/Button.svelte';
+  import ConfirmButton from '../../../../ui/ConfirmButton.svelte';
+  import { clickerKey } from '../../../../ui/dom/clicker.ts';
+  import SceneView from '../../../../views/board/scene/SceneView.svelte';
+  import { wordingOf } from '../../../../views/board/scene/wording.ts';
+  import UnplugSwitch from '../../network/UnplugSwitch.svelte';
+  import OnPhones from '../OnPhones.svelte';
+  import type { TeacherControls } from '../watch.ts';
+
+  /** The board's scene on the projector, and below it the few things that the teacher needs. */
+  interface Props {
+    scene: BoardScene;
+    classSnapshot: ClassSnapshot;
+    teacher: TeacherControls;
+    /** Notices, below the picture. */
+    children: Snippet;
+  }
+  const { scene, classSnapshot, teacher, children }: Props = $props();
+  const { snapshot, actions, pageState } = $derived(teacher);
+  const offline = $derived(snapshot.server !== 'connected');
+
+  const picture = $derived.by(() => {
+    const { traceIndex, formerNameOf } = classSnapshot;
+    const live = liveClassOf(traceIndex, scene.edition, snapshot.nodes, classSnapshot.scene.at);
+    const nameOf = (id: NodeId) => snapshot.nodes.find((node) => node.id === id)?.name ?? formerNameOf?.(id);
+    return pictureOf(scene, live, wordingOf(snapshot.network.choices.hidden, nameOf));
+  });
+
+  /** A plan that has begun has its own ‘Next’, which goes through these steps, too. */
+  const isInPlan = $derived(snapshot.plan !== null && snapshot.plan.at >= 0 && snapshot.plan.next !== null);
+  let isMoving = $state(false);
+  const isBusy = $derived(isMoving || actToJudge(scene) !== null);
+  let problem = $state<string | null>(null);
+  /** Null unless the task is being changed. */
+  let task = $state<string | null>(null);
+
+  async function move(make: () => Promise<string | null>): Promise<void> {
+    if (isMoving) return;
+    isMoving = true;
+    problem = await make();
+    isMoving = false;
+  }
+
+  const goOn = () => isBusy || move(isOver(scene) ? actions.scene.showFreeBoard : actions.scene.next);
+  const goBack = () => move(actions.scene.back);
+
+  function onkeydown(event: KeyboardEvent): void {
+    const clicked = snapshot.plan?.next ? null : clickerKey(event);
+    if (clicked === null) return;
+    event.preventDefault();
+    void (clicked === 'next' ? goOn() : goBack());
+  }
+
+  async function saveTask(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    const text = task!.trim();
+    problem = text === '' ? null : await actions.scene.setTask(text);
+    if (problem === null) task = null;
+  }
+</script>
+
+<svelte:window {onkeydown} />
+
+<div class="stage">
+  <section aria-label="The class’s board"><div class="picture"><SceneView {picture} isFitted /></div></section>
+  {@render children()}
+  {#if problem ?? pageState.networkTools.problem}
+    <p class="alarm" role="alert">{problem ?? pageState.networkTools.problem}</p>
+  {/if}
+  <div class="beside wrap" role="toolbar" aria-label="Tools for the board">
+    {#if task !== null}
+      <form class="beside" onsubmit={(event) => void saveTask(event)}>
+        <input
+          aria-label="The task"
+          maxlength={MAX_TASK_LENGTH}
+          bind:value={task}
+          {@attach (input) => input.select()}
+        />
+        <Button type="submit">Set the task</Button>
+        <Button look="plain" onclick={() => (task = null)}>Cancel</Button>
+      </form>
+    {:else}
+      <Button look="plain" disabled={offline} onclick={() => void move(actions.scene.showFreeBoard)}>Free board</Button>
+      {#if scene.reached === 0}
+        <Button look="plain" disabled={offline} onclick={() => (task = scene.task)}>Change the task</Button>
+        <Button
+          look="plain"
+          disabled={offline}
+          title="Choose the sides yourself (W)"
+          onclick={() => pageState.pickTool('wall')}>Draw a wall</Button
+        >
+      {/if}
+      <ConfirmButton
+        look="plain"
+        label="Start again"
+        question="This wipes the board on every phone."
+        confirm="Wipe it"
+        disabled={offline}
+        onconfirm={() => void move(actions.scene.restart)}
+      />
+      {#if !isInPlan}<OnPhones name="board" {teacher} />{/if}
+      {#if scene.reached === 0}<UnplugSwitch {snapshot} {actions} />{/if}
+      {#if !isInPlan}
+        <span class="onward beside">
+          {#if scene.step > 0}
+            <Button look="plain" title="Back (← or Page Up)" onclick={() => void goBack()}>Back</Button>
+          {/if}
+          <Button look="main" title="→ or Page Down" disabled={offline} aria-busy={isBusy} onclick={() => void goOn()}
+            >{isBusy ? 'One moment…' : `Next: ${nextLabel(scene) ?? 'Write freely'}`}</Button
+          >
+        </span>
+      {/if}
+    {/if}
+  </div>
+</div>
+
+<style>
+  .stage {
+    display: flex;
+    flex-direction: column;
+    gap: var(--gap-1);
+    height: 100%;
+    padding: var(--gap-4) clamp(var(--gap-4), 3 * var(--vw), 56px) var(--gap-1);
+  }
+
+  section {
+    flex: 1 1 0;
+    container-type: size;
+    min-height: 0;
+  }
+
+  /* The picture is laid out for 54 by 24 of its letters, so it's the same on every projector. */
+  .picture {
+    height: 100%;
+    font-size: min(100cqw / 54, 100cqh / 24);
+  }
+
+  [role='toolbar'] > :global(:first-child:not(form)) {
+    margin-inline-start: -15px;
+  }
+
+  .onward {
+    margin-inline-start: auto;
+  }
+
+  form {
+    flex: 1;
+  }
+
+  input {
+    flex: 1;
+    min-width: 0;
+    min-height: max(36px, var(--finger));
+    padding-inline: var(--gap-3);
+    border: 1px solid var(--mark);
+    border-radius: var(--radius);
+    background: var(--raised);
+  }
+
+  @media (max-width: 899px) {
+    section {
+      flex-basis: 44rem;
+    }
+
+    .picture {
+      font-size: var(--size-text);
+    }
+  }
+</style>

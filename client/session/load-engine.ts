@@ -1,0 +1,32 @@
+import type { EngineFactory } from '#src/merge/engines.ts';
+import type { WebAssemblyEngine } from '#src/merge/light-engines.ts';
+import type { Timers } from '../platform/time/timers.ts';
+import type { DownloadProgress } from '../platform/wasm/fetch-bytes.ts';
+
+const PAGE_TIMERS: Pick<Timers, 'after'> = {
+  after(ms, act) {
+    const timer = setTimeout(act, ms);
+    return () => clearTimeout(timer);
+  },
+};
+
+/** Downloads an engine for a page that replays edits. */
+export async function loadEngine(
+  name: WebAssemblyEngine,
+  onProgress: (fetched: DownloadProgress) => void = () => {},
+): Promise<EngineFactory> {
+  if (name === 'automerge') {
+    const [{ loadAutomerge }, { AutomergeEngine }] = await Promise.all([
+      import('../platform/wasm/load-automerge.ts'),
+      import('#src/merge/automerge/automerge-engine.ts'),
+    ]);
+    const library = await loadAutomerge(PAGE_TIMERS, onProgress);
+    return (world) => new AutomergeEngine(world, library);
+  }
+  const [{ loadLoro }, { LoroEngine }] = await Promise.all([
+    import('../platform/wasm/load-loro.ts'),
+    import('#src/merge/loro/loro-engine.ts'),
+  ]);
+  const library = await loadLoro(PAGE_TIMERS, onProgress);
+  return (world) => new LoroEngine(world, library);
+}

@@ -1,0 +1,53 @@
+<script lang="ts">
+  import type { AwayRow } from '#src/board-scene/picture.ts';
+  import Things from './Things.svelte';
+
+  /** A row for each student or side that wrote while cut off: what they wrote, and what became of it. */
+  const { title, rows }: { title: string; rows: readonly AwayRow[] } = $props();
+
+  /** More would leave no room for the board. */
+  const MAX_ROWS = 6;
+</script>
+
+<table>
+  <caption>
+    {title}{#if rows.length > MAX_ROWS}{` (the last ${MAX_ROWS} of ${rows.length})`}{/if}
+  </caption>
+  <tbody>
+    {#each rows.slice(-MAX_ROWS) as { by, name, chips, fate }, nth (nth)}
+      <tr>
+        <th scope="row" data-by={by}>{name}</th>
+        <td><Things {chips} /></td>
+        <td>{fate}</td>
+      </tr>
+    {/each}
+  </tbody>
+</table>
+
+<style>
+  table {
+    align-self: start;
+    line-height: 1.25;
+  }
+
+  caption {
+    color: var(--ink-2);
+    text-align: start;
+    white-space: nowrap;
+  }
+
+  th {
+    font-weight: 700;
+  }
+
+  th,
+  td {
+    padding: 0.06em 0.9em 0.06em 0;
+    overflow-wrap: normal;
+  }
+
+  td :global(li) {
+    padding-block: 0;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,211 @@
+<script lang="ts">
+  import type { ScenePicture } from '#src/board-scene/picture.ts';
+  import AwayRows from './AwayRows.svelte';
+  import Things from './Things.svelte';
+
+  /** One step of the board's scene. All sizes follow the font size that it's given. */
+  interface Props {
+    picture: ScenePicture;
+    /** On the projector, it fills its box and never scrolls. Elsewhere it's as long as it needs. */
+    isFitted?: boolean;
+    self?: string | undefined;
+  }
+  const { picture, isFitted = false, self }: Props = $props();
+  const { headline, why, answers, lists, hasWall, decisions, scores, away, notes } = $derived(picture);
+
+  /** Things are as large as they can be. Only if they don't fit at the smallest size, some are left out. */
+  const SIZES_EM = [1.7, 1.45, 1.25, 1.05, 0.85];
+  /** With few things, each has its author's name. */
+  const MAX_NAMED = 6;
+
+  const layout = $derived(`${headline} ${lists.length}`);
+  /** Within a step it only shrinks, so that the picture doesn't flicker while the class writes. */
+  let em = $derived((void layout, SIZES_EM[0]!));
+  const onoverflow = (at: number) => (em = SIZES_EM.find((size) => size < at) ?? at);
+  const namesAuthors = $derived(isFitted && lists.every(({ chips }) => chips.length <= MAX_NAMED));
+</script>
+
+<div class="scene" class:fitted={isFitted}>
+  <h2 aria-live="polite">{headline}</h2>
+  {#if why}<p class="why">{why}</p>{/if}
+  {#if answers.length > 0}
+    <ol>
+      {#each answers as answer, nth (answer)}<li><span class="dim">{'ABCD'[nth]}</span> {answer}</li>{/each}
+    </ol>
+  {/if}
+  {#if decisions}
+    <table class="ruled">
+      <thead>
+        <tr>
+          <td></td>
+          <th scope="col">{decisions.thing}</th>
+          <th scope="col">The captain</th>
+        </tr>
+      </thead>
+      <tbody>
+        {#each decisions.rows as { engine, thing, captain } (engine)}
+          <tr>
+            <th scope="row">{engine}</th>
+            {#each [thing, captain] as { result, rule }, nth (nth)}
+              <td><b class:alarm={result === 'gone'}>{result}</b> <small class="dim">{rule}</small></td>
+            {/each}
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+  {/if}
+  {#if lists.length > 0}
+    <div class="lists" class:wall={hasWall}>
+      {#each lists as { side, title, status, detail, chips } (side)}
+        <div class="list" role="group" aria-label={title}>
+          <h3><b class={side}>{title}</b> {status}</h3>
+          {#if detail}<p class="detail">{detail}</p>{/if}
+          <div class="things">
+            <Things {chips} fitting={isFitted ? { em, onoverflow } : null} {self} {namesAuthors} />
+          </div>
+        </div>
+      {/each}
+    </div>
+  {/if}
+  {#if away.length > 0}<div class="away"><AwayRows title="Written while unplugged" rows={away} /></div>{/if}
+  {#if scores.length > 0}
+    <p class="scores" role="status">
+      {#each scores as score (score)}<b>{score}</b>{/each}
+    </p>
+  {/if}
+  {#if notes.length > 0}
+    <div class="notes dim">
+      {#each notes as note (note)}<p>{note}</p>{/each}
+    </div>
+  {/if}
+</div>
+
+<style>
+  .scene {
+    display: flex;
+    flex-direction: column;
+    gap: 0.55em;
+    line-height: 1.25;
+  }
+
+  h2 {
+    color: var(--ink);
+    font-size: 1.2em;
+    font-weight: 700;
+    letter-spacing: -0.02em;
+    line-height: 1.12;
+  }
+
+  h3 {
+    font-size: 1.1em;
+    font-weight: 400;
+  }
+
+  .blue {
+    color: var(--hue-blue);
+  }
+
+  .pink {
+    color: var(--hue-pink);
+  }
+
+  .lists {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(16em, 100%), 1fr));
+    gap: 0.8em 0;
+  }
+
+  .list {
+    display: flex;
+    flex-direction: column;
+    gap: 0.15em;
+    min-width: 0;
+  }
+
+  .detail,
+  .away,
+  .notes {
+    font-size: 0.85em;
+  }
+
+  .things {
+    margin-top: 0.2em;
+  }
+
+  .scores {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 2em;
+  }
+
+  li {
+    padding-block: 0.4em;
+    border-bottom: 1px solid var(--line);
+    font-size: 1.4em;
+  }
+
+  li span {
+    margin-inline-end: 0.6em;
+  }
+
+  .ruled :is(th, td) {
+    padding: 0.3em 0.6em 0.3em 0;
+    overflow-wrap: normal;
+  }
+
+  thead th {
+    font-weight: 700;
+  }
+
+  small {
+    display: block;
+    font-size: 0.85em;
+  }
+
+  .fitted {
+    height: 100%;
+  }
+
+  .fitted h2 {
+    font-size: 1.75em;
+    text-wrap: pretty;
+  }
+
+  .fitted .why,
+  .fitted .scores,
+  .fitted .ruled {
+    font-size: 1.12em;
+  }
+
+  .fitted .lists {
+    flex: 1 1 0;
+    grid-template: minmax(0, 1fr) / none;
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+    min-height: 0;
+    margin-top: 0.25em;
+  }
+
+  .fitted .list + .list {
+    margin-inline-start: 0.6em;
+    padding-inline-start: 0.8em;
+    border-inline-start: 0.16em dashed transparent;
+  }
+
+  .fitted .wall .list + .list {
+    border-color: var(--wall);
+  }
+
+  .fitted .things {
+    flex: 1 1 0;
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    min-height: 0;
+  }
+
+  .fitted small {
+    display: inline;
+    margin-inline-start: 0.3em;
+    font-size: 0.76em;
+  }
+</style>

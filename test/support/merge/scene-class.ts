@@ -1,0 +1,122 @@
+import * as v from 'valibot';
+import { bagOf, type Offers, offersFor } from '#src/board-scene/edits.ts';
+import { judgeDispute, judgeList } from '#src/board-scene/judge.ts';
+import { ownStoryOf } from '#src/board-scene/own-story.ts';
+import { type LiveClass, pictureOf, type Wording } from '#src/board-scene/picture.ts';
+import { actToJudge, DEFAULT_TASK, forward, newScene, sideOf } from '#src/board-scene/steps.ts';
+import { type BoardAction, type Edit, idOf, knows } from '#src/merge/edit.ts';
+import { boardSceneSchema } from '#src/room/board-scene-schema.ts';
+import { type BoardScene, SCENE_CRDTS } from '#src/room/board-scene.ts';
+import { type Board, boardOf } from '#src/services/board/board.ts';
+import { WatchedBoards } from '#src/services/board/watched.ts';
+import { EVERY_ENGINE } from './every-engine.ts';
+import { RankedClass } from '../simulated/ranked-class.ts';
+
+const CRDTS = new Map(SCENE_CRDTS.map((name) => [name, EVERY_ENGINE[name]]));
+
+function toEnd<Result>(steps: Generator<void, Result>): Result {
+  for (;;) {
+    const step = steps.next();
+    if (step.done) return step.value;
+  }
+}
+
+/** Real boards in virtual time, taken through the scene. The teacher only knows the nodes' notes. */
+export class SceneClass extends RankedClass<Board> {
+  scene: BoardScene = { ...newScene(0, DEFAULT_TASK), turn: 1 };
+  /** Every edit that was made, in the order of making, with the true facts about it. */
+  readonly made = new Map<Edit, { readonly at: number; readonly wasUnplugged: boolean }>();
+  readonly wording: Wording = {
+    nameOf: (id) => `Student${this.rankOf(id)}`,
+    textOf: ({ text }) => text,
+    timeOf: (wall) => `t${Math.round(wall)}`,
+  };
+  readonly #unplugged = new Set<number>();
+  readonly #skewsMs = new Map<number, number>();
+
+  constructor(nodes: number, seed = 1) {
+    super({ nodes, seed, protocols: (node) => node.add(boardOf([EVERY_ENGINE.lww, EVERY_ENGINE.crdt])) });
+    this.runFor(400);
+  }
+
+  editsOf(rank: number): Edit[] {
+    return this.machine(rank).protocols.records.map(({ edit }) => edit);
+  }
+
+  offers(rank: number): Offers {
+    const student = { id: this.id(rank), edits: this.editsOf(rank), classSize: this.ranks.length };
+    return offersFor(this.scene, { ...student, isPlugged: !this.#unplugged.has(rank) });
+  }
+
+  write(rank: number, actions: readonly BoardAction[] | null | undefined): void {
+    for (const action of actions ?? []) {
+      this.step(rank, (board) => board.edit(action));
+      this.made.set(this.editsOf(rank).at(-1)!, { at: this.time.now(), wasUnplugged: this.#unplugged.has(rank) });
+    }
+  }
+
+  setPlug(rank: number, isIn: boolean): void {
+    this.#unplugged[isIn ? 'delete' : 'add'](rank);
+    this.#applyFaults();
+  }
+
+  setSkew(rank: number, ms: number): void {
+    this.#skewsMs.set(rank, ms);
+    this.#applyFaults();
+  }
+
+  next(): void {
+    const cast = { nodes: this.ranks.map((rank) => this.id(rank)), disputable: bagOf(this.live().edits)[0] ?? null };
+    this.scene = forward(this.scene, cast);
+    const act = actToJudge(this.scene);
+    if (act !== null) this.#unplugged.clear();
+    this.#applyFaults();
+    if (act === null) return;
+    while (this.ranks.some((rank) => this.editsOf(rank).length < this.made.size)) this.runFor(500);
+    const outcome: object =
+      act === 'dispute'
+        ? toEnd(judgeDispute(this.scene.disputed!.text, this.live(), CRDTS))
+        : toEnd(judgeList(this.scene, act, this.live(), CRDTS));
+    // As the server checks it.
+    this.scene = v.parse(boardSceneSchema, { ...this.scene, outcomes: { ...this.scene.outcomes, [act]: outcome } });
+  }
+
+  live(): LiveClass {
+    const boards = new WatchedBoards();
+    for (const note of this.notes('edit')) boards.add(note);
+    const board = boards.edition(0);
+    const away = new Set([...this.made].flatMap(([edit, { wasUnplugged }]) => (wasUnplugged ? idOf(edit) : [])));
+    const plugged = this.ranks.filter((rank) => !this.#unplugged.has(rank));
+    return {
+      edits: board.edits(this.time.now()),
+      awake: this.ranks.map((rank) => this.id(rank)),
+      madeAt: (edit) => board.madeAt(edit),
+      wasUnplugged: (edit) => away.has(idOf(edit)),
+      hasArrived: (edit) => plugged.some((rank) => knows(this.machine(rank).protocols.seen, edit)),
+    };
+  }
+
+  picture() {
+    return pictureOf(this.scene, this.live(), this.wording);
+  }
+
+  story(rank: number): string {
+    const parts = ownStoryOf(this.scene, this.id(rank), this.editsOf(rank), this.wording);
+    return parts.flatMap(({ headline, why }) => [headline, why].filter(Boolean)).join(' ');
+  }
+
+  #applyFaults(): void {
+    const { wall } = this.scene;
+    const blue = this.ranks.filter((rank) => sideOf(this.scene, this.id(rank)) === 'blue');
+    const isCut = (a: number, b: number) =>
+      this.#unplugged.has(a) || this.#unplugged.has(b) || (wall !== null && blue.includes(a) !== blue.includes(b));
+    const rules = this.ranks.flatMap((a) =>
+      this.ranks.flatMap((b) => (a !== b && isCut(a, b) ? { from: this.id(a), to: this.id(b), cut: true } : [])),
+    );
+    this.cluster.setRules(rules);
+    for (const rank of this.ranks)
+      this.machine(rank).wall.setOffset(
+        (this.#skewsMs.get(rank) ?? 0) + (wall && blue.includes(rank) ? wall.blueAheadMs : 0),
+      );
+  }
+}
