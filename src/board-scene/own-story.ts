@@ -33,7 +33,9 @@ export function ownStoryOf(scene: BoardScene, self: NodeId, edits: readonly Edit
 
 function ownCrdt({ things, crdts }: ListOutcome, own: number): Telling[] {
   if (own === 0 || crdts[0]?.kept !== things.length) return [];
-  return [{ headline: `The CRDT kept ${own === 1 ? 'it' : 'them'}.`, why: '' }];
+  return [
+    { headline: `The CRDT kept ${own === 1 ? 'it' : 'them'}.`, why: 'That’s another way to merge the same writes.' },
+  ];
 }
 
 function ownDispute({ removers, adders, captains, decisions }: DisputeOutcome, self: NodeId, thing: string): Telling[] {

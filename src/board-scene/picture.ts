@@ -1,6 +1,6 @@
 import { idOf } from '../merge/edit.ts';
 import type { BoardScene, Dispute, JudgedThing, ListOutcome, Side, Thing, Words } from '../room/board-scene.ts';
-import type { NodeId } from '../vocabulary.ts';
+import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { ANSWERS, disputeOf, guessesOf, type ListAct, type ThingEdit, thingEdits } from './edits.ts';
 import { type Evidence, keptByLastWriteWins, thingOf } from './judge.ts';
 import { CLOCK_AHEAD_MS, sideOf, stepOf } from './steps.ts';
@@ -16,8 +16,6 @@ export interface Chip extends Words {
   /** Colour means the side, and nothing else. */
   readonly side: Side | null;
   readonly isGone: boolean;
-  /** The write that won. */
-  readonly isLast: boolean;
 }
 
 export interface ListPicture {
@@ -39,7 +37,8 @@ export interface AwayRow {
 export interface DecisionRow {
   readonly engine: string;
   readonly thing: { readonly result: string; readonly rule: string | null };
-  readonly captain: { readonly result: string; readonly rule: string | null };
+  /** `dropped` names the captains that this engine has thrown away. */
+  readonly captain: { readonly result: string; readonly dropped: string; readonly rule: string | null };
 }
 
 export interface ScenePicture {
@@ -64,8 +63,8 @@ export interface LiveClass extends Evidence {
 }
 
 export interface Wording extends Naming {
-  /** '10:42:07' */
-  timeOf(wall: number): string;
+  /** '10:42:07', or exactly: '10:42:07.310'. */
+  timeOf(wall: Milliseconds, isExact: boolean): string;
 }
 
 const BLANK = {
@@ -121,7 +120,7 @@ export function resultPictureOf(scene: BoardScene, wording: Wording): ScenePictu
 export function chipOf(thing: Pick<Thing, 'by' | 'text' | 'place'>, naming: Naming): Chip {
   const { by, text, place } = thing;
   const side = place === 'blue' || place === 'pink' ? place : null;
-  return { by, text, shown: naming.textOf(thing), author: naming.nameOf(by), side, isGone: false, isLast: false };
+  return { by, text, shown: naming.textOf(thing), author: naming.nameOf(by), side, isGone: false };
 }
 
 /** Nothing is compared here, unless somebody has unplugged, written, and come back. */
@@ -211,7 +210,8 @@ function apartPicture(scene: BoardScene, act: Exclude<ListAct, 'together'>, live
 
 function lastWritePicture(outcome: ListOutcome, wording: Wording): ScenePicture {
   const { things, before, guesses } = outcome;
-  const winner = things.at(-1);
+  const [blue, pink] = SIDES.map((side) => things.findLast(({ place }) => place === side));
+  const isClose = blue !== undefined && pink !== undefined && Math.abs(blue.wall - pink.wall) < 1_000;
   const lists = SIDES.map((side): ListPicture => {
     const own = things.filter(({ place }) => place === side);
     const last = own.at(-1);
@@ -221,17 +221,18 @@ function lastWritePicture(outcome: ListOutcome, wording: Wording): ScenePicture 
       side,
       title: `${SIDE_TITLES[side]}’s list`,
       status: last ? status : 'nothing new',
-      detail: last ? `Last saved by ${wording.nameOf(last.by)}, whose clock said ${wording.timeOf(last.wall)}` : null,
+      detail: last
+        ? `Last saved by ${wording.nameOf(last.by)}, whose clock said ${wording.timeOf(last.wall, isClose)}`
+        : null,
       chips: own.map((thing) => ({
         ...chipOf(thing, wording),
         isGone: thing.fate !== 'kept',
-        isLast: thing === winner,
       })),
     };
   });
   const overwritten = things.filter(({ fate }) => fate === 'overwritten').map((thing) => quoted(thing, wording));
   const notes = [
-    overwritten.length > 0 && `${tellOverwritten(overwritten.length)} ${someOf(overwritten)}.`,
+    overwritten.length > 0 && tellOverwritten(someOf(overwritten), overwritten.length),
     [before > 0 && `Both lists also have the ${counted(before, 'thing')} from before.`, tellGuesses('split', guesses)]
       .filter(Boolean)
       .join(' '),
@@ -249,11 +250,11 @@ function crdtPicture(outcome: ListOutcome, wording: Wording): ScenePicture {
   const { things, before } = outcome;
   // In the order of writing, so the two colours mix, and a sample has both.
   const chips = things.map((thing) => chipOf(thing, wording));
-  const status = before > 0 ? `and the ${counted(before, 'thing')} from before` : '';
+  const status = before > 0 ? `the list also has its ${counted(before, 'older thing')}` : '';
   return {
     ...BLANK,
     ...tellCrdt(outcome),
-    lists: [{ side: null, title: 'Everybody’s list', status, detail: null, chips }],
+    lists: [{ side: null, title: 'Added while you were split', status, detail: null, chips }],
     away: awayRows(withoutSide(things), wording, 'both'),
   };
 }
@@ -303,7 +304,14 @@ function decisionPicture({ outcomes: { dispute }, disputed }: BoardScene, wordin
         result: hasThing ? 'stays' : 'gone',
         rule: removers.length > 0 && adders.length > 0 ? rules.thing : null,
       },
-      captain: { result: namesOf(kept, wording) || 'nobody', rule: captains.length > 1 ? rules.captain : null },
+      captain: {
+        result: namesOf(kept, wording) || 'nobody',
+        dropped: namesOf(
+          captains.filter((id) => !kept.includes(id)),
+          wording,
+        ),
+        rule: captains.length > 1 ? rules.captain : null,
+      },
     };
   });
   const guesses = tellGuesses('dispute', dispute.guesses);

@@ -25,11 +25,11 @@ export const ENGINE_NAMES: { readonly [Name in SceneCrdt | 'lww']: string } = {
 
 /** How each decides about the disputed thing, and about the captain. */
 export const RULES: { readonly [Name in SceneCrdt | 'lww']: { readonly thing: string; readonly captain: string } } = {
-  lww: { thing: 'the later clock wins', captain: 'the later clock wins' },
-  crdt: { thing: 'adding wins', captain: 'you have to choose' },
-  yjs: { thing: 'adding wins', captain: 'the higher id wins' },
-  automerge: { thing: 'adding wins', captain: 'kept as a conflict' },
-  loro: { thing: 'the later logical clock wins', captain: 'the later logical clock wins' },
+  lww: { thing: 'the later tap wins', captain: 'the later tap wins' },
+  crdt: { thing: 'adding always wins', captain: 'all stay until you choose' },
+  yjs: { thing: 'adding always wins', captain: 'the phone with the higher id wins' },
+  automerge: { thing: 'adding always wins', captain: 'all stay, marked as a conflict' },
+  loro: { thing: 'the edit with the higher count wins', captain: 'the edit with the higher count wins' },
 };
 
 /** True times come from different phones' notes, so smaller differences mean nothing. */
@@ -80,17 +80,17 @@ export function tellLastWriteWins({ things }: ListOutcome, naming: Naming): Tell
   if (!wonByClock(winner, reallyLast))
     return {
       headline: `Last write wins kept one list. ${gone}`,
-      why: `The network is back. Every write saves the whole list, and ${name} saved last. So that list replaced the other on every phone.`,
+      why: `The network is back. By this rule, every write saves the whole list, and ${name} saved last. So that list replaced the other on every phone.`,
     };
   const first = winner.place === 'blue' || winner.place === 'pink' ? `The ${winner.place} side` : name;
   return {
     headline: `${first} wrote first, and still won. ${gone}`,
-    why: `${name} saved ${span(reallyLast.at - winner.at)} before ${naming.nameOf(reallyLast.by)}, but ${name}’s clock showed a later time. Last write wins believes the clock.`,
+    why: `${name} saved ${span(reallyLast.at - winner.at)} before ${naming.nameOf(reallyLast.by)}, but ${name}’s clock was ${span(skewOf(winner) - skewOf(reallyLast))} ahead. The rule ‘last write wins’ believes the clock.`,
   };
 }
 
-export const tellOverwritten = (count: number): string =>
-  `Apart from the split, last write wins dropped ${counted(count, 'thing')} within a side, where writes collided:`;
+export const tellOverwritten = (things: string, count: number): string =>
+  `Not because of the split: ${things} had already been overwritten by ${count === 1 ? 'another write' : 'other writes'} on the same side.`;
 
 export function tellCrdt({ things, crdts }: ListOutcome): Telling & { readonly scores: readonly [string, string] } {
   const all = things.length;
@@ -105,8 +105,8 @@ export function tellCrdt({ things, crdts }: ListOutcome): Telling & { readonly s
     headline: all === 0 ? 'A CRDT had nothing to merge.' : `A CRDT kept ${kept === all ? everything : score(kept)}.`,
     why: 'In a CRDT (a conflict-free replicated data type), each write only says ‘add this’. So the two sides’ edits can be put together in any order.',
     scores: [
-      `Last write wins: ${score(things.filter(({ fate }) => fate === 'kept').length)}`,
-      `${others.length > 0 ? `Our CRDT, and the libraries ${libraries}` : 'Our CRDT'}: ${score(kept)}`,
+      `Last write wins kept ${score(things.filter(({ fate }) => fate === 'kept').length)}`,
+      `${others.length > 0 ? `Our CRDT and the libraries ${libraries}` : 'Our CRDT'} kept ${score(kept)}`,
     ],
   };
 }
@@ -150,22 +150,24 @@ export function tellOwnThing(thing: JudgedThing, { things }: ListOutcome, naming
     case 'kept':
       return {
         headline: `${yours} is still there.`,
-        why: `Last write wins kept ${list} that ${name === 'You' ? 'you' : name} saved last, and yours was on it.`,
+        why: `The rule ‘last write wins’ kept ${list} that ${name === 'You' ? 'you' : name} saved last, and yours was on it.`,
       };
     case 'overwritten':
       return {
         headline: `${yours} is gone.`,
-        why: 'Last write wins had already dropped it on your own side: somebody saved the list without it, at the same moment or with a later clock.',
+        why: 'The rule ‘last write wins’ had already dropped it on your own side: somebody saved the list without it, at the same moment or with a later clock.',
       };
     case 'lost':
       return {
         headline: `${yours} is gone.`,
         why: wonByClock(winner, thing)
-          ? `${name} saved ${list} ${span(thing.at - winner.at)} before you wrote, but with a clock that showed a later time. Last write wins kept only that list.`
-          : `${name} saved ${list} ${span(winner.wall - thing.wall)} later, without yours. Last write wins kept only that list.`,
+          ? `${name} saved ${list} ${span(thing.at - winner.at)} before you wrote, but with a clock that showed a later time. The rule ‘last write wins’ kept only that list.`
+          : `${name} saved ${list} ${span(winner.wall - thing.wall)} later, and it lacked yours because you had been cut off from each other. The rule ‘last write wins’ kept only that list.`,
       };
   }
 }
+
+const skewOf = ({ wall, at }: JudgedThing) => wall - at;
 
 const wonByClock = (winner: JudgedThing, loser: JudgedThing) => winner.at < loser.at - CLEARLY_EARLIER_MS;
 

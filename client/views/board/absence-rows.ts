@@ -22,7 +22,7 @@ export function absenceRow(
   const chips = authors.slice(0, MAX_QUOTED.authors).map((by): Chip => {
     const text = edits.flatMap(({ author, action }) => (author.node === by ? wordsIn(action) : [])).join('');
     const shown = legible(shortened(shownWords(look.hidden, by, text).trim(), MAX_QUOTED.letters));
-    return { by, text, shown, author: '', side: look.side, isGone: false, isLast: false };
+    return { by, text, shown, author: '', side: look.side, isGone: false };
   });
   const fateIn = (engine: string, lost: ReadonlySet<EditId>) => {
     const count = edits.filter((edit) => lost.has(idOf(edit))).length;

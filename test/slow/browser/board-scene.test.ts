@@ -155,7 +155,7 @@ describe('the board’s scene with four phones, by clicks and one key', () => {
   step('a CRDT has kept everything, and so have the three libraries', async () => {
     await clickTo(teacher, 'crdt');
     await shows('A CRDT kept all 4 things.');
-    await shows('Our CRDT, and the libraries Yjs, Automerge and Loro: 4 of 4');
+    await shows('Our CRDT and the libraries Yjs, Automerge and Loro kept 4 of 4');
     await reads(sides.blue[0]!, 'The CRDT kept it.');
     expect(await misfitsOn(projector)).toEqual([]);
   });
@@ -188,7 +188,9 @@ describe('the board’s scene with four phones, by clicks and one key', () => {
       boardOn(projector)
         .getByRole('row', { name: new RegExp(`^${engine}`) })
         .innerText();
-    expect(await row('Last write wins')).toMatch(new RegExp(`stays[^]*\\t${captains[1]!.name} the later`));
+    expect(await row('Last write wins')).toMatch(
+      new RegExp(`stays[^]*\\t${captains[1]!.name} ${captains[0]!.name} the later`),
+    );
     for (const { name } of captains) expect(await row('Automerge')).toContain(name);
     await reads(sides.blue[0]!, 'You removed ‘pasta’.');
     expect(await misfitsOn(projector)).toEqual([]);

@@ -63,7 +63,7 @@ function checkList(mesh: SceneClass, act: 'split' | 'clock'): void {
   else if (lost.some((edit) => atOf(edit) > atOf(winner) + 1_000)) {
     const first = placeOf(winner) ? `The ${placeOf(winner)} side` : nameOf(winner);
     expect(headline).toBe(`${first} wrote first, and still won. ${whose}`);
-    expect(why).toContain(`${nameOf(winner)}’s clock showed a later time`);
+    expect(why).toContain(`${nameOf(winner)}’s clock was `);
   } else {
     expect(headline).toBe(`Last write wins kept one list. ${whose}`);
     expect(why).toContain(`${nameOf(winner)} saved last`);
@@ -81,12 +81,14 @@ function checkList(mesh: SceneClass, act: 'split' | 'clock'): void {
     );
     const last = latestOf(own);
     expect(detail).toBe(
-      last ? `Last saved by ${nameOf(last)}, whose clock said ${mesh.wording.timeOf(last.wall)}` : null,
+      last ? `Last saved by ${nameOf(last)}, whose clock said ${mesh.wording.timeOf(last.wall, true)}` : null,
     );
     expect(status === 'thrown away').toBe(own.length > 0 && own.every((edit) => gone.includes(edit)));
   }
-  const dropped = notes.find((note) => note.includes('within a side'))?.match(/dropped (\d+)/)?.[1] ?? 0;
-  expect(Number(dropped)).toBe(overwritten.length);
+  const dropped = notes.find((note) => note.includes('on the same side')) ?? '';
+  const quotedThings = [...dropped.matchAll(/‘(.*?)’/g)].map(([, thing]) => thing);
+  expect(overwritten.map(itemOf)).toEqual(expect.arrayContaining(quotedThings));
+  expect(quotedThings.length + Number(/(\d+) more/.exec(dropped)?.[1] ?? 0)).toBe(overwritten.length);
   expect(
     away.flatMap(({ name, chips }) => chips.map(({ shown, isGone }) => `${name} ${shown} ${isGone}`)).sort(),
   ).toEqual(
@@ -110,7 +112,7 @@ function checkList(mesh: SceneClass, act: 'split' | 'clock'): void {
     const [kind, sentence] = kept.includes(edit)
       ? ['kept', `${yours} is still there.`]
       : overwritten.includes(edit)
-        ? ['overwritten', `${yours} is gone. Last write wins had already dropped it on your own side`]
+        ? ['overwritten', `${yours} is gone. The rule ‘last write wins’ had already dropped it on your own side`]
         : atOf(edit) > atOf(winner!) + 1_000
           ? ['lost to a clock', `${yours} is gone. ${saved} ${span(atOf(edit) - atOf(winner!))} before you wrote`]
           : ['lost', `${yours} is gone. ${saved} ${span(winner!.wall - edit.wall)} later`];
@@ -123,8 +125,8 @@ function checkList(mesh: SceneClass, act: 'split' | 'clock'): void {
   const counts = (['yjs', 'automerge', 'loro'] as const).map((library) => mergedBy(library, all).list.length);
   expect(counts).toEqual([all.length, all.length, all.length]);
   expect(mesh.picture().scores).toEqual([
-    `Last write wins: ${kept.length} of ${all.length}`,
-    `Our CRDT, and the libraries Yjs, Automerge and Loro: ${counts[0]} of ${all.length}`,
+    `Last write wins kept ${kept.length} of ${all.length}`,
+    `Our CRDT and the libraries Yjs, Automerge and Loro kept ${counts[0]} of ${all.length}`,
   ]);
   if (all.length > 1) expect(mesh.picture().headline).toBe(`A CRDT kept all ${all.length} things.`);
   for (const rank of mesh.ranks)

@@ -46,9 +46,12 @@
         {#each decisions.rows as { engine, thing, captain } (engine)}
           <tr>
             <th scope="row">{engine}</th>
-            {#each [thing, captain] as { result, rule }, nth (nth)}
-              <td><b class:alarm={result === 'gone'}>{result}</b> <small class="dim">{rule}</small></td>
-            {/each}
+            <td><b class:alarm={thing.result === 'gone'}>{thing.result}</b> <small class="dim">{thing.rule}</small></td>
+            <td>
+              <b>{captain.result}</b>
+              {#if captain.dropped}<del class="alarm">{captain.dropped}</del>{/if}
+              <small class="dim">{captain.rule}</small>
+            </td>
           </tr>
         {/each}
       </tbody>
@@ -58,7 +61,7 @@
     <div class="lists" class:wall={hasWall}>
       {#each lists as { side, title, status, detail, chips } (side)}
         <div class="list" role="group" aria-label={title}>
-          <h3><b class={side}>{title}</b> {status}</h3>
+          <h3><b class={side}>{title}</b>{status && ` · ${status}`}</h3>
           {#if detail}<p class="detail">{detail}</p>{/if}
           <div class="things">
             <Things {chips} fitting={isFitted ? { em, onoverflow } : null} {self} {namesAuthors} />
@@ -74,7 +77,7 @@
     </p>
   {/if}
   {#if notes.length > 0}
-    <div class="notes dim">
+    <div class="notes">
       {#each notes as note (note)}<p>{note}</p>{/each}
     </div>
   {/if}

@@ -52,14 +52,8 @@
   class:fitted={fitting !== null}
   style:font-size={fitting && `${fitting.em}em`}
 >
-  {#each chips as { by, text, shown, author, side, isGone, isLast }, nth (nth)}
-    <li
-      class={side}
-      class:gone={isGone}
-      class:marked={self ? by === self : isLast}
-      data-by={by}
-      data-words={text || undefined}
-    >
+  {#each chips as { by, text, shown, author, side, isGone }, nth (nth)}
+    <li class={side} class:gone={isGone} class:marked={by === self} data-by={by} data-words={text || undefined}>
       <svelte:element this={isGone ? 'del' : 'span'}>{shown}</svelte:element>
       {#if namesAuthors && author}<small>{author}</small>{/if}
     </li>
@@ -108,13 +102,13 @@
   }
 
   .gone {
-    border: 0.08em dashed var(--alarm);
+    border: 0.08em dashed var(--mark);
     background: none;
     font-weight: 500;
   }
 
   del {
-    text-decoration: line-through 0.07em var(--alarm);
+    text-decoration: line-through 0.06em var(--alarm);
   }
 
   small {

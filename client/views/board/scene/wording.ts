@@ -1,7 +1,7 @@
 import type { Wording } from '#src/board-scene/picture.ts';
 import { type Hidden, shownWords } from '#src/room/hidden.ts';
 import type { NodeId } from '#src/vocabulary.ts';
-import { secondOfDay } from '../../words/time-words.ts';
+import { secondOfDay, timeOfDay } from '../../words/time-words.ts';
 import { legible } from '../drawn-text.ts';
 
 /** How a page words names, things and times in the board's scene. */
@@ -9,6 +9,6 @@ export function wordingOf(hidden: Hidden, nameOf: (id: NodeId) => string | undef
   return {
     nameOf: (id) => nameOf(id) ?? 'somebody',
     textOf: ({ by, text }) => legible(shownWords(hidden, by, text)),
-    timeOf: secondOfDay,
+    timeOf: (wall, isExact) => (isExact ? timeOfDay : secondOfDay)(wall),
   };
 }
