@@ -1,6 +1,5 @@
 import { splitKey } from '#src/lab-kit/board-round.ts';
 import type { BoardFocus } from '#src/lab-kit/lab.ts';
-import { AlignedReplay } from '#src/merge/comparison/aligned-replay.ts';
 import {
   compare,
   type ComparedPart,
@@ -8,10 +7,9 @@ import {
   type CompareOptions,
   type Fold,
 } from '#src/merge/comparison/comparison.ts';
-import type { EngineName, MergeEngine } from '#src/merge/engine.ts';
-import type { EngineFactory } from '#src/merge/engines.ts';
+import type { MergeEngine } from '#src/merge/engine.ts';
 import { idOf, knows, type Edit } from '#src/merge/edit.ts';
-import { Replay, type Merged } from '#src/merge/comparison/replay.ts';
+import type { Merged } from '#src/merge/comparison/replay.ts';
 import { EVERYBODY } from '#src/merge/comparison/scene.ts';
 import type { WatchedBoards } from '#src/services/board/watched.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
@@ -36,10 +34,6 @@ export function editsOfTeam(boards: WatchedBoards, team: readonly NodeId[], time
   const known = board.seenBy(team, time);
   return board.edits(now).filter((edit) => knows(known, edit));
 }
-
-/** Last write wins drops text, which shifts the positions of later edits. `AlignedReplay` makes up for that. */
-export const roundReplay = (make: EngineFactory, name: EngineName): Replay =>
-  name.startsWith('lww') ? new AlignedReplay(make) : new Replay(make);
 
 /** Shows the round's opening edits without an author. */
 export const withPlainOpening =

@@ -1,5 +1,6 @@
 import { CrdtEngine } from '../crdt/crdt-engine.ts';
-import type { Atom } from '../engine.ts';
+import type { Atom, EngineName } from '../engine.ts';
+import type { EngineFactory } from '../engines.ts';
 import { fieldOf, MAX_POSITION, type BoardAction, type Edit } from '../edit.ts';
 import { Replay, type Merged } from './replay.ts';
 
@@ -28,6 +29,13 @@ export class AlignedReplay extends Replay {
     return moved;
   }
 }
+
+/** Last write wins drops text, which shifts the positions of later edits. */
+export const needsAligning = (name: EngineName): boolean => name.startsWith('lww');
+
+/** The right kind of replay for edits that people made in the CRDT's text. */
+export const replayFor = (make: EngineFactory, name: EngineName): Replay =>
+  needsAligning(name) ? new AlignedReplay(make) : new Replay(make);
 
 /**
  * @param seen the letters of the text that the author saw

@@ -2,7 +2,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { LoroDoc } from 'loro-crdt';
 import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
-import { compareRound, editsOfTeam, roundReplay } from '#client/views/board/round-board.ts';
+import { compareRound, editsOfTeam } from '#client/views/board/round-board.ts';
+import { replayFor } from '#src/merge/comparison/aligned-replay.ts';
 import { splitKey } from '#src/lab-kit/board-round.ts';
 import goals from '#src/labs/count-the-goals/lab.ts';
 import { type AnyLab, type AnyLabTypes, type Group, startingSettings, sumOf } from '#src/lab-kit/lab.ts';
@@ -45,7 +46,7 @@ function play(lab: AnyLab, variant: object, seed: number, conditions: Partial<Co
     const known = editsOfTeam(boards, all[0].group, Infinity);
     const opener = all[0].id;
     const merged = focus.rows.map(({ engine }) => {
-      const played = roundReplay(EVERY_ENGINE[engine], engine);
+      const played = replayFor(EVERY_ENGINE[engine], engine);
       for (const edit of known) played.add(edit);
       return played.read();
     });

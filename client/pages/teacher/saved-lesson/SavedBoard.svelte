@@ -15,12 +15,13 @@
 
 <script lang="ts">
   import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
+  import { replayFor } from '#src/merge/comparison/aligned-replay.ts';
   import { replay } from '#src/merge/comparison/replay.ts';
   import type { ClassSnapshot } from '../../../session/observing/class-view.svelte.ts';
   import { classAuthors } from '../../../views/board/authors.ts';
   import { boardsOf } from '../../../session/observing/class-boards.ts';
   import Results from '../../../views/board/comparison/Results.svelte';
-  import { compareRound, editsOfTeam, roundReplay, withPlainOpening } from '../../../views/board/round-board.ts';
+  import { compareRound, editsOfTeam, withPlainOpening } from '../../../views/board/round-board.ts';
 
   /** The comparison at the end of a round, for the saved lesson. It's drawn once, and has nothing to click. */
   const { classSnapshot, round }: { classSnapshot: ClassSnapshot; round: PlayedRound } = $props();
@@ -33,7 +34,7 @@
     if (edits.length === 0) return null;
     const replays = enginesOf(round).flatMap((name) => {
       const make = engines.get(name);
-      return make ? roundReplay(make, name) : [];
+      return make ? replayFor(make, name) : [];
     });
     for (const each of replays) for (const edit of edits) each.add(edit);
     const order = replay(LIGHT_ENGINES.crdt, edits).read().engine;

@@ -6,7 +6,7 @@
   import Comparison from './Comparison.svelte';
   import { PageEngines } from './engines.svelte.ts';
   import { Replays } from './replays.ts';
-  import { compareRound, roundReplay, withPlainOpening, type RoundBoard } from '../round-board.ts';
+  import { compareRound, withPlainOpening, type RoundBoard } from '../round-board.ts';
 
   /**
    * Compares how the engines have merged one team's edits in a lab's round. A new `edits` array is replayed from the
@@ -16,7 +16,7 @@
 
   const engines = new PageEngines();
   let replayedSlices = $state(0);
-  const replays = new Replays(() => (replayedSlices += 1), roundReplay);
+  const replays = new Replays(() => (replayedSlices += 1));
   onDestroy(() => replays.stop());
 
   const comparer: Comparer = (wanted, options) => {

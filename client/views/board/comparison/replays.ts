@@ -1,7 +1,8 @@
 import type { EngineName } from '#src/merge/engine.ts';
 import type { EngineFactory } from '#src/merge/engines.ts';
 import type { Edit } from '#src/merge/edit.ts';
-import { Replay, type Merged } from '#src/merge/comparison/replay.ts';
+import { replayFor } from '#src/merge/comparison/aligned-replay.ts';
+import type { Merged, Replay } from '#src/merge/comparison/replay.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 
 /** How long one redraw may spend on replaying edits. A long board takes several, so the page stays responsive. */
@@ -11,14 +12,12 @@ const SLICE_MS: Milliseconds = 25;
 export class Replays {
   readonly #replays = new Map<EngineName, Replay>();
   readonly #onProgress: () => void;
-  readonly #newReplay: (make: EngineFactory, name: EngineName) => Replay;
   #source: object | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** @param onProgress is called soon after a method has run out of time, and should call that method again */
-  constructor(onProgress: () => void, newReplay = (make: EngineFactory, _name: EngineName) => new Replay(make)) {
+  constructor(onProgress: () => void) {
     this.#onProgress = onProgress;
-    this.#newReplay = newReplay;
   }
 
   /**
@@ -34,7 +33,7 @@ export class Replays {
     this.#source = edits;
     const until = performance.now() + SLICE_MS;
     for (const [name, make] of engines) {
-      const replay = this.#replays.get(name) ?? this.#newReplay(make, name);
+      const replay = this.#replays.get(name) ?? replayFor(make, name);
       this.#replays.set(name, replay);
       while (replay.length < edits.length && performance.now() < until) replay.add(editOf(edits[replay.length]!));
       if (replay.length === edits.length) continue;
