@@ -47,7 +47,9 @@ export interface Person {
   readonly habit: Habit | null;
   /** Null while there's nothing to do: the node is joining, paused or crashed, or the phone sleeps. */
   screen(): Screen | null;
-  /** The board's text, as this student sees it. */
+  /** The key of the text that this student's page offers: their team's. */
+  textKey(): string;
+  /** That text, as this student sees it. */
   text(): string;
   answer(text: string): void;
   edit(action: BoardAction): void;
@@ -201,7 +203,7 @@ function* typing(person: Person, sentence: string, mayGoOn: () => boolean, rando
     const ownAt = text.lastIndexOf(typed);
     const next = `${words.splice(0, WORDS_AT_ONCE).join(' ')} `;
     const position = ownAt === -1 ? text.length : ownAt + typed.length;
-    person.edit({ do: 'type', key: USUAL_KEYS.text, position, text: next });
+    person.edit({ do: 'type', key: person.textKey(), position, text: next });
     typed += next;
     yield pause(PAUSES.betweenWords, random);
   }
@@ -244,7 +246,7 @@ function* erasing(person: Person, random: Random): Activity {
     if (boardOn(person)?.boardEdition !== boardEdition) continue;
     const count = Math.min(person.text().length, MAX_TAKEN);
     if (count === 0) continue;
-    person.edit({ do: 'erase', key: USUAL_KEYS.text, position: 0, count });
+    person.edit({ do: 'erase', key: person.textKey(), position: 0, count });
     erased = boardEdition;
   }
 }

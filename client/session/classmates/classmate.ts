@@ -9,7 +9,7 @@ import { TabTimers } from '../../platform/time/timers.ts';
 import type { PeerNetwork } from '../../platform/webrtc/connection.ts';
 import type { TabLink } from '../../route.ts';
 import type { CodeRunner } from '../../sandbox/channel.ts';
-import { USUAL_KEYS } from '../default-board-fields.ts';
+import { teamTextsOf, textsWrittenIn } from '../board-teams.ts';
 import type { Device } from '../device.ts';
 import { StudentNode } from '../student/student-node.ts';
 import type { Person, Screen } from './behaviour.ts';
@@ -122,8 +122,14 @@ export class Classmate implements Person {
     };
   }
 
+  textKey(): string {
+    const { roomConnection, board } = this.node;
+    const others = roomConnection.mesh.members().flatMap(({ id, role }) => (role === 'node' ? id : []));
+    return teamTextsOf([this.id, ...others], textsWrittenIn(board?.records ?? [])).get(this.id)!;
+  }
+
   text(): string {
-    return this.node.board?.engine('crdt')?.engine.value().text.get(USUAL_KEYS.text) ?? '';
+    return this.node.board?.engine('crdt')?.engine.value().text.get(this.textKey()) ?? '';
   }
 
   answer(text: string): void {

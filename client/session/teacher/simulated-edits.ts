@@ -1,5 +1,6 @@
 import { MAX_POSITION, type BoardAction } from '#src/merge/edit.ts';
-import { USUAL_KEYS } from '../default-board-fields.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import { teamTextsOf } from '../board-teams.ts';
 
 const SENTENCES = [
   'The exam is on Monday. ',
@@ -13,6 +14,38 @@ const SENTENCES = [
 ];
 
 /** What a simulated student writes when the teacher asks for the nth time. */
-export function simulatedEdits(nth: number): BoardAction[] {
-  return [{ do: 'type', key: USUAL_KEYS.text, position: MAX_POSITION, text: SENTENCES[nth % SENTENCES.length]! }];
+export function simulatedEdits(nth: number, key: string): BoardAction[] {
+  return [{ do: 'type', key, position: MAX_POSITION, text: SENTENCES[nth % SENTENCES.length]! }];
+}
+
+interface Student {
+  readonly id: NodeId;
+  readonly isClassmate: boolean;
+}
+
+interface Writer {
+  readonly id: NodeId;
+  /** The text of their team. */
+  readonly key: string;
+}
+
+/** The simulated ones among `some`. Their teams are those of a class that hasn't changed since it began to write. */
+function writersAmong(some: readonly Student[], all: readonly Student[]): Writer[] {
+  const texts = teamTextsOf(all.map(({ id }) => id));
+  return some.filter(({ isClassmate }) => isClassmate).map(({ id }) => ({ id, key: texts.get(id)! }));
+}
+
+/** One simulated student of each team on this side. */
+export function simulatedWritersOf(side: readonly Student[], all: readonly Student[]): Writer[] {
+  return writersAmong(side, all).filter(
+    ({ key }, nth, writers) => writers.findIndex((each) => each.key === key) === nth,
+  );
+}
+
+/** The nth simulated student, and the teammate who is as far from the team's end as they are from its start. */
+export function simulatedPair(classmates: readonly Student[], all: readonly Student[], nth: number): Writer[] {
+  const writers = writersAmong(classmates, all);
+  const first = writers[nth % writers.length]!;
+  const team = writers.filter(({ key }) => key === first.key);
+  return [...new Set([first, team.at(-1 - team.indexOf(first))!])];
 }

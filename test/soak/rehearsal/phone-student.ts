@@ -149,7 +149,7 @@ export class PhoneStudent {
     await reachesTeacher(label, 'chose', { question: asked.question, choice: JSON.stringify(value) });
   }
 
-  /** A sentence at the end of the text. */
+  /** A sentence at the end of the text that the page offers: in a large class, the team's. */
   async #write(area: Locator): Promise<void> {
     const { page } = this.phone;
     const all = WORDS[this.kind];

@@ -1,5 +1,5 @@
+import { isTeamText } from '#client/session/board-teams.ts';
 import { SENTENCES } from '#client/session/classmates/words.ts';
-import { USUAL_KEYS } from '#client/session/default-board-fields.ts';
 import { until } from '../until.ts';
 import type { Student } from './classroom.ts';
 import type { Observed } from './teacher.ts';
@@ -13,12 +13,12 @@ export function isLinked({ nodes, links }: Observed, count: number): boolean {
   return reached.size === count && nodes.every(({ watched }) => watched);
 }
 
-/** The simulated students' sentences in this node's text, known by their first two words: the rest may be interleaved. */
+/** The simulated students' sentences in all teams' texts at this node, known by their first two words: the rest may be interleaved. */
 export async function sentencesOn(reader: Student, side: 'crdt' | 'lww'): Promise<string[]> {
-  const text = await reader.run(async ({ board }, { side, key }) => String((await board.state(side))[key] ?? ''), {
-    side,
-    key: USUAL_KEYS.text,
-  });
+  const fields = await reader.run(({ board }, side) => board.state(side), side);
+  const text = Object.entries(fields)
+    .flatMap(([key, content]) => (isTeamText(key) ? String(content) : []))
+    .join(' ');
   return SENTENCES.filter((sentence) => text.includes(sentence.split(' ', 2).join(' ')));
 }
 

@@ -2,7 +2,7 @@
   import { EXAMPLE_GROUPS } from '#src/merge/comparison/examples.ts';
   import type { SomeChoices } from '#src/room/choices.ts';
   import ClassBoard from '../../../../views/board/ClassBoard.svelte';
-  import { simulatedEdits } from '../../../../session/teacher/simulated-edits.ts';
+  import { simulatedEdits, simulatedPair } from '../../../../session/teacher/simulated-edits.ts';
   import ProjectedExample from '../../../../views/playground/ProjectedExample.svelte';
   import type { ClassSnapshot } from '../../../../session/observing/class-view.svelte.ts';
   import Button from '../../../../ui/Button.svelte';
@@ -34,16 +34,13 @@
   }
 
   /**
-   * Lets two simulated students edit: the first and the last by name, who are on different sides of a clean cut. Each
-   * further click takes the next pair inwards.
+   * Lets two simulated students of one team edit: the first and the last by name, whom a clean cut is most likely to
+   * part. Each further click takes the next pair.
    */
   function simulateEdits(): void {
-    const writers = new Set([
-      classmates.at(clicks % classmates.length)!,
-      classmates.at(-1 - (clicks % classmates.length))!,
-    ]);
-    const steps = [...writers].map(
-      ({ id }, nth) => ({ do: 'act', act: { do: 'edit', id, actions: simulatedEdits(2 * clicks + nth) } }) as const,
+    const steps = simulatedPair(classmates, snapshot.nodes, clicks).map(
+      ({ id, key }, nth) =>
+        ({ do: 'act', act: { do: 'edit', id, actions: simulatedEdits(2 * clicks + nth, key) } }) as const,
     );
     clicks += 1;
     void networkTools.perform(steps);

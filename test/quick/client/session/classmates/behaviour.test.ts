@@ -71,6 +71,7 @@ class Class {
       id,
       habit,
       screen: () => (this.away.has(seat) ? null : { ...this.#screen, others }),
+      textKey: () => 'note',
       text: () => this.text,
       answer: (text) => act('answer', text),
       edit: (action) => {
