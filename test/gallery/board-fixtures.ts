@@ -3,7 +3,7 @@ import type { BoardActions, OpenBoard } from '#client/pages/student/board/pictur
 import { Replays } from '#client/views/board/comparison/replays.ts';
 import { boardOf, type Board } from '#src/services/board/board.ts';
 import { OUR_ENGINES } from '#src/merge/engines.ts';
-import type { BoardAction } from '#src/merge/edit.ts';
+import type { BoardAction, EditId } from '#src/merge/edit.ts';
 import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
@@ -163,8 +163,12 @@ export const BOARDS = new Map<string, () => OpenBoard>([
   ['flood', () => flood().picture()],
 ]);
 
+const TEXT = 'it rained at half time ';
+
 /** Rejects every edit. */
 export const boardActions: BoardActions = {
   edit: () => 'There is no more room on this board: it shows 128 KiB (by siblings). Take something away first.',
-  textNow: () => 'it rained at half time ',
+  textNow: () => TEXT,
+  atomsNow: () => Array.from(TEXT, (_, index) => ({ edit: 'gallery/1/1' as EditId, index })),
+  stayWith() {},
 };

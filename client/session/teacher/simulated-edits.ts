@@ -35,13 +35,6 @@ function writersAmong(some: readonly Student[], all: readonly Student[]): Writer
   return some.filter(({ isClassmate }) => isClassmate).map(({ id }) => ({ id, key: texts.get(id)! }));
 }
 
-/** One simulated student of each team on this side. */
-export function simulatedWritersOf(side: readonly Student[], all: readonly Student[]): Writer[] {
-  return writersAmong(side, all).filter(
-    ({ key }, nth, writers) => writers.findIndex((each) => each.key === key) === nth,
-  );
-}
-
 /** The nth simulated student, and the teammate who is as far from the team's end as they are from its start. */
 export function simulatedPair(classmates: readonly Student[], all: readonly Student[], nth: number): Writer[] {
   const writers = writersAmong(classmates, all);

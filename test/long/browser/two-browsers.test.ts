@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { firefox, launchFirefox } from '../../support/tabs/both-browsers.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { story } from '../../support/story.ts';
+import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 
 const PROJECTOR = { width: 1920, height: 1080 };
@@ -64,6 +65,27 @@ describe.skipIf(firefox === undefined)('a class of both browsers', () => {
     await teacher.mouse.click(...at);
     await seen('Pause for', [teacher]);
     await teacher.close();
+  });
+
+  step('VIEW-4 VIEW-15 Firefox types on the board while Chromium does, and takes back its own last word', async () => {
+    const teacher = await Teacher.of(classroom);
+    await teacher.order('choose', { watching: 'board' });
+    const [page] = tabs as [Page];
+    const reads = (text: string) => hold(`document.querySelector('textarea')?.value === ${JSON.stringify(text)}`);
+    const note = chromium[0]!.page.getByRole('textbox', { name: 'note' });
+    await reads('');
+    await page.type('textarea', 'Hello from');
+    await until(async () => (await note.inputValue()) === 'Hello from', { what: 'Firefox’s words' });
+    await note.press('Home');
+    await note.pressSequentially('Hi. ');
+    await page.keyboard.type(' Firefox');
+    await reads('Hi. Hello from Firefox');
+    await page.keyboard.down('Control');
+    await page.keyboard.press('z');
+    await page.keyboard.up('Control');
+    await reads('Hi. Hello from ');
+    await teacher.order('choose', { watching: null });
+    await teacher.page.close();
   });
 
   step('what a student may open is there though the server has died', async () => {

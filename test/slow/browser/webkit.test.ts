@@ -123,7 +123,7 @@ describe.skipIf(excuse !== null)(`WebKit, over plain http${excuse ? ` (skipped: 
       await press(teacher.page, 'Close the lab');
     });
 
-    step('it writes on the board, and reads what a classmate writes', async () => {
+    step('it writes on the board, reads what a classmate writes, and takes back its own last word', async () => {
       await openFreeBoard(teacher.page);
       await webkit.type('textarea', 'Hello from WebKit');
       await teacher.page.getByText('Hello from WebKit').first().waitFor(PATIENT);
@@ -133,6 +133,8 @@ describe.skipIf(excuse !== null)(`WebKit, over plain http${excuse ? ` (skipped: 
       await note.pressSequentially(' and Chromium');
       const read = () => webkit.evaluate(() => document.querySelector('textarea')!.value);
       await expect.poll(read, PATIENT).toBe('Hello from WebKit and Chromium');
+      await webkit.press('Undo');
+      await expect.poll(() => note.inputValue(), PATIENT).toBe('Hello from  and Chromium');
     });
   });
 

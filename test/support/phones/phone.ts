@@ -77,7 +77,7 @@ export class Phone {
         await this.commit();
         await this.#devtools.send('Input.insertText', { text: letter });
       } else {
-        const word = (this.#word += letter);
+        const word = (this.#word = (await this.openWord()) + letter);
         const caret = word.length;
         await this.#devtools.send('Input.imeSetComposition', {
           text: word,
@@ -89,11 +89,21 @@ export class Phone {
     }
   }
 
-  /** Commits the word that is being composed, if there is one. */
-  async commit(): Promise<void> {
-    const text = this.#word;
+  /**
+   * Commits the word that is being composed, if there is one.
+   *
+   * @param correction what autocorrect makes of the word
+   */
+  async commit(correction?: string): Promise<void> {
+    const word = await this.openWord();
     this.#word = '';
-    if (text !== '') await this.#devtools.send('Input.insertText', { text });
+    if (word !== '') await this.#devtools.send('Input.insertText', { text: correction ?? word });
+  }
+
+  /** The word that is being composed. A keyboard forgets it when its field loses the focus, even for a moment. */
+  async openWord(): Promise<string> {
+    if (this.#word !== '' && (await this.page.evaluate(() => window.testHasLeftWord))) this.#word = '';
+    return this.#word;
   }
 
   /** The student looks at another app. The page still runs, though its timers are throttled. */
@@ -140,6 +150,7 @@ export class Phone {
   protected async switchOn(): Promise<this> {
     await this.#context.addInitScript(NAMING_HELPER);
     await this.#context.addInitScript(keepDatabases);
+    await this.#context.addInitScript(watchWords);
     await this.#openTab();
     return this;
   }
@@ -188,7 +199,15 @@ async function keepVisible(page: Page, enabled: boolean): Promise<void> {
 declare global {
   interface Window {
     testLoseDatabases?(): void;
+    /** Whether a field has lost the focus since the latest composition began. */
+    testHasLeftWord?: boolean;
   }
+}
+
+/** Runs in each page before its own code. */
+function watchWords(): void {
+  addEventListener('compositionstart', () => (window.testHasLeftWord = false), { capture: true });
+  addEventListener('focusout', () => (window.testHasLeftWord = true), { capture: true });
 }
 
 /** Runs in each page before its own code, and remembers the databases that it opens. */

@@ -8,7 +8,13 @@
   import EditBar from './EditBar.svelte';
   import Field from './Field.svelte';
   import LedgerList from './LedgerList.svelte';
-  import { MAX_FIELDS_PER_AUTHOR, MAX_FIELDS_SHOWN, type BoardActions, type OpenBoard } from './picture.ts';
+  import {
+    MAX_FIELDS_PER_AUTHOR,
+    MAX_FIELDS_SHOWN,
+    sharingSentence,
+    type BoardActions,
+    type OpenBoard,
+  } from './picture.ts';
 
   /** A node's own board: the fields to write in, and how each merge engine has merged the node's edits. */
   interface Props {
@@ -48,7 +54,8 @@
     </p>
     {#key view.edition}
       {#each fields as field (fieldId(field))}
-        <Field {field} edition={view.edition} {actions} ambiguous={ambiguousKeys.has(field.key)} />
+        {@const caption = field.key === view.team?.key ? sharingSentence(view.team) : ''}
+        <Field {field} edition={view.edition} {actions} ambiguous={ambiguousKeys.has(field.key)} {caption} />
       {/each}
     {/key}
     {#if view.hiddenFields > 0}

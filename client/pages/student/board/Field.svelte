@@ -16,8 +16,10 @@
     actions: BoardActions;
     /** A field of another kind has the same name. */
     ambiguous: boolean;
+    /** Goes below a text, and says who shares it. */
+    caption?: string;
   }
-  const { field, edition, actions, ambiguous }: Props = $props();
+  const { field, edition, actions, ambiguous, caption = '' }: Props = $props();
   /**
    * The edition that this field was made for. An input saves its draft when it loses the focus, even if a new board has
    * replaced it, and that edit must not land on the new board.
@@ -44,20 +46,21 @@
     {#if siblings}<p class="small dim">These were written at the same time. Press one to choose it.</p>{/if}
   {:else if kind === 'counter'}
     <div class="beside">
-      <b class="figure">{shown[0]}</b>
       {#each [-1, 1] as by (by)}
         {@const label = by > 0 ? '+1' : '−1'}
         <Button aria-label="{label} {key}" onclick={() => (refused = edit({ do: 'increment', key, by }))}
           >{label}</Button
         >
       {/each}
+      <!-- Behind the buttons, so that another digit doesn't move them. -->
+      <b>{shown[0]}</b>
     </div>
   {:else if kind === 'text'}
     <TextInPlace
-      fieldKey={key}
+      board={{ key, read: () => actions.textNow(key), atoms: () => actions.atomsNow(key), edit }}
       text={String(shown[0])}
-      read={() => actions.textNow(key)}
-      edit={(edits) => actions.edit(edits, ownEdition)}
+      {caption}
+      onfocus={() => actions.stayWith(key, ownEdition)}
     />
     {#if hidden > 0}
       <p class="tiny dim rest">
@@ -103,9 +106,5 @@
 
   .rest {
     margin-top: var(--gap-1);
-  }
-
-  .figure {
-    min-width: 2.5ch;
   }
 </style>

@@ -16,13 +16,24 @@
   const isList = $derived(field.kind === 'list');
 
   let draft = $state('');
+  let box: HTMLElement;
+  /** Whether the student has added an item that isn't drawn yet. */
+  let awaitsOwnItem = false;
+
+  $effect(() => {
+    void items;
+    if (awaitsOwnItem) box.scrollTop = box.scrollHeight;
+    awaitsOwnItem = false;
+  });
 
   function add(event: SubmitEvent): void {
     event.preventDefault();
     const item = draft.trim();
     if (item === '') return;
-    if (onedit(isList ? { do: 'insert', key, position: MAX_POSITION, item } : { do: 'add', key, item }) === null)
-      draft = '';
+    if (onedit(isList ? { do: 'insert', key, position: MAX_POSITION, item } : { do: 'add', key, item }) !== null)
+      return;
+    draft = '';
+    awaitsOwnItem = isList;
   }
 
   function removeItem(item: string, position: number): void {
@@ -30,36 +41,47 @@
   }
 </script>
 
-<ul class:list={isList}>
-  {#each items as item, n (isList ? n : item)}
-    <li>
-      <span>{drawnItem(item)}</span>
-      <span class="do">
-        {#if isList && n > 0}
-          <button
-            type="button"
-            aria-label="Move {item} up"
-            title="Up"
-            onclick={() => onedit({ do: 'move', key, from: n, to: n - 1 })}>↑</button
-          >
-        {/if}
-        <button
-          type="button"
-          aria-label="Take {item} out of {key}"
-          title="Take it out"
-          onclick={() => removeItem(item, n)}>×</button
-        >
-      </span>
-    </li>
-  {/each}
-</ul>
-{#if field.hidden > 0}<p class="tiny dim">and {field.hidden} more</p>{/if}
+<!-- The input comes first and the items scroll in a box, so that others' items move nothing on the page. -->
 <form class="beside" onsubmit={add}>
   <input class="in-place" aria-label="Add to {key}" placeholder="Another item…" autocomplete="off" bind:value={draft} />
   <Button type="submit">Add</Button>
 </form>
+<div class="items" bind:this={box}>
+  <ul class:list={isList}>
+    {#each items as item, n (isList ? n : item)}
+      <li>
+        <span>{drawnItem(item)}</span>
+        <span class="do">
+          {#if isList && n > 0}
+            <button
+              type="button"
+              aria-label="Move {item} up"
+              title="Up"
+              onclick={() => onedit({ do: 'move', key, from: n, to: n - 1 })}>↑</button
+            >
+          {/if}
+          <button
+            type="button"
+            aria-label="Take {item} out of {key}"
+            title="Take it out"
+            onclick={() => removeItem(item, n)}>×</button
+          >
+        </span>
+      </li>
+    {/each}
+  </ul>
+  {#if field.hidden > 0}<p class="tiny dim">and {field.hidden} more</p>{/if}
+  {#if items.length === 0}<p class="small dim">There’s nothing here yet.</p>{/if}
+</div>
 
 <style>
+  /* Half of a row shows at the edge, as a sign that there are more. */
+  .items {
+    height: 8rem;
+    margin-top: var(--gap-1);
+    overflow: hidden auto;
+  }
+
   ul {
     display: flex;
     flex-wrap: wrap;

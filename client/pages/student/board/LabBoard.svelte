@@ -44,6 +44,7 @@
 
 <style>
   .board {
+    --text-height: 14em;
     max-width: 40rem;
     margin-inline: auto;
     padding: var(--gap-3) var(--gap-5) var(--gap-5);

@@ -1,59 +1,101 @@
 <script lang="ts">
-  import { onDestroy, untrack } from 'svelte';
-  import type { BoardAction } from '#src/merge/edit.ts';
-  import { TextEditor } from './editing.svelte.ts';
+  import { onMount, untrack } from 'svelte';
+  import Button from '../../../ui/Button.svelte';
+  import type { BoardText } from './draft.ts';
+  import { TextEditor } from './text-editor.svelte.ts';
+  import { TextareaInput } from './textarea-input.ts';
 
   /** An editable text. Other people's typing appears while you type. */
   interface Props {
-    fieldKey: string;
+    /** Only read once. */
+    board: BoardText;
+    /** The text in the latest snapshot. A change of it means that the board has news. */
     text: string;
-    /** The text as the board has it now, which may be newer than `text`. */
-    read: () => string;
-    /** Returns null, or why an edit was refused. */
-    edit: (actions: readonly BoardAction[]) => string | null;
+    /** Says who else writes in it. */
+    caption: string;
+    onfocus: () => void;
   }
   const props: Props = $props();
-  const { fieldKey, text } = $derived(props);
+  const { text, caption } = $derived(props);
 
-  const editor = new TextEditor({
-    key: untrack(() => props.fieldKey),
-    read: () => props.read(),
-    edit: (actions) => props.edit(actions),
+  let area: HTMLTextAreaElement;
+  let editor = $state.raw<TextEditor>();
+  const refused = $derived(editor?.refused ?? null);
+
+  onMount(() => {
+    editor = new TextEditor(props.board, new TextareaInput(area));
+    return () => editor?.close();
   });
-  let area = $state<HTMLTextAreaElement>();
-
   $effect(() => {
-    void text;
-    if (area) editor.changedElsewhere(area);
+    void [text, editor];
+    untrack(() => editor?.receive());
   });
-  onDestroy(() => editor.close());
 
-  function fillIn(textarea: HTMLTextAreaElement): void {
-    textarea.value = untrack(() => editor.open());
+  /** The browser forgets its own history whenever others' words come in, so the editor keeps one instead. */
+  function revert(event: Event, direction: 'undo' | 'redo'): void {
+    event.preventDefault();
+    editor?.[direction]();
+  }
+
+  function onKeydown(event: KeyboardEvent): void {
+    if (!(event.ctrlKey || event.metaKey) || event.altKey) return;
+    const key = event.key.toLowerCase();
+    if (key === 'z') revert(event, event.shiftKey ? 'redo' : 'undo');
+    if (key === 'y' && event.ctrlKey) revert(event, 'redo');
+  }
+
+  function onBeforeInput(event: InputEvent): void {
+    if (event.inputType === 'historyUndo') revert(event, 'undo');
+    if (event.inputType === 'historyRedo') revert(event, 'redo');
+  }
+
+  function undoByButton(): void {
+    area.focus({ preventScroll: true });
+    editor?.undo();
   }
 </script>
 
 <textarea
   bind:this={area}
   class="in-place"
-  aria-label={fieldKey}
-  aria-invalid={editor.refused !== null}
+  aria-label={props.board.key}
+  aria-invalid={refused !== null}
   placeholder="Write something…"
   spellcheck="false"
-  rows="3"
-  oninput={(event) => editor.typed(event.currentTarget, event instanceof InputEvent && event.isComposing)}
-  oncompositionend={(event) => editor.typed(event.currentTarget, false)}
-  onblur={() => editor.flush()}
-  {@attach fillIn}></textarea>
-{#if editor.refused !== null}<p class="small alarm" role="alert">{editor.refused}</p>{/if}
+  onkeydown={onKeydown}
+  onbeforeinput={onBeforeInput}
+  oninput={() => editor?.typed()}
+  oncompositionstart={() => editor?.compositionStarted()}
+  oncompositionend={() => editor?.compositionEnded()}
+  onfocus={props.onfocus}
+  onblur={() => editor?.left()}></textarea>
+<div class="beside">
+  <p class="small dim caption">{caption}</p>
+  <Button look="plain" disabled={!editor?.canUndo} onclick={undoByButton}>Undo</Button>
+</div>
+{#if refused !== null}<p class="small alarm" role="alert">{refused}</p>{/if}
 
 <style>
+  /* These heights are fixed, so that nothing below them moves when others write or join. */
   textarea {
-    min-height: calc(4.2em + 18px);
-    max-height: 14em;
+    height: var(--text-height, 8em);
     font: inherit;
     color: inherit;
     resize: vertical;
-    field-sizing: content;
+    /* The editor scrolls by itself, because Safari has no scroll anchoring. */
+    overflow-anchor: none;
+  }
+
+  .beside {
+    height: 2.75rem;
+    margin-top: var(--gap-1);
+    font-size: var(--size-text);
+  }
+
+  .caption {
+    flex: 1;
+    max-height: 100%;
+    overflow: hidden;
+    overflow-wrap: anywhere;
   }
 </style>

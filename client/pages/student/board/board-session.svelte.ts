@@ -3,6 +3,8 @@ import { NODE_SHARE, Publisher } from '../../../session/publishing/publisher.ts'
 import type { StudentNode } from '../../../session/student/student-node.ts';
 import type { Board } from '#src/services/board/board.ts';
 import { type BoardAction, EditRefused, fieldId } from '#src/merge/edit.ts';
+import type { Atom } from '#src/merge/engine.ts';
+import { isTeamText } from '../../../session/board-teams.ts';
 import { Replays } from '../../../views/board/comparison/replays.ts';
 import { openBoardOf } from './open-board.ts';
 import type { BoardActions, BoardState } from './picture.ts';
@@ -26,6 +28,9 @@ export class BoardSession implements BoardActions {
   });
   #isStale = true;
   #problem: string | null = null;
+  /** The nodes and their names in the latest snapshot, as JSON. */
+  #drawnNames = '';
+  #begunText: { readonly key: string; readonly edition: number } | null = null;
 
   constructor(studentNode: StudentNode) {
     this.#studentNode = studentNode;
@@ -75,6 +80,14 @@ export class BoardSession implements BoardActions {
     );
   }
 
+  atomsNow(key: string): readonly Atom[] {
+    return this.#studentNode.board?.engine('crdt')?.engine.read(fieldId({ kind: 'text', key }), 'text').atoms ?? [];
+  }
+
+  stayWith(key: string, edition: number): void {
+    if (isTeamText(key)) this.#begunText = { key, edition };
+  }
+
   async #open(): Promise<void> {
     try {
       await this.#studentNode.openBoard();
@@ -88,15 +101,18 @@ export class BoardSession implements BoardActions {
     const { board } = this.#studentNode;
     if (board !== this.#board) this.#follow(board);
     if (!board) return void (this.state = this.#stateWithoutBoard());
-    if (!this.#isStale) return;
-    this.#isStale = false;
     const { nameOf, roomConnection, missingBoardEngine } = this.#studentNode;
     const { self } = roomConnection.mesh;
     const nodes = roomConnection.mesh.members().flatMap(({ id, role }) => (role === 'node' ? id : []));
     const names = new Map([self, ...nodes].map((id) => [id, nameOf(id)]));
+    const drawnNames = JSON.stringify([...names]);
+    if (!this.#isStale && drawnNames === this.#drawnNames) return;
+    this.#isStale = false;
+    this.#drawnNames = drawnNames;
     this.state = openBoardOf(board, {
       self,
       names,
+      begunText: this.#begunText?.edition === board.edition ? this.#begunText.key : undefined,
       formerNameOf: (id) => roomConnection.mesh.nameOf(id),
       replays: this.#replays,
       missingEngine: missingBoardEngine,

@@ -1,14 +1,18 @@
 import { compare, type Comparer } from '#src/merge/comparison/comparison.ts';
 import type { EngineName } from '#src/merge/engine.ts';
-import { mergedOf } from '#src/merge/comparison/replay.ts';
+import type { EngineFactory } from '#src/merge/engines.ts';
+import { needsAligning } from '#src/merge/comparison/aligned-replay.ts';
+import { mergedOf, type Merged } from '#src/merge/comparison/replay.ts';
+import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
 import { failureSentence } from '#src/merge/words.ts';
 import { freeName } from '#src/room/identity/names.ts';
 import type { Board } from '#src/services/board/board.ts';
 import type { NodeId } from '#src/vocabulary.ts';
+import { teamTextsOf, textsWrittenIn } from '../../../session/board-teams.ts';
 import { authorClockOffsetsOf } from '../../../session/student/board/clock-notes.ts';
 import { classAuthors } from '../../../views/board/authors.ts';
 import type { Replays } from '../../../views/board/comparison/replays.ts';
-import { fieldsOf, ledgerPicture, shownFieldIds, type OpenBoard } from './picture.ts';
+import { fieldsOf, ledgerPicture, shownFieldIds, type OpenBoard, type TeamPicture } from './picture.ts';
 
 export interface BoardContext {
   readonly self: NodeId;
@@ -16,7 +20,9 @@ export interface BoardContext {
   readonly names: ReadonlyMap<NodeId, string>;
   /** Names a node that this tab has seen leave. */
   readonly formerNameOf: (node: NodeId) => string | undefined;
-  /** Replays the edits in those engines that the board itself doesn't run. */
+  /** The team's text that the student has begun to write in, even if nothing has been sent yet. */
+  readonly begunText?: string | undefined;
+  /** Replays the edits in last write wins, and in those engines that the board itself doesn't run. */
   readonly replays: Replays;
   /** A sentence that says why an engine is missing, or null. */
   readonly missingEngine: string | null;
@@ -28,15 +34,23 @@ export function openBoardOf(board: Board, context: BoardContext): OpenBoard {
   const claimedNameOf = claimedNamesOf(board, [...names.values()]);
   const crdt = () => board.engine('crdt')!.engine;
   const authorOf = classAuthors(names, (node) => formerNameOf(node) ?? claimedNameOf(node));
-  const only = shownFieldIds(board.records);
-  const comparer: Comparer = (wanted, options) => {
-    const others = new Map([...wanted].filter(([name]) => !board.engine(name)));
+  const team = teamOf(board, context);
+  const only = shownFieldIds(board.records, team.key);
+  /** Null while replays or ledgers are still being worked out. */
+  const mergedBy = (wanted: readonly EngineName[], factoryOf: (name: EngineName) => EngineFactory): Merged[] | null => {
+    const others = new Map(
+      wanted.filter((name) => needsAligning(name) || !board.engine(name)).map((name) => [name, factoryOf(name)]),
+    );
     const replayed = replays.catchUp(others, board.records, ({ edit }) => edit);
     if (replayed === null) return null;
-    const merged = Array.from(wanted.keys(), (name) =>
+    const merged = wanted.map((name) =>
       others.has(name) ? replayed.get(name)!.read() : mergedOf(board.engine(name)!, board.records),
     );
-    return replays.areLedgersReady(merged) ? compare(merged, crdt(), { ...options, only }) : null;
+    return replays.areLedgersReady(merged) ? merged : null;
+  };
+  const comparer: Comparer = (wanted, options) => {
+    const merged = mergedBy([...wanted.keys()], (name) => wanted.get(name)!);
+    return merged && compare(merged, crdt(), { ...options, only });
   };
   const failureOf = (name: EngineName) => {
     const { failure } = board.engine(name)!.engine;
@@ -45,19 +59,30 @@ export function openBoardOf(board: Board, context: BoardContext): OpenBoard {
   return {
     at: 'open',
     edition: board.edition,
-    ...fieldsOf(crdt().value(), only),
+    ...fieldsOf(crdt().value(), only, team.key),
+    team: team.others.length === names.size - 1 ? null : team,
     engines: board.workingEngineNames,
     comparer: board.seen.size > 1 ? comparer : null,
     authorOf,
     edits: () => board.records.map(({ edit }) => edit),
     ledgerOf({ engine: name, fate }) {
-      const { engine, keeper } = board.engine(name)!;
-      if (engine.failure !== null || !replays.areLedgersReady([{ engine, keeper }])) return null;
+      const [merged] = mergedBy([name], () => LIGHT_ENGINES[name as keyof typeof LIGHT_ENGINES]) ?? [];
+      if (merged?.failure !== null) return null;
+      const { engine, keeper } = merged;
       const ledger = keeper.ledger(engine.fields(), authorClockOffsetsOf(board).offsetOf);
       return ledgerPicture(ledger, fate, self, (node) => authorOf(node)!.name);
     },
     missingEngines: [...(missingEngine === null ? [] : [missingEngine]), ...board.engineNames.flatMap(failureOf)],
   };
+}
+
+function teamOf(board: Board, { self, names, begunText }: BoardContext): TeamPicture {
+  const written = textsWrittenIn(board.records);
+  if (begunText !== undefined) written.set(self, begunText);
+  const texts = teamTextsOf([...names.keys()], written);
+  const key = texts.get(self)!;
+  const others = [...names].flatMap(([node, name]) => (node !== self && texts.get(node) === key ? name : []));
+  return { key, others: others.sort() };
 }
 
 /** The name in an edit is only its author's claim, so it mustn't pass for that of a classmate or of the teacher. */

@@ -1,10 +1,11 @@
 import { isSceneKey } from '#src/board-scene/edits.ts';
 import type { Comparer } from '#src/merge/comparison/comparison.ts';
-import type { BoardValue, EngineName } from '#src/merge/engine.ts';
+import type { Atom, BoardValue, EngineName } from '#src/merge/engine.ts';
 import {
   fieldId,
   fieldOf,
   idOf,
+  kindOf,
   KINDS,
   type BoardAction,
   type Edit,
@@ -18,6 +19,7 @@ import { NODE_LIMITS } from '#src/services/board/notes.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { AuthorOf } from '../../../views/board/authors.ts';
 import { drawnText } from '../../../views/board/drawn-text.ts';
+import { isTeamText } from '../../../session/board-teams.ts';
 import { USUAL_KEYS } from '../../../session/default-board-fields.ts';
 
 /** A node's board at one moment, for the views. */
@@ -37,6 +39,13 @@ export interface FieldPicture {
   readonly shown: readonly Scalar[];
   /** How many items or letters are left out. */
   readonly hidden: number;
+}
+
+/** The students who write in one text. */
+export interface TeamPicture {
+  readonly key: string;
+  /** The names of all but this student. */
+  readonly others: readonly string[];
 }
 
 export interface LedgerFocus {
@@ -74,6 +83,8 @@ export interface OpenBoard {
   readonly fields: readonly FieldPicture[];
   /** How many fields are left out. */
   readonly hiddenFields: number;
+  /** Null while the whole class has one text. */
+  readonly team: TeamPicture | null;
   readonly engines: readonly EngineName[];
   /** Null until two people have written. */
   readonly comparer: Comparer | null;
@@ -94,24 +105,36 @@ export interface BoardActions {
    */
   edit(actions: readonly BoardAction[], edition: number): string | null;
   textNow(key: string): string;
+  /** The CRDT's id for each UTF-16 unit of that text. */
+  atomsNow(key: string): readonly Atom[];
+  /** The student is about to write in this text. If it's their team's, their team no longer changes. */
+  stayWith(key: string, edition: number): void;
 }
 
 const EMPTY = { text: '', list: [], set: [], counter: 0, value: '' };
 
-const USUAL_FIELDS = (Object.keys(USUAL_KEYS) as (keyof typeof USUAL_KEYS)[]).map((kind) => ({
-  kind,
-  key: USUAL_KEYS[kind],
-}));
-const USUAL_IDS: ReadonlySet<string> = new Set(USUAL_FIELDS.map(fieldId));
+const USUAL_KINDS = Object.keys(USUAL_KEYS) as (keyof typeof USUAL_KEYS)[];
 
-/** The ids of the fields that a page draws. The earliest fields are kept, so a flood of new ones pushes none out. */
-export function shownFieldIds(records: readonly EditRecord[]): ReadonlySet<string> {
-  const shown = new Set(USUAL_IDS);
+const usualFields = (ownText: string) =>
+  USUAL_KINDS.map((kind) => ({ kind, key: kind === 'text' ? ownText : USUAL_KEYS[kind] }));
+
+/** Whether it's a usual field, of this team or of another. */
+const isUsual = (kind: FieldKind, key: string) =>
+  kind === 'text' ? isTeamText(key) : kind !== 'set' && key === USUAL_KEYS[kind];
+
+/**
+ * The ids of the fields that a page draws. The earliest fields are kept, so a flood of new ones pushes none out.
+ *
+ * @param ownText the key of this team's text. Those of other teams are left out
+ */
+export function shownFieldIds(records: readonly EditRecord[], ownText: string): ReadonlySet<string> {
+  const shown = new Set(usualFields(ownText).map(fieldId));
   const added = new Map<NodeId, number>();
   for (const { edit } of records) {
-    if (shown.size === USUAL_IDS.size + MAX_FIELDS_SHOWN) break;
+    if (shown.size === USUAL_KINDS.length + MAX_FIELDS_SHOWN) break;
     const count = added.get(edit.author.node) ?? 0;
-    if (count === MAX_FIELDS_PER_AUTHOR || shown.has(fieldOf(edit.action)) || isSceneKey(edit.action.key)) continue;
+    if (count === MAX_FIELDS_PER_AUTHOR || shown.has(fieldOf(edit.action))) continue;
+    if (isUsual(kindOf(edit.action), edit.action.key) || isSceneKey(edit.action.key)) continue;
     added.set(edit.author.node, count + 1);
     shown.add(fieldOf(edit.action));
   }
@@ -119,12 +142,16 @@ export function shownFieldIds(records: readonly EditRecord[]): ReadonlySet<strin
 }
 
 /** The usual fields first, also if they're empty, and then the others by kind and by name. */
-export function fieldsOf(board: BoardValue, shownIds: ReadonlySet<string>): Pick<OpenBoard, 'fields' | 'hiddenFields'> {
+export function fieldsOf(
+  board: BoardValue,
+  shownIds: ReadonlySet<string>,
+  ownText: string,
+): Pick<OpenBoard, 'fields' | 'hiddenFields'> {
   const others = KINDS.flatMap((kind) => Array.from(board[kind].keys(), (key) => ({ kind, key }))).filter(
-    (field) => !USUAL_IDS.has(fieldId(field)) && !isSceneKey(field.key),
+    ({ kind, key }) => !isUsual(kind, key) && !isSceneKey(key),
   );
   const shown = others.filter((field) => shownIds.has(fieldId(field)));
-  const fields = [...USUAL_FIELDS, ...shown].map(({ kind, key }) =>
+  const fields = [...usualFields(ownText), ...shown].map(({ kind, key }) =>
     fieldPictureOf(kind, key, board[kind].has(key) ? board[kind].get(key)! : EMPTY[kind]),
   );
   return { fields, hiddenFields: others.length - shown.length };
@@ -139,6 +166,12 @@ function fieldPictureOf(kind: FieldKind, key: string, content: Scalar | readonly
   // Two people who wrote the same value have nothing to choose from.
   const shown = kind === 'value' ? [...new Set(all)] : all;
   return { kind, key, shown: shown.slice(0, MAX_ITEMS_SHOWN), hidden: Math.max(0, shown.length - MAX_ITEMS_SHOWN) };
+}
+
+const LIST = new Intl.ListFormat('en-GB');
+
+export function sharingSentence({ others }: TeamPicture): string {
+  return others.length === 0 ? 'Nobody else is in your team yet.' : `You share this text with ${LIST.format(others)}.`;
 }
 
 export function ledgerPicture(

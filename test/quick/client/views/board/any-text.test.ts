@@ -9,7 +9,6 @@ import {
   MAX_PARTS_SHOWN,
   MAX_WORD_LENGTH,
 } from '#client/views/board/drawn-text.ts';
-import { TextEditor } from '#client/pages/student/board/editing.svelte.ts';
 import { openBoardOf, type BoardContext } from '#client/pages/student/board/open-board.ts';
 import { MAX_FIELDS_PER_AUTHOR, MAX_FIELDS_SHOWN } from '#client/pages/student/board/picture.ts';
 import { Replays } from '#client/views/board/comparison/replays.ts';
@@ -25,6 +24,7 @@ import { testNodeId } from '../../../../support/node-ids.ts';
 import { FATAL_KEY, throwingEngine, WAYS_TO_THROW } from '../../../../support/merge/throwing-engine.ts';
 import { until } from '../../../../support/until.ts';
 import { BoardClass } from './board-class.ts';
+import { FakeBoard, FakeTextarea } from './fake-textarea.ts';
 
 const type = (text: string): BoardAction => ({ do: 'type', key: 'note', position: 0, text });
 const count = (key: string): BoardAction => ({ do: 'increment', key, by: 1 });
@@ -113,13 +113,13 @@ describe('a phone’s limits', () => {
     ['a pile of marks', `a${'\u0301'.repeat(50)} b`, 53, 100_000],
     ['a text that is cut', 'x '.repeat(MAX_LETTERS_SHOWN), MAX_LETTERS_SHOWN, MAX_LETTERS_SHOWN],
   ])('VIEW-10 VIEW-11 typing behind %s sends only what was typed', (_, text, length, position) => {
-    const sent: BoardAction[] = [];
-    const editor = new TextEditor({ key: 'note', read: () => text, edit: (actions) => (sent.push(...actions), null) });
-    const shown = editor.open();
-    expect(shown).toBe(legible(text).slice(0, length));
-    editor.typed({ value: `${shown}!`, selectionStart: 0, selectionEnd: 0, setSelectionRange() {} }, false);
-    editor.flush();
-    expect(sent).toEqual([{ do: 'type', key: 'note', position, text: '!' }]);
+    const board = new FakeBoard(text);
+    const area = new FakeTextarea(board);
+    expect(area.value).toBe(legible(text).slice(0, length));
+    area.type('!');
+    area.editor.left();
+    area.editor.close();
+    expect(board.sent).toEqual([{ do: 'type', key: 'note', position, text: '!' }]);
   });
 });
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openBoardOf } from '#client/pages/student/board/open-board.ts';
-import { MAX_ITEMS_SHOWN, MAX_LEDGER_LINES } from '#client/pages/student/board/picture.ts';
+import { MAX_ITEMS_SHOWN, MAX_LEDGER_LINES, sharingSentence } from '#client/pages/student/board/picture.ts';
 import { Replays } from '#client/views/board/comparison/replays.ts';
 import { verdictWords } from '#client/views/board/comparison/verdicts.ts';
 import type { BoardAction } from '#src/merge/edit.ts';
@@ -12,12 +12,13 @@ const type = (text: string): BoardAction => ({ do: 'type', key: 'note', position
 const insert = (item: string): BoardAction => ({ do: 'insert', key: 'order', position: 0, item });
 
 /** Heron's board, after Heron and then Otter wrote while there was no link between them. */
-function afterSplit(heron: readonly BoardAction[], otter: readonly BoardAction[]) {
+function afterSplit(heron: readonly BoardAction[], otter: readonly BoardAction[], heronAfterwards: BoardAction[] = []) {
   const boards = new BoardClass(2);
   boards.edit(0, ...heron);
   boards.edit(1, ...otter);
   boards.link(0, 1);
   boards.time.runFor(5_000);
+  boards.edit(0, ...heronAfterwards);
   const names = new Map(boards.members.map(({ id }, nth) => [id, nth === 0 ? 'Heron' : 'Otter']));
   return openBoardOf(boards.board(0), {
     self: boards.members[0]!.id,
@@ -45,14 +46,63 @@ test('VIEW-1 VIEW-7 a phone compares its own engines and replayed ones, and says
   expect(verdictWords('crdt', 'text', crdt!, authorOf)).toMatchObject({ word: 'All kept', isHarm: false });
 });
 
-test('a long list and a long ledger show their beginning, and say how much more there is', () => {
+test('VIEW-18 erasing one’s own lost sentence leaves the other’s words in the row of last write wins', async () => {
+  // Heron's edit has the lower id, so it comes first in the CRDT's text.
+  const view = afterSplit(
+    [type('Mine. ')],
+    [type('Otter was here. ')],
+    [{ do: 'erase', key: 'note', position: 0, count: 6 }],
+  );
+  expect(view.fields[0]!.shown).toEqual(['Otter was here. ']);
+  const { fields } = await until(() => view.comparer!(new Map([['lww', LIGHT_ENGINES.lww]]), {}), {
+    what: 'the replay',
+  });
+  const kept = fields[0]!.results[0]!.versions[0]!.filter((part) => 'mark' in part && part.mark === 'kept');
+  expect(kept).toMatchObject([{ text: 'Otter was here. ' }]);
+  const { lines } = await until(() => view.ledgerOf({ engine: 'lww', fate: 'superseded' }), { what: 'the ledger' });
+  expect(lines.filter(({ mine }) => !mine)).toEqual([]);
+});
+
+test('VIEW-17 a phone offers and compares only its team’s text, says who shares it, and keeps it once it has begun', async () => {
+  const boards = new BoardClass(12);
+  const ids = boards.members.map(({ id }) => id).sort();
+  const [reader, first, second] = [5, 1, 2].map((nth) => boards.members.findIndex(({ id }) => id === ids[nth])) as [
+    number,
+    number,
+    number,
+  ];
+  for (const writer of [first, second]) boards.link(reader, writer);
+  boards.edit(first, type('first team'));
+  boards.edit(second, { do: 'type', key: 'note 2', position: 0, text: 'second team' });
+  boards.time.runFor(3_000);
+  const phoneAmong = (size: number, begunText?: string) =>
+    openBoardOf(boards.board(reader), {
+      self: ids[5]!,
+      names: new Map(ids.slice(0, size).map((id, nth) => [id, `S${nth}`])),
+      begunText,
+      formerNameOf: () => undefined,
+      replays: new Replays(() => {}),
+      missingEngine: null,
+    });
+
+  const { fields, hiddenFields, team, comparer } = phoneAmong(12);
+  expect([fields.map(({ key }) => key), hiddenFields]).toEqual([['note 2', 'snacks', 'goals', 'captain'], 0]);
+  expect(sharingSentence(team!)).toBe('You share this text with S2, S6 and S7.');
+  const comparison = await until(() => comparer!(new Map([['lww', LIGHT_ENGINES.lww]]), {}), { what: 'the replay' });
+  expect(comparison.fields.map(({ key }) => key)).toEqual(['note 2']);
+  expect([phoneAmong(9), phoneAmong(9, 'note 2')].map(({ fields }) => fields[0]!.key)).toEqual(['note', 'note 2']);
+});
+
+test('a long list and a long ledger show their beginning, and say how much more there is', async () => {
   const view = afterSplit(
     Array.from({ length: 101 }, (_, nth) => insert(`${nth}`)),
     [insert('x')],
   );
   const { shown, hidden: more } = view.fields.at(-1)!;
   expect([shown.length, more]).toEqual([MAX_ITEMS_SHOWN, 2]);
-  const { lines, moreLines } = view.ledgerOf({ engine: 'lww', fate: 'lost' })!;
+  const { lines, moreLines } = await until(() => view.ledgerOf({ engine: 'lww', fate: 'lost' }), {
+    what: 'the ledger',
+  });
   expect([lines.length, moreLines]).toEqual([MAX_LEDGER_LINES, 1]);
   expect(lines[0]).toMatchObject({ mine: true, sentence: expect.stringMatching(/^Otter’s “x” .* erased Heron’s/) });
 });

@@ -1,0 +1,94 @@
+import { simpleDiffString } from 'lib0/diff';
+import type { TextSelection } from './draft.ts';
+import type { TextInput } from './text-editor.svelte.ts';
+
+/** The styles that decide where a textarea breaks its lines. */
+const LAYOUT_STYLES = [
+  'font-family',
+  'font-size',
+  'font-weight',
+  'font-feature-settings',
+  'font-variant-numeric',
+  'letter-spacing',
+  'line-height',
+  'padding-top',
+  'padding-left',
+  'padding-right',
+  'white-space',
+  'overflow-wrap',
+];
+
+/** More than a line holds, so the word at the caret wraps as it does in the textarea. */
+const LETTERS_BEHIND_CARET = 200;
+
+/** A real textarea, for `TextEditor`. */
+export class TextareaInput implements TextInput {
+  readonly hasTouchKeyboard = matchMedia('(pointer: coarse)').matches;
+  readonly #area: HTMLTextAreaElement;
+
+  constructor(area: HTMLTextAreaElement) {
+    this.#area = area;
+  }
+
+  get value(): string {
+    return this.#area.value;
+  }
+
+  get selection(): TextSelection {
+    return { start: this.#area.selectionStart, end: this.#area.selectionEnd };
+  }
+
+  write(text: string, { start, end }: TextSelection): void {
+    const area = this.#area;
+    const { scrollTop, selectionDirection } = area;
+    const movedBy = this.#hasFocus ? this.#caretShift(text, end) : 0;
+    area.value = text;
+    area.setSelectionRange(start, end, selectionDirection);
+    area.scrollTop = scrollTop + movedBy;
+  }
+
+  revealCaret(): void {
+    const area = this.#area;
+    const { top, bottom } = this.#lineAt(area.value, area.selectionEnd);
+    area.scrollTop = Math.min(top, Math.max(area.scrollTop, bottom - area.clientHeight));
+  }
+
+  /** Browsers have no call for this, but they all end a composition when its field loses the focus. */
+  endComposition(): void {
+    if (!this.#hasFocus) return;
+    this.#area.blur();
+    this.#area.focus({ preventScroll: true });
+  }
+
+  get #hasFocus(): boolean {
+    return document.activeElement === this.#area;
+  }
+
+  /** How many pixels lower the caret is in the new text. Layout is slow, so only changed paragraphs are measured. */
+  #caretShift(text: string, caret: number): number {
+    const { value, selectionEnd } = this.#area;
+    const { index, remove, insert } = simpleDiffString(value.slice(0, selectionEnd), text.slice(0, caret));
+    if (remove === 0 && insert === '') return 0;
+    const start = value.slice(0, index).lastIndexOf('\n') + 1;
+    const lineBreak = value.slice(0, selectionEnd).indexOf('\n', index + remove);
+    const unchanged = lineBreak === -1 ? 0 : selectionEnd - lineBreak;
+    const topIn = (whole: string, end: number) => this.#lineAt(whole.slice(start), end - unchanged - start).top;
+    return topIn(text, caret) - topIn(value, selectionEnd);
+  }
+
+  /** Where the line with this position is, in pixels. A textarea can't say that, so a copy of it is measured. */
+  #lineAt(text: string, position: number): { readonly top: number; readonly bottom: number } {
+    const copy = document.createElement('div');
+    copy.style.cssText = 'position: fixed; top: 0; visibility: hidden; box-sizing: border-box';
+    copy.style.width = `${this.#area.clientWidth}px`;
+    const styles = getComputedStyle(this.#area);
+    for (const name of LAYOUT_STYLES) copy.style.setProperty(name, styles.getPropertyValue(name));
+    const rest = document.createElement('span');
+    rest.textContent = text.slice(position, position + LETTERS_BEHIND_CARET) || '\u200b';
+    copy.append(text.slice(0, position), rest);
+    document.body.append(copy);
+    const { top, bottom } = rest.getClientRects()[0] ?? rest.getBoundingClientRect();
+    copy.remove();
+    return { top, bottom };
+  }
+}
