@@ -4,6 +4,7 @@ import { MAX_POSITION } from '#src/merge/edit.ts';
 import { typeAtRandom, type TypingStage } from '../../support/merge/random-typing.ts';
 import { Phone, PHONE_SCREEN } from '../../support/phones/phone.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
+import { press } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { tries } from '../../support/tries.ts';
 import { until } from '../../support/until.ts';
@@ -13,7 +14,7 @@ const PATIENT = { timeout: 60_000 };
 /** What is left of the screen while the keyboard is open. */
 const ABOVE_KEYBOARD = { width: 390, height: 450 };
 
-describe('a phone on the free board, while a classmate writes', () => {
+describe('a phone on the board, while a classmate writes', () => {
   let classroom: Classroom;
   let teacher: Teacher;
   let phone: Phone;
@@ -224,5 +225,22 @@ describe('a phone on the free board, while a classmate writes', () => {
     await until(async () => (await texts()).length === 3, { what: 'three teams’ texts' }, texts);
     expect(await phone.page.locator('textarea').count()).toBe(1);
     expect([phone.errors, classmate.errors]).toEqual([[], []]);
+  });
+
+  test('VIEW-14 a lab’s text takes composed words, too', async () => {
+    await phone.commit();
+    await teacher.callConsole('open', ['one-story']);
+    await press(teacher.page, 'Show the answers');
+    await press(teacher.page, 'Play');
+    const storyOn = ({ page }: Student) => page.getByRole('textbox', { name: /^story/ });
+    // Simulated students only write at the ends of paragraphs.
+    await storyOn(phone.student).press('Control+Home', PATIENT);
+    await phone.compose('zeb');
+    await expect.poll(() => storyOn(classmate).inputValue(), PATIENT).toMatch(/^zebAt dawn/);
+    await storyOn(classmate).press('Control+Home');
+    await classmate.page.keyboard.type('Look! ');
+    await phone.compose('ras');
+    for (const student of [classmate, phone.student])
+      await expect.poll(() => storyOn(student).inputValue(), PATIENT).toMatch(/^Look! zebrasAt dawn/);
   });
 });
