@@ -20,7 +20,6 @@ export function simulatedEdits(nth: number, key: string): BoardAction[] {
 
 interface Student {
   readonly id: NodeId;
-  readonly isClassmate: boolean;
 }
 
 interface Writer {
@@ -29,15 +28,13 @@ interface Writer {
   readonly key: string;
 }
 
-/** The simulated ones among `some`. Their teams are those of a class that hasn't changed since it began to write. */
-function writersAmong(some: readonly Student[], all: readonly Student[]): Writer[] {
-  const texts = teamTextsOf(all.map(({ id }) => id));
-  return some.filter(({ isClassmate }) => isClassmate).map(({ id }) => ({ id, key: texts.get(id)! }));
-}
-
-/** The nth simulated student, and the teammate who is as far from the team's end as they are from its start. */
+/**
+ * The nth simulated student, and the teammate who is as far from the team's end as they are from its start. Their teams
+ * are those of a class that hasn't changed since it began to write.
+ */
 export function simulatedPair(classmates: readonly Student[], all: readonly Student[], nth: number): Writer[] {
-  const writers = writersAmong(classmates, all);
+  const texts = teamTextsOf(all.map(({ id }) => id));
+  const writers = classmates.map(({ id }) => ({ id, key: texts.get(id)! }));
   const first = writers[nth % writers.length]!;
   const team = writers.filter(({ key }) => key === first.key);
   return [...new Set([first, team.at(-1 - team.indexOf(first))!])];

@@ -188,7 +188,7 @@
   });
 </script>
 
-<section class="board" aria-label="The class’s board">
+<section class="board" class:walled={walled.length > 0} aria-label="The class’s board">
   {#if !(props.isResult && showsComparison)}
     <div class="beside wrap">
       <h2 aria-live="polite">{headline}</h2>
@@ -254,6 +254,11 @@
 
   .beside:has(> h2) {
     justify-content: space-between;
+  }
+
+  /* What all had before the split belongs to no side. */
+  .walled :global(.part.shared) {
+    color: var(--ink-2);
   }
 
   .rows {

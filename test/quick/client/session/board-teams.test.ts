@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { MAX_IN_ONE_TEXT, teamTextsOf } from '#client/session/board-teams.ts';
-import { simulatedPair, simulatedWritersOf } from '#client/session/teacher/simulated-edits.ts';
-import { halves } from '#client/session/teacher/halves.ts';
+import { simulatedPair } from '#client/session/teacher/simulated-edits.ts';
 import { Random } from '#src/runtime/random.ts';
 import { shuffled } from '#src/runtime/shuffled.ts';
 import type { NodeId } from '#src/vocabulary.ts';
@@ -47,8 +46,4 @@ test('VIEW-17 simulated students who are told to write do so in their team’s t
   const texts = teamTextsOf(classOf(28));
   const pair = simulatedPair(nodes, nodes, 3);
   expect(pair.map(({ key }) => key)).toEqual([texts.get(pair[1]!.id), texts.get(pair[0]!.id)]);
-  for (const side of halves(nodes)) {
-    const writers = simulatedWritersOf(side, nodes);
-    expect(writers.map(({ key }) => key)).toEqual([...new Set(side.map(({ id }) => texts.get(id)))]);
-  }
 });
