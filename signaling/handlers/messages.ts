@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { boardSceneSchema } from '#src/room/board-scene-schema.ts';
 import { lessonSchema } from '#src/room/lesson/lesson-schema.ts';
 import { nodeOrderSchema } from '#src/network/node-condition.ts';
-import { networkChangeSchema } from '#src/room/room-state.ts';
+import { networkChangeSchema } from '#src/room/room-schemas.ts';
 import { refusalOf } from '#src/room/bad-change.ts';
 import type { RefusalCode } from '#src/wire/refusals.ts';
 import {

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { FORMER_RAFT_NAMES, withPresentNames } from '#src/former-names.ts';
-import { roomStateSchema, UNTOUCHED } from '#src/room/room-state.ts';
+import { roomStateSchema } from '#src/room/room-schemas.ts';
+import { UNTOUCHED } from '#src/room/room-state.ts';
 import { boardSceneSchema } from '#src/room/board-scene-schema.ts';
 import { lessonSchema } from '#src/room/lesson/lesson-schema.ts';
 import { pullSchema } from '#src/room/plugs/pulled-plugs.ts';

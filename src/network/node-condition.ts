@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import type { Milliseconds } from '../vocabulary.ts';
+import { MAX_PAUSE_MS } from '../wire/signaling-limits.ts';
 import { nodeIdSchema } from '../wire/signaling-messages.ts';
 import { numberField, flag, probability, within } from './link-rule.ts';
 
@@ -11,9 +12,6 @@ export const MAX_DRIFT_PPM = 100_000;
 
 /** At ten frames a second, a slower node would never catch up. */
 export const MAX_SLOW_MS: Milliseconds = 5_000;
-
-/** No lesson watches a frozen node for longer. */
-export const MAX_PAUSE_MS: Milliseconds = 600_000;
 
 export const nodeConditionSchema = v.strictObject({
   id: nodeIdSchema,

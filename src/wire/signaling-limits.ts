@@ -22,3 +22,6 @@ export const MAX_TEACHERS = 4;
 export const MAX_ONLOOKERS = 12;
 
 export const MAX_OBSERVERS = MAX_TEACHERS + MAX_ONLOOKERS;
+
+/** The longest pause that a node can be ordered to make. No lesson watches a frozen node for longer. */
+export const MAX_PAUSE_MS = 600_000;

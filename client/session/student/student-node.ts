@@ -1,5 +1,4 @@
 import type { RoomState } from '#src/room/room-state.ts';
-import { MAX_PAUSE_MS } from '#src/network/node-condition.ts';
 import { isFullMesh, type RoomChoices } from '#src/room/choices.ts';
 import { RuledTransport } from '#src/network/ruled-transport.ts';
 import type { Cancel } from '#src/runtime/host.ts';
@@ -15,6 +14,7 @@ import { Random } from '#src/runtime/random.ts';
 import { Recorder } from '#src/trace/recorder.ts';
 import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { NodeState, WatchRequest } from '#src/wire/link-messages.ts';
+import { MAX_PAUSE_MS } from '#src/wire/signaling-limits.ts';
 import { clockMemoryOf } from '../../platform/storage/clock-memory.ts';
 import type { DownloadProgress } from '../../platform/wasm/fetch-bytes.ts';
 import { randomHex } from '../../platform/random.ts';

@@ -1,7 +1,8 @@
 import { type LinkRule, effectiveRule } from '../../network/link-rule.ts';
 import type { NodeCondition } from '../../network/node-condition.ts';
 import { withChoices, WATCH_TITLES, type RoomChoices, type SomeChoices } from '../choices.ts';
-import { MAX_TITLE_LENGTH, type NetworkChange, type RoomState } from '../room-state.ts';
+import { MAX_TITLE_LENGTH } from '../room-schemas.ts';
+import type { NetworkChange, RoomState } from '../room-state.ts';
 import { aheadOrBack, type NameOf, short, span } from './node-titles.ts';
 
 /**

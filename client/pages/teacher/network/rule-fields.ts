@@ -6,7 +6,8 @@ import {
   MIN_BYTES_PER_SECOND,
   type Rule,
 } from '#src/network/link-rule.ts';
-import { MAX_DRIFT_PPM, MAX_PAUSE_MS, MAX_SLOW_MS, MAX_WALL_OFFSET_MS } from '#src/network/node-condition.ts';
+import { MAX_DRIFT_PPM, MAX_SLOW_MS, MAX_WALL_OFFSET_MS } from '#src/network/node-condition.ts';
+import { MAX_PAUSE_MS } from '#src/wire/signaling-limits.ts';
 import type { NumberFieldSpec } from '../../../ui/field.ts';
 import type { Condition } from '../../../views/words/rule-words.ts';
 

@@ -3,14 +3,8 @@ import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import type { LinkRule } from '#src/network/link-rule.ts';
 import { applyChange } from '#src/room/change.ts';
-import {
-  MAX_ROOM_STATE_CHARACTERS,
-  networkChangeSchema,
-  roomStateSchema,
-  UNTOUCHED,
-  type NetworkChange,
-  type RoomState,
-} from '#src/room/room-state.ts';
+import { networkChangeSchema, roomStateSchema } from '#src/room/room-schemas.ts';
+import { MAX_ROOM_STATE_CHARACTERS, UNTOUCHED, type NetworkChange, type RoomState } from '#src/room/room-state.ts';
 import type { NodeCondition } from '#src/network/node-condition.ts';
 import { DEFAULT_CHOICES, type SomeChoices } from '#src/room/choices.ts';
 import { MAX_RULES } from '#src/network/link-rule.ts';

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { MAX_TITLE_LENGTH, type NetworkChange, networkChangeSchema, UNTOUCHED } from '#src/room/room-state.ts';
+import { MAX_TITLE_LENGTH, networkChangeSchema } from '#src/room/room-schemas.ts';
+import { type NetworkChange, UNTOUCHED } from '#src/room/room-state.ts';
 import { nodeOrderSchema } from '#src/network/node-condition.ts';
 import { whatIsWrong } from '#src/room/bad-change.ts';
 import { titleOfChange } from '#src/room/titles/titles.ts';

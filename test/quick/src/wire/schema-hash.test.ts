@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { MAX_INCARNATION, MAX_VECTOR_ENTRIES } from '#src/clocks/vector-clock.ts';
 import { actAnswerSchema } from '#src/room/control-plane.ts';
-import { networkChangeSchema, roomStateSchema } from '#src/room/room-state.ts';
+import { networkChangeSchema, roomStateSchema } from '#src/room/room-schemas.ts';
 import { nodeOrderSchema } from '#src/network/node-condition.ts';
 import { channels } from '#src/services/channels/channels.ts';
 import { PART_BYTES } from '#src/services/channels/messages.ts';
