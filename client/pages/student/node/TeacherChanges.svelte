@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
-  import { teacherChanges } from './about-me.ts';
+  import { teacherChanges } from './teacher-changes.ts';
 
   const { snapshot }: { snapshot: StudentSnapshot } = $props();
   const sentences = $derived(teacherChanges(snapshot));

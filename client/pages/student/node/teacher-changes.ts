@@ -1,0 +1,44 @@
+import type { StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
+import { listOf } from '../../../ui/list.ts';
+import { duration } from '../../../views/words/time-words.ts';
+import { shortNameList } from '../../../views/words/sentences.ts';
+
+/** The longest list of names that is easier to read than their number. */
+const MAX_NAMES = 2;
+
+/** What the teacher has done to this node, in sentences. Its state and plug are shown elsewhere. */
+export function teacherChanges({ imposedFaults, peers, self }: StudentSnapshot): readonly string[] {
+  const sentences: string[] = [];
+  const cut = peers.filter((peer) => peer.cutBy === 'teacher').map(({ name }) => name);
+  const { clockAheadMs, driftPpm, slowMs, sendOmission, receiveOmission } = imposedFaults;
+  if (cut.length > MAX_NAMES) sentences.push(`Your teacher has cut ${cut.length} of my links.`);
+  else if (cut.length > 0)
+    sentences.push(`Your teacher has cut my ${cut.length === 1 ? 'link' : 'links'} to ${shortNameList(cut)}.`);
+
+  const clock = [
+    ...(clockAheadMs === 0 ? [] : [`is ${aheadOrBehind(clockAheadMs)}`]),
+    ...(driftPpm === 0 ? [] : [`runs ${percent(Math.abs(driftPpm) / 1e6)} ${driftPpm > 0 ? 'fast' : 'slow'}`]),
+  ];
+  if (clock.length > 0) sentences.push(`My clock ${listOf(clock)} because the teacher set it so.`);
+
+  if (self.state === 'crashed') return sentences;
+  if (slowMs > 0) sentences.push(`Your teacher has made me slow: I need ${duration(slowMs)} for each message.`);
+  if (sendOmission > 0) sentences.push(`Your teacher lets ${percent(sendOmission)} of what I send get lost.`);
+  if (receiveOmission > 0)
+    sentences.push(`Your teacher lets ${percent(receiveOmission)} of what is sent to me get lost.`);
+  return sentences;
+}
+
+function aheadOrBehind(ms: number): string {
+  return `${durationText(Math.abs(ms))} ${ms > 0 ? 'ahead' : 'behind'}`;
+}
+
+/** As a person sets it: '5 s', not '5.0 s'. */
+function durationText(ms: number): string {
+  if (ms < 1_000) return `${rounded(ms)} ms`;
+  if (ms < 120_000) return `${rounded(ms / 1_000)} s`;
+  return ms < 7_200_000 ? `${rounded(ms / 60_000)} min` : `${rounded(ms / 3_600_000)} h`;
+}
+
+const percent = (share: number): string => `${rounded(share * 100)}%`;
+const rounded = (figure: number): string => String(Number(figure.toPrecision(3)));
